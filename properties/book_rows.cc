@@ -3,6 +3,8 @@
 #include <algorithm>
 #include <set>
 
+#include "system/store/archive.h"
+
 namespace properties {
 namespace {
 
@@ -230,7 +232,13 @@ void gather(Evidence& evidence) {
     concerned.add(folded);
   }
   for (const std::string& id : concerned.accounts()) {
-    evidence.accounts.push_back({id, read_account(*evidence.books, id)});
+    Account row = read_account(*evidence.books, id);
+    // A Hold that comes too late may name a number whose stock is in the archive. Comparisons of
+    // the whole books look there.
+    if (!row.empty() || evidence.reference.state().books().account(id).empty() ||
+        store::Archive(*evidence.books).empty()) {
+      evidence.accounts.push_back({id, std::move(row)});
+    }
   }
   evidence.purchases = read_purchases(*evidence.books, concerned.purchases());
 }

@@ -2,7 +2,9 @@
 
 #include <utility>
 
+#include "properties/all_rows.h"
 #include "properties/book_comparison.h"
+#include "system/store/archive.h"
 
 namespace properties {
 
@@ -53,8 +55,10 @@ void Conservation::purchases(simnet::Time at, const Evidence& evidence) {
   }
 }
 
-void Conservation::whole(simnet::Time at, store::Database& books, const Reference& reference) {
+void Conservation::whole(simnet::Time at, store::Database& recent, const Reference& reference) {
   stale_ = true;  // until every row has been read
+  const auto all = store::Archive(recent).empty() ? nullptr : all_rows_of(recent);
+  store::Database& books = all != nullptr ? *all : recent;
   const std::vector<AccountRow> rows = read_accounts(books);
   const auto report = [&](const Differences& differences) {
     checked(differences.compared);

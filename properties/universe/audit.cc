@@ -246,6 +246,7 @@ Audit audit(const std::vector<std::string>& folders, std::vector<HeardEvent> hea
   for (const auto& disk : disks) {
     final.replicas.push_back(disk->state_shared_with(*leading));
     final.replicas.back().durable_index.reset();
+    final.replicas.back().books = disk->all_rows();
   }
   const FinalReplica& furthest = final.furthest();
   complete_log_of(final.replicas.at(static_cast<std::size_t>(&furthest - final.replicas.data())),

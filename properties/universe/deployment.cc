@@ -85,6 +85,9 @@ lottery::Deployment deployment_of(const Scenario& scenario, std::uint64_t seed) 
   ledger.keep_entries = kKeptEntries;
   ledger.compact_every = kKeptEntries;
   ledger.checkpoint_pages = kCheckpointPages;
+  if (scenario.archive_after_s != 0) {
+    ledger.kept_in_books_us = scenario.archive_after_s * 1'000'000;
+  }
   ledger.tick = std::chrono::milliseconds(scenario.tick_ms);
   ledger.append_bytes_max = static_cast<std::size_t>(scenario.append_bytes_max);
   ledger.appends_in_flight_max = static_cast<std::size_t>(scenario.appends_in_flight_max);

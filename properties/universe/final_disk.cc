@@ -5,6 +5,7 @@
 #include <ranges>
 #include <utility>
 
+#include "properties/all_rows.h"
 #include "system/lottery/protocol/entry_codec.h"
 
 namespace properties {
@@ -45,6 +46,11 @@ FinalReplica FinalDisk::state_shared_with(const FinalDisk& other) {
     }
   }
   return state(0);
+}
+
+store::Database* FinalDisk::all_rows() {
+  all_rows_ = all_rows_of(books_);
+  return all_rows_.get();
 }
 
 const raft::Entry* FinalDisk::entry(std::int64_t index) const {

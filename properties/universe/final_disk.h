@@ -1,6 +1,7 @@
 // What a replica of the ledger left on its disk, read in the same way as the replica reads it.
 #pragma once
 
+#include <memory>
 #include <string>
 #include <utility>
 
@@ -22,6 +23,8 @@ class FinalDisk {
   FinalReplica state(std::int64_t applied);
   // The same up to the last entry that this log shares with `other`.
   FinalReplica state_shared_with(const FinalDisk& other);
+  // The books as the latest of those calls has left them, with the rows of their archive.
+  store::Database* all_rows();
   // The end of the log. Raft elects a replica with the greatest one.
   std::pair<raft::Term, raft::Index> last() const;
 
@@ -34,6 +37,7 @@ class FinalDisk {
   const std::vector<raft::Entry> entries_;  // also those that the log has dropped
   store::Database books_;
   lottery::LedgerState ledger_;
+  std::unique_ptr<store::Database> all_rows_;
 };
 
 }  // namespace properties

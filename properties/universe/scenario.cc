@@ -163,6 +163,7 @@ Scenario read(const faults::Json& json, const std::string& where) {
   s.faults_per_kind = fields.integer_or("faults_per_kind", 4, 1, 1000);
   s.kind_off_percent = fields.integer_or("kind_off_percent", 50, 0, 100);
   s.bank_keys_kept_s = fields.integer_or("bank_keys_kept_s", 0, 0, kDay_s);
+  s.archive_after_s = fields.integer_or("archive_after_s", 0, 0, kDay_s);
   read_draws(fields, where, s);
   read_fault_kinds(fields, s);
   read_size(fields, s.size);
@@ -259,6 +260,9 @@ faults::Json to_json(const Scenario& s) {
   json["balance_percent"] = s.balance_percent;
   json["collect_percent"] = s.collect_percent;
   json["bank_keys_kept_s"] = s.bank_keys_kept_s;
+  if (s.archive_after_s != 0) {
+    json["archive_after_s"] = s.archive_after_s;
+  }
   json["hold_ttl_s"] = s.hold_ttl_s;
   json["think_max_ms"] = s.think_max_ms;
   json["decline_percent"] = s.decline_percent;

@@ -422,9 +422,11 @@ void Universe::judge_the_end(bool healed) {
       disks.push_back(std::make_unique<FinalDisk>(static_cast<std::int64_t>(replica.id),
                                                   "/" + std::string(replica.host),
                                                   world_.vfs().name()));
-      final.replicas.push_back(disks.back()->state(
-          oracle_.reference().most_applied(static_cast<std::int64_t>(replica.id))));
-      final.replicas.back().excused = nemesis_.excuses_loss(replica.host, standing);
+      FinalReplica left = disks.back()->state(
+          oracle_.reference().most_applied(static_cast<std::int64_t>(replica.id)));
+      left.books = scenario_.archive_after_s != 0 ? disks.back()->all_rows() : left.books;
+      left.excused = nemesis_.excuses_loss(replica.host, standing);
+      final.replicas.push_back(std::move(left));
     } catch (const store::Error& error) {
       unreadable = error.what();
     }

@@ -50,10 +50,9 @@ class Sender {
 };
 
 env::awaitable<bool> send_from(Sender& to, const Checkpoint& checkpoint, std::uint64_t offset) {
-  const store::PlainFile file(checkpoint.file);
   // Even when nothing is missing, one chunk is sent, because the last chunk completes the transfer.
   do {
-    const std::string bytes = file.read(offset, kChunk_bytes);
+    const std::string bytes = checkpoint.read(offset, kChunk_bytes);
     const SnapshotChunk chunk{offset, bytes};
     std::string body = encode(chunk);
     offset += bytes.size();
@@ -66,6 +65,16 @@ env::awaitable<bool> send_from(Sender& to, const Checkpoint& checkpoint, std::ui
 }
 
 }  // namespace
+
+std::string Checkpoint::read(std::uint64_t offset, std::size_t count) const {
+  for (const store::FilePart& part : parts) {
+    if (offset < part.bytes) {
+      return store::PlainFile(part.file).read(offset, std::min<std::uint64_t>(count, part.bytes - offset));
+    }
+    offset -= part.bytes;
+  }
+  return {};
+}
 
 env::Duration time_to_install(const Checkpoint& checkpoint) {
   return kDurableTimeout + std::chrono::seconds(checkpoint.total_bytes / kInstalledPerSecond_bytes);

@@ -5,20 +5,25 @@
 
 #include <cstdint>
 #include <memory>
+#include <vector>
 
 #include "system/env/env.h"
 #include "system/replica/codec.h"
+#include "system/store/plain_file.h"
 
 namespace replica {
 
 inline constexpr std::size_t kChunk_bytes = 256 * 1024;
 
-// The whole state at one entry, in a file that stays as it is while it is sent.
+// The whole state at one entry, in files that stay as they are while they are sent, one behind the other.
 struct Checkpoint {
-  env::DatabaseFile file;
+  std::vector<store::FilePart> parts;
   raft::SnapshotMark mark;
   std::uint64_t total_bytes = 0;
   std::uint64_t hash = 0;
+
+  // Up to `count` bytes; none only at the end, or where a file is shorter than its part.
+  std::string read(std::uint64_t offset, std::size_t count) const;
 };
 
 struct Sent {

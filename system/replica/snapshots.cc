@@ -161,8 +161,7 @@ env::awaitable<bool> Replica::Impl::write_state(env::DatabaseFile file) {
 env::awaitable<void> Replica::Impl::write_checkpoint() {
   drop_checkpoint();
   auto written = std::make_shared<Checkpoint>();
-  written->file = checkpoint_file();
-  env::DatabaseFile to = written->file;
+  env::DatabaseFile to = checkpoint_file();
   if (!co_await write_state(std::move(to))) {
     drop_checkpoint();
     co_await env::sleep_for(env_, kPauseWhenFull);
@@ -170,12 +169,16 @@ env::awaitable<void> Replica::Impl::write_checkpoint() {
   }
   written->mark = core_.mark_at_applied();
   checkpoint_ = written;  // from now on the log keeps what follows it
-  const store::PlainFile file(written->file);
+  written->parts = machine_.unchanging_parts();
+  written->parts.insert(written->parts.begin(), {checkpoint_file(), store::PlainFile(checkpoint_file()).size()});
   const std::unique_ptr<XXH3_state_t, XXH_errorcode (*)(XXH3_state_t*)> hash(XXH3_createState(),
                                                                              XXH3_freeState);
   XXH3_64bits_reset(hash.get());
-  for (std::uint64_t& at = written->total_bytes; at < file.size();) {
-    const std::string piece = file.read(at, kHashed_bytes);
+  for (std::uint64_t& at = written->total_bytes;;) {
+    const std::string piece = written->read(at, kHashed_bytes);
+    if (piece.empty()) {
+      break;
+    }
     XXH3_64bits_update(hash.get(), piece.data(), piece.size());
     at += piece.size();
     co_await env::sleep_for(env_, env::Duration::zero());

@@ -3,8 +3,10 @@
 
 #include <cstdint>
 #include <string_view>
+#include <vector>
 
 #include "system/env/env.h"
+#include "system/store/plain_file.h"
 
 namespace replica {
 
@@ -29,6 +31,9 @@ class StateMachine {
   // between. True: the file is complete and shows the state at applied_index(). A call with another
   // file, or after restore() or an error, begins anew. Errors: also store::NoRoomForCopy.
   virtual bool write_checkpoint(const env::DatabaseFile& file) = 0;
+  // What else belongs to the checkpoint that has just become complete: files that only grow, and so
+  // need no copy. restore() finds them behind the end of the checkpoint's file.
+  virtual std::vector<store::FilePart> unchanging_parts() { return {}; }
   // Replaces the whole state durably and atomically by what such a file holds. Afterwards
   // applied_index() is that of the file. Errors: store::Error also for a file that is no
   // checkpoint.

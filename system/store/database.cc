@@ -57,6 +57,14 @@ std::string_view Query::view(int column) const {
 
 int Query::columns() const { return sqlite3_column_count(statement_); }
 
+std::vector<std::string> Query::texts() const {
+  std::vector<std::string> all(static_cast<std::size_t>(columns()));
+  for (int column = 0; std::string& text : all) {
+    text = view(column++);
+  }
+  return all;
+}
+
 void Query::bind(int position, std::int64_t value, bool) {
   if (sqlite3_bind_int64(statement_, position, value) != SQLITE_OK) {
     fail(sqlite3_db_handle(statement_), sqlite3_sql(statement_));
@@ -72,7 +80,7 @@ void Query::bind(int position, std::string_view value, bool copied) {
   }
 }
 
-Database::Database(const env::DatabaseFile& file) : vfs_(file.vfs) {
+Database::Database(const env::DatabaseFile& file) : file_(file), vfs_(file.vfs) {
   const int flags =
       SQLITE_OPEN_READWRITE | SQLITE_OPEN_CREATE | SQLITE_OPEN_EXRESCODE | SQLITE_OPEN_NOMUTEX;
   if (const int opened = vfs_.open(file.path, flags, handle_); opened != SQLITE_OK) {
@@ -118,6 +126,15 @@ void Database::execute(const char* sql) {
   if (sqlite3_exec(handle_, sql, nullptr, nullptr, nullptr) != SQLITE_OK) {
     fail(handle_, sql);
   }
+}
+
+void Database::run_with(std::string_view sql, std::span<const std::string> values) {
+  Query query(prepare(sql));
+  int position = 0;
+  for (const std::string& value : values) {
+    query.bind(++position, value, false);
+  }
+  query.step();
 }
 
 void Database::replace_with(const env::DatabaseFile& file) {

@@ -11,9 +11,11 @@
 #include <cstdint>
 #include <map>
 #include <memory>
+#include <span>
 #include <string>
 #include <string_view>
 #include <utility>
+#include <vector>
 
 #include "system/env/env.h"
 #include "system/store/checked_vfs.h"
@@ -38,6 +40,7 @@ class Query {
   std::string text(int column) const { return std::string(view(column)); }  // also for BLOBs
   std::string_view view(int column) const;  // valid until the next step()
   int columns() const;
+  std::vector<std::string> texts() const;  // of all columns
 
  private:
   friend class Database;
@@ -81,6 +84,8 @@ class Database {
     }
     return sqlite3_changes64(handle_);
   }
+  // The same with a list of values.
+  void run_with(std::string_view sql, std::span<const std::string> values);
   // The rowid of the last INSERT into a table with rowids.
   std::int64_t last_row() const { return sqlite3_last_insert_rowid(handle_); }
 
@@ -98,6 +103,7 @@ class Database {
   // The Database keeps the ownership. REQUIRES: the caller does not change the connection's
   // settings.
   sqlite3* native_handle() { return handle_; }
+  const env::DatabaseFile& file() const { return file_; }
 
  private:
   template <class... Args>
@@ -110,6 +116,7 @@ class Database {
   void set_up();
   sqlite3_stmt* prepare(std::string_view sql);
 
+  const env::DatabaseFile file_;
   CheckedVfs vfs_;  // outlives the connection
   sqlite3* handle_ = nullptr;
   struct Statement {

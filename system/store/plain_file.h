@@ -18,6 +18,12 @@
 
 namespace store {
 
+// The first bytes of a file.
+struct FilePart {
+  env::DatabaseFile file;
+  std::uint64_t bytes = 0;
+};
+
 class PlainFile {
  public:
   // Opens the file, or creates an empty one. REQUIRES: no other process uses it.

@@ -14,6 +14,7 @@
 #include "properties/oracle.h"
 #include "properties/table_rows.h"
 #include "system/lottery/protocol/entry_codec.h"
+#include "system/store/archive.h"
 #include "system/store/database.h"
 
 namespace properties {
@@ -31,6 +32,7 @@ inline const char* books_tables() {
 
 inline void make_tables(store::Database& books) {
   books.execute(books_tables());
+  books.execute(store::Archive::kTables);
   for (const PlainTable& table : plain_tables()) {
     books.run("CREATE TABLE " + std::string(table.name) + "(" + std::string(table.columns) + ")");
   }

@@ -119,10 +119,10 @@ class TransportTest : public testing::Test {
   void begin_transfer_of(const std::string& bytes) {
     result.reset();
     auto checkpoint = std::make_shared<replica::Checkpoint>();
-    checkpoint->file = machines.left().database_file("checkpoint");
+    checkpoint->parts = {{machines.left().database_file("checkpoint"), bytes.size()}};
     checkpoint->total_bytes = bytes.size();
     checkpoint->hash = replica::hash_of(bytes);
-    store::PlainFile file(checkpoint->file);
+    store::PlainFile file(checkpoint->parts.front().file);
     file.truncate(0);
     file.write(0, bytes);
     env::spawn(machines.left(),

@@ -24,7 +24,7 @@ const Module kModules[] = {
     {"system/env", {}, {"boost"}},
     {"system/script", {}, {"boost", "duktape.h"}},
     {"system/raft", {"system/probe"}, {}},
-    {"system/store", {"system/env", "system/probe"}, {"boost", "sqlite3.h", "xxhash.h"}},
+    {"system/store", {"system/env", "system/probe"}, {"boost", "sqlite3.h", "xxhash.h", "zlib.h"}},
     {"system/rpc", {"system/env", "system/probe"}, {"boost", "nlohmann"}},
     {"system/traffic", {"system/env", "system/probe", "system/rpc"}, {"boost", "xxhash.h"}},
     {"system/real", {"system/env"}, {"boost", "openssl"}},

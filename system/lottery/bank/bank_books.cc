@@ -36,7 +36,7 @@ BankBooks::BankBooks(env::Env& env, BankTerms terms)
       "CREATE TABLE IF NOT EXISTS promise(id INTEGER PRIMARY KEY, as_of_us INTEGER NOT NULL);");
   store::Query latest = books_.query(
       "SELECT max((SELECT coalesce(max(as_of_us), 0) FROM promise),"
-      " (SELECT coalesce(max(at_us), 0) FROM journal))");
+      " coalesce((SELECT at_us FROM journal ORDER BY sequence DESC LIMIT 1), 0))");
   latest.step();
   now_us_ = latest.integer(0);
 }

@@ -34,14 +34,24 @@ Entry to_entry(std::uint64_t index, std::string_view payload) {
 
 }  // namespace
 
-LedgerMachine::LedgerMachine(env::Env& env, std::int64_t node, int checkpoint_pages)
+LedgerMachine::LedgerMachine(env::Env& env, std::int64_t node, int checkpoint_pages, std::int64_t kept_us)
     : env_(env),
       node_(node),
       checkpoint_pages_(checkpoint_pages),
+      kept_us_(kept_us),
       books_(env.database_file("books.db")) {
-  state_.emplace(books_);
+  open_state();
   LedgerRecovered recovered{state_->applied_index(), &books_, node_};
   env_.emit(recovered);
+}
+
+void LedgerMachine::open_state() {
+  state_.emplace(books_, kept_us_);
+  try {
+    store::Archive(books_).verify();
+  } catch (const store::Error& error) {
+    throw store::Error(error.code(), std::string(error.what()) + ". Old purchases are read from the files archive-*: put it back from a copy. In a cluster you can empty the ledger's folder instead");
+  }
 }
 
 std::uint64_t LedgerMachine::applied_index() const {
@@ -81,11 +91,16 @@ bool LedgerMachine::write_checkpoint(const env::DatabaseFile& file) {
   return true;
 }
 
+std::vector<store::FilePart> LedgerMachine::unchanging_parts() {
+  return store::Archive(books_).files();
+}
+
 void LedgerMachine::restore(const env::DatabaseFile& checkpoint) {
   checkpoint_.reset();
   state_.reset();
+  store::Archive(books_).take_files_from(checkpoint);
   books_.replace_with(checkpoint);
-  state_.emplace(books_);
+  open_state();
   kept_.clear();
   outcomes_.wake_all();
   LedgerRestored restored{state_->applied_index(), &books_, node_};

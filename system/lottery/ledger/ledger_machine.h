@@ -20,14 +20,15 @@ namespace lottery {
 class LedgerMachine final : public replica::StateMachine {
  public:
   // Opens books.db. `checkpoint_pages`: how many pages each call of write_checkpoint() copies.
-  // Errors: store::Error, here and everywhere.
-  LedgerMachine(env::Env& env, std::int64_t node, int checkpoint_pages);
+  // `kept_us`: see LedgerState. Errors: store::Error, here and everywhere.
+  LedgerMachine(env::Env& env, std::int64_t node, int checkpoint_pages, std::int64_t kept_us);
 
   std::uint64_t applied_index() const override;
   std::uint64_t durable_index() const override;
   void make_durable() override;
   void apply(std::uint64_t index, std::uint64_t term, std::string_view payload) override;
   bool write_checkpoint(const env::DatabaseFile& file) override;
+  std::vector<store::FilePart> unchanging_parts() override;
   void restore(const env::DatabaseFile& checkpoint) override;
 
   LedgerState& state() { return *state_; }
@@ -44,9 +45,12 @@ class LedgerMachine final : public replica::StateMachine {
     std::vector<Reply> replies;
   };
 
+  void open_state();
+
   env::Env& env_;
   const std::int64_t node_;
   const int checkpoint_pages_;
+  const std::int64_t kept_us_;
   store::Database books_;
   std::optional<LedgerState> state_;  // created again when the books are replaced
   std::optional<store::GradualCopy> checkpoint_;  // that is being written

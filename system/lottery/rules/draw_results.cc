@@ -14,8 +14,8 @@ namespace {
 // A ticket's price is that of its purchase divided by the count, which leaves no remainder.
 const std::string kTickets =
     "SELECT t.number, t.purchase, t.owner, p.price / p.count, p.sku FROM tickets AS t "
-    "JOIN purchases AS p ON p.id = t.purchase WHERE t.draw = ?1 AND t.number > ?2 "
-    "ORDER BY t.number LIMIT ?3";
+    "JOIN purchases AS p ON p.id = t.purchase WHERE t.draw = ?1 AND t.number BETWEEN ?2 AND ?3 "
+    "ORDER BY t.number";
 
 TicketRow read_ticket(const store::Query& row) {
   return {row.integer(0), row.text(1), row.text(2), row.integer(3), row.text(4)};
@@ -209,9 +209,8 @@ DrawResultView DrawResults::read(const Draw& draw) {
   return view;
 }
 
-TicketRows DrawResults::tickets(std::string_view draw, std::int64_t after, std::int64_t limit) {
-  store::Query query =
-      database_.query(kTickets, draw, after, std::clamp<std::int64_t>(limit, 1, kTicketRowsMax));
+TicketRows tickets_in(store::Database& books, std::string_view draw, std::int64_t first, std::int64_t last) {
+  store::Query query = books.query(kTickets, draw, first, last);
   TicketRows found;
   while (query.step()) {
     found.rows.push_back(read_ticket(query));
@@ -220,8 +219,7 @@ TicketRows DrawResults::tickets(std::string_view draw, std::int64_t after, std::
 }
 
 DrawResults::Manifest DrawResults::manifest_of(std::string_view draw) {
-  constexpr std::int64_t kAll = -1;
-  store::Query query = database_.query(kTickets, draw, std::int64_t{0}, kAll);
+  store::Query query = database_.query(kTickets, draw, std::int64_t{1}, INT64_MAX);
   Manifest manifest;
   MerkleTree tree;
   while (query.step()) {

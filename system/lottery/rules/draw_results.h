@@ -27,6 +27,9 @@
 
 namespace lottery {
 
+// The tickets of a draw with the numbers from `first` to `last`.
+TicketRows tickets_in(store::Database& books, std::string_view draw, std::int64_t first, std::int64_t last);
+
 class DrawResults {
  public:
   DrawResults(store::Database& database, Books& books, Draws& draws, Outbox& outbox, Locks& locks,
@@ -45,8 +48,6 @@ class DrawResults {
 
   // Seed, beacon and numbers only once they are PUBLISHED.
   std::optional<DrawResultView> find(std::string_view draw);
-  // Tickets of a draw with greater numbers than `after`; `limit` is clamped to 1..1000.
-  TicketRows tickets(std::string_view draw, std::int64_t after, std::int64_t limit);
 
  private:
   struct Manifest {

@@ -27,6 +27,14 @@ std::string_view name_of(DrawState state) {
   return kStateNames.at(static_cast<std::size_t>(state));
 }
 
+void Draws::begin() {
+  constexpr std::size_t kTermsKept = 256;
+  known_.clear();
+  if (terms_.size() > kTermsKept) {
+    terms_.clear();
+  }
+}
+
 std::optional<Draw> Draws::find(std::string_view id) {
   if (const auto found = known_.find(id); found != known_.end()) {
     return found->second;
@@ -124,8 +132,9 @@ std::int64_t Draws::sold(std::string_view id) {
 std::string Draws::next_step(std::int64_t now_us) {
   constexpr std::int64_t kTurn_us = 1'000'000;
   store::Query query = database_.query(
-      "SELECT id FROM draws WHERE game <> '' AND (state = 'CLOSED' OR state = 'DRAWN' OR "
-      "(state = 'SEALED' AND numbers_at_us <= ?1)) ORDER BY closes_at_us, id",
+      "SELECT id FROM draws INDEXED BY draws_stepping "
+      "WHERE (state = 'CLOSED' OR state = 'SEALED' OR state = 'DRAWN') AND game <> '' "
+      "AND (state <> 'SEALED' OR numbers_at_us <= ?1) ORDER BY closes_at_us, id",
       now_us);
   std::vector<std::string> ids;
   while (query.step()) {

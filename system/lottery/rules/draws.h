@@ -50,7 +50,7 @@ class Draws {
 
   // Call this at the start of each entry. Within an entry each draw is read once.
   // REQUIRES: nothing else changes the draws.
-  void begin() { known_.clear(); }
+  void begin();
 
   std::optional<Draw> find(std::string_view id);
   void insert(const Draw& draw, const DrawTerms& terms);

@@ -2,7 +2,10 @@
 
 #include <xxhash.h>
 
+#include <algorithm>
 #include <string>
+
+#include "system/probe/probe.h"
 
 namespace lottery {
 namespace {
@@ -23,9 +26,21 @@ std::string full_key(std::string_view user, std::string_view key) {
   return full;
 }
 
+// Null when the row has another key.
+template <class Row>
+std::optional<IdempotencyRow> row_of_key(const Row& row, std::string_view full) {
+  if (full_key(row.text(1), row.text(2)) != full) {
+    return std::nullopt;
+  }
+  return IdempotencyRow{row.text(3), {{static_cast<int>(row.integer(4)), row.text(5)}, row.text(6), row.integer(7)}};
+}
+
+// SQLite stores these 47 bits in six bytes.
+std::int64_t short_hash(std::uint64_t hash) { return static_cast<std::int64_t>(hash >> 17); }
+
 }  // namespace
 
-Idempotency::Idempotency(store::Database& database) : database_(database), rows_(database) {
+Idempotency::Idempotency(store::Database& database, store::Archive& archive) : Shelf(database, archive, "replies"), rows_(database, moved()) {
   store::Query rest = database_.query(
       "SELECT number, user, key FROM idempotency WHERE number > ?1 ORDER BY number", rows_.last());
   while (rest.step()) {
@@ -34,26 +49,52 @@ Idempotency::Idempotency(store::Database& database) : database_(database), rows_
 }
 
 std::optional<IdempotencyRow> Idempotency::read(std::int64_t number, std::string_view full) {
-  store::Query query = database_.query(
-      "SELECT user, key, request_hash, status, body, purchase, attempt FROM idempotency "
-      "WHERE number = ?1",
-      number);
-  if (!query.step() || full_key(query.text(0), query.text(1)) != full) {
-    return std::nullopt;
+  store::Query query = database_.query("SELECT * FROM idempotency WHERE number = ?1", number);
+  if (query.step()) {
+    return row_of_key(query, full);
   }
-  IdempotencyRow row;
-  row.request_hash = query.text(2);
-  row.outcome.reply.status = static_cast<int>(query.integer(3));
-  row.outcome.reply.body = query.text(4);
-  row.outcome.purchase = query.text(5);
-  row.outcome.attempt = query.integer(6);
-  return row;
+  const std::vector<store::ArchivedRow> old = archived(number);
+  probe::hit_if<"archive.reply_read">(!old.empty());
+  return old.empty() ? std::nullopt : row_of_key(old.front(), full);
+}
+
+template <class Is>
+bool Idempotency::find_row(std::string_view full, const Is& is) {
+  const std::uint64_t hash = KeyRows::hash(full);
+  bool found = rows_.find(hash, is).has_value();
+  if (!found && moved() != 0) {
+    store::Query old = database_.query("SELECT number FROM archive_keys WHERE hash = ?1", short_hash(hash));
+    while (!found && old.step()) {
+      found = is(old.integer(0));
+    }
+  }
+  return found;
+}
+
+// A row that waits for its outcome stays in the books. Each key changes a page of its own in
+// archive_keys, which is what limits a block.
+std::int64_t Idempotency::take(std::int64_t last, store::PackedRows& rows) {
+  constexpr std::int64_t kRowsPerBlock = 96;
+  probe::hit<"archive.replies_moved">();
+  last = std::min(last, moved() + kRowsPerBlock);
+  for (store::Query row = database_.query("SELECT * FROM idempotency WHERE number > ?1 AND number <= ?2", moved(), last); row.step();) {
+    const std::int64_t number = row.integer(0);
+    const std::uint64_t hash = KeyRows::hash(full_key(row.view(1), row.view(2)));
+    database_.run("INSERT INTO archive_keys VALUES (?1, ?2)", short_hash(hash), number);
+    rows_.forget(hash, number);
+    if (row.integer(4) != 202) {
+      rows.add(number, "idempotency", row);
+    }
+  }
+  database_.run("DELETE FROM idempotency WHERE number > ?1 AND number <= ?2 AND status <> 202", moved(), last);
+  rows_.drop_stored(last);
+  return last;
 }
 
 std::optional<IdempotencyRow> Idempotency::find(std::string_view user, std::string_view key) {
   const std::string full = full_key(user, key);
   std::optional<IdempotencyRow> row;
-  rows_.find(KeyRows::hash(full), [&](std::int64_t number) {
+  find_row(full, [&](std::int64_t number) {
     row = read(number, full);
     return row.has_value();
   });
@@ -73,13 +114,13 @@ void Idempotency::store(std::string_view user, std::string_view key, std::string
 
 void Idempotency::complete(std::string_view user, std::string_view key, const Reply& reply) {
   // A row of another key, which only shares the hash, is not changed.
-  const auto completed = rows_.find(KeyRows::hash(full_key(user, key)), [&](std::int64_t number) {
+  const bool completed = find_row(full_key(user, key), [&](std::int64_t number) {
     return database_.run(
                "UPDATE idempotency SET status = ?4, body = ?5 "
                "WHERE number = ?1 AND user = ?2 AND key = ?3 AND status = 202",
                number, user, key, reply.status, reply.body) == 1;
   });
-  if (!completed.has_value()) {
+  if (!completed) {
     throw store::Error(SQLITE_CONSTRAINT, "key " + std::string(key) + " has its reply already");
   }
   decided_.push_back({std::string(user), std::string(key)});

@@ -1,7 +1,8 @@
 // One row per (user, key): the request it stood for and the reply it got. Rows are replicated state
-// like any other: written in the transaction of their effect, never removed, and they never expire.
+// like any other: written in the transaction of their effect, and they never expire.
 // A failed key stays failed. Rows are stored in the order of arrival, and a table in memory finds
-// them (key_hashes.h).
+// them (key_hashes.h). Old rows move to the archive, where their number is their place; the table
+// archive_keys finds those, so they take no memory.
 #pragma once
 
 #include <cstdint>
@@ -13,7 +14,7 @@
 #include "system/lottery/protocol/entry_codec.h"
 #include "system/lottery/protocol/messages.h"
 #include "system/lottery/rules/key_hashes.h"
-#include "system/store/database.h"
+#include "system/lottery/rules/shelf.h"
 
 namespace lottery {
 
@@ -35,10 +36,13 @@ struct RequestKey {
   auto operator<=>(const RequestKey&) const = default;
 };
 
-class Idempotency {
+class Idempotency final : public Shelf {
  public:
-  // Reads the hashes of all keys. Later, a row whose transaction was rolled back is not found.
-  explicit Idempotency(store::Database& database);
+  // Reads the hashes of recent keys. Later, a row whose transaction was rolled back is not found.
+  Idempotency(store::Database& database, store::Archive& archive);
+
+  // The last row stays, because the next one is numbered after it.
+  std::int64_t newest(std::int64_t) override { return rows_.last_stored() - 1; }
 
   std::optional<IdempotencyRow> find(std::string_view user, std::string_view key);
   void store(std::string_view user, std::string_view key, std::string_view request_hash,
@@ -51,8 +55,11 @@ class Idempotency {
 
  private:
   std::optional<IdempotencyRow> read(std::int64_t number, std::string_view full_key);
+  // Calls `is` with the number of each row that may have this key, until it returns true.
+  template <class Is>
+  bool find_row(std::string_view full_key, const Is& is);
+  std::int64_t take(std::int64_t last, store::PackedRows& rows) override;
 
-  store::Database& database_;
   KeyHashes rows_;
   std::vector<RequestKey> decided_;
 };

@@ -1,5 +1,6 @@
 #include "system/lottery/rules/key_hashes.h"
 
+#include <algorithm>
 #include <cstring>
 #include <string>
 #include <string_view>
@@ -14,11 +15,11 @@ constexpr std::int64_t kJoined = 64;
 
 }  // namespace
 
-KeyHashes::KeyHashes(store::Database& database) : database_(database) {
+KeyHashes::KeyHashes(store::Database& database, std::int64_t forgotten) : database_(database) {
   {
     store::Query last = database_.query("SELECT coalesce(max(last), 0) FROM key_hashes");
     last.step();
-    rows_.reserve(last.integer(0));
+    rows_.reserve(std::max<std::int64_t>(last.integer(0) - forgotten, 0));
   }
   std::vector<std::uint64_t> hashes;
   store::Query stored = database_.query("SELECT last, hashes FROM key_hashes ORDER BY last");
@@ -28,7 +29,8 @@ KeyHashes::KeyHashes(store::Database& database) : database_(database) {
     std::memcpy(hashes.data(), bytes.data(), hashes.size() * sizeof(std::uint64_t));
     const auto count = static_cast<std::int64_t>(hashes.size());
     last_ = stored.integer(0);
-    rows_.add(hashes, last_ - count + 1);
+    const std::int64_t kept = std::clamp<std::int64_t>(last_ - forgotten, 0, count);
+    rows_.add(std::span(hashes).last(static_cast<std::size_t>(kept)), last_ - kept + 1);
     if (count > kShort) {
       joined_ = last_;
     }
@@ -43,7 +45,7 @@ void KeyHashes::add(std::uint64_t hash, std::int64_t row) {
 
 // Books of version 8 have no hashes, and get all of them at once.
 void KeyHashes::store() {
-  std::int64_t stored = last_ - static_cast<std::int64_t>(new_.size());
+  std::int64_t stored = last_stored();
   auto next = new_.begin();
   for (; new_.end() - next >= kShort; next += kShort) {
     stored += kShort;
@@ -55,6 +57,10 @@ void KeyHashes::store() {
     }
   }
   new_.erase(new_.begin(), next);
+}
+
+void KeyHashes::drop_stored(std::int64_t last) {
+  database_.run("DELETE FROM key_hashes WHERE last <= ?1", std::min(last, joined_ - 1));
 }
 
 // The long row is written before the short ones go, because it would get their places.

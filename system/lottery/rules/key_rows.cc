@@ -36,6 +36,24 @@ void KeyRows::add(std::span<const std::uint64_t> hashes, std::int64_t first_row)
   }
 }
 
+// A search ends at the first free slot, so the slots behind the new gap are put again.
+void KeyRows::remove(std::uint64_t hash, std::int64_t row) {
+  Part& part = parts_[hash >> kPartShift];
+  if (part.used == 0) {
+    return;
+  }
+  bool removed = false;
+  for (std::size_t at = part.place(hash); part.slots[at].row != 0; at = part.after(at)) {
+    if (removed) {
+      part.put(std::exchange(part.slots[at], {}));
+    } else if (part.slots[at].row == row + 1) {
+      part.slots[at] = {};
+      --part.used;
+      removed = true;
+    }
+  }
+}
+
 void KeyRows::reserve(std::int64_t rows) {
   for (Part& part : parts_) {
     while (part.is_full(static_cast<std::size_t>(rows) / parts_.size())) {

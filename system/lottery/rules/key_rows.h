@@ -40,6 +40,7 @@ class KeyRows {
   void add(std::uint64_t hash, std::int64_t row);
   // The same for consecutive rows, faster.
   void add(std::span<const std::uint64_t> hashes, std::int64_t first_row);
+  void remove(std::uint64_t hash, std::int64_t row);
   // Makes room for so many rows in all, of which there are none yet.
   void reserve(std::int64_t rows);
 

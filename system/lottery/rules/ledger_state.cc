@@ -21,13 +21,14 @@ store::Database& with_schema(store::Database& database) {
 
 }  // namespace
 
-LedgerState::LedgerState(store::Database& database)
+LedgerState::LedgerState(store::Database& database, std::int64_t kept_us)
     : database_(with_schema(database)),
+      archive_(database),
       books_(database),
       draws_(database),
       purchases_(database),
-      keys_(database),
-      outbox_(database),
+      keys_(database, archive_),
+      outbox_(database, archive_),
       jobs_(database),
       locks_(database),
       sessions_(database),
@@ -38,7 +39,9 @@ LedgerState::LedgerState(store::Database& database)
       draw_rules_(books_, draws_, stock_),
       draw_results_(database, books_, draws_, outbox_, locks_, prizes_),
       saga_(books_, draws_, purchases_, outbox_, stock_, sale_),
-      bank_lane_(database, books_, purchases_, keys_, outbox_, sale_, payouts_) {
+      bank_lane_(database, books_, purchases_, keys_, outbox_, sale_, payouts_),
+      old_purchases_(database, archive_, draws_, purchases_),
+      retirement_(database, {&old_purchases_, &keys_, &outbox_}, database.file().path == ":memory:" ? INT64_MAX : kept_us) {
   durable_index_ = applied_index_ = read_meta(database, "applied_index");
   durable_now_us_ = last_now_us_ = read_meta(database, "last_now_us");
 }
@@ -79,10 +82,15 @@ std::vector<Reply> LedgerState::carry_out(const Entry& entry) {
   books_.begin();
   draws_.begin();
   keys_.begin();
+  retirement_.mark(entry.index, last_now_us_, now_us);
+  if (!only_looks_) {
+    retirement_.move_some(entry.index, now_us);
+  }
   std::vector<Reply> replies;
   replies.reserve(entry.commands.size());
   LogPoint at{entry.index, 0, now_us};
   for (const Command& command : entry.commands) {
+    old_purchases_.bring_back_for(command);
     replies.push_back(run(command, at));
     ++at.position;
   }
@@ -98,6 +106,7 @@ std::vector<Reply> LedgerState::carry_out(const Entry& entry) {
 
 void LedgerState::commit() {
   if (open_) {
+    archive_.sync();
     open_->commit();
     open_.reset();
     durable_index_ = applied_index_;
@@ -166,7 +175,10 @@ bool LedgerState::is_open(std::string_view user, std::string_view key) {
 }
 
 std::optional<PurchaseView> LedgerState::purchase(std::string_view id) {
-  const std::optional<Purchase> found = purchases_.find(id);
+  std::optional<Purchase> found = purchases_.find(id);
+  if (store::Database* old = found ? nullptr : old_purchases_.look_at(id)) {
+    found = PurchaseTable(*old).find(id);
+  }
   if (!found.has_value()) {
     return std::nullopt;
   }
@@ -186,7 +198,11 @@ std::optional<DrawResultView> LedgerState::draw_result(std::string_view id) {
 }
 
 TicketRows LedgerState::tickets(std::string_view draw, std::int64_t after, std::int64_t limit) {
-  return draw_results_.tickets(draw, after, limit);
+  const std::int64_t first = std::clamp<std::int64_t>(after, 0, INT64_MAX / 2) + 1;
+  const std::int64_t last = first + std::clamp<std::int64_t>(limit, 1, kTicketRowsMax) - 1;
+  TicketRows found = tickets_in(database_, draw, first, last);
+  old_purchases_.add_tickets(draw, first, last, found);
+  return found;
 }
 
 std::optional<WinsTask> LedgerState::wins_task(std::string_view draw) {
@@ -229,10 +245,16 @@ std::int64_t LedgerState::outbox_acknowledged(std::string_view consumer) {
   return outbox_.acknowledged(consumer);
 }
 
-std::optional<JobView> LedgerState::job(std::string_view id) { return jobs_.find(id); }
+std::optional<JobView> LedgerState::job(std::string_view id) {
+  const std::optional<JobView> found = jobs_.find(id);
+  store::Database* const old = found ? nullptr : old_purchases_.look_at(id);
+  return old != nullptr ? Jobs(*old).find(id) : found;
+}
 
 std::optional<std::string> LedgerState::receipt(std::string_view purchase) {
-  return jobs_.receipt(purchase);
+  const std::optional<std::string> found = jobs_.receipt(purchase);
+  store::Database* const old = found ? nullptr : old_purchases_.look_at(purchase);
+  return old != nullptr ? Jobs(*old).receipt(purchase) : found;
 }
 
 bool LedgerState::jobs_due(std::int64_t now_us) { return jobs_.due(now_us); }

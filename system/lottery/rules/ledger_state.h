@@ -2,7 +2,7 @@
 // SQLite database. apply() is deterministic and is the only way to change it; the transaction that
 // has an entry's effects has its applied_index, too.
 //
-// Limits: nothing is ever pruned. The rules as a specification: README.md.
+// What is over moves to files beside the database (retirement.h). The rules as a specification: README.md.
 #pragma once
 
 #include <optional>
@@ -17,10 +17,12 @@
 #include "system/lottery/rules/idempotency.h"
 #include "system/lottery/rules/jobs.h"
 #include "system/lottery/rules/locks.h"
+#include "system/lottery/rules/old_purchases.h"
 #include "system/lottery/rules/outbox.h"
 #include "system/lottery/rules/payouts.h"
 #include "system/lottery/rules/prizes.h"
 #include "system/lottery/rules/purchase_table.h"
+#include "system/lottery/rules/retirement.h"
 #include "system/lottery/rules/saga.h"
 #include "system/lottery/rules/sale.h"
 #include "system/lottery/rules/sessions.h"
@@ -40,7 +42,8 @@ class LedgerState {
  public:
   // Opens or creates the schema. Ownership: the database outlives this.
   // Errors everywhere: store::Error; the caller must then stop the process.
-  explicit LedgerState(store::Database& database);
+  // `kept_us`: how long what is over stays in the database. One in memory keeps everything.
+  explicit LedgerState(store::Database& database, std::int64_t kept_us = kKeptInBooks_us);
   LedgerState(const LedgerState&) = delete;
   LedgerState& operator=(const LedgerState&) = delete;
 
@@ -106,6 +109,7 @@ class LedgerState {
   Reply reply_in(const IdempotencyRow& row);
 
   store::Database& database_;
+  store::Archive archive_;
   Books books_;
   Draws draws_;
   PurchaseTable purchases_;
@@ -122,6 +126,8 @@ class LedgerState {
   DrawResults draw_results_;
   Saga saga_;
   BankLane bank_lane_;
+  OldPurchases old_purchases_;
+  Retirement retirement_;
   std::optional<store::Transaction> open_;  // has the entries after durable_index_
   bool only_looks_ = false;
   std::int64_t durable_index_ = 0;

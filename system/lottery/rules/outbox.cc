@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "system/lottery/protocol/refusals.h"
+#include "system/probe/probe.h"
 
 namespace lottery {
 
@@ -34,15 +35,39 @@ OutboxRows Outbox::after(std::int64_t sequence, std::int64_t limit) {
   if (sequence < 0 || sequence >= found.last) {
     return found;
   }
-  store::Query query = database_.query(
-      "SELECT sequence, topic, kind, payload, place FROM outbox WHERE sequence > ?1 "
-      "ORDER BY sequence LIMIT ?2",
-      sequence, std::clamp<std::int64_t>(limit, 1, kOutboxRowsMax));
-  while (query.step()) {
-    found.rows.push_back(
-        {query.integer(0), query.text(1), query.text(2), query.text(3), query.integer(4)});
+  const std::int64_t last =
+      std::min(found.last, sequence + std::clamp<std::int64_t>(limit, 1, kOutboxRowsMax));
+  while (sequence < last) {
+    found.rows.push_back(read(++sequence).first);
   }
   return found;
+}
+
+std::pair<OutboxRow, std::int64_t> Outbox::read(std::int64_t sequence) {
+  const auto of = [sequence](const auto& row) {
+    return std::pair(OutboxRow{sequence, row.text(1), row.text(2), row.text(3), row.integer(4)},
+                     row.integer(5));
+  };
+  if (const std::vector<store::ArchivedRow> old = archived(sequence); !old.empty()) {
+    return of(old.front());
+  }
+  store::Query query = database_.query("SELECT * FROM outbox WHERE sequence = ?1", sequence);
+  if (!query.step()) {
+    throw store::Error(SQLITE_CORRUPT, "notification " + std::to_string(sequence) + " is missing");
+  }
+  return of(query);
+}
+
+// A user's history has a row here and a row there, and each costs the whole block.
+std::int64_t Outbox::take(std::int64_t last, store::PackedRows& rows) {
+  constexpr std::int64_t kRowsPerBlock = 128;
+  probe::hit<"archive.notices_moved">();
+  last = std::min(last, moved() + kRowsPerBlock);
+  for (store::Query row = database_.query("SELECT * FROM outbox WHERE sequence <= ?1", last); row.step();) {
+    rows.add(row.integer(0), "outbox", row);
+  }
+  database_.run("DELETE FROM outbox WHERE sequence <= ?1", last);
+  return last;
 }
 
 OutboxRows Outbox::of_topic(std::string_view topic, std::int64_t place) {
@@ -54,16 +79,14 @@ OutboxRows Outbox::of_topic(std::string_view topic, std::int64_t place) {
     first = last.place - kOutboxRowsMax;
   }
   for (std::int64_t sequence = last.sequence, at = last.place; at > first; --at) {
-    store::Query query =
-        database_.query("SELECT kind, payload, before FROM outbox WHERE sequence = ?1", sequence);
-    if (!query.step()) {
-      throw store::Error(SQLITE_CORRUPT,
-                         "notification " + std::to_string(sequence) + " is missing");
+    if (at > first + kOutboxRowsMax && sequence <= moved() && topic.starts_with("user:")) {
+      return of_topic(topic, last.place - kOutboxRowsMax);  // each step would cost a block
     }
+    auto [row, before] = read(sequence);
     if (at <= first + kOutboxRowsMax) {
-      found.rows.push_back({sequence, std::string(topic), query.text(0), query.text(1), at});
+      found.rows.push_back(std::move(row));
     }
-    sequence = query.integer(2);
+    sequence = before;
   }
   std::ranges::reverse(found.rows);
   return found;

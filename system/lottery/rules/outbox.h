@@ -7,20 +7,24 @@
 // So the latest rows of a topic are found without an index, which would cost a page write for each
 // row.
 //
-// Limits: rows are never removed.
+// Old rows move to the archive, where their sequence is their place.
 #pragma once
 
 #include <cstdint>
 #include <string_view>
+#include <utility>
 
 #include "system/lottery/protocol/messages.h"
-#include "system/store/database.h"
+#include "system/lottery/rules/shelf.h"
 
 namespace lottery {
 
-class Outbox {
+class Outbox final : public Shelf {
  public:
-  explicit Outbox(store::Database& database) : database_(database) {}
+  Outbox(store::Database& database, store::Archive& archive) : Shelf(database, archive, "notices") {}
+
+  // The last row stays, because the next one is numbered after it.
+  std::int64_t newest(std::int64_t) override { return last_sequence() - 1; }
 
   void append(std::string_view topic, std::string_view kind, std::string_view payload);
   Reply run(const AckOutbox& command);
@@ -29,7 +33,7 @@ class Outbox {
   // `sequence`: none.
   OutboxRows after(std::int64_t sequence, std::int64_t limit);
   // The rows of the topic after `place`, oldest first, at most kOutboxRowsMax. Whoever has missed
-  // more than kOutboxReach rows gets the latest ones.
+  // more than kOutboxReach rows gets the latest ones, and so does a user who has missed more than kOutboxRowsMax of the archive.
   OutboxRows of_topic(std::string_view topic, std::int64_t place);
   std::int64_t acknowledged(std::string_view consumer);  // 0: nothing yet
 
@@ -41,8 +45,9 @@ class Outbox {
   };
   Last last_of(std::string_view topic);
   std::int64_t last_sequence();
-
-  store::Database& database_;
+  // The row, wherever it is, and the sequence of the row of its topic before it.
+  std::pair<OutboxRow, std::int64_t> read(std::int64_t sequence);
+  std::int64_t take(std::int64_t last, store::PackedRows& rows) override;
 };
 
 }  // namespace lottery

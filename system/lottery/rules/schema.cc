@@ -2,10 +2,12 @@
 
 #include <string>
 
+#include "system/store/archive.h"
+
 namespace lottery {
 namespace {
 
-constexpr std::int64_t kSchemaVersion = 9;
+constexpr std::int64_t kSchemaVersion = 10;
 
 // `purchases`: how many there are in each state (PurchaseTable::counts).
 constexpr const char* kMeta = R"sql(
@@ -33,7 +35,7 @@ constexpr const char* kUsedUpJobs =
 // Most tables are b-trees of their primary key. Tables with long texts, such as the replies in
 // idempotency, are b-trees of a row number, because long texts would spill out of the small cells
 // of a keyed b-tree (231 bytes on 1 KiB pages). The row number of idempotency is the order of
-// arrival, as no row is ever deleted. (user, key) has no index there (key_rows.h gives the reason),
+// arrival, as the newest row is never deleted. (user, key) has no index there (key_rows.h gives the reason),
 // so the schema does not keep it unique.
 //
 // No CHECK enforces the limits of accounts; only Books does. The partial indexes hold only live
@@ -222,7 +224,36 @@ CREATE TABLE payouts(
 CREATE INDEX payouts_calling ON payouts(call_due_us, entry, position) WHERE state = 'PAYING';
 
 INSERT INTO meta VALUES (1, 0, 0, 0, '');
-PRAGMA user_version = 9;
+)sql";
+
+// What version 10 has more than version 9, beside the tables of store::Archive.
+//
+// archive_marks: at `at_us` the shelf had the places up to `last` (retirement.h).
+// archive_shelves: the places up to `last` have been looked at, and most of them have moved.
+// archive_keys: the rows of idempotency that key_hashes.h has forgotten, by the hash of the key.
+// archive_tickets: the block of this place has tickets of the draw from `first` to `last`.
+constexpr const char* kArchiveTables = R"sql(
+CREATE TABLE archive_marks(
+  shelf TEXT NOT NULL,
+  last INTEGER NOT NULL,
+  at_us INTEGER NOT NULL,
+  PRIMARY KEY(shelf, last)) WITHOUT ROWID;
+CREATE TABLE archive_shelves(
+  shelf TEXT PRIMARY KEY,
+  last INTEGER NOT NULL) WITHOUT ROWID;
+CREATE TABLE archive_keys(
+  hash INTEGER NOT NULL,
+  number INTEGER NOT NULL,
+  PRIMARY KEY(hash, number)) WITHOUT ROWID;
+CREATE TABLE archive_tickets(
+  draw TEXT NOT NULL,
+  last INTEGER NOT NULL,
+  first INTEGER NOT NULL,
+  place INTEGER NOT NULL,
+  PRIMARY KEY(draw, last)) WITHOUT ROWID;
+CREATE INDEX draws_stepping ON draws(closes_at_us, id)
+  WHERE state = 'CLOSED' OR state = 'SEALED' OR state = 'DRAWN';
+PRAGMA user_version = 10;
 )sql";
 
 std::int64_t version_of(store::Database& database) {
@@ -247,11 +278,21 @@ void migrate_from_8(store::Database& database) {
   transaction.commit();
 }
 
+void migrate_from_9(store::Database& database) {
+  store::Transaction transaction(database);
+  database.execute(store::Archive::kTables);
+  database.execute(kArchiveTables);
+  transaction.commit();
+}
+
 }  // namespace
 
 void create_schema(store::Database& database) {
   if (version_of(database) == 8) {
     migrate_from_8(database);
+  }
+  if (version_of(database) == 9) {
+    migrate_from_9(database);
   }
   const std::int64_t version = version_of(database);
   if (version == 0) {
@@ -260,6 +301,8 @@ void create_schema(store::Database& database) {
       sql += kKeyHashes;
       sql += kTables;
       sql += kUsedUpJobs;
+      sql += store::Archive::kTables;
+      sql += kArchiveTables;
       return store::Database::prepare_content(sql);
     }();
     database.begin_with(new_books);

@@ -9,7 +9,7 @@
 
 namespace lottery {
 
-// Creates the tables of an empty database, and brings those of version 8 to the present one.
+// Creates the tables of an empty database, and brings those of versions 8 and 9 to the present one.
 // Errors: store::Error, also when the file holds another version.
 void create_schema(store::Database& database);
 

@@ -89,7 +89,8 @@ TEST_F(OutboxTest, EachTopicIsCountedAndReadByItself) {
 
 // Whoever is too far behind gets the latest rows, and sees that the place before them is missing.
 TEST_F(OutboxTest, ATopicIsReadInPages) {
-  Outbox outbox(ledger.database);
+  store::Archive archive(ledger.database);
+  Outbox outbox(ledger.database, archive);
   for (std::int64_t i = 0; i <= kOutboxReach; ++i) {
     outbox.append("t", "k", "");
   }

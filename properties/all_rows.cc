@@ -1,0 +1,27 @@
+#include "properties/all_rows.h"
+
+#include "system/store/archive.h"
+
+namespace properties {
+
+std::unique_ptr<store::Database> all_rows_of(store::Database& books) {
+  auto all = std::make_unique<store::Database>(env::DatabaseFile{":memory:", ""});
+  store::Transaction transaction(*all);
+  store::Query tables =
+      books.query("SELECT name, sql FROM sqlite_schema WHERE type = 'table' ORDER BY name");
+  while (tables.step()) {
+    const std::string table = tables.text(0);
+    all->execute(tables.text(1).c_str());
+    if (table.starts_with("archive_") || table == "key_hashes") {
+      continue;
+    }
+    for (store::Query row = books.query("SELECT * FROM " + table); row.step();) {
+      store::ArchivedRow{table, row.texts()}.insert_into(*all);
+    }
+  }
+  store::Archive(books).copy_to(*all);
+  transaction.commit();
+  return all;
+}
+
+}  // namespace properties

@@ -1,0 +1,28 @@
+#include "system/lottery/rules/shelf.h"
+
+namespace lottery {
+
+Shelf::Shelf(store::Database& database, store::Archive& archive, std::string_view name)
+    : database_(database), archive_(archive), name_(name) {
+  store::Query row = database.query("SELECT last FROM archive_shelves WHERE shelf = ?1", name);
+  moved_ = row.step() ? row.integer(0) : 0;
+}
+
+bool Shelf::move(std::int64_t last, std::string_view month) {
+  store::PackedRows rows;
+  const std::int64_t reached = moved_ < last ? take(last, rows) : moved_;
+  if (!rows.bytes().empty()) {
+    archive_.add(name_, reached, rows, month);
+  }
+  if (reached != moved_) {
+    moved_ = reached;
+    database_.run("REPLACE INTO archive_shelves VALUES (?1, ?2)", name_, moved_);
+  }
+  return moved_ >= last;
+}
+
+std::vector<store::ArchivedRow> Shelf::archived(std::int64_t place) {
+  return place <= moved_ ? archive_.at(name_, place) : std::vector<store::ArchivedRow>();
+}
+
+}  // namespace lottery
