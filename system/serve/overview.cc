@@ -107,7 +107,14 @@ env::awaitable<Overview> look_around(env::Env* env, const std::vector<lottery::S
   if (const std::optional<std::string> body = co_await std::move(counting)) {
     overview.purchases = rpc::decode<lottery::StateCounts>(*body);
   }
-  const std::int64_t next = lottery::next_draw(*calendar, env::to_unix_us(env->wall_now()));
+  std::int64_t next = lottery::next_draw(*calendar, env::to_unix_us(env->wall_now()));
+  for (;; ++next) {  // past those that have closed before their time
+    auto asking = ask(env, best, "draw", lottery::draw_id(*calendar, next));
+    const std::optional<std::string> body = co_await std::move(asking);
+    if (!body || rpc::decode<lottery::DrawView>(*body).state == "OPEN") {
+      break;
+    }
+  }
   for (std::int64_t number = next + 1; number >= next - kLatest; --number) {
     auto asking = ask(env, best, "draw", lottery::draw_id(*calendar, number));
     if (const std::optional<std::string> body = co_await std::move(asking)) {

@@ -20,7 +20,7 @@ namespace {
 
 constexpr std::int64_t kSecretsFormat = 1;
 constexpr std::int64_t kSecondInUs = 1'000'000;
-constexpr std::int64_t kBeaconRounds = 3'000'000;  // almost a year of ten seconds each
+constexpr std::int64_t kBeaconRounds = 100'000;  // of its first chain, which each start computes
 
 void write_file(const std::string& path, const std::string& text) {
   const int file = ::open(path.c_str(), O_WRONLY | O_CREAT | O_TRUNC | O_CLOEXEC, 0600);

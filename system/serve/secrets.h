@@ -21,7 +21,7 @@ struct Secrets {
   std::string site;             // signs cookies
   std::string seeds;            // of the operator: the seeds of the draws follow from it
   std::string beacon;           // of the beacon that comes with the program
-  std::int64_t last_round = 0;  // of that beacon
+  std::int64_t last_round = 0;  // of that beacon's first chain
   std::int64_t draw_every_s = 0;
 };
 BOOST_DESCRIBE_STRUCT(Secrets, (), (format, servers, site, seeds, beacon, last_round, draw_every_s))

@@ -71,25 +71,38 @@ env::awaitable<rpc::HttpResponse> Auditor::handle(rpc::HttpRequest request) {
   if (found->status != 200 || rpc::decode<DrawResultView>(found->body).state == "OPEN") {
     co_return no_manifest(404, "not_closed");
   }
-  if (!co_await read_tickets(draw, found->index, request.deadline)) {
+  const std::shared_ptr<Manifest> manifest = manifest_of(draw);
+  if (!co_await read_tickets(draw, found->index, request.deadline, manifest.get())) {
     co_return no_manifest(503, "not_read_yet");
   }
-  const ManifestView view = manifests_[draw].figures();
+  const ManifestView view = manifest->figures();
   co_return rpc::json_response(200, rpc::encode(view));
 }
 
+std::shared_ptr<Manifest> Auditor::manifest_of(const std::string& draw) {
+  constexpr std::size_t kKept = 16;
+  for (const auto& [id, manifest] : manifests_) {
+    if (id == draw) {
+      return manifest;
+    }
+  }
+  if (manifests_.size() == kKept) {
+    manifests_.pop_front();
+  }
+  return manifests_.emplace_back(draw, std::make_shared<Manifest>()).second;
+}
+
 env::awaitable<bool> Auditor::read_tickets(std::string draw, std::int64_t index,
-                                           env::Instant deadline) {
+                                           env::Instant deadline, Manifest* manifest) {
   while (env_.now() < deadline) {
-    const std::int64_t after = manifests_[draw].last();
+    const std::int64_t after = manifest->last();
     const env::Result<TicketRows> page = co_await ledger_.tickets(draw, after, index);
     if (!page) {
       co_return false;
     }
-    Manifest& manifest = manifests_[draw];
     for (const TicketRow& ticket : page->rows) {
-      if (ticket.number > manifest.last()) {  // another request may have read it meanwhile
-        manifest.add(ticket);
+      if (ticket.number > manifest->last()) {  // another request may have read it meanwhile
+        manifest->add(ticket);
       }
     }
     if (static_cast<std::int64_t>(page->rows.size()) < kTicketRowsMax) {

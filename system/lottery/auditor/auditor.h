@@ -8,7 +8,7 @@
 #pragma once
 
 #include <cstdint>
-#include <map>
+#include <deque>
 #include <memory>
 #include <string>
 
@@ -39,7 +39,8 @@ class Auditor {
  private:
   env::awaitable<rpc::HttpResponse> handle(rpc::HttpRequest request);
   // False: the tickets could not be read to the end.
-  env::awaitable<bool> read_tickets(std::string draw, std::int64_t index, env::Instant deadline);
+  env::awaitable<bool> read_tickets(std::string draw, std::int64_t index, env::Instant deadline, Manifest* manifest);
+  std::shared_ptr<Manifest> manifest_of(const std::string& draw);
   env::awaitable<void> follow();
   env::awaitable<void> acknowledge();
   void keep(const std::vector<OutboxRow>& rows);
@@ -52,7 +53,8 @@ class Auditor {
   store::Database journal_;
   std::int64_t kept_ = 0;                      // sequence of the last row in the journal
   std::int64_t acknowledged_ = 0;              // as far as this process knows
-  std::map<std::string, Manifest> manifests_;  // by draw, as far as they were read
+  // Of the latest draws, as far as they were read.
+  std::deque<std::pair<std::string, std::shared_ptr<Manifest>>> manifests_;
   rpc::ServerPtr server_;
   env::TaskGroup rounds_;
   env::Condition ending_;

@@ -10,6 +10,7 @@ namespace lottery {
 namespace {
 
 constexpr env::Duration kAgain = std::chrono::milliseconds(200);
+constexpr env::Duration kLookAgain = std::chrono::seconds(5);
 constexpr env::Duration kBeaconTimeout = std::chrono::seconds(2);
 constexpr std::int64_t kOnSale = 2;  // draws at a time
 
@@ -35,38 +36,51 @@ env::awaitable<void> Opener::drain(env::Instant deadline) {
 
 env::awaitable<void> Opener::run() {
   for (;;) {
-    const std::int64_t now_us = env::to_unix_us(env_.wall_now());
-    const std::int64_t first = next_draw(options_.calendar, now_us);
-    const std::int64_t next = std::max(opened_ + 1, first);
-    env::Duration pause = kAgain;
-    if (next >= first + kOnSale) {
-      pause = std::chrono::microseconds(first * options_.calendar.every_us - now_us);
-    } else if (co_await open(next)) {
-      opened_ = next;
-      continue;
-    }
-    co_await env::sleep_for(env_, pause);
+    const std::int64_t first = next_draw(options_.calendar, env::to_unix_us(env_.wall_now()));
+    const bool on_sale = co_await keep_on_sale(first);
+    const std::chrono::microseconds left(first * options_.calendar.every_us - env::to_unix_us(env_.wall_now()));
+    const env::Duration pause = std::clamp<env::Duration>(left, env::Duration::zero(), kLookAgain);
+    co_await env::sleep_for(env_, on_sale ? pause : kAgain);
   }
+}
+
+env::awaitable<bool> Opener::keep_on_sale(std::int64_t first) {
+  for (std::int64_t number = first, on_sale = 0; on_sale < kOnSale; ++number) {
+    std::string id = draw_id(options_.calendar, number);
+    Freshness freshness{std::string(kLinear), 0};
+    const env::Result<LedgerReply> found = co_await ledger_.draw(std::move(id), std::move(freshness));
+    if (!found) {
+      co_return false;
+    }
+    if (found->status == 200) {
+      on_sale += rpc::decode<DrawView>(found->body).state == "OPEN" ? 1 : 0;
+    } else if (co_await open(number)) {
+      ++on_sale;
+    } else {
+      co_return false;
+    }
+  }
+  co_return true;
 }
 
 env::awaitable<bool> Opener::open(std::int64_t number) {
   const std::int64_t now_us = env::to_unix_us(env_.wall_now());
   const std::int64_t round = now_us / options_.calendar.beacon_period_us - 1;
+  OpenDraw opening = opening_of(options_.calendar, number, options_.seed_secret, round, "");
+  const env::Result<ClockView> log = co_await ledger_.log_time();
+  if (log && log->now_us >= opening.closes_at_us) {
+    co_return false;  // it would be closed at once, and could not be sold when the time is right
+  }
   rpc::HttpRequest request;
   request.method = "GET";
-  request.target = "/v1/rounds/" + std::to_string(round);
+  request.target = "/v1/rounds/" + std::to_string(round) + "?for=" + std::to_string(opening.beacon.round);
   std::string key;
   const traffic::HttpCaller::Outcome known =
       co_await beacon_.call(std::move(key), std::move(request), env_.now() + kBeaconTimeout, true);
   if (!known.response || known.response->status != 200) {
     co_return false;
   }
-  const BeaconValue value = rpc::decode<BeaconValue>(known.response->body);
-  OpenDraw opening =
-      opening_of(options_.calendar, number, options_.seed_secret, value.round, value.value);
-  if (opening.beacon.round > options_.last_round) {
-    co_return false;
-  }
+  opening.beacon.known_value = rpc::decode<BeaconValue>(known.response->body).value;
   Command command = std::move(opening);
   const env::Result<LedgerReply> reply = co_await ledger_.propose(std::move(command));
   co_return reply && (reply->status == 201 || reply->status == 409);

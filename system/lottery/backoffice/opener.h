@@ -1,5 +1,6 @@
 // Opens the draws of a calendar in time. A draw that exists already stays as it is, so the opener
-// remembers nothing, and several of them do no harm.
+// remembers nothing, and several of them do no harm. Draws that have closed too early, as they do
+// while a clock is ahead, are made up for by the next ones.
 #pragma once
 
 #include <memory>
@@ -17,7 +18,6 @@ struct OpenerOptions {
   env::Endpoint beacon;
   std::string seed_secret;  // of the operator
   Calendar calendar;
-  std::int64_t last_round = 0;  // of the beacon; no draw can wait for a later one
 };
 
 class Opener {
@@ -31,14 +31,14 @@ class Opener {
 
  private:
   env::awaitable<void> run();
-  // False: try again soon.
+  // Both return false to be tried again soon.
+  env::awaitable<bool> keep_on_sale(std::int64_t first);
   env::awaitable<bool> open(std::int64_t number);
 
   env::Env& env_;
   const OpenerOptions options_;
   LedgerClient ledger_;
   traffic::HttpCaller beacon_;
-  std::int64_t opened_ = 0;  // all draws up to this number exist
   env::TaskGroup work_;
 };
 

@@ -2,10 +2,15 @@
 // round is not published. Round r is published when r periods of Unix time have passed on the
 // beacon's own clock.
 //
+// The first chain of values ends with `last_round`; others of kRoundsPerChain follow it. With
+// `?for=<later round>` the value is that to which the later round's value will lead, also when that
+// round belongs to the next chain.
+//
 // The setting beacon.late_ms (env::Env::setting) delays every publication.
 #pragma once
 
 #include <cstdint>
+#include <map>
 #include <memory>
 #include <string>
 
@@ -15,10 +20,12 @@
 
 namespace lottery {
 
+inline constexpr std::int64_t kRoundsPerChain = 100'000;
+
 struct BeaconOptions {
   std::string secret;
   std::int64_t period_us = 30'000'000;
-  std::int64_t last_round = 0;
+  std::int64_t last_round = 0;  // of the first chain
 };
 
 class Beacon {
@@ -32,10 +39,11 @@ class Beacon {
 
  private:
   env::awaitable<rpc::HttpResponse> handle(rpc::HttpRequest request);
+  const BeaconChain& chain_of(std::int64_t round);
 
   env::Env& env_;
   const BeaconOptions options_;
-  const BeaconChain chain_;
+  std::map<std::int64_t, BeaconChain> chains_;  // that were asked for, by number
   rpc::ServerPtr server_;
 };
 

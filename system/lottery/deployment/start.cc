@@ -114,7 +114,7 @@ EdgeOptions edge_options(env::Env& env, const Deployment& deployment, const Site
 
 OpenerOptions opener_options(const Deployment& deployment) {
   return {ledger_members(deployment.sites), http_endpoints(deployment.sites, Role::beacon).front(),
-          deployment.seed_secret, deployment.calendar, deployment.beacon.last_round};
+          deployment.seed_secret, deployment.calendar};
 }
 
 template <class Service>

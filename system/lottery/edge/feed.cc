@@ -13,7 +13,8 @@ constexpr env::Duration kPause = std::chrono::milliseconds(200);  // when no rep
 constexpr env::Duration kPatience = std::chrono::seconds(3);
 constexpr std::string_view kDraws = "draw:";
 constexpr std::string_view kUsers = "user:";
-constexpr std::size_t kBlankMax = 1000;
+constexpr std::size_t kDrawsKept = 1000;
+constexpr env::Duration kUnused = std::chrono::minutes(1);
 
 Pushed pushed(std::string topic, std::int64_t offset, std::string kind, std::string body) {
   return {std::move(topic), std::string(kLedgerEpoch), offset, std::move(kind), std::move(body)};
@@ -42,7 +43,8 @@ std::optional<Feed::Result> Feed::result(const std::string& draw) {
     work_.spawn(begin_to_know(topic));
     return std::nullopt;
   }
-  const Draw& known = found->second;
+  Draw& known = found->second;
+  known.used = env_.now();
   if (known.result.view.draw.empty()) {
     return std::nullopt;
   }
@@ -105,7 +107,9 @@ env::awaitable<bool> Feed::take(OutboxRow row) {
     told_(pushed(std::move(row.topic), row.place, std::move(row.kind), std::move(row.payload)));
     co_return true;
   }
+  make_room();
   Draw& draw = draws_[row.topic];
+  draw.used = env_.now();
   const auto last = static_cast<std::int64_t>(draw.told.size());
   if (row.place == last + 1) {
     draw.known = true;
@@ -126,9 +130,9 @@ void Feed::add(Draw& draw, const OutboxRow& row) {
 }
 
 void Feed::make_room() {
-  if (draws_.size() > kBlankMax) {
-    std::erase_if(draws_, [](const auto& draw) {
-      return draw.second.told.empty() && draw.second.reading == nullptr;
+  if (draws_.size() > kDrawsKept) {
+    std::erase_if(draws_, [now = env_.now()](const auto& draw) {
+      return (draw.second.told.empty() || now - draw.second.used > kUnused) && draw.second.reading == nullptr;
     });
   }
 }
@@ -136,6 +140,7 @@ void Feed::make_room() {
 env::awaitable<bool> Feed::know(std::string topic) {
   make_room();
   Draw& draw = draws_[topic];
+  draw.used = env_.now();
   if (draw.known) {
     co_return true;
   }

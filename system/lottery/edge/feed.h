@@ -5,10 +5,9 @@
 // Draws are remembered with all their announcements, because everybody asks about them. What
 // concerns one user is read from the ledger when he has missed something.
 //
-// Limits: a draw is remembered for ever once something was announced about it, and an edge that
-// starts after its announcement number kOutboxReach never learns its result. The operator decides
-// how many draws and corrections there are. Of names about which nothing was announced, which
-// anybody may invent, kBlankMax are remembered.
+// Limits: an edge that starts after a draw's announcement number kOutboxReach never learns its
+// result. Beyond kDrawsKept draws it forgets those that nobody has asked about for a minute, and
+// names about which nothing was announced, which anybody may invent.
 #pragma once
 
 #include <functional>
@@ -58,6 +57,7 @@ class Feed {
     std::int64_t index = 0;    // of the log, when they were last read
     bool known = false;        // they have been read, or nothing was left out since the first
     env::WaiterPtr<bool> reading = nullptr;
+    env::Instant used;  // when it was last announced or asked about
   };
 
   void begin();

@@ -301,6 +301,10 @@ env::awaitable<env::Result<DueView>> LedgerClient::due(Where where) {
   return look<DueView>("due", {}, 0, 0, where);
 }
 
+env::awaitable<env::Result<ClockView>> LedgerClient::log_time(Where where) {
+  return look<ClockView>("log_time", {}, 0, 0, where);
+}
+
 env::awaitable<env::Result<OutboxRows>> LedgerClient::outbox(std::int64_t sequence, Where where) {
   return look<OutboxRows>("outbox", {}, sequence, 0, where);
 }

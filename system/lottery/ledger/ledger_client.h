@@ -76,10 +76,11 @@ class LedgerClient {
                                                   Where where = Where::current());
   env::awaitable<env::Result<WinsTask>> wins_task(std::string draw, std::int64_t index,
                                                   Where where = Where::current());
-  // The next four ask any replica, whose answer may be out of date.
+  // The next five ask any replica, whose answer may be out of date.
   env::awaitable<env::Result<LedgerReply>> lock(std::string resource,
                                                 Where where = Where::current());
   env::awaitable<env::Result<DueView>> due(Where where = Where::current());
+  env::awaitable<env::Result<ClockView>> log_time(Where where = Where::current());
   env::awaitable<env::Result<JobViews>> parked_jobs(Where where = Where::current());
   // The notifications after `sequence`, at most kOutboxRowsMax.
   env::awaitable<env::Result<OutboxRows>> outbox(std::int64_t sequence,

@@ -141,8 +141,8 @@ Reply LedgerNode::read_now(const LedgerQuery& query) {
   if (operation == "replica") {
     return {200, rpc::encode(own_view())};
   }
-  if (operation == "clock") {
-    const ClockView clock{env::to_unix_us(env_.wall_now())};
+  if (operation == "clock" || operation == "log_time") {
+    const ClockView clock{operation == "log_time" ? state.last_now_us() : env::to_unix_us(env_.wall_now())};
     return {200, rpc::encode(clock)};
   }
   if (operation == "states") {

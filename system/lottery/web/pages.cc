@@ -21,9 +21,22 @@ std::string in_words(std::int64_t every_us) {
 
 }  // namespace
 
+env::awaitable<std::int64_t> Website::next_on_sale(Visit* visit) {
+  const std::int64_t first = next_draw(options_.calendar, env::to_unix_us(env_.wall_now()));
+  for (std::int64_t next = first < closed_from_ ? first : std::max(first, closed_until_);; ++next) {
+    std::string target = "/v1/draws/" + draw_id(options_.calendar, next);
+    const Json draw = co_await look(visit, std::move(target));
+    if (!draw.is_object() || draw.at("state") == "OPEN") {
+      closed_from_ = first;
+      closed_until_ = next;
+      co_return next;
+    }
+  }
+}
+
 Website::Response Website::home(Visit* visit) {
   const Calendar& calendar = options_.calendar;
-  const std::int64_t next = next_draw(calendar, env::to_unix_us(env_.wall_now()));
+  const std::int64_t next = co_await next_on_sale(visit);
   Json view{{"page", "home"},
             {"every", in_words(calendar.every_us)},
             {"tiers", rpc::to_json(calendar.game.tiers)}};

@@ -238,9 +238,10 @@ Website::Response Website::api_call(Visit* visit) {
   }
   if (request.target == "/v1/calendar") {
     const Calendar& calendar = options_.calendar;
+    const std::int64_t next = co_await next_on_sale(visit);
     const rpc::Json view{{"name", calendar.name},
                          {"every_us", calendar.every_us},
-                         {"next", next_draw(calendar, env::to_unix_us(env_.wall_now()))}};
+                         {"next", next}};
     co_return rpc::json_response(200, view.dump());
   }
   Response asking =
@@ -287,7 +288,7 @@ Website::Response Website::get(Visit* visit) {
 
 // Whether the ledger answers, and has a draw on sale.
 Website::Response Website::ready(Visit* visit) {
-  const std::int64_t next = next_draw(options_.calendar, env::to_unix_us(env_.wall_now()));
+  const std::int64_t next = co_await next_on_sale(visit);
   std::string target = "/v1/draws/" + draw_id(options_.calendar, next) + "?level=linear";
   const Json draw = co_await look(visit, std::move(target));
   // By the ledger's time it may have closed already: that follows a clock that is ahead.

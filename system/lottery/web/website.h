@@ -65,6 +65,8 @@ class Website final : public Front {
                                         std::string body = {}, std::string key = {});
   // The body of the answer; null when it is not a 200.
   env::awaitable<rpc::Json> look(Visit* visit, std::string target);
+  // The number of the calendar's next draw, leaving out those that have closed before their time.
+  env::awaitable<std::int64_t> next_on_sale(Visit* visit);
 
   Response get(Visit* visit);
   Response post(Visit* visit);
@@ -99,6 +101,8 @@ class Website final : public Front {
   Attempts attempts_;
   Allowance requests_{3000, std::chrono::minutes(1)};
   Allowance sign_ins_{60, std::chrono::minutes(5)};  // each costs a tenth of a second
+  std::int64_t closed_from_ = 0;  // the draws from this number on are known to be closed,
+  std::int64_t closed_until_ = 0;  // up to the one before this
   script::Script views_;
 };
 

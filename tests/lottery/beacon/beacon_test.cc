@@ -39,7 +39,15 @@ TEST(Beacon, PublishesAValueWhenItsTimeHasComeAndNotBefore) {
   world.host("beacon").set("beacon.late_ms", 15'000);
   EXPECT_EQ(ask(std::to_string(now + 2)).status, 404);
   world.run_for(seconds(60));
-  EXPECT_EQ(ask(std::to_string(now + 4)).status, 404);  // the chain has ended
+  const auto value = [&](const std::string& round) {
+    return rpc::decode<BeaconValue>(ask(round).body).value;
+  };
+  const std::string last = std::to_string(now + 3);
+  const std::string next = std::to_string(now + 4);  // the first round of the second chain
+  EXPECT_EQ(value(last), BeaconChain("secret", now + 3).value(now + 3));
+  EXPECT_EQ(hex_of(sha256(bytes_of(digest_of_hex(value(next))))), value(last + "?for=" + next));
+  EXPECT_EQ(ask(std::to_string(now + 50) + "?for=" + std::to_string(now + 60)).status, 404);
+  EXPECT_EQ(ask("9223372036854775807").status, 404);
   EXPECT_EQ(ask("none").status, 404);
 }
 
