@@ -39,6 +39,9 @@ Core::Impl::Impl(Options options, Restored restored)
     probe::hit<"raft.log_shorter_than_the_state">();
     distrusted_up_to_ = std::max(distrusted_up_to_, restored.applied);
   }
+  if (lost_its_vote()) {
+    compared_ = commit_;
+  }
   restart_election_clock();
 }
 

@@ -49,7 +49,8 @@ void Core::Impl::on_heartbeat(const Message& message) {
     return;
   }
   follow(message.from);
-  commit_to(std::min(message.commit, log_.last_index()));
+  const Index sound = std::min(log_.last_index(), compared_.value_or(log_.last_index()));
+  commit_to(std::min(message.commit, sound));
   Message reply;
   reply.kind = MessageKind::heartbeat_reply;
   reply.to = message.from;
@@ -59,7 +60,7 @@ void Core::Impl::on_heartbeat(const Message& message) {
     // Tells the leader which entries are lost. If it has nothing new to send, no rejected append
     // would show it, and this node cannot vote until it has them back.
     reply.reject = true;
-    reply.hint_index = log_.last_index();
+    reply.hint_index = sound;
   }
   send(std::move(reply));
 }
@@ -125,6 +126,9 @@ void Core::Impl::regain_trust(Index matched) {
     probe::hit_if<"raft.loss_repaired_by_leader">(distrusted_up_to_ != 0);
     distrusted_up_to_ = 0;
     lost_end_.reset();
+    compared_.reset();
+  } else if (compared_) {
+    compared_ = std::max(*compared_, matched);
   }
 }
 
@@ -140,6 +144,9 @@ void Core::Impl::regain_vote(Term term, LogEnd end) {
   }
   distrusted_up_to_ = end.index;
   lost_end_ = end;
+  if (LogEnd{log_.last_term(), log_.last_index()} >= end) {
+    regain_trust(end.index);  // nobody has a better log, so there may be no leader without this node
+  }
 }
 
 }  // namespace raft

@@ -45,7 +45,7 @@ void Replica::Impl::drive() {
       log_.trust();
       const LogTrusted trusted{options_.id};
       env_.emit(trusted);
-      if (founders_.standing() == Standing::lost) {
+      if (founders_.has_forgotten()) {
         founders_.regained();
       }
     }

@@ -90,6 +90,13 @@ struct DiskWasLost {
 };
 BOOST_DESCRIBE_STRUCT(DiskWasLost, (), (node))
 
+// A node has started with a copy of a disk, and asks the others before it votes.
+struct DiskIsACopy {
+  static constexpr std::string_view kEventName = "raft.disk_is_a_copy";
+  std::uint64_t node = 0;
+};
+BOOST_DESCRIBE_STRUCT(DiskIsACopy, (), (node))
+
 // A node whose disk was lost votes again, in terms after `term`.
 struct VoteRegained {
   static constexpr std::string_view kEventName = "raft.vote_regained";

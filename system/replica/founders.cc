@@ -17,7 +17,7 @@ constexpr env::Duration kAnswer = std::chrono::seconds(2);
 constexpr env::Duration kPause = std::chrono::milliseconds(100);
 
 bool has_begun(const Founding& member) {
-  return member.standing == static_cast<std::uint64_t>(Standing::begun);
+  return member.standing == static_cast<std::uint64_t>(Standing::begun) || member.standing == static_cast<std::uint64_t>(Standing::copied);
 }
 
 // Null: no answer.
@@ -63,6 +63,12 @@ void Founders::open(const Found& found) {
     probe::hit<"replica.founders_forgotten">();
   }
   own_ = stored.value_or(Founding());
+  const bool was_copied = this->standing() == Standing::copied && found.has_log;
+  if (!found.is_new && !peers_.empty() && (was_copied || (found.is_copy && !found.lost_its_vote))) {
+    probe::hit<"replica.disk_is_a_copy">();
+    become(Standing::copied, std::move(own_.founders));
+    return;
+  }
   const bool founds = voters_.contains(self_) && !peers_.empty();
   Standing standing = Standing::begun;
   if (found.is_new && founds) {
@@ -166,10 +172,7 @@ std::optional<Founders::Promised> Founders::promised(const Answers& answers) con
   for (const std::uint64_t voter : *voters) {
     const auto answer = answers.find(voter);
     if (answer == answers.end()) {
-      if (voter != self_) {
-        return std::nullopt;
-      }
-      continue;
+      return std::nullopt;
     }
     whole += has_begun(answer->second) ? 1 : 0;
   }
@@ -177,8 +180,9 @@ std::optional<Founders::Promised> Founders::promised(const Answers& answers) con
   return whole + majority > voters->size() ? std::optional(most) : std::nullopt;
 }
 
-env::awaitable<Founders::Promised> Founders::remember() {
+env::awaitable<Founders::Promised> Founders::remember(Founding own) {
   Answers answers;
+  answers.emplace(self_, std::move(own));
   for (;;) {
     co_await ask_around(&answers);
     if (const std::optional<Promised> known = promised(answers)) {

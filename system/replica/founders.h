@@ -13,9 +13,13 @@
 // and the ends of their logs, it is known what he can have promised at most, and he votes in later
 // terms. This holds while fewer than a majority have lost their disks.
 //
+// A copy of a disk, the member's own or another's, may be out of date in the same ways, so its
+// member asks as well. But somebody has chosen to put it there, so its log counts among those that
+// are left: with copies, a service goes on that has lost most of its disks.
+//
 // Limits: members that were added later are not known by number. When the founder and all other
 // voters have lost their disks, they begin again; so does a service that began with one member, if
-// that has lost its disk while all others are away.
+// that has lost its disk, or got a copy of that time, while all others are away.
 #pragma once
 
 #include <boost/describe.hpp>
@@ -42,6 +46,7 @@ enum class Standing : std::uint8_t {
   waiting,  // it is new, and does not know yet whether the service is
   begun,    // it takes part
   lost,     // it is new, and the service is not
+  copied,  // it has a log, but perhaps not the one with which it took part last
 };
 
 // What a member remembers, and tells others who ask.
@@ -71,9 +76,11 @@ class Founders {
     bool has_log = false;
     bool is_new = false;
     bool lost_its_vote = false;
+    bool is_copy = false;
   };
   void open(const Found& found);
   Standing standing() const { return static_cast<Standing>(own_.standing); }
+  bool has_forgotten() const { return standing() == Standing::lost || standing() == Standing::copied; }
   // Completes when the member no longer waits.
   env::awaitable<void> settle();
   const Founding& told() const { return own_; }
@@ -83,8 +90,8 @@ class Founders {
     raft::Term term = 0;
     raft::Core::LogEnd log;
   };
-  // Completes when enough others have told it.
-  env::awaitable<Promised> remember();
+  // Completes when enough others have told it. `own`: what it tells them.
+  env::awaitable<Promised> remember(Founding own);
   // It takes part again like all others.
   void regained() { become(Standing::begun, std::move(own_.founders)); }
 

@@ -31,6 +31,8 @@ StoredLog read_log(const env::DatabaseFile& file) {
   return stored;
 }
 
+Head read_head(const env::DatabaseFile& file) { return Log(file).read().head; }
+
 Log::Log(const env::DatabaseFile& file, raft::Configuration initial)
     : path_(file),
       files_{LogFile(with_suffix(file, "-1")), LogFile(with_suffix(file, "-2"))},
@@ -41,7 +43,7 @@ Log::Log(const env::DatabaseFile& file, raft::Configuration initial)
 bool Log::begins_after(raft::Index applied) const {
   const std::optional<Head> head = head_in(second_copy_.text());
   const raft::Index mark =
-      head && applied != 0 ? head->mark.index : read_log(path_).head.mark.index;
+      head && applied != 0 ? head->mark.index : read_head(path_).mark.index;
   return mark > applied;
 }
 

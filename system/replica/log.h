@@ -56,6 +56,8 @@ struct StoredLog {
 // Reads a log and changes nothing in it, but creates files that are missing. Errors: store::Error,
 // SQLITE_IOERR_DATA when it is damaged.
 StoredLog read_log(const env::DatabaseFile& file);
+// The same for its head alone, which does not read the history.
+Head read_head(const env::DatabaseFile& file);
 
 class Log {
  public:
@@ -107,6 +109,7 @@ class Log {
 
  private:
   friend StoredLog read_log(const env::DatabaseFile& file);
+  friend Head read_head(const env::DatabaseFile& file);
   explicit Log(const env::DatabaseFile& file) : Log(file, {}) {}
 
   StoredLog read();

@@ -92,9 +92,10 @@ raft::Core Replica::Impl::recover() {
   }
   raft::Restored restored = log_.recover(machine_.applied_index());
   const bool is_new = restored.hard_state.term == 0 && restored.distrusted_up_to == 0;
-  founders_.open({log_.existed(), is_new, restored.distrusted_up_to == UINT64_MAX});
-  if (founders_.standing() == Standing::lost && restored.distrusted_up_to == 0) {
+  founders_.open({log_.existed(), is_new, restored.distrusted_up_to == UINT64_MAX, options_.is_copy});
+  if (founders_.has_forgotten() && restored.distrusted_up_to != UINT64_MAX) {
     log_.distrust_for_ever();
+    restored.hard_state = log_.head().hard_state;
     restored.distrusted_up_to = log_.head().distrusted_up_to;
   }
   if (founders_.standing() != Standing::waiting) {
@@ -155,7 +156,12 @@ env::awaitable<void> Replica::Impl::begin_when_founded() {
 
 // The disk says that the vote is lost until the log is whole again: see drive().
 env::awaitable<void> Replica::Impl::regain_vote() {
-  const Founders::Promised promised = co_await founders_.remember();
+  if (founders_.standing() == Standing::copied) {
+    const DiskIsACopy copy{options_.id};
+    env_.emit(copy);
+  }
+  Founding own = founding();
+  const Founders::Promised promised = co_await founders_.remember(std::move(own));
   core_.regain_vote(promised.term, promised.log);
   wake();
   const VoteRegained regained{options_.id, promised.term};
@@ -174,7 +180,7 @@ Founding Replica::Impl::founding() const {
 }
 
 void Replica::Impl::begin() {
-  if (founders_.standing() == Standing::lost) {
+  if (founders_.has_forgotten()) {
     env::spawn(env_, regain_vote());
   }
   if (core_.configuration().voters == std::vector{options_.id}) {

@@ -2,9 +2,11 @@
 
 #include <algorithm>
 #include <boost/asio/post.hpp>
+#include <map>
 #include <utility>
 
 #include "system/lottery/web/website.h"
+#include "system/serve/origin.h"
 
 namespace serve {
 namespace {
@@ -120,6 +122,7 @@ House::House(real::Loop& io, HouseOptions options)
   for (const lottery::Site* site : sites) {
     add_host(*site);
   }
+  find_copies();
   join_others();
   open_website();
   if (options_.operators) {
@@ -135,6 +138,15 @@ House::House(real::Loop& io, HouseOptions options)
   for (const auto& server : servers_) {
     if (failure().empty()) {  // else nothing more is stored: see DataFolder::require_log()
       server->service = lottery::start(server->env, deployment_, server->site);
+    }
+  }
+  for (const auto& server : servers_) {
+    if (failure().empty() && lives_on_its_disk(server->site.role)) {
+      try {
+        adopt(options_.folder, server->site.name, plan_.secrets);  // a ledger has noted a copy by now
+      } catch (const StartError& error) {
+        failed(server->site.name, error.what());
+      }
     }
   }
   for (const auto& thread : threads_) {
@@ -178,6 +190,22 @@ void House::require_log() const {
     if (site.role == lottery::Role::ledger) {
       folder_.require_log(site.name);
     }
+  }
+}
+
+void House::find_copies() {
+  std::map<lottery::Role, std::string> folders;
+  for (const auto& server : servers_) {
+    const lottery::Site& site = server->site;
+    if (lives_on_its_disk(site.role)) {
+      if (is_copy(options_.folder, site.name, plan_.secrets)) {
+        deployment_.copies.insert(site.name);
+      }
+      folders[site.role] = folder_.folder_of(site.name);
+    }
+  }
+  if (plan_.gates.empty()) {
+    require_same_age(folders.at(lottery::Role::ledger), folders.at(lottery::Role::bank));
   }
 }
 

@@ -63,6 +63,8 @@ class House {
   Running& add_host(const lottery::Site& site);
   // A lottery in one process, whose only ledger has lost its log, must not begin again.
   void require_log() const;
+  // Notes which folders are copies. Errors: StartError when they do not belong together.
+  void find_copies();
   // Makes this process part of a lottery with others.
   void join_others();
   void open_website();

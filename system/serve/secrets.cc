@@ -22,8 +22,9 @@ constexpr std::int64_t kSecretsFormat = 1;
 constexpr std::int64_t kSecondInUs = 1'000'000;
 constexpr std::int64_t kBeaconRounds = 100'000;  // of its first chain, which each start computes
 
-void write_file(const std::string& path, const std::string& text) {
+void write_file(const std::string& path, const TextOfFile& text_of) {
   const int file = ::open(path.c_str(), O_WRONLY | O_CREAT | O_TRUNC | O_CLOEXEC, 0600);
+  const std::string text = file >= 0 ? text_of(path) : "";
   const bool written =
       file >= 0 && ::write(file, text.data(), text.size()) == static_cast<ssize_t>(text.size()) &&
       ::fsync(file) == 0;
@@ -102,8 +103,12 @@ Secrets read_secrets(const std::string& file) {
 
 // Half a file would lock everybody out of his account.
 void write_secrets(const std::string& folder, const Secrets& secrets) {
-  const std::string file = folder + "/" + kSecretsFile;
-  write_file(file + ".part", rpc::encode(secrets) + "\n");
+  replace_file(folder, kSecretsFile, [&](const std::string&) { return rpc::encode(secrets) + "\n"; });
+}
+
+void replace_file(const std::string& folder, const std::string& name, const TextOfFile& text_of) {
+  const std::string file = folder + "/" + name;
+  write_file(file + ".part", text_of);
   std::filesystem::rename(file + ".part", file);
   if (!sync_folder(folder)) {
     throw StartError(folder + ": the folder cannot be written: " + std::strerror(errno));

@@ -3,6 +3,7 @@
 
 #include <boost/describe.hpp>
 #include <cstdint>
+#include <functional>
 #include <stdexcept>
 #include <string>
 
@@ -41,5 +42,10 @@ void write_secrets(const std::string& folder, const Secrets& secrets);
 
 // 64 hexadecimal digits that nobody can guess.
 std::string new_secret();
+
+// Durably, and never in part. `text_of` gets the path of the new file while that is still empty.
+// Errors: StartError.
+using TextOfFile = std::function<std::string(const std::string& path)>;
+void replace_file(const std::string& folder, const std::string& name, const TextOfFile& text_of);
 
 }  // namespace serve

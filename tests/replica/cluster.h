@@ -67,6 +67,7 @@ class Cluster {
   simnet::World world;
   Safety safety;
   History history;
+  std::set<std::uint64_t> copies;  // who is told at its next start that its disk is a copy
 
  private:
   env::Env& add(const std::string& name, std::uint64_t number);

@@ -32,7 +32,7 @@ const Module kModules[] = {
      {"system/env", "system/real", "system/rpc", "system/lottery/deployment", "system/lottery/web",
       "system/lottery/client", "system/lottery/protocol", "system/lottery/page",
       "system/lottery/backoffice/calendar.h", "system/lottery/provider/machines.h",
-      "system/script"},
+      "system/script", "system/store", "system/replica/log.h"},
      {"boost", "sodium.h"}},
     {"system/replica",
      {"system/env", "system/probe", "system/raft", "system/store", "system/rpc"},

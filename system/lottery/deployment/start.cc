@@ -91,6 +91,7 @@ struct Nothing {};
 LedgerOptions ledger_options(const Deployment& deployment, const Site& site) {
   LedgerOptions options = deployment.ledger;
   options.id = site.replica;
+  options.is_copy = deployment.copies.contains(site.name);
   options.members = ledger_members(deployment.sites);
   return options;
 }

@@ -3,6 +3,7 @@
 
 #include <functional>
 #include <memory>
+#include <set>
 #include <string>
 #include <vector>
 
@@ -34,6 +35,7 @@ struct Deployment {
   Calendar calendar = {};
   // Makes what an edge has between browsers and the API. May be empty.
   std::function<std::shared_ptr<Front>(env::Env& env)> front = {};
+  std::set<std::string> copies = {};  // the sites whose folders are copies
 };
 
 // Starts the service of the site. The returned object is the process's root; null when the process

@@ -38,6 +38,7 @@ struct LedgerOptions {
   env::Duration tick = std::chrono::milliseconds(100);
   std::size_t append_bytes_max = 64 * 1024;
   std::size_t appends_in_flight_max = 16;
+  bool is_copy = false;
   int checkpoint_pages = 2048;  // of the books, in one go: what is asked meanwhile waits so long
   std::int64_t kept_in_books_us = kKeptInBooks_us;  // then what is over moves to the archive
 };

@@ -1,0 +1,110 @@
+// Disks that are put back from copies: what was committed stays.
+#include <gtest/gtest.h>
+
+#include "tests/replica/cluster.h"
+
+namespace replica_test {
+namespace {
+
+class CopiesTest : public testing::TestWithParam<std::uint64_t> {
+ protected:
+  using Files = std::map<std::string, std::vector<std::byte>>;
+
+  CopiesTest() {
+    cluster.run_for(seconds(4));
+    EXPECT_TRUE(cluster.run_until([&] { return cluster.leader() != 0; }, seconds(20)));
+  }
+  ~CopiesTest() override {
+    EXPECT_EQ(cluster.safety.violations(), std::vector<std::string>());
+    EXPECT_TRUE(cluster.world.aborts().empty());
+  }
+
+  void stop(std::uint64_t id) { cluster.host(id).stop(simnet::StopKind::process); }
+  Files copy_of(std::uint64_t id) {
+    Files files;
+    for (const std::string& name : cluster.host(id).disk().files()) {
+      const auto bytes = cluster.host(id).disk().image(name)->live();
+      files[name].assign(bytes.begin(), bytes.end());
+    }
+    return files;
+  }
+  void start_with(std::uint64_t id, const Files& files) {
+    stop(id);
+    simnet::Host& host = cluster.host(id);
+    host.lose_disk();
+    host.disk().power_on();
+    for (const auto& [name, bytes] : files) {
+      simnet::DiskHandle file;
+      ASSERT_EQ(host.disk().open(name, simnet::OpenMode::create, file), simnet::DiskStatus::ok);
+      ASSERT_EQ(file.write(0, bytes), simnet::DiskStatus::ok);
+    }
+    cluster.safety.may_be_damaged(id);
+    cluster.copies.insert(id);
+    host.boot();
+  }
+  bool all_go_on() {
+    const std::uint64_t before = cluster.safety.committed();
+    const auto goes_on = [&](std::uint64_t id) {
+      const replica::Replica* const replica = cluster.replica(id);
+      return replica != nullptr && replica->core().may_vote() && replica->applied() > before;
+    };
+    return cluster.run_until([&] { return goes_on(1) && goes_on(2) && goes_on(3); }, seconds(30));
+  }
+
+  Cluster cluster{GetParam(), {}};
+};
+
+TEST_P(CopiesTest, AnOldCopyElectsNobodyWhoIsBehindAsWell) {
+  const Files old = copy_of(2);
+  stop(3);
+  const std::uint64_t before = cluster.safety.committed();
+  ASSERT_TRUE(cluster.run_until([&] { return cluster.safety.committed() > before + 5; }, seconds(20)));
+  stop(1);
+  start_with(2, old);
+  cluster.host(3).boot();
+  cluster.run_for(seconds(8));
+  EXPECT_EQ(cluster.leader(), 0u);
+  cluster.host(1).boot();
+  EXPECT_TRUE(all_go_on());
+}
+
+// The new leader remembers that the member has its entries, and would commit the copy's instead.
+TEST_P(CopiesTest, EntriesOfACopyThatWereReplacedSinceAreNotCommitted) {
+  const std::uint64_t leader = cluster.leader();
+  const std::uint64_t others[] = {leader % 3 + 1, (leader + 1) % 3 + 1};
+  for (const std::uint64_t other : others) {
+    stop(other);
+  }
+  cluster.run_for(seconds(1));
+  stop(leader);
+  const Files old = copy_of(leader);
+  for (const std::uint64_t other : others) {
+    cluster.host(other).boot();
+  }
+  cluster.run_for(seconds(5));
+  cluster.host(leader).boot();
+  ASSERT_TRUE(all_go_on());
+  start_with(leader, old);
+  EXPECT_TRUE(all_go_on());
+}
+
+TEST_P(CopiesTest, AServiceThatHasMovedAsAWholeGoesOn) {
+  for (const std::uint64_t id : {1, 2, 3}) {
+    start_with(id, copy_of(id));
+  }
+  EXPECT_TRUE(all_go_on());
+}
+
+TEST_P(CopiesTest, AServiceGoesOnWithCopiesOfItsLastDisk) {
+  const std::uint64_t last = cluster.leader();
+  stop(last);
+  start_with(last % 3 + 1, copy_of(last));
+  start_with((last + 1) % 3 + 1, copy_of(last));
+  cluster.host(last).boot();
+  EXPECT_TRUE(all_go_on());
+}
+
+INSTANTIATE_TEST_SUITE_P(Seeds, CopiesTest, testing::Range<std::uint64_t>(1, 7));
+
+}  // namespace
+}  // namespace replica_test
