@@ -19,7 +19,9 @@ std::unique_ptr<store::Database> all_rows_of(store::Database& books) {
       store::ArchivedRow{table, row.texts()}.insert_into(*all);
     }
   }
-  store::Archive(books).copy_to(*all);
+  if (books.query("SELECT 1 FROM sqlite_schema WHERE name = 'archive_blocks'").step()) {
+    store::Archive(books).copy_to(*all);  // which books before version 10 do not have
+  }
   transaction.commit();
   return all;
 }

@@ -83,6 +83,17 @@ void LockDiscipline::judge(simnet::Time at, const Folded& folded,
   }
 }
 
+void LockDiscipline::begin_from(const Reference& reference) {
+  now_us_ = reference.state().now_us();
+  for (const auto& [resource, lease] : reference.state().locks().leases()) {
+    leases_[resource] = {lease.owner, lease.token, lease.ttl_us, lease.ends_us};
+  }
+  for (const auto& [resource, plan] : reference.state().locks().plans()) {
+    leases_[resource].generation = plan.generation;
+    leases_[resource].written_under = plan.token;
+  }
+}
+
 void LockDiscipline::on_event(simnet::Time at, const env::EventRef& event,
                               const Evidence& evidence) {
   if (evidence.reference.rewound()) {

@@ -19,6 +19,7 @@ class LockDiscipline final : public Property {
   std::string_view statement() const override {
     return "one live holder per lock, and accepted writes carry the holder's token";
   }
+  void begin_from(const Reference& reference) override;
   void on_event(simnet::Time at, const env::EventRef& event, const Evidence& evidence) override;
   void at_end(const FinalState&, const Reference&) override {}
 

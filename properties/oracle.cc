@@ -123,6 +123,13 @@ Oracle::Oracle() {
   properties_.push_back(std::make_unique<SteadySales>());
 }
 
+void Oracle::begin_from(store::Database& books, RequestHash hash) {
+  reference_.begin_from(books, hash);
+  for (const auto& property : properties_) {
+    property->begin_from(reference_);
+  }
+}
+
 // Rows cannot be read when the disk has just lost its power. This proves nothing, and the
 // properties read again at the next event. An interrupted property stays consistent, because it
 // compares whole rows and not changes.

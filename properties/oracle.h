@@ -22,6 +22,8 @@ class Oracle {
   using Reader = std::function<void(simnet::Time, const Evidence&)>;
   void set_reader(Reader reader) { reader_ = std::move(reader); }
 
+  // See Reference::begin_from(). What users have seen cannot be judged then.
+  void begin_from(store::Database& books, RequestHash hash);
   void observe(simnet::Time at, const env::EventRef& event);
   // A fault has emptied the disk of this replica.
   void disk_was_lost(std::int64_t node, bool learner) { reference_.lose_disk(node, learner); }

@@ -68,6 +68,8 @@ class Property {
   virtual bool without_faults_only() const { return false; }
   // Whether many universes give it nothing to judge.
   virtual bool waits_for_its_case() const { return false; }
+  // Before any event, if the reference begins from a checkpoint.
+  virtual void begin_from(const Reference&) {}
   // `evidence.reference` has already folded the event. May throw store::Error when the books cannot
   // be read; the property then continues with the next event.
   virtual void on_event(simnet::Time at, const env::EventRef& event, const Evidence& evidence) = 0;

@@ -3,17 +3,6 @@
 #include "system/store/database.h"
 
 namespace properties {
-namespace {
-
-DrawState draw_state_named(const std::string& text) {
-  DrawState state = DrawState::open;
-  while (name(state) != text && state != DrawState::settled) {
-    state = static_cast<DrawState>(static_cast<int>(state) + 1);
-  }
-  return state;
-}
-
-}  // namespace
 
 void SaleEnds::on_event(simnet::Time at, const env::EventRef&, const Evidence& evidence) {
   if (evidence.reference.rewound()) {

@@ -9,6 +9,8 @@
 #include <string_view>
 #include <vector>
 
+#include "properties/table_rows.h"
+
 namespace properties {
 
 struct Account {
@@ -76,6 +78,8 @@ class ReferenceBooks {
   // Accounts changed since forget_touched(), each possibly more than once.
   const std::vector<std::string>& touched() const { return touched_; }
   void forget_touched() { touched_.clear(); }
+
+  void begin_from(store::Database& books);  // checkpoint.cc
 
  private:
   Account& open(std::string_view ledger, const std::string& id);

@@ -47,6 +47,14 @@ bool price_allowed(std::int64_t price) { return 0 <= price && price <= lottery::
 
 }  // namespace
 
+DrawState draw_state_named(std::string_view text) {
+  DrawState state = DrawState::open;
+  while (name(state) != text && state != DrawState::settled) {
+    state = static_cast<DrawState>(static_cast<int>(state) + 1);
+  }
+  return state;
+}
+
 std::string_view name(DrawState state) {
   static constexpr std::array<std::string_view, 7> kNames{
       "OPEN", "CLOSED", "SEALED", "DRAWN", "PUBLISHED", "SETTLING", "SETTLED"};

@@ -60,6 +60,8 @@ class ReferenceJobs {
 
   Job* find(const std::string& id);
 
+  void begin_from(store::Database& books);  // checkpoint.cc
+
  private:
   // The first open job of each lane, if it is due.
   std::vector<JobPlace> heads(std::int64_t now_us) const;

@@ -32,6 +32,7 @@ std::vector<Reply> ReferenceLedger::apply(const lottery::Entry& entry) {
   replies.reserve(entry.commands.size());
   position_ = 0;
   for (const lottery::Command& command : entry.commands) {
+    command_ = &command;
     replies.push_back(std::visit([this](const auto& value) { return run(value); }, command));
     ++position_;
   }
@@ -85,7 +86,7 @@ Reply ReferenceLedger::once(const std::string& user, const std::string& key, std
     return refusal(400, "bad_request");
   }
   if (const KeyRow* const row = key_row(user, key)) {
-    if (row->request != request) {
+    if (row->request != (row->is_hashed ? request_hash_(*command_) : request)) {
       return refusal(409, "key_reused");
     }
     if (row->reply.status == 202 && row->purchase) {

@@ -80,6 +80,7 @@ struct Purchase {
 
 enum class DrawState { open, closed, sealed, drawn, published, settling, settled };
 std::string_view name(DrawState state);
+DrawState draw_state_named(std::string_view text);
 
 struct Draw {
   std::string sku;
@@ -133,7 +134,11 @@ struct KeyRow {
   std::string request;  // everything that identifies the request
   lottery::Reply reply;
   std::optional<PurchaseId> purchase;  // the one a 202 is about; for a payout, its place in the log
+  bool is_hashed = false;  // `request`, because the row is from a checkpoint
 };
+
+// By which the books know a request again.
+using RequestHash = std::string (*)(const lottery::Command&);
 
 // One change of a purchase's state. `from` is empty for a new purchase.
 struct Change {
@@ -144,6 +149,8 @@ struct Change {
 
 class ReferenceLedger {
  public:
+  // Takes the state of these books (checkpoint.cc). REQUIRES: nothing was applied yet.
+  void begin_from(store::Database& books, RequestHash hash);
   // One reply per command. Defined for every sequence of entries and of time stamps.
   std::vector<lottery::Reply> apply(const lottery::Entry& entry);
 
@@ -246,6 +253,7 @@ class ReferenceLedger {
   bool settle_payout(const lottery::RecordSettlement& row);
 
   void tell(const Purchase& purchase, std::string kind);
+  void read_draws(store::Database& books);
   TableRows draw_rows() const;
   TableRows game_rows() const;
   TableRows result_rows() const;
@@ -271,6 +279,8 @@ class ReferenceLedger {
 
   std::int64_t index_ = 0;
   std::int64_t position_ = 0;
+  const lottery::Command* command_ = nullptr;  // that is being applied
+  RequestHash request_hash_ = nullptr;
   std::int64_t now_us_ = 0;
   ReferenceBooks books_;
   std::map<std::string, Draw, std::less<>> draws_;

@@ -38,6 +38,8 @@ class ReferenceLocks {
   TableRows lock_rows() const;
   TableRows plan_rows() const;
 
+  void begin_from(store::Database& books);  // checkpoint.cc
+
  private:
   std::map<std::string, Lease> leases_;
   std::map<std::string, Plan> plans_;

@@ -26,6 +26,8 @@ class ReferenceOutbox {
   TableRows topic_rows() const;
   TableRows consumer_rows() const;
 
+  void begin_from(store::Database& books);  // checkpoint.cc
+
  private:
   std::vector<TableRow> rows_;
   std::map<std::string, std::vector<std::int64_t>> topics_;  // sequences

@@ -88,6 +88,9 @@ struct Tally {
 
 class Reference {
  public:
+  // Takes the state of these books, before any event (checkpoint.cc). Errors: store::Error, and
+  // other exceptions when their rows contradict each other.
+  void begin_from(store::Database& books, RequestHash hash);
   void observe(const env::EventRef& event);
 
   const ReferenceLedger& state() const { return state_; }

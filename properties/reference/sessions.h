@@ -23,6 +23,8 @@ class ReferenceSessions {
   const std::map<std::string, Session>& all() const { return sessions_; }
   TableRows rows() const;
 
+  void begin_from(store::Database& books);  // checkpoint.cc
+
  private:
   std::map<std::string, Session> sessions_;
 };

@@ -10,12 +10,14 @@
 #include <memory>
 #include <optional>
 
+#include "properties/all_rows.h"
 #include "properties/oracle.h"
 #include "properties/universe/final_disk.h"
 #include "system/lottery/protocol/entry_codec.h"
 #include "system/lottery/protocol/events.h"
 #include "system/lottery/protocol/page_events.h"
 #include "system/rpc/binary.h"
+#include "system/store/gradual_copy.h"
 
 namespace properties {
 namespace {
@@ -105,6 +107,9 @@ class Retold {
     for (const auto& [index, payload] : replica.log) {
       if (index > replica.applied_index) {
         break;  // maybe not committed
+      }
+      if (index <= oracle_.reference().applied_index()) {
+        continue;  // the checkpoint has it
       }
       const lottery::Entry entry =
           payload.empty() ? lottery::Entry() : lottery::decode_entry(payload);
@@ -222,11 +227,54 @@ void complete_log_of(FinalReplica& replica, const std::vector<FinalReplica>& oth
   }
 }
 
+void begin_from(const std::string& file, Oracle& oracle) {
+  if (!fs::is_regular_file(file) || fs::is_empty(file)) {
+    throw AuditError(file + ": there is no such checkpoint, or it is empty");
+  }
+  try {
+    store::Database books({file, kVfs});
+    oracle.begin_from(*all_rows_of(books), lottery::request_hash);
+  } catch (const std::exception& error) {
+    throw AuditError(file + ": expected a file of --save-checkpoint, or the books.db of a ledger: " + error.what());
+  }
+}
+
+void save_checkpoint(store::Database& books, const std::string& file) {
+  const env::DatabaseFile part{file + ".part", kVfs};
+  try {
+    constexpr int kAllPages = -1;
+    store::GradualCopy(books, part).go_on(kAllPages);
+    store::PlainFile(part).sync();
+    fs::rename(part.path, file);
+  } catch (const std::exception& error) {
+    std::error_code none;
+    fs::remove(part.path, none);
+    throw AuditError(file + ": the checkpoint cannot be written: " + error.what());
+  }
+}
+
+// `trusted`: the entry of the checkpoint; 0: there is none.
+void require_log_after(std::int64_t trusted, const FinalReplica& replica, const fs::path& folder) {
+  if (replica.log_first > trusted + 1) {
+    throw AuditError((folder / "log-1").string() + ": the log begins with entry " +
+                     std::to_string(replica.log_first) + ", and is needed from entry " + std::to_string(trusted + 1) +
+                     " on. Put the files log-past-N back, or name later books with --checkpoint");
+  }
+  if (replica.applied_index < trusted) {
+    throw AuditError(folder.string() + ": it ends with entry " + std::to_string(replica.applied_index) +
+                     ", so it is older than the checkpoint, which has entry " + std::to_string(trusted));
+  }
+}
+
 }  // namespace
 
-Audit audit(const std::vector<std::string>& folders, std::vector<HeardEvent> heard) {
+Audit audit(const std::vector<std::string>& folders, std::vector<HeardEvent> heard, const AuditCheckpoints& checkpoints) {
   const Found found = find(folders);
   Oracle oracle;
+  if (!checkpoints.from.empty()) {
+    begin_from(checkpoints.from, oracle);
+  }
+  const std::int64_t trusted = oracle.reference().applied_index();
   Retold retold(oracle, std::move(heard));
   if (found.bank) {
     retold.read_bank(*found.bank);
@@ -251,17 +299,14 @@ Audit audit(const std::vector<std::string>& folders, std::vector<HeardEvent> hea
   const FinalReplica& furthest = final.furthest();
   complete_log_of(final.replicas.at(static_cast<std::size_t>(&furthest - final.replicas.data())),
                   final.replicas);
-  if (furthest.log_first != 1) {
-    throw AuditError((found.replicas.front() / "log-1").string() + ": the log begins with entry " +
-                     std::to_string(furthest.log_first) +
-                     ". What came before was cut off, so nobody can judge it");
-  }
+  require_log_after(trusted, furthest, found.replicas.front());
   retold.tell(furthest);
   final.at = retold.now();
   oracle.finish(final);
 
   Audit result;
   result.entries = furthest.applied_index;
+  result.trusted = trusted;
   result.replicas = found.replicas.size();
   result.bank = found.bank.has_value();
   result.auditor = found.auditor.has_value();
@@ -275,6 +320,9 @@ Audit audit(const std::vector<std::string>& folders, std::vector<HeardEvent> hea
     if (!property->holds()) {
       result.report.verdict = Verdict::safety_violated;
     }
+  }
+  if (!checkpoints.save.empty() && oracle.holds()) {
+    save_checkpoint(*furthest.books, checkpoints.save);
   }
   return result;
 }

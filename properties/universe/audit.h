@@ -25,6 +25,7 @@ class AuditError : public std::runtime_error {
 struct Audit {
   Report report;  // `end` counts from the first entry of the log
   std::int64_t entries = 0;
+  std::int64_t trusted = 0;  // of them: those of the checkpoint
   std::size_t replicas = 0;
   bool bank = false;     // its books were found
   bool auditor = false;  // ... and the auditor's journal
@@ -38,10 +39,16 @@ struct HeardEvent {
   std::string bytes;       // env::EventRef::encode()
 };
 
+// Files with the books at one entry; empty: none.
+struct AuditCheckpoints {
+  std::string from;  // the log up to its entry is not needed. Not together with what users have heard
+  std::string save;  // is written if everything holds
+};
+
 // `folders`: of servers, or folders that hold those of servers. Nobody may use them meanwhile.
 // Finishes what a crash has interrupted in a database, as the next start of its server would.
 // `heard`: in the order of time; may be empty. Properties about users need it.
 // Errors: AuditError; store::Error when a file is damaged.
-Audit audit(const std::vector<std::string>& folders, std::vector<HeardEvent> heard);
+Audit audit(const std::vector<std::string>& folders, std::vector<HeardEvent> heard, const AuditCheckpoints& checkpoints = {});
 
 }  // namespace properties

@@ -23,6 +23,7 @@ struct AuditChoice {
   std::vector<std::string> folders;
   std::string record;
   std::string save_draws;
+  properties::AuditCheckpoints checkpoints;
   bool verbose = false;
   bool force = false;
 };
@@ -42,7 +43,7 @@ void reserve(const std::filesystem::path& folder,
   }
 }
 
-properties::Audit audit_of(const std::vector<std::string>& folders, const std::string& record) {
+properties::Audit audit_of(const std::vector<std::string>& folders, const std::string& record, const properties::AuditCheckpoints& checkpoints) {
   std::vector<std::unique_ptr<serve::DataFolder>> reserved;
   try {
     for (const std::string& folder : folders) {
@@ -51,7 +52,7 @@ properties::Audit audit_of(const std::vector<std::string>& folders, const std::s
       }
     }
     return properties::audit(folders, record.empty() ? std::vector<properties::HeardEvent>()
-                                                     : read_event_record(record));
+                                                     : read_event_record(record), checkpoints);
   } catch (const serve::StartError& error) {
     throw faults::InputError(std::string(error.what()) + "; end it first, or audit a copy");
   } catch (const properties::AuditError& error) {
@@ -65,13 +66,23 @@ properties::Audit audit_of(const std::vector<std::string>& folders, const std::s
 }
 
 int run(const AuditChoice& choice) {
-  const properties::Audit audit = audit_of(choice.folders, choice.record);
+  const std::string& saved = choice.checkpoints.save;
+  if (std::filesystem::path(saved).filename() == "books.db") {
+    throw faults::InputError("--save-checkpoint: " + saved + " is the name of a ledger's own books; choose another");
+  }
+  if (!choice.force && std::filesystem::exists(saved)) {
+    throw faults::InputError("--save-checkpoint: " + saved + " exists; --force replaces it");
+  }
+  const properties::Audit audit = audit_of(choice.folders, choice.record, choice.checkpoints);
   std::printf("drawproof audit  %zu ledger replica%s, %lld entries%s%s\n\n", audit.replicas,
               audit.replicas == 1 ? "" : "s", static_cast<long long>(audit.entries),
               audit.bank ? ", the bank's journal" : "",
               audit.auditor ? ", the auditor's journal" : "");
   print_outcome(audit.report);
   print_properties(audit.report, choice.verbose);
+  if (audit.trusted != 0) {
+    std::printf("The log was not read up to entry %s: %s stands for it.\n", std::to_string(audit.trusted).c_str(), choice.checkpoints.from.c_str());
+  }
   if (!audit.bank) {
     std::printf("There are no books of a bank, so nothing says what users were charged.\n");
   }
@@ -79,6 +90,9 @@ int run(const AuditChoice& choice) {
     save_draw_records(audit.draws, choice.save_draws, choice.force);
   }
   const bool holds = audit.report.verdict == properties::Verdict::holds;
+  if (!saved.empty()) {
+    std::printf(holds ? "The next audit can begin from %s.\n" : "%s was not written.\n", saved.c_str());
+  }
   std::printf("\nVerdict        %s\n",
               holds ? "HOLDS. The books are what the log says, and everybody paid once."
                     : "VIOLATED. A safety property does not hold.");
@@ -104,7 +118,9 @@ void add_audit(CLI::App& program, Action& action) {
                     "What users did and saw, written by `load --record`: judges that as well");
   audit->add_option("--save-draws", choice->save_draws,
                     "Write the public records of the draws to this file, for `verify-draw`");
-  audit->add_flag("--force", choice->force, "Replace that file if it exists");
+  audit->add_option("--checkpoint", choice->checkpoints.from, "Begin from these books instead of the log's first entry: a file of --save-checkpoint, or books.db in a copy of a ledger's folder")->excludes("--record");
+  audit->add_option("--save-checkpoint", choice->checkpoints.save, "If everything holds, write the books to this file. An audit that begins from it needs no older log");
+  audit->add_flag("--force", choice->force, "Replace the files to be written if they exist");
   audit->callback([choice, &action] { action = [choice] { return run(*choice); }; });
 }
 
