@@ -45,7 +45,8 @@ Purchase purchase_in(const store::Query& row) {
 
 void ReferenceBooks::begin_from(store::Database& books) {
   each_row(books, "SELECT * FROM accounts", [&](const store::Query& row) {
-    accounts_[row.text(0)] = {row.text(1), row.integer(2), row.integer(3), row.integer(4), row.integer(5)};
+    accounts_[row.text(0)] = {row.text(1), row.integer(2), row.integer(3), row.integer(4),
+                              row.integer(5)};
   });
   each_row(books, "SELECT * FROM transfers", [&](const store::Query& row) {
     transfers_[row.text(0)] = {row.text(1), row.text(2), row.integer(3), row.text(4)};
@@ -77,7 +78,8 @@ void ReferenceOutbox::begin_from(store::Database& books) {
 void ReferenceJobs::begin_from(store::Database& books) {
   each_row(books, "SELECT * FROM jobs", [&](const store::Query& row) {
     const JobPlace place{row.integer(1), row.integer(2)};
-    add(place, {row.text(0), row.text(3), row.text(4), row.text(5), JobState::open, row.integer(7), row.integer(8), row.integer(9), row.text(10)});
+    add(place, {row.text(0), row.text(3), row.text(4), row.text(5), JobState::open, row.integer(7),
+                row.integer(8), row.integer(9), row.text(10)});
     if (row.view(6) != "OPEN") {
       end(place, row.view(6) == "DONE" ? JobState::done : JobState::poisoned);
     }
@@ -153,14 +155,16 @@ void ReferenceLedger::begin_from(store::Database& books, RequestHash hash) {
   });
   each_row(books, "SELECT * FROM payouts", [&](const store::Query& row) {
     const PurchaseId place{row.integer(1), row.integer(2)};
-    payouts_[place] = {row.text(0), row.text(3), row.text(5), row.text(7), row.integer(4), row.text(6), row.integer(8), row.integer(9), row.integer(10)};
+    payouts_[place] = {row.text(0), row.text(3),    row.text(5),    row.text(7),    row.integer(4),
+                       row.text(6), row.integer(8), row.integer(9), row.integer(10)};
     if (row.view(6) == "PAYING") {
       paying_.insert(place);
     }
   });
   each_row(books, "SELECT * FROM idempotency", [&](const store::Query& row) {
     const lottery::Reply reply{static_cast<int>(row.integer(4)), row.text(5)};
-    keys_.emplace({row.text(1), row.text(2)}, KeyRow{row.text(3), reply, place_of_id(row.view(6)), true});
+    keys_.emplace({row.text(1), row.text(2)},
+                  KeyRow{row.text(3), reply, place_of_id(row.view(6)), true});
   });
 }
 
@@ -168,10 +172,11 @@ void Reference::begin_from(store::Database& books, RequestHash hash) {
   state_.begin_from(books, hash);
   each_row(books, "SELECT applied_index FROM meta",
            [&](const store::Query& row) { committed_index_ = applied_index_ = row.integer(0); });
-  each_row(books, "SELECT key, purchase FROM idempotency WHERE status = 201", [&](const store::Query& row) {
-    const Purchase& held = state_.purchases().at(place_of_id(row.view(1)).value());
-    holds_[held.id] = {held.user, row.text(0), held.draw, held.sku, held.count, 0, 0};
-  });
+  each_row(books, "SELECT key, purchase FROM idempotency WHERE status = 201",
+           [&](const store::Query& row) {
+             const Purchase& held = state_.purchases().at(place_of_id(row.view(1)).value());
+             holds_[held.id] = {held.user, row.text(0), held.draw, held.sku, held.count, 0, 0};
+           });
   for (const auto& [place, payout] : state_.payouts()) {
     withdrawals_[place] = {payout.user, payout.pay_key, payout.amount, payout.account};
   }

@@ -134,7 +134,7 @@ struct KeyRow {
   std::string request;  // everything that identifies the request
   lottery::Reply reply;
   std::optional<PurchaseId> purchase;  // the one a 202 is about; for a payout, its place in the log
-  bool is_hashed = false;  // `request`, because the row is from a checkpoint
+  bool is_hashed = false;              // `request`, because the row is from a checkpoint
 };
 
 // By which the books know a request again.

@@ -235,7 +235,9 @@ void begin_from(const std::string& file, Oracle& oracle) {
     store::Database books({file, kVfs});
     oracle.begin_from(*all_rows_of(books), lottery::request_hash);
   } catch (const std::exception& error) {
-    throw AuditError(file + ": expected a file of --save-checkpoint, or the books.db of a ledger: " + error.what());
+    throw AuditError(
+        file +
+        ": expected a file of --save-checkpoint, or the books.db of a ledger: " + error.what());
   }
 }
 
@@ -257,18 +259,21 @@ void save_checkpoint(store::Database& books, const std::string& file) {
 void require_log_after(std::int64_t trusted, const FinalReplica& replica, const fs::path& folder) {
   if (replica.log_first > trusted + 1) {
     throw AuditError((folder / "log-1").string() + ": the log begins with entry " +
-                     std::to_string(replica.log_first) + ", and is needed from entry " + std::to_string(trusted + 1) +
+                     std::to_string(replica.log_first) + ", and is needed from entry " +
+                     std::to_string(trusted + 1) +
                      " on. Put the files log-past-N back, or name later books with --checkpoint");
   }
   if (replica.applied_index < trusted) {
-    throw AuditError(folder.string() + ": it ends with entry " + std::to_string(replica.applied_index) +
-                     ", so it is older than the checkpoint, which has entry " + std::to_string(trusted));
+    throw AuditError(
+        folder.string() + ": it ends with entry " + std::to_string(replica.applied_index) +
+        ", so it is older than the checkpoint, which has entry " + std::to_string(trusted));
   }
 }
 
 }  // namespace
 
-Audit audit(const std::vector<std::string>& folders, std::vector<HeardEvent> heard, const AuditCheckpoints& checkpoints) {
+Audit audit(const std::vector<std::string>& folders, std::vector<HeardEvent> heard,
+            const AuditCheckpoints& checkpoints) {
   const Found found = find(folders);
   Oracle oracle;
   if (!checkpoints.from.empty()) {

@@ -41,7 +41,8 @@ struct HeardEvent {
 
 // Files with the books at one entry; empty: none.
 struct AuditCheckpoints {
-  std::string from;  // the log up to its entry is not needed. Not together with what users have heard
+  std::string
+      from;  // the log up to its entry is not needed. Not together with what users have heard
   std::string save;  // is written if everything holds
 };
 
@@ -49,6 +50,7 @@ struct AuditCheckpoints {
 // Finishes what a crash has interrupted in a database, as the next start of its server would.
 // `heard`: in the order of time; may be empty. Properties about users need it.
 // Errors: AuditError; store::Error when a file is damaged.
-Audit audit(const std::vector<std::string>& folders, std::vector<HeardEvent> heard, const AuditCheckpoints& checkpoints = {});
+Audit audit(const std::vector<std::string>& folders, std::vector<HeardEvent> heard,
+            const AuditCheckpoints& checkpoints = {});
 
 }  // namespace properties

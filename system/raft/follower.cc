@@ -145,7 +145,8 @@ void Core::Impl::regain_vote(Term term, LogEnd end) {
   distrusted_up_to_ = end.index;
   lost_end_ = end;
   if (LogEnd{log_.last_term(), log_.last_index()} >= end) {
-    regain_trust(end.index);  // nobody has a better log, so there may be no leader without this node
+    regain_trust(
+        end.index);  // nobody has a better log, so there may be no leader without this node
   }
 }
 

@@ -139,8 +139,8 @@ class Core::Impl {
   HardState hard_;
   HardState handed_hard_;
   Index distrusted_up_to_ = 0;
-  // While a lost vote is distrusted: the log is a leader's up to here. The rest may be of an old copy
-  // of the disk, and not what the leader remembers that this node has acknowledged.
+  // While a lost vote is distrusted: the log is a leader's up to here. The rest may be of an old
+  // copy of the disk, and not what the leader remembers that this node has acknowledged.
   std::optional<Index> compared_;
   std::optional<LogEnd> lost_end_;  // see Core::regain_vote()
 

@@ -90,6 +90,14 @@ struct DiskWasLost {
 };
 BOOST_DESCRIBE_STRUCT(DiskWasLost, (), (node))
 
+// The state that `from` has sent does not match its own checksums.
+struct SnapshotRefused {
+  static constexpr std::string_view kEventName = "raft.snapshot_refused";
+  std::uint64_t node = 0;
+  std::uint64_t from = 0;
+};
+BOOST_DESCRIBE_STRUCT(SnapshotRefused, (), (node, from))
+
 // A node has started with a copy of a disk, and asks the others before it votes.
 struct DiskIsACopy {
   static constexpr std::string_view kEventName = "raft.disk_is_a_copy";

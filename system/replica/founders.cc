@@ -17,7 +17,8 @@ constexpr env::Duration kAnswer = std::chrono::seconds(2);
 constexpr env::Duration kPause = std::chrono::milliseconds(100);
 
 bool has_begun(const Founding& member) {
-  return member.standing == static_cast<std::uint64_t>(Standing::begun) || member.standing == static_cast<std::uint64_t>(Standing::copied);
+  return member.standing == static_cast<std::uint64_t>(Standing::begun) ||
+         member.standing == static_cast<std::uint64_t>(Standing::copied);
 }
 
 // Null: no answer.

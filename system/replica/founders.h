@@ -46,7 +46,7 @@ enum class Standing : std::uint8_t {
   waiting,  // it is new, and does not know yet whether the service is
   begun,    // it takes part
   lost,     // it is new, and the service is not
-  copied,  // it has a log, but perhaps not the one with which it took part last
+  copied,   // it has a log, but perhaps not the one with which it took part last
 };
 
 // What a member remembers, and tells others who ask.
@@ -80,7 +80,9 @@ class Founders {
   };
   void open(const Found& found);
   Standing standing() const { return static_cast<Standing>(own_.standing); }
-  bool has_forgotten() const { return standing() == Standing::lost || standing() == Standing::copied; }
+  bool has_forgotten() const {
+    return standing() == Standing::lost || standing() == Standing::copied;
+  }
   // Completes when the member no longer waits.
   env::awaitable<void> settle();
   const Founding& told() const { return own_; }

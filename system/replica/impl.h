@@ -95,6 +95,7 @@ class Replica::Impl final : public Inbox {
   env::DatabaseFile checkpoint_file() const;
   env::DatabaseFile arriving_file() const;
   void empty_checkpoint_file() const;
+  env::awaitable<void> free_checkpoint_file();
   void drop_checkpoint();
   void keep_checkpoint();  // for a while after its last use
   // The log keeps what comes after this entry, for members that are given a checkpoint.

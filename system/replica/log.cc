@@ -42,8 +42,7 @@ Log::Log(const env::DatabaseFile& file, raft::Configuration initial)
 // The second copy may be missing, or one change old. That matters where all is at stake.
 bool Log::begins_after(raft::Index applied) const {
   const std::optional<Head> head = head_in(second_copy_.text());
-  const raft::Index mark =
-      head && applied != 0 ? head->mark.index : read_head(path_).mark.index;
+  const raft::Index mark = head && applied != 0 ? head->mark.index : read_head(path_).mark.index;
   return mark > applied;
 }
 

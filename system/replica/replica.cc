@@ -92,7 +92,8 @@ raft::Core Replica::Impl::recover() {
   }
   raft::Restored restored = log_.recover(machine_.applied_index());
   const bool is_new = restored.hard_state.term == 0 && restored.distrusted_up_to == 0;
-  founders_.open({log_.existed(), is_new, restored.distrusted_up_to == UINT64_MAX, options_.is_copy});
+  founders_.open(
+      {log_.existed(), is_new, restored.distrusted_up_to == UINT64_MAX, options_.is_copy});
   if (founders_.has_forgotten() && restored.distrusted_up_to != UINT64_MAX) {
     log_.distrust_for_ever();
     restored.hard_state = log_.head().hard_state;

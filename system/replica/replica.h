@@ -43,7 +43,7 @@ struct ReplicaOptions {
   std::uint64_t keep_entries = 1024;
   std::uint64_t compact_every = 1024;
   bool keep_history = false;  // what is cut stays in files beside the log (history.h), for audits
-  bool is_copy = false;  // its files may not be those that it wrote last (founders.h)
+  bool is_copy = false;       // its files may not be those that it wrote last (founders.h)
 };
 
 enum class ProposeResult : std::uint8_t {

@@ -69,7 +69,8 @@ env::awaitable<bool> send_from(Sender& to, const Checkpoint& checkpoint, std::ui
 std::string Checkpoint::read(std::uint64_t offset, std::size_t count) const {
   for (const store::FilePart& part : parts) {
     if (offset < part.bytes) {
-      return store::PlainFile(part.file).read(offset, std::min<std::uint64_t>(count, part.bytes - offset));
+      return store::PlainFile(part.file).read(offset,
+                                              std::min<std::uint64_t>(count, part.bytes - offset));
     }
     offset -= part.bytes;
   }

@@ -15,7 +15,8 @@ namespace replica {
 
 inline constexpr std::size_t kChunk_bytes = 256 * 1024;
 
-// The whole state at one entry, in files that stay as they are while they are sent, one behind the other.
+// The whole state at one entry, in files that stay as they are while they are sent, one behind the
+// other.
 struct Checkpoint {
   std::vector<store::FilePart> parts;
   raft::SnapshotMark mark;

@@ -36,6 +36,12 @@ bool Replica::Impl::receive_snapshot(raft::Message message, const env::DatabaseF
   if (!takes_part()) {
     return false;
   }
+  if (!machine_.is_sound(state)) {
+    probe::hit<"replica.snapshot_damaged_by_its_sender">();
+    const SnapshotRefused refused{options_.id, message.from};
+    env_.emit(refused);
+    return false;
+  }
   const raft::Index index = message.snapshot.index;
   arriving_ = Arriving{index, state};
   core_.step(std::move(message));
@@ -170,7 +176,8 @@ env::awaitable<void> Replica::Impl::write_checkpoint() {
   written->mark = core_.mark_at_applied();
   checkpoint_ = written;  // from now on the log keeps what follows it
   written->parts = machine_.unchanging_parts();
-  written->parts.insert(written->parts.begin(), {checkpoint_file(), store::PlainFile(checkpoint_file()).size()});
+  written->parts.insert(written->parts.begin(),
+                        {checkpoint_file(), store::PlainFile(checkpoint_file()).size()});
   const std::unique_ptr<XXH3_state_t, XXH_errorcode (*)(XXH3_state_t*)> hash(XXH3_createState(),
                                                                              XXH3_freeState);
   XXH3_64bits_reset(hash.get());
@@ -207,6 +214,22 @@ void Replica::Impl::drop_checkpoint() {
   empty_checkpoint_file();
 }
 
+// A file system takes most of a second to free gigabytes at once.
+env::awaitable<void> Replica::Impl::free_checkpoint_file() {
+  constexpr std::uint64_t kFreed_bytes = 16 << 20;
+  try {
+    for (std::uint64_t left = store::PlainFile(checkpoint_file()).size();
+         left > 0 && checkpoint_ == nullptr && !writing_checkpoint_;) {
+      left -= std::min(left, kFreed_bytes);
+      store::PlainFile(checkpoint_file()).truncate(left);
+      co_await env::sleep_for(env_, kPauseInWriting);
+    }
+  } catch (const store::Error& error) {
+    stopped_ = true;
+    env_.fail_stop(error.what());
+  }
+}
+
 void Replica::Impl::keep_checkpoint() {
   if (checkpoint_ != nullptr) {
     checkpoint_until_ = env_.now() + kCheckpointKept + time_to_install(*checkpoint_);
@@ -218,7 +241,8 @@ raft::Index Replica::Impl::needed_after() {
     return core_.applied();
   }
   if (checkpoint_users() == 0 && env_.now() > checkpoint_until_) {
-    drop_checkpoint();
+    checkpoint_ = nullptr;
+    env::spawn(env_, free_checkpoint_file());
     return core_.applied();
   }
   return checkpoint_->mark.index;

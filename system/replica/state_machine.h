@@ -34,6 +34,8 @@ class StateMachine {
   // What else belongs to the checkpoint that has just become complete: files that only grow, and so
   // need no copy. restore() finds them behind the end of the checkpoint's file.
   virtual std::vector<store::FilePart> unchanging_parts() { return {}; }
+  // False: the sender's disk has damaged it. That is no reason for this replica to stop.
+  virtual bool is_sound(const env::DatabaseFile& /*checkpoint*/) { return true; }
   // Replaces the whole state durably and atomically by what such a file holds. Afterwards
   // applied_index() is that of the file. Errors: store::Error also for a file that is no
   // checkpoint.

@@ -143,7 +143,8 @@ House::House(real::Loop& io, HouseOptions options)
   for (const auto& server : servers_) {
     if (failure().empty() && lives_on_its_disk(server->site.role)) {
       try {
-        adopt(options_.folder, server->site.name, plan_.secrets);  // a ledger has noted a copy by now
+        adopt(options_.folder, server->site.name,
+              plan_.secrets);  // a ledger has noted a copy by now
       } catch (const StartError& error) {
         failed(server->site.name, error.what());
       }

@@ -20,12 +20,14 @@ std::string lottery_line(const Secrets& secrets) {
   return std::string(kLotteryLine) + lottery::hex_of(lottery::sha256("origin " + secrets.seeds));
 }
 
-std::string origin_text(const std::string& file, const std::string& server, const Secrets& secrets) {
+std::string origin_text(const std::string& file, const std::string& server,
+                        const Secrets& secrets) {
   struct statx found{};
   if (::statx(AT_FDCWD, file.c_str(), 0, STATX_INO | STATX_BTIME, &found) != 0) {
     throw StartError(file + ": the file cannot be read");
   }
-  const statx_timestamp born = (found.stx_mask & STATX_BTIME) != 0 ? found.stx_btime : statx_timestamp{};
+  const statx_timestamp born =
+      (found.stx_mask & STATX_BTIME) != 0 ? found.stx_btime : statx_timestamp{};
   return lottery_line(secrets) + "\nserver " + server + "\nfile " + std::to_string(found.stx_ino) +
          " " + std::to_string(born.tv_sec) + " " + std::to_string(born.tv_nsec) + "\n";
 }
@@ -79,12 +81,16 @@ void adopt(const std::string& data, const std::string& server, const Secrets& se
 void require_same_age(const std::string& ledger, const std::string& bank) {
   const std::string journal = bank + "/bank.db";
   try {
-    const std::int64_t paid = figure_of(journal, "outcomes", "SELECT max(CAST(substr(reference, 2) AS INTEGER)) FROM outcomes WHERE number > (SELECT max(number) FROM outcomes) - 10000");
+    const std::int64_t paid =
+        figure_of(journal, "outcomes",
+                  "SELECT max(CAST(substr(reference, 2) AS INTEGER)) FROM outcomes WHERE number > "
+                  "(SELECT max(number) FROM outcomes) - 10000");
     if (paid != 0) {
       const raft::Index last = replica::read_head({ledger + "/log", "unix"}).last_index;
       require_no_less(ledger, "entry", static_cast<std::int64_t>(last), bank, paid);
     }
-    require_no_less(bank, "payment", figure_of(journal, "journal", "SELECT max(sequence) FROM journal"), ledger,
+    require_no_less(bank, "payment",
+                    figure_of(journal, "journal", "SELECT max(sequence) FROM journal"), ledger,
                     figure_of(ledger + "/books.db", "meta", "SELECT settled_sequence FROM meta"));
   } catch (const store::Error&) {
     // The server whose file it is says so when it starts.

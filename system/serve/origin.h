@@ -1,12 +1,12 @@
-// Whether the folder of a server is the one that it used last. A copy looks sound, but may lack what
-// the server has promised since.
+// Whether the folder of a server is the one that it used last. A copy looks sound, but may lack
+// what the server has promised since.
 //
 // Each start writes a new file `origin` into the folder, which names the lottery, the server, and
 // the file's own inode and time of birth. No copy of the file has those.
 //
-// Limits: a snapshot of a whole file system is not seen to be a copy. Neither is a copy that was made
-// while the server ran and is written over its files before the next start.
-// Errors everywhere: StartError.
+// Limits: a snapshot of a whole file system is not seen to be a copy. Neither is a copy that was
+// made while the server ran and is written over its files before the next start. Errors everywhere:
+// StartError.
 #pragma once
 
 #include <string>

@@ -103,7 +103,8 @@ Secrets read_secrets(const std::string& file) {
 
 // Half a file would lock everybody out of his account.
 void write_secrets(const std::string& folder, const Secrets& secrets) {
-  replace_file(folder, kSecretsFile, [&](const std::string&) { return rpc::encode(secrets) + "\n"; });
+  replace_file(folder, kSecretsFile,
+               [&](const std::string&) { return rpc::encode(secrets) + "\n"; });
 }
 
 void replace_file(const std::string& folder, const std::string& name, const TextOfFile& text_of) {

@@ -1,5 +1,7 @@
 #include "system/store/archive.h"
 
+#include <algorithm>
+
 #include "system/probe/probe.h"
 #include "system/store/header.h"
 #include "system/store/page_checksum.h"
@@ -10,6 +12,28 @@ namespace {
 constexpr std::string_view kArchivePrefix = "archive-";
 // Of blocks that arrive, so much is synced at a time: others who use the disk wait for it.
 constexpr std::uint64_t kTakenTogether_bytes = 4 << 20;
+
+// Of the database with which the file begins.
+std::uint64_t database_bytes(const PlainFile& file) {
+  const std::string head = file.read(0, header::kBytes);
+  const std::uint64_t pages =
+      head.size() < header::kBytes ? 0 : header::get(head, header::kPages, 4);
+  return std::max<std::uint64_t>(pages, 1) * kPageBytes;
+}
+
+bool has_sound_pages(const PlainFile& file, std::uint64_t end) {
+  constexpr std::uint64_t kLockPage = (1 << 30) / kPageBytes + 1;  // which SQLite never writes
+  std::uint32_t number = 0;
+  for (std::uint64_t at = 0; at < end; at += kTakenTogether_bytes) {
+    const std::string pages = file.read(at, std::min(kTakenTogether_bytes, end - at));
+    for (std::span<const char> rest(pages); !rest.empty(); rest = rest.subspan(kPageBytes)) {
+      if (++number != kLockPage && !is_sealed(rest.first(kPageBytes), number)) {
+        return false;
+      }
+    }
+  }
+  return true;
+}
 
 }  // namespace
 
@@ -120,15 +144,30 @@ void Archive::copy_to(Database& other) {
   }
 }
 
+bool Archive::is_sound(const env::DatabaseFile& copy) {
+  const PlainFile whole(copy);
+  std::uint64_t at = database_bytes(whole);
+  if (at > whole.size() || !has_sound_pages(whole, at)) {
+    return false;
+  }
+  try {
+    while (at < whole.size()) {
+      at += ArchiveBlock::read(copy, static_cast<std::int64_t>(at)).bytes.size();
+    }
+  } catch (const Error& error) {
+    if (error.code() != SQLITE_IOERR_DATA) {
+      throw;
+    }
+    return false;
+  }
+  return true;
+}
+
 // Blocks that the present database lists are usually equal to those that arrive. They are not
 // written again, because a power loss could tear them.
 void Archive::take_files_from(const env::DatabaseFile& copy) {
   PlainFile whole(copy);
-  const std::string head = whole.read(0, header::kBytes);
-  if (head.size() < header::kBytes) {
-    return;  // replace_with() refuses it
-  }
-  const std::uint64_t begin = std::uint64_t{header::get(head, header::kPages, 4)} * kPageBytes;
+  const std::uint64_t begin = database_bytes(whole);
   const std::uint64_t end = whole.size();
   if (end <= begin) {
     return;

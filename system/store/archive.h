@@ -48,7 +48,10 @@ class Archive {
   void verify();
   // Inserts the rows of all blocks into a database with the same tables.
   void copy_to(Database& other);
-  // `copy` holds a database and behind it the files() of its archive. Stores those durably beside
+  // `copy` holds a database and behind it the files() of its archive. Whether all of its pages and
+  // blocks match their checksums.
+  static bool is_sound(const env::DatabaseFile& copy);
+  // Stores the files of such a copy durably beside
   // this database, and cuts them off, so that Database::replace_with() can follow.
   void take_files_from(const env::DatabaseFile& copy);
 

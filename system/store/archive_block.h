@@ -1,4 +1,5 @@
-// Rows of a database as bytes, and the blocks in which the files of an archive (archive.h) hold them.
+// Rows of a database as bytes, and the blocks in which the files of an archive (archive.h) hold
+// them.
 //
 // Everything is made of fields: a length in decimal digits, a colon, and so many bytes. A row is
 // its place, its table, and one field that holds its columns. A block is the XXH3-64 of its body,

@@ -59,7 +59,7 @@ int Query::columns() const { return sqlite3_column_count(statement_); }
 
 std::vector<std::string> Query::texts() const {
   std::vector<std::string> all(static_cast<std::size_t>(columns()));
-  for (int column = 0; std::string& text : all) {
+  for (int column = 0; std::string & text : all) {
     text = view(column++);
   }
   return all;

@@ -1,31 +1,39 @@
-// A ledger as it is after years: writes confirmed purchases into an empty folder, as a replica
-// would, so that `tests/bench_years/run` can measure what they cost.
+// A ledger as it is after years: writes three years of draws, up to now, into an empty folder, as a
+// replica would, so that `tests/bench_years/run` can measure what they cost.
 //
 //   bench_years FOLDER PURCHASES
 #include <cstdio>
 #include <cstdlib>
+#include <ctime>
 #include <filesystem>
+#include <stdexcept>
 #include <string>
 #include <vector>
 
+#include "system/lottery/auditor/manifest.h"
+#include "system/lottery/backoffice/calendar.h"
+#include "system/lottery/beacon/beacon_chain.h"
+#include "system/lottery/protocol/draw_seed.h"
 #include "system/lottery/protocol/entry_codec.h"
 #include "system/lottery/protocol/messages.h"
 #include "system/lottery/rules/ledger_state.h"
+#include "system/lottery/rules/prize_check.h"
 #include "system/replica/log.h"
 #include "system/rpc/codec.h"
 
 namespace {
 
-constexpr std::int64_t kTogether = 200;  // purchases
+constexpr std::int64_t kTogether = 200;  // purchases, of one draw
 constexpr std::int64_t kYear_us = 365 * 86'400 * 1'000'000LL;
-constexpr std::int64_t kBegin_us = 1'700'000'000'000'000;  // Unix time of the first one
+constexpr int kIdleEntries = 4;  // for each draw: a lottery also renews locks and plans
 constexpr std::uint64_t kKeptEntries = 256;
 
 // The log and the books of one replica that is alone.
 class Ledger {
  public:
-  explicit Ledger(const std::string& folder)
-      : log_({folder + "/log", "unix"}, {{1}, {}}),
+  Ledger(const std::string& folder, std::int64_t begin_us)
+      : now_us(begin_us),
+        log_({folder + "/log", "unix"}, {{1}, {}}),
         books_({folder + "/books.db", "unix"}),
         state_(books_) {
     log_.recover(0);
@@ -34,7 +42,7 @@ class Ledger {
   }
 
   std::vector<lottery::Reply> apply(std::vector<lottery::Command> commands) {
-    lottery::Entry entry{0, kBegin_us + state_.applied_index() * 1000, std::move(commands)};
+    lottery::Entry entry{0, ++now_us, std::move(commands)};
     std::string payload = lottery::encode_entry(entry);
     entry.index = state_.applied_index() + 1;
     const auto index = static_cast<raft::Index>(entry.index);
@@ -45,7 +53,16 @@ class Ledger {
     }
     return replies;
   }
-  void finish() { state_.commit(); }
+  lottery::Reply run(lottery::Command command) {
+    lottery::Reply reply = apply({std::move(command)}).front();
+    if (reply.status >= 300) {
+      throw std::runtime_error(reply.body);
+    }
+    return reply;
+  }
+  lottery::LedgerState& state() { return state_; }
+
+  std::int64_t now_us;
 
  private:
   replica::Log log_;
@@ -71,13 +88,13 @@ void write_receipts(Ledger& ledger) {
   }
 }
 
-void buy(Ledger& ledger, std::int64_t first, std::int64_t count) {
+void buy(Ledger& ledger, const std::string& draw, std::int64_t first, std::int64_t count) {
   std::vector<lottery::Command> holds;
   std::vector<lottery::Command> pays;
   std::vector<lottery::Command> charges;
   for (std::int64_t number = first; number < first + count; ++number) {
     holds.emplace_back(lottery::Hold{"user-" + std::to_string(number % 100'000),
-                                     "hold-" + std::to_string(number), "years", "s", 1, 0});
+                                     "hold-" + std::to_string(number), draw, "lucky", 1, 0});
   }
   for (const lottery::Reply& reply : ledger.apply(std::move(holds))) {
     const auto purchase = rpc::decode<lottery::PurchaseView>(reply.body);
@@ -85,10 +102,62 @@ void buy(Ledger& ledger, std::int64_t first, std::int64_t count) {
         lottery::Pay{purchase.user, "pay-" + purchase.purchase, purchase.purchase, "4242"});
     charges.emplace_back(
         lottery::RecordCharge{purchase.purchase, "charge-" + purchase.purchase + "-1", "captured"});
+    // As row 0 of the settlement file, because the bank of this lottery is new.
+    charges.emplace_back(lottery::RecordSettlement{
+        0, "charge", "charge-" + purchase.purchase + "-1", purchase.purchase, purchase.price});
   }
   ledger.apply(std::move(pays));
   ledger.apply(std::move(charges));
   write_receipts(ledger);
+}
+
+void pay_winners(Ledger& ledger, const std::string& draw, const lottery::TicketRows& tickets) {
+  const auto lease = [&] {
+    return rpc::decode<lottery::JobViews>(ledger.run(lottery::LeaseJobs{"w", 1, {}}).body).jobs;
+  };
+  const lottery::WinsTask task = ledger.state().wins_task(draw).value();
+  const lottery::PrizeCheck check(task.game, task.numbers);
+  const lottery::JobView finding = lease().at(0);
+  lottery::RecordWins found{
+      finding.job, finding.token, finding.attempt, tickets.rows.back().number, {}};
+  for (const lottery::TicketRow& ticket : tickets.rows) {
+    for (const std::int64_t tier : check.tiers_of(ticket.number, ticket.choice)) {
+      found.wins.push_back({ticket.number, tier});
+    }
+  }
+  ledger.run(found);
+  for (const lottery::JobView& job : lease()) {
+    ledger.run(lottery::CreditPrizes{job.job, job.token, job.attempt, 1000});
+  }
+}
+
+void hold_draw(Ledger& ledger, std::int64_t first, std::int64_t count) {
+  lottery::Calendar calendar = lottery::six_digits(30'000'000);
+  calendar.name = "old";
+  lottery::OpenDraw opening =
+      lottery::opening_of(calendar, lottery::next_draw(calendar, ledger.now_us) + 1, "seeds",
+                          ledger.now_us / calendar.beacon_period_us, "");
+  const lottery::BeaconChain beacon("beacon", opening.beacon.round);
+  opening.beacon.known_value = beacon.value(opening.beacon.known_round);
+  const std::string& draw = opening.draw;
+  ledger.run(opening);
+  buy(ledger, draw, first, count);
+  ledger.run(lottery::CloseDraw{draw});
+  const std::int64_t token =
+      rpc::decode<lottery::LockView>(
+          ledger.run(lottery::AcquireLock{"w", lottery::draw_lock(draw), 1'000'000}).body)
+          .token;
+  const lottery::TicketRows tickets = ledger.state().tickets(draw, 0, count);
+  lottery::Manifest manifest;
+  for (const lottery::TicketRow& ticket : tickets.rows) {
+    manifest.add(ticket);
+  }
+  const lottery::ManifestView figures = manifest.figures();
+  ledger.run(lottery::SealDraw{draw, figures.count, figures.sum, figures.root, token});
+  ledger.run(lottery::DrawNumbers{draw, lottery::draw_seed("seeds", draw),
+                                  beacon.value(opening.beacon.round), token});
+  ledger.run(lottery::PublishDraw{draw, token});
+  pay_winners(ledger, draw, tickets);
 }
 
 }  // namespace
@@ -100,14 +169,16 @@ int main(int count, char** words) {
   }
   std::filesystem::create_directories(words[1]);
   const std::int64_t purchases = std::atoll(words[2]);
-  Ledger ledger(words[1]);
-  std::vector<lottery::Command> opening;
-  opening.emplace_back(
-      lottery::OpenDraw{"years", "s", purchases, 101, kBegin_us + 50 * kYear_us, kYear_us});
-  ledger.apply(std::move(opening));
+  const std::int64_t span_us = 3 * kYear_us;
+  const std::int64_t begin_us = std::time(nullptr) * 1'000'000 - span_us;
+  Ledger ledger(words[1], begin_us);
   for (std::int64_t number = 0; number < purchases; number += kTogether) {
-    buy(ledger, number, std::min(kTogether, purchases - number));
+    ledger.now_us = begin_us + span_us / purchases * number;
+    hold_draw(ledger, number, std::min(kTogether, purchases - number));
+    for (int idle = 0; idle < kIdleEntries; ++idle) {
+      ledger.apply({});
+    }
   }
-  ledger.finish();
+  ledger.state().commit();
   return 0;
 }

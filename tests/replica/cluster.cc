@@ -85,15 +85,16 @@ void Cluster::add_server(std::uint64_t id, const std::vector<replica::Member>& m
   options.keep_history = true;
   env::Env& env = add("n" + std::to_string(id), id);
   Server*& place = servers_[id];
-  host(id).set_program([this, &env, &place, id, options](simnet::Host&) mutable -> std::shared_ptr<void> {
-    options.is_copy = copies.erase(id) != 0;
-    try {
-      return std::make_shared<Server>(env, id, options, place);
-    } catch (const store::Error& error) {
-      env.fail_stop(error.what());
-      return nullptr;
-    }
-  });
+  host(id).set_program(
+      [this, &env, &place, id, options](simnet::Host&) mutable -> std::shared_ptr<void> {
+        options.is_copy = copies.erase(id) != 0;
+        try {
+          return std::make_shared<Server>(env, id, options, place);
+        } catch (const store::Error& error) {
+          env.fail_stop(error.what());
+          return nullptr;
+        }
+      });
 }
 
 Cluster::Cluster(std::uint64_t seed, ClusterOptions options) : world(seed), options_(options) {

@@ -35,7 +35,7 @@ class CopiesTest : public testing::TestWithParam<std::uint64_t> {
     host.disk().power_on();
     for (const auto& [name, bytes] : files) {
       simnet::DiskHandle file;
-      ASSERT_EQ(host.disk().open(name, simnet::OpenMode::create, file), simnet::DiskStatus::ok);
+      ASSERT_EQ(host.disk().open(name, {.create = true}, file), simnet::DiskStatus::ok);
       ASSERT_EQ(file.write(0, bytes), simnet::DiskStatus::ok);
     }
     cluster.safety.may_be_damaged(id);
@@ -58,7 +58,8 @@ TEST_P(CopiesTest, AnOldCopyElectsNobodyWhoIsBehindAsWell) {
   const Files old = copy_of(2);
   stop(3);
   const std::uint64_t before = cluster.safety.committed();
-  ASSERT_TRUE(cluster.run_until([&] { return cluster.safety.committed() > before + 5; }, seconds(20)));
+  ASSERT_TRUE(
+      cluster.run_until([&] { return cluster.safety.committed() > before + 5; }, seconds(20)));
   stop(1);
   start_with(2, old);
   cluster.host(3).boot();

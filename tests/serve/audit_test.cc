@@ -24,6 +24,7 @@ void trade(const support::Folder& folder) {
   options.passwords = {.passes = 1, .memory_kb = 64};
   House house(lottery, options);
   real::Loop outside;
+  std::filesystem::remove_all(folder.file("users"));
   std::filesystem::create_directory(folder.file("users"));
   Crowd crowd(outside, {address, 3, 3s, folder.file("users"), {}, {}});
   const auto until = std::chrono::steady_clock::now() + 60s;
@@ -74,6 +75,25 @@ TEST(Audit, SaysWhatIsMissing) {
             folder.file("nowhere") + ": there is no such folder");
   EXPECT_EQ(complaint(folder.path()),
             folder.path() + ": there is no ledger in it (a folder with log-head and books.db)");
+}
+
+TEST(Audit, BeginsFromACheckpoint) {
+  const support::Folder folder;
+  const std::string data = folder.file("data");
+  const std::string checkpoint = folder.file("checkpoint");
+  trade(folder);
+  const properties::Audit first = properties::audit({data}, {}, {"", checkpoint});
+  trade(folder);
+  const properties::Audit second = properties::audit({data}, {}, {checkpoint, ""});
+  EXPECT_EQ(second.report.verdict, properties::Verdict::holds);
+  EXPECT_EQ(second.trusted, first.entries);
+  EXPECT_GT(second.report.tally.charges, first.report.tally.charges);
+  EXPECT_THROW(properties::audit({data}, {}, {data + "/secrets.json", ""}), properties::AuditError);
+  store::Database({data + "/ledger-1/books.db", "unix"})
+      .execute("UPDATE accounts SET credits_posted = credits_posted + 1 WHERE id = 'HOUSE'");
+  const properties::Audit forged = properties::audit({data}, {}, {checkpoint, folder.file("next")});
+  EXPECT_FALSE(result_of(forged, "S5").violations.empty());
+  EXPECT_FALSE(std::filesystem::exists(folder.file("next")));
 }
 
 }  // namespace

@@ -43,7 +43,8 @@ void reserve(const std::filesystem::path& folder,
   }
 }
 
-properties::Audit audit_of(const std::vector<std::string>& folders, const std::string& record, const properties::AuditCheckpoints& checkpoints) {
+properties::Audit audit_of(const std::vector<std::string>& folders, const std::string& record,
+                           const properties::AuditCheckpoints& checkpoints) {
   std::vector<std::unique_ptr<serve::DataFolder>> reserved;
   try {
     for (const std::string& folder : folders) {
@@ -51,8 +52,9 @@ properties::Audit audit_of(const std::vector<std::string>& folders, const std::s
         reserve(folder, reserved);
       }
     }
-    return properties::audit(folders, record.empty() ? std::vector<properties::HeardEvent>()
-                                                     : read_event_record(record), checkpoints);
+    return properties::audit(
+        folders, record.empty() ? std::vector<properties::HeardEvent>() : read_event_record(record),
+        checkpoints);
   } catch (const serve::StartError& error) {
     throw faults::InputError(std::string(error.what()) + "; end it first, or audit a copy");
   } catch (const properties::AuditError& error) {
@@ -68,7 +70,8 @@ properties::Audit audit_of(const std::vector<std::string>& folders, const std::s
 int run(const AuditChoice& choice) {
   const std::string& saved = choice.checkpoints.save;
   if (std::filesystem::path(saved).filename() == "books.db") {
-    throw faults::InputError("--save-checkpoint: " + saved + " is the name of a ledger's own books; choose another");
+    throw faults::InputError("--save-checkpoint: " + saved +
+                             " is the name of a ledger's own books; choose another");
   }
   if (!choice.force && std::filesystem::exists(saved)) {
     throw faults::InputError("--save-checkpoint: " + saved + " exists; --force replaces it");
@@ -81,7 +84,8 @@ int run(const AuditChoice& choice) {
   print_outcome(audit.report);
   print_properties(audit.report, choice.verbose);
   if (audit.trusted != 0) {
-    std::printf("The log was not read up to entry %s: %s stands for it.\n", std::to_string(audit.trusted).c_str(), choice.checkpoints.from.c_str());
+    std::printf("The log was not read up to entry %s: %s stands for it.\n",
+                std::to_string(audit.trusted).c_str(), choice.checkpoints.from.c_str());
   }
   if (!audit.bank) {
     std::printf("There are no books of a bank, so nothing says what users were charged.\n");
@@ -91,7 +95,8 @@ int run(const AuditChoice& choice) {
   }
   const bool holds = audit.report.verdict == properties::Verdict::holds;
   if (!saved.empty()) {
-    std::printf(holds ? "The next audit can begin from %s.\n" : "%s was not written.\n", saved.c_str());
+    std::printf(holds ? "The next audit can begin from %s.\n" : "%s was not written.\n",
+                saved.c_str());
   }
   std::printf("\nVerdict        %s\n",
               holds ? "HOLDS. The books are what the log says, and everybody paid once."
@@ -118,8 +123,14 @@ void add_audit(CLI::App& program, Action& action) {
                     "What users did and saw, written by `load --record`: judges that as well");
   audit->add_option("--save-draws", choice->save_draws,
                     "Write the public records of the draws to this file, for `verify-draw`");
-  audit->add_option("--checkpoint", choice->checkpoints.from, "Begin from these books instead of the log's first entry: a file of --save-checkpoint, or books.db in a copy of a ledger's folder")->excludes("--record");
-  audit->add_option("--save-checkpoint", choice->checkpoints.save, "If everything holds, write the books to this file. An audit that begins from it needs no older log");
+  audit
+      ->add_option("--checkpoint", choice->checkpoints.from,
+                   "Begin from these books instead of the log's first entry: a file of "
+                   "--save-checkpoint, or books.db in a copy of a ledger's folder")
+      ->excludes("--record");
+  audit->add_option("--save-checkpoint", choice->checkpoints.save,
+                    "If everything holds, write the books to this file. An audit that begins from "
+                    "it needs no older log");
   audit->add_flag("--force", choice->force, "Replace the files to be written if they exist");
   audit->callback([choice, &action] { action = [choice] { return run(*choice); }; });
 }

@@ -94,10 +94,19 @@ void tell_trouble(const serve::HouseOptions& options, const env::EventRef& event
   } else if (const auto* lost = event.as<replica::DiskWasLost>()) {
     std::fprintf(stderr,
                  "%s has lost its folder: the lottery has begun long ago. It gets a copy from the "
-                 "others, and votes again when all of them have answered. If most ledgers have lost theirs, end them, and give each a copy of the folder that is left\n",
+                 "others, and votes again when all of them have answered. If most ledgers have "
+                 "lost theirs, end them, and give each a copy of the folder that is left\n",
                  name_of(options, lost->node).c_str());
+  } else if (const auto* refused = event.as<replica::SnapshotRefused>()) {
+    std::fprintf(stderr,
+                 "%s has got damaged books from %s. If that happens again, end the sender and look "
+                 "after its disk\n",
+                 name_of(options, refused->node).c_str(), name_of(options, refused->from).c_str());
   } else if (const auto* copy = event.as<replica::DiskIsACopy>()) {
-    std::fprintf(stderr, "%s has a folder that is a copy, and may be out of date. It votes again when all other ledgers have answered\n", name_of(options, copy->node).c_str());
+    std::fprintf(stderr,
+                 "%s has a folder that is a copy, and may be out of date. It votes again when all "
+                 "other ledgers have answered\n",
+                 name_of(options, copy->node).c_str());
   }
 }
 

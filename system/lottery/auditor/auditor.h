@@ -39,7 +39,8 @@ class Auditor {
  private:
   env::awaitable<rpc::HttpResponse> handle(rpc::HttpRequest request);
   // False: the tickets could not be read to the end.
-  env::awaitable<bool> read_tickets(std::string draw, std::int64_t index, env::Instant deadline, Manifest* manifest);
+  env::awaitable<bool> read_tickets(std::string draw, std::int64_t index, env::Instant deadline,
+                                    Manifest* manifest);
   std::shared_ptr<Manifest> manifest_of(const std::string& draw);
   env::awaitable<void> follow();
   env::awaitable<void> acknowledge();

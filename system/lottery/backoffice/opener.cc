@@ -38,7 +38,8 @@ env::awaitable<void> Opener::run() {
   for (;;) {
     const std::int64_t first = next_draw(options_.calendar, env::to_unix_us(env_.wall_now()));
     const bool on_sale = co_await keep_on_sale(first);
-    const std::chrono::microseconds left(first * options_.calendar.every_us - env::to_unix_us(env_.wall_now()));
+    const std::chrono::microseconds left(first * options_.calendar.every_us -
+                                         env::to_unix_us(env_.wall_now()));
     const env::Duration pause = std::clamp<env::Duration>(left, env::Duration::zero(), kLookAgain);
     co_await env::sleep_for(env_, on_sale ? pause : kAgain);
   }
@@ -48,7 +49,8 @@ env::awaitable<bool> Opener::keep_on_sale(std::int64_t first) {
   for (std::int64_t number = first, on_sale = 0; on_sale < kOnSale; ++number) {
     std::string id = draw_id(options_.calendar, number);
     Freshness freshness{std::string(kLinear), 0};
-    const env::Result<LedgerReply> found = co_await ledger_.draw(std::move(id), std::move(freshness));
+    const env::Result<LedgerReply> found =
+        co_await ledger_.draw(std::move(id), std::move(freshness));
     if (!found) {
       co_return false;
     }
@@ -73,7 +75,8 @@ env::awaitable<bool> Opener::open(std::int64_t number) {
   }
   rpc::HttpRequest request;
   request.method = "GET";
-  request.target = "/v1/rounds/" + std::to_string(round) + "?for=" + std::to_string(opening.beacon.round);
+  request.target =
+      "/v1/rounds/" + std::to_string(round) + "?for=" + std::to_string(opening.beacon.round);
   std::string key;
   const traffic::HttpCaller::Outcome known =
       co_await beacon_.call(std::move(key), std::move(request), env_.now() + kBeaconTimeout, true);

@@ -10,8 +10,7 @@
 
 namespace lottery {
 
-Beacon::Beacon(env::Env& env, const BeaconOptions& options)
-    : env_(env), options_(options) {}
+Beacon::Beacon(env::Env& env, const BeaconOptions& options) : env_(env), options_(options) {}
 
 std::shared_ptr<Beacon> Beacon::start(env::Env& env, BeaconOptions options) {
   auto beacon = std::make_shared<Beacon>(env, options);
@@ -27,7 +26,8 @@ const BeaconChain& Beacon::chain_of(std::int64_t round) {
   const std::int64_t beyond = round - options_.last_round;
   const std::int64_t number = beyond <= 0 ? 0 : (beyond - 1) / kRoundsPerChain + 1;
   const std::string secret = (number == 0 ? "" : std::to_string(number) + " ") + options_.secret;
-  return chains_.try_emplace(number, secret, options_.last_round + number * kRoundsPerChain).first->second;
+  return chains_.try_emplace(number, secret, options_.last_round + number * kRoundsPerChain)
+      .first->second;
 }
 
 env::awaitable<rpc::HttpResponse> Beacon::handle(rpc::HttpRequest request) {
@@ -40,11 +40,13 @@ env::awaitable<rpc::HttpResponse> Beacon::handle(rpc::HttpRequest request) {
   constexpr std::string_view kFor = "?for=";
   std::int64_t later = round;
   if (const std::size_t at = request.target.find(kFor); at != std::string::npos) {
-    std::from_chars(request.target.data() + at + kFor.size(), request.target.data() + request.target.size(), later);
+    std::from_chars(request.target.data() + at + kFor.size(),
+                    request.target.data() + request.target.size(), later);
   }
   const std::int64_t now_us =
       env::to_unix_us(env_.wall_now()) - env_.setting("beacon.late_ms", 0) * 1000;
-  if (round < 0 || round > now_us / options_.period_us || later < round || later - round > kRoundsPerChain) {
+  if (round < 0 || round > now_us / options_.period_us || later < round ||
+      later - round > kRoundsPerChain) {
     probe::hit_if<"beacon.asked_too_early">(round >= 0);
     const ErrorView view{"not_published", "This round has no value yet."};
     co_return rpc::json_response(404, rpc::encode(view));

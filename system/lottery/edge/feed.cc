@@ -132,7 +132,8 @@ void Feed::add(Draw& draw, const OutboxRow& row) {
 void Feed::make_room() {
   if (draws_.size() > kDrawsKept) {
     std::erase_if(draws_, [now = env_.now()](const auto& draw) {
-      return (draw.second.told.empty() || now - draw.second.used > kUnused) && draw.second.reading == nullptr;
+      return (draw.second.told.empty() || now - draw.second.used > kUnused) &&
+             draw.second.reading == nullptr;
     });
   }
 }

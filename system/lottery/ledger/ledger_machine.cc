@@ -34,7 +34,8 @@ Entry to_entry(std::uint64_t index, std::string_view payload) {
 
 }  // namespace
 
-LedgerMachine::LedgerMachine(env::Env& env, std::int64_t node, int checkpoint_pages, std::int64_t kept_us)
+LedgerMachine::LedgerMachine(env::Env& env, std::int64_t node, int checkpoint_pages,
+                             std::int64_t kept_us)
     : env_(env),
       node_(node),
       checkpoint_pages_(checkpoint_pages),
@@ -50,7 +51,10 @@ void LedgerMachine::open_state() {
   try {
     store::Archive(books_).verify();
   } catch (const store::Error& error) {
-    throw store::Error(error.code(), std::string(error.what()) + ". Old purchases are read from the files archive-*: put it back from a copy. In a cluster you can empty the ledger's folder instead");
+    throw store::Error(error.code(),
+                       std::string(error.what()) +
+                           ". Old purchases are read from the files archive-*: put it back from a "
+                           "copy. In a cluster you can empty the ledger's folder instead");
   }
 }
 

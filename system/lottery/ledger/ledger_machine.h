@@ -29,6 +29,9 @@ class LedgerMachine final : public replica::StateMachine {
   void apply(std::uint64_t index, std::uint64_t term, std::string_view payload) override;
   bool write_checkpoint(const env::DatabaseFile& file) override;
   std::vector<store::FilePart> unchanging_parts() override;
+  bool is_sound(const env::DatabaseFile& checkpoint) override {
+    return store::Archive::is_sound(checkpoint);
+  }
   void restore(const env::DatabaseFile& checkpoint) override;
 
   LedgerState& state() { return *state_; }

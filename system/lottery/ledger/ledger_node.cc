@@ -49,7 +49,8 @@ LedgerAnswer LedgerNode::error_answer(int status, std::string_view word, std::st
 LedgerNode::LedgerNode(env::Env& env, LedgerOptions options)
     : env_(env),
       options_(std::move(options)),
-      machine_(env, static_cast<std::int64_t>(options_.id), options_.checkpoint_pages, options_.kept_in_books_us),
+      machine_(env, static_cast<std::int64_t>(options_.id), options_.checkpoint_pages,
+               options_.kept_in_books_us),
       changed_(env) {}
 
 std::shared_ptr<LedgerNode> LedgerNode::start(env::Env& env, LedgerOptions options) {

@@ -142,7 +142,8 @@ Reply LedgerNode::read_now(const LedgerQuery& query) {
     return {200, rpc::encode(own_view())};
   }
   if (operation == "clock" || operation == "log_time") {
-    const ClockView clock{operation == "log_time" ? state.last_now_us() : env::to_unix_us(env_.wall_now())};
+    const ClockView clock{operation == "log_time" ? state.last_now_us()
+                                                  : env::to_unix_us(env_.wall_now())};
     return {200, rpc::encode(clock)};
   }
   if (operation == "states") {

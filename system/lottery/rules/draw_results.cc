@@ -209,7 +209,8 @@ DrawResultView DrawResults::read(const Draw& draw) {
   return view;
 }
 
-TicketRows tickets_in(store::Database& books, std::string_view draw, std::int64_t first, std::int64_t last) {
+TicketRows tickets_in(store::Database& books, std::string_view draw, std::int64_t first,
+                      std::int64_t last) {
   store::Query query = books.query(kTickets, draw, first, last);
   TicketRows found;
   while (query.step()) {

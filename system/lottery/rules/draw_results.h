@@ -28,7 +28,8 @@
 namespace lottery {
 
 // The tickets of a draw with the numbers from `first` to `last`.
-TicketRows tickets_in(store::Database& books, std::string_view draw, std::int64_t first, std::int64_t last);
+TicketRows tickets_in(store::Database& books, std::string_view draw, std::int64_t first,
+                      std::int64_t last);
 
 class DrawResults {
  public:

@@ -32,7 +32,8 @@ std::optional<IdempotencyRow> row_of_key(const Row& row, std::string_view full) 
   if (full_key(row.text(1), row.text(2)) != full) {
     return std::nullopt;
   }
-  return IdempotencyRow{row.text(3), {{static_cast<int>(row.integer(4)), row.text(5)}, row.text(6), row.integer(7)}};
+  return IdempotencyRow{
+      row.text(3), {{static_cast<int>(row.integer(4)), row.text(5)}, row.text(6), row.integer(7)}};
 }
 
 // SQLite stores these 47 bits in six bytes.
@@ -40,7 +41,8 @@ std::int64_t short_hash(std::uint64_t hash) { return static_cast<std::int64_t>(h
 
 }  // namespace
 
-Idempotency::Idempotency(store::Database& database, store::Archive& archive) : Shelf(database, archive, "replies"), rows_(database, moved()) {
+Idempotency::Idempotency(store::Database& database, store::Archive& archive)
+    : Shelf(database, archive, "replies"), rows_(database, moved()) {
   store::Query rest = database_.query(
       "SELECT number, user, key FROM idempotency WHERE number > ?1 ORDER BY number", rows_.last());
   while (rest.step()) {
@@ -63,7 +65,8 @@ bool Idempotency::find_row(std::string_view full, const Is& is) {
   const std::uint64_t hash = KeyRows::hash(full);
   bool found = rows_.find(hash, is).has_value();
   if (!found && moved() != 0) {
-    store::Query old = database_.query("SELECT number FROM archive_keys WHERE hash = ?1", short_hash(hash));
+    store::Query old =
+        database_.query("SELECT number FROM archive_keys WHERE hash = ?1", short_hash(hash));
     while (!found && old.step()) {
       found = is(old.integer(0));
     }
@@ -77,7 +80,9 @@ std::int64_t Idempotency::take(std::int64_t last, store::PackedRows& rows) {
   constexpr std::int64_t kRowsPerBlock = 96;
   probe::hit<"archive.replies_moved">();
   last = std::min(last, moved() + kRowsPerBlock);
-  for (store::Query row = database_.query("SELECT * FROM idempotency WHERE number > ?1 AND number <= ?2", moved(), last); row.step();) {
+  for (store::Query row = database_.query(
+           "SELECT * FROM idempotency WHERE number > ?1 AND number <= ?2", moved(), last);
+       row.step();) {
     const std::int64_t number = row.integer(0);
     const std::uint64_t hash = KeyRows::hash(full_key(row.view(1), row.view(2)));
     database_.run("INSERT INTO archive_keys VALUES (?1, ?2)", short_hash(hash), number);
@@ -86,7 +91,8 @@ std::int64_t Idempotency::take(std::int64_t last, store::PackedRows& rows) {
       rows.add(number, "idempotency", row);
     }
   }
-  database_.run("DELETE FROM idempotency WHERE number > ?1 AND number <= ?2 AND status <> 202", moved(), last);
+  database_.run("DELETE FROM idempotency WHERE number > ?1 AND number <= ?2 AND status <> 202",
+                moved(), last);
   rows_.drop_stored(last);
   return last;
 }

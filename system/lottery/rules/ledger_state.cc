@@ -41,7 +41,8 @@ LedgerState::LedgerState(store::Database& database, std::int64_t kept_us)
       saga_(books_, draws_, purchases_, outbox_, stock_, sale_),
       bank_lane_(database, books_, purchases_, keys_, outbox_, sale_, payouts_),
       old_purchases_(database, archive_, draws_, purchases_),
-      retirement_(database, {&old_purchases_, &keys_, &outbox_}, database.file().path == ":memory:" ? INT64_MAX : kept_us) {
+      retirement_(database, {&old_purchases_, &keys_, &outbox_},
+                  database.file().path == ":memory:" ? INT64_MAX : kept_us) {
   durable_index_ = applied_index_ = read_meta(database, "applied_index");
   durable_now_us_ = last_now_us_ = read_meta(database, "last_now_us");
 }

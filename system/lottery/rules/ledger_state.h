@@ -2,7 +2,8 @@
 // SQLite database. apply() is deterministic and is the only way to change it; the transaction that
 // has an entry's effects has its applied_index, too.
 //
-// What is over moves to files beside the database (retirement.h). The rules as a specification: README.md.
+// What is over moves to files beside the database (retirement.h). The rules as a specification:
+// README.md.
 #pragma once
 
 #include <optional>

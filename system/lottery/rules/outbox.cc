@@ -63,7 +63,8 @@ std::int64_t Outbox::take(std::int64_t last, store::PackedRows& rows) {
   constexpr std::int64_t kRowsPerBlock = 128;
   probe::hit<"archive.notices_moved">();
   last = std::min(last, moved() + kRowsPerBlock);
-  for (store::Query row = database_.query("SELECT * FROM outbox WHERE sequence <= ?1", last); row.step();) {
+  for (store::Query row = database_.query("SELECT * FROM outbox WHERE sequence <= ?1", last);
+       row.step();) {
     rows.add(row.integer(0), "outbox", row);
   }
   database_.run("DELETE FROM outbox WHERE sequence <= ?1", last);

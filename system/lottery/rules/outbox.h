@@ -21,7 +21,8 @@ namespace lottery {
 
 class Outbox final : public Shelf {
  public:
-  Outbox(store::Database& database, store::Archive& archive) : Shelf(database, archive, "notices") {}
+  Outbox(store::Database& database, store::Archive& archive)
+      : Shelf(database, archive, "notices") {}
 
   // The last row stays, because the next one is numbered after it.
   std::int64_t newest(std::int64_t) override { return last_sequence() - 1; }
@@ -33,7 +34,8 @@ class Outbox final : public Shelf {
   // `sequence`: none.
   OutboxRows after(std::int64_t sequence, std::int64_t limit);
   // The rows of the topic after `place`, oldest first, at most kOutboxRowsMax. Whoever has missed
-  // more than kOutboxReach rows gets the latest ones, and so does a user who has missed more than kOutboxRowsMax of the archive.
+  // more than kOutboxReach rows gets the latest ones, and so does a user who has missed more than
+  // kOutboxRowsMax of the archive.
   OutboxRows of_topic(std::string_view topic, std::int64_t place);
   std::int64_t acknowledged(std::string_view consumer);  // 0: nothing yet
 

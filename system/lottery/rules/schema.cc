@@ -35,8 +35,8 @@ constexpr const char* kUsedUpJobs =
 // Most tables are b-trees of their primary key. Tables with long texts, such as the replies in
 // idempotency, are b-trees of a row number, because long texts would spill out of the small cells
 // of a keyed b-tree (231 bytes on 1 KiB pages). The row number of idempotency is the order of
-// arrival, as the newest row is never deleted. (user, key) has no index there (key_rows.h gives the reason),
-// so the schema does not keep it unique.
+// arrival, as the newest row is never deleted. (user, key) has no index there (key_rows.h gives the
+// reason), so the schema does not keep it unique.
 //
 // No CHECK enforces the limits of accounts; only Books does. The partial indexes hold only live
 // purchases, so the history does not slow anything down: ExpireHolds and LeaseBankCalls cost as

@@ -17,7 +17,8 @@ class Shelf {
   virtual ~Shelf() = default;
 
   std::string_view name() const { return name_; }
-  // The greatest place that may move some day, of those that there are before this entry of the log.
+  // The greatest place that may move some day, of those that there are before this entry of the
+  // log.
   virtual std::int64_t newest(std::int64_t entry) = 0;
   // Moves one block of the rows up to the place `last` into the file of this month. True: none of
   // them is left to move.

@@ -239,9 +239,7 @@ Website::Response Website::api_call(Visit* visit) {
   if (request.target == "/v1/calendar") {
     const Calendar& calendar = options_.calendar;
     const std::int64_t next = co_await next_on_sale(visit);
-    const rpc::Json view{{"name", calendar.name},
-                         {"every_us", calendar.every_us},
-                         {"next", next}};
+    const rpc::Json view{{"name", calendar.name}, {"every_us", calendar.every_us}, {"next", next}};
     co_return rpc::json_response(200, view.dump());
   }
   Response asking =

@@ -101,7 +101,7 @@ class Website final : public Front {
   Attempts attempts_;
   Allowance requests_{3000, std::chrono::minutes(1)};
   Allowance sign_ins_{60, std::chrono::minutes(5)};  // each costs a tenth of a second
-  std::int64_t closed_from_ = 0;  // the draws from this number on are known to be closed,
+  std::int64_t closed_from_ = 0;   // the draws from this number on are known to be closed,
   std::int64_t closed_until_ = 0;  // up to the one before this
   script::Script views_;
 };

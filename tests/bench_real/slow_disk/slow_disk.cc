@@ -1,6 +1,6 @@
 // To be loaded before a program (LD_PRELOAD): counts what it syncs, and lets each sync take at
-// least SLOW_DISK_MS milliseconds. When the program ends, two counts are written to the file
-// SLOW_DISK_COUNT: of the lottery, and of its simulated bank.
+// least SLOW_DISK_MS milliseconds; -1 leaves them out, to write test data. When the program ends,
+// two counts are written to the file SLOW_DISK_COUNT: of the lottery, and of its simulated bank.
 #include <dlfcn.h>
 #include <unistd.h>
 
@@ -31,6 +31,9 @@ std::chrono::milliseconds delay() {
 }
 
 int sync_with(const char* name, int file) {
+  if (delay().count() < 0) {
+    return 0;
+  }
   ++(is_of_bank(file) ? by_bank : synced);
   std::this_thread::sleep_for(delay());
   return reinterpret_cast<int (*)(int)>(::dlsym(RTLD_NEXT, name))(file);

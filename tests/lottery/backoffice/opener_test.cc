@@ -44,7 +44,7 @@ class OpenerTest : public testing::Test {
   }
   void set_clocks(seconds by) {
     for (const auto& host : world.world.hosts()) {
-      host->clock().jump(by);
+      host->clock().jump_wall(by);
     }
   }
 
@@ -67,7 +67,8 @@ TEST_F(OpenerTest, DrawsSellAMinuteAfterTheClocksWereSetRight) {
   ASSERT_NE(state(1), "OPEN");
   set_clocks(seconds(-3600));
   world.run_for(seconds(60));
-  EXPECT_EQ(world.insist(Hold{"ann", "k", draw_id(calendar, first + 2), "123456", 1, 0}).status, 201);
+  EXPECT_EQ(world.insist(Hold{"ann", "k", draw_id(calendar, first + 2), "123456", 1, 0}).status,
+            201);
   EXPECT_EQ(state(3), "OPEN");
   EXPECT_EQ(state(4), "none");
 }

@@ -47,7 +47,7 @@ TEST(Schema, KeepsHowManyPurchasesThereAre) {
   }
 }
 
-TEST(Schema, Version8IsBroughtToThePresentOne) {
+void opens_version(int version) {
   const support::Folder folder;
   std::int64_t applied = 0;
   {
@@ -57,6 +57,13 @@ TEST(Schema, Version8IsBroughtToThePresentOne) {
     applied = ledger.state.applied_index();
   }
   {
+    store::Database books({folder.file("books.db"), ""});
+    books.execute(
+        "DROP TABLE archive_blocks; DROP TABLE archive_files; DROP TABLE archive_marks;"
+        "DROP TABLE archive_shelves; DROP TABLE archive_keys; DROP TABLE archive_tickets;"
+        "DROP INDEX draws_stepping; PRAGMA user_version = 9");
+  }
+  if (version == 8) {
     store::Database books({folder.file("books.db"), ""});
     books.execute(
         "CREATE TABLE old(id INTEGER PRIMARY KEY, applied_index INTEGER NOT NULL,"
@@ -73,8 +80,11 @@ TEST(Schema, Version8IsBroughtToThePresentOne) {
   EXPECT_EQ(counted(ledger), "CONFIRMED 1; EXPIRED 1; HELD 2; ");
 }
 
+TEST(Schema, Version8IsBroughtToThePresentOne) { opens_version(8); }
+TEST(Schema, Version9IsBroughtToThePresentOne) { opens_version(9); }
+
 TEST(Schema, AFileOfAnotherVersionIsRefused) {
-  for (const char* version : {"7", "10"}) {
+  for (const char* version : {"7", "11"}) {
     store::Database database({":memory:", ""});
     database.execute(("PRAGMA user_version = " + std::string(version)).c_str());
     try {
@@ -82,7 +92,7 @@ TEST(Schema, AFileOfAnotherVersionIsRefused) {
       FAIL() << "version " << version << " was accepted";
     } catch (const store::Error& error) {
       EXPECT_EQ(error.what(), "ledger schema version " + std::string(version) +
-                                  " is not version 9, which this program reads and writes");
+                                  " is not version 10, which this program reads and writes");
     }
   }
 }

@@ -5,14 +5,17 @@
 #include <rapidcheck/gtest.h>
 
 #include <boost/mp11.hpp>
+#include <random>
 #include <set>
 
+#include "properties/all_rows.h"
 #include "properties/book_comparison.h"
 #include "properties/reference/ledger.h"
 #include "system/lottery/protocol/entry_codec.h"
 #include "system/lottery/protocol/refusals.h"
 #include "system/lottery/rules/ledger_state.h"
 #include "tests/properties/reference/twin_commands.h"
+#include "tests/support/folder.h"
 
 namespace properties {
 namespace {
@@ -36,6 +39,11 @@ std::string difference_of_books(store::Database& database, lottery::LedgerState&
       found.add("view of " + purchase.text);
     }
   }
+  for (const auto& [id, draw] : rules.draws()) {
+    if (std::ssize(ledger.tickets(id, 0, 1000).rows) != draw.next_ticket - 1) {
+      found.add("tickets of " + id);
+    }
+  }
   if (ledger.last_now_us() != rules.now_us()) {
     found.add("log time " + std::to_string(ledger.last_now_us()) + " and " +
               std::to_string(rules.now_us()));
@@ -57,9 +65,11 @@ struct Reached {
 };
 
 std::string run(const std::vector<Choice>& choices, int batch, std::int64_t step_us,
-                Reached* reached = nullptr) {
-  store::Database database({":memory:", ""});
-  lottery::LedgerState ledger(database);
+                Reached* reached = nullptr, const std::string& file = ":memory:") {
+  // Books in a file move what is over to their archive at once.
+  store::Database database({file, ""});
+  database.execute("PRAGMA synchronous=OFF");
+  lottery::LedgerState ledger(database, 1);
   ReferenceLedger rules;
   const Interpreter interpreter(rules);
   lottery::Entry entry;
@@ -102,6 +112,12 @@ std::string run(const std::vector<Choice>& choices, int batch, std::int64_t step
       }
     }
     entry.commands.clear();
+    if (file != ":memory:" && entry.index % 100 == 0 && wrong.empty()) {  // as an audit may
+      const auto checkpoint = all_rows_of(database);
+      wrong = difference_of_books(*checkpoint, ledger, rules);
+      rules = ReferenceLedger();
+      rules.begin_from(*checkpoint, lottery::request_hash);
+    }
   };
   apply();
   for (std::size_t i = 0; i < choices.size() && wrong.empty(); ++i) {
@@ -123,7 +139,7 @@ std::string run(const std::vector<Choice>& choices, int batch, std::int64_t step
       reached->jobs.insert(row.at(6));
     }
   }
-  return wrong.empty() ? difference_of_books(database, ledger, rules) : wrong;
+  return wrong.empty() ? difference_of_books(*all_rows_of(database), ledger, rules) : wrong;
 }
 
 RC_GTEST_PROP(Twin, LedgerAndReferenceAgreeOnRepliesAndRows, ()) {
@@ -167,6 +183,28 @@ TEST(Twin, SequencesReachEveryStepAndRefusal) {
   EXPECT_EQ(reached.words, refusals);
   EXPECT_EQ(reached.commands.size(), std::variant_size_v<lottery::Command>)
       << "twin_commands.h makes no command of some type";
+}
+
+TEST(Twin, TheyAgreeWithAnArchiveAndFromCheckpoints) {
+  std::mt19937 random(1);
+  const auto next = [&](int bound) { return static_cast<int>(random() % bound); };
+  std::set<std::string> shelves;
+  for (int round = 0; round < 40; ++round) {
+    std::vector<Choice> choices(1200);
+    for (Choice& choice : choices) {
+      choice = {next(kKinds), next(1000), next(1000), next(1000)};
+    }
+    const support::Folder folder;
+    ASSERT_EQ(run(choices, 1 + next(3), round % 2 == 0 ? 1'500'000 : 400'000, nullptr,
+                  folder.file("books.db")),
+              "")
+        << round;
+    store::Database books({folder.file("books.db"), ""});
+    for (store::Query used = books.query("SELECT shelf FROM archive_blocks"); used.step();) {
+      shelves.insert(used.text(0));
+    }
+  }
+  EXPECT_EQ(shelves, (std::set<std::string>{"notices", "purchases", "replies"}));
 }
 
 }  // namespace
