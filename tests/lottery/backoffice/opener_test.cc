@@ -39,7 +39,7 @@ class OpenerTest : public testing::Test {
   // Of the draw that comes so many after the first one.
   std::string state(std::int64_t later) {
     const LedgerAnswer answer =
-        world.query({"draw", "", draw_id(calendar, first + later), std::string(kStale), 0, 0});
+        world.query({"draw", draw_id(calendar, first + later), "", std::string(kStale), 0, 0});
     return answer.status == 200 ? rpc::decode<DrawView>(answer.body).state : "none";
   }
   void set_clocks(seconds by) {
@@ -66,7 +66,10 @@ TEST_F(OpenerTest, DrawsSellAMinuteAfterTheClocksWereSetRight) {
   world.run_for(seconds(20));
   ASSERT_NE(state(1), "OPEN");
   set_clocks(seconds(-3600));
-  world.run_for(seconds(60));
+  for (int round = 0; round < 20; ++round) {  // the planner writes an entry about as often
+    world.insist(ExpireHolds{});
+    world.run_for(seconds(2));
+  }
   EXPECT_EQ(world.insist(Hold{"ann", "k", draw_id(calendar, first + 2), "123456", 1, 0}).status,
             201);
   EXPECT_EQ(state(3), "OPEN");
