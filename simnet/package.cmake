@@ -13,7 +13,7 @@ include(CMakePackageConfigHelpers)
 set(drawproof_cmake_dir ${CMAKE_INSTALL_LIBDIR}/cmake/drawproof)
 
 # What `trial` needs, and with it every part that is of use by itself.
-set(drawproof_installed simnet guests input faults traces fuzz script story terminal view exports trial)
+set(drawproof_installed simnet guests input faults traces fuzz script story terminal view exports commands trial)
 
 # XXHASH_LIBRARY and DUKTAPE_LIBRARY are paths of the machine that builds. The installed package uses
 # targets from drawproofConfig.cmake instead.
@@ -43,7 +43,7 @@ install(EXPORT drawproof_simnet NAMESPACE drawproof:: FILE drawproofSimnet.cmake
 install(DIRECTORY ${PROJECT_SOURCE_DIR}/simnet ${PROJECT_SOURCE_DIR}/faults ${PROJECT_SOURCE_DIR}/traces
   DESTINATION ${CMAKE_INSTALL_INCLUDEDIR} COMPONENT simnet
   FILES_MATCHING PATTERN "*.h" PATTERN "simnet/env" EXCLUDE PATTERN "simnet/guests/examples" EXCLUDE
-  PATTERN "traces/cli" EXCLUDE PATTERN "traces/witness" EXCLUDE
+  PATTERN "traces/text.h" EXCLUDE PATTERN "traces/cli" EXCLUDE PATTERN "traces/witness" EXCLUDE
   PATTERN "traces/corpus" EXCLUDE PATTERN "traces/cluster" EXCLUDE)
 install(FILES ${PROJECT_SOURCE_DIR}/system/input/input.h ${PROJECT_SOURCE_DIR}/system/input/nearest.h
   DESTINATION ${CMAKE_INSTALL_INCLUDEDIR}/system/input COMPONENT simnet)

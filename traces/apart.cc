@@ -1,37 +1,24 @@
 #include "traces/apart.h"
 
+#include <fcntl.h>
+#include <sys/prctl.h>
+#include <sys/resource.h>
+#include <sys/time.h>
 #include <sys/wait.h>
 #include <unistd.h>
 
+#include <algorithm>
 #include <cerrno>
 #include <csignal>
 #include <cstdio>
 #include <cstdlib>
-#include <stdexcept>
+#include <system_error>
+#include <utility>
+
+#include "faults/input.h"
 
 namespace traces {
 namespace {
-
-// The body of the child process. It never returns, and leaves by _Exit(), so that no destructor of
-// the parent's objects runs here.
-[[noreturn]] void be_the_child(int out, const std::function<std::string()>& work,
-                               unsigned limit_s) {
-  std::signal(SIGALRM, SIG_DFL);
-  alarm(limit_s);
-  try {
-    const std::string text = work();
-    for (std::size_t sent = 0; sent < text.size();) {
-      const ssize_t wrote = write(out, text.data() + sent, text.size() - sent);
-      if (wrote < 0 && errno != EINTR) {
-        std::_Exit(EXIT_FAILURE);
-      }
-      sent += wrote > 0 ? static_cast<std::size_t>(wrote) : 0;
-    }
-  } catch (...) {
-    std::_Exit(EXIT_FAILURE);
-  }
-  std::_Exit(EXIT_SUCCESS);
-}
 
 std::string read_all(int from) {
   std::string text;
@@ -46,48 +33,93 @@ std::string read_all(int from) {
   }
 }
 
-}  // namespace
-
-Apart::Apart(const std::function<std::string()>& work, unsigned limit_s) {
-  int ends[2];
-  if (pipe(ends) != 0) {
-    throw std::runtime_error("pipe failed");
-  }
-  std::fflush(nullptr);  // otherwise the child would print buffered output again
-  child_ = fork();
-  if (child_ == 0) {
-    close(ends[0]);
-    be_the_child(ends[1], work, limit_s);
-  }
-  close(ends[1]);
-  out_ = ends[0];
-  if (child_ < 0) {
-    close(out_);
-    throw std::runtime_error("fork failed");
-  }
-}
-
-Apart::~Apart() {
-  if (child_ > 0) {
-    kill(child_, SIGKILL);
-    end();
-  }
-}
-
-int Apart::end() {
-  close(out_);
+// Returns the status from waitpid().
+int end_of(const Child& child) {
+  close(child.answer);
   int status = 0;
-  while (waitpid(child_, &status, 0) < 0 && errno == EINTR) {
+  while (waitpid(child.pid, &status, 0) < 0 && errno == EINTR) {
   }
-  child_ = -1;
   return status;
 }
 
+}  // namespace
+
+// The child leaves by _Exit(), so that no destructor of the parent's objects runs there.
+Child start_child(const std::function<void(int answer)>& body) {
+  int ends[2] = {-1, -1};
+  std::fflush(nullptr);  // otherwise the child would print buffered output again
+  const pid_t parent = getpid();
+  const pid_t pid = pipe2(ends, O_CLOEXEC) == 0 ? fork() : -1;
+  if (pid == 0) {
+    close(ends[0]);
+    prctl(PR_SET_PDEATHSIG, SIGKILL);
+    const rlimit none{0, 0};
+    setrlimit(RLIMIT_CORE, &none);
+    std::signal(SIGALRM, SIG_DFL);
+    try {
+      if (getppid() == parent) {  // else it died before prctl()
+        body(ends[1]);
+        std::_Exit(EXIT_SUCCESS);
+      }
+    } catch (...) {
+    }
+    std::_Exit(EXIT_FAILURE);
+  }
+  const int error = errno;
+  close(ends[1]);
+  if (pid < 0) {
+    close(ends[0]);
+    throw std::system_error(error, std::generic_category(), "a process cannot be started");
+  }
+  return {pid, ends[0]};
+}
+
+void send_answer(int answer, std::string_view bytes) {
+  while (!bytes.empty()) {
+    const ssize_t wrote = write(answer, bytes.data(), bytes.size());
+    if (wrote < 0 && errno != EINTR) {
+      std::_Exit(EXIT_FAILURE);
+    }
+    bytes.remove_prefix(wrote > 0 ? static_cast<std::size_t>(wrote) : 0);
+  }
+}
+
+std::optional<std::string> output_of(std::vector<std::string> command, int limit_s) {
+  if (access(command.front().c_str(), X_OK) != 0) {
+    throw faults::InputError(command.front() + " cannot be started");
+  }
+  const Child child = start_child([&](int answer) {
+    std::vector<char*> words(command.size() + 1);
+    std::ranges::transform(command, words.begin(), [](std::string& word) { return word.data(); });
+    dup2(answer, STDOUT_FILENO);
+    dup2(open("/dev/null", O_WRONLY | O_CLOEXEC), STDERR_FILENO);
+    alarm(static_cast<unsigned>(limit_s));
+    execv(words.front(), words.data());
+  });
+  std::string output = read_all(child.answer);
+  const int status = end_of(child);
+  const bool late = WIFSIGNALED(status) && WTERMSIG(status) == SIGALRM;
+  return late ? std::nullopt : std::optional(std::move(output));
+}
+
+Apart::Apart(const std::function<std::string()>& work, unsigned limit_s)
+    : child_(start_child([&](int answer) {
+        const itimerval limit{{}, {limit_s, 0}};
+        setitimer(ITIMER_PROF, &limit, nullptr);
+        alarm(kWaitsPerLimit * limit_s);
+        send_answer(answer, work());
+      })) {}
+
+Apart::~Apart() {
+  if (child_.pid > 0) {
+    kill(child_.pid, SIGKILL);
+    end_of(child_);
+  }
+}
+
 std::optional<std::string> Apart::wait() {
-  std::string text = read_all(out_);
-  const int status = end();
-  const bool done = WIFEXITED(status) && WEXITSTATUS(status) == EXIT_SUCCESS;
-  return done ? std::optional(std::move(text)) : std::nullopt;
+  std::string text = read_all(child_.answer);
+  return end_of(std::exchange(child_, {})) == 0 ? std::optional(std::move(text)) : std::nullopt;
 }
 
 }  // namespace traces

@@ -6,12 +6,33 @@
 #include <functional>
 #include <optional>
 #include <string>
+#include <string_view>
+#include <vector>
 
 namespace traces {
 
+// A process hangs when it has used up its processor time, so that a busy machine makes nobody hang.
+// One that mostly waits gets so many times as much on the clock.
+inline constexpr unsigned kWaitsPerLimit = 4;
+
+// The one way in which runs get a process. It is a fork of this one, dies with it, and writes no
+// core file. `body` gets the writing end of a pipe; when it returns or throws, the process ends.
+// Errors: std::runtime_error if the system cannot start a process.
+struct Child {
+  pid_t pid = -1;
+  int answer = -1;  // the reading end
+};
+Child start_child(const std::function<void(int answer)>& body);
+// In such a process. Ends it when the parent is gone.
+void send_answer(int answer, std::string_view bytes);
+
+// Runs another program and returns its standard output. Null: it was killed after `limit_s` seconds
+// of wall time; 0: no limit. Errors: faults::InputError when there is no such program.
+std::optional<std::string> output_of(std::vector<std::string> command, int limit_s = 0);
+
 class Apart {
  public:
-  // `work` returns a text. `limit_s`: the process is killed after this wall time; 0: no limit.
+  // `work` returns a text. `limit_s`: the process is killed after this processor time; 0: no limit.
   // Errors: std::runtime_error if the system cannot start a process.
   explicit Apart(const std::function<std::string()>& work, unsigned limit_s = 0);
   ~Apart();  // kills the process if it still runs
@@ -22,10 +43,7 @@ class Apart {
   std::optional<std::string> wait();
 
  private:
-  int end();  // returns the status from waitpid()
-
-  int out_ = -1;      // the reading end of the pipe from the process
-  pid_t child_ = -1;  // below 0: the process has ended
+  Child child_;  // without a pid: it has ended
 };
 
 }  // namespace traces

@@ -10,7 +10,7 @@ enum class Where {
   kSimulated,  // what runs inside a universe: system (but real and serve), simnet (but
                // guests, which puts itself in the place of clocks and threads), faults,
                // properties
-  // Simulated, and traces but traces/cli and traces/terminal: they must not read the world either.
+  // Simulated, and traces but its command lines: they must not read the world either.
   kFolders,
   kChances,  // simnet and faults: probabilities are ratios of integers
   kRules,    // the ledger's state machine: what it does follows from the log alone
@@ -94,6 +94,7 @@ bool applies(Where where, std::string_view path) {
     case Where::kFolders:
       return simulated ||
              (starts_with_folder(path, "traces") && !starts_with_folder(path, "traces/cli") &&
+              !starts_with_folder(path, "traces/commands") &&
               !starts_with_folder(path, "traces/terminal"));
   }
   return false;

@@ -15,6 +15,7 @@
 #include "traces/cli/event_record.h"
 #include "traces/cli/exit_code.h"
 #include "traces/cli/report.h"
+#include "traces/text.h"
 
 namespace cli {
 namespace {
@@ -77,18 +78,18 @@ int run(const AuditChoice& choice) {
     throw faults::InputError("--save-checkpoint: " + saved + " exists; --force replaces it");
   }
   const properties::Audit audit = audit_of(choice.folders, choice.record, choice.checkpoints);
-  std::printf("drawproof audit  %zu ledger replica%s, %lld entries%s%s\n\n", audit.replicas,
-              audit.replicas == 1 ? "" : "s", static_cast<long long>(audit.entries),
+  traces::say("drawproof audit  {} ledger replica{}, {} entries{}{}\n\n", audit.replicas,
+              audit.replicas == 1 ? "" : "s", audit.entries,
               audit.bank ? ", the bank's journal" : "",
               audit.auditor ? ", the auditor's journal" : "");
   print_outcome(audit.report);
   print_properties(audit.report, choice.verbose);
   if (audit.trusted != 0) {
-    std::printf("The log was not read up to entry %s: %s stands for it.\n",
-                std::to_string(audit.trusted).c_str(), choice.checkpoints.from.c_str());
+    traces::say("The log was not read up to entry {}: {} stands for it.\n", audit.trusted,
+                choice.checkpoints.from);
   }
   if (!audit.bank) {
-    std::printf("There are no books of a bank, so nothing says what users were charged.\n");
+    traces::say("There are no books of a bank, so nothing says what users were charged.\n");
   }
   if (!choice.save_draws.empty()) {
     save_draw_records(audit.draws, choice.save_draws, choice.force);
@@ -98,7 +99,7 @@ int run(const AuditChoice& choice) {
     std::printf(holds ? "The next audit can begin from %s.\n" : "%s was not written.\n",
                 saved.c_str());
   }
-  std::printf("\nVerdict        %s\n",
+  traces::say("\nVerdict        {}\n",
               holds ? "HOLDS. The books are what the log says, and everybody paid once."
                     : "VIOLATED. A safety property does not hold.");
   return exit_code(audit.report.verdict);

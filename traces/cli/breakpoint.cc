@@ -2,10 +2,10 @@
 
 #include <charconv>
 #include <csignal>
-#include <cstdio>
 #include <fstream>
 
 #include "faults/input.h"
+#include "traces/text.h"
 
 namespace cli {
 namespace {
@@ -77,13 +77,12 @@ void Breakpoint::on_event(simnet::Time at, const std::string& host, const env::E
 }
 
 void Breakpoint::meet(simnet::Time at, const std::string& what) {
-  char when[32];
-  std::snprintf(when, sizeof when, "%.6f",
-                std::chrono::duration<double>(at.time_since_epoch()).count());
+  const std::string when =
+      fmt::format("{:.6f}", std::chrono::duration<double>(at.time_since_epoch()).count());
   met_ = what + " at " + when + " s, event " + std::to_string(events_) + " of all";
   then_();
   if (is_traced()) {
-    std::fprintf(stderr, "drawproof: %s\n", met_.c_str());
+    traces::say(stderr, "drawproof: {}\n", met_);
     std::raise(SIGTRAP);  // the service that emits the event is on the stack
   } else {
     stopped_ = true;

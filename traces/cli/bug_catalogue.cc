@@ -8,6 +8,7 @@
 
 #include "faults/input.h"
 #include "traces/mutants.h"
+#include "traces/text.h"
 #include "traces/writer.h"
 
 namespace cli {
@@ -123,8 +124,7 @@ std::string generate_catalogue(const Generation& generation) {
     json["bugs"].push_back(entry_of(chosen[i], i));
   }
   traces::save_text(json.dump(2) + "\n", generation.output, generation.force, "--output");
-  return generation.output + ": " + std::to_string(chosen.size()) + " of " +
-         std::to_string(all.size()) + " possible mutants";
+  return fmt::format("{}: {} of {} possible mutants", generation.output, chosen.size(), all.size());
 }
 
 }  // namespace cli

@@ -13,13 +13,14 @@
 #include <vector>
 
 #include "faults/input.h"
+#include "traces/apart.h"
 #include "traces/cli/bug_catalogue.h"
 #include "traces/cli/command.h"
 #include "traces/cli/exit_code.h"
-#include "traces/cli/program_output.h"
 #include "traces/cli/run_options.h"
 #include "traces/terminal/interrupt.h"
 #include "traces/terminal/progress.h"
+#include "traces/text.h"
 
 namespace cli {
 namespace {
@@ -70,7 +71,7 @@ class Folder {
 
 // The entries that the options select.
 std::vector<Bug> selected(const BugsOptions& options) {
-  const Shard shard = parse_shard(options.shard, "--shard");
+  const commands::Shard shard = commands::parse_shard(options.shard, "--shard");
   std::vector<Bug> bugs;
   std::uint64_t number = 0;
   for (Bug& bug : read_catalogue(options.catalogue)) {
@@ -92,7 +93,12 @@ std::string scenario_of(const BugsOptions& options, const Bug& bug) {
 }
 
 std::string program_of(const BugsOptions& options, const Bug& bug) {
-  return (std::filesystem::path(options.programs) / ("drawproof-" + bug.id)).string();
+  const std::string program = std::filesystem::path(options.programs) / ("drawproof-" + bug.id);
+  if (!std::filesystem::exists(program)) {
+    throw faults::InputError("--programs: " + program +
+                             " cannot be started; build the target `bugs` first");
+  }
+  return program;
 }
 
 std::string seeds_of(const BugsOptions& options, const Bug& bug) {
@@ -102,7 +108,7 @@ std::string seeds_of(const BugsOptions& options, const Bug& bug) {
 SweepOutcome ended_as(const std::vector<std::string>& command) {
   const terminal::ProgressLine clock(true);
   SweepOutcome outcome;
-  outcome.summary = faults::Json::parse(*output_of(command), nullptr, false);
+  outcome.summary = faults::Json::parse(*traces::output_of(command), nullptr, false);
   outcome.wall_s = clock.elapsed_s();
   if (outcome.summary.is_discarded()) {
     throw std::runtime_error(command.front() + " printed no report");
@@ -182,9 +188,8 @@ bool cut_short(const SweepOutcome& outcome) {
 
 void print_row(const Bug& bug, const std::string& scenario, const char* outcome,
                std::uint64_t seeds, double wall_s, const std::string& by, const char* last) {
-  std::printf("%-5s %-29s %-13s %-9s %6llu %8.1f  %-11s %s\n", bug.id.c_str(), bug.name.c_str(),
-              scenario.c_str(), outcome, static_cast<unsigned long long>(seeds), wall_s, by.c_str(),
-              last);
+  traces::say("{:5} {:29} {:13} {:9} {:6} {:8.1f}  {:11} {}\n", bug.id, bug.name, scenario, outcome,
+              seeds, wall_s, by, last);
   std::fflush(stdout);
 }
 
@@ -196,10 +201,10 @@ bool is_explained(const BugsOptions& options, const Bug& bug, const Kill& kill) 
   const Folder folder;
   const std::string trace = folder.file("trace.json");
   const std::uint64_t seed = parse_range(seeds_of(options, bug), "--seeds").first + kill.seeds - 1;
-  output_of({program_of(options, bug), "run", "--scenario", scenario_of(options, bug), "--seed",
-             std::to_string(seed), "--save-trace", trace, "--explain", "0"});
-  const std::optional<std::string> text =
-      output_of({program_of(options, bug), "explain", "--json", "--brief", "--budget", "0", trace});
+  traces::output_of({program_of(options, bug), "run", "--scenario", scenario_of(options, bug),
+                     "--seed", std::to_string(seed), "--save-trace", trace, "--explain", "0"});
+  const std::optional<std::string> text = traces::output_of(
+      {program_of(options, bug), "explain", "--json", "--brief", "--budget", "0", trace});
   const faults::Json told = faults::Json::parse(text.value_or(""), nullptr, false);
   return told.is_object() && std::ranges::any_of(told.at("steps"), [&](const faults::Json& step) {
            return std::ranges::find(bug.seen_in, step.at("event").get<std::string>()) !=
@@ -236,7 +241,7 @@ std::optional<TriedBug> try_bug(const BugsOptions& options, const Bug& bug) {
             with_faults.wall_s, killed ? kill.property : "-", survival);
   const bool explained = killed && options.explained > 0 && is_explained(options, bug, kill);
   if (killed && options.explained > 0 && !explained) {
-    std::printf("      its explanation shows none of its events\n");
+    traces::say("      its explanation shows none of its events\n");
   }
   return TriedBug{killed && survived, explained};
 }
@@ -245,9 +250,10 @@ std::optional<TriedBug> try_bug(const BugsOptions& options, const Bug& bug) {
 std::string digests_of(const std::string& program, const BugsOptions& options, const Bug& bug,
                        const Folder& folder, int limit_s, std::optional<std::string>& output) {
   const std::string file = folder.file("digests");
-  output = output_of({program, "run", "--scenario", scenario_of(options, bug), "--json", "--seeds",
-                      seeds_of(options, bug), "--stop-at-first", "--digests", file},
-                     limit_s);
+  output =
+      traces::output_of({program, "run", "--scenario", scenario_of(options, bug), "--json",
+                         "--seeds", seeds_of(options, bug), "--stop-at-first", "--digests", file},
+                        limit_s);
   std::ifstream stream(file);
   return {std::istreambuf_iterator<char>(stream), {}};
 }
@@ -313,7 +319,7 @@ int run_bugs(const BugsOptions& options) {
   }
   parse_range(options.fault_free_seeds, "--fault-free-seeds");
   const std::vector<Bug> bugs = selected(options);
-  std::printf("%-5s %-29s %-13s %-9s %6s %8s  %-11s %s\n", "bug", "name", "scenario", "outcome",
+  traces::say("{:5} {:29} {:13} {:9} {:>6} {:>8}  {:11} {}\n", "bug", "name", "scenario", "outcome",
               "seeds", "seconds", "by", "without faults");
   std::size_t good = 0;
   std::size_t explained = 0;
@@ -321,16 +327,16 @@ int run_bugs(const BugsOptions& options) {
     const std::optional<TriedBug> tried =
         bug.is_generated() ? try_generated(options, bug) : try_bug(options, bug);
     if (!tried) {
-      std::printf("interrupted; %zu bugs tried so far behaved as they should\n", good);
+      traces::say("interrupted; {} bugs tried so far behaved as they should\n", good);
       return kInterrupted;
     }
     good += tried->behaves ? 1 : 0;
     explained += tried->explained ? 1 : 0;
   }
-  std::printf("%zu of %zu planted bugs behave as they should\n", good, bugs.size());
+  traces::say("{} of {} planted bugs behave as they should\n", good, bugs.size());
   bool clear = true;
   if (options.explained > 0) {
-    std::printf("%zu of %zu are explained\n", explained, bugs.size());
+    traces::say("{} of {} are explained\n", explained, bugs.size());
     clear = explained * 100 >= bugs.size() * static_cast<std::size_t>(options.explained);
   }
   return good == bugs.size() && clear ? kHolds : kSafetyViolated;
@@ -342,9 +348,8 @@ void print_list(const std::vector<Bug>& bugs) {
     for (const std::string& property : bug.caught_by) {
       caught += (caught.empty() ? "" : ", ") + property;
     }
-    std::printf("%-4s %s\n     %s\n     caught by %s in %s; needs %s\n", bug.id.c_str(),
-                bug.name.c_str(), bug.what.c_str(), caught.c_str(), bug.scenario.c_str(),
-                bug.fault.c_str());
+    traces::say("{:4} {}\n     {}\n     caught by {} in {}; needs {}\n", bug.id, bug.name, bug.what,
+                caught, bug.scenario, bug.fault);
   }
 }
 
@@ -407,7 +412,7 @@ void add_bugs(CLI::App& program, Action& action) {
       }
       terminal::catch_interrupts();
       if (!options->generation.count.empty()) {
-        std::printf("%s\n", generate_catalogue(options->generation).c_str());
+        traces::say("{}\n", generate_catalogue(options->generation));
         return static_cast<int>(kHolds);
       }
       if (options->programs.empty()) {

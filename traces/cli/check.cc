@@ -3,7 +3,6 @@
 
 #include <algorithm>
 #include <charconv>
-#include <cstdio>
 #include <filesystem>
 #include <fstream>
 #include <iostream>
@@ -15,6 +14,7 @@
 #include "system/input/not_json.h"
 #include "traces/cli/command.h"
 #include "traces/cli/exit_code.h"
+#include "traces/text.h"
 
 namespace cli {
 namespace {
@@ -169,16 +169,16 @@ int check_all(const CheckOptions& options) {
     if (options.json) {
       reports.push_back(to_json(options, file, report));
     } else {
-      std::printf("%s", &file == options.files.data() ? "" : "\n");
+      traces::say("{}", &file == options.files.data() ? "" : "\n");
       print_text(options, file, report);
     }
   }
   const bool several = options.files.size() > 1;
   if (options.json) {
     const faults::Json& all = several ? reports : reports.front();
-    std::printf("%s\n", all.dump(2, ' ', false, faults::Json::error_handler_t::replace).c_str());
+    traces::say("{}\n", all.dump(2, ' ', false, faults::Json::error_handler_t::replace));
   } else if (several) {
-    std::printf("\n%zu histories, %zu of them not linearizable\n", options.files.size(), wrong);
+    traces::say("\n{} histories, {} of them not linearizable\n", options.files.size(), wrong);
   }
   return code;
 }

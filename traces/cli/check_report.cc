@@ -4,6 +4,7 @@
 #include "faults/input.h"
 #include "traces/cli/check.h"
 #include "traces/cli/version.h"
+#include "traces/text.h"
 
 namespace cli {
 namespace {
@@ -88,12 +89,11 @@ std::string clean(const std::string& text) {
 void print_text(const CheckOptions& options, const std::string& file,
                 const lin::CheckReport& report) {
   std::string text = "History        " + file + ", model " + options.model + "\n";
-  text +=
-      "Operations     " + std::to_string(report.operations) + " on " + std::to_string(report.keys) +
-      (report.keys == 1 ? " object" : " objects") + ", of these " + std::to_string(report.unknown) +
-      " with an unknown outcome; " + std::to_string(report.failed) + " failed" +
-      (report.unread == 0 ? "" : "; " + std::to_string(report.unread) + " reads have no result") +
-      "\n";
+  text += fmt::format(
+      "Operations     {} on {}{}, of these {} with an unknown outcome; {} failed{}\n",
+      report.operations, report.keys, report.keys == 1 ? " object" : " objects", report.unknown,
+      report.failed,
+      report.unread == 0 ? "" : "; " + std::to_string(report.unread) + " reads have no result");
   if (report.configurations_max > 0) {
     text += "Search         at most " + std::to_string(report.configurations_max) +
             " configurations at a time\n";

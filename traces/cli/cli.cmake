@@ -12,7 +12,7 @@ set_source_files_properties(${version_source} PROPERTIES GENERATED ON)
 add_library(drawproof_cli_objects OBJECT ${cli_sources} ${load_sources} ${version_source})
 add_dependencies(drawproof_cli_objects commit)
 target_link_libraries(drawproof_cli_objects PUBLIC properties traces fuzz witness exports view
-                      terminal serve CLI11::CLI11)
+                      terminal commands serve CLI11::CLI11)
 drawproof_common_headers(drawproof_cli_objects)
 if(NOT DRAWPROOF_SANITIZE)
   # Universes allocate all the time, and calls into a shared library are dearer: 2 % less time.

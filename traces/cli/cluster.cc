@@ -14,6 +14,7 @@
 #include "traces/cli/cluster_files.h"
 #include "traces/cli/command.h"
 #include "traces/cli/exit_code.h"
+#include "traces/text.h"
 
 namespace cli {
 namespace {
@@ -82,10 +83,10 @@ int make_new(const NewChoice& choice) {
   }
   const serve::ClusterFile cluster = describe(choice);
   write(folder / "deployment.json", rpc::to_json(cluster).dump(2) + "\n");
-  std::printf(
-      "%s describes %zu servers. Next, make their certificates:\n\n"
-      "  system/serve/cluster/certificates %s\n",
-      (folder / "deployment.json").c_str(), cluster.sites.size(), choice.folder.c_str());
+  traces::say(
+      "{} describes {} servers. Next, make their certificates:\n\n"
+      "  system/serve/cluster/certificates {}\n",
+      (folder / "deployment.json"), cluster.sites.size(), choice.folder);
   return kHolds;
 }
 
@@ -142,13 +143,12 @@ int show(const ClusterFiles& files) {
   office.wait_for([&] { return look(&office, &overview); });
   bool leads = false;
   for (const serve::ReplicaStatus& replica : overview.ledger) {
-    std::printf("%-12s %-13s %lld entries behind\n", replica.name.c_str(), replica.standing.c_str(),
-                static_cast<long long>(replica.behind));
+    traces::say("{:12} {:13} {} entries behind\n", replica.name, replica.standing, replica.behind);
     leads = leads || replica.standing == "leads";
   }
   for (const serve::EdgeStatus& edge : overview.edges) {
-    std::printf("%-12s %-13s %lld users connected\n", edge.name.c_str(),
-                edge.answers ? "answers" : "no answer", static_cast<long long>(edge.connected));
+    traces::say("{:12} {:13} {} users connected\n", edge.name,
+                edge.answers ? "answers" : "no answer", edge.connected);
   }
   return leads ? kHolds : kLivenessViolated;
 }
@@ -182,7 +182,7 @@ env::awaitable<void> insist(Office* office, Wish* wish) {
     }
     const bool copies = reply && wish->problem.find("\"behind\"") != std::string::npos;
     if (copies && patience == kPatience && office->env.now() > begin + kSoon) {
-      std::fprintf(stderr, "It copies the books. If you do not want to wait, ask again later.\n");
+      traces::say(stderr, "It copies the books. If you do not want to wait, ask again later.\n");
       patience = kCopying;
     }
     co_await env::sleep_for(office->env, kAskAgain);
@@ -203,8 +203,7 @@ int change(const ClusterFiles& files, const std::string& name,
     Wish wish{action, static_cast<std::int64_t>(site->replica)};
     office.wait_for([&] { return insist(&office, &wish); });
     if (!wish.problem.empty()) {
-      std::fprintf(stderr, "drawproof: %s: the ledger did not agree: %s\n", name.c_str(),
-                   wish.problem.c_str());
+      traces::say(stderr, "drawproof: {}: the ledger did not agree: {}\n", name, wish.problem);
       return kLivenessViolated;
     }
   }

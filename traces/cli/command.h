@@ -2,14 +2,15 @@
 // the user chose that command.
 #pragma once
 
-#include <CLI/CLI.hpp>
-#include <functional>
-#include <string>
+#include <memory>
+
+#include "traces/commands/system.h"
 
 namespace cli {
 
-// Returns the exit code. Errors: faults::InputError for bad input.
-using Action = std::function<int()>;
+using commands::Action;
+
+std::unique_ptr<commands::System> lottery_system(const std::string& called_as);
 
 // `called_as` is argv[0], which reports use in command lines that people can copy.
 void add_run(CLI::App& program, const std::string& called_as, Action& action);
@@ -18,17 +19,13 @@ void add_shrink(CLI::App& program, const std::string& called_as, Action& action)
 void add_explain(CLI::App& program, const std::string& called_as, Action& action);
 void add_view(CLI::App& program, const std::string& called_as, Action& action);
 void add_export(CLI::App& program, const std::string& called_as, Action& action);
-void add_diff(CLI::App& program, const std::string& called_as, Action& action);
 void add_bugs(CLI::App& program, Action& action);
 void add_sites(CLI::App& program, Action& action);
 void add_check(CLI::App& program, Action& action);
 void add_verify_draw(CLI::App& program, Action& action);
-void add_fuzz(CLI::App& program, const std::string& called_as, Action& action);
-void add_report(CLI::App& program, const std::string& called_as, Action& action);
 void add_serve(CLI::App& program, Action& action);
 void add_load(CLI::App& program, Action& action);
 void add_audit(CLI::App& program, Action& action);
 void add_cluster(CLI::App& program, Action& action);
-void add_campaign(CLI::App& program, const std::string& called_as, Action& action);
 
 }  // namespace cli

@@ -3,7 +3,8 @@
 #include <algorithm>
 #include <array>
 #include <chrono>
-#include <cstdio>
+
+#include "traces/text.h"
 
 namespace cli {
 namespace {
@@ -84,17 +85,16 @@ void print_curves(const properties::Report& report) {
   if (most == 0) {
     return;
   }
-  std::printf("Every %lld s    a full bar is %lld\n", static_cast<long long>(all.slice_s),
-              static_cast<long long>(most));
+  traces::say("Every {} s    a full bar is {}\n", all.slice_s, most);
   for (const Curve& curve : all.curves) {
     if (std::ranges::any_of(curve.values, [](std::int64_t value) { return value > 0; })) {
-      std::printf("  %-12s %s\n", curve.name.c_str(), bars(curve.values, most).c_str());
+      traces::say("  {:12} {}\n", curve.name, bars(curve.values, most));
     }
   }
   if (const std::int64_t after_s = recovery_s(report); after_s >= 0) {
-    std::printf(
-        "Recovery       nine of ten requests are answered from %lld s after the last fault on\n",
-        static_cast<long long>(after_s));
+    traces::say(
+        "Recovery       nine of ten requests are answered from {} s after the last fault on\n",
+        after_s);
   }
 }
 

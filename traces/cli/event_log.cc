@@ -1,11 +1,11 @@
 #include "traces/cli/event_log.h"
 
-#include <cstdio>
 #include <utility>
 
 #include "faults/plan.h"
 #include "traces/story/json.h"
 #include "traces/terminal/colour.h"
+#include "traces/text.h"
 #include "traces/trace.h"
 
 namespace cli {
@@ -30,7 +30,7 @@ std::string shown(const Json& value) {
 
 }  // namespace
 
-void print_line(const Json& json) { std::printf("%s\n", dumped(json).c_str()); }
+void print_line(const Json& json) { traces::say("{}\n", dumped(json)); }
 
 void EventLog::line(simnet::Time at, const std::string& host, const std::string& name,
                     const Json& fields, const char* colour) const {
@@ -39,10 +39,8 @@ void EventLog::line(simnet::Time at, const std::string& host, const std::string&
     text += "  " + member + "=" + shown(value);
   }
   const std::int64_t at_us = traces::microseconds(at);
-  std::printf("%6lld.%06lld  %-10s %s%-18s%s%s\n", static_cast<long long>(at_us / 1'000'000),
-              static_cast<long long>(at_us % 1'000'000), host.c_str(),
-              options_.colour ? colour : "", name.c_str(), options_.colour ? terminal::kPlain : "",
-              text.c_str());
+  traces::say("{:6}.{:06}  {:10} {}{:18}{}{}\n", at_us / 1'000'000, at_us % 1'000'000, host,
+              options_.colour ? colour : "", name, options_.colour ? terminal::kPlain : "", text);
 }
 
 void EventLog::on_event(simnet::Time at, const std::string& host, const env::EventRef& event) {

@@ -20,6 +20,7 @@
 #include "traces/terminal/machine.h"
 #include "traces/terminal/paper.h"
 #include "traces/terminal/progress.h"
+#include "traces/text.h"
 
 namespace cli {
 namespace {
@@ -56,7 +57,7 @@ std::string smaller(const ExplainOptions& options, bool& whole) {
   ShrinkCommand command;
   command.program = options.program;
   command.file = options.file;
-  command.out = options.out.empty() ? small_file(options.file) : options.out;
+  command.out = options.out.empty() ? commands::small_file(options.file) : options.out;
   command.budget = options.budget;
   command.force = true;
   command.report = nowhere.file;
@@ -92,7 +93,7 @@ int run_explain(const ExplainOptions& options) {
     return kInterrupted;
   }
   if (retold->story.violations.empty() && options.json) {
-    std::printf("{\"holds\": true, \"steps\": []}\n");
+    traces::say("{{\"holds\": true, \"steps\": []}}\n");
     return kHolds;
   }
   if (retold->story.violations.empty()) {
@@ -109,23 +110,21 @@ int run_explain(const ExplainOptions& options) {
   if (options.json) {
     faults::Json json = to_json(explanation);
     json["trace"] = file;
-    std::printf("%s\n", json.dump(2, ' ', false, faults::Json::error_handler_t::replace).c_str());
+    traces::say("{}\n", json.dump(2, ' ', false, faults::Json::error_handler_t::replace));
     return kHolds;
   }
   if (options.brief) {
-    std::printf("The smallest run found that fails in the same way:\n\n");
+    traces::say("The smallest run found that fails in the same way:\n\n");
   }
-  std::printf(
-      "%s\n",
-      to_text(explanation, terminal::paper_width(), terminal::wants_colour(options.color)).c_str());
+  traces::say("{}\n",
+              to_text(explanation, terminal::paper_width(), terminal::wants_colour(options.color)));
   const std::string faults = explanation.faults == 0 ? "no fault is needed"
                              : !whole                ? std::to_string(explanation.faults) +
                                             " faults are left; with more time, fewer may be enough"
                              : explanation.faults == 1
                                  ? "one fault is enough"
                                  : std::to_string(explanation.faults) + " faults struck";
-  std::printf("See it         %s view %s   (%s)\n", quoted(options.program).c_str(),
-              quoted(file).c_str(), faults.c_str());
+  traces::say("See it         {} view {}   ({})\n", quoted(options.program), quoted(file), faults);
   return kHolds;
 }
 

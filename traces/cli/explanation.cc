@@ -1,11 +1,11 @@
 #include "traces/cli/explanation.h"
 
 #include <algorithm>
-#include <cstdio>
 
 #include "traces/story/gist.h"
 #include "traces/terminal/paper.h"
 #include "traces/terminal/telling.h"
+#include "traces/text.h"
 
 namespace cli {
 namespace {
@@ -47,10 +47,9 @@ std::string moments_text(const std::vector<Moment>& moments, const std::optional
   line += turn ? "Decided between " + std::to_string(turn->after_s) + " and " +
                      std::to_string(turn->by_s) + " s (marked >): "
                : "";
-  line += "with other chances from " + std::to_string(moments.front().at_s) + " s on, " +
-          std::to_string(moments.front().failed) + " of " + std::to_string(moments.front().tried) +
-          " runs fail, from " + std::to_string(moments.back().at_s) + " s on " +
-          std::to_string(moments.back().failed);
+  line += fmt::format("with other chances from {} s on, {} of {} runs fail, from {} s on {}",
+                      moments.front().at_s, moments.front().failed, moments.front().tried,
+                      moments.back().at_s, moments.back().failed);
   return "\n" + terminal::wrapped(line, width, 15, 0) + "\n";
 }
 

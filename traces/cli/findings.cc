@@ -2,7 +2,7 @@
 
 #include <filesystem>
 
-#include "traces/cli/program_output.h"
+#include "traces/apart.h"
 #include "traces/cli/trace_of.h"
 #include "traces/fuzz/duration.h"
 #include "traces/terminal/colour.h"
@@ -48,7 +48,7 @@ std::string explain(const ExplainRequest& request) {
   const std::string too_slow =
       "Not explained  Its runs take too long. Without a limit: " + request.program + " explain " +
       request.trace_file + "\n";
-  return output_of(command, limit_s(request.budget)).value_or(request.json ? "" : too_slow);
+  return traces::output_of(command, limit_s(request.budget)).value_or(request.json ? "" : too_slow);
 }
 
 std::string keep_and_explain(const traces::Trace& trace, const std::string& folder,

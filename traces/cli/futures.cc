@@ -9,7 +9,7 @@
 namespace cli {
 namespace {
 
-constexpr unsigned kFutureLimit_s = 30;  // of wall time, for one future
+constexpr unsigned kFutureLimit_s = 30;  // of processor time, for one future
 
 std::vector<std::int64_t> seconds_between(const FuturesOptions& options) {
   const std::int64_t span = std::max<std::int64_t>(0, options.until_s - options.from_s);

@@ -1,11 +1,10 @@
 #include "traces/cli/probe_report.h"
 
-#include <cstdio>
+#include "traces/text.h"
 
 namespace cli {
 namespace {
 
-using ull = unsigned long long;
 constexpr std::size_t kLineWidth = 100;
 
 // Prints a list of words that begins after a title of 15 columns, in lines of at most kLineWidth.
@@ -13,20 +12,20 @@ void print_wrapped(const std::vector<std::string>& words) {
   std::size_t column = 15;
   for (const std::string& word : words) {
     if (column > 15 && column + word.size() + 1 > kLineWidth) {
-      std::printf("\n%15s", "");
+      traces::say("\n{:>15}", "");
       column = 15;
     }
-    std::printf("%s ", word.c_str());
+    traces::say("{} ", word);
     column += word.size() + 1;
   }
-  std::printf("\n");
+  traces::say("\n");
 }
 
 }  // namespace
 
 void print_probes_reached(const properties::ProbeCounts& counts) {
   const std::size_t never = properties::never_reached(counts).size();
-  std::printf("Probes         %zu of %zu rare situations reached\n", counts.size() - never,
+  traces::say("Probes         {} of {} rare situations reached\n", counts.size() - never,
               counts.size());
 }
 
@@ -34,7 +33,7 @@ void print_probes(const properties::ProbeCounts& counts) {
   print_probes_reached(counts);
   const std::vector<std::string> never = properties::never_reached(counts);
   if (!never.empty()) {
-    std::printf("Never reached  ");
+    traces::say("Never reached  ");
     print_wrapped(never);
   }
 }
@@ -50,11 +49,11 @@ std::optional<std::vector<properties::MissedProbe>> missed_quota(const RunOption
 
 void print_quota(const std::vector<properties::MissedProbe>& missed) {
   if (missed.empty()) {
-    std::printf("Quota          reached by every probe that has one\n");
+    traces::say("Quota          reached by every probe that has one\n");
   }
   for (const properties::MissedProbe& probe : missed) {
-    std::printf("QUOTA MISSED   %s: reached %llu times of at least %llu\n", probe.name.c_str(),
-                static_cast<ull>(probe.reached), static_cast<ull>(probe.at_least));
+    traces::say("QUOTA MISSED   {}: reached {} times of at least {}\n", probe.name, probe.reached,
+                probe.at_least);
   }
 }
 

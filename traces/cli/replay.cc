@@ -23,6 +23,7 @@
 #include "traces/terminal/interrupt.h"
 #include "traces/terminal/paper.h"
 #include "traces/terminal/progress.h"
+#include "traces/text.h"
 #include "traces/writer.h"
 
 namespace cli {
@@ -119,16 +120,15 @@ traces::Comparison comparison(const traces::Trace& trace, const Replayed& replay
 std::string recorded(const traces::Verdict& verdict) {
   std::string text(traces::to_string(verdict.outcome));
   if (!verdict.message.empty()) {
-    char at[32];
-    std::snprintf(at, sizeof at, " at %.3f s: ", static_cast<double>(verdict.at_us) / 1e6);
+    const std::string at = fmt::format(" at {:.3f} s: ", static_cast<double>(verdict.at_us) / 1e6);
     text += (verdict.property.empty() ? "" : " " + verdict.property) + at + verdict.message;
   }
   return text;
 }
 
 std::string tape_note(std::size_t given, std::size_t unmatched) {
-  return std::to_string(given) + " choices given, " + std::to_string(unmatched) + " of them (" +
-         std::to_string(unmatched * 100 / given) + " %) never came up";
+  return fmt::format("{} choices given, {} of them ({} %) never came up", given, unmatched,
+                     unmatched * 100 / given);
 }
 
 std::string break_note(const ReplayOptions& options, const Replayed& replayed) {
@@ -222,15 +222,15 @@ int run_replay(const ReplayOptions& options) {
   if (options.json) {
     print_end_json(run, replayed, compared ? &*compared : nullptr);
   } else {
-    std::printf("%s", options.quiet ? "" : "\n");
+    traces::say("{}", options.quiet ? "" : "\n");
     print_report(run, replayed.report, figures);
     if (!replayed.waits.empty()) {
-      std::printf("\n%s", waits_note(options, replayed).c_str());
+      traces::say("\n{}", waits_note(options, replayed));
     }
     if (!replayed.stopped && replayed.report.whole &&
         replayed.report.verdict != properties::Verdict::holds) {
       std::fflush(stdout);
-      std::printf("\n%s", explain({options.program, options.file}).c_str());
+      traces::say("\n{}", explain({options.program, options.file}));
     }
   }
   if (compared && !compared->same) {

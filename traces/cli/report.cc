@@ -12,6 +12,7 @@
 #include "traces/cli/probe_report.h"
 #include "traces/cli/version.h"
 #include "traces/terminal/paper.h"
+#include "traces/text.h"
 #include "traces/trace.h"
 
 namespace cli {
@@ -27,53 +28,48 @@ double seconds(simnet::Time time) {
 }
 
 void print_purchases(const Report& report) {
-  std::printf("Purchases");
+  traces::say("Purchases");
   std::int64_t total = 0;
   for (const auto& [state, count] : report.tally.purchases_by_state) {
     total += count;
   }
-  std::printf("      %lld", static_cast<long long>(total));
+  traces::say("      {}", total);
   for (const auto& [state, count] : report.tally.purchases_by_state) {
-    std::printf("  %s %lld", state.c_str(), static_cast<long long>(count));
+    traces::say("  {} {}", state, count);
   }
-  std::printf("\nTickets sold   %lld\n", static_cast<long long>(report.tally.tickets_sold));
-  std::printf("Bank           %lld charges, %lld refunds, %lld declines\n",
-              static_cast<long long>(report.tally.charges),
-              static_cast<long long>(report.tally.refunds),
-              static_cast<long long>(report.tally.declines));
+  traces::say("\nTickets sold   {}\n", report.tally.tickets_sold);
+  traces::say("Bank           {} charges, {} refunds, {} declines\n", report.tally.charges,
+              report.tally.refunds, report.tally.declines);
 }
 
 void print_requests(const Report& report) {
-  std::printf("Intents        %llu of %llu users, begun %lld, satisfied %lld\n",
-              static_cast<ull>(report.intents), static_cast<ull>(report.users),
-              static_cast<long long>(report.tally.intents),
-              static_cast<long long>(report.tally.intents_satisfied));
-  std::printf(
-      "Users          %llu requests pressed twice, %llu repeated because the outcome was "
+  traces::say("Intents        {} of {} users, begun {}, satisfied {}\n", report.intents,
+              report.users, report.tally.intents, report.tally.intents_satisfied);
+  traces::say(
+      "Users          {} requests pressed twice, {} repeated because the outcome was "
       "unknown\n",
-      static_cast<ull>(report.double_presses), static_cast<ull>(report.retries));
+      report.double_presses, report.retries);
 }
 
 void print_draw(const properties::Tally::DrawTally& draw) {
   constexpr std::size_t kNumbersShown = 10;
   constexpr std::size_t kWinnersShown = 4;
-  std::printf("%-14s %s, %lld tickets", draw.draw.c_str(), draw.state.c_str(),
-              static_cast<long long>(draw.tickets));
+  traces::say("{:14} {}, {} tickets", draw.draw, draw.state, draw.tickets);
   if (!draw.numbers.empty()) {
-    std::printf(", %s %s", draw.game == lottery::kSpecial ? "winning tickets" : "numbers",
-                properties::joined(draw.numbers, ", ", kNumbersShown).c_str());
+    traces::say(", {} {}", draw.game == lottery::kSpecial ? "winning tickets" : "numbers",
+                properties::joined(draw.numbers, ", ", kNumbersShown));
   }
   std::int64_t won = 0;
   for (const auto& winner : draw.winners) {
     won += winner.amount;
   }
-  std::printf("\n%-14s %lld prizes, %s for %zu winners", "", static_cast<long long>(draw.prizes),
-              lottery::money(won).c_str(), draw.winners.size());
+  traces::say("\n{:14} {} prizes, {} for {} winners", "", draw.prizes, lottery::money(won),
+              draw.winners.size());
   for (std::size_t i = 0; i < std::min(kWinnersShown, draw.winners.size()); ++i) {
-    std::printf("%s %s %s", i == 0 ? ":" : ",", draw.winners[i].user.c_str(),
-                lottery::money(draw.winners[i].amount).c_str());
+    traces::say("{} {} {}", i == 0 ? ":" : ",", draw.winners[i].user,
+                lottery::money(draw.winners[i].amount));
   }
-  std::printf("%s\n", draw.winners.size() > kWinnersShown ? ", ..." : "");
+  traces::say("{}\n", draw.winners.size() > kWinnersShown ? ", ..." : "");
 }
 
 void print_draws(const Report& report) {
@@ -83,26 +79,24 @@ void print_draws(const Report& report) {
     }
   }
   if (report.tally.payouts > 0) {
-    std::printf("Paid out       %s in %lld payouts to winners\n",
-                lottery::money(report.tally.paid_out).c_str(),
-                static_cast<long long>(report.tally.payouts));
+    traces::say("Paid out       {} in {} payouts to winners\n",
+                lottery::money(report.tally.paid_out), report.tally.payouts);
   }
 }
 
 void print_faults(const Report& report) {
-  std::printf("Faults        ");
+  traces::say("Faults        ");
   if (report.faults.empty()) {
-    std::printf(" none");
+    traces::say(" none");
   }
   for (const auto& [kind, count] : report.faults) {
-    std::printf(" %s %llu ", std::string(faults::to_string(kind)).c_str(), static_cast<ull>(count));
+    traces::say(" {} {} ", faults::to_string(kind), count);
   }
-  std::printf(
-      "\nProcesses      %llu starts, %llu crashes, %llu power losses (%llu inside a disk "
-      "call), %llu ended when asked, %llu stopped themselves\n",
-      static_cast<ull>(report.hosts.boots), static_cast<ull>(report.hosts.process_crashes),
-      static_cast<ull>(report.hosts.power_losses), static_cast<ull>(report.hosts.power_cuts),
-      static_cast<ull>(report.hosts.exits), static_cast<ull>(report.hosts.fail_stops));
+  traces::say(
+      "\nProcesses      {} starts, {} crashes, {} power losses ({} inside a disk "
+      "call), {} ended when asked, {} stopped themselves\n",
+      report.hosts.boots, report.hosts.process_crashes, report.hosts.power_losses,
+      report.hosts.power_cuts, report.hosts.exits, report.hosts.fail_stops);
 }
 
 void print_idle(const Report& report) {
@@ -110,48 +104,46 @@ void print_idle(const Report& report) {
   if (report.idle.empty()) {
     return;
   }
-  std::printf("Never struck  ");
+  traces::say("Never struck  ");
   for (std::size_t i = 0; i < std::min(kShown, report.idle.size()); ++i) {
     const faults::Fault& fault = report.idle[i];
-    std::printf("%s %s at %.1f s", i == 0 ? "" : ",",
-                std::string(faults::to_string(fault.kind)).c_str(),
+    traces::say("{} {} at {:.1f} s", i == 0 ? "" : ",", faults::to_string(fault.kind),
                 static_cast<double>(fault.at_ms) / 1000);
   }
   if (report.idle.size() > kShown) {
-    std::printf(" and %llu more", static_cast<ull>(report.idle.size() - kShown));
+    traces::say(" and {} more", report.idle.size() - kShown);
   }
-  std::printf("\n");
+  traces::say("\n");
 }
 
 void print_served(const Report& report) {
-  std::printf("Served by     ");
+  traces::say("Served by     ");
   for (const auto& [server, requests] : report.served) {
-    std::printf(" %s %llu ", server.c_str(), static_cast<ull>(requests));
+    traces::say(" {} {} ", server, requests);
   }
   const auto ejected = report.emitted.find(std::string(traffic::ServerEjected::kEventName));
   if (ejected != report.emitted.end()) {
-    std::printf("; left out for a while: %llu", static_cast<ull>(ejected->second));
+    traces::say("; left out for a while: {}", ejected->second);
   }
-  std::printf("\n");
+  traces::say("\n");
 }
 
 void print_traffic(const Report& report, const RunFigures& figures) {
   const auto& net = report.network;
-  std::printf(
-      "Packets        %llu sent, %llu lost, %llu stopped by partitions, %llu duplicated, %llu "
+  traces::say(
+      "Packets        {} sent, {} lost, {} stopped by partitions, {} duplicated, {} "
       "retransmitted\n",
-      static_cast<ull>(net.sent), static_cast<ull>(net.lost), static_cast<ull>(net.blocked),
-      static_cast<ull>(net.duplicated), static_cast<ull>(net.retransmitted));
+      net.sent, net.lost, net.blocked, net.duplicated, net.retransmitted);
   const properties::Cost& cost = report.cost;
   const ull purchases = std::max<ull>(1, cost.purchases);
-  std::printf(
-      "Cost           per purchase: %llu events, %llu packets, %llu disk calls, %.1f log entries, "
-      "%llu steps of SQLite\n",
+  traces::say(
+      "Cost           per purchase: {} events, {} packets, {} disk calls, {:.1f} log entries, "
+      "{} steps of SQLite\n",
       cost.events / purchases, cost.packets / purchases, cost.disk_calls / purchases,
       static_cast<double>(cost.log_entries) / static_cast<double>(purchases),
       cost.sqlite_steps / purchases);
-  std::printf("Time           %.1f s virtual in %.2f s, %llu events, %.0f events/s\n",
-              seconds(report.end), figures.wall_s, static_cast<ull>(report.events),
+  traces::say("Time           {:.1f} s virtual in {:.2f} s, {} events, {:.0f} events/s\n",
+              seconds(report.end), figures.wall_s, report.events,
               figures.wall_s > 0 ? static_cast<double>(report.events) / figures.wall_s : 0.0);
 }
 
@@ -236,55 +228,52 @@ const char* sentence(const Report& report) {
 }  // namespace
 
 void print_holding(std::size_t holding, std::size_t open) {
-  std::printf("Properties     %zu hold", holding);
+  traces::say("Properties     {} hold", holding);
   if (open > 0) {
-    std::printf(", %zu had nothing to judge", open);
+    traces::say(", {} had nothing to judge", open);
   }
-  std::printf(" (--verbose lists them)\n");
+  traces::say(" (--verbose lists them)\n");
 }
 
 void print_properties(const Report& report, bool verbose) {
   std::size_t holding = 0;
   std::size_t open = 0;
-  std::printf("\n");
+  traces::say("\n");
   for (const auto& property : report.properties) {
     const std::string_view verdict = verdict_on(property);
     holding += verdict == "holds" ? 1 : 0;
     open += verdict == "no verdict" || verdict == "not checked" ? 1 : 0;
     if (verbose || verdict == "VIOLATED") {
-      std::printf("  %-4s %-12s %9llu checks  %s\n", property.id.c_str(), verdict.data(),
-                  static_cast<ull>(property.checks), property.statement.c_str());
+      traces::say("  {:4} {:12} {:9} checks  {}\n", property.id, verdict.data(), property.checks,
+                  property.statement);
       print_violations(property, verbose);
     }
   }
   if (report.properties.size() - holding - open > 1) {
-    std::printf("What went wrong first may have caused the rest.\n");
+    traces::say("What went wrong first may have caused the rest.\n");
   }
   if (!verbose) {
     print_holding(holding, open);
   }
   for (const auto& abort : report.aborts) {
-    std::printf("  ABORT at %.3f s on %s: %s\n", seconds(abort.at), abort.host.c_str(),
-                abort.what.c_str());
+    traces::say("  ABORT at {:.3f} s on {}: {}\n", seconds(abort.at), abort.host, abort.what);
   }
   for (const auto& stop : report.fail_stops) {
-    std::printf("  STOPPED ITSELF at %.3f s on %s: %s\n", seconds(stop.at), stop.host.c_str(),
-                stop.what.c_str());
+    traces::say("  STOPPED ITSELF at {:.3f} s on {}: {}\n", seconds(stop.at), stop.host, stop.what);
   }
   if (report.unreadable > 0) {
-    std::printf("  At %llu events the books could not be read; they were compared at the next.\n",
-                static_cast<ull>(report.unreadable));
+    traces::say("  At {} events the books could not be read; they were compared at the next.\n",
+                report.unreadable);
   }
 }
 
 void print_header(const RunOptions& options) {
-  std::printf("drawproof %s (%s)  scenario %s  seed %llu%s\n", version().c_str(), commit().c_str(),
-              options.scenario.name.c_str(), static_cast<ull>(options.seed),
-              options.no_faults ? "  no faults" : "");
+  traces::say("drawproof {} ({})  scenario {}  seed {}{}\n", version(), commit(),
+              options.scenario.name, options.seed, options.no_faults ? "  no faults" : "");
   if (!options.scenario.about.empty()) {
-    std::printf("%s\n", options.scenario.about.c_str());
+    traces::say("{}\n", options.scenario.about);
   }
-  std::printf("\n");
+  traces::say("\n");
   std::fflush(stdout);
 }
 
@@ -296,9 +285,8 @@ void print_outcome(const Report& report) {
 void print_phones(const Report& report) {
   if (report.phones > 0) {
     const auto ms = std::chrono::duration_cast<std::chrono::milliseconds>(report.slowest_news);
-    std::printf(
-        "Results        pushed to %llu phones, to the last at most %lld ms after the first\n",
-        static_cast<ull>(report.phones), static_cast<long long>(ms.count()));
+    traces::say("Results        pushed to {} phones, to the last at most {} ms after the first\n",
+                report.phones, ms.count());
   }
 }
 
@@ -313,16 +301,16 @@ void print_report(const RunOptions& options, const Report& report, const RunFigu
   print_traffic(report, figures);
   print_probes_reached(report.probes);
   print_properties(report, options.verbose);
-  std::printf("\nDigest         %s%s\n", hex(report.digest).c_str(),
+  traces::say("\nDigest         {}{}\n", hex(report.digest),
               figures.repeated && figures.divergence.empty() ? ", the same in a second run" : "");
   if (!figures.divergence.empty()) {
-    std::printf("NOT DETERMINISTIC: %s\n", figures.divergence.c_str());
+    traces::say("NOT DETERMINISTIC: {}\n", figures.divergence);
   }
   for (const std::string& note : figures.notes) {
-    std::printf("%s\n", note.c_str());
+    traces::say("{}\n", note);
   }
-  std::printf("Verdict        %s\n", sentence(report));
-  std::printf("Run it again   %s%s\n", options.reproduce(options.seed).c_str(),
+  traces::say("Verdict        {}\n", sentence(report));
+  traces::say("Run it again   {}{}\n", options.reproduce(options.seed),
               figures.divergence.empty() ? "" : " --repeat-check");
 }
 

@@ -1,12 +1,12 @@
-#include <cstdio>
 
+#include "traces/cli/report_json.h"
 #include "faults/input.h"
 #include "system/rpc/codec.h"
 #include "traces/cli/curves.h"
 #include "traces/cli/report.h"
-#include "traces/cli/report_json.h"
 #include "traces/cli/trace_of.h"
 #include "traces/cli/version.h"
+#include "traces/text.h"
 
 namespace cli {
 namespace {
@@ -125,7 +125,7 @@ void print_json(const RunOptions& options, const Report& report, const RunFigure
   }
   json["reproduce"] = options.reproduce(options.seed);
   json["plan"] = faults::to_json(options.plan_for(options.seed));
-  std::printf("%s\n", json.dump(2, ' ', false, Json::error_handler_t::replace).c_str());
+  traces::say("{}\n", json.dump(2, ' ', false, Json::error_handler_t::replace));
 }
 
 }  // namespace cli

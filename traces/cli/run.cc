@@ -16,6 +16,7 @@
 #include "traces/cli/trace_of.h"
 #include "traces/terminal/interrupt.h"
 #include "traces/terminal/progress.h"
+#include "traces/text.h"
 #include "traces/writer.h"
 
 namespace cli {
@@ -110,12 +111,11 @@ bool plan_did_nothing(const RunOptions& options, const Report& report) {
 int ending(const RunOptions& options, const Report& report, const RunFigures& figures) {
   const int code = exit_code(report.verdict);
   if (code == kHolds && figures.divergence.empty() && plan_did_nothing(options, report)) {
-    std::fprintf(
-        stderr,
-        "drawproof: --plan: %s: none of its %zu faults struck before the end of the run at "
-        "%.1f s\n",
-        options.plan_file.c_str(), report.idle.size(),
-        std::chrono::duration<double>(report.end.time_since_epoch()).count());
+    traces::say(stderr,
+                "drawproof: --plan: {}: none of its {} faults struck before the end of the run at "
+                "{:.1f} s\n",
+                options.plan_file, report.idle.size(),
+                std::chrono::duration<double>(report.end.time_since_epoch()).count());
     return kUsage;
   }
   if (!figures.divergence.empty()) {
@@ -159,11 +159,11 @@ int run_single(const RunOptions& options) {
     print_report(options, report, figures);
     std::fflush(stdout);
     const std::string why = explanation_of(options, report);
-    std::printf("%s%s", why.empty() ? "" : "\n", why.c_str());
+    traces::say("{}{}", why.empty() ? "" : "\n", why);
   }
   const int code = ending(options, report, figures);
   if (!not_saved.empty()) {
-    std::fprintf(stderr, "drawproof: %s\n", not_saved.c_str());
+    traces::say(stderr, "drawproof: {}\n", not_saved);
   }
   return code == kHolds && !not_saved.empty() ? static_cast<int>(kUsage) : code;
 }
@@ -256,7 +256,7 @@ void add_run(CLI::App& program, const std::string& called_as, Action& action) {
     action = [options] {
       if (options->list) {
         for (const auto& [name, json] : properties::shipped_scenarios()) {
-          std::printf("%-20s %s\n", name.c_str(), properties::load_scenario(name).about.c_str());
+          traces::say("{:20} {}\n", name, properties::load_scenario(name).about);
         }
         return static_cast<int>(kHolds);
       }
@@ -268,7 +268,7 @@ void add_run(CLI::App& program, const std::string& called_as, Action& action) {
                                    : options->print_scenario ? to_json(options->scenario)
                                                              : faults::Json();
       if (!printed.is_null()) {
-        std::printf("%s\n", printed.dump(2).c_str());
+        traces::say("{}\n", printed.dump(2));
         return static_cast<int>(kHolds);
       }
       return options->range ? run_sweep(*options) : run_single(*options);

@@ -16,7 +16,7 @@ struct ApartOptions {
   // property was violated first.
   bool stop_when_unsafe = false;
   bool heeds_interrupts = true;  // Ctrl-C ends the run early, also if it came before the start
-  unsigned limit_s = 0;          // the run is killed after this wall time; 0: no limit
+  unsigned limit_s = 0;          // the run is killed after this processor time; 0: no limit
   // From this virtual second on, the run makes other random choices (simnet::Tape::turn).
   std::int64_t turn_at_s = 0;
   std::uint64_t future = 0;  // 0: it does not

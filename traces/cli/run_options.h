@@ -13,14 +13,13 @@
 #include "properties/universe/workload.h"
 #include "simnet/tape.h"
 #include "traces/cli/play.h"
+#include "traces/commands/words.h"
 
 namespace cli {
 
-struct SeedRange {
-  std::uint64_t first = 1;
-  std::uint64_t last = 1;
-  std::uint64_t count() const { return last - first + 1; }
-};
+using commands::parse_range;
+using commands::quoted;
+using commands::SeedRange;
 
 struct RunOptions {
   std::string program = "drawproof";  // argv[0]
@@ -70,19 +69,5 @@ struct RunOptions {
   // The command line that runs this seed again.
   std::string reproduce(std::uint64_t run_seed) const;
 };
-
-// Quotes a text so that a POSIX shell reads it as one word.
-std::string quoted(const std::string& text);
-
-// One of `count` parts of some work.
-struct Shard {
-  std::uint64_t index = 0;
-  std::uint64_t count = 1;
-};
-// "i/n" with i from 0 to n - 1. Errors: faults::InputError naming `option`.
-Shard parse_shard(const std::string& text, const std::string& option);
-
-// "A..B" with A <= B. Errors: faults::InputError naming `option`.
-SeedRange parse_range(const std::string& text, const std::string& option);
 
 }  // namespace cli

@@ -14,6 +14,7 @@
 #include "traces/cli/command.h"
 #include "traces/cli/event_record.h"
 #include "traces/cli/exit_code.h"
+#include "traces/text.h"
 
 namespace cli {
 namespace {
@@ -87,26 +88,26 @@ void tell_trouble(const serve::HouseOptions& options, const env::EventRef& event
     for (const std::uint64_t replica : waits->missing) {
       missing += (missing.empty() ? "" : ", ") + name_of(options, replica);
     }
-    std::fprintf(stderr,
-                 "%s has an empty folder. A new lottery begins when all of its ledgers are there, "
-                 "because one of them may have the log of an old one. Missing: %s\n",
-                 name_of(options, waits->node).c_str(), missing.c_str());
+    traces::say(stderr,
+                "{} has an empty folder. A new lottery begins when all of its ledgers are there, "
+                "because one of them may have the log of an old one. Missing: {}\n",
+                name_of(options, waits->node), missing);
   } else if (const auto* lost = event.as<replica::DiskWasLost>()) {
-    std::fprintf(stderr,
-                 "%s has lost its folder: the lottery has begun long ago. It gets a copy from the "
-                 "others, and votes again when all of them have answered. If most ledgers have "
-                 "lost theirs, end them, and give each a copy of the folder that is left\n",
-                 name_of(options, lost->node).c_str());
+    traces::say(stderr,
+                "{} has lost its folder: the lottery has begun long ago. It gets a copy from the "
+                "others, and votes again when all of them have answered. If most ledgers have "
+                "lost theirs, end them, and give each a copy of the folder that is left\n",
+                name_of(options, lost->node));
   } else if (const auto* refused = event.as<replica::SnapshotRefused>()) {
-    std::fprintf(stderr,
-                 "%s has got damaged books from %s. If that happens again, end the sender and look "
-                 "after its disk\n",
-                 name_of(options, refused->node).c_str(), name_of(options, refused->from).c_str());
+    traces::say(stderr,
+                "{} has got damaged books from {}. If that happens again, end the sender and look "
+                "after its disk\n",
+                name_of(options, refused->node), name_of(options, refused->from));
   } else if (const auto* copy = event.as<replica::DiskIsACopy>()) {
-    std::fprintf(stderr,
-                 "%s has a folder that is a copy, and may be out of date. It votes again when all "
-                 "other ledgers have answered\n",
-                 name_of(options, copy->node).c_str());
+    traces::say(stderr,
+                "{} has a folder that is a copy, and may be out of date. It votes again when all "
+                "other ledgers have answered\n",
+                name_of(options, copy->node));
   }
 }
 
@@ -117,19 +118,19 @@ void tell(const ServeChoice& choice, const serve::HouseOptions& options) {
                std::ranges::count(options.plan->here, site.name) != 0;
       });
   if (website) {
-    std::printf("The lottery is open at %s://%s\n", options.certificate ? "https" : "http",
-                choice.listen.c_str());
+    traces::say("The lottery is open at {}://{}\n", options.certificate ? "https" : "http",
+                choice.listen);
   } else {
     std::string names;
     for (const std::string& name : options.plan->here) {
       names += (names.empty() ? "" : ", ") + name;
     }
-    std::printf("Running: %s\n", names.c_str());
+    traces::say("Running: {}\n", names);
   }
   if (options.operators) {
-    std::printf("Figures for operators are at http://%s\n", choice.operators.c_str());
+    traces::say("Figures for operators are at http://{}\n", choice.operators);
   }
-  std::printf("Its data is in %s. Ctrl-C ends it.\n", choice.data.c_str());
+  traces::say("Its data is in {}. Ctrl-C ends it.\n", choice.data);
   std::fflush(stdout);
 }
 
@@ -172,7 +173,7 @@ int run(ServeChoice choice) {
   asio::signal_set signals(io, SIGINT, SIGTERM);
   signals.async_wait([&](const env::error_code& error, int) {
     if (!error) {
-      std::printf("Finishing what is under way\n");
+      traces::say("Finishing what is under way\n");
       std::fflush(stdout);
       house->drain();
       signals.async_wait([&io](const env::error_code& again, int) {
@@ -184,7 +185,7 @@ int run(ServeChoice choice) {
   });
   io.run();
   if (!house->failure().empty()) {
-    std::fprintf(stderr, "drawproof: %s\n", house->failure().c_str());
+    traces::say(stderr, "drawproof: {}\n", house->failure());
     return kAborted;
   }
   return kHolds;

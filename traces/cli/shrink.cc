@@ -21,6 +21,7 @@
 #include "traces/terminal/machine.h"
 #include "traces/terminal/paper.h"
 #include "traces/terminal/progress.h"
+#include "traces/text.h"
 #include "traces/writer.h"
 
 namespace cli {
@@ -29,11 +30,9 @@ namespace {
 using traces::Outcome;
 using traces::RecipeSize;
 using traces::Trace;
-using ull = unsigned long long;
 
 std::string told(const traces::Verdict& verdict) {
-  char at[32];
-  std::snprintf(at, sizeof at, " at %.3f s: ", static_cast<double>(verdict.at_us) / 1e6);
+  const std::string at = fmt::format(" at {:.3f} s: ", static_cast<double>(verdict.at_us) / 1e6);
   return terminal::harmless((verdict.property.empty()
                                  ? std::string(traces::to_string(verdict.outcome))
                                  : verdict.property) +
@@ -66,18 +65,17 @@ traces::ShrinkingOptions options_for(const ShrinkCommand& command, terminal::Pro
                                                            std::size_t runs) {
     clock.show(static_cast<std::uint64_t>(clock.elapsed_s() * 1000),
                static_cast<std::uint64_t>(budget_s * 1000),
-               std::to_string(runs) + " runs: " + std::to_string(size.faults) + " faults, " +
-                   std::to_string(size.intents) + " intents");
+               fmt::format("{} runs: {} faults, {} intents", runs, size.faults, size.intents));
   };
   return options;
 }
 
 void print_row(std::FILE* out, const char* what, std::size_t before, std::size_t after) {
-  std::fprintf(out, "%-14s %8zu %8zu\n", what, before, after);
+  traces::say(out, "{:14} {:8} {:8}\n", what, before, after);
 }
 
 void print_sizes(std::FILE* out, const RecipeSize& before, const RecipeSize& after) {
-  std::fprintf(out, "               %8s %8s\n", "before", "after");
+  traces::say(out, "               {:>8} {:>8}\n", "before", "after");
   print_row(out, "Faults", before.faults, after.faults);
   print_row(out, "Users", before.users, after.users);
   print_row(out, "Intents", before.intents, after.intents);
@@ -98,13 +96,8 @@ void check_fails(const Trace& trace, const std::string& file) {
 
 }  // namespace
 
-std::string small_file(const std::string& file) {
-  const std::filesystem::path path(file);
-  return (path.parent_path() / (path.stem().string() + ".small.json")).string();
-}
-
 int shrink_file(const ShrinkCommand& command) {
-  const std::string out = command.out.empty() ? small_file(command.file) : command.out;
+  const std::string out = command.out.empty() ? commands::small_file(command.file) : command.out;
   const Trace trace = traces::read_trace_file(command.file, read_scenario);
   check_fails(trace, command.file);
   traces::check_can_save(out, command.force, "--out");
@@ -114,13 +107,12 @@ int shrink_file(const ShrinkCommand& command) {
     if (terminal::interrupted()) {
       return kInterrupted;
     }
-    std::fprintf(stderr,
-                 "drawproof: %s: this program does not fail as the trace says (%s)%s; see replay\n",
-                 command.file.c_str(), told(trace.verdict).c_str(),
-                 terminal::harmless(origin_of(trace)).c_str());
+    traces::say(stderr,
+                "drawproof: {}: this program does not fail as the trace says ({}){}; see replay\n",
+                command.file, told(trace.verdict), terminal::harmless(origin_of(trace)));
     return kNonDeterminism;
   }
-  std::fprintf(command.report, "Failure        %s\n", told(shrinking.original().verdict).c_str());
+  traces::say(command.report, "Failure        {}\n", told(shrinking.original().verdict));
   const RecipeSize before = traces::size_of(shrinking.smallest());
   const traces::Shrunk shrunk = shrinking.shrink();
   line.clear();
@@ -134,22 +126,21 @@ int shrink_file(const ShrinkCommand& command) {
   const RecipeSize after = traces::size_of(to_json(*small));
   print_sizes(command.report, before, after);
   if (after.faults == before.faults && after.intents == before.intents) {
-    std::fprintf(command.report,
-                 "Nothing became smaller: no fault and no intent could be left out%s\n",
-                 shrunk.whole ? "" : " in this time");
+    traces::say(command.report,
+                "Nothing became smaller: no fault and no intent could be left out{}\n",
+                shrunk.whole ? "" : " in this time");
   }
   if (small->seed != trace.seed) {
-    std::fprintf(command.report, "Seed           %llu, was %llu\n", static_cast<ull>(small->seed),
-                 static_cast<ull>(trace.seed));
+    traces::say(command.report, "Seed           {}, was {}\n", small->seed, trace.seed);
   }
-  std::fprintf(command.report, "Runs           %zu in %.1f s, %zu recipes came up again%s\n",
-               shrunk.runs, shrinking.elapsed_s(), shrunk.known,
-               shrunk.whole ? "; nothing more can go" : "; stopped");
+  traces::say(command.report, "Runs           {} in {:.1f} s, {} recipes came up again{}\n",
+              shrunk.runs, shrinking.elapsed_s(), shrunk.known,
+              shrunk.whole ? "; nothing more can go" : "; stopped");
   traces::save(*small, out, command.force, "--out");
-  std::fprintf(command.report, "Failure        %s\n", told(small->verdict).c_str());
-  std::fprintf(command.report, "Trace          %s\n", out.c_str());
-  std::fprintf(command.report, "Run it         %s replay %s\n", quoted(command.program).c_str(),
-               quoted(out).c_str());
+  traces::say(command.report, "Failure        {}\n", told(small->verdict));
+  traces::say(command.report, "Trace          {}\n", out);
+  traces::say(command.report, "Run it         {} replay {}\n", quoted(command.program),
+              quoted(out));
   return kHolds;
 }
 
@@ -175,13 +166,13 @@ int shrink_each(const ShrinkCommand& command, const std::vector<std::string>& fi
       worst = code;
       continue;
     }
-    const std::string out = one.out.empty() ? small_file(file) : one.out;
+    const std::string out = one.out.empty() ? commands::small_file(file) : one.out;
     const RecipeSize size = traces::size_of(to_json(traces::read_trace_file(out, read_scenario)));
     if (size.faults + size.intents < least) {
       least = size.faults + size.intents;
       smallest = out;
     }
-    std::fprintf(command.report, "\n");
+    traces::say(command.report, "\n");
   }
   return smallest.empty() ? worst : static_cast<int>(kHolds);
 }
@@ -228,7 +219,7 @@ void add_shrink(CLI::App& program, const std::string& called_as, Action& action)
       const int code = shrink_each(*command, *files, smallest);
       if (code == kHolds) {
         std::fflush(stdout);
-        std::printf("%s", explain({command->program, smallest}).c_str());
+        traces::say("{}", explain({command->program, smallest}));
       }
       return code;
     };

@@ -19,9 +19,6 @@ struct ShrinkCommand {
   std::FILE* report = stdout;  // where the report goes
 };
 
-// "DIR/NAME.small.json" for "DIR/NAME.json".
-std::string small_file(const std::string& file);
-
 // Returns the exit code. REQUIRES: this process has never made a universe, and catch_interrupts()
 // was called. Errors: faults::InputError.
 int shrink_file(const ShrinkCommand& command);

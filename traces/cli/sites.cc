@@ -1,11 +1,11 @@
 // `drawproof sites` lists the servers of a scenario: who exists, where, and what may happen to
 // each.
-#include <cstdio>
 #include <memory>
 
 #include "properties/universe/scenario.h"
 #include "traces/cli/command.h"
 #include "traces/cli/exit_code.h"
+#include "traces/text.h"
 
 namespace cli {
 namespace {
@@ -23,23 +23,20 @@ const char* kept_by(lottery::Disk disk) {
 }
 
 int print_sites(const properties::Scenario& scenario) {
-  std::printf("%-14s %-12s %-8s %-14s %s\n", "name", "role", "region", "disk holds", "settings");
+  traces::say("{:14} {:12} {:8} {:14} {}\n", "name", "role", "region", "disk holds", "settings");
   for (const lottery::Site& site : lottery::sites_of(scenario.size)) {
     const lottery::RoleTraits& role = lottery::traits_of(site.role);
-    std::printf("%-14s %-12s %-8s %-14s", site.name.c_str(), std::string(role.name).c_str(),
-                site.region.c_str(), kept_by(role.disk));
+    traces::say("{:14} {:12} {:8} {:14}", site.name, role.name, site.region, kept_by(role.disk));
     for (const lottery::Misbehaviour& way : role.misbehaviours) {
-      std::printf(" %s=%lld..%lld", std::string(way.setting).c_str(),
-                  static_cast<long long>(way.low), static_cast<long long>(way.high));
+      traces::say(" {}={}..{}", way.setting, way.low, way.high);
     }
-    std::printf("\n");
+    traces::say("\n");
   }
   std::string homes;
   for (const std::string& home : scenario.homes()) {
     homes += (homes.empty() ? "" : ", ") + home;
   }
-  std::printf("and user-1 to user-%lld in region %s\n", static_cast<long long>(scenario.users),
-              homes.c_str());
+  traces::say("and user-1 to user-{} in region {}\n", scenario.users, homes);
   return kHolds;
 }
 

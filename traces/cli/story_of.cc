@@ -1,6 +1,5 @@
 #include "traces/cli/story_of.h"
 
-#include <cstdio>
 
 #include "traces/cli/curves.h"
 #include "traces/cli/exit_code.h"
@@ -8,6 +7,7 @@
 #include "traces/cli/trace_of.h"
 #include "traces/cli/version.h"
 #include "traces/compare.h"
+#include "traces/text.h"
 #include "traces/witness/collector.h"
 #include "traces/writer.h"
 
@@ -61,10 +61,9 @@ std::optional<Retold> story_of(const traces::Trace& trace, const std::string& tr
 int deliver(const Retold& retold, const std::string& text, const std::string& path, bool replace) {
   traces::save_text(text, path, replace, "--output");
   if (!retold.warning.empty()) {
-    std::fprintf(stderr, "drawproof: this is not the run of the trace: %s\n",
-                 retold.warning.c_str());
+    traces::say(stderr, "drawproof: this is not the run of the trace: {}\n", retold.warning);
   }
-  std::printf("%s: %zu events, %zu messages, %zu violations, %zu bytes\n", path.c_str(),
+  traces::say("{}: {} events, {} messages, {} violations, {} bytes\n", path,
               retold.story.events.size(), retold.story.messages.size(),
               retold.story.violations.size(), text.size());
   return kHolds;

@@ -21,12 +21,12 @@
 #include "traces/terminal/interrupt.h"
 #include "traces/terminal/machine.h"
 #include "traces/terminal/progress.h"
+#include "traces/text.h"
 #include "traces/writer.h"
 
 namespace cli {
 namespace {
 
-using ull = unsigned long long;
 
 constexpr std::size_t kExplained = 3;  // kinds of failures
 
@@ -43,7 +43,7 @@ class Digests {
   }
   void add(std::uint64_t seed, std::uint64_t digest) {
     if (file_) {
-      std::fprintf(file_.get(), "%llu %s\n", static_cast<ull>(seed), traces::hex(digest).c_str());
+      traces::say(file_.get(), "{} {}\n", seed, traces::hex(digest));
     }
   }
   void finish() {
@@ -132,9 +132,8 @@ class Sweep {
       tell(run, failures);
       stopped_ = options_.stop_at_first || (run.first.result && stops_on(*run.first.result));
     }
-    line_.show(
-        summary_.runs, options_.range->count(),
-        std::to_string(summary_.runs) + " runs, " + std::to_string(summary_.failed) + " failed");
+    line_.show(summary_.runs, options_.range->count(),
+               fmt::format("{} runs, {} failed", summary_.runs, summary_.failed));
   }
 
   bool stops_on(const fuzz::Result& result) const {
@@ -149,19 +148,18 @@ class Sweep {
     std::string repeat;
     for (const fuzz::Failure& failure : failures) {
       const fuzz::Kind kind = failure.cause.kind;
-      std::fprintf(out, "seed %llu: %s\n", static_cast<ull>(seed),
-                   std::string(to_string(kind)).c_str());
+      traces::say(out, "seed {}: {}\n", seed, to_string(kind));
       const bool judged = run.first.result && &failure == &failures.front() &&
                           run.first.result->outcome != traces::Outcome::holds;
       const std::vector<std::string> lines =
           judged ? rpc::decode<RunTally>(run.first.result->more).wrong
                  : std::vector<std::string>{failure.message};
       for (const std::string& line : lines) {
-        std::fprintf(out, "  %s\n", line.c_str());
+        traces::say(out, "  {}\n", line);
       }
       repeat = kind == fuzz::Kind::non_determinism ? " --repeat-check" : repeat;
     }
-    std::fprintf(out, "  %s%s\n", options_.reproduce(seed).c_str(), repeat.c_str());
+    traces::say(out, "  {}{}\n", options_.reproduce(seed), repeat);
     keep_trace(run, failures.front(), out);
     std::fflush(out);
   }
@@ -186,9 +184,9 @@ class Sweep {
       traces::save_text(run.first.result ? run.first.result->trace
                                          : trace_of_dead(options_, seed, failure.message),
                         file, options_.force, "--save-traces");
-      std::fprintf(out, "  trace: %s\n", file.c_str());
+      traces::say(out, "  trace: {}\n", file);
     } catch (const faults::InputError& error) {
-      std::fprintf(stderr, "drawproof: %s\n", error.what());
+      traces::say(stderr, "drawproof: {}\n", error.what());
     }
   }
 
@@ -209,7 +207,7 @@ void explain_failures(const RunOptions& options, const Sweep& sweep) {
     const traces::Trace trace =
         traces::trace_from_json(faults::parse_json(text, "trace"), "trace", read_scenario);
     const ExplainRequest request{options.program, "", options.explain};
-    std::printf("\n%s", keep_and_explain(trace, options.findings, request).c_str());
+    traces::say("\n{}", keep_and_explain(trace, options.findings, request));
     std::fflush(stdout);
   }
 }
@@ -219,9 +217,8 @@ void explain_failures(const RunOptions& options, const Sweep& sweep) {
 int run_sweep(const RunOptions& options) {
   Sweep sweep(options);
   if (!options.json) {
-    std::printf("drawproof %s (%s)  scenario %s  seeds %llu..%llu%s\n", version().c_str(),
-                commit().c_str(), options.scenario.name.c_str(),
-                static_cast<ull>(options.range->first), static_cast<ull>(options.range->last),
+    traces::say("drawproof {} ({})  scenario {}  seeds {}..{}{}\n", version(), commit(),
+                options.scenario.name, options.range->first, options.range->last,
                 options.no_faults ? "  no faults" : "");
     std::fflush(stdout);
   }

@@ -1,7 +1,6 @@
 #include "traces/cli/sweep_summary.h"
 
 #include <algorithm>
-#include <cstdio>
 
 #include "system/rpc/codec.h"
 #include "traces/cli/probe_report.h"
@@ -9,11 +8,11 @@
 #include "traces/cli/run_tally.h"
 #include "traces/cli/version.h"
 #include "traces/terminal/paper.h"
+#include "traces/text.h"
 
 namespace cli {
 namespace {
 
-using ull = unsigned long long;
 
 void add_properties(Summary& summary, const RunTally& tally, std::uint64_t seed) {
   summary.properties.resize(tally.properties.size());
@@ -31,11 +30,11 @@ void add_properties(Summary& summary, const RunTally& tally, std::uint64_t seed)
 }
 
 void print_counts(const char* title, const std::map<std::string, std::uint64_t>& counts) {
-  std::printf("%-14s", title);
+  traces::say("{:14}", title);
   for (const auto& [name, count] : counts) {
-    std::printf(" %s %llu ", name.c_str(), static_cast<ull>(count));
+    traces::say(" {} {} ", name, count);
   }
-  std::printf("\n");
+  traces::say("\n");
 }
 
 std::string verdict_of_sweep(const RunOptions& options, const Summary& summary) {
@@ -88,34 +87,34 @@ bool Summary::all_idle(const faults::Plan& plan) const {
 }
 
 void print_summary(const RunOptions& options, const Summary& summary) {
-  std::printf("\nRuns           %llu of %llu, %llu failed%s%s\n", static_cast<ull>(summary.runs),
-              static_cast<ull>(options.range->count()), static_cast<ull>(summary.failed),
+  traces::say("\nRuns           {} of {}, {} failed{}{}\n", summary.runs, options.range->count(),
+              summary.failed,
               options.repeat_check ? (summary.diverged == 0 ? ", each repeated with the same digest"
                                                             : ", NOT all repeatable")
                                    : "",
               summary.interrupted ? ", interrupted" : "");
-  std::printf(
-      "Time           %.1f s, %.1f runs/s, %.0f events/s\n", summary.wall_s,
+  traces::say(
+      "Time           {:.1f} s, {:.1f} runs/s, {:.0f} events/s\n", summary.wall_s,
       static_cast<double>(summary.runs) * (options.repeat_check ? 2 : 1) / summary.wall_s,
       static_cast<double>(summary.events) * (options.repeat_check ? 2 : 1) / summary.wall_s);
   print_counts("Purchases", summary.purchases);
   print_counts("Faults", summary.faults);
   for (const auto& [fault, runs] : summary.idle) {
     if (runs == summary.runs) {
-      std::printf("Never struck   %s\n", fault.c_str());
+      traces::say("Never struck   {}\n", fault);
     }
   }
   if (summary.slowest_recovery_s >= 0) {
-    std::printf(
-        "Recovery       nine of ten requests were answered at most %lld s after the last fault "
-        "(seed %llu)\n",
-        static_cast<long long>(summary.slowest_recovery_s), static_cast<ull>(summary.slowest_seed));
+    traces::say(
+        "Recovery       nine of ten requests were answered at most {} s after the last fault "
+        "(seed {})\n",
+        summary.slowest_recovery_s, summary.slowest_seed);
   }
   options.verbose ? print_probes(summary.probes) : print_probes_reached(summary.probes);
   if (summary.missed) {
     print_quota(*summary.missed);
   }
-  std::printf("\n");
+  traces::say("\n");
   std::size_t holding = 0;
   std::size_t open = 0;
   for (const Summary::Tried& tried : summary.properties) {
@@ -123,23 +122,23 @@ void print_summary(const RunOptions& options, const Summary& summary) {
     holding += !violated && tried.checks > 0 ? 1 : 0;
     open += !violated && tried.checks == 0 ? 1 : 0;
     if (options.verbose || violated) {
-      std::printf("  %-4s %-9s %10llu checks  %s\n", tried.id.c_str(),
+      traces::say("  {:4} {:9} {:10} checks  {}\n", tried.id,
                   violated           ? "VIOLATED"
                   : tried.checks > 0 ? "holds"
                                      : "unchecked",
-                  static_cast<ull>(tried.checks), tried.statement.c_str());
+                  tried.checks, tried.statement);
     }
     if (violated) {
-      const std::string text = "in " + std::to_string(tried.seeds_violated) +
-                               " seeds, first in seed " + std::to_string(tried.first_seed) + ": " +
-                               tried.first_what;
-      std::printf("       %s\n", terminal::wrapped(text, terminal::paper_width(), 7, 7).c_str());
+      const std::string text =
+          fmt::format("in {} seeds, first in seed {}: {}", tried.seeds_violated, tried.first_seed,
+                      tried.first_what);
+      traces::say("       {}\n", terminal::wrapped(text, terminal::paper_width(), 7, 7));
     }
   }
   if (!options.verbose) {
     print_holding(holding, open);
   }
-  std::printf("Verdict        %s\n", verdict_of_sweep(options, summary).c_str());
+  traces::say("Verdict        {}\n", verdict_of_sweep(options, summary));
 }
 
 void print_summary_json(const RunOptions& options, const Summary& summary) {
@@ -168,7 +167,7 @@ void print_summary_json(const RunOptions& options, const Summary& summary) {
                                   {"first_seed", tried.first_seed},
                                   {"first_what", tried.first_what}});
   }
-  std::printf("%s\n", json.dump(2, ' ', false, faults::Json::error_handler_t::replace).c_str());
+  traces::say("{}\n", json.dump(2, ' ', false, faults::Json::error_handler_t::replace));
 }
 
 }  // namespace cli

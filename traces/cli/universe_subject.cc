@@ -71,11 +71,11 @@ fuzz::Result run_universe(const RunOptions& options, std::uint64_t seed, bool co
 fuzz::Subject universe_subject(const std::vector<RunOptions>& scenarios,
                                const std::string& program) {
   fuzz::Subject subject;
-  subject.run = [&scenarios](const fuzz::Task& task) {
+  subject.run = [scenarios](const fuzz::Task& task) {
     return run_universe(scenarios[task.scenario], task.seed, task.compared);
   };
   subject.program = {program, kWorkerCommand};
-  subject.request = [&scenarios](const fuzz::Task& task) {
+  subject.request = [scenarios](const fuzz::Task& task) {
     const faults::Json request = {
         {"scenario", properties::to_json(scenarios[task.scenario].scenario)}, {"seed", task.seed}};
     return request.dump(-1, ' ', false, faults::Json::error_handler_t::replace);

@@ -12,7 +12,7 @@ namespace cli {
 // A run as a worker makes it, with its RunTally.
 fuzz::Result run_universe(const RunOptions& options, std::uint64_t seed, bool compared);
 
-// `scenarios` are the ones to which Task::scenario refers; they must outlive the subject. For
+// `scenarios` are the ones to which Task::scenario refers. For
 // repeated runs, this program is started again with the command kWorkerCommand.
 fuzz::Subject universe_subject(const std::vector<RunOptions>& scenarios,
                                const std::string& program);

@@ -1,35 +1,33 @@
 // `drawproof verify-draw` recomputes draws from their public records: anybody can check the numbers
 // and the winners without trusting whoever ran the lottery.
-#include <cstdio>
 #include <memory>
 
 #include "properties/reference/games.h"
 #include "traces/cli/command.h"
 #include "traces/cli/draw_file.h"
 #include "traces/cli/exit_code.h"
+#include "traces/text.h"
 
 namespace cli {
 namespace {
 
 bool print_check(const properties::DrawRecord& record) {
   const properties::DrawCheck check = properties::check(record);
-  std::printf("%s  %s, %zu tickets\n", record.draw.c_str(), record.state.c_str(),
-              record.tickets.size());
+  traces::say("{}  {}, {} tickets\n", record.draw, record.state, record.tickets.size());
   if (record.numbers.empty()) {
-    std::printf("  no numbers%s\n", record.seed.empty() ? " yet" : ", because nobody took part");
+    traces::say("  no numbers{}\n", record.seed.empty() ? " yet" : ", because nobody took part");
   } else {
-    std::printf("  numbers   %s\n", properties::joined(record.numbers, " ").c_str());
+    traces::say("  numbers   {}\n", properties::joined(record.numbers, " "));
   }
   for (std::size_t i = 0; i < record.tiers.size(); ++i) {
-    std::printf("  tier %zu   %lld winners, %lld each\n", i + 1,
-                static_cast<long long>(record.tiers[i].winners),
-                static_cast<long long>(record.tiers[i].amount));
+    traces::say("  tier {}   {} winners, {} each\n", i + 1, record.tiers[i].winners,
+                record.tiers[i].amount);
   }
   for (const std::string& wrong : check.wrong) {
-    std::printf("  WRONG    %s\n", wrong.c_str());
+    traces::say("  WRONG    {}\n", wrong);
   }
   if (check.wrong.empty()) {
-    std::printf("  correct  tickets, seed, beacon, numbers and prizes fit together\n");
+    traces::say("  correct  tickets, seed, beacon, numbers and prizes fit together\n");
   }
   return check.wrong.empty();
 }

@@ -1,9 +1,10 @@
 #include "traces/cli/waits.h"
 
 #include <algorithm>
-#include <cstdio>
 #include <map>
 #include <tuple>
+
+#include "traces/text.h"
 
 namespace cli {
 namespace {
@@ -44,9 +45,8 @@ std::string waits_text(const std::vector<properties::PendingWait>& waits,
       text += "  and in " + std::to_string(places.size() - most) + " more places\n";
       break;
     }
-    char since[32];
-    std::snprintf(since, sizeof since, "%.1f s",
-                  std::chrono::duration<double>(together.since.time_since_epoch()).count());
+    const std::string since = fmt::format(
+        "{:.1f} s", std::chrono::duration<double>(together.since.time_since_epoch()).count());
     const std::string times =
         together.count == 1 ? "" : ", " + std::to_string(together.count) + " times";
     text += "  " + place.host +

@@ -9,6 +9,8 @@
 #include <csignal>
 #include <cstring>
 
+#include "traces/apart.h"
+
 namespace fuzz {
 namespace {
 
@@ -79,7 +81,7 @@ bool Pool::hangs(const Running& running) const {
   if (wall_us < options_.hang_after_us) {
     return false;
   }
-  return !options_.processor_us || wall_us >= PoolOptions::kWaits * options_.hang_after_us ||
+  return !options_.processor_us || wall_us >= traces::kWaitsPerLimit * options_.hang_after_us ||
          options_.processor_us(running.worker.pid) >= options_.hang_after_us;
 }
 

@@ -18,10 +18,10 @@ using Clock = std::function<std::int64_t()>;
 struct PoolOptions {
   std::size_t jobs = 1;
   std::int64_t hang_after_us = 60'000'000;  // a worker that runs for longer is killed
-  // The processor time that a process has taken. If given, it decides instead of the clock, so that
-  // a busy machine makes nobody hang; but a worker that mostly waits is killed after kWaits times
-  // as long.
+  // The processor time that a process has taken. If given, it decides instead of the clock
+  // (traces/apart.h).
   std::function<std::int64_t(pid_t)> processor_us = {};
+};
   static constexpr std::int64_t kWaits = 4;
 };
 

@@ -2,8 +2,6 @@
 
 #include <fcntl.h>
 #include <sys/mman.h>
-#include <sys/prctl.h>
-#include <sys/resource.h>
 #include <unistd.h>
 
 #include <cerrno>
@@ -11,6 +9,7 @@
 #include <cstring>
 #include <stdexcept>
 
+#include "traces/apart.h"
 #include "traces/fuzz/crash_report.h"
 #include "traces/fuzz/heap.h"
 
@@ -27,20 +26,6 @@ constexpr std::uint64_t kDisorder = 0x5EED;
                            std::strerror(errno));
 }
 
-struct Pipe {
-  int read_end = -1;
-  int write_end = -1;
-};
-
-Pipe make_pipe() {
-  int ends[2];
-  if (pipe2(ends, O_CLOEXEC) != 0) {
-    fail("pipe");
-  }
-  fcntl(ends[0], F_SETFL, O_NONBLOCK);
-  return {ends[0], ends[1]};
-}
-
 // Returns the descriptor of a file in memory that holds the text.
 int memory_file(const std::string& text) {
   const int file = memfd_create("request", MFD_CLOEXEC);
@@ -51,25 +36,13 @@ int memory_file(const std::string& text) {
   return file;
 }
 
-void write_all(int file, const void* data, std::size_t size) {
-  const char* bytes = static_cast<const char*>(data);
-  while (size > 0) {
-    const ssize_t written = write(file, bytes, size);
-    if (written < 0 && errno != EINTR) {
-      _exit(1);  // the parent is gone
-    }
-    bytes += written > 0 ? written : 0;
-    size -= written > 0 ? static_cast<std::size_t>(written) : 0;
-  }
-}
-
 // This is noexcept so that an exception from a run ends this process. Otherwise it could unwind
 // into code that only the parent should run.
 [[noreturn]] void answer(const std::function<Result()>& run) noexcept {
   const std::string text = to_text(run());
   const std::uint64_t size = text.size();
-  write_all(kAnswer, &size, sizeof size);
-  write_all(kAnswer, text.data(), text.size());
+  traces::send_answer(kAnswer, {reinterpret_cast<const char*>(&size), sizeof size});
+  traces::send_answer(kAnswer, text);
   _exit(0);
 }
 
@@ -85,19 +58,6 @@ void arrange_descriptors(int input, int output, int answer_end) {
   dup2(out, STDERR_FILENO);
   dup2(back, kAnswer);
   close_range(kAnswer + 1, ~0U, 0);
-}
-
-// Ends this process when its parent dies. Ignores Ctrl-C, which the parent handles. Writes no core
-// files, because one per finding would fill the disk.
-void become_worker(pid_t parent) {
-  prctl(PR_SET_PDEATHSIG, SIGKILL);
-  if (getppid() != parent) {
-    _exit(1);  // the parent died before prctl()
-  }
-  std::signal(SIGINT, SIG_IGN);
-  std::signal(SIGTERM, SIG_DFL);
-  const rlimit none{0, 0};
-  setrlimit(RLIMIT_CORE, &none);
 }
 
 // Starts this program again. Allocated memory is filled with another value, so that a read of
@@ -117,8 +77,7 @@ void become_worker(pid_t parent) {
   }
   environment.push_back(nullptr);
   execve("/proc/self/exe", arguments.data(), environment.data());
-  static constexpr char kText[] = "drawproof: this program cannot be started again\n";
-  write_all(STDERR_FILENO, kText, sizeof kText - 1);
+  traces::send_answer(STDERR_FILENO, "drawproof: this program cannot be started again\n");
   _exit(127);
 }
 
@@ -150,24 +109,21 @@ Worker start_worker(const Subject& subject, const Task& task) {
   const bool anew = task.second && !subject.program.empty();
   const int input =
       anew ? memory_file(subject.request(task)) : open("/dev/null", O_RDONLY | O_CLOEXEC);
-  const Pipe answer_pipe = make_pipe();
-  const Pipe output_pipe = make_pipe();
-  const pid_t parent = getpid();
-  const pid_t pid = fork();
-  if (pid == 0) {
-    become_worker(parent);
-    arrange_descriptors(input, output_pipe.write_end, answer_pipe.write_end);
+  int output[2];
+  if (pipe2(output, O_CLOEXEC) != 0) {
+    fail("pipe");
+  }
+  const traces::Child started = traces::start_child([&](int answer_end) {
+    std::signal(SIGINT, SIG_IGN);  // the parent handles Ctrl-C
+    std::signal(SIGTERM, SIG_DFL);
+    arrange_descriptors(input, output[1], answer_end);
     child(subject, task);
-  }
+  });
   close(input);
-  close(answer_pipe.write_end);
-  close(output_pipe.write_end);
-  if (pid < 0) {
-    close(answer_pipe.read_end);
-    close(output_pipe.read_end);
-    fail("fork");
-  }
-  return {pid, answer_pipe.read_end, output_pipe.read_end};
+  close(output[1]);
+  fcntl(started.answer, F_SETFL, O_NONBLOCK);
+  fcntl(output[0], F_SETFL, O_NONBLOCK);
+  return {started.pid, started.answer, output[0]};
 }
 
 }  // namespace fuzz

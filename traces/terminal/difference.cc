@@ -1,19 +1,19 @@
 #include "traces/terminal/difference.h"
 
 #include <algorithm>
-#include <cstdio>
 #include <vector>
 
 #include "traces/compare.h"
 #include "traces/recipe_difference.h"
+#include "traces/text.h"
 
 namespace terminal {
 namespace {
 
 std::string described(const TraceFile& file) {
   const traces::Verdict& verdict = file.trace.verdict;
-  char at[48];
-  std::snprintf(at, sizeof at, " at %.6f s, digest ", static_cast<double>(verdict.at_us) / 1e6);
+  const std::string at =
+      fmt::format(" at {:.6f} s, digest ", static_cast<double>(verdict.at_us) / 1e6);
   std::string text = file.name + "  made by " + to_string(file.trace.made_by) +
                      "\n               " + std::string(traces::to_string(verdict.outcome)) +
                      (verdict.property.empty() ? "" : " " + verdict.property) + at +
@@ -26,8 +26,7 @@ std::string described(const TraceFile& file) {
 std::string row(const char* name, std::string text) {
   std::ranges::replace_if(
       text, [](unsigned char c) { return (c < 0x20 && c != '\n') || c == 0x7f; }, '?');
-  char label[16];
-  std::snprintf(label, sizeof label, "%-15s", name);
+  const std::string label = fmt::format("{:15}", name);
   return label + text + "\n";
 }
 

@@ -5,6 +5,7 @@
 #include <cstring>
 
 #include "traces/terminal/exit_code.h"
+#include "traces/text.h"
 
 namespace terminal {
 
@@ -14,8 +15,8 @@ int printed(int code, const std::string& program) {
   if (std::fflush(stdout) == 0 && !failed_before) {
     return code;
   }
-  std::fprintf(stderr, "%s: standard output could not be written completely%s%s\n", program.c_str(),
-               errno == 0 ? "" : ": ", errno == 0 ? "" : std::strerror(errno));
+  traces::say(stderr, "{}: standard output could not be written completely{}{}\n", program,
+              errno == 0 ? "" : ": ", errno == 0 ? "" : std::strerror(errno));
   return code == kHolds ? static_cast<int>(kUsage) : code;
 }
 

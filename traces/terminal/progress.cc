@@ -5,6 +5,8 @@
 #include <algorithm>
 #include <cstdio>
 
+#include "traces/text.h"
+
 namespace terminal {
 
 ProgressLine::ProgressLine(bool quiet)
@@ -25,14 +27,14 @@ void ProgressLine::show(std::uint64_t done, std::uint64_t total, const std::stri
   const double share =
       total == 0 ? 0 : std::min(1.0, static_cast<double>(done) / static_cast<double>(total));
   const double eta_s = share > 0 ? elapsed_s() * (1 - share) / share : 0;
-  std::fprintf(stderr, "%s%3.0f %%  %s  ETA %.0f s%s", terminal_ ? "\r\x1b[K" : "", share * 100,
-               detail.c_str(), eta_s, terminal_ ? "" : "\n");
+  traces::say(stderr, "{}{:3.0f} %  {}  ETA {:.0f} s{}", terminal_ ? "\r\x1b[K" : "", share * 100,
+              detail, eta_s, terminal_ ? "" : "\n");
   std::fflush(stderr);
 }
 
 void ProgressLine::clear() {
   if (shown_ && terminal_) {
-    std::fprintf(stderr, "\r\x1b[K");
+    traces::say(stderr, "\r\x1b[K");
     std::fflush(stderr);
   }
   shown_ = false;

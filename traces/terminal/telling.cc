@@ -1,10 +1,10 @@
 #include "traces/terminal/telling.h"
 
-#include <cstdio>
 
 #include "traces/story/json.h"
 #include "traces/terminal/colour.h"
 #include "traces/terminal/paper.h"
+#include "traces/text.h"
 
 namespace terminal {
 namespace {
@@ -13,8 +13,7 @@ constexpr std::size_t kIndent = 22;       // time and name stand before a step
 constexpr std::size_t kStep_bytes = 240;  // the end of a longer step is seldom worth its lines
 
 std::string seconds(std::int64_t us) {
-  char text[32];
-  std::snprintf(text, sizeof text, "%.1f s", static_cast<double>(us) / 1e6);
+  const std::string text = fmt::format("{:.1f} s", static_cast<double>(us) / 1e6);
   return text;
 }
 
@@ -32,8 +31,7 @@ void Telling::head(const std::string& headline, const std::string& place, const 
 }
 
 void Telling::step(const story::Line& line, bool marked) {
-  char begin[64];
-  std::snprintf(begin, sizeof begin, "%s%8s  ", marked ? ">" : " ", seconds(line.at_us).c_str());
+  const std::string begin = fmt::format("{}{:>8}  ", marked ? ">" : " ", seconds(line.at_us));
   const std::string who = harmless(line.who);
   const std::size_t room = kIndent - 11;
   const std::string gap(columns_of(who) < room ? room - columns_of(who) : 1, ' ');

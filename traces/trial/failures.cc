@@ -83,8 +83,13 @@ std::string explained(const Trial& trial, const Keeping& keeping,
     return {};
   }
   return (budget_s > 0 ? size_text(*smallest, whole) + "\n\n" : "") +
-         explain(trial, *smallest, terminal::paper_width(), terminal::wants_colour("auto")) +
-         "\nSee it         " + keeping.program + " view " + file + "\n";
+         explained_file(trial, *smallest, keeping.program, file);
+}
+
+std::string explained_file(const Trial& trial, const traces::Trace& trace,
+                           const std::string& program, const std::string& file) {
+  return explain(trial, trace, terminal::paper_width(), terminal::wants_colour("auto")) +
+         "\nSee it         " + program + " view " + file + "\n";
 }
 
 }  // namespace trial

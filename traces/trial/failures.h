@@ -33,5 +33,8 @@ std::string size_text(const traces::Trace& trace, bool whole);
 // `texts`: of the traces. Empty: there are none.
 std::string explained(const Trial& trial, const Keeping& keeping,
                       const std::vector<std::string>& texts);
+// What led to the failure of a trace as it is, and how to see its file as a page.
+std::string explained_file(const Trial& trial, const traces::Trace& trace,
+                           const std::string& program, const std::string& file);
 
 }  // namespace trial

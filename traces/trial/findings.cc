@@ -19,6 +19,20 @@ namespace {
 constexpr std::size_t kSteps = 12;
 constexpr std::size_t kAll = 40;  // a run with no more events and faults is told as a whole
 
+std::vector<story::Line> steps_to(const story::Violation& violation, const story::Story& story,
+                                  story::Words& words) {
+  std::vector<story::Line> lines;
+  if (story.events.size() + story.spans.size() <= kAll) {
+    lines = all_lines(story, words);
+    std::erase_if(lines, [&](const story::Line& line) { return line.at_us > violation.at_us; });
+  } else {
+    for (const story::Step& step : story::gist_of(story, violation, kSteps)) {
+      lines.push_back(words.line(step));
+    }
+  }
+  return lines;
+}
+
 std::string told(const Trial& trial, const traces::Trace& trace, std::size_t width, bool colour) {
   const story::Story story = *play(trial, {.recipe = &trace, .tells = true}).story;
   terminal::Telling telling(width, colour);
@@ -29,16 +43,7 @@ std::string told(const Trial& trial, const traces::Trace& trace, std::size_t wid
   story::Words words(story);
   telling.head(words.headline(violation.property),
                trial.name + ", seed " + std::to_string(trace.seed), violation.what);
-  std::vector<story::Line> lines;
-  if (story.events.size() + story.spans.size() <= kAll) {
-    lines = all_lines(story, words);
-    std::erase_if(lines, [&](const story::Line& line) { return line.at_us > violation.at_us; });
-  } else {
-    for (const story::Step& step : story::gist_of(story, violation, kSteps)) {
-      lines.push_back(words.line(step));
-    }
-  }
-  for (const story::Line& line : lines) {
+  for (const story::Line& line : steps_to(violation, story, words)) {
     telling.step(line);
   }
   return telling.take();
@@ -103,6 +108,22 @@ std::string drawn(const Trial& trial, const traces::Trace& trace, const std::str
     return write(story);
   };
   return traces::Apart(draw).wait().value_or("");
+}
+
+std::string explain_as_json(const Trial& trial, const traces::Trace& trace) {
+  return drawn(trial, trace, "", [](const story::Story& story) {
+    Json json{{"holds", story.violations.empty()}, {"steps", Json::array()}};
+    if (!story.violations.empty()) {
+      story::Words words(story);
+      json["headline"] = words.headline(story.violations.front().property);
+      json["what"] = story.violations.front().what;
+      for (const story::Line& line : steps_to(story.violations.front(), story, words)) {
+        json["steps"].push_back(
+            {{"at_us", line.at_us}, {"who", line.who}, {"what", line.what}, {"more", line.more}});
+      }
+    }
+    return json.dump(-1, ' ', false, Json::error_handler_t::replace);
+  });
 }
 
 std::string page(const Trial& trial, const traces::Trace& trace, const std::string& reproduce) {

@@ -7,6 +7,7 @@
 
 #include "traces/apart.h"
 #include "traces/fuzz/heap.h"
+#include "traces/text.h"
 #include "traces/trial/play.h"
 
 namespace trial {
@@ -27,9 +28,8 @@ std::string events_of(const Trial& trial, Play how) {
                         : hosts.at(event.host - 1).at("name").get_ref<const std::string&>();
     const auto us =
         std::chrono::duration_cast<std::chrono::microseconds>(event.at.time_since_epoch());
-    lines += std::to_string(us.count()) + " us, " + host + ": " +
-             std::string(simnet::to_string(event.kind)) + " " + std::to_string(event.payload) +
-             "\n";
+    lines += fmt::format("{} us, {}: {} {}\n", us.count(), host, simnet::to_string(event.kind),
+                         event.payload);
   }
   return lines;
 }

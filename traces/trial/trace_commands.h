@@ -3,6 +3,7 @@
 
 #include <string>
 
+#include "traces/commands/system.h"
 #include "traces/trial/failures.h"
 #include "traces/trial/program.h"
 #include "traces/trial/trial.h"
@@ -11,7 +12,6 @@ namespace trial {
 
 struct TraceOptions {
   std::string trace;   // the file
-  std::string other;   // for `diff`
   std::string output;  // empty: a file beside the trace
   std::string format;  // for `export`
   Shown shown;         // for `replay` and `export`
@@ -23,6 +23,9 @@ int explain(const Trial& trial, const TraceOptions& options, const Keeping& keep
 int shrink(const Trial& trial, const TraceOptions& options, const Keeping& keeping);
 int view(const Trial& trial, const TraceOptions& options, const Keeping& keeping);
 int export_run(const Trial& trial, const TraceOptions& options, const Keeping& keeping);
-int diff(const Trial& trial, const TraceOptions& options, const Keeping& keeping);
+
+traces::Trace read_trace(const Trial& trial, const std::string& file);
+// For the commands that every program has. Ownership: the trial outlives it.
+std::unique_ptr<commands::System> system_of(const Trial& trial, const std::string& called_as);
 
 }  // namespace trial

@@ -2,7 +2,8 @@
 
 #include <algorithm>
 #include <chrono>
-#include <cstdio>
+
+#include "traces/text.h"
 
 namespace cli {
 namespace {
@@ -42,12 +43,11 @@ void Answers::add(const lottery::ClientReplied& reply) {
 }
 
 void Answers::print(double seconds) const {
-  std::printf("Requests       %lld, %.0f per second; %lld got no answer, %lld an error\n\n",
-              static_cast<long long>(requests_), static_cast<double>(requests_) / seconds,
-              static_cast<long long>(unanswered_), static_cast<long long>(failed_));
-  std::printf("               number   half in  99 of 100 in   longest\n");
+  traces::say("Requests       {}, {:.0f} per second; {} got no answer, {} an error\n\n", requests_,
+              static_cast<double>(requests_) / seconds, unanswered_, failed_);
+  traces::say("               number   half in  99 of 100 in   longest\n");
   for (const auto& [kind, took] : took_us_) {
-    std::printf("%-12s %8zu %6.1f ms %9.1f ms %6.1f ms\n", kind.c_str(), took.size(),
+    traces::say("{:12} {:8} {:6.1f} ms {:9.1f} ms {:6.1f} ms\n", kind, took.size(),
                 within_ms(took, 50), within_ms(took, 99), within_ms(took, 100));
   }
   std::map<std::string, std::int64_t> outcomes;
@@ -56,17 +56,17 @@ void Answers::print(double seconds) const {
       ++outcomes[outcome];
     }
   }
-  std::printf("\nOutcomes      ");
+  traces::say("\nOutcomes      ");
   for (const auto& [outcome, count] : outcomes) {
-    std::printf(" %s %lld ", outcome.c_str(), static_cast<long long>(count));
+    traces::say(" {} {} ", outcome, count);
   }
   if (!errors_.empty()) {
-    std::printf("\nErrors        ");
+    traces::say("\nErrors        ");
   }
   for (const auto& [error, count] : errors_) {
-    std::printf(" %s %lld ", error.c_str(), static_cast<long long>(count));
+    traces::say(" {} {} ", error, count);
   }
-  std::printf("\nPaid           %.1f purchases per second\n",
+  traces::say("\nPaid           {:.1f} purchases per second\n",
               static_cast<double>(outcomes["pay CONFIRMED"]) / seconds);
 }
 

@@ -2,7 +2,6 @@
 #include <unistd.h>
 
 #include <algorithm>
-#include <cstdio>
 #include <filesystem>
 #include <memory>
 #include <numeric>
@@ -19,6 +18,7 @@
 #include "traces/cli/load/twin.h"
 #include "traces/fuzz/duration.h"
 #include "traces/terminal/progress.h"
+#include "traces/text.h"
 
 namespace cli {
 namespace {
@@ -137,19 +137,18 @@ int run(const LoadChoice& choice) {
     io.run_for(std::chrono::milliseconds(500));
     line.show(static_cast<std::uint64_t>(std::min(line.elapsed_s(), lasts_s) * 1000),
               static_cast<std::uint64_t>(lasts_s * 1000),
-              std::to_string(crowd.here()) + " users, " + std::to_string(answers.requests()) +
-                  " requests, " + std::to_string(answers.unanswered()) + " without an answer");
+              fmt::format("{} users, {} requests, {} without an answer", crowd.here(),
+                          answers.requests(), answers.unanswered()));
   }
   const double took_s = line.elapsed_s();
   line.clear();
   if (!crowd.failure().empty()) {
     throw faults::InputError(choice.url + ": " + crowd.failure());
   }
-  std::printf("Users          %lld, of whom %lld finished what they wanted\n",
-              static_cast<long long>(users), static_cast<long long>(crowd.done()));
+  traces::say("Users          {}, of whom {} finished what they wanted\n", users, crowd.done());
   answers.print(took_s);
   if (pace.busiest() > 0) {
-    std::printf("Busiest        %.1f purchases per second for ten seconds\n", pace.busiest());
+    traces::say("Busiest        {:.1f} purchases per second for ten seconds\n", pace.busiest());
   }
   return twin && twin->compare(answers, crowd.names()) != 0 ? kNonDeterminism : kHolds;
 }

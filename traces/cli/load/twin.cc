@@ -1,8 +1,8 @@
 #include "traces/cli/load/twin.h"
 
-#include <cstdio>
 
 #include "properties/universe/universe.h"
+#include "traces/text.h"
 
 namespace cli {
 namespace {
@@ -40,20 +40,20 @@ const std::vector<std::string>& heard_by(const Answers& answers, const std::stri
 }
 
 void print(const char* world, const std::vector<std::string>& heard) {
-  std::printf("  %-10s", world);
+  traces::say("  {:10}", world);
   for (const std::string& outcome : heard) {
-    std::printf("%s%s", &outcome == heard.data() ? "" : ", ", outcome.c_str());
+    traces::say("{}{}", &outcome == heard.data() ? "" : ", ", outcome);
   }
-  std::printf("\n");
+  traces::say("\n");
 }
 
 void print_times(const Answers& simulated, const Answers& real) {
-  std::printf("                simulated                         real\n");
-  std::printf("               number  half in  99 of 100 in     number  half in  99 of 100 in\n");
+  traces::say("                simulated                         real\n");
+  traces::say("               number  half in  99 of 100 in     number  half in  99 of 100 in\n");
   for (const auto& [kind, took] : simulated.took()) {
     const auto found = real.took().find(kind);
     const Answers::Times there = found == real.took().end() ? Answers::Times() : found->second;
-    std::printf("%-12s %8zu %5.0f ms %10.0f ms   %8zu %5.0f ms %10.0f ms\n", kind.c_str(),
+    traces::say("{:12} {:8} {:5.0f} ms {:10.0f} ms   {:8} {:5.0f} ms {:10.0f} ms\n", kind,
                 took.size(), within_ms(took, 50), within_ms(took, 99), there.size(),
                 within_ms(there, 50), within_ms(there, 99));
   }
@@ -96,8 +96,8 @@ Answers Twin::simulate() const {
 
 std::size_t Twin::compare(const Answers& real, const std::vector<std::string>& users) const {
   const Answers simulated = simulate();
-  std::printf("\nThe same users in a simulated universe (scenario %s, seed %llu, no faults)\n",
-              scenario_.name.c_str(), static_cast<unsigned long long>(seed_));
+  traces::say("\nThe same users in a simulated universe (scenario {}, seed {}, no faults)\n",
+              scenario_.name, seed_);
   print_times(simulated, real);
   std::size_t others = 0;
   std::size_t outcomes = 0;
@@ -108,12 +108,12 @@ std::size_t Twin::compare(const Answers& real, const std::vector<std::string>& u
     outcomes += here.size();
     if (here != there) {
       ++others;
-      std::printf("\n%s heard something else\n", name.c_str());
+      traces::say("\n{} heard something else\n", name);
       print("simulated", here);
       print("real", there);
     }
   }
-  std::printf("\nThe same heard  %zu of %zu users, who heard the outcome of %zu operations\n",
+  traces::say("\nThe same heard  {} of {} users, who heard the outcome of {} operations\n",
               users.size() - others, users.size(), outcomes);
   return others;
 }

@@ -1,23 +1,19 @@
-// `drawproof report` writes what a campaign has found as one HTML page: for each finding why it
+// `report` writes what a campaign has found as one HTML page: for each finding why it
 // fails, and whether it still does with this program.
-#include <cstdio>
 #include <ctime>
 #include <filesystem>
 #include <memory>
 
 #include "faults/input.h"
-#include "traces/cli/campaign_report.h"
-#include "traces/cli/command.h"
-#include "traces/cli/exit_code.h"
-#include "traces/cli/findings.h"
-#include "traces/cli/shrink.h"
-#include "traces/cli/version.h"
+#include "traces/commands/campaign_report.h"
+#include "traces/commands/words.h"
 #include "traces/fuzz/campaign_file.h"
 #include "traces/terminal/progress.h"
+#include "traces/text.h"
 #include "traces/view/page.h"
 #include "traces/writer.h"
 
-namespace cli {
+namespace commands {
 namespace {
 
 using faults::Json;
@@ -54,8 +50,7 @@ std::string day(std::int64_t seconds) {
 std::string steps_of(const Json& told) {
   std::string rows;
   for (const Json& step : told.at("steps")) {
-    char at[32];
-    std::snprintf(at, sizeof at, "%.1f s", step.at("at_us").get<double>() / 1e6);
+    const std::string at = fmt::format("{:.1f} s", step.at("at_us").get<double>() / 1e6);
     const std::string more = step.at("more");
     rows += element(
         "tr", element("td class=n", at) + cell(step.at("who")) +
@@ -67,8 +62,7 @@ std::string steps_of(const Json& told) {
 std::string companions_of(const FindingView& finding) {
   std::string text = "Faults that go with it: ";
   for (const fuzz::Companion& each : finding.companions) {
-    char usual[16];
-    std::snprintf(usual, sizeof usual, "%.0f %%", 100 * each.usual);
+    const std::string usual = fmt::format("{:.0f} %", 100 * each.usual);
     text += (&each == finding.companions.data() ? "" : "; ") + each.fault + " struck " +
             std::to_string(each.with) + " of its " + std::to_string(each.runs) + " runs, and " +
             usual + " of all";
@@ -76,14 +70,13 @@ std::string companions_of(const FindingView& finding) {
   return text;
 }
 
-std::string article_of(const std::string& program, const FindingView& finding) {
+std::string article_of(const System& system, const FindingView& finding) {
   std::string trace = finding.trace;
   if (!trace.empty() && std::filesystem::exists(small_file(trace))) {
     trace = small_file(trace);
   }
   const bool kept = !trace.empty() && std::filesystem::exists(trace);
-  const Json told =
-      kept ? Json::parse(explain({program, trace, "0", true}), nullptr, false) : Json();
+  const Json told = kept ? Json::parse(system.explain(trace, true), nullptr, false) : Json();
   const bool holds = told.is_object() && told.value("holds", false);
   const bool fails = told.is_object() && !holds;
   std::string text = element("h3", html_text(fails ? told.at("headline").get<std::string>()
@@ -102,9 +95,9 @@ std::string article_of(const std::string& program, const FindingView& finding) {
   if (!finding.companions.empty()) {
     text += element("p", html_text(companions_of(finding)));
   }
-  text += element("p", element("code", html_text(reproduce("drawproof", finding))));
+  text += element("p", element("code", html_text(reproduce(system, finding))));
   if (kept) {
-    text += element("p", element("code", html_text("drawproof view " + trace)));
+    text += element("p", element("code", html_text(system.name + " view " + trace)));
   }
   return element(holds ? "article class=fixed" : "article", text);
 }
@@ -145,29 +138,27 @@ std::string campaigns_of(const fuzz::Overview& overview) {
   std::string rows = element(
       "tr", "<th>begun</th><th>program</th><th>scenarios</th><th>share</th><th class=n>s</th>");
   for (const fuzz::CampaignRow& campaign : overview.campaigns) {
-    rows += element(
-        "tr", cell(day(campaign.started_s)) + cell(campaign.build) + cell(campaign.scenarios) +
-                  cell(std::to_string(campaign.shard) + "/" + std::to_string(campaign.shards)) +
-                  number(static_cast<std::uint64_t>(campaign.wall_ms) / 1000));
+    rows += element("tr", cell(day(campaign.started_s)) + cell(campaign.build) +
+                              cell(campaign.scenarios) +
+                              cell(fmt::format("{}/{}", campaign.shard, campaign.shards)) +
+                              number(static_cast<std::uint64_t>(campaign.wall_ms) / 1000));
   }
   return element("div class=wide", element("table", rows));
 }
 
-std::string page_of(const std::string& program, const fuzz::Overview& overview) {
+std::string page_of(const System& system, const fuzz::Overview& overview) {
   std::uint64_t runs = 0;
   for (const auto& [name, totals] : overview.scenarios) {
     runs += totals.runs;
   }
-  const std::string title =
-      std::to_string(overview.findings.size()) + " findings in " + std::to_string(runs) + " runs";
+  const std::string title = fmt::format("{} findings in {} runs", overview.findings.size(), runs);
   std::string body = element("h1", title);
-  body += element("p class=soft",
-                  html_text("Run again by drawproof " + version() + " (" + commit() + ")"));
+  body += element("p class=soft", html_text("Run again by " + system.title()));
   terminal::ProgressLine line(false);
   std::size_t done = 0;
   for (const FindingView& finding : overview.findings) {
     line.show(done++, overview.findings.size(), "findings");
-    body += article_of(program, finding);
+    body += article_of(system, finding);
   }
   body += element("h2", "Scenarios") + scenarios_of(overview);
   body += element("h2", "From program to program") + builds_of(overview);
@@ -178,7 +169,6 @@ std::string page_of(const std::string& program, const fuzz::Overview& overview) 
 }
 
 struct PageOptions {
-  std::string program;
   std::string db;
   std::string out;
   bool force = false;
@@ -186,9 +176,8 @@ struct PageOptions {
 
 }  // namespace
 
-void add_report(CLI::App& program, const std::string& called_as, Action& action) {
+void add_report(CLI::App& program, const System& system, Action& action) {
   auto options = std::make_shared<PageOptions>();
-  options->program = called_as;
   CLI::App* report = program.add_subcommand(
       "report",
       "Write what a campaign has found as one HTML page: why each finding fails, and whether it\n"
@@ -197,17 +186,16 @@ void add_report(CLI::App& program, const std::string& called_as, Action& action)
       ->required();
   report->add_option("-o,--output", options->out, "The file for the page")->required();
   report->add_flag("--force", options->force, "Replace the file if it exists");
-  report->callback([options, &action] {
-    action = [options] {
+  report->callback([&, options] {
+    action = [&, options] {
       traces::check_can_save(options->out, options->force, "--output");
       fuzz::CampaignFile file(options->db, fuzz::Access::read);
       const fuzz::Overview overview = fuzz::overview(file.database());
-      traces::save_text(page_of(options->program, overview), options->out, options->force,
-                        "--output");
-      std::printf("%s: %zu findings\n", options->out.c_str(), overview.findings.size());
+      traces::save_text(page_of(system, overview), options->out, options->force, "--output");
+      traces::say("{}: {} findings\n", options->out, overview.findings.size());
       return static_cast<int>(kHolds);
     };
   });
 }
 
-}  // namespace cli
+}  // namespace commands

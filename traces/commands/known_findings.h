@@ -6,9 +6,9 @@
 #include <string>
 #include <vector>
 
-#include "traces/fuzz/campaign_view.h"
+#include "traces/commands/system.h"
 
-namespace cli {
+namespace commands {
 
 struct KnownFindings {
   std::size_t tried = 0;
@@ -19,6 +19,7 @@ struct KnownFindings {
 // Runs the traces in `folder` and in the folders below it, except those that this very program has
 // written, and tells on `out` which still fail. Of a trace and its small version only the small one
 // counts. `jobs`: how many at the same time. REQUIRES: this process has never made a universe.
-KnownFindings try_known_findings(const std::string& folder, std::size_t jobs, std::FILE* out);
+KnownFindings try_known_findings(const System& system, const std::string& folder, std::size_t jobs,
+                                 std::FILE* out);
 
-}  // namespace cli
+}  // namespace commands

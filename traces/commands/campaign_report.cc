@@ -1,18 +1,14 @@
-#include "traces/cli/campaign_report.h"
+#include "traces/commands/campaign_report.h"
 
-#include "properties/oracle.h"
-#include "properties/universe/probes.h"
-#include "traces/cli/exit_code.h"
-#include "traces/cli/fuzz_options.h"
-#include "traces/cli/probe_report.h"
-#include "traces/cli/version.h"
+#include "traces/commands/fuzz_options.h"
+#include "traces/commands/words.h"
+#include "traces/text.h"
 
-namespace cli {
+namespace commands {
 namespace {
 
 using faults::Json;
 using fuzz::FindingView;
-using ull = unsigned long long;
 
 double seconds(std::int64_t us) { return static_cast<double>(us) / 1e6; }
 
@@ -51,11 +47,11 @@ void print_totals(const char* title, const fuzz::Counts& counts) {
   if (counts.empty()) {
     return;
   }
-  std::printf("%-14s", title);
+  traces::say("{:14}", title);
   for (const auto& [name, count] : counts) {
-    std::printf(" %s %llu ", name.c_str(), static_cast<ull>(count));
+    traces::say(" {} {} ", name, count);
   }
-  std::printf("\n");
+  traces::say("\n");
 }
 
 std::string seeds_text(const FindingView& finding) {
@@ -82,11 +78,11 @@ Json json_of(const fuzz::ScenarioTotals& totals) {
           {"wall_us", totals.wall_us}, {"verdicts", totals.verdicts}};
 }
 
-Json json_of(const std::string& program, const FindingView& finding) {
+Json json_of(const System& system, const FindingView& finding) {
   Json json;
   json["rule"] = rule_of(finding);
   json["kind"] = to_string(finding.cause.kind);
-  json["exit_code"] = exit_code(finding.cause.kind);
+  json["exit_code"] = terminal::exit_code(finding.cause.kind);
   json["property"] = finding.cause.property;
   json["place"] = finding.cause.place;
   json["shape"] = finding.cause.shape;
@@ -100,7 +96,7 @@ Json json_of(const std::string& program, const FindingView& finding) {
   json["diagnostics"] = finding.diagnostics;
   json["explanation"] = finding.explanation;
   json["trace"] = finding.trace;
-  json["reproduce"] = reproduce(program, finding);
+  json["reproduce"] = reproduce(system, finding);
   json["first"] = Json::array();
   for (const fuzz::SeedOf& seed : finding.first) {
     json["first"].push_back({{"scenario", seed.scenario}, {"seed", seed.seed}});
@@ -110,79 +106,61 @@ Json json_of(const std::string& program, const FindingView& finding) {
 
 }  // namespace
 
-std::string reproduce(const std::string& program, const std::string& scenario, std::uint64_t seed,
-                      fuzz::Kind kind) {
-  return run_options_for(program, scenario).reproduce(seed) +
-         (kind == fuzz::Kind::non_determinism ? " --repeat-check" : "");
-}
-
-std::string reproduce(const std::string& program, const FindingView& finding) {
+std::string reproduce(const System& system, const FindingView& finding) {
   if (finding.earlier) {
-    return quoted(program) + " replay " + quoted(finding.trace);
+    return quoted(system.program) + " replay " + quoted(finding.trace);
   }
-  return reproduce(program, finding.smallest.scenario, finding.smallest.seed, finding.cause.kind);
+  return system.reproduce(finding.smallest, finding.cause.kind);
 }
 
-fuzz::ReportContext report_context(const std::string& program) {
-  fuzz::ReportContext context;
-  context.program_version = version() + " (" + commit() + ")";
-  const properties::Oracle oracle;
-  for (const auto& property : oracle.properties()) {
-    context.properties.push_back({std::string(property->id()), std::string(property->statement())});
-  }
-  context.reproduce = [program](const FindingView& finding) { return reproduce(program, finding); };
+fuzz::ReportContext report_context(const System& system, const fuzz::Overview& overview) {
+  fuzz::ReportContext context = system.context(overview);
+  context.reproduce = [&system](const FindingView& finding) { return reproduce(system, finding); };
   return context;
 }
 
-void print_findings(std::FILE* out, const std::string& program,
+void print_findings(std::FILE* out, const System& system,
                     const std::vector<FindingView>& findings) {
   for (const FindingView& finding : findings) {
     const std::string& kind = std::string(to_string(finding.cause.kind));
-    std::fprintf(out, "  %-4s %-17s in %llu runs (%s)\n", finding.cause.property.c_str(),
-                 kind.c_str(), static_cast<ull>(finding.count), seeds_text(finding).c_str());
-    std::fprintf(out, "       %s\n", one_line(finding.message, 300).c_str());
-    std::fprintf(out, "       %s\n", reproduce(program, finding).c_str());
+    traces::say(out, "  {:4} {:17} in {} runs ({})\n", finding.cause.property, kind, finding.count,
+                seeds_text(finding));
+    traces::say(out, "       {}\n", one_line(finding.message, 300));
+    traces::say(out, "       {}\n", reproduce(system, finding));
     if (!finding.trace.empty()) {
-      std::fprintf(out, "       trace: %s\n", finding.trace.c_str());
+      traces::say(out, "       trace: {}\n", finding.trace);
     }
   }
 }
 
-void print_overview(const std::string& program, const fuzz::Overview& overview) {
+void print_overview(const System& system, const fuzz::Overview& overview) {
   for (const fuzz::CampaignRow& campaign : overview.campaigns) {
-    std::printf("Campaign       %s  seed base %llu  shard %llu/%llu  scenarios %s  %.1f s\n",
-                one_line(campaign.build, 100).c_str(), static_cast<ull>(campaign.seed_base),
-                static_cast<ull>(campaign.shard), static_cast<ull>(campaign.shards),
-                one_line(campaign.scenarios, 200).c_str(),
-                static_cast<double>(campaign.wall_ms) / 1000);
+    traces::say("Campaign       {}  seed base {}  shard {}/{}  scenarios {}  {:.1f} s\n",
+                one_line(campaign.build, 100), campaign.seed_base, campaign.shard, campaign.shards,
+                one_line(campaign.scenarios, 200), static_cast<double>(campaign.wall_ms) / 1000);
   }
   const fuzz::ScenarioTotals sum = sum_of(overview);
   const double wall_s = wall_of(overview);
-  std::printf("Runs           %llu, %.1f per second, %llu of them repeated\n",
-              static_cast<ull>(sum.runs), wall_s > 0 ? static_cast<double>(sum.runs) / wall_s : 0.0,
-              static_cast<ull>(sum.repeated));
+  traces::say("Runs           {}, {:.1f} per second, {} of them repeated\n", sum.runs,
+              wall_s > 0 ? static_cast<double>(sum.runs) / wall_s : 0.0, sum.repeated);
   for (const auto& [name, totals] : overview.scenarios) {
-    std::printf("  %-12s %8llu runs, %.2f s each, %.0f s virtual each\n", name.c_str(),
-                static_cast<ull>(totals.runs),
+    traces::say("  {:12} {:8} runs, {:.2f} s each, {:.0f} s virtual each\n", name, totals.runs,
                 seconds(totals.wall_us) / static_cast<double>(totals.runs),
                 seconds(totals.virtual_us) / static_cast<double>(totals.runs));
   }
   print_totals("Verdicts", sum.verdicts);
   print_totals("Faults", overview.faults);
-  properties::ProbeCounts probes =
-      properties::no_probes();  // the database has no rows for probes that were never reached
-  properties::add(probes, overview.probes);
-  print_probes(probes);
-  std::printf("Findings       %zu\n", overview.findings.size());
-  print_findings(stdout, program, overview.findings);
+  system.print_probes(overview.probes);
+  traces::say("Findings       {}\n", overview.findings.size());
+  print_findings(stdout, system, overview.findings);
 }
 
-Json overview_json(const std::string& program, const fuzz::Overview& overview) {
+Json overview_json(const System& system, const fuzz::Overview& overview) {
   const fuzz::ScenarioTotals sum = sum_of(overview);
   Json json;
   json["version"] = 1;
-  json["program"] = version();
-  json["commit"] = commit();
+  json["program"] = system.version;
+  json["commit"] = system.commit;
   json["campaigns"] = Json::array();
   for (const fuzz::CampaignRow& campaign : overview.campaigns) {
     json["campaigns"].push_back(json_of(campaign));
@@ -196,9 +174,9 @@ Json overview_json(const std::string& program, const fuzz::Overview& overview) {
   json["probes"] = overview.probes;
   json["findings"] = Json::array();
   for (const FindingView& finding : overview.findings) {
-    json["findings"].push_back(json_of(program, finding));
+    json["findings"].push_back(json_of(system, finding));
   }
   return json;
 }
 
-}  // namespace cli
+}  // namespace commands

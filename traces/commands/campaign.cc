@@ -1,34 +1,31 @@
-// `drawproof campaign` shows the database of campaigns, or merges several of them.
+// `campaign` shows the database of campaigns, or merges several of them.
 #include <cstdio>
 #include <filesystem>
 #include <memory>
 
 #include "faults/input.h"
-#include "traces/cli/campaign_report.h"
-#include "traces/cli/command.h"
-#include "traces/cli/exit_code.h"
+#include "traces/commands/campaign_report.h"
 #include "traces/fuzz/campaign_file.h"
 #include "traces/fuzz/merge.h"
+#include "traces/text.h"
 
-namespace cli {
+namespace commands {
 namespace {
 
 struct CampaignOptions {
-  std::string program;
   std::string db;
   std::vector<std::string> others;
   bool json = false;
 };
 
-int show(const CampaignOptions& options) {
+int show(const System& system, const CampaignOptions& options) {
   fuzz::CampaignFile file(options.db, fuzz::Access::read);
   const fuzz::Overview overview = fuzz::overview(file.database());
   if (options.json) {
-    std::printf("%s\n", overview_json(options.program, overview)
-                            .dump(2, ' ', false, faults::Json::error_handler_t::replace)
-                            .c_str());
+    traces::say("{}\n", overview_json(system, overview)
+                            .dump(2, ' ', false, faults::Json::error_handler_t::replace));
   } else {
-    print_overview(options.program, overview);
+    print_overview(system, overview);
   }
   return kHolds;
 }
@@ -51,9 +48,10 @@ int merge(const CampaignOptions& options) {
       fuzz::CampaignFile other(path, fuzz::Access::read);
       const fuzz::Merged merged = fuzz::merge(into.database(), other.database());
       different += merged.different;
-      text += path + ": " + std::to_string(merged.runs) + " new runs, " +
-              std::to_string(merged.known) + " runs that another database had too, " +
-              std::to_string(merged.different) + " of these with a different result\n";
+      text += fmt::format(
+          "{}: {} new runs, {} runs that another database had too, {} of these with a different "
+          "result\n",
+          path, merged.runs, merged.known, merged.different);
     }
   } catch (...) {
     fs::remove(half, error);
@@ -69,9 +67,8 @@ int merge(const CampaignOptions& options) {
 
 }  // namespace
 
-void add_campaign(CLI::App& program, const std::string& called_as, Action& action) {
+void add_campaign(CLI::App& program, const System& system, Action& action) {
   auto options = std::make_shared<CampaignOptions>();
-  options->program = called_as;
   CLI::App* campaign =
       program.add_subcommand("campaign", "Show or merge the databases that `fuzz` writes");
   campaign->require_subcommand(1);
@@ -79,7 +76,7 @@ void add_campaign(CLI::App& program, const std::string& called_as, Action& actio
       "show", "Print the runs, verdicts, faults and findings of a database");
   shown->add_option("db", options->db, "The database")->required();
   shown->add_flag("--json", options->json, "Print them as JSON");
-  shown->callback([options, &action] { action = [options] { return show(*options); }; });
+  shown->callback([&, options] { action = [&, options] { return show(system, *options); }; });
   CLI::App* merged = campaign->add_subcommand(
       "merge",
       "Merge several databases into a new one. The exit code is 4 if the same run has\n"
@@ -89,4 +86,4 @@ void add_campaign(CLI::App& program, const std::string& called_as, Action& actio
   merged->callback([options, &action] { action = [options] { return merge(*options); }; });
 }
 
-}  // namespace cli
+}  // namespace commands

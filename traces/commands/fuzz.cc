@@ -1,31 +1,25 @@
-// `drawproof fuzz` runs a campaign over many seeds, each run in a process of its own.
+// `fuzz` runs a campaign over many seeds, each run in a process of its own.
 #include <algorithm>
 #include <chrono>
 #include <cstdio>
 #include <filesystem>
 #include <memory>
 
-#include "traces/cli/campaign_report.h"
-#include "traces/cli/command.h"
-#include "traces/cli/exit_code.h"
-#include "traces/cli/findings.h"
-#include "traces/cli/fuzz_options.h"
-#include "traces/cli/known_findings.h"
-#include "traces/cli/shrink.h"
-#include "traces/cli/trace_of.h"
-#include "traces/cli/universe_subject.h"
-#include "traces/cli/version.h"
+#include "traces/commands/campaign_report.h"
+#include "traces/commands/fuzz_options.h"
+#include "traces/commands/known_findings.h"
+#include "traces/commands/words.h"
 #include "traces/terminal/interrupt.h"
 #include "traces/terminal/machine.h"
 #include "traces/terminal/progress.h"
+#include "traces/text.h"
 #include "traces/writer.h"
 
-namespace cli {
+namespace commands {
 namespace {
 
 using fuzz::FailedRun;
 using fuzz::Totals;
-using ull = unsigned long long;
 
 constexpr std::uint64_t kToldPerFinding =
     5;  // so many runs of a finding are printed; later ones are only counted
@@ -36,14 +30,9 @@ class Teller {
       : options_(options), out_(options.json ? stderr : stdout), line_(options.json) {}
 
   void header() const {
-    std::string names;
-    for (const RunOptions& scenario : options_.scenarios) {
-      names += (names.empty() ? "" : ", ") + scenario.scenario_name;
-    }
-    std::fprintf(out_, "drawproof %s (%s)  fuzz  %s  seed base %llu  %zu jobs  %s\n",
-                 version().c_str(), commit().c_str(), names.c_str(),
-                 static_cast<ull>(options_.fuzzer.schedule.seed_base), options_.fuzzer.pool.jobs,
-                 options_.db.c_str());
+    traces::say(out_, "{}  fuzz  {}  seed base {}  {} jobs  {}\n", options_.system.title(),
+                fmt::join(options_.scenario_names, ", "), options_.fuzzer.schedule.seed_base,
+                options_.fuzzer.pool.jobs, options_.db);
     std::fflush(out_);
   }
 
@@ -56,11 +45,10 @@ class Teller {
     std::string message = run.failure.message.substr(0, 300);
     std::ranges::replace(message, '\n', ' ');
     const std::string kind(to_string(run.failure.cause.kind));
-    std::fprintf(out_, "%s seed %llu: %s%s%s: %s\n  %s\n", scenario_name(run).c_str(),
-                 static_cast<ull>(run.task.seed), kind.c_str(), property.empty() ? "" : " ",
-                 property.c_str(), message.c_str(), reproduce_line(run).c_str());
+    traces::say(out_, "{} seed {}: {}{}{}: {}\n  {}\n", scenario_name(run), run.task.seed, kind,
+                property.empty() ? "" : " ", property, message, reproduce_line(run));
     if (run.recorded.nth == kToldPerFinding) {
-      std::fprintf(out_, "  further runs like this one are counted but not printed\n");
+      traces::say(out_, "  further runs like this one are counted but not printed\n");
     }
     std::fflush(out_);
   }
@@ -72,27 +60,31 @@ class Teller {
     const fuzz::Cause& cause = run.failure.cause;
     const std::string what =
         cause.property.empty() ? std::string(to_string(cause.kind)) : cause.property;
-    const RunOptions& scenario = options_.scenarios[run.task.scenario];
+    const std::string trace =
+        text.empty()
+            ? options_.system.trace_of_dead(scenario_name(run), run.task.seed, run.failure.message)
+            : text;
+    if (trace.empty()) {
+      return {};
+    }
     // If the scenario is a file, the folder has its name without path and ending.
-    const auto folder = std::filesystem::path(options_.findings) /
-                        std::filesystem::path(scenario.scenario_name).stem();
-    const std::string file = (folder / trace_file_name(what, run.task.seed)).string();
+    const auto folder =
+        std::filesystem::path(options_.findings) / std::filesystem::path(scenario_name(run)).stem();
+    const std::string file = (folder / options_.system.trace_name(what, run.task.seed)).string();
     try {
       std::error_code error;
       std::filesystem::create_directories(folder, error);
-      traces::save_text(
-          text.empty() ? trace_of_dead(scenario, run.task.seed, run.failure.message) : text, file,
-          true, "--findings");
+      traces::save_text(trace, file, true, "--findings");
       if (!replaced.empty() && replaced != file) {
         std::filesystem::remove(replaced, error);
       }
     } catch (const faults::InputError& error) {
       line_.clear();
-      std::fprintf(stderr, "drawproof: %s\n", error.what());
+      traces::say(stderr, "{}: {}\n", options_.system.name, error.what());
       return {};
     }
     if (run.recorded.nth <= kToldPerFinding) {
-      std::fprintf(out_, "  trace: %s\n", file.c_str());
+      traces::say(out_, "  trace: {}\n", file);
       std::fflush(out_);
     }
     return file;
@@ -101,10 +93,8 @@ class Teller {
   void progress(const Totals& totals, std::int64_t elapsed_us) {
     const double rate =
         static_cast<double>(totals.runs) * 1e6 / static_cast<double>(elapsed_us + 1);
-    char text[160];
-    std::snprintf(text, sizeof text, "%llu runs  %.1f runs/s  %llu faults  %zu findings",
-                  static_cast<ull>(totals.runs), rate, static_cast<ull>(totals.faults),
-                  totals.findings.size());
+    const std::string text = fmt::format("{} runs  {:.1f} runs/s  {} faults  {} findings",
+                                         totals.runs, rate, totals.faults, totals.findings.size());
     const std::string probes =
         totals.probes.empty() ? "" : "  " + std::to_string(totals.probes.size()) + " probes";
     const auto runs = fuzz::Schedule(options_.fuzzer.schedule).count();
@@ -119,30 +109,28 @@ class Teller {
   void summary(const Totals& totals, const fuzz::Overview& overview, std::int64_t elapsed_us,
                bool cut_short) {
     line_.clear();
-    std::fprintf(out_, "\nRuns           %llu in %.1f s, %.1f runs/s, %.0f events/s%s\n",
-                 static_cast<ull>(totals.runs), static_cast<double>(elapsed_us) / 1e6,
-                 static_cast<double>(totals.runs) * 1e6 / static_cast<double>(elapsed_us + 1),
-                 static_cast<double>(totals.events) * 1e6 / static_cast<double>(elapsed_us + 1),
-                 cut_short ? "; interrupted" : "");
+    traces::say(out_, "\nRuns           {} in {:.1f} s, {:.1f} runs/s, {:.0f} events/s{}\n",
+                totals.runs, static_cast<double>(elapsed_us) / 1e6,
+                static_cast<double>(totals.runs) * 1e6 / static_cast<double>(elapsed_us + 1),
+                static_cast<double>(totals.events) * 1e6 / static_cast<double>(elapsed_us + 1),
+                cut_short ? "; interrupted" : "");
     if (totals.skipped > 0) {
-      std::fprintf(out_, "Skipped        %llu runs that the database had already\n",
-                   static_cast<ull>(totals.skipped));
+      traces::say(out_, "Skipped        {} runs that the database had already\n", totals.skipped);
     }
-    std::fprintf(
-        out_, "Repeated       %llu\nFaults         %llu\nFailures       %llu\nFindings       %zu\n",
-        static_cast<ull>(totals.repeated), static_cast<ull>(totals.faults),
-        static_cast<ull>(totals.failed), overview.findings.size());
-    print_findings(out_, options_.program, overview.findings);
-    std::fprintf(out_, "Details        drawproof campaign show %s\n", options_.db.c_str());
+    traces::say(out_,
+                "Repeated       {}\nFaults         {}\nFailures       {}\nFindings       {}\n",
+                totals.repeated, totals.faults, totals.failed, overview.findings.size());
+    print_findings(out_, options_.system, overview.findings);
+    traces::say(out_, "Details        {} campaign show {}\n", options_.system.name, options_.db);
     std::fflush(out_);
   }
 
  private:
   const std::string& scenario_name(const FailedRun& run) const {
-    return options_.scenarios[run.task.scenario].scenario_name;
+    return options_.scenario_names[run.task.scenario];
   }
   std::string reproduce_line(const FailedRun& run) const {
-    return reproduce(options_.program, scenario_name(run), run.task.seed, run.failure.cause.kind);
+    return options_.system.reproduce({scenario_name(run), run.task.seed}, run.failure.cause.kind);
   }
 
   const FuzzOptions& options_;
@@ -153,7 +141,7 @@ class Teller {
 int worst_of(const std::map<std::int64_t, fuzz::Kind>& findings) {
   int code = kHolds;
   for (const auto& [id, kind] : findings) {
-    code = worse(exit_code(kind), code);
+    code = terminal::worse(terminal::exit_code(kind), code);
   }
   return code;
 }
@@ -172,17 +160,12 @@ void shrink_findings(const FuzzOptions& options, const fuzz::Overview& overview)
         std::filesystem::exists(small_file(finding.trace))) {
       continue;
     }
-    ShrinkCommand command;
-    command.program = options.program;
-    command.file = finding.trace;
-    command.budget = options.shrink;
-    command.jobs = options.fuzzer.pool.jobs;
-    command.report = options.json ? stderr : stdout;
-    std::fprintf(command.report, "\nShrinking      %s\n", finding.trace.c_str());
+    std::FILE* const out = options.json ? stderr : stdout;
+    traces::say(out, "\nShrinking      {}\n", finding.trace);
     try {
-      shrink_file(command);
+      options.system.shrink(finding.trace, options.shrink, options.fuzzer.pool.jobs, out);
     } catch (const std::exception& error) {
-      std::fprintf(stderr, "drawproof: %s: %s\n", finding.trace.c_str(), error.what());
+      traces::say(stderr, "{}: {}: {}\n", options.system.name, finding.trace, error.what());
     }
   }
 }
@@ -195,9 +178,9 @@ void explain_findings(const FuzzOptions& options, fuzz::Overview& overview) {
     }
     const std::string small = small_file(finding.trace);
     finding.explanation =
-        explain({options.program, std::filesystem::exists(small) ? small : finding.trace});
-    std::fprintf(options.json ? stderr : stdout, "%s%s", finding.explanation.empty() ? "" : "\n",
-                 finding.explanation.c_str());
+        options.system.explain(std::filesystem::exists(small) ? small : finding.trace, false);
+    traces::say(options.json ? stderr : stdout, "{}{}", finding.explanation.empty() ? "" : "\n",
+                finding.explanation);
   }
 }
 
@@ -220,8 +203,8 @@ int run_fuzz(FuzzOptions& options) {
   Teller teller(options);
   teller.header();
   terminal::catch_interrupts();
-  const KnownFindings known = try_known_findings(options.findings, options.fuzzer.pool.jobs,
-                                                 options.json ? stderr : stdout);
+  const KnownFindings known = try_known_findings(
+      options.system, options.findings, options.fuzzer.pool.jobs, options.json ? stderr : stdout);
   const fuzz::Surroundings around{
       terminal::monotonic_us, terminal::interrupted,
       [&](const FailedRun& run) { teller.failed(run); },
@@ -230,8 +213,8 @@ int run_fuzz(FuzzOptions& options) {
       },
       [&](const Totals& totals, std::int64_t elapsed_us) { teller.progress(totals, elapsed_us); }};
   const std::int64_t started_us = terminal::monotonic_us();
-  fuzz::Fuzzer fuzzer(options.fuzzer, universe_subject(options.scenarios, options.program),
-                      campaign, around);
+  fuzz::Fuzzer fuzzer(options.fuzzer, options.system.subject(options.scenario_names), campaign,
+                      around);
   std::string trouble;
   try {
     fuzzer.run();
@@ -239,9 +222,9 @@ int run_fuzz(FuzzOptions& options) {
     trouble = error.what();  // the database failed: the exit code must still show earlier findings
   }
   const Totals& totals = fuzzer.totals();
-  const int code = worse(known.code, worst_of(totals.findings));
+  const int code = terminal::worse(known.code, worst_of(totals.findings));
   if (!trouble.empty()) {
-    std::fprintf(stderr, "drawproof: %s\n", trouble.c_str());
+    traces::say(stderr, "{}: {}\n", options.system.name, trouble);
     return code == kHolds ? static_cast<int>(kUsage) : code;
   }
   std::set<std::int64_t> ids;
@@ -250,18 +233,19 @@ int run_fuzz(FuzzOptions& options) {
   }
   fuzz::Overview overview = fuzz::overview(file->database(), &ids);
   for (const fuzz::FindingView& earlier : known.failing) {
-    overview.scenarios.try_emplace(earlier.smallest.scenario);
-    overview.findings.push_back(earlier);
+    if (std::ranges::count(overview.findings, earlier.cause, &fuzz::FindingView::cause) == 0) {
+      overview.scenarios.try_emplace(earlier.smallest.scenario);
+      overview.findings.push_back(earlier);
+    }
   }
   teller.summary(totals, overview, terminal::monotonic_us() - started_us, terminal::interrupted());
   shrink_findings(options, overview);
   explain_findings(options, overview);
   if (options.json) {
-    std::printf("%s\n", overview_json(options.program, overview)
-                            .dump(2, ' ', false, faults::Json::error_handler_t::replace)
-                            .c_str());
+    traces::say("{}\n", overview_json(options.system, overview)
+                            .dump(2, ' ', false, faults::Json::error_handler_t::replace));
   }
-  write_reports(overview, report_context(options.program),
+  write_reports(overview, report_context(options.system, overview),
                 {options.junit, options.sarif,
                  !options.annotations ? nullptr
                  : options.json       ? stderr
@@ -316,9 +300,8 @@ void add_options(CLI::App& fuzz, FuzzOptions& options) {
 
 }  // namespace
 
-void add_fuzz(CLI::App& program, const std::string& called_as, Action& action) {
-  auto options = std::make_shared<FuzzOptions>();
-  options->program = called_as;
+void add_fuzz(CLI::App& program, const System& system, Action& action) {
+  auto options = std::make_shared<FuzzOptions>(system);
   CLI::App* fuzz = program.add_subcommand(
       "fuzz",
       "Run new seeds until the time is up, each in a process of its own, and keep a trace of what\n"
@@ -326,9 +309,6 @@ void add_fuzz(CLI::App& program, const std::string& called_as, Action& action) {
       "that another version of this program has left in the folder of findings are run first");
   add_options(*fuzz, *options);
   fuzz->callback([options, &action] { action = [options] { return run_fuzz(*options); }; });
-  // Hidden from --help: the campaign itself starts this command for repeated runs.
-  CLI::App* worker = program.add_subcommand(kWorkerCommand, "")->group("");
-  worker->callback([&action] { action = []() -> int { serve_universe(); }; });
 }
 
-}  // namespace cli
+}  // namespace commands

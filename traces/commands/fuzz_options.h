@@ -1,18 +1,20 @@
-// The options of `drawproof fuzz`, checked.
+// The options of `fuzz`, checked.
 #pragma once
 
 #include <optional>
 #include <string>
 #include <vector>
 
-#include "traces/cli/run_options.h"
+#include "traces/commands/system.h"
 #include "traces/fuzz/fuzzer.h"
 
-namespace cli {
+namespace commands {
 
 struct FuzzOptions {
-  std::string program = "drawproof";  // argv[0]
-  std::string time;                   // empty: kTimeDefault, unless `runs` is given
+  explicit FuzzOptions(const System& tried) : system(tried) {}
+
+  const System& system;
+  std::string time;  // empty: kTimeDefault, unless `runs` is given
   std::string runs;
   std::string jobs;                         // empty: one per processor
   std::vector<std::string> scenario_names;  // empty: all shipped ones
@@ -30,7 +32,6 @@ struct FuzzOptions {
   bool resume = false;
 
   // Set by check().
-  std::vector<RunOptions> scenarios;
   fuzz::FuzzerOptions fuzzer;
 
   static constexpr const char* kTimeDefault = "10m";
@@ -45,12 +46,4 @@ struct FuzzOptions {
   fuzz::Identity identity() const;
 };
 
-// Names the code of this program by version and commit. If the commit does not describe the code,
-// because the program was built with local changes or with a planted bug, a hash of the program's
-// file is added.
-std::string build_name();
-
-// Options that are complete enough for RunOptions::reproduce().
-RunOptions run_options_for(const std::string& program, const std::string& scenario_name);
-
-}  // namespace cli
+}  // namespace commands

@@ -1,4 +1,4 @@
-#include "traces/cli/known_findings.h"
+#include "traces/commands/known_findings.h"
 
 #include <algorithm>
 #include <deque>
@@ -6,19 +6,17 @@
 #include <memory>
 #include <set>
 
-#include "traces/cli/exit_code.h"
-#include "traces/cli/run_apart.h"
-#include "traces/cli/shrink.h"
-#include "traces/cli/trace_of.h"
-#include "traces/cli/version.h"
+#include "traces/apart.h"
+#include "traces/commands/words.h"
 #include "traces/fuzz/reports.h"
 #include "traces/reader.h"
 #include "traces/terminal/interrupt.h"
+#include "traces/text.h"
 
-namespace cli {
+namespace commands {
 namespace {
 
-constexpr unsigned kOneTrace_s = 120;  // of wall time, for one trace
+constexpr unsigned kOneTrace_s = 120;  // of processor time, for one trace
 
 std::set<std::string> traces_in(const std::string& folder) {
   std::set<std::string> files;
@@ -37,7 +35,7 @@ std::set<std::string> traces_in(const std::string& folder) {
 struct KnownTrace {
   std::string file;
   traces::Trace trace;
-  std::unique_ptr<RunApart> run;
+  std::unique_ptr<traces::Apart> run;
 };
 
 // `result`: null if the run crashed or took too long.
@@ -68,38 +66,44 @@ fuzz::FindingView view_of(const KnownTrace& known, const std::optional<traces::T
 
 }  // namespace
 
-KnownFindings try_known_findings(const std::string& folder, std::size_t jobs, std::FILE* out) {
+KnownFindings try_known_findings(const System& system, const std::string& folder, std::size_t jobs,
+                                 std::FILE* out) {
   KnownFindings known;
   std::deque<KnownTrace> running;
   const auto finish_one = [&] {
     const KnownTrace first = std::move(running.front());
     running.pop_front();
-    const std::optional<traces::Trace> result = first.run->wait();
-    if (terminal::interrupted()) {
+    const std::optional<std::string> text = first.run->wait();
+    if (terminal::interrupted() || text == "") {
       return;
+    }
+    std::optional<traces::Trace> result;
+    if (text) {
+      result = traces::trace_from_json(faults::parse_json(*text, "trace"), "trace", system.reader);
     }
     ++known.tried;
     if (result && result->verdict.outcome == traces::Outcome::holds) {
       return;
     }
     const fuzz::FindingView& failing = known.failing.emplace_back(view_of(first, result));
-    known.code = worse(exit_code(failing.cause.kind), known.code);
-    std::fprintf(out, "Still fails    %s: %s\n", first.file.c_str(),
-                 result ? fuzz::rule_of(failing).c_str() : failing.message.c_str());
+    known.code = terminal::worse(terminal::exit_code(failing.cause.kind), known.code);
+    traces::say(out, "Still fails    {}: {}\n", first.file,
+                result ? fuzz::rule_of(failing).c_str() : failing.message.c_str());
   };
   for (const std::string& file : traces_in(folder)) {
     if (terminal::interrupted()) {
       break;
     }
     try {
-      traces::Trace trace = traces::read_trace_file(file, read_scenario);
-      if (trace.made_by.commit == commit() || trace.verdict.outcome == traces::Outcome::holds) {
+      traces::Trace trace = traces::read_trace_file(file, system.reader);
+      if ((!system.commit.empty() && trace.made_by.commit == system.commit) ||
+          trace.verdict.outcome == traces::Outcome::holds) {
         continue;
       }
       if (running.size() >= jobs) {
         finish_one();
       }
-      auto run = std::make_unique<RunApart>(trace, ApartOptions{.limit_s = kOneTrace_s});
+      auto run = std::make_unique<traces::Apart>(system.run_of(trace), kOneTrace_s);
       running.push_back({file, std::move(trace), std::move(run)});
     } catch (const faults::InputError&) {
       // Another JSON file, or a trace of an older format.
@@ -109,11 +113,11 @@ KnownFindings try_known_findings(const std::string& folder, std::size_t jobs, st
     finish_one();
   }
   if (known.tried > 0) {
-    std::fprintf(out, "Known findings %zu tried again, %zu still fail\n", known.tried,
-                 known.failing.size());
+    traces::say(out, "Known findings {} tried again, {} still fail\n", known.tried,
+                known.failing.size());
   }
   std::fflush(out);
   return known;
 }
 
-}  // namespace cli
+}  // namespace commands

@@ -1,0 +1,77 @@
+// From the words of a command line to an exit code.
+#include <algorithm>
+
+#include "faults/nearest.h"
+#include "traces/commands/system.h"
+#include "traces/terminal/printed.h"
+#include "traces/text.h"
+
+namespace commands {
+namespace {
+
+std::vector<std::string> options_of(const CLI::App& command) {
+  std::vector<std::string> names;
+  for (const CLI::Option* option : command.get_options()) {
+    for (const std::string& name : option->get_lnames()) {
+      names.push_back("--" + name);
+    }
+  }
+  return names;
+}
+
+// What the user has probably mistyped; empty: nothing that could be told.
+std::string mistyped(const CLI::App& program, int argc, char** argv) {
+  std::vector<std::string> commands;
+  const CLI::App* command = nullptr;
+  for (const CLI::App* each : program.get_subcommands({})) {
+    if (!each->get_group().empty()) {
+      commands.push_back(each->get_name());
+    }
+    command = argc > 1 && each->get_name() == argv[1] ? each : command;
+  }
+  if (argc > 1 && command == nullptr && argv[1][0] != '-') {
+    return "there is no command \"" + std::string(argv[1]) + "\"" +
+           faults::did_you_mean(argv[1], commands);
+  }
+  if (command != nullptr && !command->get_subcommands({}).empty()) {
+    return {};  // its subcommand has options of its own
+  }
+  const std::vector<std::string> known = options_of(command != nullptr ? *command : program);
+  for (int i = 1; i < argc; ++i) {
+    const std::string word = std::string(argv[i]).substr(0, std::string(argv[i]).find('='));
+    if (word.starts_with("--") && word.size() > 2 &&
+        std::ranges::find(known, word) == known.end()) {
+      return "there is no option " + word + faults::did_you_mean(word, known);
+    }
+  }
+  return {};
+}
+
+}  // namespace
+
+int run_chosen(CLI::App& program, const System& system, const Action& action, int argc,
+               char** argv) {
+  try {
+    program.parse(argc, argv);
+  } catch (const CLI::ParseError& error) {
+    if (error.get_exit_code() == 0) {
+      program.exit(error);  // --help, --version
+      return kHolds;
+    }
+    const std::string mistake = mistyped(program, argc, argv);
+    traces::say(stderr, "{}: {} (see --help)\n", system.name,
+                mistake.empty() ? error.what() : mistake.c_str());
+    return kUsage;
+  }
+  try {
+    return terminal::printed(action(), system.name);
+  } catch (const faults::InputError& error) {
+    traces::say(stderr, "{}: {}\n", system.name, error.what());
+    return kUsage;
+  } catch (const std::exception& error) {
+    traces::say(stderr, "{}: internal error: {}\n", system.name, error.what());
+    return kInternalError;
+  }
+}
+
+}  // namespace commands

@@ -1,0 +1,89 @@
+#include "traces/commands/fuzz_options.h"
+
+#include <filesystem>
+
+#include "traces/commands/words.h"
+#include "traces/fuzz/duration.h"
+#include "traces/terminal/machine.h"
+#include "traces/terminal/this_program.h"
+#include "traces/text.h"
+#include "traces/writer.h"
+
+namespace commands {
+void FuzzOptions::continue_with(const fuzz::Resumable& campaign) {
+  if (campaign.build != system.build()) {
+    throw faults::InputError("--resume: the newest campaign in " + db + " ran " + campaign.build +
+                             ", this program is " + system.build());
+  }
+  if (scenario_names.empty()) {
+    scenario_names = campaign.scenarios;
+  }
+  if (seed_base.empty()) {
+    seed_base = std::to_string(campaign.seed_base);
+  }
+  if (shard.empty()) {
+    shard = fmt::format("{}/{}", campaign.shard, campaign.shards);
+  }
+}
+
+void FuzzOptions::check() {
+  fuzz::ScheduleOptions& schedule = fuzzer.schedule;
+  if (!runs.empty()) {
+    schedule.runs = natural(runs, "--runs", 1);
+  }
+  if (runs.empty() || !time.empty()) {
+    fuzzer.time_us = fuzz::parse_duration(time.empty() ? kTimeDefault : time, "--time");
+  }
+  if (shrink != "0") {
+    fuzz::parse_duration(shrink, "--shrink");
+  }
+  fuzzer.pool.hang_after_us = fuzz::parse_duration(hang_after, "--hang-after");
+  fuzzer.pool.processor_us = terminal::processor_us;
+  fuzzer.pool.jobs = jobs.empty() ? terminal::processors() : natural(jobs, "--jobs", 1, 1024);
+  schedule.repeat_percent = static_cast<unsigned>(natural(repeat, "--repeat", 0, 100));
+  schedule.seed_base = seed_base.empty() ? terminal::new_seed_base(system.commit)
+                                         : natural(seed_base, "--seed-base");
+  if (!shard.empty()) {
+    const Shard part = parse_shard(shard, "--shard");
+    schedule.shard = part.index;
+    schedule.shards = part.count;
+  }
+  if (scenario_names.empty()) {
+    scenario_names = system.scenarios;
+  }
+  for (const std::string& name : scenario_names) {
+    if (std::ranges::count(scenario_names, name) > 1) {
+      throw faults::InputError("--scenario: \"" + name + "\" is given twice");
+    }
+    system.content_of(name);  // which refuses a wrong one before any file is made
+  }
+  schedule.scenarios = scenario_names.size();
+  for (const auto& [option, file] : {std::pair{"--junit", &junit}, std::pair{"--sarif", &sarif}}) {
+    if (!file->empty()) {
+      traces::check_can_save(*file, true, option);
+    }
+  }
+}
+
+void FuzzOptions::make_folder() const {
+  std::error_code error;
+  std::filesystem::create_directories(findings, error);
+  if (!std::filesystem::is_directory(findings, error)) {
+    throw faults::InputError("--findings: " + findings +
+                             " is no folder, and none can be made there");
+  }
+}
+
+fuzz::Identity FuzzOptions::identity() const {
+  fuzz::Identity identity;
+  identity.build = system.build();
+  identity.seed_base = fuzzer.schedule.seed_base;
+  identity.shard = fuzzer.schedule.shard;
+  identity.shards = fuzzer.schedule.shards;
+  for (const std::string& name : scenario_names) {
+    identity.scenarios.push_back({name, system.content_of(name)});
+  }
+  return identity;
+}
+
+}  // namespace commands

@@ -1,0 +1,77 @@
+#include "traces/commands/words.h"
+
+#include <charconv>
+#include <filesystem>
+
+#include "faults/input.h"
+#include "traces/text.h"
+
+namespace commands {
+namespace {
+
+bool parse_number(std::string_view text, std::uint64_t& value) {
+  const auto [end, error] = std::from_chars(text.data(), text.data() + text.size(), value);
+  return error == std::errc() && end == text.data() + text.size();
+}
+
+}  // namespace
+
+std::uint64_t natural(const std::string& text, const std::string& option, std::uint64_t low,
+                      std::uint64_t high) {
+  std::uint64_t number = 0;
+  if (!parse_number(text, number) || number < low || number > high) {
+    throw faults::InputError(
+        fmt::format("{}: expected an integer from {} to {}, got \"{}\"", option, low, high, text));
+  }
+  return number;
+}
+
+std::string small_file(const std::string& file) {
+  const std::filesystem::path path(file);
+  return (path.parent_path() / (path.stem().string() + ".small.json")).string();
+}
+
+std::string quoted(const std::string& text) {
+  constexpr std::string_view kPlain =
+      "abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ0123456789_-+=.,/:@%";
+  if (!text.empty() && text.find_first_not_of(kPlain) == std::string::npos) {
+    return text;
+  }
+  std::string result = "'";
+  for (const char c : text) {
+    result += c == '\'' ? "'\\''" : std::string(1, c);
+  }
+  return result + "'";
+}
+
+SeedRange parse_range(const std::string& text, const std::string& option) {
+  SeedRange range;
+  const std::size_t dots = text.find("..");
+  const bool parsed = dots != std::string::npos &&
+                      parse_number(std::string_view(text).substr(0, dots), range.first) &&
+                      parse_number(std::string_view(text).substr(dots + 2), range.last);
+  if (!parsed || range.first > range.last) {
+    throw faults::InputError(option + ": expected A..B with A <= B, for instance 1..500, got \"" +
+                             text + "\"");
+  }
+  if (range.count() == 0) {
+    throw faults::InputError(option + ": \"" + text + "\" is more seeds than can be counted");
+  }
+  return range;
+}
+
+Shard parse_shard(const std::string& text, const std::string& option) {
+  constexpr std::uint64_t kShardsMax = 1'000'000;
+  Shard shard;
+  const std::size_t slash = text.find('/');
+  const bool parsed = slash != std::string::npos &&
+                      parse_number(std::string_view(text).substr(0, slash), shard.index) &&
+                      parse_number(std::string_view(text).substr(slash + 1), shard.count);
+  if (!parsed || shard.index >= shard.count || shard.count > kShardsMax) {
+    throw faults::InputError(option + ": expected i/n with i from 0 to n - 1, got \"" + text +
+                             "\"");
+  }
+  return shard;
+}
+
+}  // namespace commands
