@@ -86,7 +86,7 @@ int make_new(const NewChoice& choice) {
   traces::say(
       "{} describes {} servers. Next, make their certificates:\n\n"
       "  system/serve/cluster/certificates {}\n",
-      (folder / "deployment.json"), cluster.sites.size(), choice.folder);
+      (folder / "deployment.json").string(), cluster.sites.size(), choice.folder);
   return kHolds;
 }
 

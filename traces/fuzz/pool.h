@@ -22,8 +22,6 @@ struct PoolOptions {
   // (traces/apart.h).
   std::function<std::int64_t(pid_t)> processor_us = {};
 };
-  static constexpr std::int64_t kWaits = 4;
-};
 
 class Pool {
  public:
