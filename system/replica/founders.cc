@@ -63,9 +63,14 @@ void Founders::open(const Found& found) {
   } catch (const rpc::CodecError&) {
     probe::hit<"replica.founders_forgotten">();
   }
+  if (found.is_copy && found.is_new && stored &&
+      stored->standing == static_cast<std::uint64_t>(Standing::waiting)) {
+    stored.reset();  // the original may have become a founder with this number, and voted
+  }
   own_ = stored.value_or(Founding());
   const bool was_copied = this->standing() == Standing::copied && found.has_log;
-  if (!found.is_new && !peers_.empty() && (was_copied || (found.is_copy && !found.lost_its_vote))) {
+  const bool took_part = !found.is_new || (stored && has_begun(*stored) && found.has_log);
+  if (took_part && !peers_.empty() && (was_copied || (found.is_copy && !found.lost_its_vote))) {
     probe::hit<"replica.disk_is_a_copy">();
     become(Standing::copied, std::move(own_.founders));
     return;

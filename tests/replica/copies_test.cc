@@ -11,6 +11,12 @@ class CopiesTest : public testing::TestWithParam<std::uint64_t> {
   using Files = std::map<std::string, std::vector<std::byte>>;
 
   CopiesTest() {
+    cluster.host(1).stop_until(simnet::StopKind::process,
+                               cluster.world.now() + std::chrono::milliseconds(1100));
+    cluster.run_for(seconds(1));
+    before_founding = copy_of(2);
+    cluster.run_for(seconds(1));
+    before_election = copy_of(2);
     cluster.run_for(seconds(4));
     EXPECT_TRUE(cluster.run_until([&] { return cluster.leader() != 0; }, seconds(20)));
   }
@@ -51,11 +57,14 @@ class CopiesTest : public testing::TestWithParam<std::uint64_t> {
     return cluster.run_until([&] { return goes_on(1) && goes_on(2) && goes_on(3); }, seconds(30));
   }
 
+  void expect_no_election_with(const Files& old);
+
   Cluster cluster{GetParam(), {}};
+  Files before_founding;
+  Files before_election;
 };
 
-TEST_P(CopiesTest, AnOldCopyElectsNobodyWhoIsBehindAsWell) {
-  const Files old = copy_of(2);
+void CopiesTest::expect_no_election_with(const Files& old) {
   stop(3);
   const std::uint64_t before = cluster.safety.committed();
   ASSERT_TRUE(
@@ -68,6 +77,12 @@ TEST_P(CopiesTest, AnOldCopyElectsNobodyWhoIsBehindAsWell) {
   cluster.host(1).boot();
   EXPECT_TRUE(all_go_on());
 }
+
+TEST_P(CopiesTest, AnOldCopyElectsNobodyWhoIsBehindAsWell) { expect_no_election_with(copy_of(2)); }
+
+TEST_P(CopiesTest, NorDoesACopyFromBeforeTheFounding) { expect_no_election_with(before_founding); }
+
+TEST_P(CopiesTest, NorOneFromBeforeTheFirstElection) { expect_no_election_with(before_election); }
 
 // The new leader remembers that the member has its entries, and would commit the copy's instead.
 TEST_P(CopiesTest, EntriesOfACopyThatWereReplacedSinceAreNotCommitted) {
