@@ -190,6 +190,15 @@ env::awaitable<void> Replica::Impl::write_checkpoint() {
     at += piece.size();
     co_await env::sleep_for(env_, env::Duration::zero());
   }
+  // Without this, a file that is missing or cut short would stop the receiver instead.
+  std::uint64_t end = 0;
+  for (const store::FilePart& part : written->parts) {
+    end += part.bytes;
+    if (written->total_bytes < end && checkpoint_ == written) {
+      throw store::Error(SQLITE_IOERR_DATA, part.file.path + " is missing or has fewer than " +
+                                                std::to_string(part.bytes) + " bytes");
+    }
+  }
   written->hash = XXH3_64bits_digest(hash.get());
   keep_checkpoint();
 }
