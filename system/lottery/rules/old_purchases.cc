@@ -171,7 +171,14 @@ void OldPurchases::bring_back(std::string_view name) {
 void OldPurchases::bring_back_for(const Command& command) {
   std::visit(
       [this](const auto& known) {
-        if constexpr (requires { known.purchase; }) {
+        if constexpr (requires { known.purchase == known.user; }) {
+          // Ids can be guessed, and nobody may fill the books with the purchases of others.
+          store::Database* const old = this->look_at(known.purchase);
+          if (old != nullptr &&
+              old->query("SELECT 1 FROM purchases WHERE user = ?1", known.user).step()) {
+            this->bring_back(known.purchase);
+          }
+        } else if constexpr (requires { known.purchase; }) {
           this->bring_back(known.purchase);
         } else if constexpr (requires { known.job; }) {
           this->bring_back(known.job);

@@ -125,6 +125,19 @@ TEST_F(RetirementTest, OldKeysAndLateRowsOfTheBankCount) {
   EXPECT_EQ(ledger->state.topic("user:ann", 0).rows.back().kind, "charged_too_often");
 }
 
+TEST_F(RetirementTest, OnlyItsOwnerBringsAPurchaseBack) {
+  settle();
+  wait_days(40);
+  Pay again = std::get<Pay>(sent.at(2).commands.front());
+  again.key = "again";
+  again.user = "bob";
+  EXPECT_EQ(ledger->run(again).status, 404);
+  EXPECT_EQ(rows("purchases"), 0);
+  again.user = "ann";
+  EXPECT_NE(ledger->run(again).status, 404);
+  EXPECT_EQ(rows("purchases"), 1);
+}
+
 TEST_F(RetirementTest, ACrashBetweenArchiveAndBooksLosesNothing) {
   settle();
   ledger->state.commit();
