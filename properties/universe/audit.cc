@@ -255,6 +255,17 @@ void save_checkpoint(store::Database& books, const std::string& file) {
   }
 }
 
+// An entry that only some ledgers have may be replaced yet.
+void require_same_end(const FinalState& final, const std::string& file) {
+  const std::int64_t last = final.furthest().applied_index;
+  for (const FinalReplica& replica : final.replicas) {
+    if (replica.applied_index != last) {
+      throw AuditError(file + ": the checkpoint is not saved, because not all ledgers have entry " +
+                       std::to_string(last) + ". Start the ledgers alone, and end them together");
+    }
+  }
+}
+
 // `trusted`: the entry of the checkpoint; 0: there is none.
 void require_log_after(std::int64_t trusted, const FinalReplica& replica, const fs::path& folder) {
   if (replica.log_first > trusted + 1) {
@@ -327,6 +338,7 @@ Audit audit(const std::vector<std::string>& folders, std::vector<HeardEvent> hea
     }
   }
   if (!checkpoints.save.empty() && oracle.holds()) {
+    require_same_end(final, checkpoints.save);
     save_checkpoint(*furthest.books, checkpoints.save);
   }
   return result;

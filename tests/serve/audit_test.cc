@@ -96,5 +96,17 @@ TEST(Audit, BeginsFromACheckpoint) {
   EXPECT_FALSE(std::filesystem::exists(folder.file("next")));
 }
 
+TEST(Audit, SavesNoEntryThatALedgerLacks) {
+  const support::Folder folder;
+  const std::string data = folder.file("data");
+  trade(folder);
+  std::filesystem::copy(data + "/ledger-1", folder.file("behind"));
+  trade(folder);
+  std::filesystem::rename(folder.file("behind"), data + "/ledger-2");
+  EXPECT_EQ(properties::audit({data}, {}, {}).report.verdict, properties::Verdict::holds);
+  EXPECT_THROW(properties::audit({data}, {}, {"", folder.file("saved")}), properties::AuditError);
+  EXPECT_FALSE(std::filesystem::exists(folder.file("saved")));
+}
+
 }  // namespace
 }  // namespace serve
