@@ -93,6 +93,9 @@ TEST(TraceSchema, EveryObjectIsClosedAndNamesWhatIsWritten) {
     if (at == kTries) {
       EXPECT_EQ(described.erase("act"), 1u);  // the default is not written
     }
+    if (at == "/scenario") {
+      EXPECT_EQ(described.erase("archive_after_s"), 1u);  // nor is this one
+    }
     EXPECT_EQ(described, names_of(to_json(sample()).at(in_sample(at)))) << at;
   }
 }

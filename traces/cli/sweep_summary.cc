@@ -13,7 +13,6 @@
 namespace cli {
 namespace {
 
-
 void add_properties(Summary& summary, const RunTally& tally, std::uint64_t seed) {
   summary.properties.resize(tally.properties.size());
   for (std::size_t i = 0; i < tally.properties.size(); ++i) {
