@@ -9,7 +9,7 @@ void VotersVote::at_end(const FinalState& final, const Reference&) {
   for (const FinalReplica& replica : final.replicas) {
     expect(replica.may_vote || replica.excused, final.at, [&] {
       return "node " + std::to_string(replica.node) +
-             " lost its vote for good, although no fault made its disk forget anything";
+             " lost its vote for good, although its disk kept its promises or was lost as a whole";
     });
   }
 }

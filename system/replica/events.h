@@ -105,6 +105,15 @@ struct DiskIsACopy {
 };
 BOOST_DESCRIBE_STRUCT(DiskIsACopy, (), (node))
 
+// Most disks are copies, and the witness has not confirmed that they are new enough.
+struct CopiesInDoubt {
+  static constexpr std::string_view kEventName = "raft.copies_in_doubt";
+  std::uint64_t node = 0;
+  std::uint64_t last_index = 0;  // of the best log
+  std::uint64_t witnessed = 0;   // 0: the witness does not answer
+};
+BOOST_DESCRIBE_STRUCT(CopiesInDoubt, (), (node, last_index, witnessed))
+
 // A node whose disk was lost votes again, in terms after `term`.
 struct VoteRegained {
   static constexpr std::string_view kEventName = "raft.vote_regained";

@@ -21,6 +21,10 @@ bool has_begun(const Founding& member) {
          member.standing == static_cast<std::uint64_t>(Standing::copied);
 }
 
+bool only_follows(raft::NodeId id, const Founding& member) {
+  return std::ranges::count(member.voters, id) == 0;
+}
+
 // Null: no answer.
 env::awaitable<std::optional<Founding>> ask(env::Env* env, env::Endpoint member) {
   env::Result<env::Stream> connected = co_await env->connect(std::move(member), kAnswer);
@@ -175,14 +179,17 @@ std::optional<Founders::Promised> Founders::promised(const Answers& answers) con
     return std::nullopt;
   }
   std::size_t whole = 0;
+  std::size_t originals = 0;
   for (const std::uint64_t voter : *voters) {
     const auto answer = answers.find(voter);
     if (answer == answers.end()) {
       return std::nullopt;
     }
     whole += has_begun(answer->second) ? 1 : 0;
+    originals += answer->second.standing == static_cast<std::uint64_t>(Standing::begun) ? 1 : 0;
   }
   const std::size_t majority = voters->size() / 2 + 1;
+  most.relies_on_copies = originals + majority <= voters->size();
   return whole + majority > voters->size() ? std::optional(most) : std::nullopt;
 }
 
@@ -192,7 +199,13 @@ env::awaitable<Founders::Promised> Founders::remember(Founding own) {
   for (;;) {
     co_await ask_around(&answers);
     if (const std::optional<Promised> known = promised(answers)) {
-      co_return *known;
+      // A learner may have entries that no voter has, and no candidate could match its log. They
+      // were not committed, unless the voters have copies.
+      std::erase_if(answers, [&](const auto& answer) {
+        return answer.first != self_ && only_follows(answer.first, answer.second);
+      });
+      const std::optional<Promised> by_voters = promised(answers);
+      co_return by_voters && !by_voters->relies_on_copies ? *by_voters : *known;
     }
     co_await env::sleep_for(env_, kPause);
   }

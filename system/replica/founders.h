@@ -15,7 +15,9 @@
 //
 // A copy of a disk, the member's own or another's, may be out of date in the same ways, so its
 // member asks as well. But somebody has chosen to put it there, so its log counts among those that
-// are left: with copies, a service goes on that has lost most of its disks.
+// are left: with copies, a service goes on that has lost most of its disks. It may then lack
+// entries that were committed, so it first asks a witness outside, if it has one
+// (ReplicaOptions::witness).
 //
 // Limits: members that were added later are not known by number. When the founder and all other
 // voters have lost their disks, they begin again; so does a service that began with one member, if
@@ -91,6 +93,7 @@ class Founders {
   struct Promised {
     raft::Term term = 0;
     raft::Core::LogEnd log;
+    bool relies_on_copies = false;  // too few have their own disks to vouch for `log`
   };
   // Completes when enough others have told it. `own`: what it tells them.
   env::awaitable<Promised> remember(Founding own);

@@ -64,6 +64,7 @@ class Replica::Impl final : public Inbox {
   // Takes part from now on.
   void begin();
   env::awaitable<void> begin_when_founded();
+  env::awaitable<Founders::Promised> remember_promises();
   env::awaitable<void> regain_vote();
   bool takes_part() const { return !stopped_ && founders_.standing() != Standing::waiting; }
   env::WaiterPtr<Outcome> add(std::optional<raft::Core::Proposed> proposed);

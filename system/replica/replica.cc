@@ -155,14 +155,34 @@ env::awaitable<void> Replica::Impl::begin_when_founded() {
   begin();
 }
 
+// The others are asked again each time: they may have gone on, or got better disks.
+env::awaitable<Founders::Promised> Replica::Impl::remember_promises() {
+  std::optional<raft::Index> told;
+  for (;;) {
+    Founding own = founding();
+    const Founders::Promised promised = co_await founders_.remember(std::move(own));
+    if (!promised.relies_on_copies || !options_.witness) {
+      co_return promised;
+    }
+    const std::optional<raft::Index> witnessed = co_await options_.witness();
+    if (witnessed && *witnessed <= promised.log.index) {
+      co_return promised;
+    }
+    const CopiesInDoubt doubt{options_.id, promised.log.index, witnessed.value_or(0)};
+    if (std::exchange(told, doubt.witnessed) != doubt.witnessed) {
+      env_.emit(doubt);
+    }
+    co_await env::sleep_for(env_, options_.election_ticks * options_.tick);
+  }
+}
+
 // The disk says that the vote is lost until the log is whole again: see drive().
 env::awaitable<void> Replica::Impl::regain_vote() {
   if (founders_.standing() == Standing::copied) {
     const DiskIsACopy copy{options_.id};
     env_.emit(copy);
   }
-  Founding own = founding();
-  const Founders::Promised promised = co_await founders_.remember(std::move(own));
+  const Founders::Promised promised = co_await remember_promises();
   core_.regain_vote(promised.term, promised.log);
   wake();
   const VoteRegained regained{options_.id, promised.term};

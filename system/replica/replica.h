@@ -9,7 +9,9 @@
 #pragma once
 
 #include <cstdint>
+#include <functional>
 #include <memory>
+#include <optional>
 #include <string>
 #include <vector>
 
@@ -44,6 +46,9 @@ struct ReplicaOptions {
   std::uint64_t compact_every = 1024;
   bool keep_history = false;  // what is cut stays in files beside the log (history.h), for audits
   bool is_copy = false;       // its files may not be those that it wrote last (founders.h)
+  // The last entry on which somebody outside has acted; null: he does not answer. A service does
+  // not go on from copies that end before it. May be empty.
+  std::function<env::awaitable<std::optional<raft::Index>>()> witness = {};
 };
 
 enum class ProposeResult : std::uint8_t {

@@ -76,6 +76,10 @@ env::Env& Cluster::add(const std::string& name, std::uint64_t number) {
   return *envs_[name];
 }
 
+static env::awaitable<std::optional<raft::Index>> answer(std::optional<raft::Index> index) {
+  co_return index;
+}
+
 void Cluster::add_server(std::uint64_t id, const std::vector<replica::Member>& members) {
   replica::ReplicaOptions options;
   options.id = id;
@@ -83,6 +87,7 @@ void Cluster::add_server(std::uint64_t id, const std::vector<replica::Member>& m
   options.keep_entries = options_.keep_entries;
   options.compact_every = options_.compact_every;
   options.keep_history = true;
+  options.witness = [this] { return answer(witnessed); };
   env::Env& env = add("n" + std::to_string(id), id);
   Server*& place = servers_[id];
   host(id).set_program(

@@ -68,6 +68,7 @@ class Cluster {
   Safety safety;
   History history;
   std::set<std::uint64_t> copies;  // who is told at its next start that its disk is a copy
+  std::optional<raft::Index> witnessed = 0;  // what the witness answers
 
  private:
   env::Env& add(const std::string& name, std::uint64_t number);

@@ -120,6 +120,34 @@ TEST_P(CopiesTest, AServiceGoesOnWithCopiesOfItsLastDisk) {
   EXPECT_TRUE(all_go_on());
 }
 
+TEST_P(CopiesTest, CopiesThatAreOlderThanTheWitnessWaitForABetterOne) {
+  const Files old = copy_of(2);
+  cluster.run_for(seconds(3));
+  const std::uint64_t leader = cluster.leader();
+  const Files latest = copy_of(leader);
+  cluster.witnessed = cluster.safety.committed();
+  for (const std::uint64_t id : {1, 2, 3}) {
+    start_with(id, old);
+  }
+  cluster.run_for(seconds(8));
+  EXPECT_EQ(cluster.leader(), 0u);
+  start_with(leader, latest);
+  EXPECT_TRUE(all_go_on());
+}
+
+TEST_P(CopiesTest, TheWitnessMustAnswerOnlyIfMostDisksAreCopies) {
+  cluster.witnessed.reset();
+  start_with(1, copy_of(1));
+  EXPECT_TRUE(all_go_on());
+  for (const std::uint64_t id : {1, 2, 3}) {
+    start_with(id, copy_of(id));
+  }
+  cluster.run_for(seconds(8));
+  EXPECT_EQ(cluster.leader(), 0u);
+  cluster.witnessed = 0;
+  EXPECT_TRUE(all_go_on());
+}
+
 INSTANTIATE_TEST_SUITE_P(Seeds, CopiesTest, testing::Range<std::uint64_t>(1, 7));
 
 }  // namespace

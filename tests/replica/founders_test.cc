@@ -70,6 +70,24 @@ TEST(Founders, AServiceThatBeganWithOneMemberDoesNotBeginAgain) {
   EXPECT_EQ(cluster.safety.violations(), std::vector<std::string>());
 }
 
+// Of two voters each is needed for an election.
+TEST(Founders, EntriesThatOnlyALearnerHasHoldUpNoElection) {
+  Cluster cluster(1, {.voters = 2, .learners = 1});
+  cluster.run_for(seconds(10));
+  const std::uint64_t leader = cluster.leader();
+  ASSERT_NE(leader, 0u);
+  const raft::Index shared = cluster.replica(3 - leader)->core().last_index();
+  cluster.host(3 - leader).stop(simnet::StopKind::process);
+  ASSERT_TRUE(cluster.run_until([&] { return cluster.replica(3)->core().last_index() > shared; },
+                                seconds(2)));
+  cluster.host(leader).lose_disk();
+  cluster.safety.may_be_damaged(leader);
+  cluster.host(1).boot();
+  cluster.host(2).boot();
+  EXPECT_TRUE(cluster.run_until([&] { return cluster.leader() != 0; }, seconds(20)));
+  EXPECT_EQ(cluster.safety.violations(), std::vector<std::string>());
+}
+
 // Disks are lost one after another, in the middle of elections, while clients write.
 TEST(Founders, ManyLostDisksLoseNothing) {
   for (std::uint64_t seed = 1; seed <= 30; ++seed) {

@@ -108,6 +108,15 @@ void tell_trouble(const serve::HouseOptions& options, const env::EventRef& event
                 "{} has a folder that is a copy, and may be out of date. It votes again when all "
                 "other ledgers have answered\n",
                 name_of(options, copy->node));
+  } else if (const auto* doubt = event.as<replica::CopiesInDoubt>()) {
+    traces::say(
+        stderr,
+        "{} waits, because most ledgers have copies that end with entry {}, and the bank {}\n",
+        name_of(options, doubt->node), doubt->last_index,
+        doubt->witnessed == 0 ? "has not said yet whether it knows of later ones"
+                              : fmt::format("knows of entry {}. Put back the latest folder of a "
+                                            "ledger, or the bank's folder from the same copy",
+                                            doubt->witnessed));
   }
 }
 

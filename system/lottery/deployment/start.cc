@@ -93,6 +93,7 @@ LedgerOptions ledger_options(const Deployment& deployment, const Site& site) {
   options.id = site.replica;
   options.is_copy = deployment.copies.contains(site.name);
   options.members = ledger_members(deployment.sites);
+  options.bank = http_endpoints(deployment.sites, Role::bank).front();
   return options;
 }
 

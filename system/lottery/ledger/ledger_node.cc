@@ -4,6 +4,7 @@
 #include <optional>
 #include <utility>
 
+#include "system/lottery/ledger/bank_witness.h"
 #include "system/lottery/protocol/entry_codec.h"
 #include "system/lottery/protocol/refusals.h"
 #include "system/probe/probe.h"
@@ -65,7 +66,17 @@ std::shared_ptr<LedgerNode> LedgerNode::start(env::Env& env, LedgerOptions optio
 }
 
 void LedgerNode::serve() {
-  replica_ = replica::Replica::start(env_, machine_, replica_options(options_));
+  replica::ReplicaOptions options = replica_options(options_);
+  if (options_.bank) {
+    options.witness = [this, bank = std::shared_ptr<BankWitness>()]() mutable {
+      if (!bank) {
+        bank = std::make_shared<BankWitness>(env_, *options_.bank,
+                                             machine_.state().settled_sequence());
+      }
+      return bank->last_entry();
+    };
+  }
+  replica_ = replica::Replica::start(env_, machine_, std::move(options));
   env::spawn(env_, commit_loop());
   env::spawn(env_, open_draws());
   env::spawn(env_, watch_clock());

@@ -39,6 +39,7 @@ struct LedgerOptions {
   std::size_t append_bytes_max = 64 * 1024;
   std::size_t appends_in_flight_max = 16;
   bool is_copy = false;
+  std::optional<env::Endpoint> bank = {};  // which is asked whether copies are new enough
   int checkpoint_pages = 2048;  // of the books, in one go: what is asked meanwhile waits so long
   std::int64_t kept_in_books_us = kKeptInBooks_us;  // then what is over moves to the archive
 };
