@@ -52,7 +52,8 @@ std::unique_ptr<Apart> Shrinking::begin(const Json& recipe, const RunHow& how,
 
 std::optional<Trace> Shrinking::end(Apart& run) const {
   const std::optional<std::string> text = run.wait();
-  return text ? std::optional(parse(faults::parse_json(*text, "recipe"))) : std::nullopt;
+  return text && !text->empty() ? std::optional(parse(faults::parse_json(*text, "recipe")))
+                                : std::nullopt;
 }
 
 bool Shrinking::reproduces() {

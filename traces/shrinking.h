@@ -22,6 +22,9 @@ struct RunHow {
   // property was violated first.
   bool stop_when_unsafe = false;
   bool heeds_interrupts = true;  // Ctrl-C ends the run early
+  // From this virtual second on, the run makes other random choices (simnet::Tape::turn).
+  std::int64_t turn_at_s = 0;
+  std::uint64_t future = 0;  // 0: it does not
 };
 
 struct ShrinkingOptions {

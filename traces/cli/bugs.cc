@@ -94,7 +94,7 @@ std::string scenario_of(const BugsOptions& options, const Bug& bug) {
 
 std::string program_of(const BugsOptions& options, const Bug& bug) {
   const std::string program = std::filesystem::path(options.programs) / ("drawproof-" + bug.id);
-  if (!std::filesystem::exists(program)) {
+  if (!std::filesystem::exists(program) && !bug.is_generated()) {
     throw faults::InputError("--programs: " + program +
                              " cannot be started; build the target `bugs` first");
   }

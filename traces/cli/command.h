@@ -15,10 +15,6 @@ std::unique_ptr<commands::System> lottery_system(const std::string& called_as);
 // `called_as` is argv[0], which reports use in command lines that people can copy.
 void add_run(CLI::App& program, const std::string& called_as, Action& action);
 void add_replay(CLI::App& program, const std::string& called_as, Action& action);
-void add_shrink(CLI::App& program, const std::string& called_as, Action& action);
-void add_explain(CLI::App& program, const std::string& called_as, Action& action);
-void add_view(CLI::App& program, const std::string& called_as, Action& action);
-void add_export(CLI::App& program, const std::string& called_as, Action& action);
 void add_bugs(CLI::App& program, Action& action);
 void add_sites(CLI::App& program, Action& action);
 void add_check(CLI::App& program, Action& action);

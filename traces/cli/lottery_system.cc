@@ -4,14 +4,15 @@
 #include "properties/oracle.h"
 #include "properties/universe/shipped_scenarios.h"
 #include "traces/cli/command.h"
-#include "traces/cli/findings.h"
 #include "traces/cli/probe_report.h"
-#include "traces/cli/run_apart.h"
-#include "traces/cli/shrink.h"
+#include "traces/cli/story_of.h"
+#include "traces/cli/suspects.h"
 #include "traces/cli/trace_of.h"
 #include "traces/cli/universe_subject.h"
 #include "traces/cli/version.h"
 #include "traces/terminal/this_program.h"
+#include "traces/text.h"
+#include "traces/writer.h"
 
 namespace cli {
 namespace {
@@ -33,6 +34,20 @@ std::optional<Rerun> run_again(const Recipe& recipe, const char* shown_as) {
                         }});
   return report.verdict == properties::Verdict::interrupted ? std::nullopt
                                                             : std::optional(std::move(again));
+}
+
+std::string trace_of_run(const Recipe& recipe, const traces::RunHow& run) {
+  const simnet::Time turn_at{std::chrono::seconds(run.turn_at_s)};
+  Playing how;
+  how.heeds_interrupts = run.heeds_interrupts;
+  how.before = [&](properties::Universe& universe) {
+    universe.turn(run.turn_at_s == 0 ? run.future : 0);
+  };
+  how.go_on = [&](properties::Universe& universe, const properties::Progress& progress) {
+    universe.turn(progress.now >= turn_at ? run.future : 0);
+    return !(run.stop_when_unsafe && progress.unsafe);
+  };
+  return to_text(trace_of(recipe, play(recipe, how)));
 }
 
 struct Lottery final : commands::System {
@@ -61,9 +76,16 @@ struct Lottery final : commands::System {
     }
     return universe_subject(all, program);
   }
-  std::function<std::string()> run_of(const traces::Trace& trace) const override {
-    return cli::run_of(trace, {});
+  std::function<std::string()> run_of(const traces::Trace& trace,
+                                      const traces::RunHow& how) const override {
+    return std::bind_front(trace_of_run, recipe_of(trace, "recipe", "").recipe(trace.seed), how);
   }
+  std::optional<std::string> retold(const traces::Trace& trace, const std::string& file,
+                                    const commands::Retelling& write) const override {
+    std::optional<commands::Retold> run = story_of(trace, file, program);
+    return run ? std::optional(write(*run)) : std::nullopt;
+  }
+  std::string origin_of(const traces::Trace& trace) const override { return cli::origin_of(trace); }
   std::string trace_of_dead(const std::string& scenario, std::uint64_t seed,
                             const std::string& message) const override {
     return cli::trace_of_dead(loaded(scenario), seed, message);
@@ -92,17 +114,25 @@ struct Lottery final : commands::System {
     properties::add(all, reached);
     cli::print_probes(all);
   }
-  void shrink(const std::string& file, const std::string& budget, std::size_t jobs,
-              std::FILE* out) const override {
-    shrink_file({.program = program,
-                 .file = file,
-                 .out = "",
-                 .budget = budget,
-                 .jobs = jobs,
-                 .report = out});
+  void prepare_shrinking(traces::Trace& trace, traces::ShrinkingOptions& options) const override {
+    trace.workload = to_json(recipe_of(trace, "trace", "").workload_for(trace.seed));
+    options.guesses = guesses_of;
   }
-  std::string explain(const std::string& file, bool json) const override {
-    return cli::explain({program, file, "0", json});
+  std::string sizes(const traces::RecipeSize& before, const traces::RecipeSize& after,
+                    bool whole) const override {
+    using Size = traces::RecipeSize;
+    const auto row = [&](const char* what, auto member) {
+      return fmt::format("{:14} {:8} {:8}\n", what, before.*member, after.*member);
+    };
+    std::string text = "                 before    after\n" + row("Faults", &Size::faults) +
+                       row("Users", &Size::users) + row("Intents", &Size::intents) +
+                       row("Tape", &Size::tape) + row("Virtual s", &Size::duration_s) +
+                       row("For sale", &Size::capacity);
+    if (after.faults == before.faults && after.intents == before.intents) {
+      text += fmt::format("Nothing became smaller: no fault and no intent could be left out{}\n",
+                          whole ? "" : " in this time");
+    }
+    return text;
   }
   std::optional<std::string> parting(const terminal::TraceFile& a,
                                      const terminal::TraceFile& b) const override {

@@ -30,10 +30,10 @@ int main(int argc, char** argv) {
   cli::add_cluster(program, action);
   cli::add_run(program, called_as, action);
   cli::add_replay(program, called_as, action);
-  cli::add_shrink(program, called_as, action);
-  cli::add_explain(program, called_as, action);
-  cli::add_view(program, called_as, action);
-  cli::add_export(program, called_as, action);
+  commands::add_shrink(program, *lottery, action);
+  commands::add_explain(program, *lottery, action);
+  commands::add_view(program, *lottery, action);
+  commands::add_export(program, *lottery, action);
   commands::add_diff(program, *lottery, action);
   cli::add_bugs(program, action);
   cli::add_check(program, action);

@@ -11,13 +11,12 @@
 #include "traces/cli/disks.h"
 #include "traces/cli/event_log.h"
 #include "traces/cli/exit_code.h"
-#include "traces/cli/findings.h"
 #include "traces/cli/report.h"
 #include "traces/cli/run_options.h"
-#include "traces/cli/seconds.h"
 #include "traces/cli/trace_of.h"
 #include "traces/cli/version.h"
 #include "traces/cli/waits.h"
+#include "traces/commands/explain.h"
 #include "traces/compare.h"
 #include "traces/terminal/colour.h"
 #include "traces/terminal/interrupt.h"
@@ -56,15 +55,12 @@ struct Replayed {
 
 EventLogOptions log_options(const ReplayOptions& options) {
   EventLogOptions log;
-  log.from = parse_seconds(options.from, "--from", {});
-  log.until = parse_seconds(options.until, "--until", simnet::Time::max());
+  const commands::Period period(options.from, options.until);
+  log.from = period.from;
+  log.until = period.until;
   log.json = options.json;
   log.colour = terminal::wants_colour(options.color);
   log.followed = Followed(options.follow);
-  if (log.until < log.from) {
-    throw faults::InputError("--until: expected no less than --from (" + options.from +
-                             "), got \"" + options.until + "\"");
-  }
   return log;
 }
 
@@ -229,8 +225,7 @@ int run_replay(const ReplayOptions& options) {
     }
     if (!replayed.stopped && replayed.report.whole &&
         replayed.report.verdict != properties::Verdict::holds) {
-      std::fflush(stdout);
-      traces::say("\n{}", explain({options.program, options.file}));
+      traces::say("\n{}", explained(*lottery_system(options.program), options.file));
     }
   }
   if (compared && !compared->same) {
@@ -280,12 +275,7 @@ void add_replay(CLI::App& program, const std::string& called_as, Action& action)
   replay->add_flag("--quiet", options->quiet, "Print only the report, no events and faults");
   replay->add_flag("--json", options->json,
                    "Print JSON lines: one per event and per fault, and one at the end");
-  replay->callback([options, &action] {
-    action = [options] {
-      terminal::catch_interrupts();
-      return run_replay(*options);
-    };
-  });
+  commands::when_chosen(*replay, action, [options] { return run_replay(*options); });
 }
 
 }  // namespace cli

@@ -21,7 +21,6 @@ namespace {
 using properties::Report;
 using properties::Verdict;
 using traces::hex;
-using ull = unsigned long long;
 
 double seconds(simnet::Time time) {
   return std::chrono::duration<double>(time.time_since_epoch()).count();
@@ -135,7 +134,7 @@ void print_traffic(const Report& report, const RunFigures& figures) {
       "retransmitted\n",
       net.sent, net.lost, net.blocked, net.duplicated, net.retransmitted);
   const properties::Cost& cost = report.cost;
-  const ull purchases = std::max<ull>(1, cost.purchases);
+  const auto purchases = std::max<std::uint64_t>(1, cost.purchases);
   traces::say(
       "Cost           per purchase: {} events, {} packets, {} disk calls, {:.1f} log entries, "
       "{} steps of SQLite\n",
@@ -183,22 +182,16 @@ void print_violations(const properties::PropertyResult& property, bool verbose) 
       ++left_out;
       continue;
     }
-    char when[96];
-    const int used = std::snprintf(when, sizeof when, "at %.3f s", seconds(found.first->at));
-    std::string text = when;
-    if (found.times > 1) {
-      std::snprintf(when + used, sizeof when - static_cast<std::size_t>(used),
-                    " and %llu times more until %.3f s", static_cast<ull>(found.times - 1),
-                    seconds(found.last));
-      text = when;
-    }
-    text += ": " + (verbose ? found.first->what : clipped(found.first->what));
-    std::printf("%*s%s\n", static_cast<int>(kIndent), "",
-                terminal::wrapped(text, terminal::paper_width(), kIndent, kIndent).c_str());
+    const std::string again = found.times > 1 ? fmt::format(" and {} times more until {:.3f} s",
+                                                            found.times - 1, seconds(found.last))
+                                              : "";
+    const std::string text = fmt::format("at {:.3f} s{}: {}", seconds(found.first->at), again,
+                                         verbose ? found.first->what : clipped(found.first->what));
+    traces::say("{:{}}{}\n", "", kIndent,
+                terminal::wrapped(text, terminal::paper_width(), kIndent, kIndent));
   }
   if (left_out > 0) {
-    std::printf("%*sand %zu more (--verbose lists them)\n", static_cast<int>(kIndent), "",
-                left_out);
+    traces::say("{:{}}and {} more (--verbose lists them)\n", "", kIndent, left_out);
   }
 }
 

@@ -9,11 +9,11 @@
 #include "traces/cli/command.h"
 #include "traces/cli/draw_file.h"
 #include "traces/cli/exit_code.h"
-#include "traces/cli/findings.h"
 #include "traces/cli/report.h"
 #include "traces/cli/run_options.h"
 #include "traces/cli/sweep.h"
 #include "traces/cli/trace_of.h"
+#include "traces/commands/explain.h"
 #include "traces/terminal/interrupt.h"
 #include "traces/terminal/progress.h"
 #include "traces/text.h"
@@ -131,8 +131,9 @@ std::string explanation_of(const RunOptions& options, const Report& report) {
   if (options.explain == "0" || code == kHolds || code == kInterrupted) {
     return {};
   }
-  return keep_and_explain(trace_of(options.recipe(options.seed), report), options.findings,
-                          {options.program, "", options.explain, options.json});
+  return keep_and_explain(
+      *lottery_system(options.program), {to_text(trace_of(options.recipe(options.seed), report))},
+      options.findings, {commands::budget_s(options.explain, "--explain")}, options.json);
 }
 
 int run_single(const RunOptions& options) {

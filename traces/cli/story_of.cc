@@ -1,15 +1,12 @@
 #include "traces/cli/story_of.h"
 
-
 #include "traces/cli/curves.h"
-#include "traces/cli/exit_code.h"
 #include "traces/cli/run_options.h"
 #include "traces/cli/trace_of.h"
 #include "traces/cli/version.h"
+#include "traces/cli/waits.h"
 #include "traces/compare.h"
-#include "traces/text.h"
 #include "traces/witness/collector.h"
-#include "traces/writer.h"
 
 namespace cli {
 namespace {
@@ -33,12 +30,8 @@ story::Recipe told(const RunOptions& run, const traces::Trace& trace,
 
 }  // namespace
 
-std::optional<Retold> story_of(const std::string& trace_file, const std::string& called_as) {
-  return story_of(traces::read_trace_file(trace_file, read_scenario), trace_file, called_as);
-}
-
-std::optional<Retold> story_of(const traces::Trace& trace, const std::string& trace_file,
-                               const std::string& called_as) {
+std::optional<commands::Retold> story_of(const traces::Trace& trace, const std::string& trace_file,
+                                         const std::string& called_as) {
   const RunOptions run = recipe_of(trace, trace_file, called_as);
   std::optional<witness::Collector> collector;
   const properties::Report report =
@@ -50,23 +43,13 @@ std::optional<Retold> story_of(const traces::Trace& trace, const std::string& tr
   }
   const traces::Comparison compared = traces::compare(
       trace, {verdict_of(report), checkpoints_of(report), report.end, report.whole});
-  Retold retold{collector->finish(report, told(run, trace, report)), report.waits, {}};
+  commands::Retold retold{collector->finish(report, told(run, trace, report)),
+                          compared.same ? "" : compared.text,
+                          std::bind_front(waits_text, report.waits)};
   Curves curves = curves_of(report);
   retold.story.curves = std::move(curves.curves);
   retold.story.slice_s = curves.slice_s;
-  retold.warning = compared.same ? std::string() : compared.text;
   return retold;
-}
-
-int deliver(const Retold& retold, const std::string& text, const std::string& path, bool replace) {
-  traces::save_text(text, path, replace, "--output");
-  if (!retold.warning.empty()) {
-    traces::say(stderr, "drawproof: this is not the run of the trace: {}\n", retold.warning);
-  }
-  traces::say("{}: {} events, {} messages, {} violations, {} bytes\n", path,
-              retold.story.events.size(), retold.story.messages.size(),
-              retold.story.violations.size(), text.size());
-  return kHolds;
 }
 
 }  // namespace cli

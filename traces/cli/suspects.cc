@@ -5,7 +5,6 @@
 #include <string>
 #include <utility>
 
-#include "traces/cli/run_apart.h"
 #include "traces/cli/story_of.h"
 #include "traces/story/json.h"
 
@@ -53,7 +52,7 @@ std::vector<Json> guesses_of(const traces::Trace& trace, const Json& recipe) {
   const std::optional<std::string> told =
       traces::Apart(
           [&] {
-            const std::optional<Retold> retold = story_of(trace, "trace", "drawproof");
+            const auto retold = story_of(trace, "trace", "drawproof");
             return retold ? suspects_in(retold->story, trace.verdict.property) : "null";
           },
           kLimit_s)

@@ -11,7 +11,6 @@
 namespace cli {
 
 // Smaller recipes to try, the smallest first. `recipe`: the JSON of the trace, with its workload.
-// REQUIRES: this process has never made a universe.
 std::vector<faults::Json> guesses_of(const traces::Trace& trace, const faults::Json& recipe);
 
 }  // namespace cli

@@ -9,13 +9,14 @@
 
 #include "faults/input.h"
 #include "system/rpc/codec.h"
-#include "traces/cli/findings.h"
+#include "traces/cli/command.h"
 #include "traces/cli/probe_report.h"
 #include "traces/cli/run_tally.h"
 #include "traces/cli/sweep_summary.h"
 #include "traces/cli/trace_of.h"
 #include "traces/cli/universe_subject.h"
 #include "traces/cli/version.h"
+#include "traces/commands/explain.h"
 #include "traces/fuzz/duration.h"
 #include "traces/fuzz/runs.h"
 #include "traces/terminal/interrupt.h"
@@ -202,13 +203,9 @@ class Sweep {
 };
 
 void explain_failures(const RunOptions& options, const Sweep& sweep) {
-  std::fflush(stdout);
   for (const auto& [kind, text] : sweep.to_explain()) {
-    const traces::Trace trace =
-        traces::trace_from_json(faults::parse_json(text, "trace"), "trace", read_scenario);
-    const ExplainRequest request{options.program, "", options.explain};
-    traces::say("\n{}", keep_and_explain(trace, options.findings, request));
-    std::fflush(stdout);
+    traces::say("\n{}", keep_and_explain(*lottery_system(options.program), {text}, options.findings,
+                                         {commands::budget_s(options.explain, "--explain")}));
   }
 }
 

@@ -6,6 +6,7 @@
 
 #include "faults/input.h"
 #include "traces/commands/campaign_report.h"
+#include "traces/commands/explain.h"
 #include "traces/commands/words.h"
 #include "traces/fuzz/campaign_file.h"
 #include "traces/terminal/progress.h"
@@ -76,7 +77,7 @@ std::string article_of(const System& system, const FindingView& finding) {
     trace = small_file(trace);
   }
   const bool kept = !trace.empty() && std::filesystem::exists(trace);
-  const Json told = kept ? Json::parse(system.explain(trace, true), nullptr, false) : Json();
+  const Json told = kept ? Json::parse(explained(system, trace, true), nullptr, false) : Json();
   const bool holds = told.is_object() && told.value("holds", false);
   const bool fails = told.is_object() && !holds;
   std::string text = element("h3", html_text(fails ? told.at("headline").get<std::string>()

@@ -3,6 +3,7 @@
 
 #include "faults/nearest.h"
 #include "traces/commands/system.h"
+#include "traces/terminal/interrupt.h"
 #include "traces/terminal/printed.h"
 #include "traces/text.h"
 
@@ -48,6 +49,23 @@ std::string mistyped(const CLI::App& program, int argc, char** argv) {
 }
 
 }  // namespace
+
+void when_chosen(CLI::App& command, Action& action, Action work) {
+  command.callback([&action, work = std::move(work)] {
+    action = [&work] {
+      terminal::catch_interrupts();
+      return work();
+    };
+  });
+}
+
+int not_retold(const System& system, const std::string& file) {
+  if (terminal::interrupted()) {
+    return kInterrupted;
+  }
+  traces::say(stderr, "{}: {}: the run died\n", system.name, file);
+  return kAborted;
+}
 
 int run_chosen(CLI::App& program, const System& system, const Action& action, int argc,
                char** argv) {

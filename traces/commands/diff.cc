@@ -1,6 +1,5 @@
 // `diff` compares two traces and finds the first event at which their runs differ.
 #include "traces/commands/system.h"
-#include "traces/terminal/interrupt.h"
 #include "traces/text.h"
 
 namespace commands {
@@ -13,9 +12,8 @@ struct DiffOptions {
 };
 
 int run_diff(const System& system, const DiffOptions& options) {
-  terminal::catch_interrupts();
-  const traces::Trace a = traces::read_trace_file(options.first, system.reader);
-  const traces::Trace b = traces::read_trace_file(options.second, system.reader);
+  const traces::Trace a = system.read(options.first);
+  const traces::Trace b = system.read(options.second);
   const terminal::Difference found = terminal::difference({options.first, a}, {options.second, b});
   traces::say("{}", found.text);
   if (!options.no_run) {
@@ -41,7 +39,7 @@ void add_diff(CLI::App& program, const System& system, Action& action) {
   diff->add_option("A", options->first, "A trace that this program has written")->required();
   diff->add_option("B", options->second, "The other trace")->required();
   diff->add_flag("--no-run", options->no_run, "Compare only the files; do not run the traces");
-  diff->callback([&, options] { action = [&, options] { return run_diff(system, *options); }; });
+  when_chosen(*diff, action, [&system, options] { return run_diff(system, *options); });
 }
 
 }  // namespace commands

@@ -6,6 +6,7 @@
 #include <memory>
 
 #include "traces/commands/campaign_report.h"
+#include "traces/commands/explain.h"
 #include "traces/commands/fuzz_options.h"
 #include "traces/commands/known_findings.h"
 #include "traces/commands/words.h"
@@ -163,7 +164,10 @@ void shrink_findings(const FuzzOptions& options, const fuzz::Overview& overview)
     std::FILE* const out = options.json ? stderr : stdout;
     traces::say(out, "\nShrinking      {}\n", finding.trace);
     try {
-      options.system.shrink(finding.trace, options.shrink, options.fuzzer.pool.jobs, out);
+      const Search search{budget_s(options.shrink, "--shrink"), options.fuzzer.pool.jobs};
+      const auto small =
+          shrink_file(options.system, finding.trace, small_file(finding.trace), false, search);
+      traces::say(out, "{}", small ? small->report : "");
     } catch (const std::exception& error) {
       traces::say(stderr, "{}: {}: {}\n", options.system.name, finding.trace, error.what());
     }
@@ -178,7 +182,7 @@ void explain_findings(const FuzzOptions& options, fuzz::Overview& overview) {
     }
     const std::string small = small_file(finding.trace);
     finding.explanation =
-        options.system.explain(std::filesystem::exists(small) ? small : finding.trace, false);
+        explained(options.system, std::filesystem::exists(small) ? small : finding.trace);
     traces::say(options.json ? stderr : stdout, "{}{}", finding.explanation.empty() ? "" : "\n",
                 finding.explanation);
   }

@@ -34,9 +34,7 @@ void FuzzOptions::check() {
   if (runs.empty() || !time.empty()) {
     fuzzer.time_us = fuzz::parse_duration(time.empty() ? kTimeDefault : time, "--time");
   }
-  if (shrink != "0") {
-    fuzz::parse_duration(shrink, "--shrink");
-  }
+  budget_s(shrink, "--shrink");
   fuzzer.pool.hang_after_us = fuzz::parse_duration(hang_after, "--hang-after");
   fuzzer.pool.processor_us = terminal::processor_us;
   fuzzer.pool.jobs = jobs.empty() ? terminal::processors() : natural(jobs, "--jobs", 1, 1024);

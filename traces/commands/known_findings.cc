@@ -103,7 +103,7 @@ KnownFindings try_known_findings(const System& system, const std::string& folder
       if (running.size() >= jobs) {
         finish_one();
       }
-      auto run = std::make_unique<traces::Apart>(system.run_of(trace), kOneTrace_s);
+      auto run = std::make_unique<traces::Apart>(system.run_of(trace, {}), kOneTrace_s);
       running.push_back({file, std::move(trace), std::move(run)});
     } catch (const faults::InputError&) {
       // Another JSON file, or a trace of an older format.

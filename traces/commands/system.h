@@ -6,18 +6,30 @@
 #include <cstdio>
 #include <functional>
 #include <optional>
+#include <set>
 #include <string>
 #include <vector>
 
 #include "traces/fuzz/reports.h"
 #include "traces/fuzz/worker.h"
 #include "traces/reader.h"
+#include "traces/shrinking.h"
+#include "traces/story/story.h"
 #include "traces/terminal/difference.h"
 #include "traces/terminal/exit_code.h"
 
 namespace commands {
 
 using enum terminal::ExitCode;
+
+// What happened when a trace was run again.
+struct Retold {
+  story::Story story;
+  std::string warning;  // how the run differs from the trace; empty: it does not
+  // What these hosts waited for at the violation, in at most so many lines. May be empty.
+  std::function<std::string(const std::set<std::string>& hosts, std::size_t most)> waits = {};
+};
+using Retelling = std::function<std::string(Retold&)>;
 
 struct System {
   virtual ~System() = default;
@@ -28,6 +40,18 @@ struct System {
   std::string commit;
   std::vector<std::string> scenarios;  // that a campaign runs unless it is told others
   traces::ScenarioReader reader;
+  std::string shrink_budget = "60s";
+  // As the programs of trials were released: a file is replaced without --force and only its name
+  // is printed, and an explanation begins with sizes().
+  bool writes_plainly = false;
+
+  // `text`: what run_of() has made.
+  traces::Trace parse(const std::string& text) const {
+    return traces::trace_from_json(faults::parse_json(text, "trace"), "trace", reader);
+  }
+  virtual traces::Trace read(const std::string& file) const {
+    return traces::read_trace_file(file, reader);
+  }
 
   // Name, version and commit, for people.
   std::string title() const {
@@ -40,7 +64,14 @@ struct System {
   virtual fuzz::Subject subject(const std::vector<std::string>& chosen) const = 0;
   // The work of running a trace again (apart.h). It returns the new trace as text, or nothing if
   // the trace does not fit this program.
-  virtual std::function<std::string()> run_of(const traces::Trace& trace) const = 0;
+  virtual std::function<std::string()> run_of(const traces::Trace& trace,
+                                              const traces::RunHow& how) const = 0;
+  // Runs the trace again, and returns what `write` makes of that, perhaps in another process. Null:
+  // the run died or was interrupted.
+  virtual std::optional<std::string> retold(const traces::Trace& trace, const std::string& file,
+                                            const Retelling& write) const = 0;
+  // Who made the trace, as a clause that begins with "; ". Empty: this very program.
+  virtual std::string origin_of(const traces::Trace& /*trace*/) const { return {}; }
   // The trace of a run whose process died; empty: there can be none.
   virtual std::string trace_of_dead(const std::string& scenario, std::uint64_t seed,
                                     const std::string& message) const = 0;
@@ -52,11 +83,11 @@ struct System {
   virtual fuzz::ReportContext context(const fuzz::Overview& overview) const = 0;
   // Prints which rare situations were reached.
   virtual void print_probes(const fuzz::Counts& /*reached*/) const {}
-  // Writes small_file(file), and reports on `out`.
-  virtual void shrink(const std::string& file, const std::string& budget, std::size_t jobs,
-                      std::FILE* out) const = 0;
-  // Why the trace fails as it is, for people or as JSON of `drawproof explain`. May be empty.
-  virtual std::string explain(const std::string& file, bool json) const = 0;
+  // Gives the trace a workload, and the search what the system knows about its failures.
+  virtual void prepare_shrinking(traces::Trace& trace, traces::ShrinkingOptions& options) const = 0;
+  // Lines about what is left of a recipe. `whole`: nothing more could be left out.
+  virtual std::string sizes(const traces::RecipeSize& before, const traces::RecipeSize& after,
+                            bool whole) const = 0;
   // Runs both, and says where they part; empty: nowhere. Null: the user has interrupted it.
   virtual std::optional<std::string> parting(const terminal::TraceFile& a,
                                              const terminal::TraceFile& b) const = 0;
@@ -70,6 +101,15 @@ void add_fuzz(CLI::App& program, const System& system, Action& action);
 void add_report(CLI::App& program, const System& system, Action& action);
 void add_campaign(CLI::App& program, const System& system, Action& action);
 void add_diff(CLI::App& program, const System& system, Action& action);
+void add_shrink(CLI::App& program, const System& system, Action& action);
+void add_explain(CLI::App& program, System& system, Action& action);
+void add_view(CLI::App& program, const System& system, Action& action);
+void add_export(CLI::App& program, const System& system, Action& action);
+// For them: when `command` is chosen, `action` catches Ctrl-C and does the work.
+void when_chosen(CLI::App& command, Action& action, Action work);
+
+// The exit code when System::retold() has returned null. Says why.
+int not_retold(const System& system, const std::string& file);
 
 // Parses the command line, carries out `action`, and prints errors. Returns the exit code.
 int run_chosen(CLI::App& program, const System& system, const Action& action, int argc,

@@ -4,6 +4,7 @@
 #include <filesystem>
 
 #include "faults/input.h"
+#include "traces/fuzz/duration.h"
 #include "traces/text.h"
 
 namespace commands {
@@ -14,7 +15,34 @@ bool parse_number(std::string_view text, std::uint64_t& value) {
   return error == std::errc() && end == text.data() + text.size();
 }
 
+simnet::Time virtual_time(const std::string& text, const std::string& option) {
+  constexpr double kMost_s = 1e6;
+  double seconds = -1;
+  const auto [end, error] =
+      std::from_chars(text.data(), text.data() + text.size(), seconds, std::chars_format::fixed);
+  if (error != std::errc() || end != text.data() + text.size() || !(seconds >= 0) ||
+      seconds > kMost_s) {
+    throw faults::InputError(option + ": expected virtual seconds from 0 to 1000000, got \"" +
+                             text + "\"");
+  }
+  return simnet::Time(
+      std::chrono::duration_cast<simnet::Duration>(std::chrono::duration<double>(seconds)));
+}
+
 }  // namespace
+
+double budget_s(const std::string& text, const std::string& option) {
+  return text == "0" ? 0 : static_cast<double>(fuzz::parse_duration(text, option)) / 1e6;
+}
+
+Period::Period(const std::string& from_text, const std::string& until_text)
+    : from(from_text.empty() ? simnet::Time() : virtual_time(from_text, "--from")),
+      until(until_text.empty() ? simnet::Time::max() : virtual_time(until_text, "--until")) {
+  if (until < from) {
+    throw faults::InputError(fmt::format("--until: expected no less than --from ({}), got \"{}\"",
+                                         from_text, until_text));
+  }
+}
 
 std::uint64_t natural(const std::string& text, const std::string& option, std::uint64_t low,
                       std::uint64_t high) {

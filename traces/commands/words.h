@@ -4,6 +4,8 @@
 #include <cstdint>
 #include <string>
 
+#include "simnet/time.h"
+
 namespace commands {
 
 struct SeedRange {
@@ -29,6 +31,19 @@ SeedRange parse_range(const std::string& text, const std::string& option);
 // CLI11 would wrap negative numbers and clamp large ones. Errors: faults::InputError.
 std::uint64_t natural(const std::string& text, const std::string& option, std::uint64_t low = 0,
                       std::uint64_t high = UINT64_MAX);
+
+// Seconds for a text such as "90s" or "5m"; "0" is none. Errors: faults::InputError naming
+// `option`.
+double budget_s(const std::string& text, const std::string& option);
+
+// The virtual time between --from and --until.
+struct Period {
+  // An empty text is the start, or the end. Errors: faults::InputError.
+  Period(const std::string& from_text, const std::string& until_text);
+
+  simnet::Time from;
+  simnet::Time until;
+};
 
 // "DIR/NAME.small.json" for "DIR/NAME.json".
 std::string small_file(const std::string& file);

@@ -31,15 +31,9 @@ std::optional<Smaller> make_small(const Trial& trial, const traces::Trace& trace
 
 // What led to the failure, in a few lines for a terminal. Empty: the run died.
 std::string explain(const Trial& trial, const traces::Trace& trace, std::size_t width, bool colour);
-// The same with the members `holds headline what steps` of `drawproof explain --json`.
-std::string explain_as_json(const Trial& trial, const traces::Trace& trace);
 
-// What happened in the run, as `write` puts it. `reproduce`: the command line that runs the trace
+// The run as a page for a browser (traces/view). `reproduce`: the command line that runs the trace
 // again. Empty: the run died.
-std::string drawn(const Trial& trial, const traces::Trace& trace, const std::string& reproduce,
-                  const std::function<std::string(const story::Story&)>& write);
-
-// The run as a page for a browser (traces/view).
 std::string page(const Trial& trial, const traces::Trace& trace, const std::string& reproduce);
 
 }  // namespace trial

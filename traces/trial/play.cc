@@ -163,6 +163,9 @@ class Player {
   // False: somebody has ended the run.
   bool advance(simnet::Time until) {
     while (world_.now() < until) {
+      if (world_.now() >= simnet::Time(std::chrono::seconds(how_.turn_at_s))) {
+        world_.tape().turn(how_.future);
+      }
       world_.run_until(std::min(until, world_.now() + kSlice));
       if ((how_.interrupted && how_.interrupted()) ||
           (how_.stop_when_violated && !violations().empty())) {
@@ -213,8 +216,12 @@ class Player {
     trace_.made_by = {trial_.name, ""};
     trace_.verdict = verdict(whole);
     const simnet::Digest& digest = world_.digest();
-    trace_.checkpoints = traces::thinned(traces::with_end(
-        digest.checkpoints(), {digest.events(), world_.now(), digest.value()}, whole));
+    const std::vector<traces::Checkpoint> all = traces::with_end(
+        digest.checkpoints(), {digest.events(), world_.now(), digest.value()}, whole);
+    trace_.checkpoints = traces::thinned(all);
+    if (how_.recipe != nullptr) {
+      played.compared = traces::compare(*how_.recipe, {trace_.verdict, all, world_.now(), whole});
+    }
     nemesis_->release();
     played.trace = trace_;
     played.events = world_.digest().events();

@@ -5,6 +5,7 @@
 #include <optional>
 
 #include "simnet/journal.h"
+#include "traces/compare.h"
 #include "traces/story/story.h"
 #include "traces/trace.h"
 #include "traces/trial/trial.h"
@@ -19,6 +20,9 @@ struct Play {
   std::function<bool()> interrupted = {};  // true: end early
   bool tells = false;                      // make a story
   simnet::Journal* journal = nullptr;      // records every event
+  // From this virtual second on, the run makes other random choices (simnet::Tape::turn).
+  std::int64_t turn_at_s = 0;
+  std::uint64_t future = 0;  // 0: it does not
 };
 
 struct Played {
@@ -26,6 +30,7 @@ struct Played {
   std::uint64_t events = 0;
   std::map<faults::Kind, std::uint64_t> struck;
   std::optional<story::Story> story;  // if asked; its recipe has no command line
+  traces::Comparison compared = {};   // with the trace that was its recipe
 };
 
 // Runs in this process. A scene that keeps something in static variables needs a process for each

@@ -4,7 +4,9 @@
 
 #include <CLI/CLI.hpp>
 #include <algorithm>
+#include <filesystem>
 
+#include "traces/commands/explain.h"
 #include "traces/commands/words.h"
 #include "traces/story/in_order.h"
 #include "traces/story/words.h"
@@ -15,11 +17,10 @@
 #include "traces/terminal/progress.h"
 #include "traces/terminal/telling.h"
 #include "traces/text.h"
-#include "traces/trial/failures.h"
 #include "traces/trial/findings.h"
 #include "traces/trial/play.h"
 #include "traces/trial/sweep.h"
-#include "traces/trial/trace_commands.h"
+#include "traces/trial/trial_system.h"
 #include "traces/writer.h"
 
 namespace trial {
@@ -33,8 +34,10 @@ constexpr std::size_t kExplained = 3;  // findings; the others are only named
 struct Options {
   std::string seed;
   std::string seeds;
-  TraceOptions of;  // a trace; `shown` is also that of `run`
-  Keeping keeping;
+  std::string trace;
+  Shown shown;
+  std::string findings = "findings";  // the folder for traces
+  std::string budget = "10s";         // for making a failure smaller; "0": it stays as it is
   SweepOptions sweep;
 };
 
@@ -46,14 +49,25 @@ int worst(const std::vector<Finding>& findings) {
   return code;
 }
 
-int sweep(const Trial& trial, const Options& options) {
+void check_findings(const std::string& folder) {
+  std::filesystem::path place = std::filesystem::absolute(folder);
+  while (!std::filesystem::exists(place)) {
+    place = place.parent_path();
+  }
+  if (!std::filesystem::is_directory(place) || ::access(place.c_str(), W_OK) != 0) {
+    throw faults::InputError("--findings: expected a folder that can be written, got " + folder);
+  }
+}
+
+int sweep(const Trial& trial, const commands::System& system, const Options& options) {
   const commands::SeedRange seeds = commands::parse_range(options.seeds, "--seeds");
-  check(options.keeping);
+  const commands::Search search{commands::budget_s(options.budget, "--explain"),
+                                options.sweep.jobs};
+  check_findings(options.findings);
   terminal::ProgressLine line(false);
   SweepOptions how = options.sweep;
   how.first = seeds.first;
   how.last = seeds.last;
-  how.jobs = options.keeping.jobs;
   how.interrupted = terminal::interrupted;
   how.progress = [&](std::uint64_t seeds) {
     line.show(seeds, how.last - how.first + 1, std::to_string(seeds) + " seeds");
@@ -68,7 +82,7 @@ int sweep(const Trial& trial, const Options& options) {
     traces::say("{} of {} seeds, the first is {}: {}{}\n\n", finding.seeds, swept.seeds,
                 finding.first, property, terminal::harmless(finding.message));
     if (i < kExplained) {
-      const std::string why = explained(trial, options.keeping, finding.traces);
+      const std::string why = keep_and_explain(system, finding.traces, options.findings, search);
       traces::say("{}{}", why, why.empty() ? "" : "\n");
     }
   }
@@ -84,31 +98,29 @@ int sweep(const Trial& trial, const Options& options) {
   return cut_short ? static_cast<int>(kInterrupted) : worst(swept.findings);
 }
 
-int run(const Trial& trial, const Options& options) {
+int run(const Trial& trial, const commands::System& system, const Options& options) {
   if (options.seeds.empty() == options.seed.empty()) {
     throw faults::InputError("run: expected either --seed or --seeds");
   }
   return options.seeds.empty()
-             ? show(trial, {.seed = commands::natural(options.seed, "--seed")}, options.of.shown)
-             : sweep(trial, options);
+             ? show(trial, {.seed = commands::natural(options.seed, "--seed")}, options.shown)
+             : sweep(trial, system, options);
+}
+
+int replay(const Trial& trial, const commands::System& system, const Options& options) {
+  const traces::Trace trace = system.read(options.trace);
+  try {
+    return show(trial, {.recipe = &trace}, options.shown);
+  } catch (const faults::InputError& error) {
+    throw faults::InputError(options.trace + ": " + error.what());
+  }
 }
 
 }  // namespace
 
-bool Shown::has(const story::Line& line) const {
-  const double at_s = static_cast<double>(line.at_us) / 1e6;
-  return at_s >= from_s && at_s <= until_s &&
-         (follow.empty() || (line.who + " " + line.what).find(follow) != std::string::npos);
-}
-
-void check(const Shown& shown) {
-  if (!(shown.from_s <= shown.until_s)) {
-    throw faults::InputError("--until: expected no less than --from");
-  }
-}
-
 int show(const Trial& trial, Play how, const Shown& shown) {
-  check(shown);
+  const commands::Period period(shown.from, shown.until);
+  terminal::Telling telling(terminal::paper_width(), terminal::wants_colour(shown.color));
   how.tells = true;
   how.interrupted = terminal::interrupted;
   const Played played = play(trial, how);
@@ -119,9 +131,10 @@ int show(const Trial& trial, Play how, const Shown& shown) {
     lines.push_back({violation.at_us, "VIOLATED", violation.property + ": " + violation.what, ""});
   }
   story::in_order(lines, &story::Line::at_us);
-  terminal::Telling telling(terminal::paper_width(), terminal::wants_colour("auto"));
   for (const story::Line& line : lines) {
-    if (shown.has(line)) {
+    const simnet::Time at{std::chrono::microseconds(line.at_us)};
+    if (!shown.quiet && at >= period.from && at <= period.until &&
+        (line.who + " " + line.what).find(shown.follow) != std::string::npos) {
       telling.step(line);
     }
   }
@@ -129,7 +142,12 @@ int show(const Trial& trial, Play how, const Shown& shown) {
   traces::say("{}\nDigest         {}\nVerdict        {}\n", telling.take(),
               traces::hex(verdict.digest),
               verdict.outcome == traces::Outcome::holds ? "HOLDS" : "DOES NOT HOLD");
-  return verdict.outcome == traces::Outcome::holds         ? kHolds
+  if (shown.verify || !played.compared.same) {
+    traces::say("{:14} {}\n", played.compared.same ? "Verify" : "Another run",
+                terminal::harmless(played.compared.text));
+  }
+  return shown.verify && !played.compared.same             ? kNonDeterminism
+         : verdict.outcome == traces::Outcome::holds       ? kHolds
          : verdict.outcome == traces::Outcome::interrupted ? kInterrupted
          : verdict.outcome == traces::Outcome::aborted     ? kAborted
                                                            : kSafetyViolated;
@@ -137,14 +155,13 @@ int show(const Trial& trial, Play how, const Shown& shown) {
 
 int run_program(int count, char** arguments, const Trial& trial) {
   Options options;
-  Keeping& keeping = options.keeping;
-  keeping.program = count > 0 ? arguments[0] : trial.name;
+  const auto system = system_of(trial, count > 0 ? arguments[0] : trial.name);
   CLI::App program(trial.about.empty() ? "Tries " + trial.name + " in the simulation"
                                        : trial.about);
   program.require_subcommand(1);
   std::function<int()> action;
   CLI::App* run_command = program.add_subcommand("run", "Try seeds. Each gives one universe");
-  run_command->callback([&] { action = [&] { return run(trial, options); }; });
+  commands::when_chosen(*run_command, action, [&] { return run(trial, *system, options); });
   run_command->add_option("--seeds", options.seeds, "Try all seeds from A to B, written A..B");
   run_command->add_option("--seed", options.seed,
                           "Show what happens with this one. It runs in this process, so that a\n"
@@ -159,66 +176,35 @@ int run_program(int count, char** arguments, const Trial& trial) {
                    "A run that takes longer fails; seconds of processor time")
       ->check(CLI::Range(1, 86'400))
       ->capture_default_str();
-  run_command->add_option("--findings", keeping.findings, "The folder for traces of failures")
+  run_command->add_option("--findings", options.findings, "The folder for traces of failures")
       ->capture_default_str();
-  const auto of_trace = [&](const char* name, const char* about,
-                            int (*carry_out)(const Trial&, const TraceOptions&, const Keeping&)) {
-    CLI::App* added = program.add_subcommand(name, about);
-    added->callback([&, carry_out] {
-      action = [&, carry_out] {
-        try {
-          return carry_out(trial, options.of, keeping);
-        } catch (const faults::InputError& error) {
-          const std::string what = error.what();
-          const bool named = what.find(options.of.trace) != what.npos;
-          throw faults::InputError(named ? what : options.of.trace + ": " + what);
-        }
-      };
-    });
-    added->add_option("TRACE", options.of.trace, "A trace that this program has written")
-        ->required();
-    return added;
-  };
-  CLI::App* replay_command = of_trace("replay", "Run a trace and show what happens", replay);
-  CLI::App* explain_command =
-      of_trace("explain", "Make a failure small, and say in a few lines why it happens", explain);
-  CLI::App* shrink_command = of_trace(
-      "shrink", "Remove the faults and steps from a trace that its failure does not need", shrink);
-  CLI::App* view_command =
-      of_trace("view", "Draw the run of a trace as a page for a browser", view);
-  CLI::App* export_command = of_trace(
-      "export", "Write what happens in the run of a trace in the format of another program",
-      export_run);
-  export_command
-      ->add_option("--format", options.of.format,
-                   "chrome (for ui.perfetto.dev), shiviz, or jsonl (JSON lines)")
+  run_command
+      ->add_option("--explain,--budget", options.budget, "How long to make a failure smaller")
+      ->capture_default_str();
+  run_command
+      ->add_option("--jobs", options.sweep.jobs,
+                   "How many runs to make at the same time; default: one per processor")
+      ->check(CLI::Range(1, 1024));
+  CLI::App* replay_command = program.add_subcommand("replay", "Run a trace and show what happens");
+  commands::when_chosen(*replay_command, action, [&] { return replay(trial, *system, options); });
+  replay_command->add_option("TRACE", options.trace, "A trace that this program has written")
       ->required();
-  for (CLI::App* each : {run_command, explain_command, shrink_command}) {
-    each->add_option("--explain,--budget", keeping.budget,
-                     "How long to make a failure smaller, for instance 60s")
-        ->capture_default_str();
-    each->add_option("--jobs", keeping.jobs,
-                     "How many runs to make at the same time; default: one per processor")
-        ->check(CLI::Range(1, 1024));
-  }
-  for (CLI::App* each : {run_command, replay_command, export_command}) {
-    each->add_option("--from", options.of.shown.from_s, "Show nothing before this virtual second");
-    each->add_option("--until", options.of.shown.until_s, "Show nothing after this virtual second");
-  }
+  replay_command->add_flag("--verify", options.shown.verify,
+                           "The exit code is 4 if the run differs from the trace");
   for (CLI::App* each : {run_command, replay_command}) {
-    each->add_option("--follow", options.of.shown.follow,
+    each->add_option("--from", options.shown.from, "Show nothing before this virtual second");
+    each->add_option("--until", options.shown.until, "Show nothing after this virtual second");
+    each->add_option("--follow", options.shown.follow,
                      "Show only lines with this text, such as the name of a machine");
+    each->add_option("--color", options.shown.color, "auto, always or never");
+    each->add_flag("--quiet", options.shown.quiet, "Show only the verdict");
   }
-  for (CLI::App* each : {shrink_command, view_command, export_command}) {
-    each->add_option("-o,--output", options.of.output,
-                     "The file to write; default: beside the trace");
-  }
-  const auto system = system_of(trial, keeping.program);
+  commands::add_explain(program, *system, action);
   for (const auto add :
-       {commands::add_diff, commands::add_fuzz, commands::add_report, commands::add_campaign}) {
+       {commands::add_shrink, commands::add_view, commands::add_export, commands::add_diff,
+        commands::add_fuzz, commands::add_report, commands::add_campaign}) {
     add(program, *system, action);
   }
-  terminal::catch_interrupts();
   return commands::run_chosen(program, *system, action, count, arguments);
 }
 

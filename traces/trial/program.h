@@ -5,10 +5,8 @@
 // README.md describes its commands.
 #pragma once
 
-#include <limits>
 #include <string>
 
-#include "traces/story/words.h"
 #include "traces/trial/play.h"
 #include "traces/trial/trial.h"
 
@@ -17,17 +15,15 @@ namespace trial {
 // Returns the exit code (traces/terminal/exit_code.h).
 int run_program(int count, char** arguments, const Trial& trial);
 
-// Which lines of a run to print.
+// What to print of a run.
 struct Shown {
-  double from_s = 0;  // virtual seconds
-  double until_s = std::numeric_limits<double>::max();
-  std::string follow;  // only lines with this text; empty: all
-
-  bool has(const story::Line& line) const;
+  std::string from = {};  // virtual seconds; empty: no limit
+  std::string until = {};
+  std::string follow = {};  // only lines with this text; empty: all
+  std::string color = "auto";
+  bool quiet = false;   // no lines at all
+  bool verify = false;  // a run that differs from its trace has the exit code 4
 };
-
-// Errors: InputError if that can be no line.
-void check(const Shown& shown);
 
 // Makes one run in this process, and prints what happens and whether it holds. Returns the exit
 // code.

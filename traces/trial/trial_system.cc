@@ -1,15 +1,13 @@
-// A trial, for the commands that every program has.
+#include "traces/trial/trial_system.h"
+
 #include "traces/commands/words.h"
-#include "traces/fuzz/duration.h"
 #include "traces/terminal/interrupt.h"
 #include "traces/terminal/this_program.h"
 #include "traces/text.h"
-#include "traces/trial/findings.h"
 #include "traces/trial/parting.h"
 #include "traces/trial/play.h"
 #include "traces/trial/recipe.h"
 #include "traces/trial/sweep.h"
-#include "traces/trial/trace_commands.h"
 #include "traces/writer.h"
 
 namespace trial {
@@ -30,15 +28,38 @@ struct TrialSystem final : commands::System {
   fuzz::Subject subject(const std::vector<std::string>&) const override {
     return subject_of(trial);
   }
-  std::function<std::string()> run_of(const traces::Trace& trace) const override {
-    return [this, trace] {
+  std::function<std::string()> run_of(const traces::Trace& trace,
+                                      const traces::RunHow& how) const override {
+    return [this, trace, how] {
       try {
-        return traces::to_text(
-            play(trial, {.recipe = &trace, .interrupted = terminal::interrupted}).trace);
+        const Play again{.recipe = &trace,
+                         .stop_when_violated = how.stop_when_unsafe,
+                         .interrupted = how.heeds_interrupts ? terminal::interrupted : nullptr,
+                         .turn_at_s = how.turn_at_s,
+                         .future = how.future};
+        return traces::to_text(play(trial, again).trace);
       } catch (const faults::InputError&) {  // it is a trace of other machines
         return std::string();
       }
     };
+  }
+  traces::Trace read(const std::string& file) const override {
+    traces::Trace trace = System::read(file);
+    if (trace.workload.is_null()) {
+      throw faults::InputError(file + ": workload: expected an object with the steps");
+    }
+    return trace;
+  }
+  std::optional<std::string> retold(const traces::Trace& trace, const std::string& file,
+                                    const commands::Retelling& write) const override {
+    const auto tell = [&] {
+      Played played = play(trial, {.recipe = &trace, .tells = true});
+      commands::Retold run{std::move(*played.story),
+                           played.compared.same ? "" : played.compared.text};
+      run.story.recipe.reproduce = commands::quoted(program) + " replay " + commands::quoted(file);
+      return write(run);
+    };
+    return traces::Apart(tell).wait();
   }
   // Only a run tells which machines there are.
   std::string trace_of_dead(const std::string&, std::uint64_t, const std::string&) const override {
@@ -61,28 +82,22 @@ struct TrialSystem final : commands::System {
     }
     return context;
   }
-  void shrink(const std::string& file, const std::string& budget, std::size_t jobs,
-              std::FILE* out) const override {
-    const double budget_s = static_cast<double>(fuzz::parse_duration(budget, "--shrink")) / 1e6;
-    const traces::Trace trace = read_trace(trial, file);
-    if (const auto small = make_small(trial, trace, budget_s, jobs, terminal::interrupted)) {
-      traces::save(small->trace, commands::small_file(file), true, "--findings");
-      traces::say(out, "{} {}\n", size_text(small->trace, small->whole),
-                  commands::small_file(file));
-    }
+  void prepare_shrinking(traces::Trace& trace, traces::ShrinkingOptions& options) const override {
+    const auto end = lasts(trace.scenario) + calm(trace.scenario);
+    options.grace_may_go = std::chrono::microseconds(trace.verdict.at_us) < end;
   }
-  std::string explain(const std::string& file, bool json) const override {
-    try {
-      const traces::Trace trace = read_trace(trial, file);
-      return json ? explain_as_json(trial, trace) : explained_file(trial, trace, program, file);
-    } catch (const faults::InputError& error) {
-      return std::string("Not explained  ") + error.what() + "\n";
-    }
+  std::string sizes(const traces::RecipeSize&, const traces::RecipeSize& after,
+                    bool whole) const override {
+    return fmt::format("{} fault{} and {} step{} are {}:\n", after.faults,
+                       after.faults == 1 ? "" : "s", after.intents, after.intents == 1 ? "" : "s",
+                       whole ? "enough"
+                       : terminal::interrupted()
+                           ? "left; it was interrupted before all could be tried"
+                           : "left; the time was over before all could be tried (--explain)");
   }
   std::optional<std::string> parting(const terminal::TraceFile& a,
                                      const terminal::TraceFile& b) const override {
-    const std::string where =
-        trial::parting(trial, read_trace(trial, a.name), read_trace(trial, b.name));
+    const std::string where = trial::parting(trial, a.trace, b.trace);
     return where.empty() ? "" : "the runs part here: " + where;
   }
 
@@ -97,6 +112,8 @@ std::unique_ptr<commands::System> system_of(const Trial& trial, const std::strin
   system->program = called_as;
   system->scenarios = {trial.name};
   system->reader = scenario_reader(trial);
+  system->shrink_budget = "10s";
+  system->writes_plainly = true;
   return system;
 }
 

@@ -8,11 +8,11 @@
 #include <vector>
 
 #include "faults/input.h"
-#include "traces/cli/futures.h"
+#include "traces/commands/futures.h"
 #include "traces/story/story.h"
 #include "traces/story/words.h"
 
-namespace cli {
+namespace commands {
 
 struct ExplainedStep {
   story::Line line;
@@ -33,6 +33,9 @@ struct Explanation {
   std::string waits;                 // what they waited for then, as lines; empty: not asked
 };
 
+// All events and faults, in the order of time.
+std::vector<story::Step> all_steps(const story::Story& story);
+
 // Explains the first violation of `property`, in at most `most` steps. REQUIRES: the story has one.
 Explanation explanation_of(const story::Story& story, const std::string& property,
                            std::size_t most);
@@ -41,4 +44,4 @@ Explanation explanation_of(const story::Story& story, const std::string& propert
 std::string to_text(const Explanation& explanation, std::size_t width, bool colour);
 faults::Json to_json(const Explanation& explanation);
 
-}  // namespace cli
+}  // namespace commands

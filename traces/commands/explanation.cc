@@ -1,4 +1,4 @@
-#include "traces/cli/explanation.h"
+#include "traces/commands/explanation.h"
 
 #include <algorithm>
 
@@ -7,7 +7,7 @@
 #include "traces/terminal/telling.h"
 #include "traces/text.h"
 
-namespace cli {
+namespace commands {
 namespace {
 
 std::string event_of(const story::Story& story, const story::Step& step) {
@@ -27,6 +27,12 @@ std::vector<std::string> hosts_of(const story::Story& story, const story::Step& 
     return {story.hosts[message.from].name, story.hosts[message.to].name};
   }
   return {};
+}
+
+// Of an event or a fault.
+story::Time_us start_of(const story::Story& story, const story::Step& step) {
+  return step.of == story::Step::Of::event ? story.events[step.index].at_us
+                                           : story.spans[step.index].from_us;
 }
 
 bool decides(const story::Line& line, const std::optional<Turn>& turn) {
@@ -65,7 +71,34 @@ const story::Violation& most_telling(const story::Story& story, const std::strin
                                            : story.violations.front();
 }
 
+// A run with few events and faults is told as a whole.
+std::vector<story::Step> steps_to(const story::Violation& violation, const story::Story& story,
+                                  std::size_t most) {
+  constexpr std::size_t kFew = 40;
+  if (story.events.size() + story.spans.size() > kFew) {
+    return gist_of(story, violation, most);
+  }
+  std::vector<story::Step> steps = all_steps(story);
+  std::erase_if(steps,
+                [&](const story::Step& step) { return start_of(story, step) > violation.at_us; });
+  return steps;
+}
+
 }  // namespace
+
+std::vector<story::Step> all_steps(const story::Story& story) {
+  std::vector<story::Step> steps;
+  for (std::size_t i = 0; i < story.events.size(); ++i) {
+    steps.push_back({story::Step::Of::event, i});
+  }
+  for (std::size_t i = 0; i < story.spans.size(); ++i) {
+    steps.push_back({story::Step::Of::span, i});
+  }
+  std::ranges::sort(steps, {}, [&](const story::Step& step) {
+    return std::tuple(start_of(story, step), step.of != story::Step::Of::event, step.index);
+  });
+  return steps;
+}
 
 Explanation explanation_of(const story::Story& story, const std::string& property,
                            std::size_t most) {
@@ -79,7 +112,7 @@ Explanation explanation_of(const story::Story& story, const std::string& propert
   explanation.seed = story.recipe.seed;
   explanation.faults = story.recipe.faults;
   explanation.at_us = violation.at_us;
-  for (const story::Step& step : gist_of(story, violation, most)) {
+  for (const story::Step& step : steps_to(violation, story, most)) {
     explanation.steps.push_back({words.line(step), event_of(story, step)});
     for (std::string& host : hosts_of(story, step)) {
       explanation.hosts.insert(std::move(host));
@@ -91,9 +124,10 @@ Explanation explanation_of(const story::Story& story, const std::string& propert
 std::string to_text(const Explanation& explanation, std::size_t width, bool colour) {
   const std::optional<Turn> turn = turn_of(explanation.moments);
   terminal::Telling telling(width, colour);
+  const bool named = explanation.headline.ends_with(explanation.property);
   telling.head(explanation.headline,
-               explanation.property + " in " + explanation.scenario + ", seed " +
-                   std::to_string(explanation.seed),
+               fmt::format("{}{}, seed {}", named ? "" : explanation.property + " in ",
+                           explanation.scenario, explanation.seed),
                explanation.what);
   for (const ExplainedStep& step : explanation.steps) {
     telling.step(step.line, decides(step.line, turn));
@@ -123,4 +157,4 @@ faults::Json to_json(const Explanation& explanation) {
           {"futures", std::move(moments)},    {"waits", explanation.waits}};
 }
 
-}  // namespace cli
+}  // namespace commands

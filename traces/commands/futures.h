@@ -4,14 +4,13 @@
 
 #include <cstddef>
 #include <cstdint>
-#include <functional>
 #include <optional>
 #include <string>
 #include <vector>
 
-#include "traces/trace.h"
+#include "traces/commands/system.h"
 
-namespace cli {
+namespace commands {
 
 struct Moment {
   std::int64_t at_s = 0;  // virtual seconds
@@ -19,18 +18,10 @@ struct Moment {
   unsigned tried = 0;
 };
 
-struct FuturesOptions {
-  std::int64_t from_s = 0;  // the first and the last moment
-  std::int64_t until_s = 0;
-  std::size_t moments = 12;
-  unsigned each = 8;  // futures of one moment
-  std::size_t jobs = 1;
-  std::function<bool()> stop;  // called before each run
-};
-
-// REQUIRES: the trace has a failure, and this process has never made a universe. Moments from
-// which no future was tried before the stop are left out.
-std::vector<Moment> futures_of(const traces::Trace& trace, const FuturesOptions& options);
+// Tries futures from at most `count` moments up to the failure of the trace. Moments from which
+// none was tried within the budget are left out.
+std::vector<Moment> futures_of(const System& system, const traces::Trace& trace, std::int64_t count,
+                               double budget_s);
 
 // The moment before and the moment after the greatest rise; null: it nowhere rises by half or more.
 struct Turn {
@@ -42,4 +33,4 @@ std::optional<Turn> turn_of(const std::vector<Moment>& moments);
 // One block for each moment, the higher the more futures failed.
 std::string sparkline(const std::vector<Moment>& moments);
 
-}  // namespace cli
+}  // namespace commands

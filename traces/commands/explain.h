@@ -1,0 +1,18 @@
+// What commands do about a failure: they keep its trace, make it small, and say briefly why it
+// fails. Both functions return a text that ends with a line break, or the JSON of `explain`. It is
+// empty if there is nothing to explain.
+#pragma once
+
+#include "traces/commands/shrink.h"
+
+namespace commands {
+
+// Of the trace as it is.
+std::string explained(const System& system, const std::string& file, bool json = false);
+
+// Writes the traces of one failure to files such as FOLDER/quick/S3-seed-17.json, in place of older
+// ones. They share the budget, and the smallest result is explained.
+std::string keep_and_explain(const System& system, const std::vector<std::string>& texts,
+                             const std::string& folder, Search search, bool json = false);
+
+}  // namespace commands

@@ -1,0 +1,133 @@
+// `view` and `export` run a trace again, and write its story to a file.
+#include <filesystem>
+
+#include "traces/commands/futures.h"
+#include "traces/commands/words.h"
+#include "traces/exports/formats.h"
+#include "traces/exports/shiviz.h"
+#include "traces/story/window.h"
+#include "traces/text.h"
+#include "traces/view/page.h"
+#include "traces/writer.h"
+
+namespace commands {
+namespace {
+
+struct StoryOptions {
+  std::string file;
+  std::string output;
+  bool force = false;
+  std::string futures = "0";  // of `view`
+  std::string format;         // of `export`, like the following
+  std::string from;
+  std::string until;
+};
+
+void choose_output(const System& system, StoryOptions& options, const std::string& ending) {
+  options.force = options.force || options.output.empty() || system.writes_plainly;
+  if (options.output.empty()) {
+    options.output = std::filesystem::path(options.file).replace_extension(ending);
+  }
+  traces::check_can_save(options.output, options.force, "--output");
+  if (std::error_code error; std::filesystem::equivalent(options.output, options.file, error)) {
+    throw faults::InputError("--output: expected another file than the trace");
+  }
+}
+
+int deliver(const System& system, const StoryOptions& options, const traces::Trace& trace,
+            const std::function<std::string(story::Story&)>& write) {
+  const auto both = system.retold(trace, options.file, [&](Retold& retold) {
+    if (!retold.warning.empty()) {
+      traces::say(stderr, "{}: this is not the run of the trace: {}\n", system.name,
+                  retold.warning);
+    }
+    const std::string text = write(retold.story);
+    return fmt::format(": {} events, {} messages, {} violations, {} bytes\n{}",
+                       retold.story.events.size(), retold.story.messages.size(),
+                       retold.story.violations.size(), text.size(), text);
+  });
+  if (!both) {
+    return not_retold(system, options.file);
+  }
+  const std::size_t summary_end = both->find('\n');
+  traces::save_text(both->substr(summary_end + 1), options.output, options.force, "--output");
+  traces::say("{}{}\n", options.output, both->substr(0, system.writes_plainly ? 0 : summary_end));
+  return kHolds;
+}
+
+int run_view(const System& system, StoryOptions options) {
+  constexpr std::int64_t kPoints = 24;  // of the curve
+  choose_output(system, options, ".html");
+  const double budget = budget_s(options.futures, "--futures");
+  const traces::Trace trace = system.read(options.file);
+  if (budget > 0 && trace.verdict.outcome == traces::Outcome::holds) {
+    throw faults::InputError("--futures: expected the trace of a failure, and the run of " +
+                             options.file + " holds");
+  }
+  const std::vector<Moment> moments = futures_of(system, trace, kPoints, budget);
+  return deliver(system, options, trace, [&](story::Story& story) {
+    for (const Moment& moment : moments) {
+      story.futures.push_back({moment.at_s * 1'000'000, moment.failed, moment.tried});
+    }
+    return view::page(story);
+  });
+}
+
+int run_export(const System& system, StoryOptions options) {
+  const exports::Format& format = exports::format_named(options.format);
+  const Period period(options.from, options.until);
+  choose_output(system, options, "." + options.format);
+  return deliver(system, options, system.read(options.file), [&](story::Story& story) {
+    story = story::within(std::move(story), traces::microseconds(period.from),
+                          traces::microseconds(period.until));
+    return format.write(story);
+  });
+}
+
+CLI::App* add_story_command(CLI::App& program, const char* name, const std::string& about,
+                            StoryOptions& options) {
+  CLI::App* command = program.add_subcommand(
+      name, about + "The exit code is 0 if the file was written, whatever the verdict of the run");
+  command->add_option("TRACE", options.file, "A trace that this program has written")->required();
+  command->add_option("-o,--output", options.output,
+                      "The file to write; default: beside the trace, in place of an older one");
+  command->add_flag("--force", options.force, "Replace the file if it exists");
+  return command;
+}
+
+}  // namespace
+
+void add_view(CLI::App& program, const System& system, Action& action) {
+  auto options = std::make_shared<StoryOptions>();
+  CLI::App* view = add_story_command(
+      program, "view",
+      "Run a trace again and write what happened as one HTML page, which needs no network. It\n"
+      "shows the hosts, their messages, the faults, and what led to each violation.\n",
+      *options);
+  view->add_option(
+      "--futures", options->futures,
+      "How long to try other futures of a run that fails, for instance 20s. The page then\n"
+      "shows as a curve when the failure was decided (see explain)");
+  when_chosen(*view, action, [&system, options] { return run_view(system, *options); });
+}
+
+void add_export(CLI::App& program, const System& system, Action& action) {
+  auto options = std::make_shared<StoryOptions>();
+  const std::string about = fmt::format(
+      "Run a trace again and write what happened in the format of another program:\n"
+      "  chrome   Trace Event Format, for ui.perfetto.dev and chrome://tracing\n"
+      "  shiviz   a log with vector clocks, for ShiViz. Its first line is the expression with\n"
+      "           which ShiViz must parse it:\n"
+      "           {}\n"
+      "           ShiViz can show only some thousand lines, so use --from and --until\n"
+      "  jsonl    JSON lines, one per event, message, fault and change of the books\n",
+      exports::kShivizParser);
+  CLI::App* command = add_story_command(program, "export", about, *options);
+  command->add_option("--format", options->format, "chrome, shiviz or jsonl")->required();
+  command->add_option("--from", options->from, "Leave out what happens before this virtual second");
+  command->add_option("--until", options->until,
+                      "Leave out what happens after this virtual second");
+  when_chosen(*command, action, [&system, options] { return run_export(system, *options); });
+}
+
+}  // namespace commands
