@@ -296,6 +296,11 @@ bool may_be_in(Kind kind, const SwarmOptions& options) {
 Plan draw_plan(simnet::StreamKey randomness, const SwarmTargets& targets,
                const SwarmOptions& options) {
   Plan plan;
+  if (targets.servers.empty()) {  // then the clients are all that can be struck
+    SwarmTargets others = targets;
+    std::swap(others.servers, others.clients);
+    return others.servers.empty() ? plan : draw_plan(randomness, others, options);
+  }
   const Victims victims(targets, Random(randomness.child("minority")));
   const std::int64_t earliest = options.duration_ms / 20;
   for (const Kind kind : all_kinds()) {

@@ -84,7 +84,10 @@ DiskStatus DiskHandle::truncate(std::uint64_t size) {
   return DiskStatus::ok;
 }
 
-DiskStatus DiskHandle::sync() {
+DiskStatus DiskHandle::sync() { return write_back(true); }
+DiskStatus DiskHandle::sync_content() { return write_back(false); }
+
+DiskStatus DiskHandle::write_back(bool with_name) {
   DiskStatus status = begin_io();
   const bool faulty = status == DiskStatus::ok && disk_->faulty();
   if (faulty) {
@@ -102,7 +105,9 @@ DiskStatus DiskHandle::sync() {
                                faulty ? &disk_->faults_ : nullptr, disk_->stats_);
     }
     hash = file_->image.sync(static_cast<bool>(disk_->hooks_.on_sync));
-    disk_->sync_entry_of(*file_);
+    if (with_name) {
+      disk_->sync_entry_of(*file_);
+    }
   }
   if (disk_->hooks_.on_sync) {
     disk_->hooks_.on_sync(file_->name, hash);

@@ -17,6 +17,13 @@ namespace simnet {
 class Disk;
 class VfsShm;
 
+// What a simulated kernel notes about a file. It is as durable as the file's name.
+struct FileNotes {
+  std::uint64_t number = 0;
+  std::uint32_t mode = 0;
+  Duration changed{};  // since 1970
+};
+
 namespace detail {
 
 struct StoredFile {
@@ -26,6 +33,7 @@ struct StoredFile {
   FileImage image;
   DiskDamage damage;
   FileLock lock;
+  FileNotes notes;
   std::weak_ptr<VfsShm> shm;  // lives as long as a handle uses it
 };
 
@@ -47,6 +55,7 @@ class DiskHandle {
   DiskStatus write(std::uint64_t offset, std::span<const std::byte> from);
   DiskStatus truncate(std::uint64_t size);
   DiskStatus sync();
+  DiskStatus sync_content();  // the name of a new file may still be lost
   DiskStatus size(std::uint64_t& bytes);
   DiskStatus lock(LockLevel wanted);
   DiskStatus unlock(LockLevel wanted);
@@ -55,6 +64,9 @@ class DiskHandle {
 
   // REQUIRES: is_open().
   std::size_t sector_bytes() const { return file_->image.sector_bytes(); }
+  const FileImage& image() const { return file_->image; }
+  FileNotes& notes() const { return file_->notes; }
+  const std::string& name() const { return file_->name; }  // the latest that it had
   // The memory that handles of the same file share until a crash; null if this handle is stale.
   std::shared_ptr<VfsShm> shared_memory();
 
@@ -62,6 +74,7 @@ class DiskHandle {
   friend class Disk;
   DiskStatus begin() const;
   DiskStatus begin_io() const;  // for calls that an I/O error may strike
+  DiskStatus write_back(bool with_name);
   DiskStatus fail_sync();
 
   Disk* disk_ = nullptr;

@@ -98,6 +98,9 @@ void Host::stop(StopKind kind) {
   ++(power                    ? world_.statistics().power_losses
      : kind == StopKind::exit ? world_.statistics().exits
                               : world_.statistics().process_crashes);
+  if (const auto first = std::exchange(on_kill_, nullptr); first && !power) {
+    first();
+  }
   tcp_.reset(!power);
   udp_.reset();
   if (power) {

@@ -90,6 +90,9 @@ class Host {
   // once.
   void terminate(Time at);
   void on_terminate(std::function<void()> then) { on_terminate_ = std::move(then); }
+  // `first` is called when the process ends and the machine keeps its power, while its connections
+  // and files are still open.
+  void on_kill(std::function<void()> first) { on_kill_ = std::move(first); }
   // Ends the process when the current task returns, because it was asked to end.
   void exit();
   // A power loss after which the disk is empty. REQUIRES: not called from a task of this host.
@@ -184,6 +187,7 @@ class Host {
   Clock clock_;
   std::unique_ptr<Disk> disk_;
   Program program_;
+  std::function<void()> on_kill_;
   std::shared_ptr<void> root_;
   std::uint32_t incarnation_ = 0;
   Time down_until_{};

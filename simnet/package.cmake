@@ -13,12 +13,12 @@ include(CMakePackageConfigHelpers)
 set(drawproof_cmake_dir ${CMAKE_INSTALL_LIBDIR}/cmake/drawproof)
 
 # What `trial` needs, and with it every part that is of use by itself.
-set(drawproof_installed simnet guests input faults traces fuzz script story terminal view exports commands trial)
+set(drawproof_installed simnet guests probe input faults traces fuzz script story terminal view exports commands trial)
 
 # XXHASH_LIBRARY and DUKTAPE_LIBRARY are paths of the machine that builds. The installed package uses
 # targets from drawproofConfig.cmake instead.
 foreach(library ${drawproof_installed})
-  get_target_property(interface ${library} INTERFACE_LINK_LIBRARIES)
+  get_property(interface TARGET ${library} PROPERTY INTERFACE_LINK_LIBRARIES)
   foreach(name xxhash duktape)
     string(TOUPPER ${name}_LIBRARY path)
     list(TRANSFORM interface
@@ -44,9 +44,11 @@ install(DIRECTORY ${PROJECT_SOURCE_DIR}/simnet ${PROJECT_SOURCE_DIR}/faults ${PR
   DESTINATION ${CMAKE_INSTALL_INCLUDEDIR} COMPONENT simnet
   FILES_MATCHING PATTERN "*.h" PATTERN "simnet/env" EXCLUDE PATTERN "simnet/guests/examples" EXCLUDE
   PATTERN "traces/text.h" EXCLUDE PATTERN "traces/cli" EXCLUDE PATTERN "traces/witness" EXCLUDE
-  PATTERN "traces/corpus" EXCLUDE PATTERN "traces/cluster" EXCLUDE)
+  PATTERN "simnet/guests/kernel" EXCLUDE PATTERN "traces/corpus" EXCLUDE PATTERN "traces/cluster" EXCLUDE)
 install(FILES ${PROJECT_SOURCE_DIR}/system/input/input.h ${PROJECT_SOURCE_DIR}/system/input/nearest.h
   DESTINATION ${CMAKE_INSTALL_INCLUDEDIR}/system/input COMPONENT simnet)
+install(FILES ${PROJECT_SOURCE_DIR}/system/probe/probe.h
+  DESTINATION ${CMAKE_INSTALL_INCLUDEDIR}/system/probe COMPONENT simnet)
 install(FILES ${PROJECT_SOURCE_DIR}/system/script/script.h ${PROJECT_SOURCE_DIR}/system/script/values.h
   DESTINATION ${CMAKE_INSTALL_INCLUDEDIR}/system/script COMPONENT simnet)
 install(FILES ${PROJECT_SOURCE_DIR}/simnet/guests/guest.cmake

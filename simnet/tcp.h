@@ -61,6 +61,17 @@ struct WriteBytes {
 };
 inline constexpr std::size_t kWrite_bytes = 64 * 1024;
 
+// Hears of every change of a connection or a port, from inside the stack. For a simulated kernel,
+// which keeps no operation pending.
+class PortWatcher {
+ public:
+  // `only_room`: nothing but that more may be written.
+  virtual void port_changed(bool only_room) = 0;
+
+ protected:
+  ~PortWatcher() = default;
+};
+
 // One end of a connection, owned by the stack and by the program's socket.
 class TcpEnd {
  public:
@@ -96,6 +107,22 @@ class TcpEnd {
   void cancel(const IoTask* task);
   // Pending and later operations fail with `error`; the peer sees a reset.
   void abort(error_code error);
+
+  // For a simulated kernel. What it has closed outlives the process, as on Linux.
+  void watch(PortWatcher* watcher) {
+    watcher_ = watcher;
+    outlives_process_ = true;
+  }
+  void start_connect() { send(Packet::Type::syn); }
+  void set_user_timeout(Duration timeout) { user_timeout_ = timeout; }
+  std::size_t peek(asio::mutable_buffer into);
+  bool writable() const { return write_error() || (connected_ && window_left() > 0); }
+  bool has_untold_error() const { return error_ && !error_told_; }
+  error_code take_error() { return error_ ? tell_error({}) : error_code(); }
+  // Sends a segment without data, which a peer that has forgotten the connection answers with a
+  // reset.
+  void probe();
+  bool all_acknowledged() const { return unacknowledged_.empty(); }
 
   // Called by the stack.
   void accept_from_syn();
@@ -136,6 +163,11 @@ class TcpEnd {
 
   void send(Packet::Type type, PayloadPtr bytes = nullptr);
   void send_reset();
+  void tell_watcher(bool only_room) {
+    if (watcher_ != nullptr) {
+      watcher_->port_changed(only_room);
+    }
+  }
   void retransmit(std::uint64_t sequence);
   // Returns false if the segment was answered by a reset.
   bool take_in_order(const Packet& segment);
@@ -167,6 +199,9 @@ class TcpEnd {
   bool sent_fin_ = false;
   bool received_fin_ = false;
   bool no_receive_ = false;  // shut down by the program
+  bool outlives_process_ = false;
+  PortWatcher* watcher_ = nullptr;
+  Duration user_timeout_ = kUserTimeout;
 
   std::uint64_t next_send_ = 0;
   Fifo<Unacknowledged> unacknowledged_;
@@ -209,6 +244,8 @@ class TcpListener {
   // Call when the handler of a completed wait does not take its connection.
   void decline();
   bool ready() const { return !backlog_.empty(); }
+  // For a simulated kernel. While its backlog is full, callers get no answer, as on Linux.
+  void watch(PortWatcher* watcher) { watcher_ = watcher; }
 
  private:
   friend class TcpStack;
@@ -221,6 +258,7 @@ class TcpListener {
   Fifo<TcpEndPtr> backlog_;
   std::size_t promised_ = 0;  // connections in the backlog that completed waits may still take
   IoRing waits_;
+  PortWatcher* watcher_ = nullptr;
 };
 
 class TcpStack {
@@ -240,6 +278,14 @@ class TcpStack {
   bool port_taken(std::uint16_t port) const { return listeners_.contains(port); }
   // Null when the port is taken.
   std::shared_ptr<TcpListener> listen(asio::ip::tcp::endpoint local, std::size_t backlog);
+
+  // What a simulated kernel remembers of connections that it has closed first (TIME_WAIT), by port.
+  // A power loss empties it.
+  struct Lingering {
+    Time until;
+    Time exclusive_until;  // of those without SO_REUSEADDR
+  };
+  std::map<std::uint16_t, Lingering>& lingering() { return lingering_; }
 
   // Called by the network. Returns false if the segment was not received and must be sent again.
   bool receive(std::uint32_t from, const Packet& segment);
@@ -268,6 +314,7 @@ class TcpStack {
   std::uint16_t next_port_ = 0;
   std::map<EndId, TcpEndPtr> ends_;
   std::map<std::uint16_t, TcpListener*> listeners_;
+  std::map<std::uint16_t, Lingering> lingering_;
 };
 
 }  // namespace simnet

@@ -156,6 +156,21 @@ void TcpEnd::abort(error_code error) {
   drop(error);
 }
 
+std::size_t TcpEnd::peek(asio::mutable_buffer into) {
+  std::size_t done = 0;
+  std::size_t skipped = consumed_;
+  for (const PayloadPtr& part : received_) {
+    done += asio::buffer_copy(into + done, asio::buffer(part->view()) + std::exchange(skipped, 0));
+  }
+  return done;
+}
+
+void TcpEnd::probe() {
+  if (stack_ != nullptr && connected_) {
+    send(Packet::Type::data, Payload::copy_of(std::string_view()));
+  }
+}
+
 // ---- Internals --------------------------------------------------------------
 
 void TcpEnd::send(Packet::Type type, PayloadPtr bytes) {
@@ -294,9 +309,10 @@ void TcpEnd::continue_write() {
     }
     complete(writes_.take(), error, bytes);
   }
-  while (!wait_writes_.empty() && (write_error() || (connected_ && window_left() > 0))) {
+  while (!wait_writes_.empty() && writable()) {
     complete(wait_writes_.take(), {});
   }
+  tell_watcher(true);
 }
 
 void TcpEnd::fail_all(error_code error) {

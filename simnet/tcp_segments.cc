@@ -50,6 +50,9 @@ bool TcpEnd::receive(const Packet& segment) {
 
 bool TcpEnd::take_in_order(const Packet& segment) {
   ++next_receive_;
+  if (segment.type == Packet::Type::data && segment.size() == 0) {
+    return true;  // a probe
+  }
   if (closed_ && segment.type == Packet::Type::data) {  // nobody will read it
     send_reset();
     drop(asio::error::connection_reset);
@@ -80,6 +83,7 @@ bool TcpEnd::take_in_order(const Packet& segment) {
     case Packet::Type::datagram:
       break;
   }
+  tell_watcher(false);
   return true;
 }
 
@@ -137,7 +141,7 @@ void TcpEnd::retransmit(std::uint64_t sequence) {
     if (entry.segment.sequence != sequence || entry.received) {
       continue;
     }
-    if (world().now() - entry.first_sent >= kUserTimeout) {
+    if (world().now() - entry.first_sent >= user_timeout_) {
       send_reset();
       drop(asio::error::timed_out);
       return;
@@ -168,6 +172,7 @@ void TcpEnd::drop(error_code error) {
     ring->fail_all({});  // success: the next operation will not block
   }
   fail_all(error_);
+  tell_watcher(false);
 }
 
 error_code TcpEnd::tell_error(error_code afterwards) {

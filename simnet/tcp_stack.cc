@@ -61,8 +61,7 @@ bool TcpStack::receive(std::uint32_t from, const Packet& segment) {
 
 TcpListener* TcpStack::listener_for(const Packet& syn) const {
   const auto found = listeners_.find(syn.port);
-  if (found == listeners_.end() ||
-      found->second->backlog_.size() >= found->second->backlog_limit_) {
+  if (found == listeners_.end()) {
     return nullptr;
   }
   const auto address = found->second->local().address();
@@ -79,6 +78,9 @@ bool TcpStack::receive_syn(std::uint32_t from, const Packet& syn) {
   if (listener == nullptr || !table.reserved(syn.destination)) {
     return answer_reset(from, syn);
   }
+  if (listener->backlog_.size() >= listener->backlog_limit_) {
+    return listener->watcher_ == nullptr && answer_reset(from, syn);
+  }
   const TcpEndPtr end(new TcpEnd(*this, syn.destination, from, syn.source));
   const TcpEnd& caller = *table.find(syn.source);
   end->local = caller.remote;
@@ -87,6 +89,9 @@ bool TcpStack::receive_syn(std::uint32_t from, const Packet& syn) {
   end->accept_from_syn();
   listener->backlog_.push_back(end);
   listener->serve();
+  if (listener->watcher_ != nullptr) {
+    listener->watcher_->port_changed(false);
+  }
   return true;
 }
 
@@ -150,7 +155,14 @@ std::vector<TcpEndPtr> TcpStack::ends() const {
 
 void TcpStack::reset(bool say_so) {
   EndTable& table = host_.world().network().ends();
+  if (!say_so) {
+    lingering_.clear();
+  }
   for (const auto& [id, end] : std::exchange(ends_, {})) {
+    if (say_so && end->closed_ && end->outlives_process_) {
+      ends_.emplace(id, end);
+      continue;
+    }
     if (say_so) {
       end->send_reset();
     }

@@ -112,6 +112,9 @@ void UdpPort::arrived(Datagram&& datagram) {
   waiting_bytes_ += datagram.bytes->size();
   waiting_.push_back(std::move(datagram));
   waits_.fail_all({});
+  if (watcher_ != nullptr) {
+    watcher_->port_changed(false);
+  }
 }
 
 void UdpPort::cancel() {

@@ -62,6 +62,7 @@ class UdpPort {
   // Never blocks. Error: would_block when no datagram has arrived. What does not fit is lost.
   std::size_t receive_now(const DatagramPlace& into, error_code& error);
   std::size_t available() const { return waiting_.empty() ? 0 : waiting_.front().bytes->size(); }
+  void watch(PortWatcher* watcher) { watcher_ = watcher; }
   void cancel();
   void cancel(const IoTask* task);
 
@@ -87,6 +88,7 @@ class UdpPort {
   std::size_t waiting_bytes_ = 0;
   Fifo<Datagram> waiting_;
   IoRing waits_;
+  PortWatcher* watcher_ = nullptr;
   const asio::ip::udp::endpoint local_;
   std::optional<asio::ip::udp::endpoint> peer_;
 };

@@ -13,16 +13,13 @@ void replace_clocks() {}
 
 namespace {
 
-constexpr std::int64_t kWallEpoch_s = 1'767'225'600;  // 2026-01-01T00:00:00Z
-
 bool is_wall(clockid_t clock) { return clock == CLOCK_REALTIME || clock == CLOCK_REALTIME_COARSE; }
 
 std::chrono::nanoseconds read(Process& process, clockid_t clock) {
   const simnet::Time now = process.now();
   const simnet::Clock& own = process.host().clock();
-  return is_wall(clock)
-             ? std::chrono::seconds(kWallEpoch_s) + now.time_since_epoch() + own.wall_offset(now)
-             : own.steady(now);
+  return is_wall(clock) ? kWallEpoch + now.time_since_epoch() + own.wall_offset(now)
+                        : own.steady(now);
 }
 
 void sleep_for(Process& process, std::chrono::nanoseconds duration) {

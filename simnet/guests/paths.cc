@@ -8,17 +8,12 @@
 
 #include "simnet/digest.h"
 #include "simnet/guests/calls.h"
+#include "simnet/guests/disk_names.h"
 #include "simnet/guests/file.h"
 #include "simnet/guests/real.h"
 
 namespace guests {
 namespace {
-
-// On the disk, a directory is an empty file whose name ends with "/".
-std::string folder(const std::string& path) { return path.back() == '/' ? path : path + "/"; }
-
-// An empty file with this ending says that a guest has removed a file of the real machine.
-constexpr char kRemoved[] = "\x01removed";
 
 bool real_file(const std::string& path) {
   struct stat there {};
@@ -35,11 +30,7 @@ int hide_real(simnet::Disk& disk, const std::string& path) {
 // copy takes no time, and no fault strikes it.
 int copy_to_disk(Process& process, const std::string& path) {
   const Thread::Outside outside;
-  struct Observed {
-    explicit Observed(simnet::Disk& copied_to) : disk(copied_to) { disk.set_observed(true); }
-    ~Observed() { disk.set_observed(false); }
-    simnet::Disk& disk;
-  } const observed(process.host().disk());
+  const Observed observed(process.host().disk());
   const int real = REAL(open)(path.c_str(), O_RDONLY | O_CLOEXEC);
   simnet::DiskHandle copy;
   auto status = process.host().disk().open(path, {.create = true}, copy);
@@ -52,10 +43,6 @@ int copy_to_disk(Process& process, const std::string& path) {
   }
   REAL(close)(real);
   return error_of(status == simnet::DiskStatus::ok ? copy.sync() : status);
-}
-
-std::string parent_of(const std::string& path) {
-  return std::filesystem::path(path).parent_path().string();
 }
 
 bool is_folder(Place place) { return place == Place::directory || place == Place::real_folder; }
@@ -77,7 +64,7 @@ Place place_of(Process& process, const std::string& path) {
   if (disk.image(path) != nullptr) {
     return Place::file;
   }
-  if (disk.image(folder(path)) != nullptr) {
+  if (disk.image(folder_name(path)) != nullptr) {
     return Place::directory;
   }
   struct stat real {};
@@ -143,7 +130,7 @@ void describe(Process& process, const std::string& path, Place place, off_t size
 
 std::vector<std::string> names_in(Process& process, const std::string& path) {
   const Thread::Outside outside;
-  const std::string begin = folder(path);
+  const std::string begin = folder_name(path);
   std::vector<std::string> names;
   for (const std::string& file : process.host().disk().files()) {
     const std::string name = file.starts_with(begin) ? file.substr(begin.size()) : std::string();
@@ -163,7 +150,7 @@ int make_directory(Process& process, const std::string& path) {
   }
   const Thread::Outside outside;
   simnet::DiskHandle made;
-  return error_of(process.host().disk().open(folder(path), {.create = true}, made));
+  return error_of(process.host().disk().open(folder_name(path), {.create = true}, made));
 }
 
 int remove_directory(Process& process, const std::string& path) {
@@ -175,7 +162,7 @@ int remove_directory(Process& process, const std::string& path) {
     return -ENOTEMPTY;
   }
   const Thread::Outside outside;
-  return error_of(process.host().disk().remove(folder(path), false));
+  return error_of(process.host().disk().remove(folder_name(path), false));
 }
 
 int remove_file(Process& process, const std::string& path) {

@@ -3,7 +3,6 @@
 #include <dlfcn.h>
 #include <fcntl.h>
 #include <sys/mman.h>
-#include <sys/resource.h>
 #include <sys/sendfile.h>
 #include <sys/stat.h>
 #include <unistd.h>
@@ -27,15 +26,6 @@ constexpr std::uint64_t kCallsAtOneInstant = 3'000'000;
   const Thread::Outside outside;
   std::fprintf(stderr, "guests: %s cannot run: %s\n", file.c_str(), why.c_str());
   ::_exit(2);
-}
-
-// Each start of a guest keeps a descriptor open until this real process ends (see load).
-void allow_many_descriptors() {
-  rlimit limit{};
-  if (::getrlimit(RLIMIT_NOFILE, &limit) == 0 && limit.rlim_cur < limit.rlim_max) {
-    limit.rlim_cur = limit.rlim_max;
-    ::setrlimit(RLIMIT_NOFILE, &limit);
-  }
 }
 
 // Loads a copy of the file, so that each process has static variables of its own. The copy stays
@@ -74,7 +64,6 @@ Process::Process(simnet::Host& host, Program program)
     : host_(host), context_(host.context()), program_(std::move(program)) {
   replace_calls();
   watch_signals();
-  allow_many_descriptors();
   for (const int number : {STDIN_FILENO, STDOUT_FILENO, STDERR_FILENO}) {
     descriptors_.emplace(number, std::make_shared<Console>(*this));
   }
@@ -272,14 +261,6 @@ void Process::count_call(const char* call) {
     die("it spins: " + std::to_string(calls_) +
         " calls of the system while no time passed, the last one " + call);
   }
-}
-
-simnet::Host::Program run(Program program) {
-  return [program = std::move(program)](simnet::Host& host) -> std::shared_ptr<void> {
-    auto process = std::make_shared<Process>(host, program);
-    process->start();
-    return process;
-  };
 }
 
 }  // namespace guests

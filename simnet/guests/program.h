@@ -1,8 +1,10 @@
 // A program that runs unchanged in the simulated world. It was written for the operating system and
-// has a main(). drawproof_guest() in guest.cmake compiles it.
+// has a main().
 #pragma once
 
 #include <functional>
+#include <map>
+#include <optional>
 #include <string>
 #include <vector>
 
@@ -10,8 +12,11 @@
 
 namespace guests {
 
+// Whether the host starts a program again that has ended by itself. One that was killed always is.
+enum class Restart { never, on_failure, always };
+
 struct Program {
-  std::string file;                         // that drawproof_guest() has made
+  std::string file;                         // a program for Linux, or a module (guest.cmake)
   std::vector<std::string> arguments = {};  // without the program's name
   std::string input = {};                   // for its standard input
   bool input_ends = true;  // false: whoever reads on waits for ever, as for a person who is silent
@@ -21,7 +26,25 @@ struct Program {
   std::function<void(simnet::Host&, int code)> on_exit = {};
   // How long it may compute without calling the system, in seconds of real time. Then it dies.
   int patience_s = 20;
+  // Null: never, but on_failure in a trial.
+  std::optional<Restart> restart = {};
+
+  // The rest is not for modules.
+  // Entries such as "LANG=C". Null: that of the real process.
+  std::optional<std::vector<std::string>> environment = {};
+  // Put on the disk before each start unless they are there, by path. A folder ends with "/".
+  std::map<std::string, std::string> files = {};
+  // False: a power loss may take a new file until its folder was synced, as fsync(2) says. True:
+  // syncing the file is enough, as on ext4.
+  bool sync_keeps_name = false;
+  // Called once when all of its threads wait for each other, with where they stand. May be empty.
+  std::function<void(simnet::Host&, const std::string& where)> on_hang = {};
 };
+
+// Whether this entry of World::aborts() is about a guest that had to be stopped.
+inline bool never_waits(std::string_view abort) {
+  return abort.starts_with("it computes for ever") || abort.starts_with("it spins");
+}
 
 // For Host::set_program(). Each start of the host begins with fresh static variables.
 // A guest that cannot be loaded ends the real process, with a message.

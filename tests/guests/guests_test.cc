@@ -11,13 +11,12 @@ namespace {
 
 using namespace std::chrono_literals;
 
-std::string file_of(const std::string& program) {
-  return DRAWPROOF_BINARY_DIR "/" + program + ".guest";
-}
-
 // A world whose hosts run guests, and what those have printed.
-class Guests : public ::testing::Test {
+class Guests : public ::testing::TestWithParam<std::string> {
  protected:
+  std::string file_of(const std::string& program) {
+    return DRAWPROOF_BINARY_DIR "/" + program + GetParam() + ".guest";
+  }
   simnet::Host& add(const std::string& host, const std::string& program,
                     std::vector<std::string> arguments, std::string input = {}) {
     simnet::Host& added = world.add_host({host, "here"});
@@ -34,8 +33,9 @@ class Guests : public ::testing::Test {
   std::map<std::string, std::string> output;
   std::map<std::string, int> ended;
 };
+INSTANTIATE_TEST_SUITE_P(Kinds, Guests, testing::Values("", "-module"));
 
-TEST_F(Guests, TalkToEachOther) {
+TEST_P(Guests, TalkToEachOther) {
   add("server", "echo_server", {"7"});
   add("client", "echo_client", {"server", "7"}, "one\ntwo\nthree\n");
   run_for(10s);
@@ -44,7 +44,7 @@ TEST_F(Guests, TalkToEachOther) {
   EXPECT_EQ(ended, (std::map<std::string, int>{{"client", 0}}));
 }
 
-TEST_F(Guests, BeginAnewAfterACrash) {
+TEST_P(Guests, BeginAnewAfterACrash) {
   simnet::Host& server = add("server", "echo_server", {"7"});
   add("client", "echo_client", {"server", "7"}, "one\ntwo\nthree\n");
   world.at(simnet::Time(1500ms),
@@ -57,15 +57,15 @@ TEST_F(Guests, BeginAnewAfterACrash) {
   EXPECT_EQ(output["server"], "connection 1\nconnection 1\n");
 }
 
-TEST_F(Guests, HaveThreadsLocksAndTimeouts) {
+TEST_P(Guests, HaveThreadsLocksAndTimeouts) {
   add("host", "pool", {});
   run_for(2h);
   EXPECT_EQ(output["host"], "sum 5050\n0 after 60 minutes\npromised 42\njoined 1\n");
   EXPECT_TRUE(ended.contains("host"));
 }
 
-TEST_F(Guests, ThatDieAreReportedAndStartAgain) {
-  const std::map<std::string, std::string> reasons{
+TEST_P(Guests, ThatDieAreReportedAndStartAgain) {
+  const std::map<std::string, std::string> of_modules{
       {"null", "killed by a signal: Segmentation fault, in main"},
       {"throw", "an exception that nobody caught: nobody catches this"},
       {"abort",
@@ -78,7 +78,16 @@ TEST_F(Guests, ThatDieAreReportedAndStartAgain) {
       {"spin",
        "it spins: 3000000 calls of the system while no time passed, the last one clock_gettime, in "
        "main"}};
-  for (const auto& [what, reason] : reasons) {
+  const std::map<std::string, std::string> of_programs{
+      {"null", of_modules.at("null")},
+      {"throw", of_modules.at("throw") + ", in main"},
+      {"abort", "abort() was called, in main"},
+      {"fork",
+       "it calls clone() for a new process, as fork() and system() do, which is not simulated, in "
+       "main"},
+      {"exec", "it calls execve(), which is not simulated, in main"},
+      {"assert", of_modules.at("assert")}};
+  for (const auto& [what, reason] : GetParam().empty() ? of_programs : of_modules) {
     world.aborts().clear();
     simnet::Host& host = add("host-" + what, "offender", {what});
     run_for(500ms);
@@ -91,7 +100,7 @@ TEST_F(Guests, ThatDieAreReportedAndStartAgain) {
   }
 }
 
-TEST_F(Guests, ThatComputeForEverDieWithTheirStack) {
+TEST_P(Guests, ThatComputeForEverDieWithTheirStack) {
   simnet::Host& host = world.add_host({"host", "here"});
   host.set_program(run({.file = file_of("offender"), .arguments = {"compute"}, .patience_s = 1}));
   host.boot();
@@ -102,13 +111,13 @@ TEST_F(Guests, ThatComputeForEverDieWithTheirStack) {
   EXPECT_TRUE(what.starts_with("it computes for ever")) << what;
 }
 
-TEST_F(Guests, ThatCallExitHaveACode) {
+TEST_P(Guests, ThatCallExitHaveACode) {
   add("host", "offender", {"exit"});
   run_for(1s);
   EXPECT_EQ(ended["host"], 7);
 }
 
-TEST_F(Guests, DrawRandomNumbersFromTheSeed) {
+TEST_P(Guests, DrawRandomNumbersFromTheSeed) {
   add("host", "offender", {"random"});
   add("other", "offender", {"random"});
   run_for(1s);
@@ -128,7 +137,7 @@ TEST_F(Guests, DrawRandomNumbersFromTheSeed) {
   EXPECT_EQ(output["host"], first);
 }
 
-TEST_F(Guests, GetTheSignalOfAnOperator) {
+TEST_P(Guests, GetTheSignalOfAnOperator) {
   simnet::Host& server = add("server", "echo_server", {"7"});
   run_for(1s);
   server.terminate(world.now() + 5s);

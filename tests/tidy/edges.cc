@@ -115,7 +115,7 @@ const Module kModules[] = {
      {"CLI"}},
     {"traces/trial",
      {"simnet", "simnet/guests", "faults", "traces", "traces/fuzz", "traces/story", "traces/view",
-      "traces/terminal", "traces/commands"},
+      "traces/terminal", "traces/commands", "system/probe"},
      {"CLI", "gtest"}},
     {"traces/exports", {"faults", "traces/story"}, {"nlohmann"}},
     {"traces/view", {"faults", "traces/story"}, {"nlohmann", "openssl", "zlib.h"}},

@@ -32,10 +32,10 @@ struct ExplainOptions {
 };
 
 std::string faults_left(std::size_t count, bool whole) {
-  return count == 0 ? "no fault is needed"
-         : !whole   ? fmt::format("{} faults are left; with more time, fewer may be enough", count)
+  return count == 0   ? "no fault is needed"
          : count == 1 ? "one fault is enough"
-                      : fmt::format("{} faults struck", count);
+         : !whole ? fmt::format("{} faults are left; with more time, fewer may be enough", count)
+                  : fmt::format("{} faults struck", count);
 }
 
 // `small`: what shrinking has made of the trace, if anything. Empty: the run holds. Null: see
@@ -62,7 +62,7 @@ std::optional<std::string> why(const System& system, const ExplainOptions& optio
       json["trace"] = options.file;
       return json.dump(2, ' ', false, faults::Json::error_handler_t::replace) + "\n";
     }
-    const std::string opening = system.writes_plainly ? (small ? small->sizes + "\n" : "")
+    const std::string opening = system.is_trial ? (small ? small->sizes + "\n" : "")
                                 : options.brief
                                     ? "The smallest run found that fails in the same way:\n\n"
                                     : "";
@@ -73,33 +73,39 @@ std::optional<std::string> why(const System& system, const ExplainOptions& optio
   });
 }
 
+std::string excuse(const std::string& reason, bool json) {
+  return json ? "" : "Not explained  " + reason + "\n";
+}
+
 // An explanation is an extra, which must neither end nor hold up the command. Shrinking looks at
 // its budget only between two runs, and a run with thousands of users takes seconds.
 std::string as_an_extra(const System& system, const std::string& file, double budget_s, bool json,
                         const std::function<std::optional<std::string>()>& work) {
   constexpr unsigned kForRuns_s = 60;
-  const auto excuse = [json](const std::string& reason) {
-    return json ? "" : "Not explained  " + reason + "\n";
-  };
   const auto guarded = [&] {
     alarm(kForRuns_s + static_cast<unsigned>(budget_s));
     try {
       return work().value_or("");
     } catch (const faults::InputError& error) {
-      return excuse(error.what());
+      return excuse(error.what(), json);
     }
   };
   return traces::Apart(guarded).wait().value_or(
       excuse("Its runs die or take too long. Without a limit: " + quoted(system.program) +
-             " explain " + quoted(file)));
+                 " explain " + quoted(file),
+             json));
 }
 
-std::filesystem::path place_of(const System& system, const traces::Trace& trace,
-                               const std::string& folder) {
+std::string keep(const System& system, const traces::Trace& trace, const std::string& folder) {
   const traces::Verdict& verdict = trace.verdict;
   const std::string what(verdict.property.empty() ? to_string(verdict.outcome) : verdict.property);
   const std::filesystem::path scenario = trace.scenario.value("name", std::string("scenario"));
-  return folder / scenario.filename() / system.trace_name(what, trace.seed);
+  const std::filesystem::path file =
+      folder / scenario.filename() / system.trace_name(what, trace.seed);
+  std::error_code error;
+  std::filesystem::create_directories(file.parent_path(), error);  // save() says what is wrong
+  traces::save(trace, file, true, "--findings");
+  return file;
 }
 
 int run_explain(const System& system, ExplainOptions options) {
@@ -135,17 +141,24 @@ std::string keep_and_explain(const System& system, const std::vector<std::string
   if (texts.empty()) {
     return {};
   }
-  std::string best = place_of(system, system.parse(texts.front()), folder);
+  std::vector<std::string> files;
+  try {
+    for (const std::string& text : texts) {
+      files.push_back(keep(system, system.parse(text), folder));
+    }
+  } catch (const faults::InputError& error) {
+    if (system.is_trial) {
+      throw;
+    }
+    return excuse(error.what(), json);
+  }
+  std::string best = files.front();
   return as_an_extra(system, best, search.budget_s, json, [&] {
     search.budget_s /= static_cast<double>(texts.size());
     std::optional<Small> smallest;
-    for (const std::string& text : texts) {
-      const traces::Trace trace = system.parse(text);
-      const std::filesystem::path file = place_of(system, trace, folder);
-      std::error_code error;
-      std::filesystem::create_directories(file.parent_path(), error);  // save() says what is wrong
-      traces::save(trace, file, true, "--findings");
-      const auto small = search.budget_s > 0 ? make_small(system, trace, search) : std::nullopt;
+    for (const std::string& file : files) {
+      const auto small =
+          search.budget_s > 0 ? make_small(system, system.read(file), search) : std::nullopt;
       if (small && (!smallest || parts_of(small->trace) < parts_of(smallest->trace))) {
         smallest = small;
         best = small_file(file);

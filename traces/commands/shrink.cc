@@ -52,13 +52,16 @@ int run_shrink(const System& system, ShrinkCommand command) {
     throw faults::InputError(
         fmt::format("--out: expected one trace, got {}", command.files.size()));
   }
-  command.search.budget_s = static_cast<double>(fuzz::parse_duration(command.budget, "--budget")) /
-                            1e6 / static_cast<double>(command.files.size());
+  if (!system.is_trial) {
+    fuzz::parse_duration(command.budget, "--budget");  // which refuses 0
+  }
+  command.search.budget_s =
+      budget_s(command.budget, "--budget") / static_cast<double>(command.files.size());
   std::map<std::size_t, std::string> by_size;
   for (const std::string& file : command.files) {
     const std::string out = command.out.empty() ? small_file(file) : command.out;
-    if (const auto small = shrink_file(system, file, out, command.force || system.writes_plainly,
-                                       command.search)) {
+    if (const auto small =
+            shrink_file(system, file, out, command.force || system.is_trial, command.search)) {
       traces::say("{}\n", small->report);
       by_size.emplace(parts_of(small->trace), out);
     }
@@ -108,7 +111,8 @@ std::optional<Small> shrink_file(const System& system, const std::string& file,
                                  const std::string& out, bool replace, const Search& search) {
   const traces::Trace trace = system.read(file);
   const traces::Outcome outcome = trace.verdict.outcome;
-  if (outcome == traces::Outcome::holds || outcome == traces::Outcome::interrupted) {
+  if (!system.is_trial &&
+      (outcome == traces::Outcome::holds || outcome == traces::Outcome::interrupted)) {
     throw faults::InputError(fmt::format(
         "{}: verdict.outcome: expected a failure to shrink, got \"{}\"", file, to_string(outcome)));
   }

@@ -41,9 +41,10 @@ struct System {
   std::vector<std::string> scenarios;  // that a campaign runs unless it is told others
   traces::ScenarioReader reader;
   std::string shrink_budget = "60s";
-  // As the programs of trials were released: a file is replaced without --force and only its name
-  // is printed, and an explanation begins with sizes().
-  bool writes_plainly = false;
+  // The programs of trials were released with ways of their own: they replace a file without
+  // --force and print only its name, shrink any trace with any budget, and begin an explanation
+  // with sizes().
+  bool is_trial = false;
 
   // `text`: what run_of() has made.
   traces::Trace parse(const std::string& text) const {

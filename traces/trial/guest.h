@@ -13,8 +13,8 @@ namespace trial {
 // Called with each line that a guest prints, without its end.
 using OnLine = std::function<void(simnet::Host&, const std::string& line)>;
 
-// The program for Machine::program. What it prints becomes part of the story, line by line. `run`
-// must outlive the host.
+// The program for Machine::program. What it prints becomes part of the story, line by line, and so
+// does how it ends or hangs. `run` must outlive the host.
 inline simnet::Host::Program guest(Run& run, guests::Program program, OnLine on_line = {}) {
   program.on_output = [&run, on_line = std::move(on_line), then = std::move(program.on_output),
                        line = std::string()](simnet::Host& host, std::string_view text) mutable {
@@ -33,6 +33,20 @@ inline simnet::Host::Program guest(Run& run, guests::Program program, OnLine on_
       then(host, text);
     }
   };
+  program.on_exit = [&run, then = std::move(program.on_exit)](simnet::Host& host, int code) {
+    run.tell(host, "ends with code " + std::to_string(code));
+    if (then) {
+      then(host, code);
+    }
+  };
+  program.on_hang = [&run, then = std::move(program.on_hang)](simnet::Host& host,
+                                                              const std::string& where) {
+    run.tell(host, "hangs, because its threads wait for each other: " + where);
+    if (then) {
+      then(host, where);
+    }
+  };
+  program.restart = program.restart.value_or(guests::Restart::on_failure);
   return guests::run(std::move(program));
 }
 

@@ -15,7 +15,7 @@ namespace trial {
 // Tries the seeds `first` to `last`. The message of a failure says what led to it.
 inline testing::AssertionResult holds(const Trial& trial, std::uint64_t first, std::uint64_t last) {
   const Swept swept = sweep(trial, {.first = first, .last = last});
-  if (swept.findings.empty()) {
+  if (swept.findings.empty() && swept.missed.empty()) {
     return testing::AssertionSuccess() << swept.seeds << " seeds hold";
   }
   testing::AssertionResult failure = testing::AssertionFailure();
@@ -28,6 +28,9 @@ inline testing::AssertionResult holds(const Trial& trial, std::uint64_t first, s
           faults::parse_json(finding.traces.front(), "trace"), "trace", scenario_reader(trial));
       failure << "\n" << explain(trial, trace, terminal::paper_width(), false);
     }
+  }
+  for (const std::string& missed : swept.missed) {
+    failure << "\nToo rare: " << missed;
   }
   return failure;
 }

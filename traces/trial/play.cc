@@ -5,6 +5,8 @@
 
 #include "faults/nemesis.h"
 #include "faults/swarm.h"
+#include "simnet/guests/program.h"
+#include "system/probe/probe.h"
 #include "traces/story/json.h"
 #include "traces/story/plain.h"
 #include "traces/story/recorder.h"
@@ -82,7 +84,7 @@ class Player {
       heal();
       whole = advance(repaired + calm(trace_.scenario));
     }
-    if (whole) {
+    if (whole && !is_stuck()) {
       scene_->end();
     }
     return result(whole);
@@ -136,6 +138,9 @@ class Player {
     run_.on_told([this](const Told& told) {
       recorder_.add_event(told.at, told.host - 1, "trial.told",
                           story::dumped({{"text", told.what}}));
+      if (how_.on_told) {
+        how_.on_told(world_.hosts()[told.host - 1]->name(), told);
+      }
     });
     nemesis_->set_observer([this](const faults::Fault& fault, bool strikes) {
       recorder_.add_fault(world_.now(), fault, strikes);
@@ -160,9 +165,16 @@ class Player {
     }
   }
 
+  // Each further start of such a guest would take as long again.
+  bool is_stuck() {
+    return std::ranges::any_of(world_.aborts(), [this](const simnet::Abort& death) {
+      return guests::never_waits(death.what) && !nemesis_->excuses_stop(death.host, death.at);
+    });
+  }
+
   // False: somebody has ended the run.
   bool advance(simnet::Time until) {
-    while (world_.now() < until) {
+    while (world_.now() < until && !is_stuck()) {
       if (world_.now() >= simnet::Time(std::chrono::seconds(how_.turn_at_s))) {
         world_.tape().turn(how_.future);
       }
@@ -226,6 +238,11 @@ class Player {
     played.trace = trace_;
     played.events = world_.digest().events();
     played.struck = nemesis_->struck();
+    played.situations = probes_.by_name();
+    for (const auto& [name, times] : run_.situations()) {
+      played.situations[name] += times;
+    }
+    std::erase_if(played.situations, [](const auto& each) { return each.second == 0; });
     if (how_.tells) {
       played.story = tell();
     }
@@ -254,6 +271,8 @@ class Player {
 
   const Trial& trial_;
   const Play& how_;
+  probe::Counts probes_;
+  const probe::Recording recording_{probes_};
   simnet::World world_;
   Run run_;
   story::Recorder recorder_;

@@ -23,6 +23,8 @@ struct Play {
   // From this virtual second on, the run makes other random choices (simnet::Tape::turn).
   std::int64_t turn_at_s = 0;
   std::uint64_t future = 0;  // 0: it does not
+  // With `tells`: called for each Run::tell(), while the run goes on.
+  std::function<void(const std::string& host, const Told&)> on_told = {};
 };
 
 struct Played {
@@ -31,6 +33,7 @@ struct Played {
   std::map<faults::Kind, std::uint64_t> struck;
   std::optional<story::Story> story;  // if asked; its recipe has no command line
   traces::Comparison compared = {};   // with the trace that was its recipe
+  std::map<std::string, std::uint64_t> situations = {};  // how often each was reached
 };
 
 // Runs in this process. A scene that keeps something in static variables needs a process for each

@@ -90,12 +90,17 @@ int sweep(const Trial& trial, const commands::System& system, const Options& opt
   const std::uint64_t all = how.last - how.first + 1;
   const std::string of_all =
       swept.seeds < all ? " of " + std::to_string(all) + ", interrupted," : "";
+  const bool missed = !cut_short && swept.findings.empty() && !swept.missed.empty();
+  if (missed) {
+    traces::say("Too rare       {}\n", fmt::join(swept.missed, "\n               "));
+  }
   traces::say("Seeds          {}{} in {:.1f} s; {} events, {} faults\nVerdict        {}\n",
               swept.seeds, of_all, took_s, swept.events, swept.faults,
               cut_short                ? "INTERRUPTED, and no seed failed so far"
+              : missed                 ? "QUOTA MISSED, and no seed failed"
               : swept.findings.empty() ? "HOLDS"
                                        : "DOES NOT HOLD");
-  return cut_short ? static_cast<int>(kInterrupted) : worst(swept.findings);
+  return cut_short ? int{kInterrupted} : missed ? int{kQuotaMissed} : worst(swept.findings);
 }
 
 int run(const Trial& trial, const commands::System& system, const Options& options) {
@@ -122,6 +127,13 @@ int show(const Trial& trial, Play how, const Shown& shown) {
   const commands::Period period(shown.from, shown.until);
   terminal::Telling telling(terminal::paper_width(), terminal::wants_colour(shown.color));
   how.tells = true;
+  if (shown.live) {
+    how.on_told = [](const std::string& host, const Told& told) {
+      traces::say(stderr, "{:9.3f} s  {}  {}\n",
+                  static_cast<double>(traces::microseconds(told.at)) / 1e6, host,
+                  terminal::harmless(told.what));
+    };
+  }
   how.interrupted = terminal::interrupted;
   const Played played = play(trial, how);
   const story::Story& story = *played.story;
@@ -197,6 +209,8 @@ int run_program(int count, char** arguments, const Trial& trial) {
     each->add_option("--follow", options.shown.follow,
                      "Show only lines with this text, such as the name of a machine");
     each->add_option("--color", options.shown.color, "auto, always or never");
+    each->add_flag("--live", options.shown.live,
+                   "Also write what machines print to standard error, while the run goes on");
     each->add_flag("--quiet", options.shown.quiet, "Show only the verdict");
   }
   commands::add_explain(program, *system, action);

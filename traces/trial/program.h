@@ -22,6 +22,7 @@ struct Shown {
   std::string follow = {};  // only lines with this text; empty: all
   std::string color = "auto";
   bool quiet = false;   // no lines at all
+  bool live = false;    // what machines tell also goes to standard error at once
   bool verify = false;  // a run that differs from its trace has the exit code 4
 };
 

@@ -54,6 +54,8 @@ class Run {
   // once", and `what` what is wrong, such as "ada has voted twice". The story shows the events and
   // messages in which one of `names` occurs, and those of hosts that `what` names.
   void violated(std::string property, std::string what, std::vector<std::string> names = {});
+  // Counts a situation for Trial::sometimes. probe::hit() of system/probe does the same.
+  void reached(const std::string& situation) { ++situations_[situation]; }
   // Call this when `host` becomes the leader of a group. Without it, faults that are aimed at
   // leaders never strike.
   void leads(const simnet::Host& host);
@@ -61,6 +63,7 @@ class Run {
   // For whoever carries the run out.
   const std::map<std::string, Machine>& machines() const { return machines_; }
   const std::vector<Violation>& violations() const { return violations_; }
+  const std::map<std::string, std::uint64_t>& situations() const { return situations_; }
   void on_told(std::function<void(const Told&)> observer) { observer_ = std::move(observer); }
   void on_leads(std::function<void(const std::string&)> observer) { leads_ = std::move(observer); }
 
@@ -68,6 +71,7 @@ class Run {
   simnet::World& world_;
   std::map<std::string, Machine> machines_;
   std::vector<Violation> violations_;
+  std::map<std::string, std::uint64_t> situations_;
   std::function<void(const Told&)> observer_;
   std::function<void(const std::string&)> leads_;
 };

@@ -7,6 +7,7 @@
 #include "traces/fuzz/runs.h"
 #include "traces/fuzz/schedule.h"
 #include "traces/terminal/machine.h"
+#include "traces/text.h"
 #include "traces/trial/parting.h"
 #include "traces/trial/play.h"
 #include "traces/writer.h"
@@ -23,6 +24,7 @@ fuzz::Result run(const Trial& trial, const fuzz::Task& task) {
   result.message = verdict.message;
   result.digest = verdict.digest;
   result.events = played.events;
+  result.probes = {played.situations.begin(), played.situations.end()};
   result.virtual_us = verdict.at_us;
   for (const auto& [kind, times] : played.struck) {
     result.faults[std::string(faults::to_string(kind))] = times;
@@ -68,6 +70,13 @@ class Sweeper {
       }
       swept_.findings.push_back(std::move(found.finding));
     }
+    for (const auto& [situation, percent] : trial_.sometimes) {
+      const std::uint64_t needed = std::max<std::uint64_t>(1, swept_.seeds * percent / 100);
+      if (reached_[situation] < needed) {
+        swept_.missed.push_back(fmt::format("\"{}\" in {} of {} seeds, expected {}", situation,
+                                            reached_[situation], swept_.seeds, needed));
+      }
+    }
     return std::move(swept_);
   }
 
@@ -97,6 +106,9 @@ class Sweeper {
       add(failure, done.first);
     }
     if (done.first.result) {
+      for (const auto& [situation, times] : done.first.result->probes) {
+        ++reached_[situation];
+      }
       swept_.events += done.first.result->events;
       for (const auto& [kind, times] : done.first.result->faults) {
         swept_.faults += times;
@@ -126,6 +138,7 @@ class Sweeper {
   std::uint64_t next_;
   bool done_ = false;  // no seed is left
   std::map<fuzz::Cause, Found> findings_;
+  std::map<std::string, std::uint64_t> reached_;  // in how many seeds
   Swept swept_;
   fuzz::Runs runs_;
 };

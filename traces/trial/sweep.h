@@ -40,6 +40,8 @@ struct Swept {
   std::uint64_t events = 0;
   std::uint64_t faults = 0;       // that have struck
   std::vector<Finding> findings;  // by cause
+  // A sentence for each of Trial::sometimes that too few seeds have reached.
+  std::vector<std::string> missed = {};
 };
 
 // How a campaign makes runs of the trial, which must outlive it.

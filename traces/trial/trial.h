@@ -41,6 +41,12 @@ class Scene {
   virtual void end() {}
 };
 
+// A situation without which a sweep proves little (Run::reached).
+struct Sometimes {
+  std::string situation;
+  unsigned percent = 0;  // of the seeds that must reach it; in any case one
+};
+
 struct Trial {
   std::string name;        // of traces and files: letters, digits, - and _
   std::string about = {};  // one sentence
@@ -53,6 +59,7 @@ struct Trial {
   // The kinds of faults that a seed may draw. Null: all that the machines must survive
   // (faults/README.md).
   std::optional<std::vector<faults::Kind>> kinds = std::nullopt;
+  std::vector<Sometimes> sometimes = {};
 };
 
 }  // namespace trial

@@ -113,7 +113,7 @@ std::unique_ptr<commands::System> system_of(const Trial& trial, const std::strin
   system->scenarios = {trial.name};
   system->reader = scenario_reader(trial);
   system->shrink_budget = "10s";
-  system->writes_plainly = true;
+  system->is_trial = true;
   return system;
 }
 

@@ -1,9 +1,13 @@
-# Programs that know nothing of the simulation.
+# Programs that know nothing of the simulation, each also as a module.
 file(GLOB guest_sources CONFIGURE_DEPENDS ${PROJECT_SOURCE_DIR}/simnet/guests/examples/*.cc)
 foreach(source ${guest_sources})
   get_filename_component(program ${source} NAME_WE)
+  add_library(${program}_code OBJECT ${source})
+  set_target_properties(${program}_code PROPERTIES POSITION_INDEPENDENT_CODE ON UNITY_BUILD OFF)
+  target_link_libraries(${program}_code PUBLIC Boost::headers -Wl,--as-needed OpenSSL::SSL sqlite3)
   if(NOT TARGET ${program})
-    drawproof_guest(${program} ${source} LIBRARIES Boost::headers OpenSSL::SSL sqlite3)
+    drawproof_guest(${program} LIBRARIES ${program}_code)
   endif()
-  add_dependencies(tests_guests ${program})
+  drawproof_guest(${program}-module MODULE LIBRARIES ${program}_code)
+  add_dependencies(tests_guests ${program} ${program}-module)
 endforeach()

@@ -1,0 +1,94 @@
+// The host of a guest, as its kernel uses it: clocks, timers, chance.
+#pragma once
+
+#include <ctime>
+#include <functional>
+#include <memory>
+#include <span>
+#include <string>
+
+#include "simnet/time.h"
+
+namespace simnet {
+class Disk;
+class Host;
+}  // namespace simnet
+
+namespace guests::kernel {
+
+using simnet::Duration;
+using simnet::Time;
+
+inline constexpr Time kNever = Time::max();
+inline constexpr int kProcessors = 4;
+inline constexpr unsigned kUser = 65534;  // nobody; also the group
+
+// Cuts what is longer than any run. Errors: EINVAL.
+Duration length_of(const timespec& time);
+Duration length_of(const timeval& time);
+timeval timeval_of(Duration length);
+
+class Machine {
+ public:
+  explicit Machine(simnet::Host& host) : host_(host) {}
+
+  simnet::Host& host() const { return host_; }
+  simnet::Disk& disk() const;
+  const std::string& name() const;
+  Time now() const;
+  Duration read(clockid_t clock) const;
+  // When so much has passed on the host's clock, which may drift.
+  Time after(Duration length) const;
+  Time when(clockid_t clock, Duration reading) const { return after(reading - read(clock)); }
+  std::uint64_t random(std::string_view purpose) const;
+  void fill_random(std::span<char> bytes) const;
+  // A task of the host.
+  void at(Time when, std::function<void()> work) const;
+
+ private:
+  simnet::Host& host_;
+};
+
+// Setting it to a later time costs no event.
+class Timer {
+ public:
+  Timer(Machine machine, std::function<void()> ring) : machine_(machine), ring_(std::move(ring)) {}
+  Timer(const Timer&) = delete;
+  Timer& operator=(const Timer&) = delete;
+
+  void set(Time due);
+
+ private:
+  void look(Time planned);
+
+  const Machine machine_;
+  const std::function<void()> ring_;
+  const std::shared_ptr<Timer*> self_ = std::make_shared<Timer*>(this);
+  Time due_ = kNever;
+  Time looks_at_ = kNever;
+};
+
+// The timer behind timerfd_create(2), setitimer(2) and timer_create(2). It rings again only after
+// take().
+class IntervalTimer {
+ public:
+  IntervalTimer(Machine machine, clockid_t clock, std::function<void()> ring)
+      : machine_(machine), clock_(clock), timer_(machine, std::move(ring)) {}
+
+  // `before` may be null.
+  void set(itimerspec setting, bool absolute, itimerspec* before);
+  itimerspec setting() const;
+  std::int64_t expirations() const;
+  std::int64_t take();
+
+ private:
+  Time next() const;
+
+  const Machine machine_;
+  const clockid_t clock_;
+  Timer timer_;
+  Time due_ = kNever;
+  Duration interval_{};
+};
+
+}  // namespace guests::kernel

@@ -1,0 +1,111 @@
+// What a descriptor of a guest refers to, and the table of its descriptors. Errors everywhere:
+// Failure, Refusal.
+#pragma once
+
+#include <fcntl.h>
+#include <poll.h>
+#include <sys/stat.h>
+
+#include <vector>
+
+#include "simnet/guests/kernel/failure.h"
+#include "simnet/guests/kernel/machine.h"
+
+namespace guests::kernel {
+
+using Events = unsigned;  // of poll(2)
+inline constexpr Events kAnyEvent = ~0U;
+
+// One attempt to read or write.
+struct Transfer {
+  std::span<char> bytes;
+  int flags = 0;             // of recv(2) and send(2)
+  std::string address = {};  // of the sender or the receiver, as a sockaddr
+  std::size_t cut_off = 0;   // of a datagram that did not fit
+};
+
+class OpenFile;
+
+// Hears of changes of a file, as long as both live.
+class Watch {
+ public:
+  Watch(OpenFile& file, std::function<void(Events)> changed);
+  ~Watch();
+  Watch(const Watch&) = delete;
+  Watch& operator=(const Watch&) = delete;
+
+  OpenFile* file() const { return file_; }  // null: it is closed
+
+ private:
+  friend class OpenFile;
+  OpenFile* file_;
+  const std::function<void(Events)> changed_;
+};
+
+class OpenFile {
+ public:
+  OpenFile() = default;
+  virtual ~OpenFile();
+  OpenFile(const OpenFile&) = delete;
+  OpenFile& operator=(const OpenFile&) = delete;
+
+  virtual Events ready() { return POLLIN | POLLOUT; }
+  // Neither waits. They return the number of bytes or -errno.
+  virtual long read(Transfer& /*into*/) { return -EINVAL; }
+  virtual long write(Transfer& /*from*/) { return -EINVAL; }
+  virtual std::size_t available() { throw Failure{ENOTTY}; }
+  virtual struct stat status() { return status_of(0600); }
+  virtual long seek(off_t /*offset*/, int /*whence*/) { return -ESPIPE; }
+  virtual long sync() { return -EINVAL; }
+  // Returns its capacity. Negative `bytes` change nothing.
+  virtual int resize_pipe(int /*bytes*/) { return -EBADF; }
+  virtual bool can_be_watched() { return !S_ISREG(status().st_mode) && !S_ISDIR(status().st_mode); }
+  virtual bool is_stream() const { return false; }
+  // How long a call waits for this event; 0: for ever.
+  virtual Duration timeout(Events /*event*/) const { return {}; }
+
+  static struct stat status_of(mode_t mode, std::size_t size = 0);
+  void announce(Events events);
+
+  int flags = O_RDWR;   // as fcntl(F_GETFL) has them
+  int lock = 0;         // of flock(2)
+  int record_lock = 0;  // of F_OFD_SETLK, also LOCK_SH or LOCK_EX
+
+ private:
+  friend class Watch;
+  std::vector<Watch*> watches_;
+};
+
+class Descriptors {
+ public:
+  struct Entry {
+    std::shared_ptr<OpenFile> file;
+    bool closes_on_exec = false;
+  };
+
+  // Errors: EMFILE.
+  int first_free(int from = 0) const;
+  // Of the flags, O_NONBLOCK and O_CLOEXEC count. In place of `number`, if that is given.
+  int add(std::shared_ptr<OpenFile> file, int flags, int number = -1);
+  // Errors: EBADF.
+  Entry& at(int number);
+  bool has(int number) const {
+    return number >= 0 && number < end() && entries_[static_cast<std::size_t>(number)].file;
+  }
+  int end() const { return static_cast<int>(entries_.size()); }
+  // Errors: EBADF, and `otherwise` for a file of another kind.
+  template <class Kind>
+  std::shared_ptr<Kind> as(int number, int otherwise) {
+    auto file = std::dynamic_pointer_cast<Kind>(at(number).file);
+    require(file != nullptr, otherwise);
+    return file;
+  }
+  void close_all() { entries_.clear(); }
+
+  int limit = 1024;
+
+ private:
+  std::vector<Entry> entries_;
+};
+
+}  // namespace guests::kernel

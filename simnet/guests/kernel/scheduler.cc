@@ -1,0 +1,128 @@
+#include "simnet/guests/kernel/scheduler.h"
+
+#include "simnet/guests/kernel/calls.h"
+#include "simnet/guests/times.h"
+#include "simnet/host.h"
+
+namespace guests::kernel {
+namespace {
+
+// Computing takes no virtual time, but many calls in a row do. So a busy wait ends.
+constexpr long kCallsPerPause = 1000;
+constexpr Duration kPauseAfterCalls = std::chrono::milliseconds(1);
+constexpr long kCallsWithoutRest = 3'000'000;
+// Waits for the disk add up to this before the clocks move on.
+constexpr Duration kNoticeable = std::chrono::microseconds(100);
+constexpr Duration kLongestDelay = std::chrono::microseconds(200);
+
+}  // namespace
+
+std::int64_t Scheduler::draw(std::int64_t bound) const {
+  return static_cast<std::int64_t>(process_.machine.random("guest.threads") >> 1) % bound;
+}
+
+void Scheduler::start(SharedPage& page) {
+  page_ = &page;
+  longest_gap_ = std::int64_t{16} << draw(8);
+  page.calls_until_pause = kCallsPerPause;
+}
+
+void Scheduler::can_run(Thread& thread) {
+  thread.priority = process_.threads.size() > 1 ? draw(INT32_MAX) : 0;
+  rivalled_ = true;
+  run_soon();
+}
+
+void Scheduler::put_last(Thread& thread) {
+  thread.priority = --lowest_;
+  rivalled_ = true;
+}
+
+void Scheduler::run_soon() {
+  if (page_ != nullptr && !std::exchange(planned_, true)) {
+    process_.machine.at(process_.machine.now(), [this] { run(); });
+  }
+}
+
+Thread* Scheduler::next() const {
+  Thread* best = nullptr;
+  for (Thread& thread : process_.threads) {
+    if (thread.can_run() && (best == nullptr || thread.priority > best->priority)) {
+      best = &thread;
+    }
+  }
+  return best;
+}
+
+bool Scheduler::must_pause() const {
+  const simnet::Host& host = process_.machine.host();
+  return host.dying() || host.busy_until() > process_.machine.now() + kNoticeable;
+}
+
+void Scheduler::run() {
+  const Machine& machine = process_.machine;
+  if (page_ == nullptr) {
+    return;
+  }
+  page_->wall = timespec_of(machine.read(CLOCK_REALTIME));
+  page_->steady = timespec_of(machine.read(CLOCK_MONOTONIC));
+  if (machine.now() > std::exchange(idle_since_, kNever)) {
+    calls_without_rest_ = 0;
+    page_->calls_until_pause = kCallsPerPause;
+  }
+  while (page_ != nullptr && !must_pause() && (running_ = next()) != nullptr) {
+    rivalled_ = false;
+    running_->run();
+    if (std::exchange(running_, nullptr)->has_ended()) {
+      process_.threads.remove_if(std::mem_fn(&Thread::has_ended));
+    }
+  }
+  planned_ = false;
+  if (page_ == nullptr) {
+    process_.clear();
+  } else if (next() != nullptr) {
+    run_soon();
+  } else {
+    idle_since_ = std::max({machine.now(), delayed_until_, machine.host().busy_until()});
+    process_.rests();
+  }
+}
+
+// Sometimes the thread stays away for a moment, so that it meets those that a packet or a timer
+// wakes.
+void Scheduler::change(Thread& thread) {
+  put_last(thread);
+  if (draw(4) == 0) {
+    const Time until = process_.machine.now() + Duration(draw(kLongestDelay.count()));
+    delayed_until_ = std::max(delayed_until_, until);
+    while (thread.wait(until)) {
+    }
+  }
+}
+
+void Scheduler::after_call(Thread& thread) {
+  processor_time_ += kPauseAfterCalls / kCallsPerPause;
+  if (--page_->calls_until_pause <= 0) {
+    page_->calls_until_pause = kCallsPerPause;
+    process_.machine.host().spend(kPauseAfterCalls);
+    put_last(thread);
+    if ((calls_without_rest_ += kCallsPerPause) >= kCallsWithoutRest) {
+      process_.die(thread, "it spins: " + std::to_string(kCallsWithoutRest) +
+                               " calls of the system without waiting, the last one " +
+                               Calls::name_of(thread.call));
+    }
+  }
+  if (process_.threads.size() == 1) {
+    page_->points_until_change = INT32_MAX;
+  } else if (const long left = --page_->points_until_change; left <= 0 || left > longest_gap_) {
+    page_->points_until_change = 1 + draw(longest_gap_);
+    if (left <= 0) {
+      change(thread);
+    }
+  }
+  if (rivalled_ || must_pause()) {
+    thread.yield();
+  }
+}
+
+}  // namespace guests::kernel

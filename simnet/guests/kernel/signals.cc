@@ -1,0 +1,180 @@
+#include "simnet/guests/kernel/signals.h"
+
+#include <algorithm>
+#include <bit>
+#include <cstring>
+#include <utility>
+
+#include "simnet/guests/kernel/process.h"
+
+namespace guests::kernel {
+namespace {
+
+// What a handler finds on its stack, above the address to which it returns.
+struct SignalFrame {
+  ucontext_t context;
+  siginfo_t signal;
+  Vectors vectors;
+};
+
+}  // namespace
+
+void ThreadSignals::block_meanwhile(const SignalSet* set) {
+  if (set != nullptr) {
+    blocked_afterwards = blocked;
+    block(*set);
+  }
+}
+
+SignalAction& Signals::action(int signal) {
+  require(signal >= 1 && signal <= std::ssize(actions_), EINVAL);
+  return actions_[static_cast<std::size_t>(signal - 1)];
+}
+
+bool Signals::is_ignored(int signal) {
+  const bool harmless =
+      signal == SIGCHLD || signal == SIGURG || signal == SIGWINCH || signal == SIGCONT;
+  return action(signal).handler == SIG_IGN || (action(signal).handler == SIG_DFL && harmless);
+}
+
+void Signals::send(int signal, int code, Thread* to, sigval value, int timer) {
+  const bool ignored = is_ignored(signal);
+  Thread* taker = nullptr;
+  for (Thread& thread : process_.threads) {
+    if (taker == nullptr && (to == nullptr || to == &thread) &&
+        (thread.signals.blocked & set_of(signal)) == 0) {
+      taker = &thread;
+    }
+  }
+  std::vector<siginfo_t>& queue = to == nullptr ? pending_ : to->signals.pending;
+  if (ignored && taker != nullptr) {
+    return;
+  }
+  for (siginfo_t& waiting : queue) {
+    if (code == SI_TIMER && waiting.si_code == SI_TIMER && waiting.si_timerid == timer) {
+      ++waiting.si_overrun;
+      return;
+    }
+    if (waiting.si_signo == signal && signal < __SIGRTMIN) {
+      return;
+    }
+  }
+  siginfo_t& sent = queue.emplace_back();
+  sent.si_signo = signal;
+  sent.si_code = code;
+  sent.si_value = value;
+  if (code == SI_TIMER) {
+    sent.si_timerid = timer;
+  } else {
+    sent.si_pid = process_.id;
+    sent.si_uid = kUser;
+  }
+  if (taker != nullptr) {
+    taker->wake();
+  }
+  arrivals.announce(POLLIN);
+}
+
+void Signals::forget_if_ignored(int signal) {
+  for (Thread& thread : process_.threads) {
+    while (is_ignored(signal) && take(thread, set_of(signal))) {
+    }
+  }
+}
+
+SignalSet Signals::pending(const Thread& thread) const {
+  SignalSet all = 0;
+  for (const auto* queue : {&thread.signals.pending, &pending_}) {
+    for (const siginfo_t& signal : *queue) {
+      all |= set_of(signal.si_signo);
+    }
+  }
+  return all;
+}
+
+std::optional<siginfo_t> Signals::take(Thread& thread, SignalSet wanted) {
+  const int lowest = std::countr_zero(pending(thread) & wanted) + 1;
+  for (auto* queue : {&thread.signals.pending, &pending_}) {
+    if (const auto found = std::ranges::find(*queue, lowest, &siginfo_t::si_signo);
+        found != queue->end()) {
+      const siginfo_t signal = *found;
+      queue->erase(found);
+      if (signal.si_code == SI_TIMER) {
+        overruns[signal.si_timerid] = signal.si_overrun;
+      }
+      return signal;
+    }
+  }
+  return std::nullopt;
+}
+
+void Signals::deliver(Thread& thread, long call) {
+  const auto end_call = [&](bool again) {
+    if (call >= 0) {
+      thread.registers[REG_RAX] = again ? call : -EINTR;
+      thread.registers[REG_RIP] -= again ? 2 : 0;  // the length of SYSCALL
+      call = -1;
+    }
+  };
+  while (const std::optional<siginfo_t> signal = take(thread, ~thread.signals.blocked)) {
+    if (!is_ignored(signal->si_signo)) {
+      end_call((action(signal->si_signo).flags & SA_RESTART) != 0);
+      act(thread, *signal);
+    }
+  }
+  end_call(true);
+  thread.signals.block_as_before();
+}
+
+void Signals::act(Thread& thread, const siginfo_t& signal) {
+  constexpr std::uintptr_t kRedZone = 128;
+  constexpr greg_t kDirectionFlag = 0x400;
+  SignalAction& how = action(signal.si_signo);
+  ThreadSignals& own = thread.signals;
+  if (how.handler == SIG_DFL || how.handler == SIG_IGN ||
+      (own.blocked & set_of(signal.si_signo)) != 0) {
+    process_.killed(thread, signal.si_signo);
+  }
+  Registers& registers = thread.registers;
+  auto top = static_cast<std::uintptr_t>(registers[REG_RSP]) - kRedZone;
+  const auto other = reinterpret_cast<std::uintptr_t>(own.stack.ss_sp);
+  if ((how.flags & SA_ONSTACK) != 0 && own.stack.ss_flags != SS_DISABLE &&
+      !own.is_on_stack(registers[REG_RSP])) {
+    top = other + own.stack.ss_size;
+  }
+  auto* const frame =
+      reinterpret_cast<SignalFrame*>((top - sizeof(SignalFrame)) & -alignof(SignalFrame));
+  void** const return_to = reinterpret_cast<void**>(frame) - 1;
+  if (!process_.memory.allows(return_to, sizeof *return_to + sizeof *frame, true)) {
+    process_.killed(thread, SIGSEGV);
+  }
+  *frame = {{}, signal, registers.vectors};
+  *return_to = how.restorer;
+  std::ranges::copy(registers.general, frame->context.uc_mcontext.gregs);
+  frame->context.uc_mcontext.fpregs = reinterpret_cast<fpregset_t>(&frame->vectors);
+  frame->context.uc_stack = own.stack;
+  frame->context.uc_sigmask.__val[0] =
+      std::exchange(own.blocked_afterwards, {}).value_or(own.blocked);
+  own.block(own.blocked | how.mask | ((how.flags & SA_NODEFER) != 0 ? 0 : set_of(signal.si_signo)));
+  registers[REG_RSP] = reinterpret_cast<greg_t>(return_to);
+  registers[REG_RIP] = reinterpret_cast<greg_t>(how.handler);
+  registers[REG_RDI] = signal.si_signo;
+  registers[REG_RSI] = reinterpret_cast<greg_t>(&frame->signal);
+  registers[REG_RDX] = reinterpret_cast<greg_t>(&frame->context);
+  registers[REG_EFL] &= ~kDirectionFlag;
+  registers.vectors = {};
+  if ((how.flags & SA_RESETHAND) != 0) {
+    how.handler = SIG_DFL;
+  }
+}
+
+long Signals::resume(Thread& thread) {
+  const SignalFrame& frame =
+      process_.memory.checked(reinterpret_cast<SignalFrame*>(thread.registers[REG_RSP]), 1)[0];
+  std::ranges::copy(frame.context.uc_mcontext.gregs, thread.registers.general.begin());
+  thread.registers.vectors = frame.vectors;
+  thread.signals.block(frame.context.uc_sigmask.__val[0]);
+  return thread.registers[REG_RAX];
+}
+
+}  // namespace guests::kernel

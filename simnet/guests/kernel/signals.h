@@ -1,0 +1,77 @@
+// The signals of a guest, as signal(7) describes them.
+#pragma once
+
+#include <signal.h>
+
+#include <array>
+#include <map>
+#include <optional>
+#include <utility>
+
+#include "simnet/guests/kernel/open_file.h"
+
+namespace guests::kernel {
+
+class Process;
+class Thread;
+
+using SignalSet = std::uint64_t;
+constexpr SignalSet set_of(int signal) { return SignalSet{1} << (signal - 1); }
+
+// As rt_sigaction(2) takes it.
+struct SignalAction {
+  sighandler_t handler = SIG_DFL;
+  unsigned long flags = 0;
+  void* restorer = nullptr;
+  SignalSet mask = 0;
+};
+
+struct ThreadSignals {
+  void block(SignalSet set) { blocked = set & ~(set_of(SIGKILL) | set_of(SIGSTOP)); }
+  // For the call that is under way. Null: nothing changes.
+  void block_meanwhile(const SignalSet* set);
+
+  bool is_on_stack(greg_t place) const {
+    return stack.ss_flags != SS_DISABLE &&
+           static_cast<std::uintptr_t>(place) - reinterpret_cast<std::uintptr_t>(stack.ss_sp) <
+               stack.ss_size;
+  }
+  void block_as_before() { block(std::exchange(blocked_afterwards, {}).value_or(blocked)); }
+
+  SignalSet blocked = 0;
+  std::optional<SignalSet> blocked_afterwards = {};
+  std::vector<siginfo_t> pending = {};
+  stack_t stack{nullptr, SS_DISABLE, 0};
+};
+
+class Signals {
+ public:
+  explicit Signals(Process& process) : process_(process) {}
+
+  // Errors: EINVAL.
+  SignalAction& action(int signal);
+  // `to`: null for any thread.
+  void send(int signal, int code, Thread* to = nullptr, sigval value = {}, int timer = 0);
+  void forget_if_ignored(int signal);
+  SignalSet pending(const Thread& thread) const;
+  std::optional<siginfo_t> take(Thread& thread, SignalSet wanted);
+  // Before the thread goes on in its program. `call`: the number of the one that has returned
+  // kRestart, or -1.
+  void deliver(Thread& thread, long call = -1);
+  // Lets the thread enter the handler, or ends the process.
+  void act(Thread& thread, const siginfo_t& signal);
+  // rt_sigreturn(2).
+  long resume(Thread& thread);
+
+  OpenFile arrivals;            // announces each signal
+  std::map<int, int> overruns;  // of the latest signal that was taken, by timer
+
+ private:
+  bool is_ignored(int signal);
+
+  Process& process_;
+  std::array<SignalAction, 64> actions_;
+  std::vector<siginfo_t> pending_;
+};
+
+}  // namespace guests::kernel

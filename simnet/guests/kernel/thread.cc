@@ -1,0 +1,105 @@
+#include "simnet/guests/kernel/thread.h"
+
+#include "simnet/guests/kernel/calls.h"
+#include "simnet/guests/kernel/frames.h"
+
+namespace guests::kernel {
+
+Thread::Thread(Process& owner, int number, const Registers& first)
+    : process(owner),
+      id(number),
+      registers(first),
+      alarm_(owner.machine, [this] { wake(); }),
+      fiber_([this] { live(); }) {}
+
+void Thread::live() {
+  for (int seconds = 0;;) {
+    process.signals.deliver(*this);
+    const Trap trap = run_guest(registers);
+    if (trap.kind == Trap::call) {
+      seconds = 0;
+      carry_out_call();
+      process.scheduler.after_call(*this);
+    } else if (trap.kind == Trap::fault) {
+      process.signals.act(*this, trap.signal);
+    } else {
+      process.computes(*this, ++seconds);
+    }
+  }
+}
+
+void Thread::carry_out_call() {
+  call = registers[REG_RAX];
+  std::optional<std::string> refused;
+  long result = 0;
+  try {
+    result = Calls::all().carry_out(*this);
+  } catch (const Failure& failure) {
+    result = -failure.error;
+  } catch (const Refusal& refusal) {
+    refused = refusal.how;
+  }
+  if (refused) {
+    process.die(*this, "it calls " + Calls::name_of(call) + "()" + (refused->empty() ? "" : " ") +
+                           *refused + ", which is not simulated");
+  }
+  registers[REG_RAX] = result;
+  if (result != -EINTR) {
+    signals.block_as_before();
+  }
+  process.signals.deliver(*this, result == kRestart && call != SYS_rt_sigreturn ? call : -1);
+}
+
+bool Thread::has_signal() const { return (process.signals.pending(*this) & ~signals.blocked) != 0; }
+
+long Thread::retry_on(OpenFile& file, Events event, bool may_wait,
+                      const std::function<long()>& attempt) {
+  const long result = attempt();
+  if (result != -EAGAIN || !may_wait || (file.flags & O_NONBLOCK) != 0) {
+    return result;
+  }
+  const Watch watch(file, waker(event));
+  const Duration timeout = file.timeout(event);
+  return timeout == Duration() ? retry(kNever, 0, kRestart, attempt)
+                               : retry(process.machine.after(timeout), -EAGAIN, -EINTR, attempt);
+}
+
+std::function<void(Events)> Thread::waker(Events wanted) {
+  return [this, wanted](Events events) {
+    if ((events & wanted) != 0) {
+      wake();
+    }
+  };
+}
+
+bool Thread::wait(Time until) {
+  if (until <= process.machine.now()) {
+    return false;
+  }
+  waits_ = true;
+  alarm_.set(until);
+  yield();
+  alarm_.set(kNever);
+  return true;
+}
+
+void Thread::wake() {
+  if (waits_) {
+    waits_ = false;
+    process.scheduler.can_run(*this);
+  }
+}
+
+void Thread::end() {
+  ended_ = true;
+  for (;;) {
+    yield();
+  }
+}
+
+std::string Thread::whereabouts() const {
+  const std::string frames = frames_of(process.memory, registers);
+  return Calls::name_of(call) + "()" + (frames.empty() ? "" : " < " + frames);
+}
+
+}  // namespace guests::kernel

@@ -1,0 +1,71 @@
+// One thread of a guest: it runs its program until the next system call, which the kernel then
+// carries out on the thread's fiber.
+#pragma once
+
+#include "simnet/guests/kernel/fiber.h"
+#include "simnet/guests/kernel/processor.h"
+#include "simnet/guests/kernel/signals.h"
+
+namespace guests::kernel {
+
+class Thread {
+ public:
+  Thread(Process& owner, int number, const Registers& first);
+
+  // Waits until `attempt` returns something else than -EAGAIN, and returns that. It is called at
+  // once and after each wake(). Otherwise: `late` at `until`, or `interrupted` for a signal.
+  template <class Attempt>
+  long retry(Time until, long late, long interrupted, Attempt attempt) {
+    for (;;) {
+      if (const long result = attempt(); result != -EAGAIN) {
+        return result;
+      }
+      if (has_signal()) {
+        return interrupted;
+      }
+      if (!wait(until)) {
+        return late;
+      }
+    }
+  }
+  // The same for a call on a file, with its O_NONBLOCK and its time-out.
+  long retry_on(OpenFile& file, Events event, bool may_wait, const std::function<long()>& attempt);
+  std::function<void(Events)> waker(Events wanted);
+  // False: that time has come already.
+  bool wait(Time until);
+  void wake();
+  // Lets the process choose who runs.
+  void yield() { fiber_.suspend(); }
+  [[noreturn]] void end();
+
+  // For the process.
+  void run() { fiber_.resume(); }
+  bool can_run() const { return !waits_; }
+  bool has_ended() const { return ended_; }
+  std::string name_file() const { return "/proc/self/task/" + std::to_string(id) + "/comm"; }
+  // The system call that it is in, and its functions.
+  std::string whereabouts() const;
+
+  Process& process;
+  const int id;
+  Registers registers;
+  ThreadSignals signals;
+  std::string name;
+  int* cleared_at_end = nullptr;
+  const void* robust_locks = nullptr;
+  std::int64_t priority = 0;
+  long call = -1;                 // the latest
+  bool waits_for_thread = false;  // without a time-out
+
+ private:
+  void live();
+  void carry_out_call();
+  bool has_signal() const;
+
+  bool waits_ = false;
+  bool ended_ = false;
+  Timer alarm_;
+  Fiber fiber_;
+};
+
+}  // namespace guests::kernel
