@@ -186,7 +186,9 @@ std::optional<Founders::Promised> Founders::promised(const Answers& answers) con
       return std::nullopt;
     }
     whole += has_begun(answer->second) ? 1 : 0;
-    originals += answer->second.standing == static_cast<std::uint64_t>(Standing::begun) ? 1 : 0;
+    // The empty disk of a member that was added later has begun, too.
+    const bool is_own = answer->second.standing == static_cast<std::uint64_t>(Standing::begun);
+    originals += is_own && !only_follows(voter, answer->second) ? 1 : 0;
   }
   const std::size_t majority = voters->size() / 2 + 1;
   most.relies_on_copies = originals + majority <= voters->size();
