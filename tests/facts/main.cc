@@ -36,7 +36,7 @@ int remove_entry(const char* path, const struct stat*, int, FTW*) { return std::
 
 int run_group(const Group& group) {
   forget_inheritance();
-  char folder[] = "/tmp/facts-XXXXXX";
+  char folder[] = P_tmpdir "/facts-XXXXXX";
   if (mkdtemp(folder) == nullptr || chdir(folder) != 0) {
     std::perror(folder);
     return 1;

@@ -4,8 +4,8 @@
 
 #include <unwind.h>
 
-#include <cstring>
 #include <algorithm>
+#include <cstring>
 
 #include "simnet/guests/elf_file.h"
 #include "simnet/guests/kernel/generated.h"
@@ -47,7 +47,9 @@ bool has_last_entry(std::string_view table) {
   return length == 0;
 }
 
-bool is_plumbing(std::string_view path) { return path == kPreloadPath || path.ends_with("/libc.so.6"); }
+bool is_plumbing(std::string_view path) {
+  return path == kPreloadPath || path.ends_with("/libc.so.6");
+}
 
 _Unwind_Reason_Code note_frame(_Unwind_Context* frame, void* data) {
   constexpr std::size_t kDeepest = 64;
@@ -64,7 +66,10 @@ std::string frames_of(const Memory& memory, const Registers& registers) {
   std::map<const char*, ElfFile, std::greater<>> files;
   std::vector<const char*> tables;
   for (const auto& [base, path] : memory.images) {
-    const ElfFile& file = (path == kPreloadPath ? files.try_emplace(base, std::in_place, preload_library()) : files.try_emplace(base, path)).first->second;
+    const ElfFile& file =
+        (path == kPreloadPath ? files.try_emplace(base, std::in_place, preload_library())
+                              : files.try_emplace(base, path))
+            .first->second;
     const Elf64_Shdr* const table = file.section(".eh_frame");
     if (table != nullptr && memory.has(base + table->sh_addr, table->sh_size) &&
         has_last_entry(file.bytes(table->sh_offset, table->sh_size))) {

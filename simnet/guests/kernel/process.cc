@@ -70,7 +70,7 @@ void Process::open_console() {
         program_->on_output(machine.host(), text);
       }
     };
-    const Device::Behaviour console{input, output, true, number != STDIN_FILENO};
+    const Device::Behaviour console{input, output, true, number == STDOUT_FILENO};
     files.devices[number == STDIN_FILENO    ? "/dev/stdin"
                   : number == STDOUT_FILENO ? "/dev/stdout"
                                             : "/dev/stderr"] = console;
