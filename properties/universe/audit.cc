@@ -75,21 +75,24 @@ std::int64_t node_of(const fs::path& folder) {
   return node;
 }
 
-// Tells the oracle again what happened, in the order of time.
+// Tells the oracle again what happened. The clocks of ledger, bank and users may differ, so the
+// order follows from what each has seen of the others.
 class Retold {
  public:
   Retold(Oracle& oracle, std::vector<HeardEvent> heard)
-      : oracle_(oracle), heard_(std::move(heard)) {}
+      : oracle_(oracle), heard_(std::move(heard)) {
+    first_us_ = now_us_ = heard_.empty() ? 0 : heard_.front().at_us;
+  }
 
   void read_bank(const fs::path& file) {
     store::Database books({file.string(), kVfs});
     store::Query rows = books.query(
-        "SELECT sequence, kind, key, reference, amount, again, at_us FROM journal"
+        "SELECT sequence, kind, key, reference, amount, again FROM journal"
         " ORDER BY sequence");
     while (rows.step()) {
-      moved_.push_back({rows.integer(6),
-                        {rows.integer(0), rows.text(1), rows.text(2), rows.text(3), rows.integer(4),
-                         rows.integer(5)}});
+      moved_.push_back({rows.integer(0), rows.text(1), rows.text(2), rows.text(3), rows.integer(4),
+                        rows.integer(5)});
+      first_moved_.emplace(rows.text(2), rows.integer(0));
     }
   }
 
@@ -115,9 +118,13 @@ class Retold {
           payload.empty() ? lottery::Entry() : lottery::decode_entry(payload);
       const std::int64_t entry_us = times.at(index);
       first_us_ = first_us_ == 0 ? entry_us : first_us_;
-      tell_users(entry_us);
-      now_us_ = std::max(now_us_, entry_us);
-      tell_bank(now_us_);
+      tell_users(index);
+      if (heard_.empty()) {
+        now_us_ = std::max(now_us_, entry_us);
+      }
+      for (const lottery::Command& command : entry.commands) {
+        tell_bank(reported_by(command));
+      }
       tell_auditor(acknowledged_in(entry));
       const lottery::EntryCommitted committed{index, payload, replica.node};
       observe(committed);
@@ -133,9 +140,7 @@ class Retold {
     tell_auditor(std::numeric_limits<std::int64_t>::max());
   }
 
-  simnet::Time now() const {
-    return simnet::Time(std::chrono::microseconds(std::max(now_us_, heard_us_) - first_us_));
-  }
+  simnet::Time now() const { return simnet::Time(std::chrono::microseconds(now_us_ - first_us_)); }
 
  private:
   template <class Event>
@@ -143,18 +148,46 @@ class Retold {
     oracle_.observe(now(), env::EventRef::of(event));
   }
 
-  // What the bank did up to then, by clocks that may differ a little.
-  void tell_bank(std::int64_t until_us) {
-    for (; next_moved_ < moved_.size() && moved_[next_moved_].at_us <= until_us; ++next_moved_) {
-      observe(moved_[next_moved_].event);
+  // The row of the bank's journal that must have come before this command; 0: none.
+  std::int64_t reported_by(const lottery::Command& command) const {
+    const auto row_of = [this](const std::string& key) {
+      const auto found = first_moved_.find(key);
+      return found == first_moved_.end() ? 0 : found->second;
+    };
+    return std::visit(
+        [&]<class Known>(const Known& known) -> std::int64_t {
+          if constexpr (std::is_same_v<Known, lottery::RecordSettlement>) {
+            return known.sequence;
+          } else if constexpr (requires { known.bank_key; }) {
+            return row_of(known.bank_key);
+          } else if constexpr (requires { known.refund_key; }) {
+            return row_of(known.refund_key);
+          }
+          return 0;
+        },
+        command);
+  }
+
+  void tell_bank(std::int64_t until) {
+    for (; next_moved_ < moved_.size() && moved_[next_moved_].sequence <= until; ++next_moved_) {
+      observe(moved_[next_moved_]);
     }
   }
 
-  // Before the next entry: what a user has seen reflects entries that the ledger had applied.
-  void tell_users(std::int64_t until_us) {
-    for (; next_heard_ < heard_.size() && heard_[next_heard_].at_us <= until_us; ++next_heard_) {
+  // The entry that an answer reflects; 0: the event is no answer.
+  static std::int64_t entry_of(const HeardEvent& heard) {
+    return heard.name == lottery::ClientReplied::kEventName
+               ? rpc::unpack<lottery::ClientReplied>(heard.bytes).index
+           : heard.name == lottery::ClientSaw::kEventName
+               ? rpc::unpack<lottery::ClientSaw>(heard.bytes).index
+               : 0;
+  }
+
+  // All that happened before a user first saw this entry.
+  void tell_users(std::int64_t entry) {
+    for (; next_heard_ < heard_.size() && entry_of(heard_[next_heard_]) < entry; ++next_heard_) {
       const HeardEvent& heard = heard_[next_heard_];
-      heard_us_ = std::max(heard.at_us, first_us_);  // users wait also while the ledger is silent
+      now_us_ = std::max(now_us_, heard.at_us);
       tell_one_of<lottery::ClientStarted, lottery::UserIntent, lottery::WithdrawalAsked,
                   lottery::ClientReplied, lottery::ClientLooked, lottery::ClientSaw,
                   lottery::CartStored, lottery::UserRepeated, lottery::UserDone,
@@ -169,7 +202,7 @@ class Retold {
            ...);
   }
 
-  // When each entry was made, by the clocks of users and bank. Log time may have been ahead for a
+  // When each entry was made. Log time may have been ahead for a
   // while (it is negative where it was set back), but never behind what comes later.
   static std::map<std::int64_t, std::int64_t> times_of(const FinalReplica& replica) {
     std::map<std::int64_t, std::int64_t> times;
@@ -199,21 +232,16 @@ class Retold {
     }
   }
 
-  struct Movement {
-    std::int64_t at_us = 0;
-    lottery::BankMoved event;
-  };
-
   Oracle& oracle_;
-  std::vector<Movement> moved_;
+  std::vector<lottery::BankMoved> moved_;
+  std::map<std::string, std::int64_t> first_moved_;  // sequence numbers, by key
   std::size_t next_moved_ = 0;
   std::vector<HeardEvent> heard_;
   std::size_t next_heard_ = 0;
   std::vector<lottery::NotificationKept> kept_;
   std::size_t next_kept_ = 0;
   std::int64_t first_us_ = 0;
-  std::int64_t now_us_ = 0;    // of the latest entry
-  std::int64_t heard_us_ = 0;  // when the latest event of a user happened
+  std::int64_t now_us_ = 0;  // by the clock of the users; without them, by the log
 };
 
 // A replica that was added later has no entries from before that. Others have.

@@ -50,6 +50,11 @@ TEST(Audit, SeesADoubleChargeInTheBooksOfTheBank) {
   EXPECT_EQ(sound.report.verdict, properties::Verdict::holds);
   EXPECT_GT(result_of(sound, "S3").checks, 0u);
   EXPECT_GT(result_of(sound, "S5").checks, 100u);
+  for (const char* wrong : {"- 3600000000", "+ 7200000000"}) {  // the bank's clock
+    store::Database({folder.file("data/bank/bank.db"), "unix"})
+        .execute((std::string("UPDATE journal SET at_us = at_us ") + wrong).c_str());
+    EXPECT_EQ(properties::audit({folder.file("data")}, {}).report.verdict, sound.report.verdict);
+  }
   {
     store::Database bank({folder.file("data/bank/bank.db"), "unix"});
     bank.execute(

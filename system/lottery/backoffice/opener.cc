@@ -13,6 +13,7 @@ constexpr env::Duration kAgain = std::chrono::milliseconds(200);
 constexpr env::Duration kLookAgain = std::chrono::seconds(5);
 constexpr env::Duration kBeaconTimeout = std::chrono::seconds(2);
 constexpr std::int64_t kOnSale = 2;  // draws at a time
+constexpr std::int64_t kRoundsBackMax = 512;
 
 }  // namespace
 
@@ -67,7 +68,7 @@ env::awaitable<bool> Opener::keep_on_sale(std::int64_t first) {
 
 env::awaitable<bool> Opener::open(std::int64_t number) {
   const std::int64_t now_us = env::to_unix_us(env_.wall_now());
-  const std::int64_t round = now_us / options_.calendar.beacon_period_us - 1;
+  const std::int64_t round = now_us / options_.calendar.beacon_period_us - rounds_back_;
   OpenDraw opening = opening_of(options_.calendar, number, options_.seed_secret, round, "");
   const env::Result<ClockView> log = co_await ledger_.log_time();
   if (log && log->now_us >= opening.closes_at_us) {
@@ -80,6 +81,9 @@ env::awaitable<bool> Opener::open(std::int64_t number) {
   std::string key;
   const traffic::HttpCaller::Outcome known =
       co_await beacon_.call(std::move(key), std::move(request), env_.now() + kBeaconTimeout, true);
+  if (known.response && known.response->status == 404) {
+    rounds_back_ = std::min(2 * rounds_back_, kRoundsBackMax);
+  }
   if (!known.response || known.response->status != 200) {
     co_return false;
   }

@@ -39,6 +39,7 @@ class Opener {
   const OpenerOptions options_;
   LedgerClient ledger_;
   traffic::HttpCaller beacon_;
+  std::int64_t rounds_back_ = 1;  // to one that the beacon has published: its clock may be behind
   env::TaskGroup work_;
 };
 

@@ -60,6 +60,12 @@ TEST_F(OpenerTest, DrawsGoOnWhenTheBeaconsFirstChainHasEnded) {
   }
 }
 
+TEST_F(OpenerTest, DrawsOpenAlthoughTheBeaconsClockIsBehind) {
+  world.world.find("beacon")->clock().jump_wall(seconds(-100));
+  world.run_for(seconds(10));
+  EXPECT_EQ(state(1), "OPEN");
+}
+
 TEST_F(OpenerTest, DrawsSellAMinuteAfterTheClocksWereSetRight) {
   world.run_for(seconds(10));
   set_clocks(seconds(3600));

@@ -1,0 +1,31 @@
+// What an operator makes before the first start: deployment, secrets and certificates. The programs
+// that make them run as guests, so the files are the same every time.
+#pragma once
+
+#include "simnet/guests/program.h"
+
+namespace release {
+
+using Files = std::map<std::string, std::string>;  // contents, by path
+
+inline constexpr const char* kDeployment = "/lottery/deployment.json";
+
+struct Installation {
+  // Errors: std::runtime_error with what a program has printed.
+  explicit Installation(const std::string& drawproof);
+
+  std::map<std::string, std::string> roles;  // by server
+  std::map<std::string, Files> files;        // that each server gets
+};
+
+// Those below `folder`, which ends with "/".
+Files files_of(simnet::Host& host, const std::string& folder);
+
+struct Ended {
+  std::optional<int> code;  // null: it has died, or still runs after two minutes
+  std::string printed;
+};
+// Lets the world run until the program has ended on that host.
+Ended run_on(simnet::Host& host, guests::Program program);
+
+}  // namespace release
