@@ -202,8 +202,8 @@ class Retold {
            ...);
   }
 
-  // When each entry was made. Log time may have been ahead for a
-  // while (it is negative where it was set back), but never behind what comes later.
+  // When each entry was made. Log time may have been ahead for a while (it is negative where it was
+  // set back), but never behind what comes later.
   static std::map<std::int64_t, std::int64_t> times_of(const FinalReplica& replica) {
     std::map<std::int64_t, std::int64_t> times;
     std::int64_t next_us = std::numeric_limits<std::int64_t>::max();

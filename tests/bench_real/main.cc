@@ -193,6 +193,9 @@ asio::awaitable<void> listen(std::string port, std::string topic, std::string ki
     const std::size_t size =
         co_await socket.async_read_some(asio::buffer(more), asio::use_awaitable);
     text.append(more, size);
+    if (text.ends_with(std::string("\x89\0", 2))) {  // a ping: who stays silent is sent away
+      co_await asio::async_write(socket, asio::buffer("\x8a\x80\0\0\0\0", 6), asio::use_awaitable);
+    }
   }
   heard->at.push_back(Clock::now());
   if (heard->at.size() == heard->wanted) {
