@@ -146,7 +146,7 @@ drawproof_library(lottery    system/lottery
   ROOMS protocol rules ledger edge app worker controller backoffice auditor bank beacon provider page client web deployment
   DEPS replica traffic script ${XXHASH_LIBRARY} OpenSSL::Crypto)
 include(system/lottery/page/page.cmake)
-drawproof_library(serve      system/serve   DEPS real lottery ${SODIUM_LIBRARY})
+drawproof_library(serve      system/serve   DEPS real lottery input ${SODIUM_LIBRARY})
 drawproof_library(simnet     simnet         DEPS asio SQLite::SQLite3 ${XXHASH_LIBRARY})
 # xxh_x86dispatch.h, which hashes with wide vectors, redefines names of xxhash.h. So the source that
 # includes it is compiled alone.

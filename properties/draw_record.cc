@@ -54,8 +54,7 @@ std::vector<std::int64_t> check_numbers(const DrawRecord& record, DrawCheck& res
   if (sha256_hex(record.seed) != record.commitment) {
     result.wrong.push_back("the seed is not the one that the draw had committed to");
   }
-  if (!leads_to(record.beacon_value, record.beacon.round - record.beacon.known_round,
-                record.beacon.known_value)) {
+  if (!may_be_value(record.beacon_value, record.beacon)) {
     result.wrong.push_back("the beacon's value is not that of round " +
                            std::to_string(record.beacon.round));
   }

@@ -21,6 +21,10 @@ bool plain_id(std::string_view id) {
 }
 
 bool beacon_allowed(const lottery::BeaconRound& beacon) {
+  if (!beacon.chain.empty()) {
+    return beacon.chain == "quicknet" && beacon.period_us == 3'000'000 && beacon.round > 0 &&
+           beacon.round <= 100'000'000'000 && beacon.known_round == 0 && beacon.known_value.empty();
+  }
   return beacon.period_us > 0 && beacon.period_us <= 86'400'000'000 && beacon.known_round >= 0 &&
          beacon.round > beacon.known_round && beacon.round - beacon.known_round <= 100'000 &&
          beacon.round <= 1'000'000'000'000'000'000 / beacon.period_us &&
@@ -29,7 +33,7 @@ bool beacon_allowed(const lottery::BeaconRound& beacon) {
 
 // The sale ends two rounds of the beacon before the value that decides.
 bool ends_in_time(std::int64_t closes_at_us, const lottery::BeaconRound& beacon) {
-  return closes_at_us <= (beacon.round - 2) * beacon.period_us;
+  return closes_at_us <= moment_of(beacon) - 2 * beacon.period_us;
 }
 
 // Either nothing is drawn, or everything that it takes is there.
@@ -218,7 +222,8 @@ std::string ReferenceLedger::result_text(const std::string& id, const Draw& draw
                                {},
                                draw.offset,
                                {},
-                               draw.notice};
+                               draw.notice,
+                               draw.beacon.chain};
   if (draw.state >= DrawState::settling) {
     view.tiers = draw.tiers;
   }
@@ -272,9 +277,7 @@ Reply ReferenceLedger::run(const lottery::DrawNumbers& command) {
     if (!steps(command.draw, command.token)) {
       return refusal(409, "fenced");
     }
-    if (sha256_hex(command.seed) != draw.commitment ||
-        !leads_to(command.beacon, draw.beacon.round - draw.beacon.known_round,
-                  draw.beacon.known_value)) {
+    if (sha256_hex(command.seed) != draw.commitment || !may_be_value(command.beacon, draw.beacon)) {
       return refusal(409, "mismatch");
     }
     draw.seed = command.seed;
@@ -326,7 +329,8 @@ Reply ReferenceLedger::run(const lottery::PublishDraw& command) {
                                        {},
                                        index_,
                                        {},
-                                       ""}};
+                                       "",
+                                       draw.beacon.chain}};
   announce(command.draw, draw, "published", rpc::encode(told));
   publish(command.draw, draw);
   return {200, result_text(command.draw, draw)};

@@ -129,7 +129,9 @@ std::vector<std::int64_t> different(Die& die, std::int64_t count, std::int64_t f
 
 std::vector<std::int64_t> numbers_of(const Game& game, std::string_view seed, std::string_view root,
                                      std::string_view beacon, std::int64_t tickets) {
-  Die die(std::string(seed) + from_hex(root) + from_hex(beacon));
+  const std::string value = from_hex(beacon);  // a signature is longer than a hash
+  Die die(std::string(seed) + from_hex(root) +
+          (value.size() > 32 ? from_hex(sha256_hex(value)) : value));
   if (game.kind == "numbered") {
     std::vector<std::int64_t> digits(6);
     std::ranges::generate(digits, [&] { return die.throw_of(10); });

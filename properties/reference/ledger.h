@@ -109,7 +109,7 @@ struct Draw {
   // until it is published.
   std::vector<std::string> announced;
 
-  std::int64_t numbers_at_us() const { return beacon.round * beacon.period_us; }
+  std::int64_t numbers_at_us() const { return moment_of(beacon); }
 
   bool sells_at(std::int64_t now_us) const {
     return state == DrawState::open && now_us < closes_at_us;

@@ -120,4 +120,15 @@ bool leads_to(std::string_view value, std::int64_t times, std::string_view known
   return to_hex(bytes) == known;
 }
 
+bool may_be_value(std::string_view value, const lottery::BeaconRound& beacon) {
+  return beacon.chain.empty()
+             ? leads_to(value, beacon.round - beacon.known_round, beacon.known_value)
+             : value.size() == 96 && value.find_first_not_of("0123456789abcdef") == value.npos;
+}
+
+std::int64_t moment_of(const lottery::BeaconRound& beacon) {
+  return beacon.chain.empty() ? beacon.round * beacon.period_us
+                              : (1'692'803'367 + 3 * (beacon.round - 1)) * 1'000'000;
+}
+
 }  // namespace properties

@@ -7,6 +7,8 @@
 #include <string_view>
 #include <vector>
 
+#include "system/lottery/protocol/game.h"
+
 namespace properties {
 
 // 64 lower-case digits.
@@ -42,5 +44,9 @@ std::string encrypted(std::string_view text, std::string_view key);
 
 // Whether hashing `value` (hex) `times` times gives `known` (hex).
 bool leads_to(std::string_view value, std::int64_t times, std::string_view known);
+// The same for the beacon of a draw. Of a public one, every text of 96 digits may be the value.
+bool may_be_value(std::string_view value, const lottery::BeaconRound& beacon);
+// When that value is published, in microseconds of Unix time.
+std::int64_t moment_of(const lottery::BeaconRound& beacon);
 
 }  // namespace properties

@@ -105,6 +105,23 @@ class Retold {
     }
   }
 
+  // Takes them out of what is told.
+  std::vector<lottery::BankMoved> take_lost_payouts(store::Database& books) {
+    const auto lost = std::ranges::stable_partition(moved_, [&](const lottery::BankMoved& row) {
+      return row.kind != "payout" ||
+             !books
+                  .query(
+                      "SELECT 1 FROM sessions WHERE user = ?1 AND id = ?2 || ?3 AND data = ?4 "
+                      "AND ?3 NOT IN (SELECT id FROM payouts)",
+                      lottery::kLedgerItself, lottery::kLostPayoutNote, row.reference,
+                      std::to_string(row.amount))
+                  .step();
+    });
+    std::vector<lottery::BankMoved> taken(lost.begin(), lost.end());
+    moved_.erase(lost.begin(), lost.end());
+    return taken;
+  }
+
   void tell(const FinalReplica& replica) {
     const std::map<std::int64_t, std::int64_t> times = times_of(replica);
     for (const auto& [index, payload] : replica.log) {
@@ -344,11 +361,12 @@ Audit audit(const std::vector<std::string>& folders, std::vector<HeardEvent> hea
   complete_log_of(final.replicas.at(static_cast<std::size_t>(&furthest - final.replicas.data())),
                   final.replicas);
   require_log_after(trusted, furthest, found.replicas.front());
+  Audit result;
+  result.lost_payouts = retold.take_lost_payouts(*furthest.books);
   retold.tell(furthest);
   final.at = retold.now();
   oracle.finish(final);
 
-  Audit result;
   result.entries = furthest.applied_index;
   result.trusted = trusted;
   result.replicas = found.replicas.size();

@@ -13,6 +13,7 @@
 
 #include "properties/draw_record.h"
 #include "properties/universe/universe.h"
+#include "system/lottery/protocol/events.h"
 
 namespace properties {
 
@@ -30,6 +31,8 @@ struct Audit {
   bool bank = false;     // its books were found
   bool auditor = false;  // ... and the auditor's journal
   std::vector<DrawRecord> draws;
+  // The log says that a restore has lost them, so nobody knows who asked for them.
+  std::vector<lottery::BankMoved> lost_payouts;
 };
 
 // Something that a user did or saw, as his browser told it.

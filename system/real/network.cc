@@ -2,6 +2,7 @@
 
 #include <boost/asio/local/connect_pair.hpp>
 #include <boost/asio/local/stream_protocol.hpp>
+#include <unistd.h>
 #include <utility>
 
 #include "system/env/async.h"
@@ -36,6 +37,9 @@ Network::~Network() {
   for (const auto& gate : gates_) {
     gate->close();
   }
+  for (const auto& hatch : hatches_) {
+    hatch->close();
+  }
 }
 
 void Network::publish(const env::Endpoint& port, EntranceOptions entrance) {
@@ -69,6 +73,19 @@ env::error_code Network::open_gate(const asio::any_io_executor& executor, const 
   gates_.push_back(std::make_shared<Entrance>(
       executor, EntranceOptions{.address = address, .tls = tls}, always, deliver));
   return gates_.back()->open();
+}
+
+env::error_code Network::open_hatch(const asio::any_io_executor& executor,
+                                    const env::Endpoint& port, const std::string& path) {
+  const auto deliver = [this, place = Port(port.host, port.port)](int socket) {
+    if (const std::shared_ptr<Door> door = door_at(place); door != nullptr) {
+      door->add(make_stream(Socket(door->executor(), asio::local::stream_protocol(), socket)));
+    } else {
+      ::close(socket);
+    }
+  };
+  hatches_.push_back(std::make_shared<Hatch>(executor, path, deliver));
+  return hatches_.back()->open();
 }
 
 env::Result<std::unique_ptr<env::Listener>> Network::listen(const asio::any_io_executor& executor,
@@ -124,6 +141,13 @@ env::awaitable<env::Result<env::Stream>> Network::connect(asio::any_io_executor 
     backend = join(executor, port);
   } else if (const auto remote = remote_.find(port); remote != remote_.end()) {
     backend = co_await dial(executor, remote->second, timeout);
+  } else if (const auto hatch = hatches_far_.find(port); hatch != hatches_far_.end()) {
+    backend = Hatch::knock(executor, hatch->second);
+  } else if (websites_.contains(port)) {
+    Place place{to.host, std::exchange(to.port, 0)};
+    TlsContext visitor = visitor_tls();
+    backend =
+        co_await dial_gate(executor, std::move(place), std::move(visitor), std::move(to), timeout);
   } else if (const auto gate = gates_far_.find(to.host);
              gate != gates_far_.end() && identities_.contains(from)) {
     Place place = gate->second;

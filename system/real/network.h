@@ -20,6 +20,7 @@
 #include "system/env/env.h"
 #include "system/real/door.h"
 #include "system/real/entrance.h"
+#include "system/real/hatch.h"
 
 namespace real {
 
@@ -43,6 +44,18 @@ class Network {
   void publish(const env::Endpoint& port, EntranceOptions entrance);
   // A port of a host that is part of another process, without TLS.
   void add_remote(const env::Endpoint& port, const Address& address);
+
+  // A website of somebody else, which speaks TLS. Services name it by its host and port.
+  void add_website(const Place& place) { websites_.insert({place.host, place.port}); }
+
+  // From now on, whoever may open the file `path` reaches this port of a host of this process.
+  // Errors: those of the system.
+  env::error_code open_hatch(const env::asio::any_io_executor& executor, const env::Endpoint& port,
+                             const std::string& path);
+  // A port of a host of another process on this machine, with an open hatch.
+  void add_remote_hatch(const env::Endpoint& port, std::string path) {
+    hatches_far_[{port.host, port.port}] = std::move(path);
+  }
 
   // From now on, other processes reach all ports of this host of this process at `address`.
   // Errors: address_in_use and others of the system.
@@ -79,6 +92,9 @@ class Network {
   std::map<std::string, TlsContext> identities_;
   std::map<std::string, Place> gates_far_;
   std::vector<std::shared_ptr<Entrance>> gates_;
+  std::set<Port> websites_;
+  std::map<Port, std::string> hatches_far_;
+  std::vector<std::shared_ptr<Hatch>> hatches_;
 };
 
 }  // namespace real

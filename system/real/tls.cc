@@ -84,6 +84,16 @@ TlsContext server_tls(const Identity& identity) {
   return tls;
 }
 
+TlsContext visitor_tls() {
+  auto tls = std::make_shared<ssl::context>(ssl::context::tls_client);
+  ::SSL_CTX_set_min_proto_version(tls->native_handle(), TLS1_2_VERSION);
+  env::error_code error;
+  tls->set_default_verify_paths(error);
+  require(error, "the authorities of this machine", "they cannot be used");
+  tls->set_verify_mode(ssl::verify_peer);
+  return tls;
+}
+
 void let_callers_choose(const TlsContext& tls, PortTest is_open) {
   static const int place = SSL_CTX_get_ex_new_index(0, nullptr, nullptr, nullptr, forget_test);
   auto* test = new PortTest(std::move(is_open));  // the context owns it
@@ -99,10 +109,14 @@ std::uint16_t chosen_port(TlsSocket& socket) {
 }
 
 void will_call(TlsSocket& socket, const std::string& host, std::uint16_t port) {
-  const std::string wanted = protocol_of(port);
-  ::SSL_set_alpn_protos(socket.native_handle(),
-                        reinterpret_cast<const unsigned char*>(wanted.data()),
-                        static_cast<unsigned int>(wanted.size()));
+  if (port == 0) {
+    ::SSL_set_tlsext_host_name(socket.native_handle(), host.c_str());
+  } else {
+    const std::string wanted = protocol_of(port);
+    ::SSL_set_alpn_protos(socket.native_handle(),
+                          reinterpret_cast<const unsigned char*>(wanted.data()),
+                          static_cast<unsigned int>(wanted.size()));
+  }
   socket.set_verify_callback(ssl::host_name_verification(host));
 }
 

@@ -35,6 +35,8 @@ struct Identity {
 // Errors: TlsError.
 TlsContext website_tls(const Identity& identity);
 TlsContext server_tls(const Identity& identity);
+// For calling the websites of others: it trusts the authorities that this machine trusts.
+TlsContext visitor_tls();
 
 // Refuses callers who want a port that `is_open` does not know.
 void let_callers_choose(const TlsContext& tls, std::function<bool(std::uint16_t port)> is_open);
@@ -42,6 +44,7 @@ void let_callers_choose(const TlsContext& tls, std::function<bool(std::uint16_t 
 std::uint16_t chosen_port(TlsSocket& socket);
 
 // Prepares the handshake with the server `host`, which must show a certificate with this name.
+// Port 0: it is a website, and there is nothing to choose.
 void will_call(TlsSocket& socket, const std::string& host, std::uint16_t port);
 // Whether the handshake failed because nobody listens at the port.
 bool is_closed_port(const env::error_code& error);

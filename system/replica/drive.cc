@@ -143,6 +143,9 @@ void Replica::Impl::apply(const std::vector<raft::Entry>& committed) {
 }
 
 void Replica::Impl::compact_if_due() {
+  if (log_hold_.use_count() > 1) {
+    return;
+  }
   const raft::Index applied = core_.applied();
   const raft::Index needed_after = std::min(machine_.durable_index(), this->needed_after());
   const raft::Index kept =

@@ -12,7 +12,7 @@ constexpr std::uint8_t kWrittenOnce = 2;  // the same, but for what it says of t
 
 std::string encode(const Head& head) {
   Writer writer;
-  writer.byte(kFormat);
+  writer.byte(head.written_twice ? kFormat : kWrittenOnce);
   for (const std::uint64_t value : {head.sequence, head.hard_state.term, head.hard_state.vote,
                                     head.last_index, head.distrusted_up_to}) {
     writer.integer(value);

@@ -38,11 +38,19 @@ void History::keep(const LogFile& dropped) {
 }
 
 void History::read(std::uint64_t before, const std::function<void(Record)>& take) const {
+  for (const env::DatabaseFile& file : files(before)) {
+    LogFile(file, Copies::one).read(take);
+  }
+}
+
+std::vector<env::DatabaseFile> History::files(std::uint64_t before) const {
+  std::vector<env::DatabaseFile> files;
   for (std::uint64_t number = 0; number <= before / kRecordsPerFile; ++number) {
     for (int copy = 1; store::PlainFile::exists(part(number, copy)); ++copy) {
-      LogFile(part(number, copy), Copies::one).read(take);
+      files.push_back(part(number, copy));
     }
   }
+  return files;
 }
 
 }  // namespace replica

@@ -12,6 +12,7 @@
 #include <functional>
 #include <optional>
 #include <utility>
+#include <vector>
 
 #include "system/replica/log_file.h"
 
@@ -26,6 +27,8 @@ class History {
   void keep(const LogFile& dropped);
   // Calls `take` for each record in order, up to about number `before`.
   void read(std::uint64_t before, const std::function<void(Record)>& take) const;
+  // The files that hold those records.
+  std::vector<env::DatabaseFile> files(std::uint64_t before) const;
 
  private:
   static constexpr std::uint64_t kRecordsPerFile = 10'000;

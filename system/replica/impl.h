@@ -36,6 +36,8 @@ class Replica::Impl final : public Inbox {
   bool transfer_leadership(raft::NodeId to);
   std::uint64_t applied() const { return machine_.applied_index(); }
   const raft::Core& core() const { return core_; }
+  const Log& log() const { return log_; }
+  std::shared_ptr<void> hold_log() const { return log_hold_; }
 
   void receive(std::vector<raft::Message> messages) override;
   bool receive_snapshot(raft::Message message, const env::DatabaseFile& state) override;
@@ -124,6 +126,7 @@ class Replica::Impl final : public Inbox {
   int refusals_ = 0;                 // how often it was sent whole and not installed
   bool writing_checkpoint_ = false;
   env::Condition checkpoint_written_;
+  const std::shared_ptr<void> log_hold_ = std::make_shared<int>();  // shared: the log is not cut
 };
 
 }  // namespace replica

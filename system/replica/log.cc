@@ -56,6 +56,15 @@ std::vector<raft::Entry> Log::missed_by(raft::Index applied) const {
   return past.empty() || past.front().index != applied + 1 ? std::vector<raft::Entry>() : past;
 }
 
+std::vector<store::FilePart> Log::files() const {
+  std::vector<store::FilePart> parts{{with_suffix(path_, "-1"), files_[0].size()},
+                                     {with_suffix(path_, "-2"), files_[1].size()}};
+  for (const env::DatabaseFile& file : History(path_).files(head_.sequence)) {
+    parts.push_back({file, store::PlainFile(file).size()});
+  }
+  return parts;
+}
+
 void Log::keep_history() { history_.emplace(path_); }
 
 StoredLog Log::read() {
@@ -243,6 +252,7 @@ void Log::lose_vote() {
 void Log::recover_head(const StoredLog& stored, raft::Index applied) {
   head_ = stored.head;
   head_.begins = false;
+  head_.written_twice = true;
   if (!stored.has_head && applied == 0) {
     restart_at({0, 0, initial_});
   } else if (!stored.has_head) {

@@ -103,6 +103,19 @@ class Log {
   // The disk has lost everything, and the log with it. Durable.
   void distrust_for_ever();
 
+  // All that it has and has dropped. These bytes stay until it is cut or recovered.
+  std::vector<store::FilePart> files() const;
+
+  // For whoever looks after a log that no member uses (log_care.cc), instead of recover():
+  // It as it is, without `past`.
+  StoredLog read();
+  // The first entry from which on the history and the log have all.
+  raft::Index first_kept();
+  // Moves all records to the history, and writes one with the entries that the log needs into `to`,
+  // as the release 9597489 did. That file can take the place of both of the log's own. Returns the
+  // second copy of its head.
+  std::string write_as_first_release(const env::DatabaseFile& to);
+
   const Head& head() const { return head_; }
   // Whether recover() has found one.
   bool existed() const { return existed_; }
@@ -112,7 +125,6 @@ class Log {
   friend Head read_head(const env::DatabaseFile& file);
   explicit Log(const env::DatabaseFile& file) : Log(file, {}) {}
 
-  StoredLog read();
   std::vector<raft::Entry> read_past(const Head& head);
   void make_durable(const Head& found);
   void lose_vote();

@@ -157,9 +157,11 @@ std::uint64_t LogFile::append(std::uint64_t previous, std::string_view head, raf
   writer.fixed(checksum);
   writer.raw(bytes);
   const std::string record = writer.take();
-  const std::uint64_t second = next_place(end_ + record.size());
+  const std::uint64_t second = copies_ == Copies::two ? next_place(end_ + record.size()) : end_;
   file_.write(end_, record);
-  file_.write(second, record);
+  if (second != end_) {
+    file_.write(second, record);
+  }
   file_.sync();
   record_bytes_ += record.size();
   last_ = std::exchange(end_, second + record.size());

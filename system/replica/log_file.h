@@ -50,6 +50,8 @@ class LogFile {
   // Whether a copy was damaged that comes before another sound one.
   bool is_damaged() const { return is_damaged_; }
 
+  std::uint64_t size() const { return end_; }
+
   // Adds a record; durable when the call returns. Returns its checksum. `head`: encoded.
   std::uint64_t append(std::uint64_t previous, std::string_view head, raft::Index kept,
                        const std::vector<raft::Entry>& entries);

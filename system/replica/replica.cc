@@ -305,6 +305,9 @@ env::awaitable<bool> Replica::wait_applied(std::uint64_t index, env::Duration ti
 }
 bool Replica::transfer_leadership(raft::NodeId to) { return impl_->transfer_leadership(to); }
 
+std::shared_ptr<void> Replica::hold_log() { return impl_->hold_log(); }
+std::vector<store::FilePart> Replica::log_files() const { return impl_->log().files(); }
+
 bool Replica::leads() const { return core().leads_with_quorum(); }
 raft::NodeId Replica::leader() const { return core().leader(); }
 std::uint64_t Replica::applied() const { return impl_->applied(); }

@@ -86,6 +86,10 @@ class Replica {
   std::uint64_t applied() const;
   const raft::Core& core() const;
 
+  // For backups: the log is not cut while the result lives, so the bytes of its files stay.
+  std::shared_ptr<void> hold_log();
+  std::vector<store::FilePart> log_files() const;  // errors: store::Error
+
   bool transfer_leadership(raft::NodeId to);
   // Adds or removes one member. REQUIRES: its endpoint is in `options.members` of every replica.
   env::awaitable<Outcome> change(raft::Configuration next);

@@ -3,8 +3,8 @@
 // without names: integers as varints (signed ones in zigzag, so that small ones are short), strings
 // and vectors with their length before them. Equal values have equal bytes.
 //
-// Writer and reader must use the same description, so a changed struct needs a new version of every
-// format that contains it. For text that people read, see codec.h.
+// Writer and reader must use the same description, so only the members of a struct's first release
+// are written (codec.h); sized.h has room for later ones. For text that people read, see codec.h.
 #pragma once
 
 #include <boost/describe.hpp>
@@ -30,7 +30,7 @@ constexpr std::int64_t unzigzag(std::uint64_t value) {
 template <class T>
 void pack_into(Writer& writer, const T& value) {
   if constexpr (boost::describe::has_describe_members<T>::value) {
-    boost::mp11::mp_for_each<detail::Members<T>>(
+    boost::mp11::mp_for_each<detail::FirstMembers<T>>(
         [&](auto member) { pack_into(writer, value.*member.pointer); });
   } else if constexpr (detail::IsVector<T>::value) {
     writer.integer(value.size());
@@ -54,7 +54,7 @@ void pack_into(Writer& writer, const T& value) {
 template <class T>
 void unpack_from(Reader& reader, T& value, const char* what) {
   if constexpr (boost::describe::has_describe_members<T>::value) {
-    boost::mp11::mp_for_each<detail::Members<T>>(
+    boost::mp11::mp_for_each<detail::FirstMembers<T>>(
         [&](auto member) { unpack_from(reader, value.*member.pointer, member.name); });
   } else if constexpr (detail::IsVector<T>::value) {
     value.clear();

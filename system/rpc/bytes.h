@@ -42,6 +42,7 @@ class Reader {
   // an error.
   std::size_t count(const char* what);
   std::string_view rest();
+  bool at_end() const { return bytes_.empty(); }
   void finish() const;
 
   [[noreturn]] static void fail(const char* what, const char* why);

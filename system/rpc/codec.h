@@ -2,6 +2,10 @@
 // in member order. Decoding is strict: a missing or unknown member, or a value of
 // another type, is an error that names the member. nlohmann::ordered_json keeps
 // the order, so equal values have equal bytes.
+//
+// A struct that has grown says by `kFirstMembers` how many members its first release had. The later
+// ones are written only if they differ from their default, and may be missing. So what does not use
+// them has the bytes that it always had.
 #pragma once
 
 #include <boost/describe.hpp>
@@ -36,10 +40,42 @@ struct IsVector<std::vector<T>> : std::true_type {};
 template <class T>
 using Members = boost::describe::describe_members<T, boost::describe::mod_any_access>;
 
+template <class T>
+struct Growth {
+  using First = Members<T>;
+  using Later = boost::mp11::mp_list<>;
+};
+template <class T>
+  requires requires { T::kFirstMembers; }
+struct Growth<T> {
+  using First = boost::mp11::mp_take_c<Members<T>, T::kFirstMembers>;
+  using Later = boost::mp11::mp_drop_c<Members<T>, T::kFirstMembers>;
+};
+template <class T>
+using FirstMembers = typename Growth<T>::First;
+template <class T>
+using LaterMembers = typename Growth<T>::Later;
+
+// Calls `visit` for each later member that differs from its default.
+template <class T, class Visit>
+void for_each_later(const T& value, Visit&& visit) {
+  boost::mp11::mp_for_each<LaterMembers<T>>([&](auto member) {
+    if (value.*member.pointer != T{}.*member.pointer) {
+      visit(member);
+    }
+  });
+}
+template <class T, class Visit>
+void for_each_written(const T& value, Visit&& visit) {
+  boost::mp11::mp_for_each<FirstMembers<T>>(visit);
+  for_each_later(value, visit);
+}
+
 // Where a value stands in a text. Only an error needs it as a string.
 struct Place {
   const Place* outer;
   std::string_view name;
+  bool skips_unknown = outer != nullptr && outer->skips_unknown;
 
   std::string text() const {
     return outer == nullptr ? std::string(name) : outer->text() + std::string(name);
@@ -53,8 +89,8 @@ template <class T>
 Json to_json(const T& value) {
   if constexpr (boost::describe::has_describe_members<T>::value) {
     Json object = Json::object();
-    boost::mp11::mp_for_each<detail::Members<T>>(
-        [&](auto member) { object[member.name] = to_json(value.*member.pointer); });
+    detail::for_each_written(
+        value, [&](auto member) { object[member.name] = to_json(value.*member.pointer); });
     return object;
   } else if constexpr (detail::IsVector<T>::value) {
     Json array = Json::array();
@@ -79,16 +115,19 @@ void read_object(const JsonValue& json, T& value, const Place& place) {
   }
   std::size_t known = 0;
   const Place dot{&place, "."};
-  boost::mp11::mp_for_each<Members<T>>([&](auto member) {
+  const auto read_member = [&](auto member, bool is_needed) {
     const Place inner{&dot, member.name};
     JsonValue found(nullptr);
-    if (!json.find(member.name, known, found)) {
+    if (json.find(member.name, known, found)) {
+      ++known;
+      read(found, value.*member.pointer, inner);
+    } else if (is_needed) {
       inner.fail("missing");
     }
-    ++known;
-    read(found, value.*member.pointer, inner);
-  });
-  if (known != json.size()) {
+  };
+  boost::mp11::mp_for_each<FirstMembers<T>>([&](auto member) { read_member(member, true); });
+  boost::mp11::mp_for_each<LaterMembers<T>>([&](auto member) { read_member(member, false); });
+  if (known != json.size() && !place.skips_unknown) {
     place.fail("unknown member");
   }
 }
@@ -142,24 +181,36 @@ void read(const JsonValue& json, T& value, const Place& place) {
   }
 }
 
+template <class T>
+T decode_at(std::string_view text, const Place& place) {
+  struct Target {
+    T value;
+    Place place;
+  } target{{}, place};
+  const auto read = [](const JsonValue& root, void* into) {
+    auto& wanted = *static_cast<Target*>(into);
+    detail::read(root, wanted.value, wanted.place);
+  };
+  if (!read_json(text, read, &target)) {
+    target.place.fail("not JSON");
+  }
+  return std::move(target.value);
+}
+
 }  // namespace detail
 
 // Errors: CodecError when the text is no JSON or does not fit T. `where`: what the error calls the
 // text.
 template <class T>
 T decode(std::string_view text, std::string_view where = "body") {
-  struct Target {
-    T value;
-    detail::Place place;
-  } target{{}, {nullptr, where}};
-  const auto read = [](const detail::JsonValue& root, void* into) {
-    auto& wanted = *static_cast<Target*>(into);
-    detail::read(root, wanted.value, wanted.place);
-  };
-  if (!detail::read_json(text, read, &target)) {
-    target.place.fail("not JSON");
-  }
-  return std::move(target.value);
+  return detail::decode_at<T>(text, {nullptr, where});
+}
+
+// The same for what another server has written, which may be of a later release: unknown members
+// are skipped.
+template <class T>
+T decode_known(std::string_view text, std::string_view where = "body") {
+  return detail::decode_at<T>(text, {nullptr, where, true});
 }
 
 // As nlohmann's dump() writes it, quotes included; invalid UTF-8 is replaced.
@@ -171,7 +222,7 @@ template <class T>
 void append_json(std::string& text, const T& value) {
   if constexpr (boost::describe::has_describe_members<T>::value) {
     char separator = '{';
-    boost::mp11::mp_for_each<detail::Members<T>>([&](auto member) {
+    detail::for_each_written(value, [&](auto member) {
       text += separator;
       text.append("\"").append(member.name).append("\":");
       append_json(text, value.*member.pointer);

@@ -26,21 +26,21 @@ constexpr const char* kLock = "lock";
 constexpr std::string_view kFormat = "drawproof data, format 3\n";
 constexpr std::string_view kOlder = "drawproof data, format 2\n";
 
-// Durable when the call returns, if the folder around it may be read.
-void make_private_folder(const std::string& path) {
-  if (::mkdir(path.c_str(), 0700) == 0) {
-    sync_folder(path + "/..");
-  } else if (errno != EEXIST) {
-    throw StartError(path + ": the folder cannot be made: " + std::strerror(errno));
-  }
-  if (!fs::is_directory(path)) {
-    throw StartError(path + ": this is not a folder");
-  }
-}
-
 bool has_content(const fs::path& file) {
   std::error_code none;
   return fs::exists(file, none) && fs::file_size(file, none) > 0;
+}
+
+std::vector<std::string> folders_in(const std::string& path) {
+  std::vector<std::string> names;
+  std::error_code none;
+  for (const fs::directory_entry& entry : fs::directory_iterator(path, none)) {
+    if (entry.is_directory(none)) {
+      names.push_back(entry.path().filename());
+    }
+  }
+  std::ranges::sort(names);
+  return names;
 }
 
 // The mark, or what a power loss leaves of it, if it struck while that was written.
@@ -53,9 +53,22 @@ bool is_mark(std::string_view found, std::string_view mark) {
 
 }  // namespace
 
-DataFolder::DataFolder(std::string path) : path_(std::move(path)) {
-  const bool is_new = !fs::exists(path_) || fs::is_empty(path_);
-  make_private_folder(path_);
+void make_private_folder(const std::string& path) {
+  if (::mkdir(path.c_str(), 0700) == 0) {
+    sync_folder(path + "/..");
+  } else if (errno != EEXIST) {
+    throw StartError(path + ": the folder cannot be made: " + std::strerror(errno));
+  }
+  if (!fs::is_directory(path)) {
+    throw StartError(path + ": this is not a folder");
+  }
+}
+
+DataFolder::DataFolder(std::string path, Use use) : path_(std::move(path)) {
+  const bool is_new = use == Use::serve && (!fs::exists(path_) || fs::is_empty(path_));
+  if (use == Use::serve) {
+    make_private_folder(path_);
+  }
   if (!is_new && !fs::exists(path_ + "/" + kLock)) {
     throw StartError(path_ + ": the folder holds something else; choose a new one with --data");
   }
@@ -68,44 +81,61 @@ DataFolder::DataFolder(std::string path) : path_(std::move(path)) {
     throw StartError(path_ + ": another drawproof is running with this folder");
   }
   try {
-    require_format();
+    format_ = read_format();
+    if (use == Use::serve && format_ != 3) {
+      write_format(3);
+    }
   } catch (...) {
     ::close(lock_);
     throw;
   }
 }
 
-void DataFolder::require_format() const {
+int DataFolder::read_format() const {
   std::array<char, 100> found{};
   const ssize_t size = ::pread(lock_, found.data(), found.size(), 0);
   const std::string_view format(found.data(), static_cast<std::size_t>(std::max<ssize_t>(size, 0)));
-  if (format == kFormat) {
-    return;
-  }
-  if (is_mark(format, kFormat) || is_mark(format, kOlder)) {
-    write_format();
-  } else {
+  if (!is_mark(format, kFormat) && !is_mark(format, kOlder)) {
     throw StartError(path_ + ": another version of drawproof has written this folder (" +
                      std::string(format.substr(0, format.find('\n'))) +
                      "). Nothing was changed; use that version");
   }
+  return format == kFormat ? 3 : format == kOlder ? 2 : 0;
 }
 
-void DataFolder::write_format() const {
-  const auto size = static_cast<ssize_t>(kFormat.size());
-  if (::pwrite(lock_, kFormat.data(), kFormat.size(), 0) != size || ::fsync(lock_) != 0 ||
+void DataFolder::write_format(int format) {
+  const std::string_view mark = format == 2 ? kOlder : kFormat;
+  const auto size = static_cast<ssize_t>(mark.size());
+  if (::pwrite(lock_, mark.data(), mark.size(), 0) != size || ::fsync(lock_) != 0 ||
       !sync_folder(path_)) {
     throw StartError(path_ + ": the folder cannot be written: " + std::strerror(errno));
   }
+  format_ = format;
 }
+
+void DataFolder::mark(const std::string& path) {
+  replace_file(path, kLock, [](const std::string&) { return std::string(kFormat); });
+}
+
+std::vector<std::string> DataFolder::find_all(const std::string& path) {
+  if (fs::exists(path + "/" + kLock)) {
+    return {path};
+  }
+  std::vector<std::string> found;
+  for (const std::string& name : folders_in(path)) {
+    std::ranges::move(find_all(fs::path(path) / name), std::back_inserter(found));
+  }
+  return found;
+}
+
+std::vector<std::string> DataFolder::servers() const { return folders_in(path_); }
 
 DataFolder::~DataFolder() { ::close(lock_); }
 
 Secrets DataFolder::secrets(const Secrets& initial) const {
   const std::string file = path_ + "/" + kSecretsFile;
   if (!fs::exists(file)) {
-    const auto is_server = [](const fs::directory_entry& entry) { return entry.is_directory(); };
-    if (std::ranges::any_of(fs::directory_iterator(path_), is_server)) {
+    if (!servers().empty()) {
       throw StartError(file +
                        ": the file is missing. Open draws depend on it; restore it from a backup");
     }
@@ -133,8 +163,9 @@ void DataFolder::require_log(const std::string& ledger) const {
       throw StartError(
           own.string() + ": the ledger's log is missing (log-1 and log-2), though " + name +
           " has stored something. Everything that was bought stands in that log. Put it "
-          "back from a copy of the whole folder, or choose a new one with --data to begin "
-          "another lottery");
+          "back from a copy of the whole folder, make a new one with `drawproof restore`, or "
+          "choose "
+          "a new one with --data to begin another lottery");
     }
   }
 }

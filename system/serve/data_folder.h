@@ -3,6 +3,7 @@
 #pragma once
 
 #include <string>
+#include <vector>
 
 #include "system/serve/secrets.h"
 
@@ -13,10 +14,23 @@ class DataFolder {
   // Makes the folder if there is none, and keeps other processes out of it until destruction.
   // Errors: StartError when another process uses it, when it holds something else, or when it
   // cannot be written.
-  explicit DataFolder(std::string path);
+  // With Use::look it must be there, and its mark stays as it is.
+  enum class Use { serve, look };
+  explicit DataFolder(std::string path, Use use = Use::serve);
   ~DataFolder();
   DataFolder(const DataFolder&) = delete;
   DataFolder& operator=(const DataFolder&) = delete;
+
+  // Those at `path` or below it, as in the folder of a cluster.
+  static std::vector<std::string> find_all(const std::string& path);
+  // Makes a folder that has everything else a data folder.
+  static void mark(const std::string& path);
+
+  const std::string& path() const { return path_; }
+  int format() const { return format_; }
+  void write_format(int format);  // 2 or 3
+  // The names of the folders in it, sorted.
+  std::vector<std::string> servers() const;
 
   // The secrets in the folder; `initial` when there are none yet, which are then stored.
   Secrets secrets(const Secrets& initial) const;
@@ -27,12 +41,15 @@ class DataFolder {
   void require_log(const std::string& ledger) const;
 
  private:
-  // Errors: StartError when another version has written the folder.
-  void require_format() const;
-  void write_format() const;
+  // 0: it has none yet. Errors: StartError when another version has written the folder.
+  int read_format() const;
 
   const std::string path_;
   int lock_ = -1;
+  int format_ = 0;
 };
+
+// Durable when the call returns, if the folder around it may be read. Errors: StartError.
+void make_private_folder(const std::string& path);
 
 }  // namespace serve

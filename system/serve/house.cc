@@ -6,15 +6,17 @@
 #include <utility>
 
 #include "system/lottery/web/website.h"
+#include "system/serve/backup_offer.h"
+#include "system/serve/office.h"
 #include "system/serve/origin.h"
+#include "system/serve/restore.h"
 
 namespace serve {
 namespace {
 
 constexpr std::int64_t kSecond_us = 1'000'000;
-constexpr const char* kOffice = "operators";  // the name of their host, and of its certificate
 
-lottery::Deployment deployment_of(const Plan& plan, lottery::Machines* machines) {
+lottery::Deployment deployment_of(const Plan& plan, const HouseOptions& options) {
   const Secrets& secrets = plan.secrets;
   lottery::Deployment deployment;
   deployment.sites = plan.sites;
@@ -23,7 +25,10 @@ lottery::Deployment deployment_of(const Plan& plan, lottery::Machines* machines)
   deployment.calendar = lottery::six_digits(secrets.draw_every_s * kSecond_us);
   deployment.beacon = {secrets.beacon, deployment.calendar.beacon_period_us, secrets.last_round};
   deployment.requests_per_server = plan.requests_per_server;
-  deployment.machines = machines;
+  deployment.machines = options.machines;
+  deployment.calendar.uses_quicknet = options.uses_quicknet;
+  deployment.beacon.relay = {options.relay.host, options.relay.port};
+  deployment.offer_backups = offer_backups;
   if (plan.gates.empty()) {
     // Nobody else votes, so the only replica need not wait long before it leads. And nobody follows
     // who might need older entries.
@@ -84,11 +89,6 @@ real::Address own_address(env::asio::io_context& io, const std::string& site,
   return found.begin()->endpoint();
 }
 
-real::Identity identity_of(const Plan& plan, const std::string& host) {
-  return {plan.keys + "/" + host + ".pem", plan.keys + "/" + host + ".key",
-          plan.keys + "/authority.pem"};
-}
-
 }  // namespace
 
 struct House::Running {
@@ -109,7 +109,7 @@ House::House(real::Loop& io, HouseOptions options)
       plan_(options_.plan ? *options_.plan
                           : plan_alone(folder_.secrets(new_secrets(options_.draw_every_s)))),
       metrics_(options_.folder),
-      deployment_(deployment_of(plan_, options_.machines)) {
+      deployment_(deployment_of(plan_, options_)) {
   std::vector<const lottery::Site*> sites;
   for (const lottery::Site& site : deployment_.sites) {
     if (std::ranges::count(plan_.here, site.name) != 0) {
@@ -124,7 +124,9 @@ House::House(real::Loop& io, HouseOptions options)
   }
   find_copies();
   join_others();
+  open_hatches();
   open_website();
+  network_.add_website(options_.relay);
   if (options_.operators) {
     require_free(io, "--operators", *options_.operators);
     network_.publish({kOffice, lottery::kHttpPort}, {.address = *options_.operators});
@@ -132,8 +134,8 @@ House::House(real::Loop& io, HouseOptions options)
         io, network_, real::RealOptions{kOffice, options_.folder, {}, [this](std::string_view why) {
                                           failed(kOffice, why);
                                         }});
-    operators_ =
-        std::make_unique<Operators>(*office_, deployment_.sites, deployment_.calendar, metrics_);
+    operators_ = std::make_unique<Operators>(*office_, deployment_.sites, deployment_.calendar,
+                                             metrics_, restore_report(options_.folder));
   }
   for (const auto& server : servers_) {
     if (failure().empty()) {  // else nothing more is stored: see DataFolder::require_log()
@@ -234,6 +236,17 @@ void House::join_others() {
     }
   } catch (const real::TlsError& error) {
     throw StartError(error.what());
+  }
+}
+
+// A file system without sockets is no reason to sell nothing: `drawproof backup` then says that it
+// reaches nobody.
+void House::open_hatches() {
+  for (const auto& server : servers_) {
+    if (plan_.gates.empty() && lives_on_its_disk(server->site.role)) {
+      network_.open_hatch(server->env.executor(), {server->site.name, kBackupPort},
+                          hatch_of(options_.folder, server->site.name));
+    }
   }
 }
 

@@ -32,6 +32,8 @@ struct HouseOptions {
   std::optional<real::Identity> certificate = {};  // of the website; absent: plain HTTP
   std::optional<real::Address> operators = {};     // operators.h; absent: nothing is offered
   PasswordCost passwords = {};
+  bool uses_quicknet = false;  // for the draws that the back office of this process opens
+  real::Place relay = {};      // of drand, which the beacon of this process asks for such draws
   // Starts and stops spare app servers. Required if the provider or a spare runs here; outlives the
   // house.
   lottery::Machines* machines = nullptr;
@@ -67,6 +69,8 @@ class House {
   void find_copies();
   // Makes this process part of a lottery with others.
   void join_others();
+  // Lets `drawproof backup` reach a lottery in one process.
+  void open_hatches();
   void open_website();
   void heard(std::string_view host, const env::EventRef& event);
   // The loop for a new server.

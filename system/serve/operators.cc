@@ -22,11 +22,13 @@ rpc::HttpResponse text(std::string body, const char* type) {
 }  // namespace
 
 Operators::Operators(env::Env& env, const std::vector<lottery::Site>& sites,
-                     const lottery::Calendar& calendar, const Metrics& metrics)
+                     const lottery::Calendar& calendar, const Metrics& metrics,
+                     std::string restored)
     : env_(env),
       sites_(sites),
       calendar_(calendar),
       metrics_(metrics),
+      restored_(std::move(restored)),
       views_("views.js", lottery::page_views()),
       server_(rpc::serve_http(env, lottery::kHttpPort, [this](rpc::HttpRequest request) {
         return answer(std::move(request));
@@ -61,6 +63,7 @@ env::awaitable<rpc::HttpResponse> Operators::page() {
   view["style"] = lottery::asset_path("site.css");
   view["now_us"] = env::to_unix_us(env_.wall_now());
   const DiskUse disk = metrics_.disk();
+  view["restored"] = restored_;
   view["data_bytes"] = disk.data_bytes;
   view["free_bytes"] = disk.free_bytes;
   co_return text(views_.call<std::string>("render_for_operators", view.dump()),

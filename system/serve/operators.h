@@ -19,9 +19,10 @@ namespace serve {
 
 class Operators {
  public:
-  // Listens at kHttpPort of `env`. Ownership: everything outlives the object.
+  // Listens at kHttpPort of `env`. Ownership: everything outlives the object. `restored`: what a
+  // restore has lost, for the page; may be empty.
   Operators(env::Env& env, const std::vector<lottery::Site>& sites,
-            const lottery::Calendar& calendar, const Metrics& metrics);
+            const lottery::Calendar& calendar, const Metrics& metrics, std::string restored);
 
  private:
   env::awaitable<rpc::HttpResponse> answer(rpc::HttpRequest request);
@@ -31,6 +32,7 @@ class Operators {
   const std::vector<lottery::Site>& sites_;
   const lottery::Calendar& calendar_;
   const Metrics& metrics_;
+  const std::string restored_;
   script::Script views_;
   rpc::ServerPtr server_;
 };

@@ -7,6 +7,7 @@
 
 #include "system/lottery/protocol/sha256.h"
 #include "system/replica/log.h"
+#include "system/serve/new_folder.h"
 #include "system/store/database.h"
 
 namespace serve {
@@ -14,10 +15,15 @@ namespace {
 
 constexpr const char* kOriginFile = "origin";
 constexpr std::string_view kLotteryLine = "lottery ";
+constexpr const char* kRestoreLine = "\nrestored ";
 
 // The secret of the seeds cannot change while a draw is open, which is always.
 std::string lottery_line(const Secrets& secrets) {
   return std::string(kLotteryLine) + lottery::hex_of(lottery::sha256("origin " + secrets.seeds));
+}
+
+std::string restore_line(const Secrets& secrets) {
+  return secrets.restored.empty() ? "" : kRestoreLine + secrets.restored;
 }
 
 std::string origin_text(const std::string& file, const std::string& server,
@@ -28,8 +34,9 @@ std::string origin_text(const std::string& file, const std::string& server,
   }
   const statx_timestamp born =
       (found.stx_mask & STATX_BTIME) != 0 ? found.stx_btime : statx_timestamp{};
-  return lottery_line(secrets) + "\nserver " + server + "\nfile " + std::to_string(found.stx_ino) +
-         " " + std::to_string(born.tv_sec) + " " + std::to_string(born.tv_nsec) + "\n";
+  return lottery_line(secrets) + restore_line(secrets) + "\nserver " + server + "\nfile " +
+         std::to_string(found.stx_ino) + " " + std::to_string(born.tv_sec) + " " +
+         std::to_string(born.tv_nsec) + "\n";
 }
 
 // 0 when the database has no such table yet.
@@ -37,7 +44,7 @@ std::int64_t figure_of(const std::string& file, const char* table, const char* s
   if (!std::filesystem::exists(file)) {
     return 0;
   }
-  store::Database database({file, "unix"});
+  store::Database database(on_disk(file));
   if (!database.query("SELECT 1 FROM sqlite_schema WHERE name = ?1", table).step()) {
     return 0;
   }
@@ -51,12 +58,25 @@ void require_no_less(const std::string& folder, const std::string& what, std::in
     throw StartError(folder + ": it is older than " + other + ": it ends with " + what + " " +
                      std::to_string(has) + ", and the other knows of " + what + " " +
                      std::to_string(known) +
-                     ". Put back its latest folder, or the folders of all servers from one copy "
-                     "that was made while the lottery was not running");
+                     ". Put back its latest folder, or make a new one with `drawproof restore`");
   }
 }
 
 }  // namespace
+
+void require_same_lottery(const std::string& folder, const Secrets& secrets) {
+  const std::string file = folder + "/" + kOriginFile;
+  const std::string text = std::filesystem::exists(file) ? read_file(file) : "";
+  if (text.starts_with(kLotteryLine) && !text.starts_with(lottery_line(secrets))) {
+    throw StartError(folder + ": it belongs to a lottery with another " + kSecretsFile +
+                     ". Put back the folder or the secrets of this one");
+  }
+}
+
+bool was_restored(const std::string& folder) {
+  const std::string file = folder + "/" + kOriginFile;
+  return std::filesystem::exists(file) && read_file(file).find(kRestoreLine) != std::string::npos;
+}
 
 bool is_copy(const std::string& data, const std::string& server, const Secrets& secrets) {
   const std::string folder = data + "/" + server;
@@ -64,10 +84,13 @@ bool is_copy(const std::string& data, const std::string& server, const Secrets& 
   if (!std::filesystem::exists(file)) {
     return false;
   }
+  require_same_lottery(folder, secrets);
   const std::string text = read_file(file);
-  if (text.starts_with(kLotteryLine) && !text.starts_with(lottery_line(secrets))) {
-    throw StartError(folder + ": it belongs to a lottery with another " + kSecretsFile +
-                     ". Put back the folder or the secrets of this one");
+  if (text.starts_with(kLotteryLine) && text.find("\nserver ") != std::string::npos &&
+      !text.starts_with(lottery_line(secrets) + restore_line(secrets) + "\nserver ")) {
+    throw StartError(folder + ": it and " + kSecretsFile +
+                     " are not of the same restore. A restored lottery begins with one ledger: "
+                     "empty the folders of the others, and add them again");
   }
   return text != origin_text(file, server, secrets);
 }
@@ -86,7 +109,7 @@ void require_same_age(const std::string& ledger, const std::string& bank) {
                   "SELECT max(CAST(substr(reference, 2) AS INTEGER)) FROM outcomes WHERE number > "
                   "(SELECT max(number) FROM outcomes) - 10000");
     if (paid != 0) {
-      const raft::Index last = replica::read_head({ledger + "/log", "unix"}).last_index;
+      const raft::Index last = replica::read_head(on_disk(ledger + "/log")).last_index;
       require_no_less(ledger, "entry", static_cast<std::int64_t>(last), bank, paid);
     }
     require_no_less(bank, "payment",

@@ -16,8 +16,11 @@
 namespace serve {
 
 // `data`: the folder that holds that of the server. False also when the folder is new, or when the
-// release 9597489 has used it last. Errors: also when another lottery has used it.
+// release 9597489 has used it last. Errors: also when another lottery has used it, or this one on
+// the other side of a restore.
 bool is_copy(const std::string& data, const std::string& server, const Secrets& secrets);
+// Errors: another lottery has used the folder of this server.
+void require_same_lottery(const std::string& folder, const Secrets& secrets);
 // From now on the folder is the server's own.
 void adopt(const std::string& data, const std::string& server, const Secrets& secrets);
 
@@ -25,5 +28,8 @@ void adopt(const std::string& data, const std::string& server, const Secrets& se
 // knows of it. An older ledger would use the ids of purchases again, and the bank would take them
 // for paid.
 void require_same_age(const std::string& ledger, const std::string& bank);
+
+// Whether this folder of a server belongs to a lottery that was made from a backup.
+bool was_restored(const std::string& folder);
 
 }  // namespace serve

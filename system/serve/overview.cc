@@ -74,7 +74,7 @@ env::awaitable<std::int64_t> look_at_replica(env::Env* env, const lottery::Site*
     overview->ledger.push_back({site->name, site->joins_later ? "not a member" : "no answer", 0});
     co_return -1;
   }
-  const auto view = rpc::decode<lottery::ReplicaView>(*body);
+  const auto view = rpc::decode_known<lottery::ReplicaView>(*body);
   overview->ledger.push_back({site->name, standing_of(*site, view), 0});
   co_return view.applied;
 }
@@ -105,20 +105,20 @@ env::awaitable<Overview> look_around(env::Env* env, const std::vector<lottery::S
       overview.ledger[static_cast<std::size_t>(furthest - applied.begin())].name;
   auto counting = ask(env, best, "states");
   if (const std::optional<std::string> body = co_await std::move(counting)) {
-    overview.purchases = rpc::decode<lottery::StateCounts>(*body);
+    overview.purchases = rpc::decode_known<lottery::StateCounts>(*body);
   }
   std::int64_t next = lottery::next_draw(*calendar, env::to_unix_us(env->wall_now()));
   for (;; ++next) {  // past those that have closed before their time
     auto asking = ask(env, best, "draw", lottery::draw_id(*calendar, next));
     const std::optional<std::string> body = co_await std::move(asking);
-    if (!body || rpc::decode<lottery::DrawView>(*body).state == "OPEN") {
+    if (!body || rpc::decode_known<lottery::DrawView>(*body).state == "OPEN") {
       break;
     }
   }
   for (std::int64_t number = next + 1; number >= next - kLatest; --number) {
     auto asking = ask(env, best, "draw", lottery::draw_id(*calendar, number));
     if (const std::optional<std::string> body = co_await std::move(asking)) {
-      overview.draws.push_back(rpc::decode<lottery::DrawView>(*body));
+      overview.draws.push_back(rpc::decode_known<lottery::DrawView>(*body));
     }
   }
   co_return overview;

@@ -47,6 +47,12 @@ struct ClusterFile {
 };
 BOOST_DESCRIBE_STRUCT(ClusterFile, (), (format, requests_per_server, sites))
 
+// The files by which a server of a cluster, or the operators, show who they are.
+inline real::Identity identity_of(const Plan& plan, const std::string& host) {
+  return {plan.keys + "/" + host + ".pem", plan.keys + "/" + host + ".key",
+          plan.keys + "/authority.pem"};
+}
+
 // All servers in this process, with one of each role.
 Plan plan_alone(Secrets secrets);
 

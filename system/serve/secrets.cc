@@ -84,15 +84,17 @@ std::string read_file(const std::string& file) {
   }
   std::ostringstream text;
   text << stream.rdbuf();
-  return text.str();
+  constexpr std::string_view kByteOrderMark = "\xEF\xBB\xBF";  // of editors on Windows
+  return text.str().substr(text.view().starts_with(kByteOrderMark) ? kByteOrderMark.size() : 0);
 }
 
 Secrets read_secrets(const std::string& file) {
   Secrets secrets;
   try {
-    secrets = rpc::decode<Secrets>(read_file(file));
+    secrets = rpc::decode_known<Secrets>(read_file(file), "file");
   } catch (const rpc::CodecError& error) {
-    throw StartError(file + ": " + error.what());
+    throw StartError(file + ": " + error.what() +
+                     ". Open draws depend on it; put it back from a backup");
   }
   if (secrets.format != kSecretsFormat) {
     throw StartError(file + ": format " + std::to_string(secrets.format) +

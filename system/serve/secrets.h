@@ -4,19 +4,21 @@
 #include <boost/describe.hpp>
 #include <cstdint>
 #include <functional>
-#include <stdexcept>
 #include <string>
+
+#include "system/input/input.h"
 
 namespace serve {
 
 // What the user can put right. The text says what is wrong, with the name of the file.
-class StartError : public std::runtime_error {
+class StartError : public input::InputError {
  public:
-  using std::runtime_error::runtime_error;
+  using InputError::InputError;
 };
 
 // Whoever knows them can sign in as anybody and foretell the numbers.
 struct Secrets {
+  static constexpr std::size_t kFirstMembers = 7;
   std::int64_t format = 1;
   std::string servers;          // signs watermarks and places in line
   std::string site;             // signs cookies
@@ -24,8 +26,10 @@ struct Secrets {
   std::string beacon;           // of the beacon that comes with the program
   std::int64_t last_round = 0;  // of that beacon's first chain
   std::int64_t draw_every_s = 0;
+  std::string restored = {};  // tells a lottery that was restored from the one that was backed up
 };
-BOOST_DESCRIBE_STRUCT(Secrets, (), (format, servers, site, seeds, beacon, last_round, draw_every_s))
+BOOST_DESCRIBE_STRUCT(Secrets, (),
+                      (format, servers, site, seeds, beacon, last_round, draw_every_s, restored))
 
 inline constexpr const char* kSecretsFile = "secrets.json";
 

@@ -135,6 +135,13 @@ void Archive::verify() {
   }
 }
 
+void Archive::verify_all() {
+  Query listed = database_.query("SELECT file, at, checksum FROM archive_blocks");
+  while (listed.step()) {
+    read(listed);
+  }
+}
+
 void Archive::copy_to(Database& other) {
   Query listed = database_.query("SELECT file, at, checksum FROM archive_blocks");
   while (listed.step()) {

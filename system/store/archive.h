@@ -46,6 +46,8 @@ class Archive {
   std::vector<FilePart> files();
   // Errors: a file is missing, or does not end with the block that the database lists.
   void verify();
+  // The same for every block.
+  void verify_all();
   // Inserts the rows of all blocks into a database with the same tables.
   void copy_to(Database& other);
   // `copy` holds a database and behind it the files() of its archive. Whether all of its pages and

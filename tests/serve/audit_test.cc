@@ -3,41 +3,10 @@
 
 #include <gtest/gtest.h>
 
-#include "system/serve/crowd.h"
-#include "system/serve/house.h"
-#include "tests/serve/free_address.h"
-#include "tests/support/folder.h"
+#include "tests/serve/lotteries.h"
 
 namespace serve {
 namespace {
-
-using namespace std::chrono_literals;
-
-// Lets a few users buy tickets for a moment, and ends the lottery in order.
-void trade(const support::Folder& folder) {
-  const auto address = free_address();
-  real::Loop lottery;
-  HouseOptions options;
-  options.folder = folder.file("data");
-  options.website = address;
-  options.draw_every_s = 7200;
-  options.passwords = {.passes = 1, .memory_kb = 64};
-  House house(lottery, options);
-  real::Loop outside;
-  std::filesystem::remove_all(folder.file("users"));
-  std::filesystem::create_directory(folder.file("users"));
-  Crowd crowd(outside, {address, 3, 3s, folder.file("users"), {}, {}});
-  const auto until = std::chrono::steady_clock::now() + 60s;
-  while (!outside.stopped() && std::chrono::steady_clock::now() < until) {
-    lottery.run_for(1ms);
-    lottery.restart();
-    outside.run_for(1ms);
-  }
-  EXPECT_EQ(crowd.failure(), "");
-  EXPECT_EQ(crowd.done(), 3);
-  house.drain();
-  lottery.run_for(20s);
-}
 
 const properties::PropertyResult& result_of(const properties::Audit& audit, const char* id) {
   return *std::ranges::find(audit.report.properties, id, &properties::PropertyResult::id);

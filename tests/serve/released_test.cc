@@ -2,15 +2,15 @@
 // that was bought, and goes on. What each folder holds stands in tests/released/README.md.
 #include <gtest/gtest.h>
 
-#include <cstdlib>
 #include <filesystem>
 #include <map>
 #include <string>
 
 #include "properties/universe/audit.h"
 #include "system/rpc/codec.h"
+#include "system/serve/downgrade.h"
 #include "system/store/database.h"
-#include "tests/serve/free_address.h"
+#include "tests/serve/lotteries.h"
 #include "tests/serve/visitor.h"
 #include "tests/support/folder.h"
 
@@ -18,11 +18,6 @@ namespace serve {
 namespace {
 
 using rpc::Json;
-
-void unpack(const std::string& archive, const std::string& folder) {
-  const std::string command = "tar xzf '" + archive + "' -C '" + folder + "'";
-  ASSERT_EQ(std::system(command.c_str()), 0) << command;
-}
 
 std::map<std::string, std::int64_t> purchases_of(Visitor& visitor) {
   std::map<std::string, std::int64_t> counts;
@@ -51,8 +46,7 @@ std::string state_of(Visitor& visitor, const std::string& draw) {
 
 TEST(Released, TheLotteryOf9597489GoesOn) {
   const support::Folder folder;
-  unpack(DRAWPROOF_SOURCE_DIR "/tests/released/9597489/lottery-data.tar.gz", folder.path());
-  const std::string data = folder.file("lottery-data");
+  const std::string data = released_lottery(folder);
   {
     Visitor visitor(data, free_address(), free_address());
     std::map<std::string, std::int64_t> purchases = purchases_of(visitor);
@@ -75,13 +69,38 @@ TEST(Released, TheLotteryOf9597489GoesOn) {
     EXPECT_EQ(state_of(visitor, last), "SETTLED");
     EXPECT_EQ(purchases_of(visitor)["EXPIRED"], 62);
   }
-  {
-    store::Database bank({data + "/bank/bank.db", "unix"});
-    store::Query charges = bank.query("SELECT count(*) FROM journal WHERE kind = 'charge'");
-    ASSERT_TRUE(charges.step());
-    EXPECT_EQ(charges.integer(0), 529);
-  }
+  EXPECT_EQ(figure_in(data + "/bank/bank.db", "SELECT count(*) FROM journal WHERE kind = 'charge'"),
+            529);
   EXPECT_EQ(properties::audit({data}, {}).report.verdict, properties::Verdict::holds);
+}
+
+// The books have the tables of that release again, and this one finds everything in the folder.
+TEST(Released, ALotteryGoesBackTo9597489AndOnAgain) {
+  const support::Folder folder;
+  const std::string data = folder.file("data");
+  std::filesystem::rename(released_lottery(folder), data);
+  const auto tables = [&] {
+    return figure_in(data + "/ledger-1/books.db",
+                     "SELECT count(*) FROM sqlite_schema s LEFT JOIN pragma_table_info(s.name)");
+  };
+  const std::int64_t before = tables();
+  trade(folder);
+  EXPECT_NE(tables(), before);
+  const Secrets secrets = read_secrets(data + "/secrets.json");
+  Secrets other = secrets;  // the verdict on the true ones depends on the day
+  other.last_round = new_secrets(secrets.draw_every_s).last_round;
+  write_secrets(data, other);
+  EXPECT_NE(refusal_of([&] { downgrade({data}); }).find("first chain ends"), std::string::npos);
+  other.last_round *= 2;
+  write_secrets(data, other);
+  downgrade({data});
+  write_secrets(data, secrets);
+  EXPECT_EQ(tables(), before);
+  EXPECT_EQ(read_file(data + "/lock"), "drawproof data, format 2\n");
+  trade(folder);
+  const properties::Audit audit = properties::audit({data}, {});
+  EXPECT_EQ(audit.report.verdict, properties::Verdict::holds);
+  EXPECT_GT(audit.report.tally.charges, 529U);
 }
 
 TEST(Released, TheClusterOf9597489IsUnderstood) {

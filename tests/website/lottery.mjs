@@ -13,11 +13,11 @@ function freePort() {
 }
 
 // Starts the program, and resolves when it says that the lottery is open.
-export async function startLottery(folder, drawEvery_s) {
+export async function startLottery(folder, drawEvery_s, options = [], env = {}) {
   const address = `127.0.0.1:${await freePort()}`;
   const program = spawn(process.env.DRAWPROOF,
-    ['serve', '--data', folder, '--listen', address, '--draw-every', String(drawEvery_s)],
-    { stdio: ['ignore', 'pipe', 'inherit'] });
+    ['serve', '--data', folder, '--listen', address, '--draw-every', String(drawEvery_s), ...options],
+    { stdio: ['ignore', 'pipe', 'inherit'], env: { ...process.env, ...env } });
   await new Promise((resolve, reject) => {
     program.stdout.on('data', (text) => String(text).includes('is open') && resolve());
     program.on('exit', (code) => reject(new Error(`drawproof serve ended with ${code}`)));

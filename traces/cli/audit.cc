@@ -3,11 +3,14 @@
 
 #include <cstdio>
 #include <filesystem>
+#include <list>
 #include <memory>
 #include <optional>
 
 #include "faults/input.h"
+#include "system/lottery/protocol/money.h"
 #include "system/rpc/codec.h"
+#include "system/serve/backup.h"
 #include "system/serve/data_folder.h"
 #include "system/store/error.h"
 #include "traces/cli/command.h"
@@ -29,28 +32,21 @@ struct AuditChoice {
   bool force = false;
 };
 
-// Nobody may write while we read, so the folders of `serve` are reserved, also those of a cluster,
-// which lie in one folder.
-void reserve(const std::filesystem::path& folder,
-             std::vector<std::unique_ptr<serve::DataFolder>>& reserved) {
-  if (std::filesystem::exists(folder / "lock")) {
-    reserved.push_back(std::make_unique<serve::DataFolder>(folder.string()));
-    return;
-  }
-  for (const auto& entry : std::filesystem::directory_iterator(folder)) {
-    if (entry.is_directory()) {
-      reserve(entry.path(), reserved);
-    }
-  }
-}
-
 properties::Audit audit_of(const std::vector<std::string>& folders, const std::string& record,
                            const properties::AuditCheckpoints& checkpoints) {
-  std::vector<std::unique_ptr<serve::DataFolder>> reserved;
+  if (!checkpoints.from.empty() &&
+      std::filesystem::exists(
+          std::filesystem::absolute(checkpoints.from).parent_path().parent_path() /
+          serve::kBackupList)) {
+    throw faults::InputError("--checkpoint: " + checkpoints.from +
+                             " is part of a backup, and opening it would change it. Copy its "
+                             "folder elsewhere, and name that copy");
+  }
+  std::list<serve::DataFolder> reserved;  // nobody may write while we read
   try {
     for (const std::string& folder : folders) {
-      if (std::filesystem::is_directory(folder)) {
-        reserve(folder, reserved);
+      for (const std::string& data : serve::DataFolder::find_all(folder)) {
+        reserved.emplace_back(data);
       }
     }
     return properties::audit(
@@ -87,6 +83,10 @@ int run(const AuditChoice& choice) {
   if (audit.trusted != 0) {
     traces::say("The log was not read up to entry {}: {} stands for it.\n", audit.trusted,
                 choice.checkpoints.from);
+  }
+  for (const lottery::BankMoved& lost : audit.lost_payouts) {
+    traces::say("Not judged: payout {} of {}, which a restore has lost.\n", lost.reference,
+                lottery::money(lost.amount));
   }
   if (!audit.bank) {
     traces::say("There are no books of a bank, so nothing says what users were charged.\n");

@@ -3,13 +3,11 @@
 #include <cstdio>
 #include <filesystem>
 #include <fstream>
-#include <functional>
 #include <memory>
 
 #include "faults/input.h"
 #include "system/lottery/ledger/ledger_client.h"
-#include "system/real/loop.h"
-#include "system/real/real_env.h"
+#include "system/serve/office.h"
 #include "system/serve/overview.h"
 #include "traces/cli/cluster_files.h"
 #include "traces/cli/command.h"
@@ -21,7 +19,7 @@ namespace {
 
 namespace fs = std::filesystem;
 
-constexpr const char* kOffice = "operators";  // the name in the certificate
+using serve::Office;
 
 struct NewChoice {
   std::string folder;
@@ -76,8 +74,6 @@ int make_new(const NewChoice& choice) {
             : serve::read_secrets(choice.secrets_of + "/" + serve::kSecretsFile);
     fs::create_directories(folder / "keys");
     serve::write_secrets((folder / "keys").string(), secrets);
-  } catch (const serve::StartError& error) {
-    throw faults::InputError(error.what());
   } catch (const fs::filesystem_error& error) {
     throw faults::InputError(error.what());
   }
@@ -90,55 +86,14 @@ int make_new(const NewChoice& choice) {
   return kHolds;
 }
 
-// Somebody with the operators' certificate, who asks servers and waits for the answers.
-class Office {
- public:
-  explicit Office(const ClusterFiles& files) : plan(plan_of(files, {})) {
-    for (const auto& [name, gate] : plan.gates) {
-      network_.add_remote_host(name, gate);
-    }
-    const std::string file = plan.keys + "/" + kOffice;
-    try {
-      network_.identify(
-          kOffice, real::server_tls({file + ".pem", file + ".key", plan.keys + "/authority.pem"}));
-    } catch (const real::TlsError& error) {
-      throw faults::InputError(error.what());
-    }
-  }
-  ~Office() { io_.end(); }
-  Office(const Office&) = delete;
-  Office& operator=(const Office&) = delete;
-
-  // Runs `work` to its end.
-  void wait_for(std::function<env::awaitable<void>()> work) {
-    io_.restart();
-    env::spawn(env, finish(std::move(work), &io_));
-    io_.run();
-  }
-
-  const serve::Plan plan;
-
- private:
-  static env::awaitable<void> finish(std::function<env::awaitable<void>()> work, real::Loop* io) {
-    co_await work();
-    io->stop();
-  }
-
-  real::Loop io_;
-  real::Network network_;
-
- public:
-  real::RealEnv env{io_, network_, {kOffice, ".", {}, [this](std::string_view) { io_.stop(); }}};
-};
-
 env::awaitable<void> look(Office* office, serve::Overview* overview) {
   const lottery::Calendar calendar =
-      lottery::six_digits(office->plan.secrets.draw_every_s * 1'000'000);
-  *overview = co_await serve::look_around(&office->env, &office->plan.sites, &calendar);
+      lottery::six_digits(office->plan().secrets.draw_every_s * 1'000'000);
+  *overview = co_await serve::look_around(&office->env(), &office->plan().sites, &calendar);
 }
 
 int show(const ClusterFiles& files) {
-  Office office(files);
+  Office office(plan_of(files, {}));
   serve::Overview overview;
   office.wait_for([&] { return look(&office, &overview); });
   bool leads = false;
@@ -165,8 +120,8 @@ env::awaitable<void> insist(Office* office, Wish* wish) {
   constexpr env::Duration kCopying = std::chrono::hours(12);  // the books of a large lottery
   constexpr env::Duration kSoon = std::chrono::seconds(10);
   constexpr env::Duration kAskAgain = std::chrono::milliseconds(300);
-  lottery::LedgerClient ledger(office->env, lottery::ledger_members(office->plan.sites));
-  const env::Instant begin = office->env.now();
+  lottery::LedgerClient ledger(office->env(), lottery::ledger_members(office->plan().sites));
+  const env::Instant begin = office->env().now();
   env::Duration patience = kPatience;
   do {
     lottery::MemberChange change{wish->action, wish->member};
@@ -181,19 +136,19 @@ env::awaitable<void> insist(Office* office, Wish* wish) {
       co_return;
     }
     const bool copies = reply && wish->problem.find("\"behind\"") != std::string::npos;
-    if (copies && patience == kPatience && office->env.now() > begin + kSoon) {
+    if (copies && patience == kPatience && office->env().now() > begin + kSoon) {
       traces::say(stderr, "It copies the books. If you do not want to wait, ask again later.\n");
       patience = kCopying;
     }
-    co_await env::sleep_for(office->env, kAskAgain);
-  } while (office->env.now() < begin + patience);
+    co_await env::sleep_for(office->env(), kAskAgain);
+  } while (office->env().now() < begin + patience);
 }
 
 int change(const ClusterFiles& files, const std::string& name,
            const std::vector<std::string>& actions) {
-  Office office(files);
-  const auto site = std::ranges::find(office.plan.sites, name, &lottery::Site::name);
-  if (site == office.plan.sites.end() || site->role != lottery::Role::ledger) {
+  Office office(plan_of(files, {}));
+  const auto site = std::ranges::find(office.plan().sites, name, &lottery::Site::name);
+  if (site == office.plan().sites.end() || site->role != lottery::Role::ledger) {
     throw faults::InputError(files.deployment + ": it has no server of the ledger called " + name);
   }
   for (const std::string& action : actions) {

@@ -2,8 +2,6 @@
 
 #include <filesystem>
 
-#include "faults/input.h"
-
 namespace cli {
 
 std::string ClusterFiles::keys_folder() const {
@@ -22,11 +20,7 @@ CLI::Option* add_cluster_files(CLI::App& command, ClusterFiles& files) {
 }
 
 serve::Plan plan_of(const ClusterFiles& files, const std::vector<std::string>& here) {
-  try {
-    return serve::plan_cluster(files.deployment, files.keys_folder(), here);
-  } catch (const serve::StartError& error) {
-    throw faults::InputError(error.what());
-  }
+  return serve::plan_cluster(files.deployment, files.keys_folder(), here);
 }
 
 }  // namespace cli

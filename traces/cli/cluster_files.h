@@ -19,7 +19,7 @@ struct ClusterFiles {
 // Adds --deployment and --keys, and returns the first.
 CLI::Option* add_cluster_files(CLI::App& command, ClusterFiles& files);
 
-// Errors: faults::InputError.
+// Errors: serve::StartError.
 serve::Plan plan_of(const ClusterFiles& files, const std::vector<std::string>& here);
 
 }  // namespace cli

@@ -23,5 +23,6 @@ void add_serve(CLI::App& program, Action& action);
 void add_load(CLI::App& program, Action& action);
 void add_audit(CLI::App& program, Action& action);
 void add_cluster(CLI::App& program, Action& action);
+void add_care(CLI::App& program, Action& action);
 
 }  // namespace cli

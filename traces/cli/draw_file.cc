@@ -45,16 +45,22 @@ void check_record(const properties::DrawRecord& record, const std::string& where
     reject(where + ".game", "a game that properties/README.md describes");
   }
   const lottery::BeaconRound& beacon = record.beacon;
+  const bool is_public = !beacon.chain.empty();
+  if (is_public && beacon.chain != lottery::kQuicknet) {
+    reject(where + ".beacon.chain", "quicknet");
+  }
   if (beacon.known_round < 0 || beacon.round <= beacon.known_round ||
-      beacon.round - beacon.known_round > lottery::kRoundsMax) {
+      (!is_public && beacon.round - beacon.known_round > lottery::kRoundsMax)) {
     reject(where + ".beacon",
            "a round after the known one, by at most " + std::to_string(lottery::kRoundsMax));
   }
   if (!properties::is_hash(record.root)) {
     reject(where + ".root", "64 hexadecimal digits");
   }
-  if (record.state != "SEALED" && !properties::is_hash(record.beacon_value)) {
-    reject(where + ".beacon_value", "64 hexadecimal digits");
+  if (record.state != "SEALED" &&
+      !(is_public ? properties::may_be_value(record.beacon_value, beacon)
+                  : properties::is_hash(record.beacon_value))) {
+    reject(where + ".beacon_value", is_public ? "96 hexadecimal digits" : "64 hexadecimal digits");
   }
   if (record.jackpot < 0 || record.jackpot > kMoneyMax) {
     reject(where + ".jackpot", "minor units, up to " + std::to_string(kMoneyMax));

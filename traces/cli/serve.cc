@@ -5,7 +5,10 @@
 #include <memory>
 
 #include "faults/input.h"
+#include "system/lottery/ledger/format_waits.h"
+#include "system/lottery/protocol/events.h"
 #include "system/replica/events.h"
+#include "system/serve/examination.h"
 #include "system/serve/house.h"
 #include "system/serve/inherited.h"
 #include "system/serve/machines.h"
@@ -14,6 +17,7 @@
 #include "traces/cli/command.h"
 #include "traces/cli/event_record.h"
 #include "traces/cli/exit_code.h"
+#include "traces/commands/words.h"
 #include "traces/text.h"
 
 namespace cli {
@@ -31,9 +35,24 @@ struct ServeChoice {
   std::int64_t every_s = 300;
   std::uint64_t password_mb = 64;
   std::string log;
+  std::string beacon = "own";
+  std::string relay = "api.drand.sh";
   ClusterFiles cluster;
   std::vector<std::string> sites;
 };
+
+real::Place relay_of(std::string text) {
+  constexpr std::string_view kScheme = "https://";
+  text.erase(0, text.starts_with(kScheme) ? kScheme.size() : 0);
+  text.erase(text.find_last_not_of('/') + 1);
+  const std::size_t colon = text.find(':');
+  if (text.empty() || colon == 0 || text.find('/') != text.npos) {
+    throw faults::InputError("--relay: expected HOST or HOST:PORT, got \"" + text + "\"");
+  }
+  const std::uint64_t port =
+      colon == text.npos ? 443 : commands::natural(text.substr(colon + 1), "--relay", 1, 65'535);
+  return {text.substr(0, colon), static_cast<std::uint16_t>(port)};
+}
 
 serve::HouseOptions options_of(const ServeChoice& choice) {
   serve::HouseOptions options;
@@ -41,6 +60,8 @@ serve::HouseOptions options_of(const ServeChoice& choice) {
   options.website_socket = choice.socket;
   options.draw_every_s = choice.every_s;
   options.passwords.memory_kb = choice.password_mb * 1024;
+  options.uses_quicknet = choice.beacon == lottery::kQuicknet;
+  options.relay = relay_of(choice.relay);
   if (choice.certificate.empty()) {
     options.website = loopback_address("--listen", choice.listen, kInTheClear);
   } else {
@@ -81,7 +102,7 @@ std::string name_of(const serve::HouseOptions& options, std::uint64_t replica) {
   return site == options.plan->sites.end() ? std::to_string(replica) : site->name;
 }
 
-// What an operator has to know at once. Only a ledger with others tells it.
+// What an operator has to know at once.
 void tell_trouble(const serve::HouseOptions& options, const env::EventRef& event) {
   if (const auto* waits = event.as<replica::WaitsForFounders>()) {
     std::string missing;
@@ -108,6 +129,12 @@ void tell_trouble(const serve::HouseOptions& options, const env::EventRef& event
                 "{} has a folder that is a copy, and may be out of date. It votes again when all "
                 "other ledgers have answered\n",
                 name_of(options, copy->node));
+  } else if (const auto* format = event.as<lottery::FormatWaits>()) {
+    traces::say(stderr, "No draw with a public beacon is opened until {} runs, with this release\n",
+                format->member);
+  } else if (const auto* failed = event.as<lottery::RelayFailed>()) {
+    traces::say(stderr, "A draw waits for round {} of drand, and {} does not give it: {}\n",
+                failed->round, options.relay.host, failed->why);
   } else if (const auto* doubt = event.as<replica::CopiesInDoubt>()) {
     traces::say(
         stderr,
@@ -145,37 +172,38 @@ void tell(const ServeChoice& choice, const serve::HouseOptions& options) {
 
 // Uses the socket that the init system has opened, if there is one, instead of --listen.
 void inherit(ServeChoice& choice) {
-  try {
-    if (const std::optional<serve::Inherited> website = serve::inherited_socket()) {
-      choice.socket = website->socket;
-      choice.listen =
-          website->address.address().to_string() + ":" + std::to_string(website->address.port());
-    }
-  } catch (const serve::StartError& error) {
-    throw faults::InputError(error.what());
+  if (const std::optional<serve::Inherited> website = serve::inherited_socket()) {
+    choice.socket = website->socket;
+    choice.listen =
+        website->address.address().to_string() + ":" + std::to_string(website->address.port());
   }
 }
 
-int run(ServeChoice choice) {
-  inherit(choice);
+// What `drawproof doctor` says of the files, as far as a start reads them.
+void tell_problems(const std::string& data) {
+  try {
+    for (const std::string& problem : serve::examine(data, serve::Depth::start).problems) {
+      traces::say(stderr, "drawproof: {}\n", problem);
+    }
+  } catch (const std::runtime_error&) {
+    // The reason why it has ended stands above.
+  }
+}
+
+int run(const ServeChoice& choice) {
   EventRecord log("--log", choice.log, false);
   serve::LocalMachines processes(
       [&choice](const std::string& site) { return command_for(choice, site); });
   serve::ThisMachine this_machine;
   real::Loop io;
   serve::HouseOptions options = options_of(choice);  // what the servers tell needs them to the end
-  std::unique_ptr<serve::House> house;
   options.machines = runs_spare(options) ? static_cast<lottery::Machines*>(&this_machine)
                                          : static_cast<lottery::Machines*>(&processes);
   options.observer = [&log, &options](std::string_view host, const env::EventRef& event) {
     log.add(host, event);
     tell_trouble(options, event);
   };
-  try {
-    house = std::make_unique<serve::House>(io, options);
-  } catch (const serve::StartError& error) {
-    throw faults::InputError(error.what());
-  }
+  auto house = std::make_unique<serve::House>(io, options);
   if (house->failure().empty()) {
     tell(choice, options);
   }
@@ -239,7 +267,24 @@ void add_serve(CLI::App& program, Action& action) {
   CLI::Option* deployment = add_cluster_files(*serve, choice->cluster);
   site->needs(deployment);
   deployment->needs(site);
-  serve->callback([choice, &action] { action = [choice] { return run(*choice); }; });
+  serve
+      ->add_option("--beacon", choice->beacon,
+                   "Whose values decide the draws that are opened from now on: own, or quicknet,\n"
+                   "the public beacon of drand")
+      ->check(CLI::IsMember({"own", "quicknet"}))
+      ->capture_default_str();
+  serve->add_option("--relay", choice->relay, "HOST[:PORT] that has drand's values, by HTTPS")
+      ->capture_default_str();
+  serve->callback([choice, &action] {
+    action = [choice] {
+      inherit(*choice);
+      const int code = run(*choice);
+      if (code != kHolds) {
+        tell_problems(choice->data);
+      }
+      return code;
+    };
+  });
 }
 
 }  // namespace cli

@@ -254,7 +254,7 @@ env::awaitable<rpc::HttpResponse> App::session(rpc::HttpRequest request, std::st
   }
   env::Result<LedgerReply> reply = co_await ledger_.session(user, id, std::move(freshness));
   if (reply && reply->status == 200) {
-    sessions_.keep(rpc::decode<SessionView>(reply->body), reply->index);
+    sessions_.keep(rpc::decode_known<SessionView>(reply->body), reply->index);
   }
   co_return from_ledger(std::move(reply));
 }
@@ -358,7 +358,7 @@ env::awaitable<rpc::HttpResponse> App::cancel(rpc::HttpRequest request, std::str
 env::awaitable<rpc::HttpResponse> App::note_bank_event(rpc::HttpRequest request) {
   BankEvent event;
   try {
-    event = rpc::decode<BankEvent>(request.body);
+    event = rpc::decode_known<BankEvent>(request.body);
   } catch (const rpc::CodecError&) {
     co_return bad_request();
   }

@@ -24,15 +24,22 @@ void tell(env::Env& env, const OutboxRow& row) {
 
 }  // namespace
 
+// The release 9597489 made the table of version 1, but did not count.
+const store::Schema& journal_schema() {
+  static const store::Step first{
+      "CREATE TABLE IF NOT EXISTS notifications(sequence INTEGER PRIMARY KEY, topic TEXT NOT NULL,"
+      " kind TEXT NOT NULL, payload TEXT NOT NULL)"};
+  static const store::Schema schema{"journal.db", 0, {first}};
+  return schema;
+}
+
 Auditor::Auditor(env::Env& env, AuditorOptions options)
     : env_(env),
       ledger_(env, options.ledger),
       journal_(env.database_file("journal.db")),
       rounds_(env),
       ending_(env) {
-  journal_.execute(
-      "CREATE TABLE IF NOT EXISTS notifications(sequence INTEGER PRIMARY KEY, topic TEXT NOT NULL,"
-      " kind TEXT NOT NULL, payload TEXT NOT NULL)");
+  store::migrate(journal_, journal_schema());
 }
 
 std::shared_ptr<Auditor> Auditor::start(env::Env& env, AuditorOptions options) {
@@ -68,7 +75,7 @@ env::awaitable<rpc::HttpResponse> Auditor::handle(rpc::HttpRequest request) {
   if (!found) {
     co_return no_manifest(503, "unavailable");
   }
-  if (found->status != 200 || rpc::decode<DrawResultView>(found->body).state == "OPEN") {
+  if (found->status != 200 || rpc::decode_known<DrawResultView>(found->body).state == "OPEN") {
     co_return no_manifest(404, "not_closed");
   }
   const std::shared_ptr<Manifest> manifest = manifest_of(draw);

@@ -16,9 +16,12 @@
 #include "system/lottery/auditor/manifest.h"
 #include "system/lottery/ledger/ledger_client.h"
 #include "system/rpc/http.h"
-#include "system/store/database.h"
+#include "system/store/backup_source.h"
+#include "system/store/migration.h"
 
 namespace lottery {
+
+const store::Schema& journal_schema();
 
 struct AuditorOptions {
   LedgerMembers ledger;
@@ -35,6 +38,7 @@ class Auditor {
 
   // Finishes the round that is under way.
   env::awaitable<void> drain(env::Instant deadline);
+  store::BackupSource backup_source() { return {&journal_}; }
 
  private:
   env::awaitable<rpc::HttpResponse> handle(rpc::HttpRequest request);

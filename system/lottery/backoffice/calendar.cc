@@ -40,6 +40,10 @@ OpenDraw opening_of(const Calendar& calendar, std::int64_t number, const std::st
   open.game = calendar.game;
   open.beacon = {open.closes_at_us / calendar.beacon_period_us + kRoundsAhead + 1,
                  calendar.beacon_period_us, known_round, known_value};
+  if (calendar.uses_quicknet) {
+    const std::int64_t last = (open.closes_at_us - kQuicknetRoundZero_us) / kQuicknetPeriod_us;
+    open.beacon = {last + kRoundsAhead + 1, kQuicknetPeriod_us, 0, "", std::string(kQuicknet)};
+  }
   return open;
 }
 

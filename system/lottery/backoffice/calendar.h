@@ -19,6 +19,7 @@ struct Calendar {
   std::int64_t hold_ttl_us = 0;
   std::int64_t beacon_period_us = 0;
   Game game = {};
+  bool uses_quicknet = false;  // instead of the beacon that comes with the program
 };
 
 // A draw every `every_us`, of six digits with fixed prizes.

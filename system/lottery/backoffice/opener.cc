@@ -56,13 +56,31 @@ env::awaitable<bool> Opener::keep_on_sale(std::int64_t first) {
       co_return false;
     }
     if (found->status == 200) {
-      on_sale += rpc::decode<DrawView>(found->body).state == "OPEN" ? 1 : 0;
+      on_sale += rpc::decode_known<DrawView>(found->body).state == "OPEN" ? 1 : 0;
     } else if (co_await open(number)) {
       ++on_sale;
     } else {
       co_return false;
     }
   }
+  co_return true;
+}
+
+env::awaitable<bool> Opener::learn_known_value(BeaconRound* beacon) {
+  rpc::HttpRequest request;
+  request.method = "GET";
+  request.target =
+      "/v1/rounds/" + std::to_string(beacon->known_round) + "?for=" + std::to_string(beacon->round);
+  std::string key;
+  const traffic::HttpCaller::Outcome known =
+      co_await beacon_.call(std::move(key), std::move(request), env_.now() + kBeaconTimeout, true);
+  if (known.response && known.response->status == 404) {
+    rounds_back_ = std::min(2 * rounds_back_, kRoundsBackMax);
+  }
+  if (!known.response || known.response->status != 200) {
+    co_return false;
+  }
+  beacon->known_value = rpc::decode_known<BeaconValue>(known.response->body).value;
   co_return true;
 }
 
@@ -74,20 +92,9 @@ env::awaitable<bool> Opener::open(std::int64_t number) {
   if (log && log->now_us >= opening.closes_at_us) {
     co_return false;  // it would be closed at once, and could not be sold when the time is right
   }
-  rpc::HttpRequest request;
-  request.method = "GET";
-  request.target =
-      "/v1/rounds/" + std::to_string(round) + "?for=" + std::to_string(opening.beacon.round);
-  std::string key;
-  const traffic::HttpCaller::Outcome known =
-      co_await beacon_.call(std::move(key), std::move(request), env_.now() + kBeaconTimeout, true);
-  if (known.response && known.response->status == 404) {
-    rounds_back_ = std::min(2 * rounds_back_, kRoundsBackMax);
-  }
-  if (!known.response || known.response->status != 200) {
+  if (opening.beacon.chain.empty() && !co_await learn_known_value(&opening.beacon)) {
     co_return false;
   }
-  opening.beacon.known_value = rpc::decode<BeaconValue>(known.response->body).value;
   Command command = std::move(opening);
   const env::Result<LedgerReply> reply = co_await ledger_.propose(std::move(command));
   co_return reply && (reply->status == 201 || reply->status == 409);

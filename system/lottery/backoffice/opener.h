@@ -31,9 +31,10 @@ class Opener {
 
  private:
   env::awaitable<void> run();
-  // Both return false to be tried again soon.
+  // All three return false to be tried again soon.
   env::awaitable<bool> keep_on_sale(std::int64_t first);
   env::awaitable<bool> open(std::int64_t number);
+  env::awaitable<bool> learn_known_value(BeaconRound* beacon);
 
   env::Env& env_;
   const OpenerOptions options_;

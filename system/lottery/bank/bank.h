@@ -30,6 +30,7 @@
 #include "system/lottery/bank/bank_books.h"
 #include "system/lottery/protocol/protocol.h"
 #include "system/rpc/http.h"
+#include "system/store/backup_source.h"
 #include "system/traffic/callers.h"
 
 namespace lottery {
@@ -44,6 +45,7 @@ class Bank {
   Bank(env::Env& env, BankTerms terms, std::vector<env::Endpoint> listeners);
 
   env::awaitable<void> drain(env::Instant deadline);
+  store::BackupSource backup_source() { return {&books_.database()}; }
 
  private:
   env::awaitable<rpc::HttpResponse> handle(rpc::HttpRequest request);

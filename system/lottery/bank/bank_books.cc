@@ -24,16 +24,23 @@ bool refuses(std::string_view outcome) { return outcome == "declined" || outcome
 
 }  // namespace
 
-BankBooks::BankBooks(env::Env& env, BankTerms terms)
-    : env_(env), terms_(terms), books_(env.database_file("bank.db")) {
-  books_.execute(
+// The release 9597489 made the tables of version 1, but did not count.
+const store::Schema& bank_schema() {
+  static const store::Step first{
       "CREATE TABLE IF NOT EXISTS outcomes(number INTEGER PRIMARY KEY, key TEXT NOT NULL UNIQUE,"
       " outcome TEXT NOT NULL, reference TEXT NOT NULL, at_us INTEGER NOT NULL);"
       "CREATE TABLE IF NOT EXISTS journal(sequence INTEGER PRIMARY KEY, kind TEXT NOT NULL,"
       " key TEXT NOT NULL, reference TEXT NOT NULL, amount INTEGER NOT NULL,"
       " at_us INTEGER NOT NULL, again INTEGER NOT NULL);"
       "CREATE INDEX IF NOT EXISTS journal_keys ON journal(key);"
-      "CREATE TABLE IF NOT EXISTS promise(id INTEGER PRIMARY KEY, as_of_us INTEGER NOT NULL);");
+      "CREATE TABLE IF NOT EXISTS promise(id INTEGER PRIMARY KEY, as_of_us INTEGER NOT NULL);"};
+  static const store::Schema schema{"bank.db", 0, {first}};
+  return schema;
+}
+
+BankBooks::BankBooks(env::Env& env, BankTerms terms)
+    : env_(env), terms_(terms), books_(env.database_file("bank.db")) {
+  store::migrate(books_, bank_schema());
   store::Query latest = books_.query(
       "SELECT max((SELECT coalesce(max(as_of_us), 0) FROM promise),"
       " coalesce((SELECT at_us FROM journal ORDER BY sequence DESC LIMIT 1), 0))");

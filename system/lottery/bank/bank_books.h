@@ -15,9 +15,11 @@
 #include "system/env/env.h"
 #include "system/lottery/protocol/events.h"
 #include "system/lottery/protocol/protocol.h"
-#include "system/store/database.h"
+#include "system/store/migration.h"
 
 namespace lottery {
+
+const store::Schema& bank_schema();
 
 // A charge, refund or payout that somebody asks for.
 struct MoneyCall {
@@ -34,6 +36,7 @@ class BankBooks {
   BankBooks(env::Env& env, BankTerms terms);
 
   void tell_last_decisions_again();
+  store::Database& database() { return books_; }
 
   // The outcome stored under the key; empty when there is none, or when the bank need not remember
   // it any more.

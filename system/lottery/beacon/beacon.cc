@@ -3,12 +3,24 @@
 #include <charconv>
 #include <utility>
 
+#include "system/lottery/protocol/events.h"
 #include "system/lottery/protocol/messages.h"
 #include "system/lottery/protocol/protocol.h"
+#include "system/lottery/protocol/sha256.h"
 #include "system/probe/probe.h"
 #include "system/rpc/codec.h"
 
 namespace lottery {
+namespace {
+
+// What a relay answers, among other things.
+struct SignedRound {
+  std::int64_t round = 0;
+  std::string signature;
+};
+BOOST_DESCRIBE_STRUCT(SignedRound, (), (round, signature))
+
+}  // namespace
 
 Beacon::Beacon(env::Env& env, const BeaconOptions& options) : env_(env), options_(options) {}
 
@@ -30,9 +42,45 @@ const BeaconChain& Beacon::chain_of(std::int64_t round) {
       .first->second;
 }
 
+env::awaitable<rpc::HttpResponse> Beacon::ask_relay(std::int64_t round) {
+  constexpr env::Duration kRelayTimeout = std::chrono::milliseconds(2500);  // workers wait 3 s
+  rpc::HttpClient relay(env_, options_.relay);
+  rpc::HttpRequest request;
+  request.method = "GET";
+  request.target = "/" + std::string(kQuicknetHash) + "/public/" + std::to_string(round);
+  const env::Result<rpc::HttpResponse> answer =
+      co_await relay.request(std::move(request), kRelayTimeout);
+  RelayFailed failed{
+      round, answer ? "status " + std::to_string(answer->status) : answer.error().message()};
+  try {
+    if (answer && answer->status == 200) {
+      const auto told = rpc::decode_known<SignedRound>(answer->body, "answer");
+      if (told.round == round && is_signature(told.signature)) {
+        co_return rpc::json_response(200, rpc::encode(BeaconValue{round, told.signature}));
+      }
+      failed.why = "no signature of this round";
+    }
+  } catch (const rpc::CodecError& error) {
+    failed.why = error.what();
+  }
+  env_.emit(failed);
+  const ErrorView view{"no_value", failed.why};
+  co_return rpc::json_response(503, rpc::encode(view));
+}
+
 env::awaitable<rpc::HttpResponse> Beacon::handle(rpc::HttpRequest request) {
   constexpr std::string_view kRounds = "/v1/rounds/";
+  constexpr std::string_view kPublic = "/v1/quicknet/";
   std::int64_t round = -1;
+  if (request.method == "GET" && request.target.starts_with(kPublic)) {
+    std::from_chars(request.target.data() + kPublic.size(),
+                    request.target.data() + request.target.size(), round);
+    const std::int64_t since_us = env::to_unix_us(env_.wall_now()) - kQuicknetRoundZero_us;
+    if (round >= 1 && round <= since_us / kQuicknetPeriod_us) {
+      co_return co_await ask_relay(round);
+    }
+    round = -1;
+  }
   if (request.method == "GET" && request.target.starts_with(kRounds)) {
     std::from_chars(request.target.data() + kRounds.size(),
                     request.target.data() + request.target.size(), round);

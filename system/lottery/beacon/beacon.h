@@ -6,6 +6,9 @@
 // `?for=<later round>` the value is that to which the later round's value will lead, also when that
 // round belongs to the next chain.
 //
+// GET /v1/quicknet/<round> asks a relay of that public beacon, and returns its signature as the
+// value; 503 when the relay has no such answer.
+//
 // The setting beacon.late_ms (env::Env::setting) delays every publication.
 #pragma once
 
@@ -26,6 +29,7 @@ struct BeaconOptions {
   std::string secret;
   std::int64_t period_us = 30'000'000;
   std::int64_t last_round = 0;  // of the first chain
+  env::Endpoint relay = {};     // of drand
 };
 
 class Beacon {
@@ -39,6 +43,7 @@ class Beacon {
 
  private:
   env::awaitable<rpc::HttpResponse> handle(rpc::HttpRequest request);
+  env::awaitable<rpc::HttpResponse> ask_relay(std::int64_t round);
   const BeaconChain& chain_of(std::int64_t round);
 
   env::Env& env_;

@@ -67,7 +67,7 @@ env::awaitable<bool> Planner::is_taken() {
   if (!reply || reply->status != 200) {
     co_return false;
   }
-  const std::int64_t end_us = rpc::decode<LockView>(reply->body).expires_at_us;
+  const std::int64_t end_us = rpc::decode_known<LockView>(reply->body).expires_at_us;
   if (std::exchange(lease_end_us_, end_us) != end_us) {
     renewed_at_ = env_.now();
   }
@@ -85,7 +85,7 @@ env::awaitable<void> Planner::take_lock() {
   if (reply && reply->status == 200) {
     surely_until_ = asked_at + kLease;
     fleet_.take_over();
-    token_ = rpc::decode<LockView>(reply->body).token;
+    token_ = rpc::decode_known<LockView>(reply->body).token;
     watermark_ = std::max(watermark_, reply->index);
   }
 }
@@ -133,8 +133,8 @@ env::awaitable<std::optional<Planner::Next>> Planner::next_plan() {
   CapacityPlan before;
   try {
     if (known->status == 200) {
-      last = rpc::decode<PlanView>(known->body);
-      before = rpc::decode<CapacityPlan>(last.value);
+      last = rpc::decode_known<PlanView>(known->body);
+      before = rpc::decode_known<CapacityPlan>(last.value);
     }
   } catch (const rpc::CodecError&) {
     before = {};

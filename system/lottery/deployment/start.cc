@@ -133,6 +133,15 @@ std::shared_ptr<void> ends_when_asked(env::Env& env, std::shared_ptr<Service> se
   return service;
 }
 
+template <class Service>
+std::shared_ptr<void> with_backups(env::Env& env, const Deployment& deployment,
+                                   std::shared_ptr<Service> service) {
+  if (service != nullptr && deployment.offer_backups) {
+    deployment.offer_backups(env, service->backup_source());
+  }
+  return ends_when_asked(env, std::move(service));
+}
+
 }  // namespace
 
 std::shared_ptr<void> start(env::Env& env, const Deployment& deployment, const Site& site) {
@@ -153,10 +162,11 @@ std::shared_ptr<void> start(env::Env& env, const Deployment& deployment, const S
       }
       return ends_when_asked(env, Operator::start(env, operator_options(deployment)));
     case Role::auditor:
-      return ends_when_asked(env, Auditor::start(env, {ledger_members(deployment.sites)}));
+      return with_backups(env, deployment, Auditor::start(env, {ledger_members(deployment.sites)}));
     case Role::bank:
-      return ends_when_asked(
-          env, Bank::start(env, deployment.bank, http_endpoints(deployment.sites, Role::app)));
+      return with_backups(
+          env, deployment,
+          Bank::start(env, deployment.bank, http_endpoints(deployment.sites, Role::app)));
     case Role::beacon:
       return ends_when_asked(env, Beacon::start(env, deployment.beacon));
     case Role::provider:
@@ -165,7 +175,7 @@ std::shared_ptr<void> start(env::Env& env, const Deployment& deployment, const S
     case Role::ledger:
       break;
   }
-  return ends_when_asked(env, LedgerNode::start(env, ledger_options(deployment, site)));
+  return with_backups(env, deployment, LedgerNode::start(env, ledger_options(deployment, site)));
 }
 
 }  // namespace lottery

@@ -36,6 +36,8 @@ struct Deployment {
   // Makes what an edge has between browsers and the API. May be empty.
   std::function<std::shared_ptr<Front>(env::Env& env)> front = {};
   std::set<std::string> copies = {};  // the sites whose folders are copies
+  // Called for each service that has a database. May be empty.
+  std::function<void(env::Env& env, store::BackupSource source)> offer_backups = {};
 };
 
 // Starts the service of the site. The returned object is the process's root; null when the process

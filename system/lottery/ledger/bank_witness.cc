@@ -36,7 +36,7 @@ env::awaitable<std::optional<std::uint64_t>> BankWitness::last_entry() {
     }
     SettlementFile file;
     try {
-      file = rpc::decode<SettlementFile>(answer.response->body);
+      file = rpc::decode_known<SettlementFile>(answer.response->body);
     } catch (const rpc::CodecError&) {
       co_return std::nullopt;
     }

@@ -77,7 +77,7 @@ env::awaitable<LedgerClient::Called> LedgerClient::call(std::size_t node, std::s
 void LedgerClient::follow(const std::string& refusal) {
   std::string leader;
   try {
-    leader = rpc::decode<ErrorView>(refusal).detail;
+    leader = rpc::decode_known<ErrorView>(refusal).detail;
   } catch (const rpc::CodecError&) {
   }
   for (std::size_t i = 0; i < nodes_.endpoints().size(); ++i) {
@@ -291,7 +291,7 @@ env::awaitable<env::Result<View>> LedgerClient::look(std::string name, std::stri
     co_return reply.error();
   }
   try {
-    co_return rpc::decode<View>(reply->body);
+    co_return rpc::decode_known<View>(reply->body);
   } catch (const rpc::CodecError&) {
   }
   co_return env::error_code(env::asio::error::try_again);
@@ -329,7 +329,7 @@ env::Result<LedgerClient::News> LedgerClient::news_in(const env::Result<LedgerRe
     return reply.error();
   }
   try {
-    return News{rpc::decode<OutboxRows>(reply->body), reply->index};
+    return News{rpc::decode_known<OutboxRows>(reply->body), reply->index};
   } catch (const rpc::CodecError&) {
     return env::error_code(env::asio::error::try_again);
   }

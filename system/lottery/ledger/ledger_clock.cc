@@ -11,15 +11,14 @@
 #include <algorithm>
 #include <cstdlib>
 
+#include "system/lottery/ledger/ask_replica.h"
 #include "system/lottery/ledger/ledger_node.h"
 #include "system/probe/probe.h"
-#include "system/rpc/frame.h"
 
 namespace lottery {
 namespace {
 
 constexpr env::Duration kRound = std::chrono::seconds(5);
-constexpr env::Duration kAnswer = std::chrono::seconds(1);
 constexpr int kRounds = 4;  // a clock that is just being set gets no say
 constexpr std::int64_t kMinute_us = 60'000'000;
 // A clock that has lost its date altogether is not believed.
@@ -36,21 +35,8 @@ bool is_behind(std::int64_t clock_us, std::int64_t log_us) {
 // What the clock of another replica shows; 0: it cannot tell, as in older releases. Null: no
 // answer.
 env::awaitable<std::optional<std::int64_t>> clock_of(env::Env* env, std::string host) {
-  rpc::FrameClient client(*env, {std::move(host), kLedgerPort});
-  const LedgerQuery query{"clock", "", "", std::string(kStale), 0, 0};
-  std::string request = encode_call(query);
-  const env::Result<std::string> answer = co_await client.request(std::move(request), kAnswer);
-  if (!answer) {
-    co_return std::nullopt;
-  }
-  try {
-    const auto answers = rpc::unpack<LedgerAnswers>(*answer);
-    if (answers.size() == 1 && answers.front().status == 200) {
-      co_return rpc::decode<ClockView>(answers.front().body).now_us;
-    }
-  } catch (const rpc::CodecError&) {
-  }
-  co_return 0;
+  const auto view = co_await ask_replica<ClockView>(env, std::move(host), "clock");
+  co_return view ? std::optional(view->now_us) : std::nullopt;
 }
 
 }  // namespace

@@ -34,6 +34,7 @@ class LedgerMachine final : public replica::StateMachine {
   }
   void restore(const env::DatabaseFile& checkpoint) override;
 
+  store::Database& books() { return books_; }
   LedgerState& state() { return *state_; }
   OutcomeWaits& outcomes() { return outcomes_; }
 

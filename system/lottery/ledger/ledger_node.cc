@@ -19,7 +19,7 @@ constexpr env::Duration kHandOver = std::chrono::seconds(1);  // for one voter t
 
 std::size_t packed_bytes(const Command& command) {
   rpc::Writer writer;
-  write_command(writer, command);
+  write_command(writer, command, format_of({&command, 1}));
   return writer.size();
 }
 
@@ -94,6 +94,18 @@ env::awaitable<void> LedgerNode::drain(env::Instant deadline) {
   } catch (const store::Error& error) {
     env_.fail_stop(error.what());
   }
+}
+
+store::BackupSource LedgerNode::backup_source() {
+  return {&machine_.books(),
+          [this] { return replica_->wait_linearizable(std::chrono::seconds(3)); },
+          [this] { machine_.make_durable(); },
+          [this] {
+            std::vector<store::FilePart> files = machine_.unchanging_parts();
+            std::ranges::move(replica_->log_files(), std::back_inserter(files));
+            return files;
+          },
+          [this] { return replica_->hold_log(); }};
 }
 
 // Offers leadership to one voter after another until one takes over, because an election would take
@@ -304,6 +316,12 @@ env::awaitable<LedgerAnswers> LedgerNode::propose(Proposals commands, env::Insta
   if (!replica_->leads()) {
     probe::hit<"ledger.asked_while_not_leading">();
     co_return LedgerAnswers(commands.size(), not_leader());
+  }
+  if (const std::uint8_t format = format_of(commands);
+      format != kFirstFormat && !co_await agree_on(format, deadline)) {
+    co_return LedgerAnswers(
+        commands.size(),
+        error_answer(503, "not_upgraded", "Not all ledgers have said yet that they know this."));
   }
   auto call = std::make_shared<Call>(env_, commands.size());
   for (std::size_t i = 0; i < commands.size(); ++i) {

@@ -25,6 +25,7 @@
 #include "system/replica/codec.h"
 #include "system/replica/replica.h"
 #include "system/rpc/serve.h"
+#include "system/store/backup_source.h"
 
 namespace lottery {
 
@@ -53,6 +54,7 @@ class LedgerNode {
 
   // Hands over leadership, if this replica leads, and answers the calls that it has accepted.
   env::awaitable<void> drain(env::Instant deadline);
+  store::BackupSource backup_source();  // books, archive and log
 
  private:
   // The commands of one call, which are answered together.
@@ -119,6 +121,8 @@ class LedgerNode {
   env::awaitable<void> watch_clock();
   env::awaitable<bool> most_are_behind(std::int64_t log_us);
   bool is_behind_the_log();  // this replica's clock, by far
+  // Whether entries of this format may be written (ledger_formats.cc).
+  env::awaitable<bool> agree_on(std::uint8_t format, env::Instant deadline);
   void finish(const Batch& batch, const replica::Replica::Outcome& outcome);
   LedgerAnswer not_leader() const;
 

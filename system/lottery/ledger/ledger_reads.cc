@@ -3,6 +3,7 @@
 #include <utility>
 
 #include "system/lottery/ledger/ledger_node.h"
+#include "system/lottery/protocol/entry_codec.h"
 #include "system/lottery/protocol/refusals.h"
 #include "system/probe/probe.h"
 
@@ -145,6 +146,9 @@ Reply LedgerNode::read_now(const LedgerQuery& query) {
     const ClockView clock{operation == "log_time" ? state.last_now_us()
                                                   : env::to_unix_us(env_.wall_now())};
     return {200, rpc::encode(clock)};
+  }
+  if (operation == "format") {
+    return {200, rpc::encode(FormatView{kLatestFormat})};
   }
   if (operation == "states") {
     return {200, rpc::encode(state.purchase_counts())};

@@ -210,6 +210,7 @@ var views = {
       '<dl class="record">' + record_line('SHA-256 of the seed', draw.commitment) +
       record_line('Seed', result.seed) + record_line('Tickets', result.root ? result.count : '') +
       record_line('Root', result.root) +
+      record_line('Beacon', result.chain ? 'drand ' + result.chain : '') +
       record_line('Round of the beacon', result.round) + record_line('Value of the beacon', result.beacon) +
       '</dl></section>';
   },
@@ -328,6 +329,8 @@ function render_for_operators(text) {
     '<link rel="stylesheet" href="' + view.style + '"><link rel="icon" href="data:,"></head>' +
     '<body><header class="top"><span class="brand">six<b>digits</b></span><nav>' + time(view.now_us) +
     '</nav></header><main class="figures"><h1>What the lottery does</h1>' +
+    (view.restored ? '<section class="card"><h2>What a restore has lost</h2><p>' +
+      escaped(view.restored).split('\n').join('<br>') + '</p></section>' : '') +
     table('Draws', ['Draw', 'State', 'Sold or reserved', 'Closes'], view.draws.map(function (draw) {
       return row([escaped(draw.draw), escaped(draw.state), all_of(draw) - draw.available,
                   time(draw.closes_at_us)]);

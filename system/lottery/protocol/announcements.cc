@@ -63,7 +63,7 @@ std::string from_hex(std::string_view hex) {
 }
 
 DrawResultView opened(const PublishedResult& published, std::string_view sealed) {
-  const auto secret = rpc::decode<DrawnNumbers>(unseal(sealed, published.key));
+  const auto secret = rpc::decode_known<DrawnNumbers>(unseal(sealed, published.key));
   DrawResultView view = published.result;
   view.seed = secret.seed;
   view.beacon = secret.beacon;
@@ -114,15 +114,15 @@ std::string unseal(std::string_view sealed, std::string_view key) {
 
 void follow(AnnouncedResult& result, const OutboxRow& row) {
   if (row.kind == "drawn") {
-    result.sealed = rpc::decode<SealedNumbers>(row.payload).sealed;
+    result.sealed = rpc::decode_known<SealedNumbers>(row.payload).sealed;
   } else if (row.kind == "published") {
-    result.view = opened(rpc::decode<PublishedResult>(row.payload), result.sealed);
+    result.view = opened(rpc::decode_known<PublishedResult>(row.payload), result.sealed);
   } else if (row.kind == "counted" || row.kind == "settled") {
-    auto fixed = rpc::decode<PrizesFixed>(row.payload);
+    auto fixed = rpc::decode_known<PrizesFixed>(row.payload);
     result.view.state = std::move(fixed.state);
     result.view.tiers = std::move(fixed.tiers);
   } else if (row.kind == "corrected") {
-    result.view.notice = rpc::decode<NoticeChanged>(row.payload).notice;
+    result.view.notice = rpc::decode_known<NoticeChanged>(row.payload).notice;
   } else if (row.kind != "closed") {
     throw rpc::CodecError("a draw has no announcement of kind " + row.kind);
   }

@@ -132,6 +132,7 @@ BOOST_DESCRIBE_STRUCT(TierResult, (), (winners, amount))
 // A draw's result. Count, sum and root are set once the draw is SEALED; seed, beacon, numbers and
 // offset once it is PUBLISHED; the tiers once it is SETTLING, when all winners are known.
 struct DrawResultView {
+  static constexpr std::size_t kFirstMembers = 13;
   std::string draw;
   std::string state;
   std::string commitment;
@@ -147,10 +148,11 @@ struct DrawResultView {
   std::int64_t offset = 0;
   std::vector<TierResult> tiers;  // in the order of the game's tiers
   std::string notice;             // of the organisers (CorrectResult)
+  std::string chain = {};         // of the beacon, if it is a public one
 };
 BOOST_DESCRIBE_STRUCT(DrawResultView, (),
                       (draw, state, commitment, round, count, sum, root, seed, beacon, numbers,
-                       offset, tiers, notice))
+                       offset, tiers, notice, chain))
 
 struct TicketRow {
   std::int64_t number = 0;

@@ -3,27 +3,42 @@
 #include <boost/mp11.hpp>
 #include <utility>
 
+#include "system/rpc/sized.h"
+
 namespace lottery {
 namespace {
 
-constexpr std::uint8_t kEntryVersion = 1;
+constexpr std::size_t kFirstCommands = 33;  // those of the first format
 constexpr std::size_t kUsualCommand_bytes = 64;
 
 }  // namespace
 
-void write_command(rpc::Writer& writer, const Command& command) {
-  writer.byte(static_cast<std::uint8_t>(command.index()));
-  std::visit([&](const auto& value) { rpc::pack_into(writer, value); }, command);
+std::uint8_t format_of(std::span<const Command> commands) {
+  const bool is_later = std::ranges::any_of(commands, [](const Command& command) {
+    return command.index() >= kFirstCommands ||
+           std::visit([](const auto& value) { return rpc::needs_sizes(value); }, command);
+  });
+  return is_later ? kSizedFormat : kFirstFormat;
 }
 
-Command read_command(rpc::Reader& reader) {
+void write_command(rpc::Writer& writer, const Command& command, std::uint8_t format) {
+  writer.byte(static_cast<std::uint8_t>(command.index()));
+  std::visit(
+      [&](const auto& value) {
+        format == kFirstFormat ? rpc::pack_into(writer, value) : rpc::pack_sized(writer, value);
+      },
+      command);
+}
+
+Command read_command(rpc::Reader& reader, std::uint8_t format) {
   const std::size_t kind = reader.byte("command.type");
   if (kind >= std::variant_size_v<Command>) {
     rpc::Reader::fail("command.type", "unknown command");
   }
   return boost::mp11::mp_with_index<std::variant_size_v<Command>>(kind, [&](auto index) {
     std::variant_alternative_t<index, Command> value;
-    rpc::unpack_from(reader, value, "command");
+    format == kFirstFormat ? rpc::unpack_from(reader, value, "command")
+                           : rpc::unpack_sized(reader, value, "command");
     return Command(std::move(value));
   });
 }
@@ -31,19 +46,21 @@ Command read_command(rpc::Reader& reader) {
 std::string encode_entry(const Entry& entry) {
   rpc::Writer writer;
   writer.reserve(kUsualCommand_bytes * (1 + entry.commands.size()));
-  writer.byte(kEntryVersion);
+  const std::uint8_t format = format_of(entry.commands);
+  writer.byte(format);
   writer.integer(rpc::zigzag(entry.index));
   writer.integer(rpc::zigzag(entry.now_us));
   writer.integer(entry.commands.size());
   for (const Command& command : entry.commands) {
-    write_command(writer, command);
+    write_command(writer, command, format);
   }
   return writer.take();
 }
 
 Entry decode_entry(std::string_view bytes) {
   rpc::Reader reader(bytes);
-  if (reader.byte("entry.version") != kEntryVersion) {
+  const std::uint8_t format = reader.byte("entry.version");
+  if (format < kFirstFormat || format > kLatestFormat) {
     rpc::Reader::fail("entry.version", "another one");
   }
   Entry entry;
@@ -52,7 +69,7 @@ Entry decode_entry(std::string_view bytes) {
   const std::size_t count = reader.count("entry.commands");
   entry.commands.reserve(count);
   for (std::size_t i = 0; i < count; ++i) {
-    entry.commands.push_back(read_command(reader));
+    entry.commands.push_back(read_command(reader, format));
   }
   reader.finish();
   return entry;

@@ -1,8 +1,9 @@
-// The bytes of a log entry (system/rpc/binary.h): a version, index, now_us, and the commands, each
-// after its index in the variant. New commands are added at the end of the variant, so an older
-// program refuses them instead of misreading them.
+// The bytes of a log entry: its format, index, now_us, and the commands, each after its index in
+// the variant. New commands are added at the end of the variant, so an older program refuses them
+// instead of misreading them. system/serve/FORMATS.md says what may change how.
 #pragma once
 
+#include <span>
 #include <string>
 #include <string_view>
 
@@ -11,9 +12,17 @@
 
 namespace lottery {
 
-void write_command(rpc::Writer& writer, const Command& command);
+// Of entries and calls. Each is written in the oldest format that can hold it.
+inline constexpr std::uint8_t kFirstFormat = 1;  // system/rpc/binary.h
+inline constexpr std::uint8_t kSizedFormat = 2;  // system/rpc/sized.h; BeaconRound::chain
+inline constexpr std::uint8_t kLatestFormat = kSizedFormat;
+
+// What a ledger must know to apply the commands.
+std::uint8_t format_of(std::span<const Command> commands);
+
+void write_command(rpc::Writer& writer, const Command& command, std::uint8_t format);
 // Errors of all that read: rpc::CodecError, which names the member.
-Command read_command(rpc::Reader& reader);
+Command read_command(rpc::Reader& reader, std::uint8_t format);
 
 std::string encode_entry(const Entry& entry);
 Entry decode_entry(std::string_view bytes);

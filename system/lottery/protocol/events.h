@@ -299,4 +299,12 @@ using rpc::encode_event;
 std::string describe_event(const EntryCommitted& event);
 std::string describe_event(const EntryApplied& event);
 
+// The relay of a public beacon has not given the value of a round that is due.
+struct RelayFailed {
+  static constexpr std::string_view kEventName = "beacon.relay_failed";
+  std::int64_t round = 0;
+  std::string why;
+};
+BOOST_DESCRIBE_STRUCT(RelayFailed, (), (round, why))
+
 }  // namespace lottery

@@ -49,14 +49,31 @@ BOOST_DESCRIBE_STRUCT(Game, (), (kind, picks, from, tiers))
 // Which value of the beacon (beacon/beacon.h) helps to decide a draw. Round r is published when
 // r * period_us of Unix time have passed. `known_value` is an earlier value, which everybody can
 // check: it is the SHA-256 of the next one, and so on up to the value of `round`.
+//
+// With a `chain`, the round is one of that public beacon, and its value is a signature. Nothing is
+// known beforehand then.
 struct BeaconRound {
+  static constexpr std::size_t kFirstMembers = 4;
   std::int64_t round = 0;
   std::int64_t period_us = 0;
   std::int64_t known_round = 0;
   std::string known_value;  // hex
+  std::string chain = {};   // empty, or kQuicknet
   bool operator==(const BeaconRound&) const = default;
 };
-BOOST_DESCRIBE_STRUCT(BeaconRound, (), (round, period_us, known_round, known_value))
+BOOST_DESCRIBE_STRUCT(BeaconRound, (), (round, period_us, known_round, known_value, chain))
+
+// drand's quicknet (https://drand.love): the League of Entropy signs the number of each round with
+// BLS12-381. Round 1 was published at its genesis, 1692803367 in Unix time.
+inline constexpr std::string_view kQuicknet = "quicknet";
+inline constexpr std::string_view kQuicknetHash =
+    "52db9ba70e0cc0f6eaf7803dd07447a1f5477735fd3f661792ba94600c84e971";
+inline constexpr std::int64_t kQuicknetPeriod_us = 3'000'000;
+inline constexpr std::int64_t kQuicknetRoundZero_us = 1'692'803'364'000'000;
+
+inline std::int64_t published_at_us(const BeaconRound& beacon) {
+  return (beacon.chain.empty() ? 0 : kQuicknetRoundZero_us) + beacon.round * beacon.period_us;
+}
 
 inline constexpr std::int64_t kDigits = 6;           // of a number in `numbered`
 inline constexpr std::int64_t kNumbers = 1'000'000;  // that there are in `numbered`

@@ -3,6 +3,7 @@
 #include <utility>
 
 #include "system/lottery/protocol/entry_codec.h"
+#include "system/rpc/sized.h"
 
 namespace lottery {
 namespace {
@@ -10,13 +11,20 @@ namespace {
 constexpr std::uint8_t kPropose = 1;
 constexpr std::uint8_t kQuery = 2;
 constexpr std::uint8_t kMemberChange = 3;
+constexpr std::uint8_t kSized = 0x80;  // added to those: what follows is as in system/rpc/sized.h
 
 template <class Call>
 std::string encode_as(std::uint8_t kind, const Call& call) {
   rpc::Writer writer;
-  writer.byte(kind);
-  rpc::pack_into(writer, call);
+  const bool sized = rpc::needs_sizes(call);
+  writer.byte(sized ? kind | kSized : kind);
+  sized ? rpc::pack_sized(writer, call) : rpc::pack_into(writer, call);
   return writer.take();
+}
+
+template <class Call>
+void read_call(rpc::Reader& reader, bool sized, Call& call, const char* what) {
+  sized ? rpc::unpack_sized(reader, call, what) : rpc::unpack_from(reader, call, what);
 }
 
 template <class... Kinds>
@@ -33,10 +41,11 @@ bool can_wait(const Command& command) {
 
 std::string encode_call(const Proposals& commands) {
   rpc::Writer writer;
-  writer.byte(kPropose);
+  const std::uint8_t format = format_of(commands);
+  writer.byte(format == kFirstFormat ? kPropose : kPropose | kSized);
   writer.integer(commands.size());
   for (const Command& command : commands) {
-    write_command(writer, command);
+    write_command(writer, command, format);
   }
   return writer.take();
 }
@@ -47,17 +56,20 @@ std::string encode_call(const MemberChange& change) { return encode_as(kMemberCh
 LedgerCall decode_call(std::string_view bytes) {
   rpc::Reader reader(bytes);
   LedgerCall call;
-  switch (reader.byte("call.kind")) {
+  const std::uint8_t kind = reader.byte("call.kind");
+  const bool sized = (kind & kSized) != 0;
+  switch (kind & ~kSized) {
     case kPropose:
       for (std::size_t left = reader.count("call.commands"); left != 0; --left) {
-        std::get<Proposals>(call).push_back(read_command(reader));
+        std::get<Proposals>(call).push_back(
+            read_command(reader, sized ? kSizedFormat : kFirstFormat));
       }
       break;
     case kQuery:
-      rpc::unpack_from(reader, call.emplace<LedgerQuery>(), "query");
+      read_call(reader, sized, call.emplace<LedgerQuery>(), "query");
       break;
     case kMemberChange:
-      rpc::unpack_from(reader, call.emplace<MemberChange>(), "change");
+      read_call(reader, sized, call.emplace<MemberChange>(), "change");
       break;
     default:
       rpc::Reader::fail("call.kind", "unknown");

@@ -18,8 +18,9 @@ namespace lottery {
 // moment for the next notification when there is none after `after`. `outcome` is the ledger's
 // reply to a request that is repeated with the key `id`; it waits a moment while the bank has not
 // decided. `replica` gives the replica's own ReplicaView, `states` StateCounts, `clock` ClockView;
-// they are for operators. `user`: the owner of the purchase, key, payout, balance or session.
-// `level` and `watermark`: how fresh the answer must be (protocol.h).
+// they are for operators. `format` gives the FormatView of its program. `user`: the owner of the
+// purchase, key, payout, balance or session. `level` and `watermark`: how fresh the answer must be
+// (protocol.h).
 struct LedgerQuery {
   std::string operation;
   std::string id;
@@ -61,6 +62,12 @@ struct ClockView {
   std::int64_t now_us = 0;
 };
 BOOST_DESCRIBE_STRUCT(ClockView, (), (now_us))
+
+// The latest format of entries that a replica can apply (entry_codec.h).
+struct FormatView {
+  std::int64_t format = 0;
+};
+BOOST_DESCRIBE_STRUCT(FormatView, (), (format))
 
 // How many purchases are in a state.
 struct StateCount {

@@ -23,6 +23,13 @@ BOOST_DESCRIBE_STRUCT(SessionPut, (), (user, session, version, data))
 
 inline constexpr std::int64_t kMaxSessionBytes = 4096;
 
+// The ledger keeps notes of its own as sessions of this user, whose name no person can have.
+inline constexpr std::string_view kLedgerItself = "@ledger";
+// With a number: all members have said that they know this format of entries.
+inline constexpr std::string_view kFormatNote = "format-";
+// With the id of a payout, and its amount as data: the bank has paid it, and a restore has lost it.
+inline constexpr std::string_view kLostPayoutNote = "lost-";
+
 // Version 0 and no data mean that the session does not exist yet.
 struct SessionView {
   std::string session;

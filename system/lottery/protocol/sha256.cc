@@ -48,4 +48,14 @@ Digest digest_of_hex(std::string_view hex) {
   return digest;
 }
 
+bool is_signature(std::string_view hex) {
+  return hex.size() == 96 && is_digest(hex.substr(0, 64)) && is_digest(hex.substr(32));
+}
+
+Digest digest_of_signature(std::string_view hex) {
+  const Digest front = digest_of_hex(hex.substr(0, 64));
+  const Digest back = digest_of_hex(hex.substr(32));
+  return sha256(std::string(bytes_of(front)).append(bytes_of(back).substr(16)));
+}
+
 }  // namespace lottery

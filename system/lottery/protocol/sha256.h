@@ -17,4 +17,9 @@ std::string hex_of(const Digest& digest);         // 64 lower-case digits
 bool is_digest(std::string_view hex);             // whether hex_of() could have returned it
 Digest digest_of_hex(std::string_view hex);       // REQUIRES: is_digest(hex)
 
+// Whether it has the form of a public beacon's signature: 96 lower-case digits.
+bool is_signature(std::string_view hex);
+// The SHA-256 of its bytes, which drand calls randomness. REQUIRES: is_signature(hex).
+Digest digest_of_signature(std::string_view hex);
+
 }  // namespace lottery

@@ -27,7 +27,7 @@ Provider::Provider(env::Env& env, Machines& machines, std::vector<std::string> s
       boots_(env) {
   memory_.save_again();
   if (memory_.text()) {
-    wanted_ = rpc::decode<FleetRequest>(*memory_.text());
+    wanted_ = rpc::decode_known<FleetRequest>(*memory_.text());
   }
 }
 
@@ -61,7 +61,7 @@ env::awaitable<rpc::HttpResponse> Provider::handle(rpc::HttpRequest request) {
   FleetRequest wanted;
   bool understood = request.method == "PUT" && request.target == "/v1/fleet";
   try {
-    wanted = rpc::decode<FleetRequest>(request.body);
+    wanted = rpc::decode_known<FleetRequest>(request.body);
   } catch (const rpc::CodecError&) {
     understood = false;
   }

@@ -33,8 +33,12 @@ void hide_numbers(DrawResultView& view) {
   view.numbers.clear();
 }
 
-// Whether `value` is the beacon's value of the round that the draw named when it opened.
+// Whether `value` is the beacon's value of the round that the draw named when it opened. Of a
+// signature only the form is checked: see beacon/README.md.
 bool is_the_beacons(const BeaconRound& beacon, std::string_view value) {
+  if (!beacon.chain.empty()) {
+    return is_signature(value);
+  }
   if (!is_digest(value)) {
     return false;
   }
@@ -112,8 +116,10 @@ Reply DrawResults::run(const DrawNumbers& command, const LogPoint& at) {
       !is_the_beacons(terms.beacon, command.beacon)) {
     return refuse(Refusal::mismatch);
   }
-  const auto numbers = draw_numbers(terms.game, command.seed, digest_of_hex(sealed.root),
-                                    digest_of_hex(command.beacon), sealed.count);
+  const Digest value = terms.beacon.chain.empty() ? digest_of_hex(command.beacon)
+                                                  : digest_of_signature(command.beacon);
+  const auto numbers =
+      draw_numbers(terms.game, command.seed, digest_of_hex(sealed.root), value, sealed.count);
   database_.run("UPDATE draw_results SET seed = ?2, beacon = ?3, numbers = ?4 WHERE draw = ?1",
                 command.draw, command.seed, command.beacon, joined(numbers));
   draws_.move_to(*draw, DrawState::drawn);
@@ -188,7 +194,9 @@ DrawResultView DrawResults::read(const Draw& draw) {
   view.draw = draw.id;
   view.state = name_of(draw.state);
   view.commitment = draw.commitment;
-  view.round = draws_.terms(draw.id).beacon.round;
+  const BeaconRound beacon = draws_.terms(draw.id).beacon;
+  view.round = beacon.round;
+  view.chain = beacon.chain;
   store::Query query = database_.query(
       "SELECT count, sum, root, seed, numbers, log_offset, beacon, notice FROM draw_results "
       "WHERE draw = ?1",

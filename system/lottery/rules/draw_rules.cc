@@ -8,6 +8,8 @@
 namespace lottery {
 namespace {
 
+constexpr std::int64_t kQuicknetRoundMax = 100'000'000'000;
+
 // Ids end up between brackets, commas and colons in account and transfer ids.
 bool is_plain(std::string_view id) { return id.find_first_of("[],:") == std::string_view::npos; }
 
@@ -20,6 +22,10 @@ bool leaves_time(std::int64_t closes_at_us, std::int64_t numbers_at_us, std::int
 }
 
 bool is_valid(const BeaconRound& beacon) {
+  if (!beacon.chain.empty()) {
+    const BeaconRound named{beacon.round, kQuicknetPeriod_us, 0, "", std::string(kQuicknet)};
+    return beacon == named && beacon.round >= 1 && beacon.round <= kQuicknetRoundMax;
+  }
   return beacon.period_us >= 1 && beacon.period_us <= kBeaconPeriodMax_us &&
          beacon.known_round >= 0 && beacon.known_round < beacon.round &&
          beacon.round - beacon.known_round <= kRoundsMax &&
@@ -34,7 +40,7 @@ bool has_valid_terms(const OpenDraw& command) {
   const BeaconRound& beacon = command.beacon;
   return is_digest(command.commitment) && is_valid(command.game, command.capacity) &&
          is_valid(beacon) && is_plain(command.series) &&
-         leaves_time(command.closes_at_us, beacon.round * beacon.period_us, beacon.period_us);
+         leaves_time(command.closes_at_us, published_at_us(beacon), beacon.period_us);
 }
 
 bool is_valid(const OpenDraw& command) {
@@ -65,7 +71,7 @@ Reply DrawRules::run(const OpenDraw& command) {
   draw.hold_ttl_us = command.hold_ttl_us;
   draw.commitment = command.commitment;
   draw.game = command.game.kind;
-  draw.numbers_at_us = command.beacon.round * command.beacon.period_us;
+  draw.numbers_at_us = published_at_us(command.beacon);
   draws_.insert(draw, {command.game, command.beacon, command.series});
   if (draw.game != kNumbered) {  // whose numbers are minted one by one
     books_.post(Ledger::tickets,

@@ -4,6 +4,7 @@
 
 #include <algorithm>
 #include <string>
+#include <tuple>
 
 #include "system/probe/probe.h"
 
@@ -34,6 +35,26 @@ std::optional<IdempotencyRow> row_of_key(const Row& row, std::string_view full) 
   }
   return IdempotencyRow{
       row.text(3), {{static_cast<int>(row.integer(4)), row.text(5)}, row.text(6), row.integer(7)}};
+}
+
+// What a request means, in the form of the hashes that the books keep for ever: its kind and its
+// members by name, with an empty text for the key and a 0 for what decides nothing. So neither the
+// order of a struct's members nor that of the commands has a part in it.
+auto meaning_of(const Hold& hold) {
+  return std::tuple(std::uint8_t{1}, hold.user, std::string(), hold.draw, hold.sku, hold.count, 0,
+                    hold.seen_version);
+}
+auto meaning_of(const Pay& pay) {
+  return std::tuple(std::uint8_t{2}, pay.user, std::string(), pay.purchase, pay.card);
+}
+auto meaning_of(const Cancel& cancel) {
+  return std::tuple(std::uint8_t{3}, cancel.user, std::string(), cancel.purchase);
+}
+auto meaning_of(const Spend& spend) {
+  return std::tuple(std::uint8_t{28}, spend.user, std::string(), spend.purchase);
+}
+auto meaning_of(const Withdraw& wish) {
+  return std::tuple(std::uint8_t{29}, wish.user, std::string(), wish.amount, wish.account);
 }
 
 // SQLite stores these 47 bits in six bytes.
@@ -134,16 +155,16 @@ void Idempotency::complete(std::string_view user, std::string_view key, const Re
 
 std::string request_hash(const Command& command) {
   rpc::Writer writer;
-  writer.byte(static_cast<std::uint8_t>(command.index()));
   std::visit(
-      [&](auto request) {
-        if constexpr (requires { request.key; }) {
-          request.key.clear();
+      [&](const auto& request) {
+        if constexpr (requires { request.user == request.key; }) {
+          std::apply([&](const auto&... parts) { (rpc::pack_into(writer, parts), ...); },
+                     meaning_of(request));
+          rpc::detail::for_each_later(request, [&](auto member) {
+            writer.text(member.name);
+            rpc::pack_into(writer, request.*member.pointer);
+          });
         }
-        if constexpr (requires { request.seen_available; }) {
-          request.seen_available = 0;
-        }
-        rpc::pack_into(writer, request);
       },
       command);
   const std::string bytes = writer.take();

@@ -64,8 +64,8 @@ class Idempotency final : public Shelf {
   std::vector<RequestKey> decided_;
 };
 
-// XXH3-128 in hex of the packed command, without `key` and `seen_available`: commands that differ
-// only in these are the same request.
+// XXH3-128 in hex of what a command with a key means: commands that differ only in `key` and
+// `seen_available` are the same request. Every release gives a request the same hash.
 std::string request_hash(const Command& command);
 
 }  // namespace lottery

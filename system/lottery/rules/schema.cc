@@ -7,8 +7,6 @@
 namespace lottery {
 namespace {
 
-constexpr std::int64_t kSchemaVersion = 10;
-
 // `purchases`: how many there are in each state (PurchaseTable::counts).
 constexpr const char* kMeta = R"sql(
 CREATE TABLE meta(
@@ -253,64 +251,42 @@ CREATE TABLE archive_tickets(
   PRIMARY KEY(draw, last)) WITHOUT ROWID;
 CREATE INDEX draws_stepping ON draws(closes_at_us, id)
   WHERE state = 'CLOSED' OR state = 'SEALED' OR state = 'DRAWN';
-PRAGMA user_version = 10;
 )sql";
 
-std::int64_t version_of(store::Database& database) {
-  store::Query query = database.query("PRAGMA user_version");
-  query.step();
-  return query.integer(0);
-}
-
 // Version 8 had neither numbers of purchases nor hashes of keys, and one index less.
-void migrate_from_8(store::Database& database) {
-  store::Transaction transaction(database);
-  database.execute("ALTER TABLE meta RENAME TO meta_8");
-  database.execute(kMeta);
-  database.execute(kKeyHashes);
-  database.execute(kUsedUpJobs);
-  database.execute(
-      "INSERT INTO meta SELECT id, applied_index, last_now_us, settled_sequence,"
-      " (SELECT coalesce(group_concat(state || ' ' || purchases, ' '), '')"
-      "  FROM (SELECT state, count(*) AS purchases FROM purchases GROUP BY state)) FROM meta_8;"
-      "DROP TABLE meta_8;"
-      "PRAGMA user_version = 9");
-  transaction.commit();
+store::Step to_version_9() {
+  return {std::string("ALTER TABLE meta RENAME TO meta_8;") + kMeta + kKeyHashes + kUsedUpJobs +
+              "INSERT INTO meta SELECT id, applied_index, last_now_us, settled_sequence,"
+              " (SELECT coalesce(group_concat(state || ' ' || purchases, ' '), '') FROM"
+              "  (SELECT state, count(*) AS purchases FROM purchases GROUP BY state)) FROM meta_8;"
+              "DROP TABLE meta_8",
+          "ALTER TABLE meta DROP COLUMN purchases; DROP TABLE key_hashes; DROP INDEX jobs_used_up"};
 }
 
-void migrate_from_9(store::Database& database) {
-  store::Transaction transaction(database);
-  database.execute(store::Archive::kTables);
-  database.execute(kArchiveTables);
-  transaction.commit();
+store::Step to_version_10() {
+  return {std::string(store::Archive::kTables) + kArchiveTables,
+          "DROP TABLE archive_blocks; DROP TABLE archive_files; DROP TABLE archive_marks;"
+          "DROP TABLE archive_shelves; DROP TABLE archive_keys; DROP TABLE archive_tickets;"
+          "DROP INDEX draws_stepping"};
 }
 
 }  // namespace
 
+const store::Schema& books_schema() {
+  static const store::Schema schema{"books.db", 8, {to_version_9(), to_version_10()}};
+  return schema;
+}
+
+// New books begin at the latest version, which costs less than all steps.
 void create_schema(store::Database& database) {
-  if (version_of(database) == 8) {
-    migrate_from_8(database);
+  if (store::version_of(database) != 0) {
+    store::migrate(database, books_schema());
+    return;
   }
-  if (version_of(database) == 9) {
-    migrate_from_9(database);
-  }
-  const std::int64_t version = version_of(database);
-  if (version == 0) {
-    static const std::string new_books = [] {
-      std::string sql(kMeta);
-      sql += kKeyHashes;
-      sql += kTables;
-      sql += kUsedUpJobs;
-      sql += store::Archive::kTables;
-      sql += kArchiveTables;
-      return store::Database::prepare_content(sql);
-    }();
-    database.begin_with(new_books);
-  } else if (version != kSchemaVersion) {
-    throw store::Error(SQLITE_MISMATCH, "ledger schema version " + std::to_string(version) +
-                                            " is not version " + std::to_string(kSchemaVersion) +
-                                            ", which this program reads and writes");
-  }
+  static const std::string new_books = store::Database::prepare_content(
+      std::string(kMeta) + kKeyHashes + kTables + kUsedUpJobs + store::Archive::kTables +
+      kArchiveTables + "PRAGMA user_version = " + std::to_string(books_schema().latest()));
+  database.begin_with(new_books);
 }
 
 std::int64_t read_meta(store::Database& database, std::string_view name) {

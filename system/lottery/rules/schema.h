@@ -5,11 +5,14 @@
 #include <string>
 #include <string_view>
 
-#include "system/store/database.h"
+#include "system/store/migration.h"
 
 namespace lottery {
 
-// Creates the tables of an empty database, and brings those of versions 8 and 9 to the present one.
+// The step down from version 10 REQUIRES an empty archive.
+const store::Schema& books_schema();
+
+// Creates the tables of an empty database, and brings those of earlier versions to the present one.
 // Errors: store::Error, also when the file holds another version.
 void create_schema(store::Database& database);
 

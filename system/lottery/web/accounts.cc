@@ -64,7 +64,7 @@ env::awaitable<Accounts::Outcome> Accounts::check(std::string name, std::string 
   }
   std::string hash;
   if (response.status == 200) {
-    hash = rpc::decode<SessionView>(response.body).data;
+    hash = rpc::decode_known<SessionView>(response.body).data;
   }
   // A name that does not exist takes as long as a wrong password.
   const std::optional<bool> matches = co_await passwords_.matches(std::move(password), hash);

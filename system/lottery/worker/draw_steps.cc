@@ -30,7 +30,7 @@ env::awaitable<void> DrawSteps::advance(std::string draw) {
   Command acquire = AcquireLock{owner, resource, kLease_us};
   const env::Result<LedgerReply> lock = co_await ledger_.propose(std::move(acquire));
   if (lock && lock->status == 200) {
-    const std::int64_t token = rpc::decode<LockView>(lock->body).token;
+    const std::int64_t token = rpc::decode_known<LockView>(lock->body).token;
     co_await take_steps(draw, token, lock->index);
     Command release = ReleaseLock{owner, resource, token};
     co_await ledger_.propose(std::move(release));
@@ -46,7 +46,7 @@ env::awaitable<void> DrawSteps::take_steps(std::string draw, std::int64_t token,
     if (!seen || seen->status != 200) {
       co_return;
     }
-    auto view = rpc::decode<DrawResultView>(seen->body);
+    auto view = rpc::decode_known<DrawResultView>(seen->body);
     std::optional<Command> step = co_await next_step(std::move(view), token);
     if (!step) {
       co_return;
@@ -70,7 +70,8 @@ env::awaitable<std::optional<Command>> DrawSteps::next_step(DrawResultView draw,
       step = SealDraw{draw.draw, figures->count, figures->sum, figures->root, token};
     }
   } else if (draw.state == "SEALED") {
-    std::string target = "/v1/rounds/" + std::to_string(draw.round);
+    std::string target =
+        "/v1/" + (draw.chain.empty() ? "rounds" : draw.chain) + "/" + std::to_string(draw.round);
     const auto value = co_await ask<BeaconValue>(&beacon_, std::move(target));
     if (value) {
       step =
@@ -92,7 +93,7 @@ env::awaitable<std::optional<View>> DrawSteps::ask(traffic::HttpCaller* whom, st
   std::optional<View> view;
   if (answer.response && answer.response->status == 200) {
     try {
-      view = rpc::decode<View>(answer.response->body);
+      view = rpc::decode_known<View>(answer.response->body);
     } catch (const rpc::CodecError&) {
     }
   }

@@ -40,7 +40,7 @@ env::awaitable<void> Winners::work_on(JobView job, std::int64_t index) {
   pace_.took(env_.now() - begin);
   if (reply && reply->status == 409) {
     probe::hit<"winners.refused">();
-    const auto refusal = rpc::decode<ErrorView>(reply->body);
+    const auto refusal = rpc::decode_known<ErrorView>(reply->body);
     Command fail = given_up(job, "the ledger says " + refusal.error);
     co_await ledger_.propose(std::move(fail));
   }

@@ -34,7 +34,7 @@ std::string definite_outcome(const env::Result<rpc::HttpResponse>& response) {
     return {};
   }
   try {
-    return rpc::decode<BankAnswer>(response->body).outcome;
+    return rpc::decode_known<BankAnswer>(response->body).outcome;
   } catch (const rpc::CodecError&) {
     return {};
   }
@@ -139,7 +139,7 @@ std::int64_t Worker::take_bank_calls(const env::Result<LedgerReply>& reply) {
   }
   BankCalls calls;
   try {
-    calls = rpc::decode<BankCalls>(reply->body);
+    calls = rpc::decode_known<BankCalls>(reply->body);
   } catch (const rpc::CodecError&) {
     return 0;
   }
@@ -163,7 +163,7 @@ void Worker::take_jobs(const env::Result<LedgerReply>& reply) {
   }
   JobViews leased;
   try {
-    leased = rpc::decode<JobViews>(reply->body);
+    leased = rpc::decode_known<JobViews>(reply->body);
   } catch (const rpc::CodecError&) {
     return;
   }
@@ -312,7 +312,7 @@ env::awaitable<void> Worker::settlement_loop() {
     }
     SettlementFile file;
     try {
-      file = rpc::decode<SettlementFile>(answer.response->body);
+      file = rpc::decode_known<SettlementFile>(answer.response->body);
     } catch (const rpc::CodecError&) {
       continue;
     }

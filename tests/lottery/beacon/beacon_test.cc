@@ -4,6 +4,7 @@
 #include <gtest/gtest.h>
 
 #include "system/lottery/protocol/sha256.h"
+#include "tests/lottery/rules/drawn.h"
 #include "tests/lottery/services_world.h"
 
 namespace lottery_test {
@@ -49,6 +50,37 @@ TEST(Beacon, PublishesAValueWhenItsTimeHasComeAndNotBefore) {
   EXPECT_EQ(ask(std::to_string(now + 50) + "?for=" + std::to_string(now + 60)).status, 404);
   EXPECT_EQ(ask("9223372036854775807").status, 404);
   EXPECT_EQ(ask("none").status, 404);
+}
+
+env::awaitable<rpc::HttpResponse> relay_says(const rpc::HttpResponse* said) { co_return *said; }
+
+TEST(Beacon, PassesOnNothingButASignatureOfTheRound) {
+  rpc::HttpResponse said;
+  ServicesWorld world;
+  world.add("relay", [&](env::Env& env) {
+    rpc::serve_http(env, kHttpPort, [&](rpc::HttpRequest) { return relay_says(&said); });
+    return std::make_shared<int>(0);
+  });
+  world.add("beacon", [](env::Env& env) {
+    return Beacon::start(env, {"secret", 1'000'000, INT32_MAX, {"relay", kHttpPort}});
+  });
+  const auto ask = [&](std::int64_t round, int status, const std::string& body) {
+    said = rpc::json_response(status, body);
+    rpc::HttpRequest request;
+    request.method = "GET";
+    request.target = "/v1/quicknet/" + std::to_string(round);
+    return world.request("beacon", request);
+  };
+  const std::string good =
+      std::string(R"({"round":1000,"randomness":"","signature":")") + kSignature + "\"}";
+  EXPECT_EQ(rpc::decode<BeaconValue>(ask(1000, 200, good).body).value, kSignature);
+  EXPECT_EQ(ask(1001, 200, good).status, 503);
+  EXPECT_EQ(ask(1000, 425, good).status, 503);
+  EXPECT_EQ(ask(1000, 200, "<html>").status, 503);
+  EXPECT_EQ(ask(1000, 200, R"({"round":1000,"signature":"b446"})").status, 503);
+  EXPECT_EQ(ask(INT64_MAX, 200, good).status, 404);
+  world.host("relay").stop(simnet::StopKind::process);
+  EXPECT_EQ(ask(1000, 200, good).status, 503);
 }
 
 }  // namespace

@@ -1,5 +1,6 @@
 // The ledger process by its frames: group commit, and power cuts at every disk call.
 #include "system/lottery/ledger/ledger_node.h"
+#include "tests/lottery/rules/drawn.h"
 
 #include <gtest/gtest.h>
 
@@ -154,6 +155,34 @@ TEST(LedgerNodeAlone, WithoutALeaderThereIsNoNews) {
   EXPECT_EQ(world.query(news).status, 503);
   const LedgerQuery due{"due", "", "", std::string(kStale), 0, 0};
   EXPECT_EQ(world.query(due).status, 200);
+}
+
+TEST(LedgerNodeAmongOthers, WritesALaterFormatOnceAllHaveSaidThatTheyKnowIt) {
+  ServicesWorld world;
+  const LedgerMembers members{{1, "ledger", false}, {2, "second", false}, {3, "third", false}};
+  for (const LedgerMember& member : members) {
+    world.add(member.host,
+              [=](env::Env& env) { return LedgerNode::start(env, {{}, member.id, members}); });
+  }
+  world.run_for(seconds(10));
+  world.host("third").stop(simnet::StopKind::process);
+  LedgerClient ledger(world.probe(), members);
+  const auto opens = [&](Command open) {
+    world.run_for(seconds(10));
+    const auto answer = std::make_shared<Answer<Reply>>();
+    env::spawn(world.probe(), ask_ledger(&ledger, std::move(open), answer));
+    world.run_until([&] { return answer->done; });
+    return answer->value && answer->value->status == 201;
+  };
+  EXPECT_FALSE(opens(public_opening("a")));
+  EXPECT_TRUE(opens(opening()));
+  EXPECT_TRUE(std::ranges::none_of(world.committed, [](const EntryCommitted& entry) {
+    return entry.payload.starts_with(kSizedFormat);
+  }));
+  world.host("third").boot();
+  EXPECT_TRUE(opens(public_opening("a")));
+  world.host("third").stop(simnet::StopKind::process);
+  EXPECT_TRUE(opens(public_opening("b"))) << "nobody is asked twice";
 }
 
 TEST_F(LedgerNodeTest, CommandsThatWaitTogetherShareEntriesOfBoundedSize) {

@@ -2,6 +2,10 @@
 
 #include <gtest/gtest.h>
 
+#include <utility>
+
+#include "system/lottery/protocol/ledger_call.h"
+
 namespace {
 
 using namespace lottery;
@@ -65,6 +69,20 @@ TEST(EntryCodec, TheBytesAreFixed) {
             R"("purchase":""},{"type":"expire_holds"}]})");
 }
 
+TEST(EntryCodec, OnlyWhatAnEarlierReleaseWouldMisreadHasTheLaterFormat) {
+  Entry entry = every_command();
+  EXPECT_EQ(encode_entry(entry).front(), kFirstFormat);
+  std::get<OpenDraw>(entry.commands.front()).beacon.chain = kQuicknet;
+  const std::string bytes = encode_entry(entry);
+  EXPECT_EQ(bytes.front(), kSizedFormat);
+  Entry decoded = decode_entry(bytes);
+  EXPECT_EQ(std::exchange(std::get<OpenDraw>(decoded.commands.front()).beacon.chain, ""),
+            kQuicknet);
+  EXPECT_EQ(encode_entry(decoded), encode_entry(every_command()));
+  EXPECT_EQ(encode_entry({3, 5, std::get<Proposals>(decode_call(encode_call(entry.commands)))}),
+            bytes);
+}
+
 TEST(EntryCodec, WhatEndsEarlyOrLateIsRefused) {
   const std::string bytes = encode_entry(every_command());
   for (std::size_t size = 0; size < bytes.size(); ++size) {
@@ -75,11 +93,11 @@ TEST(EntryCodec, WhatEndsEarlyOrLateIsRefused) {
 
 TEST(EntryCodec, DamagedEntriesAreRefused) {
   for (const std::string& bytes :
-       {std::string("{}"), std::string("\x02\x02\x02\x00", 4), std::string("\x01\x02\x02\x01\x7f"),
+       {std::string("{}"), std::string("\x03\x02\x02\x00", 4), std::string("\x01\x02\x02\x01\x7f"),
         std::string("\x01\x02\x02\x7f"), std::string("\x01\x02\x02\x01\x03\x7fu")}) {
     EXPECT_THROW(decode_entry(bytes), rpc::CodecError) << entry_text(bytes);
   }
-  EXPECT_EQ(entry_text("\x02"), R"({"no entry":"entry.version: another one"})");
+  EXPECT_EQ(entry_text("\x03"), R"({"no entry":"entry.version: another one"})");
 }
 
 // Whatever arrives: an error or an entry, and nothing read past the end.

@@ -41,6 +41,36 @@ class DrawResultsTest : public ::testing::Test {
   std::int64_t token = 0;
 };
 
+TEST(PublicBeacon, ItsRoundIsNamedBeforeTheSaleAndComesAfterIt) {
+  LedgerDriver ledger;
+  OpenDraw open = public_opening("d");
+  open.closes_at_us = 1'692'806'358'000'001;  // round 1000 came at 1692806364
+  EXPECT_EQ(ledger.run(open).status, 400);
+  --open.closes_at_us;
+  open.beacon.chain = "other";
+  EXPECT_EQ(ledger.run(open).status, 400);
+  open.beacon.chain = kQuicknet;
+  EXPECT_EQ(ledger.run(open).status, 201);
+  EXPECT_EQ(ledger.state.draw_result("d").value().chain, kQuicknet);
+  EXPECT_EQ(ledger.run(public_opening("e", INT64_MAX)).status, 400);
+}
+
+TEST(PublicBeacon, ItsRandomnessDecides) {
+  LedgerDriver ledger;
+  ledger.run(public_opening("d"));
+  buy(ledger, "ann", "d", "123456");
+  close(ledger);
+  const std::int64_t token = lock(ledger, "d");
+  const SealDraw seal = figures(ledger, "d", token);
+  ledger.run(seal);
+  EXPECT_EQ(ledger.run(DrawNumbers{"d", seed_of("d"), kRandomness, token}).status, 409);
+  EXPECT_EQ(ledger.run(DrawNumbers{"d", seed_of("d"), kSignature, token}).status, 200);
+  const auto result = rpc::decode<DrawResultView>(ledger.run(PublishDraw{"d", token}).body);
+  EXPECT_EQ(result.beacon, kSignature);
+  EXPECT_EQ(result.numbers, draw_numbers(numbered(), seed_of("d"), digest_of_hex(seal.root),
+                                         digest_of_hex(kRandomness), 1));
+}
+
 TEST_F(DrawResultsTest, GoesFromStepToStep) {
   close();
   const SealDraw seal = figures();

@@ -47,6 +47,20 @@ inline OpenDraw opening_of(const std::string& draw, const Game& game, std::int64
           series};
 }
 
+// What drand has published.
+inline constexpr std::int64_t kSignedRound = 1000;
+inline constexpr const char* kSignature =
+    "b44679b9a59af2ec876b1a6b1ad52ea9b1615fc3982b19576350f93447cb1125e342b73a8dd2bacbe47e4b6b63ed5e"
+    "39";
+inline constexpr const char* kRandomness =
+    "fe290beca10872ef2fb164d2aa4442de4566183ec51c56ff3cd603d930e54fdd";
+
+inline OpenDraw public_opening(const std::string& draw, std::int64_t round = kSignedRound) {
+  OpenDraw open = opening_of(draw, numbered());
+  open.beacon = {round, kQuicknetPeriod_us, 0, "", std::string(kQuicknet)};
+  return open;
+}
+
 // The token of the draw's lock.
 inline std::int64_t lock(LedgerDriver& ledger, const std::string& draw) {
   const Reply reply = ledger.run(AcquireLock{"w", draw_lock(draw), 60'000'000});

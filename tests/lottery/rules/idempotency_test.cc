@@ -17,6 +17,15 @@ TEST(RequestHash, LeavesOutTheKeyAndWhatWasSeen) {
   EXPECT_EQ(request_hash(hold).size(), 32U);
 }
 
+// Otherwise a request that is repeated after an upgrade would be taken for another one.
+TEST(RequestHash, IsThatOfTheFirstRelease) {
+  EXPECT_EQ(request_hash(Hold{"ann", "k", "d", "s", 2, 7, 3}), "ff26ff8e30143d274e359b942f220ed9");
+  EXPECT_EQ(request_hash(Pay{"ann", "k", "p1.0", "4242"}), "3dc021810314ac4108cc3397888e48f1");
+  EXPECT_EQ(request_hash(Cancel{"ann", "k", "p1.0"}), "d6a8d4e7c2523f0053185b2256a2e510");
+  EXPECT_EQ(request_hash(Spend{"ann", "k", "p1.0"}), "1875352a92f80edb51d89524ffb55922");
+  EXPECT_EQ(request_hash(Withdraw{"ann", "k", 500, "DE02"}), "044cdbe4bf8901924d01287c9368169b");
+}
+
 TEST(RequestHash, TellsRequestsApart) {
   const Hold hold{"ann", "k", "d", "s", 2, 0};
   Hold other = hold;

@@ -83,6 +83,34 @@ void opens_version(int version) {
 TEST(Schema, Version8IsBroughtToThePresentOne) { opens_version(8); }
 TEST(Schema, Version9IsBroughtToThePresentOne) { opens_version(9); }
 
+std::string tables_of(store::Database& books) {
+  std::string text;
+  store::Query row = books.query(
+      "SELECT s.name, coalesce(c.name, '') FROM sqlite_schema s"
+      " LEFT JOIN pragma_table_info(s.name) c ORDER BY s.name, c.cid");
+  while (row.step()) {
+    text += row.text(0) + "." + row.text(1) + "\n";
+  }
+  return text;
+}
+
+TEST(Schema, EachStepDownIsUndoneByItsStepUp) {
+  LedgerDriver ledger;
+  trade(ledger);
+  ledger.state.commit();
+  const std::string rows = ledger.dump();
+  const std::string tables = tables_of(ledger.database);
+  const store::Schema& schema = lottery::books_schema();
+  std::string above = tables;
+  for (std::int64_t version = schema.latest() - 1; version >= schema.oldest; --version) {
+    store::migrate(ledger.database, schema, version);
+    EXPECT_NE(std::exchange(above, tables_of(ledger.database)), tables_of(ledger.database));
+    store::migrate(ledger.database, schema);
+    EXPECT_EQ(tables_of(ledger.database), tables) << version;
+    EXPECT_EQ(ledger.dump(), rows) << version;
+  }
+}
+
 TEST(Schema, AFileOfAnotherVersionIsRefused) {
   for (const char* version : {"7", "11"}) {
     store::Database database({":memory:", ""});
@@ -91,8 +119,8 @@ TEST(Schema, AFileOfAnotherVersionIsRefused) {
       lottery::create_schema(database);
       FAIL() << "version " << version << " was accepted";
     } catch (const store::Error& error) {
-      EXPECT_EQ(error.what(), "ledger schema version " + std::string(version) +
-                                  " is not version 10, which this program reads and writes");
+      EXPECT_EQ(error.what(), "books.db has version " + std::string(version) +
+                                  ", and this program knows 8 to 10");
     }
   }
 }

@@ -1,0 +1,217 @@
+#include "system/serve/reconcile.h"
+
+#include <cstdlib>
+#include <deque>
+#include <map>
+#include <set>
+
+#include "system/lottery/backoffice/calendar.h"
+#include "system/lottery/protocol/entry_codec.h"
+#include "system/lottery/rules/schema.h"
+#include "system/serve/secrets.h"
+
+namespace serve {
+namespace {
+
+using Place = std::pair<std::int64_t, std::int64_t>;  // entry and position
+
+constexpr std::size_t kCommandsPerEntry = 256;
+
+struct Charge {
+  std::string purchase;
+  std::int64_t attempt = 0;
+  std::int64_t amount = 0;
+};
+
+// Of "p12.3".
+Place place_of(const std::string& id) {
+  char* dot = nullptr;
+  const std::int64_t entry = std::strtoll(id.c_str() + (id.empty() ? 0 : 1), &dot, 10);
+  return {entry, *dot == '.' ? std::strtoll(dot + 1, nullptr, 10) : 0};
+}
+
+void add(Sum& sum, std::int64_t amount) {
+  sum.count += 1;
+  sum.amount += amount;
+}
+
+class Reconciler {
+ public:
+  Reconciler(lottery::LedgerState& ledger, store::Database& books, store::Database& bank)
+      : ledger_(ledger) {
+    read_journal(bank, lottery::read_meta(books, "settled_sequence"), last_known_row(books, bank));
+    store::Query asked = bank.query(
+        "SELECT max(CAST(substr(reference, 2) AS INTEGER)) FROM outcomes");  // declines, too
+    asked.step();
+    result_.last_entry = asked.integer(0) > ledger.applied_index() ? asked.integer(0) : 0;
+    if (!lost_.empty()) {
+      choose_draw(books);
+    }
+  }
+
+  // Log time goes on by a microsecond with each entry, so nothing expires or closes meanwhile.
+  Reconciled go(const std::function<void(const lottery::Entry&)>& store) {
+    while (ledger_.applied_index() < result_.last_entry || !waiting_.empty() || !moved_.empty()) {
+      if (lost_.empty() && waiting_.empty()) {
+        waiting_.swap(moved_);
+      }
+      const lottery::Entry entry = next_entry();
+      store(entry);
+      const std::vector<lottery::Reply> replies = ledger_.apply(entry);
+      for (std::size_t i = 0; i < replies.size(); ++i) {
+        if (replies[i].status >= 300) {
+          throw StartError("the bank's journal does not fit this backup: " +
+                           lottery::command_to_json(entry.commands[i]).dump() +
+                           " is refused with " + replies[i].body);
+        }
+      }
+    }
+    return result_;
+  }
+
+ private:
+  // The books know all rows up to `settled`, some up to `last_known`, and none behind it.
+  void read_journal(store::Database& bank, std::int64_t settled, std::int64_t last_known) {
+    std::vector<Charge> charges;
+    store::Query row = bank.query(
+        "SELECT kind, key, reference, amount, sequence FROM journal WHERE sequence > ?1 ORDER BY "
+        "sequence",
+        settled);
+    while (row.step()) {
+      const std::string key = row.text(1);
+      const std::string id = row.text(2);
+      if (row.view(0) == "charge") {
+        const auto known = ledger_.purchase(id);
+        if (row.integer(4) > last_known || (known && known->state == "CHARGING")) {
+          charges.push_back({id, std::atoll(key.c_str() + key.rfind('-') + 1), row.integer(3)});
+        }
+      } else if (row.view(0) == "refund") {
+        refunded_.insert(id);
+      } else if (const std::string note = std::string(lottery::kLostPayoutNote) + id;
+                 !ledger_.payout(id) && !ledger_.session(note)) {
+        result_.lost_payouts.emplace_back(id, row.integer(3));
+        waiting_.emplace_back(lottery::SessionPut{nobody_, note, 1, row.text(3)});
+      }
+    }
+    for (const Charge& charge : charges) {
+      if (const auto known = ledger_.purchase(charge.purchase)) {
+        follow_bank(*known, charge);
+      } else {
+        lost_.emplace(place_of(charge.purchase), charge);
+      }
+    }
+  }
+
+  // One that is on sale for long enough, or else one of its own, in which nothing is drawn.
+  void choose_draw(store::Database& books) {
+    const std::int64_t until_us = ledger_.last_now_us() + result_.last_entry + 1'000'000;
+    store::Query open = books.query(
+        "SELECT id, price FROM draws WHERE state = 'OPEN' AND game = 'numbered' AND "
+        "closes_at_us > ?1 ORDER BY closes_at_us DESC",
+        until_us - ledger_.applied_index());
+    if (open.step()) {
+      hold_ = {nobody_, "", open.text(0), std::string(lottery::kLucky)};
+      price_ = open.integer(1);
+      return;
+    }
+    hold_ = {nobody_, "", "restored-" + std::to_string(ledger_.applied_index()), "lost"};
+    price_ = lottery::six_digits(0).price;
+    waiting_.emplace_front(
+        lottery::OpenDraw{hold_.draw, hold_.sku, INT32_MAX, price_, until_us, until_us / 1000});
+  }
+
+  // The commands that take a purchase to what the bank has done with it.
+  void follow_bank(lottery::PurchaseView purchase, const Charge& charge) {
+    const std::string& id = charge.purchase;
+    const auto bank_key = [&] { return "charge-" + id + "-" + std::to_string(purchase.attempt); };
+    while (purchase.attempt < charge.attempt) {
+      if (purchase.state != "HELD") {
+        waiting_.emplace_back(lottery::RecordCharge{id, bank_key(), "declined"});
+      }
+      ++purchase.attempt;
+      purchase.state = "CHARGING";
+      waiting_.emplace_back(lottery::Pay{purchase.user, "restore-" + bank_key(), id, "unknown"});
+    }
+    const bool was_refunded = refunded_.contains(id);
+    const bool is_wanted =
+        purchase.user != nobody_ && !was_refunded && purchase.state == "CHARGING";
+    if (!is_wanted && purchase.state == "CHARGING") {
+      waiting_.emplace_back(lottery::Cancel{purchase.user, "restore-" + id, id});
+    }
+    moved_.emplace_back(lottery::RecordCharge{id, bank_key(), "captured"});
+    if (was_refunded) {
+      moved_.emplace_back(lottery::RecordRefund{id, "refund-" + id});
+    }
+    add(is_wanted      ? result_.completed
+        : was_refunded ? result_.refunded_before
+                       : result_.to_refund,
+        charge.amount);
+  }
+
+  lottery::Command hold_for(const Charge& charge) {
+    lottery::PurchaseView held;
+    held.user = nobody_;
+    held.state = "HELD";
+    follow_bank(held, charge);
+    lottery::Hold hold = hold_;
+    hold.key = charge.purchase;
+    hold.count = charge.amount / price_;
+    return hold;
+  }
+
+  lottery::Entry next_entry() {
+    lottery::Entry entry{ledger_.applied_index() + 1, ledger_.last_now_us() + 1, {}};
+    for (;;) {
+      const Place here{entry.index, std::ssize(entry.commands)};
+      const bool more_are_lost = !lost_.empty() && lost_.begin()->first.first <= entry.index;
+      if (more_are_lost && lost_.begin()->first <= here) {
+        entry.commands.push_back(hold_for(lost_.extract(lost_.begin()).mapped()));
+      } else if (!waiting_.empty() &&
+                 (more_are_lost || entry.commands.size() < kCommandsPerEntry)) {
+        entry.commands.push_back(std::move(waiting_.front()));
+        waiting_.pop_front();
+      } else if (more_are_lost) {
+        entry.commands.emplace_back(lottery::AckOutbox{nobody_, 0});  // it only takes up a place
+      } else {
+        return entry;
+      }
+    }
+  }
+
+  const std::string nobody_{lottery::kLedgerItself};
+  lottery::LedgerState& ledger_;
+  std::set<std::string> refunded_;
+  std::map<Place, Charge> lost_;
+  std::deque<lottery::Command> waiting_;  // for any free place, in this order
+  // What the bank has done comes last: a row of its journal implies all rows before it, so by then
+  // the log must have asked for all of them.
+  std::deque<lottery::Command> moved_;
+  lottery::Hold hold_;  // what the holds of lost purchases have in common
+  std::int64_t price_ = 0;
+  Reconciled result_;
+};
+
+}  // namespace
+
+std::int64_t last_known_row(store::Database& books, store::Database& bank) {
+  const std::int64_t settled = lottery::read_meta(books, "settled_sequence");
+  store::Query row = bank.query(
+      "SELECT sequence, iif(kind = 'payout', 'payout:' || reference,"
+      " iif(kind = 'charge', 'capture:', 'refund:') || key)"
+      " FROM journal WHERE sequence > ?1 ORDER BY sequence DESC",
+      settled);
+  while (row.step()) {
+    if (books.query("SELECT 1 FROM transfers WHERE id = ?1 AND state = 'posted'", row.view(1))
+            .step()) {
+      return row.integer(0);
+    }
+  }
+  return settled;
+}
+
+Reconciled reconcile(lottery::LedgerState& ledger, store::Database& books, store::Database& bank,
+                     const std::function<void(const lottery::Entry&)>& store) {
+  return Reconciler(ledger, books, bank).go(store);
+}
+
+}  // namespace serve

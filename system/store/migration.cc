@@ -1,0 +1,34 @@
+#include "system/store/migration.h"
+
+namespace store {
+
+std::int64_t version_of(Database& database) {
+  Query query = database.query("PRAGMA user_version");
+  query.step();
+  return query.integer(0);
+}
+
+void require_known(const Schema& schema, std::int64_t version) {
+  if (version < schema.oldest || version > schema.latest()) {
+    throw Error(SQLITE_MISMATCH, std::string(schema.name) + " has version " +
+                                     std::to_string(version) + ", and this program knows " +
+                                     std::to_string(schema.oldest) + " to " +
+                                     std::to_string(schema.latest()));
+  }
+}
+
+void migrate(Database& database, const Schema& schema, std::int64_t wanted) {
+  std::int64_t version = version_of(database);
+  require_known(schema, version);
+  while (version != wanted) {
+    const bool up = version < wanted;
+    const std::int64_t place = (up ? version++ : --version) - schema.oldest;
+    const Step& step = schema.steps.at(static_cast<std::size_t>(place));
+    Transaction transaction(database);
+    database.execute((up ? step.up : step.down).c_str());
+    database.execute(("PRAGMA user_version = " + std::to_string(version)).c_str());
+    transaction.commit();
+  }
+}
+
+}  // namespace store

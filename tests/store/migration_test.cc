@@ -1,0 +1,48 @@
+#include "system/store/migration.h"
+
+#include <gtest/gtest.h>
+
+namespace migration_tests {
+namespace {
+
+store::Schema notes_with(const char* third) {
+  return {"notes.db",
+          0,
+          {{"CREATE TABLE notes(text); INSERT INTO notes VALUES ('kept')", "DROP TABLE notes"},
+           {"ALTER TABLE notes ADD COLUMN day DEFAULT 1", "ALTER TABLE notes DROP COLUMN day"},
+           {third}}};
+}
+
+std::vector<std::string> note_in(store::Database& database) {
+  store::Query row = database.query("SELECT * FROM notes");
+  return row.step() ? row.texts() : std::vector<std::string>();
+}
+
+TEST(Migration, GoesUpAndDown) {
+  store::Database database({":memory:", ""});
+  const store::Schema schema = notes_with("UPDATE notes SET day = day + 1");
+  store::migrate(database, schema);
+  store::migrate(database, schema);
+  EXPECT_EQ(note_in(database), (std::vector<std::string>{"kept", "2"}));
+  store::migrate(database, schema, 1);
+  EXPECT_EQ(store::version_of(database), 1);
+  EXPECT_EQ(note_in(database), std::vector<std::string>{"kept"});
+}
+
+TEST(Migration, AStepThatFailsLeavesTheVersionBeforeIt) {
+  store::Database database({":memory:", ""});
+  EXPECT_THROW(store::migrate(database, notes_with("DELETE FROM notes; DROP TABLE none")),
+               store::Error);
+  EXPECT_EQ(store::version_of(database), 2);
+  EXPECT_EQ(note_in(database), (std::vector<std::string>{"kept", "1"}));
+}
+
+TEST(Migration, ALaterVersionIsLeftAlone) {
+  store::Database database({":memory:", ""});
+  database.execute("PRAGMA user_version = 4");
+  EXPECT_THROW(store::migrate(database, notes_with("")), store::Error);
+  EXPECT_EQ(store::version_of(database), 4);
+}
+
+}  // namespace
+}  // namespace migration_tests

@@ -1,0 +1,130 @@
+// What operators do with the data of a lottery: `backup`, `restore`, `doctor` and `downgrade`.
+#include <filesystem>
+
+#include "system/serve/backup.h"
+#include "system/serve/downgrade.h"
+#include "system/serve/examination.h"
+#include "system/serve/restore.h"
+#include "system/serve/words.h"
+#include "traces/cli/cluster_files.h"
+#include "traces/cli/command.h"
+#include "traces/cli/exit_code.h"
+#include "traces/terminal/paper.h"
+#include "traces/text.h"
+
+namespace cli {
+namespace {
+
+struct CareChoice {
+  std::string folder;  // the command's argument
+  std::string data = "lottery-data";
+  std::string bank;
+  ClusterFiles cluster;
+};
+
+int back_up(const CareChoice& choice) {
+  const auto office = choice.cluster.deployment.empty()
+                          ? std::make_unique<serve::Office>(choice.data)
+                          : std::make_unique<serve::Office>(plan_of(choice.cluster, {}));
+  try {
+    const serve::Backup backup = serve::take_backup(*office, choice.folder);
+    traces::say("{} has the lottery as it was at {}, entry {}. It holds its secrets, too.\n",
+                choice.folder, serve::utc_time(backup.at_us), backup.entry);
+    return kHolds;
+  } catch (const serve::NoBackup& error) {
+    traces::say(stderr, "drawproof: {}\n", terminal::harmless(error.what()));
+    return kLivenessViolated;
+  }
+}
+
+int restore(const CareChoice& choice) {
+  traces::say("{}", serve::restore(choice.folder, choice.data, choice.bank));
+  return kHolds;
+}
+
+std::vector<std::string> data_folders(const std::string& folder) {
+  std::vector<std::string> found = serve::DataFolder::find_all(folder);
+  if (found.empty()) {
+    throw faults::InputError(folder +
+                             ": expected a folder of `drawproof serve`, with its file `lock`");
+  }
+  return found;
+}
+
+serve::Examination examine_backup(const std::string& folder) {
+  const serve::Backup backup = serve::read_backup(folder);
+  serve::Examination found{
+      {fmt::format("{}: backup of {}, entry {}, {} files", folder, serve::utc_time(backup.at_us),
+                   backup.entry, backup.files.size())},
+      {}};
+  for (const serve::BackupFile& file : backup.files) {
+    try {
+      serve::require_intact(file, folder + "/" + file.name, folder);
+    } catch (const serve::StartError& error) {
+      found.problems.emplace_back(error.what());
+    }
+  }
+  return found;
+}
+
+int doctor(const CareChoice& choice) {
+  const bool is_backup = std::filesystem::exists(choice.folder + "/" + serve::kBackupList);
+  std::vector<std::string> problems;
+  for (const std::string& folder :
+       is_backup ? std::vector{choice.folder} : data_folders(choice.folder)) {
+    const serve::Examination found =
+        is_backup ? examine_backup(folder) : serve::examine(folder, serve::Depth::whole);
+    traces::say("{}\n", fmt::join(found.facts, "\n"));
+    problems.insert(problems.end(), found.problems.begin(), found.problems.end());
+  }
+  traces::say("\n{}\n", problems.empty() ? "Nothing is damaged or missing."
+                                         : fmt::format("{}", fmt::join(problems, "\n")));
+  return problems.empty() ? kHolds : kSafetyViolated;
+}
+
+int downgrade(const CareChoice& choice) {
+  const std::vector<std::string> folders = data_folders(choice.folder);
+  serve::downgrade(folders);
+  for (const std::string& data : folders) {
+    traces::say("{} has the formats of release 0.1.0.\n", data);
+  }
+  return kHolds;
+}
+
+}  // namespace
+
+void add_care(CLI::App& program, Action& action) {
+  const auto choice = std::make_shared<CareChoice>();
+  const auto add = [&](const char* name, int (*work)(const CareChoice&), const char* about,
+                       const char* folder) {
+    CLI::App* command = program.add_subcommand(name, about);
+    command->add_option("folder", choice->folder, folder)->required();
+    command->callback([=, &action] { action = [=] { return work(*choice); }; });
+    return command;
+  };
+  CLI::App* backup = add("backup", back_up,
+                         "Copy a lottery while people buy: its ledger, bank and auditor up to one\n"
+                         "moment. The exit code is 3 if a server does not give its part now",
+                         "A new folder for the backup");
+  backup->add_option("--data", choice->data, "Folder of a lottery that runs in one process")
+      ->capture_default_str()
+      ->excludes(add_cluster_files(*backup, choice->cluster));
+  CLI::App* restoring =
+      add("restore", restore,
+          "Make the folder of a lottery in one process from a backup, and say what is lost",
+          "The backup");
+  restoring->add_option("--data", choice->data, "A new folder for the lottery")
+      ->capture_default_str();
+  restoring->add_option("--bank", choice->bank,
+                        "Folder of the bank, if it is still there: what was paid since the backup\n"
+                        "gets its ticket, or is refunded");
+  add("doctor", doctor,
+      "Read all files of a lottery that does not run: say what is in them, what is damaged, and\n"
+      "what to do. The exit code is 1 if something is",
+      "A data folder, a folder with several, or a backup");
+  add("downgrade", downgrade,
+      "Give the folder of a server that does not run the formats of release 0.1.0 again",
+      "A data folder, or a folder with several");
+}
+
+}  // namespace cli
