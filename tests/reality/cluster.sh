@@ -160,6 +160,15 @@ fast() {
 }
 
 # fails TEXT: how a test ends that has found something.
+within_a_minute() {  # COMMAND...: until it succeeds
+  local end=$((SECONDS + 60))
+  until "$@"; do
+    ((SECONDS < end)) || return 1
+    sleep 0.2
+  done
+}
+is_ready() { curl -sf -m 5 -o /dev/null "http://$WEBSITE/readyz"; }
+
 fails() {
   echo "$(basename "$0"): $*. $work has the data, and what the servers said"
   exit 1
