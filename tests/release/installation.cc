@@ -56,16 +56,25 @@ Installation::Installation(const std::string& drawproof) {
     const std::string name = site.at("name");
     site["address"] = name + ":7100";
     roles[name] = site.at("role");
+    files[name] = {};
+  }
+  files[kOperators] = {};
+  for (const auto& [name, none] : files) {
     certify(name, {"-CA", keys + "authority.pem", "-CAkey", keys + "authority.key", "-addext",
                    "subjectAltName=DNS:" + name, "-addext", "basicConstraints=CA:FALSE"});
   }
   const Files all = files_of(desk, keys);
-  for (const auto& [name, role] : roles) {
-    files[name][kDeployment] = deployment.dump();
+  for (auto& [name, own] : files) {
+    own[kDeployment] = deployment.dump();
     for (const std::string& file : {keys + "authority.pem", keys + "secrets.json",
                                     keys + name + ".pem", keys + name + ".key"}) {
-      files[name][file] = all.at(file);
+      own[file] = all.at(file);
     }
+  }
+  certify(kOperators, {"-addext", std::string("subjectAltName=DNS:") + kOperators});
+  stranger = files.at(kOperators);
+  for (const std::string& file : {keys + kOperators + ".pem", keys + kOperators + ".key"}) {
+    stranger[file] = files_of(desk, keys).at(file);
   }
 }
 

@@ -9,13 +9,15 @@ namespace release {
 using Files = std::map<std::string, std::string>;  // contents, by path
 
 inline constexpr const char* kDeployment = "/lottery/deployment.json";
+inline constexpr const char* kOperators = "operators";
 
 struct Installation {
   // Errors: std::runtime_error with what a program has printed.
   explicit Installation(const std::string& drawproof);
 
   std::map<std::string, std::string> roles;  // by server
-  std::map<std::string, Files> files;        // that each server gets
+  std::map<std::string, Files> files;        // that each server gets, and the operators
+  Files stranger;  // those of the operators, but the authority has not signed his certificate
 };
 
 // Those below `folder`, which ends with "/".

@@ -1,10 +1,10 @@
 // The program that people install, as a cluster of guests: README.md.
-#include <fstream>
 #include <iostream>
 #include <sstream>
 
 #include "tests/release/installation.h"
 #include "tests/release/relay.h"
+#include "tests/release/server.h"
 #include "traces/trial/guest.h"
 #include "traces/trial/program.h"
 
@@ -13,46 +13,39 @@ namespace {
 
 using namespace std::chrono_literals;
 
-constexpr std::uint16_t kWebsite = 8080;
-constexpr std::uint16_t kProxy = 80;
-constexpr const char* kData = "/lottery/data/";
+constexpr const char* kBackups = "/backups/";
 constexpr const char* kRecord = "/lottery/users.json";
 constexpr const char* kSoldUnderFaults = "the first users get tickets";
-
-// Decides as systemd does with the unit that comes with the program (systemd.service(5),
-// systemd.unit(5)).
-class InitSystem {
- public:
-  InitSystem() { std::getline(std::ifstream(DRAWPROOF_UNIT), unit_, '\0'); }
-
-  bool starts_again(const simnet::Host& host, int code) {
-    std::vector<simnet::Time>& ends = ends_[host.name()];
-    ends.push_back(host.world().now());
-    const bool too_often = ends.size() >= 5 && ends.back() - ends[ends.size() - 5] < 9s;
-    return says("Restart=always") && !says("RestartPreventExitStatus=" + std::to_string(code)) &&
-           (!too_often || says("StartLimitIntervalSec=0"));
-  }
-
- private:
-  bool says(const std::string& line) const { return unit_.find("\n" + line + "\n") != unit_.npos; }
-
-  std::string unit_;
-  std::map<std::string, std::vector<simnet::Time>> ends_;
-};
+constexpr const char* kRestored = "a backup is restored";
 
 class Lottery final : public trial::Scene {
  public:
-  Lottery(trial::Run& run, std::string drawproof, const Installation& installation)
-      : run_(run), drawproof_(std::move(drawproof)) {
+  Lottery(trial::Run& run, const Releases& releases, const Installation& installation)
+      : run_(run), drawproof_(releases.later), stranger_(installation.stranger) {
     for (const auto& [name, role] : installation.roles) {
-      add_server(name, role, installation.files.at(name));
+      servers_.try_emplace(name, run, releases, installation, name);
     }
     add_users();
+    add_operators(installation.files.at(kOperators));
     judge_ = &run.add({.name = "judge", .client = true, .boots = false});
   }
 
+  void act(const trial::Step& step) override {
+    if (step.what == "backup") {
+      if (operators_->up()) {
+        operators_->stop(simnet::StopKind::exit);
+      }
+      operators_->boot();
+      bank_is_left_ = step.with.value("bank_is_left", false);
+    } else if (const auto server = servers_.find(step.with.value("server", ""));
+               server != servers_.end()) {
+      step.what == "upgrade" ? server->second.upgrade() : server->second.downgrade();
+    }
+  }
+
   void end() override {
-    for (const auto step : {&Lottery::serve_last_users, &Lottery::end_servers, &Lottery::audit}) {
+    for (const auto step : {&Lottery::serve_last_users, &Lottery::refuse_stranger,
+                            &Lottery::end_servers, &Lottery::audit, &Lottery::restore}) {
       if (run_.violations().empty()) {
         (this->*step)();
       }
@@ -61,39 +54,27 @@ class Lottery final : public trial::Scene {
 
  private:
   guests::Program command(std::vector<std::string> words, Files files) const {
-    return {.file = drawproof_,
-            .arguments = std::move(words),
-            .restart = guests::Restart::never,
-            .environment = std::vector<std::string>(),
-            .files = std::move(files)};
+    return release::command(drawproof_, std::move(words), std::move(files));
   }
 
-  void add_server(const std::string& name, const std::string& role, Files files) {
-    files[kData] = "";
-    guests::Program server = command({"serve", "--deployment", kDeployment, "--site", name,
-                                      "--data", kData + name, "--password-memory", "1"},
-                                     std::move(files));
-    server.on_exit = [this](simnet::Host& host, int code) {
-      if (!init_.starts_again(host, code)) {
-        run_.violated("no server stays down",
-                      host.name() + " is not started again: " + last_lines_[host.name()]);
-      } else if (code == 0) {
-        host.exit();
-      } else {
-        host.request_stop("");
-      }
+  // Each backup has a folder of its own.
+  void add_operators(Files files) {
+    files[kBackups] = "";
+    const auto program = [this, files = std::move(files)](simnet::Host& host) {
+      const std::string folder = kBackups + std::to_string(++backups_);
+      guests::Program backup = command({"backup", folder, "--deployment", kDeployment}, files);
+      backup.on_exit = [this, folder](simnet::Host&, int code) {
+        if (code == 0) {
+          last_backup_ = folder;
+        } else if (code != 3) {
+          run_.violated("a backup is made, or a server is missing",
+                        "operators get code " + std::to_string(code));
+        }
+      };
+      return trial::guest(run_, backup)(host);
     };
-    simnet::Host::Program program = trial::guest(
-        run_, server,
-        [this](simnet::Host& host, const std::string& line) { last_lines_[host.name()] = line; });
-    if (role == "edge") {
-      program = with_relay(program, kProxy, {boost::asio::ip::address_v4::loopback(), kWebsite});
-    }
-    servers_.push_back(
-        &run_.add({.name = name,
-                   .program = program,
-                   .standing = {.keeps = role == "ledger" || role == "bank" || role == "auditor",
-                                .copies = role == "ledger"}}));
+    operators_ =
+        &run_.add({.name = kOperators, .program = program, .client = true, .boots = false});
   }
 
   // One crowd after the other.
@@ -136,25 +117,30 @@ class Lottery final : public trial::Scene {
     }
   }
 
-  void end_servers() {
-    for (simnet::Host* server : servers_) {
-      server->terminate(run_.world().now() + 24h);
+  void refuse_stranger() {
+    if (run_on(*judge_,
+               command({"backup", "/lottery/stolen", "--deployment", kDeployment}, stranger_))
+            .code == 0) {
+      run_.violated("a stranger gets no backup",
+                    "judge has one, with a certificate of its own making");
     }
-    wait(20s, [this] { return std::ranges::none_of(servers_, &simnet::Host::up); });
-    for (const simnet::Host* server : servers_) {
-      if (server->up()) {
-        run_.violated("a server ends when it is asked to",
-                      server->name() + " still runs after 20 s");
+  }
+
+  void end_servers() {
+    for (auto& [name, server] : servers_) {
+      server.host().terminate(run_.world().now() + 24h);
+    }
+    const auto is_up = [](const auto& server) { return server.second.host().up(); };
+    wait(20s, [&] { return std::ranges::none_of(servers_, is_up); });
+    for (const auto& server : servers_) {
+      if (is_up(server)) {
+        run_.violated("a server ends when it is asked to", server.first + " still runs after 20 s");
       }
     }
   }
 
-  void audit() {
-    Files files = files_of(*users_, "/lottery/");
-    for (simnet::Host* server : servers_) {
-      files.merge(files_of(*server, kData));
-    }
-    const Ended ended = run_on(*judge_, command({"audit", kData, "--record", kRecord}, files));
+  void judge(const char* property, std::vector<std::string> words, Files files) {
+    const Ended ended = run_on(*judge_, command(std::move(words), std::move(files)));
     std::istringstream lines(ended.printed);
     std::string first;
     for (std::string line; std::getline(lines, line);) {
@@ -163,40 +149,90 @@ class Lottery final : public trial::Scene {
                                                               : first;
     }
     if (ended.code != 0) {
-      run_.violated("the audit finds nothing",
-                    "judge says: " + (first.empty() ? ended.printed : first));
+      run_.violated(property, "judge says: " + (first.empty() ? ended.printed : first));
+    }
+  }
+
+  void audit() {
+    Files files = files_of(*users_, "/lottery/");
+    for (auto& [name, server] : servers_) {
+      files.merge(files_of(server.host(), kData));
+    }
+    judge("the audit finds nothing", {"audit", kData, "--record", kRecord}, std::move(files));
+  }
+
+  // With the bank as it is at the end, or with that of the backup.
+  void restore() {
+    if (!last_backup_.empty()) {
+      run_.reached(kRestored);
+      const char* const property = "a backup can be restored";
+      std::vector<std::string> words{"restore", last_backup_, "--data", "/lottery/restored"};
+      if (bank_is_left_) {
+        words.insert(words.end(), {"--bank", kData + std::string("bank")});
+      }
+      judge(property, std::move(words), files_of(*operators_, last_backup_ + "/"));
+      judge(property, {"audit", "/lottery/restored"}, {});
     }
   }
 
   trial::Run& run_;
   const std::string drawproof_;
-  InitSystem init_;
-  std::vector<simnet::Host*> servers_;
+  const Files& stranger_;
+  std::map<std::string, Server> servers_;
   simnet::Host* users_ = nullptr;
+  simnet::Host* operators_ = nullptr;
   simnet::Host* judge_ = nullptr;
-  std::map<std::string, std::string> last_lines_;  // by server
-  int crowds_ = 0;                                 // that have left; they are numbered from 1
+  int backups_ = 0;          // that were begun
+  std::string last_backup_;  // that was finished
+  bool bank_is_left_ = false;
+  int crowds_ = 0;  // that have left; they are numbered from 1
   int last_crowd_ = 0;
   int last_served_ = 0;
 };
+
+// Each server changes at a moment of its own. Some go back before the last one has changed.
+void add_upgrades(std::vector<trial::Step>& steps, const Installation& installation,
+                  simnet::Random& random) {
+  for (const auto& [name, role] : installation.roles) {
+    const faults::Json server{{"server", name}};
+    std::int64_t at_ms = random.between(5000, 40'000);
+    steps.push_back({at_ms, "upgrade", server});
+    if (random.ratio(1, 3)) {
+      steps.push_back({at_ms += random.between(3000, 9000), "downgrade", server});
+      steps.push_back({at_ms + random.between(3000, 9000), "upgrade", server});
+    }
+  }
+}
 
 }  // namespace
 }  // namespace release
 
 int main(int count, char** arguments) try {
   const char* const chosen = std::getenv("DRAWPROOF");
-  const std::string drawproof = chosen != nullptr ? chosen : DRAWPROOF_PROGRAM;
-  const release::Installation installation(drawproof);
+  const char* const earlier = std::getenv("DRAWPROOF_EARLIER");
+  const release::Releases releases{earlier != nullptr ? earlier : "",
+                                   chosen != nullptr ? chosen : DRAWPROOF_PROGRAM};
+  const release::Installation installation(earlier != nullptr ? earlier : releases.later);
   return trial::run_program(
       count, arguments,
-      {.name = "release",
+      {.name = earlier != nullptr ? "upgrade" : "release",
        .about = "Runs `drawproof serve` on twelve machines while users buy, and audits their disks",
        .begin =
            [&](trial::Run& run) {
-             return std::make_unique<release::Lottery>(run, drawproof, installation);
+             return std::make_unique<release::Lottery>(run, releases, installation);
+           },
+       .steps =
+           [&](simnet::Random& random) {
+             const faults::Json restored{{"bank_is_left", random.ratio(1, 2)}};
+             std::vector<trial::Step> steps{{random.between(5000, 30'000), "backup", restored},
+                                            {random.between(30'000, 59'000), "backup", restored}};
+             if (earlier != nullptr) {
+               release::add_upgrades(steps, installation, random);
+             }
+             return steps;
            },
        .calm = std::chrono::seconds(20),
-       .sometimes = {{release::kSoldUnderFaults, 30}}});
+       .sometimes = {{release::kSoldUnderFaults, 30}, {release::kRestored, 20}}});
 } catch (const std::runtime_error& error) {
   std::cerr << arguments[0] << ": " << error.what() << '\n';
   return 2;

@@ -5,3 +5,12 @@ target_compile_definitions(release PRIVATE DRAWPROOF_PROGRAM="$<TARGET_FILE:draw
   DRAWPROOF_UNIT="${PROJECT_SOURCE_DIR}/system/serve/cluster/drawproof@.service")
 add_dependencies(release drawproof)
 add_custom_target(release_campaign COMMAND release run --seeds 1..500 USES_TERMINAL)
+add_custom_target(upgrade_campaign
+  COMMAND ${PROJECT_SOURCE_DIR}/tests/release/earlier ${PROJECT_BINARY_DIR}
+  COMMAND ${CMAKE_COMMAND} -E env DRAWPROOF_EARLIER=${PROJECT_BINARY_DIR}/earlier/9597489/drawproof
+          $<TARGET_FILE:release> run --seeds 1..500
+  USES_TERMINAL)
+add_dependencies(upgrade_campaign release)
+if(DRAWPROOF_BUGS)
+  drawproof_bugs(release_bugs ${PROJECT_SOURCE_DIR}/tests/release/bugs.json)
+endif()
