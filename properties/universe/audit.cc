@@ -107,18 +107,19 @@ class Retold {
 
   // Takes them out of what is told.
   std::vector<lottery::BankMoved> take_lost_payouts(store::Database& books) {
-    const auto lost = std::ranges::stable_partition(moved_, [&](const lottery::BankMoved& row) {
-      return row.kind != "payout" ||
-             !books
-                  .query(
-                      "SELECT 1 FROM sessions WHERE user = ?1 AND id = ?2 || ?3 AND data = ?4 "
-                      "AND ?3 NOT IN (SELECT id FROM payouts)",
-                      lottery::kLedgerItself, lottery::kLostPayoutNote, row.reference,
-                      std::to_string(row.amount))
-                  .step();
-    });
-    std::vector<lottery::BankMoved> taken(lost.begin(), lost.end());
-    moved_.erase(lost.begin(), lost.end());
+    const auto is_lost = [&](const lottery::BankMoved& row) {
+      return row.kind == "payout" &&
+             books
+                 .query(
+                     "SELECT 1 FROM sessions WHERE user = ?1 AND id = ?2 || ?3 AND data = ?4 "
+                     "AND ?3 NOT IN (SELECT id FROM payouts)",
+                     lottery::kLedgerItself, lottery::kLostPayoutNote, row.reference,
+                     std::to_string(row.amount))
+                 .step();
+    };
+    std::vector<lottery::BankMoved> taken;
+    std::ranges::copy_if(moved_, std::back_inserter(taken), is_lost);
+    std::erase_if(moved_, is_lost);
     return taken;
   }
 
