@@ -224,6 +224,10 @@ void draw_moment(Random& random, const SwarmTargets& targets, Fault& fault) {
   fault.hosts = targets.replicas;
   fault.name = pick(random, targets.moments);
   fault.value = random.between(1, std::int64_t{1} << random.between(0, kCallMagnitudes));
+  if (!targets.brief_moments.empty() && random.ratio(1, 3)) {
+    fault.name = pick(random, targets.brief_moments);
+    fault.value = random.between(1, 2);
+  }
 }
 
 void draw_setting(Random& random, const SwarmTargets& targets, Fault& fault) {

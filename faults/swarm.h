@@ -40,6 +40,7 @@ struct SwarmTargets {
   // The standing of the replicas whose data may be damaged in this run.
   Standing as_minority{.keeps = true, .copies = true, .promises = true, .disk_checks = true};
   Standing as_client{.keeps = true};
+  std::vector<std::string> brief_moments = {};  // further moments, which last for two disk calls
 };
 
 struct SwarmOptions {

@@ -11,6 +11,10 @@ void VotersVote::at_end(const FinalState& final, const Reference&) {
       return "node " + std::to_string(replica.node) +
              " lost its vote for good, although its disk kept its promises or was lost as a whole";
     });
+    expect(!replica.doubted_at, replica.doubted_at.value_or(final.at), [&] {
+      return "node " + std::to_string(replica.node) +
+             " started without its vote, although no fault had damaged its disk";
+    });
   }
 }
 

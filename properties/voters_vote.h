@@ -1,9 +1,10 @@
 // L11: after healing every voter of the ledger may vote. A replica whose disk forgot a promise must
-// not vote until it has been repaired, and one that forgot its vote never again; so without such a
-// fault of its disk, each replica must have its vote at the end.
+// not vote until it has been repaired; so without such a fault of its disk, each replica must have
+// its vote at the end. And a crash or a loss of power never costs it the vote, not even for a
+// while: it would get it back only when all others answer.
 //
-// Oracle: the log on the disk of each replica, and the atlas of faults. Blind: replicas whose disk
-// cannot be read at the end.
+// Oracle: the log on the disk of each replica, what it says at each start, and the atlas of faults.
+// Blind: replicas whose disk cannot be read at the end.
 #pragma once
 
 #include "properties/property.h"

@@ -158,6 +158,8 @@ class Universe {
   std::vector<std::unique_ptr<sim_env::SimEnv>> envs_;
   std::vector<simnet::Host*> voters_;  // of the ledger
   std::set<std::string> voteless_;     // replicas that may not vote until their logs are whole
+  std::set<std::string> begun_;        // replicas that have stored a term
+  std::map<std::string, simnet::Time> doubted_at_;  // see FinalReplica
   std::set<std::string> done_;
   std::map<std::string, std::uint64_t> emitted_;
   std::map<std::string, std::uint64_t> served_;

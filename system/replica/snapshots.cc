@@ -65,6 +65,7 @@ void Replica::Impl::install(const raft::Ready& ready) {
     throw store::Error(SQLITE_CORRUPT, "the snapshot is older than it says");
   }
   machine_.make_durable();  // the entries up to the mark leave the log
+  probe::hit<"replica.state_replaced_before_the_log">();
   log_.finish_install();
   const SnapshotInstalled installed{options_.id, mark.index, mark.term};
   env_.emit(installed);
