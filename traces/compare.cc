@@ -1,17 +1,15 @@
 #include "traces/compare.h"
 
 #include <algorithm>
-#include <cstdio>
 #include <type_traits>
+
+#include "traces/text.h"
 
 namespace traces {
 namespace {
 
 std::string moment(std::uint64_t events, simnet::Time at) {
-  char text[64];
-  std::snprintf(text, sizeof text, "event %llu (%.6f s)", static_cast<unsigned long long>(events),
-                std::chrono::duration<double>(at.time_since_epoch()).count());
-  return text;
+  return fmt::format("event {} ({:.6f} s)", events, seconds(at));
 }
 
 const Checkpoint* at_event(const std::vector<Checkpoint>& checkpoints, std::uint64_t events) {
@@ -28,14 +26,8 @@ std::string parting(const Checkpoint& last_same, const std::string& until, const
 // How a member of the verdict differs; empty: it does not.
 template <class T>
 std::string difference(const char* name, const T& was, const T& is) {
-  if (was == is) {
-    return {};
-  }
-  if constexpr (std::is_integral_v<T>) {
-    return std::string(name) + " was " + std::to_string(was) + ", is " + std::to_string(is);
-  } else {
-    return std::string(name) + " was \"" + std::string(was) + "\", is \"" + std::string(is) + "\"";
-  }
+  const char* const quote = std::is_integral_v<T> ? "" : "\"";
+  return was == is ? "" : fmt::format("{0} was {1}{2}{1}, is {1}{3}{1}", name, quote, was, is);
 }
 
 std::string difference(const Verdict& was, const Verdict& is) {

@@ -1,7 +1,8 @@
 #include "traces/trace.h"
 
 #include <algorithm>
-#include <cstdio>
+
+#include "traces/text.h"
 
 namespace traces {
 
@@ -10,19 +11,10 @@ std::string to_string(const MadeBy& made_by) {
 }
 
 std::string_view to_string(Outcome outcome) {
-  switch (outcome) {
-    case Outcome::holds:
-      return "holds";
-    case Outcome::safety_violated:
-      return "safety_violated";
-    case Outcome::liveness_violated:
-      return "liveness_violated";
-    case Outcome::aborted:
-      return "aborted";
-    case Outcome::interrupted:
-      return "interrupted";
-  }
-  return "unknown";
+  constexpr const char* kWords[] = {"holds", "safety_violated", "liveness_violated", "aborted",
+                                    "interrupted"};
+  static_assert(std::size(kWords) == std::size(kOutcomes));
+  return kWords[static_cast<std::size_t>(outcome)];
 }
 
 bool same(const Checkpoint& a, const Checkpoint& b) {
@@ -36,11 +28,7 @@ bool Trace::operator==(const Trace& other) const {
          verdict == other.verdict;
 }
 
-std::string hex(std::uint64_t number) {
-  char text[17];
-  std::snprintf(text, sizeof text, "%016llx", static_cast<unsigned long long>(number));
-  return text;
-}
+std::string hex(std::uint64_t number) { return fmt::format("{:016x}", number); }
 
 std::int64_t microseconds(simnet::Time time) {
   return std::chrono::duration_cast<std::chrono::microseconds>(time.time_since_epoch()).count();

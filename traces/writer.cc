@@ -3,6 +3,8 @@
 #include <filesystem>
 #include <fstream>
 
+#include "traces/text.h"
+
 namespace traces {
 namespace {
 
@@ -53,11 +55,7 @@ Json to_json(const Abort& abort) {
 
 template <class T>
 Json list_of(const std::vector<T>& elements) {
-  Json list = Json::array();
-  for (const T& each : elements) {
-    list.push_back(to_json(each));
-  }
-  return list;
+  return json_list(elements, [](const T& each) { return to_json(each); });
 }
 
 }  // namespace

@@ -93,7 +93,21 @@ Json parse_json(const std::string& text, const std::string& where) {
   }
 }
 
-Json read_json_file(const std::string& path) {
+std::string read_text(std::istream& in, const std::string& name, std::size_t limit_bytes) {
+  std::string text;
+  for (char block[1 << 16]; in.read(block, sizeof block) || in.gcount() > 0;) {
+    text.append(block, static_cast<std::size_t>(in.gcount()));
+    if (text.size() > limit_bytes) {
+      throw InputError(name + ": larger than " + std::to_string(limit_bytes) + " bytes");
+    }
+  }
+  if (in.bad()) {
+    throw InputError(name + ": cannot be read: the disk reports an error");
+  }
+  return text;
+}
+
+std::string read_text_file(const std::string& path, std::size_t limit_bytes) {
   std::error_code error;
   if (std::filesystem::is_directory(path, error)) {
     throw InputError(path + ": cannot be read: it is a directory");
@@ -102,17 +116,11 @@ Json read_json_file(const std::string& path) {
   if (!file) {
     throw InputError(path + ": cannot be read: no such file, or no permission");
   }
-  std::string text;
-  for (char block[1 << 16]; file.read(block, sizeof block) || file.gcount() > 0;) {
-    text.append(block, static_cast<std::size_t>(file.gcount()));
-    if (text.size() > kInputLimit_bytes) {
-      throw InputError(path + ": larger than " + std::to_string(kInputLimit_bytes) + " bytes");
-    }
-  }
-  if (file.bad()) {
-    throw InputError(path + ": cannot be read: the disk reports an error");
-  }
-  return parse_json(text, path);
+  return read_text(file, path, limit_bytes);
+}
+
+Json read_json_file(const std::string& path) {
+  return parse_json(read_text_file(path, kInputLimit_bytes), path);
 }
 
 Fields::Fields(const Json& object, std::string where) : object_(object), where_(std::move(where)) {

@@ -3,6 +3,7 @@
 #pragma once
 
 #include <cstdint>
+#include <iosfwd>
 #include <nlohmann/json.hpp>
 #include <optional>
 #include <set>
@@ -26,6 +27,10 @@ inline constexpr std::size_t kNestingLimit = 32;
 // Stricter than JSON: a name occurs once per object, and nesting is at most
 // kNestingLimit deep. `where` is the file's name. Errors: InputError.
 Json parse_json(const std::string& text, const std::string& where);
+
+// Errors: InputError when it cannot be read, or has more than `limit_bytes`.
+std::string read_text(std::istream& in, const std::string& name, std::size_t limit_bytes);
+std::string read_text_file(const std::string& path, std::size_t limit_bytes);
 
 // Errors: InputError when the file cannot be read, is larger than kInputLimit_bytes
 // or is not JSON (with the line).

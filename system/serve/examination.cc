@@ -7,6 +7,7 @@
 #include "system/lottery/bank/bank_books.h"
 #include "system/lottery/rules/schema.h"
 #include "system/replica/log.h"
+#include "system/serve/backup.h"
 #include "system/serve/data_folder.h"
 #include "system/serve/new_folder.h"
 #include "system/serve/origin.h"
@@ -267,5 +268,21 @@ class Examiner {
 }  // namespace
 
 Examination examine(const std::string& data, Depth depth) { return Examiner(data, depth).go(); }
+
+Examination examine_backup(const std::string& folder) {
+  const Backup backup = read_backup(folder);
+  Examination found;
+  found.facts.push_back(folder + ": backup of " + utc_time(backup.at_us) + ", entry " +
+                        std::to_string(backup.entry) + ", " + std::to_string(backup.files.size()) +
+                        " files");
+  for (const BackupFile& file : backup.files) {
+    try {
+      require_intact(file, folder + "/" + file.name, folder);
+    } catch (const StartError& error) {
+      found.problems.emplace_back(error.what());
+    }
+  }
+  return found;
+}
 
 }  // namespace serve

@@ -19,5 +19,7 @@ enum class Depth {
 
 // Errors: StartError when the folder is none of `serve`, is in use, or has an unknown format.
 Examination examine(const std::string& data, Depth depth);
+// Errors: StartError when its list of files cannot be read.
+Examination examine_backup(const std::string& folder);
 
 }  // namespace serve

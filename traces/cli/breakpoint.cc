@@ -15,6 +15,17 @@ bool parse_count(std::string_view text, std::uint64_t& number) {
   return error == std::errc() && end == text.data() + text.size() && number > 0;
 }
 
+// Whether a debugger is attached to this process.
+bool is_traced() {
+  std::ifstream status("/proc/self/status");
+  for (std::string line; std::getline(status, line);) {
+    if (line.starts_with("TracerPid:")) {
+      return line.find_first_of("123456789") != std::string::npos;
+    }
+  }
+  return false;
+}
+
 }  // namespace
 
 BreakAt parse_break(const std::string& text) {
@@ -45,16 +56,6 @@ BreakAt parse_break(const std::string& text) {
       text + "\"");
 }
 
-bool is_traced() {
-  std::ifstream status("/proc/self/status");
-  for (std::string line; std::getline(status, line);) {
-    if (line.starts_with("TracerPid:")) {
-      return line.find_first_of("123456789") != std::string::npos;
-    }
-  }
-  return false;
-}
-
 bool Breakpoint::is_wanted(const std::string& host, std::string_view name) {
   ++events_;
   if (wanted_.violation || (!wanted_.host.empty() && wanted_.host != host) ||
@@ -77,9 +78,7 @@ void Breakpoint::on_event(simnet::Time at, const std::string& host, const env::E
 }
 
 void Breakpoint::meet(simnet::Time at, const std::string& what) {
-  const std::string when =
-      fmt::format("{:.6f}", std::chrono::duration<double>(at.time_since_epoch()).count());
-  met_ = what + " at " + when + " s, event " + std::to_string(events_) + " of all";
+  met_ = fmt::format("{} at {:.6f} s, event {} of all", what, traces::seconds(at), events_);
   then_();
   if (is_traced()) {
     traces::say(stderr, "drawproof: {}\n", met_);

@@ -22,9 +22,6 @@ struct BreakAt {
 // Errors: faults::InputError.
 BreakAt parse_break(const std::string& text);
 
-// Whether a debugger is attached to this process.
-bool is_traced();
-
 // Passes events and faults on to another watcher until the breakpoint. With a debugger attached, it
 // raises SIGTRAP at that event and then continues. Without one, that event is the last it passes
 // on.

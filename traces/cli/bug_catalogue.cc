@@ -1,12 +1,11 @@
 #include "traces/cli/bug_catalogue.h"
 
 #include <algorithm>
-#include <charconv>
 #include <filesystem>
-#include <fstream>
 #include <iterator>
 
 #include "faults/input.h"
+#include "traces/commands/words.h"
 #include "traces/mutants.h"
 #include "traces/text.h"
 #include "traces/writer.h"
@@ -18,15 +17,6 @@ namespace fs = std::filesystem;
 
 constexpr std::int64_t kSeedsPerMutant = 30;
 constexpr std::uint64_t kMutantsMax = 10'000;
-
-std::uint64_t number_from(const std::string& text, const char* option) {
-  std::uint64_t number = 0;
-  const auto [end, error] = std::from_chars(text.data(), text.data() + text.size(), number);
-  if (error != std::errc() || end != text.data() + text.size()) {
-    throw faults::InputError(std::string(option) + ": expected a number, got \"" + text + "\"");
-  }
-  return number;
-}
 
 std::vector<std::string> sources_in(const std::string& folder) {
   std::error_code error;
@@ -48,8 +38,7 @@ std::vector<traces::Mutant> all_mutants(const std::vector<std::string>& folders)
   std::vector<traces::Mutant> all;
   for (const std::string& folder : folders) {
     for (const std::string& file : sources_in(folder)) {
-      std::ifstream stream(file);
-      const std::string text(std::istreambuf_iterator<char>(stream), {});
+      const std::string text = input::read_text_file(file, input::kInputLimit_bytes);
       std::ranges::move(traces::mutants_of(file, text), std::back_inserter(all));
     }
   }
@@ -58,10 +47,9 @@ std::vector<traces::Mutant> all_mutants(const std::vector<std::string>& folders)
 
 // `number`: of all mutants of the catalogue, from 0 to kMutantsMax - 1.
 faults::Json entry_of(const traces::Mutant& mutant, std::size_t number) {
-  const std::string digits = std::to_string(number + kMutantsMax).substr(1);
   const std::string place =
       fs::path(mutant.file).filename().string() + ":" + std::to_string(mutant.line);
-  return {{"id", "G" + digits},
+  return {{"id", fmt::format("G{:04}", number)},
           {"name", place},
           {"file", mutant.file},
           {"search", mutant.search},
@@ -109,11 +97,8 @@ std::vector<Bug> read_catalogue(const std::string& file) {
 }
 
 std::string generate_catalogue(const Generation& generation) {
-  const std::uint64_t count = number_from(generation.count, "--generate");
-  if (count > kMutantsMax) {
-    throw faults::InputError("--generate: expected at most " + std::to_string(kMutantsMax));
-  }
-  const std::uint64_t choice = number_from(generation.choice, "--choice");
+  const std::uint64_t count = commands::natural(generation.count, "--generate", 0, kMutantsMax);
+  const std::uint64_t choice = commands::natural(generation.choice, "--choice");
   if (generation.output.empty()) {
     throw faults::InputError("--generate needs --output, the file for the catalogue");
   }

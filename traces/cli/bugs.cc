@@ -3,7 +3,6 @@
 // hold, which shows that the faults are necessary. If no property can see a bug, a campaign must
 // find it as a crash or as non-determinism. A generated bug is caught by anything that fails.
 #include <cstdio>
-#include <cstdlib>
 #include <filesystem>
 #include <fstream>
 #include <iterator>
@@ -18,8 +17,10 @@
 #include "traces/cli/command.h"
 #include "traces/cli/exit_code.h"
 #include "traces/cli/run_options.h"
+#include "traces/cli/temporary_folder.h"
 #include "traces/terminal/interrupt.h"
 #include "traces/terminal/progress.h"
+#include "traces/terminal/this_program.h"
 #include "traces/text.h"
 
 namespace cli {
@@ -40,33 +41,6 @@ struct BugsOptions {
   std::int64_t explained = 0;  // percent of the caught bugs; 0: do not ask
   Generation generation;
   bool list = false;
-};
-
-struct SweepOutcome {
-  faults::Json summary;
-  double wall_s = 0;
-};
-
-// A temporary folder for the database and the traces of a campaign. The destructor removes it.
-class Folder {
- public:
-  Folder() {
-    std::string pattern = (std::filesystem::temp_directory_path() / "drawproof-XXXXXX").string();
-    if (mkdtemp(pattern.data()) == nullptr) {
-      throw std::runtime_error(pattern + " cannot be made");
-    }
-    path_ = pattern;
-  }
-  ~Folder() {
-    std::error_code error;
-    std::filesystem::remove_all(path_, error);
-  }
-  Folder(const Folder&) = delete;
-  Folder& operator=(const Folder&) = delete;
-  std::string file(const char* name) const { return path_ + "/" + name; }
-
- private:
-  std::string path_;
 };
 
 // The entries that the options select.
@@ -105,52 +79,42 @@ std::string seeds_of(const BugsOptions& options, const Bug& bug) {
   return options.seeds.empty() ? "1.." + std::to_string(bug.seeds) : options.seeds;
 }
 
-SweepOutcome ended_as(const std::vector<std::string>& command) {
-  const terminal::ProgressLine clock(true);
-  SweepOutcome outcome;
-  outcome.summary = faults::Json::parse(*traces::output_of(command), nullptr, false);
-  outcome.wall_s = clock.elapsed_s();
-  if (outcome.summary.is_discarded()) {
+faults::Json report_of(const std::vector<std::string>& command) {
+  faults::Json report = faults::Json::parse(*traces::output_of(command), nullptr, false);
+  if (report.is_discarded()) {
     throw std::runtime_error(command.front() + " printed no report");
   }
-  return outcome;
+  return report;
 }
 
-SweepOutcome sweep(const BugsOptions& options, const Bug& bug, bool faults) {
-  std::vector<std::string> command{program_of(options, bug),
-                                   "run",
-                                   "--scenario",
-                                   scenario_of(options, bug),
-                                   "--json",
-                                   "--seeds",
-                                   faults ? seeds_of(options, bug) : options.fault_free_seeds};
-  if (faults) {
-    command.push_back("--stop-on");
-    command.insert(command.end(), bug.caught_by.begin(), bug.caught_by.end());
-  } else {
-    command.insert(command.end(), {"--no-faults", "--stop-at-first"});
-  }
-  return ended_as(command);
+// The words of a command of the bug's program, for its scenario.
+std::vector<std::string> words(const BugsOptions& options, const Bug& bug, const char* command,
+                               std::vector<std::string> more) {
+  more.insert(more.begin(), {program_of(options, bug), command, "--scenario",
+                             scenario_of(options, bug), "--json"});
+  return more;
+}
+
+faults::Json sweep(const BugsOptions& options, const Bug& bug) {
+  auto command = words(options, bug, "run", {"--seeds", seeds_of(options, bug), "--stop-on"});
+  command.insert(command.end(), bug.caught_by.begin(), bug.caught_by.end());
+  return report_of(command);
 }
 
 // Runs every seed twice, for bugs that no property sees. Adds the members to the summary that the
 // summary of a sweep has.
-SweepOutcome campaign(const BugsOptions& options, const Bug& bug) {
-  const Folder folder;
+faults::Json campaign(const BugsOptions& options, const Bug& bug) {
+  const TemporaryFolder folder;
   const SeedRange seeds = parse_range(seeds_of(options, bug), "--seeds");
-  SweepOutcome outcome = ended_as(
-      {program_of(options, bug), "fuzz", "--scenario", scenario_of(options, bug), "--seed-base",
-       std::to_string(seeds.first), "--runs", std::to_string(seeds.count()), "--repeat", "100",
-       "--json", "--db", folder.file("campaign.db"), "--findings", folder.file("findings")});
-  outcome.summary["runs"] = outcome.summary.at("total").at("runs");
-  outcome.summary["interrupted"] = outcome.summary["runs"] < seeds.count();
-  return outcome;
+  faults::Json summary =
+      report_of(words(options, bug, "fuzz",
+                      {"--seed-base", std::to_string(seeds.first), "--runs",
+                       std::to_string(seeds.count()), "--repeat", "100", "--db",
+                       folder.path() + "/campaign.db", "--findings", folder.path() + "/findings"}));
+  summary["runs"] = summary.at("total").at("runs");
+  summary["interrupted"] = summary["runs"] < seeds.count();
+  return summary;
 }
-
-struct Kill {
-  std::string property;
-  std::uint64_t seeds = 0;
-};
 
 // The exit code that shows a bug which no property sees. Null: a property catches this bug.
 std::optional<int> code_of(const Bug& bug) {
@@ -159,31 +123,21 @@ std::optional<int> code_of(const Bug& bug) {
                                                 : std::nullopt;
 }
 
-Kill find_kill_of_campaign(const Bug& bug, const faults::Json& summary) {
-  for (const auto& finding : summary.at("findings")) {
-    if (finding.at("exit_code") == *code_of(bug)) {
-      return {bug.caught_by.front(), summary.at("runs").get<std::uint64_t>()};
-    }
-  }
-  return {};
-}
-
-Kill find_kill(const Bug& bug, const faults::Json& summary) {
-  if (code_of(bug)) {
-    return find_kill_of_campaign(bug, summary);
-  }
-  for (const auto& property : summary.at("properties")) {
+// Which of Bug::caught_by has caught it; empty: none.
+std::string catcher_of(const Bug& bug, const faults::Json& summary) {
+  for (const auto& found : summary.at(code_of(bug) ? "findings" : "properties")) {
     for (const std::string& expected : bug.caught_by) {
-      if (property.at("id") == expected && property.at("seeds_violated") > 0) {
-        return {expected, summary.at("runs").get<std::uint64_t>()};
+      if (code_of(bug) ? found.at("exit_code") == *code_of(bug)
+                       : found.at("id") == expected && found.at("seeds_violated") > 0) {
+        return expected;
       }
     }
   }
   return {};
 }
 
-bool cut_short(const SweepOutcome& outcome) {
-  return terminal::interrupted() || outcome.summary.at("interrupted") == true;
+bool cut_short(const faults::Json& summary) {
+  return terminal::interrupted() || summary.at("interrupted") == true;
 }
 
 void print_row(const Bug& bug, const std::string& scenario, const char* outcome,
@@ -194,15 +148,16 @@ void print_row(const Bug& bug, const std::string& scenario, const char* outcome,
 }
 
 // Whether the explanation of the failure shows an event in which the bug can be seen.
-bool is_explained(const BugsOptions& options, const Bug& bug, const Kill& kill) {
+bool is_explained(const BugsOptions& options, const Bug& bug, std::uint64_t runs) {
   if (code_of(bug)) {
     return false;
   }
-  const Folder folder;
-  const std::string trace = folder.file("trace.json");
-  const std::uint64_t seed = parse_range(seeds_of(options, bug), "--seeds").first + kill.seeds - 1;
-  traces::output_of({program_of(options, bug), "run", "--scenario", scenario_of(options, bug),
-                     "--seed", std::to_string(seed), "--save-trace", trace, "--explain", "0"});
+  const TemporaryFolder folder;
+  const std::string trace = folder.path() + "/trace.json";
+  const std::uint64_t seed = parse_range(seeds_of(options, bug), "--seeds").first + runs - 1;
+  traces::output_of(
+      words(options, bug, "run",
+            {"--seed", std::to_string(seed), "--save-trace", trace, "--explain", "0"}));
   const std::optional<std::string> text = traces::output_of(
       {program_of(options, bug), "explain", "--json", "--brief", "--budget", "0", trace});
   const faults::Json told = faults::Json::parse(text.value_or(""), nullptr, false);
@@ -219,27 +174,27 @@ struct TriedBug {
 
 // Whether the bug was caught, and did not show without faults. Null: the user interrupted the run.
 std::optional<TriedBug> try_bug(const BugsOptions& options, const Bug& bug) {
-  const SweepOutcome with_faults =
-      code_of(bug) ? campaign(options, bug) : sweep(options, bug, true);
-  if (cut_short(with_faults)) {
+  const terminal::ProgressLine clock(true);
+  const faults::Json summary = code_of(bug) ? campaign(options, bug) : sweep(options, bug);
+  const double wall_s = clock.elapsed_s();
+  const faults::Json without = !bug.needs_fault || cut_short(summary)
+                                   ? summary
+                                   : report_of(words(options, bug, "run",
+                                                     {"--seeds", options.fault_free_seeds,
+                                                      "--no-faults", "--stop-at-first"}));
+  if (cut_short(without)) {
     return std::nullopt;
   }
-  const Kill kill = find_kill(bug, with_faults.summary);
-  const char* survival = "not asked";
-  bool survived = true;
-  if (bug.needs_fault) {
-    const SweepOutcome without = sweep(options, bug, false);
-    if (cut_short(without)) {
-      return std::nullopt;
-    }
-    survived = without.summary.at("failed") == 0;
-    survival = survived ? "survives" : "DIES";
-  }
-  const bool killed = !kill.property.empty();
-  print_row(bug, scenario_of(options, bug), killed ? "killed" : "SURVIVED",
-            killed ? kill.seeds : with_faults.summary.at("runs").get<std::uint64_t>(),
-            with_faults.wall_s, killed ? kill.property : "-", survival);
-  const bool explained = killed && options.explained > 0 && is_explained(options, bug, kill);
+  const bool survived = !bug.needs_fault || without.at("failed") == 0;
+  const std::string catcher = catcher_of(bug, summary);
+  const bool killed = !catcher.empty();
+  print_row(bug, scenario_of(options, bug), killed ? "killed" : "SURVIVED", summary.at("runs"),
+            wall_s, killed ? catcher : "-",
+            !bug.needs_fault ? "not asked"
+            : survived       ? "survives"
+                             : "DIES");
+  const bool explained =
+      killed && options.explained > 0 && is_explained(options, bug, summary.at("runs"));
   if (killed && options.explained > 0 && !explained) {
     traces::say("      its explanation shows none of its events\n");
   }
@@ -248,8 +203,9 @@ std::optional<TriedBug> try_bug(const BugsOptions& options, const Bug& bug) {
 
 // The digests of all seeds of a sweep; empty when something failed.
 std::string digests_of(const std::string& program, const BugsOptions& options, const Bug& bug,
-                       const Folder& folder, int limit_s, std::optional<std::string>& output) {
-  const std::string file = folder.file("digests");
+                       const TemporaryFolder& folder, int limit_s,
+                       std::optional<std::string>& output) {
+  const std::string file = folder.path() + "/digests";
   output =
       traces::output_of({program, "run", "--scenario", scenario_of(options, bug), "--json",
                          "--seeds", seeds_of(options, bug), "--stop-at-first", "--digests", file},
@@ -263,7 +219,7 @@ const std::string& original_digests(const BugsOptions& options, const Bug& bug) 
   static std::map<std::string, std::string> known;
   std::string& digests = known[scenario_of(options, bug) + " " + seeds_of(options, bug)];
   if (digests.empty()) {
-    const Folder folder;
+    const TemporaryFolder folder;
     std::optional<std::string> output;
     digests = digests_of("/proc/self/exe", options, bug, folder, 0, output);
   }
@@ -296,7 +252,7 @@ std::optional<TriedBug> try_generated(const BugsOptions& options, const Bug& bug
     return TriedBug{true, false};
   }
   const terminal::ProgressLine clock(true);
-  const Folder folder;
+  const TemporaryFolder folder;
   std::optional<std::string> output;
   const std::string digests = digests_of(program, options, bug, folder, kGeneratedLimit_s, output);
   if (terminal::interrupted()) {
@@ -344,12 +300,8 @@ int run_bugs(const BugsOptions& options) {
 
 void print_list(const std::vector<Bug>& bugs) {
   for (const Bug& bug : bugs) {
-    std::string caught;
-    for (const std::string& property : bug.caught_by) {
-      caught += (caught.empty() ? "" : ", ") + property;
-    }
     traces::say("{:4} {}\n     {}\n     caught by {} in {}; needs {}\n", bug.id, bug.name, bug.what,
-                caught, bug.scenario, bug.fault);
+                fmt::join(bug.caught_by, ", "), bug.scenario, bug.fault);
   }
 }
 
@@ -416,9 +368,7 @@ void add_bugs(CLI::App& program, Action& action) {
         return static_cast<int>(kHolds);
       }
       if (options->programs.empty()) {
-        std::error_code error;
-        const auto self = std::filesystem::read_symlink("/proc/self/exe", error);
-        options->programs = (self.parent_path() / "bugs").string();
+        options->programs = terminal::this_program().parent_path() / "bugs";
       }
       return run_bugs(*options);
     };

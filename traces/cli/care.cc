@@ -51,29 +51,13 @@ std::vector<std::string> data_folders(const std::string& folder) {
   return found;
 }
 
-serve::Examination examine_backup(const std::string& folder) {
-  const serve::Backup backup = serve::read_backup(folder);
-  serve::Examination found{
-      {fmt::format("{}: backup of {}, entry {}, {} files", folder, serve::utc_time(backup.at_us),
-                   backup.entry, backup.files.size())},
-      {}};
-  for (const serve::BackupFile& file : backup.files) {
-    try {
-      serve::require_intact(file, folder + "/" + file.name, folder);
-    } catch (const serve::StartError& error) {
-      found.problems.emplace_back(error.what());
-    }
-  }
-  return found;
-}
-
 int doctor(const CareChoice& choice) {
   const bool is_backup = std::filesystem::exists(choice.folder + "/" + serve::kBackupList);
   std::vector<std::string> problems;
   for (const std::string& folder :
        is_backup ? std::vector{choice.folder} : data_folders(choice.folder)) {
     const serve::Examination found =
-        is_backup ? examine_backup(folder) : serve::examine(folder, serve::Depth::whole);
+        is_backup ? serve::examine_backup(folder) : serve::examine(folder, serve::Depth::whole);
     traces::say("{}\n", fmt::join(found.facts, "\n"));
     problems.insert(problems.end(), found.problems.begin(), found.problems.end());
   }

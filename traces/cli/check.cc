@@ -2,9 +2,6 @@
 #include "traces/cli/check.h"
 
 #include <algorithm>
-#include <charconv>
-#include <filesystem>
-#include <fstream>
 #include <iostream>
 
 #include "faults/input.h"
@@ -14,6 +11,7 @@
 #include "system/input/not_json.h"
 #include "traces/cli/command.h"
 #include "traces/cli/exit_code.h"
+#include "traces/commands/words.h"
 #include "traces/text.h"
 
 namespace cli {
@@ -24,35 +22,14 @@ namespace lin = linearizability;
 constexpr std::size_t kHistoryLimit_bytes = std::size_t{512} << 20;
 constexpr std::size_t kConfigurationsMax = std::size_t{1} << 26;
 
-std::string read_all(std::istream& in, const std::string& name) {
-  std::string text;
-  for (char block[1 << 16]; in.read(block, sizeof block) || in.gcount() > 0;) {
-    text.append(block, static_cast<std::size_t>(in.gcount()));
-    if (text.size() > kHistoryLimit_bytes) {
-      throw faults::InputError(name + ": larger than " + std::to_string(kHistoryLimit_bytes) +
-                               " bytes");
-    }
-  }
-  if (in.bad()) {
-    throw faults::InputError(name + ": cannot be read: the disk reports an error");
-  }
+std::string read_history(const std::string& file, const std::string& name) {
+  std::string text = file == "-" ? input::read_text(std::cin, name, kHistoryLimit_bytes)
+                                 : input::read_text_file(file, kHistoryLimit_bytes);
   if (input::is_utf_16(text)) {
     throw faults::InputError(name + ": the text is UTF-16; save it as UTF-8");
   }
   constexpr std::string_view kByteOrderMark = "\xEF\xBB\xBF";
   return text.starts_with(kByteOrderMark) ? text.substr(kByteOrderMark.size()) : text;
-}
-
-std::string read_history_file(const std::string& path) {
-  std::error_code error;
-  if (std::filesystem::is_directory(path, error)) {
-    throw faults::InputError(path + ": cannot be read: it is a directory");
-  }
-  std::ifstream file(path, std::ios::binary);
-  if (!file) {
-    throw faults::InputError(path + ": cannot be read: no such file, or no permission");
-  }
-  return read_all(file, path);
 }
 
 // Decides by the ending of the file's name, or else by the first event, which may stand in a list:
@@ -109,29 +86,17 @@ lin::ModelOptions model_options(const CheckOptions& options) {
   return model;
 }
 
-std::size_t configurations(const std::string& text) {
-  std::size_t number = 0;
-  const auto [end, error] = std::from_chars(text.data(), text.data() + text.size(), number);
-  if (error != std::errc() || end != text.data() + text.size() || number == 0 ||
-      number > kConfigurationsMax) {
-    throw faults::InputError("--configurations: expected an integer from 1 to " +
-                             std::to_string(kConfigurationsMax) + ", got \"" + text + "\"");
-  }
-  return number;
-}
-
-}  // namespace
-
+// Errors: faults::InputError that names file, line and field.
 lin::CheckReport check_history(const CheckOptions& options, const std::string& file) {
   const lin::ModelOptions model = model_options(options);
   lin::SearchOptions search;
-  search.configurations = configurations(options.configurations);
-  const bool standard_input = file == "-";
-  const std::string name = standard_input ? "standard input" : file;
+  search.configurations =
+      commands::natural(options.configurations, "--configurations", 1, kConfigurationsMax);
+  const std::string name = file == "-" ? "standard input" : file;
   try {
     lin::History history;
     {
-      const std::string text = standard_input ? read_all(std::cin, name) : read_history_file(file);
+      const std::string text = read_history(file, name);
       const lin::HistoryOptions as{name, options.key_independent};
       history = is_edn(options, file, text) ? lin::read_edn(text, as) : lin::read_jsonl(text, as);
     }
@@ -143,27 +108,15 @@ lin::CheckReport check_history(const CheckOptions& options, const std::string& f
   }
 }
 
-int exit_code(const lin::CheckReport& report) {
-  switch (report.verdict) {
-    case lin::Verdict::linearizable:
-      return kHolds;
-    case lin::Verdict::not_linearizable:
-      return kSafetyViolated;
-    case lin::Verdict::undecided:
-      return kInternalError;
-  }
-  return kInternalError;
-}
-
-namespace {
-
 int check_all(const CheckOptions& options) {
   faults::Json reports = faults::Json::array();
   int code = kHolds;
   std::size_t wrong = 0;
   for (const std::string& file : options.files) {
     const lin::CheckReport report = check_history(options, file);
-    const int own = exit_code(report);
+    const int own = report.verdict == lin::Verdict::linearizable       ? kHolds
+                    : report.verdict == lin::Verdict::not_linearizable ? kSafetyViolated
+                                                                       : kInternalError;
     wrong += own == kSafetyViolated ? 1 : 0;
     code = own == kSafetyViolated || code == kHolds ? own : code;
     if (options.json) {
@@ -175,8 +128,7 @@ int check_all(const CheckOptions& options) {
   }
   const bool several = options.files.size() > 1;
   if (options.json) {
-    const faults::Json& all = several ? reports : reports.front();
-    traces::say("{}\n", all.dump(2, ' ', false, faults::Json::error_handler_t::replace));
+    traces::say("{}", traces::indented(several ? reports : reports.front()));
   } else if (several) {
     traces::say("\n{} histories, {} of them not linearizable\n", options.files.size(), wrong);
   }

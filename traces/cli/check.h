@@ -1,4 +1,4 @@
-// The options of `drawproof check`, its work and its report.
+// The options of `drawproof check`, and its report.
 #pragma once
 
 #include <string>
@@ -19,12 +19,6 @@ struct CheckOptions {
   std::string configurations = "1048576";
   bool json = false;
 };
-
-// Reads one of the files and checks it. Errors: faults::InputError that names file, line and field.
-linearizability::CheckReport check_history(const CheckOptions& options, const std::string& file);
-
-// 0: linearizable, 1: not linearizable, 6: undecided.
-int exit_code(const linearizability::CheckReport& report);
 
 void print_text(const CheckOptions& options, const std::string& file,
                 const linearizability::CheckReport& report);

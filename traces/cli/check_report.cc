@@ -22,11 +22,7 @@ std::string keys(const std::vector<lin::Value>& values) {
 }
 
 Json keys_json(const std::vector<lin::Value>& values) {
-  Json list = Json::array();
-  for (const lin::Value& value : values) {
-    list.push_back(lin::to_string(value));
-  }
-  return list;
+  return traces::json_list(values, [](const lin::Value& value) { return lin::to_string(value); });
 }
 
 // As the history has it: a number or a text.
@@ -46,40 +42,31 @@ Json operation_json(const lin::WitnessOperation& shown) {
 }
 
 Json witness_json(const lin::Witness& witness) {
-  Json json;
-  json["key"] = lin::to_string(witness.key);
-  json["start"] = witness.start;
-  json["start_line"] = line_json(witness.start_line);
-  json["prefix"] = witness.prefix;
-  json["failed"] = witness.failed;
-  json["operations"] = Json::array();
-  for (const lin::WitnessOperation& shown : witness.operations) {
-    json["operations"].push_back(operation_json(shown));
-  }
-  json["ends"] = Json::array();
-  for (const lin::WitnessEnd& end : witness.ends) {
-    json["ends"].push_back({{"state", end.state},
-                            {"done", end.done},
-                            {"impossible", end.impossible},
-                            {"leads_on", end.leads_on}});
-  }
-  json["ends_all"] = witness.ends_all;
-  json["why"] = witness.why;
-  json["note"] = witness.note;
-  return json;
+  const auto end = [](const lin::WitnessEnd& it) -> Json {
+    return {{"state", it.state},
+            {"done", it.done},
+            {"impossible", it.impossible},
+            {"leads_on", it.leads_on}};
+  };
+  return {{"key", lin::to_string(witness.key)},
+          {"start", witness.start},
+          {"start_line", line_json(witness.start_line)},
+          {"prefix", witness.prefix},
+          {"failed", witness.failed},
+          {"operations", traces::json_list(witness.operations, operation_json)},
+          {"ends", traces::json_list(witness.ends, end)},
+          {"ends_all", witness.ends_all},
+          {"why", witness.why},
+          {"note", witness.note}};
 }
 
 // Escapes control characters, which a history may contain and which could steer the terminal.
 std::string clean(const std::string& text) {
-  constexpr std::string_view kDigits = "0123456789abcdef";
   std::string result;
   for (const char c : text) {
     const auto byte = static_cast<unsigned char>(c);
-    if (c == '\n' || (byte >= 0x20 && byte != 0x7f)) {
-      result += c;
-    } else {
-      result += {'\\', 'x', kDigits[byte >> 4], kDigits[byte & 15]};
-    }
+    const bool plain = c == '\n' || (byte >= 0x20 && byte != 0x7f);
+    result += plain ? std::string(1, c) : fmt::format("\\x{:02x}", byte);
   }
   return result;
 }
@@ -121,10 +108,7 @@ void print_text(const CheckOptions& options, const std::string& file,
 
 Json to_json(const CheckOptions& options, const std::string& file, const lin::CheckReport& report) {
   constexpr const char* kWords[] = {"linearizable", "not_linearizable", "undecided"};
-  Json json;
-  json["version"] = 1;
-  json["program"] = version();
-  json["commit"] = commit();
+  Json json = {{"version", 1}, {"program", version()}, {"commit", commit()}};
   json["file"] = file;
   json["model"] = options.model;
   json["verdict"] = kWords[static_cast<std::size_t>(report.verdict)];

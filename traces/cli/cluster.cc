@@ -1,8 +1,6 @@
 // `drawproof cluster`: a lottery in several processes, for those who run it. `new` describes one,
 // `show` tells how it is, `add` and `remove` change who keeps its ledger while it works.
-#include <cstdio>
 #include <filesystem>
-#include <fstream>
 #include <memory>
 
 #include "faults/input.h"
@@ -13,6 +11,7 @@
 #include "traces/cli/command.h"
 #include "traces/cli/exit_code.h"
 #include "traces/text.h"
+#include "traces/writer.h"
 
 namespace cli {
 namespace {
@@ -31,14 +30,6 @@ struct NewChoice {
   std::string secrets_of;
   lottery::DeploymentSize size{.regions = 1, .edges = 1, .apps = 2, .voters = 3, .learners = 0};
 };
-
-void write(const fs::path& file, const std::string& text) {
-  std::ofstream stream(file);
-  stream << text << std::flush;
-  if (!stream) {
-    throw faults::InputError(file.string() + ": the file cannot be written");
-  }
-}
 
 serve::ClusterFile describe(const NewChoice& choice) {
   lottery::DeploymentSize size = choice.size;
@@ -78,7 +69,8 @@ int make_new(const NewChoice& choice) {
     throw faults::InputError(error.what());
   }
   const serve::ClusterFile cluster = describe(choice);
-  write(folder / "deployment.json", rpc::to_json(cluster).dump(2) + "\n");
+  traces::save_text(traces::indented(rpc::to_json(cluster)), folder / "deployment.json", false,
+                    "folder");
   traces::say(
       "{} describes {} servers. Next, make their certificates:\n\n"
       "  system/serve/cluster/certificates {}\n",
@@ -162,9 +154,9 @@ int change(const ClusterFiles& files, const std::string& name,
       return kLivenessViolated;
     }
   }
-  std::printf(actions.front() == "add" ? "%s is a member of the ledger\n"
-                                       : "%s is no member of the ledger any more\n",
-              name.c_str());
+  const bool added = actions.front() == "add";
+  traces::say("{} is {} of the ledger{}\n", name, added ? "a member" : "no member",
+              added ? "" : " any more");
   return kHolds;
 }
 

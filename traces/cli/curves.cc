@@ -23,14 +23,15 @@ std::int64_t slice_for(std::size_t seconds) {
   return static_cast<std::int64_t>(seconds / kSlicesMax + 1);
 }
 
-Curve curve(std::string name, const Pulse& pulse, std::int64_t slice_s,
-            std::int64_t Pulse::Second::*member) {
-  Curve result{std::move(name), {}};
-  const auto width = static_cast<std::size_t>(slice_s);
-  for (std::size_t first = 0; first < pulse.seconds().size(); first += width) {
-    result.values.push_back(pulse.between(first, first + width).*member);
+// One character for each value, from a space for 0 to a full block for `most`.
+std::string bars(const std::vector<std::int64_t>& values, std::int64_t most) {
+  constexpr std::array<const char*, 9> kBars{" ", "▁", "▂", "▃", "▄", "▅", "▆", "▇", "█"};
+  std::string text;
+  for (const std::int64_t value : values) {
+    const std::int64_t height = most == 0 ? 0 : (8 * value + most - 1) / most;
+    text += kBars.at(static_cast<std::size_t>(std::clamp<std::int64_t>(height, 0, 8)));
   }
-  return result;
+  return text;
 }
 
 }  // namespace
@@ -38,8 +39,12 @@ Curve curve(std::string name, const Pulse& pulse, std::int64_t slice_s,
 Curves curves_of(const properties::Report& report) {
   const Pulse& pulse = report.pulse;
   Curves result{slice_for(pulse.seconds().size()), {}};
-  const auto add = [&](std::string name, std::int64_t Pulse::Second::*member) {
-    result.curves.push_back(curve(std::move(name), pulse, result.slice_s, member));
+  const auto add = [&](std::string name, std::int64_t Pulse::Second::* member) {
+    Curve& curve = result.curves.emplace_back(Curve{std::move(name), {}});
+    const auto width = static_cast<std::size_t>(result.slice_s);
+    for (std::size_t first = 0; first < pulse.seconds().size(); first += width) {
+      curve.values.push_back(pulse.between(first, first + width).*member);
+    }
   };
   add("wanted", &Pulse::Second::wishes);
   add("admitted", &Pulse::Second::admitted);
@@ -52,16 +57,6 @@ Curves curves_of(const properties::Report& report) {
   }
   result.curves.push_back(std::move(servers));
   return result;
-}
-
-std::string bars(const std::vector<std::int64_t>& values, std::int64_t most) {
-  constexpr std::array<const char*, 9> kBars{" ", "▁", "▂", "▃", "▄", "▅", "▆", "▇", "█"};
-  std::string text;
-  for (const std::int64_t value : values) {
-    const std::int64_t height = most == 0 ? 0 : (8 * value + most - 1) / most;
-    text += kBars.at(static_cast<std::size_t>(std::clamp<std::int64_t>(height, 0, 8)));
-  }
-  return text;
 }
 
 std::int64_t recovery_s(const properties::Report& report) {

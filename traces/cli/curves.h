@@ -19,9 +19,6 @@ struct Curves {
 Curves curves_of(const properties::Report& report);
 inline constexpr std::size_t kSlicesMax = 60;
 
-// One character for each value, from a space for 0 to a full block for `most`.
-std::string bars(const std::vector<std::int64_t>& values, std::int64_t most);
-
 // How many seconds after the last fault nine of ten requests were answered again. -1: no fault
 // struck, or too few users were left to tell.
 std::int64_t recovery_s(const properties::Report& report);

@@ -5,6 +5,7 @@
 
 #include "faults/input.h"
 #include "simnet/disk.h"
+#include "traces/commands/words.h"
 
 namespace cli {
 
@@ -14,10 +15,7 @@ void check_folder_for_disks(const std::string& folder) {
     throw faults::InputError("--disks: expected a new or empty folder, and " + folder +
                              " holds something");
   }
-  std::filesystem::create_directories(folder, error);
-  if (error) {
-    throw faults::InputError("--disks: " + folder + ": " + error.message());
-  }
+  commands::make_folder(folder, "--disks");
 }
 
 std::size_t write_disks(const std::vector<std::unique_ptr<simnet::Host>>& hosts,
@@ -35,8 +33,7 @@ std::size_t write_disks(const std::vector<std::unique_ptr<simnet::Host>>& hosts,
       const simnet::FileImage* const image = host->disk().image(file);
       if (image != nullptr) {
         std::ofstream out(place / std::filesystem::path(file).filename(), std::ios::binary);
-        out.write(reinterpret_cast<const char*>(image->live().data()),
-                  static_cast<std::streamsize>(image->live().size()));
+        out.write(reinterpret_cast<const char*>(image->live().data()), std::ssize(image->live()));
       }
     }
   }

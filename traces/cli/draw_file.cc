@@ -1,13 +1,12 @@
 #include "traces/cli/draw_file.h"
 
-#include <filesystem>
-#include <fstream>
 #include <set>
 
 #include "faults/input.h"
 #include "properties/reference/games.h"
 #include "properties/reference/results.h"
 #include "system/rpc/codec.h"
+#include "traces/writer.h"
 
 namespace cli {
 namespace {
@@ -74,18 +73,8 @@ void check_record(const properties::DrawRecord& record, const std::string& where
 
 void save_draw_records(const std::vector<properties::DrawRecord>& records, const std::string& file,
                        bool force) {
-  if (!force && std::filesystem::exists(file)) {
-    throw faults::InputError("--save-draws: " + file + " exists; --force replaces it");
-  }
-  rpc::Json json = rpc::Json::object();
-  json["version"] = kVersion;
-  json["draws"] = rpc::to_json(records);
-  std::ofstream out(file, std::ios::binary);
-  out << json.dump(1) << "\n";
-  out.flush();
-  if (!out) {
-    throw faults::InputError("--save-draws: " + file + " cannot be written");
-  }
+  const rpc::Json json = {{"version", kVersion}, {"draws", rpc::to_json(records)}};
+  traces::save_text(json.dump(1) + "\n", file, force, "--save-draws");
 }
 
 std::vector<properties::DrawRecord> read_draw_file(const std::string& file) {

@@ -1,5 +1,6 @@
 #include "traces/cli/event_log.h"
 
+#include <algorithm>
 #include <utility>
 
 #include "faults/plan.h"
@@ -28,6 +29,30 @@ std::string shown(const Json& value) {
   return story::shortened(text, kFieldShown);
 }
 
+bool is_part_of_word(char c) {
+  return (c >= 'a' && c <= 'z') || (c >= 'A' && c <= 'Z') || (c >= '0' && c <= '9') || c == '_';
+}
+
+// Whether `bytes` contain `word` as a whole word: user-12 does not contain user-1, but
+// charge-p42.0-1 contains p42.0. `bytes` may be an encoded event, in which the length stands before
+// each string.
+bool names_word(std::string_view bytes, std::string_view word) {
+  for (std::size_t at = bytes.find(word); at != std::string_view::npos;
+       at = bytes.find(word, at + 1)) {
+    const char before = at == 0 ? '\0' : bytes[at - 1];
+    const std::size_t end = at + word.size();
+    // The byte before is the length of this word: it is a whole string of an encoded event,
+    // whatever byte follows.
+    if (at > 0 && static_cast<unsigned char>(before) == word.size()) {
+      return true;
+    }
+    if (!is_part_of_word(before) && (end == bytes.size() || !is_part_of_word(bytes[end]))) {
+      return true;
+    }
+  }
+  return false;
+}
+
 }  // namespace
 
 void print_line(const Json& json) { traces::say("{}\n", dumped(json)); }
@@ -44,7 +69,8 @@ void EventLog::line(simnet::Time at, const std::string& host, const std::string&
 }
 
 void EventLog::on_event(simnet::Time at, const std::string& host, const env::EventRef& event) {
-  if (!told(at) || !options_.followed.is_about(host, event)) {
+  const std::string& word = options_.followed;
+  if (!told(at) || !(word.empty() || host == word || names_word(event.encode(), word))) {
     return;
   }
   ++lines_;
@@ -61,7 +87,11 @@ void EventLog::on_event(simnet::Time at, const std::string& host, const env::Eve
 }
 
 void EventLog::on_fault(simnet::Time at, const faults::Fault& fault, bool strikes) {
-  if (!told(at) || !options_.followed.is_about(fault)) {
+  const auto has = [this](const auto& names) {
+    return std::ranges::count(names, options_.followed) > 0;
+  };
+  if (!told(at) || !(options_.followed.empty() || has(fault.hosts) || has(fault.peers) ||
+                     has(fault.bridges) || has(fault.regions))) {
     return;
   }
   ++lines_;

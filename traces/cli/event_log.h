@@ -6,7 +6,6 @@
 
 #include "faults/input.h"
 #include "properties/universe/watcher.h"
-#include "traces/cli/follow.h"
 
 namespace cli {
 
@@ -15,7 +14,7 @@ struct EventLogOptions {
   simnet::Time until;  // nothing after this moment is printed
   bool json = false;
   bool colour = false;
-  Followed followed = {};
+  std::string followed;  // only what concerns this host, region, purchase, user or key; empty: all
 };
 
 class EventLog : public properties::Watcher {

@@ -3,6 +3,7 @@
 #include <fcntl.h>
 #include <unistd.h>
 
+#include <boost/algorithm/hex.hpp>
 #include <chrono>
 #include <regex>
 
@@ -10,30 +11,6 @@
 
 namespace cli {
 namespace {
-
-constexpr std::string_view kDigits = "0123456789abcdef";
-
-std::string to_hex(const std::string& bytes) {
-  std::string text;
-  for (const char c : bytes) {
-    const auto byte = static_cast<unsigned char>(c);
-    text += {kDigits[byte >> 4], kDigits[byte & 15]};
-  }
-  return text;
-}
-
-std::string from_hex(const std::string& text) {
-  std::string bytes;
-  for (std::size_t i = 0; i + 1 < text.size(); i += 2) {
-    const std::size_t high = kDigits.find(text[i]);
-    const std::size_t low = kDigits.find(text[i + 1]);
-    if (high == std::string_view::npos || low == std::string_view::npos) {
-      throw std::invalid_argument("\"packed\" must be hexadecimal digits");
-    }
-    bytes += static_cast<char>(high * 16 + low);
-  }
-  return bytes;
-}
 
 // Accounts are sessions in the ledger, so its events contain what is stored of a password.
 std::string without_passwords(const std::string& text) {
@@ -65,7 +42,7 @@ void EventRecord::add(std::string_view host, const env::EventRef& event) {
   file_ << "{\"at_us\":" << std::chrono::duration_cast<std::chrono::microseconds>(now).count()
         << ",\"host\":\"" << host << "\",\"event\":\"" << event.name() << "\",";
   if (packed_) {
-    file_ << "\"packed\":\"" << to_hex(event.encode()) << "\"}\n";
+    file_ << "\"packed\":\"" << boost::algorithm::hex_lower(std::string(event.encode())) << "\"}\n";
   } else {
     file_ << "\"data\":" << without_passwords(event.describe()) << "}\n" << std::flush;
   }
@@ -82,13 +59,16 @@ std::vector<properties::HeardEvent> read_event_record(const std::string& path) {
     try {
       const faults::Json json = faults::Json::parse(line);
       events.push_back({json.at("at_us").get<std::int64_t>(), json.at("event").get<std::string>(),
-                        from_hex(json.at("packed").get<std::string>())});
+                        boost::algorithm::unhex(json.at("packed").get<std::string>())});
     } catch (const std::exception& error) {
+      const bool no_hex =
+          dynamic_cast<const boost::algorithm::hex_decode_error*>(&error) != nullptr;
       if (file.eof() || file.peek() == std::ifstream::traits_type::eof()) {
         break;  // the program that wrote it was killed
       }
       throw faults::InputError(path + ":" + std::to_string(number) +
-                               ": this is no line that `load --record` writes: " + error.what());
+                               ": this is no line that `load --record` writes: " +
+                               (no_hex ? "\"packed\" must be hexadecimal digits" : error.what()));
     }
   }
   return events;

@@ -10,20 +10,14 @@ using enum terminal::ExitCode;
 using terminal::exit_code;
 using terminal::worse;
 
-inline int exit_code(properties::Verdict verdict) {
-  switch (verdict) {
-    case properties::Verdict::holds:
-      return kHolds;
-    case properties::Verdict::safety_violated:
-      return kSafetyViolated;
-    case properties::Verdict::aborted:
-      return kAborted;
-    case properties::Verdict::liveness_violated:
-      return kLivenessViolated;
-    case properties::Verdict::interrupted:
-      return kInterrupted;
-  }
-  return kInternalError;
+inline traces::Outcome outcome_of(properties::Verdict verdict) {
+  using enum properties::Verdict;
+  return verdict == holds               ? traces::Outcome::holds
+         : verdict == safety_violated   ? traces::Outcome::safety_violated
+         : verdict == liveness_violated ? traces::Outcome::liveness_violated
+         : verdict == aborted           ? traces::Outcome::aborted
+                                        : traces::Outcome::interrupted;
 }
+inline int exit_code(properties::Verdict verdict) { return exit_code(outcome_of(verdict)); }
 
 }  // namespace cli

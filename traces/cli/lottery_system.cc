@@ -1,40 +1,20 @@
 // The lottery, for the commands that every program has.
-#include <filesystem>
-
 #include "properties/oracle.h"
 #include "properties/universe/shipped_scenarios.h"
 #include "traces/cli/command.h"
-#include "traces/cli/probe_report.h"
+#include "traces/cli/report.h"
 #include "traces/cli/story_of.h"
-#include "traces/cli/suspects.h"
 #include "traces/cli/trace_of.h"
 #include "traces/cli/universe_subject.h"
 #include "traces/cli/version.h"
+#include "traces/story/json.h"
+#include "traces/terminal/interrupt.h"
 #include "traces/terminal/this_program.h"
 #include "traces/text.h"
 #include "traces/writer.h"
 
 namespace cli {
 namespace {
-
-struct Rerun {
-  simnet::Recording recording;
-  std::vector<std::string> host_names;
-};
-
-// Null: the user interrupted the run.
-std::optional<Rerun> run_again(const Recipe& recipe, const char* shown_as) {
-  Rerun again;
-  const properties::Report report =
-      play(recipe, {.shown_as = shown_as,
-                    .before = [](properties::Universe& universe) { universe.record(); },
-                    .after =
-                        [&](properties::Universe& universe) {
-                          again = {universe.recording(), universe.host_names()};
-                        }});
-  return report.verdict == properties::Verdict::interrupted ? std::nullopt
-                                                            : std::optional(std::move(again));
-}
 
 std::string trace_of_run(const Recipe& recipe, const traces::RunHow& run) {
   const simnet::Time turn_at{std::chrono::seconds(run.turn_at_s)};
@@ -47,7 +27,7 @@ std::string trace_of_run(const Recipe& recipe, const traces::RunHow& run) {
     universe.turn(progress.now >= turn_at ? run.future : 0);
     return !(run.stop_when_unsafe && progress.unsafe);
   };
-  return to_text(trace_of(recipe, play(recipe, how)));
+  return to_text(trace_of(recipe, play(recipe, how).report));
 }
 
 struct Lottery final : commands::System {
@@ -59,15 +39,13 @@ struct Lottery final : commands::System {
 
   // The commit does not describe a program with local changes or with a planted bug.
   std::string build() const override {
-    std::error_code error;
-    const auto self = std::filesystem::read_symlink("/proc/self/exe", error).filename().string();
+    const std::string self = terminal::this_program().filename();
     const bool described = self == name && !commit.ends_with('+') && commit != "unknown";
     return version + " " + commit +
            (described ? "" : " " + self + " " + traces::hex(terminal::hash_of_this_program()));
   }
   std::string content_of(const std::string& scenario) const override {
-    return to_json(loaded(scenario).scenario)
-        .dump(-1, ' ', false, faults::Json::error_handler_t::replace);
+    return story::dumped(to_json(loaded(scenario).scenario));
   }
   fuzz::Subject subject(const std::vector<std::string>& chosen) const override {
     std::vector<RunOptions> all;
@@ -112,7 +90,7 @@ struct Lottery final : commands::System {
   void print_probes(const fuzz::Counts& reached) const override {
     properties::ProbeCounts all = properties::no_probes();
     properties::add(all, reached);
-    cli::print_probes(all);
+    cli::print_probes(all, true);
   }
   void prepare_shrinking(traces::Trace& trace, traces::ShrinkingOptions& options) const override {
     trace.workload = to_json(recipe_of(trace, "trace", "").workload_for(trace.seed));
@@ -136,15 +114,13 @@ struct Lottery final : commands::System {
   }
   std::optional<std::string> parting(const terminal::TraceFile& a,
                                      const terminal::TraceFile& b) const override {
-    const auto first = run_again(recipe_of(a.trace, a.name, program).recipe(a.trace.seed), "A, ");
-    const auto second =
-        first ? run_again(recipe_of(b.trace, b.name, program).recipe(b.trace.seed), "B, ") : first;
-    if (!second) {
-      return std::nullopt;
-    }
-    const Rerun& larger = first->host_names.size() > second->host_names.size() ? *first : *second;
-    const auto found = compare(first->recording, second->recording, larger.host_names);
-    return found ? found->report : "";
+    const auto again = [this](const terminal::TraceFile& file, const char* shown_as) {
+      return play(recipe_of(file.trace, file.name, program).recipe(file.trace.seed),
+                  {.shown_as = shown_as, .records = true});
+    };
+    const Played first = again(a, "A, ");
+    const Played second = again(b, "B, ");
+    return terminal::interrupted() ? std::nullopt : std::optional(cli::parting(first, second));
   }
 };
 

@@ -5,9 +5,12 @@
 
 namespace cli {
 
-properties::Report play(const Recipe& recipe, const Playing& how) {
+Played play(const Recipe& recipe, const Playing& how) {
   properties::Universe universe(recipe.scenario, recipe.seed, recipe.plan, recipe.workload);
   universe.replay(recipe.tape);
+  if (how.records) {
+    universe.record();
+  }
   if (how.before) {
     how.before(universe);
   }
@@ -24,7 +27,13 @@ properties::Report play(const Recipe& recipe, const Playing& how) {
   if (how.after) {
     how.after(universe);
   }
-  return report;
+  return {std::move(report), universe.host_names(), universe.recording()};
+}
+
+std::string parting(const Played& a, const Played& b) {
+  const Played& larger = a.host_names.size() > b.host_names.size() ? a : b;
+  const auto found = compare(a.recording, b.recording, larger.host_names);
+  return found ? found->report : "";
 }
 
 }  // namespace cli

@@ -22,7 +22,8 @@ struct Playing {
   // What the line of progress begins with; null: there is none.
   const char* shown_as = nullptr;
   bool heeds_interrupts = true;  // Ctrl-C ends the run early, also if it came before the start
-  // Called before the run, for instance to watch or record it.
+  bool records = false;          // every event, for parting()
+  // Called before the run, for instance to watch it.
   std::function<void(properties::Universe&)> before = {};
   // Called every virtual second, and more often when much happens. False ends the run early.
   std::function<bool(properties::Universe&, const properties::Progress&)> go_on = {};
@@ -30,6 +31,15 @@ struct Playing {
   std::function<void(properties::Universe&)> after = {};
 };
 
-properties::Report play(const Recipe& recipe, const Playing& how = {});
+struct Played {
+  properties::Report report;
+  std::vector<std::string> host_names;
+  simnet::Recording recording;  // with Playing::records
+};
+
+Played play(const Recipe& recipe, const Playing& how = {});
+
+// Describes the first event at which two recorded runs differ. Empty: there is none.
+std::string parting(const Played& a, const Played& b);
 
 }  // namespace cli

@@ -14,10 +14,8 @@
 #include "traces/cli/report.h"
 #include "traces/cli/run_options.h"
 #include "traces/cli/trace_of.h"
-#include "traces/cli/version.h"
 #include "traces/cli/waits.h"
 #include "traces/commands/explain.h"
-#include "traces/compare.h"
 #include "traces/terminal/colour.h"
 #include "traces/terminal/interrupt.h"
 #include "traces/terminal/paper.h"
@@ -42,13 +40,11 @@ struct ReplayOptions {
   bool json = false;
 };
 
-struct Replayed {
-  properties::Report report;
+struct Replayed : Played {
   std::size_t unmatched = 0;  // choices of the tape that the run never came to
   bool stopped = false;       // --until or --break ended the run
   std::string met;            // the event of --break; empty: it never came
   std::uint64_t lines = 0;    // of the log that were printed
-  std::vector<std::string> hosts;
   std::size_t disks = 0;                       // that were written
   std::vector<properties::PendingWait> waits;  // at the event of --break
 };
@@ -60,7 +56,7 @@ EventLogOptions log_options(const ReplayOptions& options) {
   log.until = period.until;
   log.json = options.json;
   log.colour = terminal::wants_colour(options.color);
-  log.followed = Followed(options.follow);
+  log.followed = options.follow;
   return log;
 }
 
@@ -95,28 +91,17 @@ Replayed run_recipe(const RunOptions& run, const EventLogOptions& what,
   how.after = [&](properties::Universe& universe) {
     keep_disks(universe);
     result.unmatched = universe.unmatched();
-    result.hosts = universe.host_names();
   };
-  result.report = play(run.recipe(run.seed), how);
+  static_cast<Played&>(result) = play(run.recipe(run.seed), how);
   result.lines = log.lines();
   result.met = breakpoint ? breakpoint->met() : "";
-  return result;
-}
-
-traces::Comparison comparison(const traces::Trace& trace, const Replayed& replayed) {
-  const properties::Report& report = replayed.report;
-  traces::Comparison result = traces::compare(
-      trace, {verdict_of(report), checkpoints_of(report), report.end, report.whole});
-  if (!result.same) {
-    result.text += origin_of(trace);
-  }
   return result;
 }
 
 std::string recorded(const traces::Verdict& verdict) {
   std::string text(traces::to_string(verdict.outcome));
   if (!verdict.message.empty()) {
-    const std::string at = fmt::format(" at {:.3f} s: ", static_cast<double>(verdict.at_us) / 1e6);
+    const std::string at = fmt::format(" at {:.3f} s: ", traces::seconds(verdict.at_us));
     text += (verdict.property.empty() ? "" : " " + verdict.property) + at + verdict.message;
   }
   return text;
@@ -139,7 +124,7 @@ std::string break_note(const ReplayOptions& options, const Replayed& replayed) {
 std::string waits_note(const ReplayOptions& options, const Replayed& replayed) {
   constexpr std::size_t kMost = 40;
   const bool follows_host =
-      std::ranges::find(replayed.hosts, options.follow) != replayed.hosts.end();
+      std::ranges::find(replayed.host_names, options.follow) != replayed.host_names.end();
   return "Waiting then\n" +
          waits_text(replayed.waits,
                     follows_host ? std::set{options.follow} : std::set<std::string>(), kMost);
@@ -148,10 +133,7 @@ std::string waits_note(const ReplayOptions& options, const Replayed& replayed) {
 // Adds a line to the report. Replaces control characters, because the text may come from the file
 // and must not steer the terminal.
 void add_note(RunFigures& figures, const char* label, const std::string& text) {
-  std::string line(label);
-  line.resize(15, ' ');
-  line += text;
-  figures.notes.push_back(terminal::harmless(std::move(line)));
+  figures.notes.push_back(terminal::harmless(fmt::format("{:15}{}", label, text)));
 }
 
 void print_end_json(const RunOptions& run, const Replayed& replayed,
@@ -187,7 +169,7 @@ int run_replay(const ReplayOptions& options) {
   const Replayed replayed = run_recipe(run, what, options, break_at);
   if (!options.follow.empty() && !options.quiet && replayed.lines == 0) {
     throw faults::InputError("--follow: nothing in this run is about \"" + options.follow + "\"" +
-                             faults::did_you_mean(options.follow, replayed.hosts));
+                             faults::did_you_mean(options.follow, replayed.host_names));
   }
   RunFigures figures;
   figures.wall_s = clock.elapsed_s();
@@ -206,7 +188,8 @@ int run_replay(const ReplayOptions& options) {
              std::to_string(replayed.disks) + " hosts in " + options.disks +
                  ", for instance: sqlite3 " + options.disks + "/ledger-1/books.db");
   }
-  std::optional<traces::Comparison> compared = comparison(trace, replayed);
+  std::optional<traces::Comparison> compared = compare(trace, replayed.report);
+  compared->text += compared->same ? "" : origin_of(trace);
   if (options.verify) {
     add_note(figures, "Verify", (compared->same ? "" : "DIFFERENT: ") + compared->text);
   } else if (!compared->same) {

@@ -9,7 +9,6 @@
 #include "system/lottery/protocol/money.h"
 #include "system/traffic/events.h"
 #include "traces/cli/curves.h"
-#include "traces/cli/probe_report.h"
 #include "traces/cli/version.h"
 #include "traces/terminal/paper.h"
 #include "traces/text.h"
@@ -21,22 +20,16 @@ namespace {
 using properties::Report;
 using properties::Verdict;
 using traces::hex;
-
-double seconds(simnet::Time time) {
-  return std::chrono::duration<double>(time.time_since_epoch()).count();
-}
+using traces::seconds;
 
 void print_purchases(const Report& report) {
-  traces::say("Purchases");
   std::int64_t total = 0;
+  std::string states;
   for (const auto& [state, count] : report.tally.purchases_by_state) {
     total += count;
+    states += fmt::format("  {} {}", state, count);
   }
-  traces::say("      {}", total);
-  for (const auto& [state, count] : report.tally.purchases_by_state) {
-    traces::say("  {} {}", state, count);
-  }
-  traces::say("\nTickets sold   {}\n", report.tally.tickets_sold);
+  traces::say("Purchases      {}{}\nTickets sold   {}\n", total, states, report.tally.tickets_sold);
   traces::say("Bank           {} charges, {} refunds, {} declines\n", report.tally.charges,
               report.tally.refunds, report.tally.declines);
 }
@@ -84,10 +77,7 @@ void print_draws(const Report& report) {
 }
 
 void print_faults(const Report& report) {
-  traces::say("Faults        ");
-  if (report.faults.empty()) {
-    traces::say(" none");
-  }
+  traces::say("Faults        {}", report.faults.empty() ? " none" : "");
   for (const auto& [kind, count] : report.faults) {
     traces::say(" {} {} ", faults::to_string(kind), count);
   }
@@ -109,22 +99,16 @@ void print_idle(const Report& report) {
     traces::say("{} {} at {:.1f} s", i == 0 ? "" : ",", faults::to_string(fault.kind),
                 static_cast<double>(fault.at_ms) / 1000);
   }
-  if (report.idle.size() > kShown) {
-    traces::say(" and {} more", report.idle.size() - kShown);
-  }
-  traces::say("\n");
+  const std::size_t more = report.idle.size() - std::min(kShown, report.idle.size());
+  traces::say("{}\n", more == 0 ? "" : fmt::format(" and {} more", more));
 }
 
 void print_served(const Report& report) {
-  traces::say("Served by     ");
-  for (const auto& [server, requests] : report.served) {
-    traces::say(" {} {} ", server, requests);
-  }
   const auto ejected = report.emitted.find(std::string(traffic::ServerEjected::kEventName));
-  if (ejected != report.emitted.end()) {
-    traces::say("; left out for a while: {}", ejected->second);
-  }
-  traces::say("\n");
+  traces::say("{}{}\n", traces::counts_text("Served by", report.served),
+              ejected == report.emitted.end()
+                  ? ""
+                  : fmt::format("; left out for a while: {}", ejected->second));
 }
 
 void print_traffic(const Report& report, const RunFigures& figures) {
@@ -220,12 +204,19 @@ const char* sentence(const Report& report) {
 
 }  // namespace
 
-void print_holding(std::size_t holding, std::size_t open) {
-  traces::say("Properties     {} hold", holding);
-  if (open > 0) {
-    traces::say(", {} had nothing to judge", open);
+void print_probes(const properties::ProbeCounts& counts, bool verbose) {
+  const std::vector<std::string> never = properties::never_reached(counts);
+  traces::say("Probes         {} of {} rare situations reached\n", counts.size() - never.size(),
+              counts.size());
+  if (verbose && !never.empty()) {
+    const std::string names = fmt::format("{}", fmt::join(never, " "));
+    traces::say("Never reached  {}\n", terminal::wrapped(names, terminal::paper_width(), 15, 15));
   }
-  traces::say(" (--verbose lists them)\n");
+}
+
+void print_holding(std::size_t holding, std::size_t open) {
+  traces::say("Properties     {} hold{} (--verbose lists them)\n", holding,
+              open == 0 ? "" : fmt::format(", {} had nothing to judge", open));
 }
 
 void print_properties(const Report& report, bool verbose) {
@@ -263,10 +254,7 @@ void print_properties(const Report& report, bool verbose) {
 void print_header(const RunOptions& options) {
   traces::say("drawproof {} ({})  scenario {}  seed {}{}\n", version(), commit(),
               options.scenario.name, options.seed, options.no_faults ? "  no faults" : "");
-  if (!options.scenario.about.empty()) {
-    traces::say("{}\n", options.scenario.about);
-  }
-  traces::say("\n");
+  traces::say("{}{}\n", options.scenario.about, options.scenario.about.empty() ? "" : "\n");
   std::fflush(stdout);
 }
 
@@ -292,7 +280,7 @@ void print_report(const RunOptions& options, const Report& report, const RunFigu
   print_curves(report);
   print_phones(report);
   print_traffic(report, figures);
-  print_probes_reached(report.probes);
+  print_probes(report.probes, false);
   print_properties(report, options.verbose);
   traces::say("\nDigest         {}{}\n", hex(report.digest),
               figures.repeated && figures.divergence.empty() ? ", the same in a second run" : "");

@@ -17,6 +17,8 @@ struct RunFigures {
   std::string explanation;         // of a failure, as JSON; empty: none
 };
 
+// How many rare situations were reached; if `verbose`, also which were not.
+void print_probes(const properties::ProbeCounts& counts, bool verbose);
 // One line for the properties that are not violated. `open`: those that had nothing to judge.
 void print_holding(std::size_t holding, std::size_t open);
 // What is violated, with the first findings; the rest only if `verbose`.

@@ -1,6 +1,4 @@
-
-#include "traces/cli/report_json.h"
-#include "faults/input.h"
+// The report of a run as JSON.
 #include "system/rpc/codec.h"
 #include "traces/cli/curves.h"
 #include "traces/cli/report.h"
@@ -14,40 +12,44 @@ namespace {
 using faults::Json;
 using properties::Report;
 using traces::hex;
+using traces::json_list;
 using traces::microseconds;
+
+Json property_json(const properties::PropertyResult& result) {
+  const auto violation = [](const properties::Violation& it) -> Json {
+    return {{"at_us", microseconds(it.at)}, {"what", it.what}};
+  };
+  return {{"id", result.id},
+          {"statement", result.statement},
+          {"checks", result.checks},
+          {"applies", result.applies},
+          {"violations", json_list(result.violations, violation)}};
+}
+
+Json draw_json(const properties::Tally::DrawTally& draw) {
+  const auto winner = [](const auto& it) -> Json {
+    return {{"user", it.user}, {"amount", it.amount}};
+  };
+  return {{"draw", draw.draw},
+          {"game", draw.game},
+          {"state", draw.state},
+          {"tickets", draw.tickets},
+          {"numbers", draw.numbers},
+          {"prizes", draw.prizes},
+          {"winners", json_list(draw.winners, winner)}};
+}
+
+Json abort_json(const simnet::Abort& abort) {
+  return {{"at_us", microseconds(abort.at)}, {"host", abort.host}, {"what", abort.what}};
+}
 
 }  // namespace
 
-Json properties_json(const std::vector<properties::PropertyResult>& results) {
-  Json list = Json::array();
-  for (const auto& result : results) {
-    Json entry;
-    entry["id"] = result.id;
-    entry["statement"] = result.statement;
-    entry["checks"] = result.checks;
-    entry["applies"] = result.applies;
-    entry["violations"] = Json::array();
-    for (const auto& violation : result.violations) {
-      entry["violations"].push_back(
-          {{"at_us", microseconds(violation.at)}, {"what", violation.what}});
-    }
-    list.push_back(std::move(entry));
-  }
-  return list;
-}
-
-std::string_view verdict_word(properties::Verdict verdict) {
-  return traces::to_string(outcome_of(verdict));
-}
-
 void print_json(const RunOptions& options, const Report& report, const RunFigures& figures) {
-  Json json;
-  json["version"] = 1;
-  json["program"] = version();
-  json["commit"] = commit();
+  Json json = {{"version", 1}, {"program", version()}, {"commit", commit()}};
   json["scenario"] = options.scenario.name;
   json["seed"] = options.seed;
-  json["verdict"] = verdict_word(report.verdict);
+  json["verdict"] = to_string(outcome_of(report.verdict));
   json["digest"] = hex(report.digest);
   if (figures.repeated) {
     json["repeat_check"] = figures.divergence.empty() ? "same" : figures.divergence;
@@ -58,20 +60,7 @@ void print_json(const RunOptions& options, const Report& report, const RunFigure
   json["charges"] = report.tally.charges;
   json["refunds"] = report.tally.refunds;
   json["declines"] = report.tally.declines;
-  json["draws"] = Json::array();
-  for (const auto& draw : report.tally.draws) {
-    Json winners = Json::array();
-    for (const auto& winner : draw.winners) {
-      winners.push_back({{"user", winner.user}, {"amount", winner.amount}});
-    }
-    json["draws"].push_back({{"draw", draw.draw},
-                             {"game", draw.game},
-                             {"state", draw.state},
-                             {"tickets", draw.tickets},
-                             {"numbers", draw.numbers},
-                             {"prizes", draw.prizes},
-                             {"winners", std::move(winners)}});
-  }
+  json["draws"] = json_list(report.tally.draws, draw_json);
   json["payouts"] = report.tally.payouts;
   json["paid_out"] = report.tally.paid_out;
   json["intents"] = {{"users", report.users},
@@ -84,10 +73,7 @@ void print_json(const RunOptions& options, const Report& report, const RunFigure
   for (const auto& [kind, count] : report.faults) {
     json["faults"][std::string(faults::to_string(kind))] = count;
   }
-  json["never_struck"] = Json::array();
-  for (const faults::Fault& fault : report.idle) {
-    json["never_struck"].push_back(faults::to_json(fault));
-  }
+  json["never_struck"] = json_list(report.idle, [](const auto& fault) { return to_json(fault); });
   json["process_crashes"] = report.hosts.process_crashes;
   json["power_losses"] = report.hosts.power_losses;
   json["power_cuts"] = report.hosts.power_cuts;
@@ -108,24 +94,16 @@ void print_json(const RunOptions& options, const Report& report, const RunFigure
   json["events"] = report.events;
   json["emitted"] = report.emitted;
   json["probes"] = report.probes;
-  json["properties"] = properties_json(report.properties);
-  json["aborts"] = Json::array();
-  for (const auto& abort : report.aborts) {
-    json["aborts"].push_back(
-        {{"at_us", microseconds(abort.at)}, {"host", abort.host}, {"what", abort.what}});
-  }
-  json["fail_stops"] = Json::array();
-  for (const auto& stop : report.fail_stops) {
-    json["fail_stops"].push_back(
-        {{"at_us", microseconds(stop.at)}, {"host", stop.host}, {"what", stop.what}});
-  }
+  json["properties"] = json_list(report.properties, property_json);
+  json["aborts"] = json_list(report.aborts, abort_json);
+  json["fail_stops"] = json_list(report.fail_stops, abort_json);
   json["unreadable"] = report.unreadable;
   if (!figures.explanation.empty()) {
     json["explanation"] = Json::parse(figures.explanation, nullptr, false);
   }
   json["reproduce"] = options.reproduce(options.seed);
   json["plan"] = faults::to_json(options.plan_for(options.seed));
-  traces::say("{}\n", json.dump(2, ' ', false, Json::error_handler_t::replace));
+  traces::say("{}", traces::indented(json));
 }
 
 }  // namespace cli

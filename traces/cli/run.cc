@@ -1,8 +1,6 @@
-#include <algorithm>
 #include <cstdio>
 #include <memory>
 #include <string>
-#include <string_view>
 
 #include "properties/universe/shipped_scenarios.h"
 #include "properties/universe/universe.h"
@@ -11,10 +9,10 @@
 #include "traces/cli/exit_code.h"
 #include "traces/cli/report.h"
 #include "traces/cli/run_options.h"
-#include "traces/cli/sweep.h"
 #include "traces/cli/trace_of.h"
 #include "traces/commands/explain.h"
 #include "traces/terminal/interrupt.h"
+#include "traces/terminal/paper.h"
 #include "traces/terminal/progress.h"
 #include "traces/text.h"
 #include "traces/writer.h"
@@ -24,81 +22,46 @@ namespace {
 
 using properties::Report;
 
-// " bank_brownout calm ...", in lines that fit beside the names of the options.
-std::string shipped_names() {
-  constexpr std::size_t line_length = 76;
-  std::string text;
-  std::size_t in_line = std::string_view("A shipped scenario or a JSON file. Shipped are").size();
+// In lines that fit beside the names of the options.
+std::string scenario_help() {
+  std::string text = "A shipped scenario or a JSON file. Shipped are";
   for (const auto& [name, json] : properties::shipped_scenarios()) {
-    const bool new_line = in_line + 1 + name.size() > line_length;
-    text += (new_line ? '\n' : ' ') + name;
-    in_line = (new_line ? 0 : in_line + 1) + name.size();
+    text += " " + name;
   }
-  return text;
+  return terminal::wrapped(text, 76, 0, 0);
 }
 
-// A run and, for --repeat-check, a recording of all its events.
-struct Run {
-  Report report;
-  simnet::Recording recording;
-  std::vector<std::string> host_names;
-};
+Played run_once(const RunOptions& options) {
+  Playing how{.shown_as = options.json ? nullptr : "", .records = options.repeat_check};
+  if (!options.save_draws.empty()) {
+    how.before = [](properties::Universe& universe) { universe.keep_draw_records(); };
+  }
+  return play(options.recipe(options.seed), how);
+}
 
-Run run_once(const RunOptions& options) {
-  Run run;
-  Playing how;
-  how.shown_as = options.json ? nullptr : "";
-  how.before = [&](properties::Universe& universe) {
-    if (options.repeat_check) {
-      universe.record();
-    }
-    if (!options.save_draws.empty()) {
-      universe.keep_draw_records();
+// Returns the error if a file could not be saved, so that the report can be printed first.
+std::string save_files(const RunOptions& options, const Report& report, RunFigures& figures) {
+  std::string problem;
+  const auto save = [&](const std::string& file, const std::string& note, const auto& write) {
+    try {
+      if (!file.empty()) {
+        write();
+        figures.notes.push_back(note);
+      }
+    } catch (const faults::InputError& error) {
+      problem = error.what();
     }
   };
-  how.after = [&](properties::Universe& universe) {
-    run.recording = universe.recording();
-    run.host_names = universe.host_names();
-  };
-  run.report = play(options.recipe(options.seed), how);
-  return run;
-}
-
-// Describes the first event at which two runs of one seed differ. Empty: they are the same.
-std::string divergence(const Run& a, const Run& b) {
-  if (const auto found = compare(a.recording, b.recording, a.host_names)) {
-    return found->report;
-  }
-  return a.report.digest == b.report.digest ? "" : "same events, different digests";
-}
-
-// Returns the error if the trace could not be saved, so that the report can be printed first.
-std::string save_trace(const RunOptions& options, const Report& report, RunFigures& figures) {
-  if (options.save_trace.empty()) {
-    return {};
-  }
-  try {
+  const std::string& draws = options.save_draws;
+  save(draws,
+       fmt::format("Draws          {}, check them with: {} verify-draw {}", draws,
+                   quoted(options.program), quoted(draws)),
+       [&] { save_draw_records(report.draw_records, draws, options.force); });
+  save(options.save_trace, "Trace          " + options.save_trace, [&] {
     traces::save(trace_of(options.recipe(options.seed), report), options.save_trace, options.force,
                  "--save-trace");
-  } catch (const faults::InputError& error) {
-    return error.what();
-  }
-  figures.notes.push_back("Trace          " + options.save_trace);
-  return {};
-}
-
-std::string save_draws(const RunOptions& options, const Report& report, RunFigures& figures) {
-  if (options.save_draws.empty()) {
-    return {};
-  }
-  try {
-    save_draw_records(report.draw_records, options.save_draws, options.force);
-  } catch (const faults::InputError& error) {
-    return error.what();
-  }
-  figures.notes.push_back("Draws          " + options.save_draws + ", check them with: " +
-                          quoted(options.program) + " verify-draw " + quoted(options.save_draws));
-  return {};
+  });
+  return problem;
 }
 
 // A plan that somebody wrote and that strikes nobody is a mistake, and the verdict says nothing
@@ -114,8 +77,7 @@ int ending(const RunOptions& options, const Report& report, const RunFigures& fi
     traces::say(stderr,
                 "drawproof: --plan: {}: none of its {} faults struck before the end of the run at "
                 "{:.1f} s\n",
-                options.plan_file, report.idle.size(),
-                std::chrono::duration<double>(report.end.time_since_epoch()).count());
+                options.plan_file, report.idle.size(), traces::seconds(report.end));
     return kUsage;
   }
   if (!figures.divergence.empty()) {
@@ -141,18 +103,19 @@ int run_single(const RunOptions& options) {
     print_header(options);
   }
   terminal::ProgressLine clock(true);
-  const Run run = run_once(options);
+  const Played run = run_once(options);
   const Report& report = run.report;
   RunFigures figures;
   figures.wall_s = clock.elapsed_s();
   if (options.repeat_check && report.verdict != properties::Verdict::interrupted) {
-    const Run again = run_once(options);
+    const Played again = run_once(options);
     figures.repeated = again.report.verdict != properties::Verdict::interrupted;
-    figures.divergence = figures.repeated ? divergence(run, again) : std::string();
+    figures.divergence = figures.repeated ? parting(run, again) : std::string();
+    if (figures.repeated && figures.divergence.empty() && report.digest != again.report.digest) {
+      figures.divergence = "same events, different digests";
+    }
   }
-  const std::string no_draws = save_draws(options, report, figures);
-  const std::string no_trace = save_trace(options, report, figures);
-  const std::string& not_saved = no_trace.empty() ? no_draws : no_trace;
+  const std::string not_saved = save_files(options, report, figures);
   if (options.json) {
     figures.explanation = explanation_of(options, report);
     print_json(options, report, figures);
@@ -167,6 +130,27 @@ int run_single(const RunOptions& options) {
     traces::say(stderr, "drawproof: {}\n", not_saved);
   }
   return code == kHolds && !not_saved.empty() ? static_cast<int>(kUsage) : code;
+}
+
+int run_or_print(RunOptions& options) {
+  if (options.list) {
+    for (const auto& [name, json] : properties::shipped_scenarios()) {
+      traces::say("{:20} {}\n", name, properties::load_scenario(name).about);
+    }
+    return kHolds;
+  }
+  options.check();
+  terminal::catch_interrupts();
+  const faults::Json printed = options.print_plan ? to_json(options.plan_for(options.seed))
+                               : options.print_workload
+                                   ? to_json(options.workload_for(options.seed))
+                               : options.print_scenario ? to_json(options.scenario)
+                                                        : faults::Json();
+  if (!printed.is_null()) {
+    traces::say("{}", traces::indented(printed));
+    return kHolds;
+  }
+  return options.range ? run_sweep(options) : run_single(options);
 }
 
 }  // namespace
@@ -184,9 +168,7 @@ void add_run(CLI::App& program, const std::string& called_as, Action& action) {
   auto* seeds = run->add_option("--seeds", options->seeds,
                                 "Run a sweep over all seeds from A to B, written A..B");
   seed->excludes(seeds);
-  run->add_option("--scenario", options->scenario_name,
-                  "A shipped scenario or a JSON file. Shipped are" + shipped_names())
-      ->capture_default_str();
+  run->add_option("--scenario", options->scenario_name, scenario_help())->capture_default_str();
   run->add_option("--plan", options->plan_file,
                   "A JSON file with the faults to inject, instead of those that the seed draws");
   run->add_option("--workload", options->workload_file,
@@ -253,28 +235,7 @@ void add_run(CLI::App& program, const std::string& called_as, Action& action) {
                   "The folder for the traces of the failures that are explained")
       ->capture_default_str();
   trace->excludes(traces);
-  run->callback([options, &action] {
-    action = [options] {
-      if (options->list) {
-        for (const auto& [name, json] : properties::shipped_scenarios()) {
-          traces::say("{:20} {}\n", name, properties::load_scenario(name).about);
-        }
-        return static_cast<int>(kHolds);
-      }
-      options->check();
-      terminal::catch_interrupts();
-      const std::uint64_t of = options->seed;
-      const faults::Json printed = options->print_plan       ? to_json(options->plan_for(of))
-                                   : options->print_workload ? to_json(options->workload_for(of))
-                                   : options->print_scenario ? to_json(options->scenario)
-                                                             : faults::Json();
-      if (!printed.is_null()) {
-        traces::say("{}\n", printed.dump(2));
-        return static_cast<int>(kHolds);
-      }
-      return options->range ? run_sweep(*options) : run_single(*options);
-    };
-  });
+  run->callback([options, &action] { action = [options] { return run_or_print(*options); }; });
 }
 
 }  // namespace cli

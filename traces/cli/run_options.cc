@@ -1,10 +1,9 @@
 #include "traces/cli/run_options.h"
 
-#include <filesystem>
-
 #include "properties/oracle.h"
 #include "properties/universe/universe.h"
 #include "traces/fuzz/duration.h"
+#include "traces/text.h"
 #include "traces/writer.h"
 
 namespace cli {
@@ -12,15 +11,14 @@ namespace {
 
 void check_property_ids(const std::vector<std::string>& ids) {
   const properties::Oracle oracle;
-  std::set<std::string> known;
-  std::string listed;
+  std::vector<std::string> known;
   for (const auto& property : oracle.properties()) {
-    known.emplace(property->id());
-    listed += (listed.empty() ? "" : ", ") + std::string(property->id());
+    known.emplace_back(property->id());
   }
   for (const std::string& id : ids) {
-    if (!known.contains(id)) {
-      throw faults::InputError("--stop-on: there is no property \"" + id + "\"; known: " + listed);
+    if (std::ranges::count(known, id) == 0) {
+      throw faults::InputError(fmt::format("--stop-on: there is no property \"{}\"; known: {}", id,
+                                           fmt::join(known, ", ")));
     }
   }
 }
@@ -46,9 +44,7 @@ void RunOptions::check() {
   }
   check_property_ids(stop_on);
   fuzz::parse_duration(hang_after, "--hang-after");
-  if (explain != "0") {
-    fuzz::parse_duration(explain, "--explain");
-  }
+  commands::budget_s(explain, "--explain");
   if (!quota_file.empty()) {
     quota = properties::probe_quota(faults::read_json_file(quota_file), quota_file, scenario.name);
   }
@@ -56,12 +52,7 @@ void RunOptions::check() {
     traces::check_can_save(save_trace, force, "--save-trace");
   }
   if (!save_traces.empty()) {
-    std::error_code error;
-    std::filesystem::create_directories(save_traces, error);
-    if (!std::filesystem::is_directory(save_traces, error)) {
-      throw faults::InputError("--save-traces: " + save_traces +
-                               " is no folder, and none can be made there");
-    }
+    commands::make_folder(save_traces, "--save-traces");
   }
 }
 
@@ -84,18 +75,10 @@ std::string RunOptions::reproduce(std::uint64_t run_seed) const {
   if (!trace_file.empty()) {
     return quoted(program) + " replay " + quoted(trace_file);
   }
-  std::string line = quoted(program) + " run --scenario " + quoted(scenario_name) + " --seed " +
-                     std::to_string(run_seed);
-  if (no_faults) {
-    line += " --no-faults";
-  }
-  if (!plan_file.empty()) {
-    line += " --plan " + quoted(plan_file);
-  }
-  if (!workload_file.empty()) {
-    line += " --workload " + quoted(workload_file);
-  }
-  return line;
+  return fmt::format("{} run --scenario {} --seed {}{}{}{}", quoted(program), quoted(scenario_name),
+                     run_seed, no_faults ? " --no-faults" : "",
+                     plan_file.empty() ? "" : " --plan " + quoted(plan_file),
+                     workload_file.empty() ? "" : " --workload " + quoted(workload_file));
 }
 
 }  // namespace cli

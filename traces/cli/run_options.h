@@ -3,7 +3,6 @@
 
 #include <cstdint>
 #include <optional>
-#include <set>
 #include <string>
 #include <vector>
 
@@ -69,5 +68,8 @@ struct RunOptions {
   // The command line that runs this seed again.
   std::string reproduce(std::uint64_t run_seed) const;
 };
+
+// Returns the exit code. REQUIRES: the options have a range.
+int run_sweep(const RunOptions& options);
 
 }  // namespace cli

@@ -157,11 +157,7 @@ void tell(const ServeChoice& choice, const serve::HouseOptions& options) {
     traces::say("The lottery is open at {}://{}\n", options.certificate ? "https" : "http",
                 choice.listen);
   } else {
-    std::string names;
-    for (const std::string& name : options.plan->here) {
-      names += (names.empty() ? "" : ", ") + name;
-    }
-    traces::say("Running: {}\n", names);
+    traces::say("Running: {}\n", fmt::join(options.plan->here, ", "));
   }
   if (options.operators) {
     traces::say("Figures for operators are at http://{}\n", choice.operators);

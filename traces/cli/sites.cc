@@ -11,15 +11,8 @@ namespace cli {
 namespace {
 
 const char* kept_by(lottery::Disk disk) {
-  switch (disk) {
-    case lottery::Disk::nothing:
-      return "nothing";
-    case lottery::Disk::only_copy:
-      return "the only copy";
-    case lottery::Disk::replica:
-      break;
-  }
-  return "a replica";
+  using enum lottery::Disk;
+  return disk == nothing ? "nothing" : disk == only_copy ? "the only copy" : "a replica";
 }
 
 int print_sites(const properties::Scenario& scenario) {
@@ -32,11 +25,8 @@ int print_sites(const properties::Scenario& scenario) {
     }
     traces::say("\n");
   }
-  std::string homes;
-  for (const std::string& home : scenario.homes()) {
-    homes += (homes.empty() ? "" : ", ") + home;
-  }
-  traces::say("and user-1 to user-{} in region {}\n", scenario.users, homes);
+  traces::say("and user-1 to user-{} in region {}\n", scenario.users,
+              fmt::join(scenario.homes(), ", "));
   return kHolds;
 }
 

@@ -5,7 +5,6 @@
 #include "traces/cli/trace_of.h"
 #include "traces/cli/version.h"
 #include "traces/cli/waits.h"
-#include "traces/compare.h"
 #include "traces/witness/collector.h"
 
 namespace cli {
@@ -34,15 +33,12 @@ std::optional<commands::Retold> story_of(const traces::Trace& trace, const std::
                                          const std::string& called_as) {
   const RunOptions run = recipe_of(trace, trace_file, called_as);
   std::optional<witness::Collector> collector;
-  const properties::Report report =
-      play(run.recipe(run.seed), {.shown_as = "", .before = [&](properties::Universe& universe) {
-                                    collector.emplace(universe);
-                                  }});
+  const auto collect = [&](properties::Universe& universe) { collector.emplace(universe); };
+  const auto report = play(run.recipe(run.seed), {.shown_as = "", .before = collect}).report;
   if (!report.whole) {
     return std::nullopt;
   }
-  const traces::Comparison compared = traces::compare(
-      trace, {verdict_of(report), checkpoints_of(report), report.end, report.whole});
+  const traces::Comparison compared = compare(trace, report);
   commands::Retold retold{collector->finish(report, told(run, trace, report)),
                           compared.same ? "" : compared.text,
                           std::bind_front(waits_text, report.waits)};

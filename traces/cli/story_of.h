@@ -13,4 +13,7 @@ namespace cli {
 std::optional<commands::Retold> story_of(const traces::Trace& trace, const std::string& trace_file,
                                          const std::string& called_as);
 
+// Smaller recipes to try, the smallest first. `recipe`: the JSON of the trace, with its workload.
+std::vector<faults::Json> guesses_of(const traces::Trace& trace, const faults::Json& recipe);
+
 }  // namespace cli

@@ -1,7 +1,7 @@
-#include "traces/cli/suspects.h"
-
+// Guesses what a failure needs, from the story of its run: the faults and users among the steps
+// that led to the violation. A recipe with only these is far smaller, and one run tells whether it
+// still has the failure.
 #include <algorithm>
-#include <set>
 #include <string>
 #include <utility>
 
@@ -49,15 +49,11 @@ Json only(const Json& list, const std::function<bool(const Json&)>& stays) {
 }  // namespace
 
 std::vector<Json> guesses_of(const traces::Trace& trace, const Json& recipe) {
-  const std::optional<std::string> told =
-      traces::Apart(
-          [&] {
-            const auto retold = story_of(trace, "trace", "drawproof");
-            return retold ? suspects_in(retold->story, trace.verdict.property) : "null";
-          },
-          kLimit_s)
-          .wait();
-  const Json suspects = told ? Json::parse(*told, nullptr, false) : Json();
+  const auto tell = [&] {
+    const auto retold = story_of(trace, "trace", "drawproof");
+    return retold ? suspects_in(retold->story, trace.verdict.property) : "null";
+  };
+  const Json suspects = Json::parse(traces::Apart(tell, kLimit_s).wait().value_or("null"));
   if (!suspects.is_object()) {
     return {};
   }

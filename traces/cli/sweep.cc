@@ -1,16 +1,14 @@
-#include "traces/cli/sweep.h"
-
+// `drawproof run --seeds`.
 #include <algorithm>
 #include <cstdio>
 #include <filesystem>
+#include <fstream>
 #include <map>
-#include <memory>
 #include <string>
 
 #include "faults/input.h"
 #include "system/rpc/codec.h"
 #include "traces/cli/command.h"
-#include "traces/cli/probe_report.h"
 #include "traces/cli/run_tally.h"
 #include "traces/cli/sweep_summary.h"
 #include "traces/cli/trace_of.h"
@@ -28,48 +26,19 @@
 namespace cli {
 namespace {
 
-
 constexpr std::size_t kExplained = 3;  // kinds of failures
-
-// The file of --digests: a line for each seed.
-class Digests {
- public:
-  explicit Digests(const std::string& path) : path_(path) {
-    if (!path.empty()) {
-      file_.reset(std::fopen(path.c_str(), "w"));
-      if (!file_) {
-        throw faults::InputError("--digests: " + path + " cannot be written");
-      }
-    }
-  }
-  void add(std::uint64_t seed, std::uint64_t digest) {
-    if (file_) {
-      traces::say(file_.get(), "{} {}\n", seed, traces::hex(digest));
-    }
-  }
-  void finish() {
-    if (file_ && (std::ferror(file_.get()) != 0 || std::fclose(file_.release()) != 0)) {
-      throw faults::InputError("--digests: " + path_ + " could not be written completely");
-    }
-  }
-
- private:
-  struct Closer {
-    void operator()(std::FILE* file) const { std::fclose(file); }
-  };
-  const std::string path_;
-  std::unique_ptr<std::FILE, Closer> file_;
-};
 
 // Each run has a process of its own, and the results are taken in the order of their seeds.
 class Sweep {
  public:
-  explicit Sweep(const RunOptions& options)
-      : options_(options),
-        digests_(options.digests_file),
-        next_(options.range->first),
-        due_(options.range->first),
-        line_(options.json) {}
+  explicit Sweep(const RunOptions& options) : options_(options), line_(options.json) {
+    if (!options.digests_file.empty()) {
+      digests_.open(options.digests_file);
+    }
+    if (!digests_) {
+      throw faults::InputError("--digests: " + options.digests_file + " cannot be written");
+    }
+  }
 
   const Summary& run() {
     fuzz::Subject subject;
@@ -81,19 +50,21 @@ class Sweep {
                      .hang_after_us = fuzz::parse_duration(options_.hang_after, "--hang-after"),
                      .processor_us = terminal::processor_us},
                     terminal::monotonic_us);
-    runs.make([this] { return next(); }, [this](fuzz::Done done) { take(std::move(done)); },
-              [this] { return !stopped_ && !terminal::interrupted(); });
-    // After Ctrl-C, seeds before these are missing. What has failed counts all the same.
-    for (const auto& [seed, done] : waiting_) {
-      if (!stopped_ && !failures_of(done).empty()) {
-        count(done);
-      }
-    }
+    runs.sweep(
+        options_.range->first, options_.range->last,
+        [this](std::uint64_t) { return options_.repeat_check; },
+        std::bind_front(&Sweep::count, this),
+        [this] { return !stopped_ && !terminal::interrupted(); });
     line_.clear();
-    digests_.finish();
+    if (digests_.is_open() && !digests_.flush()) {
+      throw faults::InputError("--digests: " + options_.digests_file +
+                               " could not be written completely");
+    }
     summary_.interrupted = terminal::interrupted();
     summary_.wall_s = std::max(1e-9, line_.elapsed_s());
-    summary_.missed = missed_quota(options_, summary_.probes, summary_.runs);
+    if (options_.quota && summary_.runs == options_.range->count()) {
+      summary_.missed = properties::missed(*options_.quota, summary_.probes, summary_.runs);
+    }
     return summary_;
   }
 
@@ -101,32 +72,14 @@ class Sweep {
   const std::map<std::string, std::string>& to_explain() const { return to_explain_; }
 
  private:
-  std::optional<fuzz::Task> next() {
-    if (next_ - options_.range->first == options_.range->count()) {
-      return std::nullopt;
-    }
-    fuzz::Task task;
-    task.seed = next_++;
-    task.compared = options_.repeat_check;
-    return task;
-  }
-
-  void take(fuzz::Done done) {
-    if (done.complete()) {
-      waiting_.emplace(done.first.task.seed, std::move(done));
-    }
-    while (!stopped_ && !waiting_.empty() && waiting_.begin()->first == due_) {
-      count(waiting_.begin()->second);
-      waiting_.erase(waiting_.begin());
-      ++due_;
-    }
-  }
-
   void count(const fuzz::Done& run) {
+    if (stopped_) {
+      return;
+    }
     const std::vector<fuzz::Failure> failures = failures_of(run);
     summary_.add(run, failures);
-    if (run.first.result) {
-      digests_.add(run.first.task.seed, run.first.result->digest);
+    if (run.first.result && digests_.is_open()) {
+      digests_ << run.first.task.seed << ' ' << traces::hex(run.first.result->digest) << '\n';
     }
     if (!failures.empty()) {
       line_.clear();
@@ -192,22 +145,12 @@ class Sweep {
   }
 
   const RunOptions& options_;
-  Digests digests_;
-  std::uint64_t next_;  // the seed that starts next
-  std::uint64_t due_;   // the seed that is counted next
-  std::map<std::uint64_t, fuzz::Done> waiting_;
+  std::ofstream digests_;
   bool stopped_ = false;
   Summary summary_;
   std::map<std::string, std::string> to_explain_;
   terminal::ProgressLine line_;
 };
-
-void explain_failures(const RunOptions& options, const Sweep& sweep) {
-  for (const auto& [kind, text] : sweep.to_explain()) {
-    traces::say("\n{}", keep_and_explain(*lottery_system(options.program), {text}, options.findings,
-                                         {commands::budget_s(options.explain, "--explain")}));
-  }
-}
 
 }  // namespace
 
@@ -224,7 +167,11 @@ int run_sweep(const RunOptions& options) {
     print_summary_json(options, summary);
   } else {
     print_summary(options, summary);
-    explain_failures(options, sweep);
+    for (const auto& [kind, text] : sweep.to_explain()) {
+      traces::say("\n{}",
+                  keep_and_explain(*lottery_system(options.program), {text}, options.findings,
+                                   {commands::budget_s(options.explain, "--explain")}));
+    }
   }
   if (summary.worst != kHolds) {
     return summary.worst;

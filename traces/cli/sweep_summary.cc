@@ -3,7 +3,6 @@
 #include <algorithm>
 
 #include "system/rpc/codec.h"
-#include "traces/cli/probe_report.h"
 #include "traces/cli/report.h"
 #include "traces/cli/run_tally.h"
 #include "traces/cli/version.h"
@@ -12,29 +11,6 @@
 
 namespace cli {
 namespace {
-
-void add_properties(Summary& summary, const RunTally& tally, std::uint64_t seed) {
-  summary.properties.resize(tally.properties.size());
-  for (std::size_t i = 0; i < tally.properties.size(); ++i) {
-    const PropertyTally& property = tally.properties[i];
-    Summary::Tried& tried = summary.properties[i];
-    tried.id = property.id;
-    tried.statement = property.statement;
-    tried.checks += property.checks;
-    if (!property.violation.empty() && tried.seeds_violated++ == 0) {
-      tried.first_seed = seed;
-      tried.first_what = property.violation;
-    }
-  }
-}
-
-void print_counts(const char* title, const std::map<std::string, std::uint64_t>& counts) {
-  traces::say("{:14}", title);
-  for (const auto& [name, count] : counts) {
-    traces::say(" {} {} ", name, count);
-  }
-  traces::say("\n");
-}
 
 std::string verdict_of_sweep(const RunOptions& options, const Summary& summary) {
   const std::string runs = std::to_string(summary.runs) + " runs";
@@ -61,7 +37,17 @@ void Summary::add(const fuzz::Done& run, const std::vector<fuzz::Failure>& failu
   const fuzz::Result& result = *run.first.result;
   const auto tally = rpc::decode<RunTally>(result.more);
   events += result.events;
-  add_properties(*this, tally, seed);
+  for (std::size_t i = 0; i < tally.properties.size(); ++i) {
+    const PropertyTally& property = tally.properties[i];
+    Tried& tried = i < properties.size()
+                       ? properties[i]
+                       : properties.emplace_back(Tried{property.id, property.statement});
+    tried.checks += property.checks;
+    if (!property.violation.empty() && tried.seeds_violated++ == 0) {
+      tried.first_seed = seed;
+      tried.first_what = property.violation;
+    }
+  }
   for (const StateTally& state : tally.purchases) {
     purchases[state.state] += static_cast<std::uint64_t>(state.purchases);
   }
@@ -92,12 +78,12 @@ void print_summary(const RunOptions& options, const Summary& summary) {
                                                             : ", NOT all repeatable")
                                    : "",
               summary.interrupted ? ", interrupted" : "");
-  traces::say(
-      "Time           {:.1f} s, {:.1f} runs/s, {:.0f} events/s\n", summary.wall_s,
-      static_cast<double>(summary.runs) * (options.repeat_check ? 2 : 1) / summary.wall_s,
-      static_cast<double>(summary.events) * (options.repeat_check ? 2 : 1) / summary.wall_s);
-  print_counts("Purchases", summary.purchases);
-  print_counts("Faults", summary.faults);
+  const double per_s = (options.repeat_check ? 2 : 1) / summary.wall_s;
+  traces::say("Time           {:.1f} s, {:.1f} runs/s, {:.0f} events/s\n", summary.wall_s,
+              static_cast<double>(summary.runs) * per_s,
+              static_cast<double>(summary.events) * per_s);
+  traces::say("{}\n{}\n", traces::counts_text("Purchases", summary.purchases),
+              traces::counts_text("Faults", summary.faults));
   for (const auto& [fault, runs] : summary.idle) {
     if (runs == summary.runs) {
       traces::say("Never struck   {}\n", fault);
@@ -109,9 +95,13 @@ void print_summary(const RunOptions& options, const Summary& summary) {
         "(seed {})\n",
         summary.slowest_recovery_s, summary.slowest_seed);
   }
-  options.verbose ? print_probes(summary.probes) : print_probes_reached(summary.probes);
-  if (summary.missed) {
-    print_quota(*summary.missed);
+  print_probes(summary.probes, options.verbose);
+  if (summary.missed && summary.missed->empty()) {
+    traces::say("Quota          reached by every probe that has one\n");
+  }
+  for (const auto& probe : summary.missed.value_or(std::vector<properties::MissedProbe>())) {
+    traces::say("QUOTA MISSED   {}: reached {} times of at least {}\n", probe.name, probe.reached,
+                probe.at_least);
   }
   traces::say("\n");
   std::size_t holding = 0;
@@ -141,10 +131,7 @@ void print_summary(const RunOptions& options, const Summary& summary) {
 }
 
 void print_summary_json(const RunOptions& options, const Summary& summary) {
-  faults::Json json;
-  json["version"] = 1;
-  json["program"] = version();
-  json["commit"] = commit();
+  faults::Json json = {{"version", 1}, {"program", version()}, {"commit", commit()}};
   json["scenario"] = options.scenario.name;
   json["runs"] = summary.runs;
   json["failed"] = summary.failed;
@@ -156,7 +143,9 @@ void print_summary_json(const RunOptions& options, const Summary& summary) {
   json["probes"] = summary.probes;
   json["slowest_recovery_s"] = summary.slowest_recovery_s;
   if (summary.missed) {
-    json["quota_missed"] = quota_json(*summary.missed);
+    json["quota_missed"] = traces::json_list(*summary.missed, [](const auto& it) -> faults::Json {
+      return {{"probe", it.name}, {"reached", it.reached}, {"at_least", it.at_least}};
+    });
   }
   json["properties"] = faults::Json::array();
   for (const Summary::Tried& tried : summary.properties) {
@@ -166,7 +155,7 @@ void print_summary_json(const RunOptions& options, const Summary& summary) {
                                   {"first_seed", tried.first_seed},
                                   {"first_what", tried.first_what}});
   }
-  traces::say("{}\n", json.dump(2, ' ', false, faults::Json::error_handler_t::replace));
+  traces::say("{}", traces::indented(json));
 }
 
 }  // namespace cli

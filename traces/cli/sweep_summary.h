@@ -21,7 +21,7 @@ struct Summary {
     std::uint64_t checks = 0;
     std::uint64_t seeds_violated = 0;
     std::uint64_t first_seed = 0;
-    std::string first_what;
+    std::string first_what = {};
   };
 
   std::uint64_t runs = 0;

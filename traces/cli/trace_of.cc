@@ -1,9 +1,9 @@
 #include "traces/cli/trace_of.h"
 
 #include <algorithm>
-#include <filesystem>
 
 #include "traces/cli/version.h"
+#include "traces/terminal/this_program.h"
 #include "traces/writer.h"
 
 namespace cli {
@@ -38,9 +38,7 @@ void add_violation(traces::Verdict& verdict, const Report& report, char family) 
 
 // The program of a planted bug is called drawproof-M25 or the like. Its traces fail only there.
 std::string planted_note() {
-  std::error_code error;
-  const std::string self =
-      std::filesystem::read_symlink("/proc/self/exe", error).filename().string();
+  const std::string self = terminal::this_program().filename();
   constexpr std::string_view kPlanted = "drawproof-";
   const std::string id = self.starts_with(kPlanted) ? self.substr(kPlanted.size()) : "";
   const bool planted = id.size() == 3 && id[0] >= 'A' && id[0] <= 'Z' &&
@@ -49,22 +47,6 @@ std::string planted_note() {
 }
 
 }  // namespace
-
-traces::Outcome outcome_of(properties::Verdict verdict) {
-  switch (verdict) {
-    case properties::Verdict::holds:
-      return traces::Outcome::holds;
-    case properties::Verdict::safety_violated:
-      return traces::Outcome::safety_violated;
-    case properties::Verdict::liveness_violated:
-      return traces::Outcome::liveness_violated;
-    case properties::Verdict::aborted:
-      return traces::Outcome::aborted;
-    case properties::Verdict::interrupted:
-      break;
-  }
-  return traces::Outcome::interrupted;
-}
 
 traces::Verdict verdict_of(const Report& report) {
   traces::Verdict verdict;
@@ -89,6 +71,11 @@ traces::Verdict verdict_of(const Report& report) {
 std::vector<traces::Checkpoint> checkpoints_of(const Report& report) {
   return traces::with_end(report.checkpoints, {report.events, report.end, report.digest},
                           report.whole);
+}
+
+traces::Comparison compare(const traces::Trace& trace, const Report& report) {
+  return traces::compare(trace,
+                         {verdict_of(report), checkpoints_of(report), report.end, report.whole});
 }
 
 traces::Trace trace_of(const Recipe& recipe, const Report& report) {

@@ -5,17 +5,19 @@
 #include <vector>
 
 #include "properties/universe/universe.h"
+#include "traces/cli/exit_code.h"
 #include "traces/cli/run_options.h"
+#include "traces/compare.h"
 #include "traces/reader.h"
 
 namespace cli {
-
-traces::Outcome outcome_of(properties::Verdict verdict);
 
 traces::Verdict verdict_of(const properties::Report& report);
 
 // The checkpoints of the report, and one for the end of the run (traces::with_end).
 std::vector<traces::Checkpoint> checkpoints_of(const properties::Report& report);
+
+traces::Comparison compare(const traces::Trace& trace, const properties::Report& report);
 
 traces::Trace trace_of(const Recipe& recipe, const properties::Report& report);
 

@@ -7,20 +7,13 @@
 #include "traces/cli/run_tally.h"
 #include "traces/cli/trace_of.h"
 #include "traces/cli/version.h"
+#include "traces/story/json.h"
 #include "traces/writer.h"
 
 namespace cli {
 namespace {
 
 using properties::Report;
-
-fuzz::Counts faults_of(const Report& report) {
-  fuzz::Counts counts;
-  for (const auto& [kind, count] : report.faults) {
-    counts[std::string(faults::to_string(kind))] = count;
-  }
-  return counts;
-}
 
 fuzz::Result result_of(const Recipe& recipe, const Report& report, bool compared) {
   const traces::Verdict verdict = verdict_of(report);
@@ -36,12 +29,11 @@ fuzz::Result result_of(const Recipe& recipe, const Report& report, bool compared
   result.digest = report.digest;
   result.events = report.events;
   result.virtual_us = traces::microseconds(report.end);
-  result.faults = faults_of(report);
-  for (const auto& [name, count] : report.probes) {
-    if (count != 0) {
-      result.probes[name] = count;
-    }
+  for (const auto& [kind, count] : report.faults) {
+    result.faults.emplace(faults::to_string(kind), count);
   }
+  result.probes = {report.probes.begin(), report.probes.end()};
+  std::erase_if(result.probes, [](const auto& probe) { return probe.second == 0; });
   if (verdict.outcome == traces::Outcome::aborted) {
     result.place = std::ranges::min_element(verdict.aborts, {}, &traces::Abort::at_us)->host;
   }
@@ -58,7 +50,7 @@ fuzz::Result result_of(const Recipe& recipe, const Report& report, bool compared
 
 fuzz::Result run_universe(const RunOptions& options, std::uint64_t seed, bool compared) {
   const Recipe recipe = options.recipe(seed);
-  const Report report = play(recipe, {.heeds_interrupts = false});  // this is a worker
+  const Report report = play(recipe, {.heeds_interrupts = false}).report;  // this is a worker
   fuzz::Result result = result_of(recipe, report, compared);
   RunTally tally = tally_of(report);
   if (options.plan_file.empty()) {
@@ -76,9 +68,8 @@ fuzz::Subject universe_subject(const std::vector<RunOptions>& scenarios,
   };
   subject.program = {program, kWorkerCommand};
   subject.request = [scenarios](const fuzz::Task& task) {
-    const faults::Json request = {
-        {"scenario", properties::to_json(scenarios[task.scenario].scenario)}, {"seed", task.seed}};
-    return request.dump(-1, ' ', false, faults::Json::error_handler_t::replace);
+    return story::dumped(
+        {{"scenario", to_json(scenarios[task.scenario].scenario)}, {"seed", task.seed}});
   };
   return subject;
 }

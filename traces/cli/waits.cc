@@ -9,17 +9,6 @@
 namespace cli {
 namespace {
 
-struct Place {
-  bool for_time = false;  // or for news of its own host
-  std::string host;
-  std::string where;
-  std::string what;
-  bool operator<(const Place& other) const {
-    return std::tie(for_time, host, where, what) <
-           std::tie(other.for_time, other.host, other.where, other.what);
-  }
-};
-
 struct Together {
   std::size_t count = 0;
   simnet::Time since = simnet::Time::max();
@@ -29,7 +18,8 @@ struct Together {
 
 std::string waits_text(const std::vector<properties::PendingWait>& waits,
                        const std::set<std::string>& hosts, std::size_t most) {
-  std::map<Place, Together> places;
+  // By whether it waits for time or for news of its own host, then by host, place and what for.
+  std::map<std::tuple<bool, std::string, std::string, std::string>, Together> places;
   for (const properties::PendingWait& wait : waits) {
     if (hosts.empty() || hosts.contains(wait.host)) {
       const bool for_other = wait.what.starts_with("an answer from");
@@ -45,13 +35,10 @@ std::string waits_text(const std::vector<properties::PendingWait>& waits,
       text += "  and in " + std::to_string(places.size() - most) + " more places\n";
       break;
     }
-    const std::string since = fmt::format(
-        "{:.1f} s", std::chrono::duration<double>(together.since.time_since_epoch()).count());
-    const std::string times =
-        together.count == 1 ? "" : ", " + std::to_string(together.count) + " times";
-    text += "  " + place.host +
-            std::string(place.host.size() < 11 ? 11 - place.host.size() : 1, ' ') + place.where +
-            " waits for " + place.what + " since " + since + times + "\n";
+    const auto& [for_time, host, where, what] = place;
+    text += fmt::format("  {:10} {} waits for {} since {:.1f} s{}\n", host, where, what,
+                        traces::seconds(together.since),
+                        together.count == 1 ? "" : fmt::format(", {} times", together.count));
   }
   return text;
 }

@@ -22,8 +22,7 @@ int show(const System& system, const CampaignOptions& options) {
   fuzz::CampaignFile file(options.db, fuzz::Access::read);
   const fuzz::Overview overview = fuzz::overview(file.database());
   if (options.json) {
-    traces::say("{}\n", overview_json(system, overview)
-                            .dump(2, ' ', false, faults::Json::error_handler_t::replace));
+    traces::say("{}", traces::indented(overview_json(system, overview)));
   } else {
     print_overview(system, overview);
   }

@@ -63,10 +63,9 @@ std::string steps_of(const Json& told) {
 std::string companions_of(const FindingView& finding) {
   std::string text = "Faults that go with it: ";
   for (const fuzz::Companion& each : finding.companions) {
-    const std::string usual = fmt::format("{:.0f} %", 100 * each.usual);
-    text += (&each == finding.companions.data() ? "" : "; ") + each.fault + " struck " +
-            std::to_string(each.with) + " of its " + std::to_string(each.runs) + " runs, and " +
-            usual + " of all";
+    text += fmt::format("{}{} struck {} of its {} runs, and {:.0f} % of all",
+                        &each == finding.companions.data() ? "" : "; ", each.fault, each.with,
+                        each.runs, 100 * each.usual);
   }
   return text;
 }
@@ -87,11 +86,8 @@ std::string article_of(const System& system, const FindingView& finding) {
           : holds ? element("p class=good", "Its trace holds with this program.")
           : kept  ? element("p class=soft", "This program cannot run its trace.")
                   : element("p class=soft", "There is no trace to run again.");
-  std::string where =
-      "In " + std::to_string(finding.count) + " runs, with program " + finding.build;
-  for (const std::string& scenario : finding.scenarios) {
-    where += ", " + scenario;
-  }
+  const std::string where = fmt::format("In {} runs, with program {}, {}", finding.count,
+                                        finding.build, fmt::join(finding.scenarios, ", "));
   text += element("p class=soft", html_text(where));
   if (!finding.companions.empty()) {
     text += element("p", html_text(companions_of(finding)));
@@ -148,11 +144,8 @@ std::string campaigns_of(const fuzz::Overview& overview) {
 }
 
 std::string page_of(const System& system, const fuzz::Overview& overview) {
-  std::uint64_t runs = 0;
-  for (const auto& [name, totals] : overview.scenarios) {
-    runs += totals.runs;
-  }
-  const std::string title = fmt::format("{} findings in {} runs", overview.findings.size(), runs);
+  const std::string title =
+      fmt::format("{} findings in {} runs", overview.findings.size(), sum_of(overview).runs);
   std::string body = element("h1", title);
   body += element("p class=soft", html_text("Run again by " + system.title()));
   terminal::ProgressLine line(false);

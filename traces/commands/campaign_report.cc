@@ -9,8 +9,8 @@ namespace {
 
 using faults::Json;
 using fuzz::FindingView;
-
-double seconds(std::int64_t us) { return static_cast<double>(us) / 1e6; }
+using traces::json_list;
+using traces::seconds;
 
 // The text as one line of at most `most` bytes, without control characters.
 std::string one_line(std::string text, std::size_t most) {
@@ -20,38 +20,8 @@ std::string one_line(std::string text, std::size_t most) {
   return text.size() <= most ? text : text.substr(0, most) + "...";
 }
 
-fuzz::ScenarioTotals sum_of(const fuzz::Overview& overview) {
-  fuzz::ScenarioTotals sum;
-  for (const auto& [name, totals] : overview.scenarios) {
-    sum.runs += totals.runs;
-    sum.repeated += totals.repeated;
-    sum.events += totals.events;
-    sum.virtual_us += totals.virtual_us;
-    sum.wall_us += totals.wall_us;
-    for (const auto& [verdict, count] : totals.verdicts) {
-      sum.verdicts[verdict] += count;
-    }
-  }
-  return sum;
-}
-
-double wall_of(const fuzz::Overview& overview) {
-  double wall_s = 0;
-  for (const fuzz::CampaignRow& campaign : overview.campaigns) {
-    wall_s += static_cast<double>(campaign.wall_ms) / 1000;
-  }
-  return wall_s;
-}
-
 void print_totals(const char* title, const fuzz::Counts& counts) {
-  if (counts.empty()) {
-    return;
-  }
-  traces::say("{:14}", title);
-  for (const auto& [name, count] : counts) {
-    traces::say(" {} {} ", name, count);
-  }
-  traces::say("\n");
+  traces::say("{}", counts.empty() ? "" : traces::counts_text(title, counts) + "\n");
 }
 
 std::string seeds_text(const FindingView& finding) {
@@ -97,14 +67,28 @@ Json json_of(const System& system, const FindingView& finding) {
   json["explanation"] = finding.explanation;
   json["trace"] = finding.trace;
   json["reproduce"] = reproduce(system, finding);
-  json["first"] = Json::array();
-  for (const fuzz::SeedOf& seed : finding.first) {
-    json["first"].push_back({{"scenario", seed.scenario}, {"seed", seed.seed}});
-  }
+  json["first"] = json_list(finding.first, [](const fuzz::SeedOf& seed) -> Json {
+    return {{"scenario", seed.scenario}, {"seed", seed.seed}};
+  });
   return json;
 }
 
 }  // namespace
+
+fuzz::ScenarioTotals sum_of(const fuzz::Overview& overview) {
+  fuzz::ScenarioTotals sum;
+  for (const auto& [name, totals] : overview.scenarios) {
+    sum.runs += totals.runs;
+    sum.repeated += totals.repeated;
+    sum.events += totals.events;
+    sum.virtual_us += totals.virtual_us;
+    sum.wall_us += totals.wall_us;
+    for (const auto& [verdict, count] : totals.verdicts) {
+      sum.verdicts[verdict] += count;
+    }
+  }
+  return sum;
+}
 
 std::string reproduce(const System& system, const FindingView& finding) {
   if (finding.earlier) {
@@ -134,13 +118,14 @@ void print_findings(std::FILE* out, const System& system,
 }
 
 void print_overview(const System& system, const fuzz::Overview& overview) {
+  double wall_s = 0;
   for (const fuzz::CampaignRow& campaign : overview.campaigns) {
+    wall_s += static_cast<double>(campaign.wall_ms) / 1000;
     traces::say("Campaign       {}  seed base {}  shard {}/{}  scenarios {}  {:.1f} s\n",
                 one_line(campaign.build, 100), campaign.seed_base, campaign.shard, campaign.shards,
                 one_line(campaign.scenarios, 200), static_cast<double>(campaign.wall_ms) / 1000);
   }
   const fuzz::ScenarioTotals sum = sum_of(overview);
-  const double wall_s = wall_of(overview);
   traces::say("Runs           {}, {:.1f} per second, {} of them repeated\n", sum.runs,
               wall_s > 0 ? static_cast<double>(sum.runs) / wall_s : 0.0, sum.repeated);
   for (const auto& [name, totals] : overview.scenarios) {
@@ -161,10 +146,7 @@ Json overview_json(const System& system, const fuzz::Overview& overview) {
   json["version"] = 1;
   json["program"] = system.version;
   json["commit"] = system.commit;
-  json["campaigns"] = Json::array();
-  for (const fuzz::CampaignRow& campaign : overview.campaigns) {
-    json["campaigns"].push_back(json_of(campaign));
-  }
+  json["campaigns"] = json_list(overview.campaigns, [](const auto& row) { return json_of(row); });
   json["total"] = json_of(sum);
   json["scenarios"] = Json::object();
   for (const auto& [name, totals] : overview.scenarios) {
@@ -172,10 +154,8 @@ Json overview_json(const System& system, const fuzz::Overview& overview) {
   }
   json["faults"] = overview.faults;
   json["probes"] = overview.probes;
-  json["findings"] = Json::array();
-  for (const FindingView& finding : overview.findings) {
-    json["findings"].push_back(json_of(system, finding));
-  }
+  json["findings"] =
+      json_list(overview.findings, [&](const auto& it) { return json_of(system, it); });
   return json;
 }
 

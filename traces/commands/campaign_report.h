@@ -8,6 +8,7 @@
 
 namespace commands {
 
+fuzz::ScenarioTotals sum_of(const fuzz::Overview& overview);
 // The command line that reproduces the finding.
 std::string reproduce(const System& system, const fuzz::FindingView& finding);
 

@@ -60,7 +60,7 @@ std::optional<std::string> why(const System& system, const ExplainOptions& optio
     if (options.json) {
       faults::Json json = to_json(explanation);
       json["trace"] = options.file;
-      return json.dump(2, ' ', false, faults::Json::error_handler_t::replace) + "\n";
+      return traces::indented(json);
     }
     const std::string opening = system.is_trial ? (small ? small->sizes + "\n" : "")
                                 : options.brief

@@ -22,13 +22,12 @@ namespace {
 using fuzz::FailedRun;
 using fuzz::Totals;
 
-constexpr std::uint64_t kToldPerFinding =
-    5;  // so many runs of a finding are printed; later ones are only counted
+constexpr std::uint64_t kToldPerFinding = 5;  // runs; later ones are only counted
 
 class Teller {
  public:
   explicit Teller(const FuzzOptions& options)
-      : options_(options), out_(options.json ? stderr : stdout), line_(options.json) {}
+      : options_(options), out_(options.out()), line_(options.json) {}
 
   void header() const {
     traces::say(out_, "{}  fuzz  {}  seed base {}  {} jobs  {}\n", options_.system.title(),
@@ -92,8 +91,7 @@ class Teller {
   }
 
   void progress(const Totals& totals, std::int64_t elapsed_us) {
-    const double rate =
-        static_cast<double>(totals.runs) * 1e6 / static_cast<double>(elapsed_us + 1);
+    const double rate = static_cast<double>(totals.runs) / traces::seconds(elapsed_us + 1);
     const std::string text = fmt::format("{} runs  {:.1f} runs/s  {} faults  {} findings",
                                          totals.runs, rate, totals.faults, totals.findings.size());
     const std::string probes =
@@ -110,11 +108,10 @@ class Teller {
   void summary(const Totals& totals, const fuzz::Overview& overview, std::int64_t elapsed_us,
                bool cut_short) {
     line_.clear();
+    const double took_s = traces::seconds(elapsed_us + 1);
     traces::say(out_, "\nRuns           {} in {:.1f} s, {:.1f} runs/s, {:.0f} events/s{}\n",
-                totals.runs, static_cast<double>(elapsed_us) / 1e6,
-                static_cast<double>(totals.runs) * 1e6 / static_cast<double>(elapsed_us + 1),
-                static_cast<double>(totals.events) * 1e6 / static_cast<double>(elapsed_us + 1),
-                cut_short ? "; interrupted" : "");
+                totals.runs, took_s, static_cast<double>(totals.runs) / took_s,
+                static_cast<double>(totals.events) / took_s, cut_short ? "; interrupted" : "");
     if (totals.skipped > 0) {
       traces::say(out_, "Skipped        {} runs that the database had already\n", totals.skipped);
     }
@@ -161,7 +158,7 @@ void shrink_findings(const FuzzOptions& options, const fuzz::Overview& overview)
         std::filesystem::exists(small_file(finding.trace))) {
       continue;
     }
-    std::FILE* const out = options.json ? stderr : stdout;
+    std::FILE* const out = options.out();
     traces::say(out, "\nShrinking      {}\n", finding.trace);
     try {
       const Search search{budget_s(options.shrink, "--shrink"), options.fuzzer.pool.jobs};
@@ -183,7 +180,7 @@ void explain_findings(const FuzzOptions& options, fuzz::Overview& overview) {
     const std::string small = small_file(finding.trace);
     finding.explanation =
         explained(options.system, std::filesystem::exists(small) ? small : finding.trace);
-    traces::say(options.json ? stderr : stdout, "{}{}", finding.explanation.empty() ? "" : "\n",
+    traces::say(options.out(), "{}{}", finding.explanation.empty() ? "" : "\n",
                 finding.explanation);
   }
 }
@@ -202,20 +199,16 @@ int run_fuzz(FuzzOptions& options) {
   if (!file) {
     file = std::make_unique<fuzz::CampaignFile>(options.db, fuzz::Access::create);
   }
-  options.make_folder();
+  make_folder(options.findings, "--findings");
   fuzz::Campaign campaign(*file, options.identity(), terminal::unix_s());
   Teller teller(options);
   teller.header();
   terminal::catch_interrupts();
-  const KnownFindings known = try_known_findings(
-      options.system, options.findings, options.fuzzer.pool.jobs, options.json ? stderr : stdout);
+  const KnownFindings known =
+      try_known_findings(options.system, options.findings, options.fuzzer.pool.jobs, options.out());
   const fuzz::Surroundings around{
-      terminal::monotonic_us, terminal::interrupted,
-      [&](const FailedRun& run) { teller.failed(run); },
-      [&](const FailedRun& run, const std::string& trace, const std::string& replaced) {
-        return teller.keep_trace(run, trace, replaced);
-      },
-      [&](const Totals& totals, std::int64_t elapsed_us) { teller.progress(totals, elapsed_us); }};
+      terminal::monotonic_us, terminal::interrupted, std::bind_front(&Teller::failed, &teller),
+      std::bind_front(&Teller::keep_trace, &teller), std::bind_front(&Teller::progress, &teller)};
   const std::int64_t started_us = terminal::monotonic_us();
   fuzz::Fuzzer fuzzer(options.fuzzer, options.system.subject(options.scenario_names), campaign,
                       around);
@@ -246,14 +239,10 @@ int run_fuzz(FuzzOptions& options) {
   shrink_findings(options, overview);
   explain_findings(options, overview);
   if (options.json) {
-    traces::say("{}\n", overview_json(options.system, overview)
-                            .dump(2, ' ', false, faults::Json::error_handler_t::replace));
+    traces::say("{}", traces::indented(overview_json(options.system, overview)));
   }
   write_reports(overview, report_context(options.system, overview),
-                {options.junit, options.sarif,
-                 !options.annotations ? nullptr
-                 : options.json       ? stderr
-                                      : stdout});
+                {options.junit, options.sarif, options.annotations ? options.out() : nullptr});
   return code == kHolds && terminal::interrupted() ? static_cast<int>(kInterrupted) : code;
 }
 

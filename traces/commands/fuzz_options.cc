@@ -1,7 +1,5 @@
 #include "traces/commands/fuzz_options.h"
 
-#include <filesystem>
-
 #include "traces/commands/words.h"
 #include "traces/fuzz/duration.h"
 #include "traces/terminal/machine.h"
@@ -60,15 +58,6 @@ void FuzzOptions::check() {
     if (!file->empty()) {
       traces::check_can_save(*file, true, option);
     }
-  }
-}
-
-void FuzzOptions::make_folder() const {
-  std::error_code error;
-  std::filesystem::create_directories(findings, error);
-  if (!std::filesystem::is_directory(findings, error)) {
-    throw faults::InputError("--findings: " + findings +
-                             " is no folder, and none can be made there");
   }
 }
 

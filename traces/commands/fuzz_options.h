@@ -41,9 +41,8 @@ struct FuzzOptions {
   void continue_with(const fuzz::Resumable& campaign);
   // Reads the scenarios. Errors: faults::InputError.
   void check();
-  // Makes the folder for traces. Errors: faults::InputError.
-  void make_folder() const;
   fuzz::Identity identity() const;
+  std::FILE* out() const { return json ? stderr : stdout; }  // for all but the JSON
 };
 
 }  // namespace commands

@@ -52,11 +52,7 @@ fuzz::FindingView view_of(const KnownTrace& known, const std::optional<traces::T
     view.cause.kind = fuzz::Kind::crashed;
     view.message = "it crashed or took too long";
   } else {
-    const traces::Outcome outcome = result->verdict.outcome;
-    view.cause.kind = outcome == traces::Outcome::safety_violated ? fuzz::Kind::safety_violated
-                      : outcome == traces::Outcome::liveness_violated
-                          ? fuzz::Kind::liveness_violated
-                          : fuzz::Kind::aborted;
+    view.cause.kind = fuzz::kind_of(result->verdict.outcome).value_or(fuzz::Kind::aborted);
     view.cause.property = result->verdict.property;
     view.message = result->verdict.message;
   }
@@ -77,10 +73,7 @@ KnownFindings try_known_findings(const System& system, const std::string& folder
     if (terminal::interrupted() || text == "") {
       return;
     }
-    std::optional<traces::Trace> result;
-    if (text) {
-      result = traces::trace_from_json(faults::parse_json(*text, "trace"), "trace", system.reader);
-    }
+    const auto result = text ? std::optional(system.parse(*text)) : std::nullopt;
     ++known.tried;
     if (result && result->verdict.outcome == traces::Outcome::holds) {
       return;

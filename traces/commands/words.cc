@@ -54,6 +54,14 @@ std::uint64_t natural(const std::string& text, const std::string& option, std::u
   return number;
 }
 
+void make_folder(const std::string& folder, const std::string& option) {
+  std::error_code error;
+  std::filesystem::create_directories(folder, error);
+  if (!std::filesystem::is_directory(folder, error)) {
+    throw faults::InputError(option + ": " + folder + " is no folder, and none can be made there");
+  }
+}
+
 std::string small_file(const std::string& file) {
   const std::filesystem::path path(file);
   return (path.parent_path() / (path.stem().string() + ".small.json")).string();

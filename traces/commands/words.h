@@ -45,6 +45,9 @@ struct Period {
   simnet::Time until;
 };
 
+// Makes the folder if there is none. Errors: faults::InputError naming `option`.
+void make_folder(const std::string& folder, const std::string& option);
+
 // "DIR/NAME.small.json" for "DIR/NAME.json".
 std::string small_file(const std::string& file);
 

@@ -1,10 +1,7 @@
 #include "traces/exports/chrome.h"
 
-#include <algorithm>
 #include <map>
-#include <tuple>
 #include <utility>
-#include <vector>
 
 #include "traces/story/json.h"
 
@@ -42,13 +39,12 @@ class Timeline {
     add_spans();
     add_counters();
     add_violations();
-    std::ranges::sort(order_);
-    std::string text = "{\"displayTimeUnit\":\"ms\",\"otherData\":" + story::dumped(about()) +
-                       ",\"traceEvents\":[\n";
-    for (std::size_t i = 0; i < order_.size(); ++i) {
-      text += lines_[std::get<2>(order_[i])] + (i + 1 < order_.size() ? ",\n" : "\n");
+    std::string events;
+    for (const auto& [order, line] : lines_) {
+      events += (events.empty() ? "" : ",\n") + line;
     }
-    return text + "]}\n";
+    return "{\"displayTimeUnit\":\"ms\",\"otherData\":" + story::dumped(about()) +
+           ",\"traceEvents\":[\n" + events + "\n]}\n";
   }
 
  private:
@@ -62,8 +58,7 @@ class Timeline {
   // `rank` orders the events of one moment. A slice has the rank -length, so that longer slices
   // come before the shorter ones inside them. Events that refer to slices have higher ranks.
   void add(Time_us at, std::int64_t rank, Json event) {
-    order_.emplace_back(at, rank, lines_.size());
-    lines_.push_back(story::dumped(event));
+    lines_.emplace(std::pair(at, rank), story::dumped(event));
   }
 
   Json event(const char* phase, const std::string& name, const char* category, int pid,
@@ -210,8 +205,7 @@ class Timeline {
 
   const Story& story_;
   std::map<std::string, int> pids_;  // by region
-  std::vector<std::string> lines_;
-  std::vector<std::tuple<Time_us, std::int64_t, std::size_t>> order_;
+  std::multimap<std::pair<Time_us, std::int64_t>, std::string> lines_;
 };
 
 }  // namespace

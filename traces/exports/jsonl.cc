@@ -1,11 +1,10 @@
 #include "traces/exports/jsonl.h"
 
-#include <algorithm>
-#include <tuple>
-#include <utility>
+#include <map>
 #include <vector>
 
 #include "traces/story/json.h"
+#include "traces/text.h"
 
 namespace exports {
 namespace {
@@ -19,11 +18,7 @@ Json object_in(const std::string& text) {
 }
 
 Json names_of(const Story& story, const std::vector<story::HostIndex>& hosts) {
-  Json names = Json::array();
-  for (const story::HostIndex host : hosts) {
-    names.push_back(story.hosts[host].name);
-  }
-  return names;
+  return traces::json_list(hosts, [&](story::HostIndex host) { return story.hosts[host].name; });
 }
 
 // Collects lines and sorts them by time.
@@ -66,10 +61,9 @@ class Lines {
   }
 
   std::string text() {
-    std::ranges::sort(order_);
     std::string text;
-    for (const auto& [at, index] : order_) {
-      text += lines_[index] + "\n";
+    for (const auto& [at, line] : lines_) {
+      text += line + "\n";
     }
     return text;
   }
@@ -77,10 +71,7 @@ class Lines {
  private:
   const std::string& host(story::HostIndex index) const { return story_.hosts[index].name; }
 
-  void add(story::Time_us at, const Json& json) {
-    order_.emplace_back(at, lines_.size());
-    lines_.push_back(story::dumped(json));
-  }
+  void add(story::Time_us at, const Json& json) { lines_.emplace(at, story::dumped(json)); }
 
   void add_message(const story::Message& message) {
     const bool arrived = message.arrived_us != story::kNever;
@@ -131,8 +122,7 @@ class Lines {
   }
 
   const Story& story_;
-  std::vector<std::string> lines_;
-  std::vector<std::pair<story::Time_us, std::size_t>> order_;
+  std::multimap<story::Time_us, std::string> lines_;
 };
 
 std::string head(const Story& story) {

@@ -5,6 +5,8 @@
 #include <tuple>
 #include <vector>
 
+#include "traces/text.h"
+
 namespace exports {
 namespace {
 
@@ -39,11 +41,6 @@ std::string one_line(std::string text) {
   std::ranges::replace_if(
       text, [](unsigned char c) { return c < ' '; }, ' ');
   return text;
-}
-
-std::string seconds(story::Time_us at_us) {
-  const std::string micro = std::to_string(1'000'000 + at_us % 1'000'000).substr(1);
-  return std::to_string(at_us / 1'000'000) + "." + micro;
 }
 
 bool shown(const story::Message& message) {
@@ -133,16 +130,14 @@ class Log {
   void tick(std::string& text, HostIndex host, story::Time_us at_us, const std::string& what) {
     Clock& clock = clocks_[host];
     ++clock[host];
-    text += word(story_.hosts[host].name) + " {";
-    const char* separator = "";
+    std::vector<std::string> known;
     for (std::size_t i = 0; i < clock.size(); ++i) {
       if (clock[i] != 0) {
-        text += separator;
-        text += "\"" + word(story_.hosts[i].name) + "\":" + std::to_string(clock[i]);
-        separator = ",";
+        known.push_back(fmt::format("\"{}\":{}", word(story_.hosts[i].name), clock[i]));
       }
     }
-    text += "} " + seconds(at_us) + " " + one_line(what) + "\n";
+    text += fmt::format("{} {{{}}} {:.6f} {}\n", word(story_.hosts[host].name),
+                        fmt::join(known, ","), traces::seconds(at_us), one_line(what));
   }
 
   const Story& story_;

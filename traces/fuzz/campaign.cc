@@ -80,14 +80,9 @@ Recorded Campaign::add_failure(const RunRow& run, const Failure& failure) {
   add(run);
   const FailingRun failing{build_, scenarios_[run.task.scenario], run.task.seed, run.events};
   const FindingRow row = record_failure(database_, failing, failure, "");
-  Recorded recorded{row.id, 0, row.smallest, row.old_trace};
-  {
-    Rows rows = database_.query("SELECT count(*) FROM failures WHERE finding = ?1", row.id);
-    rows.next();
-    recorded.nth = rows.natural(0);
-  }
+  const auto nth = database_.integer("SELECT count(*) FROM failures WHERE finding = ?1", row.id);
   commit();
-  return recorded;
+  return {row.id, static_cast<std::uint64_t>(nth), row.smallest, row.old_trace};
 }
 
 void Campaign::set_trace(std::int64_t finding, const std::string& file) {

@@ -59,52 +59,30 @@ Counts counts(Sqlite& database, std::string_view sql) {
   return result;
 }
 
-void add_seeds(Sqlite& database, FindingView& finding) {
+void add_runs(Sqlite& database, FindingView& finding) {
   Rows rows = database.query(
-      "SELECT s.name, r.seed FROM failures r JOIN scenarios s ON s.id = r.scenario WHERE finding = "
-      "?1 ORDER BY s.name, r.seed, r.build LIMIT ?2",
-      finding.id, kSeedsShown);
-  while (rows.next()) {
-    finding.first.push_back({rows.text(0), rows.natural(1)});
-  }
-}
-
-void add_counts(Sqlite& database, FindingView& finding) {
-  Rows rows = database.query(
-      "SELECT s.name, count(*) FROM failures r JOIN scenarios s ON s.id = r.scenario WHERE finding "
-      "= ?1 GROUP BY 1",
+      "SELECT s.name, r.seed, r.violated FROM failures r JOIN scenarios s ON s.id = r.scenario "
+      "WHERE finding = ?1 ORDER BY s.name, r.seed, r.build",
       finding.id);
   while (rows.next()) {
+    if (finding.count++ < kSeedsShown) {
+      finding.first.push_back({rows.text(0), rows.natural(1)});
+    }
     finding.scenarios.insert(rows.text(0));
-    finding.count += rows.natural(1);
-  }
-}
-
-void add_violated(Sqlite& database, FindingView& finding) {
-  Rows rows = database.query(
-      "SELECT DISTINCT s.name, r.violated FROM failures r JOIN scenarios s ON s.id = r.scenario "
-      "WHERE finding = ?1",
-      finding.id);
-  while (rows.next()) {
-    std::istringstream ids(rows.text(1));
+    std::istringstream ids(rows.text(2));
     for (std::string id; ids >> id;) {
       finding.violated.emplace(rows.text(0), id);
     }
   }
 }
 
-std::uint64_t count_of(Sqlite& database, std::string_view sql, std::int64_t finding) {
-  Rows rows = database.query(sql, finding);
-  return rows.next() ? rows.natural(0) : 0;
-}
-
 // Compares the runs of the finding with all runs of its scenarios.
 void add_companions(Sqlite& database, FindingView& finding) {
   constexpr double kTelling = 1.5;
-  const std::uint64_t all = count_of(database,
-                                     "SELECT count(*) FROM runs WHERE scenario IN (SELECT scenario "
-                                     "FROM failures WHERE finding = ?1)",
-                                     finding.id);
+  const std::int64_t all = database.integer(
+      "SELECT count(*) FROM runs WHERE scenario IN (SELECT scenario "
+      "FROM failures WHERE finding = ?1)",
+      finding.id);
   Rows rows = database.query(
       "SELECT kind, sum(EXISTS (SELECT 1 FROM failures r WHERE r.finding = ?1 AND r.build = "
       "f.build "
@@ -154,9 +132,7 @@ std::vector<FindingView> findings(Sqlite& database, const std::set<std::int64_t>
     }
   }
   for (FindingView& finding : result) {
-    add_seeds(database, finding);
-    add_counts(database, finding);
-    add_violated(database, finding);
+    add_runs(database, finding);
     add_companions(database, finding);
   }
   return result;

@@ -14,11 +14,7 @@ namespace {
 #if defined(__SANITIZE_ADDRESS__)
 constexpr bool kSanitizerReports = true;
 #elif defined(__has_feature)
-#if __has_feature(address_sanitizer)
-constexpr bool kSanitizerReports = true;
-#else
-constexpr bool kSanitizerReports = false;
-#endif
+constexpr bool kSanitizerReports = __has_feature(address_sanitizer);
 #else
 constexpr bool kSanitizerReports = false;
 #endif

@@ -7,6 +7,7 @@
 #include <sstream>
 
 #include "traces/fuzz/crash_report.h"
+#include "traces/text.h"
 
 namespace fuzz {
 namespace {
@@ -113,9 +114,8 @@ Failure crash(const Ending& ending) {
 std::string at(const traces::Checkpoint& checkpoint) {
   const auto ms =
       std::chrono::duration_cast<std::chrono::milliseconds>(checkpoint.at.time_since_epoch());
-  const std::string fraction = std::to_string(ms.count() % 1000 + 1000).substr(1);
-  return "event " + std::to_string(checkpoint.events) + " (" + std::to_string(ms.count() / 1000) +
-         "." + fraction + " s)";
+  return fmt::format("event {} ({}.{:03} s)", checkpoint.events, ms.count() / 1000,
+                     ms.count() % 1000);
 }
 
 // Where two runs began to differ, as far as their checkpoints show it.
@@ -137,21 +137,10 @@ std::string parting(const Result& first, const Result& second) {
 }  // namespace
 
 std::string_view to_string(Kind kind) {
-  switch (kind) {
-    case Kind::safety_violated:
-      return "safety_violated";
-    case Kind::liveness_violated:
-      return "liveness_violated";
-    case Kind::aborted:
-      return "aborted";
-    case Kind::crashed:
-      return "crashed";
-    case Kind::hung:
-      return "hung";
-    case Kind::non_determinism:
-      return "non_determinism";
-  }
-  return "";
+  constexpr const char* kWords[] = {
+      "safety_violated", "liveness_violated", "aborted", "crashed", "hung", "non_determinism"};
+  static_assert(std::size(kWords) == std::size(kKinds));
+  return kWords[static_cast<std::size_t>(kind)];
 }
 
 std::optional<Kind> kind_from(std::string_view word) {
@@ -159,6 +148,8 @@ std::optional<Kind> kind_from(std::string_view word) {
       std::ranges::find_if(kKinds, [&](Kind kind) { return to_string(kind) == word; });
   return found == std::end(kKinds) ? std::nullopt : std::optional(*found);
 }
+
+std::optional<Kind> kind_of(traces::Outcome outcome) { return kind_from(to_string(outcome)); }
 
 std::string shape_of(std::string_view text) {
   std::string shape;
@@ -190,29 +181,18 @@ std::optional<Failure> failure_of(const Ending& ending) {
     return crash(ending);
   }
   const Result& result = *ending.result;
-  Failure failure;
-  switch (result.outcome) {
-    case traces::Outcome::safety_violated:
-      failure.cause.kind = Kind::safety_violated;
-      break;
-    case traces::Outcome::liveness_violated:
-      failure.cause.kind = Kind::liveness_violated;
-      break;
-    case traces::Outcome::aborted:
-      failure.cause.kind = Kind::aborted;
-      break;
-    case traces::Outcome::holds:
-    case traces::Outcome::interrupted:
-      return std::nullopt;
+  const std::optional<Kind> kind = kind_of(result.outcome);
+  if (!kind) {
+    return std::nullopt;
   }
+  Failure failure;
+  failure.cause.kind = *kind;
   failure.cause.property = result.property;
   failure.cause.place = role_of(result.place);
   failure.cause.shape = shape_of(result.message);
   failure.message = result.message;
   failure.diagnostics = ending.diagnostics;
-  for (const std::string& id : result.violated) {
-    failure.violated += (failure.violated.empty() ? "" : " ") + id;
-  }
+  failure.violated = fmt::format("{}", fmt::join(result.violated, " "));
   return failure;
 }
 

@@ -28,6 +28,8 @@ inline constexpr Kind kKinds[] = {
 
 std::string_view to_string(Kind kind);
 std::optional<Kind> kind_from(std::string_view word);
+// Null: such a run is no failure.
+std::optional<Kind> kind_of(traces::Outcome outcome);
 
 struct Cause {
   Kind kind = Kind::safety_violated;

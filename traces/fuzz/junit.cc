@@ -1,6 +1,7 @@
-#include <cstdio>
+#include <boost/algorithm/string/erase.hpp>
 
 #include "traces/fuzz/reports.h"
+#include "traces/text.h"
 #include "traces/writer.h"
 
 namespace fuzz {
@@ -8,13 +9,6 @@ namespace {
 
 std::string attribute(const char* name, const std::string& value) {
   return std::string(" ") + name + "=\"" + xml_text(value) + "\"";
-}
-
-std::string seconds(std::int64_t us) {
-  char text[32];
-  std::snprintf(text, sizeof text, "%lld.%03lld", static_cast<long long>(us / 1'000'000),
-                static_cast<long long>(us / 1000 % 1000));
-  return text;
 }
 
 // A finding is named after the property that was violated first, but its runs may violate others.
@@ -70,7 +64,7 @@ void add_case(Suite& suite, const Overview& overview, const ReportContext& conte
 std::string counts_of(std::size_t tests, std::size_t failures, std::int64_t wall_us) {
   return attribute("tests", std::to_string(tests)) +
          attribute("failures", std::to_string(failures)) + attribute("errors", "0") +
-         attribute("time", seconds(wall_us));
+         attribute("time", fmt::format("{}.{:03}", wall_us / 1'000'000, wall_us / 1000 % 1000));
 }
 
 }  // namespace
@@ -81,31 +75,14 @@ std::string rule_of(const FindingView& finding) {
 }
 
 std::string xml_text(const std::string& text) {
-  const std::string legible = traces::legible(text);
-  std::string result;
-  for (std::size_t i = 0; i < legible.size(); ++i) {
-    const char c = legible[i];
-    const std::string_view next = std::string_view(legible).substr(i, 3);
-    if (next == "\xEF\xBF\xBE" || next == "\xEF\xBF\xBF") {
-      i += 2;  // XML does not allow U+FFFE and U+FFFF
-      continue;
-    }
-    const auto byte = static_cast<unsigned char>(c);
-    if (c == '&') {
-      result += "&amp;";
-    } else if (c == '<') {
-      result += "&lt;";
-    } else if (c == '>') {
-      result += "&gt;";
-    } else if (c == '"') {
-      result += "&quot;";
-    } else if (c == '\n' || c == '\t' || c == '\r') {
-      result += "&#" + std::to_string(byte) + ";";
-    } else if (byte >= 0x20) {
-      result += c;
-    }
-  }
-  return result;
+  std::string allowed = traces::legible(text);
+  boost::erase_all(allowed, "\xEF\xBF\xBE");  // XML has neither U+FFFE nor U+FFFF
+  boost::erase_all(allowed, "\xEF\xBF\xBF");
+  allowed =
+      traces::escaped(allowed, {{'&', "&amp;"}, {'<', "&lt;"}, {'>', "&gt;"}, {'"', "&quot;"}});
+  allowed = traces::escaped(allowed, {{'\t', "&#9;"}, {'\n', "&#10;"}, {'\r', "&#13;"}});
+  std::erase_if(allowed, [](unsigned char c) { return c < 0x20; });
+  return allowed;
 }
 
 std::string junit(const Overview& overview, const ReportContext& context) {

@@ -1,4 +1,5 @@
 #include "traces/fuzz/reports.h"
+#include "traces/text.h"
 #include "traces/writer.h"
 
 namespace fuzz {
@@ -9,9 +10,7 @@ void write_reports(const Overview& overview, const ReportContext& context,
     traces::save_text(junit(overview, context), files.junit, true, "--junit");
   }
   if (!files.sarif.empty()) {
-    const std::string text =
-        sarif(overview, context).dump(2, ' ', false, faults::Json::error_handler_t::replace);
-    traces::save_text(text + "\n", files.sarif, true, "--sarif");
+    traces::save_text(traces::indented(sarif(overview, context)), files.sarif, true, "--sarif");
   }
   if (files.annotations != nullptr) {
     std::fputs(annotations(overview, context).c_str(), files.annotations);

@@ -48,18 +48,14 @@ void add_failing_run(Sqlite& database, std::int64_t finding, const FailingRun& r
 
 std::int64_t build_id(Sqlite& database, const std::string& name) {
   database.run("INSERT OR IGNORE INTO builds (name) VALUES (?1)", name);
-  Rows rows = database.query("SELECT id FROM builds WHERE name = ?1", name);
-  rows.next();
-  return rows.integer(0);
+  return database.integer("SELECT id FROM builds WHERE name = ?1", name);
 }
 
 std::int64_t scenario_id(Sqlite& database, const std::string& name, const std::string& definition) {
   database.run("INSERT OR IGNORE INTO scenarios (name, definition) VALUES (?1, ?2)", name,
                definition);
-  Rows rows = database.query("SELECT id FROM scenarios WHERE name = ?1 AND definition = ?2", name,
-                             definition);
-  rows.next();
-  return rows.integer(0);
+  return database.integer("SELECT id FROM scenarios WHERE name = ?1 AND definition = ?2", name,
+                          definition);
 }
 
 FindingRow record_failure(Sqlite& database, const FailingRun& run, const Failure& failure,

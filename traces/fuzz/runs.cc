@@ -44,6 +44,32 @@ void Runs::make(const std::function<std::optional<Task>()>& next,
   firsts_.clear();
 }
 
+void Runs::sweep(std::uint64_t first, std::uint64_t last,
+                 const std::function<bool(std::uint64_t)>& twice,
+                 const std::function<void(const Done&)>& take, const std::function<bool()>& go_on) {
+  std::uint64_t started = 0;
+  std::uint64_t due = first;
+  std::map<std::uint64_t, Done> waiting;
+  const auto next = [&] {
+    const std::uint64_t seed = first + started;
+    return started++ > last - first ? std::nullopt : std::optional(Task{0, seed, twice(seed)});
+  };
+  const auto sort_in = [&](Done done) {
+    if (done.complete() || !failures_of(done).empty()) {
+      waiting.emplace(done.first.task.seed, std::move(done));
+    }
+    while (waiting.contains(due)) {
+      take(waiting.extract(due++).mapped());
+    }
+  };
+  make(next, sort_in, go_on);
+  for (const auto& [seed, done] : waiting) {
+    if (!failures_of(done).empty()) {
+      take(done);
+    }
+  }
+}
+
 void Runs::start(const std::function<std::optional<Task>()>& next) {
   while (!pool_.full()) {
     if (!seconds_.empty()) {

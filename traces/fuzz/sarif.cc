@@ -1,5 +1,6 @@
 #include "simnet/digest.h"
 #include "traces/fuzz/reports.h"
+#include "traces/text.h"
 
 namespace fuzz {
 namespace {
@@ -14,17 +15,11 @@ std::string fingerprint(const Cause& cause) {
 
 // A relative or absolute path as a URI reference (RFC 3986): unreserved characters and '/'.
 std::string uri_of(const std::string& path) {
-  static constexpr char kDigits[] = "0123456789ABCDEF";
   std::string uri;
   for (const char c : path) {
     const bool plain = (c >= 'a' && c <= 'z') || (c >= 'A' && c <= 'Z') || (c >= '0' && c <= '9') ||
                        std::string_view("-._~/").find(c) != std::string_view::npos;
-    if (plain) {
-      uri += c;
-    } else {
-      const auto byte = static_cast<unsigned char>(c);
-      uri += {'%', kDigits[byte >> 4], kDigits[byte & 15]};
-    }
+    uri += plain ? std::string(1, c) : fmt::format("%{:02X}", static_cast<unsigned char>(c));
   }
   return uri;
 }
@@ -69,18 +64,14 @@ Json result_of(const FindingView& finding, const ReportContext& context,
 }
 
 Json driver_of(const ReportContext& context, const std::vector<Rule>& rules) {
-  Json driver;
-  driver["name"] = "drawproof";
-  driver["version"] = context.program_version;
-  driver["rules"] = Json::array();
-  for (const Rule& rule : rules) {
-    Json entry;
-    entry["id"] = rule.id;
-    entry["shortDescription"]["text"] = rule.statement;
-    entry["defaultConfiguration"]["level"] = "error";
-    driver["rules"].push_back(std::move(entry));
-  }
-  return driver;
+  const auto entry = [](const Rule& rule) -> Json {
+    return {{"id", rule.id},
+            {"shortDescription", {{"text", rule.statement}}},
+            {"defaultConfiguration", {{"level", "error"}}}};
+  };
+  return {{"name", "drawproof"},
+          {"version", context.program_version},
+          {"rules", traces::json_list(rules, entry)}};
 }
 
 }  // namespace
@@ -98,10 +89,9 @@ Json sarif(const Overview& overview, const ReportContext& context) {
   const std::vector<Rule> rules = all_rules(context);
   Json run;
   run["tool"]["driver"] = driver_of(context, rules);
-  run["results"] = Json::array();
-  for (const FindingView& finding : overview.findings) {
-    run["results"].push_back(result_of(finding, context, rules));
-  }
+  run["results"] = traces::json_list(overview.findings, [&](const FindingView& finding) {
+    return result_of(finding, context, rules);
+  });
   Json log;
   log["$schema"] =
       "https://docs.oasis-open.org/sarif/sarif/v2.1.0/errata01/os/schemas/"

@@ -61,6 +61,11 @@ class Sqlite {
   }
   // The first column of the first row; 0 if there is no row.
   std::int64_t integer(std::string_view sql);
+  template <class... Args>
+  std::int64_t integer(std::string_view sql, const Args&... args) {
+    Rows rows = query(sql, args...);
+    return rows.next() ? rows.integer(0) : 0;
+  }
   std::int64_t last_id() const { return sqlite3_last_insert_rowid(handle_); }
 
  private:

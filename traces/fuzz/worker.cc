@@ -4,9 +4,11 @@
 #include <sys/mman.h>
 #include <unistd.h>
 
+#include <algorithm>
 #include <cerrno>
 #include <csignal>
 #include <cstring>
+#include <iostream>
 #include <stdexcept>
 
 #include "traces/apart.h"
@@ -64,11 +66,8 @@ void arrange_descriptors(int input, int output, int answer_end) {
 // uninitialised memory changes the digest. glibc and jemalloc each have a variable for that.
 [[noreturn]] void execute(const std::vector<std::string>& program) {
   std::vector<std::string> words = program;
-  std::vector<char*> arguments;
-  for (std::string& word : words) {
-    arguments.push_back(word.data());
-  }
-  arguments.push_back(nullptr);
+  std::vector<char*> arguments(words.size() + 1);
+  std::ranges::transform(words, arguments.begin(), [](std::string& word) { return word.data(); });
   std::string fill_glibc = "MALLOC_PERTURB_=165";
   std::string fill_jemalloc = "MALLOC_CONF=junk:true";
   std::vector<char*> environment{fill_glibc.data(), fill_jemalloc.data()};
@@ -96,11 +95,7 @@ void arrange_descriptors(int input, int output, int answer_end) {
 
 void serve(const std::function<Result(const std::string& request)>& run) {
   report_crashes();
-  std::string request;
-  char buffer[4096];
-  for (ssize_t got = 0; (got = read(STDIN_FILENO, buffer, sizeof buffer)) > 0;) {
-    request.append(buffer, static_cast<std::size_t>(got));
-  }
+  const std::string request = input::read_text(std::cin, "request", input::kInputLimit_bytes);
   disorder_heap(kDisorder);
   answer([&] { return run(request); });
 }

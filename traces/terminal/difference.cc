@@ -12,12 +12,11 @@ namespace {
 
 std::string described(const TraceFile& file) {
   const traces::Verdict& verdict = file.trace.verdict;
-  const std::string at =
-      fmt::format(" at {:.6f} s, digest ", static_cast<double>(verdict.at_us) / 1e6);
-  std::string text = file.name + "  made by " + to_string(file.trace.made_by) +
-                     "\n               " + std::string(traces::to_string(verdict.outcome)) +
-                     (verdict.property.empty() ? "" : " " + verdict.property) + at +
-                     traces::hex(verdict.digest);
+  const std::string text =
+      fmt::format("{}  made by {}\n               {}{}{} at {:.6f} s, digest {}", file.name,
+                  to_string(file.trace.made_by), to_string(verdict.outcome),
+                  verdict.property.empty() ? "" : " ", verdict.property,
+                  traces::seconds(verdict.at_us), traces::hex(verdict.digest));
   return verdict.message.empty() ? text : text + "\n               " + verdict.message;
 }
 
@@ -26,8 +25,7 @@ std::string described(const TraceFile& file) {
 std::string row(const char* name, std::string text) {
   std::ranges::replace_if(
       text, [](unsigned char c) { return (c < 0x20 && c != '\n') || c == 0x7f; }, '?');
-  const std::string label = fmt::format("{:15}", name);
-  return label + text + "\n";
+  return fmt::format("{:15}{}\n", name, text);
 }
 
 Difference difference(const TraceFile& a, const TraceFile& b) {

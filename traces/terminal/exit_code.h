@@ -33,6 +33,11 @@ inline int exit_code(fuzz::Kind kind) {
   return kInternalError;
 }
 
+inline int exit_code(traces::Outcome outcome) {
+  const std::optional<fuzz::Kind> kind = fuzz::kind_of(outcome);
+  return kind ? exit_code(*kind) : outcome == traces::Outcome::holds ? kHolds : kInterrupted;
+}
+
 // The more important of two exit codes: 1 comes first, then 5, 4, 3, then all others.
 inline int worse(int a, int b) {
   const auto rank = [](int code) {

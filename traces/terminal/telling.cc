@@ -1,6 +1,5 @@
 #include "traces/terminal/telling.h"
 
-
 #include "traces/story/json.h"
 #include "traces/terminal/colour.h"
 #include "traces/terminal/paper.h"
@@ -11,11 +10,6 @@ namespace {
 
 constexpr std::size_t kIndent = 22;       // time and name stand before a step
 constexpr std::size_t kStep_bytes = 240;  // the end of a longer step is seldom worth its lines
-
-std::string seconds(std::int64_t us) {
-  const std::string text = fmt::format("{:.1f} s", static_cast<double>(us) / 1e6);
-  return text;
-}
 
 }  // namespace
 
@@ -31,7 +25,8 @@ void Telling::head(const std::string& headline, const std::string& place, const 
 }
 
 void Telling::step(const story::Line& line, bool marked) {
-  const std::string begin = fmt::format("{}{:>8}  ", marked ? ">" : " ", seconds(line.at_us));
+  const std::string begin =
+      fmt::format("{}{:6.1f} s  ", marked ? ">" : " ", traces::seconds(line.at_us));
   const std::string who = harmless(line.who);
   const std::size_t room = kIndent - 11;
   const std::string gap(columns_of(who) < room ? room - columns_of(who) : 1, ' ');

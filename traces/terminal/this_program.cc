@@ -19,6 +19,11 @@ bool in_ci() { return !variable("CI").empty() || !variable("GITHUB_ACTIONS").emp
 
 }  // namespace
 
+std::filesystem::path this_program() {
+  std::error_code error;
+  return std::filesystem::read_symlink("/proc/self/exe", error);
+}
+
 // Reads the file in pieces. A program may have 50 MB, and this process and its forks would keep
 // that memory.
 std::uint64_t hash_of_this_program() {

@@ -2,11 +2,14 @@
 #pragma once
 
 #include <cstdint>
+#include <filesystem>
 #include <string>
 
 namespace terminal {
 
-// A hash of the file that this process runs.
+// The file that this process runs; empty if that cannot be told.
+std::filesystem::path this_program();
+// A hash of it.
 std::uint64_t hash_of_this_program();
 
 // The hash of the commit that a CI system builds; empty elsewhere.

@@ -2,8 +2,6 @@
 
 #include <algorithm>
 #include <optional>
-#include <sstream>
-#include <vector>
 
 #include "traces/apart.h"
 #include "traces/fuzz/heap.h"
@@ -26,42 +24,30 @@ std::string events_of(const Trial& trial, Play how) {
     const std::string host =
         event.host == 0 ? "the world"
                         : hosts.at(event.host - 1).at("name").get_ref<const std::string&>();
-    const auto us =
-        std::chrono::duration_cast<std::chrono::microseconds>(event.at.time_since_epoch());
-    lines += fmt::format("{} us, {}: {} {}\n", us.count(), host, simnet::to_string(event.kind),
-                         event.payload);
-  }
-  return lines;
-}
-
-std::vector<std::string> lines_of(const std::string& text) {
-  std::vector<std::string> lines;
-  std::istringstream stream(text);
-  for (std::string line; std::getline(stream, line);) {
-    lines.push_back(line);
+    lines += fmt::format("{} us, {}: {} {}\n", traces::microseconds(event.at), host,
+                         simnet::to_string(event.kind), event.payload);
   }
   return lines;
 }
 
 // Empty: there is none.
 std::string parting(const Trial& trial, const Play& one, const Play& other) {
-  traces::Apart first_run([&] { return events_of(trial, one); });
-  const std::optional<std::string> first_text = first_run.wait();
-  traces::Apart second_run([&] {
+  const auto first = traces::Apart([&] { return events_of(trial, one); }).wait();
+  const auto disordered = [&] {
     fuzz::disorder_heap(kDisorder);
     return events_of(trial, other);
-  });
-  const std::optional<std::string> second_text = second_run.wait();
-  if (!first_text || !second_text) {
-    return !first_text ? "the first run died" : "the second run died";
+  };
+  const auto second = traces::Apart(disordered).wait();
+  if (!first || !second) {
+    return !first ? "the first run died" : "the second run died";
   }
-  const std::vector<std::string> first = lines_of(*first_text);
-  const std::vector<std::string> second = lines_of(*second_text);
-  const auto [a, b] = std::ranges::mismatch(first, second);
-  if (a == first.end() && b == second.end()) {
-    return {};
-  }
-  return (a == first.end() ? "the end" : *a) + " / " + (b == second.end() ? "the end" : *b);
+  const auto same =
+      static_cast<std::size_t>(std::ranges::mismatch(*first, *second).in1 - first->begin());
+  const std::size_t begin = std::string_view(*first).substr(0, same).rfind('\n') + 1;
+  const auto line_of = [&](const std::string& text) {
+    return begin == text.size() ? "the end" : text.substr(begin, text.find('\n', begin) - begin);
+  };
+  return first == second ? "" : line_of(*first) + " / " + line_of(*second);
 }
 
 }  // namespace

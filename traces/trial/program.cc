@@ -26,7 +26,6 @@
 namespace trial {
 namespace {
 
-
 using enum terminal::ExitCode;
 
 constexpr std::size_t kExplained = 3;  // findings; the others are only named
@@ -129,8 +128,7 @@ int show(const Trial& trial, Play how, const Shown& shown) {
   how.tells = true;
   if (shown.live) {
     how.on_told = [](const std::string& host, const Told& told) {
-      traces::say(stderr, "{:9.3f} s  {}  {}\n",
-                  static_cast<double>(traces::microseconds(told.at)) / 1e6, host,
+      traces::say(stderr, "{:9.3f} s  {}  {}\n", traces::seconds(told.at), host,
                   terminal::harmless(told.what));
     };
   }
@@ -158,11 +156,8 @@ int show(const Trial& trial, Play how, const Shown& shown) {
     traces::say("{:14} {}\n", played.compared.same ? "Verify" : "Another run",
                 terminal::harmless(played.compared.text));
   }
-  return shown.verify && !played.compared.same             ? kNonDeterminism
-         : verdict.outcome == traces::Outcome::holds       ? kHolds
-         : verdict.outcome == traces::Outcome::interrupted ? kInterrupted
-         : verdict.outcome == traces::Outcome::aborted     ? kAborted
-                                                           : kSafetyViolated;
+  return shown.verify && !played.compared.same ? kNonDeterminism
+                                               : terminal::exit_code(verdict.outcome);
 }
 
 int run_program(int count, char** arguments, const Trial& trial) {

@@ -2,6 +2,7 @@
 
 #include "faults/input.h"
 #include "traces/story/words.h"
+#include "traces/text.h"
 #include "traces/view/assets.h"
 
 namespace view {
@@ -21,23 +22,7 @@ std::string title(const story::Story& story) {
 }  // namespace
 
 std::string html_text(std::string_view text) {
-  std::string safe;
-  for (const char c : text) {
-    switch (c) {
-      case '<':
-        safe += "&lt;";
-        break;
-      case '>':
-        safe += "&gt;";
-        break;
-      case '&':
-        safe += "&amp;";
-        break;
-      default:
-        safe += c;
-    }
-  }
-  return safe;
+  return traces::escaped(text, {{'<', "&lt;"}, {'>', "&gt;"}, {'&', "&amp;"}});
 }
 
 // Fills the template from its end to its beginning, so that no search for a {{name}} can find one

@@ -7,6 +7,7 @@
 #include "faults/input.h"
 #include "traces/story/gist.h"
 #include "traces/story/json.h"
+#include "traces/text.h"
 #include "traces/view/page.h"
 
 namespace view {
@@ -17,6 +18,7 @@ constexpr std::size_t kInShort = 12;  // steps in the list "In short"
 using faults::Json;
 using story::shortened;
 using story::Story;
+using traces::json_list;
 
 constexpr std::size_t kFields_bytes = 1200;  // the members of an event are cut after this size
 constexpr std::size_t kDetail_bytes = 400;   // and the texts of a message after this one
@@ -114,12 +116,10 @@ Json messages_of(const Story& story, Texts& texts) {
 }
 
 Json spans_of(const Story& story, Texts& texts) {
-  Json list = Json::array();
-  for (const story::Span& span : story.spans) {
-    list.push_back({span.from_us, span.until_us, span.family, span.kind, span.hosts,
-                    texts(with_short_lists(span.detail))});
-  }
-  return list;
+  return json_list(story.spans, [&](const story::Span& span) -> Json {
+    return {span.from_us, span.until_us, span.family,
+            span.kind,    span.hosts,    texts(with_short_lists(span.detail))};
+  });
 }
 
 Json families_of_faults() {
@@ -158,70 +158,49 @@ Json books_of(const Story& story, Texts& texts) {
 }
 
 Json steps_of(const std::vector<story::Step>& steps) {
-  Json list = Json::array();
-  for (const story::Step& step : steps) {
-    list.push_back({static_cast<int>(step.of), step.index});
-  }
-  return list;
+  return json_list(steps, [](const story::Step& step) -> Json {
+    return {static_cast<int>(step.of), step.index};
+  });
 }
 
 Json violations_of(const Story& story) {
-  Json list = Json::array();
-  for (const story::Violation& violation : story.violations) {
-    list.push_back({{"at", violation.at_us},
-                    {"property", violation.property},
-                    {"statement", violation.statement},
-                    {"what", violation.what},
-                    {"times", violation.times},
-                    {"last", violation.last_us},
-                    {"at_end", violation.at_end},
-                    {"named", violation.named},
-                    {"hosts", violation.hosts},
-                    {"steps", steps_of(violation.steps)},
-                    {"short", steps_of(story::gist_of(story, violation, kInShort))}});
-  }
-  return list;
-}
-
-Json hosts_of(const Story& story) {
-  Json list = Json::array();
-  for (const story::Host& host : story.hosts) {
-    list.push_back({host.name, host.role, host.region});
-  }
-  return list;
-}
-
-Json curves_of(const Story& story) {
-  Json list = Json::array();
-  for (const story::Curve& curve : story.curves) {
-    list.push_back({curve.name, curve.values});
-  }
-  return {{"slice_s", story.slice_s}, {"list", std::move(list)}};
-}
-
-Json futures_of(const Story& story) {
-  Json list = Json::array();
-  for (const story::Future& future : story.futures) {
-    list.push_back({future.at_us, future.failed, future.tried});
-  }
-  return list;
+  return json_list(story.violations, [&](const story::Violation& violation) -> Json {
+    return {{"at", violation.at_us},
+            {"property", violation.property},
+            {"statement", violation.statement},
+            {"what", violation.what},
+            {"times", violation.times},
+            {"last", violation.last_us},
+            {"at_end", violation.at_end},
+            {"named", violation.named},
+            {"hosts", violation.hosts},
+            {"steps", steps_of(violation.steps)},
+            {"short", steps_of(story::gist_of(story, violation, kInShort))}};
+  });
 }
 
 }  // namespace
 
 std::string page_data(const Story& story) {
+  const auto host = [](const story::Host& it) {
+    return Json::array({it.name, it.role, it.region});
+  };
+  const auto curve = [](const story::Curve& it) { return Json::array({it.name, it.values}); };
+  const auto future = [](const story::Future& it) -> Json {
+    return {it.at_us, it.failed, it.tried};
+  };
   Texts texts;
   Json data = {{"version", 1},
                {"run", run_of(story)},
-               {"hosts", hosts_of(story)},
+               {"hosts", json_list(story.hosts, host)},
                {"fault_families", families_of_faults()}};
   data["events"] = events_of(story, texts);
   data["messages"] = messages_of(story, texts);
   data["spans"] = spans_of(story, texts);
   data["books"] = books_of(story, texts);
   data["violations"] = violations_of(story);
-  data["curves"] = curves_of(story);
-  data["futures"] = futures_of(story);
+  data["curves"] = {{"slice_s", story.slice_s}, {"list", json_list(story.curves, curve)}};
+  data["futures"] = json_list(story.futures, future);
   data["texts"] = texts.take();
   return story::dumped(data);
 }

@@ -1,7 +1,7 @@
 #include "traces/witness/dissect.h"
 
 #include <algorithm>
-#include <cctype>
+#include <boost/algorithm/string/predicate.hpp>
 #include <charconv>
 #include <vector>
 
@@ -37,10 +37,6 @@ std::string entries_of(const raft::Message& message) {
   return "append " + number(first) + (last == first ? "" : ".." + number(last));
 }
 
-std::string yes_or_no(const raft::Message& message, const char* yes, const char* no) {
-  return message.reject ? no : yes;
-}
-
 struct Told {
   const char* kind;
   std::string label;
@@ -52,11 +48,11 @@ Told told(const raft::Message& message) {
     case Kind::pre_vote:
       return {"vote", "asks whether it would get a vote (pre-vote)"};
     case Kind::pre_vote_reply:
-      return {"vote", "pre-vote: " + yes_or_no(message, "yes", "no")};
+      return {"vote", message.reject ? "pre-vote: no" : "pre-vote: yes"};
     case Kind::vote:
       return {"vote", "asks for a vote, its log ends at " + number(message.log_index)};
     case Kind::vote_reply:
-      return {"vote", "vote: " + yes_or_no(message, "yes", "no")};
+      return {"vote", message.reject ? "vote: no" : "vote: yes"};
     case Kind::append:
       return {"append", entries_of(message) + ", commit " + number(message.commit)};
     case Kind::append_reply:
@@ -109,29 +105,26 @@ void raft_messages(Dissected& out, std::string_view body) {
 
 void replica_frame(Dissected& out, std::string_view payload) {
   const replica::Frame frame = replica::decode_frame(payload);
+  out.kind = "snapshot";
   switch (frame.kind) {
     case replica::FrameKind::messages:
       return raft_messages(out, frame.body);
     case replica::FrameKind::snapshot_begin: {
       const replica::SnapshotBegin begin = replica::decode_snapshot_begin(frame.body);
-      out.kind = "snapshot";
       out.label = told(begin.message).label + ", " + number(begin.total_bytes) + " bytes";
       return;
     }
     case replica::FrameKind::snapshot_chunk: {
       const replica::SnapshotChunk chunk = replica::decode_snapshot_chunk(frame.body);
-      out.kind = "snapshot";
       out.label = "snapshot bytes " + number(chunk.offset) + ".." +
                   number(chunk.offset + chunk.bytes.size());
       return;
     }
     case replica::FrameKind::snapshot_here:
-      out.kind = "snapshot";
       out.label =
           number(replica::decode_snapshot_here(frame.body)) + " bytes of the snapshot are here";
       return;
     case replica::FrameKind::snapshot_answer:
-      out.kind = "snapshot";
       out.label = replica::decode_snapshot_answer(frame.body) ? "snapshot has arrived"
                                                               : "snapshot was refused";
       return;
@@ -241,21 +234,13 @@ std::optional<Dissected> dissect_frame(std::string_view bytes, std::uint16_t por
 
 // ---- HTTP ---------------------------------------------------------------------
 
-std::string lower(std::string_view text) {
-  std::string copy(text);
-  std::ranges::transform(copy, copy.begin(), [](char c) {
-    return c >= 'A' && c <= 'Z' ? static_cast<char>(c - 'A' + 'a') : c;
-  });
-  return copy;
-}
-
 // The value of a header field (RFC 9112, section 5). Empty: there is no such field.
 std::string_view header(std::string_view head, std::string_view name) {
   while (!head.empty()) {
     const std::size_t end = std::min(head.find("\r\n"), head.size());
     const std::string_view line = head.substr(0, end);
     const std::size_t colon = line.find(':');
-    if (colon != line.npos && lower(line.substr(0, colon)) == name) {
+    if (colon != line.npos && boost::iequals(line.substr(0, colon), name, std::locale::classic())) {
       const std::size_t begin = line.find_first_not_of(' ', colon + 1);
       return begin == line.npos ? std::string_view() : line.substr(begin);
     }

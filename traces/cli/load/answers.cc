@@ -56,16 +56,8 @@ void Answers::print(double seconds) const {
       ++outcomes[outcome];
     }
   }
-  traces::say("\nOutcomes      ");
-  for (const auto& [outcome, count] : outcomes) {
-    traces::say(" {} {} ", outcome, count);
-  }
-  if (!errors_.empty()) {
-    traces::say("\nErrors        ");
-  }
-  for (const auto& [error, count] : errors_) {
-    traces::say(" {} {} ", error, count);
-  }
+  traces::say("\n{}{}", traces::counts_text("Outcomes", outcomes),
+              errors_.empty() ? "" : "\n" + traces::counts_text("Errors", errors_));
   traces::say("\nPaid           {:.1f} purchases per second\n",
               static_cast<double>(outcomes["pay CONFIRMED"]) / seconds);
 }

@@ -1,6 +1,4 @@
 // `drawproof load`: simulated users for a lottery that runs for real, and what they found.
-#include <unistd.h>
-
 #include <algorithm>
 #include <filesystem>
 #include <memory>
@@ -16,6 +14,7 @@
 #include "traces/cli/exit_code.h"
 #include "traces/cli/load/answers.h"
 #include "traces/cli/load/twin.h"
+#include "traces/cli/temporary_folder.h"
 #include "traces/fuzz/duration.h"
 #include "traces/terminal/progress.h"
 #include "traces/text.h"
@@ -32,29 +31,6 @@ struct LoadChoice {
   std::string record;
   std::string scenario;
   std::uint64_t seed = 1;
-};
-
-// Where the simulated browsers store what they must not forget. In memory if possible: on a real
-// machine it is the users' disks that do this work.
-class BrowserFolder {
- public:
-  BrowserFolder() {
-    const fs::path memory = "/dev/shm";
-    std::string pattern = (fs::exists(memory) ? memory : fs::temp_directory_path()).string() +
-                          "/drawproof-load-XXXXXX";
-    if (::mkdtemp(pattern.data()) == nullptr) {
-      throw faults::InputError(pattern + ": the folder cannot be made");
-    }
-    path = pattern;
-  }
-  ~BrowserFolder() {
-    std::error_code ignored;
-    fs::remove_all(path, ignored);
-  }
-  BrowserFolder(const BrowserFolder&) = delete;
-  BrowserFolder& operator=(const BrowserFolder&) = delete;
-
-  std::string path;
 };
 
 std::vector<serve::Person> people_of(const properties::Workload& workload) {
@@ -100,7 +76,9 @@ int run(const LoadChoice& choice) {
   }
   const double lasts_s = std::chrono::duration<double>(lasts).count();
   EventRecord record("--record", choice.record, true);
-  const BrowserFolder folder;
+  // The browsers' storage is in memory if possible: for real it is the users' disks that do this
+  // work.
+  const TemporaryFolder folder(fs::exists("/dev/shm") ? "/dev/shm" : fs::temp_directory_path());
   Answers answers;
   Pace pace;
   terminal::ProgressLine line(false);
@@ -109,7 +87,7 @@ int run(const LoadChoice& choice) {
                                                "Others might take the load for an attack"),
                               choice.users,
                               lasts,
-                              folder.path,
+                              folder.path(),
                               {},
                               {},
                               {}};

@@ -1,7 +1,6 @@
 #include "traces/cli/load/twin.h"
 
-
-#include "properties/universe/universe.h"
+#include "traces/cli/play.h"
 #include "traces/text.h"
 
 namespace cli {
@@ -37,14 +36,6 @@ const std::vector<std::string>& heard_by(const Answers& answers, const std::stri
   static const std::vector<std::string> nothing;
   const auto found = answers.heard().find(user);
   return found == answers.heard().end() ? nothing : found->second;
-}
-
-void print(const char* world, const std::vector<std::string>& heard) {
-  traces::say("  {:10}", world);
-  for (const std::string& outcome : heard) {
-    traces::say("{}{}", &outcome == heard.data() ? "" : ", ", outcome);
-  }
-  traces::say("\n");
 }
 
 void print_times(const Answers& simulated, const Answers& real) {
@@ -88,9 +79,8 @@ Twin::Twin(const std::string& scenario, std::uint64_t seed)
 
 Answers Twin::simulate() const {
   Listener listener;
-  properties::Universe universe(scenario_, seed_, without_staff(scenario_), workload_);
-  universe.watch(listener);
-  universe.run({});
+  play({scenario_, seed_, without_staff(scenario_), workload_},
+       {.before = [&](properties::Universe& universe) { universe.watch(listener); }});
   return std::move(listener.answers);
 }
 
@@ -108,9 +98,8 @@ std::size_t Twin::compare(const Answers& real, const std::vector<std::string>& u
     outcomes += here.size();
     if (here != there) {
       ++others;
-      traces::say("\n{} heard something else\n", name);
-      print("simulated", here);
-      print("real", there);
+      traces::say("\n{} heard something else\n  simulated {}\n  real      {}\n", name,
+                  fmt::join(here, ", "), fmt::join(there, ", "));
     }
   }
   traces::say("\nThe same heard  {} of {} users, who heard the outcome of {} operations\n",
