@@ -39,6 +39,8 @@ struct Program {
   bool sync_keeps_name = false;
   // Called once when all of its threads wait for each other, with where they stand. May be empty.
   std::function<void(simnet::Host&, const std::string& where)> on_hang = {};
+  // Called before `on_exit` with each descriptor above 2 that it has not closed. May be empty.
+  std::function<void(simnet::Host&, int descriptor)> on_left_open = {};
 };
 
 // Whether this entry of World::aborts() is about a guest that had to be stopped.

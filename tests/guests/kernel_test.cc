@@ -61,6 +61,14 @@ TEST(Kernel, TellsTheSameFactsAsLinux) {
   EXPECT_GE(count, 9);
 }
 
+TEST(Kernel, TellsWhichDescriptorsAGuestLeavesOpen) {
+  std::vector<int> left;
+  guests::Program shell{"/bin/sh", {"-c", "exec 7</dev/null 8</dev/null; exec 8<&-"}};
+  shell.on_left_open = [&](simnet::Host&, int descriptor) { left.push_back(descriptor); };
+  const Hosts hosts({shell});
+  EXPECT_EQ(left, std::vector{7}) << hosts.printed;
+}
+
 TEST(Kernel, HasTheCallsThatItsPageLists) {
   using guests::kernel::Calls;
   std::string page;

@@ -33,7 +33,7 @@ Ended run_on(simnet::Host& host, guests::Program program) {
   return ended;
 }
 
-Installation::Installation(const std::string& drawproof) {
+Installation::Installation(const Releases& releases) {
   simnet::World world(1);
   simnet::Host& desk = world.add_host({"desk", "here"});
   desk.clock().jump_wall(-24h);  // so that the certificates are valid for clocks that are behind
@@ -49,7 +49,9 @@ Installation::Installation(const std::string& drawproof) {
                                  "-keyout", keys + name + ".key", "-out", keys + name + ".pem"});
     run({"/usr/bin/openssl", words});
   };
-  run({drawproof, {"cluster", "new", "/lottery", "--draw-every", "20"}});
+  run({releases.earlier.empty() ? releases.later : releases.earlier,
+       {"cluster", "new", "/lottery", "--draw-every", "20"}});
+  run({releases.later, {"cluster", "new", "/later", "--draw-every", "20"}});
   certify("authority", {});
   auto deployment = faults::parse_json(files_of(desk, "/lottery/").at(kDeployment), kDeployment);
   for (faults::Json& site : deployment.at("sites")) {
@@ -63,7 +65,14 @@ Installation::Installation(const std::string& drawproof) {
     certify(name, {"-CA", keys + "authority.pem", "-CAkey", keys + "authority.key", "-addext",
                    "subjectAltName=DNS:" + name, "-addext", "basicConstraints=CA:FALSE"});
   }
-  const Files all = files_of(desk, keys);
+  Files all = files_of(desk, keys);
+  // A start computes all values of the beacon. The 3,000,000 of release 0.1.0 would take half of a
+  // universe's time, so it gets as many as the later one.
+  auto secrets = faults::Json::parse(all.at(keys + "secrets.json"));
+  secrets["last_round"] =
+      faults::Json::parse(files_of(desk, "/later/").at("/later/keys/secrets.json"))
+          .at("last_round");
+  all.at(keys + "secrets.json") = secrets.dump();
   for (auto& [name, own] : files) {
     own[kDeployment] = deployment.dump();
     for (const std::string& file : {keys + "authority.pem", keys + "secrets.json",

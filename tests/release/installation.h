@@ -11,9 +11,15 @@ using Files = std::map<std::string, std::string>;  // contents, by path
 inline constexpr const char* kDeployment = "/lottery/deployment.json";
 inline constexpr const char* kOperators = "operators";
 
+// Files of the program.
+struct Releases {
+  std::string earlier;  // with which the servers begin; empty: there is no upgrade
+  std::string later;
+};
+
 struct Installation {
   // Errors: std::runtime_error with what a program has printed.
-  explicit Installation(const std::string& drawproof);
+  explicit Installation(const Releases& releases);
 
   std::map<std::string, std::string> roles;  // by server
   std::map<std::string, Files> files;        // that each server gets, and the operators

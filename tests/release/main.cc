@@ -13,6 +13,8 @@ namespace {
 
 using namespace std::chrono_literals;
 
+constexpr std::chrono::seconds kCalm = 20s;
+constexpr std::chrono::seconds kLongestPause = 10s;
 constexpr const char* kBackups = "/backups/";
 constexpr const char* kRecord = "/lottery/users.json";
 constexpr const char* kSoldUnderFaults = "the first users get tickets";
@@ -20,8 +22,12 @@ constexpr const char* kRestored = "a backup is restored";
 
 class Lottery final : public trial::Scene {
  public:
-  Lottery(trial::Run& run, const Releases& releases, const Installation& installation)
-      : run_(run), drawproof_(releases.later), stranger_(installation.stranger) {
+  Lottery(trial::Run& run, const Releases& releases, const Installation& installation,
+          bool has_faults)
+      : run_(run),
+        drawproof_(releases.later),
+        stranger_(installation.stranger),
+        has_faults_(has_faults) {
     for (const auto& [name, role] : installation.roles) {
       servers_.try_emplace(name, run, releases, installation, name);
     }
@@ -35,6 +41,7 @@ class Lottery final : public trial::Scene {
       if (operators_->up()) {
         operators_->stop(simnet::StopKind::exit);
       }
+      wants_backup_ = true;
       operators_->boot();
       bank_is_left_ = step.with.value("bank_is_left", false);
     } else if (const auto server = servers_.find(step.with.value("server", ""));
@@ -44,8 +51,9 @@ class Lottery final : public trial::Scene {
   }
 
   void end() override {
-    for (const auto step : {&Lottery::serve_last_users, &Lottery::refuse_stranger,
-                            &Lottery::end_servers, &Lottery::audit, &Lottery::restore}) {
+    for (const auto step :
+         {&Lottery::require_running, &Lottery::serve_last_users, &Lottery::require_no_long_pause,
+          &Lottery::refuse_stranger, &Lottery::end_servers, &Lottery::audit, &Lottery::restore}) {
       if (run_.violations().empty()) {
         (this->*step)();
       }
@@ -57,15 +65,24 @@ class Lottery final : public trial::Scene {
     return release::command(drawproof_, std::move(words), std::move(files));
   }
 
-  // Each backup has a folder of its own.
+  // Each backup has a folder of its own, and must be on the disk when the command says so.
   void add_operators(Files files) {
     files[kBackups] = "";
-    const auto program = [this, files = std::move(files)](simnet::Host& host) {
+    const auto program = [this,
+                          files = std::move(files)](simnet::Host& host) -> std::shared_ptr<void> {
+      if (!wants_backup_) {
+        return std::make_shared<int>();
+      }
       const std::string folder = kBackups + std::to_string(++backups_);
       guests::Program backup = command({"backup", folder, "--deployment", kDeployment}, files);
-      backup.on_exit = [this, folder](simnet::Host&, int code) {
+      backup.on_left_open = [this](simnet::Host&, int) {
+        run_.violated("no descriptor leaks", "operators end with one open");
+      };
+      backup.on_exit = [this, folder](simnet::Host& ended, int code) {
         if (code == 0) {
           last_backup_ = folder;
+          wants_backup_ = false;
+          run_.world().at(run_.world().now(), [&ended] { ended.stop(simnet::StopKind::power); });
         } else if (code != 3) {
           run_.violated("a backup is made, or a server is missing",
                         "operators get code " + std::to_string(code));
@@ -108,12 +125,46 @@ class Lottery final : public trial::Scene {
     }
   }
 
+  // A server that cannot start tries again every second or two.
+  void require_running() {
+    for (const auto& [name, server] : servers_) {
+      if (server.last_failure() > run_.world().now() - kCalm / 2) {
+        run_.violated("servers start when the faults are over",
+                      name + " says: " + server.last_line());
+      }
+    }
+  }
+
   // The present crowd may have come while faults struck.
   void serve_last_users() {
     last_crowd_ = crowds_ + 2;
     wait(3min, [this] { return crowds_ == last_crowd_; });
     if (last_served_ != last_crowd_) {
       run_.violated("it sells again when the faults are over", "users get no ticket");
+    }
+  }
+
+  // Users repeat a request until it has an outcome, and each of the four wants a ticket every two
+  // seconds. So if none hears an outcome, they are turned away.
+  void require_no_long_pause() {
+    std::istringstream record(has_faults_ ? "" : files_of(*users_, "/lottery/").at(kRecord));
+    std::int64_t last_us = 0;
+    std::int64_t longest_us = 0;
+    for (std::string line; std::getline(record, line);) {
+      const faults::Json event = faults::parse_json(line, kRecord);
+      if (event.at("event") == "client.replied") {
+        const std::int64_t at_us = event.at("at_us");
+        longest_us = std::max(longest_us, last_us == 0 ? 0 : at_us - last_us);
+        last_us = at_us;
+      }
+    }
+    if (!has_faults_) {
+      const std::string what =
+          "users hear nothing for " + std::to_string(longest_us / 1000) + " ms at most";
+      run_.tell(*judge_, what);
+      if (std::chrono::microseconds(longest_us) > kLongestPause) {
+        run_.violated("a restart turns nobody away for long", what);
+      }
     }
   }
 
@@ -178,12 +229,14 @@ class Lottery final : public trial::Scene {
   trial::Run& run_;
   const std::string drawproof_;
   const Files& stranger_;
+  const bool has_faults_;
   std::map<std::string, Server> servers_;
   simnet::Host* users_ = nullptr;
   simnet::Host* operators_ = nullptr;
   simnet::Host* judge_ = nullptr;
   int backups_ = 0;          // that were begun
   std::string last_backup_;  // that was finished
+  bool wants_backup_ = false;
   bool bank_is_left_ = false;
   int crowds_ = 0;  // that have left; they are numbered from 1
   int last_crowd_ = 0;
@@ -210,16 +263,17 @@ void add_upgrades(std::vector<trial::Step>& steps, const Installation& installat
 int main(int count, char** arguments) try {
   const char* const chosen = std::getenv("DRAWPROOF");
   const char* const earlier = std::getenv("DRAWPROOF_EARLIER");
+  const bool has_faults = std::getenv("DRAWPROOF_NO_FAULTS") == nullptr;
   const release::Releases releases{earlier != nullptr ? earlier : "",
                                    chosen != nullptr ? chosen : DRAWPROOF_PROGRAM};
-  const release::Installation installation(earlier != nullptr ? earlier : releases.later);
+  const release::Installation installation(releases);
   return trial::run_program(
       count, arguments,
       {.name = earlier != nullptr ? "upgrade" : "release",
        .about = "Runs `drawproof serve` on twelve machines while users buy, and audits their disks",
        .begin =
            [&](trial::Run& run) {
-             return std::make_unique<release::Lottery>(run, releases, installation);
+             return std::make_unique<release::Lottery>(run, releases, installation, has_faults);
            },
        .steps =
            [&](simnet::Random& random) {
@@ -231,7 +285,8 @@ int main(int count, char** arguments) try {
              }
              return steps;
            },
-       .calm = std::chrono::seconds(20),
+       .calm = release::kCalm,
+       .kinds = has_faults ? std::nullopt : std::optional(std::vector<faults::Kind>()),
        .sometimes = {{release::kSoldUnderFaults, 30}, {release::kRestored, 20}}});
 } catch (const std::runtime_error& error) {
   std::cerr << arguments[0] << ": " << error.what() << '\n';

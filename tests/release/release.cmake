@@ -9,6 +9,8 @@ add_custom_target(upgrade_campaign
   COMMAND ${PROJECT_SOURCE_DIR}/tests/release/earlier ${PROJECT_BINARY_DIR}
   COMMAND ${CMAKE_COMMAND} -E env DRAWPROOF_EARLIER=${PROJECT_BINARY_DIR}/earlier/9597489/drawproof
           $<TARGET_FILE:release> run --seeds 1..500
+  COMMAND ${CMAKE_COMMAND} -E env DRAWPROOF_EARLIER=${PROJECT_BINARY_DIR}/earlier/9597489/drawproof
+          DRAWPROOF_NO_FAULTS=1 $<TARGET_FILE:release> run --seeds 1..20
   USES_TERMINAL)
 add_dependencies(upgrade_campaign release)
 if(DRAWPROOF_BUGS)

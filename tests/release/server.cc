@@ -25,6 +25,7 @@ Server::Server(trial::Run& run, const Releases& releases, const Installation& in
   const auto add = [&](Runs which, const std::string& file, std::vector<std::string> words) {
     guests::Program program = command(file, std::move(words), files);
     program.on_exit = [this, which](simnet::Host&, int code) { ended(which, code); };
+    program.on_left_open = [this](simnet::Host&, int) { ++left_open_; };
     programs_[which] = trial::guest(
         run, program, [this](simnet::Host&, const std::string& line) { last_line_ = line; });
   };
@@ -65,6 +66,12 @@ void Server::change_to(Runs runs) {
 }
 
 void Server::ended(Runs which, int code) {
+  if (const int open = std::exchange(left_open_, 0);
+      open > 0 && which == Runs::later && code == 0) {
+    run_.violated("no descriptor leaks",
+                  host_->name() + " ends with " + std::to_string(open) + " open");
+  }
+  last_failure_ = code == 0 ? last_failure_ : run_.world().now();
   if (which == Runs::downgrade) {
     if (runs_ == Runs::downgrade) {
       runs_ = code == 0 ? Runs::earlier : Runs::later;

@@ -10,12 +10,6 @@ inline constexpr std::uint16_t kWebsite = 8080;  // on the loopback of an edge
 inline constexpr std::uint16_t kProxy = 80;      // leads there
 inline constexpr const char* kData = "/lottery/data/";
 
-// Files of the program.
-struct Releases {
-  std::string earlier;  // with which the servers begin; empty: there is no upgrade
-  std::string later;
-};
-
 // One that runs once, without an environment.
 guests::Program command(const std::string& drawproof, std::vector<std::string> words, Files files);
 
@@ -27,6 +21,9 @@ class Server {
   Server& operator=(const Server&) = delete;
 
   simnet::Host& host() const { return *host_; }
+  // When it last ended with an error, and what it has printed last.
+  simnet::Time last_failure() const { return last_failure_; }
+  const std::string& last_line() const { return last_line_; }
   // Both as system/serve/cluster/README.md tells operators to do it.
   void upgrade();
   void downgrade();
@@ -44,6 +41,8 @@ class Server {
   simnet::Host* host_ = nullptr;
   std::vector<simnet::Time> ends_;
   std::string last_line_;
+  simnet::Time last_failure_;
+  int left_open_ = 0;  // descriptors of the process that ends
 };
 
 }  // namespace release

@@ -126,6 +126,11 @@ void Process::terminate() {
 
 void Process::exit(Thread& thread, int code) {
   scheduler.stop();
+  for (int number = 3; program_->on_left_open && number < descriptors.end(); ++number) {
+    if (descriptors.has(number)) {
+      program_->on_left_open(machine.host(), number);
+    }
+  }
   if (program_->on_exit) {
     program_->on_exit(machine.host(), code & 0xff);
   }
