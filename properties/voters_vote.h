@@ -4,7 +4,7 @@
 // while: it would get it back only when all others answer.
 //
 // Oracle: the log on the disk of each replica, what it says at each start, and the atlas of faults.
-// Blind: replicas whose disk cannot be read at the end.
+// Blind: replicas whose disk cannot be read at the end, and universes that were not healed.
 #pragma once
 
 #include "properties/property.h"

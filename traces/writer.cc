@@ -132,17 +132,18 @@ void check_can_save(const std::string& path, bool replace, const std::string& op
 void save_text(const std::string& text, const std::string& path, bool replace,
                const std::string& option) {
   check_can_save(path, replace, option);
-  const std::string half = path + ".part";
   std::error_code error;
+  const bool in_place = fs::is_symlink(path, error) || fs::is_other(path, error);  // a pipe, say
+  const std::string half = in_place ? path : path + ".part";
+  error.clear();
   std::ofstream file(half, std::ios::binary | std::ios::trunc);
   file << text;
   file.close();
-  if (file) {
+  if (file && !in_place) {
     fs::rename(half, path, error);
   }
   if (!file || error) {
-    std::error_code ignored;
-    fs::remove(half, ignored);
+    fs::remove(path + ".part", error);
     throw faults::InputError(option + ": " + path + " cannot be written");
   }
 }

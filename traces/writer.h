@@ -28,7 +28,8 @@ std::string legible(const std::string& text);
 void check_can_save(const std::string& path, bool replace, const std::string& option);
 
 // Saves a text under a temporary name and then renames the file, so that a kill leaves no half file
-// at `path`. Errors: faults::InputError, which names `option`; then no temporary file is left.
+// at `path`, unless that is a link or a pipe. Errors: faults::InputError, which names `option`;
+// then no temporary file is left.
 void save_text(const std::string& text, const std::string& path, bool replace,
                const std::string& option);
 // Saves the text of a trace in the same way.

@@ -201,6 +201,20 @@ TEST(Swarm, PowerCutsWaitForRareMomentsOfAnyReplica) {
   EXPECT_EQ(moments, (std::set<std::string>{"raft.one", "raft.other"}));
 }
 
+TEST(Swarm, PowerCutsFollowABriefMomentAtOnce) {
+  SwarmTargets whom = replicated();
+  whom.moments = {"raft.long"};
+  whom.brief_moments = {"raft.brief"};
+  std::map<std::string, std::int64_t> most_calls;
+  for (std::uint64_t seed = 0; seed < kSeeds; ++seed) {
+    for (const Fault& fault : of_kind(plan_of(seed, whom), Kind::power_cut_when)) {
+      most_calls[fault.name] = std::max(most_calls[fault.name], fault.value);
+    }
+  }
+  EXPECT_EQ(most_calls["raft.brief"], 2);
+  EXPECT_GT(most_calls["raft.long"], 100);
+}
+
 TEST(Swarm, ManyBrowsersCrashAtOnceAndServersOneByOne) {
   std::size_t most = 0;
   SwarmTargets whom = targets();

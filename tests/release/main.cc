@@ -15,6 +15,7 @@ using namespace std::chrono_literals;
 
 constexpr std::chrono::seconds kCalm = 20s;
 constexpr std::chrono::seconds kLongestPause = 10s;
+constexpr const char* kNoFaults = "no faults";  // a step, so that a trace says it
 constexpr const char* kBackups = "/backups/";
 constexpr const char* kRecord = "/lottery/users.json";
 constexpr const char* kSoldUnderFaults = "the first users get tickets";
@@ -22,12 +23,8 @@ constexpr const char* kRestored = "a backup is restored";
 
 class Lottery final : public trial::Scene {
  public:
-  Lottery(trial::Run& run, const Releases& releases, const Installation& installation,
-          bool has_faults)
-      : run_(run),
-        drawproof_(releases.later),
-        stranger_(installation.stranger),
-        has_faults_(has_faults) {
+  Lottery(trial::Run& run, const Releases& releases, const Installation& installation)
+      : run_(run), drawproof_(releases.later), stranger_(installation.stranger) {
     for (const auto& [name, role] : installation.roles) {
       servers_.try_emplace(name, run, releases, installation, name);
     }
@@ -37,7 +34,9 @@ class Lottery final : public trial::Scene {
   }
 
   void act(const trial::Step& step) override {
-    if (step.what == "backup") {
+    if (step.what == kNoFaults) {
+      has_faults_ = false;
+    } else if (step.what == "backup") {
       if (operators_->up()) {
         operators_->stop(simnet::StopKind::exit);
       }
@@ -147,24 +146,26 @@ class Lottery final : public trial::Scene {
   // Users repeat a request until it has an outcome, and each of the four wants a ticket every two
   // seconds. So if none hears an outcome, they are turned away.
   void require_no_long_pause() {
-    std::istringstream record(has_faults_ ? "" : files_of(*users_, "/lottery/").at(kRecord));
-    std::int64_t last_us = 0;
-    std::int64_t longest_us = 0;
+    if (has_faults_) {
+      return;
+    }
+    std::istringstream record(files_of(*users_, "/lottery/").at(kRecord));
+    std::vector<std::int64_t> heard_us;
     for (std::string line; std::getline(record, line);) {
       const faults::Json event = faults::parse_json(line, kRecord);
-      if (event.at("event") == "client.replied") {
-        const std::int64_t at_us = event.at("at_us");
-        longest_us = std::max(longest_us, last_us == 0 ? 0 : at_us - last_us);
-        last_us = at_us;
+      if (heard_us.empty() || event.at("event") == "client.replied") {
+        heard_us.push_back(event.at("at_us"));
       }
     }
-    if (!has_faults_) {
-      const std::string what =
-          "users hear nothing for " + std::to_string(longest_us / 1000) + " ms at most";
-      run_.tell(*judge_, what);
-      if (std::chrono::microseconds(longest_us) > kLongestPause) {
-        run_.violated("a restart turns nobody away for long", what);
-      }
+    std::int64_t longest_us = 0;
+    for (std::size_t i = 1; i < heard_us.size(); ++i) {
+      longest_us = std::max(longest_us, heard_us[i] - heard_us[i - 1]);
+    }
+    const std::string what = "users hear " + std::to_string(heard_us.size()) + " outcomes, up to " +
+                             std::to_string(longest_us / 1000) + " ms apart";
+    run_.tell(*judge_, what);
+    if (heard_us.size() < 2 || std::chrono::microseconds(longest_us) > kLongestPause) {
+      run_.violated("a restart turns nobody away for long", what);
     }
   }
 
@@ -229,7 +230,7 @@ class Lottery final : public trial::Scene {
   trial::Run& run_;
   const std::string drawproof_;
   const Files& stranger_;
-  const bool has_faults_;
+  bool has_faults_ = true;
   std::map<std::string, Server> servers_;
   simnet::Host* users_ = nullptr;
   simnet::Host* operators_ = nullptr;
@@ -273,7 +274,7 @@ int main(int count, char** arguments) try {
        .about = "Runs `drawproof serve` on twelve machines while users buy, and audits their disks",
        .begin =
            [&](trial::Run& run) {
-             return std::make_unique<release::Lottery>(run, releases, installation, has_faults);
+             return std::make_unique<release::Lottery>(run, releases, installation);
            },
        .steps =
            [&](simnet::Random& random) {
@@ -282,6 +283,9 @@ int main(int count, char** arguments) try {
                                             {random.between(30'000, 59'000), "backup", restored}};
              if (earlier != nullptr) {
                release::add_upgrades(steps, installation, random);
+             }
+             if (!has_faults) {
+               steps.push_back({0, release::kNoFaults});
              }
              return steps;
            },

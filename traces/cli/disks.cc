@@ -5,7 +5,6 @@
 
 #include "faults/input.h"
 #include "simnet/disk.h"
-#include "traces/commands/words.h"
 
 namespace cli {
 
@@ -15,7 +14,10 @@ void check_folder_for_disks(const std::string& folder) {
     throw faults::InputError("--disks: expected a new or empty folder, and " + folder +
                              " holds something");
   }
-  commands::make_folder(folder, "--disks");
+  std::filesystem::create_directories(folder, error);
+  if (error) {
+    throw faults::InputError("--disks: " + folder + ": " + error.message());
+  }
 }
 
 std::size_t write_disks(const std::vector<std::unique_ptr<simnet::Host>>& hosts,
@@ -33,7 +35,8 @@ std::size_t write_disks(const std::vector<std::unique_ptr<simnet::Host>>& hosts,
       const simnet::FileImage* const image = host->disk().image(file);
       if (image != nullptr) {
         std::ofstream out(place / std::filesystem::path(file).filename(), std::ios::binary);
-        out.write(reinterpret_cast<const char*>(image->live().data()), std::ssize(image->live()));
+        out.write(reinterpret_cast<const char*>(image->live().data()),
+                  static_cast<std::streamsize>(image->live().size()));
       }
     }
   }

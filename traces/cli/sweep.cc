@@ -73,13 +73,15 @@ class Sweep {
 
  private:
   void count(const fuzz::Done& run) {
-    if (stopped_) {
+    const std::vector<fuzz::Failure> failures = failures_of(run);
+    // After Ctrl-C, seeds before this one may be missing. What has failed counts all the same.
+    const bool in_turn = run.first.task.seed == options_.range->first + summary_.runs;
+    if (stopped_ || (!in_turn && failures.empty())) {
       return;
     }
-    const std::vector<fuzz::Failure> failures = failures_of(run);
     summary_.add(run, failures);
     if (run.first.result && digests_.is_open()) {
-      digests_ << run.first.task.seed << ' ' << traces::hex(run.first.result->digest) << '\n';
+      digests_ << run.first.task.seed << ' ' << traces::hex(run.first.result->digest) << std::endl;
     }
     if (!failures.empty()) {
       line_.clear();

@@ -55,7 +55,7 @@ void Runs::sweep(std::uint64_t first, std::uint64_t last,
     return started++ > last - first ? std::nullopt : std::optional(Task{0, seed, twice(seed)});
   };
   const auto sort_in = [&](Done done) {
-    if (done.complete() || !failures_of(done).empty()) {
+    if (done.complete()) {
       waiting.emplace(done.first.task.seed, std::move(done));
     }
     while (waiting.contains(due)) {
@@ -64,9 +64,7 @@ void Runs::sweep(std::uint64_t first, std::uint64_t last,
   };
   make(next, sort_in, go_on);
   for (const auto& [seed, done] : waiting) {
-    if (!failures_of(done).empty()) {
-      take(done);
-    }
+    take(done);
   }
 }
 

@@ -34,8 +34,7 @@ class Runs {
   void make(const std::function<std::optional<Task>()>& next, const std::function<void(Done)>& take,
             const std::function<bool()>& go_on);
   // The same for the seeds from `first` to `last`, which `take` gets in this order. When the runs
-  // are killed, it also gets those that have failed although seeds before them are missing. A seed
-  // for which `twice` is true runs twice.
+  // are killed, some may be missing in between. A seed for which `twice` is true runs twice.
   void sweep(std::uint64_t first, std::uint64_t last,
              const std::function<bool(std::uint64_t)>& twice,
              const std::function<void(const Done&)>& take, const std::function<bool()>& go_on);
