@@ -120,8 +120,8 @@ const Module kModules[] = {
      {"simnet", "simnet/guests", "faults", "traces", "traces/fuzz", "traces/story", "traces/view",
       "traces/terminal", "traces/commands", "system/probe"},
      {"CLI", "gtest"}},
-    {"traces/exports", {"faults", "traces/story"}, {"nlohmann"}},
-    {"traces/view", {"faults", "traces/story"}, {"nlohmann", "openssl", "zlib.h"}},
+    {"traces/exports", {"faults", "traces", "traces/story"}, {"nlohmann"}},
+    {"traces/view", {"faults", "traces", "traces/story"}, {"nlohmann", "openssl", "zlib.h"}},
     {"properties/linearizability", {"system/input"}, {"nlohmann"}},
     // A second opinion: written from the rules, it knows the messages and nothing else of the
     // ledger.

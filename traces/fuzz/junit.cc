@@ -1,5 +1,3 @@
-#include <boost/algorithm/string/erase.hpp>
-
 #include "traces/fuzz/reports.h"
 #include "traces/text.h"
 #include "traces/writer.h"
@@ -76,8 +74,11 @@ std::string rule_of(const FindingView& finding) {
 
 std::string xml_text(const std::string& text) {
   std::string allowed = traces::legible(text);
-  boost::erase_all(allowed, "\xEF\xBF\xBE");  // XML has neither U+FFFE nor U+FFFF
-  boost::erase_all(allowed, "\xEF\xBF\xBF");
+  for (const char* absent : {"\xEF\xBF\xBE", "\xEF\xBF\xBF"}) {  // XML has no U+FFFE and U+FFFF
+    for (std::size_t at = 0; (at = allowed.find(absent, at)) != allowed.npos;) {
+      allowed.erase(at, 3);
+    }
+  }
   allowed =
       traces::escaped(allowed, {{'&', "&amp;"}, {'<', "&lt;"}, {'>', "&gt;"}, {'"', "&quot;"}});
   allowed = traces::escaped(allowed, {{'\t', "&#9;"}, {'\n', "&#10;"}, {'\r', "&#13;"}});

@@ -1,7 +1,6 @@
 #include "traces/witness/dissect.h"
 
 #include <algorithm>
-#include <boost/algorithm/string/predicate.hpp>
 #include <charconv>
 #include <vector>
 
@@ -234,13 +233,15 @@ std::optional<Dissected> dissect_frame(std::string_view bytes, std::uint16_t por
 
 // ---- HTTP ---------------------------------------------------------------------
 
+char lower(char c) { return c >= 'A' && c <= 'Z' ? static_cast<char>(c - 'A' + 'a') : c; }
+
 // The value of a header field (RFC 9112, section 5). Empty: there is no such field.
 std::string_view header(std::string_view head, std::string_view name) {
   while (!head.empty()) {
     const std::size_t end = std::min(head.find("\r\n"), head.size());
     const std::string_view line = head.substr(0, end);
     const std::size_t colon = line.find(':');
-    if (colon != line.npos && boost::iequals(line.substr(0, colon), name, std::locale::classic())) {
+    if (colon != line.npos && std::ranges::equal(line.substr(0, colon), name, {}, lower)) {
       const std::size_t begin = line.find_first_not_of(' ', colon + 1);
       return begin == line.npos ? std::string_view() : line.substr(begin);
     }
