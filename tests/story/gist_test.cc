@@ -52,6 +52,15 @@ TEST(Gist, KeepsWhatMattersInTheOrderOfTime) {
             "bank CHARGES 10.00 for p5.0 under key k2\n");
 }
 
+TEST(Gist, APowerCutThatWaitsForAMomentIsNoSetting) {
+  Story story;
+  story.hosts = {{"ledger-1", "ledger", "here"}, {"bank", "bank", "here"}};
+  const char* const fault = R"({"hosts":["ledger-1"],"name":"raft.suffix_replaced","value":2})";
+  story.spans.push_back({0, 0, "fault", "power_cut_when", {0}, fault});
+  EXPECT_EQ(Words(story).line({Step::Of::span, 0}).what,
+            "power cut on ledger-1, 2 disk calls after raft.suffix_replaced");
+}
+
 TEST(Gist, EveryPropertyHasItsWords) {
   const Story story = double_charge();
   EXPECT_EQ(Words(story).headline("S3"), "A user was charged more than once");

@@ -180,6 +180,7 @@ function span_text(family, kind, detail, all) {
   if (!f) return words;
   if (f.peers) return words + " between " + names_of(f.hosts, 3, all) + " and " + names_of(f.peers, 3, all);
   if (f.regions) return words + " " + f.regions.join(", ");
+  if (kind === "power_cut_when") return "power cut on " + names_of(f.hosts, 3, all) + ", " + counted(f.value, "disk call") + " after " + f.name;
   if (f.name) return setting_text(f, all);
   return words + (f.hosts ? " on " + names_of(f.hosts, 3, all) : "");
 }
