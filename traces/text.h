@@ -40,6 +40,7 @@ std::string counts_text(const char* title, const Counts& counts) {
   return text;
 }
 
+// Replaces each character that is a key of `by`.
 inline std::string escaped(std::string_view text, const std::map<char, std::string_view>& by) {
   std::string result;
   for (const char& c : text) {

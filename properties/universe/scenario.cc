@@ -426,8 +426,8 @@ faults::SwarmTargets Scenario::swarm_targets() const {
     targets.clients.push_back(std::move(host));
   }
   targets.moments.assign(kMoments.begin(), kMoments.end());
-  // Of the hundreds of disk calls that install a snapshot, two find state and log of different
-  // ages.
+  // Installing a snapshot takes hundreds of disk calls. Only during two of them is the state new
+  // and the log still old.
   targets.brief_moments = {"replica.state_replaced_before_the_log"};
   const std::set<std::string> all_regions = regions();
   targets.regions.assign(all_regions.begin(), all_regions.end());

@@ -69,7 +69,7 @@ class Lottery final : public trial::Scene {
     files[kBackups] = "";
     const auto program = [this,
                           files = std::move(files)](simnet::Host& host) -> std::shared_ptr<void> {
-      if (!wants_backup_) {
+      if (!wants_backup_) {  // the machine has only come back, and runs nothing
         return std::make_shared<int>();
       }
       const std::string folder = kBackups + std::to_string(++backups_);

@@ -104,7 +104,7 @@ faults::Json sweep(const BugsOptions& options, const Bug& bug) {
 // Runs every seed twice, for bugs that no property sees. Adds the members to the summary that the
 // summary of a sweep has.
 faults::Json campaign(const BugsOptions& options, const Bug& bug) {
-  const TemporaryFolder folder;
+  const TemporaryFolder<> folder;
   const SeedRange seeds = parse_range(seeds_of(options, bug), "--seeds");
   faults::Json summary =
       report_of(words(options, bug, "fuzz",
@@ -152,7 +152,7 @@ bool is_explained(const BugsOptions& options, const Bug& bug, std::uint64_t runs
   if (code_of(bug)) {
     return false;
   }
-  const TemporaryFolder folder;
+  const TemporaryFolder<> folder;
   const std::string trace = folder.path() + "/trace.json";
   const std::uint64_t seed = parse_range(seeds_of(options, bug), "--seeds").first + runs - 1;
   traces::output_of(
@@ -203,7 +203,7 @@ std::optional<TriedBug> try_bug(const BugsOptions& options, const Bug& bug) {
 
 // The digests of all seeds of a sweep; empty when something failed.
 std::string digests_of(const std::string& program, const BugsOptions& options, const Bug& bug,
-                       const TemporaryFolder& folder, int limit_s,
+                       const TemporaryFolder<>& folder, int limit_s,
                        std::optional<std::string>& output) {
   const std::string file = folder.path() + "/digests";
   output =
@@ -219,7 +219,7 @@ const std::string& original_digests(const BugsOptions& options, const Bug& bug) 
   static std::map<std::string, std::string> known;
   std::string& digests = known[scenario_of(options, bug) + " " + seeds_of(options, bug)];
   if (digests.empty()) {
-    const TemporaryFolder folder;
+    const TemporaryFolder<> folder;
     std::optional<std::string> output;
     digests = digests_of("/proc/self/exe", options, bug, folder, 0, output);
   }
@@ -252,7 +252,7 @@ std::optional<TriedBug> try_generated(const BugsOptions& options, const Bug& bug
     return TriedBug{true, false};
   }
   const terminal::ProgressLine clock(true);
-  const TemporaryFolder folder;
+  const TemporaryFolder<> folder;
   std::optional<std::string> output;
   const std::string digests = digests_of(program, options, bug, folder, kGeneratedLimit_s, output);
   if (terminal::interrupted()) {

@@ -3,19 +3,19 @@
 
 #include <cstdlib>
 #include <filesystem>
+#include <stdexcept>
 #include <string>
-
-#include "faults/input.h"
 
 namespace cli {
 
+// `Error` is thrown if the folder cannot be made, and so decides the exit code.
+template <class Error = std::runtime_error>
 class TemporaryFolder {
  public:
-  // Errors: faults::InputError.
   explicit TemporaryFolder(const std::filesystem::path& in = std::filesystem::temp_directory_path())
       : path_(in / "drawproof-XXXXXX") {
     if (::mkdtemp(path_.data()) == nullptr) {
-      throw faults::InputError(path_ + ": the folder cannot be made");
+      throw Error(path_ + ": the folder cannot be made");
     }
   }
   ~TemporaryFolder() {

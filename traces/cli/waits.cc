@@ -18,7 +18,7 @@ struct Together {
 
 std::string waits_text(const std::vector<properties::PendingWait>& waits,
                        const std::set<std::string>& hosts, std::size_t most) {
-  // By whether it waits for time or for news of its own host, then by host, place and what for.
+  // The key: false if it waits for another host, so that those come first; host, place, what for.
   std::map<std::tuple<bool, std::string, std::string, std::string>, Together> places;
   for (const properties::PendingWait& wait : waits) {
     if (hosts.empty() || hosts.contains(wait.host)) {

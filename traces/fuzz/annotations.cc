@@ -3,8 +3,8 @@
 
 namespace fuzz {
 
-// GitHub's runner expects %, CR and LF escaped everywhere, and in a property of the command also :
-// and , because they end it.
+// GitHub's runner expects percent signs and line breaks escaped everywhere. In the title, colons
+// and commas are escaped too, because they would end it.
 std::string annotations(const Overview& overview, const ReportContext& context) {
   const auto escaped = [](const std::string& text) {
     return traces::escaped(text, {{'%', "%25"}, {'\r', "%0D"}, {'\n', "%0A"}});

@@ -5,7 +5,7 @@
 namespace fuzz {
 namespace {
 
-// Those that JSON holds as they are.
+// Calls `visit` with the name and value of each member that needs no conversion for JSON.
 void for_plain_members(auto& result, const auto& visit) {
   visit("property", result.property);
   visit("violated", result.violated);

@@ -4,6 +4,7 @@
 #include <cstdint>
 #include <string>
 
+#include "traces/trace.h"
 #include "traces/trial/trial.h"
 
 namespace trial {

@@ -76,9 +76,9 @@ int run(const LoadChoice& choice) {
   }
   const double lasts_s = std::chrono::duration<double>(lasts).count();
   EventRecord record("--record", choice.record, true);
-  // The browsers' storage is in memory if possible: for real it is the users' disks that do this
-  // work.
-  const TemporaryFolder folder(fs::exists("/dev/shm") ? "/dev/shm" : fs::temp_directory_path());
+  // What the browsers store stays in memory if possible, because real users bring their own disks.
+  const TemporaryFolder<faults::InputError> folder(
+      fs::exists("/dev/shm") ? "/dev/shm" : fs::temp_directory_path());
   Answers answers;
   Pace pace;
   terminal::ProgressLine line(false);
