@@ -12,6 +12,7 @@
 #include <string_view>
 #include <vector>
 
+#include "properties/outside.h"
 #include "properties/reference/reference.h"
 #include "system/store/database.h"
 
@@ -62,6 +63,11 @@ struct Evidence {
   store::Database* books = nullptr;    // null: the event has none
   std::vector<AccountRow> accounts;    // those that the folded entries may have changed
   std::vector<PurchaseRow> purchases;  // the same, if the books contain them
+  const Outside* outside = nullptr;    // null in an audit: nobody knows what has struck
+
+  bool may_be_damaged(std::int64_t node) const {
+    return outside == nullptr || outside->disk_may_be_damaged(node);
+  }
 };
 
 // Reads the rows that concern the entries just folded: those that the rules changed, and those that

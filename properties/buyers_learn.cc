@@ -20,6 +20,9 @@ void BuyersLearn::told(const std::string& body) {
 void BuyersLearn::on_event(simnet::Time, const env::EventRef& event, const Evidence&) {
   if (const auto* replied = event.as<lottery::ClientReplied>()) {
     told(replied->body);
+    if (replied->operation == "withdraw" && replied->status != 202) {
+      withdrawals_.emplace(replied->user, replied->key);
+    }
   } else if (const auto* saw = event.as<lottery::ClientSaw>()) {
     told(saw->body);
   }
@@ -34,6 +37,14 @@ void BuyersLearn::at_end(const FinalState& final, const Reference& reference) {
       expect(known_.contains(purchase.text), final.at, [&, &purchase = purchase] {
         return "user " + purchase.user + " paid for purchase " + purchase.text +
                " and was never told that it is confirmed";
+      });
+    }
+  }
+  for (const auto& [id, payout] : reference.state().payouts()) {
+    if (payout.state != "PAYING") {
+      expect(withdrawals_.contains({payout.user, payout.pay_key}), final.at, [&, &payout = payout] {
+        return "user " + payout.user + " was never told that payout " + payout.text + " is " +
+               payout.state;
       });
     }
   }

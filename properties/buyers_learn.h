@@ -1,7 +1,8 @@
-// L10: whoever's purchase is CONFIRMED learns it, also after his browser restarted.
+// L10: whoever's purchase is CONFIRMED learns it, also after his browser restarted. Whoever asked
+// for a payout learns whether it was paid or returned.
 //
-// Oracle: the replies that each user's browser received, and the purchases of the reference. Blind:
-// whether the browser shows what it received.
+// Oracle: the replies that each user's browser received, and the purchases and payouts of the
+// reference. Blind: whether the browser shows what it received.
 #pragma once
 
 #include <set>
@@ -15,7 +16,7 @@ class BuyersLearn final : public Property {
  public:
   std::string_view id() const override { return "L10"; }
   std::string_view statement() const override {
-    return "whoever's purchase is confirmed learns it, also after his browser restarted";
+    return "users learn that a purchase is confirmed or a payout is over, also after a restart";
   }
   void on_event(simnet::Time at, const env::EventRef& event, const Evidence& evidence) override;
   void at_end(const FinalState& final, const Reference& reference) override;
@@ -24,6 +25,7 @@ class BuyersLearn final : public Property {
   void told(const std::string& body);
 
   std::set<std::string> known_;  // purchases whose owner was told that they are CONFIRMED
+  std::set<UserKey> withdrawals_;  // that got a definite reply
 };
 
 }  // namespace properties

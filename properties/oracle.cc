@@ -20,9 +20,11 @@
 #include "properties/lock_discipline.h"
 #include "properties/log_time.h"
 #include "properties/no_overdraft.h"
+#include "properties/not_yet.h"
 #include "properties/one_at_a_time.h"
 #include "properties/one_owner.h"
 #include "properties/oversell.h"
+#include "properties/page_agreement.h"
 #include "properties/page_honesty.h"
 #include "properties/payout_once.h"
 #include "properties/prizes_paid.h"
@@ -88,6 +90,7 @@ Oracle::Oracle() {
   properties_.push_back(std::make_unique<SaleEnds>());
   properties_.push_back(std::make_unique<LogTime>());
   properties_.push_back(std::make_unique<DrawnNumbers>());
+  properties_.push_back(std::make_unique<NotYet>());
   properties_.push_back(std::make_unique<PrizesPaid>());
   properties_.push_back(std::make_unique<LockDiscipline>());
   properties_.push_back(std::make_unique<HoldDiscipline>());
@@ -96,6 +99,7 @@ Oracle::Oracle() {
   properties_.push_back(std::make_unique<InOrder>());
   properties_.push_back(std::make_unique<OwnDataOnly>());
   properties_.push_back(std::make_unique<PageHonesty>());
+  properties_.push_back(std::make_unique<PageAgreement>());
   properties_.push_back(std::make_unique<ReturnSpread>());
   properties_.push_back(std::make_unique<OneAtATime>());
   properties_.push_back(std::make_unique<SpreadsLoad>());
@@ -137,7 +141,7 @@ void Oracle::observe(simnet::Time at, const env::EventRef& event) {
   reference_.observe(event);
   pulse_.observe(at, event);
   audience_.observe(at, event, reference_);
-  Evidence evidence{reference_, books_in(event, reference_.applied_index()), {}, {}};
+  Evidence evidence{reference_, books_in(event, reference_.applied_index()), {}, {}, outside_};
   bool readable = true;
   try {
     gather(evidence);

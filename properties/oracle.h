@@ -21,6 +21,8 @@ class Oracle {
   // Called with the rows of each event that folded entries, if the books could be read.
   using Reader = std::function<void(simnet::Time, const Evidence&)>;
   void set_reader(Reader reader) { reader_ = std::move(reader); }
+  // `outside` must exist as long as events come.
+  void set_outside(const Outside& outside) { outside_ = &outside; }
 
   // See Reference::begin_from(). What users have seen cannot be judged then.
   void begin_from(store::Database& books, RequestHash hash);
@@ -52,6 +54,7 @@ class Oracle {
   std::vector<std::unique_ptr<Property>> properties_;
   std::uint64_t unreadable_ = 0;
   Reader reader_;
+  const Outside* outside_ = nullptr;
 };
 
 }  // namespace properties

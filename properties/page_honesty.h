@@ -4,7 +4,7 @@
 // nothing fails any more.
 //
 // Oracle: the replies that browsers receive, what their pages say, and the balances of the
-// reference. Blind: a page that shows less money than there is.
+// reference. Blind: a page that shows less money than there is, which S35 judges.
 #pragma once
 
 #include <map>

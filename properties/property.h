@@ -36,8 +36,6 @@ struct FinalReplica {
   bool excused = false;  // a fault struck its disk that it need not survive
   // The entry up to which the books had been committed. Not known of a lottery that ran for real.
   std::optional<std::int64_t> durable_index = std::nullopt;
-  // When it first started without its vote, although no fault had damaged its disk.
-  std::optional<simnet::Time> doubted_at = std::nullopt;
 };
 
 struct Span {

@@ -20,8 +20,10 @@ void RaftSafety::on_event(simnet::Time at, const env::EventRef& event, const Evi
   } else if (const auto* won = event.as<replica::Elected>()) {
     elected(at, *won);
   } else if (const auto* opened = event.as<replica::Opened>()) {
+    const auto node = static_cast<std::int64_t>(opened->node);
     this->opened(at, *opened,
-                 evidence.reference.may_begin_again(static_cast<std::int64_t>(opened->node)));
+                 (opened->distrusted_up_to != 0 && evidence.may_be_damaged(node)) ||
+                     evidence.reference.may_begin_again(node));
   } else if (const auto* installed = event.as<replica::SnapshotInstalled>()) {
     snapshot(at, *installed);
   }
@@ -39,13 +41,12 @@ void RaftSafety::kept(simnet::Time at, std::uint64_t id, std::uint64_t term, std
 }
 
 // Power may be cut between a write and its event, so the disk may be ahead of the events. When a
-// replica reports that its disk lost entries, only its present entries are judged from here on.
+// replica has `lost` entries, only its present entries are judged from here on.
 //
 // So a committed entry may rightly be missing: a leader's append removed it and wrote other entries
 // before its place (section 5.3), and the next leader has committed it since. That happened in a
 // term that this node does not know yet, so the node took no part in it.
-void RaftSafety::opened(simnet::Time at, const replica::Opened& event, bool may_begin_again) {
-  const bool lost = event.distrusted_up_to != 0 || may_begin_again;
+void RaftSafety::opened(simnet::Time at, const replica::Opened& event, bool lost) {
   Node& node = nodes_[event.node];
   node.missing.reset();
   if (!lost) {

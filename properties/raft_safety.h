@@ -4,11 +4,11 @@
 // term.
 //
 // Oracle: the events in which replicas report what they have made durable, entry by entry (term and
-// a hash). Blind: bytes that the disk changes afterwards (S5, S9 and S10 read them); a replica that
-// reports lost entries is judged only from then on. A committed entry may be missing after a
-// restart if the log shows that others replaced it, and if another leader committed it in a term
-// that this replica does not know yet. The reason is that power may be cut between a write and its
-// event.
+// a hash). Blind: bytes that the disk changes afterwards (S5, S9 and S10 read them); a replica
+// whose disk a fault has damaged, and that reports lost entries, is judged only from then on. A
+// committed entry may be missing after a restart if the log shows that others replaced it, and if
+// another leader committed it in a term that this replica does not know yet. The reason is that
+// power may be cut between a write and its event.
 #pragma once
 
 #include <map>
@@ -46,8 +46,8 @@ class RaftSafety final : public Property {
     std::optional<std::uint64_t> missing;
   };
 
-  // `may_begin_again`: Reference::may_begin_again().
-  void opened(simnet::Time at, const replica::Opened& event, bool may_begin_again);
+  // `lost`: a fault has damaged its disk, and it says so or is a learner.
+  void opened(simnet::Time at, const replica::Opened& event, bool lost);
   void hard_state(simnet::Time at, const replica::HardStateSaved& event);
   void appended(simnet::Time at, const replica::LogAppended& event);
   void elected(simnet::Time at, const replica::Elected& event);

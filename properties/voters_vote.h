@@ -3,9 +3,12 @@
 // its vote at the end. And a crash or a loss of power never costs it the vote, not even for a
 // while: it would get it back only when all others answer.
 //
-// Oracle: the log on the disk of each replica, what it says at each start, and the atlas of faults.
+// Oracle: the log on the disk of each replica, what it says at each start, and the faults.
 // Blind: replicas whose disk cannot be read at the end, and universes that were not healed.
 #pragma once
+
+#include <map>
+#include <set>
 
 #include "properties/property.h"
 
@@ -15,10 +18,16 @@ class VotersVote final : public Property {
  public:
   std::string_view id() const override { return "L11"; }
   std::string_view statement() const override {
-    return "after healing every replica may vote, unless its disk broke a promise";
+    return "no restart costs a replica its vote, and after healing all vote whose disks are sound";
   }
-  void on_event(simnet::Time, const env::EventRef&, const Evidence&) override {}
+  void on_event(simnet::Time at, const env::EventRef& event, const Evidence& evidence) override;
   void at_end(const FinalState& final, const Reference& reference) override;
+
+ private:
+  std::set<std::uint64_t> begun_;     // replicas that have stored a term
+  std::set<std::uint64_t> voteless_;  // now
+  // When a replica first started without its vote, and without an excuse.
+  std::map<std::int64_t, simnet::Time> doubted_at_;
 };
 
 }  // namespace properties

@@ -63,8 +63,10 @@ Universe::Universe(const Scenario& scenario, std::uint64_t seed, faults::Plan pl
       deployment_(with(machines_, deployment_of(scenario, seed))),
       world_(seed),
       machines_(world_),
-      nemesis_(world_, std::move(plan)) {
+      nemesis_(world_, std::move(plan)),
+      outside_(world_, nemesis_, deployment_.sites) {
   const probe::Recording recording(probes_);
+  oracle_.set_outside(outside_);
   set_links();
   add_servers();
   add_clients();
@@ -132,16 +134,9 @@ env::Env& Universe::make_env(simnet::Host& host) {
       served_[over->server] += static_cast<std::uint64_t>(over->answered);
     }
     if (const auto* opened = event.as<replica::Opened>(); opened && opened->distrusted_up_to != 0) {
-      const bool damaged = emitter.disk().stats().disk_losses > 0 ||
-                           nemesis_.excuses_stop(emitter.name(), world_.now());
-      if (voteless_.insert(emitter.name()).second && begun_.contains(emitter.name()) && !damaged) {
-        doubted_at_.emplace(emitter.name(), world_.now());
-      }
+      voteless_.insert(emitter.name());
     } else if (opened != nullptr || event.as<replica::LogTrusted>() != nullptr) {
       voteless_.erase(emitter.name());
-    }
-    if (event.as<replica::HardStateSaved>() != nullptr) {
-      begun_.insert(emitter.name());
     }
     if (const auto* kept = event.as<lottery::NotificationKept>()) {
       audited_ = std::max(audited_, kept->sequence);
@@ -433,9 +428,6 @@ void Universe::judge_the_end(bool healed) {
           oracle_.reference().most_applied(static_cast<std::int64_t>(replica.id)));
       left.books = scenario_.archive_after_s != 0 ? disks.back()->all_rows() : left.books;
       left.excused = nemesis_.excuses_loss(replica.host, standing);
-      if (const auto doubted = doubted_at_.find(replica.host); doubted != doubted_at_.end()) {
-        left.doubted_at = doubted->second;
-      }
       final.replicas.push_back(std::move(left));
     } catch (const store::Error& error) {
       unreadable = error.what();

@@ -19,6 +19,7 @@
 #include "properties/universe/probes.h"
 #include "properties/universe/scenario.h"
 #include "properties/universe/standstill.h"
+#include "properties/universe/struck_world.h"
 #include "properties/universe/watcher.h"
 #include "properties/universe/workload.h"
 #include "simnet/env/sim_env.h"
@@ -158,8 +159,6 @@ class Universe {
   std::vector<std::unique_ptr<sim_env::SimEnv>> envs_;
   std::vector<simnet::Host*> voters_;  // of the ledger
   std::set<std::string> voteless_;     // replicas that may not vote until their logs are whole
-  std::set<std::string> begun_;        // replicas that have stored a term
-  std::map<std::string, simnet::Time> doubted_at_;  // see FinalReplica
   std::set<std::string> done_;
   std::map<std::string, std::uint64_t> emitted_;
   std::map<std::string, std::uint64_t> served_;
@@ -170,6 +169,7 @@ class Universe {
   std::uint64_t retries_ = 0;
   std::uint64_t sqlite_steps_before_ = 0;  // of this process
   faults::Nemesis nemesis_;
+  StruckWorld outside_;
   bool settled_ = false;
   bool keeps_draw_records_ = false;
   std::vector<DrawRecord> draw_records_;

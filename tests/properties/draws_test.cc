@@ -1,9 +1,10 @@
-// The properties of draws, prizes and payouts (S2, S11, S12, S13, S31, L5) on the ledger made of
-// paper: they hold for a whole season and notice what is spoilt.
+// The properties of draws, prizes and payouts (S2, S11, S12, S13, S31, S36, L5) on the ledger made
+// of paper: they hold for a whole season and notice what is spoilt.
 #include <gtest/gtest.h>
 
 #include "properties/draw_record.h"
 #include "properties/reference/games.h"
+#include "system/lottery/protocol/page_events.h"
 #include "tests/properties/reference/twin_commands.h"
 #include "tests/properties/stage.h"
 
@@ -92,6 +93,54 @@ TEST_F(DrawsTest, HoldFromTheFirstTicketToTheWinnersBalance) {
     EXPECT_FALSE(stage.violates(id)) << stage.failures();
     EXPECT_GT(stage.oracle.property(id).checks(), 0U) << id;
   }
+}
+
+TEST_F(DrawsTest, NumbersMayBeDrawnWhenTheirRoundIsDue) {
+  stage.world.beacon_us = kRound * 1'000'000;
+  stage.apply({opening(kSpecial)});
+  publish();
+  EXPECT_FALSE(stage.violates("S36")) << stage.failures();
+  EXPECT_EQ(stage.oracle.property("S36").checks(), 1U);
+}
+
+TEST_F(DrawsTest, NumbersThatComeAMicrosecondEarlyAreNoticed) {
+  stage.world.beacon_us = kRound * 1'000'000 - 1;
+  stage.apply({opening(kSpecial)});
+  publish();
+  EXPECT_EQ(stage.failures(),
+            "S36: entry 5 gives d its numbers 1 ms before round 30 of the beacon is due\n");
+}
+
+TEST_F(DrawsTest, AWinnerMustLearnWhatBecameOfHisPayout) {
+  stage.apply({opening(kSpecial)});
+  buy("s", 3);
+  publish();
+  settle();
+  for (const char* key : {"told", "untold"}) {
+    stage.apply({lottery::Withdraw{"ann", key, 100, "account"}});
+    const std::string id = stage.rules.payouts().rbegin()->second.text;
+    stage.apply({lottery::RecordPayout{id, "payout-" + id, "rejected"}});
+  }
+  stage.emit(lottery::ClientReplied{"ann", "withdraw", "told", 402,
+                                    stage.rules.key_row("ann", "told")->reply.body,
+                                    stage.rules_index});
+  stage.finish();
+  const std::vector<Violation>& found = stage.oracle.property("L10").violations();
+  ASSERT_EQ(found.size(), 1U);
+  EXPECT_EQ(found.front().what, "user ann was never told that payout " +
+                                    stage.rules.payouts().rbegin()->second.text + " is RETURNED");
+}
+
+TEST_F(DrawsTest, APageShowsOnlyABalanceThatTheUserHasHad) {
+  stage.apply({opening(kSpecial)});
+  buy("s", 3);
+  publish();
+  settle();
+  stage.emit(lottery::PageShowedBalance{"ann", 300, 0});
+  stage.emit(lottery::PageShowedBalance{"ann", 100, 1});
+  EXPECT_FALSE(stage.violates("S35")) << stage.failures();
+  stage.emit(lottery::PageShowedBalance{"ann", 100, 0});
+  EXPECT_EQ(stage.failures(), "S35: ann's page shows a balance of 1.00, which he has never had\n");
 }
 
 TEST_F(DrawsTest, AMissingAWrongAndAnInventedPrizeAreNoticed) {

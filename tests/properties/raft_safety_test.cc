@@ -167,7 +167,16 @@ TEST_F(RaftSafetyTest, AnEntryThatItHelpedToCommitMayNotBeMissing) {
   EXPECT_FALSE(holds());
 }
 
+TEST_F(RaftSafetyTest, AReplicaIsNotExcusedByItsOwnWord) {
+  stage.world.damaged = {2};
+  append(1, 1, {1, 1});
+  commit(1, 1, 2);
+  open(1, 0, 0, 1, 2);
+  EXPECT_FALSE(holds());
+}
+
 TEST_F(RaftSafetyTest, ADiskThatSaysWhatItLost) {
+  stage.world.damaged = {1};
   append(1, 1, {1, 1});
   commit(1, 1, 2);
   open(1, 0, 0, 1, 2);

@@ -6,7 +6,9 @@
 #include <gtest/gtest.h>
 
 #include <functional>
+#include <limits>
 #include <map>
+#include <set>
 #include <string>
 #include <utility>
 #include <vector>
@@ -78,10 +80,20 @@ inline void store_rows(store::Database& books, const ReferenceLedger& rules) {
   }
 }
 
+// A world whose faults the test chooses.
+struct PaperWorld final : Outside {
+  bool disk_may_be_damaged(std::int64_t node) const override { return damaged.contains(node); }
+  std::int64_t latest_beacon_time_us() const override { return beacon_us; }
+
+  std::set<std::int64_t> damaged;
+  std::int64_t beacon_us = std::numeric_limits<std::int64_t>::max();
+};
+
 class Stage {
  public:
   explicit Stage(const env::DatabaseFile& file = {":memory:", ""}) : books(file) {
     make_tables(books);
+    oracle.set_outside(world);
   }
 
   template <class Event>
@@ -177,6 +189,7 @@ class Stage {
 
   store::Database books;
   std::map<std::int64_t, std::string> log;
+  PaperWorld world;
   Oracle oracle;
   ReferenceLedger rules;
   lottery::Entry entry;

@@ -1,4 +1,5 @@
 // L11 on a paper ledger.
+#include "system/replica/events.h"
 #include "tests/properties/stage.h"
 
 namespace properties {
@@ -18,14 +19,18 @@ TEST(VotersVote, OnlyABrokenPromiseExcusesTheLossOfAVote) {
   EXPECT_NE(failures_with(false, false).find("node 1 lost its vote for good"), std::string::npos);
 }
 
-TEST(VotersVote, AVoteThatCameBackWasLostAllTheSame) {
-  Stage stage;
-  stage.open_and_hold();
-  FinalReplica other{1, stage.log, 1, stage.rules_index, &stage.books};
-  other.doubted_at = simnet::Time(std::chrono::seconds(3));
-  stage.finish(true, {}, {other});
-  EXPECT_TRUE(stage.violates("L11"));
-  EXPECT_NE(stage.failures().find("node 1 started without its vote"), std::string::npos);
+TEST(VotersVote, AVoteThatCameBackWasLostAllTheSameUnlessTheDiskWasDamaged) {
+  for (const std::int64_t damaged : {1, 2}) {
+    Stage stage;
+    stage.world.damaged = {damaged};
+    stage.open_and_hold();
+    stage.emit(replica::HardStateSaved{1, 1, 1});
+    stage.emit(replica::Opened{1, 1, 1, 1, 0, 0, 2});
+    stage.emit(replica::LogTrusted{1});
+    stage.finish(true, {}, {{1, stage.log, 1, stage.rules_index, &stage.books}});
+    EXPECT_EQ(stage.failures().find("L11: node 1 started without its vote") != std::string::npos,
+              damaged != 1);
+  }
 }
 
 }  // namespace

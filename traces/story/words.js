@@ -19,12 +19,13 @@ var NAMES = {
   S18: "A user saw what belongs to another one", L4: "Somebody with the page open did not learn the result in time",
   S19: "A page showed or asked for something wrong", L8: "A page shows for ever that something is under way",
   S33: "Phones came back all at once", S34: "The lottery's time ran ahead of the clocks",
+  S35: "A page says something other than the ledger", S36: "The numbers were drawn before their time",
   L1: "A purchase never came to an end",
   L2: "Stock never came back", L3: "A replica never caught up",
   L6: "A failure outlived its cause: users were not served again",
   L7: "A rush began before the servers for it were ready",
   L9: "A user waits for the sale and is never let in",
-  L10: "A buyer never learned that his purchase is confirmed", L11: "A voter lost its vote",
+  L10: "A user never learned what became of his purchase or payout", L11: "A voter lost its vote",
   L12: "Somebody was not served although nothing was broken", abort: "A process ended unexpectedly",
 };
 

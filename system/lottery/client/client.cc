@@ -137,6 +137,7 @@ env::awaitable<void> Client::begin_intent() {
   fresh.place = progress_.place;
   fresh.pass = progress_.pass;
   progress_ = fresh;
+  hold_may_have_arrived_ = false;
   save();
 }
 
@@ -164,7 +165,7 @@ env::awaitable<void> Client::hold() {
     twin.body = rpc::encode(other);  // same key, but another request
   }
   if (progress_.place.empty()) {
-    hold_may_have_arrived_ = intent().press_again_ms.has_value();  // the second press may get in
+    hold_may_have_arrived_ |= intent().press_again_ms.has_value();  // the second press may get in
     press_twice(intent().press_again_ms, "hold", key, std::move(twin));
   }
   rpc::HttpRequest borrowed = request;
@@ -317,6 +318,7 @@ void Client::load() {
   storage_.save_again();
   if (storage_.text()) {
     progress_ = rpc::decode<Progress>(*storage_.text());
+    hold_may_have_arrived_ = !progress_.key.empty();  // it is kept before anything is sent
     probe::hit_if<"client.restarted_on_its_way">(progress_.stage != "done");
   }
 }

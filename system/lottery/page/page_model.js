@@ -295,11 +295,12 @@ function refresh(page, later_ms, effects) {
   }
 }
 
+// An order may be larger than the balance. The ledger will refuse it, and nobody is in debt meanwhile.
 function show_balance(page, effects) {
   var balance = page.balance;
   if (balance.index > 0) {
     var amount = balance.spent.reduce(function (rest, each) {
-      return rest - each.amount;
+      return Math.max(0, rest - each.amount);
     }, balance.amount);
     effects.push(effect('balance', { offset: amount, anew: balance.spent.length }));
   }

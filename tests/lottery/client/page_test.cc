@@ -235,6 +235,13 @@ TEST_F(OrderTest, TheBalanceIsWhatTheLedgerSaidLessWhatIsUnderWay) {
   EXPECT_EQ(told(2, 9, 70), "balance70 ");
 }
 
+TEST_F(OrderTest, AnOrderThatIsTooLargeShowsNoDebt) {
+  happens("account");
+  EXPECT_EQ(told(0, 5, 20), "balance20 ");
+  EXPECT_EQ(press("k1", 0, 30), "pending balance0 keepk1 requestk1 ");
+  EXPECT_EQ(answer("k1", 402, true), "balance20 refresh1 rejected finished ");
+}
+
 TEST_F(OrderTest, AnOldBalanceReplacesNothing) {
   happens("account");
   happens("account");

@@ -1,0 +1,24 @@
+// What is true of the world around the lottery, whatever its servers say. A property that grants an
+// excuse asks here whether the fault has struck that the excuse needs.
+#pragma once
+
+#include <cstdint>
+
+namespace properties {
+
+class Outside {
+ public:
+  Outside() = default;
+  Outside(const Outside&) = delete;
+  Outside& operator=(const Outside&) = delete;
+  virtual ~Outside() = default;
+
+  // Whether a fault has emptied the disk of this replica, has changed what is on it, or makes its
+  // calls fail at present. A crash or a loss of power is no such fault.
+  virtual bool disk_may_be_damaged(std::int64_t node) const = 0;
+  // The latest Unix time that the beacon's clock can have shown so far: the true time, and as much
+  // more as faults have put that clock forward.
+  virtual std::int64_t latest_beacon_time_us() const = 0;
+};
+
+}  // namespace properties

@@ -1,0 +1,36 @@
+#include "properties/universe/struck_world.h"
+
+#include <algorithm>
+
+#include "simnet/env/sim_env.h"
+
+namespace properties {
+
+bool StruckWorld::disk_may_be_damaged(std::int64_t node) const {
+  return std::ranges::any_of(lottery::ledger_members(sites_), [&](const auto& replica) {
+    return static_cast<std::int64_t>(replica.id) == node &&
+           (world_.find(replica.host)->disk().stats().disk_losses > 0 ||
+            nemesis_.excuses_stop(replica.host, world_.now()));
+  });
+}
+
+std::int64_t StruckWorld::latest_beacon_time_us() const {
+  const auto beacon = std::ranges::find(sites_, lottery::Role::beacon, &lottery::Site::role);
+  const simnet::Time now = world_.now();
+  simnet::Duration ahead{};
+  nemesis_.for_each_spell([&](const faults::Fault& fault, simnet::Time from, simnet::Time until) {
+    if (fault.value <= 0 || std::ranges::count(fault.hosts, beacon->name) == 0) {
+      return;
+    }
+    if (fault.kind == faults::Kind::clock_jump) {
+      ahead += std::chrono::milliseconds(fault.value);
+    } else if (fault.kind == faults::Kind::clock_drift) {
+      // A drift of d gains d / (1 - d) of the time, and d is a half at most.
+      const auto ms = std::chrono::ceil<std::chrono::milliseconds>(std::min(until, now) - from);
+      ahead += std::chrono::nanoseconds(2 * fault.value * ms.count());
+    }
+  });
+  return sim_env::unix_us(now + ahead);
+}
+
+}  // namespace properties

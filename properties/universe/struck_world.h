@@ -1,0 +1,29 @@
+// The truth about a simulated world, derived from the faults that have struck it.
+#pragma once
+
+#include <vector>
+
+#include "faults/nemesis.h"
+#include "properties/outside.h"
+#include "simnet/world.h"
+#include "system/lottery/deployment/sites.h"
+
+namespace properties {
+
+class StruckWorld final : public Outside {
+ public:
+  // All three outlive it.
+  StruckWorld(simnet::World& world, const faults::Nemesis& nemesis,
+              const std::vector<lottery::Site>& sites)
+      : world_(world), nemesis_(nemesis), sites_(sites) {}
+
+  bool disk_may_be_damaged(std::int64_t node) const override;
+  std::int64_t latest_beacon_time_us() const override;
+
+ private:
+  simnet::World& world_;
+  const faults::Nemesis& nemesis_;
+  const std::vector<lottery::Site>& sites_;
+};
+
+}  // namespace properties
