@@ -43,6 +43,16 @@ std::vector<std::string> folders_in(const std::string& path) {
   return names;
 }
 
+// Release 0.1.0 does not sync a new folder. So a power loss may take the lock file, and leave the
+// empty folder of a server.
+bool holds_no_file(const fs::path& folder) {
+  std::error_code error;
+  const auto is_empty_folder = [&](const fs::directory_entry& entry) {
+    return entry.is_directory(error) && fs::is_empty(entry.path(), error);
+  };
+  return std::ranges::all_of(fs::directory_iterator(folder, error), is_empty_folder) && !error;
+}
+
 // The mark, or what a power loss leaves of it, if it struck while that was written.
 bool is_mark(std::string_view found, std::string_view mark) {
   const std::size_t zeros = found.find('\0');
@@ -65,7 +75,7 @@ void make_private_folder(const std::string& path) {
 }
 
 DataFolder::DataFolder(std::string path, Use use) : path_(std::move(path)) {
-  const bool is_new = use == Use::serve && (!fs::exists(path_) || fs::is_empty(path_));
+  const bool is_new = use == Use::serve && (!fs::exists(path_) || holds_no_file(path_));
   if (use == Use::serve) {
     make_private_folder(path_);
   }

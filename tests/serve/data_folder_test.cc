@@ -1,3 +1,5 @@
+#include <filesystem>
+
 #include "system/serve/data_folder.h"
 
 #include <gtest/gtest.h>
@@ -56,6 +58,15 @@ TEST(DataFolder, LeavesFoldersOfOthersAlone) {
   EXPECT_EQ(complaint([&] { DataFolder(folder.path()); }),
             folder.path() + ": the folder holds something else; choose a new one with --data");
   EXPECT_EQ(folder.list(), std::vector<std::string>{"thesis.tex"});
+}
+
+TEST(DataFolder, OpensWhatAPowerLossLeavesOfTheFirstReleasesFirstStart) {
+  const support::Folder folder;
+  std::filesystem::create_directory(folder.path() + "/app-1");
+  folder.write("app-1/notes.txt", "of somebody else");
+  EXPECT_NE(complaint([&] { DataFolder(folder.path()); }), "");
+  std::filesystem::remove(folder.path() + "/app-1/notes.txt");
+  EXPECT_EQ(DataFolder(folder.path()).format(), 3);
 }
 
 TEST(DataFolder, RefusesWhatItDoesNotKnow) {
