@@ -80,7 +80,7 @@ function(drawproof_bug group id file search replace)
   add_executable(drawproof-${id} EXCLUDE_FROM_ALL
     "${source}" $<TARGET_OBJECTS:drawproof_cli_objects>)
   target_link_libraries(drawproof-${id} PRIVATE drawproof_cli_objects)
-  # Lines of sources are six sevenths of such a program, and two thirds of the time to link it.
+  # Without debug information it links much faster. Its stacks still name the functions.
   target_link_options(drawproof-${id} PRIVATE -Wl,--strip-debug)
   drawproof_common_headers(drawproof-${id})
   set_target_properties(drawproof-${id} PROPERTIES RUNTIME_OUTPUT_DIRECTORY "${programs}"
