@@ -14,6 +14,9 @@ namespace {
 constexpr env::Duration kRound = std::chrono::milliseconds(800);  // average, as for the next
 constexpr env::Duration kSettlementRound = std::chrono::seconds(2);
 constexpr env::Duration kBankTimeout = std::chrono::seconds(3);
+constexpr env::Duration kBankRestart = std::chrono::milliseconds(2500);
+constexpr env::Duration kReconnect = std::chrono::milliseconds(500);
+static_assert(kBankRestart + kBankTimeout < std::chrono::microseconds(kLeaseBase_us));
 constexpr env::Duration kRecordRetry = std::chrono::milliseconds(300);
 constexpr std::int64_t kJobsPerRound = 100;
 constexpr int kRecordTries = 3;
@@ -264,8 +267,7 @@ env::awaitable<std::string> Worker::move_money(BankCall call) {
 
 env::awaitable<std::string> Worker::ask_bank_with(rpc::HttpRequest request) {
   bank_calls_.begin();
-  const traffic::HttpCaller::Outcome answer =
-      co_await bank_.ask(0, std::move(request), env_.now() + kBankTimeout);
+  const traffic::HttpCaller::Outcome answer = co_await reach_bank(std::move(request));
   const bool answered = answer.response && answer.response->status < 429;
   probe::hit_if<"worker.bank_overloaded">(!answered);
   bank_calls_.end(answered);
@@ -277,6 +279,26 @@ env::awaitable<std::string> Worker::ask_bank_with(rpc::HttpRequest request) {
     env_.emit(opened);
   }
   co_return definite_outcome(answer.response);
+}
+
+// A bank that restarts refuses connections for about two seconds. The ledger would hand the call
+// out again after six, and then after twelve, and by then the draw may have closed. So a request of
+// which nothing was sent is tried again for that long.
+env::awaitable<traffic::HttpCaller::Outcome> Worker::reach_bank(rpc::HttpRequest request) {
+  const env::Instant last_try = env_.now() + kBankRestart;
+  for (;;) {
+    rpc::HttpRequest copy = request;
+    traffic::HttpCaller::Outcome answer =
+        co_await bank_.ask(0, std::move(copy), env_.now() + kBankTimeout);
+    if (answer.response || answer.may_have_acted || env_.now() >= last_try) {
+      co_return answer;
+    }
+    co_await env::sleep_for(env_, std::min(kReconnect, last_try - env_.now()));
+    if (draining_ || !bank_breaker_.closed()) {
+      co_return answer;
+    }
+    probe::hit<"worker.bank_tried_again">();
+  }
 }
 
 env::awaitable<void> Worker::record(Command fact) {

@@ -73,6 +73,7 @@ class Worker {
   env::awaitable<std::string> ask_bank(BankCall call);
   env::awaitable<std::string> move_money(BankCall call);
   env::awaitable<std::string> ask_bank_with(rpc::HttpRequest request);
+  env::awaitable<traffic::HttpCaller::Outcome> reach_bank(rpc::HttpRequest request);
   env::awaitable<void> record(Command fact);
 
   env::Env& env_;

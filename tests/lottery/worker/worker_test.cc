@@ -105,6 +105,17 @@ INSTANTIATE_TEST_SUITE_P(
       return name;
     });
 
+TEST_F(WorkerTest, ARestartOfTheBankDelaysAPaymentNoLongerThanItTakes) {
+  world.host("bank").stop(simnet::StopKind::exit);
+  buy();
+  ASSERT_TRUE(world.run_until([&] { return world.calls.size() == 1; }, seconds(5)));
+  world.run_for(seconds(2));
+  world.host("bank").boot();
+  world.run_for(seconds(1));
+  EXPECT_EQ(world.moved.size(), 1u);
+  EXPECT_EQ(commands<RecordCharge>(), 1);
+}
+
 // The lease of a job is renewed while the worker is busy with it.
 TEST_F(WorkerTest, ASlowJobIsDoneOnceOrFails) {
   for (const char* name : {"worker-1", "worker-2"}) {
