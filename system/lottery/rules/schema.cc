@@ -253,11 +253,12 @@ CREATE INDEX draws_stepping ON draws(closes_at_us, id)
   WHERE state = 'CLOSED' OR state = 'SEALED' OR state = 'DRAWN';
 )sql";
 
-// Version 8 had neither numbers of purchases nor hashes of keys, and one index less.
+// Version 8 had neither numbers of purchases nor hashes of keys, and one index less. The numbers
+// get the very text that an entry writes, because an audit compares the books of ledgers.
 store::Step to_version_9() {
   return {std::string("ALTER TABLE meta RENAME TO meta_8;") + kMeta + kKeyHashes + kUsedUpJobs +
               "INSERT INTO meta SELECT id, applied_index, last_now_us, settled_sequence,"
-              " (SELECT coalesce(group_concat(state || ' ' || purchases, ' '), '') FROM"
+              " (SELECT coalesce(group_concat(state || ' ' || purchases || ' ', ''), '') FROM"
               "  (SELECT state, count(*) AS purchases FROM purchases GROUP BY state)) FROM meta_8;"
               "DROP TABLE meta_8",
           "ALTER TABLE meta DROP COLUMN purchases; DROP TABLE key_hashes; DROP INDEX jobs_used_up"};

@@ -101,6 +101,8 @@ TEST(Schema, EachStepDownIsUndoneByItsStepUp) {
   const std::string rows = ledger.dump();
   const std::string tables = tables_of(ledger.database);
   const store::Schema& schema = lottery::books_schema();
+  const std::string counts = lottery::read_purchase_counts(ledger.database);
+  ASSERT_NE(counts, "");
   std::string above = tables;
   for (std::int64_t version = schema.latest() - 1; version >= schema.oldest; --version) {
     store::migrate(ledger.database, schema, version);
@@ -108,6 +110,7 @@ TEST(Schema, EachStepDownIsUndoneByItsStepUp) {
     store::migrate(ledger.database, schema);
     EXPECT_EQ(tables_of(ledger.database), tables) << version;
     EXPECT_EQ(ledger.dump(), rows) << version;
+    EXPECT_EQ(lottery::read_purchase_counts(ledger.database), counts) << version;
   }
 }
 

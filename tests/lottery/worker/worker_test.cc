@@ -105,7 +105,7 @@ INSTANTIATE_TEST_SUITE_P(
       return name;
     });
 
-TEST_F(WorkerTest, ARestartOfTheBankDelaysAPaymentNoLongerThanItTakes) {
+TEST_F(WorkerTest, APaymentGoesOnAsSoonAsTheBankIsBackFromAShortRestart) {
   world.host("bank").stop(simnet::StopKind::exit);
   buy();
   ASSERT_TRUE(world.run_until([&] { return world.calls.size() == 1; }, seconds(5)));
