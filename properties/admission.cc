@@ -1,5 +1,6 @@
 #include "properties/admission.h"
 
+#include "system/lottery/protocol/curious_events.h"
 #include "system/lottery/protocol/events.h"
 
 namespace properties {
@@ -54,7 +55,11 @@ void NeverSentBack::on_event(simnet::Time at, const env::EventRef& event, const 
 
 void WaitersGetIn::on_event(simnet::Time, const env::EventRef& event, const Evidence&) {
   if (const auto* queued = event.as<lottery::UserQueued>()) {
-    waiting_.insert(queued->user);
+    if (!curious_.contains(queued->user)) {
+      waiting_.insert(queued->user);
+    }
+  } else if (const auto* tried = event.as<lottery::CuriousTried>()) {
+    curious_.insert(tried->user);
   } else if (const auto* admitted = event.as<lottery::UserAdmitted>()) {
     served_ += waiting_.erase(admitted->user);
   } else if (const auto* done = event.as<lottery::UserDone>()) {

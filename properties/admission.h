@@ -62,6 +62,7 @@ class WaitersGetIn final : public Property {
 
  private:
   std::set<std::string> waiting_;
+  std::set<std::string> curious_;  // they do not stay
   std::uint64_t served_ = 0;
 };
 

@@ -63,10 +63,12 @@ struct Evidence {
   store::Database* books = nullptr;    // null: the event has none
   std::vector<AccountRow> accounts;    // those that the folded entries may have changed
   std::vector<PurchaseRow> purchases;  // the same, if the books contain them
-  const Outside* outside = nullptr;    // null in an audit: nobody knows what has struck
+  const Outside* outside = nullptr;    // null in an audit
 
+  // Of a lottery that ran for real. Nobody knows what has struck it, or the true time.
+  bool is_audit() const { return outside == nullptr; }
   bool may_be_damaged(std::int64_t node) const {
-    return outside == nullptr || outside->disk_may_be_damaged(node);
+    return is_audit() || outside->disk_may_be_damaged(node);
   }
 };
 

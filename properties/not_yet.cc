@@ -1,10 +1,57 @@
 #include "properties/not_yet.h"
 
-namespace properties {
+#include <algorithm>
 
-void NotYet::on_event(simnet::Time at, const env::EventRef& /*event*/, const Evidence& evidence) {
-  if (evidence.outside == nullptr) {
+#include "properties/reference/results.h"
+#include "system/lottery/protocol/protocol.h"
+#include "system/rpc/codec.h"
+
+namespace properties {
+namespace {
+
+// The hash of each value is the value of the round before. So a value shows which round it belongs
+// to, whatever the beacon calls it, as long as it is of the chain that the draw knows.
+std::int64_t round_of(const lottery::BeaconValue& told, const lottery::BeaconRound& beacon) {
+  std::string value = told.value;
+  for (std::int64_t round = beacon.known_round; round <= beacon.round && is_hash(value); ++round) {
+    if (value == beacon.known_value) {
+      return round;
+    }
+    value = sha256_hex(from_hex(value));
+  }
+  return told.round;
+}
+
+}  // namespace
+
+void NotYet::on_told(simnet::Time at, const lottery::CuriousGot& got, const Evidence& evidence) {
+  const auto& draws = evidence.reference.state().draws();
+  if (got.attempt != lottery::attempt::kRound || got.status != 200 || draws.empty()) {
     return;
+  }
+  lottery::BeaconValue value;
+  try {
+    value = rpc::decode<lottery::BeaconValue>(got.body);
+  } catch (const rpc::CodecError&) {
+    return;  // the network has garbled it
+  }
+  lottery::BeaconRound told = std::ranges::max_element(draws, {}, [](const auto& draw) {
+                                return draw.second.beacon.round;
+                              })->second.beacon;
+  told.round = round_of(value, told);
+  const std::int64_t early_us = moment_of(told) - evidence.outside->latest_beacon_time_us();
+  expect(early_us <= 0, at, [&] {
+    return got.user + " is told the value of round " + std::to_string(told.round) + " " +
+           std::to_string((early_us + 999) / 1000) + " ms before it is due (" + got.target + ")";
+  });
+}
+
+void NotYet::on_event(simnet::Time at, const env::EventRef& event, const Evidence& evidence) {
+  if (evidence.is_audit()) {
+    return;
+  }
+  if (const auto* got = event.as<lottery::CuriousGot>()) {
+    on_told(at, *got, evidence);
   }
   for (const Folded& folded : evidence.reference.folded()) {
     for (const lottery::Command& command : folded.entry.commands) {

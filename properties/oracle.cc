@@ -16,9 +16,11 @@
 #include "properties/fleet_discipline.h"
 #include "properties/fresh_reads.h"
 #include "properties/hold_discipline.h"
+#include "properties/homes.h"
 #include "properties/idempotency.h"
 #include "properties/lock_discipline.h"
 #include "properties/log_time.h"
+#include "properties/majorities.h"
 #include "properties/no_overdraft.h"
 #include "properties/not_yet.h"
 #include "properties/one_at_a_time.h"
@@ -32,6 +34,7 @@
 #include "properties/raft_safety.h"
 #include "properties/ready_in_time.h"
 #include "properties/recovers.h"
+#include "properties/refusals.h"
 #include "properties/replica_agreement.h"
 #include "properties/replicas_converge.h"
 #include "properties/return_spread.h"
@@ -95,14 +98,17 @@ Oracle::Oracle() {
   properties_.push_back(std::make_unique<LockDiscipline>());
   properties_.push_back(std::make_unique<HoldDiscipline>());
   properties_.push_back(std::make_unique<RaftSafety>());
+  properties_.push_back(std::make_unique<Majorities>());
   properties_.push_back(std::make_unique<ShownResults>());
   properties_.push_back(std::make_unique<InOrder>());
   properties_.push_back(std::make_unique<OwnDataOnly>());
+  properties_.push_back(std::make_unique<Refusals>());
   properties_.push_back(std::make_unique<PageHonesty>());
   properties_.push_back(std::make_unique<PageAgreement>());
   properties_.push_back(std::make_unique<ReturnSpread>());
   properties_.push_back(std::make_unique<OneAtATime>());
   properties_.push_back(std::make_unique<SpreadsLoad>());
+  properties_.push_back(std::make_unique<Homes>());
   properties_.push_back(std::make_unique<Drains>());
   properties_.push_back(std::make_unique<FleetDiscipline>());
   properties_.push_back(std::make_unique<UsersCounted>());

@@ -3,6 +3,9 @@
 #pragma once
 
 #include <cstdint>
+#include <string>
+#include <string_view>
+#include <vector>
 
 namespace properties {
 
@@ -19,6 +22,10 @@ class Outside {
   // The latest Unix time that the beacon's clock can have shown so far: the true time, and as much
   // more as faults have put that clock forward.
   virtual std::int64_t latest_beacon_time_us() const = 0;
+  // The replicas that the operator has made voters when the lottery began.
+  virtual std::vector<std::uint64_t> first_voters() const = 0;
+  // Where this server stands.
+  virtual std::string region_of(std::string_view server) const = 0;
 };
 
 }  // namespace properties

@@ -60,7 +60,7 @@ void PageAgreement::judge_status(simnet::Time at, const lottery::PageStatus& sai
     }
   } else if (said.what == "shop" && said.status == "loading") {
     users_[said.user].cart_version = 0;
-  } else if (said.what == "cart" && said.status == "ready" && evidence.outside != nullptr) {
+  } else if (said.what == "cart" && said.status == "ready" && !evidence.is_audit()) {
     judge_cart(at, said.user, reference);
   }
 }
@@ -91,7 +91,7 @@ void PageAgreement::judge_balance(simnet::Time at, const lottery::PageShowedBala
                                   const Evidence& evidence) {
   users_[showed.user].open_orders = showed.open;
   // The page of 0.1.0 shows negative balances as pending, and its records must pass an audit.
-  const bool may_be_pending = showed.amount >= 0 || evidence.outside == nullptr;
+  const bool may_be_pending = showed.amount >= 0 || evidence.is_audit();
   const bool has_had =
       showed.amount == 0 || balances_[account::wallet(showed.user)].contains(showed.amount);
   expect(has_had || (showed.open > 0 && may_be_pending), at, [&] {

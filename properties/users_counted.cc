@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "system/lottery/protocol/curious_events.h"
 #include "system/lottery/protocol/events.h"
 #include "system/lottery/protocol/page_events.h"
 #include "system/traffic/events.h"
@@ -39,6 +40,8 @@ void UsersCounted::on_event(simnet::Time at, const env::EventRef& event, const E
     asked_[queued->user] = at;
   } else if (const auto* admitted = event.as<lottery::UserAdmitted>()) {
     asked_[admitted->user] = at;
+  } else if (const auto* tried = event.as<lottery::CuriousTried>()) {
+    asked_[tried->user] = at;
   } else if (const auto* known = event.as<traffic::ServersKnown>()) {
     edges_[known->caller] = at;
   } else if (const auto* connected = event.as<lottery::PageConnected>()) {

@@ -173,6 +173,7 @@ Scenario read(const faults::Json& json, const std::string& where) {
   s.requests_per_server = fields.integer_or("requests_per_server", 0, 0, 1'000'000);
   s.foreseen = fields.boolean_or("foreseen", true);
   s.phones = fields.integer_or("phones", 0, 0, 100'000);
+  s.curious = fields.integer_or("curious", 0, 0, 100);
   s.admissions = fields.integer_or("admissions", 0, 0, 1'000'000);
   if (s.admissions > 0 && s.admissions < 2 * s.size.edges) {
     fields.fail("admissions", "at least 2 for each edge");
@@ -293,6 +294,7 @@ faults::Json to_json(const Scenario& s) {
   json["requests_per_server"] = s.requests_per_server;
   json["foreseen"] = s.foreseen;
   json["phones"] = s.phones;
+  json["curious"] = s.curious;
   json["admissions"] = s.admissions;
   json["regions"] = s.size.regions;
   json["edges"] = s.size.edges;
@@ -354,9 +356,17 @@ std::vector<std::string> Scenario::phones_of(std::size_t host) const {
   return owners;
 }
 
+std::vector<std::string> Scenario::curious_hosts() const {
+  std::vector<std::string> names;
+  for (std::int64_t i = 1; i <= curious; ++i) {
+    names.push_back("curious-" + std::to_string(i));
+  }
+  return names;
+}
+
 std::set<std::string> Scenario::hosts() const {
   std::set<std::string> result;
-  for (const auto& group : {servers(), clients(), phone_hosts()}) {
+  for (const auto& group : {servers(), clients(), phone_hosts(), curious_hosts()}) {
     result.insert(group.begin(), group.end());
   }
   return result;

@@ -65,6 +65,7 @@ struct Scenario {
   bool foreseen = true;                   // the planner knows earlier draws like this one
   // Phones on which the page is open from the start. The first belong to the users.
   std::int64_t phones = 0;
+  std::int64_t curious = 0;  // further users, who try what they should not
   lottery::DeploymentSize size;
   // Of the ledger.
   std::int64_t tick_ms = 0;                // of its replicas' clocks
@@ -84,6 +85,8 @@ struct Scenario {
   // Each carries a share of the phones: phones_of() has their users.
   std::vector<std::string> phone_hosts() const;
   std::vector<std::string> phones_of(std::size_t host) const;
+  // No drawn fault names these machines, so a scenario has the same plans with and without them.
+  std::vector<std::string> curious_hosts() const;
   std::set<std::string> hosts() const;
   std::set<std::string> regions() const;
   // What a plan for this scenario may name.

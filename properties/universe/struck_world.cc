@@ -33,4 +33,18 @@ std::int64_t StruckWorld::latest_beacon_time_us() const {
   return sim_env::unix_us(now + ahead);
 }
 
+std::vector<std::uint64_t> StruckWorld::first_voters() const {
+  std::vector<std::uint64_t> voters;
+  for (const lottery::Site& site : sites_) {
+    if (site.role == lottery::Role::ledger && !site.learner && !site.joins_later) {
+      voters.push_back(site.replica);
+    }
+  }
+  return voters;
+}
+
+std::string StruckWorld::region_of(std::string_view server) const {
+  return world_.find(server)->region();
+}
+
 }  // namespace properties

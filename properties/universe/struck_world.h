@@ -19,6 +19,8 @@ class StruckWorld final : public Outside {
 
   bool disk_may_be_damaged(std::int64_t node) const override;
   std::int64_t latest_beacon_time_us() const override;
+  std::vector<std::uint64_t> first_voters() const override;
+  std::string region_of(std::string_view server) const override;
 
  private:
   simnet::World& world_;

@@ -8,6 +8,7 @@
 #include "properties/universe/final_disk.h"
 #include "properties/universe/steady.h"
 #include "system/lottery/client/client.h"
+#include "system/lottery/client/curious.h"
 #include "system/lottery/client/phones.h"
 #include "system/replica/events.h"
 #include "system/traffic/events.h"
@@ -71,6 +72,7 @@ Universe::Universe(const Scenario& scenario, std::uint64_t seed, faults::Plan pl
   add_servers();
   add_clients();
   add_phones();
+  add_curious();
   for (const std::string& name : nemesis_.awaited()) {
     probes_.watch(name, [this, name] {
       if (const simnet::Host* host = world_.running_host()) {
@@ -123,6 +125,9 @@ env::Env& Universe::make_env(simnet::Host& host) {
     ++emitted_[std::string(event.name())];
     if (event.as<replica::Elected>() != nullptr) {
       nemesis_.leads(emitter.name());
+    }
+    if (scenario_.curious > 0) {
+      overheard_.note(event);
     }
     if (const auto* done = event.as<lottery::UserDone>()) {
       done_.insert(done->user);
@@ -249,6 +254,27 @@ void Universe::add_phones() {
   for (const std::string& name : scenario_.phone_hosts()) {
     simnet::Host& host = world_.add_host({name, homes[number % homes.size()]});
     host.set_program(phones(host, number++));
+    host.boot();
+  }
+}
+
+void Universe::add_curious() {
+  const std::vector<std::string> homes = scenario_.homes();
+  std::size_t number = 0;
+  for (const std::string& name : scenario_.curious_hosts()) {
+    simnet::Host& host = world_.add_host({name, homes[number++ % homes.size()]});
+    const lottery::CuriousOptions options{
+        name,
+        lottery::http_endpoints(deployment_.sites, lottery::Role::edge),
+        lottery::http_endpoints(deployment_.sites, lottery::Role::beacon).front(),
+        deployment_.beacon.period_us,
+        draw_names(),
+        scenario_.admissions > 0,
+        std::chrono::seconds(scenario_.duration_s),
+        &overheard_};
+    host.set_program([&env = make_env(host), options](simnet::Host&) -> std::shared_ptr<void> {
+      return lottery::Curious::start(env, options);
+    });
     host.boot();
   }
 }

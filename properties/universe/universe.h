@@ -24,6 +24,7 @@
 #include "properties/universe/workload.h"
 #include "simnet/env/sim_env.h"
 #include "simnet/world.h"
+#include "system/lottery/client/overheard.h"
 #include "system/lottery/deployment/start.h"
 
 namespace properties {
@@ -129,6 +130,7 @@ class Universe {
   void add_servers();
   void add_clients();
   void add_phones();
+  void add_curious();
   void set_links();
   env::Env& make_env(simnet::Host& host);
   simnet::Host::Program client(simnet::Host& host, const User& user);
@@ -160,6 +162,7 @@ class Universe {
   std::vector<simnet::Host*> voters_;  // of the ledger
   std::set<std::string> voteless_;     // replicas that may not vote until their logs are whole
   std::set<std::string> done_;
+  lottery::Overheard overheard_;
   std::map<std::string, std::uint64_t> emitted_;
   std::map<std::string, std::uint64_t> served_;
   std::map<std::int64_t, std::uint64_t> disk_losses_;  // by replica

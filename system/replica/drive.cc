@@ -92,6 +92,9 @@ void Replica::Impl::tell_entries(const std::vector<raft::Entry>& entries) {
     event.terms.push_back(entry.term);
     event.hashes.push_back(XXH3_64bits_withSeed(entry.data.data(), entry.data.size(),
                                                 static_cast<std::uint64_t>(entry.kind)));
+    if (entry.kind == raft::EntryKind::configuration) {
+      event.configurations.emplace(entry.index, entry.data);
+    }
   }
   env_.emit(event);
 }

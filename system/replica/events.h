@@ -4,6 +4,7 @@
 
 #include <boost/describe.hpp>
 #include <cstdint>
+#include <map>
 #include <string>
 #include <vector>
 
@@ -43,6 +44,8 @@ struct LogAppended {
   std::uint64_t first_index = 0;
   std::vector<std::uint64_t> terms;
   std::vector<std::uint64_t> hashes;
+  // The data of those that change the members, by index. It is not encoded.
+  std::map<std::uint64_t, std::string> configurations = {};
 };
 BOOST_DESCRIBE_STRUCT(LogAppended, (), (node, first_index, terms, hashes))
 

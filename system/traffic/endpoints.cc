@@ -129,9 +129,12 @@ void Endpoints::begin(std::size_t server, std::size_t choice, std::string_view k
   if (choice == 1) {
     budget_.called(env_.now());
   }
-  const ServerAsked asked{
-      std::string(env_.host_name()), entry.target.endpoint.host, static_cast<std::int64_t>(choice),
-      entries_[own_server(key)].target.endpoint.host, place(weight(key, entry.target.endpoint))};
+  const ServerAsked asked{std::string(env_.host_name()),
+                          entry.target.endpoint.host,
+                          static_cast<std::int64_t>(choice),
+                          entries_[own_server(key)].target.endpoint.host,
+                          place(weight(key, entry.target.endpoint)),
+                          std::string(key)};
   env_.emit(asked);
 }
 

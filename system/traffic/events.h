@@ -29,6 +29,7 @@ struct ServerAsked {
   std::string own;          // the server that the key has when all is well
   // From 0 to 999: how late the key comes back to a server that returns.
   std::int64_t place = 0;
+  std::string key = {};  // is not encoded, because it names a user
 };
 BOOST_DESCRIBE_STRUCT(ServerAsked, (), (caller, server, choice, own, place))
 

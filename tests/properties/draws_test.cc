@@ -4,7 +4,10 @@
 
 #include "properties/draw_record.h"
 #include "properties/reference/games.h"
+#include "system/lottery/protocol/curious_events.h"
 #include "system/lottery/protocol/page_events.h"
+#include "system/lottery/protocol/protocol.h"
+#include "system/rpc/codec.h"
 #include "tests/properties/reference/twin_commands.h"
 #include "tests/properties/stage.h"
 
@@ -109,6 +112,17 @@ TEST_F(DrawsTest, NumbersThatComeAMicrosecondEarlyAreNoticed) {
   publish();
   EXPECT_EQ(stage.failures(),
             "S36: entry 5 gives d its numbers 1 ms before round 30 of the beacon is due\n");
+}
+
+TEST_F(DrawsTest, AValueThatIsToldEarlyIsNoticedWhateverItIsCalled) {
+  stage.world.beacon_us = (kRound - 1) * 1'000'000;
+  stage.apply({opening(kSpecial)});
+  for (const std::int64_t round : {kRound - 1, kRound}) {
+    stage.emit(lottery::CuriousGot{"eve", std::string(lottery::attempt::kRound), "GET /", 200, 0,
+                                   rpc::encode(lottery::BeaconValue{kRound - 1, beacon(round)})});
+  }
+  EXPECT_EQ(stage.failures(),
+            "S36: eve is told the value of round 30 1000 ms before it is due (GET /)\n");
 }
 
 TEST_F(DrawsTest, AWinnerMustLearnWhatBecameOfHisPayout) {

@@ -84,7 +84,14 @@ inline void store_rows(store::Database& books, const ReferenceLedger& rules) {
 struct PaperWorld final : Outside {
   bool disk_may_be_damaged(std::int64_t node) const override { return damaged.contains(node); }
   std::int64_t latest_beacon_time_us() const override { return beacon_us; }
+  std::vector<std::uint64_t> first_voters() const override { return voters; }
+  std::string region_of(std::string_view server) const override {
+    const auto found = regions.find(std::string(server));
+    return found == regions.end() ? "here" : found->second;
+  }
 
+  std::vector<std::uint64_t> voters;
+  std::map<std::string, std::string> regions;
   std::set<std::int64_t> damaged;
   std::int64_t beacon_us = std::numeric_limits<std::int64_t>::max();
 };

@@ -295,7 +295,7 @@ function refresh(page, later_ms, effects) {
   }
 }
 
-// An order may be larger than the balance. The ledger will refuse it, and nobody is in debt meanwhile.
+// An order may be larger than the balance that the page knows, but nobody is ever in debt.
 function show_balance(page, effects) {
   var balance = page.balance;
   if (balance.index > 0) {

@@ -1,0 +1,26 @@
+// S37: who tries what he should not gets nothing. He is told nothing about a purchase, payout or
+// cart of another user, and no command of his on them is accepted. No forged watermark, pass or
+// place counts, and no borrowed place. No other route leads to the ledger. He is not told that he
+// has a file that he has not. But a place of his own is good at every edge.
+//
+// Oracle: what the curious users have sent and received. Blind: what they do not try; a forgery
+// for which its holder gets a real pass at once; cookies and forms, which only the real website
+// has.
+#pragma once
+
+#include "properties/property.h"
+
+namespace properties {
+
+class Refusals final : public Property {
+ public:
+  std::string_view id() const override { return "S37"; }
+  std::string_view statement() const override {
+    return "nobody gets anything with the ids of others, with forged headers, or by a back door";
+  }
+  bool waits_for_its_case() const override { return true; }
+  void on_event(simnet::Time at, const env::EventRef& event, const Evidence& evidence) override;
+  void at_end(const FinalState& /*final*/, const Reference& /*reference*/) override {}
+};
+
+}  // namespace properties
