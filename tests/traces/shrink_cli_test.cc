@@ -136,8 +136,9 @@ TEST(ShrinkCommand, ADoubleChargeNeedsOneIntent) {
     GTEST_SKIP() << "the target `bugs` was not built";
   }
   const Folder folder;
-  const Ended sweep = run_program(program, {"run", "--scenario", "quick", "--seeds", "100..200",
-                                            "--stop-on", "S3", "--save-traces", folder.path()});
+  const Ended sweep =
+      run_program(program, {"run", "--scenario", "charge_then_timeout", "--seeds", "30..90",
+                            "--stop-on", "S3", "--save-traces", folder.path()});
   std::string file;
   for (const std::string& name : folder.list()) {
     file = name.starts_with("S3-") ? folder.path() + "/" + name : file;
