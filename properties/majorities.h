@@ -1,7 +1,7 @@
 // S38: a replica leads only with the votes of most voters, and commits an entry only when most
 // voters have it on their disks. Who the voters are follows from the deployment and from the
 // leader's log, where they change by one at a time; no replica is asked. S20 notices a wrong count
-// only if an entry is then lost, which takes several faults at once.
+// only if an entry is then lost or a term has two leaders, and that takes further faults.
 //
 // Oracle: the votes and entries that replicas have made durable. Blind: audits; a voter that stored
 // a later term at once, so that its vote was never written, counts for every candidate.

@@ -24,7 +24,7 @@ std::string header_in(const rpc::HttpResponse& response, std::string_view name) 
 
 }  // namespace
 
-// After a restart he must not use his earlier names again.
+// His names are numbered from a random start, so that he uses none again after a restart.
 Curious::Curious(env::Env& env, CuriousOptions options)
     : env_(env),
       options_(std::move(options)),

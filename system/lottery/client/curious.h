@@ -1,9 +1,9 @@
 // A user who buys nothing, and tries what he should not: the ids and keys of others, forged
 // headers, routes that are not for him, and rounds of the beacon that are still to come. He also
-// does two things that are allowed and that the lottery's page never does: he takes his place in
+// does two things that are allowed and that other simulated users hardly do: he takes his place in
 // the queue to another edge, and he asks for results with the tag of the copy that he has.
 //
-// He signs up anew for each attempt, so that he comes to all app servers and no edge knows him.
+// He uses a new name for each attempt, so that he comes to all app servers and no edge knows him.
 #pragma once
 
 #include <map>
