@@ -165,7 +165,7 @@ drawproof_library(traces     traces         DEPS faults)
 drawproof_library(fuzz       traces/fuzz    DEPS traces SQLite::SQLite3)
 drawproof_library(linearizability properties/linearizability DEPS input)
 drawproof_library(properties properties
-  ROOMS reference universe
+  ROOMS duties reference universe
   DEPS lottery sim_env faults linearizability)
 drawproof_library(story      traces/story DEPS traces script)
 drawproof_library(witness    traces/witness DEPS story properties)

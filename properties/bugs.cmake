@@ -70,6 +70,11 @@ function(drawproof_bug group id file search replace)
   if(name STREQUAL "page_model.js")
     drawproof_page_text(mutated page_model "${mutated}")
     set(name page_model.cc)
+    if(group STREQUAL mutants)
+      # Only the simulated browsers run it. If the servers sent it, too, every digest would differ.
+      string(CONCAT mutated "#include \"system/lottery/page/assets.h\"\n#define page_model mutated_page_model\n"
+        "${mutated}" "#include \"system/lottery/client/page.cc\"\n")
+    endif()
   endif()
   set(programs "${PROJECT_BINARY_DIR}/${group}")
   set(source "${programs}/${id}/${name}")

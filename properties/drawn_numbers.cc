@@ -1,6 +1,7 @@
 #include "properties/drawn_numbers.h"
 
 #include <map>
+#include <set>
 
 #include "properties/draw_record.h"
 
@@ -13,6 +14,9 @@ void DrawnNumbers::at_end(const FinalState& final, const Reference&) {
     for (const std::string& wrong : check(record).wrong) {
       violated(final.at, "draw " + record.draw + ": " + wrong);
     }
+    const std::set<std::int64_t> different(record.numbers.begin(), record.numbers.end());
+    expect(record.game.kind == lottery::kNumbered || different.size() == record.numbers.size(),
+           final.at, [&] { return "draw " + record.draw + " gives two places to one number"; });
     if (!record.seed.empty()) {
       const auto [first, fresh] = seeds.emplace(record.seed, record.draw);
       expect(fresh, final.at, [&, &first = first] {

@@ -1,4 +1,5 @@
-// S12: the numbers of a draw are what seed, tickets and beacon give, and no seed serves twice.
+// S12: the numbers of a draw are what seed, tickets and beacon give, and no seed serves twice. No
+// ticket or number is drawn for two places.
 //
 // Oracle: the final books, from which everything is computed again.
 // tests/lottery/rules/draw_numbers_test.cc and tests/randomness check that all numbers are equally

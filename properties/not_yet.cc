@@ -24,6 +24,14 @@ std::int64_t round_of(const lottery::BeaconValue& told, const lottery::BeaconRou
 
 }  // namespace
 
+std::int64_t NotYet::too_early_us(simnet::Time at, std::int64_t due_us, const Outside& outside) {
+  const std::int64_t early_us = due_us - outside.latest_beacon_time_us();
+  if (early_us <= 0 && due_us > outside.true_time_us()) {
+    excuses_.grant(at, Excuse::early_beacon, &outside);
+  }
+  return early_us;
+}
+
 void NotYet::on_told(simnet::Time at, const lottery::CuriousGot& got, const Evidence& evidence) {
   const auto& draws = evidence.reference.state().draws();
   if (got.attempt != lottery::attempt::kRound || got.status != 200 || draws.empty()) {
@@ -39,7 +47,7 @@ void NotYet::on_told(simnet::Time at, const lottery::CuriousGot& got, const Evid
                                 return draw.second.beacon.round;
                               })->second.beacon;
   told.round = round_of(value, told);
-  const std::int64_t early_us = moment_of(told) - evidence.outside->latest_beacon_time_us();
+  const std::int64_t early_us = too_early_us(at, moment_of(told), *evidence.outside);
   expect(early_us <= 0, at, [&] {
     return got.user + " is told the value of round " + std::to_string(told.round) + " " +
            std::to_string((early_us + 999) / 1000) + " ms before it is due (" + got.target + ")";
@@ -60,8 +68,7 @@ void NotYet::on_event(simnet::Time at, const env::EventRef& event, const Evidenc
       if (draw == nullptr || draw->state < DrawState::drawn || !drawn_.insert(step->draw).second) {
         continue;
       }
-      const std::int64_t early_us =
-          draw->numbers_at_us() - evidence.outside->latest_beacon_time_us();
+      const std::int64_t early_us = too_early_us(at, draw->numbers_at_us(), *evidence.outside);
       expect(early_us <= 0, at, [&] {
         return "entry " + std::to_string(folded.entry.index) + " gives " + step->draw +
                " its numbers " + std::to_string((early_us + 999) / 1000) + " ms before round " +

@@ -9,6 +9,7 @@
 #include <set>
 #include <string>
 
+#include "properties/excuses.h"
 #include "properties/property.h"
 #include "system/lottery/protocol/curious_events.h"
 
@@ -16,6 +17,8 @@ namespace properties {
 
 class NotYet final : public Property {
  public:
+  explicit NotYet(Excuses& excuses) : excuses_(excuses) {}
+
   std::string_view id() const override { return "S36"; }
   std::string_view statement() const override {
     return "no numbers are drawn, or can be known, before the moment that was announced for them";
@@ -24,9 +27,12 @@ class NotYet final : public Property {
   void at_end(const FinalState& /*final*/, const Reference& /*reference*/) override {}
 
  private:
+  // By how much the moment `due_us` is still to come, by any clock that the beacon can have.
+  std::int64_t too_early_us(simnet::Time at, std::int64_t due_us, const Outside& outside);
   void on_told(simnet::Time at, const lottery::CuriousGot& got, const Evidence& evidence);
 
   std::set<std::string> drawn_;
+  Excuses& excuses_;
 };
 
 }  // namespace properties

@@ -12,6 +12,14 @@
 #include "properties/double_charge.h"
 #include "properties/drains.h"
 #include "properties/drawn_numbers.h"
+#include "properties/duties/diligence.h"
+#include "properties/duties/manners.h"
+#include "properties/duties/planning.h"
+#include "properties/duties/rotation.h"
+#include "properties/duties/scaling.h"
+#include "properties/duties/shedding.h"
+#include "properties/duties/shielding.h"
+#include "properties/duties/turns.h"
 #include "properties/everybody_learns.h"
 #include "properties/fleet_discipline.h"
 #include "properties/fresh_reads.h"
@@ -79,6 +87,8 @@ store::Database* books_in(const env::EventRef& event, std::int64_t index) {
 }  // namespace
 
 Oracle::Oracle() {
+  auto excuses = std::make_unique<Excuses>();
+  excuses_ = excuses.get();
   properties_.push_back(std::make_unique<Oversell>());
   properties_.push_back(std::make_unique<OneOwner>());
   properties_.push_back(std::make_unique<DoubleCharge>());
@@ -93,11 +103,11 @@ Oracle::Oracle() {
   properties_.push_back(std::make_unique<SaleEnds>());
   properties_.push_back(std::make_unique<LogTime>());
   properties_.push_back(std::make_unique<DrawnNumbers>());
-  properties_.push_back(std::make_unique<NotYet>());
+  properties_.push_back(std::make_unique<NotYet>(*excuses_));
   properties_.push_back(std::make_unique<PrizesPaid>());
   properties_.push_back(std::make_unique<LockDiscipline>());
   properties_.push_back(std::make_unique<HoldDiscipline>());
-  properties_.push_back(std::make_unique<RaftSafety>());
+  properties_.push_back(std::make_unique<RaftSafety>(*excuses_));
   properties_.push_back(std::make_unique<Majorities>());
   properties_.push_back(std::make_unique<ShownResults>());
   properties_.push_back(std::make_unique<InOrder>());
@@ -118,6 +128,12 @@ Oracle::Oracle() {
   properties_.push_back(std::make_unique<ShownPrice>());
   properties_.push_back(std::make_unique<AuditJournal>());
   properties_.push_back(std::make_unique<PayoutOnce>());
+  properties_.push_back(std::make_unique<Turns>());
+  properties_.push_back(std::make_unique<Rotation>());
+  properties_.push_back(std::make_unique<Shedding>());
+  properties_.push_back(std::make_unique<Scaling>());
+  properties_.push_back(std::make_unique<Manners>());
+  properties_.push_back(std::move(excuses));
   properties_.push_back(std::make_unique<PurchasesTerminate>());
   properties_.push_back(std::make_unique<StockReturns>());
   properties_.push_back(std::make_unique<ReplicasConverge>());
@@ -128,9 +144,12 @@ Oracle::Oracle() {
   properties_.push_back(std::make_unique<Recovers>(pulse_));
   properties_.push_back(std::make_unique<ReadyInTime>());
   properties_.push_back(std::make_unique<WaitersGetIn>());
-  properties_.push_back(std::make_unique<VotersVote>());
+  properties_.push_back(std::make_unique<VotersVote>(*excuses_));
   properties_.push_back(std::make_unique<Service>());
   properties_.push_back(std::make_unique<SteadySales>());
+  properties_.push_back(std::make_unique<Diligence>());
+  properties_.push_back(std::make_unique<Planning>());
+  properties_.push_back(std::make_unique<Shielding>());
 }
 
 void Oracle::begin_from(store::Database& books, RequestHash hash) {
@@ -167,7 +186,10 @@ void Oracle::observe(simnet::Time at, const env::EventRef& event) {
       readable = false;
     }
   }
-  unreadable_ += readable ? 0 : 1;
+  if (!readable) {
+    ++unreadable_;
+    excuses_->grant(at, Excuse::unreadable_books, outside_);
+  }
 }
 
 void Oracle::finish(const FinalState& final) {

@@ -9,6 +9,7 @@
 #include <vector>
 
 #include "properties/audience.h"
+#include "properties/excuses.h"
 #include "properties/property.h"
 #include "properties/pulse.h"
 
@@ -43,6 +44,7 @@ class Oracle {
   Tally tally() const { return reference_.tally(); }
   const Pulse& pulse() const { return pulse_; }
   const Audience& audience() const { return audience_; }
+  const Excuses& excuses() const { return *excuses_; }
   std::size_t purchases_in(PurchaseState state) const;
   // Events whose checks were cut short because the books could not be read.
   std::uint64_t unreadable() const { return unreadable_; }
@@ -52,6 +54,7 @@ class Oracle {
   Pulse pulse_;
   Audience audience_;
   std::vector<std::unique_ptr<Property>> properties_;
+  Excuses* excuses_ = nullptr;  // one of them
   std::uint64_t unreadable_ = 0;
   Reader reader_;
   const Outside* outside_ = nullptr;

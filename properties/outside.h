@@ -7,6 +7,9 @@
 #include <string_view>
 #include <vector>
 
+#include "faults/fault.h"
+#include "simnet/time.h"
+
 namespace properties {
 
 class Outside {
@@ -19,11 +22,19 @@ class Outside {
   // Whether a fault has emptied the disk of this replica, has changed what is on it, or makes its
   // calls fail at present. A crash or a loss of power is no such fault.
   virtual bool disk_may_be_damaged(std::int64_t node) const = 0;
+  virtual std::int64_t true_time_us() const = 0;  // Unix time
   // The latest Unix time that the beacon's clock can have shown so far: the true time, and as much
   // more as faults have put that clock forward.
   virtual std::int64_t latest_beacon_time_us() const = 0;
   // The replicas that the operator has made voters when the lottery began.
   virtual std::vector<std::uint64_t> first_voters() const = 0;
+  // Whether a fault of this kind has struck so far; whether none of any kind has.
+  virtual bool has_struck(faults::Kind kind) const = 0;
+  virtual bool is_untouched() const = 0;
+  // What the steady clock of this machine shows now. Faults make it run fast or slow.
+  virtual simnet::Duration clock_of(std::string_view host) const = 0;
+  // How many users the operator lets into the sale in ten seconds; 0: there is no waiting room.
+  virtual std::int64_t admissions() const = 0;
   // Where this server stands.
   virtual std::string region_of(std::string_view server) const = 0;
 };

@@ -33,7 +33,11 @@ std::map<std::string, Credit> credits_of(store::Database& books, const std::stri
 void PrizesPaid::check_draw(simnet::Time at, store::Database& books, const DrawRecord& record) {
   std::map<std::string, Credit> credits = credits_of(books, record.draw);
   const bool settled = record.state == "SETTLED";
-  for (const Prize& prize : check(record).prizes) {
+  const std::vector<Prize> prizes = check(record).prizes;
+  if (settled || record.state == "SETTLING") {
+    check_counts(at, books, record, std::ssize(prizes));
+  }
+  for (const Prize& prize : prizes) {
     const std::string id = "win:" + record.draw + ":" + std::to_string(prize.win.ticket) + ":" +
                            std::to_string(prize.win.tier);
     const auto credit = credits.find(id);
@@ -56,6 +60,20 @@ void PrizesPaid::check_draw(simnet::Time at, store::Database& books, const DrawR
     violated(at, lottery::money(credit.amount) + " were credited to " + credit.account + " as " +
                      id + ", a prize that nobody won");
   }
+}
+
+void PrizesPaid::check_counts(simnet::Time at, store::Database& books, const DrawRecord& record,
+                              std::int64_t wins) {
+  store::Query query =
+      books.query("SELECT checked, wins FROM draw_results WHERE draw = ?1", record.draw);
+  const bool has_row = query.step();
+  const std::int64_t looked_at = has_row ? query.integer(0) : 0;
+  const std::int64_t found = has_row ? query.integer(1) : 0;
+  expect(looked_at == std::ssize(record.tickets) && found == wins, at, [&] {
+    return record.draw + " has " + std::to_string(record.tickets.size()) + " tickets with " +
+           std::to_string(wins) + " wins, and " + std::to_string(looked_at) +
+           " were checked, with " + std::to_string(found) + " wins";
+  });
 }
 
 void PrizesPaid::check_accounts(simnet::Time at, store::Database& books, const DrawRecord& record) {

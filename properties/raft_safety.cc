@@ -21,9 +21,12 @@ void RaftSafety::on_event(simnet::Time at, const env::EventRef& event, const Evi
     elected(at, *won);
   } else if (const auto* opened = event.as<replica::Opened>()) {
     const auto node = static_cast<std::int64_t>(opened->node);
-    this->opened(at, *opened,
-                 (opened->distrusted_up_to != 0 && evidence.may_be_damaged(node)) ||
-                     evidence.reference.may_begin_again(node));
+    const bool lost = (opened->distrusted_up_to != 0 && evidence.may_be_damaged(node)) ||
+                      evidence.reference.may_begin_again(node);
+    if (lost) {
+      excuses_.grant(at, Excuse::damaged_replica, evidence.outside);
+    }
+    this->opened(at, *opened, lost);
   } else if (const auto* installed = event.as<replica::SnapshotInstalled>()) {
     snapshot(at, *installed);
   }

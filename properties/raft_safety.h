@@ -15,6 +15,7 @@
 #include <optional>
 #include <utility>
 
+#include "properties/excuses.h"
 #include "properties/property.h"
 #include "system/replica/events.h"
 
@@ -22,6 +23,8 @@ namespace properties {
 
 class RaftSafety final : public Property {
  public:
+  explicit RaftSafety(Excuses& excuses) : excuses_(excuses) {}
+
   std::string_view id() const override { return "S20"; }
   std::string_view statement() const override {
     return "one leader per term, logs match, leaders hold what is committed, votes are kept";
@@ -64,6 +67,7 @@ class RaftSafety final : public Property {
     std::uint64_t in_term = 0;  // the lowest term in which a node reported it
   };
   std::map<std::uint64_t, Committed> committed_;
+  Excuses& excuses_;
 };
 
 }  // namespace properties

@@ -38,7 +38,8 @@ std::string wrong_in(const lottery::CuriousGot& got) {
 void Refusals::on_event(simnet::Time at, const env::EventRef& event, const Evidence& /*evidence*/) {
   const auto* got = event.as<lottery::CuriousGot>();
   if (got == nullptr || got->attempt == lottery::attempt::kQueue ||
-      got->attempt == lottery::attempt::kRound) {  // the one is allowed, and S36 judges the other
+      got->attempt == lottery::attempt::kSecondBrowser ||
+      got->attempt == lottery::attempt::kRound) {  // two are allowed, and S36 judges the third
     return;
   }
   const std::string wrong = wrong_in(*got);

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "system/lottery/protocol/curious_events.h"
 #include "system/lottery/protocol/protocol.h"
 
 namespace properties {
@@ -36,6 +37,16 @@ void SessionSurvival::applied(simnet::Time at, const Folded& folded,
   }
 }
 
+void SessionSurvival::told(simnet::Time at, const std::string& body) {
+  const lottery::SessionView view = decoded(body);
+  const std::string& first =
+      data_.try_emplace({view.session, view.version}, view.data).first->second;
+  expect(first == view.data, at, [&] {
+    return "version " + std::to_string(view.version) + " of session " + view.session + " is \"" +
+           first + "\" in one browser, and \"" + view.data + "\" in another";
+  });
+}
+
 void SessionSurvival::saw(simnet::Time at, const lottery::ClientSaw& event) {
   const auto look = looks_.find({event.user, event.look});
   if (look == looks_.end()) {
@@ -57,7 +68,12 @@ void SessionSurvival::on_event(simnet::Time at, const env::EventRef& event,
   for (const Folded& folded : evidence.reference.folded()) {
     applied(at, folded, replies_told(folded, event));
   }
-  if (const auto* stored = event.as<lottery::CartStored>()) {
+  if (const auto* got = event.as<lottery::CuriousGot>()) {
+    if (got->attempt == lottery::attempt::kSecondBrowser && got->status == 200) {
+      told(at, got->body);
+    }
+  } else if (const auto* stored = event.as<lottery::CartStored>()) {
+    told(at, stored->body);
     Stored& known = acknowledged_[stored->target];
     if (known.version <= stored->version) {
       known = {stored->version, stored->body};

@@ -1,5 +1,6 @@
 // S26: a session's version grows by one with each accepted write, and a user always finds the
-// session that he was told is stored, or a newer one, whichever servers answer.
+// session that he was told is stored, or a newer one, whichever servers answer. Two
+// browsers are never told different things about one version.
 //
 // Oracle: the ledger's replies, the carts that clients were told are stored, their later reads, and
 // the final table. Blind: writes whose reply was lost; replies that no replica reported, because
@@ -33,10 +34,13 @@ class SessionSurvival final : public Property {
 
   void applied(simnet::Time at, const Folded& folded,
                const std::vector<lottery::CommandReply>& replies);
+  // A browser was told that this is stored.
+  void told(simnet::Time at, const std::string& body);
   void saw(simnet::Time at, const lottery::ClientSaw& event);
 
   std::map<std::string, std::int64_t> versions_;  // session -> version in the ledger's latest reply
   std::map<std::string, Stored> acknowledged_;    // target -> latest acknowledged
+  std::map<std::pair<std::string, std::int64_t>, std::string> data_;  // by session and version
   std::map<std::pair<std::string, std::int64_t>, std::pair<std::string, Stored>> looks_;
 };
 

@@ -6,6 +6,9 @@ namespace properties {
 
 void ShownResults::on_event(simnet::Time at, const env::EventRef& event, const Evidence& evidence) {
   const auto* showed = event.as<lottery::PageShowed>();
+  if (showed != nullptr && showed->topic.starts_with("user:")) {
+    judge_message(at, *showed, evidence.reference.state().outbox());
+  }
   if (showed == nullptr || !showed->topic.starts_with("draw:")) {
     return;
   }
@@ -22,6 +25,21 @@ void ShownResults::on_event(simnet::Time at, const env::EventRef& event, const E
            std::to_string(showed->offset) + " of " + std::string(id) + ", where the ledger " +
            (known ? "says " + (right.empty() ? "nothing yet" : right)
                   : "has made only " + std::to_string(told));
+  });
+}
+
+void ShownResults::judge_message(simnet::Time at, const lottery::PageShowed& showed,
+                                 const ReferenceOutbox& outbox) {
+  const TableRow* row = outbox.row_of(showed.topic, showed.offset);
+  const bool is_right = showed.anew == 0
+                            ? row != nullptr && row->back() == showed.body
+                            : showed.offset <= outbox.last_of(showed.topic) &&
+                                  showed.body.find("\"balance\":") != std::string::npos;
+  expect(is_right, at, [&] {
+    return showed.user + "'s page shows " + showed.body + " as " +
+           (showed.anew == 0 ? "" : "his account after ") + "message " +
+           std::to_string(showed.offset) + " to him, where the ledger says " +
+           (row == nullptr ? "nothing" : row->back());
   });
 }
 

@@ -1,7 +1,7 @@
-// S16: a result on a page is the one that the ledger announced under this number, and none is shown
-// before it is published. S17: the messages of a topic are shown one after the other, none twice
-// and none left out, unless the page is told to begin anew, which never takes it back. S18: nobody
-// sees what belongs to somebody else.
+// S16: a result or a message on a page is the one that the ledger announced under this number, and
+// no result is shown before it is published. S17: the messages of a topic are shown one after the
+// other, none twice and none left out, unless the page is told to begin anew, which never takes it
+// back. S18: nobody sees what belongs to somebody else.
 //
 // Oracle: what the phones show, the announcements of the reference, and what browsers receive.
 //
@@ -15,6 +15,7 @@
 #include <utility>
 
 #include "properties/property.h"
+#include "system/lottery/protocol/page_events.h"
 
 namespace properties {
 
@@ -27,6 +28,10 @@ class ShownResults final : public Property {
   bool waits_for_its_case() const override { return true; }
   void on_event(simnet::Time at, const env::EventRef& event, const Evidence& evidence) override;
   void at_end(const FinalState&, const Reference&) override {}
+
+ private:
+  void judge_message(simnet::Time at, const lottery::PageShowed& showed,
+                     const ReferenceOutbox& outbox);
 };
 
 class InOrder final : public Property {

@@ -40,6 +40,8 @@ void UsersCounted::on_event(simnet::Time at, const env::EventRef& event, const E
     asked_[queued->user] = at;
   } else if (const auto* admitted = event.as<lottery::UserAdmitted>()) {
     asked_[admitted->user] = at;
+  } else if (const auto* served = event.as<lottery::RequestServed>()) {
+    asked_[served->user] = at;  // a browser does not tell that a payout is still open
   } else if (const auto* tried = event.as<lottery::CuriousTried>()) {
     asked_[tried->user] = at;
   } else if (const auto* known = event.as<traffic::ServersKnown>()) {

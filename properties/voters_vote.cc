@@ -13,9 +13,12 @@ void VotersVote::on_event(simnet::Time at, const env::EventRef& event, const Evi
     const auto node = static_cast<std::int64_t>(opened->node);
     if (opened->distrusted_up_to == 0) {
       voteless_.erase(opened->node);
-    } else if (voteless_.insert(opened->node).second && begun_.contains(opened->node) &&
-               !evidence.may_be_damaged(node)) {
-      doubted_at_.emplace(node, at);
+    } else if (voteless_.insert(opened->node).second && begun_.contains(opened->node)) {
+      if (evidence.may_be_damaged(node)) {
+        excuses_.grant(at, Excuse::damaged_replica, evidence.outside);
+      } else {
+        doubted_at_.emplace(node, at);
+      }
     }
   }
 }

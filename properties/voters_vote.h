@@ -10,12 +10,15 @@
 #include <map>
 #include <set>
 
+#include "properties/excuses.h"
 #include "properties/property.h"
 
 namespace properties {
 
 class VotersVote final : public Property {
  public:
+  explicit VotersVote(Excuses& excuses) : excuses_(excuses) {}
+
   std::string_view id() const override { return "L11"; }
   std::string_view statement() const override {
     return "no restart costs a replica its vote, and after healing all vote whose disks are sound";
@@ -28,6 +31,7 @@ class VotersVote final : public Property {
   std::set<std::uint64_t> voteless_;  // now
   // When a replica first started without its vote, and without an excuse.
   std::map<std::int64_t, simnet::Time> doubted_at_;
+  Excuses& excuses_;
 };
 
 }  // namespace properties

@@ -39,8 +39,8 @@ const std::vector<Rule>& rules() {
     add("left out", R"(^( +)(?:\+\+|--)[a-z_][\w.>-]*;$)", "$1;");
     add("exchanged arguments", R"(^( +.*\w\()([a-z_][\w.>-]*), ([a-z_][\w.>-]*)(\).*)$)",
         "$1$3, $2$4");
-    add("min for max", R"(^( +.*std::)max\b(.*)$)", "$1min$2");
-    add("max for min", R"(^( +.*std::)min\b(.*)$)", "$1max$2");
+    add("min for max", R"(^( +.*(?:std::|Math\.))max\b(.*)$)", "$1min$2");
+    add("max for min", R"(^( +.*(?:std::|Math\.))min\b(.*)$)", "$1max$2");
     add("and for or", R"(^( +.*) \|\| (.*)$)", "$1 && $2");
     add("or for and", R"(^( +.*) && (.*)$)", "$1 || $2");
     return made;

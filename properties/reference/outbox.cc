@@ -34,6 +34,11 @@ std::int64_t ReferenceOutbox::last_of(const std::string& topic) const {
   return sequences == topics_.end() ? 0 : static_cast<std::int64_t>(sequences->second.size());
 }
 
+const TableRow* ReferenceOutbox::row_of(const std::string& topic, std::int64_t place) const {
+  const bool exists = place >= 1 && place <= last_of(topic);
+  return exists ? row(topics_.at(topic)[static_cast<std::size_t>(place - 1)]) : nullptr;
+}
+
 TableRows ReferenceOutbox::rows() const {
   TableRows rows = rows_;
   for (const auto& [topic, sequences] : topics_) {

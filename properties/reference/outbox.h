@@ -22,6 +22,8 @@ class ReferenceOutbox {
   const std::map<std::string, std::int64_t>& consumers() const { return consumers_; }
   // The place of the newest notification of the topic; 0: there is none.
   std::int64_t last_of(const std::string& topic) const;
+  // The notification with this place in the topic. Null when there is none yet.
+  const TableRow* row_of(const std::string& topic, std::int64_t place) const;
   TableRows rows() const;  // with place and predecessor
   TableRows topic_rows() const;
   TableRows consumer_rows() const;

@@ -16,7 +16,7 @@ constexpr std::array<std::int64_t, 7> kParts{10, 14, 12, 20, 16, 33, 25};  // of
 // Users who arrive in one second of the sale, times 1000.
 std::int64_t arrivals(const Scenario& scenario, std::int64_t second) {
   const std::int64_t rush = scenario.users * scenario.rush_percent / 100;
-  const std::int64_t quiet_s = scenario.closes_at_s - scenario.rush_s;
+  const std::int64_t quiet_s = scenario.draw_closes_at_s(scenario.draws) - scenario.rush_s;
   return second >= quiet_s ? 1000 * rush / std::max<std::int64_t>(1, scenario.rush_s)
                            : 1000 * (scenario.users - rush) / std::max<std::int64_t>(1, quiet_s);
 }
@@ -31,13 +31,14 @@ lottery::DemandHistory history_of(const Scenario& scenario, std::uint64_t seed) 
   simnet::Random random(simnet::StreamKey(0).child(seed).child("history"));
   history.slice_s = kSlice_s;
   history.jackpot = kJackpot;
-  history.closes_at_us = sim_env::unix_us(simnet::Time(std::chrono::seconds(scenario.closes_at_s)));
+  const std::int64_t close_s =
+      scenario.draw_closes_at_s(scenario.draws);  // which the rush precedes
+  history.closes_at_us = sim_env::unix_us(simnet::Time(std::chrono::seconds(close_s)));
   for (const std::int64_t part : kParts) {
     lottery::DemandHistory::Draw draw;
     draw.jackpot = kJackpot * part / 100;
     const std::int64_t luck = random.between(90, 110);  // no two draws are alike
-    for (std::int64_t at = scenario.closes_at_s % kSlice_s; at < scenario.closes_at_s;
-         at += kSlice_s) {
+    for (std::int64_t at = close_s % kSlice_s; at < close_s; at += kSlice_s) {
       draw.requests.push_back(arrivals(scenario, at) * kSlice_s * scenario.intents_per_user *
                               kRequestsPerIntent * part * luck / 10'000'000);
     }

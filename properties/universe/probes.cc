@@ -1,5 +1,6 @@
 #include "properties/universe/probes.h"
 
+#include "properties/excuses.h"
 #include "properties/universe/command_counts.h"
 
 namespace properties {
@@ -92,6 +93,7 @@ ProbeCounts no_probes() {
   add_disk(counts, {});
   add_faults(counts, {});
   CommandCounts().add_to(counts);
+  Excuses().add_to(counts);
   return counts;
 }
 

@@ -167,13 +167,14 @@ Scenario read(const faults::Json& json, const std::string& where) {
   read_draws(fields, where, s);
   read_fault_kinds(fields, s);
   read_size(fields, s.size);
+  s.phones = fields.integer_or("phones", 0, 0, 100'000);
+  s.curious = fields.integer_or("curious", 0, 0, 100);
   read_moods(fields, where, s);
   read_fixed_faults(fields, where, s);
   s.app_step_us = fields.integer_or("app_step_us", 0, 0, 1'000'000);
   s.requests_per_server = fields.integer_or("requests_per_server", 0, 0, 1'000'000);
   s.foreseen = fields.boolean_or("foreseen", true);
-  s.phones = fields.integer_or("phones", 0, 0, 100'000);
-  s.curious = fields.integer_or("curious", 0, 0, 100);
+  s.curious_pause_ms = fields.integer_or("curious_pause_ms", 600, 1, kDay_s * 1000);
   s.admissions = fields.integer_or("admissions", 0, 0, 1'000'000);
   if (s.admissions > 0 && s.admissions < 2 * s.size.edges) {
     fields.fail("admissions", "at least 2 for each edge");
@@ -295,6 +296,7 @@ faults::Json to_json(const Scenario& s) {
   json["foreseen"] = s.foreseen;
   json["phones"] = s.phones;
   json["curious"] = s.curious;
+  json["curious_pause_ms"] = s.curious_pause_ms;
   json["admissions"] = s.admissions;
   json["regions"] = s.size.regions;
   json["edges"] = s.size.edges;

@@ -66,6 +66,7 @@ struct Scenario {
   // Phones on which the page is open from the start. The first belong to the users.
   std::int64_t phones = 0;
   std::int64_t curious = 0;  // further users, who try what they should not
+  std::int64_t curious_pause_ms = 1;  // at most, between two attempts of one of them
   lottery::DeploymentSize size;
   // Of the ledger.
   std::int64_t tick_ms = 0;                // of its replicas' clocks

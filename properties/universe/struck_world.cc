@@ -14,6 +14,8 @@ bool StruckWorld::disk_may_be_damaged(std::int64_t node) const {
   });
 }
 
+std::int64_t StruckWorld::true_time_us() const { return sim_env::unix_us(world_.now()); }
+
 std::int64_t StruckWorld::latest_beacon_time_us() const {
   const auto beacon = std::ranges::find(sites_, lottery::Role::beacon, &lottery::Site::role);
   const simnet::Time now = world_.now();
@@ -41,6 +43,10 @@ std::vector<std::uint64_t> StruckWorld::first_voters() const {
     }
   }
   return voters;
+}
+
+simnet::Duration StruckWorld::clock_of(std::string_view host) const {
+  return world_.find(host)->clock().steady(world_.now());
 }
 
 std::string StruckWorld::region_of(std::string_view server) const {

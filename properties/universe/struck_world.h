@@ -12,20 +12,26 @@ namespace properties {
 
 class StruckWorld final : public Outside {
  public:
-  // All three outlive it.
+  // The first three outlive it.
   StruckWorld(simnet::World& world, const faults::Nemesis& nemesis,
-              const std::vector<lottery::Site>& sites)
-      : world_(world), nemesis_(nemesis), sites_(sites) {}
+              const std::vector<lottery::Site>& sites, std::int64_t admissions = 0)
+      : world_(world), nemesis_(nemesis), sites_(sites), admissions_(admissions) {}
 
   bool disk_may_be_damaged(std::int64_t node) const override;
+  std::int64_t true_time_us() const override;
   std::int64_t latest_beacon_time_us() const override;
   std::vector<std::uint64_t> first_voters() const override;
+  bool has_struck(faults::Kind kind) const override { return nemesis_.struck().contains(kind); }
+  bool is_untouched() const override { return nemesis_.struck().empty(); }
+  simnet::Duration clock_of(std::string_view host) const override;
+  std::int64_t admissions() const override { return admissions_; }
   std::string region_of(std::string_view server) const override;
 
  private:
   simnet::World& world_;
   const faults::Nemesis& nemesis_;
   const std::vector<lottery::Site>& sites_;
+  const std::int64_t admissions_;
 };
 
 }  // namespace properties

@@ -127,16 +127,18 @@ class Universe {
   std::vector<std::string> host_names() const;
 
  private:
+  // These are in universe_hosts.cc.
   void add_servers();
   void add_clients();
   void add_phones();
   void add_curious();
   void set_links();
-  env::Env& make_env(simnet::Host& host);
   simnet::Host::Program client(simnet::Host& host, const User& user);
   simnet::Host::Program phones(simnet::Host& host, std::size_t number);
   std::vector<traffic::Target> edges_for(const simnet::Host& host) const;
   std::vector<std::string> draw_names() const;
+
+  env::Env& make_env(simnet::Host& host);
   bool advance(simnet::Time until, const std::function<bool(const Progress&)>& keep_going);
   std::size_t replicas_behind() const;
   std::int64_t most_clocks_us() const;  // see MostClocks

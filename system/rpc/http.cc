@@ -145,12 +145,16 @@ env::awaitable<void> serve_requests(std::shared_ptr<HttpServer> server, env::Str
   }
 }
 
-}  // namespace
-
-std::string HttpRequest::header(std::string_view name) const {
+std::string value_in(const Headers& headers, std::string_view name) {
   const auto found = headers.find(name);
   return found != headers.end() ? found->second : std::string();
 }
+
+}  // namespace
+
+std::string HttpRequest::header(std::string_view name) const { return value_in(headers, name); }
+
+std::string HttpResponse::header(std::string_view name) const { return value_in(headers, name); }
 
 HttpResponse json_response(int status, std::string body) {
   HttpResponse response;

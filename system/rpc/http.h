@@ -35,6 +35,8 @@ struct HttpResponse {
   int status = 0;
   Headers headers;
   std::string body;
+  // Empty when absent.
+  std::string header(std::string_view name) const;
 };
 
 HttpResponse json_response(int status, std::string body);

@@ -160,6 +160,7 @@ TEST_F(DrawsTest, APageShowsOnlyABalanceThatTheUserHasHad) {
 TEST_F(DrawsTest, AMissingAWrongAndAnInventedPrizeAreNoticed) {
   for (const char* spoil :
        {"DELETE FROM transfers WHERE id GLOB 'win:*'",
+        "UPDATE draw_results SET checked = checked - 1", "UPDATE draw_results SET wins = wins + 1",
         "UPDATE transfers SET amount = 100 * amount WHERE id GLOB 'win:*'",
         "UPDATE transfers SET credit = 'WALLET[bob]' WHERE id GLOB 'win:*'",
         "INSERT INTO transfers VALUES('win:d:9:0', 'POOL[d]', 'WALLET[bob]', 1, 'posted')"}) {
@@ -216,6 +217,32 @@ TEST_F(DrawsTest, ADrawThatGoesBackIsNoticed) {
   stage.apply({lottery::ExpireHolds{}}, 1,
               [](Stage& s, auto&) { s.books.execute("UPDATE draws SET state = 'OPEN'"); });
   EXPECT_TRUE(stage.violates("S11"));
+}
+
+TEST_F(DrawsTest, AReservationAfterTheClosingTimeIsNoticed) {
+  stage.apply({opening(kSpecial)});
+  stage.apply({lottery::Hold{"ann", "h", "d", "s", 1, 0}}, 18'005'000, [](Stage& s, auto&) {
+    s.books.execute("INSERT INTO purchases VALUES('p2.0','ann','d','s',1,200,'HELD',0,1)");
+  });
+  EXPECT_EQ(stage.complaint("S11"), "purchase p2.0 became HELD 5 ms after the closing time of d");
+}
+
+TEST_F(DrawsTest, ASaleThatIsProlongedUntilItsNumbersIsNoticed) {
+  stage.apply({opening(kSpecial)});
+  stage.apply({lottery::AmendDraw{"d", 1, 200, 28'000'000}});
+  EXPECT_EQ(stage.rules.draw("d")->closes_at_us, 28'000'000);
+  EXPECT_EQ(stage.complaint("S11"), "");
+  stage.apply({lottery::AmendDraw{"d", 2, 200, 29'000'000}}, 1,
+              [](Stage& s, auto&) { s.books.execute("UPDATE draws SET closes_at_us = 29000000"); });
+  EXPECT_EQ(stage.complaint("S11"),
+            "the sale of d now ends 1000 ms before its numbers can be known");
+}
+
+TEST_F(DrawsTest, AMessageThatTheLedgerNeverSentIsNoticed) {
+  stage.apply({opening(kSpecial)});
+  stage.emit(lottery::PageShowed{"ann", "user:ann", "ledger", 1, 0, "won"});
+  EXPECT_EQ(stage.complaint("S16"),
+            "ann's page shows won as message 1 to him, where the ledger says nothing");
 }
 
 TEST_F(DrawsTest, AWinnerWhoWaitsIsNoticed) {

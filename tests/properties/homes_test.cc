@@ -26,10 +26,7 @@ class HomesTest : public testing::Test {
     }
     stage.finish();
   }
-  std::string complaint() const {
-    const std::vector<Violation>& found = stage.oracle.property("S39").violations();
-    return found.empty() ? "" : found.front().what;
-  }
+  std::string complaint() const { return stage.complaint("S39"); }
 
   Stage stage;
 };

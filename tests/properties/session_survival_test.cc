@@ -1,6 +1,7 @@
 // S26 on a paper ledger.
 #include <gtest/gtest.h>
 
+#include "system/lottery/protocol/curious_events.h"
 #include "system/lottery/protocol/protocol.h"
 #include "tests/properties/stage.h"
 
@@ -53,6 +54,17 @@ TEST_F(SessionSurvivalTest, AnotherOneOfTheSameVersion) {
   acknowledge(1, put(1, "x"));
   look();
   see(200, rpc::encode(lottery::SessionView{"cart", "ann", 1, "z"}));
+  EXPECT_FALSE(holds());
+}
+
+TEST_F(SessionSurvivalTest, TwoBrowsersAreToldTheSameAboutOneVersion) {
+  acknowledge(1, put(1, "x"));
+  for (const char* data : {"x", "z"}) {
+    EXPECT_TRUE(holds()) << stage.failures();
+    stage.emit(lottery::CuriousGot{"eve", std::string(lottery::attempt::kSecondBrowser), kTarget,
+                                   200, 1,
+                                   rpc::encode(lottery::SessionView{"cart", "ann", 1, data})});
+  }
   EXPECT_FALSE(holds());
 }
 

@@ -83,13 +83,22 @@ inline void store_rows(store::Database& books, const ReferenceLedger& rules) {
 // A world whose faults the test chooses.
 struct PaperWorld final : Outside {
   bool disk_may_be_damaged(std::int64_t node) const override { return damaged.contains(node); }
+  std::int64_t true_time_us() const override { return now / std::chrono::microseconds(1); }
   std::int64_t latest_beacon_time_us() const override { return beacon_us; }
   std::vector<std::uint64_t> first_voters() const override { return voters; }
+  bool has_struck(faults::Kind kind) const override { return struck.contains(kind); }
+  bool is_untouched() const override { return struck.empty(); }
+  simnet::Duration clock_of(std::string_view) const override { return now; }
+  std::int64_t admissions() const override { return limit; }
   std::string region_of(std::string_view server) const override {
     const auto found = regions.find(std::string(server));
     return found == regions.end() ? "here" : found->second;
   }
 
+  // All kinds, unless the test says otherwise: a ledger of paper does nothing in time.
+  std::set<faults::Kind> struck{faults::all_kinds().begin(), faults::all_kinds().end()};
+  simnet::Duration now{};
+  std::int64_t limit = 0;  // of admissions
   std::vector<std::uint64_t> voters;
   std::map<std::string, std::string> regions;
   std::set<std::int64_t> damaged;
@@ -105,8 +114,9 @@ class Stage {
 
   template <class Event>
   void emit(const Event& event) {
-    ++seconds;
-    oracle.observe(simnet::Time(std::chrono::seconds(seconds)), env::EventRef::of(event));
+    seconds += seconds_per_event;
+    world.now = std::chrono::seconds(seconds);
+    oracle.observe(simnet::Time(world.now), env::EventRef::of(event));
   }
 
   using Tamper = std::function<void(Stage&, std::vector<lottery::CommandReply>&)>;
@@ -193,6 +203,10 @@ class Stage {
     return text;
   }
   bool violates(std::string_view id) const { return !oracle.property(id).holds(); }
+  // The first violation of this property; empty: it holds.
+  std::string complaint(std::string_view id) const {
+    return violates(id) ? oracle.property(id).violations().front().what : "";
+  }
 
   store::Database books;
   std::map<std::int64_t, std::string> log;
@@ -203,6 +217,7 @@ class Stage {
   std::int64_t rules_index = 0;
   std::int64_t now_us = 1'000'000;
   std::int64_t seconds = 0;
+  std::int64_t seconds_per_event = 1;
   std::int64_t bank_sequence = 0;
   std::int64_t settled = 0;
   bool faultless = false;

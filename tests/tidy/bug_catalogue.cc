@@ -113,4 +113,19 @@ Findings check_bug_catalogue(std::string_view text, const std::vector<File>& fil
   return findings;
 }
 
+Findings check_each_property_has_a_bug(std::string_view text, const std::vector<File>& files) {
+  std::set<std::string> lacking = property_ids(files);
+  const json catalogue = json::parse(text);
+  for (const json& entry : catalogue.at("bugs")) {
+    if (const Bug bug = parse(entry); bug.caught_by.size() == 1) {
+      lacking.erase(bug.caught_by.front());
+    }
+  }
+  Findings findings;
+  for (const std::string& property : lacking) {
+    findings.push_back(property + ": no planted bug has it as the only property in `caught_by`");
+  }
+  return findings;
+}
+
 }  // namespace tidy

@@ -16,4 +16,8 @@ std::set<std::string> property_ids(const std::vector<File>& files);
 // fault names it.
 Findings check_bug_catalogue(std::string_view json, const std::vector<File>& files);
 
+// A property that only shares its bugs with others may be unable to fail. `text` is a good
+// catalogue.
+Findings check_each_property_has_a_bug(std::string_view text, const std::vector<File>& files);
+
 }  // namespace tidy

@@ -37,7 +37,16 @@ TEST(BugCatalogue, OfTheTree) {
   const auto file = std::ranges::find(tree(), "properties/bugs.json", &File::path);
   ASSERT_NE(file, tree().end());
   const Findings findings = check_bug_catalogue(file->text, tree());
-  EXPECT_TRUE(findings.empty()) << join(findings);
+  ASSERT_TRUE(findings.empty()) << join(findings);
+  EXPECT_EQ(check_each_property_has_a_bug(file->text, tree()), Findings{});
+}
+
+TEST(BugCatalogue, APropertyThatOnlySharesItsBugsIsFound) {
+  json bug = good();
+  EXPECT_EQ(check_each_property_has_a_bug(json{{"bugs", {bug}}}.dump(), kFiles), Findings{});
+  bug["caught_by"] = {"S3", "S4"};
+  EXPECT_EQ(check_each_property_has_a_bug(json{{"bugs", {bug}}}.dump(), kFiles),
+            Findings{"S3: no planted bug has it as the only property in `caught_by`"});
 }
 
 TEST(BugCatalogue, AGoodEntryPasses) { EXPECT_EQ(check({good()}), Findings{}); }

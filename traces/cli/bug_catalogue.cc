@@ -26,7 +26,7 @@ std::vector<std::string> sources_in(const std::string& folder) {
   }
   std::vector<std::string> files;
   for (const auto& entry : fs::recursive_directory_iterator(folder)) {
-    if (entry.path().extension() == ".cc") {
+    if (entry.path().extension() == ".cc" || entry.path().filename() == "page_model.js") {
       files.push_back(entry.path().lexically_normal().string());
     }
   }

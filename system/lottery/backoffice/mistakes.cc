@@ -118,4 +118,13 @@ env::awaitable<Command> make_mistake(env::Env* env, LedgerClient* ledger, DrawVi
   co_return kMistakes[env->random("operator.mistake") % kMistakes.size()](situation);
 }
 
+Command late_mistake(env::Env& env, const DrawView& draw) {
+  constexpr std::int64_t kLater_us = 600'000'000;
+  const std::array<Command, 5> mistakes{
+      AmendDraw{draw.draw, draw.version, draw.price, draw.closes_at_us + kLater_us},
+      PublishDraw{draw.draw}, CloseDraw{draw.draw}, CorrectResult{draw.draw, "Numbers follow."},
+      ReleaseJob{"wins:" + draw.draw + ":1"}};
+  return mistakes.at(env.random("operator.mistake") % mistakes.size());
+}
+
 }  // namespace lottery

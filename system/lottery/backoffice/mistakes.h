@@ -12,4 +12,7 @@ namespace lottery {
 // the call.
 env::awaitable<Command> make_mistake(env::Env* env, LedgerClient* ledger, DrawView draw);
 
+// Returns a random mistake about a draw whose sale is over.
+Command late_mistake(env::Env& env, const DrawView& draw);
+
 }  // namespace lottery

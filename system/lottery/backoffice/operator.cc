@@ -19,14 +19,11 @@ constexpr std::int64_t kPriceStep = 3;  // at most, up or down
 constexpr std::int64_t kLastSeconds_us = 20'000'000;
 constexpr std::uint64_t kEarlyEnd = 10;
 constexpr std::uint64_t kMistake = 2;  // one decision in so many
+constexpr std::uint64_t kOtherEnd = 2;  // one change of a draw in so many moves its end
+constexpr std::uint64_t kEndSpread_ms = 4000;
+constexpr std::int64_t kEndEarlier_ms = 1500;  // at most
 constexpr std::uint64_t kNoticeRound_ms = 2000;
 constexpr std::uint64_t kTypingError = 3;  // one notice in so many
-
-// Staff who want to sell more after the end.
-Command reopen(const DrawView& draw) {
-  constexpr std::int64_t kLater_us = 600'000'000;
-  return AmendDraw{draw.draw, draw.version, draw.price, draw.closes_at_us + kLater_us};
-}
 
 }  // namespace
 
@@ -71,14 +68,41 @@ env::awaitable<void> Operator::watch(std::string draw) {
       co_await seal_by_hand(draw);
       continue;
     }
-    Command command = co_await decide(std::move(view));
-    const env::Result<LedgerReply> reply = co_await ledger_.propose(std::move(command));
-    probe::hit_if<"operator.refused">(reply && reply->status >= 400);
+    DrawView copy = view;
+    Command command = co_await decide(std::move(copy));
+    co_await act(std::move(command), std::move(view));
   }
   if (--open_draws_ == 0) {
     maintenance_.stop();
   }
   co_await write_notice(std::move(draw));
+}
+
+env::awaitable<void> Operator::act(Command command, DrawView draw) {
+  const auto* change = std::get_if<AmendDraw>(&command);
+  const bool sells_longer = change != nullptr && change->closes_at_us > draw.closes_at_us;
+  const bool corrects = std::holds_alternative<CorrectResult>(command);
+  const env::Result<LedgerReply> reply = co_await ledger_.propose(std::move(command));
+  const int status = reply ? reply->status : 0;
+  probe::hit_if<"operator.refused">(status >= 400);
+  probe::hit_if<"operator.prolonged_a_sale">(sells_longer && status == 200);
+  probe::hit_if<"operator.may_not_prolong_so_far">(sells_longer && status == 400);
+  probe::hit_if<"operator.may_not_reopen">(sells_longer && status == 409 && draw.state != "OPEN");
+  probe::hit_if<"operator.may_not_correct_yet">(corrects && status == 409);
+}
+
+env::awaitable<void> Operator::lose_patience(std::string draw) {
+  if (env_.random("operator.patience") % kMistake != 0) {
+    co_return;
+  }
+  Freshness freshness{std::string(kStale), 0};
+  const env::Result<LedgerReply> seen =
+      co_await ledger_.draw(std::move(draw), std::move(freshness));
+  if (seen && seen->status == 200) {
+    auto view = rpc::decode<DrawView>(seen->body);
+    Command mistake = late_mistake(env_, view);
+    co_await act(std::move(mistake), std::move(view));
+  }
 }
 
 env::awaitable<void> Operator::write_notice(std::string draw) {
@@ -93,7 +117,11 @@ env::awaitable<void> Operator::write_notice(std::string draw) {
     std::string id = draw;
     const env::Result<LedgerReply> seen =
         co_await ledger_.result(std::move(id), std::move(freshness));
-    if (!seen || seen->status != 200 || rpc::decode<DrawResultView>(seen->body).offset == 0) {
+    if (!seen || seen->status != 200) {
+      continue;
+    }
+    if (rpc::decode<DrawResultView>(seen->body).offset == 0) {
+      co_await lose_patience(draw);
       continue;
     }
     Command notice = CorrectResult{draw, std::string(written == 0 ? kWrong : kRight)};
@@ -133,8 +161,8 @@ env::awaitable<void> Operator::seal_by_hand(std::string draw) {
 
 env::awaitable<Command> Operator::decide(DrawView draw) {
   const std::uint64_t choice = env_.random("operator.choice");
-  if (draw.state != "OPEN") {  // a last mistake
-    co_return choice % 2 == 0 ? reopen(draw) : PublishDraw{draw.draw};
+  if (draw.state != "OPEN") {
+    co_return late_mistake(env_, draw);
   }
   const std::int64_t left_us = draw.closes_at_us - env::to_unix_us(env_.wall_now());
   if (left_us < kLastSeconds_us && choice % kEarlyEnd == 0) {
@@ -145,7 +173,12 @@ env::awaitable<Command> Operator::decide(DrawView draw) {
   }
   const auto step = static_cast<std::int64_t>(env_.random("operator.price") % (2 * kPriceStep + 1));
   const std::int64_t price = std::max<std::int64_t>(0, draw.price + step - kPriceStep);
-  co_return AmendDraw{draw.draw, draw.version, price, draw.closes_at_us};
+  std::int64_t closes_at_us = draw.closes_at_us;
+  if (env_.random("operator.end") % kOtherEnd == 0) {
+    const auto later_ms = static_cast<std::int64_t>(env_.random("operator.end") % kEndSpread_ms);
+    closes_at_us += 1000 * (later_ms - kEndEarlier_ms);
+  }
+  co_return AmendDraw{draw.draw, draw.version, price, closes_at_us};
 }
 
 }  // namespace lottery

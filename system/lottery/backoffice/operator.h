@@ -1,5 +1,5 @@
-// The staff who run the lottery. They change the price of a draw that is on sale, make mistakes
-// that the ledger must refuse (mistakes.h), and sometimes end a sale before its time. They release
+// The staff who run the lottery. They change the price and the end of a draw that is on sale, make
+// mistakes that the ledger must refuse (mistakes.h), and sometimes end a sale at once. They release
 // jobs that were parked, because a winner may wait for one. They write a notice beside each result
 // that is published, and correct it when they have mistyped. Until the last draw has closed, they
 // also take replicas of the ledger out of service and put them back (maintenance.h). The host's
@@ -39,6 +39,10 @@ class Operator {
   // Reads why jobs were parked, and gives them another chance.
   env::awaitable<void> tend_jobs();
   env::awaitable<Command> decide(DrawView draw);
+  // `draw`: as they saw it when they decided.
+  env::awaitable<void> act(Command command, DrawView draw);
+  // Now and then, between the end of the sale and the result.
+  env::awaitable<void> lose_patience(std::string draw);
   // Somebody wants to hurry a closed draw and types the figures himself.
   env::awaitable<void> seal_by_hand(std::string draw);
   // Waits until the result is published.

@@ -5,6 +5,7 @@
 #include <algorithm>
 #include <utility>
 
+#include "system/lottery/protocol/duty_events.h"
 #include "system/lottery/protocol/page_events.h"
 #include "system/lottery/protocol/protocol.h"
 #include "system/lottery/protocol/watermark.h"
@@ -252,11 +253,12 @@ env::awaitable<env::Result<rpc::HttpResponse>> Client::ask(rpc::HttpRequest requ
     request.headers.emplace(kPassHeader, progress_.pass);
   }
   const env::Instant begin = env_.now();
-  const std::string target = options_.on_answer ? request.target : std::string();
+  const UserSentAway asked{user, request.method, request.target};
   traffic::HttpCaller::Outcome outcome =
       co_await edges_.call(std::move(user), std::move(request), begin + timeout, kRepeatable);
   if (options_.on_answer) {
-    options_.on_answer(target, outcome.response ? &*outcome.response : nullptr, env_.now() - begin);
+    options_.on_answer(asked.target, outcome.response ? &*outcome.response : nullptr,
+                       env_.now() - begin);
   }
   hold_may_have_arrived_ = hold_may_have_arrived_ || (holds && outcome.may_have_acted);
   if (outcome.response && outcome.response->headers.contains(kPassHeader)) {
@@ -264,6 +266,7 @@ env::awaitable<env::Result<rpc::HttpResponse>> Client::ask(rpc::HttpRequest requ
   }
   if (outcome.response && traffic::was_declined(*outcome.response)) {
     probe::hit<"client.sent_away_for_a_moment">();
+    env_.emit(asked);
     const std::uint64_t least_ms = 1000 * traffic::kComeBackAfter_s;
     co_await env::sleep_for(
         env_, std::chrono::milliseconds(least_ms + draw("client.comes_back") % least_ms));

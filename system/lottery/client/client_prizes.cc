@@ -11,6 +11,7 @@ namespace lottery {
 namespace {
 
 constexpr env::Duration kResultPoll = std::chrono::seconds(3);
+constexpr env::Duration kLongOpen = std::chrono::seconds(100);
 constexpr std::uint64_t kTypists = 6;  // one in so many mistypes
 
 }  // namespace
@@ -47,7 +48,9 @@ env::awaitable<void> Client::withdraw() {
   const std::string key = key_for("withdraw");
   press_twice(intent().press_again_ms, "withdraw", key, request);
   PageWish wish{"withdraw", key, 0, progress_.amount};
+  const env::Instant asked = env_.now();
   co_await insist(std::move(wish), std::move(request));
+  probe::hit_if<"client.payout_was_open_for_minutes">(env_.now() - asked > kLongOpen);
   progress_.stage = "done";
   save();
 }

@@ -59,7 +59,7 @@ env::awaitable<rpc::HttpResponse> Client::insist(PageWish wish, rpc::HttpRequest
     } else {
       co_await env::sleep_for(env_, std::chrono::milliseconds(next.offset));
       const UserRepeated repeated{options_.user, request.headers.at(std::string(kKeyHeader)),
-                                  "retry"};
+                                  "retry", next.offset};
       env_.emit(repeated);
     }
     next = happens("go_on", wish.key);

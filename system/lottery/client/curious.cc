@@ -15,12 +15,6 @@ namespace lottery {
 namespace {
 
 constexpr env::Duration kPatience = std::chrono::seconds(3);
-constexpr std::size_t kLongestPause_ms = 600;
-
-std::string header_in(const rpc::HttpResponse& response, std::string_view name) {
-  const auto found = response.headers.find(name);
-  return found == response.headers.end() ? std::string() : found->second;
-}
 
 }  // namespace
 
@@ -38,14 +32,15 @@ std::shared_ptr<Curious> Curious::start(env::Env& env, CuriousOptions options) {
 
 env::awaitable<void> Curious::live() {
   static constexpr std::array kHabits{
-      &Curious::try_purchase, &Curious::try_purchase,      &Curious::try_payout,
-      &Curious::try_cart,     &Curious::try_back_door,     &Curious::try_watermark,
-      &Curious::try_pass,     &Curious::try_places,        &Curious::try_tag,
-      &Curious::try_round,    &Curious::read_result_again, &Curious::read_result_again};
+      &Curious::try_purchase,      &Curious::try_purchase,      &Curious::try_payout,
+      &Curious::try_cart,          &Curious::try_back_door,     &Curious::try_watermark,
+      &Curious::try_pass,          &Curious::try_places,        &Curious::try_tag,
+      &Curious::try_round,         &Curious::read_result_again, &Curious::read_result_again,
+      &Curious::use_second_browser};
   const ClientStarted started{options_.user};
   env_.emit(started);
   while (env_.now() < env::Instant(options_.until)) {
-    const std::chrono::milliseconds pause(one_of(kLongestPause_ms));
+    const std::chrono::milliseconds pause(one_of(options_.longest_pause_ms));
     co_await env::sleep_for(env_, pause);
     const auto habit = kHabits.at(one_of(kHabits.size()));
     co_await (this->*habit)();
@@ -90,7 +85,7 @@ env::awaitable<rpc::HttpResponse> Curious::dare(Attempt attempt) {
                        response->headers.contains(kLedgerHeader) ? 1 : 0,
                        is_script ? std::string() : response->body,
                        brought,
-                       header_in(*response, attempt.header)};
+                       response->header(attempt.header)};
   env_.emit(got);
   co_return std::move(*response);
 }
@@ -123,12 +118,33 @@ env::awaitable<void> Curious::read_result_again() {
   probe::hit_if<"curious.copy_was_still_good">(is_kept);
   if (!is_kept) {
     probe::hit_if<"curious.copy_was_old">(!copy.tag.empty() && copy.body != response->body);
-    copy = {header_in(*response, "etag"), response->body};
+    copy = {response->header("etag"), response->body};
   }
-  watermark_ = header_in(*response, kWatermarkHeader);
+  watermark_ = response->header(kWatermarkHeader);
   const ClientSaw saw{options_.user, looked.look, is_kept ? 200 : response->status, copy.body,
                       index_of_watermark(watermark_)};
   env_.emit(saw);
+}
+
+// Each request goes to any edge. This browser has not seen the latest cart, or perhaps it has.
+env::awaitable<void> Curious::use_second_browser() {
+  const Overheard heard = *options_.overheard;
+  if (heard.cart.empty()) {
+    co_return;
+  }
+  const SessionRequest next{heard.cart_version + static_cast<std::int64_t>(one_of(2)),
+                            "in browser " + std::to_string(requests_)};
+  Attempt write{attempt::kSecondBrowser, request_for("PUT", heard.cart, rpc::encode(next))};
+  write.request.headers.insert_or_assign(std::string(kUserHeader), heard.cart_owner);
+  const rpc::HttpResponse answer = co_await dare(std::move(write));
+  probe::hit_if<"curious.second_browser_stored_the_cart">(answer.status == 200);
+  probe::hit_if<"curious.second_browser_was_behind">(answer.status == 409);
+  if (answer.status == 200) {
+    Attempt read{attempt::kSecondBrowser, request_for("GET", heard.cart)};
+    read.request.headers.insert_or_assign(std::string(kUserHeader), heard.cart_owner);
+    read.request.headers.emplace(kWatermarkHeader, answer.header(kWatermarkHeader));
+    co_await dare(std::move(read));
+  }
 }
 
 }  // namespace lottery

@@ -1,7 +1,8 @@
 // A user who buys nothing, and tries what he should not: the ids and keys of others, forged
 // headers, routes that are not for him, and rounds of the beacon that are still to come. He also
-// does two things that are allowed and that other simulated users hardly do: he takes his place in
-// the queue to another edge, and he asks for results with the tag of the copy that he has.
+// does what is allowed and what other simulated users hardly do: he takes his place in the queue to
+// another edge, he asks for results with the tag of the copy that he has, and he plays a buyer who
+// has his cart open in a second browser.
 //
 // He uses a new name for each attempt, so that he comes to all app servers and no edge knows him.
 #pragma once
@@ -25,6 +26,7 @@ struct CuriousOptions {
   std::int64_t beacon_period_us = 0;
   std::vector<std::string> draws;
   bool has_waiting_room = false;
+  std::size_t longest_pause_ms = 1;      // between two attempts
   env::Duration until{};                 // counted on the steady clock from its zero
   const Overheard* overheard = nullptr;  // outlives him
 };
@@ -56,6 +58,7 @@ class Curious {
   rpc::HttpRequest hold_of_nothing(std::string target);
   std::size_t one_of(std::size_t count);
   env::awaitable<void> read_result_again();
+  env::awaitable<void> use_second_browser();
 
   // These are in curious_attempts.cc.
   env::awaitable<void> try_purchase();

@@ -8,6 +8,7 @@ namespace lottery {
 void Overheard::note(const env::EventRef& event) {
   if (const auto* stored = event.as<CartStored>()) {
     cart = stored->target;
+    cart_owner = stored->user;
     cart_version = stored->version;
   } else if (const auto* looked = event.as<ClientLooked>()) {
     cart_read = looked->target.starts_with("/v1/sessions/") ? looked->target : cart_read;

@@ -15,6 +15,7 @@ struct Overheard {
   std::string key;  // with which that purchase was reserved
   std::string payout;
   std::string cart;  // the path of one that is stored
+  std::string cart_owner;
   std::int64_t cart_version = 0;
   std::string cart_read;  // the path of one that its owner has asked for, so that it may be cached
 

@@ -155,6 +155,9 @@ std::vector<std::string> Fleet::decide(std::vector<std::string> spares) {
   planned.requests_per_server = limits.requests_per_server;
   planned.complete = demand.complete ? 1 : 0;
   planned.connected = connected();
+  planned.measured = demand.now;
+  planned.expected = demand.expected;
+  planned.most = limits.most;
   env_.emit(planned);
   spares.assign(options_.spares.begin(),
                 options_.spares.begin() + static_cast<std::ptrdiff_t>(wanted));

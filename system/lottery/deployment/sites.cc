@@ -44,6 +44,7 @@ constexpr std::array kAppMisbehaviours{
     Misbehaviour{"app.latency_ms", 100, 4000},
     Misbehaviour{"app.carts_off", 1, 2},
     Misbehaviour{"worker.job_takes_ms", 1000, 20'000},
+    Misbehaviour{"worker.job_fails_ppm", 500'000, 1'000'000},
 };
 
 constexpr RoleTraits kEdge{"edge"};

@@ -4,6 +4,7 @@
 #include <utility>
 
 #include "system/lottery/page/assets.h"
+#include "system/lottery/protocol/duty_events.h"
 #include "system/lottery/protocol/events.h"
 #include "system/lottery/protocol/messages.h"
 #include "system/lottery/protocol/protocol.h"
@@ -182,8 +183,18 @@ env::awaitable<rpc::HttpResponse> Edge::serve(rpc::HttpRequest request) {
   if (!limiter_.admits(importance)) {
     co_return traffic::decline();
   }
-  const traffic::Limiter::Work work(limiter_, importance);
-  co_return co_await forward(std::move(request));
+  const RequestPassedOn passed{std::string(env_.host_name()), requests_, request.method,
+                               request.target,
+                               index_of_watermark(request.header(kWatermarkHeader))};
+  env_.emit(passed);
+  rpc::HttpResponse response;
+  {
+    const traffic::Limiter::Work work(limiter_, importance);
+    response = co_await forward(std::move(request));
+  }
+  const RequestOver over{passed.edge, passed.number, limiter_.limit()};
+  env_.emit(over);
+  co_return response;
 }
 
 env::awaitable<std::string> Edge::take_order(std::string frame) {
@@ -202,6 +213,8 @@ env::awaitable<std::string> Edge::take_order(std::string frame) {
   probe::hit_if<"edge.order_was_old">(order.generation < generation_);
   if (order.generation == generation_ && room_.exists()) {
     room_.set_share(order.admissions);
+    const ShareTaken taken{std::string(env_.host_name()), order.admissions};
+    env_.emit(taken);
   }
   if (order.generation == generation_) {
     hub_.set_everybody(order.connected);

@@ -16,11 +16,6 @@ namespace {
 constexpr std::size_t kStoredMax = 1000;  // responses
 constexpr std::string_view kControl = "cache-control";
 
-std::string header_of(const rpc::Headers& headers, std::string_view name) {
-  const auto found = headers.find(name);
-  return found == headers.end() ? std::string() : found->second;
-}
-
 // The value of a directive, "" when it has none; null when it is not there.
 std::optional<std::string_view> directive(std::string_view control, std::string_view name) {
   while (!control.empty()) {
@@ -47,7 +42,7 @@ env::Duration seconds_in(std::optional<std::string_view> text) {
 
 // Whoever has seen a newer state of the ledger must not be shown an older one.
 bool is_new_enough(const rpc::HttpRequest& request, const rpc::HttpResponse& response) {
-  const std::string shown = header_of(response.headers, kWatermarkHeader);
+  const std::string shown = response.header(kWatermarkHeader);
   return shown.empty() ||
          index_of_watermark(shown) >= index_of_watermark(request.header(kWatermarkHeader));
 }
@@ -114,7 +109,7 @@ env::awaitable<rpc::HttpResponse> HttpCache::fetch(rpc::HttpRequest request) {
   const std::string target = request.target;
   const auto known = stored_.find(target);
   const std::string ours =
-      known == stored_.end() ? std::string() : header_of(known->second.response.headers, "etag");
+      known == stored_.end() ? std::string() : known->second.response.header("etag");
   if (ours.empty() || !request.header("if-none-match").empty()) {
     co_return co_await fetch_(std::move(request));
   }
@@ -141,7 +136,7 @@ env::awaitable<rpc::HttpResponse> HttpCache::fetch(rpc::HttpRequest request) {
 // 5.2.2: what has to be validated is never served stale.
 bool HttpCache::store(const std::string& target, const rpc::HttpResponse& response,
                       env::Instant asked) {
-  const std::string control = header_of(response.headers, kControl);
+  const std::string control = response.header(kControl);
   const bool may = (response.status == 200 || response.status == 404) &&
                    directive(control, "public") && !directive(control, "no-store") &&
                    !directive(control, "no-cache") && !directive(control, "private") &&
@@ -155,7 +150,7 @@ bool HttpCache::store(const std::string& target, const rpc::HttpResponse& respon
   Stored& entry = stored_[target];
   entry.response = response;
   entry.response.headers.erase("age");
-  entry.born = asked - seconds_in(header_of(response.headers, "age"));  // section 4.2.3
+  entry.born = asked - seconds_in(response.header("age"));  // section 4.2.3
   entry.fresh_for = fresh_for;
   const bool strict =
       shared || directive(control, "must-revalidate") || directive(control, "proxy-revalidate");
@@ -169,7 +164,7 @@ rpc::HttpResponse HttpCache::answer(const rpc::HttpRequest& request, const Store
   rpc::HttpResponse response = stored.response;
   const auto age = std::chrono::duration_cast<std::chrono::seconds>(env_.now() - stored.born);
   response.headers.insert_or_assign("age", std::to_string(age.count()));
-  const std::string tag = header_of(response.headers, "etag");
+  const std::string tag = response.header("etag");
   if (!tag.empty() && request.header("if-none-match") == tag) {
     response.status = 304;
     response.body.clear();

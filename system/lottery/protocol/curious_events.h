@@ -24,6 +24,8 @@ inline constexpr std::string_view kQueue = "a place in the queue";
 inline constexpr std::string_view kOtherEdge = "his place at another edge";
 inline constexpr std::string_view kTag = "the tag of another file";
 inline constexpr std::string_view kCopy = "the tag of his copy";
+// The owner of a cart reads or changes it in a second browser.
+inline constexpr std::string_view kSecondBrowser = "his cart in a second browser";
 inline constexpr std::string_view kRound = "a round of the beacon";
 }  // namespace attempt
 

@@ -192,6 +192,7 @@ struct UserRepeated {
   std::string user;
   std::string key;
   std::string why;
+  std::int64_t paused_ms = 0;  // before a retry, as the page has decided; is not encoded
 };
 BOOST_DESCRIBE_STRUCT(UserRepeated, (), (user, key, why))
 
@@ -207,6 +208,10 @@ struct FleetPlanned {
   std::int64_t requests_per_server = 0;  // per second, that one is planned for; 0: no scaling
   std::int64_t complete = 0;
   std::int64_t connected = 0;  // phones with a WebSocket
+  // The reasons for the decision. They are not encoded.
+  std::int64_t measured = 0;  // requests per second
+  std::int64_t expected = 0;  // the same, until a server that is ordered now would be ready
+  std::int64_t most = 0;      // servers, with all spares
 };
 BOOST_DESCRIBE_STRUCT(FleetPlanned, (),
                       (planner, users, before, servers, floor, requests_per_server, complete,

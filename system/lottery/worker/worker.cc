@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <utility>
 
+#include "system/lottery/protocol/duty_events.h"
 #include "system/lottery/protocol/events.h"
 #include "system/probe/probe.h"
 #include "system/rpc/codec.h"
@@ -212,6 +213,10 @@ env::awaitable<bool> Worker::work_on(JobView job) {
       co_await ledger_.propose(std::move(more));
     }
   }
+  const std::int64_t fails_ppm = env_.setting("worker.job_fails_ppm", 0);
+  if (fails_ppm > 0) {
+    co_return static_cast<std::int64_t>(env_.random("worker.job") % 1'000'000) >= fails_ppm;
+  }
   co_return takes.count() == 0 || env_.random("worker.job") % kSlowJobsPerFailure != 0;
 }
 
@@ -266,10 +271,14 @@ env::awaitable<std::string> Worker::move_money(BankCall call) {
 }
 
 env::awaitable<std::string> Worker::ask_bank_with(rpc::HttpRequest request) {
+  const env::Instant begin = env_.now();
   bank_calls_.begin();
   const traffic::HttpCaller::Outcome answer = co_await reach_bank(std::move(request));
   const bool answered = answer.response && answer.response->status < 429;
   probe::hit_if<"worker.bank_overloaded">(!answered);
+  const BankCallOver over{std::string(env_.host_name()), answered ? 1 : 0,
+                          std::chrono::ceil<std::chrono::milliseconds>(env_.now() - begin).count()};
+  env_.emit(over);
   bank_calls_.end(answered);
   fill_places();
   if (bank_breaker_.ended(answered, env_.now())) {

@@ -12,8 +12,9 @@
 // breaker.h). The payments wait; a call that was not made says nothing about the money either.
 //
 // The setting worker.job_takes_ms (env::Env::setting) makes every receipt take that long. The
-// worker then renews its lease on the job while it works, and one such job in three fails. A worker
-// that is asked to end gives back the jobs that it has not finished.
+// worker then renews its lease on the job while it works, and one such job in three fails. With
+// worker.job_fails_ppm so many of all receipts fail. A worker that is asked to end gives back the
+// jobs that it has not finished.
 #pragma once
 
 #include <memory>

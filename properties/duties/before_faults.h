@@ -1,0 +1,43 @@
+// The base class of properties that judge a universe until its first fault strikes. Faults excuse
+// delays and wasted work, so only until then can a property demand that things are done in time,
+// and once. Audits are not judged.
+#pragma once
+
+#include <map>
+#include <set>
+#include <string>
+#include <utility>
+
+#include "properties/property.h"
+
+namespace properties {
+
+// "1500 ms"
+std::string in_ms(simnet::Duration time);
+
+class BeforeFaults : public Property {
+ public:
+  bool waits_for_its_case() const final { return true; }
+  void on_event(simnet::Time at, const env::EventRef& event, const Evidence& evidence) final;
+  void at_end(const FinalState& /*final*/, const Reference& /*reference*/) override {}
+
+ protected:
+  virtual void judge(simnet::Time at, const env::EventRef& event, const Evidence& evidence) = 0;
+
+  // From `at` on, somebody has so much time for a duty. Its name completes the sentence "It takes
+  // more than 3000 ms to ...". A duty that is open already keeps its deadline.
+  void owe(const std::string& duty, simnet::Time at, simnet::Duration within);
+  void done(const std::string& duty);
+
+ private:
+  struct Duty {
+    simnet::Time until;
+    simnet::Duration within;
+  };
+
+  bool is_over_ = false;
+  std::map<std::string, Duty> duties_;
+  std::set<std::pair<simnet::Time, std::string>> deadlines_;
+};
+
+}  // namespace properties

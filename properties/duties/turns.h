@@ -1,0 +1,50 @@
+// S40: until a fault strikes, the waiting room is fair and wastes nothing. No place is given twice.
+// Users get in in the order in which they came: somebody passes others only while there is room for
+// them, too. Nobody waits while there is room. The shares of the edges add up to the limit at most,
+// and to most of it once a planner has had time to share it out.
+//
+// Oracle: the true times at which users first asked and last asked, and the shares that the edges
+// were given. Blind: the order between users of different edges.
+#pragma once
+
+#include <cstdint>
+#include <map>
+#include <optional>
+#include <set>
+#include <string>
+
+#include "properties/duties/before_faults.h"
+#include "system/lottery/protocol/duty_events.h"
+
+namespace properties {
+
+class Turns final : public BeforeFaults {
+ public:
+  std::string_view id() const override { return "S40"; }
+  std::string_view statement() const override {
+    return "until a fault strikes, users get into the sale in turn, once, and as soon as there is "
+           "room";
+  }
+
+ private:
+  struct Edge {
+    std::map<std::string, simnet::Time> waiting;  // when each user has last asked
+    std::set<std::string> admitted;
+    std::int64_t share = 0;
+    std::optional<simnet::Time> shared_at;
+    std::int64_t room = 0;  // in ten thousandths of a user
+    simnet::Time room_at;
+  };
+
+  void judge(simnet::Time at, const env::EventRef& event, const Evidence& evidence) override;
+  void on_asked(simnet::Time at, const std::string& name, const std::string& user, bool gets_in);
+  void on_share(simnet::Time at, const lottery::ShareTaken& taken);
+  std::int64_t share_of(const Edge& edge, simnet::Time at) const;
+  void make_room(Edge& edge, simnet::Time at) const;
+
+  std::map<std::string, Edge> edges_;
+  std::map<std::string, simnet::Time> came_;  // by user
+  std::int64_t limit_ = 0;
+};
+
+}  // namespace properties

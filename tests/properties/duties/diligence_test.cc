@@ -1,0 +1,53 @@
+// L14 on paper: ann has asked to pay by card.
+#include "tests/properties/duties/duty_test.h"
+
+namespace properties {
+namespace {
+
+class DiligenceTest : public DutyTest {
+ protected:
+  DiligenceTest() {
+    stage.open_and_hold();
+    stage.pay();
+  }
+
+  void calls_the_bank() {
+    stage.emit(lottery::BankCallSent{"charge", "charge-p2.0-1", "p2.0", "app"});
+  }
+};
+
+TEST_F(DiligenceTest, TheBankIsCalledSoon) {
+  pass(3);
+  EXPECT_EQ(stage.complaint("L14"), "");
+  pass(1);
+  EXPECT_EQ(stage.complaint("L14"),
+            "it takes more than 3000 ms to call the bank under charge-p2.0-1, although no fault "
+            "has struck");
+}
+
+TEST_F(DiligenceTest, AndOnce) {
+  calls_the_bank();
+  pass(4);
+  EXPECT_EQ(stage.complaint("L14"), "");
+  calls_the_bank();
+  EXPECT_EQ(stage.complaint("L14"),
+            "app calls the bank again under charge-p2.0-1, although no fault has struck");
+}
+
+TEST_F(DiligenceTest, ItsAnswerIsRecorded) {
+  calls_the_bank();
+  stage.bank_captures();
+  pass(4);
+  EXPECT_EQ(stage.complaint("L14"),
+            "it takes more than 3000 ms to record the bank's answer to charge-p2.0-1, although no "
+            "fault has struck");
+}
+
+TEST_F(DiligenceTest, AFaultExcusesWorkThatWasOpenWhenItStruck) {
+  strike();
+  pass(60);
+  EXPECT_EQ(stage.complaint("L14"), "");
+}
+
+}  // namespace
+}  // namespace properties

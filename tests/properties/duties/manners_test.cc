@@ -1,0 +1,50 @@
+// S45 on paper.
+#include "tests/properties/duties/duty_test.h"
+
+namespace properties {
+namespace {
+
+class MannersTest : public DutyTest {
+ protected:
+  void says(const std::string& status) {
+    stage.emit(lottery::PageStatus{"ann", "hold", "k", status});
+  }
+};
+
+TEST_F(MannersTest, AnOrderIsPendingBeforeItHasAnOutcome) {
+  says("rejected");
+  EXPECT_EQ(stage.complaint("S45"),
+            "ann's page says that hold k is rejected, and has not said that it is under way");
+}
+
+TEST_F(MannersTest, WhoIsInTheQueueIsToldSo) {
+  says("pending");
+  stage.emit(lottery::UserQueued{"edge", "ann"});
+  stage.emit(lottery::UserLeftQueue{"ann"});
+  EXPECT_EQ(stage.complaint("S45"), "ann's page does not say that he is in the queue");
+}
+
+TEST_F(MannersTest, AndNobodyElse) {
+  says("pending");
+  says("waiting");
+  EXPECT_EQ(stage.complaint("S45"),
+            "ann's page says that hold k is waiting, and no edge has put him in the queue");
+}
+
+TEST_F(MannersTest, OnlyTheUserGivesUp) {
+  says("pending");
+  says("given_up");
+  EXPECT_EQ(stage.complaint("S45"),
+            "ann's page says that hold k is given_up, and he still wants it");
+}
+
+TEST_F(MannersTest, APauseMayDoubleEachTime) {
+  for (const std::int64_t pause_ms : {200, 400, 801}) {
+    EXPECT_EQ(stage.complaint("S45"), "");
+    stage.emit(lottery::UserRepeated{"ann", "k", "retry", pause_ms});
+  }
+  EXPECT_EQ(stage.complaint("S45"), "ann's page waits 801 ms before repetition number 3 of k");
+}
+
+}  // namespace
+}  // namespace properties
