@@ -51,6 +51,7 @@ class Nemesis {
   using Observer = std::function<void(const Fault&, bool strikes)>;
   void set_observer(Observer observer) { observer_ = std::move(observer); }
 
+  const Plan& plan() const { return plan_; }
   // How many faults of each kind have struck.
   const std::map<Kind, std::uint64_t>& struck() const { return struck_; }
   // The faults of the plan that have struck nobody. A power cut strikes when the power goes, not

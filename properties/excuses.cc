@@ -14,7 +14,7 @@ struct Terms {
 
 const Terms& terms_of(std::size_t excuse) {
   using enum faults::Kind;
-  static const std::array<Terms, 5> all{{
+  static const std::array<Terms, 4> all{{
       {"excuse.damaged_replica",
        "a replica lacks entries or its vote",
        {disk_loss, disk_error, disk_full, latent_error, lying_sync, bit_rot, lost_write, torn_write,
@@ -25,10 +25,6 @@ const Terms& terms_of(std::size_t excuse) {
        "the books of a replica cannot be read",
        {power_loss, power_cut, power_cut_when, disk_loss, disk_error, disk_full, latent_error,
         lying_sync, bit_rot, lost_write, torn_write, misdirected_write}},
-      {"excuse.books_went_back",
-       "the books that had come furthest went back",
-       {crash, crash_leader, restart, power_loss, power_cut, power_cut_when, disk_loss, disk_error,
-        disk_full, latent_error, bit_rot, lost_write, torn_write, misdirected_write}},
   }};
   return all.at(excuse);
 }
@@ -36,9 +32,6 @@ const Terms& terms_of(std::size_t excuse) {
 }  // namespace
 
 void Excuses::on_event(simnet::Time at, const env::EventRef& event, const Evidence& evidence) {
-  if (evidence.reference.rewound()) {
-    grant(at, Excuse::books_went_back, evidence.outside);
-  }
   if (const auto* moved = event.as<lottery::BankMoved>(); moved != nullptr && moved->again != 0) {
     grant(at, Excuse::forgotten_key, evidence.outside);
   }
@@ -50,8 +43,10 @@ void Excuses::grant(simnet::Time at, Excuse excuse, const Outside* outside) {
   }
   ++granted_.at(static_cast<std::size_t>(excuse));
   const Terms& terms = terms_of(static_cast<std::size_t>(excuse));
-  const bool is_explained = std::ranges::any_of(
-      terms.needs, [&](faults::Kind kind) { return outside->has_struck(kind); });
+  const bool is_explained =
+      std::ranges::any_of(terms.needs,
+                          [&](faults::Kind kind) { return outside->has_struck(kind); }) &&
+      (excuse != Excuse::forgotten_key || outside->bank_may_forget());
   expect(is_explained, at,
          [&] { return std::string(terms.what) + ", and no fault has struck that explains it"; });
 }

@@ -19,7 +19,6 @@ enum class Excuse : std::uint8_t {
   early_beacon,      // S36: a value is known before the true time of its round
   forgotten_key,     // S3: the bank has charged twice under one key
   unreadable_books,  // nothing is compared with them during this event
-  books_went_back,   // the reference goes back with them
 };
 
 class Excuses final : public Property {
@@ -38,7 +37,7 @@ class Excuses final : public Property {
   void add_to(std::map<std::string, std::uint64_t>& probes) const;
 
  private:
-  std::array<std::uint64_t, 5> granted_{};
+  std::array<std::uint64_t, 4> granted_{};
 };
 
 }  // namespace properties

@@ -12,6 +12,14 @@
 
 namespace properties {
 
+struct Setup {
+  std::int64_t admissions = 0;  // into the sale in ten seconds; 0: there is no waiting room
+  // Replicas tick or app servers work so slowly that the deadlines of properties/duties do not fit.
+  bool is_slow = false;
+  // The workload is smaller than the scenario says, so the planner's past draws mislead it.
+  bool lacks_users = false;
+};
+
 class Outside {
  public:
   Outside() = default;
@@ -33,8 +41,9 @@ class Outside {
   virtual bool is_untouched() const = 0;
   // What the steady clock of this machine shows now. Faults make it run fast or slow.
   virtual simnet::Duration clock_of(std::string_view host) const = 0;
-  // How many users the operator lets into the sale in ten seconds; 0: there is no waiting room.
-  virtual std::int64_t admissions() const = 0;
+  // Whether the plan makes the bank forget keys, and settings have begun to change.
+  virtual bool bank_may_forget() const = 0;
+  virtual Setup setup() const = 0;
   // Where this server stands.
   virtual std::string region_of(std::string_view server) const = 0;
 };

@@ -14,6 +14,9 @@ void SaleEnds::on_event(simnet::Time at, const env::EventRef&, const Evidence& e
   if (evidence.books == nullptr || evidence.reference.folded().empty()) {
     return;
   }
+  if (evidence.reference.applied_index() != index_ + 1) {  // a payment may have begun unseen
+    std::erase_if(purchases_, [](const auto& purchase) { return purchase.second == "HELD"; });
+  }
   for (const PurchaseRow& row : evidence.purchases) {
     check_purchase(at, row, evidence);
   }

@@ -1,6 +1,6 @@
 // S26: a session's version grows by one with each accepted write, and a user always finds the
-// session that he was told is stored, or a newer one, whichever servers answer. Two
-// browsers are never told different things about one version.
+// session that he was told is stored, or a newer one, whichever servers answer. Two browsers
+// are never told different things about one version.
 //
 // Oracle: the ledger's replies, the carts that clients were told are stored, their later reads, and
 // the final table. Blind: writes whose reply was lost; replies that no replica reported, because

@@ -7,7 +7,8 @@ std::string in_ms(simnet::Duration time) {
 }
 
 void BeforeFaults::on_event(simnet::Time at, const env::EventRef& event, const Evidence& evidence) {
-  is_over_ = is_over_ || evidence.is_audit() || !evidence.outside->is_untouched();
+  is_over_ = is_over_ || evidence.is_audit() || !evidence.outside->is_untouched() ||
+             evidence.outside->setup().is_slow;
   if (is_over_) {
     return;
   }

@@ -1,6 +1,6 @@
 // The base class of properties that judge a universe until its first fault strikes. Faults excuse
 // delays and wasted work, so only until then can a property demand that things are done in time,
-// and once. Audits are not judged.
+// and once. Audits and slow set-ups are not judged.
 #pragma once
 
 #include <map>
@@ -28,6 +28,7 @@ class BeforeFaults : public Property {
   // more than 3000 ms to ...". A duty that is open already keeps its deadline.
   void owe(const std::string& duty, simnet::Time at, simnet::Duration within);
   void done(const std::string& duty);
+  void stop_judging() { is_over_ = true; }
 
  private:
   struct Duty {

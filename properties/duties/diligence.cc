@@ -1,8 +1,10 @@
 #include "properties/duties/diligence.h"
 
+#include <algorithm>
 #include <iterator>
 
 #include "system/lottery/protocol/draw_messages.h"
+#include "system/traffic/events.h"
 
 namespace properties {
 namespace {
@@ -39,6 +41,8 @@ void Diligence::judge(simnet::Time at, const env::EventRef& event, const Evidenc
     owe(to_settle(moved->sequence), at, kToSettle);
   } else if (const auto* declined = event.as<lottery::BankDeclined>()) {
     owe(to_record(declined->key), at, kToRecord);
+  } else if (event.as<traffic::RequestRefused>() != nullptr) {
+    stop_judging();
   }
   const ReferenceLedger& state = evidence.reference.state();
   for (const Folded& folded : evidence.reference.folded()) {
@@ -107,11 +111,14 @@ void Diligence::watch_jobs(simnet::Time at, const ReferenceJobs& jobs) {
 
 void Diligence::watch_draws(simnet::Time at, const Evidence& evidence) {
   const std::int64_t now_us = evidence.outside->true_time_us();
+  // The draws take turns, and each of their steps may miss a turn or two.
+  const auto within =
+      kForAStep * std::max<std::int64_t>(1, std::ssize(evidence.reference.state().draws()) - 1);
   const auto step = [&](const std::string& duty, bool is_due, bool is_taken) {
     if (is_taken) {
       done(duty);
     } else if (is_due) {
-      owe(duty, at, kForAStep);
+      owe(duty, at, within);
     }
   };
   for (const auto& [id, draw] : evidence.reference.state().draws()) {

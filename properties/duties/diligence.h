@@ -4,7 +4,7 @@
 // has recorded. So the other properties are content with a worker that drops half of its work.
 //
 // Oracle: the purchases, payouts, jobs, draws and notifications of the reference, and the bank's
-// journal. Blind: requests for work that is not there.
+// journal. Blind: requests for work that is not there; all that follows an overload of an edge.
 #pragma once
 
 #include <cstdint>

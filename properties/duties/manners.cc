@@ -61,8 +61,9 @@ void Manners::on_status(simnet::Time at, const lottery::PageStatus& said, const 
   } else if (said.status == "given_up") {
     expect(said.what == "pay" || page.has_left_the_queue, at, complain("and he still wants it"));
   } else if (said.status == "error") {
-    expect(!outside.is_untouched() || was_overloaded_ || at < simnet::Time(kToOpen), at,
-           complain("although nothing is broken"));
+    expect(!outside.is_untouched() || outside.setup().is_slow || was_overloaded_ ||
+               at < simnet::Time(kToOpen),
+           at, complain("although nothing is broken"));
   }
 }
 

@@ -1,9 +1,9 @@
 // S45: a buyer's page says what is going on. It marks an order as pending and a part as loading
-// before it tells their outcome. It says
-// that the user waits when an edge has put him in the queue, and only then. It gives an order up
-// only when the user does. It repeats a request after a pause that may double each time, up to five
-// seconds. Once an order has taken money from the balance, it does not show that money any more.
-// Until a fault strikes or an edge is overloaded, no part of it fails.
+// before it tells their outcome. It says that the user waits when an edge has put him in the queue,
+// and only then. It gives an order up only when the user does. It repeats a request after a pause
+// that may double each time, up to five seconds. Once an order has taken money from the balance, it
+// does not show that money any more. Until a fault strikes or an edge is overloaded, no part of it
+// fails.
 //
 // Oracle: what the user decides, what the edges and the ledger answer, and the wallets of the
 // reference. Blind: audits; pauses that are too short.

@@ -36,12 +36,14 @@ void Planning::judge(simnet::Time at, const env::EventRef& event, const Evidence
     owe(kPlan, at, kToPlan);
   } else if (const auto* planned = event.as<lottery::FleetPlanned>()) {
     on_planned(at, *planned);
+    if (!evidence.outside->setup().lacks_users) {
+      forecasts_.push_back({at, planned->expected});
+      judge_forecasts(at);
+    }
   } else if (const auto* known = event.as<lottery::SparesKnown>()) {
     on_spares(*known);
   } else if (const auto* applied = event.as<lottery::FleetApplied>()) {
-    if (applied->servers.size() == wanted_) {
-      done(kEnact);
-    }
+    on_applied(*applied);
   } else if (const auto* started = event.as<lottery::AppStarted>()) {
     for (const auto& [name, spares] : spares_) {
       if (std::ranges::count(spares, started->server) != 0) {
@@ -61,6 +63,20 @@ void Planning::judge(simnet::Time at, const env::EventRef& event, const Evidence
     for (std::size_t i = 0; i < folded.entry.commands.size(); ++i) {
       on_command(at, folded.entry.commands[i], folded.replies[i]);
     }
+  }
+}
+
+void Planning::on_applied(const lottery::FleetApplied& applied) {
+  running_ = applied.servers.size();
+  if (running_ == wanted_) {
+    done(kEnact);
+  }
+}
+
+void Planning::drop_the_plan() {
+  done(kEnact);
+  for (const auto& [edge, spares] : spares_) {
+    done(to_tell(edge));
   }
 }
 
@@ -86,6 +102,8 @@ void Planning::on_command(simnet::Time at, const lottery::Command& command,
     if (release->resource == kPlannersLock && is_accepted) {
       granted_at_.reset();
     }
+  } else if (std::holds_alternative<lottery::PutPlan>(command) && !is_accepted) {
+    drop_the_plan();  // staff have taken the lock away, and the next planner may plan otherwise
   } else if (const auto* renew = std::get_if<lottery::RenewLock>(&command)) {
     if (is_accepted) {
       expect(has_changed_ || rounds_ < kRoundsToKnow || at - renewed_at_ >= kBetweenRenewals, at,
@@ -108,17 +126,16 @@ void Planning::on_planned(simnet::Time at, const lottery::FleetPlanned& planned)
   }
   planner_ = planned.planner;
   planned_at_ = at;
-  forecasts_.push_back({at, planned.expected});
-  judge_forecasts(at);
   if (planned.servers == planned.before) {
     return;
   }
   has_changed_ = true;
   wanted_ = static_cast<std::size_t>(planned.servers - planned.floor);
-  done(kEnact);
-  owe(kEnact, at, kToEnact);
+  drop_the_plan();
+  if (wanted_ != running_) {
+    owe(kEnact, at, kToEnact);
+  }
   for (const auto& [edge, spares] : spares_) {
-    done(to_tell(edge));
     owe(to_tell(edge), at, kToTell);
   }
 }

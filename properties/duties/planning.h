@@ -36,6 +36,9 @@ class Planning final : public BeforeFaults {
   void on_planned(simnet::Time at, const lottery::FleetPlanned& planned);
   void judge_measurement(simnet::Time at, const lottery::FleetPlanned& planned);
   void judge_forecasts(simnet::Time at);
+  void on_applied(const lottery::FleetApplied& applied);
+  // Nobody need carry out the last plan any more.
+  void drop_the_plan();
   void on_spares(const lottery::SparesKnown& known);
   std::int64_t requests_between(simnet::Time from, simnet::Time until) const;
 
@@ -46,6 +49,7 @@ class Planning final : public BeforeFaults {
   simnet::Time planned_at_;
   std::int64_t rounds_ = 0;                 // of this planner
   std::size_t wanted_ = 0;                  // spares
+  std::size_t running_ = 0;                 // spares, as the provider was told
   bool has_changed_ = false;                // the plan, since the lock was last renewed
   std::optional<simnet::Time> granted_at_;  // null: the lock is free
   simnet::Time renewed_at_;

@@ -39,7 +39,10 @@ void Shielding::judge(simnet::Time at, const env::EventRef& event, const Evidenc
 void Shielding::on_result(simnet::Time at, const lottery::RequestPassedOn& passed,
                           const Asked& before) {
   const News& news = news_[passed.target.substr(kResultsPath.size())];
-  const bool is_kept = at - before.last < kKeptFor && passed.watermark <= before.watermark &&
+  // Readers for whom one answer was too old ask again at the same moment.
+  const bool is_one_of_them = at == before.last && passed.watermark > 0;
+  const bool is_kept = !is_one_of_them && at - before.last < kKeptFor &&
+                       passed.watermark <= before.watermark &&
                        before.last - std::max(news.at, before.first) > kToArrive;
   const bool has_arrived = news.is_published && passed.watermark <= news.index &&
                            at - std::max(news.at, before.first) > kToArrive;

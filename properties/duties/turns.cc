@@ -1,6 +1,8 @@
 #include "properties/duties/turns.h"
 
 #include <algorithm>
+#include <tuple>
+#include <utility>
 
 #include "system/traffic/events.h"
 
@@ -8,6 +10,7 @@ namespace properties {
 namespace {
 
 constexpr auto kStillHere = std::chrono::seconds(5);
+constexpr auto kPassLasts = std::chrono::minutes(5);
 constexpr auto kShareLasts = std::chrono::seconds(5);
 constexpr auto kToShareOut = std::chrono::seconds(45);  // also when staff take the lock away
 constexpr std::int64_t kOneUser = 10'000;
@@ -19,7 +22,7 @@ const char* const kShareOut = "share out two thirds of the admissions";
 void Turns::judge(simnet::Time at, const env::EventRef& event, const Evidence& evidence) {
   if (const auto* known = event.as<traffic::ServersKnown>()) {
     edges_[known->caller].room_at = at;
-    limit_ = evidence.outside->admissions();
+    limit_ = evidence.outside->setup().admissions;
     if (limit_ > 0) {
       owe(kShareOut, at, kToShareOut);
     }
@@ -49,9 +52,11 @@ void Turns::on_asked(simnet::Time at, const std::string& name, const std::string
                      bool gets_in) {
   Edge& edge = edges_[name];
   make_room(edge, at);
-  const simnet::Time came = came_.try_emplace(user, at).first->second;
+  const auto came_at = std::chrono::floor<std::chrono::microseconds>(at);  // as a place has it
+  const simnet::Time came = came_.try_emplace(user, came_at).first->second;
   const auto ahead = std::ranges::count_if(edge.waiting, [&](const auto& other) {
-    return came_.at(other.first) < came && at - other.second <= kStillHere;
+    const auto& [who, asked] = other;
+    return std::tie(asked.came, who) < std::tie(came, user) && at - asked.last <= kStillHere;
   });
   expect(gets_in == ((ahead + 1) * kOneUser <= edge.room), at, [&] {
     return name + (gets_in ? " lets in " : " does not let in ") + user + ", who has " +
@@ -59,12 +64,14 @@ void Turns::on_asked(simnet::Time at, const std::string& name, const std::string
            std::to_string(edge.room / kOneUser);
   });
   if (!gets_in) {
-    edge.waiting[user] = at;
+    edge.waiting[user] = {came, at};
     return;
   }
-  expect(edge.admitted.insert(user).second, at,
+  const auto [admitted, is_new] = edge.admitted.try_emplace(user, at);
+  expect(is_new || at - std::exchange(admitted->second, at) >= kPassLasts, at,
          [&] { return name + " gives " + user + " a second place in the sale"; });
   edge.waiting.erase(user);
+  came_.erase(user);
   edge.room -= kOneUser;
 }
 

@@ -10,7 +10,6 @@
 #include <cstdint>
 #include <map>
 #include <optional>
-#include <set>
 #include <string>
 
 #include "properties/duties/before_faults.h"
@@ -27,9 +26,13 @@ class Turns final : public BeforeFaults {
   }
 
  private:
+  struct Asked {
+    simnet::Time came;
+    simnet::Time last;
+  };
   struct Edge {
-    std::map<std::string, simnet::Time> waiting;  // when each user has last asked
-    std::set<std::string> admitted;
+    std::map<std::string, Asked> waiting;
+    std::map<std::string, simnet::Time> admitted;
     std::int64_t share = 0;
     std::optional<simnet::Time> shared_at;
     std::int64_t room = 0;  // in ten thousandths of a user
@@ -43,7 +46,7 @@ class Turns final : public BeforeFaults {
   void make_room(Edge& edge, simnet::Time at) const;
 
   std::map<std::string, Edge> edges_;
-  std::map<std::string, simnet::Time> came_;  // by user
+  std::map<std::string, simnet::Time> came_;  // of the users who wait, at whichever edge
   std::int64_t limit_ = 0;
 };
 

@@ -31,8 +31,8 @@ lottery::DemandHistory history_of(const Scenario& scenario, std::uint64_t seed) 
   simnet::Random random(simnet::StreamKey(0).child(seed).child("history"));
   history.slice_s = kSlice_s;
   history.jackpot = kJackpot;
-  const std::int64_t close_s =
-      scenario.draw_closes_at_s(scenario.draws);  // which the rush precedes
+  // The rush comes before the close of the last draw.
+  const std::int64_t close_s = scenario.draw_closes_at_s(scenario.draws);
   history.closes_at_us = sim_env::unix_us(simnet::Time(std::chrono::seconds(close_s)));
   for (const std::int64_t part : kParts) {
     lottery::DemandHistory::Draw draw;

@@ -14,6 +14,11 @@ bool StruckWorld::disk_may_be_damaged(std::int64_t node) const {
   });
 }
 
+bool StruckWorld::bank_may_forget() const {
+  return has_struck(faults::Kind::setting) &&
+         std::ranges::count(nemesis_.plan().faults, "bank.forget_ppm", &faults::Fault::name) != 0;
+}
+
 std::int64_t StruckWorld::true_time_us() const { return sim_env::unix_us(world_.now()); }
 
 std::int64_t StruckWorld::latest_beacon_time_us() const {

@@ -14,8 +14,8 @@ class StruckWorld final : public Outside {
  public:
   // The first three outlive it.
   StruckWorld(simnet::World& world, const faults::Nemesis& nemesis,
-              const std::vector<lottery::Site>& sites, std::int64_t admissions = 0)
-      : world_(world), nemesis_(nemesis), sites_(sites), admissions_(admissions) {}
+              const std::vector<lottery::Site>& sites, Setup setup = {})
+      : world_(world), nemesis_(nemesis), sites_(sites), setup_(setup) {}
 
   bool disk_may_be_damaged(std::int64_t node) const override;
   std::int64_t true_time_us() const override;
@@ -24,14 +24,15 @@ class StruckWorld final : public Outside {
   bool has_struck(faults::Kind kind) const override { return nemesis_.struck().contains(kind); }
   bool is_untouched() const override { return nemesis_.struck().empty(); }
   simnet::Duration clock_of(std::string_view host) const override;
-  std::int64_t admissions() const override { return admissions_; }
+  bool bank_may_forget() const override;
+  Setup setup() const override { return setup_; }
   std::string region_of(std::string_view server) const override;
 
  private:
   simnet::World& world_;
   const faults::Nemesis& nemesis_;
   const std::vector<lottery::Site>& sites_;
-  const std::int64_t admissions_;
+  const Setup setup_;
 };
 
 }  // namespace properties

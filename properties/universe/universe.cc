@@ -15,6 +15,13 @@ namespace {
 
 constexpr std::uint64_t kEventsBetweenQuestions = 200'000;
 
+Setup setup_of(const Scenario& scenario, const Workload& workload) {
+  return {
+      .admissions = scenario.admissions,
+      .is_slow = scenario.tick_ms > 200 || scenario.app_step_us > 15'000,
+      .lacks_users = std::cmp_less(workload.intents(), scenario.users * scenario.intents_per_user)};
+}
+
 // `machines` need not be constructed yet.
 lottery::Deployment with(lottery::Machines& machines, lottery::Deployment deployment) {
   deployment.machines = &machines;
@@ -51,7 +58,7 @@ Universe::Universe(const Scenario& scenario, std::uint64_t seed, faults::Plan pl
       world_(seed),
       machines_(world_),
       nemesis_(world_, std::move(plan)),
-      outside_(world_, nemesis_, deployment_.sites, scenario.admissions) {
+      outside_(world_, nemesis_, deployment_.sites, setup_of(scenario, workload_)) {
   const probe::Recording recording(probes_);
   oracle_.set_outside(outside_);
   set_links();

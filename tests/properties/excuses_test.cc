@@ -49,14 +49,13 @@ TEST(ExcusesOfUniverses, ALostDiskIsCountedAsOne) {
 }
 
 TEST(ExcusesOnPaper, OnlyAMisbehavingBankMayForgetAKey) {
-  for (const faults::Kind kind : {faults::Kind::setting, faults::Kind::partition}) {
+  for (const bool misbehaves : {true, false}) {
     Stage stage;
-    stage.world.struck = {kind};
+    stage.world.is_bank_forgetful = misbehaves;
     stage.emit(lottery::BankMoved{1, "charge", "k", "p2.0", 400, 1});
-    EXPECT_EQ(stage.complaint("S41"),
-              kind == faults::Kind::setting
-                  ? ""
-                  : "the bank has forgotten a key, and no fault has struck that explains it");
+    EXPECT_EQ(
+        stage.complaint("S41"),
+        misbehaves ? "" : "the bank has forgotten a key, and no fault has struck that explains it");
   }
 }
 

@@ -89,7 +89,8 @@ struct PaperWorld final : Outside {
   bool has_struck(faults::Kind kind) const override { return struck.contains(kind); }
   bool is_untouched() const override { return struck.empty(); }
   simnet::Duration clock_of(std::string_view) const override { return now; }
-  std::int64_t admissions() const override { return limit; }
+  bool bank_may_forget() const override { return is_bank_forgetful; }
+  Setup setup() const override { return set_up; }
   std::string region_of(std::string_view server) const override {
     const auto found = regions.find(std::string(server));
     return found == regions.end() ? "here" : found->second;
@@ -98,7 +99,8 @@ struct PaperWorld final : Outside {
   // All kinds, unless the test says otherwise: a ledger of paper does nothing in time.
   std::set<faults::Kind> struck{faults::all_kinds().begin(), faults::all_kinds().end()};
   simnet::Duration now{};
-  std::int64_t limit = 0;  // of admissions
+  bool is_bank_forgetful = true;
+  Setup set_up;
   std::vector<std::uint64_t> voters;
   std::map<std::string, std::string> regions;
   std::set<std::int64_t> damaged;

@@ -95,7 +95,7 @@ var EVENT_WORDS = {
   "controller.planned": function (f) { return "counts " + counted(f.users, "user") + " and plans " + counted(f.servers, "app server") + (f.complete ? "" : ", although not every edge answered"); },
   "provider.applied": function (f) { return "accepts plan " + f.generation + ": " + (f.servers.length ? f.servers.join(", ") + " should run" : "no spare server should run"); },
   "edge.spares": function (f) { return "may use " + (f.servers.length ? f.servers.join(", ") : "no spare server") + " from now on"; },
-  "edge.passes_on": function (f) { return "takes request " + f.number + ": " + f.method + " " + f.target; },
+  "edge.passes_on": function (f) { return "passes on request " + f.number + ", a " + f.method; },
   "edge.request_over": function (f) { return "is done with request " + f.number; },
   "edge.share": function (f) { return "may let in " + counted(f.share, "user") + " in ten seconds"; },
   "client.sent_away": function (f) { return "is told to come back later with " + f.method + " " + f.target; },

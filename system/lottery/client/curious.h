@@ -4,7 +4,8 @@
 // another edge, he asks for results with the tag of the copy that he has, and he plays a buyer who
 // has his cart open in a second browser.
 //
-// He uses a new name for each attempt, so that he comes to all app servers and no edge knows him.
+// Unless he plays that buyer, he uses a new name for each attempt, so that he comes to all app
+// servers and no edge knows him.
 #pragma once
 
 #include <map>

@@ -17,10 +17,10 @@ struct RequestPassedOn {
   std::string edge;
   std::int64_t number = 0;  // among the requests of the edge's process
   std::string method;
-  std::string target;
+  std::string target;          // is not encoded: it may hold what somebody typed to sign in
   std::int64_t watermark = 0;  // the index that its sender has seen
 };
-BOOST_DESCRIBE_STRUCT(RequestPassedOn, (), (edge, number, method, target, watermark))
+BOOST_DESCRIBE_STRUCT(RequestPassedOn, (), (edge, number, method, watermark))
 
 // That request is over, with or without an answer.
 struct RequestOver {

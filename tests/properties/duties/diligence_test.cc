@@ -43,6 +43,12 @@ TEST_F(DiligenceTest, ItsAnswerIsRecorded) {
             "fault has struck");
 }
 
+TEST_F(DiligenceTest, SlowServersHaveNoDeadlines) {
+  stage.world.set_up.is_slow = true;
+  pass(60);
+  EXPECT_EQ(stage.complaint("L14"), "");
+}
+
 TEST_F(DiligenceTest, AFaultExcusesWorkThatWasOpenWhenItStruck) {
   strike();
   pass(60);

@@ -51,6 +51,23 @@ TEST_F(PlannerDutiesTest, TheLoadIsWhatHasReachedTheEdges) {
             "planner has measured 9 requests per second, and there were 0 to 0");
 }
 
+TEST_F(PlannerDutiesTest, APlanIsCarriedOutUnlessTheLedgerRefusesIt) {
+  for (const bool is_refused : {true, false}) {
+    EXPECT_EQ(stage.complaint("L15"), "");
+    plans(0, 2, 3);
+    if (is_refused) {
+      stage.apply({lottery::PutPlan{"capacity", 1, 1, "{}"}});
+    }
+    for (int round = 0; round < 3; ++round) {
+      pass(7);
+      plans(0, 3, 3);
+    }
+  }
+  EXPECT_EQ(stage.complaint("L15"),
+            "it takes more than 20000 ms to have the provider carry out the plan, although no "
+            "fault has struck");
+}
+
 TEST_F(PlannerDutiesTest, ASpareIsNotStoppedWhileAnEdgeUsesIt) {
   stage.emit(lottery::SparesKnown{"edge", 1, {"spare"}});
   stage.emit(lottery::ServerEnded{"spare"});

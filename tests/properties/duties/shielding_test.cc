@@ -25,7 +25,7 @@ TEST_F(ShieldingTest, AResultIsKeptForASecondUnlessAReaderHasSeenMore) {
   asks("east", "/v1/results/d");
   asks("east", "/v1/results/d", 7);
   EXPECT_EQ(stage.complaint("L16"), "");
-  asks("east", "/v1/results/d", 7);
+  asks("east", "/v1/results/d");
   EXPECT_EQ(stage.complaint("L16"),
             "east asks an app server for /v1/results/d, which it has asked for 0 ms ago");
 }

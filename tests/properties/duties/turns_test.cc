@@ -7,7 +7,7 @@ namespace {
 class TurnsTest : public DutyTest {
  protected:
   TurnsTest() {
-    stage.world.limit = 20;
+    stage.world.set_up.admissions = 20;
     stage.emit(traffic::ServersKnown{"edge", {"a"}, {0}, {}});
   }
 
@@ -47,6 +47,17 @@ TEST_F(TurnsTest, NoPlaceIsGivenTwice) {
   gets_in("ann");
   gets_in("ann");
   EXPECT_EQ(stage.complaint("S40"), "edge gives ann a second place in the sale");
+}
+
+TEST_F(TurnsTest, WhoseFiveMinutesAreOverGetsANewPlace) {
+  pass(1);
+  gets_in("ann");
+  for (int round = 0; round < 10; ++round) {
+    pass(30);
+    stage.emit(lottery::ShareTaken{"edge", 20});
+  }
+  gets_in("ann");
+  EXPECT_EQ(stage.complaint("S40"), "");
 }
 
 TEST_F(TurnsTest, TheSharesStayWithinTheLimit) {
