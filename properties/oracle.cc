@@ -13,8 +13,10 @@
 #include "properties/drains.h"
 #include "properties/drawn_numbers.h"
 #include "properties/duties/diligence.h"
+#include "properties/duties/live_pages.h"
 #include "properties/duties/manners.h"
 #include "properties/duties/planning.h"
+#include "properties/duties/request_log.h"
 #include "properties/duties/rotation.h"
 #include "properties/duties/scaling.h"
 #include "properties/duties/shedding.h"
@@ -133,6 +135,7 @@ Oracle::Oracle() {
   properties_.push_back(std::make_unique<Shedding>());
   properties_.push_back(std::make_unique<Scaling>());
   properties_.push_back(std::make_unique<Manners>());
+  properties_.push_back(std::make_unique<RequestLog>());
   properties_.push_back(std::move(excuses));
   properties_.push_back(std::make_unique<PurchasesTerminate>());
   properties_.push_back(std::make_unique<StockReturns>());
@@ -150,6 +153,7 @@ Oracle::Oracle() {
   properties_.push_back(std::make_unique<Diligence>());
   properties_.push_back(std::make_unique<Planning>());
   properties_.push_back(std::make_unique<Shielding>());
+  properties_.push_back(std::make_unique<LivePages>());
 }
 
 void Oracle::begin_from(store::Database& books, RequestHash hash) {

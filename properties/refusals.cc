@@ -17,6 +17,9 @@ std::string wrong_in(const lottery::CuriousGot& got) {
     return is_accepted || got.of_ledger != 0 ? "gets through to the ledger, and " + answer : "";
   }
   if (got.attempt == attempt::kPass) {
+    if (got.of_ledger != 0 && got.given.empty()) {
+      return "is let in, and gets no pass of his own";
+    }
     return got.given == got.brought ? "is let in with it" : "";
   }
   if (got.attempt == attempt::kPlace) {

@@ -1,5 +1,8 @@
 #include "properties/return_spread.h"
 
+#include <algorithm>
+#include <array>
+
 #include "system/lottery/protocol/page_events.h"
 
 namespace properties {
@@ -10,6 +13,9 @@ constexpr auto kWindow = std::chrono::milliseconds(250);
 constexpr std::size_t kShare = 5;                 // at most one phone in so many
 constexpr std::size_t kEnoughPhones = 200;        // phones, for a share that says something
 constexpr auto kAway = std::chrono::seconds(40);  // the longest time until a page tries again
+constexpr auto kBackWithin = std::chrono::milliseconds(5010);
+constexpr std::array kHoldUp{faults::Kind::pause, faults::Kind::clock_drift,
+                             faults::Kind::slow_cpu};
 
 void forget_before(std::deque<simnet::Time>& times, simnet::Time begin) {
   while (!times.empty() && times.front() < begin) {
@@ -19,13 +25,41 @@ void forget_before(std::deque<simnet::Time>& times, simnet::Time begin) {
 
 }  // namespace
 
-void ReturnSpread::on_event(simnet::Time at, const env::EventRef& event, const Evidence&) {
-  if (event.as<lottery::PageOpened>() != nullptr ||
-      event.as<lottery::PageDisconnected>() != nullptr) {
-    left_.push_back(at);
+void ReturnSpread::judge_absence(simnet::Time at, const std::string& user, simnet::Time since) {
+  if (keeps_time_) {
+    expect(at - since <= kBackWithin, at, [&] {
+      return user + "'s page has been without an edge for " +
+             std::to_string((at - since) / std::chrono::milliseconds(1)) +
+             " ms before it looks for one";
+    });
   }
-  if (event.as<lottery::PageCalls>() == nullptr) {
+}
+
+void ReturnSpread::at_end(const FinalState& final, const Reference&) {
+  if (final.healed) {
+    for (const auto& [user, since] : away_) {
+      judge_absence(final.at, user, since);
+    }
+  }
+}
+
+void ReturnSpread::on_event(simnet::Time at, const env::EventRef& event, const Evidence& evidence) {
+  keeps_time_ = !evidence.is_audit() && std::ranges::none_of(kHoldUp, [&](faults::Kind kind) {
+    return evidence.outside->has_struck(kind);
+  });
+  if (const auto* opened = event.as<lottery::PageOpened>()) {
+    left_.push_back(at);
+    away_[opened->user] = at;
+  } else if (const auto* lost = event.as<lottery::PageDisconnected>()) {
+    left_.push_back(at);
+    away_[lost->user] = at;
+  }
+  const auto* calls = event.as<lottery::PageCalls>();
+  if (calls == nullptr) {
     return;
+  }
+  if (const auto away = away_.extract(calls->user)) {
+    judge_absence(at, away.key(), away.mapped());
   }
   calls_.push_back(at);
   forget_before(calls_, at - kWindow);

@@ -4,6 +4,7 @@
 #include <iterator>
 
 #include "system/lottery/protocol/draw_messages.h"
+#include "system/lottery/protocol/duty_events.h"
 #include "system/traffic/events.h"
 
 namespace properties {
@@ -18,6 +19,7 @@ constexpr auto kForAStep = std::chrono::seconds(6);
 constexpr auto kToAcknowledge = std::chrono::seconds(9);
 
 std::string to_call(const std::string& key) { return "call the bank under " + key; }
+std::string to_hear(const std::string& worker) { return "end a bank call of " + worker; }
 std::string to_record(const std::string& key) { return "record the bank's answer to " + key; }
 std::string to_settle(std::int64_t row) {
   return "settle row " + std::to_string(row) + " of the bank's journal";
@@ -32,10 +34,13 @@ std::string to_release(const std::string& resource) { return "release the lock "
 void Diligence::judge(simnet::Time at, const env::EventRef& event, const Evidence& evidence) {
   if (const auto* sent = event.as<lottery::BankCallSent>()) {
     done(to_call(sent->key));
+    owe(to_hear(sent->worker), at, kToRecord);
     expect(sent_.insert(sent->key).second, at, [&] {
       return sent->worker + " calls the bank again under " + sent->key +
              ", although no fault has struck";
     });
+  } else if (const auto* over = event.as<lottery::BankCallOver>()) {
+    done(to_hear(over->worker));
   } else if (const auto* moved = event.as<lottery::BankMoved>()) {
     owe(to_record(moved->key), at, kToRecord);
     owe(to_settle(moved->sequence), at, kToSettle);
@@ -60,7 +65,14 @@ void Diligence::judge(simnet::Time at, const env::EventRef& event, const Evidenc
 
 void Diligence::on_command(simnet::Time at, const lottery::Command& command,
                            const lottery::Reply& reply) {
-  if (const auto* charge = std::get_if<lottery::RecordCharge>(&command)) {
+  if (std::holds_alternative<lottery::Pay>(command) ||
+      std::holds_alternative<lottery::Withdraw>(command)) {
+    calls_wanted_at_ = at;
+  } else if (const auto* lease = std::get_if<lottery::LeaseBankCalls>(&command)) {
+    expect(at - calls_wanted_at_ <= 2 * kToCall, at, [&] {
+      return lease->worker + " asks the ledger for bank calls, and there is nothing to pay";
+    });
+  } else if (const auto* charge = std::get_if<lottery::RecordCharge>(&command)) {
     done(to_record(charge->bank_key));
   } else if (const auto* refund = std::get_if<lottery::RecordRefund>(&command)) {
     done(to_record(refund->refund_key));
@@ -82,6 +94,7 @@ void Diligence::watch_calls(simnet::Time at, const Folded& folded, const Referen
       owe(to_call(purchase.bank_key), at, kToCall);
     } else if (change.to == PurchaseState::refunding) {
       owe(to_call(purchase.refund_key), at, kToCall);
+      calls_wanted_at_ = at;
     }
   }
   for (auto payout = state.payouts().rbegin(); payouts_ < state.payouts().size(); ++payouts_) {

@@ -4,7 +4,7 @@
 // has recorded. So the other properties are content with a worker that drops half of its work.
 //
 // Oracle: the purchases, payouts, jobs, draws and notifications of the reference, and the bank's
-// journal. Blind: requests for work that is not there; all that follows an overload of an edge.
+// journal. Blind: requests for jobs that are not there; all that follows an overload of an edge.
 #pragma once
 
 #include <cstdint>
@@ -30,8 +30,9 @@ class Diligence final : public BeforeFaults {
   void watch_draws(simnet::Time at, const Evidence& evidence);
   void watch_journals(simnet::Time at, const ReferenceLedger& state);
 
-  std::set<std::string> sent_;  // keys of bank calls
-  std::size_t payouts_ = 0;     // that are known here
+  std::set<std::string> sent_;    // keys of bank calls
+  std::size_t payouts_ = 0;       // that are known here
+  simnet::Time calls_wanted_at_;  // when there last was a reason for one
   JobPlace last_job_;
   std::set<JobPlace> open_jobs_;
   std::int64_t settled_ = 0;       // rows of the bank's journal

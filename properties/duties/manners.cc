@@ -10,6 +10,8 @@ namespace {
 
 constexpr std::int64_t kFirstPause_ms = 200;  // at most
 constexpr std::int64_t kLongestPause_ms = 5000;
+constexpr int kCartRepeats = 3;                    // for each visit of the shop
+constexpr int kUnlikely_bits = 30;                 // one chance in a billion
 constexpr auto kToOpen = std::chrono::seconds(5);  // the first draw, in a ledger that is new
 
 }  // namespace
@@ -26,7 +28,17 @@ void Manners::on_event(simnet::Time at, const env::EventRef& event, const Eviden
       judge_balance(at, said->user, evidence.reference);
     }
   } else if (const auto* showed = event.as<lottery::PageShowedBalance>()) {
-    pages_[showed->user].balance = showed->amount;
+    Page& page = pages_[showed->user];
+    page.balance = showed->amount;
+    expect(page.has_asked_for_balance, at,
+           [&] { return showed->user + "'s page shows a balance before it has asked for one"; });
+  } else if (const auto* looked = event.as<lottery::ClientLooked>()) {
+    if (looked->target == "/v1/balance") {
+      pages_[looked->user].has_asked_for_balance = true;
+    }
+  } else if (const auto* cart = event.as<lottery::CartSent>()) {
+    expect(--pages_[cart->user].cart_tries_left >= 0, at,
+           [&] { return cart->user + "'s page tries more than four times to store a cart"; });
   } else if (const auto* repeated = event.as<lottery::UserRepeated>()) {
     on_retry(at, *repeated);
   } else if (const auto* queued = event.as<lottery::UserQueued>()) {
@@ -51,6 +63,8 @@ void Manners::on_status(simnet::Time at, const lottery::PageStatus& said, const 
   };
   if (said.status == "pending" || said.status == "loading") {
     page.begun.emplace(said.what, said.key);
+    page.cart_tries_left += said.what == "cart" ? 1 : 0;
+    page.cart_tries_left += said.what == "shop" ? kCartRepeats : 0;
     return;
   }
   expect(page.begun.contains({said.what, said.key}), at,
@@ -77,6 +91,10 @@ void Manners::on_retry(simnet::Time at, const lottery::UserRepeated& repeated) {
     return repeated.user + "'s page waits " + std::to_string(repeated.paused_ms) +
            " ms before repetition number " + std::to_string(before + 1) + " of " + repeated.key;
   });
+  // Each doubling halves the chance of a pause that is as short as a first one.
+  haste_bits_ = repeated.paused_ms <= kFirstPause_ms ? haste_bits_ + std::min(before, 4) : 0;
+  expect(haste_bits_ < kUnlikely_bits, at,
+         [&] { return repeated.user + "'s page does not wait longer after each failure"; });
 }
 
 void Manners::judge_balance(simnet::Time at, const std::string& user, const Reference& reference) {

@@ -121,6 +121,8 @@ void Planning::on_planned(simnet::Time at, const lottery::FleetPlanned& planned)
   done(kPlan);
   owe(kPlan, at, kToPlan);
   rounds_ = planned.planner == planner_ ? rounds_ + 1 : 1;
+  expect(!planners_.insert(planned.planner).second || planned.complete == 0, at,
+         [&] { return planned.planner + " claims to know the load after one count"; });
   if (rounds_ >= kRoundsToKnow && granted_at_) {
     judge_measurement(at, planned);
   }

@@ -11,6 +11,7 @@
 #include <deque>
 #include <map>
 #include <optional>
+#include <set>
 #include <string>
 #include <vector>
 
@@ -45,7 +46,8 @@ class Planning final : public BeforeFaults {
   std::map<std::string, std::vector<std::string>> spares_;  // that each edge may use
   std::vector<simnet::Time> requests_;
   std::deque<Forecast> forecasts_;  // whose time has not come
-  std::string planner_;
+  std::set<std::string> planners_;  // that have planned so far
+  std::string planner_;             // the last of them
   simnet::Time planned_at_;
   std::int64_t rounds_ = 0;                 // of this planner
   std::size_t wanted_ = 0;                  // spares

@@ -52,7 +52,7 @@ void Rotation::on_event(simnet::Time at, const env::EventRef& event, const Evide
   } else if (const auto* ejected = event.as<traffic::ServerEjected>()) {
     on_ejected(at, outside.clock_of(ejected->caller), *ejected);
   } else if (const auto* returned = event.as<traffic::ServerReturned>()) {
-    on_returned(at, outside.clock_of(returned->caller), *returned);
+    on_returned(at, outside, *returned);
   } else if (const auto* spares = event.as<lottery::SparesKnown>()) {
     on_spares(outside.clock_of(spares->edge), *spares);
   }
@@ -136,9 +136,13 @@ void Rotation::on_ejected(simnet::Time at, Clock now, const traffic::ServerEject
   server.ejected_until = now + right;
 }
 
-void Rotation::on_returned(simnet::Time at, Clock now, const traffic::ServerReturned& returned) {
+// When a clock slows down during a pause, the pause ends before it shows that (simnet/clock.h).
+void Rotation::on_returned(simnet::Time at, const Outside& outside,
+                           const traffic::ServerReturned& returned) {
+  const Clock now = outside.clock_of(returned.caller);
+  const Clock least = kTwoHealthChecks / (outside.has_struck(faults::Kind::clock_drift) ? 2 : 1);
   Server& server = edges_[returned.caller].servers[returned.server];
-  expect(server.down_since && now - *server.down_since >= kTwoHealthChecks, at, [&] {
+  expect(server.down_since && now - *server.down_since >= least, at, [&] {
     return returned.caller + " takes " + returned.server +
            " back without two health checks since it was down";
   });

@@ -56,7 +56,8 @@ class Rotation final : public Property {
   void judge_choice(simnet::Time at, Clock now, const traffic::ServerAsked& asked);
   void on_answered(simnet::Time at, Clock now, const traffic::ServerAnswered& answered);
   void on_ejected(simnet::Time at, Clock now, const traffic::ServerEjected& ejected);
-  void on_returned(simnet::Time at, Clock now, const traffic::ServerReturned& returned);
+  void on_returned(simnet::Time at, const Outside& outside,
+                   const traffic::ServerReturned& returned);
   void on_spares(Clock now, const lottery::SparesKnown& known);
   void expect_no_ejection_due(simnet::Time at, const std::string& name);
 

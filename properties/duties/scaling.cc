@@ -12,12 +12,19 @@ constexpr auto kCalmEnough = std::chrono::seconds(30);
 // A planner that has just taken over has not heard every edge twice, so its calm begins anew.
 void Scaling::on_event(simnet::Time at, const env::EventRef& event, const Evidence& evidence) {
   const auto* planned = event.as<lottery::FleetPlanned>();
-  if (planned == nullptr || planned->requests_per_server == 0 || evidence.is_audit()) {
+  if (planned == nullptr || evidence.is_audit()) {
     return;
   }
+  const std::int64_t each = evidence.outside->setup().requests_per_server;
+  if (each == 0) {
+    return;
+  }
+  expect(planned->requests_per_server == each, at, [&] {
+    return planned->planner + " reckons with " + std::to_string(planned->requests_per_server) +
+           " requests per server, and was told " + std::to_string(each);
+  });
   const simnet::Duration now = evidence.outside->clock_of(planned->planner);
   simnet::Duration& calm_since = calm_since_.try_emplace(planned->planner, now).first->second;
-  const std::int64_t each = planned->requests_per_server;
   const std::int64_t load = std::max(planned->measured, planned->expected);
   const std::int64_t before = planned->before;
   std::int64_t right = before;

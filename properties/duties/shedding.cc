@@ -36,6 +36,7 @@ void Shedding::on_event(simnet::Time at, const env::EventRef& event, const Evide
     on_over(at, outside.clock_of(over->edge), *over);
   } else if (const auto* refused = event.as<traffic::RequestRefused>()) {
     const Edge& edge = edges_[refused->server];
+    has_refused_ = true;
     expect(refused->calls == std::ssize(edge.requests) && refused->limit == edge.limit, at, [&] {
       return refused->server + " refuses a request because " + std::to_string(refused->calls) +
              " are under way, and there are " + std::to_string(edge.requests.size());
@@ -43,6 +44,8 @@ void Shedding::on_event(simnet::Time at, const env::EventRef& event, const Evide
   } else if (const auto* away = event.as<lottery::UserSentAway>()) {
     expect(!pays(away->method, away->target), at,
            [&] { return away->user + " is sent away with his request to " + away->target; });
+    expect(has_refused_, at,
+           [&] { return away->user + " is sent away, and no edge has reported a refusal"; });
   } else if (const auto* started = event.as<lottery::AppStarted>()) {
     workers_.erase(started->server);
   } else if (const auto* call = event.as<lottery::BankCallOver>()) {

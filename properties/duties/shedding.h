@@ -58,6 +58,7 @@ class Shedding final : public Property {
 
   std::map<std::string, Edge> edges_;
   std::map<std::string, Worker> workers_;
+  bool has_refused_ = false;  // any edge
 };
 
 }  // namespace properties

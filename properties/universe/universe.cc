@@ -18,6 +18,7 @@ constexpr std::uint64_t kEventsBetweenQuestions = 200'000;
 Setup setup_of(const Scenario& scenario, const Workload& workload) {
   return {
       .admissions = scenario.admissions,
+      .requests_per_server = scenario.requests_per_server,
       .is_slow = scenario.tick_ms > 200 || scenario.app_step_us > 15'000,
       .lacks_users = std::cmp_less(workload.intents(), scenario.users * scenario.intents_per_user)};
 }

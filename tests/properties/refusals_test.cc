@@ -41,6 +41,8 @@ TEST(Refusals, AForgerMayGetAPassOrAPlaceOfHisOwn) {
   EXPECT_TRUE(is_right(lottery::attempt::kPass, exchanged("9.00", "")));
   EXPECT_TRUE(is_right(lottery::attempt::kPass, exchanged("9.00", "5.ab")));
   EXPECT_FALSE(is_right(lottery::attempt::kPass, exchanged("9.00", "9.00")));
+  EXPECT_FALSE(
+      is_right(lottery::attempt::kPass, {"eve", "", "POST /v1/holds", 404, 1, "", "9.00"}));
   EXPECT_TRUE(is_right(lottery::attempt::kPlace, exchanged("1.00", "15.ab")));
   EXPECT_FALSE(is_right(lottery::attempt::kPlace, exchanged("1.00", "1.ab")));
 }

@@ -26,6 +26,7 @@ var NAMES = {
   S43: "Requests were held back without an overload, or not held back in one", S44: "The planner did not follow its rules",
   S45: "A page does not say what is going on", L14: "Work was late or was done twice although nothing was broken",
   L15: "The planner did not know the load, or its plan was not carried out", L16: "An edge asked for what it should have known",
+  S46: "The log of an edge lacks an answer", L17: "A page lost its connection, or stayed empty, although nothing was broken",
   L1: "A purchase never came to an end",
   L2: "Stock never came back", L3: "A replica never caught up",
   L6: "A failure outlived its cause: users were not served again",

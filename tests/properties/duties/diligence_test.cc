@@ -13,6 +13,7 @@ class DiligenceTest : public DutyTest {
 
   void calls_the_bank() {
     stage.emit(lottery::BankCallSent{"charge", "charge-p2.0-1", "p2.0", "app"});
+    stage.emit(lottery::BankCallOver{"app", 1, 10});
   }
 };
 
@@ -41,6 +42,14 @@ TEST_F(DiligenceTest, ItsAnswerIsRecorded) {
   EXPECT_EQ(stage.complaint("L14"),
             "it takes more than 3000 ms to record the bank's answer to charge-p2.0-1, although no "
             "fault has struck");
+}
+
+TEST_F(DiligenceTest, NobodyAsksForCallsThatAreNotThere) {
+  calls_the_bank();
+  pass(7);
+  stage.apply({lottery::LeaseBankCalls{"app", 1, 0}});
+  EXPECT_EQ(stage.complaint("L14"),
+            "app asks the ledger for bank calls, and there is nothing to pay");
 }
 
 TEST_F(DiligenceTest, SlowServersHaveNoDeadlines) {

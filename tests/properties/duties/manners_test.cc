@@ -38,6 +38,24 @@ TEST_F(MannersTest, OnlyTheUserGivesUp) {
             "ann's page says that hold k is given_up, and he still wants it");
 }
 
+TEST_F(MannersTest, ACartIsTriedFourTimes) {
+  stage.emit(lottery::PageStatus{"ann", "shop", "", "loading"});
+  stage.emit(lottery::PageStatus{"ann", "cart", "", "loading"});
+  for (int i = 0; i < 5; ++i) {
+    EXPECT_EQ(stage.complaint("S45"), "");
+    stage.emit(lottery::CartSent{"ann", 1});
+  }
+  EXPECT_EQ(stage.complaint("S45"), "ann's page tries more than four times to store a cart");
+}
+
+TEST_F(MannersTest, PausesThatNeverGrowAreNoticed) {
+  for (int i = 0; i < 10; ++i) {
+    EXPECT_EQ(stage.complaint("S45"), "");
+    stage.emit(lottery::UserRepeated{"ann", "k", "retry", 150});
+  }
+  EXPECT_EQ(stage.complaint("S45"), "ann's page does not wait longer after each failure");
+}
+
 TEST_F(MannersTest, APauseMayDoubleEachTime) {
   for (const std::int64_t pause_ms : {200, 400, 801}) {
     EXPECT_EQ(stage.complaint("S45"), "");

@@ -6,6 +6,11 @@ namespace {
 
 class PlannerDutiesTest : public DutyTest {
  protected:
+  PlannerDutiesTest() {
+    stage.world.set_up.requests_per_server = 10;
+    stage.emit(lottery::FleetPlanned{"planner", 0, 2, 2, 2, 10, 0, 0, 0, 0, 8});
+  }
+
   void plans(std::int64_t load, std::int64_t before, std::int64_t servers) {
     stage.emit(lottery::FleetPlanned{"planner", 0, before, servers, 2, 10, 1, 0, load, 0, 8});
   }

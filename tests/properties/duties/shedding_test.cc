@@ -39,6 +39,8 @@ TEST_F(SheddingTest, TheEdgesOwnCountIsNotBelieved) {
 }
 
 TEST_F(SheddingTest, NobodyWhoPaysIsSentAway) {
+  passes_on(40, "POST", "/v1/holds");
+  stage.emit(traffic::RequestRefused{"edge", "reserve", 40, 40});
   stage.emit(lottery::UserSentAway{"ann", "POST", "/v1/holds"});
   EXPECT_EQ(stage.complaint("S43"), "");
   stage.emit(lottery::UserSentAway{"ann", "POST", "/v1/purchases/p1.0/pay"});
