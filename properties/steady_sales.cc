@@ -25,7 +25,9 @@ void SteadySales::on_event(simnet::Time at, const env::EventRef& event, const Ev
     });
   }
   if (const auto* intent = event.as<lottery::UserIntent>()) {
-    pressed_.emplace(intent->user + " " + intent->key, at);
+    if (!evidence.reference.state().draws().empty()) {  // else he waits for the first election
+      pressed_.emplace(intent->user + " " + intent->key, at);
+    }
   } else if (const auto* replied = event.as<lottery::ClientReplied>()) {
     const auto pressed = pressed_.find(replied->user + " " + replied->key);
     if (pressed != pressed_.end()) {

@@ -150,6 +150,7 @@ TEST_F(DrawsTest, APageShowsOnlyABalanceThatTheUserHasHad) {
   buy("s", 3);
   publish();
   settle();
+  stage.emit(lottery::ClientLooked{"ann", 1, "/v1/balance", "session", 0});
   stage.emit(lottery::PageShowedBalance{"ann", 300, 0});
   stage.emit(lottery::PageShowedBalance{"ann", 100, 1});
   EXPECT_FALSE(stage.violates("S35")) << stage.failures();

@@ -36,7 +36,8 @@ TEST(Scenario, EveryServerOfTheUniverseIsATarget) {
   const std::vector<std::string> started = universe.host_names();
   EXPECT_EQ(std::set<std::string>(started.begin(), started.end()), hosts);
   const faults::SwarmTargets targets = scenario.swarm_targets();
-  EXPECT_EQ(targets.servers.size() + targets.clients.size(), hosts.size());
+  EXPECT_EQ(targets.servers.size() + targets.clients.size() + scenario.curious_hosts().size(),
+            hosts.size());
   for (const std::string& server : targets.servers) {
     EXPECT_TRUE(hosts.contains(server)) << server;
   }
