@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "system/lottery/protocol/duty_events.h"
+#include "system/replica/events.h"
 #include "system/traffic/events.h"
 
 namespace properties {
@@ -14,6 +15,7 @@ constexpr auto kToEnact = std::chrono::seconds(20);
 constexpr auto kToUse = std::chrono::seconds(6);
 constexpr auto kBetweenRenewals = std::chrono::seconds(2);
 constexpr auto kRace = std::chrono::seconds(2);  // of two planners for a free lock
+constexpr auto kOutOfService = std::chrono::seconds(20);
 constexpr auto kForecastReaches = std::chrono::seconds(25);
 constexpr std::int64_t kRoundsToKnow = 3;
 constexpr std::string_view kPlannersLock = "capacity";
@@ -40,6 +42,8 @@ void Planning::judge(simnet::Time at, const env::EventRef& event, const Evidence
       forecasts_.push_back({at, planned->expected});
       judge_forecasts(at);
     }
+  } else if (const auto* entries = event.as<replica::LogAppended>()) {
+    old_news_until_ = entries->configurations.empty() ? old_news_until_ : at + kOutOfService;
   } else if (const auto* known = event.as<lottery::SparesKnown>()) {
     on_spares(*known);
   } else if (const auto* applied = event.as<lottery::FleetApplied>()) {
@@ -92,9 +96,10 @@ void Planning::on_command(simnet::Time at, const lottery::Command& command,
   const bool is_accepted = reply.status == 200;
   if (const auto* acquire = std::get_if<lottery::AcquireLock>(&command)) {
     if (acquire->resource == kPlannersLock) {
-      expect(!granted_at_ || (!is_accepted && at - *granted_at_ < kRace), at, [&] {
-        return acquire->owner + " asks for the planners' lock, which nobody has released";
-      });
+      expect(!granted_at_ || (!is_accepted && (at - *granted_at_ < kRace || at < old_news_until_)),
+             at, [&] {
+               return acquire->owner + " asks for the planners' lock, which nobody has released";
+             });
       granted_at_ = granted_at_.value_or(at);
       rounds_ = is_accepted ? 0 : rounds_;
     }

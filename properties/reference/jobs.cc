@@ -155,7 +155,10 @@ Reply ReferenceJobs::run(const lottery::ReleaseJob& command, const Moment& at) {
   if (job == nullptr) {
     return refusal(404, "not_found");
   }
-  if (job->state == JobState::poisoned) {
+  const bool another_is_leased = std::ranges::any_of(open_, [&](const JobPlace& place) {
+    return jobs_.at(place).lane == job->lane && jobs_.at(place).token != 0;
+  });
+  if (job->state == JobState::poisoned && !another_is_leased) {
     job->state = JobState::open;
     job->attempt = 0;
     job->due_us = at.now_us;

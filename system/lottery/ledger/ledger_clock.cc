@@ -103,8 +103,9 @@ bool LedgerNode::is_behind_the_log() {
 env::awaitable<void> LedgerNode::watch_clock() {
   for (int rounds = 0;;) {
     co_await env::sleep_for(env_, kRound);
-    if (clock_error_us_ != 0 && replica_->leads()) {
-      co_await compare_clocks();  // somebody may have set one of them right
+    // Somebody may have set one of them right, or a voter is back whose silence stopped log time.
+    if (replica_->leads() && (clock_error_us_ != 0 || is_behind_the_log())) {
+      co_await compare_clocks();
     }
     rounds = replica_->leads() && is_behind_the_log() ? rounds + 1 : 0;
     const bool agreed =

@@ -19,6 +19,7 @@ const std::string kSelect =
     "SELECT id, kind, lane, payload, state, attempt, token, due_us, reason FROM jobs AS j ";
 const std::string kFind = kSelect + "WHERE id = ?1";
 const std::string kParked = kSelect + "WHERE state = 'POISONED' ORDER BY id LIMIT ?1";
+const std::string kLeasedInLane = kSelect + "WHERE state = 'OPEN' AND lane = ?1 AND token <> 0";
 // Of jobs that are due, the heads of their lanes.
 const std::string kHeads =
     "due_us <= ?1 "
@@ -152,7 +153,10 @@ Reply Jobs::run(const ReleaseJob& command, const LogPoint& at) {
   if (!job.has_value()) {
     return refuse(Refusal::not_found);
   }
-  if (job->state == kPoisoned) {
+  // It would be the head of its lane at once, and be handed out beside the one that is.
+  const bool is_lane_busy = database_.query(kLeasedInLane, job->lane).step();
+  probe::hit_if<"jobs.release_waits_for_its_lane">(job->state == kPoisoned && is_lane_busy);
+  if (job->state == kPoisoned && !is_lane_busy) {
     probe::hit<"jobs.released_by_an_operator">();
     job->state = kOpen;
     job->attempt = 0;

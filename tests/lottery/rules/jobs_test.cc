@@ -175,7 +175,14 @@ TEST_F(JobsTest, FailuresBackOffAndEndAsPoisonedSoThatTheLaneGoesOn) {
     }
   }
   EXPECT_EQ(state(poison), "POISONED");
-  EXPECT_EQ(lease().at(0).payload, next);
+  const JobView follower = lease().at(0);
+  EXPECT_EQ(follower.payload, next);
+  // Otherwise two workers would be in one lane.
+  ledger.run(ReleaseJob{"receipt:" + poison});
+  EXPECT_EQ(state(poison), "POISONED");
+  complete(follower);
+  ledger.run(ReleaseJob{"receipt:" + poison});
+  EXPECT_EQ(lease().at(0).payload, poison);
 }
 
 TEST_F(JobsTest, WorkersThatNeverComeBackUseUpTheAttemptsToo) {

@@ -124,6 +124,20 @@ TEST(UniverseFaults, AClockThatIsAnHourWrongMovesNoDraw) {
   EXPECT_GE(corrected, 2u);  // one of them led
 }
 
+// With one voter silent, the leader cannot tell whether its own clock or the other one is wrong.
+TEST(UniverseFaults, LogTimeGoesOnWhenASilentVoterIsBack) {
+  Scenario scenario = small();
+  scenario.size.voters = 3;
+  for (std::size_t wrong = 0; wrong < kMajority.size(); ++wrong) {
+    const std::string& silent = kMajority[(wrong + 1) % kMajority.size()];
+    const Report report =
+        run(scenario, 1,
+            plan_of({on({kMajority[wrong]}, Kind::clock_jump, 8'000, 0, -3'600'000),
+                     on({silent}, Kind::crash, 14'000, 12'000)}));
+    EXPECT_EQ(report.verdict, Verdict::holds) << kMajority[wrong];
+  }
+}
+
 bool harms_some_seed(const std::vector<Fault>& faults) {
   for (std::uint64_t seed = 1; seed <= 60; ++seed) {
     if (run(small(), seed, plan_of(faults)).verdict != Verdict::holds) {
