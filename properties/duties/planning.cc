@@ -26,6 +26,10 @@ std::string to_tell(const std::string& edge) { return "tell " + edge + " the pla
 std::string to_use(const std::string& edge, const std::string& spare) {
   return "make " + edge + " use " + spare + ", which has started";
 }
+std::int64_t count_between(const std::vector<simnet::Time>& times, simnet::Time from,
+                           simnet::Time until) {
+  return std::ranges::lower_bound(times, until) - std::ranges::lower_bound(times, from);
+}
 
 }  // namespace
 
@@ -33,6 +37,8 @@ void Planning::judge(simnet::Time at, const env::EventRef& event, const Evidence
   if (event.as<lottery::RequestPassedOn>() != nullptr ||
       event.as<traffic::RequestRefused>() != nullptr) {
     requests_.push_back(at);
+  } else if (event.as<lottery::UserQueued>() != nullptr) {
+    held_back_.push_back(at);
   } else if (const auto* edge = event.as<traffic::ServersKnown>()) {
     spares_[edge->caller];
     owe(kPlan, at, kToPlan);
@@ -147,18 +153,14 @@ void Planning::on_planned(simnet::Time at, const lottery::FleetPlanned& planned)
   }
 }
 
-std::int64_t Planning::requests_between(simnet::Time from, simnet::Time until) const {
-  return std::ranges::lower_bound(requests_, until) - std::ranges::lower_bound(requests_, from);
-}
-
 // The edges were asked a moment before each of the two plans, and each rate is rounded up.
 void Planning::judge_measurement(simnet::Time at, const lottery::FleetPlanned& planned) {
   constexpr auto kMoment = std::chrono::milliseconds(250);
   constexpr simnet::Duration kSecond = std::chrono::seconds(1);
   const simnet::Duration round = at - planned_at_;
   const std::int64_t least =
-      requests_between(planned_at_, at - kMoment) * kSecond / (round + kMoment);
-  const std::int64_t most = requests_between(planned_at_ - kMoment, at) * kSecond /
+      count_between(requests_, planned_at_, at - kMoment) * kSecond / (round + kMoment);
+  const std::int64_t most = count_between(requests_, planned_at_ - kMoment, at) * kSecond /
                                 std::max<simnet::Duration>(round - kMoment, kMoment) +
                             std::ssize(spares_);
   expect(planned.complete == 1 && planned.measured >= least && planned.measured <= most, at, [&] {
@@ -168,7 +170,7 @@ void Planning::judge_measurement(simnet::Time at, const lottery::FleetPlanned& p
   });
 }
 
-// A forecast has a half added to it, and a waiting room holds requests back.
+// A forecast has a half added to it, and knows nothing of a waiting room.
 void Planning::judge_forecasts(simnet::Time at) {
   constexpr std::int64_t kAverage_s = 5;
   constexpr auto kAverage = std::chrono::seconds(kAverage_s);
@@ -176,7 +178,9 @@ void Planning::judge_forecasts(simnet::Time at) {
     const Forecast& forecast = forecasts_.front();
     std::int64_t peak = 0;
     for (simnet::Time from = forecast.at - kAverage; from < at; from += std::chrono::seconds(1)) {
-      peak = std::max(peak, requests_between(from, from + kAverage) / kAverage_s);
+      const std::int64_t wishes = count_between(requests_, from, from + kAverage) +
+                                  count_between(held_back_, from, from + kAverage);
+      peak = std::max(peak, wishes / kAverage_s);
     }
     expect(forecast.expected <= 4 * peak + 10, at, [&] {
       return "a planner has expected " + std::to_string(forecast.expected) +

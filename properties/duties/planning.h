@@ -41,13 +41,13 @@ class Planning final : public BeforeFaults {
   // Nobody need carry out the last plan any more.
   void drop_the_plan();
   void on_spares(const lottery::SparesKnown& known);
-  std::int64_t requests_between(simnet::Time from, simnet::Time until) const;
 
   std::map<std::string, std::vector<std::string>> spares_;  // that each edge may use
   std::vector<simnet::Time> requests_;
-  std::deque<Forecast> forecasts_;  // whose time has not come
-  std::set<std::string> planners_;  // that have planned so far
-  std::string planner_;             // the last of them
+  std::vector<simnet::Time> held_back_;  // requests, by the waiting room
+  std::deque<Forecast> forecasts_;       // whose time has not come
+  std::set<std::string> planners_;       // that have planned so far
+  std::string planner_;                  // the last of them
   simnet::Time planned_at_;
   std::int64_t rounds_ = 0;                 // of this planner
   std::size_t wanted_ = 0;                  // spares

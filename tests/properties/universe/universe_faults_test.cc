@@ -135,6 +135,8 @@ TEST(UniverseFaults, LogTimeGoesOnWhenASilentVoterIsBack) {
             plan_of({on({kMajority[wrong]}, Kind::clock_jump, 8'000, 0, -3'600'000),
                      on({silent}, Kind::crash, 14'000, 12'000)}));
     EXPECT_EQ(report.verdict, Verdict::holds) << kMajority[wrong];
+    // The draw closes at 48 s. A change of the leader would end the standstill, too, but later.
+    EXPECT_LT(report.end, simnet::Time(std::chrono::seconds(70))) << kMajority[wrong];
   }
 }
 
