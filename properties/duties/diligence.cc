@@ -10,7 +10,7 @@
 namespace properties {
 namespace {
 
-// Each is a few of the rounds in which workers and auditor look for work.
+// Each deadline allows for a few of the rounds in which workers and auditor look for work.
 constexpr auto kToCall = std::chrono::seconds(3);
 constexpr auto kToRecord = std::chrono::seconds(3);
 constexpr auto kToSettle = std::chrono::seconds(6);

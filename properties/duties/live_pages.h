@@ -1,5 +1,5 @@
 // L17: until a fault strikes, a page that is open on a phone keeps its connection. Soon after it
-// has connected it shows the state of its topics, and a little later how many pages are connected.
+// has connected it shows the state of a draw, and a little later how many pages are connected.
 //
 // Oracle: the connections of the phones, and what they show. Blind: how soon a result is shown,
 // which L4 judges.

@@ -170,7 +170,7 @@ void Planning::judge_measurement(simnet::Time at, const lottery::FleetPlanned& p
   });
 }
 
-// A forecast has a half added to it, and knows nothing of a waiting room.
+// The planner adds up to a half to its forecast, which includes what a waiting room holds back.
 void Planning::judge_forecasts(simnet::Time at) {
   constexpr std::int64_t kAverage_s = 5;
   constexpr auto kAverage = std::chrono::seconds(kAverage_s);

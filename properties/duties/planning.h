@@ -55,7 +55,7 @@ class Planning final : public BeforeFaults {
   bool has_changed_ = false;                // the plan, since the lock was last renewed
   std::optional<simnet::Time> granted_at_;  // null: the lock is free
   simnet::Time renewed_at_;
-  // Staff have taken a replica out, where a planner may read that a lease has ended.
+  // Until then a replica that staff have taken out may show a planner a lease that has ended.
   simnet::Time old_news_until_;
 };
 

@@ -5,7 +5,7 @@
 namespace properties {
 namespace {
 
-// As ClientReplied names it.
+// The operation that a request to this path asks for, as ClientReplied names it.
 std::string operation_at(const std::string& target) {
   const std::string last = target.substr(target.rfind('/') + 1);
   if (last == "holds") {

@@ -136,7 +136,7 @@ void Rotation::on_ejected(simnet::Time at, Clock now, const traffic::ServerEject
   server.ejected_until = now + right;
 }
 
-// When a clock slows down during a pause, the pause ends before it shows that (simnet/clock.h).
+// A wait ends early by a clock that begins to run slow meanwhile (simnet/clock.h).
 void Rotation::on_returned(simnet::Time at, const Outside& outside,
                            const traffic::ServerReturned& returned) {
   const Clock now = outside.clock_of(returned.caller);

@@ -95,7 +95,7 @@ void Shedding::on_over(simnet::Time at, Clock now, const lottery::RequestOver& o
   edge.limit = over.limit;
 }
 
-// An open breaker lets one call through every five seconds, so it was closed if there were more.
+// An open breaker allows one call every five seconds. More calls show that it has stayed closed.
 void Shedding::on_call_over(simnet::Time at, Clock now, const lottery::BankCallOver& over) {
   Worker& worker = workers_[over.worker];
   worker.calls.push_back({now - std::chrono::milliseconds(over.took_ms), now, over.answered != 0});

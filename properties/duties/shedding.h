@@ -1,4 +1,4 @@
-// S43: who is overloaded is spared. An edge passes on a request if, and only if, its limit leaves
+// S43: overloaded servers are spared. An edge passes on a request if, and only if, its limit leaves
 // room for one of that kind, and never sends away anybody who pays (system/traffic/limiter.h). The
 // limit falls while reads are slow, and rises while they are quick. A worker stops calling a bank
 // that always fails, and no other.

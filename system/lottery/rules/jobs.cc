@@ -153,7 +153,7 @@ Reply Jobs::run(const ReleaseJob& command, const LogPoint& at) {
   if (!job.has_value()) {
     return refuse(Refusal::not_found);
   }
-  // It would be the head of its lane at once, and be handed out beside the one that is.
+  // A released job is the oldest of its lane, so it would be handed out beside one that is leased.
   const bool is_lane_busy = database_.query(kLeasedInLane, job->lane).step();
   probe::hit_if<"jobs.release_waits_for_its_lane">(job->state == kPoisoned && is_lane_busy);
   if (job->state == kPoisoned && !is_lane_busy) {
