@@ -1,5 +1,6 @@
 #include "properties/all_rows.h"
 
+#include "properties/table_rows.h"
 #include "system/store/archive.h"
 
 namespace properties {
@@ -18,6 +19,10 @@ std::unique_ptr<store::Database> all_rows_of(store::Database& books) {
     for (store::Query row = books.query("SELECT * FROM " + table); row.step();) {
       store::ArchivedRow{table, row.texts()}.insert_into(*all);
     }
+  }
+  for (const PlainTable& table : plain_tables()) {  // which books of earlier versions may lack
+    std::string sql = "CREATE TABLE IF NOT EXISTS ";
+    all->execute(sql.append(table.name).append("(").append(table.columns).append(")").c_str());
   }
   if (books.query("SELECT 1 FROM sqlite_schema WHERE name = 'archive_blocks'").step()) {
     store::Archive(books).copy_to(*all);  // which books before version 10 do not have

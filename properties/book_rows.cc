@@ -131,6 +131,19 @@ class Concerned {
     accounts_.emplace_back(account::kSettled);
   }
 
+  void command_of(const lottery::RecordPayment& command) { payment_of(command.payment); }
+  void command_of(const lottery::RecordMovement& command) {
+    payment_of(command.payment);
+    accounts_.emplace_back(account::kSettled);
+  }
+
+  void payment_of(const std::string& key) {
+    const auto found = reference_.state().payments().find(key);
+    if (found != reference_.state().payments().end() && found->second.kind != "payout") {
+      bank_of(found->second.place.text(), key);
+    }
+  }
+
   const Reference& reference_;
   PurchaseId here_;
   std::vector<std::string> accounts_;

@@ -45,7 +45,7 @@ void Homes::on_asked(simnet::Time at, const traffic::ServerAsked& asked, const O
     checked();
     return;
   }
-  expect(users_.contains(asked.key), at, [&] {
+  expect(users_.contains(asked.key) || asked.key == lottery::kPaymentEventsPath, at, [&] {
     return asked.caller + " chooses a server for \"" + asked.key + "\", which is no user";
   });
   auto& preferred = edge.preferred[asked.key];

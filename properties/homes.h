@@ -1,10 +1,11 @@
 // S39: each user has a home among the app servers of an edge. S22 takes the edge's word for which
 // server that is, and this property checks the word.
 //
-// Calls are spread by the name of a user, and by nothing else. His home is not in the region of
-// another edge while this edge's region has a server. If he has once preferred one server to
-// another, he never prefers the other: not after a restart of the edge, and not when spares come or
-// go. And no server of the edge's region is the home of many more users than the others.
+// Calls are spread by the name of a user or of the payment provider, and by nothing else. His home
+// is not in the region of another edge while this edge's region has a server. If he has once
+// preferred one server to another, he never prefers the other: not after a restart of the edge, and
+// not when spares come or go. And no server of the edge's region is the home of many more users
+// than the others.
 //
 // Oracle: the names of the users, where the servers stand, and the calls so far. Blind: audits; a
 // spread that is only a little uneven, or uneven among a few dozen users.

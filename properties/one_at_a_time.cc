@@ -23,6 +23,32 @@ void OneAtATime::on_call(const lottery::BankCallSent& call) {
   }
 }
 
+void OneAtATime::on_confirm(const lottery::ProviderAsked& asked, const ReferenceLedger& state) {
+  const auto payment = state.payments().find(asked.key);
+  checked();
+  if ((payment == state.payments().end() || payment->second.object != asked.object) &&
+      second_key_.empty()) {
+    second_key_ = "the provider is asked to confirm " + asked.object + " for " + asked.purchase +
+                  ", and the ledger has not stored that id";
+  }
+}
+
+void OneAtATime::on_unpaid(const Folded& folded, const ReferenceLedger& state) {
+  for (const Change& change : folded.changes) {
+    const Purchase& purchase = state.purchases().at(change.purchase);
+    const auto payment = state.payments().find(purchase.bank_key);
+    if (payment == state.payments().end() || payment->second.state != "FAILED" ||
+        payment->second.object.empty()) {
+      continue;
+    }
+    checked();
+    if (!failed_.contains(purchase.bank_key) && second_key_.empty()) {
+      second_key_ = "an attempt to pay " + purchase.text +
+                    " ends unpaid, and its customer can still pay under " + payment->second.object;
+    }
+  }
+}
+
 // The bank cannot execute these calls any more, and has not executed them.
 void OneAtATime::on_ended(const lottery::EndedCalls& ended) {
   for (const std::string& key : ended.keys) {
@@ -90,6 +116,10 @@ void OneAtATime::on_entry(simnet::Time at, const Folded& folded,
 void OneAtATime::on_event(simnet::Time at, const env::EventRef& event, const Evidence& evidence) {
   if (const auto* call = event.as<lottery::BankCallSent>()) {
     on_call(*call);
+  } else if (const auto* asked = event.as<lottery::ProviderAsked>()) {
+    if (asked->step == "confirm") {
+      on_confirm(*asked, evidence.reference.state());
+    }
   } else if (const auto* declined = event.as<lottery::BankDeclined>()) {
     failed_.insert(declined->key);
     keys_["charge " + declined->reference].erase(declined->key);
@@ -100,6 +130,9 @@ void OneAtATime::on_event(simnet::Time at, const env::EventRef& event, const Evi
   }
   for (const Folded& folded : evidence.reference.folded()) {
     on_entry(at, folded, replies_told(folded, event), evidence.reference.state().now_us());
+    if (!evidence.is_audit()) {
+      on_unpaid(folded, evidence.reference.state());
+    }
   }
 }
 

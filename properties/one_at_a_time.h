@@ -1,8 +1,11 @@
 // S21: at most one bank key of a purchase is in use: another one is sent only after the bank has
 // definitely declined the one before. And of the jobs of one lane at most one is being worked on.
+// With a payment provider keys prove nothing: an intent is confirmed only when the ledger has
+// stored its id, and the attempt ends unpaid only when the provider has canceled it.
 //
 // Oracle: the calls that workers send, the bank's definite declines, the calls that it can no
-// longer execute, and the jobs that the ledger hands out.
+// longer execute, the intents that the provider has canceled, and the jobs that the ledger hands
+// out.
 #pragma once
 
 #include <map>
@@ -18,7 +21,7 @@ class OneAtATime final : public Property {
  public:
   std::string_view id() const override { return "S21"; }
   std::string_view statement() const override {
-    return "one bank key per purchase at a time, and one job per lane";
+    return "one bank key or intent per purchase at a time, and one job per lane";
   }
   void on_event(simnet::Time at, const env::EventRef& event, const Evidence& evidence) override;
   void at_end(const FinalState& final, const Reference& reference) override;
@@ -30,6 +33,8 @@ class OneAtATime final : public Property {
   };
 
   void on_call(const lottery::BankCallSent& call);
+  void on_confirm(const lottery::ProviderAsked& asked, const ReferenceLedger& state);
+  void on_unpaid(const Folded& folded, const ReferenceLedger& state);
   void on_ended(const lottery::EndedCalls& ended);
   void on_lease(simnet::Time at, std::int64_t now_us, const std::string& body);
   template <class Command>

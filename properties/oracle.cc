@@ -9,6 +9,7 @@
 #include "properties/audit_journal.h"
 #include "properties/buyers_learn.h"
 #include "properties/conservation.h"
+#include "properties/disputes_block.h"
 #include "properties/double_charge.h"
 #include "properties/drains.h"
 #include "properties/drawn_numbers.h"
@@ -130,6 +131,7 @@ Oracle::Oracle() {
   properties_.push_back(std::make_unique<ShownPrice>());
   properties_.push_back(std::make_unique<AuditJournal>());
   properties_.push_back(std::make_unique<PayoutOnce>());
+  properties_.push_back(std::make_unique<DisputesBlock>());
   properties_.push_back(std::make_unique<Turns>());
   properties_.push_back(std::make_unique<Rotation>());
   properties_.push_back(std::make_unique<Shedding>());

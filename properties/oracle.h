@@ -30,6 +30,7 @@ class Oracle {
   void observe(simnet::Time at, const env::EventRef& event);
   // A fault has emptied the disk of this replica.
   void disk_was_lost(std::int64_t node, bool learner) { reference_.lose_disk(node, learner); }
+  void miss_provider() { reference_.miss_provider(); }
   void finish(const FinalState& final);
 
   const std::vector<std::unique_ptr<Property>>& properties() const { return properties_; }

@@ -21,7 +21,21 @@ void SettlementOfPurchases::check_money(simnet::Time at, const PurchaseRow& row,
   const bool from_balance = reference.state().books().transfer("balance:" + row.id) != nullptr;
   const std::int64_t due = *state == PurchaseState::confirmed && !from_balance ? row.price : 0;
   const BankTotal bank = reference.bank_of(row.id);
-  expect(bank.net() == due, at, [&] {
+  const auto& payments = reference.state().payments();
+  if (!reference.sees_provider() &&
+      payments.contains("charge-" + row.id + "-" + std::to_string(row.attempt))) {
+    return;
+  }
+  bool is_right = bank.net() == due;
+  if (const auto refund = payments.find("refund-" + row.id); refund != payments.end()) {
+    // A refund that has failed afterwards is owed in another way, which S32 judges.
+    const std::string& outcome = refund->second.state;
+    const std::int64_t kept = bank.net() + bank.unrefunded;
+    is_right = bank.captured == row.price && kept >= 0 &&
+               (!refund->second.is_over() ||
+                (outcome == "DISPUTED" ? kept == bank.disputed : bank.refunded >= row.price));
+  }
+  expect(is_right, at, [&] {
     return about(row) + ", priced " + lottery::money(row.price) + ", but the bank holds " +
            lottery::money(bank.net()) + ": captured " + lottery::money(bank.captured) + " in " +
            std::to_string(bank.charges) + " charges, refunded " + std::to_string(bank.refunded) +

@@ -29,6 +29,10 @@ constexpr std::array kTables{
     PlainTable{
         "payouts",
         "id,entry,position,user,amount,account,state,pay_key,call_due_us,sends,not_after_us"},
+    PlainTable{"provider", "since_us,confirm_within_us,keys_kept_us,cursor"},
+    PlainTable{"payments", "key,since_us,reference,state,object,intent,url,until_us,due_us,sends"},
+    PlainTable{"disputes", "id,purchase,user,amount,state,decision"},
+    PlainTable{"strays", "movement,kind,payment,object,amount,at_us"},
 };
 
 store::Query all_of(store::Database& books, const PlainTable& table) {

@@ -7,9 +7,31 @@
 
 namespace properties {
 
+// Whatever goes from the clearing account of a refund to a balance counts, under any id.
+void TakenAgain::check_failed_refunds(const FinalState& final, const Reference& reference) {
+  std::map<std::string, std::int64_t> credited;
+  store::Query query = final.furthest().books->query(
+      "SELECT debit, amount FROM transfers"
+      " WHERE debit GLOB 'CLEARING[[]refund-*' AND credit GLOB 'WALLET*'");
+  while (query.step()) {
+    credited[query.text(0)] += query.integer(1);
+  }
+  for (const auto& [purchase, bank] : reference.bank()) {
+    const std::int64_t owed = bank.unrefunded == 0 ? 0 : bank.net() + bank.unrefunded;
+    const std::int64_t back = credited[account::clearing("refund-" + purchase)];
+    expect(back == owed, final.at, [&, &purchase = purchase] {
+      return "refunds of " + lottery::money(owed) + " for " + purchase +
+             " have failed, and the ledger has put " + lottery::money(back) + " on the balance";
+    });
+  }
+}
+
 void TakenAgain::at_end(const FinalState& final, const Reference& reference) {
   if (!final.healed) {
     return;
+  }
+  if (!reference.provider_rows().empty()) {
+    check_failed_refunds(final, reference);
   }
   std::map<std::int64_t, std::int64_t> given_back;
   store::Query query = final.furthest().books->query(

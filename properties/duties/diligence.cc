@@ -24,6 +24,7 @@ std::string to_record(const std::string& key) { return "record the bank's answer
 std::string to_settle(std::int64_t row) {
   return "settle row " + std::to_string(row) + " of the bank's journal";
 }
+std::string to_read(const std::string& row) { return "read " + row + " in the provider's list"; }
 std::string to_acknowledge(std::int64_t row) {
   return "acknowledge notification " + std::to_string(row);
 }
@@ -41,9 +42,12 @@ void Diligence::judge(simnet::Time at, const env::EventRef& event, const Evidenc
     });
   } else if (const auto* over = event.as<lottery::BankCallOver>()) {
     done(to_hear(over->worker));
+  } else if (const auto* asked = event.as<lottery::ProviderAsked>()) {
+    done(to_call(asked->key));
   } else if (const auto* moved = event.as<lottery::BankMoved>()) {
     owe(to_record(moved->key), at, kToRecord);
-    owe(to_settle(moved->sequence), at, kToSettle);
+    owe(moved->movement.empty() ? to_settle(moved->sequence) : to_read(moved->movement), at,
+        kToSettle);
   } else if (const auto* declined = event.as<lottery::BankDeclined>()) {
     owe(to_record(declined->key), at, kToRecord);
   } else if (event.as<traffic::RequestRefused>() != nullptr) {
@@ -78,6 +82,12 @@ void Diligence::on_command(simnet::Time at, const lottery::Command& command,
     done(to_record(refund->refund_key));
   } else if (const auto* payout = std::get_if<lottery::RecordPayout>(&command)) {
     done(to_record(payout->bank_key));
+  } else if (const auto* fact = std::get_if<lottery::RecordPayment>(&command)) {
+    if (fact->state != "open") {
+      done(to_record(fact->payment));
+    }
+  } else if (const auto* row = std::get_if<lottery::RecordMovement>(&command)) {
+    done(to_read(row->movement));
   } else if (const auto* acquire = std::get_if<lottery::AcquireLock>(&command)) {
     if (reply.status == 200 && acquire->resource.starts_with(lottery::draw_lock(""))) {
       owe(to_release(acquire->resource), at, kForAStep);
@@ -95,6 +105,8 @@ void Diligence::watch_calls(simnet::Time at, const Folded& folded, const Referen
     } else if (change.to == PurchaseState::refunding) {
       owe(to_call(purchase.refund_key), at, kToCall);
       calls_wanted_at_ = at;
+    } else if (change.to == PurchaseState::cancelled) {
+      done(to_call(purchase.bank_key));  // a provider need not hear of what was given up at once
     }
   }
   for (auto payout = state.payouts().rbegin(); payouts_ < state.payouts().size(); ++payouts_) {

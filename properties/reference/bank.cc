@@ -78,6 +78,11 @@ Reply ReferenceLedger::run(const lottery::LeaseBankCalls& command) {
   return {200, rpc::encode(answer)};
 }
 
+Purchase* ReferenceLedger::find_at_bank(std::string_view id) {
+  Purchase* const purchase = find(id);
+  return purchase == nullptr || payments_.contains(purchase->bank_key) ? nullptr : purchase;
+}
+
 void ReferenceLedger::answer_pay(const Purchase& purchase, Reply reply) {
   if (KeyRow* const row = keys_.find({purchase.pay_user, purchase.pay_key})) {
     row->reply = std::move(reply);
@@ -156,7 +161,7 @@ void ReferenceLedger::refunded(Purchase& purchase) {
 }
 
 Reply ReferenceLedger::run(const lottery::RecordCharge& command) {
-  Purchase* const purchase = find(command.purchase);
+  Purchase* const purchase = find_at_bank(command.purchase);
   if (purchase == nullptr || purchase->bank_key != command.bank_key) {
     return refusal(404, "not_found");
   }
@@ -170,7 +175,7 @@ Reply ReferenceLedger::run(const lottery::RecordCharge& command) {
 }
 
 Reply ReferenceLedger::run(const lottery::RecordRefund& command) {
-  Purchase* const purchase = find(command.purchase);
+  Purchase* const purchase = find_at_bank(command.purchase);
   if (purchase == nullptr || purchase->refund_key != command.refund_key) {
     return refusal(404, "not_found");
   }
@@ -182,7 +187,7 @@ Reply ReferenceLedger::run(const lottery::RecordRefund& command) {
 
 bool ReferenceLedger::settle_charge(const lottery::RecordSettlement& row) {
   const std::string capture = "capture:" + row.key;
-  Purchase* const purchase = find(row.purchase);
+  Purchase* const purchase = find_at_bank(row.purchase);
   if (books_.transfer(capture) == nullptr && purchase != nullptr && purchase->bank_key == row.key &&
       purchase->price == row.amount &&
       (purchase->state == PurchaseState::charging ||
@@ -200,7 +205,7 @@ bool ReferenceLedger::settle_charge(const lottery::RecordSettlement& row) {
 
 bool ReferenceLedger::settle_refund(const lottery::RecordSettlement& row) {
   const std::string refund = "refund:" + row.key;
-  Purchase* const purchase = find(row.purchase);
+  Purchase* const purchase = find_at_bank(row.purchase);
   if (books_.transfer(refund) == nullptr && purchase != nullptr &&
       purchase->refund_key == row.key && purchase->price == row.amount &&
       purchase->state == PurchaseState::refunding) {

@@ -126,6 +126,34 @@ void ReferenceLedger::read_draws(store::Database& books) {
   });
 }
 
+void ReferenceLedger::read_payments(store::Database& books) {
+  each_row(books, "SELECT * FROM provider", [&](const store::Query& row) {
+    provider_ = {row.integer(0), row.integer(1), row.integer(2), row.text(3)};
+  });
+  each_row(books, "SELECT * FROM payments", [&](const store::Query& row) {
+    const std::string key = row.text(0);
+    const Payment& payment = payments_[key] = {key.substr(0, key.find('-')),
+                                               place_of_id(row.view(2)).value(),
+                                               row.integer(1),
+                                               row.integer(7),
+                                               row.integer(8),
+                                               row.integer(9),
+                                               row.text(3),
+                                               row.text(4),
+                                               row.text(5),
+                                               row.text(6)};
+    if (!payment.is_over()) {
+      open_payments_.insert(key);
+    }
+  });
+  each_row(books, "SELECT * FROM disputes", [&](const store::Query& row) {
+    disputes_[row.text(0)] = {row.text(0),    row.text(1), row.text(2),
+                              row.integer(3), row.text(4), row.text(5)};
+  });
+  each_row(books, "SELECT * FROM strays",
+           [&](const store::Query& row) { strays_[row.text(0)] = row.texts(); });
+}
+
 void ReferenceLedger::begin_from(store::Database& books, RequestHash hash) {
   request_hash_ = hash;
   each_row(books, "SELECT last_now_us, settled_sequence FROM meta", [&](const store::Query& row) {
@@ -138,6 +166,7 @@ void ReferenceLedger::begin_from(store::Database& books, RequestHash hash) {
   outbox_.begin_from(books);
   jobs_.begin_from(books);
   read_draws(books);
+  read_payments(books);
   each_row(books,
            "SELECT id, user, draw, sku, count, price, draw_version, state, attempt, "
            "hold_deadline_us, charging_since_us, call_due_us, sends, not_after_us, bank_key, "

@@ -76,6 +76,9 @@ void ReferenceLedger::release(Purchase& purchase, PurchaseState state,
                               std::string_view hold_state) {
   books_.resolve("hold:" + purchase.text, hold_state);
   move_to(purchase, state);
+  if (state == PurchaseState::abandoning && open_payments_.contains(purchase.bank_key)) {
+    payments_.at(purchase.bank_key).due_us = 1;
+  }
 }
 
 // The first reply to a (user, key) is kept for ever, except that a 202 is replaced by the outcome.
@@ -267,7 +270,7 @@ Reply ReferenceLedger::charge_card(Purchase& purchase, const lottery::Pay& comma
   purchase.card = command.card;
   purchase.hold_left_us = purchase.expires_at_us - now_us_;
   purchase.expires_at_us = 0;
-  purchase.call_due_us = now_us_;
+  purchase.call_due_us = begin_payment(purchase.bank_key, "charge", purchase.id);
   purchase.sends = 0;
   purchase.not_after_us = 0;
   purchase.pay_user = command.user;

@@ -3,7 +3,8 @@
 // codec with the ledger under test. Sessions, locks, jobs, the outbox and results have files of
 // their own. ledger.cc holds what users and the clock do to purchases, bank.cc what the bank does,
 // draws.cc the draws up to their numbers, prizes.cc what follows, payouts.cc what leaves the
-// balances, and replies.cc the text of replies.
+// balances, provider.cc and movements.cc what a payment provider does, and replies.cc the text of
+// replies.
 #pragma once
 
 #include <compare>
@@ -129,6 +130,22 @@ struct Payout {
   std::int64_t not_after_us = 0;
 };
 
+// An attempt to pay, a refund or a payout that goes through a provider.
+struct Payment {
+  std::string kind;
+  PurchaseId place;  // of the purchase or payout
+  std::int64_t since_us = 0;
+  std::int64_t until_us = 0;
+  std::int64_t due_us = 0;
+  std::int64_t sends = 0;
+  std::string state = "NEW";
+  std::string object = {};
+  std::string intent = {};
+  std::string url = {};
+
+  bool is_over() const { return state != "NEW" && state != "OPEN"; }
+};
+
 // The reply that a (user, key) received.
 struct KeyRow {
   std::string request;  // everything that identifies the request
@@ -169,6 +186,9 @@ class ReferenceLedger {
   const std::set<PurchaseId>& open_purchases() const { return open_; }  // not terminal
   const std::map<PurchaseId, Payout>& payouts() const { return payouts_; }
   std::int64_t settled_sequence() const { return settled_sequence_; }
+  const std::map<std::string, Payment>& payments() const { return payments_; }
+  const std::set<std::string>& open_payments() const { return open_payments_; }
+  const std::map<std::string, lottery::DisputeView>& disputes() const { return disputes_; }
 
   const ReferenceSessions& sessions() const { return sessions_; }
   const ReferenceLocks& locks() const { return locks_; }
@@ -211,6 +231,14 @@ class ReferenceLedger {
   Reply run(const lottery::Withdraw& command);
   Reply run(const lottery::RecordPayout& command);
   Reply run(const lottery::EndBankCalls& command);
+  Reply run(const lottery::UseProvider& command);
+  Reply run(const lottery::LeasePayments& command);
+  Reply run(const lottery::RecordPayment& command);
+  Reply run(const lottery::RecordDispute& command);
+  Reply run(const lottery::RecordMovement& row);
+  Reply run(const lottery::RefundPurchase& command);
+  Reply run(const lottery::DecideDispute& command);
+  Reply run(const lottery::ReturnPayout& command);
   // The other commands are handled by sessions_, locks_, outbox_ and jobs_.
   template <class Command>
   Reply run(const Command& command) {
@@ -276,6 +304,23 @@ class ReferenceLedger {
   bool settle_refund(const lottery::RecordSettlement& row);
   bool settle(const lottery::RecordSettlement& row);
   void credit_excess(const lottery::RecordSettlement& row);
+  Purchase* find_at_bank(std::string_view id);  // null if it goes through a provider
+
+  // Returns when the call to the bank within is due: never, if a provider makes it.
+  std::int64_t begin_payment(const std::string& key, std::string kind, PurchaseId place);
+  Payment* find_payment(const std::string& key, std::int64_t since_us);
+  lottery::PaymentView payment_view(const std::string& key) const;
+  void end_payment(const std::string& key, std::string state);
+  void take_fact(const lottery::RecordPayment& fact);
+  void charge_succeeded(const lottery::RecordPayment& fact);
+  void charge_failed(const std::string& key);
+  void refund_by_provider(Purchase& purchase);
+  void refund_told(const lottery::RecordPayment& fact);
+  const lottery::DisputeView& note_dispute(const Payment& charge, const std::string& id,
+                                           std::int64_t amount, const std::string& state);
+  bool movement_fits(const lottery::RecordMovement& row);
+  void read_payments(store::Database& books);
+  TableRows provider_rows(std::string_view table) const;
 
   std::int64_t index_ = 0;
   std::int64_t position_ = 0;
@@ -291,6 +336,11 @@ class ReferenceLedger {
   env::Lookup<std::pair<std::string, std::string>, KeyRow> keys_;
   std::map<std::pair<std::string, std::int64_t>, std::string> tickets_;
   std::int64_t settled_sequence_ = 0;
+  lottery::ProviderView provider_;
+  std::map<std::string, Payment> payments_;
+  std::set<std::string> open_payments_;
+  std::map<std::string, lottery::DisputeView> disputes_;
+  std::map<std::string, TableRow> strays_;
   ReferenceSessions sessions_;
   ReferenceLocks locks_;
   ReferenceOutbox outbox_;

@@ -14,6 +14,11 @@ Reply ReferenceLedger::withdraw(const lottery::Withdraw& command) {
   if (command.amount <= 0 || command.account.empty()) {
     return refusal(400, "bad_request");
   }
+  for (const auto& [name, dispute] : disputes_) {
+    if (dispute.user == command.user && dispute.decision.empty()) {
+      return refusal(409, "blocked");
+    }
+  }
   const std::string wallet = account::wallet(command.user);
   if (books_.account(wallet).free() < command.amount) {
     return refusal(402, "no_funds");
@@ -25,7 +30,7 @@ Reply ReferenceLedger::withdraw(const lottery::Withdraw& command) {
   payout.account = command.account;
   payout.pay_key = command.key;
   payout.amount = command.amount;
-  payout.call_due_us = now_us_;
+  payout.call_due_us = begin_payment("payout-" + payout.text, "payout", id);
   paying_.insert(id);
   books_.pend({"payout:" + payout.text, "money", wallet, account::clearing("payout-" + payout.text),
                command.amount});
@@ -45,7 +50,8 @@ void ReferenceLedger::end_payout(Payout& payout, bool paid) {
 Reply ReferenceLedger::run(const lottery::RecordPayout& command) {
   const auto id = PurchaseId::parse(command.payout.empty() ? "" : "p" + command.payout.substr(1));
   const auto found = id && command.payout.front() == 'w' ? payouts_.find(*id) : payouts_.end();
-  if (found == payouts_.end() || command.bank_key != "payout-" + command.payout) {
+  if (found == payouts_.end() || command.bank_key != "payout-" + command.payout ||
+      payments_.contains(command.bank_key)) {
     return refusal(404, "not_found");
   }
   Payout& payout = found->second;
@@ -61,7 +67,7 @@ Reply ReferenceLedger::run(const lottery::RecordPayout& command) {
 bool ReferenceLedger::settle_payout(const lottery::RecordSettlement& row) {
   for (auto& [id, payout] : payouts_) {
     if (payout.text != row.purchase || "payout-" + payout.text != row.key ||
-        payout.amount != row.amount || payout.state == "RETURNED") {
+        payout.amount != row.amount || payout.state == "RETURNED" || payments_.contains(row.key)) {
       continue;
     }
     if (payout.state == "PAYING") {

@@ -201,6 +201,13 @@ void Reference::fold(std::int64_t index) {
   folded.replies = state_.apply(folded.entry);
   folded.changes = state_.changes();
   folded.accounts = state_.touched_accounts();
+  for (std::size_t i = 0; i < folded.replies.size(); ++i) {
+    const auto* row = std::get_if<lottery::RecordMovement>(&folded.entry.commands[i]);
+    if (row != nullptr && folded.replies[i].status != 409) {
+      read_rows_.insert(row->movement);
+      unread_rows_.erase(row->movement);
+    }
+  }
   folded_.push_back(std::move(folded));
 }
 
@@ -215,12 +222,19 @@ void Reference::rewind(std::int64_t index) {
 }
 
 void Reference::on_moved(const lottery::BankMoved& event) {
-  std::string row = lottery::encode_event(event);
-  std::string& known = moved_[event.sequence];
-  if (known == row) {
-    return;  // the bank said it again after a restart
+  bool is_new = false;
+  if (event.movement.empty()) {
+    const std::string row = lottery::encode_event(event);
+    is_new = std::exchange(moved_[event.sequence], row) != row;
+  } else {
+    is_new = provider_rows_.emplace(event.movement, event).second;
+    if (!read_rows_.contains(event.movement)) {
+      unread_rows_.insert(event.movement);
+    }
   }
-  known = std::move(row);
+  if (!is_new) {
+    return;  // it is said again after a restart
+  }
   if (event.kind == "charge" && event.again != 0) {
     taken_again_[event.sequence] = event.amount;
     return;
@@ -233,6 +247,10 @@ void Reference::on_moved(const lottery::BankMoved& event) {
   if (event.kind == "charge") {
     total.charges += 1;
     total.captured += event.amount;
+  } else if (event.kind == "refund_failure") {
+    total.unrefunded += event.amount;
+  } else if (event.kind.starts_with("dispute")) {
+    total.disputed += event.kind == "dispute" ? event.amount : -event.amount;
   } else {
     total.refunds += 1;
     total.refunded += event.amount;

@@ -48,6 +48,8 @@ struct BankTotal {
   std::int64_t captured = 0;
   std::int64_t refunds = 0;
   std::int64_t refunded = 0;
+  std::int64_t unrefunded = 0;  // of `refunded`, because the refund has failed afterwards
+  std::int64_t disputed = 0;    // what the customer has got back by a dispute
   std::int64_t net() const { return captured - refunded; }
 };
 
@@ -146,6 +148,13 @@ class Reference {
   // What the bank paid out, by payout.
   const std::map<std::string, std::int64_t, std::less<>>& paid_out() const { return paid_out_; }
   std::int64_t rows_of_the_bank() const { return static_cast<std::int64_t>(moved_.size()); }
+  // What a payment provider has moved, by the id of the movement.
+  const std::map<std::string, lottery::BankMoved>& provider_rows() const { return provider_rows_; }
+  // The ids of those that the ledger has not read yet.
+  const std::set<std::string>& unread_rows() const { return unread_rows_; }
+  // An audit may lack the provider's own books. Then nothing says what it has charged.
+  void miss_provider() { sees_provider_ = false; }
+  bool sees_provider() const { return sees_provider_; }
 
   // The intent that uses `key` for its Hold. When no client announced the key, it counts as an
   // intent of its own.
@@ -186,6 +195,10 @@ class Reference {
   std::map<std::string, std::int64_t, std::less<>> paid_out_;
   env::Lookup<UserKey, std::int64_t> asked_;   // amounts of withdrawals
   std::map<std::int64_t, std::string> moved_;  // sequence -> encoded row
+  std::map<std::string, lottery::BankMoved> provider_rows_;
+  std::set<std::string> unread_rows_;
+  std::set<std::string> read_rows_;
+  bool sees_provider_ = true;
   std::set<std::string> declined_;
   std::map<IntentId, Intent> intents_;
   env::Lookup<UserKey, std::string> intent_by_key_;

@@ -57,6 +57,9 @@ TableRows ReferenceLedger::rows(std::string_view table) const {
   if (table == "payouts") {
     return sorted(payout_rows());
   }
+  if (table == "provider" || table == "payments" || table == "disputes" || table == "strays") {
+    return sorted(provider_rows(table));
+  }
   throw std::invalid_argument("the rules know no table " + std::string(table));
 }
 

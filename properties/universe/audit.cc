@@ -9,6 +9,7 @@
 #include <map>
 #include <memory>
 #include <optional>
+#include <utility>
 
 #include "properties/all_rows.h"
 #include "properties/oracle.h"
@@ -31,6 +32,7 @@ struct Found {
   std::vector<fs::path> replicas;  // folders
   std::optional<fs::path> bank;
   std::optional<fs::path> auditor;
+  std::optional<fs::path> provider;  // of `drawproof bank`
 };
 
 void look_into(const fs::path& folder, Found& found) {
@@ -39,6 +41,9 @@ void look_into(const fs::path& folder, Found& found) {
   }
   if (fs::exists(folder / "bank.db")) {
     found.bank = folder / "bank.db";
+  }
+  if (fs::exists(folder / "payments.db")) {
+    found.provider = folder / "payments.db";
   }
   if (fs::exists(folder / "journal.db")) {
     found.auditor = folder / "journal.db";
@@ -96,6 +101,23 @@ class Retold {
     }
   }
 
+  // `books`: of the ledger. The account may have the payments of others, too.
+  void read_provider(const fs::path& file, store::Database& books) {
+    store::Database account({file.string(), kVfs});
+    store::Query rows = account.query(
+        "SELECT sequence, kind, name, reference, amount, movement, object, since FROM journal"
+        " WHERE movement <> '' ORDER BY sequence");
+    while (rows.step()) {
+      if (books
+              .query("SELECT 1 FROM payments WHERE key = ?1 AND since_us = ?2", rows.text(2),
+                     rows.integer(7))
+              .step()) {
+        provided_.push_back({rows.integer(0), rows.text(1), rows.text(2), rows.text(3),
+                             rows.integer(4), 0, rows.text(5), rows.text(6)});
+      }
+    }
+  }
+
   void read_auditor(const fs::path& file) {
     store::Database journal({file.string(), kVfs});
     store::Query rows =
@@ -144,6 +166,9 @@ class Retold {
         tell_bank(reported_by(command));
       }
       tell_auditor(acknowledged_in(entry));
+      if (index == replica.applied_index) {  // only this one comes with books to compare
+        tell_provider();
+      }
       const lottery::EntryCommitted committed{index, payload, replica.node};
       observe(committed);
       // As after a crash between the commit and the replies, which nobody has kept.
@@ -155,6 +180,7 @@ class Retold {
     }
     tell_users(std::numeric_limits<std::int64_t>::max());
     tell_bank(std::numeric_limits<std::int64_t>::max());
+    tell_provider();
     tell_auditor(std::numeric_limits<std::int64_t>::max());
   }
 
@@ -189,6 +215,12 @@ class Retold {
   void tell_bank(std::int64_t until) {
     for (; next_moved_ < moved_.size() && moved_[next_moved_].sequence <= until; ++next_moved_) {
       observe(moved_[next_moved_]);
+    }
+  }
+
+  void tell_provider() {
+    for (const lottery::BankMoved& row : std::exchange(provided_, {})) {
+      observe(row);
     }
   }
 
@@ -252,6 +284,7 @@ class Retold {
 
   Oracle& oracle_;
   std::vector<lottery::BankMoved> moved_;
+  std::vector<lottery::BankMoved> provided_;
   std::map<std::string, std::int64_t> first_moved_;  // sequence numbers, by key
   std::size_t next_moved_ = 0;
   std::vector<HeardEvent> heard_;
@@ -364,6 +397,14 @@ Audit audit(const std::vector<std::string>& folders, std::vector<HeardEvent> hea
   require_log_after(trusted, furthest, found.replicas.front());
   Audit result;
   result.lost_payouts = retold.take_lost_payouts(*furthest.books);
+  result.uses_provider = furthest.books->query("SELECT 1 FROM provider").step();
+  result.provider = found.provider.has_value();
+  result.strays = std::ssize(read_rows(*furthest.books, {"strays", "movement"}));
+  if (found.provider) {
+    retold.read_provider(*found.provider, *furthest.books);
+  } else {
+    oracle.miss_provider();
+  }
   retold.tell(furthest);
   final.at = retold.now();
   oracle.finish(final);

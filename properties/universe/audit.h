@@ -30,6 +30,9 @@ struct Audit {
   std::size_t replicas = 0;
   bool bank = false;     // its books were found
   bool auditor = false;  // ... and the auditor's journal
+  bool provider = false;  // ... and those of `drawproof bank`
+  bool uses_provider = false;
+  std::int64_t strays = 0;  // movements at the provider that fit no payment
   std::vector<DrawRecord> draws;
   // The log says that a restore has lost them, so nobody knows who asked for them.
   std::vector<lottery::BankMoved> lost_payouts;

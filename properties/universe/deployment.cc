@@ -75,6 +75,17 @@ lottery::Deployment deployment_of(const Scenario& scenario, std::uint64_t seed) 
   deployment.seed_secret = seed_secret(seed);
   deployment.beacon = beacon_of(scenario);
   deployment.bank.keys_kept_us = scenario.bank_keys_kept_s * 1'000'000;
+  if (scenario.size.payments) {
+    lottery::PaymentOptions& payments = deployment.payments.emplace();
+    payments.provider = lottery::http_endpoints(deployment.sites, lottery::Role::payments).front();
+    payments.api_key = "sk_test_lottery";
+    payments.event_secret = "whsec_lottery";
+    payments.lottery = "simulated";
+    payments.website = "http://edge-1";
+    payments.terms = {scenario.confirm_within_s * 1'000'000,
+                      scenario.provider_keys_kept_s * 1'000'000};
+    payments.list_every = std::chrono::seconds(2);
+  }
   deployment.requests_per_server = scenario.requests_per_server;
   deployment.admissions = scenario.admissions;
   deployment.history = history_of(scenario, seed);

@@ -114,6 +114,18 @@ void read_size(faults::Fields& fields, lottery::DeploymentSize& size) {
   size.learners = fields.integer_or("learners", size.learners, 0, 16);
 }
 
+void read_provider(faults::Fields& fields, Scenario& scenario) {
+  scenario.size.payments = fields.boolean_or("provider", false);
+  scenario.provider_keys_kept_s = fields.integer_or("provider_keys_kept_s", 120, 2, kDay_s);
+  scenario.confirm_within_s = fields.integer_or("confirm_within_s", 15, 1, kDay_s);
+  scenario.provider_from_s = fields.integer_or("provider_from_s", 0, 0, kDay_s);
+  for (const char* name : {"provider_keys_kept_s", "confirm_within_s", "provider_from_s"}) {
+    if (!scenario.size.payments && fields.has(name)) {
+      fields.fail(name, "no such member, because provider is not true");
+    }
+  }
+}
+
 void read_ledger(faults::Fields& fields, Scenario& scenario) {
   scenario.tick_ms = fields.integer_or("tick_ms", 100, 10, 1000);
   scenario.append_bytes_max = fields.integer_or("append_bytes_max", 65'536, 1, 1 << 20);
@@ -167,6 +179,7 @@ Scenario read(const faults::Json& json, const std::string& where) {
   read_draws(fields, where, s);
   read_fault_kinds(fields, s);
   read_size(fields, s.size);
+  read_provider(fields, s);
   s.phones = fields.integer_or("phones", 0, 0, 100'000);
   s.curious = fields.integer_or("curious", 0, 0, 100);
   read_moods(fields, where, s);
@@ -264,6 +277,12 @@ faults::Json to_json(const Scenario& s) {
   json["bank_keys_kept_s"] = s.bank_keys_kept_s;
   if (s.archive_after_s != 0) {
     json["archive_after_s"] = s.archive_after_s;
+  }
+  if (s.size.payments) {
+    json["provider"] = true;
+    json["provider_keys_kept_s"] = s.provider_keys_kept_s;
+    json["confirm_within_s"] = s.confirm_within_s;
+    json["provider_from_s"] = s.provider_from_s;
   }
   json["hold_ttl_s"] = s.hold_ttl_s;
   json["think_max_ms"] = s.think_max_ms;

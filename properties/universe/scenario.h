@@ -46,6 +46,10 @@ struct Scenario {
   std::int64_t collect_percent = 0;   // of the users have their winnings paid out
   std::int64_t bank_keys_kept_s = 0;  // by the bank; 0: for ever
   std::int64_t archive_after_s = 0;   // what is over leaves the books; 0: after 30 days
+  // With a payment provider (size.payments).
+  std::int64_t provider_keys_kept_s = 0;
+  std::int64_t confirm_within_s = 0;
+  std::int64_t provider_from_s = 0;  // app servers that start earlier use the bank within
   std::int64_t hold_ttl_s = 0;
   std::int64_t think_max_ms = 0;
   std::int64_t decline_percent = 0;

@@ -168,6 +168,8 @@ std::string Universe::unfinished() const {
       "of " + std::to_string(users) + " users are not finished");
   add(static_cast<std::int64_t>(state.open_purchases().size()), "purchases are open");
   add(unsettled, "rows of the bank are not settled");
+  add(std::ssize(state.open_payments()), "payments are open at the provider");
+  add(std::ssize(oracle_.reference().unread_rows()), "rows of the provider are not read");
   add(std::ranges::count_if(state.draws(),
                             [](const auto& draw) {
                               return !draw.second.commitment.empty() &&

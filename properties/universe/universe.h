@@ -154,6 +154,7 @@ class Universe {
   const Scenario scenario_;
   const Workload workload_;
   const lottery::Deployment deployment_;
+  lottery::Deployment without_provider_;  // see Scenario::provider_from_s
   probe::Counts probes_;
   Watcher* watcher_ = nullptr;
   simnet::Journal journal_;

@@ -30,6 +30,9 @@ void Universe::set_links() {
   network.set_region_link("east", "centre", link(4'000, 1'000, 40));
   network.set_region_link("west", "centre", link(6'000, 1'000, 40));
   network.set_region_link("east", "west", link(9'000, 2'000, 40));
+  for (const std::string& home : scenario_.homes()) {
+    network.set_region_link(home, "bank", link(20'000, 8'000, 150));
+  }
   for (const char* region : {"east", "centre", "west"}) {
     network.set_region_link(region, "bank", link(4'000, 2'000, 40));
     network.set_region_link(region, "abroad", link(20'000, 5'000, 80));
@@ -42,6 +45,10 @@ void Universe::set_links() {
 }
 
 void Universe::add_servers() {
+  if (scenario_.provider_from_s > 0) {
+    without_provider_ = deployment_;
+    without_provider_.payments.reset();
+  }
   for (const lottery::Site& site : deployment_.sites) {
     simnet::Host& host = world_.add_host({site.name, site.region});
     if (site.role == lottery::Role::app) {
@@ -51,8 +58,12 @@ void Universe::add_servers() {
       voters_.push_back(&host);
     }
     env::Env& env = make_env(host);
-    host.set_program(
-        [this, &env, &site](simnet::Host&) { return lottery::start(env, deployment_, site); });
+    host.set_program([this, &env, &site](simnet::Host&) {
+      const bool is_early =
+          site.role == lottery::Role::app &&
+          world_.now() < simnet::Time(std::chrono::seconds(scenario_.provider_from_s));
+      return lottery::start(env, is_early ? without_provider_ : deployment_, site);
+    });
     host.boot();
   }
 }
@@ -89,6 +100,7 @@ simnet::Host::Program Universe::client(simnet::Host& host, const User& user) {
   options.arrives_after = std::chrono::milliseconds(user.arrives_ms);
   options.intents = user.intents;
   options.collects = user.collects;
+  options.meets_provider = scenario_.size.payments;
   env::Env& env = make_env(host);
   return [this, &env, options](simnet::Host&) -> std::shared_ptr<void> {
     lottery::ClientOptions own = options;

@@ -5,6 +5,7 @@
 #include <map>
 #include <utility>
 
+#include "system/lottery/protocol/sha256.h"
 #include "system/lottery/web/website.h"
 #include "system/serve/backup_offer.h"
 #include "system/serve/office.h"
@@ -29,6 +30,12 @@ lottery::Deployment deployment_of(const Plan& plan, const HouseOptions& options)
   deployment.calendar.uses_quicknet = options.uses_quicknet;
   deployment.beacon.relay = {options.relay.host, options.relay.port};
   deployment.offer_backups = offer_backups;
+  if (options.payments) {
+    deployment.payments = options.payments->options;
+    // This secret stays the same in a restore.
+    deployment.payments->lottery =
+        lottery::hex_of(lottery::sha256("payments " + secrets.seeds)).substr(0, 12);
+  }
   if (plan.gates.empty()) {
     // Nobody else votes, so the only replica need not wait long before it leads. And nobody follows
     // who might need older entries.
@@ -127,6 +134,9 @@ House::House(real::Loop& io, HouseOptions options)
   open_hatches();
   open_website();
   network_.add_website(options_.relay);
+  if (options_.payments) {
+    make_known(options_.payments->provider, network_);
+  }
   if (options_.operators) {
     require_free(io, "--operators", *options_.operators);
     network_.publish({kOffice, lottery::kHttpPort}, {.address = *options_.operators});
@@ -209,6 +219,9 @@ void House::find_copies() {
   }
   if (plan_.gates.empty()) {
     require_same_age(folders.at(lottery::Role::ledger), folders.at(lottery::Role::bank));
+    if (!options_.payments) {
+      require_no_provider(folders.at(lottery::Role::ledger));
+    }
   }
 }
 
@@ -243,8 +256,10 @@ void House::join_others() {
 // reaches nobody.
 void House::open_hatches() {
   for (const auto& server : servers_) {
-    if (plan_.gates.empty() && lives_on_its_disk(server->site.role)) {
-      network_.open_hatch(server->env.executor(), {server->site.name, kBackupPort},
+    const bool has_desk = server->site.role == lottery::Role::app;
+    if (plan_.gates.empty() && (has_desk || lives_on_its_disk(server->site.role))) {
+      network_.open_hatch(server->env.executor(),
+                          {server->site.name, has_desk ? lottery::kDeskPort : kBackupPort},
                           hatch_of(options_.folder, server->site.name));
     }
   }
@@ -271,6 +286,10 @@ void House::open_website() {
     passwords_.push_back(std::make_unique<Argon2>(env, options_.passwords));
     lottery::WebsiteOptions website{plan_.secrets.site, deployment_.calendar,
                                     options_.certificate.has_value()};
+    if (options_.payments) {
+      website.payment_pages = options_.payments->pages;
+      website.currency = options_.payments->options.currency;
+    }
     return std::make_shared<lottery::Website>(env, std::move(website), *passwords_.back());
   };
 }

@@ -18,6 +18,7 @@
 #include "system/serve/data_folder.h"
 #include "system/serve/metrics.h"
 #include "system/serve/operators.h"
+#include "system/serve/payments.h"
 #include "system/serve/plan.h"
 
 namespace serve {
@@ -34,6 +35,7 @@ struct HouseOptions {
   PasswordCost passwords = {};
   bool uses_quicknet = false;  // for the draws that the back office of this process opens
   real::Place relay = {};      // of drand, which the beacon of this process asks for such draws
+  std::optional<Payments> payments = {};  // absent: the bank within takes the money
   // Starts and stops spare app servers. Required if the provider or a spare runs here; outlives the
   // house.
   lottery::Machines* machines = nullptr;
@@ -69,7 +71,7 @@ class House {
   void find_copies();
   // Makes this process part of a lottery with others.
   void join_others();
-  // Lets `drawproof backup` reach a lottery in one process.
+  // Lets `drawproof backup` and `drawproof payments` reach a lottery in one process.
   void open_hatches();
   void open_website();
   void heard(std::string_view host, const env::EventRef& event);

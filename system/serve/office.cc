@@ -3,6 +3,7 @@
 #include <utility>
 
 #include "system/env/async.h"
+#include "system/lottery/protocol/payment_messages.h"
 #include "system/serve/backup_offer.h"
 
 namespace serve {
@@ -29,7 +30,8 @@ Office::Office(Plan cluster) : plan_(std::move(cluster)) {
 Office::Office(const std::string& data)
     : plan_(plan_alone(read_secrets(data + "/" + kSecretsFile))) {
   for (const lottery::Site& site : plan_.sites) {
-    network_.add_remote_hatch({site.name, kBackupPort}, hatch_of(data, site.name));
+    const std::uint16_t port = site.role == lottery::Role::app ? lottery::kDeskPort : kBackupPort;
+    network_.add_remote_hatch({site.name, port}, hatch_of(data, site.name));
   }
 }
 

@@ -16,8 +16,8 @@ class Office {
  public:
   // Of a cluster, with the operators' certificate. Errors: StartError.
   explicit Office(Plan cluster);
-  // Of a lottery in one process on this machine, which offers nothing but backups. `data`: its
-  // folder. Errors: StartError.
+  // Of a lottery in one process on this machine, which offers only backups and the desk of staff.
+  // `data`: its folder. Errors: StartError.
   explicit Office(const std::string& data);
   ~Office() { io_.end(); }
   Office(const Office&) = delete;
@@ -36,7 +36,7 @@ class Office {
   real::RealEnv env_{io_, network_, {kOffice, ".", {}, [this](std::string_view) { io_.stop(); }}};
 };
 
-// The socket at which a server of a lottery in one process offers backups.
+// The socket at which a server of a lottery in one process offers backups, or its desk.
 inline std::string hatch_of(const std::string& data, const std::string& server) {
   return data + "/" + server + ".socket";
 }

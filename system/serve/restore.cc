@@ -125,6 +125,15 @@ std::string bank_report(const Reconciled& done) {
   return text.empty() ? "The bank has moved no money since.\n" : "The bank has gone on:\n" + text;
 }
 
+std::string provider_report(lottery::LedgerState& ledger) {
+  return ledger.provider(0).since_us == 0
+             ? ""
+             : "The payment provider has gone on. Once the lottery runs, `drawproof payments` "
+               "lists "
+               "what that has charged or paid out for purchases and balances that are lost. Refund "
+               "these charges at the provider.\n";
+}
+
 std::string draws_report(store::Database& books) {
   std::string names;
   store::Query draw = books.query(
@@ -174,7 +183,7 @@ std::string restore_books(const std::string& data, const std::string& later_bank
   return (later_bank.empty() ? "The bank has gone back with it, and knows of no later payment. If "
                                "its folder is still there, restore again with --bank.\n"
                              : bank_report(done)) +
-         draws_report(books) + log_report(folder);
+         provider_report(ledger) + draws_report(books) + log_report(folder);
 }
 
 }  // namespace

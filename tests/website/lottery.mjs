@@ -3,7 +3,7 @@ import { spawn } from 'node:child_process';
 import { createServer } from 'node:net';
 import { chromium } from 'playwright-core';
 
-function freePort() {
+export function freePort() {
   return new Promise((resolve) => {
     const server = createServer().listen(0, '127.0.0.1', () => {
       const { port } = server.address();
@@ -13,8 +13,8 @@ function freePort() {
 }
 
 // Starts the program, and resolves when it says that the lottery is open.
-export async function startLottery(folder, drawEvery_s, options = [], env = {}) {
-  const address = `127.0.0.1:${await freePort()}`;
+export async function startLottery(folder, drawEvery_s, options = [], env = {}, port = 0) {
+  const address = `127.0.0.1:${port || await freePort()}`;
   const program = spawn(process.env.DRAWPROOF,
     ['serve', '--data', folder, '--listen', address, '--draw-every', String(drawEvery_s), ...options],
     { stdio: ['ignore', 'pipe', 'inherit'], env: { ...process.env, ...env } });
@@ -30,6 +30,30 @@ export async function startLottery(folder, drawEvery_s, options = [], env = {}) 
       program.kill('SIGTERM');
     }),
   };
+}
+
+// Starts `drawproof bank`. Its stop() resolves to the exit code and all that it has printed.
+export async function startBank(options = [], port = 0) {
+  port ||= await freePort();
+  const program = spawn(process.env.DRAWPROOF, ['bank', '--listen', `127.0.0.1:${port}`, ...options],
+    { stdio: ['ignore', 'pipe', 'inherit'] });
+  let printed = '';
+  const ended = new Promise((resolve) => program.on('close', (code) => resolve({ code, printed })));
+  await new Promise((resolve, reject) => {
+    program.stdout.on('data', (text) => (printed += text).includes('is open') && resolve());
+    ended.then(({ code }) => reject(new Error(`drawproof bank ended with ${code}`)));
+  });
+  return { port, url: `http://127.0.0.1:${port}`, stop: (signal = 'SIGTERM') => (program.kill(signal), ended) };
+}
+
+// Resolves to what `look` returns as soon as that is true.
+export async function soon(look) {
+  for (const end = Date.now() + 30000; Date.now() < end;) {
+    const seen = await look();
+    if (seen) { return seen; }
+    await new Promise((resolve) => setTimeout(resolve, 100));
+  }
+  throw new Error(`it has not happened: ${look}`);
 }
 
 export function startBrowser() {

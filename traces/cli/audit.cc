@@ -74,9 +74,10 @@ int run(const AuditChoice& choice) {
     throw faults::InputError("--save-checkpoint: " + saved + " exists; --force replaces it");
   }
   const properties::Audit audit = audit_of(choice.folders, choice.record, choice.checkpoints);
-  traces::say("drawproof audit  {} ledger replica{}, {} entries{}{}\n\n", audit.replicas,
+  traces::say("drawproof audit  {} ledger replica{}, {} entries{}{}{}\n\n", audit.replicas,
               audit.replicas == 1 ? "" : "s", audit.entries,
               audit.bank ? ", the bank's journal" : "",
+              audit.provider ? ", the provider's journal" : "",
               audit.auditor ? ", the auditor's journal" : "");
   print_outcome(audit.report);
   print_properties(audit.report, choice.verbose);
@@ -90,6 +91,17 @@ int run(const AuditChoice& choice) {
   }
   if (!audit.bank) {
     traces::say("There are no books of a bank, so nothing says what users were charged.\n");
+  }
+  if (audit.uses_provider && !audit.provider) {
+    traces::say(
+        "Not judged: what the payment provider has moved. For `drawproof bank`, name its folder "
+        "too.\n");
+  }
+  if (audit.strays > 0) {
+    traces::say(
+        "Not judged: {} of the provider's movements, which fit no payment. `drawproof payments` "
+        "lists them.\n",
+        audit.strays);
   }
   if (!choice.save_draws.empty()) {
     save_draw_records(audit.draws, choice.save_draws, choice.force);

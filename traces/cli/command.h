@@ -24,5 +24,7 @@ void add_load(CLI::App& program, Action& action);
 void add_audit(CLI::App& program, Action& action);
 void add_cluster(CLI::App& program, Action& action);
 void add_care(CLI::App& program, Action& action);
+void add_payments(CLI::App& program, Action& action);
+void add_bank(CLI::App& program, Action& action);
 
 }  // namespace cli

@@ -6,6 +6,8 @@
 
 #include "faults/input.h"
 #include "system/lottery/ledger/format_waits.h"
+#include "system/lottery/payments/payment_provider.h"
+#include "system/lottery/protocol/entry_codec.h"
 #include "system/lottery/protocol/events.h"
 #include "system/replica/events.h"
 #include "system/serve/examination.h"
@@ -17,7 +19,9 @@
 #include "traces/cli/command.h"
 #include "traces/cli/event_record.h"
 #include "traces/cli/exit_code.h"
+#include "traces/cli/payments_choice.h"
 #include "traces/commands/words.h"
+#include "traces/terminal/paper.h"
 #include "traces/text.h"
 
 namespace cli {
@@ -39,6 +43,7 @@ struct ServeChoice {
   std::string relay = "api.drand.sh";
   ClusterFiles cluster;
   std::vector<std::string> sites;
+  PaymentsChoice payments;
 };
 
 real::Place relay_of(std::string text) {
@@ -75,17 +80,27 @@ serve::HouseOptions options_of(const ServeChoice& choice) {
   if (!choice.cluster.deployment.empty()) {
     options.plan = plan_of(choice.cluster, choice.sites);
   }
+  if (!choice.payments.url.empty()) {
+    // A provider of machines passes the options on to the spare app servers.
+    const bool runs_app =
+        !options.plan || std::ranges::any_of(options.plan->sites, [&](const lottery::Site& site) {
+          return (site.role == lottery::Role::app || site.role == lottery::Role::provider) &&
+                 std::ranges::count(options.plan->here, site.name) != 0;
+        });
+    const bool is_reached = !options.plan && !options.certificate;
+    options.payments = choice.payments.read(runs_app, is_reached ? "http://" + choice.listen : "");
+  }
   return options;
 }
 
 // Runs a spare app server as a process beside this one.
 std::vector<std::string> command_for(const ServeChoice& choice, const std::string& site) {
   const auto beside = std::filesystem::path(choice.data).lexically_normal().parent_path() / site;
-  return {"/proc/self/exe", "serve",
-          "--deployment",   choice.cluster.deployment,
-          "--keys",         choice.cluster.keys_folder(),
-          "--site",         site,
-          "--data",         beside.string()};
+  std::vector<std::string> words = choice.payments.words();
+  words.insert(words.begin(),
+               {"/proc/self/exe", "serve", "--deployment", choice.cluster.deployment, "--keys",
+                choice.cluster.keys_folder(), "--site", site, "--data", beside.string()});
+  return words;
 }
 
 // Whether this process runs a spare app server itself.
@@ -130,8 +145,14 @@ void tell_trouble(const serve::HouseOptions& options, const env::EventRef& event
                 "other ledgers have answered\n",
                 name_of(options, copy->node));
   } else if (const auto* format = event.as<lottery::FormatWaits>()) {
-    traces::say(stderr, "No draw with a public beacon is opened until {} runs, with this release\n",
+    traces::say(stderr, "No {} until {} runs, with this release\n",
+                format->format == lottery::kProviderFormat
+                    ? "money goes through the payment provider"
+                    : "draw with a public beacon is opened",
                 format->member);
+  } else if (const auto* trouble = event.as<lottery::ProviderTrouble>()) {
+    traces::say(stderr, "Trouble with the payment provider: {}\n",
+                terminal::harmless(trouble->what));
   } else if (const auto* failed = event.as<lottery::RelayFailed>()) {
     traces::say(stderr, "A draw waits for round {} of drand, and {} does not give it: {}\n",
                 failed->round, options.relay.host, failed->why);
@@ -158,6 +179,15 @@ void tell(const ServeChoice& choice, const serve::HouseOptions& options) {
                 choice.listen);
   } else {
     traces::say("Running: {}\n", fmt::join(options.plan->here, ", "));
+  }
+  if (options.payments && !options.payments->options.api_key.empty()) {
+    const lottery::PaymentOptions& payments = options.payments->options;
+    traces::say(
+        "Money goes through {}. {}\n", options.payments->provider.origin(),
+        payments.event_secret.empty()
+            ? "The key file has no whsec_..., so its events are refused, and buyers wait longer."
+            : fmt::format("Have it send its events to {}{}", payments.website,
+                          lottery::kPaymentEventsPath));
   }
   if (options.operators) {
     traces::say("Figures for operators are at http://{}\n", choice.operators);
@@ -232,7 +262,8 @@ void add_serve(CLI::App& program, Action& action) {
       "serve",
       "Run the lottery for real, for people with a browser: all of its servers in this process, "
       "on\n"
-      "real sockets and files. It has a bank of its own, so no real money moves");
+      "real sockets and files. Without --payments it has a bank of its own, and no real money "
+      "moves");
   serve->add_option("--data", choice->data, "Folder for everything that this process stores")
       ->capture_default_str();
   serve
@@ -271,6 +302,7 @@ void add_serve(CLI::App& program, Action& action) {
       ->capture_default_str();
   serve->add_option("--relay", choice->relay, "HOST[:PORT] that has drand's values, by HTTPS")
       ->capture_default_str();
+  choice->payments.add_to(*serve);
   serve->callback([choice, &action] {
     action = [choice] {
       inherit(*choice);

@@ -18,14 +18,14 @@ constexpr int kOrdinary = 1;
 
 // How much an event tells somebody who does not know the code. All others: kOrdinary.
 constexpr std::pair<std::string_view, int> kWeights[] = {
-    {"bank.moved", 9},     {"worker.bank_call", 8}, {"bank.declined", 7},
-    {"raft.elected", 7},   {"client.intent", 6},    {"raft.hard_state", 6},
-    {"client.replied", 5}, {"raft.snapshot", 5},    {"ledger.restored", 5},
-    {"raft.opened", 4},    {"page.status", 4},      {"page.showed", 4},
-    {"page.balance", 5},   {"ledger.applied", 4},   {"ledger.committed", 4},
-    {"client.saw", 5},     {"traffic.answered", 2}, {"raft.appended", 2},
-    {"raft.commit", 0},    {"ledger.recovered", 2}, {"client.done", 0},
-    {"trial.told", 6},
+    {"bank.moved", 9},     {"worker.bank_call", 8},     {"bank.declined", 7},
+    {"raft.elected", 7},   {"client.intent", 6},        {"raft.hard_state", 6},
+    {"client.replied", 5}, {"raft.snapshot", 5},        {"ledger.restored", 5},
+    {"raft.opened", 4},    {"page.status", 4},          {"page.showed", 4},
+    {"page.balance", 5},   {"ledger.applied", 4},       {"ledger.committed", 4},
+    {"client.saw", 5},     {"traffic.answered", 2},     {"raft.appended", 2},
+    {"raft.commit", 0},    {"ledger.recovered", 2},     {"client.done", 0},
+    {"trial.told", 6},     {"worker.provider_call", 8},
 };
 
 int weight_of(std::string_view name) {

@@ -14,7 +14,7 @@ var NAMES = {
   S23: "A server ended without answering what it had accepted", S24: "App servers were given up although they were needed",
   S25: "The number of users who are here is wrong",
   S27: "More users were let into the sale than it can take", S28: "A user who was in the sale was sent to the queue",
-  S31: "More was paid out than a user asked for", S32: "The bank charged twice, and nobody gave the money back", L5: "Winners wait for their money", L13: "Buyers wait because prizes are being paid",
+  S31: "More was paid out than a user asked for", S32: "Money that the bank owes a user is not on his balance, or is there twice", L5: "Winners wait for their money", L13: "Buyers wait because prizes are being paid",
   S16: "A page showed a result that is not the ledger's", S17: "A page left out a message, or showed one twice",
   S18: "A user saw what belongs to another one", L4: "Somebody with the page open did not learn the result in time",
   S19: "A page showed or asked for something wrong", L8: "A page shows for ever that something is under way",
@@ -27,6 +27,7 @@ var NAMES = {
   S45: "A page does not say what is going on", L14: "Work was late or was done twice although nothing was broken",
   L15: "The planner did not know the load, or its plan was not carried out", L16: "An edge asked for what it should have known",
   S46: "The log of an edge lacks an answer", L17: "A page lost its connection, or stayed empty, although nothing was broken",
+  S47: "A dispute did not block the payouts of its buyer",
   L1: "A purchase never came to an end",
   L2: "Stock never came back", L3: "A replica never caught up",
   L6: "A failure outlived its cause: users were not served again",
@@ -78,11 +79,17 @@ function body_state(body) {
 function reply_words(reply) { return (reply.status + " " + body_state(reply.body)).trim(); }
 function command_words(command) {
   return command.type + (command.purchase ? " " + command.purchase : "") +
-    (command.bank_key ? " under " + command.bank_key : "");
+    (command.bank_key ? " under " + command.bank_key : "") +
+    (command.payment ? " " + command.payment + " " + (command.state || command.kind) : "");
 }
 function commands_of(entry) {
   return (entry && entry.commands ? entry.commands : []).map(command_words).join(", ");
 }
+
+var MOVES = {
+  charge: "CHARGES ", refund: "REFUNDS ", refund_failure: "FAILS TO REFUND ", dispute: "HAS A DISPUTE ABOUT ",
+  dispute_reversal: "ends a dispute and returns ",
+};
 
 var EVENT_WORDS = {
   "trial.told": function (f) { return f.text; },
@@ -128,7 +135,9 @@ var EVENT_WORDS = {
   "curious.got": function (f) { return ("is answered " + f.status + " " + body_state(f.body)).trim() + " as " + f.user; },
   "client.done": function () { return "is done"; },
   "worker.bank_call": function (f) { return "calls the bank: " + f.kind + " for " + f.purchase + " under key " + f.key; },
-  "bank.moved": function (f) { return ({ charge: "CHARGES ", refund: "REFUNDS " }[f.kind] || "PAYS OUT ") + money(f.amount) + " for " + f.reference + " under key " + f.key; },
+  "bank.moved": function (f) { return (MOVES[f.kind] || "PAYS OUT ") + money(f.amount) + " for " + f.reference + (f.object ? " with " + f.object : " under key " + f.key); },
+  "worker.provider_call": function (f) { return "asks the provider to " + f.step + " " + (f.object || f.key) + " for " + f.purchase; },
+  "worker.provider_trouble": function (f) { return "has trouble with the provider: " + f.what; },
   "bank.declined": function (f) { return "declines " + f.reference + " under key " + f.key; },
   "ledger.committed": function (f) { return "entry " + f.index + " is committed: " + (commands_of(f.entry) || "no command"); },
   "ledger.applied": function (f) { return "entry " + f.index + " is applied to the books: " + (f.replies.map(reply_words).join(", ") || "no command"); },
@@ -172,6 +181,21 @@ var SETTINGS = {
   "app.latency_ms": function (value) { return "answers " + lasting(value * 1000) + " late"; },
   "worker.job_fails_ppm": function (value) { return "fails to write " + Math.round(value / 1e4) + " % of the receipts"; },
   "worker.job_takes_ms": function (value) { return "needs " + lasting(value * 1000) + " for each receipt"; },
+  "payments.slow_ppm": function (value) { return "takes seconds for " + percent(value) + " of requests"; },
+  "payments.refuse_ppm": function (value) { return "answers " + percent(value) + " of requests with 429"; },
+  "payments.mute_ppm": function (value) { return "executes but does not answer " + percent(value) + " of requests"; },
+  "payments.fail_after_ppm": function (value) { return "executes but answers " + percent(value) + " of requests with 500"; },
+  "payments.fail_before_ppm": function (value) { return "answers " + percent(value) + " of requests with 500, and does nothing"; },
+  "payments.event_lost_ppm": function (value) { return "loses " + percent(value) + " of its events"; },
+  "payments.event_twice_ppm": function (value) { return "sends " + percent(value) + " of its events twice"; },
+  "payments.event_late_ppm": function (value) { return "sends " + percent(value) + " of its events late"; },
+  "payments.event_forged_ppm": function (value) { return "has a stranger forge a success for " + percent(value) + " of unpaid intents"; },
+  "payments.customer_late_ppm": function (value) { return "has " + percent(value) + " of customers confirm late"; },
+  "payments.customer_gone_ppm": function (value) { return "has " + percent(value) + " of customers walk away"; },
+  "payments.processing_ppm": function (value) { return "leaves " + percent(value) + " of payments processing for a while"; },
+  "payments.refund_fails_ppm": function (value) { return "fails " + percent(value) + " of refunds afterwards"; },
+  "payments.dispute_ppm": function (value) { return "has " + percent(value) + " of charges disputed"; },
+  "payments.list_lag_ms": function (value) { return "lists its movements " + lasting(value * 1000) + " late"; },
   "bank.latency_ms": function (value) { return "answers " + lasting(value * 1000) + " late"; },
   "bank.refuse_ppm": function (value) { return "refuses " + percent(value) + " of calls"; },
   "bank.fail_after_ppm": function (value) { return "executes but answers " + percent(value) + " of calls with an error"; },

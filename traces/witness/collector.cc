@@ -87,7 +87,10 @@ void Collector::on_event(simnet::Time time, const std::string& name, const env::
     step_down(at, host, saved->term);
   }
   if (const auto* moved = event.as<lottery::BankMoved>()) {
-    if (bank_.emplace(moved->sequence, story_.bank.size()).second) {  // repeated after a restart
+    if (bank_
+            .emplace(moved->movement.empty() ? moved->sequence : -moved->sequence,
+                     story_.bank.size())
+            .second) {  // repeated after a restart
       story_.bank.push_back(
           {at, moved->sequence, moved->kind, moved->key, moved->reference, moved->amount});
     }

@@ -116,6 +116,9 @@ env::awaitable<rpc::HttpResponse> App::handle(rpc::HttpRequest request) {
   if (request.target == kBankEventsPath) {
     co_return co_await note_bank_event(std::move(request));
   }
+  if (request.target == kPaymentEventsPath && request.method == "POST" && bank_caller_.hear) {
+    co_return co_await bank_caller_.hear(std::move(request));
+  }
   co_return co_await answer(std::move(request));
 }
 
@@ -157,6 +160,9 @@ env::awaitable<rpc::HttpResponse> App::answer(rpc::HttpRequest request) {
     if (get && path.size() <= 3) {
       std::string id = path.size() == 3 ? path[2] : std::string();
       co_return co_await read(std::move(request), path[1], std::move(id));
+    }
+    if (get && path.size() == 4 && path[1] == "purchases" && path[3] == "confirmation") {
+      co_return co_await confirmation(std::move(request), path[2]);
     }
     if (request.method == "PUT" && path.size() == 3 && path[1] == "sessions") {
       co_return co_await put_session(std::move(request), path[2]);
@@ -310,9 +316,10 @@ env::awaitable<rpc::HttpResponse> App::pay(rpc::HttpRequest request, std::string
   }
   const std::string user = request.header(kUserHeader);
   const std::string key = request.header(kKeyHeader);
+  const bool goes_to_provider = bank_caller_.hear && body.card == kAtProvider;
   Command command = Pay{user, key, std::move(purchase), std::move(body.card)};
   env::Result<LedgerReply> reply = co_await propose_payment(std::move(command), request.deadline);
-  if (reply && reply->status == kPaymentIsOpen) {
+  if (reply && reply->status == kPaymentIsOpen && !goes_to_provider) {
     reply = co_await outcome(user, key, std::move(*reply), request.deadline);
   }
   co_return from_ledger(std::move(reply));
@@ -320,6 +327,13 @@ env::awaitable<rpc::HttpResponse> App::pay(rpc::HttpRequest request, std::string
 
 env::awaitable<env::Result<LedgerReply>> App::propose_payment(Command command,
                                                               env::Instant deadline) {
+  if (bank_caller_.is_ready) {
+    const env::Instant until = std::min(deadline, env_.now() + kOutcomeWait);
+    const bool is_ready = co_await bank_caller_.is_ready(until);
+    if (!is_ready) {
+      co_return env::error_code(env::asio::error::try_again);
+    }
+  }
   Proposals commands(1, std::move(command));
   if (std::optional<Command> lease = bank_caller_.lease()) {
     commands.push_back(std::move(*lease));
@@ -345,6 +359,18 @@ env::awaitable<env::Result<LedgerReply>> App::outcome(std::string user, std::str
   }
   probe::hit_if<"app.payment_still_open_when_answered">(open.status == kPaymentIsOpen);
   co_return open;
+}
+
+env::awaitable<rpc::HttpResponse> App::confirmation(rpc::HttpRequest request,
+                                                    std::string purchase) {
+  std::optional<Freshness> freshness = freshness_of(request);
+  if (!freshness) {
+    co_return bad_request();
+  }
+  std::string user = request.header(kUserHeader);
+  env::Result<LedgerReply> reply =
+      co_await ledger_.confirmation(std::move(user), std::move(purchase), std::move(*freshness));
+  co_return from_ledger(std::move(reply));
 }
 
 env::awaitable<rpc::HttpResponse> App::cancel(rpc::HttpRequest request, std::string purchase) {

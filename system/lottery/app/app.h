@@ -12,6 +12,8 @@
 //   GET  /v1/history                (user)       the latest of his notifications: OutboxRows
 //   POST /v1/payouts                (key, user)  have it paid out
 //   GET  /v1/payouts/{id}           (user)       whether the money has arrived
+//   GET  /v1/purchases/{id}/confirmation (user)  where he has to go to pay: ConfirmationView
+//   POST /v1/payment-events                      a payment provider tells what has happened
 //   POST /v1/bank-events                         the bank tells what it could not answer
 //   PUT  /v1/sessions/{id}          (user)       the next version of what the user has in hand
 //   GET  /v1/sessions/{id}          (user)       the latest one
@@ -49,6 +51,9 @@ struct BankCaller {
   std::function<std::optional<Command>()> lease = [] { return std::nullopt; };
   // Takes the ledger's reply to that command. Called once for each.
   std::function<void(const env::Result<LedgerReply>&)> take = [](const auto&) {};
+  // The next two are for a payment provider (payments/cashier.h), and empty without one.
+  std::function<env::awaitable<bool>(env::Instant deadline)> is_ready = {};
+  rpc::HttpHandler hear = {};
 };
 
 struct AppOptions {
@@ -79,6 +84,7 @@ class App {
   env::awaitable<rpc::HttpResponse> spend(rpc::HttpRequest request, std::string purchase);
   env::awaitable<rpc::HttpResponse> pay_out(rpc::HttpRequest request);
   env::awaitable<rpc::HttpResponse> note_bank_event(rpc::HttpRequest request);
+  env::awaitable<rpc::HttpResponse> confirmation(rpc::HttpRequest request, std::string purchase);
   std::optional<Freshness> freshness_of(const rpc::HttpRequest& request) const;
   rpc::HttpResponse from_ledger(env::Result<LedgerReply> reply) const;
   env::awaitable<env::Result<LedgerReply>> history(std::string user, std::int64_t index);

@@ -41,6 +41,10 @@ std::shared_ptr<Operator> Operator::start(env::Env& env, OperatorOptions options
     staff->work_.spawn(staff->watch(draw));
   }
   staff->work_.spawn(staff->tend_jobs());
+  if (!staff->options_.desks.empty()) {
+    staff->work_.spawn(
+        staff->treasurer_.emplace(env, staff->options_.ledger, staff->options_.desks).work());
+  }
   staff->maintenance_.start();
   return staff;
 }

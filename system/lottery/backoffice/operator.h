@@ -10,11 +10,13 @@
 #pragma once
 
 #include <memory>
+#include <optional>
 #include <string>
 #include <vector>
 
 #include "system/env/task_group.h"
 #include "system/lottery/backoffice/maintenance.h"
+#include "system/lottery/backoffice/treasurer.h"
 #include "system/lottery/ledger/ledger_client.h"
 
 namespace lottery {
@@ -22,6 +24,7 @@ namespace lottery {
 struct OperatorOptions {
   LedgerMembers ledger;
   std::vector<std::string> draws;  // ids
+  std::vector<env::Endpoint> desks = {};  // for the treasurer; empty: there is no provider
 };
 
 class Operator {
@@ -52,6 +55,7 @@ class Operator {
   const OperatorOptions options_;
   LedgerClient ledger_;
   Maintenance maintenance_;
+  std::optional<Treasurer> treasurer_;
   std::size_t open_draws_ = 0;  // that are being watched
   env::TaskGroup work_;
 };

@@ -36,6 +36,7 @@ struct ClientOptions {
   std::function<void(const std::string& target, const rpc::HttpResponse* answer,
                      env::Duration took)>
       on_answer = {};
+  bool meets_provider = false;  // he may be sent to the page of a payment provider
 };
 
 // The content of local storage, stored as one row.
@@ -132,6 +133,10 @@ class Client {
   // when the user has lost his patience.
   env::awaitable<rpc::HttpResponse> insist(PageWish wish, rpc::HttpRequest request);
   env::awaitable<void> wait_for_outcome(std::string operation);
+  // At a payment provider (client_provider.cc).
+  std::string choose_card(bool is_declined);
+  env::awaitable<void> ask_where_to_pay();
+  env::awaitable<void> visit_provider(std::string url, bool is_declined);
   // In the waiting room. Sets left_line_ when the user has had enough.
   env::awaitable<void> wait_in_line(std::string place);
   // Tries his pass under another name. It must not work.
@@ -169,6 +174,7 @@ class Client {
   Progress progress_;
   std::int64_t looks_ = 0;  // since the process started
   bool left_line_ = false;
+  std::string visited_;  // the latest page of the provider
   // Whether the ledger may know the hold under way. Then the request must stay as it is.
   bool hold_may_have_arrived_ = false;
   env::Instant draw_seen_at_{};

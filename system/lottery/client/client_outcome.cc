@@ -36,6 +36,9 @@ env::awaitable<void> Client::wait_for_outcome(std::string operation) {
   }
   for (;;) {
     co_await env::sleep_for(env_, kOutcomePoll);
+    if (options_.meets_provider) {
+      co_await ask_where_to_pay();
+    }
     const std::string state = co_await look_at_purchase();
     if (!unsettled(state)) {
       co_return;

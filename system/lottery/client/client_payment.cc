@@ -32,7 +32,7 @@ env::awaitable<void> Client::choose() {
     progress_.stage = "cancel";
   } else {
     progress_.stage = next.from_balance ? "spend" : "pay";
-    progress_.card = next.declined ? "tok_declined" : "tok_visa";
+    progress_.card = choose_card(next.declined);
   }
   save();
 }

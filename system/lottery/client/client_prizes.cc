@@ -38,7 +38,7 @@ env::awaitable<void> Client::collect() {
   progress_.key.clear();
   // Some users mistype their account, and get the money back.
   const bool mistyped = draw("client.account") % kTypists == 0;
-  progress_.card = mistyped ? "acc_declined" : "acc_" + options_.user;
+  progress_.card = mistyped ? "acct_declined" : "acct_" + options_.user;
   save();
 }
 

@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <array>
 
+#include "system/lottery/bank/api/troubles.h"
 #include "system/lottery/protocol/protocol.h"
 
 namespace lottery {
@@ -26,6 +27,16 @@ constexpr std::array kBankMisbehaviours{
     Misbehaviour{"bank.settlement_lag_ms", 1000, 30'000},
     Misbehaviour{"bank.forget_ppm", 100'000, 900'000},
 };
+
+// bank/api/troubles.h explains them.
+constexpr auto kPaymentsMisbehaviours = [] {
+  std::array<Misbehaviour, api::kTroubles.size() + 1> all{
+      Misbehaviour{api::kListLag, 1000, 30'000}};
+  std::ranges::transform(api::kTroubles, all.begin() + 1, [](const api::Trouble& trouble) {
+    return Misbehaviour{trouble.setting, 100'000, 900'000};
+  });
+  return all;
+}();
 
 // beacon/beacon.h explains it.
 constexpr std::array kBeaconMisbehaviours{
@@ -55,6 +66,7 @@ constexpr RoleTraits kAuditor{"auditor", Disk::only_copy};
 constexpr RoleTraits kBank{"bank", Disk::only_copy, kBankMisbehaviours};
 constexpr RoleTraits kBeacon{"beacon", Disk::nothing, kBeaconMisbehaviours};
 constexpr RoleTraits kProvider{"provider", Disk::only_copy, kProviderMisbehaviours};
+constexpr RoleTraits kPayments{"payments", Disk::only_copy, kPaymentsMisbehaviours};
 constexpr RoleTraits kLedger{"ledger", Disk::replica};
 
 // "app-1", "app-2", ... over the regions in turn.
@@ -103,6 +115,8 @@ const RoleTraits& traits_of(Role role) {
       return kBeacon;
     case Role::provider:
       return kProvider;
+    case Role::payments:
+      return kPayments;
     case Role::ledger:
       break;
   }
@@ -122,6 +136,9 @@ std::vector<Site> sites_of(const DeploymentSize& size) {
   builder.sites.push_back(
       {.name = "auditor", .role = Role::auditor, .region = std::string(kRegions.front())});
   builder.sites.push_back({.name = "bank", .role = Role::bank, .region = "bank"});
+  if (size.payments) {
+    builder.sites.push_back({.name = "payments", .role = Role::payments, .region = "bank"});
+  }
   builder.sites.push_back({.name = "beacon", .role = Role::beacon, .region = "abroad"});
   if (size.spares > 0) {
     builder.sites.push_back({.name = "provider", .role = Role::provider, .region = "abroad"});

@@ -24,7 +24,8 @@ enum class Role : std::uint8_t {
   bank,
   beacon,
   provider,
-  ledger
+  ledger,
+  payments  // a stand-in for a payment provider, which is in bank/api
 };
 
 // What a server's disk holds. It decides which damage to the disk the system must survive.
@@ -69,6 +70,7 @@ struct DeploymentSize {
   std::int64_t controllers = 2;
   std::int64_t voters = 5;  // of the ledger; odd
   std::int64_t learners = 2;
+  bool payments = false;  // there is a payment provider
 };
 inline constexpr std::int64_t kRegionsMax = 3;
 

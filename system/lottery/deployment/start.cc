@@ -7,9 +7,13 @@
 #include "system/lottery/auditor/auditor.h"
 #include "system/lottery/backoffice/opener.h"
 #include "system/lottery/backoffice/operator.h"
+#include "system/lottery/bank/api/api_bank.h"
 #include "system/lottery/bank/bank.h"
 #include "system/lottery/controller/planner.h"
 #include "system/lottery/edge/edge.h"
+#include "system/lottery/payments/cashier.h"
+#include "system/lottery/payments/desk.h"
+#include "system/lottery/payments/stripe.h"
 #include "system/lottery/protocol/events.h"
 #include "system/lottery/provider/provider.h"
 #include "system/lottery/worker/worker.h"
@@ -26,12 +30,16 @@ WorkerOptions worker_options(const Deployment& deployment) {
 }
 
 // An app server with a worker in its process, which makes the bank calls of the payments that the
-// server takes.
+// server takes. With a payment provider a cashier makes them, and the worker finishes those that
+// began at the bank within.
 class AppServer {
  public:
   static std::shared_ptr<AppServer> start(env::Env& env, const Deployment& deployment) {
     auto server = std::make_shared<AppServer>(env, deployment);
     server->worker_.start();
+    if (server->cashier_) {
+      server->cashier_->start();
+    }
     const AppStarted started{std::string(env.host_name())};
     env.emit(started);
     return server;
@@ -40,22 +48,44 @@ class AppServer {
   AppServer(env::Env& env, const Deployment& deployment)
       : env_(env),
         worker_(env, worker_options(deployment)),
-        app_(App::start(env, {deployment.secret,
-                              ledger_members(deployment.sites),
-                              {[this] { return worker_.lease(); },
-                               [this](const auto& reply) { worker_.take_leased(reply); }}})) {}
+        provider_(deployment.payments ? std::make_unique<Stripe>(env, *deployment.payments)
+                                      : nullptr),
+        cashier_(provider_ ? std::make_unique<Cashier>(env, ledger_members(deployment.sites),
+                                                       *provider_, *deployment.payments)
+                           : nullptr),
+        desk_(env, ledger_members(deployment.sites), provider_.get()),
+        app_(App::start(env,
+                        {deployment.secret, ledger_members(deployment.sites), bank_caller()})) {}
 
   env::awaitable<void> drain(env::Instant deadline) {
     co_await app_->drain(deadline);
     const auto left = std::chrono::duration_cast<std::chrono::milliseconds>(deadline - env_.now());
     const ServerEnded ended{std::string(env_.host_name()), app_->unanswered(), left.count()};
     env_.emit(ended);
+    co_await desk_.drain(deadline);
+    if (cashier_) {
+      co_await cashier_->drain(deadline);
+    }
     co_await worker_.drain(deadline);
   }
 
  private:
+  BankCaller bank_caller() {
+    if (!cashier_) {
+      return {[this] { return worker_.lease(); },
+              [this](const auto& reply) { worker_.take_leased(reply); }};
+    }
+    return {[this] { return cashier_->lease(); },
+            [this](const auto& reply) { cashier_->take_leased(reply); },
+            [this](env::Instant deadline) { return cashier_->is_ready(deadline); },
+            [this](rpc::HttpRequest event) { return cashier_->hear(std::move(event)); }};
+  }
+
   env::Env& env_;
   Worker worker_;
+  const std::unique_ptr<PaymentProvider> provider_;  // null without one, as is the next
+  const std::unique_ptr<Cashier> cashier_;
+  Desk desk_;
   std::shared_ptr<App> app_;
 };
 
@@ -102,6 +132,20 @@ OperatorOptions operator_options(const Deployment& deployment) {
   for (const OpenDraw& draw : deployment.ledger.initial_draws) {
     options.draws.push_back(draw.draw);
   }
+  if (deployment.payments) {
+    for (const env::Endpoint& app : http_endpoints(deployment.sites, Role::app)) {
+      options.desks.push_back({app.host, kDeskPort});
+    }
+  }
+  return options;
+}
+
+// REQUIRES: deployment.payments.
+api::BankOptions stand_in_options(const Deployment& deployment, const Site& site) {
+  api::BankOptions options{"http://" + site.name, http_endpoints(deployment.sites, Role::edge),
+                           std::string(kPaymentEventsPath), deployment.payments->event_secret};
+  options.keys_kept = std::chrono::microseconds(deployment.payments->terms.keys_kept_us);
+  options.requests_per_s = 100;
   return options;
 }
 
@@ -172,6 +216,8 @@ std::shared_ptr<void> start(env::Env& env, const Deployment& deployment, const S
     case Role::provider:
       return ends_when_asked(
           env, Provider::start(env, *deployment.machines, fleet_options(deployment).spares));
+    case Role::payments:
+      return ends_when_asked(env, api::ApiBank::start(env, stand_in_options(deployment, site)));
     case Role::ledger:
       break;
   }

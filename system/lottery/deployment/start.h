@@ -3,6 +3,7 @@
 
 #include <functional>
 #include <memory>
+#include <optional>
 #include <set>
 #include <string>
 #include <vector>
@@ -13,6 +14,7 @@
 #include "system/lottery/controller/fleet.h"
 #include "system/lottery/deployment/sites.h"
 #include "system/lottery/ledger/ledger_node.h"
+#include "system/lottery/payments/payment_options.h"
 #include "system/lottery/provider/machines.h"
 #include "system/lottery/web/front.h"
 
@@ -38,6 +40,7 @@ struct Deployment {
   std::set<std::string> copies = {};  // the sites whose folders are copies
   // Called for each service that has a database. May be empty.
   std::function<void(env::Env& env, store::BackupSource source)> offer_backups = {};
+  std::optional<PaymentOptions> payments = {};  // absent: the bank within takes new payments
 };
 
 // Starts the service of the site. The returned object is the process's root; null when the process

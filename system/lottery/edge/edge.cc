@@ -124,6 +124,11 @@ env::awaitable<rpc::HttpResponse> Edge::answer(rpc::HttpRequest request) {
   if (request.target.starts_with(kBankEvents)) {  // the bank calls the app servers themselves
     co_return gateway_error(404, "no_such_route");
   }
+  if (request.target == kPaymentEventsPath) {
+    // The provider has a home like a user, under a name that none can have, and is not counted.
+    request.headers.insert_or_assign(std::string(kUserHeader), kPaymentEventsPath);
+    co_return co_await serve(std::move(request));
+  }
   std::string user = request.header(kUserHeader);
   if (!request.target.starts_with(kAssets)) {  // phones count by their connection
     presence_.saw(user, env_.now());

@@ -301,6 +301,25 @@ env::awaitable<env::Result<DueView>> LedgerClient::due(Where where) {
   return look<DueView>("due", {}, 0, 0, where);
 }
 
+env::awaitable<env::Result<LedgerReply>> LedgerClient::confirmation(std::string user,
+                                                                    std::string purchase,
+                                                                    Freshness freshness,
+                                                                    Where where) {
+  return read("confirmation", std::move(user), std::move(purchase), std::move(freshness), 0, where);
+}
+
+env::awaitable<env::Result<ProviderView>> LedgerClient::provider(Where where) {
+  return look<ProviderView>("provider", {}, 0, 0, where);
+}
+
+env::awaitable<env::Result<LedgerReply>> LedgerClient::matters(Where where) {
+  return read("matters", {}, {}, {std::string(kLinear), 0}, 0, where);
+}
+
+env::awaitable<env::Result<LedgerReply>> LedgerClient::money(std::string reference, Where where) {
+  return read("money", {}, std::move(reference), {std::string(kLinear), 0}, 0, where);
+}
+
 env::awaitable<env::Result<ClockView>> LedgerClient::log_time(Where where) {
   return look<ClockView>("log_time", {}, 0, 0, where);
 }

@@ -69,6 +69,14 @@ class LedgerClient {
                                                    Where where = Where::current());
   env::awaitable<env::Result<LedgerReply>> plan(std::string resource, Freshness freshness,
                                                 Where where = Where::current());
+  // The views of payment_messages.h. The last two are linear.
+  env::awaitable<env::Result<LedgerReply>> confirmation(std::string user, std::string purchase,
+                                                        Freshness freshness,
+                                                        Where where = Where::current());
+  env::awaitable<env::Result<ProviderView>> provider(Where where = Where::current());
+  env::awaitable<env::Result<LedgerReply>> matters(Where where = Where::current());
+  env::awaitable<env::Result<LedgerReply>> money(std::string reference,
+                                                 Where where = Where::current());
   // The tickets with numbers above `after`, at most kTicketRowsMax, from a replica that has reached
   // `index`.
   env::awaitable<env::Result<TicketRows>> tickets(std::string draw, std::int64_t after,

@@ -175,6 +175,20 @@ Reply LedgerNode::read_now(const LedgerQuery& query) {
   if (operation == "topic") {
     return {200, rpc::encode(state.topic(id, query.after))};
   }
+  if (operation == "provider") {
+    return {200, rpc::encode(state.provider(next_now_us()))};
+  }
+  if (operation == "confirmation") {
+    const auto view = state.confirmation(query.user, id);
+    return view ? Reply{200, rpc::encode(*view)} : refuse(Refusal::not_found);
+  }
+  if (operation == "matters") {
+    return {200, rpc::encode(state.matters(next_now_us()))};
+  }
+  if (operation == "money") {
+    const auto view = state.money(id);
+    return view ? Reply{200, rpc::encode(*view)} : refuse(Refusal::not_found);
+  }
   if (operation == "due") {
     const std::int64_t now_us = next_now_us();
     const DueView due{state.bank_calls_due(now_us), state.holds_due(now_us),

@@ -125,6 +125,21 @@ function result_line(result) {
     '</li>';
 }
 
+// With a provider it is a plain form, whose answer leads to the provider's page.
+function pay_form(view, path) {
+  var button = '<button class="main">Pay ' + money(view.purchase.price) + '</button>';
+  if (view.provider) {
+    return form(view, path, view.keys[1], hidden('card', 'provider') + button +
+      '<p class="hint">You enter your card at ' + escaped(view.provider.pages.replace(/^.*\/\//, '')) +
+      ', and then come back here. We never see its number.</p>');
+  }
+  return form(view, path, view.keys[1],
+    '<fieldset><legend>Card of the test bank</legend>' +
+    '<label class="radio"><input type="radio" name="card" value="tok_visa" checked> one that works</label>' +
+    '<label class="radio"><input type="radio" name="card" value="tok_declined"> one that is declined</label>' +
+    '</fieldset>' + button, { operation: 'pay', api: '/v1' + path });
+}
+
 var views = {
   home: function (view) {
     return '<h1 class="lead">Six digits. A draw every ' + escaped(view.every) + '.</h1>' +
@@ -158,7 +173,9 @@ var views = {
     var purchase = view.purchase;
     var path = '/purchases/' + purchase.purchase;
     var what = counted(purchase.count, 'ticket') + ' for ' + link_to_draw(purchase.draw);
-    var say = states[purchase.state] || states.EXPIRED;
+    var say = view.pay_at ? waits_for_buyer : states[purchase.state] || states.EXPIRED;
+    var give_back = form(view, path + '/cancel', view.keys[2], '<button class="quiet">Give it back</button>',
+      { operation: 'cancel', api: '/v1' + path + '/cancel' });
     return '<section class="card purchase" data-state="' + purchase.state + '"><h1>' + say.title + '</h1>' +
       '<p class="ticket">' + digits(purchase.sku) + '</p><p>' + what + ', ' + money(purchase.price) + '</p>' +
       '<p>' + say.text(purchase) + '</p>' +
@@ -166,14 +183,9 @@ var views = {
         (view.balance >= purchase.price ? form(view, path + '/spend', view.keys[0],
           '<button class="main">Pay from your balance of ' + money(view.balance) + '</button>',
           { operation: 'spend', api: '/v1' + path + '/spend', amount: purchase.price }) : '') +
-        form(view, path + '/pay', view.keys[1],
-          '<fieldset><legend>Card of the test bank</legend>' +
-          '<label class="radio"><input type="radio" name="card" value="tok_visa" checked> one that works</label>' +
-          '<label class="radio"><input type="radio" name="card" value="tok_declined"> one that is declined</label>' +
-          '</fieldset><button class="main">Pay ' + money(purchase.price) + '</button>',
-          { operation: 'pay', api: '/v1' + path + '/pay' }) +
-        form(view, path + '/cancel', view.keys[2], '<button class="quiet">Give it back</button>',
-          { operation: 'cancel', api: '/v1' + path + '/cancel' })) +
+        pay_form(view, path + '/pay') + give_back) +
+      (view.pay_at ? '<p><a class="button main" id="pay-at" href="' + escaped(view.pay_at) +
+        '">Go on to pay</a></p>' + give_back : '') +
       '<p><a href="/">Another ticket</a> <a href="/account">My tickets</a></p></section>';
   },
 
@@ -183,8 +195,10 @@ var views = {
       (view.balance > 0 ? form(view, '/payouts', view.key,
         '<label for="amount">Pay out</label><input id="amount" name="amount" inputmode="decimal" required ' +
         'pattern="[0-9]+([.][0-9]{2})?" value="' + money(view.balance).replace(/,/g, '') + '">' +
-        '<label for="iban">Account at the test bank</label><input id="iban" name="account" required ' +
-        'maxlength="40" value="my account"><button>Pay out</button>') :
+        '<label for="iban">' + (view.provider ? 'Your account at our payment provider' : 'Account at the test bank') +
+        '</label><input id="iban" name="account" required maxlength="40" ' +
+        (view.provider ? 'placeholder="acct_\u2026" pattern="acct_.+" title="It begins with acct_"' : 'value="my account"') +
+        '><button>Pay out</button>') :
         '<p class="hint">What you win appears here. You can buy tickets from it, or have it paid out.</p>') +
       '</section><section class="card"><h2>My tickets and payments</h2>' +
       (view.history.length ? '<ul class="history">' + view.history.map(event_line).join('') + '</ul>'
@@ -229,6 +243,10 @@ function record_line(name, value) {
   return value ? '<dt>' + name + '</dt><dd>' + escaped(value) + '</dd>' : '';
 }
 
+var waits_for_buyer = { title: 'Waiting for your payment', text: function () {
+  return 'The ticket is kept for you. If you have paid already, this page says so in a moment. You cannot pay twice.';
+} };
+
 var states = {
   HELD: { title: 'Reserved for you', text: function (purchase) {
     var until = Math.min(purchase.expires_at_us, closing_of(purchase.draw));
@@ -260,6 +278,10 @@ var events = {
     return '<strong>Won</strong> in ' + link_to_draw(it.draw) + amount_of(it.amount);
   },
   refunded: function (it) { return 'Refunded, ' + link_to_draw(it.draw) + amount_of(it.price); },
+  credited: function (it) { return 'Refunded to your balance here, ' + link_to_draw(it.draw) + amount_of(it.price); },
+  disputed: function (it) {
+    return 'You have disputed the payment for ' + link_to_draw(it.draw) + '. Payouts wait until our staff have looked at it';
+  },
   failed: function (it) { return 'Not paid, ' + link_to_draw(it.draw); },
   paid_out: function (it) { return 'Paid out to your bank' + amount_of(-it.amount); },
   returned: function (it) { return 'Your bank refused a payout' + amount_of(it.amount); },
@@ -295,7 +317,9 @@ function render(text) {
     '</nav></header><main data-user="' + escaped(view.user || '') + '" data-topics="' +
     escaped((view.topics || []).join(' ')) + '" data-reload="' + (view.reload_s || 0) + '">' +
     (view.message ? '<p class="message" role="alert">' + escaped(view.message) + '</p>' : '') +
-    views[view.page](view) + '</main><footer><p>A demonstration with a bank of its own: no real money moves. ' +
+    views[view.page](view) + '</main><footer><p>' + (view.provider ?
+      'All amounts are in ' + escaped(view.provider.currency.toUpperCase()) + '. ' :
+      'A demonstration with a bank of its own: no real money moves. ') +
     '<span id="here"></span></p></footer></body></html>';
 }
 

@@ -14,9 +14,12 @@ constexpr std::size_t kUsualCommand_bytes = 64;
 }  // namespace
 
 std::uint8_t format_of(std::span<const Command> commands) {
+  if (std::ranges::any_of(commands,
+                          [](const Command& each) { return each.index() >= kFirstCommands; })) {
+    return kProviderFormat;
+  }
   const bool is_later = std::ranges::any_of(commands, [](const Command& command) {
-    return command.index() >= kFirstCommands ||
-           std::visit([](const auto& value) { return rpc::needs_sizes(value); }, command);
+    return std::visit([](const auto& value) { return rpc::needs_sizes(value); }, command);
   });
   return is_later ? kSizedFormat : kFirstFormat;
 }

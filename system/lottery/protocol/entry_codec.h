@@ -15,7 +15,8 @@ namespace lottery {
 // Of entries and calls. Each is written in the oldest format that can hold it.
 inline constexpr std::uint8_t kFirstFormat = 1;  // system/rpc/binary.h
 inline constexpr std::uint8_t kSizedFormat = 2;  // system/rpc/sized.h; BeaconRound::chain
-inline constexpr std::uint8_t kLatestFormat = kSizedFormat;
+inline constexpr std::uint8_t kProviderFormat = 3;  // the same bytes; payment_messages.h
+inline constexpr std::uint8_t kLatestFormat = kProviderFormat;
 
 // What a ledger must know to apply the commands.
 std::uint8_t format_of(std::span<const Command> commands);

@@ -36,7 +36,7 @@ bool is_one_of(const Command& command) {
 
 bool can_wait(const Command& command) {
   return is_one_of<SessionPut, RecordSettlement, ExpireHolds, AckOutbox, RenewLock, PutPlan,
-                   CompleteJob>(command);
+                   CompleteJob, RecordMovement>(command);
 }
 
 std::string encode_call(const Proposals& commands) {

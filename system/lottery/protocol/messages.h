@@ -19,6 +19,7 @@
 #include "system/lottery/protocol/job_messages.h"
 #include "system/lottery/protocol/lock_messages.h"
 #include "system/lottery/protocol/outbox_messages.h"
+#include "system/lottery/protocol/payment_messages.h"
 #include "system/lottery/protocol/prize_messages.h"
 #include "system/lottery/protocol/session_messages.h"
 #include "system/lottery/protocol/wallet_messages.h"
@@ -135,7 +136,9 @@ using Command =
                  RecordRefund, RecordSettlement, SessionPut, AcquireLock, RenewLock, ReleaseLock,
                  PutPlan, AmendDraw, AckOutbox, LeaseJobs, RenewJob, CompleteJob, FailJob, SealDraw,
                  DrawNumbers, PublishDraw, CloseDraw, ReleaseJob, RecordWins, CreditPrizes, Spend,
-                 Withdraw, RecordPayout, EndBankCalls, CorrectResult>;
+                 Withdraw, RecordPayout, EndBankCalls, CorrectResult, UseProvider, LeasePayments,
+                 RecordPayment, RecordDispute, RecordMovement, RefundPurchase, DecideDispute,
+                 ReturnPayout>;
 
 // One log entry: up to kMaxCommandsPerEntry commands, applied in one SQLite transaction. It may be
 // empty, such as the entry with which a leader begins its term. `now_us` is the leader's time

@@ -65,6 +65,10 @@ Words words_of(Refusal refusal) {
       return {402, "The balance is smaller than the amount."};
     case Refusal::unsettled:
       return {409, "Earlier rows of the settlement file have not been recorded yet."};
+    case Refusal::blocked:
+      return {409, "You have disputed a payment. Payouts wait until our staff have looked at it."};
+    case Refusal::not_refundable:
+      return {409, "Only a purchase that is paid can be refunded."};
   }
   throw std::logic_error("there is no such refusal");
 }

@@ -13,7 +13,8 @@ namespace lottery {
 BOOST_DEFINE_ENUM_CLASS(Refusal, bad_request, not_found, unmatched, exists, key_reused, closed,
                         sold_out, expired, payment_in_progress, not_payable, not_cancellable,
                         declined, refunded, conflict, locked, not_holder, fenced, stale, changed,
-                        superseded, seed_reused, mismatch, irreversible, no_funds, unsettled)
+                        superseded, seed_reused, mismatch, irreversible, no_funds, unsettled,
+                        blocked, not_refundable)
 
 Reply refuse(Refusal refusal);
 

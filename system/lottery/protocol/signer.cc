@@ -10,8 +10,6 @@
 namespace lottery {
 namespace {
 
-constexpr std::size_t kSignatureBytes = 16;  // of HMAC-SHA-256, cut as RFC 2104 section 5 allows
-
 std::shared_ptr<EVP_MAC_CTX> keyed(const std::string& secret) {
   // Finding the algorithm costs more than hundreds of signatures, so it is done once.
   static const std::unique_ptr<EVP_MAC, void (*)(EVP_MAC*)> hmac(
@@ -30,7 +28,7 @@ std::shared_ptr<EVP_MAC_CTX> keyed(const std::string& secret) {
 
 }  // namespace
 
-Signer::Signer(const std::string& secret) : mac_(keyed(secret)) {}
+Signer::Signer(const std::string& secret, std::size_t bytes) : mac_(keyed(secret)), bytes_(bytes) {}
 
 std::string Signer::sign(std::string_view text) const {
   std::array<unsigned char, EVP_MAX_MD_SIZE> mac{};
@@ -39,12 +37,12 @@ std::string Signer::sign(std::string_view text) const {
   if (EVP_MAC_init(mac_.get(), nullptr, 0, nullptr) != 1 ||
       EVP_MAC_update(mac_.get(), reinterpret_cast<const unsigned char*>(text.data()),
                      text.size()) != 1 ||
-      EVP_MAC_final(mac_.get(), mac.data(), &size, mac.size()) != 1 || size < kSignatureBytes) {
+      EVP_MAC_final(mac_.get(), mac.data(), &size, mac.size()) != 1 || size < bytes_) {
     throw std::runtime_error("libcrypto cannot sign");
   }
   constexpr std::string_view kDigits = "0123456789abcdef";
   std::string signature;
-  for (std::size_t i = 0; i < kSignatureBytes; ++i) {
+  for (std::size_t i = 0; i < bytes_; ++i) {
     signature += kDigits[mac[i] >> 4];
     signature += kDigits[mac[i] & 15];
   }

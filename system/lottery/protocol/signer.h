@@ -13,7 +13,8 @@ namespace lottery {
 class Signer {
  public:
   // Errors: std::runtime_error when libcrypto has no HMAC-SHA-256.
-  explicit Signer(const std::string& secret);
+  // `bytes`: of a signature, 16 to 32.
+  explicit Signer(const std::string& secret, std::size_t bytes = 16);
 
   // In hexadecimal digits.
   std::string sign(std::string_view text) const;
@@ -23,6 +24,7 @@ class Signer {
   // The HMAC state with the secret. It is kept because looking up the algorithm costs ten times as
   // much as a signature.
   const std::shared_ptr<evp_mac_ctx_st> mac_;
+  const std::size_t bytes_;
 };
 
 }  // namespace lottery

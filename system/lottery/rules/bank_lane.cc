@@ -64,8 +64,13 @@ BankCall BankLane::hand_out(Purchase& purchase, const LeaseBankCalls& lease, con
   return call_of(purchase);
 }
 
+std::optional<Purchase> BankLane::find_own(std::string_view id) {
+  std::optional<Purchase> found = purchases_.find(id);
+  return found && found->call_due_us != kNeverDue_us ? found : std::nullopt;
+}
+
 Reply BankLane::run(const RecordCharge& command, const LogPoint& at) {
-  std::optional<Purchase> purchase = purchases_.find(command.purchase);
+  std::optional<Purchase> purchase = find_own(command.purchase);
   if (!purchase.has_value() || purchase->bank_key != command.bank_key) {
     probe::hit<"bank_lane.outcome_of_an_earlier_attempt">();
     return refuse(Refusal::not_found);
@@ -143,7 +148,7 @@ void BankLane::tell(const Purchase& purchase, std::string_view kind) {
 }
 
 Reply BankLane::run(const RecordRefund& command) {
-  std::optional<Purchase> purchase = purchases_.find(command.purchase);
+  std::optional<Purchase> purchase = find_own(command.purchase);
   if (!purchase.has_value() || purchase->refund_key != command.refund_key) {
     return refuse(Refusal::not_found);
   }
@@ -187,7 +192,7 @@ bool BankLane::settle_charge(const RecordSettlement& row, const LogPoint& at) {
   const std::string capture = "capture:" + row.key;
   std::optional<std::int64_t> amount = books_.amount_of(capture);
   if (!amount.has_value()) {
-    std::optional<Purchase> purchase = purchases_.find(row.purchase);
+    std::optional<Purchase> purchase = find_own(row.purchase);
     if (!purchase.has_value() || purchase->bank_key != row.key || !awaits_charge(*purchase) ||
         purchase->price != row.amount) {
       return false;
@@ -256,7 +261,7 @@ bool BankLane::settle_refund(const RecordSettlement& row) {
   const std::string refund = "refund:" + row.key;
   std::optional<std::int64_t> amount = books_.amount_of(refund);
   if (!amount.has_value()) {
-    std::optional<Purchase> purchase = purchases_.find(row.purchase);
+    std::optional<Purchase> purchase = find_own(row.purchase);
     if (!purchase.has_value() || purchase->state != PurchaseState::refunding ||
         purchase->refund_key != row.key || purchase->price != row.amount) {
       return false;

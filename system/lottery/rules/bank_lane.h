@@ -42,18 +42,22 @@ class BankLane {
   // The earliest not_after_us of all calls without an outcome, also of payouts; 0: none has one.
   std::int64_t first_not_after_us();
 
+  // The steps of a purchase that a provider causes as well (provider_lane.h).
+  void captured(Purchase& purchase, const LogPoint& at);
+  void declined(Purchase& purchase, const LogPoint& at);
+  void complete_pay(const Purchase& purchase, const Reply& reply);
+  void tell(const Purchase& purchase, std::string_view kind);
+
  private:
+  // Null also for a purchase whose latest attempt goes through a provider.
+  std::optional<Purchase> find_own(std::string_view id);
   BankCall hand_out(Purchase& purchase, const LeaseBankCalls& lease, const LogPoint& at);
   void start_refund(Purchase& purchase, std::string key, const LogPoint& at);
   // Puts money that the bank charged without a reason on the user's balance. False: the row is no
   // such charge.
   bool give_back(const RecordSettlement& row);
-  void captured(Purchase& purchase, const LogPoint& at);
-  void declined(Purchase& purchase, const LogPoint& at);
   void refunded(Purchase& purchase);
   void capture_money(const Purchase& purchase);
-  void complete_pay(const Purchase& purchase, const Reply& reply);
-  void tell(const Purchase& purchase, std::string_view kind);
   bool settle_charge(const RecordSettlement& row, const LogPoint& at);
   bool settle_refund(const RecordSettlement& row);
 

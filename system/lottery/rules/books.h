@@ -66,6 +66,8 @@ std::string wallet_account(std::string_view user);
 inline constexpr std::string_view kHouseAccount = "HOUSE";
 inline constexpr std::string_view kSettledAccount = "SETTLED";
 inline constexpr std::string_view kCapitalAccount = "CAPITAL";
+inline constexpr std::string_view kFeesAccount = "FEES";
+inline constexpr std::string_view kDisputesAccount = "DISPUTES";
 
 class Books {
  public:

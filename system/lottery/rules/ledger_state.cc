@@ -32,14 +32,18 @@ LedgerState::LedgerState(store::Database& database, std::int64_t kept_us)
       jobs_(database),
       locks_(database),
       sessions_(database),
+      payments_(database),
+      disputes_(database, books_, outbox_),
       stock_(books_, draws_),
       sale_(books_, draws_, purchases_, outbox_, jobs_),
       prizes_(database, books_, draws_, outbox_, jobs_),
-      payouts_(database, books_, keys_, outbox_),
+      payouts_(database, books_, keys_, outbox_, payments_, disputes_),
       draw_rules_(books_, draws_, stock_),
       draw_results_(database, books_, draws_, outbox_, locks_, prizes_),
-      saga_(books_, draws_, purchases_, outbox_, stock_, sale_),
+      saga_(books_, draws_, purchases_, outbox_, stock_, sale_, payments_),
       bank_lane_(database, books_, purchases_, keys_, outbox_, sale_, payouts_),
+      provider_lane_(books_, purchases_, payments_, disputes_, bank_lane_, payouts_),
+      movements_(database, books_, payments_, disputes_, provider_lane_),
       old_purchases_(database, archive_, draws_, purchases_),
       retirement_(database, {&old_purchases_, &keys_, &outbox_},
                   database.file().path == ":memory:" ? INT64_MAX : kept_us) {
@@ -124,7 +128,8 @@ Reply LedgerState::run(const Command& command, const LogPoint& at) {
           return run_once(known, at, payouts_);
         } else {
           return run_rule(known, at, draw_rules_, draw_results_, saga_, bank_lane_, sessions_,
-                          locks_, outbox_, jobs_, prizes_, payouts_);
+                          locks_, outbox_, jobs_, prizes_, payouts_, provider_lane_, movements_,
+                          disputes_);
         }
       },
       command);

@@ -18,6 +18,7 @@
 #include "system/lottery/rules/idempotency.h"
 #include "system/lottery/rules/jobs.h"
 #include "system/lottery/rules/locks.h"
+#include "system/lottery/rules/movements.h"
 #include "system/lottery/rules/old_purchases.h"
 #include "system/lottery/rules/outbox.h"
 #include "system/lottery/rules/payouts.h"
@@ -100,6 +101,11 @@ class LedgerState {
   bool holds_due(std::int64_t now_us);  // ExpireHolds would expire one
   bool draws_due(std::int64_t now_us);  // CloseDraws would close one
   std::int64_t settled_sequence();
+  // About a payment provider (payment_reads.cc).
+  ProviderView provider(std::int64_t now_us);
+  std::optional<ConfirmationView> confirmation(std::string_view user, std::string_view purchase);
+  MattersView matters(std::int64_t now_us);
+  std::optional<MoneyView> money(const std::string& reference);  // a purchase or a payout
 
  private:
   std::vector<Reply> carry_out(const Entry& entry);
@@ -119,6 +125,8 @@ class LedgerState {
   Jobs jobs_;
   Locks locks_;
   Sessions sessions_;
+  PaymentTable payments_;
+  Disputes disputes_;
   Stock stock_;
   Sale sale_;
   Prizes prizes_;
@@ -127,6 +135,8 @@ class LedgerState {
   DrawResults draw_results_;
   Saga saga_;
   BankLane bank_lane_;
+  ProviderLane provider_lane_;
+  Movements movements_;
   OldPurchases old_purchases_;
   Retirement retirement_;
   std::optional<store::Transaction> open_;  // has the entries after durable_index_

@@ -5,6 +5,7 @@
 
 #include "system/lottery/rules/books.h"
 #include "system/lottery/rules/draw_results.h"
+#include "system/lottery/rules/payment_table.h"
 #include "system/lottery/rules/schema.h"
 #include "system/probe/probe.h"
 
@@ -48,6 +49,7 @@ const Selection kOwnTickets("tickets", "draw = ?1 AND number >= ?2 AND number < 
 const Selection kOwnJob("jobs", "id = ?1");
 const Selection kOwnReceipt("receipts", "purchase = ?1");
 const Selection kOwnTransfer("transfers", "id = ?1");
+const Selection kOwnPayment("payments", "key = ?1");
 const Selection kOwnAccount("accounts", "id = ?1");
 
 }  // namespace
@@ -107,6 +109,10 @@ std::vector<std::string> OldPurchases::ids_in(std::int64_t entry) {
 
 // Leases find what waits for the bank or for a worker without naming it.
 bool OldPurchases::is_over(const Purchase& purchase) {
+  if (purchase.call_due_us == kNeverDue_us &&
+      std::ranges::any_of(PaymentTable(database_).of(purchase.id), &Payment::is_open)) {
+    return false;
+  }
   return purchase.state != PurchaseState::abandoning &&
          purchase.state != PurchaseState::refunding &&
          !database_
@@ -139,6 +145,12 @@ void OldPurchases::take_rows_of(const Purchase& purchase, const Draw& draw,
   take(kOwnAccount, suspense_account(purchase.id));
   take_bank_call("capture:", purchase.bank_key);
   take_bank_call("refund:", purchase.refund_key);
+  if (purchase.call_due_us == kNeverDue_us) {
+    take(kOwnTransfer, "fee:" + purchase.bank_key);
+    for (const Payment& payment : PaymentTable(database_).of(purchase.id)) {
+      take(kOwnPayment, payment.key);
+    }
+  }
   if (purchase.state == PurchaseState::confirmed) {
     take(kOwnTickets, draw.id, purchase.first_ticket, purchase.first_ticket + purchase.count);
     take(kOwnJob, "receipt:" + purchase.id);
@@ -180,6 +192,8 @@ void OldPurchases::bring_back_for(const Command& command) {
           }
         } else if constexpr (requires { known.purchase; }) {
           this->bring_back(known.purchase);
+        } else if constexpr (requires { known.payment; }) {
+          this->bring_back(known.payment);
         } else if constexpr (requires { known.job; }) {
           this->bring_back(known.job);
         }

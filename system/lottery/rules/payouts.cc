@@ -64,6 +64,9 @@ Outcome Payouts::execute(const Withdraw& command, const LogPoint& at) {
   if (command.amount < 1 || command.account.empty()) {
     return {refuse(Refusal::bad_request), "", 0};
   }
+  if (disputes_.blocks(command.user)) {
+    return {refuse(Refusal::blocked), "", 0};
+  }
   const Account wallet = books_.account(wallet_account(command.user));
   if (wallet.spare() < command.amount) {
     return {refuse(Refusal::no_funds), "", 0};
@@ -77,7 +80,8 @@ Outcome Payouts::execute(const Withdraw& command, const LogPoint& at) {
   payout.account = command.account;
   payout.state = kPaying;
   payout.pay_key = command.key;
-  payout.call_due_us = at.now_us;
+  payout.call_due_us =
+      payments_.begin(payout.bank_key(), payout.id, at.now_us) ? kNeverDue_us : at.now_us;
   books_.pend(Ledger::money,
               {transfer_of(payout), wallet.id, clearing_account(payout.bank_key()), payout.amount},
               wallet);
@@ -91,7 +95,8 @@ Outcome Payouts::execute(const Withdraw& command, const LogPoint& at) {
 
 Reply Payouts::run(const RecordPayout& command) {
   std::optional<Payout> payout = read(command.payout);
-  if (!payout.has_value() || payout->bank_key() != command.bank_key) {
+  if (!payout.has_value() || payout->bank_key() != command.bank_key ||
+      payout->call_due_us == kNeverDue_us) {
     return refuse(Refusal::not_found);
   }
   if (command.outcome != "paid" && command.outcome != "rejected") {
@@ -151,7 +156,7 @@ BankCall Payouts::hand_out(Payout& payout, const LeaseBankCalls& lease, const Lo
 bool Payouts::settle(const RecordSettlement& row) {
   std::optional<Payout> payout = read(row.purchase);
   if (!payout.has_value() || payout->bank_key() != row.key || payout->amount != row.amount ||
-      payout->state == kReturned) {
+      payout->state == kReturned || payout->call_due_us == kNeverDue_us) {
     return false;
   }
   if (payout->state == kPaying) {
@@ -166,6 +171,14 @@ bool Payouts::settle(const RecordSettlement& row) {
 std::optional<Payout> Payouts::read(std::string_view id) {
   store::Query query = database_.query(kFindPayout, id);
   return query.step() ? std::optional(read_payout(query)) : std::nullopt;
+}
+
+Payout Payouts::get(std::string_view id) {
+  std::optional<Payout> payout = read(id);
+  if (!payout) {
+    throw store::Error(SQLITE_CORRUPT, "payout " + std::string(id) + " is missing");
+  }
+  return std::move(*payout);
 }
 
 void Payouts::save(const Payout& payout) {

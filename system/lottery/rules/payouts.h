@@ -12,9 +12,11 @@
 
 #include "system/lottery/protocol/messages.h"
 #include "system/lottery/rules/books.h"
+#include "system/lottery/rules/disputes.h"
 #include "system/lottery/rules/idempotency.h"
 #include "system/lottery/rules/log_point.h"
 #include "system/lottery/rules/outbox.h"
+#include "system/lottery/rules/payment_table.h"
 #include "system/store/database.h"
 
 namespace lottery {
@@ -52,8 +54,14 @@ struct Payout {
 
 class Payouts {
  public:
-  Payouts(store::Database& database, Books& books, Idempotency& keys, Outbox& outbox)
-      : database_(database), books_(books), keys_(keys), outbox_(outbox) {}
+  Payouts(store::Database& database, Books& books, Idempotency& keys, Outbox& outbox,
+          PaymentTable& payments, Disputes& disputes)
+      : database_(database),
+        books_(books),
+        keys_(keys),
+        outbox_(outbox),
+        payments_(payments),
+        disputes_(disputes) {}
 
   // REQUIRES: the command's (user, key) is new; the caller stores the outcome.
   Outcome execute(const Withdraw& command, const LogPoint& at);
@@ -72,15 +80,19 @@ class Payouts {
   std::optional<PayoutView> find(std::string_view id);
   BalanceView balance(std::string_view user);
 
+  Payout get(std::string_view id);  // Errors: store::Error when there is none
+  void end(Payout& payout, bool paid);
+
  private:
   std::optional<Payout> read(std::string_view id);
   void save(const Payout& payout);
-  void end(Payout& payout, bool paid);
 
   store::Database& database_;
   Books& books_;
   Idempotency& keys_;
   Outbox& outbox_;
+  PaymentTable& payments_;
+  Disputes& disputes_;
 };
 
 }  // namespace lottery

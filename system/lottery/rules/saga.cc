@@ -124,7 +124,8 @@ Outcome Saga::start_payment(Purchase& purchase, const Pay& command, const LogPoi
   purchase.card = command.card;
   purchase.pay_key = command.key;
   purchase.charging_since_us = at.now_us;
-  purchase.call_due_us = at.now_us;
+  purchase.call_due_us =
+      payments_.begin(purchase.bank_key, purchase.id, at.now_us) ? kNeverDue_us : at.now_us;
   purchase.sends = 0;
   purchase.not_after_us = 0;
   purchases_.save(purchase);
@@ -161,6 +162,9 @@ void Saga::abandon(Purchase& purchase) {
   books_.resolve(hold_transfer(purchase.id), Resolution::voided);
   purchase.state = PurchaseState::abandoning;
   purchases_.save(purchase);
+  if (purchase.call_due_us == kNeverDue_us) {
+    payments_.hurry(purchase.bank_key);  // before the customer confirms
+  }
 }
 
 Reply Saga::run(const ExpireHolds&, const LogPoint& at) {

@@ -18,6 +18,7 @@
 #include "system/lottery/rules/idempotency.h"
 #include "system/lottery/rules/log_point.h"
 #include "system/lottery/rules/outbox.h"
+#include "system/lottery/rules/payment_table.h"
 #include "system/lottery/rules/purchase_table.h"
 #include "system/lottery/rules/sale.h"
 #include "system/lottery/rules/stock.h"
@@ -27,13 +28,14 @@ namespace lottery {
 class Saga {
  public:
   Saga(Books& books, Draws& draws, PurchaseTable& purchases, Outbox& outbox, Stock& stock,
-       Sale& sale)
+       Sale& sale, PaymentTable& payments)
       : books_(books),
         draws_(draws),
         purchases_(purchases),
         outbox_(outbox),
         stock_(stock),
-        sale_(sale) {}
+        sale_(sale),
+        payments_(payments) {}
 
   Reply run(const ExpireHolds& command, const LogPoint& at);
   Reply run(const CloseDraws& command, const LogPoint& at);
@@ -60,6 +62,7 @@ class Saga {
   Outbox& outbox_;
   Stock& stock_;
   Sale& sale_;
+  PaymentTable& payments_;
 };
 
 }  // namespace lottery

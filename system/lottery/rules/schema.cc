@@ -253,6 +253,43 @@ CREATE INDEX draws_stepping ON draws(closes_at_us, id)
   WHERE state = 'CLOSED' OR state = 'SEALED' OR state = 'DRAWN';
 )sql";
 
+// What version 11 has more than version 10 (payments.md). `provider` has one row once a provider is
+// used. A payment that is over has due_us 0.
+constexpr const char* kPaymentTables = R"sql(
+CREATE TABLE provider(
+  since_us INTEGER NOT NULL,
+  confirm_within_us INTEGER NOT NULL,
+  keys_kept_us INTEGER NOT NULL,
+  cursor TEXT NOT NULL);
+CREATE TABLE payments(
+  key TEXT PRIMARY KEY,
+  since_us INTEGER NOT NULL,
+  reference TEXT NOT NULL,
+  state TEXT NOT NULL,
+  object TEXT NOT NULL,
+  intent TEXT NOT NULL,
+  url TEXT NOT NULL,
+  until_us INTEGER NOT NULL,
+  due_us INTEGER NOT NULL,
+  sends INTEGER NOT NULL) WITHOUT ROWID;
+CREATE INDEX payments_open ON payments(due_us, key) WHERE due_us > 0;
+CREATE TABLE disputes(
+  id TEXT PRIMARY KEY,
+  purchase TEXT NOT NULL,
+  user TEXT NOT NULL,
+  amount INTEGER NOT NULL,
+  state TEXT NOT NULL,
+  decision TEXT NOT NULL) WITHOUT ROWID;
+CREATE INDEX disputes_undecided ON disputes(user) WHERE decision = '';
+CREATE TABLE strays(
+  movement TEXT PRIMARY KEY,
+  kind TEXT NOT NULL,
+  payment TEXT NOT NULL,
+  object TEXT NOT NULL,
+  amount INTEGER NOT NULL,
+  at_us INTEGER NOT NULL) WITHOUT ROWID;
+)sql";
+
 // Version 8 had neither numbers of purchases nor hashes of keys, and one index less. The numbers
 // get the very text that an entry writes, because an audit compares the books of ledgers.
 store::Step to_version_9() {
@@ -271,10 +308,16 @@ store::Step to_version_10() {
           "DROP INDEX draws_stepping"};
 }
 
+store::Step to_version_11() {
+  return {kPaymentTables,
+          "DROP TABLE provider; DROP TABLE payments; DROP TABLE disputes; DROP TABLE strays"};
+}
+
 }  // namespace
 
 const store::Schema& books_schema() {
-  static const store::Schema schema{"books.db", 8, {to_version_9(), to_version_10()}};
+  static const store::Schema schema{
+      "books.db", 8, {to_version_9(), to_version_10(), to_version_11()}};
   return schema;
 }
 
@@ -286,7 +329,8 @@ void create_schema(store::Database& database) {
   }
   static const std::string new_books = store::Database::prepare_content(
       std::string(kMeta) + kKeyHashes + kTables + kUsedUpJobs + store::Archive::kTables +
-      kArchiveTables + "PRAGMA user_version = " + std::to_string(books_schema().latest()));
+      kArchiveTables + kPaymentTables +
+      "PRAGMA user_version = " + std::to_string(books_schema().latest()));
   database.begin_with(new_books);
 }
 

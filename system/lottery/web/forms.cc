@@ -44,6 +44,14 @@ Fields parse_form(std::string_view text) {
   return fields;
 }
 
+std::vector<std::pair<std::string, std::string>> form_pairs(std::string_view text) {
+  std::vector<std::pair<std::string, std::string>> pairs;
+  split(text, '&', [&pairs](std::string_view name, std::string_view value) {
+    pairs.emplace_back(decoded(name), decoded(value));
+  });
+  return pairs;
+}
+
 std::string encoded(std::string_view text) {
   constexpr std::string_view kDigits = "0123456789ABCDEF";
   std::string result;

@@ -4,6 +4,8 @@
 #include <map>
 #include <string>
 #include <string_view>
+#include <utility>
+#include <vector>
 
 namespace lottery {
 
@@ -12,6 +14,9 @@ using Fields = std::map<std::string, std::string, std::less<>>;
 // Reads application/x-www-form-urlencoded. A name that comes twice has its first value; what is
 // malformed is left out.
 Fields parse_form(std::string_view text);
+
+// The same with all values, in their order.
+std::vector<std::pair<std::string, std::string>> form_pairs(std::string_view text);
 
 // As a part of an address.
 std::string encoded(std::string_view text);

@@ -3,6 +3,7 @@
 #include <charconv>
 #include <utility>
 
+#include "system/env/async.h"
 #include "system/lottery/protocol/protocol.h"
 #include "system/lottery/web/visit.h"
 
@@ -123,7 +124,27 @@ Website::Response Website::act(Visit* visit, std::string path) {
                         field(visit->fields, "key"));
   const rpc::HttpResponse response = co_await std::move(asking);
   const std::string place = path.substr(0, path.rfind('/'));
+  if (pays && response.status == 202 && !options_.payment_pages.empty()) {
+    // If the provider needs longer, the page of the purchase has a link.
+    const env::Instant until = env_.now() + std::chrono::seconds(4);
+    for (env::Duration pause = std::chrono::milliseconds(100); env_.now() < until;
+         pause += pause / 4) {
+      co_await env::sleep_for(env_, pause);
+      std::string purchase = place.substr(place.rfind('/') + 1);
+      std::string url = co_await where_to_pay(visit, std::move(purchase));
+      if (!url.empty()) {
+        co_return go_to(std::move(url));
+      }
+    }
+  }
   co_return go_to(place, response.status < 300 ? std::string() : detail_of(response));
+}
+
+env::awaitable<std::string> Website::where_to_pay(Visit* visit, std::string purchase) {
+  std::string target = "/v1/purchases/" + purchase + "/confirmation";
+  const Json view = co_await look(visit, std::move(target));
+  const std::string url = view.is_object() ? view.value("url", "") : "";
+  co_return url.starts_with(options_.payment_pages + "/") || url.starts_with("https://") ? url : "";
 }
 
 Website::Response Website::pay_out(Visit* visit) {

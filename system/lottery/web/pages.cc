@@ -101,6 +101,11 @@ Website::Response Website::purchase(Visit* visit, std::string id) {
   if (state == "CHARGING" || state == "ABANDONING" || state == "REFUNDING") {
     view["reload_s"] = 2;
   }
+  if (state == "CHARGING" && !options_.payment_pages.empty()) {
+    const std::string url = co_await where_to_pay(visit, std::move(id));
+    view["pay_at"] = url;
+    view["reload_s"] = url.empty() ? 2 : 5;
+  }
   co_return page(*visit, std::move(view));
 }
 

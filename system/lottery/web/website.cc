@@ -19,10 +19,15 @@ constexpr std::int64_t kSignedIn_s = 30 * 24 * 3600;
 // What the API wants back with the next request.
 constexpr std::string_view kCarried[] = {kWatermarkHeader, kPlaceHeader, kPassHeader};
 
-// Scripts, styles and connections of our own, nothing else, and nobody may frame the page.
-constexpr std::string_view kPolicy =
-    "default-src 'none'; script-src 'self'; style-src 'self'; connect-src 'self'; img-src data:; "
-    "form-action 'self'; frame-ancestors 'none'; base-uri 'none'";
+// Scripts, styles and connections of our own, nothing else, and nobody may frame the page. A form
+// may lead on to the pages of the payment provider.
+std::string policy_with(const std::string& payment_pages) {
+  return "default-src 'none'; script-src 'self'; style-src 'self'; connect-src 'self'; img-src "
+         "data:; "
+         "form-action 'self'" +
+         (payment_pages.empty() ? "" : " " + payment_pages) +
+         "; frame-ancestors 'none'; base-uri 'none'";
+}
 
 rpc::HttpResponse file(const Asset& asset) {
   rpc::HttpResponse response;
@@ -129,6 +134,13 @@ env::awaitable<rpc::HttpResponse> Website::answer(rpc::HttpRequest request, rpc:
     rpc::HttpResponse refusal = rpc::json_response(429, rpc::encode(error));
     refusal.headers.emplace("retry-after", "60");
     co_return refusal;
+  }
+  if (request.target == kPaymentEventsPath && request.method == "POST") {
+    rpc::HttpRequest event{"POST",
+                           request.target,
+                           {{std::string(kSignatureHeader), request.header(kSignatureHeader)}},
+                           std::move(request.body)};
+    co_return co_await api(std::move(event));
   }
   Visit visit;
   visit.request = std::move(request);
@@ -332,6 +344,9 @@ rpc::HttpResponse Website::page(const Visit& visit, Json view, int status) {
   }
   view["every_us"] = options_.calendar.every_us;
   view["token"] = token_for(visit.user);
+  if (!options_.payment_pages.empty()) {
+    view["provider"] = {{"pages", options_.payment_pages}, {"currency", options_.currency}};
+  }
   view["style"] = asset_path("site.css");
   view["scripts"] = Json::array({asset_path("page_model.js"), asset_path("site.js")});
   if (!visit.user.empty()) {
@@ -352,7 +367,7 @@ rpc::HttpResponse Website::page(const Visit& visit, Json view, int status) {
   response.body = views_.call<std::string>("render", view.dump());
   response.headers.emplace("content-type", "text/html; charset=utf-8");
   response.headers.emplace("cache-control", "no-store");
-  response.headers.emplace("content-security-policy", kPolicy);
+  response.headers.emplace("content-security-policy", policy_with(options_.payment_pages));
   response.headers.emplace("referrer-policy", "same-origin");
   response.headers.emplace("x-content-type-options", "nosniff");
   return response;

@@ -8,6 +8,7 @@
 //   GET  /account                balance, tickets, payments; POST /payouts
 //   GET  /draws/{id}             the public record of a draw
 //   *    /v1/...                 the API (app/app.h), for scripts of these pages and programs
+//   POST /v1/payment-events      what a payment provider tells; its signature stands for a sign-in
 //   GET  /healthz                200 while the edge runs
 //   GET  /readyz                 200 while people can buy, else 503
 //   GET  /v1/calendar            which draws there are: `next` closes next, and one every
@@ -37,6 +38,10 @@ struct WebsiteOptions {
   std::string secret;  // signs the cookies; the same for all edges
   Calendar calendar;
   bool secure = false;  // browsers reach the site by TLS without a proxy
+  // Where the payment provider has its pages, such as https://checkout.stripe.com; empty: there is
+  // no provider.
+  std::string payment_pages = {};
+  std::string currency = {};  // in which that charges
 };
 
 class Website final : public Front {
@@ -81,6 +86,8 @@ class Website final : public Front {
   Response buy(Visit* visit);
   Response act(Visit* visit, std::string path);
   Response pay_out(Visit* visit);
+  // The provider's page on which the purchase waits to be paid; empty: there is none now.
+  env::awaitable<std::string> where_to_pay(Visit* visit, std::string purchase);
   // Renders `view`, which gets what every page needs.
   rpc::HttpResponse page(const Visit& visit, rpc::Json view, int status = 200);
   rpc::HttpResponse problem(const Visit& visit, int status, std::string title);

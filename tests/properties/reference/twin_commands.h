@@ -12,6 +12,7 @@
 
 #include "properties/reference/ledger.h"
 #include "system/lottery/protocol/messages.h"
+#include "tests/properties/reference/twin_payments.h"
 
 namespace properties {
 
@@ -30,12 +31,14 @@ inline std::ostream& operator<<(std::ostream& out, const Choice& choice) {
 
 // The last three ask again for something that was asked before.
 inline constexpr int kKinds = 68;
+inline constexpr int kKindsWithProvider = kKinds + kPaymentKinds;
 
 inline rc::Gen<Choice> any_choice() {
-  return rc::gen::build<Choice>(rc::gen::set(&Choice::kind, rc::gen::inRange(0, kKinds)),
-                                rc::gen::set(&Choice::a, rc::gen::inRange(0, 1000)),
-                                rc::gen::set(&Choice::b, rc::gen::inRange(0, 1000)),
-                                rc::gen::set(&Choice::c, rc::gen::inRange(0, 1000)));
+  return rc::gen::build<Choice>(
+      rc::gen::set(&Choice::kind, rc::gen::inRange(0, kKindsWithProvider)),
+      rc::gen::set(&Choice::a, rc::gen::inRange(0, 1000)),
+      rc::gen::set(&Choice::b, rc::gen::inRange(0, 1000)),
+      rc::gen::set(&Choice::c, rc::gen::inRange(0, 1000)));
 }
 
 class Interpreter {
@@ -44,6 +47,9 @@ class Interpreter {
 
   lottery::Command command(const Choice& choice) const {
     const auto& [kind, a, b, c] = choice;
+    if (kind >= kKinds) {
+      return payment_command(state_, kind - kKinds, a, b, c);
+    }
     if (kind < 7) {
       return lottery::Hold{user(a),
                            key(b),

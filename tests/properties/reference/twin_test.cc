@@ -121,7 +121,8 @@ std::string run(const std::vector<Choice>& choices, int batch, std::int64_t step
   };
   apply();
   for (std::size_t i = 0; i < choices.size() && wrong.empty(); ++i) {
-    if (choices[i].kind >= kKinds - 3 && !sent.empty()) {  // somebody asks again
+    if (choices[i].kind >= kKinds - 3 && choices[i].kind < kKinds &&
+        !sent.empty()) {  // somebody asks again
       entry.commands.push_back(sent[static_cast<std::size_t>(choices[i].a) % sent.size()]);
     } else {
       entry.commands.push_back(interpreter.command(choices[i]));
@@ -162,10 +163,11 @@ TEST(Twin, SequencesReachEveryStepAndRefusal) {
     number = number * 6364136223846793005u + 1442695040888963407u;
     return static_cast<int>((number >> 33) % static_cast<std::uint64_t>(bound));
   };
-  for (int round = 0; round < 200; ++round) {
+  for (int round = 0; round < 300; ++round) {
     std::vector<Choice> choices(600);
     for (Choice& choice : choices) {
-      choice = {next(kKinds), next(1000), next(1000), next(1000)};
+      choice = {next(round < 200 ? kKinds : kKindsWithProvider), next(1000), next(1000),
+                next(1000)};
     }
     EXPECT_EQ(run(choices, 1 + next(3), round % 3 == 0 ? 4'000'000 : 400'000, &reached), "");
   }
@@ -189,10 +191,10 @@ TEST(Twin, TheyAgreeWithAnArchiveAndFromCheckpoints) {
   std::mt19937 random(1);
   const auto next = [&](int bound) { return static_cast<int>(random() % bound); };
   std::set<std::string> shelves;
-  for (int round = 0; round < 40; ++round) {
+  for (int round = 0; round < 70; ++round) {
     std::vector<Choice> choices(1200);
     for (Choice& choice : choices) {
-      choice = {next(kKinds), next(1000), next(1000), next(1000)};
+      choice = {next(round < 40 ? kKinds : kKindsWithProvider), next(1000), next(1000), next(1000)};
     }
     const support::Folder folder;
     ASSERT_EQ(run(choices, 1 + next(3), round % 2 == 0 ? 1'500'000 : 400'000, nullptr,

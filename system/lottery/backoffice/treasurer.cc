@@ -1,0 +1,76 @@
+#include "system/lottery/backoffice/treasurer.h"
+
+#include <utility>
+
+#include "system/env/async.h"
+
+namespace lottery {
+namespace {
+
+constexpr std::uint64_t kTreasurerPause_ms = 16'000;  // at most
+constexpr std::uint64_t kPurchasesPerRefund = 6;
+constexpr const char* kTreasurer = "treasurer";
+
+}  // namespace
+
+Treasurer::Treasurer(env::Env& env, const LedgerMembers& ledger, std::vector<env::Endpoint> desks)
+    : env_(env), ledger_(env, ledger), desks_(env, traffic::equals(std::move(desks))) {}
+
+env::awaitable<void> Treasurer::work() {
+  for (;;) {
+    const std::chrono::milliseconds pause(2000 +
+                                          env_.random("treasurer.pause") % kTreasurerPause_ms);
+    co_await env::sleep_for(env_, pause);
+    co_await settle_matters();
+    co_await follow_news();
+  }
+}
+
+env::awaitable<void> Treasurer::settle_matters() {
+  std::string target = "/matters";
+  const std::string told = co_await ask(std::move(target), std::string());
+  const MattersView matters = told.empty() ? MattersView() : rpc::decode<MattersView>(told);
+  for (const DisputeView& dispute : matters.disputes) {
+    const std::uint64_t choice = env_.random("treasurer.dispute") % 4;
+    if (choice < 2) {  // else they want to think about it
+      target = "/decide";
+      std::string body = rpc::encode(DecideDispute{
+          dispute.dispute, choice == 0 ? dispute.amount : 0, kTreasurer, "looked at it"});
+      co_await ask(std::move(target), std::move(body));
+    }
+  }
+  for (const PaymentView& payout : matters.doubts) {
+    target = "/return";
+    std::string body = rpc::encode(ReturnPayout{payout.reference, kTreasurer, "never made"});
+    co_await ask(std::move(target), std::move(body));
+  }
+}
+
+// They hear of purchases as the auditor does, also of those that are not paid.
+env::awaitable<void> Treasurer::follow_news() {
+  const env::Result<OutboxRows> news = co_await ledger_.outbox(read_);
+  for (std::size_t i = 0; news && i < news->rows.size(); ++i) {
+    const OutboxRow& row = news->rows[i];
+    read_ = row.sequence;
+    if ((row.kind != "confirmed" && row.kind != "refunded") ||
+        env_.random("treasurer.refund") % kPurchasesPerRefund != 0) {
+      continue;
+    }
+    const std::string purchase = rpc::decode<PurchaseView>(row.payload).purchase;
+    std::string target = "/money/" + purchase;
+    co_await ask(std::move(target), std::string());
+    target = "/refund";
+    std::string body = rpc::encode(RefundPurchase{purchase, kTreasurer, "he has complained"});
+    co_await ask(std::move(target), std::move(body));
+  }
+}
+
+env::awaitable<std::string> Treasurer::ask(std::string target, std::string body) {
+  rpc::HttpRequest request{body.empty() ? "GET" : "POST", std::move(target), {}, std::move(body)};
+  const std::size_t desk = env_.random("treasurer.desk") % desks_.endpoints().size();
+  const traffic::HttpCaller::Outcome outcome =
+      co_await desks_.ask(desk, std::move(request), env_.now() + std::chrono::seconds(10));
+  co_return outcome.response&& outcome.response->status == 200 ? outcome.response->body : "";
+}
+
+}  // namespace lottery

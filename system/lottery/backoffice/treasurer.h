@@ -1,0 +1,34 @@
+// The simulated staff who look after money, at the same desk as real ones (payments/desk.h). They
+// decide on disputes, return payouts that are in doubt, and now and then refund a purchase. Some of
+// what they ask for must be refused.
+#pragma once
+
+#include <string>
+#include <vector>
+
+#include "system/lottery/ledger/ledger_client.h"
+#include "system/traffic/callers.h"
+
+namespace lottery {
+
+class Treasurer {
+ public:
+  // `desks`: of the app servers.
+  Treasurer(env::Env& env, const LedgerMembers& ledger, std::vector<env::Endpoint> desks);
+
+  // Never returns.
+  env::awaitable<void> work();
+
+ private:
+  env::awaitable<void> settle_matters();
+  env::awaitable<void> follow_news();
+  // The body of a 200; else empty.
+  env::awaitable<std::string> ask(std::string target, std::string body);
+
+  env::Env& env_;
+  LedgerClient ledger_;
+  traffic::HttpCaller desks_;
+  std::int64_t read_ = 0;  // notifications
+};
+
+}  // namespace lottery

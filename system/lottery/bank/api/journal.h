@@ -1,0 +1,59 @@
+// What the bank has moved, in the table `journal`: the truth about money for the properties and for
+// audits, and the charges that look like one purchase paid twice.
+//
+// Two charges, or two transfers, of the same amount look like that when their metadata names the
+// same order. Without an order they do when all that describes them is equal, and they have the
+// same key, or the merchant had not heard of the first when he made the second.
+#pragma once
+
+#include <map>
+#include <string>
+#include <vector>
+
+#include "system/lottery/bank/api/vault.h"
+
+namespace lottery::api {
+
+struct JournalRow {
+  std::int64_t sequence = 0;
+  // Those of RecordMovement, or `closed`: nothing can be charged under this object any more.
+  std::string kind;
+  std::string name;       // metadata[key]
+  std::string reference;  // metadata[reference]
+  std::int64_t amount = 0;
+  std::string movement;
+  std::string object;
+  std::string key;        // of the request that caused it
+  std::string label;      // for people: amount, order, description
+  std::int64_t twin = 0;  // the earlier row that this one seems to repeat
+  std::string advice;     // what to do about that
+};
+
+class Journal {
+ public:
+  explicit Journal(Vault& vault) : vault_(vault) {}
+
+  // `of`: the intent or transfer or refund whose metadata counts.
+  JournalRow write(std::string kind, const Json& of, std::string object, std::string movement,
+                   std::int64_t amount, std::string key);
+  // The merchant gets no answer, or a 500, for the request that has written this row. Until an
+  // answer names its object, he does not know of it. A restart forgets this.
+  void note_unheard(const JournalRow& row, bool is_error) { unheard_[row.object] = is_error; }
+  void note_heard(std::string_view body);
+
+  std::vector<JournalRow> latest(std::int64_t most);  // the oldest of them first
+  std::vector<JournalRow> paid_twice();
+  JournalRow row(std::int64_t sequence);
+  std::int64_t count(std::string_view kind);
+
+ private:
+  void look_for_twin(JournalRow& row, const std::string& likeness, bool names_order);
+
+  Vault& vault_;
+  std::map<std::string, bool> unheard_;  // by object: whether he got a 500
+};
+
+// "pi_1 under the key k-17"
+std::string mention_of(const JournalRow& row);
+
+}  // namespace lottery::api

@@ -1,0 +1,63 @@
+// The parameters of a request, which come as a form, and the errors of the API.
+#pragma once
+
+#include <cstdint>
+#include <stdexcept>
+#include <string>
+#include <string_view>
+#include <vector>
+
+#include "system/lottery/web/forms.h"
+#include "system/rpc/event.h"
+
+namespace lottery::api {
+
+using rpc::Json;
+
+struct Answer {
+  int status = 200;
+  Json body;
+};
+
+// `code` and `parameter` are left out when they are empty.
+Answer error_answer(int status, std::string_view type, std::string_view code,
+                    const std::string& message, std::string_view parameter = {});
+
+// A request that is refused before anything is done. Its answer is not kept under its key.
+class Invalid : public std::runtime_error {
+ public:
+  Invalid(std::string_view code, std::string_view parameter, const std::string& message,
+          int status = 400)
+      : std::runtime_error(message),
+        answer(error_answer(status, "invalid_request_error", code, message, parameter)) {}
+
+  Answer answer;
+};
+
+// Errors everywhere: Invalid.
+class Parameters {
+ public:
+  explicit Parameters(std::string_view form);
+
+  // `names`: with spaces between them. `expand` is always allowed.
+  void allow(std::string_view names) const;
+  bool has(std::string_view name) const { return fields_.contains(name); }
+  std::string text(std::string_view name) const { return field(fields_, name); }
+  std::string required(std::string_view name) const;
+  Json text_or_null(std::string_view name) const;
+  std::int64_t integer(std::string_view name) const;  // it is required
+  std::string currency(std::string_view name) const;
+  // Null when it is missing. Only http and https, so that it can stand in a link.
+  Json url(std::string_view name) const;
+  // The members name[...].
+  Json metadata(const std::string& name) const;
+  const std::vector<std::string>& expansions() const { return expansions_; }
+  // Equal for requests that differ only in the order of their parameters.
+  std::string canonical() const;
+
+ private:
+  Fields fields_;
+  std::vector<std::string> expansions_;
+};
+
+}  // namespace lottery::api

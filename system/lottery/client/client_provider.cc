@@ -1,0 +1,61 @@
+// What a user does on the pages of a payment provider: he pays there at once, or late, or closes
+// the window.
+#include <utility>
+
+#include "system/lottery/client/client.h"
+#include "system/lottery/protocol/protocol.h"
+#include "system/probe/probe.h"
+#include "system/rpc/codec.h"
+
+namespace lottery {
+
+std::string Client::choose_card(bool is_declined) {
+  const std::uint64_t way = options_.meets_provider ? draw("client.card") % 10 : 9;
+  return way < 4       ? std::string(kAtProvider)
+         : is_declined ? "tok_declined"
+         : way == 4    ? "pm_card_authenticationRequired"
+                       : "tok_visa";
+}
+
+env::awaitable<void> Client::ask_where_to_pay() {
+  rpc::HttpRequest request =
+      make_request("GET", "/v1/purchases/" + progress_.purchase + "/confirmation", {});
+  const env::Result<rpc::HttpResponse> response =
+      co_await ask(std::move(request), std::chrono::seconds(6));
+  if (response && response->status == 200) {
+    std::string url = rpc::decode<ConfirmationView>(response->body).url;
+    if (!url.empty() && url != visited_) {
+      visited_ = url;
+      do_aside(visit_provider(std::move(url), current_try().declined));
+    }
+  }
+}
+
+// He may still be there when he has given the tickets back, or when his time is over.
+env::awaitable<void> Client::visit_provider(std::string url, bool is_declined) {
+  const std::uint64_t habit = draw("client.at_provider") % 10;
+  if (habit == 0) {
+    probe::hit<"client.closed_the_providers_page">();
+    co_return;
+  }
+  const std::chrono::milliseconds takes(draw("client.at_provider") % (habit < 3 ? 25'000 : 3000));
+  co_await env::sleep_for(env_, takes);
+  url.erase(0, url.find("//") + 2);
+  const env::Endpoint provider{url.substr(0, url.find('/')), kHttpPort};
+  rpc::HttpClient browser(env_, provider);
+  // The page of a session may lead on to that of his own bank.
+  for (std::string target = url.substr(provider.host.size()); !target.empty();) {
+    rpc::HttpRequest request{
+        "POST",
+        std::move(target),
+        {},
+        is_declined ? "card=pm_card_chargeDeclined&answer=no" : "card=pm_card_visa&answer=yes"};
+    const bool was_at_bank = request.target.starts_with("/confirm/");
+    const env::Result<rpc::HttpResponse> response =
+        co_await browser.request(std::move(request), std::chrono::seconds(6));
+    const std::string next = response ? response->header("location") : std::string();
+    target = !was_at_bank && next.starts_with("/confirm/") ? next : std::string();
+  }
+}
+
+}  // namespace lottery

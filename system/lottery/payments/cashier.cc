@@ -1,0 +1,245 @@
+#include "system/lottery/payments/cashier.h"
+
+#include <algorithm>
+#include <utility>
+
+#include "system/lottery/protocol/events.h"
+#include "system/probe/probe.h"
+
+namespace lottery {
+namespace {
+
+constexpr env::Duration kCashierRound = std::chrono::milliseconds(800);
+constexpr int kFactTries = 3;
+// A payout is sent only so soon after it was handed out. A process that has stood still must not
+// send it under a key that is forgotten by now.
+constexpr env::Duration kPayoutIsFresh = std::chrono::seconds(10);
+
+using Is = Standing::Is;
+
+// From half of the time to one and a half, so that two cashiers do not do the same work twice.
+env::Instant after_about(env::Env& env, env::Duration time) {
+  const auto more = env.random("cashier.round") % static_cast<std::uint64_t>(time.count());
+  return env.now() + time / 2 + env::Duration(static_cast<std::int64_t>(more));
+}
+
+}  // namespace
+
+Cashier::Cashier(env::Env& env, const LedgerMembers& ledger, PaymentProvider& provider,
+                 const PaymentOptions& options)
+    : env_(env),
+      ledger_(env, ledger),
+      provider_(provider),
+      terms_(options.terms),
+      list_every_(options.list_every),
+      changed_(env),
+      has_room_(env),
+      rounds_(env),
+      work_(env) {}
+
+void Cashier::start() {
+  rounds_.spawn(lease_loop());
+  rounds_.spawn(list_loop());
+}
+
+env::awaitable<void> Cashier::drain(env::Instant deadline) {
+  is_draining_ = true;
+  changed_.notify_all();
+  has_room_.notify_all();
+  co_await rounds_.join(deadline);
+  co_await work_.join(deadline);
+}
+
+env::awaitable<bool> Cashier::is_ready(env::Instant deadline) {
+  while (!is_ready_ && env_.now() < deadline) {
+    co_await changed_.wait_until(deadline);
+  }
+  co_return is_ready_;
+}
+
+env::awaitable<void> Cashier::lease_loop() {
+  while (!is_draining_) {
+    const env::Result<ProviderView> used = co_await ledger_.provider();
+    if (used && !is_ready_) {
+      is_ready_ = used->confirm_within_us == terms_.confirm_within_us &&
+                  used->keys_kept_us == terms_.keys_kept_us;
+      if (!is_ready_) {
+        Command use = terms_;
+        const env::Result<LedgerReply> reply = co_await ledger_.propose(std::move(use));
+        is_ready_ = reply && reply->status == 200;
+      }
+      changed_.notify_all();
+    }
+    const std::int64_t free = std::min(free_calls(), kMaxCallsPerLease);
+    if (used && used->is_due && free > 0) {
+      Command lease = LeasePayments{std::string(env_.host_name()), free};
+      const env::Result<LedgerReply> reply = co_await ledger_.propose(std::move(lease));
+      payments_wait_ = std::cmp_equal(take(reply), free);
+    }
+    if (!is_draining_) {
+      co_await has_room_.wait_until(
+          after_about(env_, is_ready_ ? kCashierRound : kCashierRound / 4));
+    }
+  }
+}
+
+env::awaitable<void> Cashier::list_loop() {
+  bool has_more = false;
+  while (!is_draining_) {
+    const env::Instant next = after_about(env_, has_more ? kCashierRound : list_every_);
+    while (env_.now() < next && !is_draining_) {
+      co_await changed_.wait_until(next);
+    }
+    has_more = false;
+    env::Result<ProviderView> used = co_await ledger_.provider();
+    if (!used || used->since_us == 0 || is_draining_) {
+      continue;
+    }
+    const std::vector<RecordMovement> rows = co_await provider_.movements(std::move(*used));
+    if (!rows.empty()) {
+      has_more = true;
+      Proposals facts(rows.begin(), rows.end());
+      co_await ledger_.propose(std::move(facts));
+    }
+  }
+}
+
+std::int64_t Cashier::free_calls() const {
+  if (is_draining_ || breaker_.pauses(env_.now())) {
+    return 0;
+  }
+  return std::max<std::int64_t>(0, (breaker_.closed() ? calls_.free() : 1) - leases_);
+}
+
+std::optional<Command> Cashier::lease() {
+  if (free_calls() == 0) {
+    payments_wait_ = true;
+    return std::nullopt;
+  }
+  ++leases_;
+  return LeasePayments{std::string(env_.host_name()), 1};
+}
+
+void Cashier::take_leased(const env::Result<LedgerReply>& reply) {
+  --leases_;
+  take(reply);
+}
+
+std::size_t Cashier::take(const env::Result<LedgerReply>& reply) {
+  if (!reply || reply->status != 200) {
+    return 0;
+  }
+  PaymentViews leased = rpc::decode_known<PaymentViews>(reply->body);
+  for (PaymentView& payment : leased.payments) {
+    if (breaker_.allows(env_.now())) {  // else it is handed out again
+      calls_.begin();
+      work_.spawn(resolve(std::move(payment)));
+    }
+  }
+  return leased.payments.size();
+}
+
+env::awaitable<void> Cashier::resolve(PaymentView payment) {
+  env::awaitable<Standing> step =
+      payment.kind == "charge" ? charge(payment) : pay_back_or_out(payment);
+  Standing standing = co_await std::move(step);
+  const bool is_answered = standing.is != Is::unknown;
+  probe::hit_if<"cashier.outcome_unknown">(!is_answered);
+  calls_.end(is_answered);
+  probe::hit_if<"cashier.leaves_the_provider_alone">(breaker_.ended(is_answered, env_.now()));
+  if (payments_wait_ && free_calls() >= std::max<std::int64_t>(1, calls_.limit() / 4)) {
+    payments_wait_ = false;
+    has_room_.notify_all();
+  }
+  const bool is_news = fact_of("", 0, standing).state != "open" || standing.url != payment.url ||
+                       (payment.kind == "refund" && payment.object.empty());
+  if (is_answered && standing.is != Is::absent && is_news) {
+    co_await record(std::move(payment), std::move(standing));
+  }
+}
+
+env::awaitable<Standing> Cashier::charge(PaymentView payment) {
+  PaymentView asked = payment;
+  Standing standing;
+  if (payment.object.empty()) {
+    announce("make", payment);
+    standing = co_await provider_.make(std::move(asked));
+    if (standing.object.empty()) {
+      co_return standing;
+    }
+    asked = payment;
+    Standing made = standing;
+    const std::optional<PaymentView> stored = co_await record(std::move(asked), std::move(made));
+    if (!stored || stored->object != standing.object) {
+      probe::hit<"cashier.id_was_not_stored">();
+      co_return Standing{Is::absent};
+    }
+    payment = *stored;
+    if (standing.is == Is::waiting && payment.is_wanted) {
+      co_return Standing{Is::absent};  // the ledger has all that is known
+    }
+  } else {
+    standing = co_await provider_.look(std::move(asked));
+  }
+  if (standing.is == Is::unconfirmed && payment.is_wanted) {
+    announce("confirm", payment);
+    asked = payment;
+    standing = co_await provider_.confirm(std::move(asked));
+  }
+  // A decline is no outcome yet: a confirmation that is still on its way might succeed.
+  const bool can_be_paid = standing.is == Is::unconfirmed || standing.is == Is::waiting;
+  if (standing.is == Is::declined || (can_be_paid && !payment.is_wanted)) {
+    announce("cancel", payment);
+    standing = co_await provider_.cancel(std::move(payment));
+  }
+  co_return standing;
+}
+
+env::awaitable<Standing> Cashier::pay_back_or_out(PaymentView payment) {
+  const env::Instant handed_out = env_.now();
+  if (payment.sends > 1 || !payment.object.empty()) {
+    PaymentView asked = payment;
+    Standing found = co_await provider_.look(std::move(asked));
+    const bool is_fresh = payment.kind == "refund" || env_.now() - handed_out < kPayoutIsFresh;
+    probe::hit_if<"cashier.payout_is_sent_no_more">(found.is == Is::absent && !payment.is_wanted);
+    if (found.is != Is::absent || !payment.is_wanted || !is_fresh) {
+      co_return found;
+    }
+  }
+  announce("make", payment);
+  co_return co_await provider_.make(std::move(payment));
+}
+
+env::awaitable<std::optional<PaymentView>> Cashier::record(PaymentView payment, Standing standing) {
+  for (int attempt = 0; attempt < kFactTries; ++attempt) {
+    Command fact = fact_of(payment.payment, payment.since_us, standing);
+    const env::Result<LedgerReply> reply = co_await ledger_.propose(std::move(fact));
+    if (reply && reply->status == 200) {
+      co_return rpc::decode_known<PaymentView>(reply->body);
+    }
+    co_await env::sleep_for(env_, std::chrono::milliseconds(300));
+  }
+  co_return std::nullopt;
+}
+
+void Cashier::announce(const char* step, const PaymentView& payment) {
+  env_.emit(ProviderAsked{step, payment.payment, payment.reference, payment.object});
+}
+
+// The provider sends the event again until it gets a 2xx.
+env::awaitable<rpc::HttpResponse> Cashier::hear(rpc::HttpRequest event) {
+  const env::Instant deadline = event.deadline;
+  Heard heard = co_await provider_.hear(std::move(event));
+  if (heard.fact) {
+    probe::hit<"cashier.told_by_an_event">();
+    const env::Result<LedgerReply> reply =
+        co_await ledger_.propose(std::move(*heard.fact), deadline);
+    heard.status = reply && reply->status < 500 ? heard.status : 503;
+  }
+  const ErrorView error = heard.status == 400
+                              ? ErrorView{"bad_signature", "The signature is wrong or too old."}
+                              : ErrorView{"unavailable", "Please send the event again."};
+  co_return rpc::json_response(heard.status, heard.status == 200 ? "{}" : rpc::encode(error));
+}
+
+}  // namespace lottery

@@ -1,0 +1,64 @@
+// The worker for payments that go through a provider. It gets the open payments from the ledger,
+// takes each a step further, and reports what the provider says. It holds nothing that a crash
+// could lose, and two cashiers with the same payment do no harm. README.md has the steps.
+#pragma once
+
+#include <optional>
+
+#include "system/env/task_group.h"
+#include "system/lottery/ledger/ledger_client.h"
+#include "system/lottery/payments/payment_options.h"
+#include "system/lottery/payments/payment_provider.h"
+#include "system/lottery/worker/call_limit.h"
+#include "system/traffic/breaker.h"
+
+namespace lottery {
+
+class Cashier {
+ public:
+  // Ownership: `provider` outlives the cashier.
+  Cashier(env::Env& env, const LedgerMembers& ledger, PaymentProvider& provider,
+          const PaymentOptions& options);
+  void start();
+  env::awaitable<void> drain(env::Instant deadline);
+
+  // Whether the ledger uses the provider. Until then no payment may be taken: the bank within would
+  // give tickets for nothing.
+  env::awaitable<bool> is_ready(env::Instant deadline);
+  // As Worker::lease() and Worker::take_leased().
+  std::optional<Command> lease();
+  void take_leased(const env::Result<LedgerReply>& reply);
+  // Answers a request to kPaymentEventsPath.
+  env::awaitable<rpc::HttpResponse> hear(rpc::HttpRequest event);
+
+ private:
+  env::awaitable<void> lease_loop();
+  env::awaitable<void> list_loop();
+  std::int64_t free_calls() const;
+  std::size_t take(const env::Result<LedgerReply>& reply);  // how many there were
+  env::awaitable<void> resolve(PaymentView payment);
+  // Both return what the provider has said last.
+  env::awaitable<Standing> charge(PaymentView payment);
+  env::awaitable<Standing> pay_back_or_out(PaymentView payment);
+  // The payment as the ledger has it afterwards; null: that is not known.
+  env::awaitable<std::optional<PaymentView>> record(PaymentView payment, Standing standing);
+  void announce(const char* step, const PaymentView& payment);
+
+  env::Env& env_;
+  LedgerClient ledger_;
+  PaymentProvider& provider_;
+  const UseProvider terms_;
+  const env::Duration list_every_;
+  CallLimit calls_;
+  traffic::Breaker breaker_;
+  std::int64_t leases_ = 0;  // by lease(), with no reply yet
+  bool is_ready_ = false;
+  bool payments_wait_ = false;  // there were more than places for them
+  bool is_draining_ = false;
+  env::Condition changed_;  // is_ready_ or is_draining_
+  env::Condition has_room_;
+  env::TaskGroup rounds_;
+  env::TaskGroup work_;
+};
+
+}  // namespace lottery

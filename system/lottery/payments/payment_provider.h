@@ -1,0 +1,79 @@
+// All that the lottery needs of a payment provider. stripe.h implements it; another provider needs
+// another implementation, and no change elsewhere.
+#pragma once
+
+#include <cstdint>
+#include <optional>
+#include <string>
+#include <vector>
+
+#include "system/lottery/protocol/messages.h"
+#include "system/rpc/http.h"
+
+namespace lottery {
+
+// What the provider says of the object of a payment: an intent or a page, a refund, a transfer.
+struct Standing {
+  enum class Is : std::uint8_t {
+    unknown,  // no answer, or one that says nothing about the money
+    absent,   // of a refund or payout: there is none yet, but one may be on its way
+    unconfirmed,
+    waiting,     // for the customer, at `url`
+    declined,    // it could still be paid, with another try
+    processing,  // it cannot be canceled, and has no outcome yet
+    succeeded,
+    failed,    // no money can move under it any more
+    disputed,  // of a refund: the customer has won the money back
+  };
+  Is is = Is::unknown;
+  std::string object = {};
+  std::string intent = {};
+  std::string url = {};
+};
+
+// The same as a fact for the ledger. REQUIRES: it is neither unknown nor absent.
+inline RecordPayment fact_of(std::string payment, std::int64_t since_us, const Standing& standing) {
+  using enum Standing::Is;
+  const char* const state = standing.is == succeeded  ? "succeeded"
+                            : standing.is == failed   ? "failed"
+                            : standing.is == disputed ? "disputed"
+                                                      : "open";
+  return {std::move(payment), since_us, state, standing.object, standing.intent, standing.url};
+}
+
+// What a request to kPaymentEventsPath means.
+struct Heard {
+  int status = 200;  // to answer with, once the ledger has the fact
+  std::optional<Command> fact = {};
+};
+
+class PaymentProvider {
+ public:
+  virtual ~PaymentProvider() = default;
+
+  // For a charge: makes an object that moves no money yet, and may make another one each time. For
+  // a refund: refunds the charge, which the provider does once at most. For a payout: pays, under a
+  // key that is the same each time.
+  virtual env::awaitable<Standing> make(PaymentView payment) = 0;
+  // Finds a charge by its stored id; a refund or payout also without one.
+  virtual env::awaitable<Standing> look(PaymentView payment) = 0;
+  // Both are for a charge whose id is stored, and may be repeated at any time.
+  virtual env::awaitable<Standing> confirm(PaymentView payment) = 0;
+  virtual env::awaitable<Standing> cancel(PaymentView payment) = 0;
+
+  // The next rows of the list of what has moved, the oldest first. Empty also when it is not known.
+  virtual env::awaitable<std::vector<RecordMovement>> movements(ProviderView read) = 0;
+  // Verifies that the event is the provider's.
+  virtual env::awaitable<Heard> hear(rpc::HttpRequest event) = 0;
+  // For staff: sentences about where the money of a payment is, up to the operator's own bank.
+  virtual env::awaitable<std::vector<std::string>> trail(PaymentView payment) = 0;
+};
+
+// The provider refuses the lottery's key or request, or cannot be reached. For operators.
+struct ProviderTrouble {
+  static constexpr std::string_view kEventName = "worker.provider_trouble";
+  std::string what;
+};
+BOOST_DESCRIBE_STRUCT(ProviderTrouble, (), (what))
+
+}  // namespace lottery

@@ -1,0 +1,282 @@
+#include "system/lottery/payments/stripe.h"
+
+#include <algorithm>
+#include <charconv>
+
+#include "system/lottery/protocol/events.h"
+#include "system/lottery/protocol/protocol.h"
+#include "system/lottery/web/forms.h"
+#include "system/probe/probe.h"
+
+namespace lottery {
+namespace {
+
+constexpr env::Duration kProviderTimeout = std::chrono::seconds(8);
+static_assert(kProviderTimeout < std::chrono::microseconds(kLookAgainLeast_us));
+constexpr const char* kApiVersion = "2026-02-25.clover";
+
+std::string parameter(std::string_view name, std::string_view value) {
+  return std::string(name) + "=" + encoded(value) + "&";
+}
+
+bool is_session(const PaymentView& payment) { return payment.object.starts_with("cs_"); }
+
+std::string path_of_charge(const PaymentView& payment) {
+  return (is_session(payment) ? "/v1/checkout/sessions/" : "/v1/payment_intents/") + payment.object;
+}
+
+}  // namespace
+
+Stripe::Stripe(env::Env& env, PaymentOptions options)
+    : env_(env),
+      options_(std::move(options)),
+      signature_(options_.event_secret.empty() ? "none" : options_.event_secret),
+      provider_(env, traffic::equals({options_.provider})) {}
+
+const rpc::Json& Stripe::member(const rpc::Json& object, std::string_view path) {
+  static const rpc::Json nothing;
+  const std::size_t dot = path.find('.');
+  const auto found = object.find(std::string(path.substr(0, dot)));
+  return found == object.end() ? nothing
+         : dot == path.npos    ? *found
+                               : member(*found, path.substr(dot + 1));
+}
+
+std::string Stripe::text(const rpc::Json& object, std::string_view path) {
+  const rpc::Json& value = member(object, path);
+  return value.is_string() ? value.get<std::string>() : std::string();
+}
+
+std::int64_t Stripe::number(const rpc::Json& object, std::string_view path) {
+  const rpc::Json& value = member(object, path);
+  return value.is_number_integer() ? value.get<std::int64_t>() : 0;
+}
+
+bool Stripe::Said::is_refusal() const {
+  return status == 400 && text(body, "error.type") == "invalid_request_error" &&
+         text(body, "error.code") != "rate_limit";
+}
+
+Standing Stripe::standing_of(const rpc::Json& object) {
+  using enum Standing::Is;
+  const std::string kind = text(object, "object");
+  const std::string status = text(object, "status");
+  Standing standing{unknown, text(object, "id")};
+  if (kind == "transfer") {
+    standing.is = succeeded;
+  } else if (kind == "refund") {
+    standing.is = status == "succeeded"                        ? succeeded
+                  : status == "failed" || status == "canceled" ? failed
+                                                               : processing;
+  } else if (kind == "payment_intent") {
+    standing.intent = standing.object;
+    standing.url = text(object, "next_action.redirect_to_url.url");
+    standing.is = status == "succeeded"                            ? succeeded
+                  : status == "canceled"                           ? failed
+                  : status == "requires_action"                    ? waiting
+                  : !status.starts_with("requires_")               ? processing
+                  : member(object, "last_payment_error").is_null() ? unconfirmed
+                                                                   : declined;
+  } else if (kind == "checkout.session") {
+    const std::string of_intent = text(object, "payment_intent.status");
+    standing.intent = text(object, "payment_intent") + text(object, "payment_intent.id");
+    standing.url = status == "open" ? text(object, "url") : "";
+    standing.is =
+        status == "open"                           ? waiting
+        : text(object, "payment_status") == "paid" ? succeeded
+        : status == "expired" || of_intent == "requires_payment_method" || of_intent == "canceled"
+            ? failed
+            : processing;
+  }
+  return standing;
+}
+
+env::awaitable<Stripe::Said> Stripe::get(std::string target) {
+  return send({"GET", std::move(target), {}, {}});
+}
+
+env::awaitable<Stripe::Said> Stripe::post(std::string path, std::string form, std::string key) {
+  return send({"POST",
+               std::move(path),
+               {{"content-type", "application/x-www-form-urlencoded"},
+                {std::string(kKeyHeader), std::move(key)}},
+               std::move(form)});
+}
+
+env::awaitable<Stripe::Said> Stripe::send(rpc::HttpRequest request) {
+  request.headers.emplace("authorization", "Bearer " + options_.api_key);
+  request.headers.emplace("stripe-version", kApiVersion);
+  const std::string asked =
+      request.method + " " + request.target.substr(0, request.target.find('?'));
+  const traffic::HttpCaller::Outcome outcome =
+      co_await provider_.ask(0, std::move(request), env_.now() + kProviderTimeout);
+  Said said;
+  if (outcome.response) {
+    said.status = outcome.response->status;
+    said.body = rpc::Json::parse(outcome.response->body, nullptr, false);
+  }
+  // Conflicts about an object or a card are no trouble: they are how the provider answers.
+  const bool is_trouble = said.status == 0 || said.status == 401 || said.status == 403 ||
+                          said.status == 404 ||
+                          text(said.body, "error.code").starts_with("parameter_") ||
+                          text(said.body, "error.code") == "balance_insufficient";
+  if (is_trouble && env_.now() >= is_quiet_until_) {
+    is_quiet_until_ = env_.now() + std::chrono::minutes(1);
+    const std::string why =
+        said.status == 0     ? outcome.response.error().message()
+        : said.status == 401 ? "it does not accept the key"
+                             : std::to_string(said.status) + " " + text(said.body, "error.message");
+    env_.emit(ProviderTrouble{asked + ": " + why});
+  }
+  co_return said;
+}
+
+std::string Stripe::name_of(const PaymentView& payment) const {
+  return options_.lottery + "-" + payment.payment + "-" + std::to_string(payment.since_us);
+}
+
+// A key of its own for each time, because the provider would repeat a 500 under the same one.
+std::string Stripe::key_for(const PaymentView& payment, std::string_view step) const {
+  return name_of(payment) + "-" + std::string(step) + "-" + std::to_string(payment.sends);
+}
+
+std::string Stripe::metadata_for(const PaymentView& payment, const std::string& name) const {
+  return parameter(name + "[lottery]", options_.lottery) +
+         parameter(name + "[key]", payment.payment) +
+         parameter(name + "[since]", std::to_string(payment.since_us)) +
+         parameter(name + "[reference]", payment.reference);
+}
+
+std::string Stripe::page_for(const PaymentView& payment) const {
+  return options_.website + "/purchases/" + payment.reference;
+}
+
+Stripe::Owner Stripe::owner_of(const rpc::Json& object) const {
+  Owner owner;
+  if (text(object, "metadata.lottery") == options_.lottery) {
+    const std::string since = text(object, "metadata.since");
+    std::from_chars(since.data(), since.data() + since.size(), owner.since_us);
+    owner.payment = text(object, "metadata.key");
+  }
+  return owner;
+}
+
+env::awaitable<Standing> Stripe::make(PaymentView payment) {
+  if (payment.kind == "refund") {
+    co_return co_await refund(std::move(payment));
+  }
+  if (payment.kind == "payout") {
+    co_return co_await transfer(std::move(payment));
+  }
+  const std::string amount = std::to_string(payment.amount);
+  std::string path = "/v1/payment_intents";
+  std::string form = metadata_for(payment, "metadata");
+  if (payment.card == kAtProvider) {
+    const std::string price = "line_items[0][price_data]";
+    path = "/v1/checkout/sessions";
+    form += metadata_for(payment, "payment_intent_data[metadata]") + parameter("mode", "payment") +
+            parameter("success_url", page_for(payment)) +
+            parameter("cancel_url", page_for(payment)) + parameter("line_items[0][quantity]", "1") +
+            parameter(price + "[unit_amount]", amount) +
+            parameter(price + "[currency]", options_.currency) +
+            parameter(price + "[product_data][name]", "Lottery, purchase " + payment.reference);
+  } else {
+    form += parameter("amount", amount) + parameter("currency", options_.currency);
+  }
+  std::string key = key_for(payment, "make");
+  const Said said = co_await post(std::move(path), std::move(form), std::move(key));
+  co_return said.is_refusal() ? Standing{Standing::Is::failed} : standing_of(said.body);
+}
+
+env::awaitable<Standing> Stripe::look(PaymentView payment) {
+  if (payment.kind == "charge") {
+    std::string target =
+        path_of_charge(payment) + (is_session(payment) ? "?expand[]=payment_intent" : "");
+    const Said said = co_await get(std::move(target));
+    // Another account, such as that of a stand-in that has begun anew, may have the same id.
+    const Owner owner = owner_of(said.body);
+    co_return owner.payment == payment.payment&& owner.since_us == payment.since_us
+        ? standing_of(said.body)
+        : Standing();
+  }
+  std::string target = payment.kind == "refund"
+                           ? "/v1/refunds?limit=100&" + parameter("payment_intent", payment.intent)
+                           : "/v1/transfers?" + parameter("transfer_group", name_of(payment));
+  const Said said = co_await get(std::move(target));
+  Standing standing{said.status == 200 ? Standing::Is::absent : Standing::Is::unknown};
+  for (const rpc::Json& object : member(said.body, "data")) {
+    if (payment.object.empty() ? number(object, "amount") == payment.amount
+                               : text(object, "id") == payment.object) {
+      standing = standing_of(object);  // the oldest comes last
+    }
+  }
+  co_return standing;
+}
+
+// An error about an intent comes with the intent as it is.
+env::awaitable<Standing> Stripe::confirm(PaymentView payment) {
+  std::string form = parameter("return_url", page_for(payment)) +
+                     (payment.card.starts_with("tok_")
+                          ? parameter("payment_method_data[type]", "card") +
+                                parameter("payment_method_data[card][token]", payment.card)
+                          : parameter("payment_method", payment.card));
+  std::string path = path_of_charge(payment) + "/confirm";
+  std::string key = key_for(payment, "confirm");
+  const Said said = co_await post(std::move(path), std::move(form), std::move(key));
+  Standing standing =
+      standing_of(said.status == 200 ? said.body : member(said.body, "error.payment_intent"));
+  const bool is_open =
+      standing.is == Standing::Is::unknown || standing.is == Standing::Is::unconfirmed;
+  if (is_open && (said.status == 402 || said.is_refusal())) {
+    standing = {Standing::Is::declined, payment.object};
+  }
+  co_return standing;
+}
+
+env::awaitable<Standing> Stripe::cancel(PaymentView payment) {
+  std::string path = path_of_charge(payment) + (is_session(payment) ? "/expire" : "/cancel");
+  std::string key = key_for(payment, "cancel");
+  const Said said = co_await post(std::move(path), std::string(), std::move(key));
+  if (said.is_refusal()) {  // it has an outcome already, or is processing
+    co_return co_await look(std::move(payment));
+  }
+  co_return standing_of(said.body);
+}
+
+// While a dispute is open, the refund waits: the lottery may win it, and then owes the money.
+env::awaitable<Standing> Stripe::refund(PaymentView payment) {
+  std::string path = "/v1/refunds";
+  std::string form =
+      parameter("payment_intent", payment.intent) + metadata_for(payment, "metadata");
+  std::string key = key_for(payment, "make");
+  const Said said = co_await post(std::move(path), std::move(form), std::move(key));
+  if (text(said.body, "error.code") != "charge_disputed") {
+    co_return said.is_refusal() ? Standing{Standing::Is::absent} : standing_of(said.body);
+  }
+  probe::hit<"stripe.refund_waits_for_a_dispute">();
+  std::string target = "/v1/disputes?" + parameter("payment_intent", payment.intent);
+  const Said disputes = co_await get(std::move(target));
+  const rpc::Json& all = member(disputes.body, "data");
+  const bool is_lost = std::any_of(
+      all.begin(), all.end(), [](const rpc::Json& each) { return text(each, "status") == "lost"; });
+  Standing standing{Standing::Is::absent};
+  if (is_lost) {  // no refund can be made any more, so the list is final
+    standing = co_await look(std::move(payment));
+    standing.is = standing.is == Standing::Is::absent ? Standing::Is::disputed : standing.is;
+  }
+  co_return standing;
+}
+
+// Nothing but its key keeps a transfer from being made twice, so that stays the same after a 500.
+env::awaitable<Standing> Stripe::transfer(PaymentView payment) {
+  std::string path = "/v1/transfers";
+  std::string form =
+      parameter("amount", std::to_string(payment.amount)) +
+      parameter("currency", options_.currency) + parameter("destination", payment.card) +
+      parameter("transfer_group", name_of(payment)) + metadata_for(payment, "metadata");
+  std::string key = name_of(payment);
+  const Said said = co_await post(std::move(path), std::move(form), std::move(key));
+  co_return said.is_refusal() ? Standing{Standing::Is::failed} : standing_of(said.body);
+}
+
+}  // namespace lottery

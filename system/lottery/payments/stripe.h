@@ -1,0 +1,73 @@
+// A provider that speaks Stripe's API v1: Stripe itself, or `drawproof bank`. A charge is a
+// Checkout Session when the customer chooses his card at the provider, and a PaymentIntent when he
+// has named a token. A payout is a Transfer to the winner's connected account. Each object has the
+// lottery, the payment and its time in its metadata. stripe.cc has the payments, stripe_news.cc the
+// events and lists.
+#pragma once
+
+#include <string>
+#include <utility>
+#include <vector>
+
+#include "system/lottery/payments/payment_options.h"
+#include "system/lottery/payments/payment_provider.h"
+#include "system/lottery/protocol/event_signature.h"
+#include "system/rpc/codec.h"
+#include "system/traffic/callers.h"
+
+namespace lottery {
+
+class Stripe final : public PaymentProvider {
+ public:
+  Stripe(env::Env& env, PaymentOptions options);
+
+  env::awaitable<Standing> make(PaymentView payment) override;
+  env::awaitable<Standing> look(PaymentView payment) override;
+  env::awaitable<Standing> confirm(PaymentView payment) override;
+  env::awaitable<Standing> cancel(PaymentView payment) override;
+  env::awaitable<std::vector<RecordMovement>> movements(ProviderView read) override;
+  env::awaitable<Heard> hear(rpc::HttpRequest event) override;
+  env::awaitable<std::vector<std::string>> trail(PaymentView payment) override;
+
+ private:
+  struct Said {
+    int status = 0;  // 0: no answer
+    rpc::Json body;
+    // It has understood the request and does not want it.
+    bool is_refusal() const;
+  };
+  // The payment that an object was made for; its key is empty if it is not the lottery's.
+  struct Owner {
+    std::string payment;
+    std::int64_t since_us = 0;
+  };
+
+  // The member at a path such as "error.code"; null, empty or 0 when it is missing.
+  static const rpc::Json& member(const rpc::Json& object, std::string_view path);
+  static std::string text(const rpc::Json& object, std::string_view path);
+  static std::int64_t number(const rpc::Json& object, std::string_view path);
+  static Standing standing_of(const rpc::Json& object);
+
+  env::awaitable<Said> get(std::string target);
+  env::awaitable<Said> post(std::string path, std::string form, std::string key);
+  env::awaitable<Said> send(rpc::HttpRequest request);
+  // Unique in the provider's account.
+  std::string name_of(const PaymentView& payment) const;
+  std::string key_for(const PaymentView& payment, std::string_view step) const;
+  std::string metadata_for(const PaymentView& payment, const std::string& name) const;
+  std::string page_for(const PaymentView& payment) const;
+  Owner owner_of(const rpc::Json& object) const;
+  // Also asks for its intent, if it has no metadata of ours. Null: there was no answer.
+  env::awaitable<std::optional<Owner>> trace_owner(rpc::Json object);
+  env::awaitable<Standing> refund(PaymentView payment);
+  env::awaitable<Standing> transfer(PaymentView payment);
+  env::awaitable<Said> oldest_movements(std::int64_t since_us);
+
+  env::Env& env_;
+  const PaymentOptions options_;
+  const EventSignature signature_;
+  traffic::HttpCaller provider_;
+  env::Instant is_quiet_until_{};  // about troubles
+};
+
+}  // namespace lottery

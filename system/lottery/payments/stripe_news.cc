@@ -1,0 +1,165 @@
+// What Stripe tells without being asked about a payment: its events, and its list of balance
+// transactions.
+#include <algorithm>
+
+#include "system/lottery/payments/stripe.h"
+#include "system/lottery/protocol/money.h"
+#include "system/lottery/web/forms.h"
+#include "system/probe/probe.h"
+
+namespace lottery {
+namespace {
+
+constexpr const char* kMovementList = "/v1/balance_transactions?limit=100&expand[]=data.source&";
+constexpr std::int64_t kClocksDiffer_s = 86'400;  // at most, the provider's and the ledger's
+constexpr int kPayoutsSearched = 10;
+
+// `source`: the kind of object that has caused it. `is_income`: the balance grows.
+std::string kind_of_movement(const std::string& source, bool is_income) {
+  return source == "charge"     ? (is_income ? "charge" : "charge_failure")
+         : source == "refund"   ? (is_income ? "refund_failure" : "refund")
+         : source == "dispute"  ? (is_income ? "dispute_reversal" : "dispute")
+         : source == "transfer" ? (is_income ? "payout_reversal" : "payout")
+                                : source;
+}
+
+}  // namespace
+
+env::awaitable<std::optional<Stripe::Owner>> Stripe::trace_owner(rpc::Json object) {
+  const std::string kind = text(object, "object");
+  const std::string intent = text(object, "payment_intent");
+  Owner owner = owner_of(object);
+  if (!owner.payment.empty() || intent.empty() || (kind != "dispute" && kind != "refund")) {
+    co_return owner;
+  }
+  std::string target = "/v1/payment_intents/" + intent;
+  const Said said = co_await get(std::move(target));
+  if (said.status != 200) {
+    co_return std::nullopt;
+  }
+  co_return owner_of(said.body);
+}
+
+// An event shows its object as it once was, so only outcomes count, which do not change.
+env::awaitable<Heard> Stripe::hear(rpc::HttpRequest event) {
+  const std::int64_t now_s = env::to_unix_us(env_.wall_now()) / 1'000'000;
+  if (options_.event_secret.empty() ||
+      !signature_.verify(event.header(kSignatureHeader), event.body, now_s)) {
+    probe::hit<"stripe.event_refused">();
+    co_return Heard{400};
+  }
+  const rpc::Json body = rpc::Json::parse(event.body, nullptr, false);
+  const rpc::Json& object = member(body, "data.object");
+  Heard heard;
+  if (text(object, "object") == "dispute") {
+    rpc::Json dispute = object;
+    const std::optional<Owner> owner = co_await trace_owner(std::move(dispute));
+    const std::string status = text(object, "status");
+    heard.status = owner ? 200 : 503;
+    if (owner && !owner->payment.empty()) {
+      heard.fact = RecordDispute{owner->payment, owner->since_us, text(object, "id"),
+                                 number(object, "amount"),
+                                 status == "won" || status == "lost" ? status : "open"};
+    }
+    co_return heard;
+  }
+  const Owner owner = owner_of(object);
+  const Standing standing = standing_of(object);
+  if (!owner.payment.empty() &&
+      (standing.is == Standing::Is::succeeded || standing.is == Standing::Is::failed)) {
+    heard.fact = fact_of(owner.payment, owner.since_us, standing);
+  }
+  co_return heard;
+}
+
+// The list begins with the newest row, so its last page has the oldest ones.
+env::awaitable<Stripe::Said> Stripe::oldest_movements(std::int64_t since_us) {
+  const std::string first =
+      std::string(kMovementList) + "created[gte]=" +
+      std::to_string(std::max<std::int64_t>(0, since_us / 1'000'000 - kClocksDiffer_s));
+  for (std::string target = first;;) {
+    Said said = co_await get(std::move(target));
+    const rpc::Json& rows = member(said.body, "data");
+    if (member(said.body, "has_more") != true || rows.empty()) {
+      co_return said;
+    }
+    target = first + "&starting_after=" + encoded(text(rows.back(), "id"));
+  }
+}
+
+env::awaitable<std::vector<RecordMovement>> Stripe::movements(ProviderView read) {
+  Said said;
+  if (!read.cursor.empty()) {
+    std::string target = std::string(kMovementList) + "ending_before=" + encoded(read.cursor);
+    said = co_await get(std::move(target));
+  }
+  // An account that does not know the cursor is another one, as after a change from test to live.
+  if (read.cursor.empty() || text(said.body, "error.code") == "resource_missing") {
+    said = co_await oldest_movements(read.since_us);
+  }
+  std::vector<RecordMovement> rows;
+  const rpc::Json& page = member(said.body, "data");
+  for (auto row = page.rbegin(); row != page.rend(); ++row) {
+    rpc::Json source = member(*row, "source");
+    const std::string kind = text(source, "object");
+    const std::string object = text(source, kind == "charge" ? "payment_intent" : "id");
+    const std::optional<Owner> owner = co_await trace_owner(std::move(source));
+    if (!owner) {
+      break;
+    }
+    RecordMovement movement{rows.empty() ? read.cursor : rows.back().movement, text(*row, "id"),
+                            "other"};
+    if (!owner->payment.empty()) {
+      movement.kind = kind_of_movement(kind, number(*row, "amount") > 0);
+      movement.payment = owner->payment;
+      movement.since_us = owner->since_us;
+      movement.object = object;
+      // The row has the currency of the balance, which may be another one.
+      movement.amount = number(*row, "source.amount");
+      movement.fee = text(*row, "currency") == options_.currency ? number(*row, "fee") : 0;
+    }
+    rows.push_back(std::move(movement));
+  }
+  co_return rows;
+}
+
+env::awaitable<std::vector<std::string>> Stripe::trail(PaymentView payment) {
+  std::vector<std::string> lines;
+  if (payment.kind != "charge" || payment.state != "SUCCEEDED") {
+    co_return lines;
+  }
+  std::string target =
+      "/v1/payment_intents/" + payment.intent + "?expand[]=latest_charge.balance_transaction";
+  const Said intent = co_await get(std::move(target));
+  const std::string charge = text(intent.body, "latest_charge.id");
+  const rpc::Json& row = member(intent.body, "latest_charge.balance_transaction");
+  if (!row.is_object()) {
+    lines.emplace_back("The provider does not say now where the money is.");
+    co_return lines;
+  }
+  lines.push_back("Intent " + payment.intent + " has the charge " + charge + ".");
+  lines.push_back(text(row, "id") + " has brought " + money(number(row, "net")) + " " +
+                  text(row, "currency") + " to the balance, after a fee of " +
+                  money(number(row, "fee")) + ".");
+  // A balance transaction does not name its payout, so those of the next days are asked for it.
+  const std::int64_t from_s = number(row, "available_on");
+  target = "/v1/payouts?limit=100&created[gte]=" + std::to_string(from_s) +
+           "&created[lt]=" + std::to_string(from_s + 45 * kClocksDiffer_s);
+  const Said payouts = co_await get(std::move(target));
+  const rpc::Json& all = member(payouts.body, "data");
+  for (auto payout = all.rbegin(); payout != all.rend() && payout - all.rbegin() < kPayoutsSearched;
+       ++payout) {
+    target = "/v1/balance_transactions?source=" + charge + "&payout=" + text(*payout, "id");
+    const Said rows = co_await get(std::move(target));
+    if (!member(rows.body, "data").empty()) {
+      lines.push_back("It is part of the payout " + text(*payout, "id") + " of " +
+                      money(number(*payout, "amount")) + " to the operator's bank, which is " +
+                      text(*payout, "status") + ".");
+      co_return lines;
+    }
+  }
+  lines.emplace_back("No payout to the operator's bank was found that has it.");
+  co_return lines;
+}
+
+}  // namespace lottery

@@ -1,0 +1,87 @@
+#include "system/lottery/rules/disputes.h"
+
+#include <algorithm>
+#include <utility>
+
+#include "system/lottery/protocol/refusals.h"
+#include "system/probe/probe.h"
+
+namespace lottery {
+namespace {
+
+std::vector<DisputeView> disputes_in(store::Query row) {
+  std::vector<DisputeView> disputes;
+  while (row.step()) {
+    disputes.push_back(
+        {row.text(0), row.text(1), row.text(2), row.integer(3), row.text(4), row.text(5)});
+  }
+  return disputes;
+}
+
+}  // namespace
+
+bool is_signed(std::string_view staff, std::string_view reason) {
+  return !staff.empty() && !reason.empty() && std::ssize(staff) <= kMaxReasonBytes &&
+         std::ssize(reason) <= kMaxReasonBytes;
+}
+
+DisputeView Disputes::note(const RecordDispute& told, const Purchase& purchase) {
+  std::optional<DisputeView> dispute = find(told.dispute);
+  probe::hit_if<"disputes.told_again">(dispute.has_value());
+  if (!dispute) {
+    dispute = {told.dispute, purchase.id, purchase.user, told.amount, "open", ""};
+    outbox_.append("user:" + purchase.user, "disputed", rpc::encode(view_of(purchase)));
+  }
+  if (dispute->state == "open") {
+    dispute->state = told.state;
+    save(*dispute);
+  }
+  return *dispute;
+}
+
+Reply Disputes::run(const DecideDispute& command) {
+  if (!is_signed(command.staff, command.reason) || command.take_back < 0) {
+    return refuse(Refusal::bad_request);
+  }
+  std::optional<DisputeView> dispute = find(command.dispute);
+  if (!dispute) {
+    return refuse(Refusal::not_found);
+  }
+  if (dispute->decision.empty()) {
+    const Account wallet = books_.account(wallet_account(dispute->user));
+    const std::int64_t amount = std::min({command.take_back, dispute->amount, wallet.spare()});
+    probe::hit_if<"disputes.taken_from_the_balance">(amount > 0);
+    books_.post(Ledger::money,
+                {"recover:" + dispute->dispute, wallet.id, std::string(kDisputesAccount), amount});
+    dispute->decision = command.staff + ": " + command.reason;
+    save(*dispute);
+  }
+  return reply_with(200, *dispute);
+}
+
+bool Disputes::blocks(std::string_view user) {
+  return database_.query("SELECT 1 FROM disputes WHERE user = ?1 AND decision = ''", user).step();
+}
+
+std::vector<DisputeView> Disputes::undecided(std::int64_t limit) {
+  return disputes_in(database_.query(
+      "SELECT * FROM disputes WHERE decision = '' ORDER BY user, id LIMIT ?1", limit));
+}
+
+std::vector<DisputeView> Disputes::of(std::string_view purchase) {
+  return disputes_in(
+      database_.query("SELECT * FROM disputes WHERE purchase = ?1 ORDER BY id", purchase));
+}
+
+std::optional<DisputeView> Disputes::find(std::string_view id) {
+  std::vector<DisputeView> found =
+      disputes_in(database_.query("SELECT * FROM disputes WHERE id = ?1", id));
+  return found.empty() ? std::nullopt : std::optional(std::move(found.front()));
+}
+
+void Disputes::save(const DisputeView& dispute) {
+  database_.run("INSERT OR REPLACE INTO disputes VALUES (?1, ?2, ?3, ?4, ?5, ?6)", dispute.dispute,
+                dispute.purchase, dispute.user, dispute.amount, dispute.state, dispute.decision);
+}
+
+}  // namespace lottery

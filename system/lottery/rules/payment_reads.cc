@@ -1,0 +1,61 @@
+// What workers, buyers and staff read about payments that go through a provider.
+#include "system/lottery/rules/ledger_state.h"
+
+namespace lottery {
+
+ProviderView LedgerState::provider(std::int64_t now_us) {
+  ProviderView view = payments_.provider();
+  view.is_due = !payments_.due(now_us, 1).empty();
+  return view;
+}
+
+std::optional<ConfirmationView> LedgerState::confirmation(std::string_view user,
+                                                          std::string_view purchase) {
+  const std::optional<Purchase> found = purchases_.find(purchase);
+  if (!found || found->user != user) {
+    return std::nullopt;
+  }
+  const std::optional<Payment> payment = payments_.find(found->bank_key);
+  const bool is_wanted = payment && view_of(*payment, &*found, nullptr, last_now_us_).is_wanted;
+  return ConfirmationView{is_wanted ? payment->url : std::string()};
+}
+
+MattersView LedgerState::matters(std::int64_t now_us) {
+  constexpr std::int64_t kMost = 100;
+  MattersView view{disputes_.undecided(kMost), {}, movements_.strays(kMost)};
+  for (const Payment& payment : payments_.unsent(now_us - provider_lane_.doubt_after_us(), kMost)) {
+    view.doubts.push_back(provider_lane_.view(payment, now_us));
+  }
+  return view;
+}
+
+std::optional<MoneyView> LedgerState::money(const std::string& reference) {
+  if (const std::optional<PayoutView> payout = payouts_.find(reference)) {
+    MoneyView view{reference, payout->user, payout->state, payout->amount, false, {}, {}};
+    for (const Payment& payment : payments_.of(reference)) {
+      view.payments.push_back(provider_lane_.view(payment, last_now_us_));
+    }
+    return view;
+  }
+  std::optional<Purchase> purchase = purchases_.find(reference);
+  store::Database* const old = purchase ? nullptr : old_purchases_.look_at(reference);
+  if (old != nullptr) {
+    purchase = PurchaseTable(*old).find(reference);
+  }
+  if (!purchase) {
+    return std::nullopt;
+  }
+  MoneyView view{reference,
+                 purchase->user,
+                 std::string(name_of(purchase->state)),
+                 purchase->price,
+                 books_.amount_of(goodwill_transfer(reference)).has_value(),
+                 {},
+                 disputes_.of(reference)};
+  for (const Payment& payment : PaymentTable(old != nullptr ? *old : database_).of(reference)) {
+    view.payments.push_back(view_of(payment, &*purchase, nullptr, last_now_us_));
+  }
+  return view;
+}
+
+}  // namespace lottery

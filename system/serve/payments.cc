@@ -1,0 +1,137 @@
+#include "system/serve/payments.h"
+
+#include <algorithm>
+#include <boost/asio/io_context.hpp>
+#include <charconv>
+#include <filesystem>
+#include <sstream>
+
+#include "system/serve/new_folder.h"
+#include "system/store/database.h"
+
+namespace serve {
+namespace {
+
+bool is_plain_word(std::string_view word, std::string_view others) {
+  return std::ranges::all_of(word, [&](char c) {
+    return (c >= 'a' && c <= 'z') || (c >= 'A' && c <= 'Z') || (c >= '0' && c <= '9') ||
+           others.find(c) != others.npos;
+  });
+}
+
+// A key is ASCII, so this is enough for files in UTF-16 as well.
+std::string without_marks(std::string text) {
+  std::erase(text, '\0');
+  for (const std::string_view mark : {"\xEF\xBB\xBF", "\xFF\xFE", "\xFE\xFF"}) {
+    text.erase(0, text.starts_with(mark) ? mark.size() : 0);
+  }
+  std::ranges::replace(text, '\r', '\n');
+  return text;
+}
+
+}  // namespace
+
+std::string Url::origin() const {
+  return (is_secure ? "https://" : "http://") + place.host +
+         (place.port == (is_secure ? 443 : 80) ? "" : ":" + std::to_string(place.port));
+}
+
+bool Url::is_loopback() const {
+  env::error_code error;
+  return place.host == "localhost" ||
+         (env::asio::ip::make_address(place.host, error).is_loopback() && !error);
+}
+
+Url url_of(const std::string& option, const std::string& text) {
+  Url url;
+  url.is_secure = text.starts_with("https://");
+  const std::string rest = text.substr(std::min<std::size_t>(url.is_secure ? 8 : 7, text.size()));
+  const std::string authority = rest.substr(0, rest.find('/'));
+  url.path = rest.substr(authority.size());
+  url.place = {authority.substr(0, authority.find(':')),
+               static_cast<std::uint16_t>(url.is_secure ? 443 : 80)};
+  bool has_port = true;
+  if (url.place.host != authority) {
+    const char* const end = authority.data() + authority.size();
+    const auto [last, error] =
+        std::from_chars(authority.data() + url.place.host.size() + 1, end, url.place.port);
+    has_port = error == std::errc() && last == end && url.place.port != 0;
+  }
+  if ((!url.is_secure && !text.starts_with("http://")) || url.place.host.empty() || !has_port ||
+      !is_plain_word(url.place.host, ".-_") || !is_plain_word(url.path, "/.-_~%?=&:+")) {
+    throw StartError(
+        option +
+        ": expected an address such as https://example.com or http://127.0.0.1:12111, got \"" +
+        text + "\"");
+  }
+  return url;
+}
+
+void make_known(const Url& url, real::Network& network) {
+  if (url.is_secure) {
+    network.add_website(url.place);
+    return;
+  }
+  env::error_code error;
+  auto address = env::asio::ip::make_address(
+      url.place.host == "localhost" ? "127.0.0.1" : url.place.host, error);
+  if (error) {
+    env::asio::io_context io;
+    const auto found = env::asio::ip::tcp::resolver(io).resolve(
+        url.place.host, std::to_string(url.place.port), error);
+    if (error || found.empty()) {
+      throw StartError(url.origin() + ": nobody knows this host: " + error.message());
+    }
+    address = found.begin()->endpoint().address();
+  }
+  network.add_remote({url.place.host, url.place.port}, {address, url.place.port});
+}
+
+void read_payment_keys(const std::string& file, lottery::PaymentOptions& options) {
+  constexpr std::uintmax_t kLongestFile = 65'536;
+  std::error_code unknown;
+  if (const std::uintmax_t bytes = std::filesystem::file_size(file, unknown);
+      !unknown && bytes > kLongestFile) {
+    throw StartError(file + ": expected a file with two keys, of at most 64 KiB");
+  }
+  std::istringstream lines(without_marks(read_file(file)));
+  for (std::string line; std::getline(lines, line);) {
+    line.erase(std::min(line.find('#'), line.size()));
+    std::ranges::replace_if(line, [](char c) { return !is_plain_word({&c, 1}, "_+/-"); }, ' ');
+    std::istringstream words(line);
+    for (std::string word; words >> word;) {
+      const bool is_api_key = word.starts_with("sk_") || word.starts_with("rk_");
+      if (!is_api_key && !word.starts_with("whsec_")) {
+        continue;
+      }
+      std::string& key = is_api_key ? options.api_key : options.event_secret;
+      if (!key.empty() && key != word) {
+        throw StartError(file + ": expected one " +
+                         (is_api_key ? "secret key" : "secret for events") + ", and found two");
+      }
+      key = word;
+    }
+  }
+  if (options.api_key.empty()) {
+    throw StartError(file +
+                     ": expected a line with the provider's secret key (sk_...), and one with the "
+                     "secret of its events (whsec_...)");
+  }
+}
+
+void require_no_provider(const std::string& ledger) try {
+  if (!std::filesystem::exists(ledger + "/books.db")) {
+    return;
+  }
+  store::Database books(on_disk(ledger + "/books.db"));
+  if (books.query("SELECT 1 FROM sqlite_schema WHERE name = 'provider'").step() &&
+      books.query("SELECT 1 FROM provider").step()) {
+    throw StartError(ledger +
+                     ": this lottery takes its money through a payment provider, and cannot go "
+                     "back to the bank within. Start it with --payments");
+  }
+} catch (const store::Error&) {
+  // The ledger says so when it starts.
+}
+
+}  // namespace serve

@@ -1,0 +1,42 @@
+// What `serve --payments` needs: the provider's address and the file with its keys.
+#pragma once
+
+#include <cstdint>
+#include <string>
+
+#include "system/lottery/payments/payment_options.h"
+#include "system/real/network.h"
+#include "system/serve/secrets.h"
+
+namespace serve {
+
+// An address such as https://api.stripe.com or http://127.0.0.1:12111/hook.
+struct Url {
+  bool is_secure = false;
+  real::Place place;
+  std::string path;  // empty, or from its first slash on
+
+  std::string origin() const;
+  bool is_loopback() const;
+};
+
+// `option`: for errors. Errors: StartError.
+Url url_of(const std::string& option, const std::string& text);
+// Lets the services of this process call it by its host and port. Errors: StartError when it is
+// without TLS and its host is unknown.
+void make_known(const Url& url, real::Network& network);
+
+struct Payments {
+  Url provider;
+  std::string pages;                // WebsiteOptions::payment_pages
+  lottery::PaymentOptions options;  // but for `lottery`, which follows from the secrets
+};
+
+// Reads the words that begin with sk_ or rk_, and with whsec_, also behind NAME=. Errors:
+// StartError, which never repeats a key.
+void read_payment_keys(const std::string& file, lottery::PaymentOptions& options);
+
+// Errors: StartError when the books in this folder of a ledger use a provider.
+void require_no_provider(const std::string& ledger);
+
+}  // namespace serve

@@ -1,0 +1,59 @@
+#include "system/serve/payments.h"
+
+#include <gtest/gtest.h>
+
+#include <fstream>
+
+#include "tests/support/folder.h"
+
+namespace serve {
+namespace {
+
+// "key secret", or the error.
+std::string keys_in(const std::string& text) {
+  const support::Folder folder;
+  std::ofstream(folder.file("keys"), std::ios::binary) << text;
+  lottery::PaymentOptions options;
+  try {
+    read_payment_keys(folder.file("keys"), options);
+  } catch (const StartError& error) {
+    return error.what();
+  }
+  return options.api_key + " " + options.event_secret;
+}
+
+TEST(PaymentKeys, AreReadAsPeopleSaveThem) {
+  std::string utf16 = "\xFF\xFE";
+  for (const char c : std::string("sk_test_1\r\nwhsec_2")) {
+    utf16 += {c, '\0'};
+  }
+  for (const std::string& text :
+       {std::string("sk_test_1\nwhsec_2\n"), std::string("\xEF\xBB\xBFsk_test_1\r\n\r\n whsec_2 "),
+        utf16,
+        std::string(
+            "# sk_old_0\nexport SECRET=\"whsec_2\"\nSTRIPE_KEY=sk_test_1\nPUBLIC=pk_test_3")}) {
+    EXPECT_EQ(keys_in(text), "sk_test_1 whsec_2");
+  }
+}
+
+TEST(PaymentKeys, AWrongFileIsNamedAndItsKeysAreNot) {
+  for (const char* text : {"", "pk_test_hidden", "sk_test_hidden\nsk_live_hidden"}) {
+    EXPECT_NE(keys_in(text).find("keys: expected"), std::string::npos) << text;
+    EXPECT_EQ(keys_in(text).find("hidden"), std::string::npos);
+  }
+}
+
+TEST(PaymentUrl, HasAHostAndMayHaveAPortAndAPath) {
+  EXPECT_EQ(url_of("--x", "https://api.stripe.com:443/").origin(), "https://api.stripe.com");
+  EXPECT_EQ(url_of("--x", "http://localhost:12111/hook?a=1").path, "/hook?a=1");
+  EXPECT_TRUE(url_of("--x", "http://127.0.0.2").is_loopback());
+  EXPECT_FALSE(url_of("--x", "http://127.0.0.1.example.com").is_loopback());
+  for (const char* text :
+       {"", "example.com", "ftp://example.com", "http://", "http://a:0", "http://a:70000",
+        "http://a:1x", "http://a; script-src *", "http://me@a"}) {
+    EXPECT_THROW(url_of("--x", text), StartError) << text;
+  }
+}
+
+}  // namespace
+}  // namespace serve

@@ -1,0 +1,131 @@
+// People pay on the page of a payment provider, and staff look after their money.
+import assert from 'node:assert/strict';
+import { spawnSync } from 'node:child_process';
+import { writeFileSync } from 'node:fs';
+import { after, before, test } from 'node:test';
+import { freePort, newPerson, reserve, soon, startBank, startBrowser, startLottery } from './lottery.mjs';
+
+const folder = 'data/provider';
+let bank;
+let lottery;
+let browser;
+
+before(async () => {
+  const port = await freePort();
+  bank = await startBank(['--day', '1', '--report', '--data', 'data/provider-bank', '--events', `http://127.0.0.1:${port}/v1/payment-events`]);
+  writeFileSync('data/keys', 'sk_test_1\nwhsec_test\n');
+  lottery = await startLottery(folder, 7200, ['--payments', bank.url, '--payments-key-file', 'data/keys',
+    '--confirm-within', '8', '--reconcile-every', '1', '--password-memory', '1'], {}, port);
+  browser = await startBrowser();
+});
+
+after(async () => {
+  await browser.close();
+  assert.deepEqual([await lottery.stop(), (await bank.stop()).code], [0, 0]);
+  for (const [folders, said] of [[[folder, 'data/provider-bank'], /the provider's journal/], [[folder], /Not judged: what the payment provider/]]) {
+    const audit = drawproof('audit', ...folders);
+    assert.match(audit.stdout, said);
+    assert.equal(audit.status, 0, audit.stdout);
+  }
+  assert.match(drawproof('serve', '--data', folder, '--listen', `127.0.0.1:${await freePort()}`).stderr, /Start it with --payments/);
+});
+
+function drawproof(...words) {
+  return spawnSync(process.env.DRAWPROOF, words, { encoding: 'utf8', timeout: 60000 });
+}
+
+function staff(...words) {
+  const signed = ['refund', 'decide'].includes(words[0]) ? ['--by', 'sue', '--reason', 'a test'] : [];
+  const { stdout, stderr } = drawproof('payments', ...words, ...signed, '--data', folder);
+  return stdout + stderr;
+}
+
+// Resolves to the id of the purchase, on the provider's page.
+async function goToPay(page, number) {
+  await page.goto('/');
+  await reserve(page, number);
+  const purchase = page.url().split('/').at(-1);
+  await page.screenshot({ path: 'provider-reserved.png', fullPage: true });
+  await page.click('button:has-text("Pay 2.00")');
+  await page.waitForURL(`${bank.url}/pay/*`);
+  return purchase;
+}
+
+async function payWith(page, card) {
+  await page.check(`text=${card}`);
+  await page.click('button:has-text("Pay 2.00 EUR")');
+}
+
+for (const javaScriptEnabled of [true, false]) {
+  test(`a card is declined, another one is confirmed at its bank, ${javaScriptEnabled ? 'with' : 'without'} scripts`, async () => {
+    const { page, complaints } = await newPerson(browser, lottery, { javaScriptEnabled });
+    await goToPay(page, '123456');
+    await payWith(page, 'one that is declined');
+    await page.waitForSelector('text=Your card was declined');
+    await page.screenshot({ path: 'provider-page.png', fullPage: true });
+    await payWith(page, 'asks you to confirm');
+    await page.click('button:has-text("Confirm")');
+    await page.waitForSelector('text=It is paid');
+    assert.deepEqual(complaints, []);
+  });
+}
+
+test('forms may lead to the provider and nowhere else, and an unsigned event is refused', async () => {
+  const policy = (await fetch(lottery.url)).headers.get('content-security-policy');
+  assert.ok(policy.includes(`; form-action 'self' ${bank.url}; `) && policy.split(bank.url).length === 2, policy);
+  assert.equal((await fetch(`${lottery.url}/v1/payment-events`, { method: 'POST', body: '{}' })).status, 400);
+});
+
+test('who comes back unpaid can go on, and gets his ticket although he closes the window', async () => {
+  const { page, context } = await newPerson(browser, lottery);
+  const purchase = await goToPay(page, '222222');
+  await page.click('text=Back to the shop');
+  await page.waitForSelector('text=Waiting for your payment');
+  await page.screenshot({ path: 'provider-waiting.png', fullPage: true });
+  const url = await page.getAttribute('#pay-at', 'href');
+  await context.close();
+  await fetch(url, { method: 'POST', body: 'card=pm_card_visa', redirect: 'manual' });
+  await soon(() => staff('show', purchase).includes('CONFIRMED'));
+});
+
+test('who walks away loses the ticket, and cannot pay afterwards', async () => {
+  const { page } = await newPerson(browser, lottery);
+  const purchase = await goToPay(page, '333333');
+  await soon(() => staff('show', purchase).includes('CANCELLED'));
+  await payWith(page, 'one that works');
+  await page.waitForSelector('text=This payment has expired');
+  await page.click('text=Back to the shop');
+  await page.waitForSelector('text=Nothing was charged');
+});
+
+test('staff follow the money and refund it; a refund that fails, a dispute, and then a payout', async () => {
+  const { page } = await newPerson(browser, lottery);
+  const buy = async (card) => {
+    const purchase = await goToPay(page, '444444');
+    await payWith(page, card);
+    await page.waitForSelector('text=It is paid');
+    return purchase;
+  };
+  const purchase = await buy('refunds fail');
+  await soon(() => /Intent pi_.*\n.*fee of 0.28.*\nIt is part of the payout po_/.test(staff('show', purchase)));
+  assert.match(staff('refund', purchase) + staff('refund', purchase), /is refunded/);
+  await soon(() => /refund re_\w+: FAILED/.test(staff('show', purchase)));
+  await buy('disputes the charge');
+  const dispute = (await soon(() => staff().match(/dp_\w+/)))[0];
+  const payOut = async () => {
+    await page.goto('/account');
+    assert.equal(await page.textContent('.balance'), '2.00');
+    await page.fill('#iban', 'acct_mine');
+    await page.click('button:has-text("Pay out")');
+  };
+  await payOut();
+  await page.waitForSelector('.message:has-text("Payouts wait")');
+  await page.screenshot({ path: 'provider-account.png', fullPage: true });
+  assert.match(staff('decide', dispute), /Decided by sue: a test/);
+  await payOut();
+  await page.waitForSelector('text=Paid out to your bank');
+  assert.match(staff(), /Nothing waits for staff/);
+  assert.match(staff('refund', 'p1.99'), /does not know p1.99/);
+  await page.goto(bank.url);
+  await page.screenshot({ path: 'provider-overview.png', fullPage: true });
+});

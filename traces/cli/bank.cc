@@ -1,0 +1,182 @@
+// `drawproof bank`: a stand-in for a payment provider, for whoever tests a checkout.
+#include <boost/asio/signal_set.hpp>
+#include <cstdio>
+#include <filesystem>
+#include <map>
+#include <memory>
+
+#include "faults/nearest.h"
+#include "simnet/random.h"
+#include "system/lottery/bank/api/api_bank.h"
+#include "system/lottery/bank/api/pages.h"
+#include "system/lottery/protocol/protocol.h"
+#include "system/real/loop.h"
+#include "system/real/real_env.h"
+#include "system/serve/payments.h"
+#include "traces/cli/address.h"
+#include "traces/cli/command.h"
+#include "traces/cli/exit_code.h"
+#include "traces/commands/words.h"
+#include "traces/text.h"
+
+namespace cli {
+namespace {
+
+constexpr const char* kKeysForgotten = "keys_forgotten";
+constexpr const char* kBankHost = "drawproof bank";  // no address can name it
+
+struct BankChoice {
+  std::string listen = "127.0.0.1:12111";
+  std::string pages;
+  std::string data;
+  std::string seed = "1";
+  std::vector<std::string> faults;
+  std::string events;
+  std::string event_secret = "whsec_test";
+  std::int64_t day_s = 20;
+  std::int64_t rate = 0;
+  bool reports = false;
+};
+
+std::string list_of_faults() {
+  std::string text = "Faults; each strikes 30 % of the time, or as in slow=100:\n";
+  for (const lottery::api::Trouble& trouble : lottery::api::kTroubles) {
+    text += fmt::format("  {:<21}{}\n", trouble.name, trouble.about);
+  }
+  return text + fmt::format("  {:<21}every key is forgotten after --day, and not after 24 hours\n",
+                            kKeysForgotten);
+}
+
+void set_fault(const std::string& fault, real::RealEnv& env, lottery::api::BankOptions& options) {
+  if (fault == kKeysForgotten) {
+    options.keys_kept = options.later;
+    return;
+  }
+  const std::string name = fault.substr(0, fault.find('='));
+  std::vector<std::string> names{kKeysForgotten};
+  for (const lottery::api::Trouble& trouble : lottery::api::kTroubles) {
+    names.emplace_back(trouble.name);
+    if (trouble.name == name) {
+      const std::uint64_t percent = name == fault ? 30
+                                                  : commands::natural(fault.substr(name.size() + 1),
+                                                                      "--faults " + name, 0, 100);
+      env.set(std::string(trouble.setting), static_cast<std::int64_t>(percent) * 10'000);
+      return;
+    }
+  }
+  const std::string meant = faults::did_you_mean(name, names);
+  throw faults::InputError(
+      "--faults: there is no fault \"" + fault + "\"" +
+      (meant.empty() ? fmt::format("; known: {}", fmt::join(names, ", ")) : meant));
+}
+
+lottery::api::BankOptions bank_options(const BankChoice& choice, real::Network& network) {
+  lottery::api::BankOptions options{
+      serve::url_of("--public-url", choice.pages.empty() ? "http://" + choice.listen : choice.pages)
+          .origin()};
+  if (!choice.events.empty()) {
+    const serve::Url url = serve::url_of("--events", choice.events);
+    serve::make_known(url, network);
+    options.listeners = {{url.place.host, url.place.port}};
+    options.events_path = url.path.empty() ? "/" : url.path;
+  }
+  options.event_secret = choice.event_secret;
+  options.later = std::chrono::seconds(choice.day_s);
+  options.requests_per_s = choice.rate;
+  options.is_durable = !choice.data.empty();
+  options.seed = commands::natural(choice.seed, "--seed");
+  options.random = [key = simnet::StreamKey(0).child(options.seed),
+                    drawn =
+                        std::map<std::string, std::uint64_t>()](std::string_view purpose) mutable {
+    const std::uint64_t number = drawn[std::string(purpose)]++;
+    return static_cast<std::uint64_t>(
+        simnet::Random(key.child(purpose).child(number)).between(0, INT64_MAX - 1));
+  };
+  options.on_finding = [](const std::string& line) {
+    traces::say("{}\n", line);
+    std::fflush(stdout);
+  };
+  return options;
+}
+
+int run_bank(const BankChoice& choice) {
+  real::Loop io;
+  real::Network network;
+  std::string failure;
+  real::RealEnv env(io, network, {kBankHost, choice.data, {}, [&](std::string_view why) {
+                                    failure = why;
+                                    io.stop();
+                                  }});
+  network.publish({kBankHost, lottery::kHttpPort},
+                  {.address = any_address("--listen", choice.listen)});
+  lottery::api::BankOptions options = bank_options(choice, network);
+  const std::string pages = options.pages;
+  for (const std::string& fault : choice.faults) {
+    set_fault(fault, env, options);
+  }
+  if (std::error_code error;
+      options.is_durable && !std::filesystem::create_directories(choice.data, error) && error) {
+    throw faults::InputError("--data: " + choice.data + " cannot be made: " + error.message());
+  }
+  const auto bank = lottery::api::ApiBank::start(env, std::move(options));
+  io.poll();
+  if (!failure.empty()) {
+    io.end();
+    throw faults::InputError("the bank cannot start at " + choice.listen +
+                             (choice.data.empty() ? "" : " with " + choice.data) + ": " + failure);
+  }
+  env::asio::signal_set signals(io, SIGINT, SIGTERM);
+  signals.async_wait([&io](const env::error_code&, int) { io.stop(); });
+  traces::say(
+      "The bank is open at {}, which shows what it has charged. It takes any key sk_test_... "
+      "Ctrl-C ends it.\n",
+      pages);
+  std::fflush(stdout);
+  io.run();
+  int code = failure.empty() ? kHolds : kAborted;
+  if (!failure.empty()) {
+    traces::say(stderr, "drawproof: {}\n", failure);
+  } else if (choice.reports) {
+    traces::say("\n{}", lottery::api::report_of(bank->journal()));
+    code = bank->journal().paid_twice().empty() ? kHolds : kSafetyViolated;
+  }
+  io.end();
+  return code;
+}
+
+}  // namespace
+
+void add_bank(CLI::App& program, Action& action) {
+  const auto choice = std::make_shared<BankChoice>();
+  CLI::App* bank = program.add_subcommand(
+      "bank",
+      "Stand in for a payment provider with Stripe's API, to test a checkout in any language: "
+      "it\nkeeps what it is told, fails on purpose, and finds purchases that were paid twice");
+  const auto add = [&](const char* name, auto& value, const char* about) {
+    return bank->add_option(name, value, about)->capture_default_str();
+  };
+  add("--listen", choice->listen,
+      "Address of the API and the pages. Everybody who reaches it can use it");
+  add("--seed", choice->seed, "The same seed and requests give the same ids and faults");
+  bank->add_option("--faults", choice->faults, "What goes wrong, with commas between (see below)")
+      ->delimiter(',');
+  bank->add_flag("--report", choice->reports,
+                 "At the end, say what looks paid twice; then the exit code is 1");
+  add("--events", choice->events, "URL to which events are sent");
+  add("--events-secret", choice->event_secret, "Signs them")->check([](const std::string& secret) {
+    return secret.empty() ? "it is empty" : "";
+  });
+  add("--day", choice->day_s,
+      "What takes hours or days at a real provider takes up to so many seconds")
+      ->check(CLI::Range(1, 86'400));
+  add("--rate", choice->rate, "More requests in a second get a 429; 0: no limit")
+      ->check(CLI::Range(0, 1'000'000));
+  add("--data", choice->data,
+      "Folder in which it keeps everything; default: it forgets all at its end");
+  add("--public-url", choice->pages,
+      "Where browsers reach its pages; default: the address of --listen");
+  bank->footer(list_of_faults());
+  bank->callback([choice, &action] { action = [choice] { return run_bank(*choice); }; });
+}
+
+}  // namespace cli

@@ -1,0 +1,95 @@
+#include "traces/cli/payments_choice.h"
+
+#include <algorithm>
+
+namespace cli {
+namespace {
+
+serve::Url origin_in(const std::string& option, const std::string& text) {
+  const serve::Url url = serve::url_of(option, text);
+  if (!url.path.empty() && url.path != "/") {
+    throw serve::StartError(option + ": expected an address without a path, such as " +
+                            url.origin());
+  }
+  return url;
+}
+
+// Prices are in hundredths, and a provider would take 200 of them for 200 yen.
+std::string currency_in(std::string code) {
+  constexpr std::string_view kWithCents =
+      "aud brl cad chf czk dkk eur gbp hkd mxn nok nzd pln ron sek sgd usd zar";
+  std::ranges::transform(code, code.begin(), [](char c) { return static_cast<char>(c | ' '); });
+  if (code.size() != 3 || code.find(' ') != code.npos || kWithCents.find(code) == kWithCents.npos) {
+    throw serve::StartError("--currency: expected one of " + std::string(kWithCents));
+  }
+  return code;
+}
+
+}  // namespace
+
+void PaymentsChoice::add_to(CLI::App& serve) {
+  CLI::Option* provider =
+      serve.add_option("--payments", url,
+                       "Take money through a provider with Stripe's API: https://api.stripe.com, "
+                       "or a\n`drawproof bank`. A lottery that has done so cannot go back");
+  const auto add = [&](const char* name, auto& value, const char* about) {
+    return serve.add_option(name, value, about)->needs(provider)->capture_default_str();
+  };
+  add("--payments-key-file", key_file,
+      "Has the secret key (sk_...) and the secret of events (whsec_...)");
+  add("--payments-pages", pages,
+      "Where the provider has its payment pages, if not at the usual place");
+  add("--public-url", website,
+      "Where buyers come back to from there; default: the address of --listen");
+  add("--currency", currency, "In which the provider charges");
+  add("--confirm-within", confirm_within_s, "Seconds that a buyer has on the provider's page")
+      ->check(CLI::Range(1, 86'000));
+  add("--reconcile-every", list_every_s,
+      "Seconds between two readings of the provider's list of movements")
+      ->check(CLI::Range(1, 86'400));
+}
+
+serve::Payments PaymentsChoice::read(bool runs_app, const std::string& own_address) const {
+  serve::Payments payments;
+  payments.provider = origin_in("--payments", url);
+  if (!payments.provider.is_secure && !payments.provider.is_loopback()) {
+    throw serve::StartError("--payments: the key would travel to " + url +
+                            " in the clear; expected https://, or an address of this machine");
+  }
+  payments.pages = !pages.empty() ? origin_in("--payments-pages", pages).origin()
+                   : payments.provider.place.host == "api.stripe.com"
+                       ? "https://checkout.stripe.com"
+                       : payments.provider.origin();
+  lottery::PaymentOptions& options = payments.options;
+  options.provider = {payments.provider.place.host, payments.provider.place.port};
+  options.currency = currency_in(currency);
+  options.terms.confirm_within_us = confirm_within_s * 1'000'000;
+  options.list_every = std::chrono::seconds(list_every_s);
+  if (!runs_app) {
+    return payments;
+  }
+  if (key_file.empty()) {
+    throw serve::StartError("--payments: an app server needs --payments-key-file");
+  }
+  serve::read_payment_keys(key_file, options);
+  if (website.empty() && own_address.empty()) {
+    throw serve::StartError(
+        "--payments: expected --public-url, the address to which buyers come back");
+  }
+  options.website = origin_in("--public-url", website.empty() ? own_address : website).origin();
+  return payments;
+}
+
+std::vector<std::string> PaymentsChoice::words() const {
+  if (url.empty()) {
+    return {};
+  }
+  return {"--payments",          url,
+          "--payments-key-file", key_file,
+          "--public-url",        website,
+          "--currency",          currency,
+          "--confirm-within",    std::to_string(confirm_within_s),
+          "--reconcile-every",   std::to_string(list_every_s)};
+}
+
+}  // namespace cli

@@ -1,0 +1,38 @@
+// A payment provider as a machine of a trial: `drawproof bank`, which runs as a guest. Other
+// machines reach it as http://bank:12111. It needs x86-64, as all guests do that are not modules.
+//
+//   trial::add_bank(run, "/usr/local/bin/drawproof", {"--faults", "charged_then_silent"});
+#pragma once
+
+#include <string>
+#include <vector>
+
+#include "traces/trial/guest.h"
+
+namespace trial {
+
+inline constexpr const char* kNobodyPaysTwice = "nobody pays twice";
+
+// `options`: more of `drawproof bank`. Its seed follows from that of the run. The run fails as soon
+// as something looks paid twice. Only faults of the network strike the machine, because a
+// provider's own are those of --faults.
+inline simnet::Host& add_bank(Run& run, const std::string& drawproof,
+                              std::vector<std::string> options = {}) {
+  options.insert(options.begin(),
+                 {"bank", "--listen", "0.0.0.0:12111", "--public-url", "http://bank:12111"});
+  const auto judge = [&run](simnet::Host&, const std::string& line) {
+    if (line.starts_with("Paid twice")) {
+      run.violated(kNobodyPaysTwice, line);
+    }
+  };
+  const auto program = [&run, drawproof, options, judge](simnet::Host& host) {
+    std::vector<std::string> words = options;
+    words.insert(words.end(), {"--seed", std::to_string(host.random("bank.seed"))});
+    return guest(run,
+                 {.file = drawproof, .arguments = words, .environment = std::vector<std::string>()},
+                 judge)(host);
+  };
+  return run.add({.name = "bank", .program = program, .spared = true});
+}
+
+}  // namespace trial
