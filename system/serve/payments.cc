@@ -29,6 +29,18 @@ std::string without_marks(std::string text) {
   return text;
 }
 
+// False also when the books cannot be read; the ledger says so when it starts.
+bool has_rows(const std::string& ledger, const std::string& table) try {
+  if (!std::filesystem::exists(ledger + "/books.db")) {
+    return false;
+  }
+  store::Database books(on_disk(ledger + "/books.db"));
+  return books.query("SELECT 1 FROM sqlite_schema WHERE name = ?1", table).step() &&
+         books.query("SELECT 1 FROM " + table).step();
+} catch (const store::Error&) {
+  return false;
+}
+
 }  // namespace
 
 std::string Url::origin() const {
@@ -119,19 +131,28 @@ void read_payment_keys(const std::string& file, lottery::PaymentOptions& options
   }
 }
 
-void require_no_provider(const std::string& ledger) try {
-  if (!std::filesystem::exists(ledger + "/books.db")) {
-    return;
-  }
-  store::Database books(on_disk(ledger + "/books.db"));
-  if (books.query("SELECT 1 FROM sqlite_schema WHERE name = 'provider'").step() &&
-      books.query("SELECT 1 FROM provider").step()) {
+void require_no_provider(const std::string& ledger) {
+  if (has_rows(ledger, "provider")) {
     throw StartError(ledger +
                      ": this lottery takes its money through a payment provider, and cannot go "
                      "back to the bank within. Start it with --payments");
   }
-} catch (const store::Error&) {
-  // The ledger says so when it starts.
+}
+
+void require_no_play_money(const std::string& data, const std::string& ledger,
+                           const Payments& payments) {
+  constexpr const char* kLiveMark = "live";
+  if (payments.options.api_key.find("_live_") != 2 ||
+      std::filesystem::exists(data + "/" + kLiveMark)) {
+    return;
+  }
+  if (!payments.keeps_play_money && has_rows(ledger, "outbox")) {
+    throw StartError(data +
+                     ": this lottery may have run without a live key, and would pay out for real "
+                     "what was won with play money. Use a new folder, or say --keep-play-money");
+  }
+  replace_file(data, kLiveMark,
+               [](const std::string&) { return "This lottery has a live key.\n"; });
 }
 
 }  // namespace serve

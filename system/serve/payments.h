@@ -30,6 +30,7 @@ struct Payments {
   Url provider;
   std::string pages;                // WebsiteOptions::payment_pages
   lottery::PaymentOptions options;  // but for `lottery`, which follows from the secrets
+  bool keeps_play_money = false;
 };
 
 // Reads the words that begin with sk_ or rk_, and with whsec_, also behind NAME=. Errors:
@@ -38,5 +39,10 @@ void read_payment_keys(const std::string& file, lottery::PaymentOptions& options
 
 // Errors: StartError when the books in this folder of a ledger use a provider.
 void require_no_provider(const std::string& ledger);
+
+// A lottery that has sold for play money would pay its prizes for real. Errors: StartError when it
+// gets a live key for the first time, unless the operator wants that. `data`: its folder.
+void require_no_play_money(const std::string& data, const std::string& ledger,
+                           const Payments& payments);
 
 }  // namespace serve

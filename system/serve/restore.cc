@@ -128,10 +128,10 @@ std::string bank_report(const Reconciled& done) {
 std::string provider_report(lottery::LedgerState& ledger) {
   return ledger.provider(0).since_us == 0
              ? ""
-             : "The payment provider has gone on. Once the lottery runs, `drawproof payments` "
-               "lists "
-               "what that has charged or paid out for purchases and balances that are lost. Refund "
-               "these charges at the provider.\n";
+             : "The payment provider has gone on. Let the time of --confirm-within pass before "
+               "you start, so that no payment is begun again. Then `drawproof payments` lists what "
+               "was charged or paid out for purchases and balances that are lost. Refund these "
+               "charges at the provider.\n";
 }
 
 std::string draws_report(store::Database& books) {

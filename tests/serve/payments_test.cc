@@ -4,6 +4,7 @@
 
 #include <fstream>
 
+#include "system/store/database.h"
 #include "tests/support/folder.h"
 
 namespace serve {
@@ -40,6 +41,20 @@ TEST(PaymentKeys, AWrongFileIsNamedAndItsKeysAreNot) {
   for (const char* text : {"", "pk_test_hidden", "sk_test_hidden\nsk_live_hidden"}) {
     EXPECT_NE(keys_in(text).find("keys: expected"), std::string::npos) << text;
     EXPECT_EQ(keys_in(text).find("hidden"), std::string::npos);
+  }
+}
+
+TEST(PaymentKeys, ALiveOneIsRefusedWhereThereIsPlayMoney) {
+  const support::Folder folder;
+  const std::string data = folder.file("");
+  Payments payments;
+  payments.options.api_key = "sk_live_1";
+  store::Database({data + "/books.db", ""})
+      .execute("CREATE TABLE outbox(a); INSERT INTO outbox VALUES (1)");
+  EXPECT_THROW(require_no_play_money(data, data, payments), StartError);
+  for (const bool keeps : {true, false}) {  // it has to be said once
+    payments.keeps_play_money = keeps;
+    EXPECT_NO_THROW(require_no_play_money(data, data, payments));
   }
 }
 

@@ -103,6 +103,25 @@ withBank('a key is in use while its request is under way', ['--faults', 'slow=10
   assert.deepEqual([error.statusCode, error.code], [409, 'idempotency_key_in_use']);
 });
 
+withBank('who gives up on a slow answer and starts anew is found', ['--report', '--faults', 'slow=1'], async (stripe, bank) => {
+  await failure(clientOf(bank.port, { timeout: 300 }).paymentIntents.create(paying(), { idempotencyKey: 'a' }));
+  await stripe.paymentIntents.create(paying(), { idempotencyKey: 'b' });
+  await soon(async () => (await stripe.charges.list()).data.length === 2);
+  assert.equal((await bank.stop()).code, 1);
+});
+
+withBank('two sessions of one order are found, and its transfers to two sellers are not', ['--report'], async (stripe, bank) => {
+  for (const destination of ['acct_1', 'acct_2']) {
+    const { url } = await stripe.checkout.sessions.create({
+      mode: 'payment', success_url: 'https://shop.example', client_reference_id: '17',
+      line_items: [{ quantity: 1, price_data: { currency: 'eur', unit_amount: 400, product_data: { name: 'Tea' } } }],
+    });
+    await submit(url, { card: 'pm_card_visa' });
+    await stripe.transfers.create({ ...wish, destination, metadata: { order: '17' } });
+  }
+  assert.match((await bank.stop()).printed, /2 transfers. 1 looks like .*\n\n  4.00 eur, reference 17/);
+});
+
 withBank('a forgotten key charges again', ['--report', '--faults', 'keys_forgotten'], async (stripe, bank) => {
   const pay = () => stripe.paymentIntents.create(paying(), { idempotencyKey: 'k' });
   const first = await pay();
@@ -222,7 +241,7 @@ test('the checkout in the README is caught, and passes once it is mended as the 
 });
 
 test('wrong options are refused with what was expected', () => {
-  for (const [options, said] of [[['--faults', 'slwo'], /did you mean "slow"/i], [['--faults', 'slow=101'], /--faults slow/],
+  for (const [options, said] of [[['--faults', 'slwo'], /did you mean slow/], [['--faults', 'slow=101'], /--faults slow/],
     [['--events', 'shop'], /--events: expected/], [['--listen', 'nowhere'], /--listen/], [['--seed', '-1'], /--seed/]]) {
     const { status, stderr } = spawnSync(process.env.DRAWPROOF, ['bank', ...options], { timeout: 5000 });
     assert.equal(status, 2);

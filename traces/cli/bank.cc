@@ -39,7 +39,8 @@ struct BankChoice {
 };
 
 std::string list_of_faults() {
-  std::string text = "Faults; each strikes 30 % of the time, or as in slow=100:\n";
+  std::string text =
+      "Faults. Each strikes at its first chance, and then 30 % of the time, or as in slow=100:\n";
   for (const lottery::api::Trouble& trouble : lottery::api::kTroubles) {
     text += fmt::format("  {:<21}{}\n", trouble.name, trouble.about);
   }
@@ -89,6 +90,9 @@ lottery::api::BankOptions bank_options(const BankChoice& choice, real::Network& 
                     drawn =
                         std::map<std::string, std::uint64_t>()](std::string_view purpose) mutable {
     const std::uint64_t number = drawn[std::string(purpose)]++;
+    if (number == 0 && purpose.ends_with("_ppm")) {
+      return std::uint64_t{0};  // so that a test with a single purchase meets the fault
+    }
     return static_cast<std::uint64_t>(
         simnet::Random(key.child(purpose).child(number)).between(0, INT64_MAX - 1));
   };

@@ -37,9 +37,12 @@ env::awaitable<void> ask_desk(env::Env* env, std::string host, rpc::HttpRequest 
   }
 }
 
-rpc::HttpRequest request_for(const DeskChoice& choice) {
+rpc::HttpRequest request_for(const DeskChoice& choice, std::int64_t skip) {
   if (choice.deed.empty() || choice.deed == "show") {
-    return {"GET", choice.deed.empty() ? "/matters" : "/money/" + choice.id, {}, {}};
+    return {"GET",
+            choice.deed.empty() ? "/matters?skip=" + std::to_string(skip) : "/money/" + choice.id,
+            {},
+            {}};
   }
   return {"POST",
           "/" + choice.deed,
@@ -70,10 +73,10 @@ void print_matters(const lottery::MattersView& matters) {
   }
   if (!matters.doubts.empty()) {
     traces::say(
-        "Payouts in doubt. `payments return ID` asks the provider, and puts the money back on the "
-        "balance:\n");
+        "Without an outcome for a day. For a payout, `payments return ID` asks the provider, and "
+        "puts the money back on the balance:\n");
     for (const lottery::PaymentView& it : matters.doubts) {
-      traces::say("  {} of {} to {}, from {}\n", it.reference, money(it.amount), harmless(it.card),
+      traces::say("  {} of {} for {}, since {}\n", it.kind, money(it.amount), it.reference,
                   serve::utc_time(it.since_us));
     }
   }
@@ -107,17 +110,43 @@ void print_trail(const lottery::Trail& trail) {
   }
 }
 
+// Status 0: none has answered.
+rpc::HttpResponse ask_any_desk(serve::Office& office, const rpc::HttpRequest& request) {
+  rpc::HttpResponse answer;
+  for (const lottery::Site& site : office.plan().sites) {
+    if (site.role == lottery::Role::app && (answer.status == 0 || answer.status == 503)) {
+      office.wait_for([&] { return ask_desk(&office.env(), site.name, request, &answer); });
+    }
+  }
+  return answer;
+}
+
+// `body`: the first page.
+int print_all_matters(serve::Office& office, std::string body) {
+  lottery::MattersView all;
+  for (std::int64_t skip = lottery::kMattersAtOnce;; skip += lottery::kMattersAtOnce) {
+    const auto page = rpc::decode_known<lottery::MattersView>(body);
+    all.disputes.insert(all.disputes.end(), page.disputes.begin(), page.disputes.end());
+    all.doubts.insert(all.doubts.end(), page.doubts.begin(), page.doubts.end());
+    all.strays.insert(all.strays.end(), page.strays.begin(), page.strays.end());
+    const bool is_last = page.disputes.empty() && page.doubts.empty() && page.strays.empty();
+    rpc::HttpResponse next =
+        is_last ? rpc::HttpResponse() : ask_any_desk(office, request_for({}, skip));
+    if (next.status != 200) {
+      print_matters(all);
+      traces::say(stderr, "{}",
+                  is_last ? "" : "drawproof: there may be more, but no app server answers\n");
+      return is_last ? kHolds : kLivenessViolated;
+    }
+    body = std::move(next.body);
+  }
+}
+
 int run_desk(const DeskChoice& choice) {
   const auto office = choice.cluster.deployment.empty()
                           ? std::make_unique<serve::Office>(choice.data)
                           : std::make_unique<serve::Office>(plan_of(choice.cluster, {}));
-  rpc::HttpResponse answer;
-  for (const lottery::Site& site : office->plan().sites) {
-    if (site.role == lottery::Role::app && (answer.status == 0 || answer.status == 503)) {
-      office->wait_for(
-          [&] { return ask_desk(&office->env(), site.name, request_for(choice), &answer); });
-    }
-  }
+  const rpc::HttpResponse answer = ask_any_desk(*office, request_for(choice, 0));
   if (answer.status != 200) {
     const std::string why = answer.status == 0 ? "no app server answers. Does the lottery run?"
                             : answer.status == 404
@@ -127,8 +156,9 @@ int run_desk(const DeskChoice& choice) {
     return answer.status == 0 || answer.status >= 500 ? kLivenessViolated : kUsage;
   }
   if (choice.deed.empty()) {
-    print_matters(rpc::decode_known<lottery::MattersView>(answer.body));
-  } else if (choice.deed == "show") {
+    return print_all_matters(*office, answer.body);
+  }
+  if (choice.deed == "show") {
     print_trail(rpc::decode_known<lottery::Trail>(answer.body));
   } else if (choice.deed == "decide") {
     print_dispute(rpc::decode_known<lottery::DisputeView>(answer.body));

@@ -14,10 +14,10 @@ serve::Url origin_in(const std::string& option, const std::string& text) {
   return url;
 }
 
-// Prices are in hundredths, and a provider would take 200 of them for 200 yen.
+// Prices are in hundredths, and a provider would take 200 of them for 200 yen. In other
+// currencies the price of a ticket may be less than a provider charges at all.
 std::string currency_in(std::string code) {
-  constexpr std::string_view kWithCents =
-      "aud brl cad chf czk dkk eur gbp hkd mxn nok nzd pln ron sek sgd usd zar";
+  constexpr std::string_view kWithCents = "aud cad chf eur gbp nzd sgd usd";
   std::ranges::transform(code, code.begin(), [](char c) { return static_cast<char>(c | ' '); });
   if (code.size() != 3 || code.find(' ') != code.npos || kWithCents.find(code) == kWithCents.npos) {
     throw serve::StartError("--currency: expected one of " + std::string(kWithCents));
@@ -47,10 +47,15 @@ void PaymentsChoice::add_to(CLI::App& serve) {
   add("--reconcile-every", list_every_s,
       "Seconds between two readings of the provider's list of movements")
       ->check(CLI::Range(1, 86'400));
+  serve
+      .add_flag("--keep-play-money", keeps_play_money,
+                "Take a live key although the lottery has run without one")
+      ->needs(provider);
 }
 
 serve::Payments PaymentsChoice::read(bool runs_app, const std::string& own_address) const {
   serve::Payments payments;
+  payments.keeps_play_money = keeps_play_money;
   payments.provider = origin_in("--payments", url);
   if (!payments.provider.is_secure && !payments.provider.is_loopback()) {
     throw serve::StartError("--payments: the key would travel to " + url +

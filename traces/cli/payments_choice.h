@@ -18,6 +18,7 @@ struct PaymentsChoice {
   std::string currency = "eur";
   std::int64_t confirm_within_s = 900;
   std::int64_t list_every_s = 60;
+  bool keeps_play_money = false;
 
   void add_to(CLI::App& serve);
   // `own_address`: of the website, if buyers can come back to it; else empty. Errors:

@@ -27,7 +27,7 @@ env::awaitable<void> Treasurer::work() {
 }
 
 env::awaitable<void> Treasurer::settle_matters() {
-  std::string target = "/matters";
+  std::string target = "/matters?skip=0";
   const std::string told = co_await ask(std::move(target), std::string());
   const MattersView matters = told.empty() ? MattersView() : rpc::decode<MattersView>(told);
   for (const DisputeView& dispute : matters.disputes) {
@@ -40,7 +40,7 @@ env::awaitable<void> Treasurer::settle_matters() {
     }
   }
   for (const PaymentView& payout : matters.doubts) {
-    target = "/return";
+    target = "/return";  // which is refused for a charge or a refund
     std::string body = rpc::encode(ReturnPayout{payout.reference, kTreasurer, "never made"});
     co_await ask(std::move(target), std::move(body));
   }

@@ -312,8 +312,8 @@ env::awaitable<env::Result<ProviderView>> LedgerClient::provider(Where where) {
   return look<ProviderView>("provider", {}, 0, 0, where);
 }
 
-env::awaitable<env::Result<LedgerReply>> LedgerClient::matters(Where where) {
-  return read("matters", {}, {}, {std::string(kLinear), 0}, 0, where);
+env::awaitable<env::Result<LedgerReply>> LedgerClient::matters(std::int64_t skip, Where where) {
+  return read("matters", {}, {}, {std::string(kLinear), 0}, skip, where);
 }
 
 env::awaitable<env::Result<LedgerReply>> LedgerClient::money(std::string reference, Where where) {

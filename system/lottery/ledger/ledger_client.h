@@ -74,7 +74,8 @@ class LedgerClient {
                                                         Freshness freshness,
                                                         Where where = Where::current());
   env::awaitable<env::Result<ProviderView>> provider(Where where = Where::current());
-  env::awaitable<env::Result<LedgerReply>> matters(Where where = Where::current());
+  env::awaitable<env::Result<LedgerReply>> matters(std::int64_t skip,
+                                                   Where where = Where::current());
   env::awaitable<env::Result<LedgerReply>> money(std::string reference,
                                                  Where where = Where::current());
   // The tickets with numbers above `after`, at most kTicketRowsMax, from a replica that has reached

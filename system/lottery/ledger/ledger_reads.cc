@@ -183,7 +183,7 @@ Reply LedgerNode::read_now(const LedgerQuery& query) {
     return view ? Reply{200, rpc::encode(*view)} : refuse(Refusal::not_found);
   }
   if (operation == "matters") {
-    return {200, rpc::encode(state.matters(next_now_us()))};
+    return {200, rpc::encode(state.matters(next_now_us(), query.after))};
   }
   if (operation == "money") {
     const auto view = state.money(id);

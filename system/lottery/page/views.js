@@ -244,7 +244,8 @@ function record_line(name, value) {
 }
 
 var waits_for_buyer = { title: 'Waiting for your payment', text: function () {
-  return 'The ticket is kept for you. If you have paid already, this page says so in a moment. You cannot pay twice.';
+  return 'The ticket is kept for a while, but not beyond the end of the sale. If you have paid already, this page ' +
+    'says so in a moment. You cannot pay twice.';
 } };
 
 var states = {
@@ -278,9 +279,9 @@ var events = {
     return '<strong>Won</strong> in ' + link_to_draw(it.draw) + amount_of(it.amount);
   },
   refunded: function (it) { return 'Refunded, ' + link_to_draw(it.draw) + amount_of(it.price); },
-  credited: function (it) { return 'Refunded to your balance here, ' + link_to_draw(it.draw) + amount_of(it.price); },
+  credited: function (it) { return 'Refunded to your balance instead of a card, ' + link_to_draw(it.draw) + amount_of(it.price); },
   disputed: function (it) {
-    return 'You have disputed the payment for ' + link_to_draw(it.draw) + '. Payouts wait until our staff have looked at it';
+    return 'You have disputed the payment for ' + link_to_draw(it.draw);
   },
   failed: function (it) { return 'Not paid, ' + link_to_draw(it.draw); },
   paid_out: function (it) { return 'Paid out to your bank' + amount_of(-it.amount); },

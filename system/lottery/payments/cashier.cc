@@ -195,16 +195,15 @@ env::awaitable<Standing> Cashier::charge(PaymentView payment) {
   co_return standing;
 }
 
+// It looks also the first time: a ledger that was restored does not know what it has sent.
 env::awaitable<Standing> Cashier::pay_back_or_out(PaymentView payment) {
   const env::Instant handed_out = env_.now();
-  if (payment.sends > 1 || !payment.object.empty()) {
-    PaymentView asked = payment;
-    Standing found = co_await provider_.look(std::move(asked));
-    const bool is_fresh = payment.kind == "refund" || env_.now() - handed_out < kPayoutIsFresh;
-    probe::hit_if<"cashier.payout_is_sent_no_more">(found.is == Is::absent && !payment.is_wanted);
-    if (found.is != Is::absent || !payment.is_wanted || !is_fresh) {
-      co_return found;
-    }
+  PaymentView asked = payment;
+  Standing found = co_await provider_.look(std::move(asked));
+  const bool is_fresh = payment.kind == "refund" || env_.now() - handed_out < kPayoutIsFresh;
+  probe::hit_if<"cashier.payout_is_sent_no_more">(found.is == Is::absent && !payment.is_wanted);
+  if (found.is != Is::absent || !payment.is_wanted || !is_fresh) {
+    co_return found;
   }
   announce("make", payment);
   co_return co_await provider_.make(std::move(payment));

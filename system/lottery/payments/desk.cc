@@ -1,9 +1,8 @@
 #include "system/lottery/payments/desk.h"
 
+#include <charconv>
 #include <iterator>
 #include <utility>
-
-#include "system/probe/probe.h"
 
 namespace lottery {
 namespace {
@@ -31,8 +30,10 @@ env::awaitable<void> Desk::drain(env::Instant deadline) { co_await server_->drai
 env::awaitable<rpc::HttpResponse> Desk::handle(rpc::HttpRequest request) {
   constexpr std::string_view kMoney = "/money/";
   const std::string asked = request.method + " " + request.target;
-  if (asked == "GET /matters") {
-    co_return passed_on(co_await ledger_.matters());
+  if (constexpr std::string_view kMatters = "GET /matters?skip="; asked.starts_with(kMatters)) {
+    std::int64_t skip = 0;
+    std::from_chars(asked.data() + kMatters.size(), asked.data() + asked.size(), skip);
+    co_return passed_on(co_await ledger_.matters(skip));
   }
   if (request.method == "GET" && request.target.starts_with(kMoney)) {
     std::string reference = request.target.substr(kMoney.size());
@@ -75,21 +76,21 @@ env::awaitable<rpc::HttpResponse> Desk::trail_of(std::string reference) {
 
 // The provider is asked after the last moment at which the payout could be sent, not before it.
 env::awaitable<rpc::HttpResponse> Desk::return_payout(ReturnPayout command) {
-  const env::Result<LedgerReply> matters = co_await ledger_.matters();
-  if (!matters || matters->status != 200) {
-    co_return passed_on(matters);
+  std::string reference = command.payout;
+  const env::Result<LedgerReply> known = co_await ledger_.money(std::move(reference));
+  if (!known || known->status != 200) {
+    co_return passed_on(known);
   }
-  MattersView view = rpc::decode_known<MattersView>(matters->body);
-  const auto doubt = std::ranges::find(view.doubts, command.payout, &PaymentView::reference);
-  if (doubt == view.doubts.end() || provider_ == nullptr) {
+  MoneyView view = rpc::decode_known<MoneyView>(known->body);
+  if (view.state != "PAYING" || view.payments.empty() || view.payments.front().is_wanted ||
+      provider_ == nullptr) {
     co_return desk_error(409, "not_in_doubt", "This is no payout that is in doubt.");
   }
-  const Standing standing = co_await provider_->look(std::move(*doubt));
+  const Standing standing = co_await provider_->look(std::move(view.payments.front()));
   if (standing.is == Standing::Is::unknown) {
     co_return desk_error(503, "unavailable", "The provider has not answered. Please try again.");
   }
   if (standing.is != Standing::Is::absent) {
-    probe::hit<"desk.payout_in_doubt_was_made">();
     co_return desk_error(409, "paid", "The provider has made this payout: " + standing.object);
   }
   Command returning = std::move(command);

@@ -1,7 +1,8 @@
-// What staff see and do about money, at the port kDeskPort of app servers. No edge leads there: it
-// takes the operators' certificate, or the data folder of a lottery in one process.
+// What staff see and do about money, at the port kDeskPort of app servers. No route of an edge
+// leads there. It takes a certificate of the cluster, or the data folder of a lottery in one
+// process.
 //
-//   GET  /matters               MattersView
+//   GET  /matters?skip={n}      MattersView, without the first n of each list
 //   GET  /money/{id}            Trail of a purchase or payout
 //   POST /refund                RefundPurchase
 //   POST /decide                DecideDispute

@@ -57,6 +57,13 @@ bool Stripe::Said::is_refusal() const {
          text(body, "error.code") != "rate_limit";
 }
 
+bool Stripe::Said::is_list() const { return status == 200 && member(body, "data").is_array(); }
+
+const rpc::Json& Stripe::Said::rows() const {
+  static const rpc::Json none = rpc::Json::array();
+  return is_list() ? member(body, "data") : none;
+}
+
 Standing Stripe::standing_of(const rpc::Json& object) {
   using enum Standing::Is;
   const std::string kind = text(object, "object");
@@ -108,6 +115,9 @@ env::awaitable<Stripe::Said> Stripe::send(rpc::HttpRequest request) {
   request.headers.emplace("stripe-version", kApiVersion);
   const std::string asked =
       request.method + " " + request.target.substr(0, request.target.find('?'));
+  // That a card or a cancellation is refused is no trouble: it is how the provider answers.
+  const bool makes =
+      !asked.ends_with("/confirm") && !asked.ends_with("/cancel") && !asked.ends_with("/expire");
   const traffic::HttpCaller::Outcome outcome =
       co_await provider_.ask(0, std::move(request), env_.now() + kProviderTimeout);
   Said said;
@@ -115,20 +125,21 @@ env::awaitable<Stripe::Said> Stripe::send(rpc::HttpRequest request) {
     said.status = outcome.response->status;
     said.body = rpc::Json::parse(outcome.response->body, nullptr, false);
   }
-  // Conflicts about an object or a card are no trouble: they are how the provider answers.
-  const bool is_trouble = said.status == 0 || said.status == 401 || said.status == 403 ||
-                          said.status == 404 ||
-                          text(said.body, "error.code").starts_with("parameter_") ||
-                          text(said.body, "error.code") == "balance_insufficient";
-  if (is_trouble && env_.now() >= is_quiet_until_) {
-    is_quiet_until_ = env_.now() + std::chrono::minutes(1);
-    const std::string why =
-        said.status == 0     ? outcome.response.error().message()
-        : said.status == 401 ? "it does not accept the key"
-                             : std::to_string(said.status) + " " + text(said.body, "error.message");
-    env_.emit(ProviderTrouble{asked + ": " + why});
+  if (said.status == 0) {
+    complain(asked + ": " + outcome.response.error().message());
+  } else if (said.status == 401) {
+    complain(asked + ": it does not accept the key");  // its message has a part of the key
+  } else if (said.status == 403 || said.status == 404 || (said.is_refusal() && makes)) {
+    complain(asked + ": " + std::to_string(said.status) + " " + text(said.body, "error.message"));
   }
   co_return said;
+}
+
+void Stripe::complain(const std::string& what) {
+  if (env_.now() >= is_quiet_until_) {
+    is_quiet_until_ = env_.now() + std::chrono::minutes(1);
+    env_.emit(ProviderTrouble{what});
+  }
 }
 
 std::string Stripe::name_of(const PaymentView& payment) const {
@@ -203,11 +214,15 @@ env::awaitable<Standing> Stripe::look(PaymentView payment) {
                            ? "/v1/refunds?limit=100&" + parameter("payment_intent", payment.intent)
                            : "/v1/transfers?" + parameter("transfer_group", name_of(payment));
   const Said said = co_await get(std::move(target));
-  Standing standing{said.status == 200 ? Standing::Is::absent : Standing::Is::unknown};
-  for (const rpc::Json& object : member(said.body, "data")) {
-    if (payment.object.empty() ? number(object, "amount") == payment.amount
-                               : text(object, "id") == payment.object) {
-      standing = standing_of(object);  // the oldest comes last
+  Standing standing{said.is_list() ? Standing::Is::absent : Standing::Is::unknown};
+  for (const rpc::Json& object : said.rows()) {  // the oldest comes last
+    const Standing found = standing_of(object);
+    // A whole refund that somebody has made by hand stands for ours, unless it has failed.
+    const bool is_as_good =
+        number(object, "amount") == payment.amount && found.is != Standing::Is::failed;
+    if (payment.object.empty() ? owner_of(object).payment == payment.payment || is_as_good
+                               : found.object == payment.object) {
+      standing = found;
     }
   }
   co_return standing;
@@ -256,7 +271,7 @@ env::awaitable<Standing> Stripe::refund(PaymentView payment) {
   probe::hit<"stripe.refund_waits_for_a_dispute">();
   std::string target = "/v1/disputes?" + parameter("payment_intent", payment.intent);
   const Said disputes = co_await get(std::move(target));
-  const rpc::Json& all = member(disputes.body, "data");
+  const rpc::Json& all = disputes.rows();
   const bool is_lost = std::any_of(
       all.begin(), all.end(), [](const rpc::Json& each) { return text(each, "status") == "lost"; });
   Standing standing{Standing::Is::absent};

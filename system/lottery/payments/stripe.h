@@ -35,6 +35,8 @@ class Stripe final : public PaymentProvider {
     rpc::Json body;
     // It has understood the request and does not want it.
     bool is_refusal() const;
+    bool is_list() const;
+    const rpc::Json& rows() const;  // of a list; else none
   };
   // The payment that an object was made for; its key is empty if it is not the lottery's.
   struct Owner {
@@ -51,6 +53,8 @@ class Stripe final : public PaymentProvider {
   env::awaitable<Said> get(std::string target);
   env::awaitable<Said> post(std::string path, std::string form, std::string key);
   env::awaitable<Said> send(rpc::HttpRequest request);
+  // Tells operators, at most once a minute.
+  void complain(const std::string& what);
   // Unique in the provider's account.
   std::string name_of(const PaymentView& payment) const;
   std::string key_for(const PaymentView& payment, std::string_view step) const;

@@ -10,7 +10,7 @@
 namespace lottery {
 namespace {
 
-constexpr const char* kMovementList = "/v1/balance_transactions?limit=100&expand[]=data.source&";
+constexpr const char* kMovementList = "/v1/balance_transactions?limit=50&expand[]=data.source&";
 constexpr std::int64_t kClocksDiffer_s = 86'400;  // at most, the provider's and the ledger's
 constexpr int kPayoutsSearched = 10;
 
@@ -21,6 +21,12 @@ std::string kind_of_movement(const std::string& source, bool is_income) {
          : source == "dispute"  ? (is_income ? "dispute_reversal" : "dispute")
          : source == "transfer" ? (is_income ? "payout_reversal" : "payout")
                                 : source;
+}
+
+std::string state_of_dispute(const std::string& status) {
+  const bool keeps_the_money =
+      status == "won" || status == "warning_closed" || status == "prevented";
+  return keeps_the_money ? "won" : status == "lost" ? "lost" : "open";
 }
 
 }  // namespace
@@ -34,7 +40,7 @@ env::awaitable<std::optional<Stripe::Owner>> Stripe::trace_owner(rpc::Json objec
   }
   std::string target = "/v1/payment_intents/" + intent;
   const Said said = co_await get(std::move(target));
-  if (said.status != 200) {
+  if (said.status != 200 && said.status != 404) {
     co_return std::nullopt;
   }
   co_return owner_of(said.body);
@@ -58,8 +64,7 @@ env::awaitable<Heard> Stripe::hear(rpc::HttpRequest event) {
     heard.status = owner ? 200 : 503;
     if (owner && !owner->payment.empty()) {
       heard.fact = RecordDispute{owner->payment, owner->since_us, text(object, "id"),
-                                 number(object, "amount"),
-                                 status == "won" || status == "lost" ? status : "open"};
+                                 number(object, "amount"), state_of_dispute(status)};
     }
     co_return heard;
   }
@@ -79,7 +84,7 @@ env::awaitable<Stripe::Said> Stripe::oldest_movements(std::int64_t since_us) {
       std::to_string(std::max<std::int64_t>(0, since_us / 1'000'000 - kClocksDiffer_s));
   for (std::string target = first;;) {
     Said said = co_await get(std::move(target));
-    const rpc::Json& rows = member(said.body, "data");
+    const rpc::Json& rows = said.rows();
     if (member(said.body, "has_more") != true || rows.empty()) {
       co_return said;
     }
@@ -98,7 +103,7 @@ env::awaitable<std::vector<RecordMovement>> Stripe::movements(ProviderView read)
     said = co_await oldest_movements(read.since_us);
   }
   std::vector<RecordMovement> rows;
-  const rpc::Json& page = member(said.body, "data");
+  const rpc::Json& page = said.rows();
   for (auto row = page.rbegin(); row != page.rend(); ++row) {
     rpc::Json source = member(*row, "source");
     const std::string kind = text(source, "object");
@@ -146,12 +151,12 @@ env::awaitable<std::vector<std::string>> Stripe::trail(PaymentView payment) {
   target = "/v1/payouts?limit=100&created[gte]=" + std::to_string(from_s) +
            "&created[lt]=" + std::to_string(from_s + 45 * kClocksDiffer_s);
   const Said payouts = co_await get(std::move(target));
-  const rpc::Json& all = member(payouts.body, "data");
+  const rpc::Json& all = payouts.rows();
   for (auto payout = all.rbegin(); payout != all.rend() && payout - all.rbegin() < kPayoutsSearched;
        ++payout) {
     target = "/v1/balance_transactions?source=" + charge + "&payout=" + text(*payout, "id");
     const Said rows = co_await get(std::move(target));
-    if (!member(rows.body, "data").empty()) {
+    if (!rows.rows().empty()) {
       lines.push_back("It is part of the payout " + text(*payout, "id") + " of " +
                       money(number(*payout, "amount")) + " to the operator's bank, which is " +
                       text(*payout, "status") + ".");

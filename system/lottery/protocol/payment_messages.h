@@ -174,11 +174,13 @@ struct StrayView {
 };
 BOOST_DESCRIBE_STRUCT(StrayView, (), (movement, kind, payment, object, amount))
 
-// What waits for staff: at most 100 of each.
+inline constexpr std::int64_t kMattersAtOnce = 100;
+
+// What waits for staff: at most kMattersAtOnce of each.
 struct MattersView {
   std::vector<DisputeView> disputes;  // undecided
-  std::vector<PaymentView> doubts;    // payouts without an outcome whose keys may be forgotten
-  std::vector<StrayView> strays;      // the latest
+  std::vector<PaymentView> doubts;    // without an outcome, although their keys may be forgotten
+  std::vector<StrayView> strays;      // the latest first
 };
 BOOST_DESCRIBE_STRUCT(MattersView, (), (disputes, doubts, strays))
 

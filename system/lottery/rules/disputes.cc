@@ -63,9 +63,10 @@ bool Disputes::blocks(std::string_view user) {
   return database_.query("SELECT 1 FROM disputes WHERE user = ?1 AND decision = ''", user).step();
 }
 
-std::vector<DisputeView> Disputes::undecided(std::int64_t limit) {
+std::vector<DisputeView> Disputes::undecided(std::int64_t limit, std::int64_t skip) {
   return disputes_in(database_.query(
-      "SELECT * FROM disputes WHERE decision = '' ORDER BY user, id LIMIT ?1", limit));
+      "SELECT * FROM disputes WHERE decision = '' ORDER BY user, id LIMIT ?1 OFFSET ?2", limit,
+      skip));
 }
 
 std::vector<DisputeView> Disputes::of(std::string_view purchase) {

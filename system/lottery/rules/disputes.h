@@ -25,7 +25,7 @@ class Disputes {
   Reply run(const DecideDispute& command);
 
   bool blocks(std::string_view user);
-  std::vector<DisputeView> undecided(std::int64_t limit);
+  std::vector<DisputeView> undecided(std::int64_t limit, std::int64_t skip);
   std::vector<DisputeView> of(std::string_view purchase);
 
  private:

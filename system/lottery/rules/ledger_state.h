@@ -104,8 +104,8 @@ class LedgerState {
   // About a payment provider (payment_reads.cc).
   ProviderView provider(std::int64_t now_us);
   std::optional<ConfirmationView> confirmation(std::string_view user, std::string_view purchase);
-  MattersView matters(std::int64_t now_us);
-  std::optional<MoneyView> money(const std::string& reference);  // a purchase or a payout
+  MattersView matters(std::int64_t now_us, std::int64_t skip = 0);  // so many of each list
+  std::optional<MoneyView> money(const std::string& reference);     // a purchase or a payout
 
  private:
   std::vector<Reply> carry_out(const Entry& entry);

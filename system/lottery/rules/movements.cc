@@ -78,10 +78,10 @@ void Movements::post_once(std::string id, std::string account, bool comes_in, st
   books_.post(Ledger::money, transfer);
 }
 
-std::vector<StrayView> Movements::strays(std::int64_t limit) {
+std::vector<StrayView> Movements::strays(std::int64_t limit, std::int64_t skip) {
   std::vector<StrayView> found;
-  store::Query row =
-      database_.query("SELECT * FROM strays ORDER BY at_us DESC, movement LIMIT ?1", limit);
+  store::Query row = database_.query(
+      "SELECT * FROM strays ORDER BY at_us DESC, movement LIMIT ?1 OFFSET ?2", limit, skip);
   while (row.step()) {
     found.push_back({row.text(0), row.text(1), row.text(2), row.text(3), row.integer(4)});
   }

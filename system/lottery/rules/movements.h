@@ -15,7 +15,7 @@ class Movements {
       : database_(database), books_(books), payments_(payments), disputes_(disputes), lane_(lane) {}
 
   Reply run(const RecordMovement& row, const LogPoint& at);
-  std::vector<StrayView> strays(std::int64_t limit);  // the latest first
+  std::vector<StrayView> strays(std::int64_t limit, std::int64_t skip);  // the latest first
 
  private:
   // False: the row does not fit.

@@ -20,10 +20,10 @@ std::optional<ConfirmationView> LedgerState::confirmation(std::string_view user,
   return ConfirmationView{is_wanted ? payment->url : std::string()};
 }
 
-MattersView LedgerState::matters(std::int64_t now_us) {
-  constexpr std::int64_t kMost = 100;
-  MattersView view{disputes_.undecided(kMost), {}, movements_.strays(kMost)};
-  for (const Payment& payment : payments_.unsent(now_us - provider_lane_.doubt_after_us(), kMost)) {
+MattersView LedgerState::matters(std::int64_t now_us, std::int64_t skip) {
+  MattersView view{
+      disputes_.undecided(kMattersAtOnce, skip), {}, movements_.strays(kMattersAtOnce, skip)};
+  for (const Payment& payment : payments_.overdue(now_us, kMattersAtOnce, skip)) {
     view.doubts.push_back(provider_lane_.view(payment, now_us));
   }
   return view;

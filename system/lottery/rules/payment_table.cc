@@ -77,11 +77,14 @@ std::vector<Payment> PaymentTable::of(const std::string& reference) {
       reference));
 }
 
-std::vector<Payment> PaymentTable::unsent(std::int64_t until_us, std::int64_t limit) {
-  return payments_in(database_.query(
-      "SELECT * FROM payments INDEXED BY payments_open WHERE due_us > 0 AND key GLOB 'payout-*' "
-      "AND until_us BETWEEN 1 AND ?1 ORDER BY key LIMIT ?2",
-      until_us, limit));
+std::vector<Payment> PaymentTable::overdue(std::int64_t now_us, std::int64_t limit,
+                                           std::int64_t skip) {
+  const std::int64_t half_us = provider().keys_kept_us / 2;
+  return payments_in(
+      database_.query("SELECT * FROM payments INDEXED BY payments_open WHERE due_us > 0 AND "
+                      "iif(key GLOB 'payout-*', until_us BETWEEN 1 AND ?1, since_us <= ?2) "
+                      "ORDER BY key LIMIT ?3 OFFSET ?4",
+                      now_us - half_us, now_us - 2 * half_us, limit, skip));
 }
 
 }  // namespace lottery

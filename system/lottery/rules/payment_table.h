@@ -49,8 +49,8 @@ class PaymentTable {
   std::optional<Payment> find(std::string_view key);
   std::vector<Payment> due(std::int64_t now_us, std::int64_t limit);  // by due time, then key
   std::vector<Payment> of(const std::string& reference);              // by key
-  // Open payouts that are sent no more since `until_us` or longer, by key.
-  std::vector<Payment> unsent(std::int64_t until_us, std::int64_t limit);
+  // Those that are open although the provider may have forgotten their first key, by key.
+  std::vector<Payment> overdue(std::int64_t now_us, std::int64_t limit, std::int64_t skip);
 
  private:
   store::Database& database_;

@@ -69,8 +69,6 @@ std::optional<Payment> ProviderLane::find(std::string_view key, std::int64_t sin
   return payment && payment->since_us == since_us ? payment : std::nullopt;
 }
 
-std::int64_t ProviderLane::doubt_after_us() { return payments_.provider().keys_kept_us / 2; }
-
 Reply ProviderLane::run(const UseProvider& command, const LogPoint& at) {
   if (std::min(command.confirm_within_us, command.keys_kept_us) < 1 ||
       std::max(command.confirm_within_us, command.keys_kept_us) > kMaxHoldTtl_us) {
@@ -276,7 +274,8 @@ Reply ProviderLane::run(const ReturnPayout& command, const LogPoint& at) {
     return refuse(Refusal::not_found);
   }
   if (payment->is_open() &&
-      (payment->sends == 0 || at.now_us < payment->until_us + doubt_after_us())) {
+      (payment->sends == 0 ||
+       at.now_us < payment->until_us + payments_.provider().keys_kept_us / 2)) {
     return refuse(Refusal::payment_in_progress);
   }
   probe::hit_if<"provider_lane.payout_returned_by_staff">(payment->is_open());

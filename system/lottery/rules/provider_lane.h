@@ -36,8 +36,6 @@ class ProviderLane {
   void take(Payment& payment, const RecordPayment& fact, const LogPoint& at);
   PaymentView view(const Payment& payment, std::int64_t now_us);
   Purchase purchase_of(const Payment& payment);
-  // When a payout that is sent no more is in doubt: the provider may have forgotten its key.
-  std::int64_t doubt_after_us();
 
  private:
   void take_charge(Payment& payment, const RecordPayment& fact, const LogPoint& at);
@@ -53,7 +51,7 @@ class ProviderLane {
   Payouts& payouts_;
 };
 
-// What a refund of staff has to cost the operator.
+// The transfer by which the operator pays for a refund of staff.
 inline std::string goodwill_transfer(const std::string& purchase) { return "goodwill:" + purchase; }
 
 // `purchase`: null for a payout, which needs `payout`.

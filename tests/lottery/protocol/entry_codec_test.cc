@@ -3,6 +3,7 @@
 #include <gtest/gtest.h>
 
 #include <utility>
+#include <vector>
 
 #include "system/lottery/protocol/ledger_call.h"
 
@@ -10,7 +11,8 @@ namespace {
 
 using namespace lottery;
 
-Entry every_command() {
+// The commands that the first format has.
+Entry every_first_command() {
   return Entry{3,
                5,
                {OpenDraw{"d", "s", 1, 2, 3, 4, "c0"},
@@ -48,8 +50,29 @@ Entry every_command() {
                 CorrectResult{"d", "n"}}};
 }
 
+std::vector<Command> commands_of_a_provider() {
+  return {UseProvider{},
+          LeasePayments{"w", 3},
+          RecordPayment{"p", 1, "s"},
+          RecordDispute{"p", 1, "d", 5, "s"},
+          RecordMovement{"k", "p", 1},
+          RefundPurchase{"p", "s", "r"},
+          DecideDispute{"d", true, "s", "r"},
+          ReturnPayout{"w", "s", "r"}};
+}
+
+TEST(EntryCodec, EachCommandOfAProviderMakesAnEntryOneOfTheThirdFormat) {
+  for (const Command& command : commands_of_a_provider()) {
+    EXPECT_EQ(encode_entry({3, 5, {ExpireHolds{}, command}}).front(), kProviderFormat)
+        << command.index();
+  }
+}
+
 TEST(EntryCodec, EveryCommandSurvivesTheRoundTrip) {
-  const Entry entry = every_command();
+  Entry entry = every_first_command();
+  for (const Command& command : commands_of_a_provider()) {
+    entry.commands.push_back(command);
+  }
   ASSERT_EQ(entry.commands.size(), std::variant_size_v<Command>);
   const std::string bytes = encode_entry(entry);
   const Entry decoded = decode_entry(bytes);
@@ -70,7 +93,7 @@ TEST(EntryCodec, TheBytesAreFixed) {
 }
 
 TEST(EntryCodec, OnlyWhatAnEarlierReleaseWouldMisreadHasTheLaterFormat) {
-  Entry entry = every_command();
+  Entry entry = every_first_command();
   EXPECT_EQ(encode_entry(entry).front(), kFirstFormat);
   std::get<OpenDraw>(entry.commands.front()).beacon.chain = kQuicknet;
   const std::string bytes = encode_entry(entry);
@@ -78,13 +101,13 @@ TEST(EntryCodec, OnlyWhatAnEarlierReleaseWouldMisreadHasTheLaterFormat) {
   Entry decoded = decode_entry(bytes);
   EXPECT_EQ(std::exchange(std::get<OpenDraw>(decoded.commands.front()).beacon.chain, ""),
             kQuicknet);
-  EXPECT_EQ(encode_entry(decoded), encode_entry(every_command()));
+  EXPECT_EQ(encode_entry(decoded), encode_entry(every_first_command()));
   EXPECT_EQ(encode_entry({3, 5, std::get<Proposals>(decode_call(encode_call(entry.commands)))}),
             bytes);
 }
 
 TEST(EntryCodec, WhatEndsEarlyOrLateIsRefused) {
-  const std::string bytes = encode_entry(every_command());
+  const std::string bytes = encode_entry(every_first_command());
   for (std::size_t size = 0; size < bytes.size(); ++size) {
     EXPECT_THROW(decode_entry(bytes.substr(0, size)), rpc::CodecError) << size;
   }
@@ -93,16 +116,16 @@ TEST(EntryCodec, WhatEndsEarlyOrLateIsRefused) {
 
 TEST(EntryCodec, DamagedEntriesAreRefused) {
   for (const std::string& bytes :
-       {std::string("{}"), std::string("\x03\x02\x02\x00", 4), std::string("\x01\x02\x02\x01\x7f"),
+       {std::string("{}"), std::string("\x04\x02\x02\x00", 4), std::string("\x01\x02\x02\x01\x7f"),
         std::string("\x01\x02\x02\x7f"), std::string("\x01\x02\x02\x01\x03\x7fu")}) {
     EXPECT_THROW(decode_entry(bytes), rpc::CodecError) << entry_text(bytes);
   }
-  EXPECT_EQ(entry_text("\x03"), R"({"no entry":"entry.version: another one"})");
+  EXPECT_EQ(entry_text("\x04"), R"({"no entry":"entry.version: another one"})");
 }
 
 // Whatever arrives: an error or an entry, and nothing read past the end.
 TEST(EntryCodec, AnyFlippedBitGivesAnEntryOrAnError) {
-  const std::string bytes = encode_entry(every_command());
+  const std::string bytes = encode_entry(every_first_command());
   std::size_t refused = 0;
   for (std::size_t bit = 0; bit < 8 * bytes.size(); ++bit) {
     std::string flipped = bytes;

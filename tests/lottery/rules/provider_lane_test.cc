@@ -105,6 +105,16 @@ TEST_F(ProviderLaneTest, AChargeFromBeforeARestoreIsKeptForStaffAndBuysNothing) 
   EXPECT_EQ(ledger_.state.matters(0).strays.at(0).object, "pi_0");
 }
 
+TEST_F(ProviderLaneTest, StaffSeeAllStraysPageByPageAndWhatIsOpenForADay) {
+  for (int i = 0; i < 130; ++i) {
+    list("gift", charge_, "pi_0");
+  }
+  EXPECT_EQ(ledger_.state.matters(0).strays.size(), 100U);
+  EXPECT_EQ(ledger_.state.matters(0, 100).strays.size(), 30U);
+  EXPECT_TRUE(ledger_.state.matters(charge_.since_us + kKeys_us - 1).doubts.empty());
+  EXPECT_EQ(ledger_.state.matters(charge_.since_us + kKeys_us).doubts.at(0).kind, "charge");
+}
+
 TEST_F(ProviderLaneTest, ADisputeBlocksPayoutsUntilStaffDecideAndNotAgain) {
   fail_a_refund();
   const RecordDispute dispute{charge_.payment, charge_.since_us, "dp_1", 150, "open"};

@@ -59,6 +59,7 @@ void opens_version(int version) {
   {
     store::Database books({folder.file("books.db"), ""});
     books.execute(
+        "DROP TABLE provider; DROP TABLE payments; DROP TABLE disputes; DROP TABLE strays;"
         "DROP TABLE archive_blocks; DROP TABLE archive_files; DROP TABLE archive_marks;"
         "DROP TABLE archive_shelves; DROP TABLE archive_keys; DROP TABLE archive_tickets;"
         "DROP INDEX draws_stepping; PRAGMA user_version = 9");
@@ -115,7 +116,7 @@ TEST(Schema, EachStepDownIsUndoneByItsStepUp) {
 }
 
 TEST(Schema, AFileOfAnotherVersionIsRefused) {
-  for (const char* version : {"7", "11"}) {
+  for (const char* version : {"7", "12"}) {
     store::Database database({":memory:", ""});
     database.execute(("PRAGMA user_version = " + std::string(version)).c_str());
     try {
@@ -123,7 +124,7 @@ TEST(Schema, AFileOfAnotherVersionIsRefused) {
       FAIL() << "version " << version << " was accepted";
     } catch (const store::Error& error) {
       EXPECT_EQ(error.what(), "books.db has version " + std::string(version) +
-                                  ", and this program knows 8 to 10");
+                                  ", and this program knows 8 to 11");
     }
   }
 }

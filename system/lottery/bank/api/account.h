@@ -42,6 +42,7 @@ class Account {
   std::string authenticate(const std::string& intent_id, bool agrees);
   void carry_out(const Task& task);
 
+  bool has_moved() const { return !effects_.rows.empty(); }  // since take_effects()
   Effects take_effects();
 
  private:

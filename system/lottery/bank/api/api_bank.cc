@@ -173,14 +173,17 @@ env::awaitable<rpc::HttpResponse> ApiBank::post(std::string path, Parameters giv
     if (!key.empty()) {
       under_way_.insert(key);
     }
-    const std::chrono::microseconds takes(luck_.strikes(kSlow)
+    const bool is_slow = luck_.strikes(kSlow);
+    const std::int64_t waits_since = is_slow ? journal_.last_sequence() : INT64_MAX;
+    const std::chrono::microseconds takes(is_slow
                                               ? 1'000'000 + luck_.below("payments.slow", 11'000'000)
                                               : 5'000 + luck_.below("payments.latency", 95'000));
     co_await env::sleep_for(env_, takes);
     under_way_.erase(key);
+    journal_.note_wait(waits_since);
     answer = execute(path, given, key, request, rows);
   }
-  const bool is_mute = luck_.strikes(kMute);
+  const bool is_mute = luck_.strikes(kMute, !rows.empty());
   for (const JournalRow& row : rows) {
     if (is_mute || answer->status == 500) {
       journal_.note_unheard(row, !is_mute);
@@ -210,7 +213,7 @@ KeptAnswer ApiBank::execute(const std::string& path, const Parameters& given,
     const bool acts = !luck_.strikes(kErrorBefore);
     Answer answer = acts ? account_.post(path, given, key) : Answer();
     expand(vault_, answer.body, given);
-    if (!acts || luck_.strikes(kErrorAfter)) {
+    if (!acts || luck_.strikes(kErrorAfter, account_.has_moved())) {
       probe::hit_if<"bank_api.acted_and_answered_500">(acts);
       answer = error_answer(500, "api_error", "", "Something went wrong at the bank.");
     }
@@ -236,6 +239,7 @@ rpc::HttpResponse ApiBank::page(const rpc::HttpRequest& request, const std::stri
     return html_response(200, pays ? session_page(vault_, id) : confirmation_page(vault_, id));
   }
   const Parameters form(request.body);
+  journal_.note_wait(INT64_MAX);
   std::string next;
   commit([&] {
     next = pays ? account_.pay_at(id, form.required("card"))
@@ -285,6 +289,7 @@ env::awaitable<void> ApiBank::do_when_due(Task task) {
       co_await deliver(std::move(delivery));
     }
     commit([&] {
+      journal_.note_wait(INT64_MAX);
       account_.carry_out(task);
       vault_.strike(task);
     });

@@ -185,7 +185,15 @@ void Account::succeed(Json& intent) {
   intent["amount_received"] = amount;
   intent["latest_charge"] = charge.at("id");
   change(intent, "succeeded", "payment_intent.succeeded");
-  write("charge", intent, intent, movement, amount);
+  Json described = intent;  // a shop often names its order only in the session
+  if (const Json session = session_of(intent); !session.is_null()) {
+    described["metadata"] = session.at("metadata");
+    if (session.at("client_reference_id").is_string()) {
+      described["metadata"]["reference"] = session.at("client_reference_id");
+    }
+    described["metadata"].update(intent.at("metadata"));
+  }
+  write("charge", described, intent, movement, amount);
   tell_session(intent);
   if (has_word(text_in(intent, "payment_method"), "dispute") || luck_.strikes(kDispute)) {
     plan("dispute", charge, luck_.later_us());

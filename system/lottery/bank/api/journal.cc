@@ -83,7 +83,9 @@ JournalRow Journal::write(std::string kind, const Json& of, std::string object,
                  money(amount) + " " + text_in(of, "currency"),
                  0,
                  {}};
-  std::string likeness = row.kind + " " + row.label + " " + order;
+  // `since` tells two purchases of a lottery apart to which a restore has given one id.
+  std::string likeness = row.kind + " " + row.label + " " + order + " " +
+                         text_in(of, "destination") + " " + text_in(metadata, "since");
   for (const std::string& part :
        {order, text_in(of, "description"), text_in(of, "customer"), text_in(of, "destination")}) {
     row.label += part.empty() ? "" : ", " + part;
@@ -107,7 +109,8 @@ void Journal::look_for_twin(JournalRow& row, const std::string& likeness, bool n
            kJournalRows + "WHERE likeness = ?1 AND likeness <> '' ORDER BY sequence DESC LIMIT 100",
            likeness))) {
     const auto unheard = unheard_.find(earlier.object);
-    if (!names_order && unheard == unheard_.end() && (row.key.empty() || row.key != earlier.key)) {
+    if (!names_order && unheard == unheard_.end() && earlier.sequence <= waits_since_ &&
+        (row.key.empty() || row.key != earlier.key)) {
       continue;
     }
     const Json charge = vault_.find(text_in(vault_.find(earlier.object), "latest_charge"));
@@ -139,6 +142,11 @@ std::vector<JournalRow> Journal::paid_twice() {
 JournalRow Journal::row(std::int64_t sequence) {
   return journal_rows(vault_.database().query(kJournalRows + "WHERE sequence = ?1", sequence))
       .at(0);
+}
+
+std::int64_t Journal::last_sequence() {
+  store::Query row = vault_.database().query("SELECT max(sequence) FROM journal");
+  return row.step() ? row.integer(0) : 0;
 }
 
 std::int64_t Journal::count(std::string_view kind) {

@@ -40,6 +40,10 @@ class Journal {
   // answer names its object, he does not know of it. A restart forgets this.
   void note_unheard(const JournalRow& row, bool is_error) { unheard_[row.object] = is_error; }
   void note_heard(std::string_view body);
+  // The request that is carried out next has waited since this row was the last. Whoever has sent
+  // the same meanwhile has not waited for its answer. INT64_MAX: it has not waited.
+  void note_wait(std::int64_t since) { waits_since_ = since; }
+  std::int64_t last_sequence();
 
   std::vector<JournalRow> latest(std::int64_t most);  // the oldest of them first
   std::vector<JournalRow> paid_twice();
@@ -50,6 +54,7 @@ class Journal {
   void look_for_twin(JournalRow& row, const std::string& likeness, bool names_order);
 
   Vault& vault_;
+  std::int64_t waits_since_ = INT64_MAX;
   std::map<std::string, bool> unheard_;  // by object: whether he got a 500
 };
 

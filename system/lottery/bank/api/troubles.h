@@ -69,9 +69,11 @@ class Luck {
     return static_cast<std::int64_t>((random_ ? random_(purpose) : env_.random(purpose)) %
                                      static_cast<std::uint64_t>(end));
   }
-  bool strikes(const Trouble& trouble) {
+  // Requests that have moved money draw from a stream of their own, whose name ends like any other.
+  bool strikes(const Trouble& trouble, bool has_moved = false) {
     const std::int64_t ppm = env_.setting(trouble.setting, 0);
-    return ppm > 0 && below(trouble.setting, 1'000'000) < ppm;
+    return ppm > 0 &&
+           below((has_moved ? "moved." : "") + std::string(trouble.setting), 1'000'000) < ppm;
   }
   std::int64_t later_us() {
     return later_us_ / 20 + below("payments.later", later_us_ - later_us_ / 20);
