@@ -58,7 +58,7 @@ TEST(Capabilities, EveryNameInTheTableExists) {
     EXPECT_EQ(bugs.at(cells[3]).at("scenario"), cells[4]) << line;
     EXPECT_TRUE(shipped_scenarios().contains(cells[4])) << line;
   }
-  EXPECT_EQ(rows, 33U);
+  EXPECT_EQ(rows, 34U);
 }
 
 }  // namespace

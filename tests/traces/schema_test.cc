@@ -95,6 +95,12 @@ TEST(TraceSchema, EveryObjectIsClosedAndNamesWhatIsWritten) {
     }
     if (at == "/scenario") {
       EXPECT_EQ(described.erase("archive_after_s"), 1u);  // nor is this one
+      const Json with_provider = to_json(properties::load_scenario("checkout"));
+      for (const char* name :
+           {"provider", "provider_keys_kept_s", "confirm_within_s", "provider_from_s"}) {
+        EXPECT_EQ(described.erase(name), 1u) << name;  // these are written only with a provider
+        EXPECT_TRUE(with_provider.contains(name)) << name;
+      }
     }
     EXPECT_EQ(described, names_of(to_json(sample()).at(in_sample(at)))) << at;
   }

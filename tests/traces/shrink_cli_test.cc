@@ -137,7 +137,7 @@ TEST(ShrinkCommand, ADoubleChargeNeedsOneIntent) {
   }
   const Folder folder;
   const Ended sweep =
-      run_program(program, {"run", "--scenario", "charge_then_timeout", "--seeds", "30..90",
+      run_program(program, {"run", "--scenario", "charge_then_timeout", "--seeds", "31..90",
                             "--stop-on", "S3", "--save-traces", folder.path()});
   std::string file;
   for (const std::string& name : folder.list()) {

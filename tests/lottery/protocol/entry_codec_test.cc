@@ -55,7 +55,7 @@ std::vector<Command> commands_of_a_provider() {
           LeasePayments{"w", 3},
           RecordPayment{"p", 1, "s"},
           RecordDispute{"p", 1, "d", 5, "s"},
-          RecordMovement{"k", "p", 1},
+          RecordMovement{"a", "m", "k"},
           RefundPurchase{"p", "s", "r"},
           DecideDispute{"d", true, "s", "r"},
           ReturnPayout{"w", "s", "r"}};
