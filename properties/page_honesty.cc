@@ -11,8 +11,43 @@ constexpr auto kPartMayTake = std::chrono::seconds(6);
 
 }  // namespace
 
+void PageHonesty::note_what_staff_take(const Reference& reference) {
+  const auto& disputes = reference.state().disputes();
+  if (disputes.empty()) {
+    return;
+  }
+  for (const Folded& folded : reference.folded()) {
+    for (const lottery::Command& command : folded.entry.commands) {
+      const auto* decision = std::get_if<lottery::DecideDispute>(&command);
+      if (decision == nullptr) {
+        continue;
+      }
+      if (const auto* taken = reference.state().books().transfer("recover:" + decision->dispute)) {
+        taken_[disputes.at(decision->dispute).user].try_emplace(
+            decision->dispute, TakenBack{folded.entry.index, taken->amount});
+      }
+    }
+  }
+}
+
+// A page shows a balance that it has read at the moment of the answer.
+std::int64_t PageHonesty::unknown_to_page(const std::string& user, simnet::Time at) {
+  const auto [read_at, index] = last_read_[user];
+  std::int64_t sum = 0;
+  for (auto& [dispute, taken] : taken_[user]) {
+    if (read_at == at && index >= taken.index) {
+      taken.unseen = 0;
+    }
+    sum += taken.unseen;
+  }
+  return sum;
+}
+
 void PageHonesty::on_event(simnet::Time at, const env::EventRef& event, const Evidence& evidence) {
-  if (const auto* intent = event.as<lottery::UserIntent>()) {
+  note_what_staff_take(evidence.reference);
+  if (const auto* saw = event.as<lottery::ClientSaw>()) {
+    last_read_[saw->user] = {at, saw->index};
+  } else if (const auto* intent = event.as<lottery::UserIntent>()) {
     announced_.emplace(intent->user, intent->key);
     const std::string& first =
         keys_.try_emplace({intent->user, intent->intent}, intent->key).first->second;
@@ -38,7 +73,7 @@ void PageHonesty::on_event(simnet::Time at, const env::EventRef& event, const Ev
   } else if (const auto* showed = event.as<lottery::PageShowedBalance>()) {
     const std::string wallet = account::wallet(showed->user);
     const std::int64_t has = evidence.reference.state().books().account(wallet).free();
-    expect(showed->amount <= has, at, [&] {
+    expect(showed->amount <= has + unknown_to_page(showed->user, at), at, [&] {
       return showed->user + "'s page shows a balance of " + lottery::money(showed->amount) +
              ", and he can spend " + lottery::money(has);
     });

@@ -3,6 +3,10 @@
 // under way comes to an end: a part of the page within six seconds, what the user asked for once
 // nothing fails any more.
 //
+// Only one thing lowers a balance without its user: staff take money back for a dispute. No page
+// can know of that at once, so it counts from when the page shows a balance that was read
+// afterwards.
+//
 // Oracle: the replies that browsers receive, what their pages say, and the balances of the
 // reference. Blind: a page that shows less money than there is, which S35 judges.
 #pragma once
@@ -31,6 +35,15 @@ class PageHonesty final : public Property {
   std::set<Key> announced_;                                          // of holds
   std::map<std::pair<std::string, std::string>, std::string> keys_;  // by user and intent
   std::set<Key> done_;
+
+  struct TakenBack {
+    std::int64_t index = 0;   // of the entry
+    std::int64_t unseen = 0;  // the amount, and 0 once the page knows of it
+  };
+  void note_what_staff_take(const Reference& reference);
+  std::int64_t unknown_to_page(const std::string& user, simnet::Time at);
+  std::map<std::string, std::map<std::string, TakenBack>> taken_;           // by user and dispute
+  std::map<std::string, std::pair<simnet::Time, std::int64_t>> last_read_;  // when, and the index
 };
 
 class PageResolves final : public Property {

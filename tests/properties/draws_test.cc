@@ -158,6 +158,30 @@ TEST_F(DrawsTest, APageShowsOnlyABalanceThatTheUserHasHad) {
   EXPECT_EQ(stage.failures(), "S35: ann's page shows a balance of 1.00, which he has never had\n");
 }
 
+TEST_F(DrawsTest, WhatStaffTakeBackCountsOnceThePageHasReadOfIt) {
+  stage.apply({opening(kSpecial)});
+  buy("s", 3);
+  lottery::OpenDraw other = opening(kSpecial);
+  other.draw = "e";
+  other.commitment = sha256_hex("another seed");
+  stage.apply({other, lottery::UseProvider{60'000'000, 120'000'000}});
+  stage.apply({lottery::Hold{"ann", "hold", "e", "s", 1, 0}});
+  stage.apply({lottery::Pay{"ann", "pay", stage.rules.purchases().rbegin()->second.text, "card"}});
+  publish();
+  settle();
+  ASSERT_EQ(stage.rules.payments().size(), 1U);
+  const auto& [key, payment] = *stage.rules.payments().begin();
+  stage.apply({lottery::RecordDispute{key, payment.since_us, "dp", 200, "lost"}});
+  stage.apply({lottery::DecideDispute{"dp", 200, "sue", "stolen card"}});
+  stage.emit(lottery::PageShowedBalance{"ann", 300, 0});
+  EXPECT_FALSE(stage.violates("S19")) << stage.failures();
+  stage.emit(lottery::ClientLooked{"ann", 1, "/v1/balance", "session", 0});
+  stage.emit(lottery::ClientSaw{"ann", 1, 200, "{}", stage.rules_index});
+  stage.seconds_per_event = 0;
+  stage.emit(lottery::PageShowedBalance{"ann", 300, 0});
+  EXPECT_TRUE(stage.violates("S19"));
+}
+
 TEST_F(DrawsTest, AMissingAWrongAndAnInventedPrizeAreNoticed) {
   for (const char* spoil :
        {"DELETE FROM transfers WHERE id GLOB 'win:*'",

@@ -14,7 +14,7 @@
 namespace lottery {
 namespace {
 
-constexpr env::Duration kPatience = std::chrono::seconds(3);
+constexpr env::Duration kCuriousPatience = std::chrono::seconds(3);
 
 }  // namespace
 
@@ -73,7 +73,7 @@ env::awaitable<rpc::HttpResponse> Curious::dare(Attempt attempt) {
   rpc::HttpClient client(
       env_, attempt.at ? *attempt.at : options_.edges.at(one_of(options_.edges.size())));
   env::Result<rpc::HttpResponse> response =
-      co_await client.request(std::move(attempt.request), kPatience);
+      co_await client.request(std::move(attempt.request), kCuriousPatience);
   if (!response) {
     co_return rpc::HttpResponse();
   }
@@ -107,7 +107,7 @@ env::awaitable<void> Curious::read_result_again() {
   env_.emit(tried);
   rpc::HttpClient client(env_, options_.edges.at(one_of(options_.edges.size())));
   const env::Result<rpc::HttpResponse> response =
-      co_await client.request(std::move(request), kPatience);
+      co_await client.request(std::move(request), kCuriousPatience);
   if (!response || !response->headers.contains(kLedgerHeader)) {
     co_return;
   }
