@@ -39,7 +39,10 @@ void DisputesBlock::at_end(const FinalState& final, const Reference& reference) 
     const lottery::Hold* const hold = reference.hold_of(moved.reference);
     if (moved.kind == "dispute" && hold != nullptr) {
       const auto known = users.extract(moved.object);
-      expect(!known.empty() && known.mapped() == hold->user, final.at, [&, &moved = moved] {
+      // That a row is still unread, L1 reports.
+      const bool blocks =
+          known.empty() ? reference.unread_rows().contains(movement) : known.mapped() == hold->user;
+      expect(blocks, final.at, [&, &moved = moved] {
         return hold->user + " has disputed the charge for " + moved.reference +
                ", and the ledger has never blocked his payouts";
       });

@@ -32,7 +32,8 @@ void PayoutOnce::on_event(simnet::Time at, const env::EventRef& event, const Evi
   });
 }
 
-// What the bank paid is what the ledger took off the balances.
+// What the bank paid is what the ledger took off the balances. A payout may be under way only in a
+// universe that has not come to rest, which L1 reports.
 void PayoutOnce::at_end(const FinalState& final, const Reference& reference) {
   if (!final.healed) {
     return;
@@ -42,7 +43,10 @@ void PayoutOnce::at_end(const FinalState& final, const Reference& reference) {
     const auto moved = reference.paid_out().find(query.text(0));
     const std::int64_t paid = moved == reference.paid_out().end() ? 0 : moved->second;
     const std::int64_t due = query.text(2) == "PAID" ? query.integer(1) : 0;
-    expect(paid == due && query.text(2) != "PAYING", final.at, [&] {
+    const bool agrees = query.text(2) == "PAYING"
+                            ? !final.unfinished.empty() && paid <= query.integer(1)
+                            : paid == due;
+    expect(agrees, final.at, [&] {
       return "payout " + query.text(0) + " of " + query.text(3) + " is " + query.text(2) +
              " with " + std::to_string(query.integer(1)) + ", and the bank paid " +
              lottery::money(paid);

@@ -1,6 +1,7 @@
 #include "properties/taken_again.h"
 
 #include <map>
+#include <set>
 
 #include "system/lottery/protocol/money.h"
 #include "system/store/database.h"
@@ -16,13 +17,19 @@ void TakenAgain::check_failed_refunds(const FinalState& final, const Reference& 
   while (query.step()) {
     credited[query.text(0)] += query.integer(1);
   }
+  std::set<std::string> unread;  // purchases; L1 reports their rows
+  for (const std::string& movement : reference.unread_rows()) {
+    unread.insert(reference.provider_rows().at(movement).reference);
+  }
   for (const auto& [purchase, bank] : reference.bank()) {
     const std::int64_t owed = bank.unrefunded == 0 ? 0 : bank.net() + bank.unrefunded;
     const std::int64_t back = credited[account::clearing("refund-" + purchase)];
-    expect(back == owed, final.at, [&, &purchase = purchase] {
-      return "refunds of " + lottery::money(owed) + " for " + purchase +
-             " have failed, and the ledger has put " + lottery::money(back) + " on the balance";
-    });
+    expect(back == owed || (back == 0 && unread.contains(purchase)), final.at,
+           [&, &purchase = purchase] {
+             return "refunds of " + lottery::money(owed) + " for " + purchase +
+                    " have failed, and the ledger has put " + lottery::money(back) +
+                    " on the balance";
+           });
   }
 }
 
@@ -44,7 +51,8 @@ void TakenAgain::at_end(const FinalState& final, const Reference& reference) {
   for (const auto& [row, amount] : reference.taken_again()) {
     const auto found = given_back.find(row);
     const std::int64_t back = found == given_back.end() ? 0 : found->second;
-    expect(back == amount, final.at, [&] {
+    const bool is_unread = row > reference.state().settled_sequence();  // which L1 reports
+    expect(back == amount || (back == 0 && is_unread), final.at, [&] {
       return "the bank took " + lottery::money(amount) + " twice (row " + std::to_string(row) +
              " of its journal), and the ledger gave back " + lottery::money(back);
     });

@@ -57,21 +57,27 @@ env::awaitable<void> Planner::plan_loop() {
   }
 }
 
-// Whether another planner holds the lock. A request for the lock costs an entry of the log even
-// when it is refused, so a planner requests it only when the lease seems to have ended: by this
-// server's clock, or because nobody has renewed it for as long as it lasts, should this clock be
-// behind.
+// Whether a planner holds the lock. A request for the lock costs an entry of the log even when it
+// is refused, so a planner requests it only when the lease seems to have ended: by this server's
+// clock, or because nobody has renewed it for as long as it lasts, should this clock be behind.
+// A planner whose request was not answered may find that it is the holder itself. It takes the
+// token, and is sure of the lock only when it has renewed it.
 env::awaitable<bool> Planner::is_taken() {
   std::string resource(kCapacity);
   const env::Result<LedgerReply> reply = co_await ledger_.lock(std::move(resource));
   if (!reply || reply->status != 200) {
     co_return false;
   }
-  const std::int64_t end_us = rpc::decode_known<LockView>(reply->body).expires_at_us;
+  const auto lock = rpc::decode_known<LockView>(reply->body);
+  const std::int64_t end_us = lock.expires_at_us;
   if (std::exchange(lease_end_us_, end_us) != end_us) {
     renewed_at_ = env_.now();
   }
   const bool has_ended = env::to_unix_us(env_.wall_now()) >= end_us;
+  if (std::exchange(is_unanswered_, false) && !has_ended && lock.owner == env_.host_name()) {
+    token_ = lock.token;
+    watermark_ = std::max(watermark_, reply->index);
+  }
   co_return !has_ended && env_.now() < renewed_at_ + kLease;
 }
 
@@ -82,6 +88,7 @@ env::awaitable<void> Planner::take_lock() {
   Command acquire = AcquireLock{std::string(env_.host_name()), std::string(kCapacity), lease_us()};
   const env::Instant asked_at = env_.now();
   const env::Result<LedgerReply> reply = co_await ledger_.propose(std::move(acquire));
+  is_unanswered_ = !reply;
   if (reply && reply->status == 200) {
     surely_until_ = asked_at + kLease;
     fleet_.take_over();

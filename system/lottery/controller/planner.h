@@ -63,6 +63,7 @@ class Planner {
   env::Instant renewed_at_{};      // the first look that found it there
   env::TaskGroup rounds_;
   env::Condition ending_;
+  bool is_unanswered_ = false;  // the last request for the lock, which may have been granted
   bool draining_ = false;
 };
 

@@ -61,6 +61,19 @@ TEST_F(PlannerTest, NobodyAsksForTheLockWhileItsHolderRenewsIt) {
   EXPECT_LE(requests, 2);  // both may ask at the start
 }
 
+// The ledger stands still for longer than a call may last, from each moment of the first calls on.
+class StalledLedger : public PlannerTest, public testing::WithParamInterface<int> {};
+
+TEST_P(StalledLedger, APlannerThatGotTheLockAndNoAnswerDoesNotWaitForTheEndOfItsOwnLease) {
+  world.run_for(milliseconds(GetParam()));
+  world.host("ledger").pause();
+  world.run_for(milliseconds(2100));
+  world.host("ledger").resume();
+  world.run_for(seconds(7));
+  EXPECT_GT(plan().generation, 0);
+}
+INSTANTIATE_TEST_SUITE_P(From, StalledLedger, testing::Range(0, 16));
+
 TEST_F(PlannerTest, TheOtherTakesOverFromOneThatIsPaused) {
   world.run_for(seconds(10));
   const PlanView before = plan();

@@ -95,6 +95,22 @@ TEST(UniverseFaults, AProcessWhoseDiskFailsStopsAndComesBack) {
   }
 }
 
+// Else a failure is shrunk to a universe that only ends too early, and fails without the mistake.
+TEST(UniverseFaults, AUniverseThatEndsBeforeItIsAtRestViolatesNoSafetyProperty) {
+  for (const char* name : {"second_day", "hard_provider", "weak_bank"}) {
+    Scenario scenario = load_scenario(name);
+    scenario.duration_s = 35;
+    scenario.grace_s = 1;
+    for (std::uint64_t seed = 1; seed <= 10; ++seed) {
+      const Report report = run(scenario, seed, draw_plan(scenario, seed));
+      for (const PropertyResult& property : report.properties) {
+        EXPECT_TRUE(property.id.starts_with("L") || property.violations.empty())
+            << name << " " << seed << ": " << property.violations.front().what;
+      }
+    }
+  }
+}
+
 // All ledgers have the same wrong time, as from a server that tells it.
 TEST(UniverseFaults, AClockThatWasAnHourAheadHarmsNothing) {
   constexpr std::int64_t kHour_ms = 3'600'000;
