@@ -16,6 +16,7 @@
 #include "properties/duties/diligence.h"
 #include "properties/duties/live_pages.h"
 #include "properties/duties/manners.h"
+#include "properties/duties/page_memory.h"
 #include "properties/duties/planning.h"
 #include "properties/duties/request_log.h"
 #include "properties/duties/rotation.h"
@@ -62,6 +63,7 @@
 #include "properties/users_counted.h"
 #include "properties/voters_vote.h"
 #include "properties/winners_wait.h"
+#include "properties/within_limits.h"
 
 namespace properties {
 namespace {
@@ -132,6 +134,8 @@ Oracle::Oracle() {
   properties_.push_back(std::make_unique<AuditJournal>());
   properties_.push_back(std::make_unique<PayoutOnce>());
   properties_.push_back(std::make_unique<DisputesBlock>());
+  properties_.push_back(std::make_unique<WithinLimits>());
+  properties_.push_back(std::make_unique<PageMemory>());
   properties_.push_back(std::make_unique<Turns>());
   properties_.push_back(std::make_unique<Rotation>());
   properties_.push_back(std::make_unique<Shedding>());

@@ -51,7 +51,8 @@ void TakenAgain::at_end(const FinalState& final, const Reference& reference) {
   for (const auto& [row, amount] : reference.taken_again()) {
     const auto found = given_back.find(row);
     const std::int64_t back = found == given_back.end() ? 0 : found->second;
-    const bool is_unread = row > reference.state().settled_sequence();  // which L1 reports
+    const bool is_unread =  // and L1 reports that
+        row > reference.state().settled_sequence() && !final.unfinished.empty();
     expect(back == amount || (back == 0 && is_unread), final.at, [&] {
       return "the bank took " + lottery::money(amount) + " twice (row " + std::to_string(row) +
              " of its journal), and the ledger gave back " + lottery::money(back);

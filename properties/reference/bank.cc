@@ -102,6 +102,8 @@ void ReferenceLedger::confirm(Purchase& purchase) {
     tickets_[{purchase.draw, draw.next_ticket}] = purchase.text;
     ++draw.next_ticket;
   }
+  count_play(purchase.user, purchase.state == PurchaseState::held ? 0 : purchase.price,
+             purchase.price);
   move_to(purchase, PurchaseState::confirmed);
   tell(purchase, "confirmed");
   Job receipt;

@@ -174,6 +174,9 @@ Reply ReferenceLedger::hold(const lottery::Hold& command) {
   if (!draw->sells_at(now_us_)) {
     return refusal(409, "closed");
   }
+  if (const std::optional<Reply> refused = refusal_to_play(command.user)) {
+    return *refused;
+  }
   if (command.seen_version != 0 && command.seen_version != draw->version) {
     return refusal(409, "changed", draw_text(command.draw, *draw));
   }
@@ -212,11 +215,11 @@ Reply ReferenceLedger::pay(const lottery::Pay& command) {
   if (command.card.empty()) {
     return refusal(400, "bad_request");
   }
-  const std::optional<Reply> refused = refusal_to_pay(*purchase);
+  const std::optional<Reply> refused = refusal_to_pay(*purchase, true);
   return refused ? *refused : charge_card(*purchase, command);
 }
 
-std::optional<Reply> ReferenceLedger::refusal_to_pay(Purchase& purchase) {
+std::optional<Reply> ReferenceLedger::refusal_to_pay(Purchase& purchase, bool by_card) {
   if (purchase.state == PurchaseState::charging) {
     return refusal(409, "payment_in_progress");
   }
@@ -230,7 +233,8 @@ std::optional<Reply> ReferenceLedger::refusal_to_pay(Purchase& purchase) {
     release(purchase, PurchaseState::expired, "expired");
     return refusal(409, "expired");
   }
-  return std::nullopt;
+  const std::optional<Reply> refused = refusal_to_play(purchase.user);
+  return !refused && is_over_limit(purchase, by_card) ? refusal(409, "over_limit") : refused;
 }
 
 Reply ReferenceLedger::run(const lottery::Spend& command) {
@@ -246,12 +250,25 @@ Reply ReferenceLedger::run(const lottery::Withdraw& command) {
               [&] { return withdraw(command); });
 }
 
+Reply ReferenceLedger::run(const lottery::SetLimit& command) {
+  auto request = request_of(
+      {"limit", command.kind, std::to_string(command.days), std::to_string(command.amount)});
+  return once(command.user, command.key, std::move(request), "",
+              [&] { return set_limit(command); });
+}
+
+Reply ReferenceLedger::run(const lottery::TakeBreak& command) {
+  auto request = request_of({"break", std::to_string(command.days)});
+  return once(command.user, command.key, std::move(request), "",
+              [&] { return take_break(command); });
+}
+
 Reply ReferenceLedger::spend(const lottery::Spend& command) {
   Purchase* const purchase = find_of(command.purchase, command.user);
   if (purchase == nullptr) {
     return refusal(404, "not_found");
   }
-  if (const std::optional<Reply> refused = refusal_to_pay(*purchase)) {
+  if (const std::optional<Reply> refused = refusal_to_pay(*purchase, false)) {
     return *refused;
   }
   const std::string wallet = account::wallet(command.user);

@@ -239,6 +239,10 @@ class ReferenceLedger {
   Reply run(const lottery::RefundPurchase& command);
   Reply run(const lottery::DecideDispute& command);
   Reply run(const lottery::ReturnPayout& command);
+  Reply run(const lottery::SetLimit& command);
+  Reply run(const lottery::TakeBreak& command);
+  Reply run(const lottery::MarkAccount& command);
+  Reply run(const lottery::SetRule& command);
   // The other commands are handled by sessions_, locks_, outbox_ and jobs_.
   template <class Command>
   Reply run(const Command& command) {
@@ -254,10 +258,19 @@ class ReferenceLedger {
   Reply pay(const lottery::Pay& command);
   Reply charge_card(Purchase& purchase, const lottery::Pay& command);
   // Null when the purchase can be paid now.
-  std::optional<Reply> refusal_to_pay(Purchase& purchase);
+  std::optional<Reply> refusal_to_pay(Purchase& purchase, bool by_card);
   Reply spend(const lottery::Spend& command);
   Reply cancel(const lottery::Cancel& command);
   Reply withdraw(const lottery::Withdraw& command);
+
+  // conduct.cc
+  lottery::StandingView standing(const std::string& user) const;
+  lottery::RulesView house_rules() const;
+  Reply set_limit(const lottery::SetLimit& command);
+  Reply take_break(const lottery::TakeBreak& command);
+  std::optional<Reply> refusal_to_play(const std::string& user) const;
+  bool is_over_limit(const Purchase& purchase, bool by_card) const;
+  void count_play(const std::string& user, std::int64_t deposit, std::int64_t loss);
 
   // What a hold of `sku` gets, and how many there are.
   struct Offer {

@@ -14,6 +14,9 @@ Reply ReferenceLedger::withdraw(const lottery::Withdraw& command) {
   if (command.amount <= 0 || command.account.empty()) {
     return refusal(400, "bad_request");
   }
+  if (!standing(command.user).blocked.empty()) {
+    return refusal(409, "barred");
+  }
   for (const auto& [name, dispute] : disputes_) {
     if (dispute.user == command.user && dispute.decision.empty()) {
       return refusal(409, "blocked");

@@ -106,6 +106,7 @@ Reply ReferenceLedger::run(const lottery::CreditPrizes& command) {
                  account::wallet(owner), amount});
     outbox_.tell("user:" + owner, "won",
                  rpc::encode(lottery::PrizeView{id, win.ticket, win.tier, amount}));
+    count_play(owner, 0, -amount);
   }
   if (draw.credited < all) {
     add_draw_job("prizes", id, static_cast<std::size_t>(draw.credited) + 1);

@@ -19,6 +19,12 @@ struct Session {
 class ReferenceSessions {
  public:
   lottery::Reply run(const lottery::SessionPut& command);
+  // The next version of a session that the ledger keeps for itself.
+  void note(const std::string& id, std::string data) {
+    Session& session = sessions_.try_emplace(id, Session{"@ledger", 0, ""}).first->second;
+    ++session.version;
+    session.data = std::move(data);
+  }
 
   const std::map<std::string, Session>& all() const { return sessions_; }
   TableRows rows() const;

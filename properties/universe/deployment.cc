@@ -86,6 +86,9 @@ lottery::Deployment deployment_of(const Scenario& scenario, std::uint64_t seed) 
                       scenario.provider_keys_kept_s * 1'000'000};
     payments.list_every = std::chrono::seconds(2);
   }
+  if (scenario.has_limits) {
+    deployment.watched = scenario.clients();
+  }
   deployment.requests_per_server = scenario.requests_per_server;
   deployment.admissions = scenario.admissions;
   deployment.history = history_of(scenario, seed);

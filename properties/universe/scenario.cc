@@ -180,6 +180,7 @@ Scenario read(const faults::Json& json, const std::string& where) {
   read_fault_kinds(fields, s);
   read_size(fields, s.size);
   read_provider(fields, s);
+  s.has_limits = fields.boolean_or("limits", false);
   s.phones = fields.integer_or("phones", 0, 0, 100'000);
   s.curious = fields.integer_or("curious", 0, 0, 100);
   read_moods(fields, where, s);
@@ -283,6 +284,9 @@ faults::Json to_json(const Scenario& s) {
     json["provider_keys_kept_s"] = s.provider_keys_kept_s;
     json["confirm_within_s"] = s.confirm_within_s;
     json["provider_from_s"] = s.provider_from_s;
+  }
+  if (s.has_limits) {
+    json["limits"] = true;
   }
   json["hold_ttl_s"] = s.hold_ttl_s;
   json["think_max_ms"] = s.think_max_ms;

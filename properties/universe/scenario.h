@@ -50,6 +50,7 @@ struct Scenario {
   std::int64_t provider_keys_kept_s = 0;
   std::int64_t confirm_within_s = 0;
   std::int64_t provider_from_s = 0;  // app servers that start earlier use the bank within
+  bool has_limits = false;  // users set limits and take breaks; staff block them and stop sales
   std::int64_t hold_ttl_s = 0;
   std::int64_t think_max_ms = 0;
   std::int64_t decline_percent = 0;

@@ -101,6 +101,7 @@ simnet::Host::Program Universe::client(simnet::Host& host, const User& user) {
   options.intents = user.intents;
   options.collects = user.collects;
   options.meets_provider = scenario_.size.payments;
+  options.sets_limits = scenario_.has_limits;
   env::Env& env = make_env(host);
   return [this, &env, options](simnet::Host&) -> std::shared_ptr<void> {
     lottery::ClientOptions own = options;

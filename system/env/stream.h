@@ -91,6 +91,8 @@ class StreamBackend {
   virtual bool peer_closed() const = 0;
   // The IP address of the other side, for limits. Empty: it is part of this system.
   virtual std::string peer_address() const { return {}; }
+  // The name in the other side's certificate. Empty: it has shown none.
+  virtual std::string peer_name() const { return {}; }
   virtual void expires_at(std::optional<Instant> deadline) = 0;
 
   // Holds the bytes of the pending write when they come from several buffers.
@@ -119,6 +121,7 @@ class Stream {
   // request that is written now would get no answer.
   bool peer_closed() const { return backend_->peer_closed(); }
   std::string peer_address() const { return backend_->peer_address(); }
+  std::string peer_name() const { return backend_->peer_name(); }
   // At the deadline pending and later operations fail with asio::error::timed_out.
   void expires_at(std::optional<Instant> deadline) { backend_->expires_at(deadline); }
 

@@ -27,7 +27,7 @@ class Door : public std::enable_shared_from_this<Door> {
   static env::awaitable<env::Result<env::Stream>> next(std::shared_ptr<Door> door);
 
  private:
-  static constexpr std::size_t kWaiting = 128;
+  static constexpr std::size_t kWaiting = 4096;  // as the backlog of a port on Linux
 
   bool has_room_locked() const { return open_ && arrived_.size() < kWaiting; }
 

@@ -1,5 +1,6 @@
 #include "system/real/entrance.h"
 
+#include <algorithm>
 #include <chrono>
 #include <utility>
 
@@ -95,10 +96,14 @@ void Entrance::rest() {
 
 std::shared_ptr<void> Entrance::admit(const Socket& socket) {
   env::error_code error;
-  const asio::ip::address from = socket.remote_endpoint(error).address();
+  asio::ip::address from = socket.remote_endpoint(error).address();
+  if (from.is_v6() && from.to_v6().is_v4_mapped()) {
+    from = asio::ip::make_address_v4(asio::ip::v4_mapped, from.to_v6());
+  }
+  const bool has_many_users = from.is_loopback() || std::ranges::count(options_.proxies, from) != 0;
   const std::size_t here = guests_.contains(from) ? guests_.at(from) : 0;
   if (error || all_guests_ >= options_.guests_max ||
-      (!from.is_loopback() && here >= options_.guests_each)) {
+      (!has_many_users && here >= options_.guests_each)) {
     return nullptr;
   }
   ++guests_[from];

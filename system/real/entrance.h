@@ -9,6 +9,7 @@
 #include <map>
 #include <memory>
 #include <string>
+#include <vector>
 
 #include "system/env/stream.h"
 #include "system/real/tls.h"
@@ -25,6 +26,7 @@ struct EntranceOptions {
   std::size_t guests_max = 50'000;  // connections at a time
   // From one address, unless it is this machine's own: a proxy or a test has many users.
   std::size_t guests_each = 256;
+  std::vector<env::asio::ip::address> proxies = {};  // on other machines
 };
 
 class Entrance : public std::enable_shared_from_this<Entrance> {

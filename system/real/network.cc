@@ -58,20 +58,24 @@ std::shared_ptr<Door> Network::door_at(const Port& port) const {
 }
 
 env::error_code Network::open_gate(const asio::any_io_executor& executor, const std::string& host,
-                                   const Address& address, const TlsContext& tls) {
+                                   const Address& address, const TlsContext& tls, Permits permits) {
   let_callers_choose(tls, [this, host](std::uint16_t port) {
     const std::shared_ptr<Door> door = door_at({host, port});
     return door != nullptr && door->has_room();
   });
   const auto always = [] { return true; };
-  const auto deliver = [this, host](std::unique_ptr<env::StreamBackend> stream,
-                                    std::uint16_t port) {
+  const auto deliver = [this, host, permits](std::unique_ptr<env::StreamBackend> stream,
+                                             std::uint16_t port) {
+    if (permits && !permits(stream->peer_name(), port)) {
+      return;
+    }
     if (const std::shared_ptr<Door> door = door_at({host, port}); door != nullptr) {
       door->add(std::move(stream));
     }
   };
-  gates_.push_back(std::make_shared<Entrance>(
-      executor, EntranceOptions{.address = address, .tls = tls}, always, deliver));
+  // An edge has a connection for each request that it has passed on.
+  const EntranceOptions gate{.address = address, .tls = tls, .guests_each = 10'000};
+  gates_.push_back(std::make_shared<Entrance>(executor, gate, always, deliver));
   return gates_.back()->open();
 }
 

@@ -58,9 +58,11 @@ class Network {
   }
 
   // From now on, other processes reach all ports of this host of this process at `address`.
-  // Errors: address_in_use and others of the system.
+  // `permits`: whether the owner of a certificate may use a port; empty: all may. Errors:
+  // address_in_use and others of the system.
+  using Permits = std::function<bool(const std::string& caller, std::uint16_t port)>;
   env::error_code open_gate(const env::asio::any_io_executor& executor, const std::string& host,
-                            const Address& address, const TlsContext& tls);
+                            const Address& address, const TlsContext& tls, Permits permits = {});
   // A host of this process shows this certificate when it calls others.
   void identify(const std::string& host, const TlsContext& tls) { identities_[host] = tls; }
   // A host of another process, with an open gate.

@@ -6,7 +6,10 @@
 #include <boost/asio/post.hpp>
 #include <boost/asio/steady_timer.hpp>
 #include <chrono>
+#include <type_traits>
 #include <utility>
+
+#include "system/real/tls.h"
 
 namespace real {
 namespace {
@@ -103,6 +106,13 @@ class SocketStream final : public env::StreamBackend {
                        ::getnameinfo(reinterpret_cast<const sockaddr*>(&end), size, host,
                                      sizeof host, nullptr, 0, NI_NUMERICHOST) == 0;
     return known ? host : "";
+  }
+
+  std::string peer_name() const override {
+    if constexpr (std::is_same_v<AnySocket, TlsSocket>) {
+      return name_shown(state_->socket);
+    }
+    return {};
   }
 
   void expires_at(std::optional<env::Instant> deadline) override {

@@ -38,6 +38,14 @@ TlsContext server_tls(const Identity& identity);
 // For calling the websites of others: it trusts the authorities that this machine trusts.
 TlsContext visitor_tls();
 
+// From now on new connections show the certificate that the files have now. May be called on any
+// thread. Errors: TlsError, and then the old one stays. REQUIRES: it is from one of the first two.
+void renew(const TlsContext& tls, const Identity& identity);
+
+// The name in the certificate of the other side; empty: it has shown none. REQUIRES: the handshake
+// is over.
+std::string name_shown(TlsSocket& socket);
+
 // Refuses callers who want a port that `is_open` does not know.
 void let_callers_choose(const TlsContext& tls, std::function<bool(std::uint16_t port)> is_open);
 // The port that the caller has chosen. REQUIRES: the handshake is over.

@@ -35,7 +35,7 @@ std::size_t number_in(std::string_view bytes) {
 
 struct FrameServer {
   env::Env& env;
-  FrameHandler handler;
+  WaryFrameHandler handler;
   ServerPtr connections;  // held by each connection
 };
 
@@ -48,6 +48,7 @@ env::awaitable<env::Result<std::string>> read_request(Server& server, env::Strea
 env::awaitable<void> serve_calls(std::shared_ptr<FrameServer> server, env::Stream stream) {
   Server& connections = *server->connections;
   FrameReader reader;
+  const std::string caller = stream.peer_name();
   bool open = true;
   while (open) {
     stream.expires_at(server->env.now() + patience(connections, kFrameIdleTimeout));
@@ -59,7 +60,8 @@ env::awaitable<void> serve_calls(std::shared_ptr<FrameServer> server, env::Strea
     const env::Instant deadline =
         server->env.now() + std::chrono::milliseconds(number_in(*request));
     request->erase(0, kNumber_bytes);
-    const std::string response = co_await server->handler(std::move(*request), deadline);
+    env::awaitable<std::string> answering = server->handler(std::move(*request), deadline, caller);
+    const std::string response = co_await std::move(answering);
     stream.expires_at(server->env.now() + kFrameIdleTimeout);
     const env::error_code failure = co_await write_frame(stream, response);
     open = !failure && connections.open();
@@ -172,6 +174,14 @@ env::awaitable<env::Result<std::string>> FrameClient::request(std::string reques
 }
 
 ServerPtr serve_frames(env::Env& env, std::uint16_t port, FrameHandler handler) {
+  return serve_frames(
+      env, port,
+      [handler = std::move(handler)](std::string request, env::Instant deadline, std::string) {
+        return handler(std::move(request), deadline);
+      });
+}
+
+ServerPtr serve_frames(env::Env& env, std::uint16_t port, WaryFrameHandler handler) {
   auto connections = std::make_shared<Server>(env);
   const auto server = std::make_shared<FrameServer>(env, std::move(handler), connections);
   Server::listen(connections, port,

@@ -73,4 +73,9 @@ using FrameHandler =
 // process (fail_stop).
 ServerPtr serve_frames(env::Env& env, std::uint16_t port, FrameHandler handler);
 
+// The same for a handler that needs to know who calls: env::Stream::peer_name().
+using WaryFrameHandler = std::function<env::awaitable<std::string>(
+    std::string request, env::Instant deadline, std::string caller)>;
+ServerPtr serve_frames(env::Env& env, std::uint16_t port, WaryFrameHandler handler);
+
 }  // namespace rpc

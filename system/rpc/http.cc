@@ -37,7 +37,12 @@ template <class Message>
 Headers get_headers(const Message& message) {
   Headers headers;
   for (const auto& field : message) {
-    headers.insert_or_assign(lower(field.name_string()), std::string(field.value()));
+    const auto [known, is_new] = headers.try_emplace(lower(field.name_string()), field.value());
+    if (!is_new && known->first == "set-cookie") {
+      known->second = field.value();
+    } else if (!is_new) {  // RFC 9110, 5.3
+      known->second.append(known->first == "cookie" ? "; " : ", ").append(field.value());
+    }
   }
   return headers;
 }
@@ -48,6 +53,13 @@ HttpRequest from_beast(http::request<http::string_body> message) {
   request.target = std::string(message.target());
   request.headers = get_headers(message);
   request.body = std::move(message.body());
+  if (request.target.starts_with("http://") || request.target.starts_with("https://")) {
+    const std::size_t host = request.target.find("//") + 2;  // RFC 9112, 3.2.2
+    const std::size_t path =
+        std::min(request.target.find_first_of("/?", host), request.target.size());
+    request.headers.insert_or_assign("host", request.target.substr(host, path - host));
+    request.target.replace(0, path, request.target[path] == '/' ? "" : "/");
+  }
   return request;
 }
 
@@ -67,8 +79,9 @@ env::Instant deadline_of(const HttpRequest& request, env::Instant now) {
   return given ? now + std::chrono::milliseconds(left_ms) : env::Instant::max();
 }
 
-env::awaitable<bool> write_response(env::Stream& stream, HttpResponse response, bool keep_alive) {
-  const std::string text = text_of(response, keep_alive);
+env::awaitable<bool> write_response(env::Stream& stream, HttpResponse response, bool keep_alive,
+                                    Asker asker = {}) {
+  const std::string text = text_of(response, keep_alive, asker);
   const auto [error, written] =
       co_await asio::async_write(stream, asio::buffer(text), env::use_tuple);
   (void)written;
@@ -79,33 +92,67 @@ using RequestParser = http::request_parser<http::string_body>;
 
 env::awaitable<env::error_code> read_request(Server& server, env::Stream& stream,
                                              boost::beast::flat_buffer& buffer,
-                                             RequestParser& parser) {
+                                             RequestParser& parser, bool is_stranger) {
   const Server::Idle idle(server, stream);
+  if (is_stranger) {  // he may wait before he sends his body (RFC 9110, 10.1.1)
+    const auto [failed, head] =
+        co_await http::async_read_header(stream, buffer, parser, env::use_tuple);
+    (void)head;
+    if (failed || parser.is_done()) {
+      co_return failed;
+    }
+    if (parser.get().version() == 11 &&
+        lower(parser.get()[http::field::expect]) == "100-continue") {
+      HttpResponse go_on{100, {}, {}};
+      co_await write_response(stream, std::move(go_on), true);
+    }
+  }
   const auto [error, read] = co_await http::async_read(stream, buffer, parser, env::use_tuple);
   (void)read;
   co_return error;
 }
 
+HttpResponse refusal_of(const env::error_code& error) {
+  if (error == http::error::header_limit) {
+    return json_response(
+        431, R"({"error":"too_long","detail":"The headers have more than 60000 bytes."})");
+  }
+  return error == http::error::body_limit
+             ? json_response(413,
+                             R"({"error":"too_long","detail":"The body has more than 1 MiB."})")
+             : json_response(400, R"({"error":"bad_request","detail":"malformed HTTP"})");
+}
+
 env::awaitable<void> serve_requests(std::shared_ptr<HttpServer> server, env::Stream stream) {
   boost::beast::flat_buffer buffer;
   const std::string peer = stream.peer_address();
+  const std::string caller = stream.peer_name();
+  const bool is_stranger = !peer.empty() && caller.empty();  // no service of this system
   Server& connections = *server->connections;
   bool open = true;
   while (open) {
     RequestParser parser;
+    parser.header_limit(kHeadLimit_bytes);
     parser.body_limit(kBodyLimit_bytes);
     stream.expires_at(server->env.now() + patience(connections, kHttpIdleTimeout));
-    const env::error_code error = co_await read_request(connections, stream, buffer, parser);
+    env::error_code error = co_await read_request(connections, stream, buffer, parser, is_stranger);
+    const std::size_t hosts = error ? 0 : parser.get().count(http::field::host);
+    if (!error && is_stranger && (hosts > 1 || (hosts == 0 && parser.get().version() == 11))) {
+      error = http::error::bad_field;  // RFC 9112, 3.2
+    }
     if (error) {
       const bool malformed =
           error != http::error::end_of_stream &&
           error.category() == http::make_error_code(http::error::end_of_stream).category();
       if (malformed) {
         probe::hit<"rpc.malformed_http">();
-        HttpResponse refusal;
-        refusal.status = 400;
-        refusal.body = "{\"error\":\"bad_request\",\"detail\":\"malformed HTTP\"}";
+        HttpResponse refusal = refusal_of(error);
         co_await write_response(stream, std::move(refusal), false);
+        if (is_stranger) {  // what he still sends would reset the connection, and the answer with
+                            // it
+          co_await linger(server->env, stream);
+          co_return;
+        }
       }
       break;
     }
@@ -115,6 +162,7 @@ env::awaitable<void> serve_requests(std::shared_ptr<HttpServer> server, env::Str
       break;
     }
     const bool wants_more = parser.get().keep_alive();
+    const Asker asker{parser.get().method() == http::verb::head, parser.get().version() == 10};
     HttpRequest request = from_beast(parser.release());
     const bool upgrades =
         request.target == server->upgrade.target && wants_websocket(request) && buffer.size() == 0;
@@ -129,6 +177,10 @@ env::awaitable<void> serve_requests(std::shared_ptr<HttpServer> server, env::Str
     }
     request.deadline = deadline_of(request, server->env.now());
     request.peer = peer;
+    request.caller = caller;
+    if (asker.wants_no_body) {
+      request.method = "GET";
+    }
     const Server::Busy busy(connections);
     HttpResponse response;
     if (refusal) {
@@ -138,7 +190,11 @@ env::awaitable<void> serve_requests(std::shared_ptr<HttpServer> server, env::Str
     }
     stream.expires_at(server->env.now() + kHttpIdleTimeout);
     const bool keep_alive = wants_more && connections.open();
-    open = co_await write_response(stream, std::move(response), keep_alive);
+    if (is_stranger) {
+      response.headers.insert_or_assign(
+          "date", http_date(env::to_unix_us(server->env.wall_now()) / 1'000'000));
+    }
+    open = co_await write_response(stream, std::move(response), keep_alive, asker);
   }
   if (!connections.open()) {
     co_await linger(server->env, stream);

@@ -15,6 +15,7 @@
 namespace rpc {
 
 inline constexpr std::size_t kBodyLimit_bytes = 1 << 20;
+inline constexpr std::uint32_t kHeadLimit_bytes = 60'000;  // the first line and all headers
 
 // Header names are matched as given here (lower case on receipt).
 using Headers = std::map<std::string, std::string, std::less<>>;
@@ -27,6 +28,7 @@ struct HttpRequest {
   // Of a request that was received: when its sender gives up. Answers after that reach nobody.
   env::Instant deadline = env::Instant::max();
   std::string peer = {};  // of a request that was received: env::Stream::peer_address()
+  std::string caller = {};  // ... and env::Stream::peer_name()
   // Empty when absent.
   std::string header(std::string_view name) const;
 };
@@ -77,7 +79,8 @@ struct Upgrade {
 };
 
 // Accepts connections and answers their requests one after the other, until the server is drained.
-// Malformed requests get a 400 and the connection is closed. A request whose sender has closed his
+// The handler sees HEAD as GET. Malformed requests get a 400, overlong ones a 413 or 431, and the
+// connection is closed. A request whose sender has closed his
 // side already is not handled, because nobody would get the answer. A failed listen ends the
 // process (fail_stop).
 ServerPtr serve_http(env::Env& env, std::uint16_t port, HttpHandler handler, Upgrade upgrade = {});

@@ -1,6 +1,7 @@
 #include "system/rpc/http_text.h"
 
 #include <boost/beast/http/status.hpp>
+#include <chrono>
 #include <string_view>
 
 namespace rpc {
@@ -50,7 +51,7 @@ std::string text_of(const HttpRequest& request) {
   return text;
 }
 
-std::string text_of(const HttpResponse& response, bool keep_alive) {
+std::string text_of(const HttpResponse& response, bool keep_alive, Asker asker) {
   std::string text;
   text.reserve(room_for(response.headers) + response.body.size());
   const auto status = static_cast<unsigned>(response.status);
@@ -61,10 +62,29 @@ std::string text_of(const HttpResponse& response, bool keep_alive) {
   append_headers(text, response.headers);
   if (!keep_alive) {
     text.append("Connection: close\r\n");
+  } else if (asker.is_old) {
+    text.append("Connection: keep-alive\r\n");
   }
-  const bool has_no_body = status < 200 || status == 204 || status == 304;
-  append_body(text, has_no_body ? std::string() : response.body);
+  if (status < 200 || status == 204 || status == 304) {  // these have no length (RFC 9110, 8.6)
+    return text.append("\r\n");
+  }
+  append_body(text, response.body);
+  text.resize(text.size() - (asker.wants_no_body ? response.body.size() : 0));
   return text;
+}
+
+std::string http_date(std::int64_t unix_s) {
+  const std::chrono::sys_days day(std::chrono::days(unix_s / 86'400));
+  const std::chrono::year_month_day date(day);
+  const auto two = [](std::int64_t number) { return std::to_string(100 + number).substr(1); };
+  const auto three = [](std::string_view names, std::size_t place) {
+    return std::string(names.substr(3 * place, 3));
+  };
+  return three("SunMonTueWedThuFriSat", std::chrono::weekday(day).c_encoding()) + ", " +
+         two(static_cast<unsigned>(date.day())) + " " +
+         three("JanFebMarAprMayJunJulAugSepOctNovDec", static_cast<unsigned>(date.month()) - 1) +
+         " " + std::to_string(static_cast<int>(date.year())) + " " + two(unix_s / 3600 % 24) + ":" +
+         two(unix_s / 60 % 60) + ":" + two(unix_s % 60) + " GMT";
 }
 
 }  // namespace rpc

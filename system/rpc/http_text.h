@@ -13,8 +13,17 @@
 
 namespace rpc {
 
+// What a response depends on, beside its content.
+struct Asker {
+  bool wants_no_body = false;  // HEAD
+  bool is_old = false;         // HTTP/1.0, whose connections stay open only if the response says so
+};
+
 std::string text_of(const HttpRequest& request);
 // `keep_alive`: the connection stays open after the response.
-std::string text_of(const HttpResponse& response, bool keep_alive);
+std::string text_of(const HttpResponse& response, bool keep_alive, Asker asker = {});
+
+// "Sun, 06 Nov 1994 08:49:37 GMT" (RFC 9110, 5.6.7).
+std::string http_date(std::int64_t unix_s);
 
 }  // namespace rpc

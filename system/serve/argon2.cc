@@ -13,6 +13,9 @@
 namespace serve {
 namespace {
 
+// Also on fewer processors, where those who buy would else leave too little to those who sign in.
+constexpr std::size_t kThreads = 4;
+
 std::string hash_of(const std::string& password, const PasswordCost& cost) {
   std::array<char, crypto_pwhash_STRBYTES> text{};
   const int failed = crypto_pwhash_str(text.data(), password.data(), password.size(), cost.passes,
@@ -29,9 +32,10 @@ std::string started(const PasswordCost& cost) {
 
 }  // namespace
 
-Argon2::Argon2(env::Env& env, PasswordCost cost) : env_(env), cost_(cost), nobody_(started(cost)) {}
+Argon2::Argon2(env::Env& env, PasswordCost cost)
+    : env_(env), cost_(cost), nobody_(started(cost)), threads_(kThreads) {}
 
-Argon2::~Argon2() { thread_.join(); }
+Argon2::~Argon2() { threads_.join(); }
 
 env::awaitable<std::string> Argon2::compute(std::function<std::string()> work) {
   if (waiting_ >= kWaiting) {
@@ -39,7 +43,7 @@ env::awaitable<std::string> Argon2::compute(std::function<std::string()> work) {
   }
   ++waiting_;
   const auto result = std::make_shared<env::Waiter<std::string>>(env_);
-  env::asio::post(thread_, [result, executor = env_.executor(), work = std::move(work)] {
+  env::asio::post(threads_, [result, executor = env_.executor(), work = std::move(work)] {
     env::asio::post(executor, [result, text = work()] { result->finish(text); });
   });
   co_await result->wait();

@@ -1,19 +1,20 @@
-// Passwords by Argon2id (RFC 9106, computed by libsodium), on a thread of its own, because each
-// takes a tenth of a second and everybody else would wait.
+// Passwords by Argon2id (RFC 9106, computed by libsodium), on threads of their own, because each
+// takes some hundredths of a second and everybody else would wait.
 #pragma once
 
 #include <boost/asio/thread_pool.hpp>
 #include <cstdint>
 
 #include "system/env/env.h"
-#include "system/lottery/web/accounts.h"
+#include "system/lottery/accounts/accounts.h"
 
 namespace serve {
 
-// What one password costs. The defaults are libsodium's for sign-in: 64 MB, 2 passes.
+// What one password costs. The defaults are the least that OWASP's Password Storage Cheat Sheet
+// recommends: 19 MiB, 2 passes. A stored hash keeps the cost with which it was made.
 struct PasswordCost {
   std::uint64_t passes = 2;
-  std::uint64_t memory_kb = 65'536;
+  std::uint64_t memory_kb = 19'456;
 };
 
 class Argon2 final : public lottery::Passwords {
@@ -28,16 +29,16 @@ class Argon2 final : public lottery::Passwords {
   env::awaitable<std::optional<bool>> matches(std::string password, std::string hash) override;
 
  private:
-  static constexpr int kWaiting = 20;  // passwords at a time; more are turned away
+  static constexpr int kWaiting = 64;  // passwords at a time; more are turned away
 
-  // Calls `work` on the thread, and returns what it returns.
+  // Calls `work` on a thread, and returns what it returns.
   env::awaitable<std::string> compute(std::function<std::string()> work);
 
   env::Env& env_;
   const PasswordCost cost_;
   const std::string nobody_;  // the hash of a password that nobody has
   int waiting_ = 0;
-  env::asio::thread_pool thread_{1};
+  env::asio::thread_pool threads_;
 };
 
 }  // namespace serve

@@ -12,7 +12,7 @@ namespace {
 
 const env::Endpoint kSite{"site", lottery::kHttpPort};
 constexpr env::Duration kPatience = std::chrono::seconds(30);  // of one who signs up
-constexpr int kDoors = 8;                                      // users who sign up at a time
+constexpr int kDoors = 16;                                     // users who sign up at a time
 constexpr std::uint64_t kPause_ms = 4000;                      // at most, between two wishes
 
 rpc::HttpRequest request_for(std::string method, std::string target, std::string body = {}) {

@@ -2,15 +2,15 @@
 
 #include <algorithm>
 #include <boost/asio/post.hpp>
+#include <filesystem>
 #include <map>
 #include <utility>
 
 #include "system/lottery/protocol/sha256.h"
-#include "system/lottery/web/website.h"
 #include "system/serve/backup_offer.h"
 #include "system/serve/office.h"
 #include "system/serve/origin.h"
-#include "system/serve/restore.h"
+#include "system/serve/shop_file.h"
 
 namespace serve {
 namespace {
@@ -30,6 +30,12 @@ lottery::Deployment deployment_of(const Plan& plan, const HouseOptions& options)
   deployment.calendar.uses_quicknet = options.uses_quicknet;
   deployment.beacon.relay = {options.relay.host, options.relay.port};
   deployment.offer_backups = offer_backups;
+  deployment.ledger.measure_disk = [folder = options.folder](lottery::FiguresView& figures) {
+    std::error_code unknown;
+    const std::filesystem::space_info space = std::filesystem::space(folder, unknown);
+    figures.free_bytes = static_cast<std::int64_t>(space.available);
+    figures.all_bytes = static_cast<std::int64_t>(space.capacity);
+  };
   if (options.payments) {
     deployment.payments = options.payments->options;
     // This secret stays the same in a restore.
@@ -71,43 +77,7 @@ bool lives_on_its_disk(lottery::Role role) {
          role == lottery::Role::auditor;
 }
 
-// Errors: StartError when another program has the address.
-void require_free(env::asio::io_context& io, const char* option, const real::Address& address) {
-  env::asio::ip::tcp::acceptor acceptor(io);
-  env::error_code error;
-  acceptor.open(address.protocol(), error);
-  acceptor.set_option(env::asio::socket_base::reuse_address(true), error);
-  acceptor.bind(address, error);
-  if (error) {
-    throw StartError(std::string(option) + ": " + address.address().to_string() + ":" +
-                     std::to_string(address.port()) + " cannot be used: " + error.message());
-  }
-}
-
-// Where this process listens for the other servers. Errors: StartError.
-real::Address own_address(env::asio::io_context& io, const std::string& site,
-                          const real::Place& gate) {
-  env::asio::ip::tcp::resolver resolver(io);
-  env::error_code error;
-  const auto found = resolver.resolve(gate.host, std::to_string(gate.port), error);
-  if (error || found.empty()) {
-    throw StartError(site + ": nobody knows the address " + gate.host + ": " + error.message());
-  }
-  return found.begin()->endpoint();
-}
-
 }  // namespace
-
-struct House::Running {
-  Running(env::asio::io_context& io, real::Network& network, real::RealOptions options,
-          const lottery::Site& place)
-      : env(io, network, std::move(options)), site(place) {}
-
-  real::RealEnv env;
-  const lottery::Site& site;
-  std::shared_ptr<void> service;
-  bool over = false;  // it has ended, because it was asked to
-};
 
 House::House(real::Loop& io, HouseOptions options)
     : io_(io),
@@ -115,6 +85,9 @@ House::House(real::Loop& io, HouseOptions options)
       folder_(options_.folder),
       plan_(options_.plan ? *options_.plan
                           : plan_alone(folder_.secrets(new_secrets(options_.draw_every_s)))),
+      rights_(plan_.sites, kOffice),
+      shop_(std::make_shared<lottery::Shop>(
+          options_.shop_file.empty() ? lottery::Shop() : read_shop(options_.shop_file))),
       metrics_(options_.folder),
       deployment_(deployment_of(plan_, options_)) {
   std::vector<const lottery::Site*> sites;
@@ -137,16 +110,8 @@ House::House(real::Loop& io, HouseOptions options)
   if (options_.payments) {
     make_known(options_.payments->provider, network_);
   }
-  if (options_.operators) {
-    require_free(io, "--operators", *options_.operators);
-    network_.publish({kOffice, lottery::kHttpPort}, {.address = *options_.operators});
-    office_ = std::make_unique<real::RealEnv>(
-        io, network_, real::RealOptions{kOffice, options_.folder, {}, [this](std::string_view why) {
-                                          failed(kOffice, why);
-                                        }});
-    operators_ = std::make_unique<Operators>(*office_, deployment_.sites, deployment_.calendar,
-                                             metrics_, restore_report(options_.folder));
-  }
+  guard_servers();
+  open_office();
   for (const auto& server : servers_) {
     if (failure().empty()) {  // else nothing more is stored: see DataFolder::require_log()
       server->service = lottery::start(server->env, deployment_, server->site);
@@ -227,33 +192,6 @@ void House::find_copies() {
   }
 }
 
-void House::join_others() {
-  if (plan_.gates.empty()) {
-    return;
-  }
-  for (const auto& [name, gate] : plan_.gates) {
-    network_.add_remote_host(name, gate);
-  }
-  try {
-    for (const auto& server : servers_) {
-      const std::string& name = server->site.name;
-      const real::TlsContext tls = real::server_tls(identity_of(plan_, name));
-      const real::Address address = own_address(io_, name, plan_.gates.at(name));
-      network_.identify(name, tls);
-      if (const env::error_code error =
-              network_.open_gate(server->env.executor(), name, address, tls)) {
-        throw StartError(name + ": its address " + address.address().to_string() + ":" +
-                         std::to_string(address.port()) + " cannot be used: " + error.message());
-      }
-    }
-    if (options_.operators) {
-      network_.identify(kOffice, real::server_tls(identity_of(plan_, kOffice)));
-    }
-  } catch (const real::TlsError& error) {
-    throw StartError(error.what());
-  }
-}
-
 // A file system without sockets is no reason to sell nothing: `drawproof backup` then says that it
 // reaches nobody.
 void House::open_hatches() {
@@ -265,35 +203,6 @@ void House::open_hatches() {
                           hatch_of(options_.folder, server->site.name));
     }
   }
-}
-
-void House::open_website() {
-  const auto edge = std::ranges::find(servers_, lottery::Role::edge,
-                                      [](const auto& server) { return server->site.role; });
-  if (edge == servers_.end()) {
-    return;
-  }
-  if (options_.website_socket < 0) {
-    require_free(io_, "--listen", options_.website.value());
-  }
-  real::EntranceOptions entrance{.address = options_.website.value(),
-                                 .socket = options_.website_socket};
-  try {
-    entrance.tls = options_.certificate ? real::website_tls(*options_.certificate) : nullptr;
-  } catch (const real::TlsError& error) {
-    throw StartError(error.what());
-  }
-  network_.publish({(*edge)->site.name, lottery::kHttpPort}, std::move(entrance));
-  deployment_.front = [this](env::Env& env) {
-    passwords_.push_back(std::make_unique<Argon2>(env, options_.passwords));
-    lottery::WebsiteOptions website{plan_.secrets.site, deployment_.calendar,
-                                    options_.certificate.has_value()};
-    if (options_.payments) {
-      website.payment_pages = options_.payments->pages;
-      website.currency = options_.payments->options.currency;
-    }
-    return std::make_shared<lottery::Website>(env, std::move(website), *passwords_.back());
-  };
 }
 
 House::~House() {

@@ -11,7 +11,10 @@
 #include <string>
 #include <vector>
 
+#include "system/lottery/accounts/registry.h"
+#include "system/lottery/deployment/rights.h"
 #include "system/lottery/deployment/start.h"
+#include "system/lottery/web/shop.h"
 #include "system/real/own_thread.h"
 #include "system/real/real_env.h"
 #include "system/serve/argon2.h"
@@ -36,6 +39,9 @@ struct HouseOptions {
   bool uses_quicknet = false;  // for the draws that the back office of this process opens
   real::Place relay = {};      // of drand, which the beacon of this process asks for such draws
   std::optional<Payments> payments = {};  // absent: the bank within takes the money
+  std::string shop_file = {};             // shop_file.h; empty: there is none
+  std::string currency = "eur";
+  std::vector<env::asio::ip::address> proxies = {};  // in front of the website, on other machines
   // Starts and stops spare app servers. Required if the provider or a spare runs here; outlives the
   // house.
   lottery::Machines* machines = nullptr;
@@ -57,12 +63,25 @@ class House {
   // `io` when all have ended.
   void drain();
 
+  // Reads the certificates and the shop's file again. Returns what is wrong with those that it
+  // could not use; of these the old ones stay. REQUIRES: it is called on the thread of `io`.
+  std::vector<std::string> read_again();
+
   // Why a server could not go on; empty: none failed. `io` stops at once when one fails, because
   // what the process holds in memory can no longer be trusted.
   std::string failure() const;
 
  private:
-  struct Running;
+  struct Running {
+    Running(env::asio::io_context& io, real::Network& network, real::RealOptions options,
+            const lottery::Site& place)
+        : env(io, network, std::move(options)), site(place) {}
+
+    real::RealEnv env;
+    const lottery::Site& site;
+    std::shared_ptr<void> service;
+    bool over = false;  // it has ended, because it was asked to
+  };
 
   Running& add_host(const lottery::Site& site);
   // A lottery in one process, whose only ledger has lost its log, must not begin again.
@@ -74,6 +93,10 @@ class House {
   // Lets `drawproof backup` and `drawproof payments` reach a lottery in one process.
   void open_hatches();
   void open_website();
+  // Lets each server do its part only.
+  void guard_servers();
+  void open_office();
+  std::shared_ptr<lottery::Registry> make_registry(env::Env& env, bool trusts_callers);
   void heard(std::string_view host, const env::EventRef& event);
   // The loop for a new server.
   real::Loop& loop_for(const lottery::Site& site);
@@ -85,12 +108,15 @@ class House {
   const HouseOptions options_;
   const DataFolder folder_;
   const Plan plan_;
+  const lottery::Rights rights_;
+  const std::shared_ptr<lottery::Shop> shop_;
+  std::vector<std::pair<real::TlsContext, real::Identity>> certificates_;
   Metrics metrics_;
   lottery::Deployment deployment_;
   std::vector<std::unique_ptr<real::OwnThread>> threads_;
   real::Network network_;
   std::vector<std::unique_ptr<Running>> servers_;   // in the order in which they start
-  std::vector<std::unique_ptr<Argon2>> passwords_;  // of each edge
+  std::vector<std::unique_ptr<Argon2>> passwords_;  // of each registry
   std::unique_ptr<real::RealEnv> office_;           // of the operators
   std::unique_ptr<Operators> operators_;
   std::mutex observing_;

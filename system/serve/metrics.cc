@@ -1,6 +1,7 @@
 #include "system/serve/metrics.h"
 
 #include <algorithm>
+#include <chrono>
 #include <filesystem>
 
 #include "system/lottery/protocol/events.h"
@@ -26,7 +27,85 @@ std::string head(const char* name, const char* type, const char* help) {
   return std::string("# HELP ") + name + " " + help + "\n# TYPE " + name + " " + type + "\n";
 }
 
+// `labels`: without braces; may be empty.
+template <class Value>
+std::string sample(const std::string& name, const std::string& labels, Value value) {
+  return name + (labels.empty() ? " " : "{" + labels + "} ") + std::to_string(value) + "\n";
+}
+
 }  // namespace
+
+std::function<void(int status)> Metrics::begin_request(std::string_view kind) {
+  const std::lock_guard lock(mutex_);
+  ++under_way_;
+  return [this, kind = std::string(kind), begin = std::chrono::steady_clock::now()](int status) {
+    const std::int64_t took_us =
+        (std::chrono::steady_clock::now() - begin) / std::chrono::microseconds(1);
+    const std::lock_guard again(mutex_);
+    --under_way_;
+    Requests& requests = requests_[kind];
+    ++requests.by_status[status];
+    requests.took_us += took_us;
+    for (std::size_t i = 0; i < kBuckets_ms.size(); ++i) {
+      requests.within[i] += took_us <= kBuckets_ms[i] * 1000 ? 1 : 0;
+    }
+  };
+}
+
+std::string Metrics::text_of_requests() const {
+  const std::string seconds = "drawproof_request_seconds";
+  std::string counts =
+      head("drawproof_requests_total", "counter", "Answers of the website, by kind and status.");
+  std::string times =
+      head(seconds.c_str(), "histogram", "How long the website has taken for them.");
+  for (const auto& [name, requests] : requests_) {
+    const std::string kind = "kind=\"" + name + "\"";
+    std::uint64_t all = 0;
+    for (const auto& [status, count] : requests.by_status) {
+      counts += sample("drawproof_requests_total",
+                       kind + ",status=\"" + std::to_string(status) + "\"", count);
+      all += count;
+    }
+    for (std::size_t i = 0; i < kBuckets_ms.size(); ++i) {
+      const std::string bound = rpc::Json(static_cast<double>(kBuckets_ms[i]) / 1000).dump();
+      times += sample(seconds + "_bucket", kind + ",le=\"" + bound + "\"", requests.within[i]);
+    }
+    times += sample(seconds + "_bucket", kind + ",le=\"+Inf\"", all) +
+             sample(seconds + "_sum", kind, static_cast<double>(requests.took_us) / 1e6) +
+             sample(seconds + "_count", kind, all);
+  }
+  return counts + times +
+         head("drawproof_requests_under_way", "gauge", "Requests that the website is working on.") +
+         sample("drawproof_requests_under_way", "", under_way_);
+}
+
+std::string metrics_of(const Overview& overview, const Verdict& verdict) {
+  std::string text =
+      head("drawproof_can_buy", "gauge", "1 while people can buy.") +
+      sample("drawproof_can_buy", "", verdict.can_buy ? 1 : 0) +
+      head("drawproof_problems", "gauge", "What the operators' page complains of, by kind.");
+  std::map<std::string, int> problems;
+  for (const Problem& problem : verdict.problems) {
+    ++problems[problem.kind];
+  }
+  for (const auto& [kind, count] : problems) {
+    text += sample("drawproof_problems", "kind=\"" + kind + "\"", count);
+  }
+  text += head("drawproof_purchases", "gauge", "Purchases of all time, by state.");
+  for (const lottery::StateCount& count : overview.purchases) {
+    text += sample("drawproof_purchases", "state=\"" + count.state + "\"", count.purchases);
+  }
+  text += head("drawproof_money_cents", "gauge", "The money in some accounts of the ledger.");
+  for (const lottery::FiguresView& it : overview.figures) {
+    for (const auto& [account, amount] : {std::pair("house", it.house),
+                                          {"at_bank", it.at_bank},
+                                          {"fees", it.fees},
+                                          {"disputed", it.disputed}}) {
+      text += sample("drawproof_money_cents", std::string("account=\"") + account + "\"", amount);
+    }
+  }
+  return text;
+}
 
 void Metrics::count(std::string_view server, const env::EventRef& event) {
   const std::lock_guard lock(mutex_);
@@ -68,7 +147,7 @@ std::string Metrics::text() const {
               std::to_string(count) + "\n";
     }
   }
-  return text;
+  return text + text_of_requests();
 }
 
 }  // namespace serve

@@ -5,7 +5,6 @@
 
 #include <filesystem>
 
-#include "system/lottery/protocol/sha256.h"
 #include "system/replica/log.h"
 #include "system/serve/new_folder.h"
 #include "system/store/database.h"
@@ -17,9 +16,8 @@ constexpr const char* kOriginFile = "origin";
 constexpr std::string_view kLotteryLine = "lottery ";
 constexpr const char* kRestoreLine = "\nrestored ";
 
-// The secret of the seeds cannot change while a draw is open, which is always.
 std::string lottery_line(const Secrets& secrets) {
-  return std::string(kLotteryLine) + lottery::hex_of(lottery::sha256("origin " + secrets.seeds));
+  return std::string(kLotteryLine) + origin_of(secrets);
 }
 
 std::string restore_line(const Secrets& secrets) {

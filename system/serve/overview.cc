@@ -8,6 +8,7 @@
 #include "system/lottery/protocol/protocol.h"
 #include "system/rpc/codec.h"
 #include "system/rpc/frame.h"
+#include "system/rpc/http.h"
 
 namespace serve {
 namespace {
@@ -65,35 +66,114 @@ env::awaitable<EdgeStatus> look_at_edge(env::Env* env, std::string name) {
   co_return status;
 }
 
-// Adds what the replica itself says. Returns how far it is; -1: it does not answer.
-env::awaitable<std::int64_t> look_at_replica(env::Env* env, const lottery::Site* site,
-                                             Overview* overview) {
-  auto asking = ask(env, site->name, "replica");
-  const std::optional<std::string> body = co_await std::move(asking);
-  if (!body) {
-    overview->ledger.push_back({site->name, site->joins_later ? "not a member" : "no answer", 0});
-    co_return -1;
+// The group is what the replica with the latest term says, because one that was removed may never
+// hear of it.
+std::vector<ReplicaStatus> standings(
+    const std::vector<const lottery::Site*>& sites,
+    const std::vector<std::optional<lottery::ReplicaView>>& views) {
+  const auto latest = std::ranges::max_element(views, {}, [](const auto& view) {
+    return view && !view->voters.empty()
+               ? std::tuple(!view->leader.empty(), view->term, view->applied)
+               : std::tuple(false, std::int64_t{-1}, std::int64_t{0});
+  });
+  std::vector<ReplicaStatus> all;
+  for (std::size_t i = 0; i < sites.size(); ++i) {
+    const bool is_known = *latest && !(*latest)->voters.empty();
+    std::string standing = is_known                ? standing_of(*sites[i], **latest)
+                           : sites[i]->joins_later ? "not a member"
+                                                   : "no answer";
+    if (standing != "not a member" && !views[i]) {
+      standing = "no answer";
+    } else if (views[i] &&
+               (!is_known || (standing == "leads" && views[i]->leader != sites[i]->name))) {
+      standing = standing_of(*sites[i], *views[i]);
+    }
+    all.push_back({sites[i]->name, std::move(standing), 0});
   }
-  const auto view = rpc::decode_known<lottery::ReplicaView>(*body);
-  overview->ledger.push_back({site->name, standing_of(*site, view), 0});
-  co_return view.applied;
+  return all;
+}
+
+// A server that stands still does not finish the handshake.
+env::awaitable<bool> is_listening(env::Env* env, std::string host) {
+  env::Endpoint port{std::move(host), lottery::kHttpPort};
+  const env::Result<env::Stream> stream = co_await env->connect(std::move(port), 2 * kAnswer);
+  co_return stream.has_value();
+}
+
+// The status that an app server gives for it; 0: none.
+env::awaitable<int> health_of_provider(env::Env* env, std::string app) {
+  rpc::HttpClient client(*env, {std::move(app), lottery::kHttpPort});
+  rpc::HttpRequest request{"GET", std::string(lottery::kProviderHealthPath), {}, {}};
+  const env::Result<rpc::HttpResponse> answer =
+      co_await client.request(std::move(request), std::chrono::seconds(3));
+  co_return answer ? answer->status : answer.error() == env::asio::error::timed_out ? 503 : 0;
 }
 
 }  // namespace
 
+env::awaitable<void> look_closer(env::Env* env, const std::vector<lottery::Site>* sites,
+                                 Overview* overview) {
+  using enum lottery::Role;
+  std::string an_app;
+  for (const lottery::Site& site : *sites) {
+    if (!site.spare &&
+        (site.role == app || site.role == bank || site.role == auditor || site.role == beacon)) {
+      const bool answers = co_await is_listening(env, site.name);
+      overview->services.push_back(
+          {site.name, std::string(lottery::traits_of(site.role).name), answers});
+      an_app = answers && site.role == app ? site.name : an_app;
+    }
+  }
+  if (!an_app.empty()) {
+    const int health = co_await health_of_provider(env, an_app);
+    if (health == 200 || health == 503) {
+      overview->services.push_back({"payment provider", "payment provider", health == 200});
+    }
+  }
+  for (const ReplicaStatus& replica : overview->ledger) {
+    if (replica.standing == "no answer" || replica.standing == "not a member") {
+      continue;
+    }
+    auto asking = ask(env, replica.name, "figures");
+    const std::optional<std::string> body = co_await std::move(asking);
+    if (!body) {
+      continue;
+    }
+    const auto figures = rpc::decode_known<lottery::FiguresView>(*body);
+    if (figures.all_bytes > 0) {
+      overview->disks.push_back({replica.name, figures.free_bytes, figures.all_bytes});
+    }
+    if (replica.behind == 0 && overview->figures.empty()) {
+      overview->figures.push_back(figures);
+      auto reading = ask(env, replica.name, "conduct");
+      const std::optional<std::string> conduct = co_await std::move(reading);
+      overview->sales_stopped =
+          conduct ? rpc::decode_known<lottery::ConductView>(*conduct).rules.sales_stopped : "";
+    }
+  }
+}
+
 env::awaitable<Overview> look_around(env::Env* env, const std::vector<lottery::Site>* sites,
                                      const lottery::Calendar* calendar) {
   Overview overview;
-  std::vector<std::int64_t> applied;
+  std::vector<const lottery::Site*> replicas;
+  std::vector<std::optional<lottery::ReplicaView>> views;
+  std::vector<std::int64_t> applied;  // -1: it does not answer
   for (const lottery::Site& site : *sites) {
     if (site.role == lottery::Role::ledger) {
-      applied.push_back(co_await look_at_replica(env, &site, &overview));
+      auto asking = ask(env, site.name, "replica");
+      const std::optional<std::string> body = co_await std::move(asking);
+      replicas.push_back(&site);
+      views.push_back(body ? std::optional(rpc::decode_known<lottery::ReplicaView>(*body))
+                           : std::nullopt);
+      applied.push_back(body ? views.back()->applied : -1);
     } else if (site.role == lottery::Role::edge) {
       std::string name = site.name;
       EdgeStatus status = co_await look_at_edge(env, std::move(name));
       overview.edges.push_back(std::move(status));
     }
   }
+  overview.ledger = standings(replicas, views);
   const auto furthest = std::ranges::max_element(applied);
   if (furthest == applied.end() || *furthest < 0) {
     co_return overview;

@@ -26,17 +26,40 @@ struct EdgeStatus {
 };
 BOOST_DESCRIBE_STRUCT(EdgeStatus, (), (name, answers, connected, waiting))
 
+struct ServiceStatus {
+  std::string name;
+  std::string role;  // that of a server, or "payment provider"
+  bool answers = false;
+};
+BOOST_DESCRIBE_STRUCT(ServiceStatus, (), (name, role, answers))
+
+struct DiskStatus {
+  std::string name;  // of a server
+  std::int64_t free_bytes = 0;
+  std::int64_t all_bytes = 0;
+};
+BOOST_DESCRIBE_STRUCT(DiskStatus, (), (name, free_bytes, all_bytes))
+
 struct Overview {
   std::vector<ReplicaStatus> ledger;
   std::vector<EdgeStatus> edges;
   lottery::StateCounts purchases;        // empty: no replica has answered
   std::vector<lottery::DrawView> draws;  // on sale, and the latest ones
+  // By look_closer() only.
+  std::vector<ServiceStatus> services;
+  std::vector<DiskStatus> disks;              // of the replicas
+  std::vector<lottery::FiguresView> figures;  // of the furthest replica; empty: unknown
+  std::string sales_stopped;                  // by whom, and why
 };
-BOOST_DESCRIBE_STRUCT(Overview, (), (ledger, edges, purchases, draws))
+BOOST_DESCRIBE_STRUCT(Overview, (),
+                      (ledger, edges, purchases, draws, services, disks, figures, sales_stopped))
 
 // A server that does not answer within half a second counts as silent. Ownership: what the pointers
 // point to outlives the call.
 env::awaitable<Overview> look_around(env::Env* env, const std::vector<lottery::Site>* sites,
                                      const lottery::Calendar* calendar);
+// Adds the other servers, the payment provider, the disks and the money.
+env::awaitable<void> look_closer(env::Env* env, const std::vector<lottery::Site>* sites,
+                                 Overview* overview);
 
 }  // namespace serve

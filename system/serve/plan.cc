@@ -64,7 +64,8 @@ real::Place place_of(const ClusterSite& row, const std::string& where) {
     throw StartError(where + ".address: \"" + row.address +
                      "\" is no address with a port, such as 10.0.0.7:7100");
   }
-  return {row.address.substr(0, colon), port};
+  const bool has_brackets = row.address.front() == '[' && row.address[colon - 1] == ']';  // IPv6
+  return {has_brackets ? row.address.substr(1, colon - 2) : row.address.substr(0, colon), port};
 }
 
 lottery::Site site_of(const ClusterSite& row, const std::string& where) {
@@ -164,6 +165,18 @@ Plan plan_cluster(const std::string& file, const std::string& keys, std::vector<
   }
   plan.here = std::move(here);
   plan.secrets = read_secrets(keys + "/" + kSecretsFile);
+  const std::string& role = plan.secrets.role;
+  const bool fits =
+      !plan.here.empty() && std::ranges::all_of(cluster.sites, [&](const ClusterSite& row) {
+        return std::ranges::count(plan.here, row.name) == 0 ||
+               secrets_for({}, row.role).role == role;
+      });
+  if (!role.empty() && !fits) {
+    throw StartError(
+        keys + "/" + kSecretsFile + ": these are the secrets of the role " + role +
+        " alone. Expected those of " +
+        (plan.here.empty() ? "the operators" : "each --site, or of the whole lottery"));
+  }
   return plan;
 }
 

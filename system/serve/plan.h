@@ -2,7 +2,7 @@
 //
 // A lottery in several processes is described by a file (README.md shows one) that all of them
 // read, and by a folder of keys: `authority.pem`; for each server NAME its certificate `NAME.pem`
-// and its key `NAME.key`; and `secrets.json`, which is the same for all.
+// and its key `NAME.key`; and `secrets.json`, with all secrets or with those of one role.
 #pragma once
 
 #include <boost/describe.hpp>

@@ -13,12 +13,14 @@
 #include <sstream>
 
 #include "system/lottery/backoffice/calendar.h"
+#include "system/lottery/protocol/sha256.h"
 #include "system/rpc/codec.h"
 
 namespace serve {
 namespace {
 
 constexpr std::int64_t kSecretsFormat = 1;
+constexpr std::int64_t kFormatOfARole = 2;
 constexpr std::int64_t kSecondInUs = 1'000'000;
 constexpr std::int64_t kBeaconRounds = 100'000;  // of its first chain, which each start computes
 
@@ -77,6 +79,31 @@ Secrets new_secrets(std::int64_t draw_every_s) {
   return secrets;
 }
 
+// The secret of the seeds cannot change while a draw is open, which is always.
+std::string origin_of(const Secrets& secrets) {
+  return secrets.origin.empty() ? lottery::hex_of(lottery::sha256("origin " + secrets.seeds))
+                                : secrets.origin;
+}
+
+Secrets secrets_for(const Secrets& whole, const std::string& role) {
+  Secrets part;
+  part.format = kFormatOfARole;
+  part.role = role == "provider" ? "app" : role;
+  part.origin = origin_of(whole);
+  part.last_round = whole.last_round;
+  part.draw_every_s = whole.draw_every_s;
+  part.restored = whole.restored;
+  const bool is_app = part.role == "app";
+  part.servers = is_app || role == "edge" ? whole.servers : "";
+  part.seeds = is_app || role == "backoffice" ? whole.seeds : "";
+  part.beacon = role == "beacon" ? whole.beacon : "";
+  // An edge signs forms, and no sign-ins.
+  part.site = is_app           ? whole.site
+              : role == "edge" ? lottery::hex_of(lottery::sha256("edge " + whole.site))
+                               : "";
+  return part;
+}
+
 std::string read_file(const std::string& file) {
   std::ifstream stream(file);
   if (!stream) {
@@ -96,9 +123,10 @@ Secrets read_secrets(const std::string& file) {
     throw StartError(file + ": " + error.what() +
                      ". Open draws depend on it; put it back from a backup");
   }
-  if (secrets.format != kSecretsFormat) {
+  if (secrets.format != (secrets.role.empty() ? kSecretsFormat : kFormatOfARole)) {
     throw StartError(file + ": format " + std::to_string(secrets.format) +
-                     ", and this program knows format " + std::to_string(kSecretsFormat) + " only");
+                     ", and this program knows format " + std::to_string(kSecretsFormat) +
+                     " only, or 2 for one role");
   }
   return secrets;
 }

@@ -27,14 +27,23 @@ struct Secrets {
   std::int64_t last_round = 0;  // of that beacon's first chain
   std::int64_t draw_every_s = 0;
   std::string restored = {};  // tells a lottery that was restored from the one that was backed up
+  // Only in format 2, which has what one role needs, and leaves the others empty.
+  std::string role = {};
+  std::string origin = {};  // origin_of() the whole secrets
 };
 BOOST_DESCRIBE_STRUCT(Secrets, (),
-                      (format, servers, site, seeds, beacon, last_round, draw_every_s, restored))
+                      (format, servers, site, seeds, beacon, last_round, draw_every_s, restored,
+                       role, origin))
 
 inline constexpr const char* kSecretsFile = "secrets.json";
 
 // Made up for a lottery that begins now. `draw_every_s`: seconds between two draws.
 Secrets new_secrets(std::int64_t draw_every_s);
+// Tells the folders of one lottery from those of others.
+std::string origin_of(const Secrets& secrets);
+// What a server of this role needs of the whole secrets. A provider of machines has those of an app
+// server, because it starts the spare ones.
+Secrets secrets_for(const Secrets& whole, const std::string& role);
 // Makes the names in a folder durable. False when that is impossible.
 bool sync_folder(const std::string& path);
 // The whole text of a file. Errors: StartError.

@@ -11,6 +11,7 @@
 #include <utility>
 #include <vector>
 
+#include "system/env/async.h"
 #include "system/env/env.h"
 #include "system/traffic/declined.h"
 #include "system/traffic/endpoints.h"
@@ -30,7 +31,10 @@ class Caller {
   using Outcome = traffic::Outcome<Response>;
 
   Caller(env::Env& env, std::vector<Target> targets, Spread spread = Spread::by_key)
-      : env_(env), endpoints_(env, std::move(targets), spread), idle_(endpoints_.size()) {}
+      : env_(env),
+        endpoints_(env, std::move(targets), spread),
+        idle_(endpoints_.size()),
+        opening_(endpoints_.size()) {}
 
   const Endpoints& endpoints() const { return endpoints_; }
   // Call this after an answer that says that the server cannot help now (Endpoints::rest).
@@ -85,10 +89,16 @@ class Caller {
   env::awaitable<Outcome> ask(std::size_t server, Request request, env::Instant deadline,
                               std::size_t choice = 1, std::string_view key = {},
                               std::source_location where = std::source_location::current()) {
+    endpoints_.begin(server, choice, key);
+    const env::Instant patient_until = env_.now() + (deadline - env_.now()) / 2;
+    while (is_crowded(server) && env_.now() < patient_until) {
+      co_await env::sleep_for(env_, std::chrono::milliseconds(10));
+    }
     std::unique_ptr<Client> client = take_idle(server);
     const env::Duration timeout = deadline - env_.now();
-    endpoints_.begin(server, choice, key);
+    opening_[server].push_back(client.get());
     env::Result<Response> response = co_await client->request(std::move(request), timeout, where);
+    std::erase(opening_[server], client.get());
     Outcome outcome{std::move(response), client->may_have_been_sent(), 1};
     endpoints_.end(server, outcome.response         ? Endpoints::Result::answered
                            : outcome.may_have_acted ? Endpoints::Result::no_answer
@@ -96,26 +106,42 @@ class Caller {
     if (!outcome.response) {
       idle_[server].clear();
     } else if (idle_[server].size() < kIdlePerServer) {
-      idle_[server].push_back(std::move(client));
+      idle_[server].push_back({std::move(client), env_.now()});
     }
     co_return outcome;
   }
 
  private:
   static constexpr std::size_t kIdlePerServer = 512;
+  static constexpr std::size_t kOpeningAtOnce = 64;
+
+  struct Idle {
+    std::unique_ptr<Client> client;
+    env::Instant since;
+  };
+
+  // Hundreds of TLS handshakes that begin together all end too late. So a call waits until fewer
+  // are under way, or until another call has left a connection that is surely still open.
+  bool is_crowded(std::size_t server) {
+    std::erase_if(opening_[server], [](const Client* each) { return each->may_have_been_sent(); });
+    return opening_[server].size() >= kOpeningAtOnce &&
+           (idle_[server].empty() ||
+            env_.now() - idle_[server].back().since > std::chrono::seconds(1));
+  }
 
   std::unique_ptr<Client> take_idle(std::size_t server) {
     if (idle_[server].empty()) {
       return std::make_unique<Client>(env_, endpoints_[server]);
     }
-    std::unique_ptr<Client> client = std::move(idle_[server].back());
+    std::unique_ptr<Client> client = std::move(idle_[server].back().client);
     idle_[server].pop_back();
     return client;
   }
 
   env::Env& env_;
   Endpoints endpoints_;
-  std::vector<std::vector<std::unique_ptr<Client>>> idle_;  // by server
+  std::vector<std::vector<Idle>> idle_;              // by server
+  std::vector<std::vector<const Client*>> opening_;  // by server: they may have no connection yet
 };
 
 // Targets of one tier, for servers that are equally good.

@@ -37,9 +37,9 @@ TEST(HttpText, RequestsAreThoseOfBeast) {
 
 TEST(HttpText, ResponsesAreThoseOfBeast) {
   const Headers headers{{"content-type", "text/plain"}, {"etag", "\"7\""}};
-  for (const int status : {200, 202, 304, 404, 421, 503}) {
+  for (const int status : {200, 202, 404, 421, 503}) {
     for (const bool keep_alive : {true, false}) {
-      const std::string body = status == 304 ? "" : "word";
+      const std::string body = "word";
       http::response<http::string_body> message(http::int_to_status(static_cast<unsigned>(status)),
                                                 11);
       for (const auto& [name, value] : headers) {
@@ -51,6 +51,15 @@ TEST(HttpText, ResponsesAreThoseOfBeast) {
           << status;
     }
   }
+}
+
+// A cache would take a length of 0 for that of what it has stored (RFC 9110, 8.6).
+TEST(HttpText, NotModifiedHasNoLength) {
+  EXPECT_EQ(rpc::text_of({304, {}, "word"}, true), "HTTP/1.1 304 Not Modified\r\n\r\n");
+}
+
+TEST(HttpText, TheDateIsThatOfTheStandardsExample) {
+  EXPECT_EQ(rpc::http_date(784'111'777), "Sun, 06 Nov 1994 08:49:37 GMT");
 }
 
 TEST(HttpText, LeavesOutWhatWouldBeAnotherHeader) {

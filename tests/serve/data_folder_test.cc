@@ -79,7 +79,7 @@ TEST(DataFolder, RefusesWhatItDoesNotKnow) {
   std::filesystem::remove(file);
   data.secrets(newer);
   EXPECT_EQ(complaint([&] { data.secrets({}); }),
-            file + ": format 2, and this program knows format 1 only");
+            file + ": format 2, and this program knows format 1 only, or 2 for one role");
 }
 
 TEST(DataFolder, MakesNoNewSecretsForAnOldLottery) {

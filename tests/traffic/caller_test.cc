@@ -73,6 +73,20 @@ TEST_F(CallerTest, TheServerLearnsHowLongTheCallerWaits) {
   EXPECT_GT(left_of_calls.front(), 2900ms);
 }
 
+TEST_F(CallerTest, ManyCallsAtOnceOpenTheirConnectionsByAndBy) {
+  open(1);
+  std::vector<std::optional<Outcome>> outcomes(400);
+  for (std::optional<Outcome>& outcome : outcomes) {
+    env::spawn(machines.left(), ::call(&caller, "key", machines.left().now() + 5s, &outcome));
+  }
+  machines.run(6s);
+  for (const std::optional<Outcome>& outcome : outcomes) {
+    EXPECT_TRUE(outcome && outcome->response);
+  }
+  ASSERT_EQ(left_of_calls.size(), 400u);
+  EXPECT_LT(left_of_calls[200], left_of_calls.front() - 5ms);
+}
+
 TEST_F(CallerTest, NobodyAtAll) {
   const Outcome outcome = call(5s);
   EXPECT_FALSE(outcome.response);

@@ -1,5 +1,7 @@
 // A lottery of our own for a test, and people with browsers who use it.
-import { spawn } from 'node:child_process';
+import assert from 'node:assert/strict';
+import { spawn, spawnSync } from 'node:child_process';
+import { readFileSync } from 'node:fs';
 import { createServer } from 'node:net';
 import { chromium } from 'playwright-core';
 
@@ -24,6 +26,7 @@ export async function startLottery(folder, drawEvery_s, options = [], env = {}, 
   });
   return {
     url: `http://${address}`,
+    signal: (name) => program.kill(name),
     // Resolves to the exit code.
     stop: () => new Promise((resolve) => {
       program.on('exit', resolve);
@@ -60,6 +63,23 @@ export function startBrowser() {
   return chromium.launch({ executablePath: '/usr/bin/chromium', args: ['--no-sandbox'] });
 }
 
+export function drawproof(...words) {
+  return spawnSync(process.env.DRAWPROOF, words, { encoding: 'utf8', timeout: 60000 });
+}
+
+const axe = readFileSync('node_modules/axe-core/axe.min.js', 'utf8');
+
+// Leaves a picture of it, and asks axe-core.
+export async function soundPage(page, name, allowed = []) {
+  await page.screenshot({ path: `${name}.png`, fullPage: true });
+  const width = await page.evaluate(() => document.documentElement.scrollWidth - innerWidth);
+  assert.ok(width <= 0, `${name} is ${width} pixels too wide`);
+  await page.evaluate(axe);
+  const { violations } = await page.evaluate(() => window.axe.run());
+  const serious = violations.filter((each) => ['serious', 'critical'].includes(each.impact) && !allowed.includes(each.id));
+  assert.deepEqual(serious.map((each) => `${each.id}: ${each.nodes[0].html}`), [], name);
+}
+
 let people = 0;
 
 // Somebody with a browser of his own and a new account, on the first page.
@@ -78,7 +98,7 @@ export async function newPerson(browser, lottery, options = {}) {
   await page.goto('/sign-in');
   await page.fill('#up-name', `person-${++people}`);
   await page.fill('#up-password', 'correct horse battery');
-  await page.click('text=Create an account');
+  await page.click('button:has-text("Create an account")');
   await page.waitForSelector('.sale .number');
   return { context, page, complaints, name: `person-${people}` };
 }
@@ -102,6 +122,6 @@ export async function reserve(page, number) {
 export async function buy(page, number) {
   await page.goto('/');
   await reserve(page, number);
-  await page.click('button:has-text("Pay 2.00")');
+  await page.click('button:has-text("Pay €2.00")');
   await page.waitForSelector('text=It is paid');
 }

@@ -1,9 +1,8 @@
 // People pay on the page of a payment provider, and staff look after their money.
 import assert from 'node:assert/strict';
-import { spawnSync } from 'node:child_process';
 import { writeFileSync } from 'node:fs';
 import { after, before, test } from 'node:test';
-import { freePort, newPerson, reserve, soon, startBank, startBrowser, startLottery } from './lottery.mjs';
+import { drawproof, freePort, newPerson, reserve, soon, startBank, startBrowser, startLottery } from './lottery.mjs';
 
 const folder = 'data/provider';
 let bank;
@@ -30,10 +29,6 @@ after(async () => {
   assert.match(drawproof('serve', '--data', folder, '--listen', `127.0.0.1:${await freePort()}`).stderr, /Start it with --payments/);
 });
 
-function drawproof(...words) {
-  return spawnSync(process.env.DRAWPROOF, words, { encoding: 'utf8', timeout: 60000 });
-}
-
 function staff(...words) {
   const signed = ['refund', 'decide'].includes(words[0]) ? ['--by', 'sue', '--reason', 'a test'] : [];
   const { stdout, stderr } = drawproof('payments', ...words, ...signed, '--data', folder);
@@ -46,7 +41,7 @@ async function goToPay(page, number) {
   await reserve(page, number);
   const purchase = page.url().split('/').at(-1);
   await page.screenshot({ path: 'provider-reserved.png', fullPage: true });
-  await page.click('button:has-text("Pay 2.00")');
+  await page.click('button:has-text("Pay €2.00")');
   await page.waitForURL(`${bank.url}/pay/*`);
   return purchase;
 }
@@ -114,7 +109,7 @@ test('staff follow the money and refund it; a refund that fails, a dispute, and 
   const dispute = (await soon(() => staff().match(/dp_\w+/)))[0];
   const payOut = async () => {
     await page.goto('/account');
-    assert.equal(await page.textContent('.balance'), '2.00');
+    assert.equal(await page.textContent('.balance'), '€2.00');
     await page.fill('#iban', 'acct_mine');
     await page.click('button:has-text("Pay out")');
   };

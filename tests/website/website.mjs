@@ -1,11 +1,9 @@
 // What people do with the website, and what must come of it.
 import assert from 'node:assert/strict';
-import { readFileSync } from 'node:fs';
 import { after, before, test } from 'node:test';
 import { disturb } from './hostile.mjs';
-import { buy, choose, newPerson, reserve, startBrowser, startLottery } from './lottery.mjs';
+import { buy, choose, newPerson, reserve, soundPage, startBrowser, startLottery } from './lottery.mjs';
 
-const axe = readFileSync('node_modules/axe-core/axe.min.js', 'utf8');
 const copies = 5;  // of each number
 let lottery;  // whose draws stay open while the tests last
 let quick;    // ... and one for those who want to win
@@ -26,16 +24,6 @@ async function outcomeOf(page) {
   const seen = page.locator('.purchase, details .status:text-matches(".{20}")').first();
   await seen.waitFor();
   return await page.locator('.purchase').count() ? 'got it' : 'refused';
-}
-
-async function soundPage(page, name) {
-  await page.screenshot({ path: `${name}.png`, fullPage: true });
-  const width = await page.evaluate(() => document.documentElement.scrollWidth - innerWidth);
-  assert.ok(width <= 0, `${name} is ${width} pixels too wide`);
-  await page.evaluate(axe);
-  const { violations } = await page.evaluate(() => window.axe.run());
-  const serious = violations.filter((each) => ['serious', 'critical'].includes(each.impact));
-  assert.deepEqual(serious.map((each) => `${each.id}: ${each.nodes[0].html}`), [], name);
 }
 
 // Keys under which the browser has asked for `operation`.
@@ -69,7 +57,7 @@ test('a double click reserves one ticket and pays it once', async () => {
     await page.waitForSelector('text=Reserved for you');
   }
   const keys = keysOf(page, '/pay');
-  await page.locator('button:has-text("Pay 2.00")').dblclick();
+  await page.locator('button:has-text("Pay €2.00")').dblclick();
   await page.waitForSelector('text=It is paid');
   assert.equal(new Set(keys).size, 1);
   await page.goto('/');
@@ -88,7 +76,7 @@ test('a payment whose answer is lost goes on after a reload, under the same key'
     await route.fetch();  // the server has taken the order
     return route.abort();
   });
-  await page.click('button:has-text("Pay 2.00")');
+  await page.click('button:has-text("Pay €2.00")');
   await page.waitForRequest('**/pay').catch(() => {});
   await page.reload();
   await page.waitForSelector('text=It is paid');
@@ -134,11 +122,11 @@ test('two people see the numbers and the prize without touching anything', async
   await winner.page.goto('/');
   const wait = { timeout: 60000 };
   await Promise.all([winner, other].map(({ page }) => page.waitForSelector('.results .digits', wait)));
-  await winner.page.waitForSelector('#balance:not(:text-is("0.00"))', wait);
+  await winner.page.waitForSelector('#balance:not(:text-is("€0.00"))', wait);
   await winner.page.click('#balance');
   await winner.page.waitForSelector('.history .won');
   await soundPage(winner.page, 'winner');
-  await winner.page.click('.history .won a');
+  await winner.page.click('.history .won a[href^="/draws"]');
   await winner.page.waitForSelector('.record');
   await soundPage(winner.page, 'draw');
   // He buys a ticket from what he has won, and has the rest paid out.
@@ -172,7 +160,7 @@ test('everything works without JavaScript, and a form that is sent twice counts 
   const reserved = page.url();
   const again = await context.request.post('/buy', { form });
   assert.equal(again.url(), reserved);
-  await page.click('button:has-text("Pay 2.00")');
+  await page.click('button:has-text("Pay €2.00")');
   await page.waitForSelector('text=It is paid');
 });
 
@@ -207,6 +195,6 @@ test('a keyboard is enough', async () => {
   };
   await press('Reserve for');
   await page.waitForSelector('text=Reserved for you');
-  await press('Pay 2.00');
+  await press('Pay €2.00');
   await page.waitForSelector('text=It is paid');
 });

@@ -5,6 +5,7 @@
 
 #include "faults/input.h"
 #include "system/lottery/ledger/ledger_client.h"
+#include "system/serve/machine_keys.h"
 #include "system/serve/office.h"
 #include "system/serve/overview.h"
 #include "traces/cli/cluster_files.h"
@@ -72,8 +73,8 @@ int make_new(const NewChoice& choice) {
   traces::save_text(traces::indented(rpc::to_json(cluster)), folder / "deployment.json", false,
                     "folder");
   traces::say(
-      "{} describes {} servers. Next, make their certificates:\n\n"
-      "  system/serve/cluster/certificates {}\n",
+      "{0} describes {1} servers. Next, make their certificates and keys:\n\n"
+      "  system/serve/cluster/certificates {2}\n  drawproof cluster keys {2}\n",
       (folder / "deployment.json").string(), cluster.sites.size(), choice.folder);
   return kHolds;
 }
@@ -201,6 +202,19 @@ void add_cluster(CLI::App& program, Action& action) {
       "cluster", "Describe a lottery that runs in several processes, and look after it");
   cluster->require_subcommand(1);
   add_new(*cluster, action);
+  const auto folder = std::make_shared<std::string>();
+  CLI::App* keys = cluster->add_subcommand(
+      "keys",
+      "Write a folder for each server, with its certificate and only the secrets of its role");
+  keys->add_option("folder", *folder, "That of `cluster new`, with the certificates")->required();
+  keys->callback([folder, &action] {
+    action = [folder] {
+      traces::say(
+          "{}/machines has a folder for each of: {}\nCopy each to its machine, and nothing else.\n",
+          *folder, fmt::join(serve::write_machine_keys(*folder), ", "));
+      return kHolds;
+    };
+  });
   const auto with_files = [&](const char* name, const char* help) {
     auto files = std::make_shared<ClusterFiles>();
     CLI::App* command = cluster->add_subcommand(name, help);

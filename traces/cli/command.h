@@ -25,6 +25,7 @@ void add_audit(CLI::App& program, Action& action);
 void add_cluster(CLI::App& program, Action& action);
 void add_care(CLI::App& program, Action& action);
 void add_payments(CLI::App& program, Action& action);
+void add_staff(CLI::App& program, Action& action);
 void add_bank(CLI::App& program, Action& action);
 
 }  // namespace cli

@@ -21,20 +21,28 @@ std::string without_passwords(const std::string& text) {
 }  // namespace
 
 EventRecord::EventRecord(const std::string& option, const std::string& path, bool packed)
-    : packed_(packed) {
-  if (!path.empty()) {
-    // For its owner alone: it tells who has bought what.
-    if (const int made = ::open(path.c_str(), O_WRONLY | O_CREAT | O_CLOEXEC, 0600); made >= 0) {
-      ::close(made);
-    }
-    file_.open(path, std::ios::app);
-    if (!file_) {
-      throw faults::InputError(option + ": " + path + " cannot be written");
-    }
+    : option_(option), path_(path), packed_(packed) {
+  open();
+}
+
+void EventRecord::open() {
+  if (path_.empty()) {
+    return;
   }
+  // For its owner alone: it tells who has bought what.
+  if (const int made = ::open(path_.c_str(), O_WRONLY | O_CREAT | O_CLOEXEC, 0600); made >= 0) {
+    ::close(made);
+  }
+  std::ofstream file(path_, std::ios::app);
+  if (!file) {
+    throw faults::InputError(option_ + ": " + path_ + " cannot be written");
+  }
+  const std::lock_guard lock(mutex_);
+  file_ = std::move(file);
 }
 
 void EventRecord::add(std::string_view host, const env::EventRef& event) {
+  const std::lock_guard lock(mutex_);
   if (!file_.is_open()) {
     return;
   }

@@ -5,6 +5,7 @@
 
 #include <fstream>
 #include <functional>
+#include <mutex>
 #include <string>
 #include <vector>
 
@@ -20,9 +21,14 @@ class EventRecord {
   EventRecord(const std::string& option, const std::string& path, bool packed);
 
   void add(std::string_view host, const env::EventRef& event);
+  // Goes on in the file that has the path now. Errors: faults::InputError; then the old one stays.
+  void open();
 
  private:
+  const std::string option_;
+  const std::string path_;
   const bool packed_;
+  std::mutex mutex_;  // guards file_
   std::ofstream file_;
 };
 

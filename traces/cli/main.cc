@@ -30,6 +30,7 @@ int main(int argc, char** argv) {
   cli::add_cluster(program, action);
   cli::add_care(program, action);
   cli::add_payments(program, action);
+  cli::add_staff(program, action);
   cli::add_bank(program, action);
   cli::add_run(program, called_as, action);
   cli::add_replay(program, called_as, action);

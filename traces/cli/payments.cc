@@ -3,10 +3,9 @@
 
 #include "system/lottery/payments/desk.h"
 #include "system/lottery/protocol/money.h"
-#include "system/serve/office.h"
 #include "system/serve/words.h"
-#include "traces/cli/cluster_files.h"
 #include "traces/cli/command.h"
+#include "traces/cli/desk_call.h"
 #include "traces/cli/exit_code.h"
 #include "traces/terminal/paper.h"
 #include "traces/text.h"
@@ -18,24 +17,13 @@ using lottery::money;
 using terminal::harmless;
 
 struct DeskChoice {
-  std::string data = "lottery-data";
-  ClusterFiles cluster;
+  DeskPlace place;
   std::string deed;  // empty: list what waits
   std::string id;
   std::string staff;
   std::string reason;
   bool takes_back = false;
 };
-
-env::awaitable<void> ask_desk(env::Env* env, std::string host, rpc::HttpRequest request,
-                              rpc::HttpResponse* answer) {
-  rpc::HttpClient desk(*env, {std::move(host), lottery::kDeskPort});
-  const env::Result<rpc::HttpResponse> response =
-      co_await desk.request(std::move(request), std::chrono::seconds(30));
-  if (response) {
-    *answer = *response;
-  }
-}
 
 rpc::HttpRequest request_for(const DeskChoice& choice, std::int64_t skip) {
   if (choice.deed.empty() || choice.deed == "show") {
@@ -110,17 +98,6 @@ void print_trail(const lottery::Trail& trail) {
   }
 }
 
-// Status 0: none has answered.
-rpc::HttpResponse ask_any_desk(serve::Office& office, const rpc::HttpRequest& request) {
-  rpc::HttpResponse answer;
-  for (const lottery::Site& site : office.plan().sites) {
-    if (site.role == lottery::Role::app && (answer.status == 0 || answer.status == 503)) {
-      office.wait_for([&] { return ask_desk(&office.env(), site.name, request, &answer); });
-    }
-  }
-  return answer;
-}
-
 // `body`: the first page.
 int print_all_matters(serve::Office& office, std::string body) {
   lottery::MattersView all;
@@ -143,17 +120,10 @@ int print_all_matters(serve::Office& office, std::string body) {
 }
 
 int run_desk(const DeskChoice& choice) {
-  const auto office = choice.cluster.deployment.empty()
-                          ? std::make_unique<serve::Office>(choice.data)
-                          : std::make_unique<serve::Office>(plan_of(choice.cluster, {}));
+  const std::unique_ptr<serve::Office> office = choice.place.open();
   const rpc::HttpResponse answer = ask_any_desk(*office, request_for(choice, 0));
   if (answer.status != 200) {
-    const std::string why = answer.status == 0 ? "no app server answers. Does the lottery run?"
-                            : answer.status == 404
-                                ? "the lottery does not know " + choice.id
-                                : rpc::decode_known<lottery::ErrorView>(answer.body).detail;
-    traces::say(stderr, "drawproof: {}\n", harmless(why));
-    return answer.status == 0 || answer.status >= 500 ? kLivenessViolated : kUsage;
+    return tell_refusal(answer, choice.id);
   }
   if (choice.deed.empty()) {
     return print_all_matters(*office, answer.body);
@@ -185,28 +155,17 @@ void add_payments(CLI::App& program, Action& action) {
       "For staff, while the lottery runs: list the disputes and payouts that wait for them, "
       "follow\nthe money of a purchase, refund it. The exit code is 3 if no server answers");
   payments->require_subcommand(0, 1)->fallthrough(false);
-  payments->add_option("--data", choice->data, "Folder of a lottery that runs in one process")
-      ->capture_default_str()
-      ->excludes(add_cluster_files(*payments, choice->cluster));
+  choice->place.add_to(*payments);
   const auto is_id = [](const std::string& id) {
     const bool is_plain = !id.empty() && id.size() <= lottery::kMaxIdBytes &&
                           std::ranges::all_of(id, [](char c) { return c > ' ' && c <= '~'; });
     return is_plain ? "" : "expected an id such as p12.0";
   };
-  const auto is_short = [](const std::string& text) {
-    return text.empty() || std::ssize(text) > lottery::kMaxReasonBytes ? "expected 1 to 200 bytes"
-                                                                       : "";
-  };
   const auto add = [&](const std::string& deed, const char* about, const char* id) {
     CLI::App* command = payments->add_subcommand(deed, about)->fallthrough();
     command->add_option("id", choice->id, id)->required()->check(is_id);
     if (deed != "show") {
-      command->add_option("--by", choice->staff, "Your name, for the log")
-          ->required()
-          ->check(is_short);
-      command->add_option("--reason", choice->reason, "Why, for the log")
-          ->required()
-          ->check(is_short);
+      add_signature(*command, choice->staff, choice->reason);
     }
     command->callback([choice, deed] { choice->deed = deed; });
     return command;

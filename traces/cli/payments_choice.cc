@@ -14,9 +14,12 @@ serve::Url origin_in(const std::string& option, const std::string& text) {
   return url;
 }
 
+}  // namespace
+
 // Prices are in hundredths, and a provider would take 200 of them for 200 yen. In other
 // currencies the price of a ticket may be less than a provider charges at all.
-std::string currency_in(std::string code) {
+std::string PaymentsChoice::currency_code() const {
+  std::string code = currency;
   constexpr std::string_view kWithCents = "aud cad chf eur gbp nzd sgd usd";
   std::ranges::transform(code, code.begin(), [](char c) { return static_cast<char>(c | ' '); });
   if (code.size() != 3 || code.find(' ') != code.npos || kWithCents.find(code) == kWithCents.npos) {
@@ -24,8 +27,6 @@ std::string currency_in(std::string code) {
   }
   return code;
 }
-
-}  // namespace
 
 void PaymentsChoice::add_to(CLI::App& serve) {
   CLI::Option* provider =
@@ -41,7 +42,7 @@ void PaymentsChoice::add_to(CLI::App& serve) {
       "Where the provider has its payment pages, if not at the usual place");
   add("--public-url", website,
       "Where buyers come back to from there; default: the address of --listen");
-  add("--currency", currency, "In which the provider charges");
+  serve.add_option("--currency", currency, "Of all amounts")->capture_default_str();
   add("--confirm-within", confirm_within_s, "Seconds that a buyer has on the provider's page")
       ->check(CLI::Range(1, 86'000));
   add("--reconcile-every", list_every_s,
@@ -67,7 +68,7 @@ serve::Payments PaymentsChoice::read(bool runs_app, const std::string& own_addre
                        : payments.provider.origin();
   lottery::PaymentOptions& options = payments.options;
   options.provider = {payments.provider.place.host, payments.provider.place.port};
-  options.currency = currency_in(currency);
+  options.currency = currency_code();
   options.terms.confirm_within_us = confirm_within_s * 1'000'000;
   options.list_every = std::chrono::seconds(list_every_s);
   if (!runs_app) {

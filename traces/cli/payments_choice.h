@@ -24,6 +24,8 @@ struct PaymentsChoice {
   // `own_address`: of the website, if buyers can come back to it; else empty. Errors:
   // input::InputError.
   serve::Payments read(bool runs_app, const std::string& own_address) const;
+  // Errors: input::InputError.
+  std::string currency_code() const;
   // The same options, for another process.
   std::vector<std::string> words() const;
 };

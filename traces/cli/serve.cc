@@ -37,7 +37,9 @@ struct ServeChoice {
   std::string key;
   std::string operators;
   std::int64_t every_s = 300;
-  std::uint64_t password_mb = 64;
+  std::uint64_t password_mb = 19;
+  std::string shop;
+  std::vector<std::string> proxies;
   std::string log;
   std::string beacon = "own";
   std::string relay = "api.drand.sh";
@@ -67,6 +69,16 @@ serve::HouseOptions options_of(const ServeChoice& choice) {
   options.passwords.memory_kb = choice.password_mb * 1024;
   options.uses_quicknet = choice.beacon == lottery::kQuicknet;
   options.relay = relay_of(choice.relay);
+  options.shop_file = choice.shop;
+  options.currency = choice.payments.currency_code();
+  for (const std::string& proxy : choice.proxies) {
+    env::error_code error;
+    options.proxies.push_back(asio::ip::make_address(proxy, error));
+    if (error) {
+      throw faults::InputError("--proxy: expected an IP address such as 10.0.0.5, got \"" + proxy +
+                               "\"");
+    }
+  }
   if (choice.certificate.empty()) {
     options.website = loopback_address("--listen", choice.listen, kInTheClear);
   } else {
@@ -148,7 +160,8 @@ void tell_trouble(const serve::HouseOptions& options, const env::EventRef& event
     traces::say(stderr, "No {} until {} runs, with this release\n",
                 format->format == lottery::kProviderFormat
                     ? "money goes through the payment provider"
-                    : "draw with a public beacon is opened",
+                : format->format == lottery::kConductFormat ? "limit, break or block is taken"
+                                                            : "draw with a public beacon is opened",
                 format->member);
   } else if (const auto* trouble = event.as<lottery::ProviderTrouble>()) {
     traces::say(stderr, "Trouble with the payment provider: {}\n",
@@ -200,8 +213,9 @@ void tell(const ServeChoice& choice, const serve::HouseOptions& options) {
 void inherit(ServeChoice& choice) {
   if (const std::optional<serve::Inherited> website = serve::inherited_socket()) {
     choice.socket = website->socket;
-    choice.listen =
-        website->address.address().to_string() + ":" + std::to_string(website->address.port());
+    const std::string host = website->address.address().to_string();
+    choice.listen = (website->address.address().is_v6() ? "[" + host + "]:" : host + ":") +
+                    std::to_string(website->address.port());
   }
 }
 
@@ -214,6 +228,26 @@ void tell_problems(const std::string& data) {
   } catch (const std::runtime_error&) {
     // The reason why it has ended stands above.
   }
+}
+
+void read_again_on(asio::signal_set& hangups, serve::House& house, EventRecord& log) {
+  hangups.async_wait([&](const env::error_code& error, int) {
+    if (error) {
+      return;
+    }
+    std::vector<std::string> problems = house.read_again();
+    try {
+      log.open();
+    } catch (const faults::InputError& failure) {
+      problems.emplace_back(failure.what());
+    }
+    for (const std::string& problem : problems) {
+      traces::say(stderr, "drawproof: {}. What was read before stays in use\n", problem);
+    }
+    traces::say("Has read its files again\n");
+    std::fflush(stdout);
+    read_again_on(hangups, house, log);
+  });
 }
 
 int run(const ServeChoice& choice) {
@@ -229,7 +263,9 @@ int run(const ServeChoice& choice) {
     log.add(host, event);
     tell_trouble(options, event);
   };
+  asio::signal_set hangups(io, SIGHUP);
   auto house = std::make_unique<serve::House>(io, options);
+  read_again_on(hangups, *house, log);
   if (house->failure().empty()) {
     tell(choice, options);
   }
@@ -288,7 +324,14 @@ void add_serve(CLI::App& program, Action& action) {
                    "Megabytes that checking a password takes: the more, the harder to guess")
       ->check(CLI::Range(1, 1024))
       ->capture_default_str();
-  serve->add_option("--log", choice->log, "Append what happens to this file, as lines of JSON");
+  serve->add_option("--log", choice->log,
+                    "Append what happens to this file, as lines of JSON. SIGHUP opens it "
+                    "anew,\nand reads the certificates and --shop again");
+  serve->add_option(
+      "--shop", choice->shop,
+      "JSON for the website's pages: run_by, address, contact, licence, help, least_age");
+  serve->add_option("--proxy", choice->proxies,
+                    "IP address of a load balancer on another machine; may be given several times");
   CLI::Option* site = serve->add_option(
       "--site", choice->sites, "Run only this server of --deployment; may be given several times");
   CLI::Option* deployment = add_cluster_files(*serve, choice->cluster);

@@ -97,13 +97,19 @@ App::App(env::Env& env, AppOptions options)
     : env_(env),
       ledger_(env, options.ledger),
       watermarks_(options.watermark_secret),
-      bank_caller_(std::move(options.bank_caller)) {}
+      bank_caller_(std::move(options.bank_caller)),
+      desk_(std::move(options.desk)) {}
 
 std::shared_ptr<App> App::start(env::Env& env, AppOptions options) {
+  const Screen screen = options.screen;
   auto app = std::make_shared<App>(env, std::move(options));
-  app->server_ = rpc::serve_http(env, kHttpPort, [raw = app.get()](rpc::HttpRequest request) {
+  const rpc::HttpHandler api = [raw = app.get()](rpc::HttpRequest request) {
     return raw->handle(std::move(request));
-  });
+  };
+  const rpc::HttpHandler screened = [screen, api](rpc::HttpRequest request) {
+    return screen(std::move(request), api);
+  };
+  app->server_ = rpc::serve_http(env, kHttpPort, screen ? screened : api);
   return app;
 }
 
@@ -142,6 +148,9 @@ env::awaitable<rpc::HttpResponse> App::answer(rpc::HttpRequest request) {
   }
   if (request.method != "GET" && is_too_long(request)) {
     co_return too_long(request);
+  }
+  if (desk_ && (request.target.starts_with(kStaffPath) || request.target == kProviderHealthPath)) {
+    co_return co_await desk_(std::move(request));
   }
   const std::vector<std::string> path = split_path(request.target);
   const bool get = request.method == "GET";
@@ -183,6 +192,9 @@ env::awaitable<rpc::HttpResponse> App::answer(rpc::HttpRequest request) {
     if (post && path.size() == 4 && path[1] == "purchases" && path[3] == "cancel") {
       co_return co_await cancel(std::move(request), path[2]);
     }
+    if (post && (request.target == "/v1/limits" || request.target == "/v1/breaks")) {
+      co_return co_await restrain(std::move(request));
+    }
     if (post && path.size() == 2 && path[1] == "payouts") {
       co_return co_await pay_out(std::move(request));
     }
@@ -212,7 +224,11 @@ env::awaitable<rpc::HttpResponse> App::read(rpc::HttpRequest request, std::strin
   } else if (kind == "balance" && id.empty() && own) {
     reply = co_await ledger_.balance(std::move(user), std::move(freshness));
   } else if (kind == "history" && id.empty() && own) {
-    reply = co_await history(std::move(user), freshness.watermark);
+    reply = co_await ledger_.history(std::move(user), freshness.watermark);
+  } else if (kind == "purchases" && own) {
+    reply = co_await ledger_.under_way(std::move(user), std::move(freshness));
+  } else if (kind == "standing" && id.empty() && own) {
+    reply = co_await ledger_.conduct(std::move(user), std::move(freshness));
   } else {
     co_return no_such_route();
   }
@@ -221,25 +237,6 @@ env::awaitable<rpc::HttpResponse> App::read(rpc::HttpRequest request, std::strin
     response.headers.emplace("cache-control", "public, max-age=1");
   }
   co_return response;
-}
-
-env::awaitable<env::Result<LedgerReply>> App::history(std::string user, std::int64_t index) {
-  const std::string topic = "user:" + user;
-  std::string of = topic;
-  env::Result<LedgerClient::News> news = co_await ledger_.topic(std::move(of), 0, index);
-  if (news && news->told.last > kOutboxRowsMax) {
-    of = topic;
-    const std::int64_t latest = news->told.last - kOutboxRowsMax;
-    news = co_await ledger_.topic(std::move(of), latest, index);
-  }
-  if (!news) {
-    co_return news.error();
-  }
-  LedgerReply reply;
-  reply.status = 200;
-  reply.body = rpc::encode(news->told);
-  reply.index = news->index;
-  co_return reply;
 }
 
 env::awaitable<rpc::HttpResponse> App::session(rpc::HttpRequest request, std::string id) {
@@ -402,6 +399,24 @@ env::awaitable<rpc::HttpResponse> App::note_bank_event(rpc::HttpRequest request)
 env::awaitable<rpc::HttpResponse> App::spend(rpc::HttpRequest request, std::string purchase) {
   Command command =
       Spend{request.header(kUserHeader), request.header(kKeyHeader), std::move(purchase)};
+  env::Result<LedgerReply> reply = co_await ledger_.propose(std::move(command), request.deadline);
+  co_return from_ledger(std::move(reply));
+}
+
+env::awaitable<rpc::HttpResponse> App::restrain(rpc::HttpRequest request) {
+  const std::string user = request.header(kUserHeader);
+  const std::string key = request.header(kKeyHeader);
+  Command command;
+  try {
+    if (request.target == "/v1/breaks") {
+      command = TakeBreak{user, key, rpc::decode<BreakRequest>(request.body).days};
+    } else {
+      const auto body = rpc::decode<LimitRequest>(request.body);
+      command = SetLimit{user, key, body.kind, body.days, body.amount};
+    }
+  } catch (const rpc::CodecError&) {
+    co_return bad_request();
+  }
   env::Result<LedgerReply> reply = co_await ledger_.propose(std::move(command), request.deadline);
   co_return from_ledger(std::move(reply));
 }

@@ -13,6 +13,10 @@
 //   POST /v1/payouts                (key, user)  have it paid out
 //   GET  /v1/payouts/{id}           (user)       whether the money has arrived
 //   GET  /v1/purchases/{id}/confirmation (user)  where he has to go to pay: ConfirmationView
+//   GET  /v1/purchases              (user)       those that are reserved or being paid
+//   GET  /v1/standing               (user)       his limits and more: ConductView
+//   POST /v1/limits, /v1/breaks     (key, user)  LimitRequest, BreakRequest
+//   *    /v1/staff/...              (user)       the back office (payments/desk.h)
 //   POST /v1/payment-events                      a payment provider tells what has happened
 //   POST /v1/bank-events                         the bank tells what it could not answer
 //   PUT  /v1/sessions/{id}          (user)       the next version of what the user has in hand
@@ -37,6 +41,7 @@
 #include <optional>
 #include <string>
 
+#include "system/lottery/app/screen.h"
 #include "system/lottery/app/session_cache.h"
 #include "system/lottery/ledger/ledger_client.h"
 #include "system/lottery/protocol/watermark.h"
@@ -60,6 +65,8 @@ struct AppOptions {
   std::string watermark_secret;  // the same for all app servers
   LedgerMembers ledger;
   BankCaller bank_caller = {};
+  rpc::HttpHandler desk = {};  // answers at kStaffPath and kProviderHealthPath; may be empty
+  Screen screen = {};          // may be empty
 };
 
 class App {
@@ -87,7 +94,7 @@ class App {
   env::awaitable<rpc::HttpResponse> confirmation(rpc::HttpRequest request, std::string purchase);
   std::optional<Freshness> freshness_of(const rpc::HttpRequest& request) const;
   rpc::HttpResponse from_ledger(env::Result<LedgerReply> reply) const;
-  env::awaitable<env::Result<LedgerReply>> history(std::string user, std::int64_t index);
+  env::awaitable<rpc::HttpResponse> restrain(rpc::HttpRequest request);
   env::awaitable<rpc::HttpResponse> read(rpc::HttpRequest request, std::string kind,
                                          std::string id);
   env::awaitable<rpc::HttpResponse> session(rpc::HttpRequest request, std::string id);
@@ -103,6 +110,7 @@ class App {
   const WatermarkSigner watermarks_;
   SessionCache sessions_;
   const BankCaller bank_caller_;
+  const rpc::HttpHandler desk_;
   rpc::ServerPtr server_;
 };
 

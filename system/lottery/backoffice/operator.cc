@@ -45,6 +45,10 @@ std::shared_ptr<Operator> Operator::start(env::Env& env, OperatorOptions options
     staff->work_.spawn(
         staff->treasurer_.emplace(env, staff->options_.ledger, staff->options_.desks).work());
   }
+  if (!staff->options_.watched.empty()) {
+    staff->work_.spawn(
+        staff->warden_.emplace(env, staff->options_.apps, staff->options_.watched).work());
+  }
   staff->maintenance_.start();
   return staff;
 }

@@ -17,6 +17,7 @@
 #include "system/env/task_group.h"
 #include "system/lottery/backoffice/maintenance.h"
 #include "system/lottery/backoffice/treasurer.h"
+#include "system/lottery/backoffice/warden.h"
 #include "system/lottery/ledger/ledger_client.h"
 
 namespace lottery {
@@ -25,6 +26,9 @@ struct OperatorOptions {
   LedgerMembers ledger;
   std::vector<std::string> draws;  // ids
   std::vector<env::Endpoint> desks = {};  // for the treasurer; empty: there is no provider
+  std::vector<env::Endpoint> apps = {};   // for the warden
+  std::vector<std::string> watched =
+      {};  // ... and the users whom he may block; empty: there is none
 };
 
 class Operator {
@@ -56,6 +60,7 @@ class Operator {
   LedgerClient ledger_;
   Maintenance maintenance_;
   std::optional<Treasurer> treasurer_;
+  std::optional<Warden> warden_;
   std::size_t open_draws_ = 0;  // that are being watched
   env::TaskGroup work_;
 };

@@ -37,6 +37,7 @@ struct ClientOptions {
                      env::Duration took)>
       on_answer = {};
   bool meets_provider = false;  // he may be sent to the page of a payment provider
+  bool sets_limits = false;     // now and then he sets a limit or takes a break
 };
 
 // The content of local storage, stored as one row.
@@ -80,6 +81,10 @@ class Client {
   // Passes an event to the page and does what it says. Returns what the page wants done for the
   // order that the event is about; empty: nothing.
   PageEffect happens(std::string type, std::string text = {});
+  // Lets the page decide whether it shows the answer.
+  void view(std::string target, const env::Result<rpc::HttpResponse>& response);
+  // While he has tickets reserved (client_conduct.cc).
+  env::awaitable<void> restrain();
   void wake_at(std::int64_t ms);
   env::awaitable<void> wake(env::Instant at);
   // Starts a task that the user does not wait for, but whose end the process waits for.

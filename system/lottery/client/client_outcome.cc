@@ -23,6 +23,7 @@ env::awaitable<std::string> Client::look_at_purchase() {
   std::string level = level_of_look();
   const env::Result<rpc::HttpResponse> response =
       co_await look(std::move(target), std::move(level));
+  view("/v1/purchases/" + progress_.purchase, response);
   const bool read = response && response->status == 200;
   co_return read ? rpc::decode<PurchaseView>(response->body).state : std::string();
 }

@@ -49,6 +49,13 @@ PageEffect Client::happens(std::string type, std::string text) {
   return next;
 }
 
+void Client::view(std::string target, const env::Result<rpc::HttpResponse>& response) {
+  const PageView answer{std::move(target), response ? response->status : 0};
+  const PageEffect decided = happens("viewed", rpc::encode(answer));
+  probe::hit_if<"client.page_kept_what_it_knew">(decided.type == "again");
+  env_.emit(PageViewed{options_.user, answer.name, answer.status, decided.offset});
+}
+
 void Client::wake_at(std::int64_t ms) {
   const env::Instant at = env::Instant(std::chrono::milliseconds(ms));
   if (ms == 0 || (wakes_ != env::Instant() && wakes_ <= at)) {
@@ -114,6 +121,7 @@ env::awaitable<Client::Shop> Client::find_draw(std::int64_t wanted) {
     std::string level = level_of_look();
     const env::Result<rpc::HttpResponse> response =
         co_await look(std::move(target), std::move(level));
+    view("/v1/draws/" + draw_id(number), response);
     if (!response || response->status != 200) {
       co_return Shop{number, {}};
     }

@@ -22,6 +22,9 @@ env::awaitable<void> Client::choose() {
     co_return;
   }
   const Try& next = intent().tries[tried];
+  if (options_.sets_limits) {
+    do_aside(restrain());
+  }
   co_await env::sleep_for(env_, std::chrono::milliseconds(next.think_ms));
   co_await look_at_cart();
   ++progress_.tried;

@@ -56,6 +56,13 @@ struct PageAnswer {
 };
 BOOST_DESCRIBE_STRUCT(PageAnswer, (), (key, status, ledger, waits))
 
+// What came back when the page asked for something to show (event viewed).
+struct PageView {
+  std::string name;
+  std::int64_t status = 0;  // 0: no answer
+};
+BOOST_DESCRIBE_STRUCT(PageView, (), (name, status))
+
 // What the ledger said about the user's balance (event balance_told).
 struct PageBalance {
   std::int64_t edition = 0;  // the text of the effect that asked for it

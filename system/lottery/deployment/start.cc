@@ -54,8 +54,10 @@ class AppServer {
                                                        *provider_, *deployment.payments)
                            : nullptr),
         desk_(env, ledger_members(deployment.sites), provider_.get()),
-        app_(App::start(env,
-                        {deployment.secret, ledger_members(deployment.sites), bank_caller()})) {}
+        app_(App::start(
+            env, {deployment.secret, ledger_members(deployment.sites), bank_caller(),
+                  [this](rpc::HttpRequest request) { return desk_.answer(std::move(request)); },
+                  deployment.screen ? deployment.screen(env) : Screen()})) {}
 
   env::awaitable<void> drain(env::Instant deadline) {
     co_await app_->drain(deadline);
@@ -132,6 +134,8 @@ OperatorOptions operator_options(const Deployment& deployment) {
   for (const OpenDraw& draw : deployment.ledger.initial_draws) {
     options.draws.push_back(draw.draw);
   }
+  options.apps = http_endpoints(deployment.sites, Role::app);
+  options.watched = deployment.watched;
   if (deployment.payments) {
     for (const env::Endpoint& app : http_endpoints(deployment.sites, Role::app)) {
       options.desks.push_back({app.host, kDeskPort});

@@ -9,6 +9,7 @@
 #include <vector>
 
 #include "system/env/env.h"
+#include "system/lottery/app/screen.h"
 #include "system/lottery/backoffice/calendar.h"
 #include "system/lottery/beacon/beacon.h"
 #include "system/lottery/controller/fleet.h"
@@ -41,6 +42,9 @@ struct Deployment {
   // Called for each service that has a database. May be empty.
   std::function<void(env::Env& env, store::BackupSource source)> offer_backups = {};
   std::optional<PaymentOptions> payments = {};  // absent: the bank within takes new payments
+  // Makes what an app server has in front of its API. May be empty.
+  std::function<Screen(env::Env& env)> screen = {};
+  std::vector<std::string> watched = {};  // users whom the simulated staff may block
 };
 
 // Starts the service of the site. The returned object is the process's root; null when the process

@@ -36,11 +36,13 @@ rpc::HttpResponse wait_there(const std::string& place) {
 // Whether it does no harm when two servers execute the request. The ledger executes a write once
 // for each key; a PUT names the version that it writes.
 bool is_repeatable(const rpc::HttpRequest& request) {
-  return request.method == "GET" || request.method == "PUT" || !request.header(kKeyHeader).empty();
+  return request.method == "GET" || request.method == "PUT" ||
+         !request.header(kKeyHeader).empty() || request.target == "/v1/accounts/who";
 }
 
 traffic::Importance importance_of(const rpc::HttpRequest& request) {
-  if (request.target.starts_with(kSignInsEnded)) {
+  if (request.target.starts_with(kSignInsEnded) || request.target.starts_with(kAccountsPath) ||
+      request.target.starts_with(kStaffPath)) {
     return traffic::Importance::pay;  // also he who pays is asked whether he is signed in
   }
   if (request.method != "POST") {

@@ -308,6 +308,36 @@ env::awaitable<env::Result<LedgerReply>> LedgerClient::confirmation(std::string 
   return read("confirmation", std::move(user), std::move(purchase), std::move(freshness), 0, where);
 }
 
+env::awaitable<env::Result<LedgerReply>> LedgerClient::under_way(std::string user,
+                                                                 Freshness freshness, Where where) {
+  return read("under_way", std::move(user), {}, std::move(freshness), 0, where);
+}
+
+env::awaitable<env::Result<LedgerReply>> LedgerClient::conduct(std::string user,
+                                                               Freshness freshness, Where where) {
+  return read("conduct", std::move(user), {}, std::move(freshness), 0, where);
+}
+
+env::awaitable<env::Result<LedgerReply>> LedgerClient::history(std::string user,
+                                                               std::int64_t index) {
+  const std::string topic = "user:" + user;
+  std::string of = topic;
+  env::Result<News> news = co_await this->topic(std::move(of), 0, index);
+  if (news && news->told.last > kOutboxRowsMax) {
+    of = topic;
+    const std::int64_t latest = news->told.last - kOutboxRowsMax;
+    news = co_await this->topic(std::move(of), latest, index);
+  }
+  if (!news) {
+    co_return news.error();
+  }
+  LedgerReply reply;
+  reply.status = 200;
+  reply.body = rpc::encode(news->told);
+  reply.index = news->index;
+  co_return reply;
+}
+
 env::awaitable<env::Result<ProviderView>> LedgerClient::provider(Where where) {
   return look<ProviderView>("provider", {}, 0, 0, where);
 }

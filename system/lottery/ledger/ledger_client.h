@@ -69,6 +69,11 @@ class LedgerClient {
                                                    Where where = Where::current());
   env::awaitable<env::Result<LedgerReply>> plan(std::string resource, Freshness freshness,
                                                 Where where = Where::current());
+  // PurchaseViews and ConductView.
+  env::awaitable<env::Result<LedgerReply>> under_way(std::string user, Freshness freshness,
+                                                     Where where = Where::current());
+  env::awaitable<env::Result<LedgerReply>> conduct(std::string user, Freshness freshness,
+                                                   Where where = Where::current());
   // The views of payment_messages.h. The last two are linear.
   env::awaitable<env::Result<LedgerReply>> confirmation(std::string user, std::string purchase,
                                                         Freshness freshness,
@@ -106,6 +111,8 @@ class LedgerClient {
   // reached `index`.
   env::awaitable<env::Result<News>> topic(std::string topic, std::int64_t place, std::int64_t index,
                                           Where where = Where::current());
+  // The latest notifications of a user, as OutboxRows.
+  env::awaitable<env::Result<LedgerReply>> history(std::string user, std::int64_t index);
   // Errors: as for propose. A change that has taken effect may be repeated and then does nothing.
   env::awaitable<env::Result<LedgerReply>> change_member(MemberChange change,
                                                          Where where = Where::current());

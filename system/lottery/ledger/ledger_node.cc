@@ -80,9 +80,9 @@ void LedgerNode::serve() {
   env::spawn(env_, commit_loop());
   env::spawn(env_, open_draws());
   env::spawn(env_, watch_clock());
-  server_ =
-      rpc::serve_frames(env_, kLedgerPort, [this](std::string request, env::Instant deadline) {
-        return handle(std::move(request), deadline);
+  server_ = rpc::serve_frames(
+      env_, kLedgerPort, [this](std::string request, env::Instant deadline, std::string caller) {
+        return handle(std::move(request), deadline, std::move(caller));
       });
 }
 
@@ -357,7 +357,8 @@ env::awaitable<void> LedgerNode::open_draws() {
   }
 }
 
-env::awaitable<std::string> LedgerNode::handle(std::string request, env::Instant deadline) {
+env::awaitable<std::string> LedgerNode::handle(std::string request, env::Instant deadline,
+                                               std::string caller) {
   LedgerCall call;
   bool understood = true;
   try {
@@ -369,6 +370,10 @@ env::awaitable<std::string> LedgerNode::handle(std::string request, env::Instant
   if (!understood) {
     Reply reply = refuse(Refusal::bad_request);
     answers.push_back({reply.status, std::move(reply.body), 0});
+  } else if (options_.permits && !options_.permits(caller, call)) {
+    const auto* asked = std::get_if<Proposals>(&call);
+    answers.assign(asked != nullptr ? asked->size() : 1,
+                   error_answer(403, "forbidden", "The role of " + caller + " may not ask this."));
   } else if (auto* commands = std::get_if<Proposals>(&call)) {
     answers = co_await propose(std::move(*commands), deadline);
   } else if (auto* wanted = std::get_if<MemberChange>(&call)) {

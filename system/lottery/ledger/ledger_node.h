@@ -43,6 +43,9 @@ struct LedgerOptions {
   std::optional<env::Endpoint> bank = {};  // which is asked whether copies are new enough
   int checkpoint_pages = 2048;  // of the books, in one go: what is asked meanwhile waits so long
   std::int64_t kept_in_books_us = kKeptInBooks_us;  // then what is over moves to the archive
+  // Whether the server of this name may make the call. Empty: all may.
+  std::function<bool(const std::string& caller, const LedgerCall& call)> permits = {};
+  std::function<void(FiguresView& figures)> measure_disk = {};  // may be empty
 };
 
 class LedgerNode {
@@ -135,7 +138,8 @@ class LedgerNode {
   env::awaitable<void> wait_for_leader(env::Instant deadline);
   env::awaitable<LedgerAnswers> propose(Proposals commands, env::Instant deadline);
   env::awaitable<LedgerAnswer> change(MemberChange wanted, env::Instant deadline);
-  env::awaitable<std::string> handle(std::string request, env::Instant deadline);
+  env::awaitable<std::string> handle(std::string request, env::Instant deadline,
+                                     std::string caller);
   env::awaitable<LedgerAnswer> read(LedgerQuery query);
   static LedgerAnswer error_answer(int status, std::string_view word, std::string_view detail);
   bool is_learner() const;

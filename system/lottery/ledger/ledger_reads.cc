@@ -175,6 +175,19 @@ Reply LedgerNode::read_now(const LedgerQuery& query) {
   if (operation == "topic") {
     return {200, rpc::encode(state.topic(id, query.after))};
   }
+  if (operation == "under_way") {
+    return {200, rpc::encode(state.under_way_of(query.user))};
+  }
+  if (operation == "conduct") {
+    return {200, rpc::encode(state.conduct(query.user))};
+  }
+  if (operation == "figures") {
+    FiguresView figures = state.figures();
+    if (options_.measure_disk) {
+      options_.measure_disk(figures);
+    }
+    return {200, rpc::encode(figures)};
+  }
   if (operation == "provider") {
     return {200, rpc::encode(state.provider(next_now_us()))};
   }

@@ -23,6 +23,7 @@ const std::vector<Asset>& assets() {
   static const std::vector<Asset> all{
       {path_of("page_model.js", page_model()), kScript, page_model()},
       {path_of("site.js", site_script()), kScript, site_script()},
+      {path_of("check.js", check_script()), kScript, check_script()},
       {path_of("site.css", site_style()), "text/css; charset=utf-8", site_style()}};
   return all;
 }

@@ -9,9 +9,10 @@ namespace lottery {
 inline constexpr std::string_view kAssets = "/assets/";
 
 std::string_view page_model();  // the text of page_model.js
-std::string_view page_views();  // ... of views.js, which only servers run
+std::string_view page_views();  // ... of all views*.js, which only servers run
 std::string_view site_script();
 std::string_view site_style();
+std::string_view check_script();
 
 // What browsers may load. The path changes with the content, so they may keep it for ever.
 struct Asset {
@@ -22,7 +23,7 @@ struct Asset {
 
 // Null when there is none at this path.
 const Asset* find_asset(std::string_view path);
-// `name`: page_model.js, site.js or site.css.
+// `name`: page_model.js, site.js, check.js or site.css.
 const std::string& asset_path(std::string_view name);
 const std::string& page_model_path();
 

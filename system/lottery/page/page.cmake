@@ -8,7 +8,7 @@ function(drawproof_page_text out function text)
   if(NOT end EQUAL -1)
     message(FATAL_ERROR "the text of ${function}() holds the end of a string literal")
   endif()
-  set(${out} "#include \"system/lottery/page/assets.h\"
+  set(${out} "#include <string_view>
 
 namespace lottery {
 
@@ -20,14 +20,23 @@ std::string_view ${function}() {
 " PARENT_SCOPE)
 endfunction()
 
-foreach(pair page_model=page_model.js page_views=views.js site_script=site.js site_style=site.css)
-  string(REPLACE "=" ";" pair ${pair})
-  list(GET pair 0 function)
-  list(GET pair 1 file)
-  set(path ${PROJECT_SOURCE_DIR}/system/lottery/page/${file})
-  set_property(DIRECTORY APPEND PROPERTY CMAKE_CONFIGURE_DEPENDS ${path})
-  file(READ ${path} text)
+# `function` returns the text of the files, one after the other.
+function(drawproof_embed function)
+  set(text "")
+  foreach(file ${ARGN})
+    set(path ${CMAKE_CURRENT_FUNCTION_LIST_DIR}/${file})
+    set_property(DIRECTORY APPEND PROPERTY CMAKE_CONFIGURE_DEPENDS ${path})
+    file(READ ${path} part)
+    string(APPEND text "${part}")
+  endforeach()
   drawproof_page_text(source ${function} "${text}")
   file(CONFIGURE OUTPUT ${PROJECT_BINARY_DIR}/generated/${function}.cc @ONLY CONTENT "@source@")
   target_sources(lottery PRIVATE ${PROJECT_BINARY_DIR}/generated/${function}.cc)
-endforeach()
+endfunction()
+
+drawproof_embed(page_model page_model.js)
+drawproof_embed(page_views views.js views_shop.js views_account.js views_staff.js views_operators.js)
+drawproof_embed(site_script site.js)
+drawproof_embed(check_script check.js)
+drawproof_embed(site_style site.css)
+drawproof_embed(common_passwords ../accounts/common_passwords.txt)

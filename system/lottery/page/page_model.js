@@ -27,6 +27,10 @@
 // buy now; cart: store what he is about to buy, after `offset` ms. Nobody waits for that. A part of
 // the page that loads has PART_MS; then the page says "error", until the part comes after all.
 //
+// What a server has rendered or told: event viewed, {"name", "status"}, with status 0 when there is
+// no answer. Effect put: show the answer in the place of what was known under the name `text`.
+// Effect again: keep that, say so, and ask again after `offset` ms.
+//
 // The balance: event account: the user wants to see it. Effect refresh: ask the ledger, after
 // `offset` ms, and pass event balance_told, {"edition", "index", "amount"}: `edition` is the
 // effect's `text`, `index` the state that the answer shows, 0 when there was none. Effect balance:
@@ -57,7 +61,7 @@ function open_page(options) {
   });
   pages.push({
     topics: topics, connected: false, failures: 0, heard_ms: 0, connect_ms: 0,
-    orders: {}, parts: {}, cart_tries: 0,
+    orders: {}, parts: {}, views: { failures: 0 }, cart_tries: 0,
     // `index`: of the ledger's state that `amount` is from; 0: none is known. `spent`: orders that
     // this state may not contain. `edition` grows with each of them.
     balance: { index: 0, amount: 0, spent: [], edition: 0, failures: 0 }
@@ -206,6 +210,18 @@ var handlers = {
       loaded(page, 'cart', event.text ? 'ready' : 'error', effects);
     } else {
       effects.push(effect('cart', { offset: 1 + event.random % (REPEAT_MS << page.cart_tries) }));
+    }
+  },
+
+  // A server that is busy or has failed says nothing about tickets and draws.
+  viewed: function (page, event, effects) {
+    var answer = JSON.parse(event.text);
+    var status = answer.status;
+    if (status === 0 || status === 408 || status === 429 || status >= 500) {
+      effects.push(effect('again', { text: answer.name, offset: repeat_after(page.views, event.random) }));
+    } else {
+      page.views.failures = 0;
+      effects.push(effect('put', { text: answer.name }));
     }
   },
 

@@ -13,6 +13,7 @@
   var socket = null;
   var asked = 0;         // how often the main part was asked for, or is no longer wanted
   var soon = 0;          // the timer of a refresh
+  var view = null;       // the latest answer for the main part: {mine, fresh, message, place, is_good}
 
   function part(names) {
     return { page: open_page({ topics: names }), wakes: 0 };
@@ -65,9 +66,9 @@
     status: function (effect) {
       var order = orders[effect.epoch];
       if (effect.topic === 'shop') {
-        main.classList.toggle('loading', effect.text === 'loading');
+        main.classList.toggle('loading', effect.text === 'loading' && main.dataset.path !== location.pathname);
         if (effect.text === 'error') {
-          announce('This takes longer than it should. It goes on by itself.');
+          say_stale(true);
         }
       } else if (order && order.form) {
         tell(order.form, words[effect.text] || '');
@@ -84,6 +85,12 @@
       var shown = document.getElementById('balance');
       if (shown) { shown.textContent = money(effect.offset); }
     },
+    put: function () { put(view); },
+    again: function (effect) {
+      var wanted = view;
+      say_stale(true);
+      setTimeout(function () { if (wanted.mine === asked) { load(wanted.message, wanted.place, wanted.is_good); } }, effect.offset);
+    },
     buy: function () {},
     cart: function () {}
   };
@@ -94,6 +101,13 @@
     given_up: 'The bank needs longer. You find the outcome under your name.'
   };
 
+  // Not every browser has AbortSignal.timeout.
+  function within(ms) {
+    var controller = new AbortController();
+    setTimeout(function () { controller.abort(); }, ms);
+    return controller.signal;
+  }
+
   function later(ms, key) {
     setTimeout(function () {
       current = key;
@@ -103,7 +117,7 @@
 
   function ask_for_balance(effect) {
     setTimeout(function () {
-      fetch('/v1/balance').then(function (answer) {
+      fetch('/v1/balance', { signal: within(8000) }).then(function (answer) {
         return answer.ok ? answer.json().then(function (view) {
           return { index: parseInt(answer.headers.get('x-watermark'), 10) || 0, amount: view.balance };
         }) : { index: 0, amount: 0 };
@@ -116,7 +130,7 @@
   }
 
   function money(amount) {
-    return (amount / 100).toLocaleString('en', { minimumFractionDigits: 2, maximumFractionDigits: 2 });
+    return document.body.dataset.sign + (amount / 100).toLocaleString('en', { minimumFractionDigits: 2, maximumFractionDigits: 2 });
   }
 
   function tell(form, text) {
@@ -124,16 +138,26 @@
   }
 
   // A line above everything else, until the next page.
-  function announce(text, place) {
-    var line = main.querySelector('.message') || main.insertBefore(document.createElement('p'), main.firstChild);
-    line.className = 'message';
-    line.setAttribute('role', 'alert');
+  function announce(text, place, is_good) {
+    var line = main.querySelector('.message[role]:first-child') || main.insertBefore(document.createElement('p'), main.firstChild);
+    line.className = is_good ? 'message good' : 'message';
+    line.setAttribute('role', is_good ? 'status' : 'alert');
+    speak(is_good ? text : '');
     line.textContent = text;
     if (place) {
       var link = line.appendChild(document.createElement('a'));
       link.href = place;
       link.textContent = 'Show it';
     }
+  }
+
+  // For screen readers.
+  function speak(text) {
+    document.getElementById('spoken').textContent = text;
+  }
+
+  function say_stale(is_stale) {
+    document.getElementById('stale').textContent = is_stale ? 'Our servers are busy. This is what we knew last; we keep asking.' : '';
   }
 
   // ---- Orders: what the user asked for, under one key until there is an outcome
@@ -164,7 +188,7 @@
     var order = orders[key];
     current = key;
     fetch(order.api, {
-      method: 'POST', body: order.body, signal: AbortSignal.timeout(8000),
+      method: 'POST', body: order.body, signal: within(8000),
       headers: {
         'content-type': 'application/json', 'idempotency-key': key, 'x-page-user': main.dataset.user
       }
@@ -193,15 +217,36 @@
     var here = order.form && order.form.isConnected;  // else he has gone elsewhere in the meantime
     var place = answer.status < 300 && answer.body.purchase ? '/purchases/' + answer.body.purchase : '';
     forget(key);
+    var why = answer.body.error === 'sold_out' ? document.body.dataset.soldOut : answer.body.detail;
     if (place && (here || place === location.pathname)) {
+      show_outcome(order, place);
       go(place);
     } else if (place) {
-      refresh(order.operation === 'hold' ? 'A ticket is reserved for you.' : 'Your order was carried out.', place);
+      refresh(outcomes[order.operation], place, true);
     } else if (here && order.operation === 'hold') {
-      tell(order.form, answer.body.detail || 'That did not work.');
+      tell(order.form, why || 'That did not work.');
       order.form.key.value = new_key();
     } else {
-      refresh(answer.body.detail);
+      if (here) {  // also while the page cannot be loaded again
+        tell(order.form, why || 'That did not work.');
+        order.form.key.value = new_key();
+      }
+      refresh(why);
+    }
+  }
+
+  var outcomes = { hold: 'Your ticket is reserved.', pay: 'Paid. The ticket is yours.', spend: 'Paid. The ticket is yours.',
+    cancel: 'The ticket is given back.' };
+
+  // The answer to an order is the newest that the page knows, and the next page may take a while.
+  function show_outcome(order, place) {
+    var card = place === main.dataset.path && main.querySelector('.purchase');
+    speak(outcomes[order.operation]);
+    if (card) {
+      card.querySelector('h1').textContent = outcomes[order.operation];
+      card.querySelectorAll('form, .say, #pay-at').forEach(function (old) { old.remove(); });
+    } else if (order.form) {
+      tell(order.form, outcomes[order.operation]);
     }
   }
 
@@ -235,9 +280,11 @@
   // ---- The main part, which the server renders
 
   // Asks for the page again. Not while an order is under way: its button must not come back.
-  function refresh(message, place) {
-    if (Object.keys(orders).length === 0) {
-      load(location.pathname, message, place);
+  function refresh(message, place, is_good) {
+    if ('still' in main.dataset) {
+      if (message) { announce(message, place, is_good); }
+    } else if (Object.keys(orders).length === 0) {
+      load(message, place, is_good);
     }
   }
 
@@ -245,34 +292,53 @@
     if (path !== location.pathname) {
       history.pushState(null, '', path);
     }
-    load(path);
+    load();
   }
 
-  function load(path, message, place) {
+  // The model decides whether the answer is shown. One that is no page of ours, but of a proxy, counts as none.
+  function load(message, place, is_good) {
     var mine = ++asked;
+    var address = location.pathname + ('incomplete' in main.dataset ? location.search : '');
     happens(desk, 'visited');
-    fetch(path, { headers: { accept: 'text/html' }, signal: AbortSignal.timeout(10000) })
-      .then(function (answer) { return answer.text(); })
-      .then(function (text) {
-        happens(desk, 'shop_answered', 'ok');
-        if (mine === asked) {
-          put(new DOMParser().parseFromString(text, 'text/html'), message, place);
-        }
-      })
-      .catch(function () {
-        setTimeout(function () { if (mine === asked) { load(path, message, place); } }, 2000);
+    fetch(address, { headers: { accept: 'text/html' }, signal: within(10000) }).then(function (answer) {
+      return answer.text().then(function (text) {
+        var fresh = new DOMParser().parseFromString(text, 'text/html');
+        return { status: fresh.querySelector('main[data-user]') ? answer.status : 0, fresh: fresh };
       });
+    }).catch(function () { return { status: 0 }; }).then(function (answer) {
+      happens(desk, 'shop_answered', answer.status > 0 && answer.status < 500 ? 'ok' : '');
+      if (mine === asked) {
+        view = { mine: mine, fresh: answer.fresh, message: message, place: place, is_good: is_good };
+        happens(desk, 'viewed', JSON.stringify({ name: address, status: answer.status }));
+      }
+    });
   }
 
-  function put(fresh, message, place) {
+  // What the key Tab leads to.
+  function stops(page) {
+    return Array.from((page || document).querySelectorAll('a[href], button, summary, input:not([type=hidden])'));
+  }
+
+  function names_of(elements) {
+    return elements.map(function (each) { return each.tagName + (each.getAttribute('href') || (each.form && each.form.getAttribute('action')) || ''); }).join();
+  }
+
+  function put(wanted) {
+    var fresh = wanted.fresh;
     var next = fresh.querySelector('main');
-    if (!next) { throw new Error('this is no page of ours'); }  // but of a proxy; load() tries again
-    var line = main.querySelector('.message');
-    if (line && !message && main.dataset.path === location.pathname) {
+    var line = main.querySelector('.message[role]:first-child');
+    if (line && !wanted.message && main.dataset.path === location.pathname && !next.querySelector('.message[role]:first-child')) {
       next.insertBefore(line, next.firstChild);
     }
+    say_stale(false);
     next.dataset.path = location.pathname;
     var focus = document.activeElement && document.activeElement.id;
+    // A button or link keeps the focus only if the page has the same ones again.
+    var stop = names_of(stops()) === names_of(stops(fresh)) ? stops().indexOf(document.activeElement) : -1;
+    main.querySelectorAll('input[type=radio]:checked').forEach(function (radio) {
+      var same = next.querySelector('input[type=radio][value="' + CSS.escape(radio.value) + '"]');
+      if (same) { same.checked = true; }
+    });
     main.querySelectorAll('input.written').forEach(function (input) {
       var same = input.id && next.querySelector('#' + CSS.escape(input.id));
       if (same) {
@@ -290,14 +356,17 @@
     document.querySelector('nav').replaceWith(fresh.querySelector('nav'));
     if (focus && document.getElementById(focus)) {
       document.getElementById(focus).focus();
+    } else if (stop >= 0 && stops()[stop]) {
+      stops()[stop].focus();
     }
-    if (message) {
-      announce(message, place);
+    if (wanted.message) {
+      announce(wanted.message, wanted.place, wanted.is_good);
     }
     begin();
+    document.dispatchEvent(new Event('renewed'));
   }
 
-  addEventListener('popstate', function () { load(location.pathname); });
+  addEventListener('popstate', function () { load(); });
   addEventListener('pageshow', function (event) { if (event.persisted) { refresh(); } });
   document.addEventListener('input', function (event) { event.target.classList.add('written'); });
 
@@ -333,7 +402,7 @@
     main.querySelectorAll('[data-until]').forEach(function (place) {
       var left = Math.max(0, Math.ceil((Number(place.dataset.until) - Date.now()) / 1000));
       var text = left >= 3600 ? Math.floor(left / 3600) + ' h ' + Math.floor(left / 60) % 60 + ' min left'
-        : Math.floor(left / 60) + ':' + ('0' + left % 60).slice(-2) + ' left';
+        : Math.floor(left / 60) + ':' + ('0' + left % 60).slice(-2) + ' min left';
       if (left === 0 && place.textContent !== text && place.textContent) {
         place.closest('.card').querySelectorAll('button').forEach(function (button) { button.disabled = true; });
         setTimeout(refresh, 1500);

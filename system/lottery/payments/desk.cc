@@ -1,8 +1,12 @@
 #include "system/lottery/payments/desk.h"
 
+#include <algorithm>
 #include <charconv>
 #include <iterator>
 #include <utility>
+
+#include "system/lottery/protocol/events.h"
+#include "system/rpc/event.h"
 
 namespace lottery {
 namespace {
@@ -19,7 +23,8 @@ rpc::HttpResponse passed_on(const env::Result<LedgerReply>& reply) {
 }  // namespace
 
 Desk::Desk(env::Env& env, const LedgerMembers& ledger, PaymentProvider* provider)
-    : ledger_(env, ledger),
+    : env_(env),
+      ledger_(env, ledger),
       provider_(provider),
       server_(rpc::serve_http(env, kDeskPort, [this](rpc::HttpRequest request) {
         return handle(std::move(request));
@@ -39,9 +44,20 @@ env::awaitable<rpc::HttpResponse> Desk::handle(rpc::HttpRequest request) {
     std::string reference = request.target.substr(kMoney.size());
     co_return co_await trail_of(std::move(reference));
   }
+  if (constexpr std::string_view kCustomers = "GET /customers/"; asked.starts_with(kCustomers)) {
+    std::string name = asked.substr(kCustomers.size());
+    co_return co_await customer(std::move(name));
+  }
   Command command;
+  std::optional<Correction> correction;
   try {
-    if (asked == "POST /refund") {
+    if (asked == "POST /mark") {
+      command = rpc::decode<MarkAccount>(request.body);
+    } else if (asked == "POST /rule") {
+      command = rpc::decode<SetRule>(request.body);
+    } else if (asked == "POST /correct") {
+      correction = rpc::decode<Correction>(request.body);
+    } else if (asked == "POST /refund") {
       command = rpc::decode<RefundPurchase>(request.body);
     } else if (asked == "POST /decide") {
       command = rpc::decode<DecideDispute>(request.body);
@@ -53,10 +69,129 @@ env::awaitable<rpc::HttpResponse> Desk::handle(rpc::HttpRequest request) {
   } catch (const rpc::CodecError& error) {
     co_return desk_error(400, "bad_request", error.what());
   }
+  if (correction) {
+    co_return co_await correct(std::move(*correction));
+  }
   if (auto* payout = std::get_if<ReturnPayout>(&command)) {
     co_return co_await return_payout(std::move(*payout));
   }
   const env::Result<LedgerReply> reply = co_await ledger_.propose(std::move(command));
+  co_return passed_on(reply);
+}
+
+env::awaitable<rpc::HttpResponse> Desk::answer(rpc::HttpRequest request) {
+  if (request.target == kProviderHealthPath) {
+    if (provider_ == nullptr) {
+      co_return rpc::json_response(404, "{}");
+    }
+    const bool answers = co_await provider_->answers();
+    co_return rpc::json_response(answers ? 200 : 503, "{}");
+  }
+  request.target.erase(0, kStaffPath.size() - 1);
+  StaffAsked asked{request.header(kUserHeader), request.target};
+  std::optional<rpc::HttpResponse> response = co_await refusal_of(&request);
+  if (!response) {
+    response = co_await handle(std::move(request));
+  }
+  asked.status = response->status;
+  env_.emit(asked);
+  co_return std::move(*response);
+}
+
+env::awaitable<std::optional<rpc::HttpResponse>> Desk::refusal_of(rpc::HttpRequest* request) {
+  const std::string staff = request->header(kUserHeader);
+  Freshness linear{std::string(kLinear), 0};
+  const env::Result<LedgerReply> known = co_await ledger_.conduct(staff, std::move(linear));
+  if (!known || known->status != 200) {
+    co_return passed_on(known);
+  }
+  const std::string role = rpc::decode_known<ConductView>(known->body).standing.role;
+  const bool is_small =
+      request->method == "GET" || request->target == "/refund" || request->target == "/mark";
+  if (staff.empty() || role.empty() || (role != "manager" && !is_small)) {
+    co_return desk_error(403, "forbidden", "Your role does not allow this.");
+  }
+  if (request->method == "GET") {
+    co_return std::nullopt;
+  }
+  rpc::Json body = rpc::Json::parse(request->body, nullptr, false);
+  if (!body.is_object()) {
+    co_return desk_error(400, "bad_request", "Expected a JSON object.");
+  }
+  if (body.value("mark", rpc::Json()) == "role" || body.value("rule", rpc::Json()) == "day_s") {
+    co_return desk_error(403, "forbidden", "Only operators may change this.");
+  }
+  bool is_own = body.value("customer", rpc::Json()) == staff;
+  const rpc::Json dispute = body.value("dispute", rpc::Json());
+  for (std::int64_t skip = 0; dispute.is_string(); skip += kMattersAtOnce) {
+    const env::Result<LedgerReply> matters = co_await ledger_.matters(skip);
+    if (!matters || matters->status != 200) {
+      co_return passed_on(matters);
+    }
+    const std::vector<DisputeView> open = rpc::decode_known<MattersView>(matters->body).disputes;
+    is_own = is_own || std::ranges::any_of(open, [&](const DisputeView& each) {
+               return dispute == each.dispute && each.user == staff;
+             });
+    if (std::ssize(open) < kMattersAtOnce) {
+      break;
+    }
+  }
+  const char* const member = request->target == "/return" ? "payout" : "purchase";
+  if (const rpc::Json reference = body.value(member, rpc::Json()); reference.is_string()) {
+    std::string id = reference.get<std::string>();
+    const env::Result<LedgerReply> money = co_await ledger_.money(std::move(id));
+    if (!money || money->status != 200) {
+      co_return passed_on(money);
+    }
+    is_own = is_own || rpc::decode_known<MoneyView>(money->body).user == staff;
+  }
+  if (is_own) {
+    co_return desk_error(403, "forbidden", "This concerns yourself. Please ask a colleague.");
+  }
+  body["staff"] = staff;
+  request->body = rpc::text_of(body);
+  co_return std::nullopt;
+}
+
+env::awaitable<rpc::HttpResponse> Desk::customer(std::string name) {
+  Freshness freshness{std::string(kLinear), 0};
+  const env::Result<LedgerReply> conduct = co_await ledger_.conduct(name, freshness);
+  if (!conduct || conduct->status != 200) {
+    co_return passed_on(conduct);
+  }
+  freshness = {std::string(kSession), conduct->index};
+  const std::string registrar(kRegistrar);
+  const std::string note = std::string(kAccountNote) + name;
+  const env::Result<LedgerReply> account = co_await ledger_.session(registrar, note, freshness);
+  const env::Result<LedgerReply> balance = co_await ledger_.balance(name, freshness);
+  const env::Result<LedgerReply> under_way = co_await ledger_.under_way(name, freshness);
+  const env::Result<LedgerReply> history = co_await ledger_.history(name, conduct->index);
+  for (const auto* part : {&account, &balance, &under_way, &history}) {
+    if (!*part || (part != &account && (*part)->status != 200)) {
+      co_return passed_on(*part);
+    }
+  }
+  const CustomerView view{account->status == 200, rpc::decode_known<BalanceView>(balance->body),
+                          rpc::decode_known<ConductView>(conduct->body),
+                          rpc::decode_known<PurchaseViews>(under_way->body),
+                          rpc::decode_known<OutboxRows>(history->body)};
+  co_return rpc::json_response(200, rpc::encode(view));
+}
+
+// CorrectResult has no place for a name and a reason, so a note of the ledger goes before it.
+env::awaitable<rpc::HttpResponse> Desk::correct(Correction correction) {
+  if (correction.staff.empty() || correction.reason.empty() ||
+      std::ssize(correction.reason) > kMaxReasonBytes) {
+    co_return desk_error(400, "bad_request", "Expected a reason of 1 to 200 bytes.");
+  }
+  const std::string id =
+      "correction/" + std::to_string(env::to_unix_us(env_.wall_now())) + "-" + correction.staff;
+  Command note = SessionPut{std::string(kLedgerItself), id, 1, rpc::encode(correction)};
+  env::Result<LedgerReply> reply = co_await ledger_.propose(std::move(note));
+  if (reply && reply->status == 200) {
+    Command command = CorrectResult{correction.draw, correction.notice};
+    reply = co_await ledger_.propose(std::move(command));
+  }
   co_return passed_on(reply);
 }
 

@@ -1,15 +1,22 @@
-// What staff see and do about money, at the port kDeskPort of app servers. No route of an edge
-// leads there. It takes a certificate of the cluster, or the data folder of a lottery in one
-// process.
+// What staff see and do, on app servers. Operators reach all of it at the port kDeskPort, with
+// their certificate or through the data folder of a lottery in one process. Staff who have signed
+// in reach it below kStaffPath, as far as their role allows, and their own name goes into the log.
 //
-//   GET  /matters?skip={n}      MattersView, without the first n of each list
-//   GET  /money/{id}            Trail of a purchase or payout
-//   POST /refund                RefundPurchase
-//   POST /decide                DecideDispute
-//   POST /return                ReturnPayout; refused unless the provider says that it has none
+//                                                                                 least role
+//   GET  /matters?skip={n}   MattersView, without the first n of each list        support
+//   GET  /money/{id}         Trail of a purchase or payout                        support
+//   GET  /customers/{name}   CustomerView                                         support
+//   POST /refund             RefundPurchase, not of his own purchase              support
+//   POST /mark               MarkAccount, not of his own account; a role only     support
+//                            by operators
+//   POST /rule               SetRule; day_s only by operators                     manager
+//   POST /correct            Correction                                           manager
+//   POST /decide             DecideDispute, not of his own                        manager
+//   POST /return             ReturnPayout, not of his own; refused unless the     manager
+//                            provider has none
 //
 // The answers are the ledger's. 503: it or the provider has not answered; the request may be
-// repeated.
+// repeated. kProviderHealthPath gives 200 if the provider answers, 503 if not, and 404 without one.
 #pragma once
 
 #include <string>
@@ -26,18 +33,52 @@ struct Trail {
 };
 BOOST_DESCRIBE_STRUCT(Trail, (), (money, at_provider))
 
+struct CustomerView {
+  bool has_account = false;
+  BalanceView balance;
+  ConductView conduct;
+  PurchaseViews under_way;
+  OutboxRows history;
+};
+BOOST_DESCRIBE_STRUCT(CustomerView, (), (has_account, balance, conduct, under_way, history))
+
+// A CorrectResult, with who has asked for it and why.
+struct Correction {
+  std::string draw;
+  std::string notice;
+  std::string staff;
+  std::string reason;
+};
+BOOST_DESCRIBE_STRUCT(Correction, (), (draw, notice, staff, reason))
+
+// Somebody has asked for something at kStaffPath. What he changes is in the ledger's log as well.
+struct StaffAsked {
+  static constexpr std::string_view kEventName = "staff.asked";
+  std::string staff;
+  std::string target;
+  std::int64_t status = 0;
+};
+BOOST_DESCRIBE_STRUCT(StaffAsked, (), (staff, target, status))
+
 class Desk {
  public:
   // Listens. Ownership: `provider` outlives the desk; null: the lottery has none.
   Desk(env::Env& env, const LedgerMembers& ledger, PaymentProvider* provider);
 
   env::awaitable<void> drain(env::Instant deadline);
+  // A request below kStaffPath whose header x-user is true, or one for kProviderHealthPath.
+  env::awaitable<rpc::HttpResponse> answer(rpc::HttpRequest request);
 
  private:
+  // Empty when he may ask for it; then the request has his name.
+  env::awaitable<std::optional<rpc::HttpResponse>> refusal_of(rpc::HttpRequest* request);
+  env::awaitable<rpc::HttpResponse> customer(std::string name);
+  env::awaitable<rpc::HttpResponse> correct(Correction correction);
   env::awaitable<rpc::HttpResponse> handle(rpc::HttpRequest request);
   env::awaitable<rpc::HttpResponse> trail_of(std::string reference);
   env::awaitable<rpc::HttpResponse> return_payout(ReturnPayout command);
 
+  env::Env& env_;
   LedgerClient ledger_;
   PaymentProvider* const provider_;
   rpc::ServerPtr server_;

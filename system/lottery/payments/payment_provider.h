@@ -65,6 +65,8 @@ class PaymentProvider {
   virtual env::awaitable<std::vector<RecordMovement>> movements(ProviderView read) = 0;
   // Verifies that the event is the provider's.
   virtual env::awaitable<Heard> hear(rpc::HttpRequest event) = 0;
+  // For operators: whether it answers, and accepts the lottery's key.
+  virtual env::awaitable<bool> answers() = 0;
   // For staff: sentences about where the money of a payment is, up to the operator's own bank.
   virtual env::awaitable<std::vector<std::string>> trail(PaymentView payment) = 0;
 };

@@ -27,6 +27,7 @@ class Stripe final : public PaymentProvider {
   env::awaitable<Standing> cancel(PaymentView payment) override;
   env::awaitable<std::vector<RecordMovement>> movements(ProviderView read) override;
   env::awaitable<Heard> hear(rpc::HttpRequest event) override;
+  env::awaitable<bool> answers() override;
   env::awaitable<std::vector<std::string>> trail(PaymentView payment) override;
 
  private:

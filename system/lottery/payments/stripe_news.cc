@@ -128,6 +128,12 @@ env::awaitable<std::vector<RecordMovement>> Stripe::movements(ProviderView read)
   co_return rows;
 }
 
+env::awaitable<bool> Stripe::answers() {
+  std::string target = "/v1/payment_intents?limit=1";
+  const Said said = co_await get(std::move(target));
+  co_return said.is_list();
+}
+
 env::awaitable<std::vector<std::string>> Stripe::trail(PaymentView payment) {
   std::vector<std::string> lines;
   if (payment.kind != "charge" || payment.state != "SUCCEEDED") {

@@ -9,14 +9,18 @@ namespace lottery {
 namespace {
 
 constexpr std::size_t kFirstCommands = 33;  // those of the first format
+constexpr std::size_t kProviderCommands = 41;  // ... and up to the third
 constexpr std::size_t kUsualCommand_bytes = 64;
 
 }  // namespace
 
 std::uint8_t format_of(std::span<const Command> commands) {
-  if (std::ranges::any_of(commands,
-                          [](const Command& each) { return each.index() >= kFirstCommands; })) {
-    return kProviderFormat;
+  std::size_t latest = 0;
+  for (const Command& command : commands) {
+    latest = std::max(latest, command.index());
+  }
+  if (latest >= kFirstCommands) {
+    return latest < kProviderCommands ? kProviderFormat : kConductFormat;
   }
   const bool is_later = std::ranges::any_of(commands, [](const Command& command) {
     return std::visit([](const auto& value) { return rpc::needs_sizes(value); }, command);

@@ -16,7 +16,8 @@ namespace lottery {
 inline constexpr std::uint8_t kFirstFormat = 1;  // system/rpc/binary.h
 inline constexpr std::uint8_t kSizedFormat = 2;  // system/rpc/sized.h; BeaconRound::chain
 inline constexpr std::uint8_t kProviderFormat = 3;  // the same bytes; payment_messages.h
-inline constexpr std::uint8_t kLatestFormat = kProviderFormat;
+inline constexpr std::uint8_t kConductFormat = 4;   // the same bytes; conduct_messages.h
+inline constexpr std::uint8_t kLatestFormat = kConductFormat;
 
 // What a ledger must know to apply the commands.
 std::uint8_t format_of(std::span<const Command> commands);

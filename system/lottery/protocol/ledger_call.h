@@ -14,14 +14,14 @@
 namespace lottery {
 
 // `operation`: purchase, outcome, payout, balance, session, draw, result, tickets, wins_task, plan,
-// lock, parked_jobs, due, outbox, topic, news, replica, states, or for the views of
-// payment_messages.h provider, confirmation, matters or money. `news` is `outbox`, but waits a
-// moment for the next notification when there is none after `after`. `outcome` is the ledger's
-// reply to a request that is repeated with the key `id`; it waits a moment while the bank has not
-// decided. `replica` gives the replica's own ReplicaView, `states` StateCounts, `clock` ClockView;
-// they are for operators. `format` gives the FormatView of its program. `user`: the owner of the
-// purchase, key, payout, balance or session. `level` and `watermark`: how fresh the answer must be
-// (protocol.h).
+// lock, parked_jobs, due, outbox, topic, news, replica, states, figures, under_way, conduct, or for
+// the views of payment_messages.h provider, confirmation, matters or money. `news` is `outbox`, but
+// waits a moment for the next notification when there is none after `after`. `outcome` is the
+// ledger's reply to a request that is repeated with the key `id`; it waits a moment while the bank
+// has not decided. `replica` gives the replica's own ReplicaView, `states` StateCounts, `clock`
+// ClockView; they are for operators. `format` gives the FormatView of its program. `user`: the
+// owner of the purchase, key, payout, balance or session. `level` and `watermark`: how fresh the
+// answer must be (protocol.h).
 struct LedgerQuery {
   std::string operation;
   std::string id;
@@ -77,6 +77,17 @@ struct StateCount {
 };
 BOOST_DESCRIBE_STRUCT(StateCount, (), (state, purchases))
 using StateCounts = std::vector<StateCount>;
+
+// What operators watch: the money in some accounts, in minor units, and the replica's disk.
+struct FiguresView {
+  std::int64_t house = 0;
+  std::int64_t at_bank = 0;  // SETTLED
+  std::int64_t fees = 0;
+  std::int64_t disputed = 0;
+  std::int64_t free_bytes = -1;  // -1: unknown
+  std::int64_t all_bytes = -1;
+};
+BOOST_DESCRIBE_STRUCT(FiguresView, (), (house, at_bank, fees, disputed, free_bytes, all_bytes))
 
 // `body`: the JSON for the client. `index`: the index of the log that the reply reflects.
 struct LedgerAnswer {

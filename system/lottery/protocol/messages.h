@@ -15,6 +15,7 @@
 #include <variant>
 #include <vector>
 
+#include "system/lottery/protocol/conduct_messages.h"
 #include "system/lottery/protocol/draw_messages.h"
 #include "system/lottery/protocol/job_messages.h"
 #include "system/lottery/protocol/lock_messages.h"
@@ -138,7 +139,7 @@ using Command =
                  DrawNumbers, PublishDraw, CloseDraw, ReleaseJob, RecordWins, CreditPrizes, Spend,
                  Withdraw, RecordPayout, EndBankCalls, CorrectResult, UseProvider, LeasePayments,
                  RecordPayment, RecordDispute, RecordMovement, RefundPurchase, DecideDispute,
-                 ReturnPayout>;
+                 ReturnPayout, SetLimit, TakeBreak, MarkAccount, SetRule>;
 
 // One log entry: up to kMaxCommandsPerEntry commands, applied in one SQLite transaction. It may be
 // empty, such as the entry with which a leader begins its term. `now_us` is the leader's time
@@ -176,6 +177,12 @@ struct PurchaseView {
 BOOST_DESCRIBE_STRUCT(PurchaseView, (),
                       (purchase, user, draw, sku, count, price, state, attempt, expires_at_us,
                        tickets))
+
+// GET /v1/purchases: those of a user that are HELD or CHARGING.
+struct PurchaseViews {
+  std::vector<PurchaseView> purchases;
+};
+BOOST_DESCRIBE_STRUCT(PurchaseViews, (), (purchases))
 
 // The body of every refusal.
 struct ErrorView {

@@ -67,6 +67,17 @@ struct PageShowedBalance {
 };
 BOOST_DESCRIBE_STRUCT(PageShowedBalance, (), (user, amount, open))
 
+// A buyer's page has asked for `target` and got `status`; 0: no answer. `again_ms` 0: it shows the
+// answer in the place of what it knew. Else it keeps that, and wants to ask again after this time.
+struct PageViewed {
+  static constexpr std::string_view kEventName = "page.viewed";
+  std::string user;
+  std::string target;
+  std::int64_t status = 0;
+  std::int64_t again_ms = 0;
+};
+BOOST_DESCRIBE_STRUCT(PageViewed, (), (user, target, status, again_ms))
+
 // The page on the user's phone shows this message of a topic (push.h). `anew` 1: it replaces
 // everything that the page showed about the topic; 0: it follows the message before.
 struct PageShowed {

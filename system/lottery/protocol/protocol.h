@@ -16,11 +16,19 @@ inline constexpr std::uint16_t kReplicaPort = 7001;  // between the ledger's rep
 // Where tickets are reserved. Edges keep users waiting there, so no other spelling leads to it.
 inline constexpr std::string_view kHoldsPath = "/v1/holds";
 
-// What begins like this says that a user has signed out (web/logins.h). Each of his requests asks
-// for it first.
+// What begins like this says that a user has signed out (accounts/logins.h). Each of his requests
+// asks for it first.
 inline constexpr std::string_view kSignInsEnded = "/v1/sessions/ended-";
 
+// Signing in and out, and all else about accounts (accounts/registry.h).
+inline constexpr std::string_view kAccountsPath = "/v1/accounts/";
+// Whether the payment provider answers (payments/desk.h).
+inline constexpr std::string_view kProviderHealthPath = "/provider";
+// What staff do (payments/desk.h).
+inline constexpr std::string_view kStaffPath = "/v1/staff/";
+
 // Header names, lower case.
+inline constexpr std::string_view kLoginHeader = "x-login";  // proves kUserHeader
 inline constexpr std::string_view kKeyHeader = "idempotency-key";
 inline constexpr std::string_view kUserHeader = "x-user";
 // Present on replies whose status and body come from the ledger.

@@ -69,6 +69,16 @@ Words words_of(Refusal refusal) {
       return {409, "You have disputed a payment. Payouts wait until our staff have looked at it."};
     case Refusal::not_refundable:
       return {409, "Only a purchase that is paid can be refunded."};
+    case Refusal::stopped:
+      return {409, "Sales are stopped for the moment. Nothing was charged."};
+    case Refusal::barred:
+      return {409, "Our staff have blocked your account. Please get in touch with us."};
+    case Refusal::on_a_break:
+      return {409, "You are taking a break from playing, and cannot buy until it is over."};
+    case Refusal::unverified:
+      return {409, "We have to check your age and identity before you can buy."};
+    case Refusal::over_limit:
+      return {409, "This would go beyond a limit that you have set. Nothing was charged."};
   }
   throw std::logic_error("there is no such refusal");
 }

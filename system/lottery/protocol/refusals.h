@@ -14,7 +14,8 @@ BOOST_DEFINE_ENUM_CLASS(Refusal, bad_request, not_found, unmatched, exists, key_
                         sold_out, expired, payment_in_progress, not_payable, not_cancellable,
                         declined, refunded, conflict, locked, not_holder, fenced, stale, changed,
                         superseded, seed_reused, mismatch, irreversible, no_funds, unsettled,
-                        blocked, not_refundable)
+                        blocked, not_refundable, stopped, barred, on_a_break, unverified,
+                        over_limit)
 
 Reply refuse(Refusal refusal);
 

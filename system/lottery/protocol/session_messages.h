@@ -30,6 +30,10 @@ inline constexpr std::string_view kFormatNote = "format-";
 // With the id of a payout, and its amount as data: the bank has paid it, and a restore has lost it.
 inline constexpr std::string_view kLostPayoutNote = "lost-";
 
+// Accounts are sessions of this user: the hash of a password under kAccountNote and the name.
+inline constexpr std::string_view kRegistrar = "@accounts";
+inline constexpr std::string_view kAccountNote = "account-";
+
 // Version 0 and no data mean that the session does not exist yet.
 struct SessionView {
   std::string session;

@@ -56,6 +56,12 @@ auto meaning_of(const Spend& spend) {
 auto meaning_of(const Withdraw& wish) {
   return std::tuple(std::uint8_t{29}, wish.user, std::string(), wish.amount, wish.account);
 }
+auto meaning_of(const SetLimit& wish) {
+  return std::tuple(std::uint8_t{41}, wish.user, std::string(), wish.kind, wish.days, wish.amount);
+}
+auto meaning_of(const TakeBreak& wish) {
+  return std::tuple(std::uint8_t{42}, wish.user, std::string(), wish.days);
+}
 
 // SQLite stores these 47 bits in six bytes.
 std::int64_t short_hash(std::uint64_t hash) { return static_cast<std::int64_t>(hash >> 17); }

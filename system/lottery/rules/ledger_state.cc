@@ -32,15 +32,16 @@ LedgerState::LedgerState(store::Database& database, std::int64_t kept_us)
       jobs_(database),
       locks_(database),
       sessions_(database),
+      conduct_(sessions_, purchases_),
       payments_(database),
       disputes_(database, books_, outbox_),
       stock_(books_, draws_),
-      sale_(books_, draws_, purchases_, outbox_, jobs_),
-      prizes_(database, books_, draws_, outbox_, jobs_),
-      payouts_(database, books_, keys_, outbox_, payments_, disputes_),
+      sale_(books_, draws_, purchases_, outbox_, jobs_, conduct_),
+      prizes_(database, books_, draws_, outbox_, jobs_, conduct_),
+      payouts_(database, books_, keys_, outbox_, payments_, disputes_, conduct_),
       draw_rules_(books_, draws_, stock_),
       draw_results_(database, books_, draws_, outbox_, locks_, prizes_),
-      saga_(books_, draws_, purchases_, outbox_, stock_, sale_, payments_),
+      saga_(books_, draws_, purchases_, outbox_, stock_, sale_, payments_, conduct_),
       bank_lane_(database, books_, purchases_, keys_, outbox_, sale_, payouts_),
       provider_lane_(books_, purchases_, payments_, disputes_, bank_lane_, payouts_),
       movements_(database, books_, payments_, disputes_, provider_lane_),
@@ -126,10 +127,12 @@ Reply LedgerState::run(const Command& command, const LogPoint& at) {
           return run_once(known, at, saga_);
         } else if constexpr (requires { payouts_.execute(known, at); }) {
           return run_once(known, at, payouts_);
+        } else if constexpr (requires { conduct_.execute(known, at); }) {
+          return run_once(known, at, conduct_);
         } else {
           return run_rule(known, at, draw_rules_, draw_results_, saga_, bank_lane_, sessions_,
                           locks_, outbox_, jobs_, prizes_, payouts_, provider_lane_, movements_,
-                          disputes_);
+                          disputes_, conduct_);
         }
       },
       command);
@@ -226,6 +229,23 @@ BalanceView LedgerState::balance(std::string_view user) { return payouts_.balanc
 JobViews LedgerState::parked_jobs() { return jobs_.parked(); }
 std::int64_t LedgerState::under_way(std::string_view user) const {
   return purchases_.under_way(user);
+}
+PurchaseViews LedgerState::under_way_of(std::string_view user) {
+  PurchaseViews views;
+  for (const Purchase& purchase : purchases_.under_way_of(user)) {
+    views.purchases.push_back(view_of(purchase));
+  }
+  return views;
+}
+ConductView LedgerState::conduct(std::string_view user) {
+  return {conduct_.standing(user), conduct_.rules()};
+}
+FiguresView LedgerState::figures() {
+  const auto in = [this](std::string_view id) {
+    const Account account = books_.account(id);
+    return account.credits_posted - account.debits_posted;
+  };
+  return {in(kHouseAccount), -in(kSettledAccount), -in(kFeesAccount), -in(kDisputesAccount)};
 }
 StateCounts LedgerState::purchase_counts() { return purchases_.counts(); }
 

@@ -101,6 +101,9 @@ class LedgerState {
   bool holds_due(std::int64_t now_us);  // ExpireHolds would expire one
   bool draws_due(std::int64_t now_us);  // CloseDraws would close one
   std::int64_t settled_sequence();
+  PurchaseViews under_way_of(std::string_view user);
+  ConductView conduct(std::string_view user);
+  FiguresView figures();  // without the disk
   // About a payment provider (payment_reads.cc).
   ProviderView provider(std::int64_t now_us);
   std::optional<ConfirmationView> confirmation(std::string_view user, std::string_view purchase);
@@ -125,6 +128,7 @@ class LedgerState {
   Jobs jobs_;
   Locks locks_;
   Sessions sessions_;
+  Conduct conduct_;
   PaymentTable payments_;
   Disputes disputes_;
   Stock stock_;

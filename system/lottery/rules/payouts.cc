@@ -64,6 +64,9 @@ Outcome Payouts::execute(const Withdraw& command, const LogPoint& at) {
   if (command.amount < 1 || command.account.empty()) {
     return {refuse(Refusal::bad_request), "", 0};
   }
+  if (!conduct_.standing(command.user).blocked.empty()) {
+    return {refuse(Refusal::barred), "", 0};
+  }
   if (disputes_.blocks(command.user)) {
     return {refuse(Refusal::blocked), "", 0};
   }

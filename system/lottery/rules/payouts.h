@@ -12,6 +12,7 @@
 
 #include "system/lottery/protocol/messages.h"
 #include "system/lottery/rules/books.h"
+#include "system/lottery/rules/conduct.h"
 #include "system/lottery/rules/disputes.h"
 #include "system/lottery/rules/idempotency.h"
 #include "system/lottery/rules/log_point.h"
@@ -55,13 +56,14 @@ struct Payout {
 class Payouts {
  public:
   Payouts(store::Database& database, Books& books, Idempotency& keys, Outbox& outbox,
-          PaymentTable& payments, Disputes& disputes)
+          PaymentTable& payments, Disputes& disputes, Conduct& conduct)
       : database_(database),
         books_(books),
         keys_(keys),
         outbox_(outbox),
         payments_(payments),
-        disputes_(disputes) {}
+        disputes_(disputes),
+        conduct_(conduct) {}
 
   // REQUIRES: the command's (user, key) is new; the caller stores the outcome.
   Outcome execute(const Withdraw& command, const LogPoint& at);
@@ -93,6 +95,7 @@ class Payouts {
   Outbox& outbox_;
   PaymentTable& payments_;
   Disputes& disputes_;
+  Conduct& conduct_;
 };
 
 }  // namespace lottery

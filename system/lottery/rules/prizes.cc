@@ -154,6 +154,7 @@ Reply Prizes::run(const CreditPrizes& command, const LogPoint& at) {
                                       std::to_string(prize.tier),
                                   purse_of(draw), wallet_account(owner), prize.amount});
       outbox_.append("user:" + owner, "won", rpc::encode(prize));
+      conduct_.count(owner, {0, 0, -prize.amount}, at);
     }
   }
   database_.run("UPDATE draw_results SET credited = ?2 WHERE draw = ?1", draw.id, credited);

@@ -16,6 +16,7 @@
 #include "system/lottery/protocol/announcements.h"
 #include "system/lottery/protocol/messages.h"
 #include "system/lottery/rules/books.h"
+#include "system/lottery/rules/conduct.h"
 #include "system/lottery/rules/draws.h"
 #include "system/lottery/rules/jobs.h"
 #include "system/lottery/rules/log_point.h"
@@ -26,8 +27,14 @@ namespace lottery {
 
 class Prizes {
  public:
-  Prizes(store::Database& database, Books& books, Draws& draws, Outbox& outbox, Jobs& jobs)
-      : database_(database), books_(books), draws_(draws), outbox_(outbox), jobs_(jobs) {}
+  Prizes(store::Database& database, Books& books, Draws& draws, Outbox& outbox, Jobs& jobs,
+         Conduct& conduct)
+      : database_(database),
+        books_(books),
+        draws_(draws),
+        outbox_(outbox),
+        jobs_(jobs),
+        conduct_(conduct) {}
 
   // The draw has just been published.
   void begin(Draw& draw, const LogPoint& at);
@@ -61,6 +68,7 @@ class Prizes {
   Draws& draws_;
   Outbox& outbox_;
   Jobs& jobs_;
+  Conduct& conduct_;
 };
 
 }  // namespace lottery

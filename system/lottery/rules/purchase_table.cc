@@ -56,12 +56,10 @@ const std::string kChargingOf =
     "state = 'REFUNDING') AND state = 'CHARGING' AND draw = ?1";
 
 const std::string kHeldByUser =
-    "SELECT user, count(*) FROM purchases INDEXED BY purchases_held WHERE state = 'HELD' "
-    "GROUP BY user";
+    "SELECT user, id FROM purchases INDEXED BY purchases_held WHERE state = 'HELD'";
 const std::string kChargingByUser =
-    "SELECT user, count(*) FROM purchases INDEXED BY purchases_calling WHERE "
-    "(state = 'CHARGING' OR state = 'ABANDONING' OR state = 'REFUNDING') AND state = 'CHARGING' "
-    "GROUP BY user";
+    "SELECT user, id FROM purchases INDEXED BY purchases_calling WHERE "
+    "(state = 'CHARGING' OR state = 'ABANDONING' OR state = 'REFUNDING') AND state = 'CHARGING'";
 
 bool is_under_way(PurchaseState state) {
   return state == PurchaseState::held || state == PurchaseState::charging;
@@ -136,11 +134,11 @@ PurchaseTable::PurchaseTable(store::Database& database) : database_(database) {
   }
   store::Query held = database_.query(kHeldByUser);
   while (held.step()) {
-    users_[held.text(0)] += held.integer(1);
+    users_[held.text(0)].insert(held.text(1));
   }
   store::Query charging = database_.query(kChargingByUser);
   while (charging.step()) {
-    users_[charging.text(0)] += charging.integer(1);
+    users_[charging.text(0)].insert(charging.text(1));
   }
 }
 
@@ -209,9 +207,10 @@ void PurchaseTable::count(const Purchase& purchase, PurchaseState state, std::in
   counts_[std::string(name_of(state))] += change;
   counts_text_.clear();
   if (is_under_way(state)) {
-    const auto user = users_.try_emplace(purchase.user, 0).first;
-    user->second += change;
-    if (user->second == 0) {
+    const auto user = users_.try_emplace(purchase.user).first;
+    if (change > 0) {
+      user->second.insert(purchase.id);
+    } else if (user->second.erase(purchase.id); user->second.empty()) {
       users_.erase(user);
     }
   }
@@ -219,7 +218,18 @@ void PurchaseTable::count(const Purchase& purchase, PurchaseState state, std::in
 
 std::int64_t PurchaseTable::under_way(std::string_view user) const {
   const auto found = users_.find(user);
-  return found == users_.end() ? 0 : found->second;
+  return found == users_.end() ? 0 : std::ssize(found->second);
+}
+
+std::vector<Purchase> PurchaseTable::under_way_of(std::string_view user) {
+  std::vector<Purchase> own;
+  if (const auto found = users_.find(user); found != users_.end()) {
+    for (const std::string& id : found->second) {
+      own.push_back(find(id).value());
+    }
+  }
+  std::ranges::sort(own, {}, [](const Purchase& it) { return std::pair(it.entry, it.position); });
+  return own;
 }
 
 StateCounts PurchaseTable::counts() const {

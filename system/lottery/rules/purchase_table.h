@@ -6,6 +6,7 @@
 #include <functional>
 #include <map>
 #include <optional>
+#include <set>
 #include <string>
 #include <string_view>
 #include <vector>
@@ -85,6 +86,7 @@ class PurchaseTable {
   const std::string& counts_as_text();
   // How many purchases the user holds or pays for.
   std::int64_t under_way(std::string_view user) const;
+  std::vector<Purchase> under_way_of(std::string_view user);  // these, oldest first
 
  private:
   void count(const Purchase& purchase, PurchaseState state, std::int64_t change);
@@ -92,7 +94,7 @@ class PurchaseTable {
   store::Database& database_;
   std::map<std::string, std::int64_t, std::less<>> counts_;  // by the state's name
   std::string counts_text_;                                  // empty: counts_ has changed
-  std::map<std::string, std::int64_t, std::less<>> users_;   // who has something under way
+  std::map<std::string, std::set<std::string>, std::less<>> users_;  // the ids under way
 };
 
 }  // namespace lottery

@@ -28,6 +28,9 @@ Outcome Saga::execute(const Hold& command, const LogPoint& at) {
     probe::hit<"saga.hold_after_close">();
     return refused(Refusal::closed);
   }
+  if (const std::optional<Refusal> refusal = conduct_.refusal_to_hold(command.user, at)) {
+    return refused(*refusal);
+  }
   if (command.seen_version != 0 && command.seen_version != draw->version) {
     probe::hit<"saga.draw_changed_under_the_hold">();
     return Outcome{refuse_with(Refusal::changed, view_of(*draw, stock_.available(*draw))), "", 0};
@@ -71,13 +74,13 @@ Outcome Saga::execute(const Pay& command, const LogPoint& at) {
   if (command.card.empty()) {
     return refused(Refusal::bad_request);
   }
-  if (const std::optional<Refusal> refusal = refusal_to_pay(*purchase, at)) {
+  if (const std::optional<Refusal> refusal = refusal_to_pay(*purchase, true, at)) {
     return refused(*refusal);
   }
   return start_payment(*purchase, command, at);
 }
 
-std::optional<Refusal> Saga::refusal_to_pay(Purchase& purchase, const LogPoint& at) {
+std::optional<Refusal> Saga::refusal_to_pay(Purchase& purchase, bool by_card, const LogPoint& at) {
   if (purchase.state == PurchaseState::charging) {
     probe::hit<"saga.second_payment_while_charging">();
     return Refusal::payment_in_progress;
@@ -96,7 +99,7 @@ std::optional<Refusal> Saga::refusal_to_pay(Purchase& purchase, const LogPoint& 
     end_hold(purchase, Resolution::expired);
     return Refusal::expired;
   }
-  return std::nullopt;
+  return conduct_.refusal_to_pay(purchase, by_card, at);
 }
 
 Outcome Saga::execute(const Spend& command, const LogPoint& at) {
@@ -104,7 +107,7 @@ Outcome Saga::execute(const Spend& command, const LogPoint& at) {
   if (!purchase.has_value()) {
     return refused(Refusal::not_found);
   }
-  if (const std::optional<Refusal> refusal = refusal_to_pay(*purchase, at)) {
+  if (const std::optional<Refusal> refusal = refusal_to_pay(*purchase, false, at)) {
     return refused(*refusal);
   }
   const std::string wallet = wallet_account(command.user);

@@ -14,6 +14,7 @@
 #include "system/lottery/protocol/messages.h"
 #include "system/lottery/protocol/refusals.h"
 #include "system/lottery/rules/books.h"
+#include "system/lottery/rules/conduct.h"
 #include "system/lottery/rules/draws.h"
 #include "system/lottery/rules/idempotency.h"
 #include "system/lottery/rules/log_point.h"
@@ -28,14 +29,15 @@ namespace lottery {
 class Saga {
  public:
   Saga(Books& books, Draws& draws, PurchaseTable& purchases, Outbox& outbox, Stock& stock,
-       Sale& sale, PaymentTable& payments)
+       Sale& sale, PaymentTable& payments, Conduct& conduct)
       : books_(books),
         draws_(draws),
         purchases_(purchases),
         outbox_(outbox),
         stock_(stock),
         sale_(sale),
-        payments_(payments) {}
+        payments_(payments),
+        conduct_(conduct) {}
 
   Reply run(const ExpireHolds& command, const LogPoint& at);
   Reply run(const CloseDraws& command, const LogPoint& at);
@@ -50,7 +52,7 @@ class Saga {
  private:
   std::optional<Purchase> find_own(std::string_view user, std::string_view id);
   // Why the purchase cannot be paid now, if so. Ends a hold that has run out.
-  std::optional<Refusal> refusal_to_pay(Purchase& purchase, const LogPoint& at);
+  std::optional<Refusal> refusal_to_pay(Purchase& purchase, bool by_card, const LogPoint& at);
   Outcome start_payment(Purchase& purchase, const Pay& command, const LogPoint& at);
   void end_hold(Purchase& purchase, Resolution resolution);
   void abandon(Purchase& purchase);
@@ -63,6 +65,7 @@ class Saga {
   Stock& stock_;
   Sale& sale_;
   PaymentTable& payments_;
+  Conduct& conduct_;
 };
 
 }  // namespace lottery

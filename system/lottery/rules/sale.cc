@@ -13,6 +13,8 @@ void Sale::complete(Purchase& purchase, const LogPoint& at) {
                               pool_account(purchase.draw), pool});
   books_.post(Ledger::money, {"house:" + purchase.id, suspense_account(purchase.id),
                               std::string(kHouseAccount), house});
+  const bool by_card = purchase.state == PurchaseState::charging;
+  conduct_.count(purchase.user, {0, by_card ? purchase.price : 0, purchase.price}, at);
   purchase.first_ticket = draws_.take_numbers(purchase.draw, purchase.count);
   purchase.state = PurchaseState::confirmed;
   purchases_.save(purchase);

@@ -3,6 +3,7 @@
 #pragma once
 
 #include "system/lottery/rules/books.h"
+#include "system/lottery/rules/conduct.h"
 #include "system/lottery/rules/draws.h"
 #include "system/lottery/rules/jobs.h"
 #include "system/lottery/rules/log_point.h"
@@ -13,8 +14,14 @@ namespace lottery {
 
 class Sale {
  public:
-  Sale(Books& books, Draws& draws, PurchaseTable& purchases, Outbox& outbox, Jobs& jobs)
-      : books_(books), draws_(draws), purchases_(purchases), outbox_(outbox), jobs_(jobs) {}
+  Sale(Books& books, Draws& draws, PurchaseTable& purchases, Outbox& outbox, Jobs& jobs,
+       Conduct& conduct)
+      : books_(books),
+        draws_(draws),
+        purchases_(purchases),
+        outbox_(outbox),
+        jobs_(jobs),
+        conduct_(conduct) {}
 
   // REQUIRES: its hold is pending.
   void complete(Purchase& purchase, const LogPoint& at);
@@ -25,6 +32,7 @@ class Sale {
   PurchaseTable& purchases_;
   Outbox& outbox_;
   Jobs& jobs_;
+  Conduct& conduct_;
 };
 
 }  // namespace lottery

@@ -38,6 +38,11 @@ std::optional<SessionView> Sessions::find(std::string_view session) {
   return SessionView{std::string(session), query.text(0), query.integer(1), query.text(2)};
 }
 
+void Sessions::note(std::string session, std::string data) {
+  const std::int64_t version = find(session).value_or(SessionView()).version + 1;
+  save({std::move(session), std::string(kLedgerItself), version, std::move(data)});
+}
+
 void Sessions::save(const SessionView& session) {
   database_.run(
       "INSERT INTO sessions(id, user, version, data) VALUES (?1, ?2, ?3, ?4) "

@@ -18,6 +18,8 @@ class Sessions {
 
   Reply run(const SessionPut& command);
   std::optional<SessionView> find(std::string_view session);
+  // Stores the next version of a session of kLedgerItself.
+  void note(std::string session, std::string data);
 
  private:
   void save(const SessionView& session);

@@ -43,9 +43,10 @@ std::string subscriber(const std::string& address) {
 
 }  // namespace
 
-std::string visitor_address(const rpc::HttpRequest& request) {
+std::string visitor_address(const rpc::HttpRequest& request,
+                            const std::vector<std::string>& proxies) {
   std::string address = without_mapping(request.peer);
-  if (is_this_machine(address)) {
+  if (is_this_machine(address) || std::ranges::count(proxies, address) != 0) {
     address = without_mapping(last_of(request.header("x-forwarded-for")));
   }
   return is_this_machine(address) ? std::string() : subscriber(address);

@@ -4,6 +4,7 @@
 #include <cstdint>
 #include <map>
 #include <string>
+#include <vector>
 
 #include "system/env/time.h"
 #include "system/rpc/http.h"
@@ -11,9 +12,10 @@
 namespace lottery {
 
 // Where the request comes from: an IPv4 address, or the first half of an IPv6 address, which is all
-// that one subscriber has. A proxy on this machine says it in the header x-forwarded-for. Empty:
-// from this machine itself.
-std::string visitor_address(const rpc::HttpRequest& request);
+// that one subscriber has. A proxy on this machine, or one of `proxies`, says it in the header
+// x-forwarded-for. Empty: from this machine itself.
+std::string visitor_address(const rpc::HttpRequest& request,
+                            const std::vector<std::string>& proxies = {});
 
 class Allowance {
  public:

@@ -52,11 +52,25 @@ std::vector<std::pair<std::string, std::string>> form_pairs(std::string_view tex
   return pairs;
 }
 
+std::optional<std::int64_t> amount_in(std::string_view text) {
+  text.remove_prefix(std::min(text.find_first_not_of(' '), text.size()));
+  text = text.substr(0, text.find_last_not_of(' ') + 1);
+  const std::size_t point = std::min(text.find_first_of(".,"), text.size());
+  std::string digits(text.substr(0, point));
+  digits.append(text.substr(std::min(point + 1, text.size()))).resize(point + 2, '0');
+  if (point == 0 || point > 10 || text.size() > point + 3 ||
+      digits.find_first_not_of("0123456789") != digits.npos) {
+    return std::nullopt;
+  }
+  return std::stoll(digits);
+}
+
 std::string encoded(std::string_view text) {
   constexpr std::string_view kDigits = "0123456789ABCDEF";
   std::string result;
   for (const char c : text) {
-    const bool plain = (c >= 'a' && c <= 'z') || (c >= 'A' && c <= 'Z') || (c >= '0' && c <= '9');
+    const bool plain = (c >= 'a' && c <= 'z') || (c >= 'A' && c <= 'Z') || (c >= '0' && c <= '9') ||
+                       c == '-' || c == '.' || c == '_';
     const auto byte = static_cast<unsigned char>(c);
     if (plain) {
       result += c;

@@ -1,7 +1,9 @@
 // What browsers send: the fields of a form, and cookies.
 #pragma once
 
+#include <cstdint>
 #include <map>
+#include <optional>
 #include <string>
 #include <string_view>
 #include <utility>
@@ -20,6 +22,9 @@ std::vector<std::pair<std::string, std::string>> form_pairs(std::string_view tex
 
 // As a part of an address.
 std::string encoded(std::string_view text);
+
+// "12", "12.5" and "12,50" in minor units; null when it is no amount.
+std::optional<std::int64_t> amount_in(std::string_view text);
 
 // Reads the header `cookie`.
 Fields parse_cookies(std::string_view header);

@@ -1,6 +1,7 @@
 // What people order: the forms behind POST.
 #include <algorithm>
-#include <charconv>
+#include <iterator>
+#include <sstream>
 #include <utility>
 
 #include "system/env/async.h"
@@ -12,108 +13,102 @@ namespace {
 
 using rpc::Json;
 
-std::string detail_of(const rpc::HttpResponse& response) {
-  const Json body = Json::parse(response.body, nullptr, false);
-  return body.is_object() && body.contains("detail") && body.at("detail").is_string()
-             ? body.at("detail").get<std::string>()
-             : "That did not work. Nothing was charged.";
+constexpr std::size_t kTicketsAtOnce = 10;
+
+// The words of a text, between spaces, commas and line breaks.
+std::vector<std::string> words_in(std::string text) {
+  std::ranges::replace_if(text, [](char c) { return c == ',' || c == ';'; }, ' ');
+  std::istringstream stream(text);
+  return {std::istream_iterator<std::string>(stream), {}};
 }
 
-// "12", "12.5" and "12.50" in minor units; 0 when it is no amount.
-std::int64_t amount_in(std::string_view text) {
-  std::int64_t whole = 0;
-  std::int64_t cents = 0;
-  const std::size_t point = std::min(text.find('.'), text.size());
-  const char* end = text.data() + point;
-  if (std::from_chars(text.data(), end, whole).ptr != end || whole < 0 || whole > 1'000'000'000) {
-    return 0;
-  }
-  if (point < text.size()) {
-    const std::string rest = (std::string(text.substr(point + 1)) + "00").substr(0, 2);
-    const bool sound = text.size() - point <= 3 &&
-                       std::ranges::all_of(rest, [](char c) { return c >= '0' && c <= '9'; });
-    if (!sound) {
-      return 0;
-    }
-    cents = (rest[0] - '0') * 10 + (rest[1] - '0');
-  }
-  return whole * 100 + cents;
+bool is_number(const std::string& text) {
+  return std::ssize(text) == kDigits && text.find_first_not_of("0123456789") == text.npos;
 }
 
 }  // namespace
 
-Website::Response Website::sign_in(Visit* visit, bool anew) {
-  std::string name = field(visit->fields, "name");
-  std::string password = field(visit->fields, "password");
-  std::string wrong = Accounts::complaint(name, password);
-  if (wrong.empty() && !anew && !attempts_.may_try(name, env_.now())) {
-    wrong = "Too many wrong passwords for this name. Please wait five minutes.";
-  }
-  if (wrong.empty() && !sign_ins_.take(visitor_address(visit->request), env_.now())) {
-    wrong = "Too many people sign in from your address. Please wait five minutes.";
-  }
-  if (wrong.empty()) {
-    const std::string user = name;
-    Accounts::Outcome outcome = Accounts::Outcome::taken;
-    if (anew) {
-      std::string wanted = password;
-      outcome = co_await accounts_.create(std::move(name), std::move(wanted), visit->api);
-    }
-    // Also for somebody who has pressed "Create an account" twice: he has it already.
-    if (outcome == Accounts::Outcome::taken && attempts_.may_try(user, env_.now())) {
-      name = user;
-      outcome = co_await accounts_.check(std::move(name), std::move(password), visit->api);
-    }
-    if (outcome == Accounts::Outcome::refused) {
-      attempts_.note(user, false, env_.now());
-      outcome = anew ? Accounts::Outcome::taken : outcome;
-    }
-    if (outcome == Accounts::Outcome::done) {
-      attempts_.note(user, true, env_.now());
-      rpc::HttpResponse response = go_to("/");
-      response.headers.emplace("set-cookie", cookie_for(user, visit->secure));
-      co_return response;
-    }
-    wrong = outcome == Accounts::Outcome::taken     ? "Somebody has this name already."
-            : outcome == Accounts::Outcome::refused ? "Name and password do not fit together."
-                                                    : "Too much is going on now. Please try again.";
-  }
-  Json view{{"page", "sign_in"}, {"message", wrong}};
-  co_return page(*visit, std::move(view), 400);
-}
-
-Website::Response Website::sign_out(Visit* visit) {
-  if (!visit->user.empty()) {
-    std::string login = visit->login;
-    const bool ended = co_await logins_.end(std::move(login), visit->api);
-    if (!ended) {
-      co_return problem(*visit, 503, "You are still signed in. Please sign out again");
-    }
-    signed_out_(visit->user);
-  }
-  rpc::HttpResponse response = go_to("/");
-  response.headers.emplace("set-cookie", session_cookie_ + "=; Path=/; Max-Age=0");
-  co_return response;
+Website::Response Website::reserve(Visit* visit, std::string number, std::string key) {
+  HoldRequest hold;
+  hold.draw = field(visit->fields, "draw");
+  hold.sku = number.empty() ? std::string(kLucky) : std::move(number);
+  hold.count = 1;
+  hold.seen_version = std::atoll(field(visit->fields, "version").c_str());
+  return ask(visit, "POST", std::string(kHoldsPath), rpc::encode(hold), std::move(key));
 }
 
 Website::Response Website::buy(Visit* visit) {
-  HoldRequest hold;
-  hold.draw = field(visit->fields, "draw");
-  hold.sku = field(visit->fields, "number");
-  hold.sku = hold.sku.empty() ? std::string(kLucky) : hold.sku;
-  hold.count = 1;
-  hold.seen_version = std::atoll(field(visit->fields, "version").c_str());
-  Response asking =
-      ask(visit, "POST", std::string(kHoldsPath), rpc::encode(hold), field(visit->fields, "key"));
+  const std::string number = field(visit->fields, "number");
+  if (!number.empty() && !is_number(number)) {
+    co_return go_to("/", "A number has six digits, such as 004711.");
+  }
+  Response asking = reserve(visit, number, field(visit->fields, "key"));
   const rpc::HttpResponse response = co_await std::move(asking);
   if (response.status == 201) {
     co_return go_to("/purchases/" + Json::parse(response.body).at("purchase").get<std::string>());
   }
   if (response.headers.contains(kPlaceHeader)) {
-    Json view{{"page", "waiting"}, {"title", "In line"}};
+    Json view{{"page", "waiting"}};
     co_return page(*visit, std::move(view), 429);
   }
   co_return go_to("/", detail_of(response));
+}
+
+// Each number is a purchase of its own, under a key that follows from that of the form.
+Website::Response Website::buy_several(Visit* visit) {
+  const std::string typed = field(visit->fields, "numbers").substr(0, 200);
+  std::vector<std::string> numbers = words_in(typed);
+  const bool are_numbers = std::ranges::all_of(numbers, is_number);
+  numbers.resize(numbers.size() +
+                 std::clamp(std::atoi(field(visit->fields, "lucky").substr(0, 3).c_str()), 0, 100));
+  if (!are_numbers || numbers.empty() || numbers.size() > kTicketsAtOnce) {
+    co_return go_to("/several?numbers=" + encoded(typed),
+                    "Please choose one to ten tickets. Each number has six digits.");
+  }
+  std::string missing;
+  for (std::size_t i = 0; i < numbers.size(); ++i) {
+    Response asking =
+        reserve(visit, numbers[i],
+                field(visit->fields, "key") + "-" + std::to_string(i) + "-" + numbers[i]);
+    const rpc::HttpResponse response = co_await std::move(asking);
+    if (response.status == 201) {
+      continue;
+    }
+    if (i == 0 && response.headers.contains(kPlaceHeader)) {
+      co_return go_to("/several?numbers=" + encoded(typed),
+                      "Many want tickets now. You are in line; please press again in a moment.");
+    }
+    const std::string why = detail_of(response);
+    missing += why == kSoldOut ? numbers[i] + " is sold out. " : why;
+    if (why != kSoldOut) {
+      break;
+    }
+  }
+  co_return go_to("/basket", missing);
+}
+
+// He pays what the page has shown him, and no ticket that was reserved since.
+Website::Response Website::pay_basket(Visit* visit) {
+  const std::vector<std::string> purchases = words_in(field(visit->fields, "purchases"));
+  const std::string card = field(visit->fields, "card");
+  if (purchases.size() > kTicketsAtOnce || (card != "balance" && !options_.payment_pages.empty())) {
+    co_return go_to("/basket", "Please pay these tickets one by one.");
+  }
+  bool is_paid = true;
+  for (const std::string& purchase : purchases) {
+    const bool spends = card == "balance";
+    Response asking = ask(
+        visit, "POST", "/v1/purchases/" + encoded(purchase) + (spends ? "/spend" : "/pay"),
+        spends ? "" : rpc::encode(PayRequest{card}), field(visit->fields, "key") + "-" + purchase);
+    const rpc::HttpResponse response = co_await std::move(asking);
+    if (response.status >= 300) {
+      co_return go_to("/basket", detail_of(response));
+    }
+    is_paid = is_paid && response.status == 200;
+  }
+  co_return go_to("/account",
+                  is_paid ? "All tickets are paid. Good luck!" : "Your payments are under way.",
+                  News::good);
 }
 
 // Pay, spend or cancel.
@@ -148,12 +143,12 @@ env::awaitable<std::string> Website::where_to_pay(Visit* visit, std::string purc
 }
 
 Website::Response Website::pay_out(Visit* visit) {
-  const WithdrawalRequest wanted{amount_in(field(visit->fields, "amount")),
+  const WithdrawalRequest wanted{amount_in(field(visit->fields, "amount")).value_or(0),
                                  field(visit->fields, "account")};
   Response asking =
       ask(visit, "POST", "/v1/payouts", rpc::encode(wanted), field(visit->fields, "key"));
   const rpc::HttpResponse response = co_await std::move(asking);
-  co_return go_to("/account", response.status < 300 ? std::string() : detail_of(response));
+  co_return go_to("/account", response, "Your payout is on its way.");
 }
 
 }  // namespace lottery

@@ -1,6 +1,7 @@
 // What people read: the pages behind GET.
 #include <utility>
 
+#include "system/lottery/rules/prize_check.h"
 #include "system/lottery/web/visit.h"
 
 namespace lottery {
@@ -9,17 +10,62 @@ namespace {
 using rpc::Json;
 
 constexpr std::int64_t kResultsShown = 6;  // draws whose results are on the first page
+constexpr int kTicketsWithResult = 20;     // the latest ones, in the account
 
-std::string in_words(std::int64_t every_us) {
-  const std::int64_t seconds = every_us / 1'000'000;
-  return seconds == 60         ? "minute"
-         : seconds == 3600     ? "hour"
-         : seconds % 3600 == 0 ? std::to_string(seconds / 3600) + " hours"
-         : seconds % 60 == 0   ? std::to_string(seconds / 60) + " minutes"
-                               : std::to_string(seconds) + " seconds";
+// The latest first.
+Json history_in(const Json& rows) {
+  Json history = Json::array();
+  for (const Json& row : rows.at("rows")) {
+    Json what = Json::parse(row.at("payload").get<std::string>(), nullptr, false);
+    history.insert(history.begin(), Json{{"kind", row.at("kind")}, {"what", std::move(what)}});
+  }
+  return history;
 }
 
 }  // namespace
+
+env::awaitable<void> Website::add_result(Visit* visit, Json* purchase) {
+  std::string target = "/v1/results/" + purchase->at("draw").get<std::string>();
+  const Json result = co_await look(visit, std::move(target));
+  if (result.is_object() && !result.at("numbers").empty()) {
+    const PrizeCheck check(options_.calendar.game,
+                           result.at("numbers").get<std::vector<std::int64_t>>());
+    (*purchase)["drawn"] = result.at("numbers");
+    (*purchase)["tiers"] = check.tiers_of(0, purchase->at("sku").get<std::string>());
+  } else if (!visit->is_incomplete) {
+    (*purchase)["drawn"] = Json::array();
+  }
+}
+
+Website::Response Website::several(Visit* visit) {
+  Json draws = Json::array();
+  const std::int64_t next = co_await next_on_sale(visit);
+  for (std::int64_t number = next; number <= next + 1; ++number) {
+    std::string target = "/v1/draws/" + draw_id(options_.calendar, number);
+    Json seen = co_await look(visit, std::move(target));
+    if (seen.is_object() && seen.at("state") == "OPEN") {
+      draws.push_back(std::move(seen));
+    }
+  }
+  std::string target = "/v1/history";
+  const Json rows = co_await look(visit, std::move(target));
+  Json view{{"page", "several"},
+            {"draws", std::move(draws)},
+            {"key", new_key()},
+            {"numbers", field(visit->fields, "numbers").substr(0, 200)},
+            {"history", rows.is_object() ? history_in(rows) : Json::array()}};
+  co_return page(*visit, std::move(view));
+}
+
+Website::Response Website::basket(Visit* visit) {
+  std::string target = "/v1/purchases";
+  Json under_way = co_await look(visit, std::move(target));
+  if (!under_way.is_object()) {
+    co_return busy(*visit);
+  }
+  Json view{{"page", "basket"}, {"under_way", std::move(under_way)}, {"key", new_key()}};
+  co_return page(*visit, std::move(view));
+}
 
 env::awaitable<std::int64_t> Website::next_on_sale(Visit* visit) {
   const std::int64_t first = next_draw(options_.calendar, env::to_unix_us(env_.wall_now()));
@@ -37,9 +83,12 @@ env::awaitable<std::int64_t> Website::next_on_sale(Visit* visit) {
 Website::Response Website::home(Visit* visit) {
   const Calendar& calendar = options_.calendar;
   const std::int64_t next = co_await next_on_sale(visit);
-  Json view{{"page", "home"},
-            {"every", in_words(calendar.every_us)},
-            {"tiers", rpc::to_json(calendar.game.tiers)}};
+  Json view{{"page", "home"}, {"number", field(visit->fields, "number").substr(0, 6)}};
+  if (!visit->user.empty()) {
+    std::string target = "/v1/purchases";
+    Json under_way = co_await look(visit, std::move(target));
+    view["under_way"] = std::move(under_way);
+  }
   Json draws = Json::array();
   Json results = Json::array();
   Json topics = Json::array({"here"});
@@ -71,13 +120,20 @@ Website::Response Website::account(Visit* visit) {
   if (!visit->balance.is_object() || !rows.is_object()) {
     co_return problem(*visit, 503, "Your account cannot be read now. Please try again");
   }
-  Json history = Json::array();
-  for (const Json& row : rows.at("rows")) {
-    Json what = Json::parse(row.at("payload").get<std::string>(), nullptr, false);
-    history.insert(history.begin(), Json{{"kind", row.at("kind")}, {"what", std::move(what)}});
+  Json history = history_in(rows);
+  int tickets = 0;
+  for (Json& event : history) {
+    if (event.at("kind") == "confirmed" && ++tickets <= kTicketsWithResult) {
+      co_await add_result(visit, &event.at("what"));
+    }
   }
+  target = "/v1/purchases";
+  Json under_way = co_await look(visit, std::move(target));
+  target = "/v1/standing";
+  Json conduct = co_await look(visit, std::move(target));
   Json view{{"page", "account"},
-            {"title", "My account"},
+            {"under_way", std::move(under_way)},
+            {"conduct", std::move(conduct)},
             {"leaving", visit->balance.at("leaving")},
             {"history", std::move(history)},
             {"key", new_key()}};
@@ -85,17 +141,23 @@ Website::Response Website::account(Visit* visit) {
 }
 
 Website::Response Website::purchase(Visit* visit, std::string id) {
+  if (id.empty() || id.find('/') != id.npos) {  // other routes of the API begin in the same way
+    co_return problem(*visit, 404, "You have no such ticket");
+  }
   Response asking = ask(visit, "GET", "/v1/purchases/" + id);
   const rpc::HttpResponse response = co_await std::move(asking);
   if (response.status != 200) {
-    const bool gone = response.status == 404;
-    co_return problem(*visit, response.status,
-                      gone ? "You have no such ticket" : "Please try again");
+    co_return response.status == 404 ? problem(*visit, 404, "You have no such ticket")
+                                     : busy(*visit);
   }
   Json purchase = Json::parse(response.body);
   const std::string state = purchase.at("state").get<std::string>();
+  if (state == "CONFIRMED") {
+    co_await add_result(visit, &purchase);
+  }
+  const std::string topic = "draw:" + purchase.at("draw").get<std::string>();
   Json view{{"page", "purchase"},
-            {"title", "My ticket"},
+            {"topics", Json::array({"here", topic})},
             {"purchase", std::move(purchase)},
             {"keys", Json::array({new_key(), new_key(), new_key()})}};
   if (state == "CHARGING" || state == "ABANDONING" || state == "REFUNDING") {
@@ -113,15 +175,13 @@ Website::Response Website::draw(Visit* visit, std::string id) {
   std::string target = "/v1/draws/" + id;
   Json draw = co_await look(visit, std::move(target));
   if (!draw.is_object()) {
-    co_return problem(*visit, 404, "There is no such draw");
+    co_return visit->is_incomplete ? busy(*visit) : problem(*visit, 404, "There is no such draw");
   }
   target = "/v1/results/" + id;
   Json result = co_await look(visit, std::move(target));
   Json view{{"page", "draw"},
-            {"title", "A draw"},
             {"draw", std::move(draw)},
             {"result", result.is_object() ? std::move(result) : Json::object()},
-            {"tiers", rpc::to_json(options_.calendar.game.tiers)},
             {"topics", Json::array({"here", "draw:" + id})}};
   co_return page(*visit, std::move(view));
 }

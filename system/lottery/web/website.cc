@@ -2,8 +2,10 @@
 
 #include <algorithm>
 #include <cstdio>
+#include <map>
 #include <utility>
 
+#include "system/lottery/accounts/complaints.h"
 #include "system/lottery/page/assets.h"
 #include "system/lottery/protocol/messages.h"
 #include "system/lottery/protocol/protocol.h"
@@ -15,19 +17,10 @@ namespace {
 
 using rpc::Json;
 
-constexpr std::int64_t kSignedIn_s = 30 * 24 * 3600;
+// Browsers let no other host and no page without TLS set a cookie whose name begins so.
+constexpr const char* kOwnHost = "__Host-";
 // What the API wants back with the next request.
 constexpr std::string_view kCarried[] = {kWatermarkHeader, kPlaceHeader, kPassHeader};
-
-// Scripts, styles and connections of our own, nothing else, and nobody may frame the page. A form
-// may lead on to the pages of the payment provider.
-std::string policy_with(const std::string& payment_pages) {
-  return "default-src 'none'; script-src 'self'; style-src 'self'; connect-src 'self'; img-src "
-         "data:; "
-         "form-action 'self'" +
-         (payment_pages.empty() ? "" : " " + payment_pages) +
-         "; frame-ancestors 'none'; base-uri 'none'";
-}
 
 rpc::HttpResponse file(const Asset& asset) {
   rpc::HttpResponse response;
@@ -35,7 +28,6 @@ rpc::HttpResponse file(const Asset& asset) {
   response.body = asset.text;
   response.headers.emplace("content-type", asset.type);
   response.headers.emplace("cache-control", "public, max-age=31536000, immutable");
-  response.headers.emplace("x-content-type-options", "nosniff");
   return response;
 }
 
@@ -54,46 +46,26 @@ bool is_key(std::string_view key) {
          std::ranges::all_of(key, [](char c) { return c > ' ' && c <= '~'; });
 }
 
-std::string user_of(const std::string& login) {
-  return login.substr(0, std::min(login.rfind('.'), login.size()));
-}
-
 std::string_view path_of(const rpc::HttpRequest& request) {
   return std::string_view(request.target).substr(0, request.target.find('?'));
 }
 
 }  // namespace
 
-Website::Website(env::Env& env, WebsiteOptions options, Passwords& passwords)
+Website::Website(env::Env& env, WebsiteOptions options, std::shared_ptr<Registry> registry)
     : env_(env),
       options_(std::move(options)),
       signer_(options_.secret),
       session_cookie_("session-" + signer_.sign("cookies").substr(0, 8)),
       visit_cookie_("visit-" + signer_.sign("cookies").substr(0, 8)),
-      accounts_(passwords),
-      logins_(env),
+      registry_(std::move(registry)),
       views_("views.js", page_views()) {}
 
-std::string Website::cookie_for(const std::string& user, bool secure) {
-  const std::int64_t until_s = env::to_unix_us(env_.wall_now()) / 1'000'000 + kSignedIn_s;
-  const std::string text = user + "." + std::to_string(until_s) + "-" + new_key();
-  return session_cookie_ + "=" + text + "." + signer_.sign("session " + text) +
-         "; Path=/; HttpOnly; SameSite=Lax; Max-Age=" + std::to_string(kSignedIn_s) +
-         (secure ? "; Secure" : "");
-}
-
-// The nonce is missing in the cookies of releases that did not end sign-ins.
-std::string Website::login_in(const Fields& cookies) const {
-  const std::string cookie = field(cookies, session_cookie_);
-  const std::size_t second = cookie.rfind('.');
-  const std::size_t first = second == std::string::npos ? second : cookie.rfind('.', second - 1);
-  if (first == std::string::npos || first == 0 ||
-      !signer_.verify("session " + cookie.substr(0, second), cookie.substr(second + 1))) {
-    return {};
-  }
-  const std::int64_t until_s = std::stoll(cookie.substr(first + 1, second - first - 1));
-  return env::to_unix_us(env_.wall_now()) / 1'000'000 < until_s ? cookie.substr(0, second)
-                                                                : std::string();
+std::string Website::cookie(const Visit& visit, const std::string& name, const std::string& value,
+                            std::int64_t seconds) {
+  return (visit.secure ? kOwnHost : "") + name + "=" + value + "; Path=/; HttpOnly; SameSite=Lax" +
+         (seconds > 0 || value.empty() ? "; Max-Age=" + std::to_string(seconds) : "") +
+         (visit.secure ? "; Secure" : "");
 }
 
 std::string Website::token_for(const std::string& user) const {
@@ -108,16 +80,56 @@ std::string Website::new_key() {
   return text;
 }
 
+void Website::begin(Visit& visit, rpc::HttpRequest request, rpc::HttpHandler api) const {
+  visit.request = std::move(request);
+  visit.api = std::move(api);
+  if (registry_ != nullptr) {
+    visit.api = [registry = registry_.get(), api = visit.api](rpc::HttpRequest asked) {
+      return registry->answer(std::move(asked), api);
+    };
+  }
+  visit.secure = options_.secure || visit.request.header("x-forwarded-proto").ends_with("https");
+  visit.cookies = parse_cookies(visit.request.header("cookie"));
+  const std::string prefix = visit.secure ? kOwnHost : "";
+  visit.login = field(visit.cookies, prefix + session_cookie_);
+  // Earlier releases had no prefix, and no generation. Their sign-ins run out by themselves.
+  if (const std::string old = field(visit.cookies, session_cookie_);
+      visit.login.empty() && old.find("-g", old.find('.')) == old.npos) {
+    visit.login = old;
+  }
+  std::string carried = field(visit.cookies, prefix + visit_cookie_);
+  for (const std::string_view name : kCarried) {
+    const std::size_t end = std::min(carried.find('~'), carried.size());
+    const std::string own = visit.request.header(name);  // programs send it themselves
+    visit.carried.emplace(name, own.empty() ? carried.substr(0, end) : own);
+    carried.erase(0, end + 1);
+  }
+}
+
+env::awaitable<bool> Website::recognise(Visit* visit) {
+  visit->user = visit->login.substr(0, visit->login.find('.'));
+  if (!complaint_about_name(visit->user).empty()) {
+    visit->user.clear();
+    co_return true;
+  }
+  std::string deed = "who";
+  const rpc::HttpResponse known = co_await ask_registry(visit, std::move(deed));
+  if (known.status != 200) {
+    visit->user.clear();
+  }
+  co_return known.status == 200 || known.status == 401;
+}
+
 env::awaitable<void> Website::identify(rpc::HttpRequest* request, rpc::HttpHandler api) {
   request->headers.erase(std::string(kUserHeader));
-  const std::string login = login_in(parse_cookies(request->header("cookie")));
-  if (login.empty() || is_foreign(*request)) {
+  if (is_foreign(*request)) {
     co_return;
   }
-  std::string asked = login;
-  const Logins::State state = co_await logins_.state(std::move(asked), std::move(api));
-  if (state == Logins::State::open) {
-    request->headers.emplace(kUserHeader, user_of(login));
+  Visit visit;
+  begin(visit, *request, std::move(api));
+  co_await recognise(&visit);
+  if (!visit.user.empty()) {
+    request->headers.emplace(kUserHeader, visit.user);
   }
 }
 
@@ -126,10 +138,50 @@ void Website::on_sign_out(std::function<void(const std::string& user)> told) {
 }
 
 env::awaitable<rpc::HttpResponse> Website::answer(rpc::HttpRequest request, rpc::HttpHandler api) {
+  const char* const kind = request.method != "GET"              ? "order"
+                           : request.target.starts_with("/v1/") ? "read"
+                                                                : "page";
+  const auto answered = options_.on_request ? options_.on_request(kind) : nullptr;
+  Visit visit;
+  begin(visit, std::move(request), std::move(api));
+  rpc::HttpResponse response;
+  try {
+    response = co_await serve(&visit);
+  } catch (const Json::exception& error) {  // no visitor may end the server
+    const ErrorView view{"internal_error", error.what()};
+    response = rpc::json_response(500, rpc::encode(view));
+  }
+  // A cache in front of us may keep only what is the same for everybody, and that sets no cookie.
+  const bool is_shared = !response.headers.try_emplace("cache-control", "no-store")
+                              .first->second.starts_with("no-store");
+  if (visit.news && !is_shared && !response.headers.contains("set-cookie")) {
+    std::string value;
+    for (const std::string_view name : kCarried) {
+      value += (name == kCarried[0] ? "" : "~") + field(visit.carried, name);
+    }
+    response.headers.emplace("set-cookie", cookie(visit, visit_cookie_, value));
+  }
+  if (response.status == 405) {
+    response.headers.emplace("allow", visit.request.target.starts_with("/v1/")
+                                          ? "GET, HEAD, POST, PUT"
+                                          : "GET, HEAD, POST");
+  }
+  if (visit.secure) {
+    response.headers.emplace("strict-transport-security", "max-age=31536000");
+  }
+  response.headers.emplace("x-content-type-options", "nosniff");
+  if (answered) {
+    answered(response.status);
+  }
+  co_return response;
+}
+
+Website::Response Website::serve(Visit* visit) {
+  rpc::HttpRequest& request = visit->request;
   if (const Asset* asset = find_asset(request.target)) {
     co_return file(*asset);
   }
-  if (!requests_.take(visitor_address(request), env_.now())) {
+  if (!requests_.take(visitor_address(request, options_.proxies), env_.now())) {
     const ErrorView error{"too_many", "Too many requests come from your address. Please wait."};
     rpc::HttpResponse refusal = rpc::json_response(429, rpc::encode(error));
     refusal.headers.emplace("retry-after", "60");
@@ -140,49 +192,22 @@ env::awaitable<rpc::HttpResponse> Website::answer(rpc::HttpRequest request, rpc:
                            request.target,
                            {{std::string(kSignatureHeader), request.header(kSignatureHeader)}},
                            std::move(request.body)};
-    co_return co_await api(std::move(event));
+    co_return co_await visit->api(std::move(event));
   }
-  Visit visit;
-  visit.request = std::move(request);
-  visit.api = std::move(api);
-  visit.secure = options_.secure || visit.request.header("x-forwarded-proto") == "https";
-  visit.cookies = parse_cookies(visit.request.header("cookie"));
-  visit.login = login_in(visit.cookies);
-  if (!visit.login.empty()) {
-    std::string login = visit.login;
-    const Logins::State state = co_await logins_.state(std::move(login), visit.api);
-    visit.user = state == Logins::State::ended ? std::string() : user_of(visit.login);
-    if (state == Logins::State::unknown) {
-      co_return busy(visit);
-    }
+  const bool is_known = co_await recognise(visit);
+  if (!is_known) {
+    co_return busy(*visit);
   }
-  std::string carried = field(visit.cookies, visit_cookie_);
-  for (const std::string_view name : kCarried) {
-    const std::size_t end = std::min(carried.find('~'), carried.size());
-    const std::string own = visit.request.header(name);  // programs send it themselves
-    visit.carried.emplace(name, own.empty() ? carried.substr(0, end) : own);
-    carried.erase(0, end + 1);
+  if (request.target.starts_with("/v1/")) {
+    co_return co_await api_call(visit);
   }
-  rpc::HttpResponse response;
-  if (visit.request.target.starts_with("/v1/")) {
-    response = co_await api_call(&visit);
-  } else if (visit.request.method == "GET") {
-    response = co_await get(&visit);
-  } else if (visit.request.method == "POST") {
-    response = co_await post(&visit);
-  } else {
-    response = problem(visit, 405, "That is not possible here");
+  if (request.method == "GET") {
+    co_return co_await get(visit);
   }
-  if (visit.news && !response.headers.contains("set-cookie")) {
-    std::string value;
-    for (const std::string_view name : kCarried) {
-      value += (value.empty() ? "" : "~") + field(visit.carried, name);
-    }
-    response.headers.emplace("set-cookie", visit_cookie_ + "=" + value +
-                                               "; Path=/; HttpOnly; SameSite=Lax" +
-                                               (visit.secure ? "; Secure" : ""));
+  if (request.method == "POST") {
+    co_return co_await post(visit);
   }
-  co_return response;
+  co_return problem(*visit, 405, "That is not possible here");
 }
 
 env::awaitable<rpc::HttpResponse> Website::ask(Visit* visit, std::string method, std::string target,
@@ -197,6 +222,7 @@ env::awaitable<rpc::HttpResponse> Website::ask(Visit* visit, std::string method,
   request.body = std::move(body);
   if (!visit->user.empty()) {
     request.headers.emplace(kUserHeader, visit->user);
+    request.headers.emplace(kLoginHeader, visit->login);
   }
   if (!key.empty()) {
     request.headers.emplace(kKeyHeader, key);
@@ -224,6 +250,7 @@ env::awaitable<rpc::HttpResponse> Website::ask(Visit* visit, std::string method,
 env::awaitable<Json> Website::look(Visit* visit, std::string target) {
   std::string method = "GET";
   const rpc::HttpResponse response = co_await ask(visit, std::move(method), std::move(target));
+  visit->is_incomplete = visit->is_incomplete || response.status >= 500 || response.status == 429;
   co_return response.status == 200 ? Json::parse(response.body, nullptr, false) : Json();
 }
 
@@ -233,7 +260,7 @@ Website::Response Website::api_call(Visit* visit) {
   const std::string own_cart = "/v1/sessions/cart-" + visit->user;
   const bool foreign_session =
       request.target.starts_with("/v1/sessions/") && path_of(request) != own_cart;
-  if (is_foreign(request) || foreign_session) {
+  if (is_foreign(request) || foreign_session || request.target.starts_with(kAccountsPath)) {
     const ErrorView error{"forbidden", "This is not yours."};
     co_return rpc::json_response(403, rpc::encode(error));
   }
@@ -267,6 +294,8 @@ Website::Response Website::get(Visit* visit) {
   if (path == "/readyz") {
     co_return co_await ready(visit);
   }
+  visit->fields = parse_form(std::string_view(visit->request.target)
+                                 .substr(std::min(path.size() + 1, visit->request.target.size())));
   if (!visit->user.empty()) {
     std::string target = "/v1/balance";
     visit->balance = co_await look(visit, std::move(target));
@@ -278,22 +307,28 @@ Website::Response Website::get(Visit* visit) {
     Response showing = draw(visit, path.substr(7));
     co_return co_await std::move(showing);
   }
-  if (path == "/sign-in") {
-    Json view{{"page", "sign_in"}};
+  if (path == "/sign-in" || path == "/recover" || path == "/rules") {
+    Json view{{"page", path == "/sign-in" ? "sign_in" : path.substr(1)},
+              {"numbers", field(visit->fields, "number").substr(0, kDigits)}};
     co_return page(*visit, std::move(view));
   }
-  const bool own = path == "/account" || path.starts_with("/purchases/");
-  if (own && visit->user.empty()) {
+  static const std::map<std::string, Response (Website::*)(Visit*)> own_pages{
+      {"/account", &Website::account},
+      {"/several", &Website::several},
+      {"/basket", &Website::basket},
+      {"/limits", &Website::limits},
+      {"/staff", &Website::staff}};
+  const auto own = own_pages.find(path);
+  if (own == own_pages.end() && path != "/security" && !path.starts_with("/purchases/")) {
+    co_return problem(*visit, 404, "There is nothing here");
+  }
+  if (visit->user.empty()) {
     co_return go_to("/sign-in");
   }
-  if (path == "/account") {
-    co_return co_await account(visit);
-  }
-  if (own) {
-    Response showing = purchase(visit, path.substr(11));
-    co_return co_await std::move(showing);
-  }
-  co_return problem(*visit, 404, "There is nothing here");
+  Response showing = own != own_pages.end() ? (this->*own->second)(visit)
+                     : path == "/security"  ? security(visit)
+                                            : purchase(visit, path.substr(11));
+  co_return co_await std::move(showing);
 }
 
 // Whether the ledger answers, and has a draw on sale.
@@ -309,92 +344,43 @@ Website::Response Website::ready(Visit* visit) {
 Website::Response Website::post(Visit* visit) {
   const std::string path(path_of(visit->request));
   if (path == "/sign-out" && visit->user.empty()) {  // he has signed out already
-    co_return co_await sign_out(visit);
+    Response signing = sign_out(visit, path.substr(1));
+    co_return co_await std::move(signing);
   }
   visit->fields = parse_form(visit->request.body);
   if (is_foreign(visit->request) || field(visit->fields, "token") != token_for(visit->user)) {
     co_return problem(*visit, 403, "This form is out of date. Please open the page again");
   }
-  if (path == "/sign-in" || path == "/sign-up") {
-    co_return co_await sign_in(visit, path == "/sign-up");
-  }
-  if (path == "/sign-out") {
-    co_return co_await sign_out(visit);
+  if (path == "/sign-in" || path == "/sign-up" || path == "/recover") {
+    Response signing = sign_in(visit, path.substr(1));
+    co_return co_await std::move(signing);
   }
   if (visit->user.empty()) {
     co_return go_to("/sign-in");
   }
-  if (path == "/buy") {
-    co_return co_await buy(visit);
+  static const std::map<std::string, Response (Website::*)(Visit*)> orders{
+      {"/buy", &Website::buy},
+      {"/several", &Website::buy_several},
+      {"/basket", &Website::pay_basket},
+      {"/payouts", &Website::pay_out}};
+  const std::string deed = path.substr(path.rfind('/') + 1);
+  Response acting;
+  if (const auto order = orders.find(path); order != orders.end()) {
+    acting = (this->*order->second)(visit);
+  } else if (path == "/sign-out" || path == "/sign-out-all") {
+    acting = sign_out(visit, deed);
+  } else if (path == "/limits" || path == "/breaks") {
+    acting = restrain(visit, path);
+  } else if (path.starts_with("/security/")) {
+    acting = secure(visit, deed);
+  } else if (path.starts_with("/staff/")) {
+    acting = staff_act(visit, deed);
+  } else if (path.starts_with("/purchases/")) {
+    acting = act(visit, path);
+  } else {
+    co_return problem(*visit, 404, "There is nothing here");
   }
-  if (path == "/payouts") {
-    co_return co_await pay_out(visit);
-  }
-  if (path.starts_with("/purchases/")) {
-    Response acting = act(visit, path);
-    co_return co_await std::move(acting);
-  }
-  co_return problem(*visit, 404, "There is nothing here");
-}
-
-rpc::HttpResponse Website::page(const Visit& visit, Json view, int status) {
-  view["user"] = visit.user;
-  if (visit.balance.is_object()) {
-    view["balance"] = visit.balance.at("balance");
-  }
-  view["every_us"] = options_.calendar.every_us;
-  view["token"] = token_for(visit.user);
-  if (!options_.payment_pages.empty()) {
-    view["provider"] = {{"pages", options_.payment_pages}, {"currency", options_.currency}};
-  }
-  view["style"] = asset_path("site.css");
-  view["scripts"] = Json::array({asset_path("page_model.js"), asset_path("site.js")});
-  if (!visit.user.empty()) {
-    Json& topics = view["topics"];
-    topics = topics.is_array() ? topics : Json::array({"here"});
-    topics.push_back("user:" + visit.user);
-  }
-  const std::string& target = visit.request.target;
-  if (const std::size_t query = target.find("?said="); query != std::string::npos) {
-    const Fields said = parse_form(target.substr(query + 1));
-    // Signed, so that nobody can make our pages say something by a link.
-    if (signer_.verify("said " + field(said, "said"), field(said, "by"))) {
-      view["message"] = field(said, "said");
-    }
-  }
-  rpc::HttpResponse response;
-  response.status = status;
-  response.body = views_.call<std::string>("render", view.dump());
-  response.headers.emplace("content-type", "text/html; charset=utf-8");
-  response.headers.emplace("cache-control", "no-store");
-  response.headers.emplace("content-security-policy", policy_with(options_.payment_pages));
-  response.headers.emplace("referrer-policy", "same-origin");
-  response.headers.emplace("x-content-type-options", "nosniff");
-  return response;
-}
-
-rpc::HttpResponse Website::problem(const Visit& visit, int status, std::string title) {
-  Json view{{"page", "problem"}, {"title", std::move(title)}};
-  return page(visit, std::move(view), status);
-}
-
-rpc::HttpResponse Website::busy(const Visit& visit) {
-  const std::string words = "Too much is going on now. Please try again";
-  if (!visit.request.target.starts_with("/v1/")) {
-    return problem(visit, 503, words);
-  }
-  const ErrorView error{"unavailable", words + " with the same key."};
-  return rpc::json_response(503, rpc::encode(error));
-}
-
-rpc::HttpResponse Website::go_to(std::string path, const std::string& message) const {
-  if (!message.empty()) {
-    path += "?said=" + encoded(message) + "&by=" + signer_.sign("said " + message);
-  }
-  rpc::HttpResponse response;
-  response.status = 303;
-  response.headers.emplace("location", std::move(path));
-  return response;
+  co_return co_await std::move(acting);
 }
 
 }  // namespace lottery

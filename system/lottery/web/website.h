@@ -2,11 +2,16 @@
 // signed in carries a signed cookie; the site turns it into the header that the API trusts.
 //
 //   GET  /                       what is on sale, and the latest results
-//   GET  /sign-in                POST /sign-in, /sign-up, /sign-out
+//   GET  /rules                  rules, odds, help, and who runs the lottery
+//   GET  /sign-in, /recover      POST /sign-in, /sign-up, /sign-out, /recover
+//   GET  /security               password, second factor, recovery codes; POST /security/{deed}
+//   GET  /limits                 limits and breaks; POST /limits, /breaks
 //   POST /buy                    reserve a ticket, then GET /purchases/{id}
+//   GET  /several                POST /several reserves up to ten, then GET /basket; POST /basket
 //   POST /purchases/{id}/pay     also /spend and /cancel
 //   GET  /account                balance, tickets, payments; POST /payouts
 //   GET  /draws/{id}             the public record of a draw
+//   GET  /staff                  the back office; POST /staff/{deed}
 //   *    /v1/...                 the API (app/app.h), for scripts of these pages and programs
 //   POST /v1/payment-events      what a payment provider tells; its signature stands for a sign-in
 //   GET  /healthz                200 while the edge runs
@@ -21,33 +26,38 @@
 #include <functional>
 #include <string>
 
+#include "system/lottery/accounts/registry.h"
 #include "system/lottery/backoffice/calendar.h"
 #include "system/lottery/protocol/signer.h"
-#include "system/lottery/web/accounts.h"
 #include "system/lottery/web/allowance.h"
-#include "system/lottery/web/attempts.h"
 #include "system/lottery/web/forms.h"
 #include "system/lottery/web/front.h"
-#include "system/lottery/web/logins.h"
+#include "system/lottery/web/shop.h"
 #include "system/rpc/codec.h"
 #include "system/script/script.h"
 
 namespace lottery {
 
 struct WebsiteOptions {
-  std::string secret;  // signs the cookies; the same for all edges
+  std::string secret;  // signs forms and names cookies; the same for all edges
   Calendar calendar;
   bool secure = false;  // browsers reach the site by TLS without a proxy
   // Where the payment provider has its pages, such as https://checkout.stripe.com; empty: there is
   // no provider.
   std::string payment_pages = {};
-  std::string currency = {};  // in which that charges
+  std::string currency = "eur";
+  // Its content may change between two requests.
+  std::shared_ptr<const Shop> shop = std::make_shared<Shop>();
+  std::vector<std::string> proxies = {};  // the addresses of those on other machines
+  // Called when a request has come, and the returned function with its status. `kind`: page, read
+  // or order. May be empty.
+  std::function<std::function<void(int status)>(std::string_view kind)> on_request = {};
 };
 
 class Website final : public Front {
  public:
-  // Ownership: `env` and `passwords` outlive the site.
-  Website(env::Env& env, WebsiteOptions options, Passwords& passwords);
+  // `registry`: null when the app servers have it. Ownership: `env` outlives the site.
+  Website(env::Env& env, WebsiteOptions options, std::shared_ptr<Registry> registry);
 
   env::awaitable<rpc::HttpResponse> answer(rpc::HttpRequest request, rpc::HttpHandler api) override;
   env::awaitable<void> identify(rpc::HttpRequest* request, rpc::HttpHandler api) override;
@@ -57,18 +67,20 @@ class Website final : public Front {
   struct Visit;
   using Response = env::awaitable<rpc::HttpResponse>;
 
-  // What a cookie says that we have signed and that has not run out: "user.until-nonce". Else
-  // empty.
-  std::string login_in(const Fields& cookies) const;
-  // The header set-cookie that signs `user` in.
-  std::string cookie_for(const std::string& user, bool secure);
+  Response serve(Visit* visit);
+  void begin(Visit& visit, rpc::HttpRequest request, rpc::HttpHandler api) const;
+  // Finds out who the visitor is. False: nobody can say that now.
+  env::awaitable<bool> recognise(Visit* visit);
+  // The header set-cookie. An empty `value` deletes it.
+  static std::string cookie(const Visit& visit, const std::string& name, const std::string& value,
+                            std::int64_t seconds = 0);
   std::string token_for(const std::string& user) const;
   std::string new_key();
 
   // Asks the API in the name of the visitor.
   env::awaitable<rpc::HttpResponse> ask(Visit* visit, std::string method, std::string target,
                                         std::string body = {}, std::string key = {});
-  // The body of the answer; null when it is not a 200.
+  // The body of the answer; null when it is not a 200. A failure makes the visit incomplete.
   env::awaitable<rpc::Json> look(Visit* visit, std::string target);
   // The number of the calendar's next draw, leaving out those that have closed before their time.
   env::awaitable<std::int64_t> next_on_sale(Visit* visit);
@@ -81,8 +93,25 @@ class Website final : public Front {
   Response account(Visit* visit);
   Response purchase(Visit* visit, std::string id);
   Response draw(Visit* visit, std::string id);
-  Response sign_in(Visit* visit, bool anew);
-  Response sign_out(Visit* visit);
+  Response several(Visit* visit);
+  Response basket(Visit* visit);
+  // Adds to a confirmed purchase what its draw has brought.
+  env::awaitable<void> add_result(Visit* visit, rpc::Json* purchase);
+  // account_pages.cc
+  Response ask_registry(Visit* visit, std::string deed);
+  Response sign_in(Visit* visit, std::string deed);
+  Response sign_out(Visit* visit, std::string deed);
+  Response security(Visit* visit, std::string message = {});
+  Response secure(Visit* visit, std::string deed);
+  Response limits(Visit* visit);
+  Response restrain(Visit* visit, std::string path);
+  // staff_pages.cc
+  Response staff(Visit* visit);
+  Response staff_act(Visit* visit, std::string deed);
+  // orders.cc
+  Response reserve(Visit* visit, std::string number, std::string key);
+  Response buy_several(Visit* visit);
+  Response pay_basket(Visit* visit);
   Response buy(Visit* visit);
   Response act(Visit* visit, std::string path);
   Response pay_out(Visit* visit);
@@ -94,7 +123,12 @@ class Website final : public Front {
   // The ledger does not say whether the visitor is still signed in.
   rpc::HttpResponse busy(const Visit& visit);
   // `message`: what the next page says first.
-  rpc::HttpResponse go_to(std::string path, const std::string& message = {}) const;
+  enum class News : std::uint8_t { bad, good };
+  rpc::HttpResponse go_to(std::string path, const std::string& message = {},
+                          News news = News::bad) const;
+  // Says `well` if the API has done it, and else why not.
+  rpc::HttpResponse go_to(std::string path, const rpc::HttpResponse& outcome,
+                          const std::string& well) const;
 
   env::Env& env_;
   const WebsiteOptions options_;
@@ -102,12 +136,10 @@ class Website final : public Front {
   // Named by the secret: browsers give the cookies of one lottery to others at the same address.
   const std::string session_cookie_;
   const std::string visit_cookie_;
-  Accounts accounts_;
-  Logins logins_;
+  const std::shared_ptr<Registry> registry_;
   std::function<void(const std::string& user)> signed_out_ = [](const std::string&) {};
-  Attempts attempts_;
   Allowance requests_{3000, std::chrono::minutes(1)};
-  Allowance sign_ins_{60, std::chrono::minutes(5)};  // each costs a tenth of a second
+  Allowance sign_ins_{60, std::chrono::minutes(5)};  // each costs the time of a password
   std::int64_t closed_from_ = 0;   // the draws from this number on are known to be closed,
   std::int64_t closed_until_ = 0;  // up to the one before this
   script::Script views_;

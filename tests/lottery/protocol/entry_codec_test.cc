@@ -68,10 +68,22 @@ TEST(EntryCodec, EachCommandOfAProviderMakesAnEntryOneOfTheThirdFormat) {
   }
 }
 
+std::vector<Command> commands_of_conduct() {
+  return {SetLimit{"u", "k", "losses", 7, 5}, TakeBreak{"u", "k", 1},
+          MarkAccount{"u", "m", "v", "s", "r"}, SetRule{"r", 1, "s", "r"}};
+}
+
+TEST(EntryCodec, EachCommandAboutConductMakesAnEntryOneOfTheFourthFormat) {
+  for (const Command& command : commands_of_conduct()) {
+    EXPECT_EQ(encode_entry({3, 5, {command, UseProvider{}}}).front(), kConductFormat)
+        << command.index();
+  }
+}
+
 TEST(EntryCodec, EveryCommandSurvivesTheRoundTrip) {
   Entry entry = every_first_command();
-  for (const Command& command : commands_of_a_provider()) {
-    entry.commands.push_back(command);
+  for (const std::vector<Command>& later : {commands_of_a_provider(), commands_of_conduct()}) {
+    entry.commands.insert(entry.commands.end(), later.begin(), later.end());
   }
   ASSERT_EQ(entry.commands.size(), std::variant_size_v<Command>);
   const std::string bytes = encode_entry(entry);
@@ -116,11 +128,11 @@ TEST(EntryCodec, WhatEndsEarlyOrLateIsRefused) {
 
 TEST(EntryCodec, DamagedEntriesAreRefused) {
   for (const std::string& bytes :
-       {std::string("{}"), std::string("\x04\x02\x02\x00", 4), std::string("\x01\x02\x02\x01\x7f"),
+       {std::string("{}"), std::string("\x05\x02\x02\x00", 4), std::string("\x01\x02\x02\x01\x7f"),
         std::string("\x01\x02\x02\x7f"), std::string("\x01\x02\x02\x01\x03\x7fu")}) {
     EXPECT_THROW(decode_entry(bytes), rpc::CodecError) << entry_text(bytes);
   }
-  EXPECT_EQ(entry_text("\x04"), R"({"no entry":"entry.version: another one"})");
+  EXPECT_EQ(entry_text("\x05"), R"({"no entry":"entry.version: another one"})");
 }
 
 // Whatever arrives: an error or an entry, and nothing read past the end.

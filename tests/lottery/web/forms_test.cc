@@ -2,7 +2,7 @@
 
 #include <gtest/gtest.h>
 
-#include "system/lottery/web/accounts.h"
+#include "system/lottery/accounts/complaints.h"
 
 namespace lottery {
 namespace {
@@ -32,13 +32,13 @@ TEST(Forms, ReadCookies) {
 }
 
 TEST(Accounts, HaveNamesThatNoServiceHas) {
-  EXPECT_EQ(Accounts::complaint("ada-1815", "correct horse"), "");
+  EXPECT_EQ(complaint_about_name("ada-1815"), "");
   for (const char* name : {"", "ab", "@accounts", "Ada", "a b c", "a.b.c", "ada/../eve",
                            "a-name-of-more-than-24-letters"}) {
-    EXPECT_NE(Accounts::complaint(name, "correct horse"), "") << name;
+    EXPECT_NE(complaint_about_name(name), "") << name;
   }
-  EXPECT_NE(Accounts::complaint("ada", "short"), "");
-  EXPECT_NE(Accounts::complaint("ada", std::string(201, 'x')), "");
+  EXPECT_NE(complaint_about_password("short", "ada"), "");
+  EXPECT_NE(complaint_about_password(std::string(200, 'x') + "y", "ada"), "");
 }
 
 }  // namespace

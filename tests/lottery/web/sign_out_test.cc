@@ -47,7 +47,9 @@ class SignOutTest : public testing::Test {
         EdgeOptions options{
             {{{"app", kHttpPort}}}, {}, {{1, "ledger", false}}, "here", "secret", nullptr};
         WebsiteOptions site{"secret", six_digits(60'000'000), false};
-        options.front = std::make_shared<Website>(env, std::move(site), passwords);
+        options.front = std::make_shared<Website>(
+            env, std::move(site),
+            std::make_shared<Registry>(env, RegistryOptions{"secret", "factors"}, passwords));
         return Edge::start(env, std::move(options));
       });
     }

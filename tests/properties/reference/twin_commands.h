@@ -12,6 +12,7 @@
 
 #include "properties/reference/ledger.h"
 #include "system/lottery/protocol/messages.h"
+#include "tests/properties/reference/twin_conduct.h"
 #include "tests/properties/reference/twin_payments.h"
 
 namespace properties {
@@ -32,13 +33,13 @@ inline std::ostream& operator<<(std::ostream& out, const Choice& choice) {
 // The last three ask again for something that was asked before.
 inline constexpr int kKinds = 68;
 inline constexpr int kKindsWithProvider = kKinds + kPaymentKinds;
+inline constexpr int kAllKinds = kKindsWithProvider + kConductKinds;
 
 inline rc::Gen<Choice> any_choice() {
-  return rc::gen::build<Choice>(
-      rc::gen::set(&Choice::kind, rc::gen::inRange(0, kKindsWithProvider)),
-      rc::gen::set(&Choice::a, rc::gen::inRange(0, 1000)),
-      rc::gen::set(&Choice::b, rc::gen::inRange(0, 1000)),
-      rc::gen::set(&Choice::c, rc::gen::inRange(0, 1000)));
+  return rc::gen::build<Choice>(rc::gen::set(&Choice::kind, rc::gen::inRange(0, kAllKinds)),
+                                rc::gen::set(&Choice::a, rc::gen::inRange(0, 1000)),
+                                rc::gen::set(&Choice::b, rc::gen::inRange(0, 1000)),
+                                rc::gen::set(&Choice::c, rc::gen::inRange(0, 1000)));
 }
 
 class Interpreter {
@@ -47,6 +48,9 @@ class Interpreter {
 
   lottery::Command command(const Choice& choice) const {
     const auto& [kind, a, b, c] = choice;
+    if (kind >= kKindsWithProvider) {
+      return conduct_command(kind - kKindsWithProvider, user(a), key(c), b, c);
+    }
     if (kind >= kKinds) {
       return payment_command(state_, kind - kKinds, a, b, c);
     }

@@ -145,7 +145,8 @@ TEST(Quota, EachCommandAndRefusalOfTheLedgerIsReachedInCi) {
   const std::string path = std::string(DRAWPROOF_SOURCE_DIR) + "/properties/probes.json";
   const faults::Json json = faults::read_json_file(path);
   ProbeCounts demanded;
-  for (const char* scenario : {"quick", "elections", "weak_bank", "hard_provider", "second_day"}) {
+  for (const char* scenario :
+       {"quick", "elections", "weak_bank", "hard_provider", "second_day", "limits"}) {
     add(demanded, probe_quota(json, path, scenario).at_least);
   }
   ProbeCounts all;

@@ -111,8 +111,10 @@ int run(const LoadChoice& choice) {
 
   // Whoever is not done a while after the end is left alone.
   constexpr double kGrace_s = 30;
+  double all_here_s = 0;
   while (!io.stopped() && line.elapsed_s() < lasts_s + kGrace_s) {
     io.run_for(std::chrono::milliseconds(500));
+    all_here_s = all_here_s == 0 && crowd.here() == users ? line.elapsed_s() : all_here_s;
     line.show(static_cast<std::uint64_t>(std::min(line.elapsed_s(), lasts_s) * 1000),
               static_cast<std::uint64_t>(lasts_s * 1000),
               fmt::format("{} users, {} requests, {} without an answer", crowd.here(),
@@ -124,6 +126,8 @@ int run(const LoadChoice& choice) {
     throw faults::InputError(choice.url + ": " + crowd.failure());
   }
   traces::say("Users          {}, of whom {} finished what they wanted\n", users, crowd.done());
+  traces::say("Signed in      {} within {:.1f} s\n", crowd.here(),
+              all_here_s > 0 ? all_here_s : took_s);
   answers.print(took_s);
   if (pace.busiest() > 0) {
     traces::say("Busiest        {:.1f} purchases per second for ten seconds\n", pace.busiest());

@@ -1,13 +1,15 @@
 // Which sign-ins have ended. A cookie proves that somebody has signed in, not that he has not
-// signed out since. The ledger knows that, so it holds at every edge and after a restart: the end
-// of a sign-in is a session of its user (session_messages.h, protocol.h: kSignInsEnded).
+// signed out since. The ledger knows that, so it holds at every server and after a restart: the end
+// of a sign-in is a session of its user (session_messages.h, protocol.h: kSignInsEnded). The
+// version of one more session is his generation; a sign-in of an earlier one has ended.
 //
-// Limits: other edges than the one where somebody signs out believe his cookie for kTrust more, and
-// for kTrustInSilence while the ledger does not answer.
+// Limits: other servers than the one where somebody signs out believe his cookie for kTrust more,
+// and for kTrustInSilence while the ledger does not answer.
 #pragma once
 
 #include <cstdint>
 #include <map>
+#include <optional>
 #include <string>
 
 #include "system/env/env.h"
@@ -23,10 +25,15 @@ class Logins {
   explicit Logins(env::Env& env) : env_(env) {}
 
   enum class State : std::uint8_t { open, ended, unknown };  // unknown: the ledger did not answer
-  // `login`: the user, a dot, and what tells this sign-in from his others. `api`: the edge's own.
+  // `login`: the user, a dot, and what tells this sign-in from his others, with "-g" and its
+  // generation unless that is 0. `api`: answers requests whose header x-user is true.
   env::awaitable<State> state(std::string login, rpc::HttpHandler api);
   // False when the ledger did not answer; then the sign-in may go on.
   env::awaitable<bool> end(std::string login, rpc::HttpHandler api);
+  // Null, in both: the ledger did not answer. The second one returns the new generation.
+  static env::awaitable<std::optional<std::int64_t>> generation(std::string user,
+                                                                rpc::HttpHandler api);
+  env::awaitable<std::optional<std::int64_t>> end_all(std::string user, rpc::HttpHandler api);
 
  private:
   static constexpr std::size_t kRemembered = 100'000;

@@ -1,4 +1,4 @@
-#include "system/lottery/web/attempts.h"
+#include "system/lottery/accounts/attempts.h"
 
 #include <gtest/gtest.h>
 

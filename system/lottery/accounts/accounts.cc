@@ -1,0 +1,100 @@
+#include "system/lottery/accounts/accounts.h"
+
+#include <utility>
+
+#include "system/lottery/protocol/protocol.h"
+#include "system/rpc/codec.h"
+
+namespace lottery {
+namespace {
+
+constexpr std::string_view kGuardNote = "guard-";
+
+rpc::HttpRequest request_about(std::string_view method, std::string_view note,
+                               const std::string& name) {
+  rpc::HttpRequest request;
+  request.method = method;
+  request.target = "/v1/sessions/" + std::string(note) + name;
+  request.headers.emplace(kUserHeader, kRegistrar);
+  return request;
+}
+
+// Version 0: there is none.
+env::awaitable<std::optional<SessionView>> read_note(std::string_view note, std::string name,
+                                                     rpc::HttpHandler api) {
+  rpc::HttpRequest request = request_about("GET", note, name);
+  request.target += "?level=linear";  // it may have been changed a moment ago, elsewhere
+  const rpc::HttpResponse response = co_await api(std::move(request));
+  if (!response.headers.contains(kLedgerHeader)) {
+    co_return std::nullopt;
+  }
+  co_return response.status == 200 ? rpc::decode_known<SessionView>(response.body) : SessionView();
+}
+
+env::awaitable<Accounts::Outcome> write_note(std::string_view note, std::string name,
+                                             SessionRequest next, rpc::HttpHandler api) {
+  rpc::HttpRequest request = request_about("PUT", note, name);
+  request.body = rpc::encode(next);
+  const rpc::HttpResponse response = co_await api(std::move(request));
+  co_return !response.headers.contains(kLedgerHeader) ? Accounts::Outcome::unavailable
+  : response.status == 200                            ? Accounts::Outcome::done
+                                                      : Accounts::Outcome::taken;
+}
+
+}  // namespace
+
+env::awaitable<Accounts::Outcome> Accounts::create(std::string name, std::string password,
+                                                   rpc::HttpHandler api) {
+  SessionRequest account{1, {}};
+  account.data = co_await passwords_.hash(std::move(password));
+  if (account.data.empty()) {
+    co_return Outcome::unavailable;
+  }
+  co_return co_await write_note(kAccountNote, std::move(name), std::move(account), std::move(api));
+}
+
+env::awaitable<Accounts::Outcome> Accounts::check(std::string name, std::string password,
+                                                  rpc::HttpHandler api) {
+  const std::optional<SessionView> account =
+      co_await read_note(kAccountNote, std::move(name), std::move(api));
+  if (!account) {
+    co_return Outcome::unavailable;
+  }
+  // A name that does not exist takes as long as a wrong password.
+  const std::optional<bool> matches =
+      co_await passwords_.matches(std::move(password), account->data);
+  co_return !matches ? Outcome::unavailable : *matches ? Outcome::done : Outcome::refused;
+}
+
+env::awaitable<Accounts::Outcome> Accounts::change(std::string name, std::string password,
+                                                   rpc::HttpHandler api) {
+  SessionRequest next;
+  next.data = co_await passwords_.hash(std::move(password));
+  const std::optional<SessionView> account = co_await read_note(kAccountNote, name, api);
+  if (next.data.empty() || !account) {
+    co_return Outcome::unavailable;
+  }
+  next.version = account->version + 1;
+  co_return co_await write_note(kAccountNote, std::move(name), std::move(next), std::move(api));
+}
+
+env::awaitable<std::optional<Guard>> Accounts::guard(std::string name, rpc::HttpHandler api) {
+  const std::optional<SessionView> note =
+      co_await read_note(kGuardNote, std::move(name), std::move(api));
+  if (!note) {
+    co_return std::nullopt;
+  }
+  Guard guard = note->version == 0 ? Guard() : rpc::decode_known<Guard>(note->data);
+  guard.version = note->version;
+  co_return guard;
+}
+
+env::awaitable<Accounts::Outcome> Accounts::keep(std::string name, Guard guard, std::string nonce,
+                                                 rpc::HttpHandler api) {
+  rpc::Json data = rpc::to_json(guard);
+  data["nonce"] = nonce;
+  SessionRequest next{guard.version + 1, data.dump()};
+  co_return co_await write_note(kGuardNote, std::move(name), std::move(next), std::move(api));
+}
+
+}  // namespace lottery

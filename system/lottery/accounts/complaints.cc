@@ -1,0 +1,67 @@
+#include "system/lottery/accounts/complaints.h"
+
+#include <algorithm>
+#include <set>
+#include <sstream>
+
+namespace lottery {
+namespace {
+
+bool is_common(const std::string& word) {
+  static const std::set<std::string> all = [] {
+    std::set<std::string> words{"lottery", "sixdigits"};
+    std::istringstream text(std::string(common_passwords().substr(common_passwords().find('\n'))));
+    for (std::string each; text >> each;) {
+      words.insert(each);
+    }
+    return words;
+  }();
+  return all.contains(word);
+}
+
+// Such as 87654321, asdfghjk or abababab.
+bool is_pattern(const std::string& word) {
+  const std::string rows =
+      "01234567890123456789 abcdefghijklmnopqrstuvwxyz qwertyuiopasdfghjklzxcvbnm qwertzuiop";
+  return rows.find(word) != rows.npos ||
+         rows.find(std::string(word.rbegin(), word.rend())) != rows.npos ||
+         (word + word).find(word, 1) <= std::min<std::size_t>(4, word.size() / 2);
+}
+
+}  // namespace
+
+std::string plain_name(std::string_view typed) {
+  typed.remove_prefix(std::min(typed.find_first_not_of(' '), typed.size()));
+  std::string name(typed.substr(0, typed.find_last_not_of(' ') + 1));
+  std::ranges::transform(name, name.begin(), [](char c) {
+    return c >= 'A' && c <= 'Z' ? static_cast<char>(c | ' ') : c;
+  });
+  return name;
+}
+
+std::string complaint_about_name(std::string_view name) {
+  const bool is_sound =
+      name.size() >= 3 && name.size() <= 24 &&
+      name.find_first_not_of("abcdefghijklmnopqrstuvwxyz0123456789-") == name.npos;
+  return is_sound ? "" : "A name has 3 to 24 letters from a to z, digits and hyphens.";
+}
+
+std::string complaint_about_password(std::string_view password, std::string_view name) {
+  const auto characters =
+      std::ranges::count_if(password, [](char c) { return (c & 0xc0) != 0x80; });
+  if (characters < 8 || characters > 200 || password.size() > 800) {
+    return "A password has 8 to 200 characters.";
+  }
+  const std::string word = plain_name(password);
+  // People add a year or a mark to a common word.
+  const std::string stem = word.substr(0, word.find_last_not_of("0123456789!?.*#$@_-") + 1);
+  const bool is_short_tail = word.size() - stem.size() <= 5;
+  if (is_common(word) || is_pattern(word) || word == name ||
+      (is_short_tail && (is_common(stem) || stem == name))) {
+    return "This password is one of the first that thieves try. Three or four words make a good "
+           "one.";
+  }
+  return {};
+}
+
+}  // namespace lottery

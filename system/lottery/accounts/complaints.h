@@ -1,0 +1,18 @@
+// Which names and passwords somebody may choose.
+#pragma once
+
+#include <string>
+#include <string_view>
+
+namespace lottery {
+
+// As it is stored: in small letters, without the spaces that a keyboard adds.
+std::string plain_name(std::string_view typed);
+
+// Both say what is wrong, in a sentence for people; empty: nothing.
+std::string complaint_about_name(std::string_view name);
+std::string complaint_about_password(std::string_view password, std::string_view name);
+
+std::string_view common_passwords();  // the text of common_passwords.txt
+
+}  // namespace lottery

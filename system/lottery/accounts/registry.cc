@@ -1,0 +1,333 @@
+#include "system/lottery/accounts/registry.h"
+
+#include <algorithm>
+#include <utility>
+
+#include "system/lottery/accounts/complaints.h"
+#include "system/lottery/accounts/one_time_code.h"
+#include "system/lottery/protocol/messages.h"
+#include "system/lottery/protocol/protocol.h"
+#include "system/lottery/protocol/sha256.h"
+#include "system/rpc/codec.h"
+
+namespace lottery {
+namespace {
+
+using Done = Accounts::Outcome;
+
+constexpr int kRecoveryCodes = 10;
+constexpr std::size_t kWish_bytes = 8000;
+constexpr std::string_view kWithFactor = "-twice";  // at the end of a sign-in
+
+rpc::HttpResponse registry_error(int status, const char* word, std::string detail) {
+  return rpc::json_response(status, rpc::encode(ErrorView{word, std::move(detail)}));
+}
+rpc::HttpResponse refused_because(std::string detail) {
+  return registry_error(400, "refused", std::move(detail));
+}
+rpc::HttpResponse not_now() {
+  return registry_error(503, "unavailable", "Too much is going on now. Please try again.");
+}
+rpc::HttpResponse too_many_tries() {
+  return registry_error(400, "too_many",
+                        "Too many wrong passwords for this name. Please wait five minutes.");
+}
+rpc::HttpResponse with_view(const AccountView& view) {
+  return rpc::json_response(200, rpc::encode(view));
+}
+
+// It is the same for everybody, or proves itself.
+bool needs_no_user(std::string_view target) {
+  return target.starts_with("/v1/draws/") || target.starts_with("/v1/results/") ||
+         target == kPaymentEventsPath;
+}
+
+// People copy codes with spaces and hyphens, and in capitals.
+std::string plain_code(const std::string& typed) {
+  std::string code = plain_name(typed);
+  std::erase_if(code, [](char c) { return c == ' ' || c == '-'; });
+  return code;
+}
+
+}  // namespace
+
+Registry::Registry(env::Env& env, const RegistryOptions& options, Passwords& passwords)
+    : env_(env),
+      trusts_callers_(options.trusts_callers),
+      logins_signer_(options.login_secret),
+      factors_signer_(options.factor_secret),
+      accounts_(passwords),
+      logins_(env) {}
+
+std::string Registry::nonce() {
+  const std::string bits =
+      std::to_string(env_.random("site.key")) + " " + std::to_string(env_.random("site.key"));
+  return hex_of(sha256(bits)).substr(0, 32);
+}
+
+std::string Registry::secret_of(const std::string& name, const std::string& salt) const {
+  const Digest digest = sha256(factors_signer_.sign("factor " + name + " " + salt));
+  return std::string(bytes_of(digest).substr(0, 20));
+}
+
+rpc::HttpResponse Registry::welcome(const std::string& user, std::int64_t generation,
+                                    bool has_factor) {
+  const std::int64_t until_s = env::to_unix_us(env_.wall_now()) / 1'000'000 + kSignedIn_s;
+  const std::string text = user + "." + std::to_string(until_s) + "-" + nonce() + "-g" +
+                           std::to_string(generation) + std::string(has_factor ? kWithFactor : "");
+  return with_view({text + "." + logins_signer_.sign("session " + text)});
+}
+
+// Sign-ins of 0.1.0 have only the user and the time.
+std::string Registry::login_in(const rpc::HttpRequest& request) const {
+  const std::string cookie = request.header(kLoginHeader);
+  const std::string user = request.header(kUserHeader) + ".";
+  const std::string text = cookie.substr(0, std::min(cookie.rfind('.'), cookie.size()));
+  if (user.find('.') + 1 != user.size() || !text.starts_with(user) ||
+      text.size() == cookie.size() ||
+      !logins_signer_.verify("session " + text, cookie.substr(text.size() + 1))) {
+    return {};
+  }
+  return env::to_unix_us(env_.wall_now()) / 1'000'000 < std::stoll(text.substr(user.size())) ? text
+                                                                                             : "";
+}
+
+env::awaitable<rpc::HttpResponse> Registry::answer(rpc::HttpRequest request, rpc::HttpHandler api) {
+  if (!request.target.starts_with('/')) {
+    co_return registry_error(404, "no_such_route", "There is nothing at this path.");
+  }
+  const bool is_ours = request.target.starts_with(kAccountsPath);
+  const std::string user = request.header(kUserHeader);
+  const bool is_trusted = trusts_callers_ && !request.headers.contains(kLoginHeader);
+  Asked asked{
+      is_ours ? request.target.substr(kAccountsPath.size()) : "", {}, login_in(request), api};
+  request.headers.erase(std::string(kLoginHeader));
+  if (!is_ours && (user.empty() || is_trusted || needs_no_user(request.target))) {
+    co_return co_await api(std::move(request));
+  }
+  if (is_ours) {
+    try {
+      asked.wish = rpc::decode<AccountWish>(request.body.size() <= kWish_bytes ? request.body : "");
+    } catch (const rpc::CodecError&) {
+      co_return refused_because("This is too long, or has characters that cannot be read.");
+    }
+    asked.wish.name = plain_name(asked.wish.name);
+    if (asked.deed == "sign-up" || asked.deed == "sign-in" || asked.deed == "recover") {
+      if (std::string wrong = complaint_about_name(asked.wish.name); !wrong.empty()) {
+        co_return refused_because(std::move(wrong));
+      }
+      Response next = asked.deed == "sign-up"   ? sign_up(asked)
+                      : asked.deed == "sign-in" ? sign_in(asked)
+                                                : recover(asked);
+      co_return co_await std::move(next);
+    }
+  }
+  Logins::State state = Logins::State::ended;
+  if (!asked.login.empty()) {
+    state = co_await logins_.state(asked.login, api);
+  }
+  if (state != Logins::State::open) {
+    co_return state == Logins::State::unknown
+        ? not_now()
+        : registry_error(401, "sign_in", "You have signed out. Please sign in again.");
+  }
+  if (is_ours) {
+    asked.wish.name = user;
+    co_return co_await look_after(std::move(asked));
+  }
+  if (request.target.starts_with(kStaffPath) && !asked.login.ends_with(kWithFactor)) {
+    co_return registry_error(403, "factor_needed",
+                             "Staff need a second factor. Set one up under Security.");
+  }
+  if (request.target.starts_with("/v1/sessions/") &&
+      request.target.substr(0, request.target.find('?')) != "/v1/sessions/cart-" + user) {
+    co_return registry_error(403, "forbidden", "This is not yours.");
+  }
+  co_return co_await api(std::move(request));
+}
+
+Registry::Response Registry::sign_up(Asked asked) {
+  const AccountWish& wish = asked.wish;
+  if (std::string wrong = complaint_about_password(wish.password, wish.name); !wrong.empty()) {
+    co_return refused_because(std::move(wrong));
+  }
+  const Done made = co_await accounts_.create(wish.name, wish.password, asked.api);
+  if (made != Done::taken) {
+    co_return made == Done::done ? welcome(wish.name, 0, false) : not_now();
+  }
+  // Also for somebody who has pressed "Create an account" twice: he has it already.
+  const rpc::HttpResponse again = co_await sign_in(asked);
+  co_return again.status == 400 ? refused_because("Somebody has this name already.") : again;
+}
+
+// The generation is read first. Else he who has just been locked out by a new password could get a
+// sign-in of the next one.
+Registry::Response Registry::sign_in(Asked asked) {
+  const std::optional<std::int64_t> generation =
+      co_await Logins::generation(asked.wish.name, asked.api);
+  if (!generation) {
+    co_return not_now();
+  }
+  Guard guard;
+  const rpc::HttpResponse proof = co_await prove(asked, &guard);
+  co_return proof.status == 200 ? welcome(asked.wish.name, *generation, !guard.salt.empty())
+                                : proof;
+}
+
+Registry::Response Registry::prove(Asked asked, Guard* guard) {
+  const AccountWish& wish = asked.wish;
+  if (!attempts_.may_try(wish.name, env_.now())) {
+    co_return too_many_tries();
+  }
+  const Done checked = co_await accounts_.check(wish.name, wish.password, asked.api);
+  if (checked == Done::refused) {
+    attempts_.note(wish.name, false, env_.now());
+    co_return refused_because("Name and password do not fit together.");
+  }
+  const std::optional<Guard> known = co_await Accounts::guard(wish.name, asked.api);
+  if (checked != Done::done || !known) {
+    co_return not_now();
+  }
+  *guard = *known;
+  if (!attempts_.may_try(wish.name, env_.now())) {  // many may have tried at once
+    co_return too_many_tries();
+  }
+  const bool is_right = guard->salt.empty() || takes_code(wish, *guard);
+  attempts_.note(wish.name, is_right, env_.now());
+  if (!is_right) {
+    co_return refused_because(
+        "Please enter the code that your app shows now. Each code works once.");
+  }
+  if (!guard->salt.empty()) {
+    const std::string mine = nonce();
+    const Done kept = co_await Accounts::keep(wish.name, *guard, mine, asked.api);
+    if (kept != Done::done) {
+      co_return not_now();
+    }
+    ++guard->version;
+  }
+  co_return with_view({});
+}
+
+bool Registry::takes_code(const AccountWish& wish, Guard& guard) const {
+  const std::int64_t now = env::to_unix_us(env_.wall_now()) / 1'000'000 / kCodeStep_s;
+  for (std::int64_t step = std::max(now - 1, guard.used_step + 1); step <= now + 1; ++step) {
+    if (one_time_code(secret_of(wish.name, guard.salt), step) == plain_code(wish.code)) {
+      guard.used_step = step;
+      return true;
+    }
+  }
+  return false;
+}
+
+// A code has 80 random bits, so tries need not be counted, and nobody can lock its owner out.
+Registry::Response Registry::recover(Asked asked) {
+  const AccountWish& wish = asked.wish;
+  if (std::string wrong = complaint_about_password(wish.new_password, wish.name); !wrong.empty()) {
+    co_return refused_because(std::move(wrong));
+  }
+  std::optional<Guard> guard = co_await Accounts::guard(wish.name, asked.api);
+  if (!guard) {
+    co_return not_now();
+  }
+  if (std::erase(guard->codes, hex_of(sha256(plain_code(wish.code)))) == 0) {
+    co_return refused_because("Name and code do not fit together. Each code works once.");
+  }
+  // The code is used up last, so that he can try again when something fails.
+  Done done = co_await accounts_.change(wish.name, wish.new_password, asked.api);
+  if (done == Done::done) {
+    guard->salt.clear();
+    const std::string mine = nonce();
+    done = co_await Accounts::keep(wish.name, *guard, mine, asked.api);
+  }
+  if (done != Done::done) {
+    co_return not_now();
+  }
+  attempts_.note(wish.name, true, env_.now());
+  co_return co_await begin_anew(std::move(asked), false);
+}
+
+Registry::Response Registry::begin_anew(Asked asked, bool has_factor) {
+  const std::optional<std::int64_t> generation =
+      co_await logins_.end_all(asked.wish.name, asked.api);
+  co_return generation ? welcome(asked.wish.name, *generation, has_factor)
+                       : registry_error(503, "unavailable",
+                                        "That has worked, but other browsers may still be signed "
+                                        "in. Please sign out everywhere.");
+}
+
+Registry::Response Registry::look_after(Asked asked) {
+  const std::string& name = asked.wish.name;
+  if (asked.deed == "who") {
+    co_return with_view({});
+  }
+  if (asked.deed == "sign-out") {
+    const bool has_ended = co_await logins_.end(asked.login, asked.api);
+    co_return has_ended ? with_view({}) : not_now();
+  }
+  if (asked.deed == "sign-out-all") {
+    const std::optional<std::int64_t> generation = co_await logins_.end_all(name, asked.api);
+    co_return generation ? with_view({}) : not_now();
+  }
+  if (asked.deed == "guard") {
+    const std::optional<Guard> guard = co_await Accounts::guard(name, asked.api);
+    const std::string salt = nonce();
+    co_return guard ? with_view({"",
+                                 !guard->salt.empty(),
+                                 std::ssize(guard->codes),
+                                 {},
+                                 salt,
+                                 base32_of(secret_of(name, salt))})
+                    : not_now();
+  }
+  if (asked.deed == "password" || asked.deed == "codes" || asked.deed == "factor" ||
+      asked.deed == "no-factor") {
+    co_return co_await change(std::move(asked));
+  }
+  co_return registry_error(404, "no_such_route", "There is nothing at this path.");
+}
+
+Registry::Response Registry::change(Asked asked) {
+  const AccountWish& wish = asked.wish;
+  if (std::string wrong = complaint_about_password(wish.new_password, wish.name);
+      asked.deed == "password" && !wrong.empty()) {
+    co_return refused_because(std::move(wrong));
+  }
+  Guard guard;
+  const rpc::HttpResponse proof = co_await prove(asked, &guard);
+  if (proof.status != 200) {
+    co_return proof;
+  }
+  AccountView view;
+  if (asked.deed != "no-factor") {
+    guard.codes.clear();  // a thief who knew the password may have made them
+  }
+  if (asked.deed == "codes") {
+    for (int i = 0; i < kRecoveryCodes; ++i) {
+      const std::string code = nonce().substr(0, 20);
+      guard.codes.push_back(hex_of(sha256(code)));
+      view.codes.push_back(code.substr(0, 5) + "-" + code.substr(5, 5) + "-" + code.substr(10, 5) +
+                           "-" + code.substr(15));
+    }
+  } else if (asked.deed == "no-factor") {
+    guard.salt.clear();
+  } else if (asked.deed == "factor") {
+    guard.salt = wish.salt;
+    guard.used_step = 0;
+    if (wish.salt.size() != 32 || !takes_code(wish, guard)) {
+      co_return refused_because(
+          "This is not the code for this key. Please add the key to your app again.");
+    }
+  }
+  const std::string mine = nonce();
+  Done stored = co_await Accounts::keep(wish.name, guard, mine, asked.api);
+  if (stored == Done::done && asked.deed == "password") {
+    stored = co_await accounts_.change(wish.name, wish.new_password, asked.api);
+  }
+  if (stored != Done::done || asked.deed == "codes") {
+    co_return stored == Done::done ? with_view(view) : not_now();
+  }
+  co_return co_await begin_anew(std::move(asked), !guard.salt.empty());
+}
+
+}  // namespace lottery

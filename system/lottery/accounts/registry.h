@@ -1,0 +1,104 @@
+// Who is who. It stands in front of the API, answers the routes about accounts, and lets a request
+// speak for a user only with a sign-in of his, in the header x-login. That is the text of his
+// cookie.
+//
+//   POST /v1/accounts/...  with an AccountWish; the answer is an AccountView or an ErrorView
+//     sign-up      name, password
+//     sign-in      name, password, and the code if he has a second factor
+//     recover      name, a recovery code, new_password; the second factor is turned off
+//   ... and with a sign-in:
+//     who          nothing
+//     guard        nothing; the answer offers a new secret for a second factor
+//     sign-out, sign-out-all
+//     password     password, new_password
+//     codes        password; the answer has ten new recovery codes
+//     factor       password, the salt of the offer, and its code
+//     no-factor    password
+//
+// Who has a second factor gives its code with each password. A new password or factor ends all his
+// sign-ins, and the answer has a new one. Routes of staff need a sign-in with a second factor.
+#pragma once
+
+#include <boost/describe.hpp>
+#include <string>
+#include <vector>
+
+#include "system/lottery/accounts/accounts.h"
+#include "system/lottery/accounts/attempts.h"
+#include "system/lottery/accounts/logins.h"
+#include "system/lottery/protocol/signer.h"
+
+namespace lottery {
+
+struct AccountWish {
+  std::string name;
+  std::string password;
+  std::string new_password;
+  std::string code;
+  std::string salt;
+};
+BOOST_DESCRIBE_STRUCT(AccountWish, (), (name, password, new_password, code, salt))
+
+struct AccountView {
+  std::string login = {};  // a new one
+  bool has_factor = false;
+  std::int64_t codes_left = 0;
+  std::vector<std::string> codes = {};
+  std::string salt = {};
+  std::string secret = {};  // in base 32
+};
+BOOST_DESCRIBE_STRUCT(AccountView, (), (login, has_factor, codes_left, codes, salt, secret))
+
+inline constexpr std::int64_t kSignedIn_s = 30 * 24 * 3600;
+
+struct RegistryOptions {
+  std::string login_secret;
+  std::string factor_secret;    // must outlast a restore
+  bool trusts_callers = false;  // a request without a sign-in may speak for anybody
+};
+
+class Registry {
+ public:
+  // Ownership: `env` and `passwords` outlive it.
+  Registry(env::Env& env, const RegistryOptions& options, Passwords& passwords);
+
+  // `api`: answers requests whose header x-user is true.
+  env::awaitable<rpc::HttpResponse> answer(rpc::HttpRequest request, rpc::HttpHandler api);
+
+ private:
+  using Response = env::awaitable<rpc::HttpResponse>;
+  struct Asked {
+    std::string deed;
+    AccountWish wish;   // its name is that of the user, if he has signed in
+    std::string login;  // without its signature
+    rpc::HttpHandler api;
+  };
+
+  // Empty unless we have signed it for this user, and it has not run out.
+  std::string login_in(const rpc::HttpRequest& request) const;
+  rpc::HttpResponse welcome(const std::string& user, std::int64_t generation, bool has_factor);
+  std::string nonce();
+  std::string secret_of(const std::string& name, const std::string& salt) const;
+
+  Response sign_up(Asked asked);
+  Response sign_in(Asked asked);
+  Response recover(Asked asked);
+  Response look_after(Asked asked);
+  Response change(Asked asked);
+  // Ends all his sign-ins, and gives him a new one.
+  Response begin_anew(Asked asked, bool has_factor);
+  // Checks password and code, and reads `guard`. Status 200: they are right.
+  Response prove(Asked asked, Guard* guard);
+  // Whether it is the code of a step near now that is later than all that he has used.
+  bool takes_code(const AccountWish& wish, Guard& guard) const;
+
+  env::Env& env_;
+  const bool trusts_callers_;
+  const Signer logins_signer_;
+  const Signer factors_signer_;
+  Accounts accounts_;
+  Logins logins_;
+  Attempts attempts_;
+};
+
+}  // namespace lottery

@@ -1,0 +1,94 @@
+#include "system/lottery/backoffice/warden.h"
+
+#include <utility>
+
+#include "system/env/async.h"
+#include "system/lottery/protocol/messages.h"
+#include "system/lottery/protocol/protocol.h"
+#include "system/probe/probe.h"
+#include "system/rpc/codec.h"
+
+namespace lottery {
+namespace {
+
+constexpr const char* kWarden = "warden";
+constexpr std::int64_t kUniverseDay_s = 8;
+
+std::vector<traffic::Target> desks_of(std::vector<env::Endpoint> apps) {
+  for (env::Endpoint& app : apps) {
+    app.port = kDeskPort;
+  }
+  return traffic::equals(std::move(apps));
+}
+
+}  // namespace
+
+Warden::Warden(env::Env& env, const std::vector<env::Endpoint>& apps,
+               std::vector<std::string> users)
+    : env_(env),
+      apps_(env, traffic::equals(apps)),
+      desks_(env, desks_of(apps)),
+      users_(std::move(users)) {}
+
+env::awaitable<void> Warden::work() {
+  env::awaitable<int> asking =
+      insist("", "rule", rpc::encode(SetRule{"day_s", kUniverseDay_s, kWarden, "a universe"}));
+  co_await std::move(asking);
+  env::awaitable<int> hiring =
+      insist("", "mark", rpc::encode(MarkAccount{kWarden, "role", "manager", "owner", "hired"}));
+  co_await std::move(hiring);
+  for (;;) {
+    co_await env::sleep_for(env_,
+                            std::chrono::milliseconds(1000 + env_.random("warden.pause") % 6000));
+    const std::uint64_t choice = env_.random("warden.choice") % 8;
+    const std::string& user = users_[env_.random("warden.user") % users_.size()];
+    if (choice == 7) {
+      env::awaitable<int> daring =
+          insist(user, "rule", rpc::encode(SetRule{"sales_stopped", 1, kWarden, "for fun"}));
+      const int status = co_await std::move(daring);
+      probe::hit_if<"warden.user_without_a_role_refused">(status == 403);
+      continue;
+    }
+    if (choice == 6) {
+      env::awaitable<void> checking = mark(user, "verified", true);
+      co_await std::move(checking);
+    }
+    for (const bool is_set : {true, false}) {
+      env::awaitable<void> act =
+          choice < 5 ? mark(user, "blocked", is_set)
+                     : rule(choice == 5 ? "sales_stopped" : "verified_only", is_set ? 1 : 0);
+      co_await std::move(act);
+      co_await env::sleep_for(env_, std::chrono::milliseconds(is_set ? 2000 : 0));
+    }
+  }
+}
+
+env::awaitable<void> Warden::mark(std::string user, std::string mark, bool is_set) {
+  const MarkAccount command{std::move(user), std::move(mark), is_set ? "yes" : "no", kWarden,
+                            "a hint"};
+  env::awaitable<int> asking = insist(kWarden, "mark", rpc::encode(command));
+  co_await std::move(asking);
+}
+
+env::awaitable<void> Warden::rule(std::string rule, std::int64_t value) {
+  const SetRule command{std::move(rule), value, kWarden, "an order"};
+  env::awaitable<int> asking = insist(kWarden, "rule", rpc::encode(command));
+  co_await std::move(asking);
+}
+
+env::awaitable<int> Warden::insist(std::string user, std::string deed, std::string body) {
+  traffic::HttpCaller& caller = user.empty() ? desks_ : apps_;
+  for (;;) {
+    rpc::HttpRequest request{"POST", std::string(user.empty() ? "/" : kStaffPath) + deed, {}, body};
+    request.headers.emplace(kUserHeader, user);
+    const std::size_t server = static_cast<std::size_t>(++requests_) % caller.endpoints().size();
+    const traffic::HttpCaller::Outcome outcome =
+        co_await caller.ask(server, std::move(request), env_.now() + std::chrono::seconds(5));
+    if (outcome.response && outcome.response->status < 500) {
+      co_return outcome.response->status;
+    }
+    co_await env::sleep_for(env_, std::chrono::milliseconds(500));
+  }
+}
+
+}  // namespace lottery

@@ -1,0 +1,77 @@
+
+// The back office.
+
+var acts = 0;  // forms on this page
+
+// A button that opens a form for the reason. `fields`: hidden ones, by name.
+function act(view, deed, fields, words, more) {
+  var id = 'act-' + ++acts;
+  return '<details class="act" id="' + id + '"><summary>' + words + '</summary>' + form(view, '/staff/' + deed, '', hidden('q', view.q) +
+    Object.keys(fields).map(function (name) { return hidden(name, fields[name]); }).join('') + (more || '') +
+    field(id + '-reason', 'reason', 'Why?', 'required maxlength="200"') + '<button>' + words + '</button>') + '</details>';
+}
+
+function look_up(id) {
+  return '<a href="/staff?q=' + escaped(encodeURIComponent(id)) + '">' + escaped(id) + '</a>';
+}
+
+function customer_card(view) {
+  var it = view.customer;
+  var own = it.conduct.standing;
+  var mark = function (name, is_set, set, unset) {
+    return act(view, 'mark', { id: view.q, mark: name, value: is_set ? 'no' : 'yes' }, is_set ? unset : set);
+  };
+  var history = it.history.rows.map(function (row) { return { kind: row.kind, what: JSON.parse(row.payload) }; }).reverse();
+  return card(escaped(view.q), hindrances(it.conduct) + '<p class="balance">' + money(it.balance.balance) + '</p>' +
+    (it.balance.leaving ? '<p>' + money(it.balance.leaving) + ' are being paid out.</p>' : '') +
+    (own.blocked ? '<p>Blocked by ' + escaped(own.blocked) + '</p>' : '') +
+    '<p>' + (own.verified ? 'Age and identity were checked by ' + escaped(own.verified) : 'Nobody has checked age and identity.') + '</p>' +
+    (own.limits.length ? limit_table(it.conduct) : '') + it.under_way.purchases.map(function (purchase) {
+      return '<p>' + look_up(purchase.purchase) + ' is ' + (purchase.state === 'HELD' ? 'reserved.' : 'being paid.') + '</p>';
+    }).join('') + mark('blocked', own.blocked, 'Block', 'Unblock') + mark('verified', own.verified, 'Confirm age and identity', 'Withdraw the confirmation')) +
+    card('Latest tickets and payments', history.length ? history_list(view, history, '/staff?q=') : '<p>There are none.</p>');
+}
+
+function trail_card(view) {
+  var it = view.trail.money;
+  var is_purchase = it.reference[0] === 'p';
+  var steps = [look_up(it.user) + (is_purchase ? ' has reserved tickets for ' : ' has asked for a payout of ') + money(it.amount) + '.'].concat(
+    it.payments.map(function (payment) {
+      return time(payment.since_us) + ': ' + escaped(payment.kind + ' ' + payment.object + ' is ' + payment.state.toLowerCase()) + '.';
+    }), it.disputes.map(function (dispute) { return escaped('The dispute ' + dispute.dispute + ' is ' + dispute.state + '. ' + dispute.decision); }),
+    view.trail.at_provider.map(escaped), ['It is ' + escaped(it.state) + (it.is_refunded_by_staff ? ', and staff have refunded it.' : '.')]);
+  return card((is_purchase ? 'Purchase ' : 'Payout ') + escaped(it.reference), '<ol><li>' + steps.join('</li><li>') + '</li></ol>' +
+    (it.state === 'CONFIRMED' && !it.is_refunded_by_staff ?
+      act(view, 'refund', { id: it.reference }, 'Refund ' + money(it.amount), '<p class="hint">This cannot be undone. The tickets stay in the draw.</p>') : ''));
+}
+
+function matters_card(view, is_manager) {
+  var all = view.matters;
+  return card('Waiting for staff', all.disputes.map(function (it) {
+    return '<p>' + look_up(it.user) + ' disputes ' + money(it.amount) + ' for ' + look_up(it.purchase) + ', and gets no payouts.</p>' + (!is_manager ? '' :
+      act(view, 'decide', { id: it.dispute }, 'Allow payouts again', '<label class="radio"><input type="checkbox" name="value" value="yes"> and take the amount from the balance</label>'));
+  }).join('') + all.doubts.map(function (it) {
+    return '<p>The ' + escaped(it.kind) + ' for ' + look_up(it.reference) + ' has had no outcome for a day.</p>' +
+      (is_manager && it.kind === 'payout' ? act(view, 'return', { id: it.reference }, 'Put it back on the balance') : '');
+  }).join('') + (all.strays.length ? '<p>Some movements at the provider fit no payment. <code>drawproof payments</code> lists them.</p>' : '') || '<p>Nothing.</p>');
+}
+
+function sales_card(view, is_manager) {
+  var rules = view.own.rules;
+  var rule = function (name, set, unset) { return act(view, 'rule', { id: name, value: rules[name] ? 'no' : 'yes' }, rules[name] ? unset : set); };
+  return card('Sales', (rules.sales_stopped ? '<p class="message">Stopped by ' + escaped(rules.sales_stopped) + '</p>' : '<p>Staff have not stopped them.</p>') +
+    (rules.verified_only ? '<p>Only verified customers may buy, by ' + escaped(rules.verified_only) + '</p>' : '') + (!is_manager ? '' :
+      rule('sales_stopped', 'Stop sales', 'Resume sales') + rule('verified_only', 'Sell to verified customers only', 'Sell to everybody') +
+      act(view, 'correct', {}, 'Correct the notice of a result', '<p class="hint">Numbers and prizes follow from the record of a draw, so nobody can change them.</p>' +
+        field('draw', 'id', 'Draw, as its page names it', 'required') + field('notice', 'notice', 'Notice', 'maxlength="500"'))));
+}
+
+views.staff = { title: 'Back office', still: true, html: function (view) {
+  var is_manager = view.own.standing.role === 'manager';
+  acts = 0;
+  return card('Back office', '<form action="/staff">' + field('q', 'q', 'Customer, purchase or payout',
+    'placeholder="anna or p12.0" autocapitalize="none" value="' + escaped(view.q) + '"') + '<button class="main">Look up</button></form>', 1) +
+    (view.trail ? trail_card(view) : view.customer && view.customer.has_account ? customer_card(view) :
+      view.q ? '<p class="message">' + (view.is_incomplete ? 'That cannot be read just now.' : 'The lottery does not know ' + escaped(view.q) + '.') + '</p>' : '') +
+    matters_card(view, is_manager) + sales_card(view, is_manager);
+} };

@@ -1,0 +1,146 @@
+// Signing in and out, and what users do for their own safety: passwords, codes, limits and breaks.
+#include <utility>
+
+#include "system/lottery/protocol/messages.h"
+#include "system/lottery/protocol/protocol.h"
+#include "system/lottery/web/visit.h"
+
+namespace lottery {
+namespace {
+
+constexpr const char* kTooManySignIns =
+    "Too many people sign in from your address. Please wait five minutes.";
+
+std::string complaint_in(const rpc::HttpResponse& response) {
+  const rpc::Json body = rpc::Json::parse(response.body, nullptr, false);
+  const bool is_the_registrys =
+      response.status < 404 || response.body.find("signed in") != std::string::npos;
+  return is_the_registrys && body.is_object() ? body.value("detail", "")
+                                              : "Too much is going on now. Please try again.";
+}
+
+}  // namespace
+
+using rpc::Json;
+
+Website::Response Website::ask_registry(Visit* visit, std::string deed) {
+  const Fields& fields = visit->fields;
+  const AccountWish wish{field(fields, "name"), field(fields, "password"),
+                         field(fields, "new_password"), field(fields, "code"),
+                         field(fields, "salt")};
+  return ask(visit, "POST", std::string(kAccountsPath) + deed, rpc::encode(wish));
+}
+
+Website::Response Website::sign_in(Visit* visit, std::string deed) {
+  std::string wrong = kTooManySignIns;
+  const std::string numbers = field(visit->fields, "numbers").substr(0, kDigits);
+  if (sign_ins_.take(visitor_address(visit->request, options_.proxies), env_.now())) {
+    const rpc::HttpResponse outcome = co_await ask_registry(visit, deed);
+    if (outcome.status == 200) {
+      const std::string login = rpc::decode_known<AccountView>(outcome.body).login;
+      rpc::HttpResponse response = go_to(numbers.empty() ? "/" : "/?number=" + encoded(numbers));
+      if (deed == "recover") {
+        signed_out_(login.substr(0, login.find('.')));
+        response = go_to("/security", "You have a new password, and no second factor.", News::good);
+      }
+      response.headers.emplace("set-cookie", cookie(*visit, session_cookie_, login, kSignedIn_s));
+      co_return response;
+    }
+    wrong = complaint_in(outcome);
+  }
+  Json view{{"page", deed == "recover" ? "recover" : "sign_in"},
+            {"message", wrong},
+            {"tried", deed},
+            {"name", field(visit->fields, "name").substr(0, 100)},
+            {"numbers", numbers}};
+  co_return page(*visit, std::move(view), 400);
+}
+
+Website::Response Website::sign_out(Visit* visit, std::string deed) {
+  if (!visit->user.empty()) {
+    const rpc::HttpResponse outcome = co_await ask_registry(visit, deed);
+    if (outcome.status != 200) {
+      co_return problem(*visit, 503, "You are still signed in. Please sign out again");
+    }
+    signed_out_(visit->user);
+  }
+  rpc::HttpResponse response =
+      go_to("/", deed == "sign-out" ? "" : "You are signed out in all browsers.", News::good);
+  response.headers.emplace("set-cookie", cookie(*visit, session_cookie_, ""));
+  co_return response;
+}
+
+Website::Response Website::security(Visit* visit, std::string message) {
+  std::string deed = "guard";
+  const rpc::HttpResponse guard = co_await ask_registry(visit, std::move(deed));
+  if (guard.status != 200) {
+    co_return busy(*visit);
+  }
+  Json view{{"page", "security"}, {"guard", Json::parse(guard.body)}, {"message", message}};
+  co_return page(*visit, std::move(view), message.empty() ? 200 : 400);
+}
+
+Website::Response Website::secure(Visit* visit, std::string deed) {
+  if (deed != "password" && deed != "codes" && deed != "factor" && deed != "no-factor") {
+    co_return problem(*visit, 404, "There is nothing here");
+  }
+  if (!sign_ins_.take(visitor_address(visit->request, options_.proxies), env_.now())) {
+    co_return go_to("/security", kTooManySignIns);
+  }
+  const rpc::HttpResponse outcome = co_await ask_registry(visit, deed);
+  if (outcome.status != 200) {
+    std::string wrong = complaint_in(outcome);
+    co_return co_await security(visit, std::move(wrong));
+  }
+  const auto done = rpc::decode_known<AccountView>(outcome.body);
+  if (deed == "codes") {
+    Json view{{"page", "codes"}, {"codes", done.codes}};
+    co_return page(*visit, std::move(view));
+  }
+  signed_out_(visit->user);
+  const std::string news = deed == "password" ? "You have a new password."
+                           : deed == "factor" ? "Your second factor is on."
+                                              : "Your second factor is off.";
+  rpc::HttpResponse response =
+      go_to("/security", news + " All other browsers are signed out.", News::good);
+  response.headers.emplace("set-cookie", cookie(*visit, session_cookie_, done.login, kSignedIn_s));
+  co_return response;
+}
+
+Website::Response Website::limits(Visit* visit) {
+  std::string target = "/v1/standing";
+  Json conduct = co_await look(visit, std::move(target));
+  if (!conduct.is_object()) {
+    co_return busy(*visit);
+  }
+  Json view{{"page", "limits"}, {"conduct", std::move(conduct)}, {"key", new_key()}};
+  co_return page(*visit, std::move(view));
+}
+
+// The page that follows says what holds. Each form has a key of its own, also when it is changed
+// and sent again.
+Website::Response Website::restrain(Visit* visit, std::string path) {
+  const std::int64_t days = std::atoll(field(visit->fields, "days").substr(0, 9).c_str());
+  const std::string typed = field(visit->fields, "amount");
+  const std::optional<std::int64_t> amount = typed.empty() ? kNoLimit : amount_in(typed);
+  if (!amount) {
+    co_return go_to("/limits", "Please write the amount like this: 20 or 20.50");
+  }
+  if (path == "/breaks" && field(visit->fields, "sure").empty()) {
+    co_return go_to("/limits", "Please confirm that you know that a break cannot be ended early.");
+  }
+  const std::string body =
+      path == "/breaks" ? rpc::encode(BreakRequest{days})
+                        : rpc::encode(LimitRequest{field(visit->fields, "kind"), days, *amount});
+  Response asking = ask(visit, "POST", "/v1" + path, body,
+                        signer_.sign("key " + field(visit->fields, "key") + body));
+  const rpc::HttpResponse outcome = co_await std::move(asking);
+  const bool waits = path == "/limits" && outcome.status == 200 &&
+                     rpc::decode_known<Limit>(outcome.body).next_from_us != 0;
+  co_return go_to("/limits", outcome,
+                  path == "/breaks" ? "Your break has begun."
+                  : waits           ? "Your higher limit holds in 24 hours."
+                                    : "Your limit holds from now on.");
+}
+
+}  // namespace lottery

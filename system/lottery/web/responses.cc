@@ -1,0 +1,120 @@
+// How the website answers: with a page, or by sending the browser on.
+#include <utility>
+
+#include "system/lottery/page/assets.h"
+#include "system/lottery/protocol/messages.h"
+#include "system/lottery/web/visit.h"
+#include "system/rpc/event.h"
+
+namespace lottery {
+namespace {
+
+// Scripts, styles and connections of our own, nothing else, and nobody may frame the page. A form
+// may lead on to the pages of the payment provider.
+std::string policy_with(const std::string& payment_pages) {
+  return "default-src 'none'; script-src 'self'; style-src 'self'; connect-src 'self'; img-src "
+         "data:; "
+         "form-action 'self'" +
+         (payment_pages.empty() ? "" : " " + payment_pages) +
+         "; frame-ancestors 'none'; base-uri 'none'";
+}
+
+}  // namespace
+
+using rpc::Json;
+
+std::string detail_of(const rpc::HttpResponse& response) {
+  const Json body = Json::parse(response.body, nullptr, false);
+  if (response.status >= 500 || !body.is_object() || !body.value("detail", Json()).is_string()) {
+    return "We have no answer yet. Please look whether it has worked, and else try again.";
+  }
+  return body.value("error", Json()) == "sold_out" ? kSoldOut
+                                                   : body.at("detail").get<std::string>();
+}
+
+rpc::HttpResponse Website::page(const Visit& visit, Json view, int status) {
+  view["user"] = visit.user;
+  if (visit.balance.is_object()) {
+    view["balance"] = visit.balance.at("balance");
+  }
+  view["every_us"] = options_.calendar.every_us;
+  view["token"] = token_for(visit.user);
+  if (!options_.payment_pages.empty()) {
+    view["provider"] = {{"pages", options_.payment_pages}};
+  }
+  const Calendar& calendar = options_.calendar;
+  view["currency"] = options_.currency;
+  view["shop"] = rpc::to_json(*options_.shop);
+  view["price"] = calendar.price;
+  view["copies"] = calendar.copies;
+  view["tiers"] = rpc::to_json(calendar.game.tiers);
+  view["odds"] = rpc::to_json(odds_of(calendar.game, calendar.price));
+  view["sold_out"] = kSoldOut;
+  view["now_us"] = env::to_unix_us(env_.wall_now());
+  // It is shown to those who have nothing better, and loads itself again.
+  const bool is_wanting = visit.request.method == "GET" && (visit.is_incomplete || status == 503);
+  if (is_wanting) {
+    view["is_incomplete"] = true;
+    view["reload_s"] = 3;
+  }
+  view["style"] = asset_path("site.css");
+  view["scripts"] = Json::array({asset_path("page_model.js"), asset_path("site.js")});
+  if (view.at("page") == "draw") {
+    view["scripts"].push_back(asset_path("check.js"));
+  }
+  if (!visit.user.empty()) {
+    Json& topics = view["topics"];
+    topics = topics.is_array() ? topics : Json::array({"here"});
+    topics.push_back("user:" + visit.user);
+  }
+  // Signed, so that nobody can make our pages say something by a link.
+  for (const std::string news : {"said", "told"}) {
+    const std::string text = field(visit.fields, news);
+    if (!text.empty() && signer_.verify(news + " " + text, field(visit.fields, "by"))) {
+      view["message"] = text;
+      view["is_good"] = news == "told";
+    }
+  }
+  rpc::HttpResponse response;
+  response.status = is_wanting ? 503 : status;
+  response.body = views_.call<std::string>("render", rpc::text_of(view));
+  response.headers.emplace("content-type", "text/html; charset=utf-8");
+  response.headers.emplace("cache-control", "no-store");
+  response.headers.emplace("content-security-policy", policy_with(options_.payment_pages));
+  response.headers.emplace("referrer-policy", "same-origin");
+  return response;
+}
+
+rpc::HttpResponse Website::problem(const Visit& visit, int status, std::string title) {
+  Json view{{"page", "problem"}, {"title", std::move(title)}};
+  return page(visit, std::move(view), status);
+}
+
+rpc::HttpResponse Website::busy(const Visit& visit) {
+  const std::string words = "Too much is going on now. Please try again";
+  if (!visit.request.target.starts_with("/v1/")) {
+    return problem(visit, 503, words);
+  }
+  const ErrorView error{"unavailable", words + " with the same key."};
+  return rpc::json_response(503, rpc::encode(error));
+}
+
+rpc::HttpResponse Website::go_to(std::string path, const std::string& message, News news) const {
+  if (!message.empty()) {
+    const std::string word = news == News::good ? "told" : "said";
+    path += (path.find('?') == path.npos ? "?" : "&") + word + "=" + encoded(message) +
+            "&by=" + signer_.sign(word + " " + message);
+  }
+  rpc::HttpResponse response;
+  response.status = 303;
+  response.headers.emplace("location", std::move(path));
+  return response;
+}
+
+rpc::HttpResponse Website::go_to(std::string path, const rpc::HttpResponse& outcome,
+                                 const std::string& well) const {
+  return outcome.status < 300 ? go_to(std::move(path), well, News::good)
+                              : go_to(std::move(path), detail_of(outcome));
+}
+
+}  // namespace lottery

@@ -1,0 +1,63 @@
+// The back office. The app servers decide who may see and do what (payments/desk.h).
+#include <utility>
+
+#include "system/lottery/accounts/complaints.h"
+#include "system/lottery/protocol/messages.h"
+#include "system/lottery/protocol/protocol.h"
+#include "system/lottery/web/visit.h"
+#include "system/rpc/event.h"
+
+namespace lottery {
+
+using rpc::Json;
+
+// `q`: a name, or the id of a purchase or payout, which has a dot.
+Website::Response Website::staff(Visit* visit) {
+  const std::string desk(kStaffPath);
+  Response asking = ask(visit, "GET", desk + "matters?skip=0");
+  const rpc::HttpResponse matters = co_await std::move(asking);
+  if (matters.status != 200) {
+    co_return matters.status == 403 ? problem(*visit, 403, detail_of(matters)) : busy(*visit);
+  }
+  const std::string wanted = plain_name(field(visit->fields, "q").substr(0, 100));
+  Json view{{"page", "staff"}, {"matters", Json::parse(matters.body)}, {"q", wanted}};
+  std::string target = "/v1/standing";
+  Json own = co_await look(visit, std::move(target));
+  if (!own.is_object()) {
+    co_return busy(*visit);
+  }
+  view["own"] = std::move(own);
+  if (!wanted.empty()) {
+    const bool is_money = wanted.find('.') != wanted.npos;
+    target = desk + (is_money ? "money/" : "customers/") + encoded(wanted);
+    Json found = co_await look(visit, std::move(target));
+    view[is_money ? "trail" : "customer"] = std::move(found);
+  }
+  co_return page(*visit, std::move(view));
+}
+
+Website::Response Website::staff_act(Visit* visit, std::string deed) {
+  const auto given = [visit](const char* name) { return field(visit->fields, name); };
+  const std::string back = "/staff?q=" + encoded(given("q"));
+  const std::string reason = given("reason");
+  if (reason.empty() || std::ssize(reason) > kMaxReasonBytes) {
+    co_return go_to(back, "Please give a reason, of at most 200 bytes.");
+  }
+  const std::string& name = visit->user;
+  const std::string id = given("id");
+  const Json correction{
+      {"draw", id}, {"notice", given("notice")}, {"staff", name}, {"reason", reason}};
+  const std::int64_t is_on = given("value") == "yes" ? 1 : 0;
+  const std::string body =
+      deed == "mark"     ? rpc::encode(MarkAccount{id, given("mark"), given("value"), name, reason})
+      : deed == "rule"   ? rpc::encode(SetRule{id, is_on, name, reason})
+      : deed == "refund" ? rpc::encode(RefundPurchase{id, name, reason})
+      : deed == "decide" ? rpc::encode(DecideDispute{id, is_on * kMaxMovement, name, reason})
+      : deed == "return" ? rpc::encode(ReturnPayout{id, name, reason})
+                         : rpc::text_of(correction);
+  Response asking = ask(visit, "POST", std::string(kStaffPath) + encoded(deed), body);
+  const rpc::HttpResponse outcome = co_await std::move(asking);
+  co_return go_to(back, outcome, "Done. Your name and your reason are in the log.");
+}
+
+}  // namespace lottery

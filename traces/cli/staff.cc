@@ -1,0 +1,69 @@
+// `drawproof staff`: operators say who belongs to the staff, and their services mark accounts.
+#include <memory>
+
+#include "faults/input.h"
+#include "system/lottery/accounts/complaints.h"
+#include "system/lottery/payments/desk.h"
+#include "system/rpc/codec.h"
+#include "traces/cli/command.h"
+#include "traces/cli/desk_call.h"
+#include "traces/cli/exit_code.h"
+#include "traces/text.h"
+
+namespace cli {
+namespace {
+
+struct StaffChoice {
+  DeskPlace place;
+  lottery::MarkAccount mark;
+};
+
+// A mark without an account would wait for whoever takes the name.
+int mark_account(const StaffChoice& choice) {
+  lottery::MarkAccount mark = choice.mark;
+  mark.customer = lottery::plain_name(mark.customer);
+  if (const std::string wrong = lottery::complaint_about_name(mark.customer); !wrong.empty()) {
+    throw faults::InputError("name: " + wrong);
+  }
+  const std::unique_ptr<serve::Office> office = choice.place.open();
+  rpc::HttpResponse answer = ask_any_desk(*office, {"GET", "/customers/" + mark.customer, {}, {}});
+  if (answer.status == 200) {
+    answer = rpc::decode_known<lottery::CustomerView>(answer.body).has_account
+                 ? ask_any_desk(*office, {"POST", "/mark", {}, rpc::encode(mark)})
+                 : rpc::json_response(404, "{}");
+  }
+  if (answer.status != 200) {
+    return tell_refusal(answer, "the account " + mark.customer);
+  }
+  traces::say("{}: {} is now {}.{}\n", mark.customer, mark.mark, mark.value,
+              mark.mark == "role" && mark.value != "none"
+                  ? " With a second factor, the back office is at /staff of the website."
+                  : "");
+  return kHolds;
+}
+
+}  // namespace
+
+void add_staff(CLI::App& program, Action& action) {
+  const auto choice = std::make_shared<StaffChoice>();
+  CLI::App* staff = program.add_subcommand(
+      "staff",
+      "While the lottery runs: give an account a role in the back office, say that its "
+      "owner's\nage is checked, or block it. The exit code is 3 if no server answers");
+  staff->require_subcommand(1)->fallthrough(false);
+  choice->place.add_to(*staff);
+  const auto add = [&](const std::string& mark, const char* about,
+                       const std::vector<std::string>& values) {
+    CLI::App* command = staff->add_subcommand(mark, about)->fallthrough();
+    command->add_option("name", choice->mark.customer, "Of the account")->required();
+    command->add_option("value", choice->mark.value)->required()->check(CLI::IsMember(values));
+    add_signature(*command, choice->mark.staff, choice->mark.reason);
+    command->callback([choice, mark] { choice->mark.mark = mark; });
+  };
+  add("role", "What it may do in the back office", {"support", "manager", "none"});
+  add("verified", "Whether age and identity are checked", {"yes", "no"});
+  add("blocked", "Whether it can neither buy nor be paid out", {"yes", "no"});
+  staff->callback([choice, &action] { action = [choice] { return mark_account(*choice); }; });
+}
+
+}  // namespace cli
