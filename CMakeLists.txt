@@ -143,7 +143,7 @@ drawproof_library(raft       system/raft    DEPS probe)
 drawproof_library(replica    system/replica DEPS raft store rpc ${XXHASH_LIBRARY})
 drawproof_library(script     system/script  DEPS Boost::headers ${DUKTAPE_LIBRARY})
 drawproof_library(lottery    system/lottery
-  ROOMS protocol rules ledger edge app worker controller backoffice auditor bank bank/api payments beacon provider page client accounts web deployment
+  ROOMS protocol rules ledger edge app worker controller backoffice auditor bank bank/api payments beacon provider page client player accounts web deployment
   DEPS replica traffic script ${XXHASH_LIBRARY} OpenSSL::Crypto)
 include(system/lottery/page/page.cmake)
 drawproof_library(serve      system/serve   DEPS real lottery input ${SODIUM_LIBRARY})
@@ -165,7 +165,7 @@ drawproof_library(traces     traces         DEPS faults)
 drawproof_library(fuzz       traces/fuzz    DEPS traces SQLite::SQLite3)
 drawproof_library(linearizability properties/linearizability DEPS input)
 drawproof_library(properties properties
-  ROOMS duties reference universe
+  ROOMS duties pages reference universe
   DEPS lottery sim_env faults linearizability)
 drawproof_library(story      traces/story DEPS traces script)
 drawproof_library(witness    traces/witness DEPS story properties)

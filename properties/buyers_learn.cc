@@ -1,5 +1,6 @@
 #include "properties/buyers_learn.h"
 
+#include "properties/pages/text.h"
 #include "system/lottery/protocol/events.h"
 #include "system/rpc/codec.h"
 
@@ -25,6 +26,10 @@ void BuyersLearn::on_event(simnet::Time, const env::EventRef& event, const Evide
     }
   } else if (const auto* saw = event.as<lottery::ClientSaw>()) {
     told(saw->body);
+  } else if (const auto* read = event.as<lottery::PlayerRead>()) {
+    for (const std::string& line : page_text::lines_that_begin(read->text, "Bought ")) {
+      known_.insert(page_text::between(line, "[/purchases/", "]"));
+    }
   }
 }
 

@@ -6,6 +6,7 @@
 #include "system/lottery/protocol/curious_events.h"
 #include "system/lottery/protocol/events.h"
 #include "system/lottery/protocol/page_events.h"
+#include "system/lottery/protocol/player_events.h"
 
 namespace properties {
 
@@ -36,6 +37,8 @@ void Homes::on_event(simnet::Time at, const env::EventRef& event, const Evidence
     users_.insert(calls->user);
   } else if (const auto* tried = event.as<lottery::CuriousTried>()) {
     users_.insert(tried->user);
+  } else if (event.as<lottery::PlayerAsked>() != nullptr) {
+    users_.insert("");  // he reads the first page before he signs in
   }
 }
 

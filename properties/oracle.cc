@@ -40,6 +40,9 @@
 #include "properties/oversell.h"
 #include "properties/page_agreement.h"
 #include "properties/page_honesty.h"
+#include "properties/pages/messages_shown.h"
+#include "properties/pages/offer_shown.h"
+#include "properties/pages/tickets_shown.h"
 #include "properties/payout_once.h"
 #include "properties/prizes_paid.h"
 #include "properties/purchases_terminate.h"
@@ -136,6 +139,9 @@ Oracle::Oracle() {
   properties_.push_back(std::make_unique<DisputesBlock>());
   properties_.push_back(std::make_unique<WithinLimits>());
   properties_.push_back(std::make_unique<PageMemory>());
+  properties_.push_back(std::make_unique<OfferShown>(past_));
+  properties_.push_back(std::make_unique<TicketsShown>(past_));
+  properties_.push_back(std::make_unique<MessagesShown>(past_));
   properties_.push_back(std::make_unique<Turns>());
   properties_.push_back(std::make_unique<Rotation>());
   properties_.push_back(std::make_unique<Shedding>());
@@ -177,6 +183,7 @@ void Oracle::observe(simnet::Time at, const env::EventRef& event) {
   pulse_.observe(at, event);
   audience_.observe(at, event, reference_);
   Evidence evidence{reference_, books_in(event, reference_.applied_index()), {}, {}, outside_};
+  past_.observe(event, evidence);
   bool readable = true;
   try {
     gather(evidence);

@@ -10,6 +10,7 @@
 
 #include "properties/audience.h"
 #include "properties/excuses.h"
+#include "properties/pages/past.h"
 #include "properties/property.h"
 #include "properties/pulse.h"
 
@@ -54,6 +55,7 @@ class Oracle {
   Reference reference_;
   Pulse pulse_;
   Audience audience_;
+  Past past_;
   std::vector<std::unique_ptr<Property>> properties_;
   Excuses* excuses_ = nullptr;  // one of them
   std::uint64_t unreadable_ = 0;

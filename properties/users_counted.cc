@@ -5,6 +5,7 @@
 #include "system/lottery/protocol/curious_events.h"
 #include "system/lottery/protocol/events.h"
 #include "system/lottery/protocol/page_events.h"
+#include "system/lottery/protocol/player_events.h"
 #include "system/traffic/events.h"
 
 namespace properties {
@@ -44,6 +45,10 @@ void UsersCounted::on_event(simnet::Time at, const env::EventRef& event, const E
     asked_[served->user] = at;  // a browser does not tell that a payout is still open
   } else if (const auto* tried = event.as<lottery::CuriousTried>()) {
     asked_[tried->user] = at;
+  } else if (const auto* browsed = event.as<lottery::PlayerAsked>()) {
+    asked_[browsed->user] = at;
+  } else if (const auto* read = event.as<lottery::PlayerRead>()) {
+    asked_[read->user] = at;  // the website has asked in his name until now
   } else if (const auto* known = event.as<traffic::ServersKnown>()) {
     edges_[known->caller] = at;
   } else if (const auto* connected = event.as<lottery::PageConnected>()) {

@@ -17,8 +17,10 @@ constexpr auto kSurelyCounted = std::chrono::seconds(9);
 constexpr auto kPerhapsCounted = std::chrono::seconds(10);
 constexpr std::int64_t kCallsToOpen = 5;
 
+// Also he who pays on the website is asked whether he is still signed in.
 bool pays(const std::string& method, const std::string& target) {
-  return method == "POST" && target != lottery::kHoldsPath;
+  return (method == "POST" && target != lottery::kHoldsPath) ||
+         target.starts_with(lottery::kSignInsEnded);
 }
 
 }  // namespace
@@ -95,7 +97,8 @@ void Shedding::on_over(simnet::Time at, Clock now, const lottery::RequestOver& o
   edge.limit = over.limit;
 }
 
-// An open breaker allows one call every five seconds. More calls show that it has stayed closed.
+// An open breaker allows one call every five seconds, so five failed calls show that it was closed.
+// It reports its opening after the end of the call that causes it, and before the next one.
 void Shedding::on_call_over(simnet::Time at, Clock now, const lottery::BankCallOver& over) {
   Worker& worker = workers_[over.worker];
   worker.calls.push_back({now - std::chrono::milliseconds(over.took_ms), now, over.answered != 0});
@@ -106,15 +109,17 @@ void Shedding::on_call_over(simnet::Time at, Clock now, const lottery::BankCallO
       worker.calls, [&](const BankCall& call) { return now - call.began < kSurelyCounted; });
   const bool all_fail = std::ranges::none_of(worker.calls, &BankCall::was_answered);
   const bool has_opened = worker.opened_at && now - *worker.opened_at <= kPerhapsCounted;
-  expect(!all_fail || begun <= kCallsToOpen || has_opened, at, [&] {
-    return over.worker + " goes on calling the bank, although its last " + std::to_string(begun) +
-           " calls have failed";
+  expect(worker.unheeded == 0, at, [&] {
+    return over.worker + " goes on calling the bank, although its last " +
+           std::to_string(worker.unheeded) + " calls have failed";
   });
+  worker.unheeded = all_fail && begun >= kCallsToOpen && !has_opened ? begun : 0;
 }
 
 void Shedding::on_opened(simnet::Time at, Clock now, const traffic::BreakerOpened& opened) {
   Worker& worker = workers_[opened.caller];
   worker.opened_at = now;
+  worker.unheeded = 0;
   const auto answers = std::ranges::count_if(worker.calls, &BankCall::was_answered);
   const auto all = std::ssize(worker.calls);
   expect(all >= kCallsToOpen && 2 * (all - answers) >= kCallsToOpen, at, [&] {

@@ -49,6 +49,7 @@ class Shedding final : public Property {
   struct Worker {
     std::deque<BankCall> calls;  // that ended in the last ten seconds
     std::optional<Clock> opened_at;
+    std::int64_t unheeded = 0;  // failed calls for which its breaker has to open now
   };
 
   void on_passed(simnet::Time at, Clock now, const lottery::RequestPassedOn& passed);

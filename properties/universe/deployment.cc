@@ -1,6 +1,7 @@
 #include "properties/universe/deployment.h"
 
 #include "properties/universe/history.h"
+#include "properties/universe/website.h"
 #include "simnet/env/sim_env.h"
 #include "simnet/random.h"
 #include "system/lottery/protocol/draw_seed.h"
@@ -95,6 +96,11 @@ lottery::Deployment deployment_of(const Scenario& scenario, std::uint64_t seed) 
   lottery::LedgerOptions& ledger = deployment.ledger;
   for (std::int64_t number = 1; number <= scenario.draws; ++number) {
     ledger.initial_draws.push_back(opening(scenario, seed, number, deployment.beacon));
+  }
+  if (scenario.players > 0) {
+    deployment.front = [scenario, price = price_of(scenario, seed)](env::Env& env) {
+      return website_of(env, scenario, price);
+    };
   }
   ledger.keep_entries = kKeptEntries;
   ledger.compact_every = kKeptEntries;

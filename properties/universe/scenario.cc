@@ -1,25 +1,17 @@
 #include "properties/universe/scenario.h"
 
 #include <algorithm>
-#include <array>
 
 #include "faults/nearest.h"
 #include "properties/universe/game_json.h"
 #include "properties/universe/shipped_scenarios.h"
+#include "system/lottery/backoffice/calendar.h"
 #include "system/lottery/protocol/messages.h"
-#include "system/probe/probe.h"
 
 namespace properties {
 namespace {
 
 constexpr std::int64_t kDay_s = 86'400;
-constexpr const char* kHome = "home";  // the region of all users
-constexpr std::int64_t kPhonesPerHost = 500;
-
-// Moments at which a replica changes more on its disk than a single commit does.
-constexpr std::array<std::string_view, 4> kMoments{
-    "raft.snapshot_installed", "raft.suffix_replaced", "raft.membership_changed",
-    "store.hot_journal_played_back"};
 
 void check_times(const faults::Fields& fields, const Scenario& scenario) {
   if (scenario.closes_at_s > scenario.duration_s) {
@@ -126,6 +118,23 @@ void read_provider(faults::Fields& fields, Scenario& scenario) {
   }
 }
 
+// The website sells one game, by a calendar. Players pay with the cards of the bank within.
+void read_players(faults::Fields& fields, Scenario& scenario) {
+  scenario.players = fields.integer_or("players", 0, 0, 100);
+  if (scenario.players == 0) {
+    return;
+  }
+  if (scenario.game != lottery::six_digits(0).game || scenario.price == 0) {
+    fields.fail("players", "0, unless game is that of the scenario busy_site and price is above 0");
+  }
+  if (scenario.draws_apart_s != scenario.closes_at_s || kDay_s % scenario.closes_at_s != 0) {
+    fields.fail("players", "0, unless closes_at_s and draws_apart_s are equal and divide a day");
+  }
+  if (scenario.size.payments) {
+    fields.fail("players", "0, because provider is true");
+  }
+}
+
 void read_ledger(faults::Fields& fields, Scenario& scenario) {
   scenario.tick_ms = fields.integer_or("tick_ms", 100, 10, 1000);
   scenario.append_bytes_max = fields.integer_or("append_bytes_max", 65'536, 1, 1 << 20);
@@ -183,6 +192,7 @@ Scenario read(const faults::Json& json, const std::string& where) {
   s.has_limits = fields.boolean_or("limits", false);
   s.phones = fields.integer_or("phones", 0, 0, 100'000);
   s.curious = fields.integer_or("curious", 0, 0, 100);
+  read_players(fields, s);
   read_moods(fields, where, s);
   read_fixed_faults(fields, where, s);
   s.app_step_us = fields.integer_or("app_step_us", 0, 0, 1'000'000);
@@ -320,6 +330,9 @@ faults::Json to_json(const Scenario& s) {
   json["phones"] = s.phones;
   json["curious"] = s.curious;
   json["curious_pause_ms"] = s.curious_pause_ms;
+  if (s.players > 0) {
+    json["players"] = s.players;
+  }
   json["admissions"] = s.admissions;
   json["regions"] = s.size.regions;
   json["edges"] = s.size.edges;
@@ -341,132 +354,6 @@ Scenario load_scenario(const std::string& name_or_file) {
   }
   return scenario_from_json(faults::Json::parse(shipped_text(name_or_file, "--scenario")),
                             name_or_file + ".json");
-}
-
-std::vector<std::string> Scenario::servers() const {
-  std::vector<std::string> names;
-  for (const lottery::Site& site : lottery::sites_of(size)) {
-    names.push_back(site.name);
-  }
-  return names;
-}
-
-std::vector<std::string> Scenario::clients() const {
-  std::vector<std::string> names;
-  for (std::int64_t i = 1; i <= users; ++i) {
-    names.push_back("user-" + std::to_string(i));
-  }
-  return names;
-}
-
-// The same number for each region.
-std::vector<std::string> Scenario::phone_hosts() const {
-  const auto regions = static_cast<std::int64_t>(homes().size());
-  const std::int64_t together = regions * kPhonesPerHost;
-  const std::int64_t count = regions * ((phones + together - 1) / together);
-  std::vector<std::string> names;
-  for (std::int64_t i = 1; i <= count; ++i) {
-    names.push_back("phones-" + std::to_string(i));
-  }
-  return names;
-}
-
-std::vector<std::string> Scenario::phones_of(std::size_t host) const {
-  const std::size_t hosts = phone_hosts().size();
-  std::vector<std::string> owners;
-  for (std::size_t phone = host; phone < static_cast<std::size_t>(phones); phone += hosts) {
-    const bool buys = phone < static_cast<std::size_t>(users);
-    owners.push_back((buys ? "user-" : "watcher-") + std::to_string(phone + 1));
-  }
-  return owners;
-}
-
-std::vector<std::string> Scenario::curious_hosts() const {
-  std::vector<std::string> names;
-  for (std::int64_t i = 1; i <= curious; ++i) {
-    names.push_back("curious-" + std::to_string(i));
-  }
-  return names;
-}
-
-std::set<std::string> Scenario::hosts() const {
-  std::set<std::string> result;
-  for (const auto& group : {servers(), clients(), phone_hosts(), curious_hosts()}) {
-    result.insert(group.begin(), group.end());
-  }
-  return result;
-}
-
-faults::PlanNames Scenario::plan_names() const {
-  faults::PlanNames names{hosts(), regions(), std::map<std::string, std::set<std::string>>(),
-                          std::set<std::string>()};
-  for (const lottery::Site& site : lottery::sites_of(size)) {
-    for (const lottery::Misbehaviour& way : lottery::traits_of(site.role).misbehaviours) {
-      (*names.settings)[site.name].emplace(way.setting);
-    }
-  }
-  for (const std::string_view probe : probe::names()) {
-    names.probes->emplace(probe);
-  }
-  return names;
-}
-
-std::vector<std::string> Scenario::homes() const {
-  std::vector<std::string> regions;
-  for (const lottery::Site& site : lottery::sites_of(size)) {
-    if (site.role == lottery::Role::edge &&
-        std::ranges::find(regions, site.region) == regions.end()) {
-      regions.push_back(site.region);
-    }
-  }
-  if (regions.size() == 1) {
-    return {kHome};
-  }
-  for (std::string& region : regions) {
-    region = std::string(kHome) + "-" + region;
-  }
-  return regions;
-}
-
-std::set<std::string> Scenario::regions() const {
-  const std::vector<std::string> users = homes();
-  std::set<std::string> names(users.begin(), users.end());
-  for (const lottery::Site& site : lottery::sites_of(size)) {
-    names.insert(site.region);
-  }
-  return names;
-}
-
-// The other fields keep the defaults of SwarmTargets. They fit, because each user's browser keeps
-// the only copy of his keys, and because the ledger's databases have checksums but not all of its
-// messages do.
-faults::SwarmTargets Scenario::swarm_targets() const {
-  faults::SwarmTargets targets;
-  for (const lottery::Site& site : lottery::sites_of(size)) {
-    const lottery::RoleTraits& role = lottery::traits_of(site.role);
-    targets.servers.push_back(site.name);
-    if (role.disk == lottery::Disk::only_copy) {
-      targets.durable.push_back(site.name);
-    } else if (role.disk == lottery::Disk::replica) {
-      targets.replicas.push_back(site.name);
-    }
-    for (const lottery::Misbehaviour& way : role.misbehaviours) {
-      targets.settings.push_back({site.name, std::string(way.setting), way.low, way.high});
-    }
-  }
-  targets.replicas_damaged_max = static_cast<std::size_t>(size.voters / 2);  // a minority
-  targets.as_minority.knows_losses = true;
-  targets.clients = clients();
-  for (std::string& host : phone_hosts()) {
-    targets.clients.push_back(std::move(host));
-  }
-  targets.moments.assign(kMoments.begin(), kMoments.end());
-  // Installing a snapshot takes hundreds of disk calls. Only during two of them is the state new
-  // and the log still old.
-  targets.brief_moments = {"replica.state_replaced_before_the_log"};
-  const std::set<std::string> all_regions = regions();
-  targets.regions.assign(all_regions.begin(), all_regions.end());
-  return targets;
 }
 
 }  // namespace properties

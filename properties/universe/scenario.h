@@ -26,6 +26,8 @@ struct Mood {
 };
 
 struct Scenario {
+  static constexpr const char* kSeries = "draw";  // the names of the draws begin with it
+
   std::string name;
   std::string about;
   std::int64_t duration_s = 0;   // faults strike until then
@@ -72,13 +74,15 @@ struct Scenario {
   std::int64_t phones = 0;
   std::int64_t curious = 0;  // further users, who try what they should not
   std::int64_t curious_pause_ms = 1;  // at most, between two attempts of one of them
+  std::int64_t players = 0;           // further users, who buy on the pages of the website
   lottery::DeploymentSize size;
   // Of the ledger.
   std::int64_t tick_ms = 0;                // of its replicas' clocks
   std::int64_t append_bytes_max = 0;       // of entries that one message carries
   std::int64_t appends_in_flight_max = 0;  // messages, per follower
 
-  std::string draw_name(std::int64_t number) const { return "draw-" + std::to_string(number); }
+  // `number`: from 1. With players, the name is the one that the calendar of the website has.
+  std::string draw_name(std::int64_t number) const;
   std::int64_t draw_closes_at_s(std::int64_t number) const {
     return closes_at_s + (number - 1) * draws_apart_s;
   }
@@ -93,6 +97,7 @@ struct Scenario {
   std::vector<std::string> phones_of(std::size_t host) const;
   // No drawn fault names these machines, so a scenario has the same plans with and without them.
   std::vector<std::string> curious_hosts() const;
+  std::vector<std::string> player_hosts() const;
   std::set<std::string> hosts() const;
   std::set<std::string> regions() const;
   // What a plan for this scenario may name.

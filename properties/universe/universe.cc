@@ -67,6 +67,7 @@ Universe::Universe(const Scenario& scenario, std::uint64_t seed, faults::Plan pl
   add_clients();
   add_phones();
   add_curious();
+  add_players();
   for (const std::string& name : nemesis_.awaited()) {
     probes_.watch(name, [this, name] {
       if (const simnet::Host* host = world_.running_host()) {
@@ -157,7 +158,7 @@ std::size_t Universe::replicas_behind() const {
 std::string Universe::unfinished() const {
   const ReferenceLedger& state = oracle_.reference().state();
   const std::int64_t unsettled = oracle_.reference().rows_of_the_bank() - state.settled_sequence();
-  const std::size_t users = workload_.users.size();
+  const std::size_t users = workload_.users.size() + static_cast<std::size_t>(scenario_.players);
   std::string text;
   const auto add = [&text](std::int64_t left, const std::string& what) {
     if (left > 0) {

@@ -132,6 +132,7 @@ class Universe {
   void add_clients();
   void add_phones();
   void add_curious();
+  void add_players();
   void set_links();
   simnet::Host::Program client(simnet::Host& host, const User& user);
   simnet::Host::Program phones(simnet::Host& host, std::size_t number);

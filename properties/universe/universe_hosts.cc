@@ -7,6 +7,7 @@
 #include "system/lottery/client/client.h"
 #include "system/lottery/client/curious.h"
 #include "system/lottery/client/phones.h"
+#include "system/lottery/player/player.h"
 
 namespace properties {
 namespace {
@@ -161,6 +162,21 @@ void Universe::add_curious() {
         &overheard_};
     host.set_program([&env = make_env(host), options](simnet::Host&) -> std::shared_ptr<void> {
       return lottery::Curious::start(env, options);
+    });
+    host.boot();
+  }
+}
+
+void Universe::add_players() {
+  const std::vector<std::string> homes = scenario_.homes();
+  std::size_t number = 0;
+  for (const std::string& name : scenario_.player_hosts()) {
+    simnet::Host& host = world_.add_host({name, homes[number++ % homes.size()]});
+    const lottery::PlayerOptions options{
+        name, lottery::http_endpoints(deployment_.sites, lottery::Role::edge),
+        std::chrono::seconds(scenario_.draw_closes_at_s(scenario_.draws))};
+    host.set_program([&env = make_env(host), options](simnet::Host&) -> std::shared_ptr<void> {
+      return lottery::Player::start(env, options);
     });
     host.boot();
   }

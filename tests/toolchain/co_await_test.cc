@@ -10,6 +10,8 @@
 //                                              both at once
 //   co_await take({{"name"}, 1});              nested braces: does not compile,
 //                                              "array used as initializer"
+//   co_await (is_so ? one() : other());        a choice between two awaitables:
+//                                              the heap is damaged
 // clang 19 compiles all of them as written. Blind spot: a newer g++ with another
 // such defect; only the forms below are watched.
 #include <gtest/gtest.h>

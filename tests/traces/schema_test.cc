@@ -97,6 +97,8 @@ TEST(TraceSchema, EveryObjectIsClosedAndNamesWhatIsWritten) {
       EXPECT_EQ(described.erase("archive_after_s"), 1u);  // nor is this one
       EXPECT_EQ(described.erase("limits"), 1u);
       EXPECT_EQ(to_json(properties::load_scenario("limits"))["limits"], true);
+      EXPECT_EQ(described.erase("players"), 1u);
+      EXPECT_EQ(to_json(properties::load_scenario("busy_site"))["players"], 6);
       const Json with_provider = to_json(properties::load_scenario("checkout"));
       for (const char* name :
            {"provider", "provider_keys_kept_s", "confirm_within_s", "provider_from_s"}) {

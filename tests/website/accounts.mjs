@@ -1,11 +1,10 @@
 // Passwords, second factors and recovery codes, and what staff do in the back office.
 import assert from 'node:assert/strict';
-import { createHmac } from 'node:crypto';
 import { readFileSync } from 'node:fs';
 import { after, before, test } from 'node:test';
 import { buy, choose, drawproof, newPerson, soon, soundPage, startBrowser, startLottery } from './lottery.mjs';
+import { codeOf, password, send, turnFactorOn } from './security.mjs';
 
-const password = 'correct horse battery';
 let lottery;
 let browser;
 
@@ -20,28 +19,6 @@ after(async () => {
   const audit = drawproof('audit', 'data/accounts');
   assert.equal(audit.status, 0, audit.stdout);
 });
-
-// What an authenticator app shows, so many steps from now.
-function codeOf(key, later = 0) {
-  const bits = [...key.replaceAll(' ', '')].map((c) => 'ABCDEFGHIJKLMNOPQRSTUVWXYZ234567'.indexOf(c).toString(2).padStart(5, '0')).join('');
-  const step = Buffer.alloc(8);
-  step.writeUInt32BE(Math.floor(Date.now() / 30000) + later, 4);
-  const mac = createHmac('sha1', Buffer.from(bits.match(/.{8}/g).map((byte) => parseInt(byte, 2)))).update(step).digest();
-  return String((mac.readUInt32BE(mac[19] & 15) & 0x7fffffff) % 1e6).padStart(6, '0');
-}
-
-async function send(page, fields, button) {
-  for (const [id, value] of Object.entries(fields)) { await page.fill(`#${id}`, value); }
-  await Promise.all([page.waitForEvent('load'), page.click(`main button:text-is("${button}")`)]);
-}
-
-async function turnFactorOn(page) {
-  await page.goto('/security');
-  const key = await page.innerText('#secret');
-  await send(page, { 'on-password': password, 'on-code': codeOf(key) }, 'Turn it on');
-  await page.waitForSelector('text=Your second factor is on');
-  return key;
-}
 
 const visitor = () => browser.newPage({ baseURL: lottery.url });
 const balanceStatus = async (page) => (await page.request.get('/v1/balance')).status();

@@ -3,6 +3,7 @@ import assert from 'node:assert/strict';
 import { writeFileSync } from 'node:fs';
 import { after, before, test } from 'node:test';
 import { drawproof, freePort, newPerson, reserve, soon, startBank, startBrowser, startLottery } from './lottery.mjs';
+import { turnFactorOn } from './security.mjs';
 
 const folder = 'data/provider';
 let bank;
@@ -94,7 +95,7 @@ test('who walks away loses the ticket, and cannot pay afterwards', async () => {
 });
 
 test('staff follow the money and refund it; a refund that fails, a dispute, and then a payout', async () => {
-  const { page } = await newPerson(browser, lottery);
+  const { page, name } = await newPerson(browser, lottery);
   const buy = async (card) => {
     const purchase = await goToPay(page, '444444');
     await payWith(page, card);
@@ -116,9 +117,21 @@ test('staff follow the money and refund it; a refund that fails, a dispute, and 
   await payOut();
   await page.waitForSelector('.message:has-text("Payouts wait")');
   await page.screenshot({ path: 'provider-account.png', fullPage: true });
+  // As a manager he may not settle what concerns himself.
+  assert.equal(drawproof('staff', 'role', name, 'manager', '--by', 'owner', '--reason', 'hired', '--data', folder).status, 0);
+  await turnFactorOn(page);
+  const isRefused = async (deed, data) => {
+    const answer = await page.request.post(`/v1/staff/${deed}`, { headers: { 'idempotency-key': deed }, data: { ...data, reason: 'mine' } });
+    assert.deepEqual([answer.status(), (await answer.json()).detail], [403, 'This concerns yourself. Please ask a colleague.'], deed);
+  };
+  await isRefused('decide', { dispute });
+  await isRefused('refund', { purchase });
+  await isRefused('mark', { customer: name, mark: 'verified', value: 'yes' });
   assert.match(staff('decide', dispute), /Decided by sue: a test/);
   await payOut();
   await page.waitForSelector('text=Paid out to your bank');
+  const { rows } = await (await page.request.get('/v1/history')).json();
+  await isRefused('return', { payout: JSON.parse(rows.find((row) => row.kind === 'paid_out').payload).payout });
   assert.match(staff(), /Nothing waits for staff/);
   assert.match(staff('refund', 'p1.99'), /does not know p1.99/);
   await page.goto(bank.url);

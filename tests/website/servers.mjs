@@ -1,6 +1,6 @@
 // The lottery among other programs: HTTP clients, proxies, Prometheus, and a thief with the keys of one server.
 import assert from 'node:assert/strict';
-import { execFile, execFileSync, spawn } from 'node:child_process';
+import { execFile, execFileSync, spawn, spawnSync } from 'node:child_process';
 import { copyFileSync, existsSync, mkdirSync, readFileSync, renameSync, writeFileSync } from 'node:fs';
 import { connect } from 'node:net';
 import { resolve } from 'node:path';
@@ -167,7 +167,9 @@ test('HAProxy finds the site up, and nginx as a cache gives nobody the balance o
   assert.equal((await fetch(style)).headers.get('x-cache'), 'HIT');
   await Promise.all([end('haproxy'), end('nginx')]);
   assert.match(await signUp('safe', { 'x-forwarded-proto': 'https' }), /^__Host-session-/);
-  assert.match((await fetch(site, { headers: { 'x-forwarded-proto': 'https' } })).headers.get('strict-transport-security'), /max-age/);
+  const isSecure = async (...protocols) => /strict-transport-security: max-age/.test(await run('curl', '-sI', site,
+    ...protocols.flatMap((protocol) => ['-H', `X-Forwarded-Proto: ${protocol}`])));
+  assert.deepEqual([await isSecure('https'), await isSecure('https', 'https'), await isSecure('https', 'http'), await isSecure()], [true, true, false, false]);
 });
 
 test("the operators' page tells healthy from broken, and Prometheus can read all that is offered to it", async () => {
@@ -179,8 +181,10 @@ test("the operators' page tells healthy from broken, and Prometheus can read all
   };
   try {
     await says(/^People can buy: yes, since .*\s+Nothing needs/, 'healthy');
+    assert.match(await page.innerText('main'), /six-\d+\s+OPEN\s+400\s/, 'the tickets that were sold above');
     await end('ledger-3');
     await says(/: yes[^]*ledger-3 is missing/, 'replica');
+    assert.match(await page.innerText('main'), /ledger-3\s+no answer\s+unknown/);
     await end('bank');
     await says(/: no[^]*The bank is down/, 'bank');
     startServer('bank');
@@ -201,6 +205,23 @@ test("the operators' page tells healthy from broken, and Prometheus can read all
   for (const name of (readFileSync(alerts) + JSON.stringify(queries)).match(/drawproof_\w+/g)) {
     assert.match(texts.join(''), new RegExp(`^${name}[ {]`, 'm'));
   }
+});
+
+// The disk is a small one in memory, which only this server sees.
+const ownDisk = (script) => ['--user', '--map-root-user', '--mount', 'sh', '-ec', `mount -t tmpfs -o size=500m none data/small; ${script}`];
+
+test("the operators' page says when a disk is nearly full", async (context) => {
+  mkdirSync('data/small');
+  if (spawnSync('unshare', ownDisk('')).status !== 0) {
+    return context.skip('this machine allows no mount namespaces');
+  }
+  const [website, operators] = await Promise.all([freePort(), freePort()]);
+  start('small', 'unshare', ownDisk(`fallocate -l 455m data/small/other
+    exec "$DRAWPROOF" serve --data data/small/lottery --listen 127.0.0.1:${website} --operators 127.0.0.1:${operators}`));
+  const shown = (path) => fetch(`http://127.0.0.1:${operators}${path}`).then((answer) => answer.text(), () => '');
+  await soon(async () => /People can buy: yes[^]*<b>The disk of \S+ is nearly full: [1-4]\d MB are left/.test(await shown('/')));
+  assert.match(await shown('/metrics'), /^drawproof_problems\{kind="disk_nearly_full"\} 1$/m);
+  await end('small');
 });
 
 test('a first page that cannot read the draws does not say that there are none', async () => {

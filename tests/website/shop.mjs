@@ -97,6 +97,13 @@ test('no address below that of a ticket ends the server', async () => {
   }
 });
 
+test('of a number that is brought to the sign-in, six digits go on', async () => {
+  const token = (await (await fetch(`${lottery.url}/sign-in`)).text()).match(/name="token" value="(\w+)"/)[1];
+  const answer = await fetch(`${lottery.url}/sign-up`, { method: 'POST', redirect: 'manual',
+    body: new URLSearchParams({ token, name: 'long', password: 'correct horse battery', numbers: '12'.repeat(100000) }) });
+  assert.equal(answer.headers.get('location'), '/?number=121212');
+});
+
 test('a cut holds for a ticket that is reserved, a rise waits, and a break cannot be ended', async () => {
   const { page, context } = await newPerson(browser, lottery);
   await reserve(page, '333333');

@@ -40,6 +40,17 @@ bool is_repeatable(const rpc::HttpRequest& request) {
          !request.header(kKeyHeader).empty() || request.target == "/v1/accounts/who";
 }
 
+// For whom the request is; empty: for somebody who has not signed in. The registrar asks for
+// sessions whose id ends in the name of an account, after a hyphen.
+std::string user_behind(const rpc::HttpRequest& request) {
+  std::string user = request.header(kUserHeader);
+  if (user != kRegistrar) {
+    return user;
+  }
+  const std::string path = request.target.substr(0, request.target.find('?'));
+  return path.substr(path.find('-') + 1);
+}
+
 traffic::Importance importance_of(const rpc::HttpRequest& request) {
   if (request.target.starts_with(kSignInsEnded) || request.target.starts_with(kAccountsPath) ||
       request.target.starts_with(kStaffPath)) {
@@ -131,8 +142,8 @@ env::awaitable<rpc::HttpResponse> Edge::answer(rpc::HttpRequest request) {
     request.headers.insert_or_assign(std::string(kUserHeader), kPaymentEventsPath);
     co_return co_await serve(std::move(request));
   }
-  std::string user = request.header(kUserHeader);
-  if (!request.target.starts_with(kAssets)) {  // phones count by their connection
+  std::string user = user_behind(request);
+  if (!user.empty() && !request.target.starts_with(kAssets)) {  // phones count by their connection
     presence_.saw(user, env_.now());
   }
   if (request.method == "GET") {
@@ -233,7 +244,7 @@ env::awaitable<std::string> Edge::take_order(std::string frame) {
 }
 
 env::awaitable<rpc::HttpResponse> Edge::forward(rpc::HttpRequest request) {
-  std::string user = request.header(kUserHeader);
+  std::string user = user_behind(request);
   const env::Instant deadline = std::min(request.deadline, env_.now() + kForwardTimeout);
   const bool repeatable = is_repeatable(request);
   RequestServed served;

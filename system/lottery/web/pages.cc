@@ -1,4 +1,5 @@
 // What people read: the pages behind GET.
+#include <algorithm>
 #include <utility>
 
 #include "system/lottery/rules/prize_check.h"
@@ -20,6 +21,19 @@ Json history_in(const Json& rows) {
     history.insert(history.begin(), Json{{"kind", row.at("kind")}, {"what", std::move(what)}});
   }
   return history;
+}
+
+Json not_paid_in(const Json& history, const Json& purchases) {
+  Json open = Json::array();
+  for (const Json& purchase : purchases) {
+    if (std::ranges::none_of(history, [&](const Json& event) {
+          return event.at("kind") == "confirmed" &&
+                 event.at("what").at("purchase") == purchase.at("purchase");
+        })) {
+      open.push_back(purchase);
+    }
+  }
+  return open;
 }
 
 }  // namespace
@@ -114,21 +128,26 @@ Website::Response Website::home(Visit* visit) {
   co_return page(*visit, std::move(view));
 }
 
+// What is under way is read before the history: a ticket that is paid between the two reads would
+// else be in neither.
 Website::Response Website::account(Visit* visit) {
-  std::string target = "/v1/history";
+  std::string target = "/v1/purchases";
+  Json under_way = co_await look(visit, std::move(target));
+  target = "/v1/history";
   const Json rows = co_await look(visit, std::move(target));
   if (!visit->balance.is_object() || !rows.is_object()) {
     co_return problem(*visit, 503, "Your account cannot be read now. Please try again");
   }
   Json history = history_in(rows);
+  if (under_way.is_object()) {
+    under_way["purchases"] = not_paid_in(history, under_way.at("purchases"));
+  }
   int tickets = 0;
   for (Json& event : history) {
     if (event.at("kind") == "confirmed" && ++tickets <= kTicketsWithResult) {
       co_await add_result(visit, &event.at("what"));
     }
   }
-  target = "/v1/purchases";
-  Json under_way = co_await look(visit, std::move(target));
   target = "/v1/standing";
   Json conduct = co_await look(visit, std::move(target));
   Json view{{"page", "account"},

@@ -164,6 +164,15 @@ TEST_F(EdgeTest, ARequestWithAKeyIsRepeatedUnderItAtTheOtherServer) {
   EXPECT_EQ(arrived("k1"), 2u);
 }
 
+// Each page of the website begins with it, and it changes nothing.
+TEST_F(EdgeTest, TheQuestionWhoIsSignedInIsRepeatedAtTheOtherServer) {
+  const std::string first = server_of("ann");
+  world.host(first).set("takes_ms", 3'600'000);
+  rpc::HttpRequest request = request_of("ann", "");
+  request.target = "/v1/accounts/who";
+  EXPECT_EQ(world.request("edge", std::move(request)).body, other(first));
+}
+
 TEST_F(EdgeTest, AServerThatDiesAtAnyMomentSeesARequestWithoutAKeyOnceAndNobodyElseDoes) {
   const std::string first = server_of("ann");
   world.host(first).set("takes_ms", 5);

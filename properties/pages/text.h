@@ -1,0 +1,25 @@
+// Finds the phrases of a page (system/lottery/player/screen_reader.h), and writes amounts as pages
+// do.
+#pragma once
+
+#include <cstdint>
+#include <string>
+#include <string_view>
+#include <vector>
+
+#include "system/lottery/protocol/player_events.h"
+
+namespace properties::page_text {
+
+bool has(std::string_view text, std::string_view words);
+// What follows the first `begin`, up to `end` or the end of its line. Empty without a `begin`.
+std::string between(std::string_view text, std::string_view begin, std::string_view end = "\n");
+std::vector<std::string> lines_that_begin(std::string_view text, std::string_view begin);
+
+std::string grouped(std::int64_t number);  // "1,000,000"
+std::string euros(std::int64_t amount);    // "€1,000.50" for 100050
+
+// "player-1's page /account", with which a violation begins.
+std::string name_of(const lottery::PlayerRead& read);
+
+}  // namespace properties::page_text

@@ -1,0 +1,168 @@
+#include "properties/pages/tickets_shown.h"
+
+#include <algorithm>
+
+#include "properties/pages/text.h"
+
+namespace properties {
+namespace {
+
+constexpr const char* kTicketPath = "/purchases/";
+constexpr const char* kNoPrize = "no prize";
+constexpr const char* kNotDrawn = "not drawn yet";
+
+std::string result_in(const std::string& words) {
+  if (page_text::has(words, kNoPrize) || page_text::has(words, "No prize this time")) {
+    return kNoPrize;
+  }
+  if (page_text::has(words, kNotDrawn) || page_text::has(words, "appears here after the draw")) {
+    return kNotDrawn;
+  }
+  return page_text::between(words, " won ", " ");
+}
+
+}  // namespace
+
+void TicketsShown::on_event(simnet::Time at, const env::EventRef& event, const Evidence& evidence) {
+  if (const auto* started = event.as<lottery::ClientStarted>()) {
+    told_.erase(started->user);
+  }
+  const auto* read = event.as<lottery::PlayerRead>();
+  if (read == nullptr) {
+    return;
+  }
+  if (read->order == "/several" && read->path == "/basket" &&
+      !page_text::has(read->text, "Alert: ")) {  // so all of them are reserved
+    for (const auto& [id, purchase] : past_.purchases()) {
+      const lottery::Hold* hold = evidence.reference.hold_of(id);
+      if (hold != nullptr && hold->user == read->user && hold->key.starts_with(read->key)) {
+        told_[read->user].purchases.insert(id);
+      }
+    }
+  }
+  if (read->path.starts_with(kTicketPath)) {
+    judge_ticket_page(at, *read);
+  } else {
+    judge_completeness(at, *read);
+    judge_lists(at, *read);
+  }
+}
+
+void TicketsShown::judge_ticket_page(simnet::Time at, const lottery::PlayerRead& read) {
+  if (page_text::has(read.text, "Too much is going on now")) {
+    return;
+  }
+  const Past::OfPurchase* purchase =
+      own(at, read, read.path.substr(std::string_view(kTicketPath).size()), read.text);
+  if (purchase != nullptr && page_text::has(read.text, "It is paid")) {
+    judge_paid(at, read, *purchase, result_in(read.text));
+  } else if (purchase != nullptr) {
+    judge_unpaid(at, read, purchase->latest);
+  }
+}
+
+// In this order, so that a page which contradicts itself is a violation too.
+void TicketsShown::judge_lists(simnet::Time at, const lottery::PlayerRead& read) {
+  for (const std::string& line : page_text::lines_that_begin(read.text, "Won with ")) {
+    judge_win(at, read, line);
+  }
+  for (const std::string& line : page_text::lines_that_begin(read.text, "Bought ")) {
+    if (const auto* purchase = own(at, read, page_text::between(line, kTicketPath, "]"), line)) {
+      judge_paid(at, read, *purchase, result_in(line));
+    }
+  }
+  for (const std::string& line : page_text::lines_that_begin(read.text, "[/purchases/")) {
+    if (const auto* purchase = own(at, read, page_text::between(line, kTicketPath, "]"), line)) {
+      judge_unpaid(at, read, purchase->latest);
+    }
+  }
+}
+
+// What is under way now has been so ever since he was told of it.
+void TicketsShown::judge_completeness(simnet::Time at, const lottery::PlayerRead& read) {
+  const bool is_account = read.path == "/account";
+  if (read.status != 200 || (read.path != "/" && read.path != "/basket" && !is_account)) {
+    return;
+  }
+  for (const std::string& id : told_[read.user].purchases) {
+    const PurchaseState state = past_.purchases().at(id).latest.state;
+    if (state == PurchaseState::held || state == PurchaseState::charging ||
+        (is_account && state == PurchaseState::confirmed)) {
+      expect(page_text::has(read.text, kTicketPath + id + "]"), at, [&] {
+        return page_text::name_of(read) + " lacks his purchase " + id + ", which is " +
+               std::string(name(state));
+      });
+    }
+  }
+}
+
+void TicketsShown::judge_win(simnet::Time at, const lottery::PlayerRead& read,
+                             const std::string& line) {
+  const std::string number = page_text::between(line, "Won with ", " ");
+  const std::string draw = page_text::between(line, "[/draws/", "]");
+  const bool has_won = std::ranges::any_of(past_.purchases(), [&](const auto& each) {
+    const Purchase& it = each.second.latest;
+    return it.user == read.user && it.sku == number && it.draw == draw && !it.tickets.empty() &&
+           result_of(it) != kNoPrize && result_of(it) != kNotDrawn;
+  });
+  expect(has_won, at, [&] {
+    return page_text::name_of(read) + " says \"" + line + "\", which names no winning ticket";
+  });
+  told_[read.user].drawn.insert(draw);
+}
+
+const Past::OfPurchase* TicketsShown::own(simnet::Time at, const lottery::PlayerRead& read,
+                                          const std::string& id, const std::string& words) {
+  const auto found = past_.purchases().find(id);
+  const bool is_his = found != past_.purchases().end() && found->second.latest.user == read.user &&
+                      page_text::has(words, found->second.latest.sku);
+  expect(is_his, at, [&] {
+    return page_text::name_of(read) + " does not show " + id + " as a ticket that he has";
+  });
+  if (!is_his) {
+    return nullptr;
+  }
+  told_[read.user].purchases.insert(id);
+  return &found->second;
+}
+
+void TicketsShown::judge_unpaid(simnet::Time at, const lottery::PlayerRead& read,
+                                const Purchase& purchase) {
+  expect(!told_[read.user].paid.contains(purchase.text), at, [&] {
+    return page_text::name_of(read) + " shows " + purchase.text +
+           " as not paid, and he has been told that it is";
+  });
+}
+
+void TicketsShown::judge_paid(simnet::Time at, const lottery::PlayerRead& read,
+                              const Past::OfPurchase& purchase, const std::string& result) {
+  const Purchase& it = purchase.latest;
+  Told& told = told_[read.user];
+  expect(purchase.states.contains(PurchaseState::confirmed), at, [&] {
+    return page_text::name_of(read) + " shows " + it.text + " as paid, which it has never been";
+  });
+  told.paid.insert(it.text);
+  const bool may_be_behind = result == kNotDrawn && !told.drawn.contains(it.draw);
+  const bool is_unread = result.empty() && read.status == 503;
+  expect(result == result_of(it) || may_be_behind || is_unread, at, [&] {
+    return page_text::name_of(read) + " gives \"" + result + "\" as the result of " + it.text +
+           " with the number " + it.sku + "; it is \"" + result_of(it) + "\"";
+  });
+  if (!result.empty() && result != kNotDrawn) {
+    told.drawn.insert(it.draw);
+  }
+}
+
+std::string TicketsShown::result_of(const Purchase& purchase) const {
+  const Past::OfDraw& draw = past_.draws().at(purchase.draw);
+  if (draw.numbers.empty()) {
+    return kNotDrawn;
+  }
+  std::int64_t prize = 0;
+  for (const std::int64_t tier : tiers_won(draw.game, draw.numbers, 0, purchase.sku)) {
+    prize += purchase.count * draw.game.tiers.at(static_cast<std::size_t>(tier)).amount;
+  }
+  return prize == 0 ? kNoPrize : page_text::euros(prize);
+}
+
+}  // namespace properties
