@@ -14,15 +14,8 @@
 namespace lottery {
 namespace {
 
-constexpr env::Duration kOutcomeWait = std::chrono::milliseconds(1500);
-constexpr int kPaymentIsOpen = 202;  // the status of a payment that the bank has yet to decide
 constexpr std::string_view kBankEventsPath = "/v1/bank-events";
 constexpr std::string_view kSessions = "/v1/sessions/";
-
-rpc::HttpResponse bad_request() {
-  Reply reply = refuse(Refusal::bad_request);
-  return rpc::json_response(reply.status, std::move(reply.body));
-}
 
 rpc::HttpResponse no_such_route() {
   const ErrorView error{"no_such_route", "There is nothing at this path for this method."};
@@ -53,6 +46,20 @@ rpc::HttpResponse too_long(const rpc::HttpRequest& request) {
   return rpc::json_response(413, rpc::encode(error));
 }
 
+// A user learns what holds for him, but neither who has decided it nor why. Staff may know who has
+// set the rules.
+std::string without_notes_of_staff(const std::string& body) {
+  auto view = rpc::decode_known<ConductView>(body);
+  const auto hide = [](std::string& note) { note = note.empty() ? "" : "yes"; };
+  hide(view.standing.blocked);
+  hide(view.standing.verified);
+  if (view.standing.role.empty()) {
+    hide(view.rules.sales_stopped);
+    hide(view.rules.verified_only);
+  }
+  return rpc::encode(view);
+}
+
 std::vector<std::string> split_path(std::string_view target) {
   std::vector<std::string> parts;
   const std::string_view path = target.substr(0, target.find('?'));
@@ -66,6 +73,11 @@ std::vector<std::string> split_path(std::string_view target) {
 }
 
 }  // namespace
+
+rpc::HttpResponse App::bad_request() {
+  Reply reply = refuse(Refusal::bad_request);
+  return rpc::json_response(reply.status, std::move(reply.body));
+}
 
 // Empty when the request carries a watermark that no app server signed.
 std::optional<Freshness> App::freshness_of(const rpc::HttpRequest& request) const {
@@ -229,6 +241,9 @@ env::awaitable<rpc::HttpResponse> App::read(rpc::HttpRequest request, std::strin
     reply = co_await ledger_.under_way(std::move(user), std::move(freshness));
   } else if (kind == "standing" && id.empty() && own) {
     reply = co_await ledger_.conduct(std::move(user), std::move(freshness));
+    if (reply && reply->status == 200) {
+      reply->body = without_notes_of_staff(reply->body);
+    }
   } else {
     co_return no_such_route();
   }
@@ -280,162 +295,6 @@ env::awaitable<rpc::HttpResponse> App::put_session(rpc::HttpRequest request, std
   // the index of the entry would not tell. The next read fills the cache.
   env::Result<LedgerReply> reply = co_await ledger_.propose(std::move(command), request.deadline);
   co_return from_ledger(std::move(reply));
-}
-
-env::awaitable<rpc::HttpResponse> App::hold(rpc::HttpRequest request) {
-  HoldRequest body;
-  bool understood = true;
-  try {
-    body = rpc::decode<HoldRequest>(request.body);
-  } catch (const rpc::CodecError&) {
-    understood = false;
-  }
-  if (!understood) {
-    co_return bad_request();
-  }
-  Command command =
-      Hold{request.header(kUserHeader), request.header(kKeyHeader), body.draw, body.sku, body.count,
-           body.seen_available,         body.seen_version};
-  env::Result<LedgerReply> reply = co_await ledger_.propose(std::move(command), request.deadline);
-  co_return from_ledger(std::move(reply));
-}
-
-env::awaitable<rpc::HttpResponse> App::pay(rpc::HttpRequest request, std::string purchase) {
-  PayRequest body;
-  bool understood = true;
-  try {
-    body = rpc::decode<PayRequest>(request.body);
-  } catch (const rpc::CodecError&) {
-    understood = false;
-  }
-  if (!understood) {
-    co_return bad_request();
-  }
-  const std::string user = request.header(kUserHeader);
-  const std::string key = request.header(kKeyHeader);
-  const bool goes_to_provider = bank_caller_.hear && body.card == kAtProvider;
-  Command command = Pay{user, key, std::move(purchase), std::move(body.card)};
-  env::Result<LedgerReply> reply = co_await propose_payment(std::move(command), request.deadline);
-  if (reply && reply->status == kPaymentIsOpen && !goes_to_provider) {
-    reply = co_await outcome(user, key, std::move(*reply), request.deadline);
-  }
-  co_return from_ledger(std::move(reply));
-}
-
-env::awaitable<env::Result<LedgerReply>> App::propose_payment(Command command,
-                                                              env::Instant deadline) {
-  if (bank_caller_.is_ready) {
-    const env::Instant until = std::min(deadline, env_.now() + kOutcomeWait);
-    const bool is_ready = co_await bank_caller_.is_ready(until);
-    if (!is_ready) {
-      co_return env::error_code(env::asio::error::try_again);
-    }
-  }
-  Proposals commands(1, std::move(command));
-  if (std::optional<Command> lease = bank_caller_.lease()) {
-    commands.push_back(std::move(*lease));
-  }
-  std::vector<env::Result<LedgerReply>> replies =
-      co_await ledger_.propose(std::move(commands), deadline);
-  if (replies.size() > 1) {
-    bank_caller_.take(replies.back());
-  }
-  co_return std::move(replies.front());
-}
-
-env::awaitable<env::Result<LedgerReply>> App::outcome(std::string user, std::string key,
-                                                      LedgerReply open, env::Instant until) {
-  const env::Instant deadline = std::min(until, env_.now() + kOutcomeWait);
-  while (open.status == kPaymentIsOpen && env_.now() < deadline) {
-    Freshness freshness{std::string(kSession), open.index};
-    env::Result<LedgerReply> seen = co_await ledger_.outcome(user, key, std::move(freshness));
-    if (!seen) {
-      break;
-    }
-    open = std::move(*seen);
-  }
-  probe::hit_if<"app.payment_still_open_when_answered">(open.status == kPaymentIsOpen);
-  co_return open;
-}
-
-env::awaitable<rpc::HttpResponse> App::confirmation(rpc::HttpRequest request,
-                                                    std::string purchase) {
-  std::optional<Freshness> freshness = freshness_of(request);
-  if (!freshness) {
-    co_return bad_request();
-  }
-  std::string user = request.header(kUserHeader);
-  env::Result<LedgerReply> reply =
-      co_await ledger_.confirmation(std::move(user), std::move(purchase), std::move(*freshness));
-  co_return from_ledger(std::move(reply));
-}
-
-env::awaitable<rpc::HttpResponse> App::cancel(rpc::HttpRequest request, std::string purchase) {
-  Command command =
-      Cancel{request.header(kUserHeader), request.header(kKeyHeader), std::move(purchase)};
-  env::Result<LedgerReply> reply = co_await ledger_.propose(std::move(command), request.deadline);
-  co_return from_ledger(std::move(reply));
-}
-
-// What the bank says is a fact about its key, however often and in whatever order it comes.
-env::awaitable<rpc::HttpResponse> App::note_bank_event(rpc::HttpRequest request) {
-  BankEvent event;
-  try {
-    event = rpc::decode_known<BankEvent>(request.body);
-  } catch (const rpc::CodecError&) {
-    co_return bad_request();
-  }
-  Command fact = RecordCharge{event.reference, event.key, event.outcome};
-  if (event.kind == "refund") {
-    fact = RecordRefund{event.reference, event.key};
-  } else if (event.kind == "payout") {
-    fact = RecordPayout{event.reference, event.key, event.outcome};
-  }
-  probe::hit<"app.bank_told_later">();
-  env::Result<LedgerReply> reply = co_await ledger_.propose(std::move(fact), request.deadline);
-  co_return from_ledger(std::move(reply));
-}
-
-env::awaitable<rpc::HttpResponse> App::spend(rpc::HttpRequest request, std::string purchase) {
-  Command command =
-      Spend{request.header(kUserHeader), request.header(kKeyHeader), std::move(purchase)};
-  env::Result<LedgerReply> reply = co_await ledger_.propose(std::move(command), request.deadline);
-  co_return from_ledger(std::move(reply));
-}
-
-env::awaitable<rpc::HttpResponse> App::restrain(rpc::HttpRequest request) {
-  const std::string user = request.header(kUserHeader);
-  const std::string key = request.header(kKeyHeader);
-  Command command;
-  try {
-    if (request.target == "/v1/breaks") {
-      command = TakeBreak{user, key, rpc::decode<BreakRequest>(request.body).days};
-    } else {
-      const auto body = rpc::decode<LimitRequest>(request.body);
-      command = SetLimit{user, key, body.kind, body.days, body.amount};
-    }
-  } catch (const rpc::CodecError&) {
-    co_return bad_request();
-  }
-  env::Result<LedgerReply> reply = co_await ledger_.propose(std::move(command), request.deadline);
-  co_return from_ledger(std::move(reply));
-}
-
-// Does not wait for the bank: the user sees at once that the money has left his balance.
-env::awaitable<rpc::HttpResponse> App::pay_out(rpc::HttpRequest request) {
-  WithdrawalRequest body;
-  bool understood = true;
-  try {
-    body = rpc::decode<WithdrawalRequest>(request.body);
-  } catch (const rpc::CodecError&) {
-    understood = false;
-  }
-  if (!understood) {
-    co_return bad_request();
-  }
-  Command command = Withdraw{request.header(kUserHeader), request.header(kKeyHeader), body.amount,
-                             std::move(body.account)};
-  co_return from_ledger(co_await propose_payment(std::move(command), request.deadline));
 }
 
 }  // namespace lottery

@@ -14,7 +14,7 @@
 //   GET  /v1/payouts/{id}           (user)       whether the money has arrived
 //   GET  /v1/purchases/{id}/confirmation (user)  where he has to go to pay: ConfirmationView
 //   GET  /v1/purchases              (user)       those that are reserved or being paid
-//   GET  /v1/standing               (user)       his limits and more: ConductView
+//   GET  /v1/standing               (user)       ConductView, with "yes" for the notes of staff
 //   POST /v1/limits, /v1/breaks     (key, user)  LimitRequest, BreakRequest
 //   *    /v1/staff/...              (user)       the back office (payments/desk.h)
 //   POST /v1/payment-events                      a payment provider tells what has happened
@@ -92,6 +92,7 @@ class App {
   env::awaitable<rpc::HttpResponse> pay_out(rpc::HttpRequest request);
   env::awaitable<rpc::HttpResponse> note_bank_event(rpc::HttpRequest request);
   env::awaitable<rpc::HttpResponse> confirmation(rpc::HttpRequest request, std::string purchase);
+  static rpc::HttpResponse bad_request();
   std::optional<Freshness> freshness_of(const rpc::HttpRequest& request) const;
   rpc::HttpResponse from_ledger(env::Result<LedgerReply> reply) const;
   env::awaitable<rpc::HttpResponse> restrain(rpc::HttpRequest request);

@@ -314,15 +314,6 @@
     });
   }
 
-  // What the key Tab leads to.
-  function stops(page) {
-    return Array.from((page || document).querySelectorAll('a[href], button, summary, input:not([type=hidden])'));
-  }
-
-  function names_of(elements) {
-    return elements.map(function (each) { return each.tagName + (each.getAttribute('href') || (each.form && each.form.getAttribute('action')) || ''); }).join();
-  }
-
   function put(wanted) {
     var fresh = wanted.fresh;
     var next = fresh.querySelector('main');
@@ -332,33 +323,13 @@
     }
     say_stale(false);
     next.dataset.path = location.pathname;
-    var focus = document.activeElement && document.activeElement.id;
-    // A button or link keeps the focus only if the page has the same ones again.
-    var stop = names_of(stops()) === names_of(stops(fresh)) ? stops().indexOf(document.activeElement) : -1;
-    main.querySelectorAll('input[type=radio]:checked').forEach(function (radio) {
-      var same = next.querySelector('input[type=radio][value="' + CSS.escape(radio.value) + '"]');
-      if (same) { same.checked = true; }
-    });
-    main.querySelectorAll('input.written').forEach(function (input) {
-      var same = input.id && next.querySelector('#' + CSS.escape(input.id));
-      if (same) {
-        same.value = input.value;
-        same.classList.add('written');
-      }
-    });
-    main.querySelectorAll('details[open]').forEach(function (details) {
-      var same = next.querySelector('#' + CSS.escape(details.id));
-      if (same) { same.open = true; }
-    });
+    var restore_focus = remember_focus(fresh);
+    carry_input_over(main, next);
     document.title = fresh.title;
     main.replaceWith(next);
     main = next;
     document.querySelector('nav').replaceWith(fresh.querySelector('nav'));
-    if (focus && document.getElementById(focus)) {
-      document.getElementById(focus).focus();
-    } else if (stop >= 0 && stops()[stop]) {
-      stops()[stop].focus();
-    }
+    restore_focus();
     if (wanted.message) {
       announce(wanted.message, wanted.place, wanted.is_good);
     }
@@ -370,13 +341,9 @@
   addEventListener('pageshow', function (event) { if (event.persisted) { refresh(); } });
   document.addEventListener('input', function (event) { event.target.classList.add('written'); });
 
-  // ---- Times
-
   function begin() {
-    main.querySelectorAll('time[data-at]').forEach(function (time) {
-      time.textContent = local_time(new Date(Number(time.dataset.at)));
-    });
-    count_down();
+    show_local_times(main);
+    count_down(main, refresh);
     follow();
     var seconds = Number(main.dataset.reload);
     if (seconds > 0) {
@@ -385,32 +352,7 @@
     }
   }
 
-  // "14:35", with seconds if there are any, and with the date if it is another day.
-  function local_time(at) {
-    var style = { hour: '2-digit', minute: '2-digit' };
-    if (at.getSeconds() > 0) {
-      style.second = '2-digit';
-    }
-    if (at.toDateString() !== new Date().toDateString()) {
-      style.day = 'numeric';
-      style.month = 'short';
-    }
-    return at.toLocaleString([], style);
-  }
-
-  function count_down() {
-    main.querySelectorAll('[data-until]').forEach(function (place) {
-      var left = Math.max(0, Math.ceil((Number(place.dataset.until) - Date.now()) / 1000));
-      var text = left >= 3600 ? Math.floor(left / 3600) + ' h ' + Math.floor(left / 60) % 60 + ' min left'
-        : Math.floor(left / 60) + ':' + ('0' + left % 60).slice(-2) + ' min left';
-      if (left === 0 && place.textContent !== text && place.textContent) {
-        place.closest('.card').querySelectorAll('button').forEach(function (button) { button.disabled = true; });
-        setTimeout(refresh, 1500);
-      }
-      place.textContent = text;
-    });
-  }
-  setInterval(count_down, 500);
+  setInterval(function () { count_down(main, refresh); }, 500);
 
   // What was under way when the page was closed goes on under its key.
   function resume() {

@@ -1,0 +1,35 @@
+
+// The times on a page (site.js): in the user's own zone, and counted down.
+
+function show_local_times(main) {
+  main.querySelectorAll('time[data-at]').forEach(function (time) {
+    time.textContent = local_time(new Date(Number(time.dataset.at)));
+  });
+}
+
+// "14:35", with seconds if there are any, and with the date if it is another day.
+function local_time(at) {
+  var style = { hour: '2-digit', minute: '2-digit' };
+  if (at.getSeconds() > 0) {
+    style.second = '2-digit';
+  }
+  if (at.toDateString() !== new Date().toDateString()) {
+    style.day = 'numeric';
+    style.month = 'short';
+  }
+  return at.toLocaleString([], style);
+}
+
+// Calls `refresh` soon after a time has run out.
+function count_down(main, refresh) {
+  main.querySelectorAll('[data-until]').forEach(function (place) {
+    var left = Math.max(0, Math.ceil((Number(place.dataset.until) - Date.now()) / 1000));
+    var text = left >= 3600 ? Math.floor(left / 3600) + ' h ' + Math.floor(left / 60) % 60 + ' min left'
+      : Math.floor(left / 60) + ':' + ('0' + left % 60).slice(-2) + ' min left';
+    if (left === 0 && place.textContent !== text && place.textContent) {
+      place.closest('.card').querySelectorAll('button').forEach(function (button) { button.disabled = true; });
+      setTimeout(refresh, 1500);
+    }
+    place.textContent = text;
+  });
+}
