@@ -32,20 +32,20 @@ void MessagesShown::on_event(simnet::Time at, const env::EventRef& event,
   }
 }
 
+// It is the first link there, on each page from which he can sign out.
 void MessagesShown::judge_account_link(simnet::Time at, const lottery::PlayerRead& read) {
-  for (const std::string& link : page_text::lines_that_begin(read.text, "[/account] ")) {
-    if (!page_text::has(link, read.user)) {
-      continue;  // a tab
-    }
-    const std::string balance = page_text::between(link, ", balance ");
-    const bool may_lack_it = balance.empty() && (read.status == 503 || read.path == read.order);
-    expect(link.starts_with("[/account] Account of " + read.user) &&
-               (may_lack_it || past_.was_balance(read.user, balance)),
-           at, [&] {
-             return page_text::name_of(read) + " has the link \"" + link +
-                    "\", which does not tell his name and his balance";
-           });
+  if (!page_text::has(read.text, "Sign out")) {
+    return;
   }
+  const std::string link = page_text::between(read.text, "[/account] ");
+  const std::string balance = page_text::between(link, ", balance ");
+  const bool may_lack_it = balance.empty() && (read.status == 503 || read.path == read.order);
+  expect(link.starts_with("Account of " + read.user) &&
+             (may_lack_it || past_.was_balance(read.user, balance)),
+         at, [&] {
+           return page_text::name_of(read) + " has the link \"" + link +
+                  "\", which does not tell his name and his balance";
+         });
 }
 
 // The key of each payment is that of the form and the purchase.

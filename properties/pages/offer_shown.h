@@ -1,6 +1,7 @@
 // S50: the first page says what is on offer, and truly: that it is a lottery, for whom, what a
 // ticket costs, and how likely the prizes are. The first page and the rules give the odds of each
-// prize and the share that is paid out. No page says that nothing is on sale while a draw is.
+// prize and the share that is paid out. Once it has offered him a draw, it never says that the next
+// one opens in a moment while one is on sale.
 //
 // Oracle: the draws of the reference, and a second count of the numbers that win. Blind: times;
 // what is on sale once a clock has been set wrong, because the website finds draws by its own.

@@ -8,6 +8,7 @@ namespace properties {
 namespace {
 
 constexpr const char* kTicketPath = "/purchases/";
+constexpr std::size_t kLatestTickets = 20;  // whose results the account tells
 constexpr const char* kNoPrize = "no prize";
 constexpr const char* kNotDrawn = "not drawn yet";
 
@@ -66,7 +67,9 @@ void TicketsShown::judge_lists(simnet::Time at, const lottery::PlayerRead& read)
   for (const std::string& line : page_text::lines_that_begin(read.text, "Won with ")) {
     judge_win(at, read, line);
   }
-  for (const std::string& line : page_text::lines_that_begin(read.text, "Bought ")) {
+  std::vector<std::string> bought = page_text::lines_that_begin(read.text, "Bought ");
+  bought.resize(std::min(bought.size(), kLatestTickets));
+  for (const std::string& line : bought) {
     if (const auto* purchase = own(at, read, page_text::between(line, kTicketPath, "]"), line)) {
       judge_paid(at, read, *purchase, result_in(line));
     }

@@ -92,12 +92,12 @@ struct Scenario {
   // The names of the hosts that a universe of this scenario has.
   std::vector<std::string> servers() const;
   std::vector<std::string> clients() const;
+  std::vector<std::string> player_hosts() const;
   // Each carries a share of the phones: phones_of() has their users.
   std::vector<std::string> phone_hosts() const;
   std::vector<std::string> phones_of(std::size_t host) const;
   // No drawn fault names these machines, so a scenario has the same plans with and without them.
   std::vector<std::string> curious_hosts() const;
-  std::vector<std::string> player_hosts() const;
   std::set<std::string> hosts() const;
   std::set<std::string> regions() const;
   // What a plan for this scenario may name.

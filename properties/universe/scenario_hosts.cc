@@ -139,6 +139,9 @@ faults::SwarmTargets Scenario::swarm_targets() const {
   for (std::string& host : phone_hosts()) {
     targets.clients.push_back(std::move(host));
   }
+  for (std::string& host : player_hosts()) {
+    targets.clients.push_back(std::move(host));
+  }
   targets.moments.assign(kMoments.begin(), kMoments.end());
   // Installing a snapshot takes hundreds of disk calls. Only during two of them is the state new
   // and the log still old.

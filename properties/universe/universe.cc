@@ -7,6 +7,7 @@
 #include "properties/universe/deployment.h"
 #include "properties/universe/final_disk.h"
 #include "properties/universe/steady.h"
+#include "system/lottery/protocol/player_events.h"
 #include "system/replica/events.h"
 #include "system/traffic/events.h"
 
@@ -109,6 +110,9 @@ env::Env& Universe::make_env(simnet::Host& host) {
     }
     if (const auto* done = event.as<lottery::UserDone>()) {
       done_.insert(done->user);
+    }
+    if (const auto* asked = event.as<lottery::PlayerAsked>()) {
+      done_.erase(asked->user);  // after a crash he begins again
     }
     if (const auto* repeated = event.as<lottery::UserRepeated>()) {
       ++(repeated->why == "retry" ? retries_ : double_presses_);

@@ -13,8 +13,7 @@ namespace {
 
 constexpr env::Duration kPagePatience = std::chrono::seconds(20);
 constexpr env::Duration kGlance = std::chrono::milliseconds(100);
-// Of up to three tickets each. The account tells the results of the latest twenty.
-constexpr int kRounds = 6;
+constexpr int kRounds = 6;  // of up to three tickets each, since his browser has started
 
 std::string without_query(const std::string& target) { return target.substr(0, target.find('?')); }
 
