@@ -8,6 +8,7 @@
 
 #include "system/lottery/protocol/sha256.h"
 #include "system/serve/backup_offer.h"
+#include "system/serve/currency.h"
 #include "system/serve/office.h"
 #include "system/serve/origin.h"
 #include "system/serve/shop_file.h"
@@ -99,6 +100,7 @@ House::House(real::Loop& io, HouseOptions options)
   std::ranges::sort(
       sites, {}, [](const lottery::Site* site) { return std::pair(rank(site->role), site->name); });
   require_log();
+  keep_currency(options_.folder, options_.currency);
   for (const lottery::Site* site : sites) {
     add_host(*site);
   }

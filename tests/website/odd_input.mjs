@@ -323,7 +323,7 @@ describe('odd input', { concurrency: 8 }, () => {
     const user = await newUser();
     const { status, stderr } = await staff('verified', user.name.toUpperCase(), 'yes', '--by', 'idcheck', '--reason', 'passport');
     assert.equal(status, 0, stderr);
-    assert.equal((await user.read('standing')).standing.verified, 'idcheck: passport');
+    assert.equal((await user.read('standing')).standing.verified, 'yes');
   });
 
   test('a text that is shown again is the text that was typed, and no markup', async () => {

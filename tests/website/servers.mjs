@@ -232,6 +232,14 @@ test('a first page that cannot read the draws does not say that there are none',
   assert.doesNotMatch(await (await fetch(site)).text(), /opens in a moment|There are none yet/);
 });
 
+test('a lottery ends with its terminal', async () => {
+  const address = `127.0.0.1:${await freePort()}`;
+  start('terminal', 'script', ['-qc', `exec "$DRAWPROOF" serve --data data/terminal --listen ${address}`, '/dev/null'], { SHELL: '/bin/sh' });
+  await soon(async () => await statusOf(`http://${address}/readyz`) === 200);
+  await end('terminal');
+  await soon(async () => await statusOf(`http://${address}/healthz`) === 0);
+});
+
 test('SIGHUP rotates the log, and reads the certificate and the shop again', async () => {
   const certify = (name) => execFileSync('openssl', ['req', '-x509', '-newkey', 'ec', '-pkeyopt', 'ec_paramgen_curve:prime256v1', '-nodes',
     '-subj', `/CN=${name}`, '-keyout', 'data/site.key', '-out', 'data/site.pem'], { stdio: 'ignore' });

@@ -1,5 +1,8 @@
 // `drawproof serve`: the lottery for real, on sockets and files of this machine.
+#include <unistd.h>
+
 #include <boost/asio/signal_set.hpp>
+#include <cerrno>
 #include <cstdio>
 #include <filesystem>
 #include <memory>
@@ -111,7 +114,8 @@ std::vector<std::string> command_for(const ServeChoice& choice, const std::strin
   std::vector<std::string> words = choice.payments.words();
   words.insert(words.begin(),
                {"/proc/self/exe", "serve", "--deployment", choice.cluster.deployment, "--keys",
-                choice.cluster.keys_folder(), "--site", site, "--data", beside.string()});
+                choice.cluster.keys_folder(), "--site", site, "--data", beside.string(),
+                "--password-memory", std::to_string(choice.password_mb)});
   return words;
 }
 
@@ -230,9 +234,14 @@ void tell_problems(const std::string& data) {
   }
 }
 
+// SIGHUP also comes when the terminal is closed. Then the server ends, as other programs do.
 void read_again_on(asio::signal_set& hangups, serve::House& house, EventRecord& log) {
   hangups.async_wait([&](const env::error_code& error, int) {
     if (error) {
+      return;
+    }
+    if (::isatty(STDOUT_FILENO) == 0 && errno == EIO) {
+      house.drain();
       return;
     }
     std::vector<std::string> problems = house.read_again();

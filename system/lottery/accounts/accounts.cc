@@ -78,6 +78,14 @@ env::awaitable<Accounts::Outcome> Accounts::change(std::string name, std::string
   co_return co_await write_note(kAccountNote, std::move(name), std::move(next), std::move(api));
 }
 
+env::awaitable<Accounts::Outcome> Accounts::find(std::string name, rpc::HttpHandler api) {
+  const std::optional<SessionView> account =
+      co_await read_note(kAccountNote, std::move(name), std::move(api));
+  co_return !account     ? Outcome::unavailable
+  : account->version > 0 ? Outcome::done
+                         : Outcome::refused;
+}
+
 env::awaitable<std::optional<Guard>> Accounts::guard(std::string name, rpc::HttpHandler api) {
   const std::optional<SessionView> note =
       co_await read_note(kGuardNote, std::move(name), std::move(api));

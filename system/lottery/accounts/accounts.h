@@ -27,7 +27,7 @@ class Passwords {
 struct Guard {
   std::string salt;  // from which the secret of the second factor follows; empty: there is none
   std::int64_t used_step = 0;      // of the latest one-time code
-  std::vector<std::string> codes;  // the SHA-256 of each recovery code that is left
+  std::vector<std::string> codes;  // a hash of each recovery code that is left
   std::int64_t version = 0;        // of the session, as it was read
 };
 BOOST_DESCRIBE_STRUCT(Guard, (), (salt, used_step, codes))
@@ -44,6 +44,8 @@ class Accounts {
   // REQUIRES: the account exists.
   env::awaitable<Outcome> change(std::string name, std::string password, rpc::HttpHandler api);
 
+  // refused: there is no such account.
+  static env::awaitable<Outcome> find(std::string name, rpc::HttpHandler api);
   // Null: the ledger has not answered.
   static env::awaitable<std::optional<Guard>> guard(std::string name, rpc::HttpHandler api);
   // taken: somebody has changed it since it was read. `nonce` differs from call to call, so that

@@ -52,6 +52,9 @@ std::string complaint_about_password(std::string_view password, std::string_view
   if (characters < 8 || characters > 200 || password.size() > 800) {
     return "A password has 8 to 200 characters.";
   }
+  if (password.find("\ufffd") != std::string_view::npos) {  // it stands for all that is not UTF-8
+    return "This password has characters that cannot be read. Please choose another one.";
+  }
   const std::string word = plain_name(password);
   // People add a year or a mark to a common word.
   const std::string stem = word.substr(0, word.find_last_not_of("0123456789!?.*#$@_-") + 1);

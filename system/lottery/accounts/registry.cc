@@ -49,6 +49,23 @@ std::string plain_code(const std::string& typed) {
   return code;
 }
 
+// A mark without an account would wait for whoever takes the name.
+env::awaitable<rpc::HttpResponse> mark_existing(rpc::HttpRequest request, rpc::HttpHandler api) {
+  const rpc::Json body = rpc::Json::parse(request.body, nullptr, false);
+  const rpc::Json name = body.is_object() ? body.value("customer", rpc::Json()) : rpc::Json();
+  Done found = Done::refused;
+  if (name.is_string() && complaint_about_name(name.get<std::string>()).empty()) {
+    std::string customer = name.get<std::string>();
+    found = co_await Accounts::find(std::move(customer), api);
+  }
+  if (found != Done::done) {
+    co_return found == Done::refused
+        ? registry_error(404, "not_found", "There is no account with this name.")
+        : not_now();
+  }
+  co_return co_await api(std::move(request));
+}
+
 }  // namespace
 
 Registry::Registry(env::Env& env, const RegistryOptions& options, Passwords& passwords)
@@ -138,6 +155,9 @@ env::awaitable<rpc::HttpResponse> Registry::answer(rpc::HttpRequest request, rpc
   if (request.target.starts_with(kStaffPath) && !asked.login.ends_with(kWithFactor)) {
     co_return registry_error(403, "factor_needed",
                              "Staff need a second factor. Set one up under Security.");
+  }
+  if (request.target == std::string(kStaffPath) + "mark") {
+    co_return co_await mark_existing(std::move(request), std::move(api));
   }
   if (request.target.starts_with("/v1/sessions/") &&
       request.target.substr(0, request.target.find('?')) != "/v1/sessions/cart-" + user) {
@@ -230,18 +250,32 @@ Registry::Response Registry::recover(Asked asked) {
   if (!guard) {
     co_return not_now();
   }
-  if (std::erase(guard->codes, hex_of(sha256(plain_code(wish.code)))) == 0) {
+  // The code is first bound to this password, and used up last. So of those who use it at once only
+  // one sets a password, and he can try again when something fails.
+  const std::string bound =
+      factors_signer_.sign("recovery " + plain_code(wish.code) + " " + wish.new_password);
+  const auto unused = std::ranges::find(guard->codes, hex_of(sha256(plain_code(wish.code))));
+  Done done = Done::done;
+  if (unused != guard->codes.end()) {
+    *unused = bound;
+    const std::string mine = nonce();
+    done = co_await Accounts::keep(wish.name, *guard, mine, asked.api);
+    ++guard->version;
+  }
+  if (std::erase(guard->codes, bound) == 0) {
     co_return refused_because("Name and code do not fit together. Each code works once.");
   }
-  // The code is used up last, so that he can try again when something fails.
-  Done done = co_await accounts_.change(wish.name, wish.new_password, asked.api);
+  if (done == Done::done) {
+    done = co_await accounts_.change(wish.name, wish.new_password, asked.api);
+  }
   if (done == Done::done) {
     guard->salt.clear();
     const std::string mine = nonce();
     done = co_await Accounts::keep(wish.name, *guard, mine, asked.api);
   }
   if (done != Done::done) {
-    co_return not_now();
+    co_return refused_because(
+        "That has not worked. Please try again, with the same code and the same new password.");
   }
   attempts_.note(wish.name, true, env_.now());
   co_return co_await begin_anew(std::move(asked), false);

@@ -53,7 +53,9 @@ function matters_card(view, is_manager) {
   }).join('') + all.doubts.map(function (it) {
     return '<p>The ' + escaped(it.kind) + ' for ' + look_up(it.reference) + ' has had no outcome for a day.</p>' +
       (is_manager && it.kind === 'payout' ? act(view, 'return', { id: it.reference }, 'Put it back on the balance') : '');
-  }).join('') + (all.strays.length ? '<p>Some movements at the provider fit no payment. <code>drawproof payments</code> lists them.</p>' : '') || '<p>Nothing.</p>');
+  }).join('') + (Math.max(all.disputes.length, all.doubts.length) >= view.matters_at_once ?
+    '<p>More may be waiting. They appear here as these are settled, and <code>drawproof payments</code> lists all.</p>' : '') +
+    (all.strays.length ? '<p>Some movements at the provider fit no payment. <code>drawproof payments</code> lists them.</p>' : '') || '<p>Nothing.</p>');
 }
 
 function sales_card(view, is_manager) {

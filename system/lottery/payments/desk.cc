@@ -20,6 +20,17 @@ rpc::HttpResponse passed_on(const env::Result<LedgerReply>& reply) {
                : desk_error(503, "unavailable", "The ledger has not answered. Please try again.");
 }
 
+// The ledger refuses a name or a reason that is empty, but not one of spaces.
+bool is_signed_with_blanks(const std::string& text) {
+  const rpc::Json body = rpc::Json::parse(text, nullptr, false);
+  const auto is_blank = [&body](const char* member) {
+    const rpc::Json given = body.value(member, rpc::Json());
+    const std::string words = given.is_string() ? given.get<std::string>() : "";
+    return !words.empty() && words.find_first_not_of(" \t\r\n") == std::string::npos;
+  };
+  return body.is_object() && (is_blank("staff") || is_blank("reason"));
+}
+
 }  // namespace
 
 Desk::Desk(env::Env& env, const LedgerMembers& ledger, PaymentProvider* provider)
@@ -47,6 +58,9 @@ env::awaitable<rpc::HttpResponse> Desk::handle(rpc::HttpRequest request) {
   if (constexpr std::string_view kCustomers = "GET /customers/"; asked.starts_with(kCustomers)) {
     std::string name = asked.substr(kCustomers.size());
     co_return co_await customer(std::move(name));
+  }
+  if (is_signed_with_blanks(request.body)) {
+    co_return desk_error(400, "bad_request", "Please give a name and a reason, in words.");
   }
   Command command;
   std::optional<Correction> correction;

@@ -24,7 +24,7 @@ std::string complaint_in(const rpc::HttpResponse& response) {
 using rpc::Json;
 
 Website::Response Website::ask_registry(Visit* visit, std::string deed) {
-  const Fields& fields = visit->fields;
+  const Fields fields = deed == "guard" ? Fields() : visit->fields;  // which may have been refused
   const AccountWish wish{field(fields, "name"), field(fields, "password"),
                          field(fields, "new_password"), field(fields, "code"),
                          field(fields, "salt")};
@@ -117,14 +117,14 @@ Website::Response Website::limits(Visit* visit) {
   co_return page(*visit, std::move(view));
 }
 
-// The page that follows says what holds. Each form has a key of its own, also when it is changed
-// and sent again.
+// The page that follows says what holds. A break has a key for each form and content. A limit has a
+// new key each time: setting it twice does no harm, and an old form must cancel a rise as well.
 Website::Response Website::restrain(Visit* visit, std::string path) {
   const std::int64_t days = std::atoll(field(visit->fields, "days").substr(0, 9).c_str());
   const std::string typed = field(visit->fields, "amount");
   const std::optional<std::int64_t> amount = typed.empty() ? kNoLimit : amount_in(typed);
   if (!amount) {
-    co_return go_to("/limits", "Please write the amount like this: 20 or 20.50");
+    co_return go_to("/limits", kHowToWriteAmounts);
   }
   if (path == "/breaks" && field(visit->fields, "sure").empty()) {
     co_return go_to("/limits", "Please confirm that you know that a break cannot be ended early.");
@@ -132,8 +132,9 @@ Website::Response Website::restrain(Visit* visit, std::string path) {
   const std::string body =
       path == "/breaks" ? rpc::encode(BreakRequest{days})
                         : rpc::encode(LimitRequest{field(visit->fields, "kind"), days, *amount});
-  Response asking = ask(visit, "POST", "/v1" + path, body,
-                        signer_.sign("key " + field(visit->fields, "key") + body));
+  Response asking = ask(
+      visit, "POST", "/v1" + path, body,
+      path == "/limits" ? new_key() : signer_.sign("key " + field(visit->fields, "key") + body));
   const rpc::HttpResponse outcome = co_await std::move(asking);
   const bool waits = path == "/limits" && outcome.status == 200 &&
                      rpc::decode_known<Limit>(outcome.body).next_from_us != 0;

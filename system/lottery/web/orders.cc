@@ -58,7 +58,8 @@ Website::Response Website::buy(Visit* visit) {
 Website::Response Website::buy_several(Visit* visit) {
   const std::string typed = field(visit->fields, "numbers").substr(0, 200);
   std::vector<std::string> numbers = words_in(typed);
-  const bool are_numbers = std::ranges::all_of(numbers, is_number);
+  const bool are_numbers =
+      typed == field(visit->fields, "numbers") && std::ranges::all_of(numbers, is_number);
   numbers.resize(numbers.size() +
                  std::clamp(std::atoi(field(visit->fields, "lucky").substr(0, 3).c_str()), 0, 100));
   if (!are_numbers || numbers.empty() || numbers.size() > kTicketsAtOnce) {
@@ -91,10 +92,14 @@ Website::Response Website::buy_several(Visit* visit) {
 Website::Response Website::pay_basket(Visit* visit) {
   const std::vector<std::string> purchases = words_in(field(visit->fields, "purchases"));
   const std::string card = field(visit->fields, "card");
+  if (purchases.empty()) {
+    co_return go_to("/basket");
+  }
   if (purchases.size() > kTicketsAtOnce || (card != "balance" && !options_.payment_pages.empty())) {
     co_return go_to("/basket", "Please pay these tickets one by one.");
   }
   bool is_paid = true;
+  std::size_t taken = 0;
   for (const std::string& purchase : purchases) {
     const bool spends = card == "balance";
     Response asking = ask(
@@ -102,8 +107,12 @@ Website::Response Website::pay_basket(Visit* visit) {
         spends ? "" : rpc::encode(PayRequest{card}), field(visit->fields, "key") + "-" + purchase);
     const rpc::HttpResponse response = co_await std::move(asking);
     if (response.status >= 300) {
-      co_return go_to("/basket", detail_of(response));
+      const std::string others = std::to_string(taken) + " of " + std::to_string(purchases.size()) +
+                                 (taken == 1 ? " tickets is" : " tickets are") +
+                                 (is_paid ? " paid" : " being paid") + ". About the rest: ";
+      co_return go_to("/basket", (taken == 0 ? "" : others) + detail_of(response));
     }
+    ++taken;
     is_paid = is_paid && response.status == 200;
   }
   co_return go_to("/account",
@@ -143,8 +152,11 @@ env::awaitable<std::string> Website::where_to_pay(Visit* visit, std::string purc
 }
 
 Website::Response Website::pay_out(Visit* visit) {
-  const WithdrawalRequest wanted{amount_in(field(visit->fields, "amount")).value_or(0),
-                                 field(visit->fields, "account")};
+  const std::optional<std::int64_t> amount = amount_in(field(visit->fields, "amount"));
+  if (!amount) {
+    co_return go_to("/account", kHowToWriteAmounts);
+  }
+  const WithdrawalRequest wanted{*amount, field(visit->fields, "account")};
   Response asking =
       ask(visit, "POST", "/v1/payouts", rpc::encode(wanted), field(visit->fields, "key"));
   const rpc::HttpResponse response = co_await std::move(asking);

@@ -21,6 +21,7 @@ Website::Response Website::staff(Visit* visit) {
   }
   const std::string wanted = plain_name(field(visit->fields, "q").substr(0, 100));
   Json view{{"page", "staff"}, {"matters", Json::parse(matters.body)}, {"q", wanted}};
+  view["matters_at_once"] = kMattersAtOnce;
   std::string target = "/v1/standing";
   Json own = co_await look(visit, std::move(target));
   if (!own.is_object()) {
@@ -38,7 +39,7 @@ Website::Response Website::staff(Visit* visit) {
 
 Website::Response Website::staff_act(Visit* visit, std::string deed) {
   const auto given = [visit](const char* name) { return field(visit->fields, name); };
-  const std::string back = "/staff?q=" + encoded(given("q"));
+  const std::string back = "/staff?q=" + encoded(given("q").substr(0, 100));
   const std::string reason = given("reason");
   if (reason.empty() || std::ssize(reason) > kMaxReasonBytes) {
     co_return go_to(back, "Please give a reason, of at most 200 bytes.");

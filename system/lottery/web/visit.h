@@ -24,6 +24,7 @@ struct Website::Visit {
 
 // What the API has refused, as a sentence for people.
 std::string detail_of(const rpc::HttpResponse& response);
+inline constexpr const char* kHowToWriteAmounts = "Please write the amount like this: 20 or 20.50";
 inline constexpr const char* kSoldOut =
     "All tickets with this number are taken for this draw. Please choose another number, or the "
     "next draw.";
