@@ -32,6 +32,10 @@ std::string started(const PasswordCost& cost) {
 
 }  // namespace
 
+PasswordCost password_cost(std::uint64_t memory_mb) {
+  return {memory_mb >= 19 ? 2U : memory_mb >= 12 ? 3U : memory_mb >= 9 ? 4U : 5U, memory_mb * 1024};
+}
+
 Argon2::Argon2(env::Env& env, PasswordCost cost)
     : env_(env), cost_(cost), nobody_(started(cost)), threads_(kThreads) {}
 

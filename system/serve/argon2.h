@@ -10,12 +10,16 @@
 
 namespace serve {
 
-// What one password costs. The defaults are the least that OWASP's Password Storage Cheat Sheet
-// recommends: 19 MiB, 2 passes. A stored hash keeps the cost with which it was made.
+// What one password costs. A stored hash keeps the cost with which it was made.
 struct PasswordCost {
-  std::uint64_t passes = 2;
-  std::uint64_t memory_kb = 19'456;
+  std::uint64_t passes = 4;
+  std::uint64_t memory_kb = 9216;
 };
+
+// With less memory there are more passes, as in the settings that OWASP's Password Storage Cheat
+// Sheet calls the least, and equally strong: 19 MiB and 2 passes, 12 and 3, 9 and 4, 7 and 5. The
+// smaller ones are quicker, because libsodium has the kernel clear new pages for each password.
+PasswordCost password_cost(std::uint64_t memory_mb);
 
 class Argon2 final : public lottery::Passwords {
  public:

@@ -1,5 +1,6 @@
 // Passwords, second factors and recovery codes, and what staff do in the back office.
 import assert from 'node:assert/strict';
+import { spawnSync } from 'node:child_process';
 import { readFileSync } from 'node:fs';
 import { after, before, test } from 'node:test';
 import { buy, choose, drawproof, newPerson, soon, soundPage, startBrowser, startLottery } from './lottery.mjs';
@@ -43,6 +44,11 @@ test('a new password signs the other browsers out, and a common one is refused',
   await thief.waitForSelector('text=Each code works once');
   await send(page, {}, 'Sign out everywhere');
   assert.equal(await balanceStatus(page), 404);
+});
+
+test('a password is stored at a cost that OWASP recommends', async () => {
+  await newPerson(browser, lottery);
+  await soon(() => spawnSync('grep', ['-rqF', '$argon2id$v=19$m=9216,t=4,p=1$', 'data/accounts/ledger-1']).status === 0);
 });
 
 test('a second factor is asked for', async () => {

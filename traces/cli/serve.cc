@@ -40,7 +40,7 @@ struct ServeChoice {
   std::string key;
   std::string operators;
   std::int64_t every_s = 300;
-  std::uint64_t password_mb = 19;
+  std::uint64_t password_mb = serve::PasswordCost().memory_kb / 1024;
   std::string shop;
   std::vector<std::string> proxies;
   std::string log;
@@ -69,7 +69,7 @@ serve::HouseOptions options_of(const ServeChoice& choice) {
   options.folder = choice.data;
   options.website_socket = choice.socket;
   options.draw_every_s = choice.every_s;
-  options.passwords.memory_kb = choice.password_mb * 1024;
+  options.passwords = serve::password_cost(choice.password_mb);
   options.uses_quicknet = choice.beacon == lottery::kQuicknet;
   options.relay = relay_of(choice.relay);
   options.shop_file = choice.shop;
