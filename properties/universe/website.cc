@@ -1,22 +1,13 @@
 #include "properties/universe/website.h"
 
-#include <optional>
 #include <string>
 #include <utility>
 
+#include "system/lottery/player/plain_passwords.h"
 #include "system/lottery/web/website.h"
 
 namespace properties {
 namespace {
-
-// Argon2 would cost a universe more than all else.
-class PlainPasswords final : public lottery::Passwords {
- public:
-  env::awaitable<std::string> hash(std::string password) override { co_return password; }
-  env::awaitable<std::optional<bool>> matches(std::string password, std::string hash) override {
-    co_return password == hash;
-  }
-};
 
 class PagesOrApi final : public lottery::Front {
  public:
@@ -39,7 +30,7 @@ class PagesOrApi final : public lottery::Front {
   void on_sign_out(std::function<void(const std::string& user)> /*told*/) override {}
 
  private:
-  PlainPasswords passwords_;
+  lottery::PlainPasswords passwords_;
   lottery::Website website_;
 };
 

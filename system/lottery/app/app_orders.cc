@@ -64,7 +64,8 @@ env::awaitable<env::Result<LedgerReply>> App::propose_payment(Command command,
       co_return env::error_code(env::asio::error::try_again);
     }
   }
-  Proposals commands(1, std::move(command));
+  Proposals commands;
+  commands.push_back(std::move(command));
   if (std::optional<Command> lease = bank_caller_.lease()) {
     commands.push_back(std::move(*lease));
   }

@@ -5,6 +5,7 @@
 #include "system/lottery/app/app.h"
 #include "system/lottery/edge/edge.h"
 #include "system/lottery/ledger/ledger_node.h"
+#include "system/lottery/player/plain_passwords.h"
 #include "system/lottery/web/website.h"
 #include "system/rpc/websocket.h"
 #include "tests/lottery/services_world.h"
@@ -27,14 +28,6 @@ env::awaitable<void> follow(env::Env* env, std::string cookie, std::shared_ptr<L
     *line = told ? Line::open : Line::ended;
   }
 }
-
-class PlainPasswords final : public Passwords {
- public:
-  env::awaitable<std::string> hash(std::string password) override { co_return password; }
-  env::awaitable<std::optional<bool>> matches(std::string password, std::string hash) override {
-    co_return password == hash;
-  }
-};
 
 class SignOutTest : public testing::Test {
  protected:

@@ -61,7 +61,17 @@ TEST_F(SheddingTest, ABankThatAlwaysFailsIsLeftAlone) {
   EXPECT_EQ(stage.complaint("S43"), "");
   bank_calls_end(1, 0);
   EXPECT_EQ(stage.complaint("S43"),
-            "app goes on calling the bank, although its last 6 calls have failed");
+            "app goes on calling the bank, although its last 5 calls have failed");
+}
+
+TEST_F(SheddingTest, ABreakerMayStayClosedWhileItRemembersAnswers) {
+  bank_calls_end(6, 1);
+  pass(8);
+  bank_calls_end(5, 0);
+  pass(3);
+  bank_calls_end(1, 0);
+  stage.emit(traffic::BreakerOpened{"app", "bank", 5000});
+  EXPECT_EQ(stage.complaint("S43"), "");
 }
 
 TEST_F(SheddingTest, ABankThatAnswersIsNot) {
