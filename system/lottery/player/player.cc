@@ -13,7 +13,7 @@ namespace {
 
 constexpr env::Duration kPagePatience = std::chrono::seconds(20);
 constexpr env::Duration kGlance = std::chrono::milliseconds(100);
-constexpr int kRounds = 6;  // of up to three tickets each, since his browser has started
+constexpr int kOrdersMax = 6;  // of up to three tickets each, since his browser has started
 
 std::string without_query(const std::string& target) { return target.substr(0, target.find('?')); }
 
@@ -41,7 +41,7 @@ env::awaitable<void> Player::live() {
   if (one_of(2) == 0) {
     co_await set_limit();
   }
-  for (int round = 0; round < kRounds && has_time(); ++round) {
+  for (int round = 0; round < kOrdersMax && has_time(); ++round) {
     env::awaitable<void> reserving = one_of(2) == 0 ? reserve_one() : reserve_several();
     co_await std::move(reserving);
     co_await env::sleep_for(env_, kGlance * one_of(30));
