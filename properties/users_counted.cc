@@ -48,7 +48,7 @@ void UsersCounted::on_event(simnet::Time at, const env::EventRef& event, const E
   } else if (const auto* browsed = event.as<lottery::PlayerAsked>()) {
     asked_[browsed->user] = at;
   } else if (const auto* read = event.as<lottery::PlayerRead>()) {
-    asked_[read->user] = at;  // the website has asked in his name until now
+    asked_[read->user] = at;  // making a page takes requests in his name
   } else if (const auto* known = event.as<traffic::ServersKnown>()) {
     edges_[known->caller] = at;
   } else if (const auto* connected = event.as<lottery::PageConnected>()) {

@@ -32,7 +32,7 @@ void MessagesShown::on_event(simnet::Time at, const env::EventRef& event,
   }
 }
 
-// It is the first link there, on each page from which he can sign out.
+// Each page from which he can sign out has it, before any other link to /account.
 void MessagesShown::judge_account_link(simnet::Time at, const lottery::PlayerRead& read) {
   if (!page_text::has(read.text, "Sign out")) {
     return;
