@@ -6,7 +6,7 @@
 #include "system/lottery/protocol/duty_events.h"
 #include "system/lottery/protocol/page_events.h"
 #include "system/traffic/events.h"
-#include "tests/properties/stage.h"
+#include "tests/properties/checkers/stage.h"
 
 namespace properties {
 

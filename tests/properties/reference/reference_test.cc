@@ -1,5 +1,5 @@
 // The log, the bank and the intents as the properties see them.
-#include "tests/properties/stage.h"
+#include "tests/properties/checkers/stage.h"
 
 namespace properties {
 namespace {

@@ -40,23 +40,23 @@ std::string of_try(const std::string& members) {
   return of_intents(R"({"intent": 1, "tries": [{)" + members + "}]}");
 }
 
-std::int64_t number(std::int64_t low, std::int64_t high) {
+std::int64_t any_number(std::int64_t low, std::int64_t high) {
   return *rc::gen::inRange<std::int64_t>(low, high + 1);
 }
 
-bool coin() { return number(0, 1) == 1; }
+bool coin() { return any_number(0, 1) == 1; }
 
 std::optional<std::int64_t> maybe(std::int64_t high) {
-  return coin() ? std::optional(number(0, high)) : std::nullopt;
+  return coin() ? std::optional(any_number(0, high)) : std::nullopt;
 }
 
 Try any_try() {
   Try result;
-  result.think_ms = number(0, faults::kDay_ms);
-  result.act = static_cast<Act>(number(0, 2));
+  result.think_ms = any_number(0, faults::kDay_ms);
+  result.act = static_cast<Act>(any_number(0, 2));
   if (result.act == Act::pay) {
     result.declined = coin();
-    result.gives_up_after = number(0, 1000);
+    result.gives_up_after = any_number(0, 1000);
     result.press_again_ms = maybe(60'000);
   }
   return result;
@@ -65,13 +65,13 @@ Try any_try() {
 lottery::Intent any_intent(std::int64_t number_of_it) {
   lottery::Intent intent;
   intent.number = number_of_it;
-  intent.think_ms = number(0, faults::kDay_ms);
-  intent.tickets = number(1, 10);
+  intent.think_ms = any_number(0, faults::kDay_ms);
+  intent.tickets = any_number(1, 10);
   intent.press_again_ms = maybe(60'000);
   intent.other_cart = intent.press_again_ms && coin();
   intent.cancel_again_ms = maybe(60'000);
   intent.tries.clear();
-  for (std::int64_t left = number(1, static_cast<std::int64_t>(kTriesMax)); left > 0; --left) {
+  for (std::int64_t left = any_number(1, static_cast<std::int64_t>(kTriesMax)); left > 0; --left) {
     intent.tries.push_back(any_try());
   }
   return intent;
@@ -83,9 +83,9 @@ Workload any_workload() {
     if (coin()) {
       continue;
     }
-    User user{name, number(0, faults::kDay_ms), {}};
-    for (std::int64_t intents = number(0, 4), last = 0; intents > 0; --intents) {
-      last += number(1, 100);
+    User user{name, any_number(0, faults::kDay_ms), {}};
+    for (std::int64_t intents = any_number(0, 4), last = 0; intents > 0; --intents) {
+      last += any_number(1, 100);
       user.intents.push_back(any_intent(last));
     }
     workload.users.push_back(std::move(user));
