@@ -7,7 +7,7 @@ namespace linearizability {
 namespace {
 
 constexpr std::size_t kAvailable = 0;
-constexpr std::size_t kHeld = 1;
+constexpr std::size_t kHeldUnits = 1;
 
 CountersCall call_of(const Operation& operation, const std::string& file) {
   CountersCall call;
@@ -25,7 +25,7 @@ CountersCall call_of(const Operation& operation, const std::string& file) {
   check_echo(file, operation);
   call.changes = {{kAvailable, takes ? -units : units}};
   if (operation.f == "hold" || operation.f == "release") {
-    call.changes.emplace_back(kHeld, operation.f == "hold" ? units : -units);
+    call.changes.emplace_back(kHeldUnits, operation.f == "hold" ? units : -units);
   }
   return call;
 }

@@ -28,9 +28,10 @@ struct Log {
   std::vector<Read> reads;
 };
 
-class Reader {
+class ReadChecker {
  public:
-  explicit Reader(const History& history) : history_(history), operations_(history.operations) {
+  explicit ReadChecker(const History& history)
+      : history_(history), operations_(history.operations) {
     order_.nodes = operations_.size();
     for (const Operation& operation : history.refused) {
       for (const Value& step : steps_of(operation)) {
@@ -296,6 +297,6 @@ class Reader {
 
 }  // namespace
 
-TxnOrder txn_order(const History& history) { return Reader(history).order(); }
+TxnOrder txn_order(const History& history) { return ReadChecker(history).order(); }
 
 }  // namespace linearizability

@@ -17,17 +17,17 @@ void replace_streams() {}
 namespace {
 
 // A stream on a descriptor of a guest, as fopencookie(3) wants it.
-struct Stream {
+struct OpenStream {
   int number;
   std::FILE* file;
   std::uint64_t owner;  // Process::serial()
 };
-std::map<std::FILE*, const Stream*> streams;
+std::map<std::FILE*, const OpenStream*> streams;
 
 // The descriptor. The C library keeps the streams of all guests in one list. Only the guest that
 // has opened one may use it; -1 for others.
 int number_of(void* stream) {
-  const auto* found = static_cast<Stream*>(stream);
+  const auto* found = static_cast<OpenStream*>(stream);
   const Process* process = Process::current();
   return process != nullptr && process->serial() == found->owner ? found->number : -1;
 }
@@ -44,7 +44,7 @@ cookie_io_functions_t stream_functions() {
             return *offset < 0 ? -1 : 0;
           },
           [](void* stream) {
-            const std::unique_ptr<Stream> closed(static_cast<Stream*>(stream));
+            const std::unique_ptr<OpenStream> closed(static_cast<OpenStream*>(stream));
             streams.erase(closed->file);
             return ::close(number_of(stream));
           }};
@@ -60,7 +60,7 @@ int flags_of(std::string_view mode) {
 }
 
 std::FILE* stream_on(int number, const char* mode) {
-  auto stream = std::make_unique<Stream>(Stream{number, nullptr, Process::current()->serial()});
+  auto stream = std::make_unique<OpenStream>(OpenStream{number, nullptr, Process::current()->serial()});
   std::FILE* file = ::fopencookie(stream.get(), mode, stream_functions());
   stream->file = file;
   streams[file] = stream.release();

@@ -5,11 +5,11 @@
 namespace simnet {
 namespace {
 
-Time at(int nanoseconds) { return Time(Duration(nanoseconds)); }
+Time at_ns(int nanoseconds) { return Time(Duration(nanoseconds)); }
 
 std::uint64_t digest_of(int time, std::uint32_t host, EventKind kind, std::uint64_t payload) {
   Digest digest;
-  digest.fold(at(time), host, kind, payload);
+  digest.fold(at_ns(time), host, kind, payload);
   return digest.value();
 }
 
@@ -24,11 +24,11 @@ TEST(Digest, EveryPartOfAnEventCounts) {
 
 TEST(Digest, OrderCounts) {
   Digest forth;
-  forth.fold(at(1), 1, EventKind::io, 1);
-  forth.fold(at(1), 2, EventKind::io, 2);
+  forth.fold(at_ns(1), 1, EventKind::io, 1);
+  forth.fold(at_ns(1), 2, EventKind::io, 2);
   Digest back;
-  back.fold(at(1), 2, EventKind::io, 2);
-  back.fold(at(1), 1, EventKind::io, 1);
+  back.fold(at_ns(1), 2, EventKind::io, 2);
+  back.fold(at_ns(1), 1, EventKind::io, 1);
   EXPECT_NE(forth.value(), back.value());
   EXPECT_EQ(forth.events(), back.events());
 }
@@ -37,8 +37,8 @@ TEST(Digest, CheckpointsShowWhereTwoRunsPart) {
   Digest left;
   Digest right;
   for (int i = 0; i < 5000; ++i) {
-    left.fold(at(i), 1, EventKind::post, 0);
-    right.fold(at(i), 1, EventKind::post, i == 2500 ? 1 : 0);
+    left.fold(at_ns(i), 1, EventKind::post, 0);
+    right.fold(at_ns(i), 1, EventKind::post, i == 2500 ? 1 : 0);
   }
   ASSERT_EQ(left.checkpoints().size(), 4u);
   ASSERT_EQ(right.checkpoints().size(), 4u);
@@ -46,7 +46,7 @@ TEST(Digest, CheckpointsShowWhereTwoRunsPart) {
   EXPECT_NE(left.checkpoints()[2].value, right.checkpoints()[2].value);
   EXPECT_NE(left.checkpoints()[3].value, right.checkpoints()[3].value);
   EXPECT_EQ(left.checkpoints()[1].events, 2048u);
-  EXPECT_EQ(left.checkpoints()[1].at, at(2047));
+  EXPECT_EQ(left.checkpoints()[1].at, at_ns(2047));
 }
 
 }  // namespace

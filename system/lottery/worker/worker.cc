@@ -12,7 +12,7 @@
 namespace lottery {
 namespace {
 
-constexpr env::Duration kRound = std::chrono::milliseconds(800);  // average, as for the next
+constexpr env::Duration kWorkRound = std::chrono::milliseconds(800);  // average, as for the next
 constexpr env::Duration kSettlementRound = std::chrono::seconds(2);
 constexpr env::Duration kBankTimeout = std::chrono::seconds(3);
 constexpr env::Duration kBankRestart = std::chrono::milliseconds(2500);
@@ -72,7 +72,7 @@ env::awaitable<void> Worker::drain(env::Instant deadline) {
 env::awaitable<void> Worker::work_loop() {
   while (!draining_) {
     if (!std::exchange(work_waits_, false)) {
-      co_await woken_.wait_until(env_.now() + jittered(env_, kRound));
+      co_await woken_.wait_until(env_.now() + jittered(env_, kWorkRound));
     }
     const env::Result<DueView> due = co_await ledger_.due();
     if (!due) {

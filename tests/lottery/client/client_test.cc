@@ -14,7 +14,7 @@ namespace {
 
 constexpr int kIntents = 3;
 
-const Deployment& deployment() {
+const Deployment& client_deployment() {
   static const Deployment one{{{"edge", Role::edge, "here"},
                                {"app", Role::app, "here"},
                                {"bank", Role::bank, "here"},
@@ -30,8 +30,8 @@ const Deployment& deployment() {
 }
 
 void add_lottery(ServicesWorld& world) {
-  for (const Site& site : deployment().sites) {
-    world.add(site.name, [&site](env::Env& env) { return start(env, deployment(), site); });
+  for (const Site& site : client_deployment().sites) {
+    world.add(site.name, [&site](env::Env& env) { return start(env, client_deployment(), site); });
   }
 }
 
