@@ -121,6 +121,7 @@ void read_provider(faults::Fields& fields, Scenario& scenario) {
 // The website sells one game, by a calendar. Players pay with the cards of the bank within.
 void read_players(faults::Fields& fields, Scenario& scenario) {
   scenario.players = fields.integer_or("players", 0, 0, 100);
+  scenario.resend_percent = fields.integer_or("resend_percent", 0, 0, 100);
   if (scenario.players == 0) {
     return;
   }
@@ -332,6 +333,9 @@ faults::Json to_json(const Scenario& s) {
   json["curious_pause_ms"] = s.curious_pause_ms;
   if (s.players > 0) {
     json["players"] = s.players;
+  }
+  if (s.resend_percent > 0) {
+    json["resend_percent"] = s.resend_percent;
   }
   json["admissions"] = s.admissions;
   json["regions"] = s.size.regions;

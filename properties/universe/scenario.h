@@ -75,6 +75,7 @@ struct Scenario {
   std::int64_t curious = 0;  // further users, who try what they should not
   std::int64_t curious_pause_ms = 1;  // at most, between two attempts of one of them
   std::int64_t players = 0;           // further users, who buy on the pages of the website
+  std::int64_t resend_percent = 0;    // of their orders' forms are sent twice
   lottery::DeploymentSize size;
   // Of the ledger.
   std::int64_t tick_ms = 0;                // of its replicas' clocks

@@ -174,7 +174,8 @@ void Universe::add_players() {
     simnet::Host& host = world_.add_host({name, homes[number++ % homes.size()]});
     const lottery::PlayerOptions options{
         name, lottery::http_endpoints(deployment_.sites, lottery::Role::edge),
-        std::chrono::seconds(scenario_.draw_closes_at_s(scenario_.draws))};
+        std::chrono::seconds(scenario_.draw_closes_at_s(scenario_.draws)),
+        static_cast<std::size_t>(scenario_.resend_percent)};
     host.set_program([&env = make_env(host), options](simnet::Host&) -> std::shared_ptr<void> {
       return lottery::Player::start(env, options);
     });

@@ -143,6 +143,10 @@ env::awaitable<void> Player::submit(std::string action, Fields typed) {
     request.body += (request.body.empty() ? "" : "&") + name + "=" + encoded(value);
   }
   std::string key = field(typed, "key");
+  if (!key.empty() && options_.resend_percent > 0 && one_of(100) < options_.resend_percent) {
+    co_await browse(request, key);
+    probe::hit<"player.resent_a_form">();
+  }
   co_await browse(std::move(request), std::move(key));
 }
 

@@ -4,7 +4,8 @@
 // Some numbers are everybody's favourites, and sell out. The host's random numbers decide what he
 // does.
 //
-// He does not send a form again whose answer is lost; the next page tells him what came of it.
+// He may send an order's form a second time, as a browser's "back" and "reload" do, whether or not
+// it was answered. Otherwise the next page tells him what came of a form whose answer is lost.
 #pragma once
 
 #include <cstddef>
@@ -22,6 +23,7 @@ struct PlayerOptions {
   std::string user;
   std::vector<env::Endpoint> edges;  // each request goes to any of them
   env::Duration until{};             // he buys until then, on the steady clock from its zero
+  std::size_t resend_percent = 0;    // of the forms with a key are sent twice
 };
 
 class Player {
