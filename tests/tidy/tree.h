@@ -7,6 +7,8 @@
 #include <string_view>
 #include <vector>
 
+#include "tests/tidy/code_only.h"
+
 namespace tidy {
 
 struct File {
@@ -19,10 +21,6 @@ using Findings = std::vector<std::string>;
 
 // Every text file of the checkout, ordered by path; read once.
 const std::vector<File>& tree();
-
-// The text with comments and the insides of literals turned into spaces. Lines
-// and columns stay.
-std::string code_only(std::string_view text);
 
 struct Include {
   int line = 0;

@@ -1,0 +1,52 @@
+// add_switches CATALOGUE FOLDER FILE=SOURCE...: writes FOLDER/FILE, a copy of SOURCE with a switch
+// for each bug that the catalogue plants in FILE. A copy that is right already is not touched.
+#include <filesystem>
+#include <fstream>
+#include <iostream>
+#include <nlohmann/json.hpp>
+#include <sstream>
+
+#include "tests/switches/switches.h"
+
+namespace {
+
+std::string text_of(const std::filesystem::path& file) {
+  std::ostringstream text;
+  text << std::ifstream(file, std::ios::binary).rdbuf();
+  return text.str();
+}
+
+void write_copy(const nlohmann::json& bugs, const std::string& file, const std::string& source,
+                const std::filesystem::path& copy) {
+  std::vector<switches::Change> changes;
+  for (const nlohmann::json& bug : bugs) {
+    if (bug.at("file") == file) {
+      changes.push_back({bug.at("id"), bug.at("search"), bug.at("replace")});
+    }
+  }
+  const std::string text = switches::with_switches(source, text_of(source), changes);
+  std::filesystem::create_directories(copy.parent_path());
+  if (text != text_of(copy) && !(std::ofstream(copy, std::ios::binary) << text << std::flush)) {
+    throw std::runtime_error(copy.string() + " cannot be written");
+  }
+}
+
+}  // namespace
+
+int main(int argc, char** argv) {
+  if (argc < 3) {
+    std::cerr << "usage: add_switches CATALOGUE FOLDER FILE=SOURCE...\n";
+    return 2;
+  }
+  try {
+    const nlohmann::json bugs = nlohmann::json::parse(text_of(argv[1])).at("bugs");
+    for (const std::string& pair : std::vector<std::string>(argv + 3, argv + argc)) {
+      const std::string file = pair.substr(0, pair.find('='));
+      write_copy(bugs, file, pair.substr(file.size() + 1),
+                 std::filesystem::path(argv[2]) / (file.ends_with(".cc") ? file : file + ".cc"));
+    }
+  } catch (const std::exception& error) {
+    std::cerr << argv[1] << ": " << error.what() << "\n";
+    return 1;
+  }
+}
