@@ -1,92 +1,229 @@
 #include "properties/generators/case.h"
 
+#include <algorithm>
 #include <ostream>
+#include <span>
 
 #include "properties/universe/game_json.h"
-#include "properties/universe/universe.h"
-#include "simnet/random.h"
+#include "system/lottery/backoffice/calendar.h"
 
 namespace properties {
 namespace {
 
+using faults::Fault;
 using faults::Kind;
+using lottery::Role;
 
 constexpr std::int64_t kGrace_s = 300;  // many times the longest wait of a bank call
-
-// Kinds of fault that strike leaders, and others that make leaders change.
-const std::vector<Kind>& kinds_for_elections() {
-  static const std::vector<Kind> kinds{Kind::isolate_leader, Kind::deafen_leader,
-                                       Kind::pause_leader,   Kind::crash_leader,
-                                       Kind::power_loss,     Kind::degrade};
-  return kinds;
-}
+constexpr std::int64_t kOnSale_ms =
+    2500;  // by then the ledger has a leader, and the draws are open
+constexpr std::int64_t kPaying_ms = 3000;  // from a buyer's arrival to the end of a usual payment
+constexpr std::int64_t kDrawsApart_s = 4;
+constexpr std::int64_t kAfterClose_s = 3;
+constexpr std::int64_t kWebsiteDraw_s = 10;  // the calendar needs a divisor of a day
+constexpr std::int64_t kSwarmFaultsPerKind = 4;
 
 // Small games, so that a handful of tickets wins something.
-lottery::Game draw_game(simnet::Random& random) {
-  switch (random.between(0, 3)) {
-    case 0:
+lottery::Game game_of(parts::Game game) {
+  switch (game) {
+    case parts::Game::numbered:
       return {"numbered", 0, 0, {{"last", 1, 300, 0}, {"exact", 0, 9000, 0}}};
-    case 1:
+    case parts::Game::pick:
       return {"pick", 2, 4, {{"hits", 2, 0, 600'000}, {"hits", 1, 0, 300'000}}};
-    default:
-      return usual_game();
+    case parts::Game::special:
+      break;
+  }
+  return usual_game();
+}
+
+void add_sale(const parts::Sale& sale, Scenario& s) {
+  s.game = game_of(sale.game);
+  s.capacity = sale.capacity;
+  s.price = sale.price;
+  s.hold_ttl_s = sale.hold_ttl_s;
+  s.closes_at_s = (kOnSale_ms + kPaying_ms) / 1000 + sale.rush_s + sale.lull_s;
+  s.draws = sale.draws;
+  s.draws_apart_s = sale.draws > 1 ? kDrawsApart_s : 0;
+  s.beacon_period_s = sale.beacon_period_s;
+}
+
+void add_website(std::int64_t players, Scenario& s) {
+  s.players = players;
+  s.resend_percent = 50;
+  s.game = lottery::six_digits(0).game;
+  s.price = std::max<std::int64_t>(s.price, 1);
+  s.closes_at_s = s.draws_apart_s = kWebsiteDraw_s;
+  s.draws = 2;
+}
+
+void add_features(const parts::Features& features, Scenario& s) {
+  s.has_limits = features.limits;
+  s.archive_after_s = features.archive ? 1 : 0;
+  s.curious = features.second_browser ? 1 : 0;
+  s.curious_pause_ms = 1500;
+  if (features.players > 0 && !s.size.payments) {
+    add_website(features.players, s);
   }
 }
 
-Scenario draw_scenario(simnet::Random& random) {
+void add_payments(const parts::Payments& payments, Scenario& s) {
+  s.size.payments = payments.provider;
+  s.provider_keys_kept_s = 120;
+  s.confirm_within_s = payments.confirm_within_s;
+  s.bank_keys_kept_s = payments.provider ? 0 : payments.keys_kept_s;
+}
+
+Scenario scenario_of(const parts::All& all) {
   Scenario s;
   s.name = "generated";
-  s.duration_s = random.between(8, 30);
-  s.closes_at_s = random.between(5, s.duration_s);
-  s.users = random.between(1, 8);
-  s.rush_percent = random.between(0, 100);
-  s.rush_s = random.between(1, s.closes_at_s);
-  s.intents_per_user = random.between(1, 3);
-  s.tickets_max = random.between(1, 4);
-  s.capacity = random.between(1, 24);
-  s.price = random.ratio(1, 10) ? 0 : random.between(1, 500);
-  s.hold_ttl_s = random.between(1, 20);
-  s.think_max_ms = random.between(0, 3000);
-  s.decline_percent = random.between(0, 50);
-  s.walk_away_percent = random.between(0, 30);
-  s.cancel_percent = random.between(0, 40);
-  s.give_up_percent = random.between(0, 60);
-  s.double_press_percent = random.between(0, 60);
-  s.grace_s = kGrace_s;
-  s.faults_per_kind = random.between(1, 5);
-  s.kind_off_percent = random.between(30, 90);
-  s.size.voters = random.ratio(1, 2) ? 3 : 5;
-  s.tick_ms = random.ratio(1, 3) ? 40 : 100;
-  s.append_bytes_max = random.ratio(1, 3) ? 1 : 65'536;
-  s.appends_in_flight_max = random.ratio(1, 3) ? 1 : 16;
-  if (random.ratio(1, 3)) {
-    s.fault_kinds = kinds_for_elections();
+  s.size = all.deployment.size;
+  s.tick_ms = all.deployment.tick_ms;
+  s.append_bytes_max = all.deployment.append_bytes_max;
+  s.appends_in_flight_max = all.deployment.appends_in_flight_max;
+  add_sale(all.sale, s);
+  add_payments(all.payments, s);
+  add_features(all.features, s);
+  if (s.game.kind == lottery::kNumbered) {
+    s.capacity = (s.capacity + 5) / 6;
   }
-  s.game = draw_game(random);
-  s.draws = random.between(1, 3);
-  s.draws_apart_s = (s.duration_s - s.closes_at_s) / s.draws;
-  s.beacon_period_s = random.between(1, 4);
-  s.favourites = s.game.kind == lottery::kNumbered ? random.between(0, 3) : 0;
-  s.balance_percent = random.between(0, 80);
-  s.collect_percent = random.between(0, 80);
+  // Troubles must outlast a bank's keys to meet one that is forgotten.
+  s.duration_s = s.draw_closes_at_s(s.draws) + kAfterClose_s + 2 * s.bank_keys_kept_s;
+  s.grace_s = kGrace_s;
+  s.users = s.intents_per_user = s.tickets_max = 1;
+  for (const parts::Buyer& buyer : all.buyers) {
+    s.users = std::max(s.users, buyer.number);
+  }
+  s.faults_per_kind = kSwarmFaultsPerKind;
   return s;
+}
+
+Workload workload_of(const parts::All& all, const Scenario& scenario) {
+  const std::vector<std::string> names = scenario.clients();
+  Workload workload;
+  for (const parts::Buyer& buyer : all.buyers) {
+    User user{names.at(static_cast<std::size_t>(buyer.number - 1)),
+              kOnSale_ms + buyer.arrives_permille * all.sale.rush_s, buyer.intents, buyer.collects};
+    std::int64_t number = 0;
+    for (lottery::Intent& intent : user.intents) {
+      intent.number = ++number;
+      intent.draw = std::min(intent.draw, scenario.draws);
+      if (scenario.game.kind != lottery::kNumbered) {
+        intent.choice.clear();
+      }
+    }
+    workload.users.push_back(std::move(user));
+  }
+  return workload;
+}
+
+std::vector<std::string> hosts_of(Role role, const Scenario& scenario) {
+  const Role wanted = role == Role::bank && scenario.size.payments ? Role::payments : role;
+  std::vector<std::string> names;
+  for (const lottery::Site& site : lottery::sites_of(scenario.size)) {
+    if (site.role == wanted) {
+      names.push_back(site.name);
+    }
+  }
+  return names;
+}
+
+Fault fault_of(const parts::Trouble& trouble, const Scenario& scenario) {
+  const auto ways =
+      lottery::traits_of(scenario.size.payments ? Role::payments : Role::bank).misbehaviours;
+  const lottery::Misbehaviour& way = ways[trouble.which % ways.size()];
+  Fault fault;
+  fault.kind = Kind::setting;
+  fault.for_ms = scenario.duration_s * 1000;
+  fault.hosts = hosts_of(Role::bank, scenario);
+  fault.name = way.setting;
+  fault.value = way.low + (way.high - way.low) * trouble.permille / 1000;
+  return fault;
+}
+
+// All other servers; and the users too, unless the host keeps them.
+std::vector<std::string> peers_of(const parts::Strike& strike, const std::string& host,
+                                  const Scenario& scenario) {
+  std::vector<std::string> peers = scenario.servers();
+  std::erase_if(peers, [&](const std::string& peer) {
+    return peer == host || (strike.keeps_its_users && peer.starts_with("edge-"));
+  });
+  if (strike.role == Role::edge && !strike.keeps_its_users) {
+    peers = scenario.swarm_targets().clients;
+  }
+  return peers;
+}
+
+Fault fault_of(const parts::Strike& strike, const parts::Sale& sale, const Scenario& scenario) {
+  const faults::Shape& shape = faults::shape_of(strike.kind);
+  const std::vector<std::string> hosts = hosts_of(strike.role, scenario);
+  const std::int64_t end_ms = scenario.duration_s * 1000;
+  Fault fault;
+  fault.kind = strike.kind;
+  fault.at_ms = std::min(
+      end_ms - 1, kOnSale_ms + (sale.rush_s * 1000 + kPaying_ms) * strike.at_permille / 1000);
+  fault.for_ms = shape.lasts ? std::min(strike.for_ms, end_ms - fault.at_ms) : 0;
+  fault.hosts = {hosts.at(strike.host % hosts.size())};
+  if (shape.aimed) {
+    fault.hosts = scenario.swarm_targets().replicas;
+  }
+  if (shape.peers) {
+    fault.peers = peers_of(strike, fault.hosts.front(), scenario);
+  }
+  if (strike.kind == Kind::degrade) {
+    fault.duplicate_ppm = 500'000;
+  }
+  return fault;
+}
+
+// All come from one seed, so that together they damage only a minority of the replicas.
+void add_swarm(const parts::All& all, const Scenario& scenario, faults::Plan& plan) {
+  const faults::SwarmTargets targets = scenario.swarm_targets();
+  const simnet::StreamKey key = simnet::StreamKey(all.seed).child("swarm");
+  for (const auto& [kind, which] : all.swarm) {
+    const faults::Plan drawn = faults::draw_plan(
+        key, targets, {scenario.duration_s * 1000, kSwarmFaultsPerKind, 0, {kind}});
+    if (drawn.faults.empty()) {
+      continue;
+    }
+    const Fault& fault = drawn.faults[which % drawn.faults.size()];
+    if (std::ranges::find(plan.faults, fault) == plan.faults.end()) {
+      faults::insert(plan, fault);
+    }
+  }
+}
+
+std::string counted(std::size_t count, const std::string& thing) {
+  return std::to_string(count) + " " + thing + (count == 1 ? "" : "s");
 }
 
 }  // namespace
 
-Case draw_case(std::uint64_t number) {
-  const simnet::StreamKey key = simnet::StreamKey(number).child("case");
-  simnet::Random random(key.child("scenario"));
-  Case drawn;
-  drawn.scenario = draw_scenario(random);
-  drawn.seed = key.child("seed").at(0);
-  drawn.plan = draw_plan(drawn.scenario, drawn.seed);
-  return drawn;
+Case assemble(const parts::All& all) {
+  Case one{scenario_of(all), all.seed, {}, {}};
+  one.workload = workload_of(all, one.scenario);
+  for (const parts::Trouble& trouble : all.payments.troubles) {
+    const Fault fault = fault_of(trouble, one.scenario);
+    if (std::ranges::count(one.plan.faults, fault.name, &Fault::name) == 0) {
+      faults::insert(one.plan, fault);
+    }
+  }
+  for (const parts::Strike& strike : all.strikes) {
+    faults::insert(one.plan, fault_of(strike, all.sale, one.scenario));
+  }
+  add_swarm(all, one.scenario, one.plan);
+  return one;
 }
 
 std::ostream& operator<<(std::ostream& out, const Case& one) {
   return out << "seed " << one.seed << "\nscenario " << to_json(one.scenario).dump() << "\nplan "
-             << faults::to_json(one.plan).dump();
+             << faults::to_json(one.plan).dump() << "\nworkload " << to_json(one.workload).dump();
+}
+
+std::string size_of(const Case& one) {
+  return counted(one.plan.faults.size(), "fault") + ", " +
+         counted(one.workload.users.size() + static_cast<std::size_t>(one.scenario.players),
+                 "user") +
+         ", " + counted(one.workload.intents(), "intent");
 }
 
 }  // namespace properties

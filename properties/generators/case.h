@@ -1,12 +1,15 @@
-// A universe as a value, which can be drawn at random and simplified when a property fails.
+// A universe as a value, and the parts that it is composed of. No part names a host or an absolute
+// time, so each can be drawn and shrunk by itself, and any combination makes a valid case.
 #pragma once
 
 #include <cstdint>
 #include <iosfwd>
+#include <string>
 #include <vector>
 
 #include "faults/plan.h"
 #include "properties/universe/scenario.h"
+#include "properties/universe/workload.h"
 
 namespace properties {
 
@@ -14,19 +17,98 @@ struct Case {
   Scenario scenario;
   std::uint64_t seed = 0;
   faults::Plan plan;
+  Workload workload;
 };
 
-// A small universe: up to 8 users, up to 30 virtual seconds until everything is healed, with faults
-// as the swarm draws them. In about one case of three most kinds of fault are aimed at leaders.
-Case draw_case(std::uint64_t number);
-
-// Simpler cases, simplest first: without parts of the plan (all faults, halves, down to single
-// ones), then with shorter faults on fewer hosts, then with fewer users and habits. Each is a valid
-// case. If the system must survive `from`, it must survive each of them. Empty when nothing is left
-// to remove.
-std::vector<Case> simpler(const Case& from);
-
-// Prints the seed, and scenario and plan as JSON, for `drawproof run --scenario FILE --plan FILE`.
+// Prints the seed, and scenario, plan and workload as JSON, as `drawproof run` reads them.
 std::ostream& operator<<(std::ostream& out, const Case& one);
+
+// Such as "2 faults, 1 user, 3 intents".
+std::string size_of(const Case& one);
+
+// The default of each member below is its simplest value, towards which it shrinks.
+namespace parts {
+
+struct Deployment {
+  lottery::DeploymentSize size{
+      .regions = 1, .apps = 1, .controllers = 1, .voters = 3, .learners = 0};
+  std::int64_t tick_ms = 100;
+  std::int64_t append_bytes_max = 65'536;
+  std::int64_t appends_in_flight_max = 16;
+};
+
+enum class Game : std::uint8_t { special, numbered, pick };
+
+struct Sale {
+  Game game = Game::special;
+  std::int64_t capacity = 1;  // in a numbered game: a sixth of it are the copies of each number
+  std::int64_t price = 100;
+  std::int64_t hold_ttl_s = 8;
+  std::int64_t rush_s = 1;  // buyers arrive within this time, and most faults strike in it
+  std::int64_t lull_s = 0;  // from the rush to the close
+  std::int64_t draws = 1;
+  std::int64_t beacon_period_s = 1;
+};
+
+// The bank or the provider misbehaves in one way until everything is healed.
+struct Trouble {
+  std::size_t which = 0;      // among the misbehaviours of its role (lottery::traits_of)
+  std::int64_t permille = 0;  // of the way from the mildest value to the worst
+};
+
+struct Payments {
+  bool provider = false;         // otherwise the bank within
+  std::int64_t keys_kept_s = 0;  // by the bank within; 0: for ever
+  std::int64_t confirm_within_s = 15;
+  std::vector<Trouble> troubles;
+};
+
+struct Features {
+  bool limits = false;
+  bool archive = false;
+  bool second_browser = false;  // a curious user, who also opens a cart twice
+  std::int64_t players = 0;     // who use the website and resend its forms; not with a provider
+};
+
+struct Buyer {
+  std::int64_t number = 1;            // of the user, whose name stays when others are left out
+  std::int64_t arrives_permille = 0;  // of the rush
+  bool collects = false;
+  // `number` is ignored. `draw` is reduced to one that exists. `choice` counts in a numbered game.
+  std::vector<lottery::Intent> intents;
+};
+
+// A fault during the rush. `host`: which of those of the role.
+struct Strike {
+  faults::Kind kind = faults::Kind::crash;
+  lottery::Role role = lottery::Role::app;
+  std::size_t host = 0;
+  std::int64_t at_permille = 0;
+  std::int64_t for_ms = 100;
+  // For faults of the network: the host still reaches the edges, and the edges their users.
+  bool keeps_its_users = false;
+};
+
+// One of the faults of this kind that the swarm draws for the seed.
+struct SwarmFault {
+  faults::Kind kind = faults::Kind::crash;
+  std::size_t which = 0;
+};
+
+struct All {
+  std::uint64_t seed = 0;
+  Deployment deployment;
+  Sale sale;
+  Payments payments;
+  Features features;
+  std::vector<Buyer> buyers;  // with different numbers
+  std::vector<Strike> strikes;
+  std::vector<SwarmFault> swarm;
+};
+
+}  // namespace parts
+
+// The lottery must survive each case that this makes.
+Case assemble(const parts::All& all);
 
 }  // namespace properties

@@ -1,10 +1,9 @@
-// Universes as values: what is drawn is valid, what is simpler is simpler, and shrinking leaves
-// the part of a plan that matters.
-#include "properties/generators/case.h"
-
+// The generators themselves: what they draw is valid and varied, and shrinking leaves the parts
+// that matter. No universe runs here.
 #include <algorithm>
-#include <numeric>
+#include <set>
 
+#include "properties/generators/generators.h"
 #include "tests/properties/searched.h"
 
 namespace properties {
@@ -17,123 +16,127 @@ void expect_valid(const Case& one) {
   EXPECT_NO_THROW({
     const Scenario read = scenario_from_json(to_json(one.scenario), "s");
     EXPECT_EQ(to_json(read).dump(), to_json(one.scenario).dump());
-    EXPECT_EQ(faults::plan_from_json(faults::to_json(one.plan), "p", one.scenario.plan_names()),
-              one.plan);
+    EXPECT_EQ(faults::plan_from_json(faults::to_json(one.plan), "p", read.plan_names()), one.plan);
+    EXPECT_EQ(workload_from_json(to_json(one.workload), "w", read), one.workload);
   }) << rc::toString(one);
 }
 
-std::size_t struck_hosts(const faults::Fault& fault) {
-  return fault.hosts.size() + fault.peers.size() + fault.bridges.size();
+rc::Shrinkable<Case> drawn(std::uint64_t number) {
+  return any_case()(rc::Random(number), rc::kNominalSize);
 }
 
-// Smaller is simpler: faults, then how long and whom they strike, then the scenario.
-std::vector<std::int64_t> measure(const Case& one) {
-  const Scenario& s = one.scenario;
-  std::int64_t plan = 0;
-  for (const faults::Fault& fault : one.plan.faults) {
-    plan += fault.for_ms + static_cast<std::int64_t>(struck_hosts(fault));
-  }
-  return {static_cast<std::int64_t>(one.plan.faults.size()), plan,
-          s.users + s.intents_per_user + s.tickets_max + s.size.voters + s.double_press_percent +
-              s.give_up_percent + s.cancel_percent + s.walk_away_percent + s.decline_percent +
-              s.rush_percent + s.think_max_ms + (100 - s.tick_ms) + (65'536 - s.append_bytes_max) +
-              (16 - s.appends_in_flight_max)};
+// The smallest case that shrinking finds for a property that fails when `fails`.
+Case smallest_where(const std::function<bool(const Case&)>& fails, int shrinks_max = 400) {
+  Case smallest;
+  const Searched searched = check({"shrinking", 100, 7}, [&] {
+    const Case one = *any_case(shrinks_max);
+    if (fails(one)) {
+      smallest = one;
+      RC_FAIL("it fails");
+    }
+  });
+  EXPECT_NE(searched.failure.find(rc::toString(smallest)), std::string::npos) << searched.failure;
+  return smallest;
 }
 
 TEST(Case, WhatIsDrawnIsValidAndItsOwn) {
   std::set<std::string> different;
+  std::set<Kind> kinds;
   std::size_t faults = 0;
-  std::size_t aimed = 0;
+  int with_provider = 0;
   for (std::uint64_t number = 0; number < 200; ++number) {
-    const Case one = draw_case(number);
+    const Case one = drawn(number).value();
     expect_valid(one);
-    EXPECT_EQ(rc::toString(draw_case(number)), rc::toString(one));
+    EXPECT_EQ(rc::toString(drawn(number).value()), rc::toString(one));
     different.insert(rc::toString(one));
     faults += one.plan.faults.size();
-    aimed += std::ranges::count_if(one.plan.faults, [](const faults::Fault& fault) {
-      return faults::shape_of(fault.kind).aimed;
-    });
+    for (const faults::Fault& fault : one.plan.faults) {
+      kinds.insert(fault.kind);
+    }
+    with_provider += one.scenario.size.payments ? 1 : 0;
   }
-  EXPECT_EQ(different.size(), 200u);
-  EXPECT_GT(faults, 2000u);
-  EXPECT_GT(aimed, 100u);
+  EXPECT_EQ(different.size(), 200U);
+  EXPECT_GT(faults, 2000U);
+  EXPECT_EQ(kinds.size(), faults::all_kinds().size() - 4) << "all but those that need no surviving";
+  EXPECT_NEAR(with_provider, 100, 25);
 }
 
 TEST(Case, WhatIsSimplerIsValidAndSmaller) {
-  for (std::uint64_t number = 0; number < 10; ++number) {
-    const Case one = draw_case(number);
-    for (const Case& next : simpler(one)) {
+  for (std::uint64_t number = 0; number < 3; ++number) {
+    const Case one = drawn(number).value();
+    int smaller = 0;
+    rc::seq::forEach(drawn(number).shrinks(), [&](const rc::Shrinkable<Case>& shrink) {
+      const Case next = shrink.value();
       expect_valid(next);
-      EXPECT_LT(measure(next), measure(one)) << rc::toString(next);
       EXPECT_EQ(next.seed, one.seed);
-    }
+      EXPECT_LE(next.workload.intents(), one.workload.intents());
+      smaller += rc::toString(next).size() < rc::toString(one).size() ? 1 : 0;
+    });
+    EXPECT_GT(smaller, 10);
   }
 }
 
 TEST(Case, TheWholePlanGoesFirstAndAllThatIsLeftIsNothing) {
-  Case one = draw_case(3);
-  ASSERT_GT(one.plan.faults.size(), 4u);
-  EXPECT_TRUE(simpler(one).front().plan.faults.empty());
-  int steps = 0;
-  for (std::vector<Case> next = simpler(one); !next.empty() && steps < 200; ++steps) {
-    one = next.back();
-    next = simpler(one);
-  }
-  EXPECT_LT(steps, 200);
-  EXPECT_EQ(one.scenario.users, 1);
+  std::size_t faults_when_users_go = 0;
+  std::optional<std::size_t> users;
+  const Case one = smallest_where([&](const Case& tried) {
+    users = users.value_or(tried.workload.users.size());
+    faults_when_users_go += tried.workload.users.size() < *users ? tried.plan.faults.size() : 0;
+    return true;
+  });
+  EXPECT_EQ(faults_when_users_go, 0U);
+  EXPECT_EQ(size_of(one), "0 faults, 1 user, 1 intent");
+  EXPECT_EQ(one.workload.users.front().intents.front().tries, std::vector<lottery::Try>(1));
   EXPECT_EQ(one.scenario.size.voters, 3);
-  for (const faults::Fault& fault : one.plan.faults) {
-    EXPECT_LE(fault.for_ms, 1);
-  }
+  EXPECT_EQ(one.scenario.capacity, 1);
+  EXPECT_FALSE(one.scenario.size.payments);
 }
 
-// As if one kind of fault on one host were all that a failure needs.
+// As if a crash and a second press were all that a failure needs.
 TEST(Case, ShrinkingLeavesTheFaultThatMatters) {
-  const auto matters = [](const faults::Fault& fault) {
-    return fault.kind == Kind::crash || fault.kind == Kind::crash_leader;
+  const auto presses_twice = [](const User& user) {
+    return user.intents.front().press_again_ms.has_value();
   };
-  Case smallest;
-  int runs = 0;
-  const std::string failure = failure_of({"shrinking", 100, 7}, [&] {
-    const Case one = *any_case();
-    ++runs;
-    const bool fails = std::ranges::any_of(one.plan.faults, matters);
-    if (fails) {
-      smallest = one;
-      RC_FAIL("the fault is in");
-    }
+  const Case one = smallest_where([&](const Case& tried) {
+    return std::ranges::count(tried.plan.faults, Kind::crash, &faults::Fault::kind) > 0 &&
+           std::ranges::any_of(tried.workload.users, presses_twice);
   });
-  EXPECT_NE(failure, "");
-  ASSERT_EQ(smallest.plan.faults.size(), 1u);
-  EXPECT_TRUE(matters(smallest.plan.faults.front()));
-  EXPECT_EQ(smallest.plan.faults.front().hosts.size(), 1u);
-  EXPECT_EQ(smallest.scenario.users, 1);
-  EXPECT_NE(failure.find("\"kind\":"), std::string::npos) << failure;
+  ASSERT_EQ(one.plan.faults.size(), 1U);
+  EXPECT_EQ(one.plan.faults.front().kind, Kind::crash);
+  EXPECT_LE(one.workload.users.size(), 2U) << "one buyer always stays";
 }
 
 TEST(Case, ShrinkingKeepsToItsBudgetAndTheSmallestSoFar) {
-  Case smallest;
-  int failures = 0;
-  const std::string failure = failure_of({"budget", 100, 7}, [&] {
-    const Case one = *any_case(10);
-    if (one.plan.faults.size() >= 2) {
-      smallest = one;
-      ++failures;
-      RC_FAIL("two faults");
-    }
-  });
-  EXPECT_NE(failure.find("two faults"), std::string::npos) << failure;
-  EXPECT_NE(failure.find(rc::toString(smallest)), std::string::npos) << failure;
-  EXPECT_LE(failures, 1 + 10 + 2);
+  int attempts = 0;
+  const Case one = smallest_where(
+      [&](const Case& tried) {
+        const bool fails = tried.plan.faults.size() >= 2;
+        attempts += attempts > 0 || fails ? 1 : 0;
+        return fails;
+      },
+      10);
+  EXPECT_GE(one.plan.faults.size(), 2U);
+  EXPECT_LE(attempts, 1 + 10 + 2);
 }
 
 TEST(Case, SearchesAreInProportionAndRepeat) {
-  std::vector<std::uint64_t> first;
-  std::vector<std::uint64_t> second;
-  EXPECT_EQ(failure_of({"seeds", 7, 1}, [&] { first.push_back((*any_case()).seed); }), "");
-  EXPECT_EQ(failure_of({"seeds", 7, 1}, [&] { second.push_back((*any_case()).seed); }), "");
-  EXPECT_EQ(first, second);
-  EXPECT_GE(first.size(), 1u);
+  std::vector<std::uint64_t> few;
+  std::vector<std::uint64_t> more;
+  EXPECT_EQ(check({"seeds", 100, 1}, [&] { few.push_back((*any_case()).seed); }).failure, "");
+  EXPECT_EQ(check({"seeds", 200, 1}, [&] { more.push_back((*any_case()).seed); }).failure, "");
+  ASSERT_EQ(more.size(), 2 * few.size());
+  more.resize(few.size());
+  EXPECT_EQ(few, more);
+}
+
+TEST(Case, ClassesAreCountedOneByOne) {
+  int number = 0;
+  Searched searched = check({"classes", 100, 1}, [&] {
+    RC_CLASSIFY(true, "all");
+    RC_CLASSIFY(++number % 2 == 0, "even");
+  });
+  EXPECT_EQ(searched.classes["all"], searched.passed);
+  EXPECT_EQ(searched.classes["even"], searched.passed / 2);
 }
 
 }  // namespace

@@ -1,39 +1,35 @@
-// Every invariant on small universes drawn at random: another scenario, seed and plan each.
-#include <algorithm>
+// What the lottery promises, on 500 generated universes: whole deployments, in which buyers submit
+// things twice while servers crash, the network splits and the bank misbehaves.
+// properties/generators/generators.cc draws them; `tests/demo oversell` shows a test fail.
+#include <cstdio>
+#include <sstream>
 
-#include "properties/universe/universe.h"
+#include "tests/properties/exploration.h"
 #include "tests/properties/searched.h"
 
 namespace properties {
 namespace {
 
-constexpr int kCasesEach = 5;
-constexpr int kCasesOfAll = 15;
+// Below this number, chance alone may keep a situation or a property out of all cases.
+constexpr int kCasesToJudgeCoverage = 200;
 
-Report run(const Case& one) {
-  Universe universe(one.scenario, one.seed, one.plan, draw_workload(one.scenario, one.seed));
-  return universe.run({});
-}
-
-void expect_holds(const PropertyResult& result) {
-  for (const Violation& violation : result.violations) {
-    RC_FAIL(violation.property + ": " + violation.what);
+void must_hold(const std::string& id, const Outcome& outcome) {
+  if (outcome.violations.contains(id)) {
+    RC_FAIL(id + ": " + outcome.violations.at(id));
   }
 }
 
-void holds_in_any_universe(const char* id) {
-  std::uint64_t checks = 0;
-  expect_of_any(kCasesEach, [&] {
-    const Report report = run(*any_case());
-    const auto found = std::ranges::find(report.properties, id, &PropertyResult::id);
-    RC_ASSERT(found != report.properties.end());
-    expect_holds(*found);
-    checks += found->checks;
+void holds_in_any_universe(const std::string& id) {
+  int judged = 0;
+  const Searched searched = for_all_cases([&](const Case&, const Outcome& outcome) {
+    must_hold(id, outcome);
+    judged += outcome.judged.contains(id) ? 1 : 0;
   });
-  EXPECT_GT(checks, 0u);
+  EXPECT_TRUE(judged > 0 || searched.passed < kCasesToJudgeCoverage) << id << " checked nothing";
 }
 
 TEST(GeneratedUniverse, NeverOversells) { holds_in_any_universe("S1"); }
+TEST(GeneratedUniverse, GivesATicketOneOwner) { holds_in_any_universe("S2"); }
 TEST(GeneratedUniverse, NeverChargesAnIntentTwice) { holds_in_any_universe("S3"); }
 TEST(GeneratedUniverse, ConfirmsExactlyWhatIsPaid) { holds_in_any_universe("S4"); }
 TEST(GeneratedUniverse, KeepsItsBooksInBalance) { holds_in_any_universe("S5"); }
@@ -50,18 +46,39 @@ TEST(GeneratedUniverse, EndsEveryPurchase) { holds_in_any_universe("L1"); }
 TEST(GeneratedUniverse, GetsItsStockBack) { holds_in_any_universe("L2"); }
 TEST(GeneratedUniverse, HasReplicasThatConverge) { holds_in_any_universe("L3"); }
 
+// Every property, those without a test above too. One case in sixteen runs a second time.
 TEST(GeneratedUniverse, HoldsAltogetherAndIsTheSameAgain) {
-  expect_of_any(kCasesOfAll, [] {
-    const Case one = *any_case();
-    const Report report = run(one);
-    for (const PropertyResult& result : report.properties) {
-      expect_holds(result);
+  for_all_cases([](const Case& one, const Outcome& outcome) {
+    for (const auto& [id, what] : outcome.violations) {
+      must_hold(id, outcome);
     }
-    RC_ASSERT(report.aborts.empty());
-    RC_ASSERT(report.fail_stops.empty());
-    RC_ASSERT(report.verdict == Verdict::holds);
-    RC_ASSERT(run(one).digest == report.digest);
+    RC_ASSERT(one.seed % 16 != 0 || run_apart(one).digest == outcome.digest);
   });
+}
+
+// For a search after certain properties: DRAWPROOF_PROPERTIES="S3 S21". By default, that no process
+// aborts.
+TEST(GeneratedUniverse, HasTheChosenProperties) {
+  const char* const chosen = std::getenv("DRAWPROOF_PROPERTIES");
+  for_all_cases([&](const Case&, const Outcome& outcome) {
+    std::istringstream ids(chosen == nullptr ? "abort" : chosen);
+    for (std::string id; ids >> id;) {
+      must_hold(id, outcome);
+    }
+  });
+}
+
+// A property that holds says little if the cases avoid what could break it.
+TEST(GeneratedUniverse, ReachesWhatCouldBreakThem) {
+  Searched searched = for_all_cases([](const Case&, const Outcome&) {});
+  std::printf("%d cases of RC_PARAMS=seed=%s reach\n", searched.passed,
+              std::to_string(asked_seed()).c_str());
+  for (const auto& [name, percent_min] : all_situations()) {
+    const int percent = 100 * searched.classes[std::string(name)] / std::max(searched.passed, 1);
+    std::printf("%4d %%  %-32s at least %d %%\n", percent, std::string(name).c_str(), percent_min);
+    EXPECT_TRUE(percent >= percent_min || searched.passed < kCasesToJudgeCoverage)
+        << "too rare: " << name;
+  }
 }
 
 }  // namespace

@@ -1,0 +1,215 @@
+// `*generator` draws a value. RapidCheck shrinks the values of one rc::gen::exec() in the order in
+// which they were drawn, and does not return to an earlier one. So what has least to do with most
+// failures comes first.
+#include "properties/generators/generators.h"
+
+#include <algorithm>
+#include <memory>
+
+#include "properties/generators/pick.h"
+
+namespace properties {
+namespace {
+
+using faults::Kind;
+using lottery::Role;
+using pick::between;
+using pick::one_of;
+using pick::percent;
+using pick::up_to;
+
+constexpr std::int64_t kUserNumbers = 16;
+
+std::size_t any_index() { return static_cast<std::size_t>(*pick::any(0, 839)); }  // 840 = lcm(1..8)
+
+rc::Gen<parts::Deployment> any_deployment() {
+  return rc::gen::exec([] {
+    parts::Deployment deployment;
+    deployment.size.voters = *percent(20) ? 5 : 3;
+    deployment.size.learners = one_of<std::int64_t>({0, 0, 1, 2});
+    deployment.size.controllers = *between(1, 2);
+    deployment.size.edges = *between(1, 2);
+    deployment.size.apps = one_of<std::int64_t>({1, 2, 2, 3});
+    deployment.size.regions = one_of<std::int64_t>({1, 2, 3, 3});
+    deployment.tick_ms = *percent(15) ? 40 : 100;
+    deployment.append_bytes_max = *percent(30) ? 1 : 65'536;
+    deployment.appends_in_flight_max = *percent(30) ? 1 : 16;
+    return deployment;
+  });
+}
+
+rc::Gen<parts::Sale> any_sale() {
+  return rc::gen::exec([] {
+    parts::Sale sale;
+    sale.draws = one_of<std::int64_t>({1, 1, 2, 3});
+    sale.game = one_of<parts::Game>(
+        {parts::Game::special, parts::Game::special, parts::Game::numbered, parts::Game::pick});
+    sale.capacity = *pick::count(1, 24);
+    sale.price = one_of<std::int64_t>({100, 1, 199, 333, 499, 499, 12'345, 0});
+    sale.hold_ttl_s = one_of<std::int64_t>({8, 1, 2, 4, 8, 20});
+    sale.lull_s = *between(0, 6);
+    sale.rush_s = *between(1, 8);
+    sale.beacon_period_s = *between(1, 3);
+    return sale;
+  });
+}
+
+// Among them are lost answers, which make workers repeat a charge, and doubled webhooks.
+rc::Gen<parts::Trouble> any_trouble() {
+  return rc::gen::exec([] { return parts::Trouble{any_index(), *pick::any(0, 1000)}; });
+}
+
+rc::Gen<parts::Payments> any_payments() {
+  return rc::gen::exec([] {
+    parts::Payments payments;
+    payments.troubles = *up_to(10, any_trouble());
+    payments.provider = *percent(50);
+    payments.keys_kept_s = one_of<std::int64_t>({0, 0, 16, 24});
+    payments.confirm_within_s = one_of<std::int64_t>({15, 2, 5});
+    return payments;
+  });
+}
+
+rc::Gen<parts::Features> any_features() {
+  return rc::gen::exec([] {
+    parts::Features features;
+    features.players = *percent(20) ? 1 : 0;
+    features.second_browser = *percent(30);
+    features.limits = *percent(25);
+    features.archive = *percent(30);
+    return features;
+  });
+}
+
+// When an impatient user presses the button again; empty: they do not.
+std::optional<std::int64_t> any_second_press() {
+  const bool presses = *percent(35);
+  const std::int64_t after_ms = *pick::any(0, 299);
+  return presses ? std::optional(after_ms) : std::nullopt;
+}
+
+rc::Gen<lottery::Try> any_try() {
+  return rc::gen::exec([] {
+    using lottery::Act;
+    lottery::Try next;
+    next.think_ms = *between(0, 1500);
+    next.act = *percent(15) ? one_of<Act>({Act::cancel, Act::walk_away}) : Act::pay;
+    if (next.act == Act::pay) {
+      next.from_balance = *percent(20);
+      next.declined = *percent(15);
+      next.gives_up_after = *percent(25) ? *between(1, 3) : 0;
+      next.press_again_ms = any_second_press();
+      next.other_tab = next.press_again_ms && *percent(40);
+    }
+    return next;
+  });
+}
+
+rc::Gen<lottery::Intent> any_intent() {
+  return rc::gen::exec([] {
+    lottery::Intent intent;
+    intent.tries = {*any_try(), *any_try()};
+    intent.tries.resize(intent.tries.front().declined ? 2 : 1);
+    intent.tickets = *pick::count(1, 3);
+    intent.think_ms = *between(0, 1000);
+    intent.draw = one_of<std::int64_t>({1, 1, 2, 3});
+    intent.choice = one_of<std::string>({"777770", "777770", "123451", ""});
+    intent.cancel_again_ms = any_second_press();
+    intent.press_again_ms = any_second_press();
+    intent.other_cart = intent.press_again_ms && *percent(20);
+    return intent;
+  });
+}
+
+rc::Gen<parts::Buyer> any_buyer() {
+  return rc::gen::exec([] {
+    parts::Buyer buyer;
+    buyer.intents = *up_to(2, any_intent());
+    buyer.intents.insert(buyer.intents.begin(), *any_intent());
+    buyer.collects = *percent(50);
+    buyer.arrives_permille = *between(0, 1000);
+    buyer.number = *pick::any(1, kUserNumbers);
+    return buyer;
+  });
+}
+
+rc::Gen<std::vector<parts::Buyer>> any_buyers() {
+  return rc::gen::exec([] {
+    std::vector<parts::Buyer> buyers = *up_to(12, any_buyer());
+    buyers.push_back(*any_buyer());
+    std::ranges::stable_sort(buyers, {}, &parts::Buyer::number);
+    const auto repeated = std::ranges::unique(buyers, {}, &parts::Buyer::number);
+    buyers.erase(repeated.begin(), repeated.end());
+    return buyers;
+  });
+}
+
+rc::Gen<parts::Strike> any_strike(std::vector<Kind> kinds, std::int64_t longest_ms) {
+  return rc::gen::exec([kinds = std::move(kinds), longest_ms] {
+    const std::vector<Role> roles{Role::app,    Role::app,  Role::ledger,
+                                  Role::ledger, Role::edge, Role::bank};
+    parts::Strike strike;
+    strike.kind = one_of(kinds);
+    strike.for_ms = *between(100, longest_ms);
+    strike.role = roles[any_index() % roles.size()];
+    strike.host = any_index();
+    strike.at_permille = *pick::any(0, 1000);
+    strike.keeps_its_users = *pick::any(0, 1) == 1;
+    return strike;
+  });
+}
+
+rc::Gen<parts::Strike> any_crash() {
+  return any_strike({Kind::crash, Kind::crash, Kind::power_loss, Kind::crash_leader}, 5000);
+}
+
+rc::Gen<parts::Strike> any_partition() {
+  return any_strike({Kind::partition, Kind::partition, Kind::one_way, Kind::isolate_leader}, 8000);
+}
+
+// A reset loses answers, so that browsers and servers retry. Degraded links deliver packets twice.
+rc::Gen<parts::Strike> any_duplication() { return any_strike({Kind::reset, Kind::degrade}, 5000); }
+
+rc::Gen<parts::SwarmFault> any_swarm_fault() {
+  return rc::gen::exec([] {
+    const std::vector<Kind>& kinds = faults::all_kinds();
+    const auto kind = static_cast<std::size_t>(*pick::any(0, std::ssize(kinds) - 1));
+    return parts::SwarmFault{kinds[kind], any_index()};
+  });
+}
+
+Case draw_case() {
+  parts::All all;
+  const std::vector<parts::SwarmFault> swarm = *up_to(20, any_swarm_fault());
+  if (*pick::any(0, 1) == 1) {  // some failures need calm around them
+    all.swarm = swarm;
+  }
+  for (const auto& strike : {any_duplication(), any_partition(), any_crash()}) {
+    std::ranges::copy(*up_to(2, strike), std::back_inserter(all.strikes));
+  }
+  all.features = *any_features();
+  all.payments = *any_payments();
+  all.sale = *any_sale();
+  all.buyers = *any_buyers();
+  all.deployment = *any_deployment();
+  all.seed = static_cast<std::uint64_t>(*pick::any(1, 999'999'999));
+  return assemble(all);
+}
+
+rc::Shrinkable<Case> within(const std::shared_ptr<int>& left, rc::Shrinkable<Case> whole) {
+  return rc::shrinkable::mapShrinks(std::move(whole), [left](rc::Seq<rc::Shrinkable<Case>> all) {
+    return rc::seq::map(
+        rc::seq::takeWhile(std::move(all), [left](const auto&) { return (*left)-- > 0; }),
+        [left](rc::Shrinkable<Case> next) { return within(left, std::move(next)); });
+  });
+}
+
+}  // namespace
+
+rc::Gen<Case> any_case(int shrinks_max) {
+  return [shrinks_max](const rc::Random& random, int size) {
+    return within(std::make_shared<int>(shrinks_max), rc::gen::exec(&draw_case)(random, size));
+  };
+}
+
+}  // namespace properties
