@@ -1,5 +1,5 @@
 cmake_minimum_required(VERSION 3.25)
-project(drawproof VERSION 0.1.0 LANGUAGES CXX)
+project(drawproof VERSION 0.3.0 LANGUAGES CXX)
 
 set(CMAKE_CXX_STANDARD 20)
 set(CMAKE_CXX_STANDARD_REQUIRED ON)
@@ -21,7 +21,7 @@ option(DRAWPROOF_SANITIZE "Build with AddressSanitizer and UndefinedBehaviorSani
 option(DRAWPROOF_TESTS "Build the tests" ${PROJECT_IS_TOP_LEVEL})
 option(DRAWPROOF_UNITY "Compile several sources at once, and common headers once: for whole builds" OFF)
 option(DRAWPROOF_DEBUG_INFO "Lines of sources in stacks and profiles: an eighth of the time for a build" ON)
-option(DRAWPROOF_BUGS "Define the target `bugs`: one program per entry of properties/bugs.json" OFF)
+option(DRAWPROOF_BUGS "Define the target `bugs`: the program with the planted bugs of properties/bugs.json" OFF)
 
 if(PROJECT_IS_TOP_LEVEL AND NOT DRAWPROOF_DEBUG_INFO)
   set(CMAKE_CXX_FLAGS_RELEASE "-O1 -g0")
@@ -29,8 +29,10 @@ endif()
 
 find_program(CCACHE ccache)
 if(CCACHE)
-  # What ccache asks for before it keeps what was compiled with precompiled headers.
-  set(CMAKE_CXX_COMPILER_LAUNCHER env CCACHE_SLOPPINESS=pch_defines,time_macros ${CCACHE})
+  # The sloppiness lets ccache keep what was compiled with precompiled headers. In depend mode a miss
+  # costs no extra run of the preprocessor. Huge pages save the compiler a part of its page faults.
+  set(CMAKE_CXX_COMPILER_LAUNCHER env CCACHE_SLOPPINESS=pch_defines,time_macros CCACHE_DEPEND=1
+    GLIBC_TUNABLES=glibc.malloc.hugetlb=1 ${CCACHE})
 endif()
 find_program(MOLD mold)
 if(MOLD)
@@ -44,9 +46,10 @@ if(CMAKE_CXX_COMPILER_ID STREQUAL "GNU")
   add_compile_options(-Wno-mismatched-new-delete)
 endif()
 if(DRAWPROOF_UNITY)
-  # Two thirds of what a source costs is reading the headers of Asio and Beast.
+  # Most of what a source costs is templates of Asio, JSON and the standard library, which its
+  # neighbours instantiate too.
   set(CMAKE_UNITY_BUILD ON)
-  set(CMAKE_UNITY_BUILD_BATCH_SIZE 16)
+  set(CMAKE_UNITY_BUILD_BATCH_SIZE 128)
   if(CMAKE_CXX_COMPILER_ID STREQUAL "GNU")
     # A coroutine's frame may hold types of its own file's unnamed namespace: no included file is
     # a header here.
@@ -65,11 +68,12 @@ if(DRAWPROOF_SANITIZE)
   add_link_options(-fsanitize=address,undefined)
 endif()
 
-find_package(Boost 1.81 REQUIRED)
+# GLOBAL: a project that contains this one links its guests with these two.
+find_package(Boost 1.81 REQUIRED GLOBAL)
 # The static library, if there is one: a universe spends a third of its time in SQLite, and calls into
 # a shared library are dearer. The whole universe takes a tenth less time.
 find_library(SQLite3_LIBRARY NAMES libsqlite3.a sqlite3)
-find_package(SQLite3 REQUIRED)
+find_package(SQLite3 REQUIRED GLOBAL)
 find_package(nlohmann_json REQUIRED)
 find_package(OpenSSL REQUIRED)
 find_package(ZLIB REQUIRED)
@@ -82,58 +86,9 @@ find_library(SODIUM_LIBRARY sodium REQUIRED)
 
 include_directories(${PROJECT_SOURCE_DIR})
 
-# Boost.Asio, compiled once. Beast too, by whoever says where its random numbers come from
-# (simnet/beast.cc): with its functions inline as well there would be two of each error category,
-# and an error equal or unequal to itself as the optimiser pleases.
-file(WRITE ${PROJECT_BINARY_DIR}/generated/asio_src.cc.new "#include <boost/asio/impl/src.hpp>\n")
-configure_file(${PROJECT_BINARY_DIR}/generated/asio_src.cc.new ${PROJECT_BINARY_DIR}/generated/asio_src.cc COPYONLY)
-add_library(asio STATIC ${PROJECT_BINARY_DIR}/generated/asio_src.cc)
-target_compile_definitions(asio PUBLIC
-  BOOST_ASIO_SEPARATE_COMPILATION BOOST_ASIO_NO_DEPRECATED BOOST_BEAST_SEPARATE_COMPILATION)
-target_link_libraries(asio PUBLIC Boost::headers)
-if(DRAWPROOF_UNITY)
-  target_precompile_headers(asio PRIVATE
-    <boost/asio/any_io_executor.hpp> <boost/asio/as_tuple.hpp> <boost/asio/awaitable.hpp>
-    <boost/asio/co_spawn.hpp> <boost/asio/ip/tcp.hpp> <boost/asio/use_awaitable.hpp> <boost/describe.hpp>
-    <nlohmann/json.hpp> <algorithm> <chrono> <deque> <functional> <map> <memory> <optional> <set>
-    <source_location> <string> <variant> <vector>)
-endif()
-# The same headers for other targets that are compiled alike.
-function(drawproof_common_headers target)
-  if(DRAWPROOF_UNITY)
-    target_precompile_headers(${target} REUSE_FROM asio)
-  endif()
-endfunction()
-
-# Folder = target = namespace. A large library has rooms: folders below its own that belong to
-# the same target. tests/tidy holds DEPS and every #include against its table of who may use whom
-# (tests/tidy/edges.cc).
-function(drawproof_library name folder)
-  cmake_parse_arguments(ARG "" "" "ROOMS;DEPS" ${ARGN})
-  set(patterns ${PROJECT_SOURCE_DIR}/${folder}/*.cc)
-  foreach(room ${ARG_ROOMS})
-    list(APPEND patterns ${PROJECT_SOURCE_DIR}/${folder}/${room}/*.cc)
-  endforeach()
-  file(GLOB sources CONFIGURE_DEPENDS ${patterns})
-  add_library(${name} STATIC ${sources})
-  add_library(drawproof::${name} ALIAS ${name})
-  target_include_directories(${name} INTERFACE $<BUILD_INTERFACE:${PROJECT_SOURCE_DIR}>)
-  target_link_libraries(${name} PUBLIC ${ARG_DEPS})
-  if(NOT name IN_LIST drawproof_without_common_headers)
-    drawproof_common_headers(${name})
-  endif()
-  if(DRAWPROOF_BUGS AND folder MATCHES "^system/")
-    # A program with a planted bug links a changed copy of one source in place of the original. If the
-    # original had been compiled together with its neighbours, they could not be separated.
-    set_target_properties(${name} PROPERTIES UNITY_BUILD OFF)
-  endif()
-endfunction()
-
-# Some do not use Asio. Others have flags of their own: with another level of optimisation than that of its
-# precompiled header, g++ 12 crashes.
-set(drawproof_without_common_headers probe input raft script linearizability guests simnet)
+include(system/libraries.cmake)
 drawproof_library(probe      system/probe   DEPS)
-drawproof_library(input      system/input   DEPS nlohmann_json::nlohmann_json)
+drawproof_library(input      system/input   COLD DEPS nlohmann_json::nlohmann_json)
 drawproof_library(env        system/env     DEPS asio)
 drawproof_library(real       system/real    DEPS env OpenSSL::SSL)
 drawproof_library(store      system/store   DEPS env probe SQLite::SQLite3 ZLIB::ZLIB ${XXHASH_LIBRARY})
@@ -146,7 +101,7 @@ drawproof_library(lottery    system/lottery
   ROOMS protocol rules ledger edge app worker controller backoffice auditor bank bank/api payments beacon provider page client player accounts web deployment
   DEPS replica traffic script ${XXHASH_LIBRARY} OpenSSL::Crypto)
 include(system/lottery/page/page.cmake)
-drawproof_library(serve      system/serve   DEPS real lottery input ${SODIUM_LIBRARY})
+drawproof_library(serve      system/serve   COLD DEPS real lottery input ${SODIUM_LIBRARY})
 drawproof_library(simnet     simnet         DEPS asio SQLite::SQLite3 ${XXHASH_LIBRARY})
 # xxh_x86dispatch.h, which hashes with wide vectors, redefines names of xxhash.h. So the source that
 # includes it is compiled alone.
@@ -155,31 +110,34 @@ set_source_files_properties(${PROJECT_SOURCE_DIR}/simnet/file_image.cc
 drawproof_library(sim_env    simnet/env     DEPS simnet env)
 drawproof_library(faults     faults         DEPS simnet input)
 drawproof_library(guests     simnet/guests         DEPS simnet ${CMAKE_DL_LIBS})
-target_compile_definitions(guests PRIVATE __NO_INLINE__)  # it replaces functions that glibc inlines
-target_link_options(guests INTERFACE -rdynamic)  # guests find its functions before the C library's
+target_compile_definitions(drawproof_guests PRIVATE __NO_INLINE__)  # it replaces functions that glibc inlines
+target_link_options(drawproof_guests INTERFACE -rdynamic)  # guests find its functions before the C library's
 include(simnet/guests/guest.cmake)
 if(CMAKE_SYSTEM_PROCESSOR STREQUAL x86_64)
   include(simnet/guests/kernel/kernel.cmake)
 endif()
-drawproof_library(traces     traces         DEPS faults)
-drawproof_library(fuzz       traces/fuzz    DEPS traces SQLite::SQLite3)
+drawproof_library(traces     traces         COLD DEPS faults)
 drawproof_library(linearizability properties/linearizability DEPS input)
 drawproof_library(properties properties
   ROOMS duties pages reference universe
   DEPS lottery sim_env faults linearizability)
-drawproof_library(story      traces/story DEPS traces script)
-drawproof_library(witness    traces/witness DEPS story properties)
-drawproof_library(terminal   traces/terminal DEPS story fuzz)
-drawproof_library(exports    traces/exports DEPS story)
-drawproof_library(view       traces/view DEPS story ZLIB::ZLIB OpenSSL::Crypto)
-drawproof_library(commands   traces/commands DEPS fuzz terminal view exports CLI11::CLI11)
+drawproof_add_library(tools STATIC)
+drawproof_compile_quickly(drawproof_tools)
+drawproof_library(fuzz       traces/fuzz     INTO tools DEPS traces SQLite::SQLite3)
+drawproof_library(story      traces/story    INTO tools DEPS traces script)
+drawproof_library(terminal   traces/terminal INTO tools DEPS story fuzz)
+drawproof_library(exports    traces/exports  INTO tools DEPS story)
+drawproof_library(view       traces/view     INTO tools DEPS story ZLIB::ZLIB OpenSSL::Crypto)
+drawproof_library(commands   traces/commands INTO tools DEPS fuzz terminal view exports CLI11::CLI11)
+drawproof_add_library(cli STATIC)  # traces/cli/cli.cmake has the rest
+drawproof_library(witness    traces/witness  INTO cli DEPS story properties)
 drawproof_library(trial      traces/trial DEPS commands fuzz terminal view probe)
 if(PROJECT_IS_TOP_LEVEL)
   if(NOT DRAWPROOF_SANITIZE)  # whose runtime replaces the same functions of the C library as guests
     include(traces/trial/examples/examples.cmake)
   endif()
   foreach(hot simnet linearizability)  # programs of others, and large histories, wait for little else
-    target_compile_options(${hot} PRIVATE $<$<CONFIG:Release>:-O2>)
+    target_compile_options(drawproof_${hot} PRIVATE $<$<CONFIG:Release>:-O2>)
   endforeach()
 endif()
 include(properties/scenarios.cmake)
@@ -188,12 +146,15 @@ include(traces/view/assets.cmake)
 include(simnet/package.cmake)
 
 include(traces/cli/cli.cmake)
-if(DRAWPROOF_BUGS)
-  include(properties/bugs.cmake)
+if(PROJECT_IS_TOP_LEVEL)
+  include(traces/cli/install.cmake)
 endif()
 if(DRAWPROOF_TESTS)
   find_package(rapidcheck REQUIRED)
   drawproof_library(generators properties/generators DEPS properties rapidcheck)
+endif()
+include(properties/bugs.cmake)
+if(DRAWPROOF_TESTS)
   enable_testing()
   include(tests/tests.cmake)
 endif()

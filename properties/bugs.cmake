@@ -1,132 +1,151 @@
-# Planted bugs: one program per entry of properties/bugs.json.
+# Planted bugs: one program for all entries of a catalogue. Production code holds no switch.
 #
-# A bug is a text replacement in one .cc file of a library, or in the page's script, which is
-# compiled in. The mutated copy is written into the build tree, compiled, and linked ahead of the
-# static libraries: it defines every symbol of the original, so the linker never pulls the original
-# out of its archive. Production code holds no switch.
-#
-# Editing the catalogue or a mutated source configures again. A search text that
-# is not found exactly once stops the configuration: a bug that no longer applies
-# must not pass as one that was caught.
-#
-# Every expansion of file text below is quoted: `;` and `[` in C++ are list
-# syntax to CMake.
+# A bug is a text replacement in one .cc file of system/, or in the page's script, which is compiled in.
+# tests/switches writes copies of these sources with a switch for each bug, and stops the build if a bug
+# does not apply: such a bug must not pass as one that was caught. The copies are linked ahead of the static
+# libraries. They define every symbol of the originals, so the linker never takes those out of their archives.
+# bugs/drawproof-<id> is a hard link to that program, which turns on the bug that its name ends in.
 
-set(BUG_CATALOGUE ${PROJECT_SOURCE_DIR}/properties/bugs.json CACHE FILEPATH
-  "Planted bugs to build a program for")
-# Generated bugs, for which the target `mutants` builds programs in mutants/. Each one can also be
-# linked with the unit tests of its folder: target tests-<id>.
+set(BUG_CATALOGUE ${PROJECT_SOURCE_DIR}/properties/bugs.json CACHE FILEPATH "Planted bugs to build")
 set(MUTANT_CATALOGUE "" CACHE FILEPATH "A catalogue by `drawproof bugs --generate`")
 
-# Sets `out` to the text of `file` with the only occurrence of `search` replaced.
-function(drawproof_mutate out id file search replace)
-  file(READ "${PROJECT_SOURCE_DIR}/${file}" text)
-  if("${search}" STREQUAL "")
-    message(FATAL_ERROR "planted bug ${id}: the search text is empty")
-  endif()
-  string(FIND "${text}" "${search}" first)
-  string(FIND "${text}" "${search}" last REVERSE)
-  if(first EQUAL -1)
-    message(FATAL_ERROR "planted bug ${id}: its search text does not occur in ${file}")
-  endif()
-  if(NOT first EQUAL last)
-    message(FATAL_ERROR "planted bug ${id}: its search text occurs more than once in ${file}")
-  endif()
-  string(REPLACE "${search}" "${replace}" mutated "${text}")
-  if("${mutated}" STREQUAL "${text}")
-    message(FATAL_ERROR "planted bug ${id}: the replacement changes nothing in ${file}")
-  endif()
-  set(${out} "${mutated}" PARENT_SCOPE)
+# Sets `out` to this member of each entry. string(JSON) would parse the whole catalogue for each of them.
+function(drawproof_catalogue_column out catalogue member)
+  set_property(DIRECTORY APPEND PROPERTY CMAKE_CONFIGURE_DEPENDS "${catalogue}")
+  file(READ "${catalogue}" json)
+  string(REGEX MATCHALL "\"${member}\"[ \t\r\n]*:[ \t\r\n]*\"[^\"]*\"" values "${json}")
+  list(TRANSFORM values REPLACE "^.*\"([^\"]*)\"$" "\\1")
+  set(${out} "${values}" PARENT_SCOPE)
 endfunction()
 
-# Leaves the time stamp of a file alone whose content is already right.
-function(drawproof_write_if_different path text)
-  if(EXISTS "${path}")
-    file(READ "${path}" present)
-    if("${present}" STREQUAL "${text}")
-      return()
-    endif()
+# Sets `out` to the source that is compiled for this `file` of a catalogue.
+function(drawproof_source_of out file)
+  if(file STREQUAL "system/lottery/page/page_model.js")
+    set(${out} ${PROJECT_BINARY_DIR}/generated/page_model.cc PARENT_SCOPE)
+  else()
+    set(${out} ${PROJECT_SOURCE_DIR}/${file} PARENT_SCOPE)
   endif()
-  file(WRITE "${path}" "${text}")
 endfunction()
 
-# `group`: the target that builds the program, and the folder for it.
-function(drawproof_bug group id file search replace)
+function(drawproof_check_bug id file)
   if(NOT id MATCHES "^[A-Za-z0-9_-]+$")
     message(FATAL_ERROR "planted bug '${id}': an id is letters, digits, - and _")
   endif()
   if(NOT file MATCHES "^system/.*\\.cc$" AND NOT file STREQUAL "system/lottery/page/page_model.js")
-    message(FATAL_ERROR
-      "planted bug ${id}: ${file} is not a .cc file of system/, nor the page's script. A mutated header "
-      "would need every user of it compiled again, and sources elsewhere are compiled several at once")
+    message(FATAL_ERROR "planted bug ${id}: ${file} is not a .cc file of system/, nor the page's script. "
+      "A changed header would need every user of it compiled again")
   endif()
   if(NOT EXISTS "${PROJECT_SOURCE_DIR}/${file}")
     message(FATAL_ERROR "planted bug ${id}: there is no file ${file}")
   endif()
-  set_property(DIRECTORY APPEND PROPERTY CMAKE_CONFIGURE_DEPENDS "${PROJECT_SOURCE_DIR}/${file}")
-
-  drawproof_mutate(mutated "${id}" "${file}" "${search}" "${replace}")
-  get_filename_component(name "${file}" NAME)
-  if(name STREQUAL "page_model.js")
-    drawproof_page_text(mutated page_model "${mutated}")
-    set(name page_model.cc)
-    if(group STREQUAL mutants)
-      # Only the simulated browsers run it. If the servers sent it, too, every digest would differ.
-      string(CONCAT mutated "#include \"system/lottery/page/assets.h\"\n#define page_model mutated_page_model\n"
-        "${mutated}" "#include \"system/lottery/client/page.cc\"\n")
-    endif()
-  endif()
-  set(programs "${PROJECT_BINARY_DIR}/${group}")
-  set(source "${programs}/${id}/${name}")
-  drawproof_write_if_different("${source}" "${mutated}")
-  # What a mutation leaves unused is no error.
-  set_source_files_properties("${source}" PROPERTIES COMPILE_OPTIONS "-w")
-
-  add_executable(drawproof-${id} EXCLUDE_FROM_ALL
-    "${source}" $<TARGET_OBJECTS:drawproof_cli_objects>)
-  target_link_libraries(drawproof-${id} PRIVATE drawproof_cli_objects)
-  # Without debug information it links much faster. Its stacks still name the functions.
-  target_link_options(drawproof-${id} PRIVATE -Wl,--strip-debug)
-  drawproof_common_headers(drawproof-${id})
-  set_target_properties(drawproof-${id} PROPERTIES RUNTIME_OUTPUT_DIRECTORY "${programs}"
-    UNITY_BUILD OFF)
-  add_dependencies(${group} drawproof-${id})
-  if(group STREQUAL mutants)
-    string(REGEX REPLACE "^system/([a-z]+)/.*" "tests_\\1" tests "${file}")
-    add_executable(tests-${id} EXCLUDE_FROM_ALL "${source}" $<TARGET_OBJECTS:${tests}>)
-    target_link_libraries(tests-${id} PRIVATE $<TARGET_PROPERTY:${tests},LINK_LIBRARIES>)
-    set_target_properties(tests-${id} PROPERTIES RUNTIME_OUTPUT_DIRECTORY "${programs}"
-      UNITY_BUILD OFF)
-  endif()
 endfunction()
 
+# Sources that are compiled together can only be replaced together. So in the two large libraries those with
+# planted bugs get a unity batch of their own. A build without bugs has the same batches, and so the same objects.
+function(drawproof_make_batches libraries)
+  drawproof_catalogue_column(files "${BUG_CATALOGUE}" file)
+  set(planted "")
+  foreach(file ${files})
+    drawproof_source_of(source ${file})
+    list(APPEND planted ${source})
+  endforeach()
+  foreach(library ${libraries})
+    get_target_property(sources ${library} SOURCES)
+    set_target_properties(${library} PROPERTIES UNITY_BUILD_MODE GROUP)
+    foreach(source ${sources})
+      set(batch ${library})
+      if(source IN_LIST planted AND library MATCHES "_(lottery|rpc)$")
+        set(batch ${library}_planted)
+      endif()
+      set_source_files_properties(${source} PROPERTIES UNITY_GROUP ${batch})
+      set_property(DIRECTORY APPEND PROPERTY DRAWPROOF_BATCH_${batch} ${source})
+    endforeach()
+  endforeach()
+endfunction()
+
+# The library `group`_sources: the copies with switches, and what is compiled together with their originals.
+function(drawproof_switched_sources group catalogue ids files)
+  set(folder ${PROJECT_BINARY_DIR}/${group}/sources)
+  list(REMOVE_DUPLICATES files)
+  foreach(file ${files})
+    drawproof_source_of(original ${file})
+    string(REGEX REPLACE "[.]js$" ".js.cc" copy ${folder}/${file})
+    list(APPEND originals ${original})
+    list(APPEND copies ${copy})
+    list(APPEND pairs ${file}=${original})
+    get_source_file_property(batch ${original} UNITY_GROUP)
+    if(batch)
+      set_source_files_properties(${copy} PROPERTIES UNITY_GROUP ${batch})
+      get_property(together DIRECTORY PROPERTY DRAWPROOF_BATCH_${batch})
+      list(APPEND neighbours ${together})
+    endif()
+  endforeach()
+  list(REMOVE_DUPLICATES neighbours)
+  list(REMOVE_ITEM neighbours ${originals})
+  add_custom_command(OUTPUT ${folder}/written BYPRODUCTS ${copies}
+    DEPENDS drawproof_add_switches ${catalogue} ${originals}
+    COMMAND drawproof_add_switches ${catalogue} ${folder} ${pairs}
+    COMMAND ${CMAKE_COMMAND} -E touch ${folder}/written
+    COMMENT "Adding the switches of ${group}" VERBATIM)
+
+  add_library(${group}_sources OBJECT EXCLUDE_FROM_ALL ${copies} ${neighbours} ${folder}/written)
+  set_target_properties(${group}_sources PROPERTIES UNITY_BUILD_MODE GROUP)
+  target_link_libraries(${group}_sources PRIVATE drawproof::asio)
+  target_compile_options(${group}_sources PRIVATE -w)  # what a bug leaves unused is no error
+  drawproof_common_headers(${group}_sources)
+
+  list(JOIN ids "\",\"" quoted)
+  add_library(${group}_switch OBJECT EXCLUDE_FROM_ALL ${PROJECT_SOURCE_DIR}/tests/switches/bug_is_on.cc)
+  target_compile_definitions(${group}_switch PRIVATE "DRAWPROOF_BUG_IDS=\"${quoted}\"")
+endfunction()
+
+# The target `group`_`name`: the program `name` with the bugs of the group, as `group`/`name`-<id> for each of
+# them. The further arguments are what the program links.
+function(drawproof_program_with_bugs group name)
+  get_target_property(ids ${group} DRAWPROOF_IDS)
+  set(folder ${PROJECT_BINARY_DIR}/${group})
+  add_executable(${group}_${name} EXCLUDE_FROM_ALL)
+  target_link_libraries(${group}_${name} PRIVATE ${group}_sources ${group}_switch ${ARGN})
+  drawproof_optimised_first(${group}_${name} cli)
+  set_target_properties(${group}_${name} PROPERTIES RUNTIME_OUTPUT_DIRECTORY ${folder} OUTPUT_NAME ${name}.all)
+  add_custom_command(TARGET ${group}_${name} POST_BUILD WORKING_DIRECTORY ${folder} VERBATIM
+    COMMAND sh -c "rm -f $0-*; for id; do ln $0.all $0-$id || exit; done" ${name} ${ids})
+  add_dependencies(${group} ${group}_${name})
+endfunction()
+
+# `group`: the target that builds the programs, and the folder for them.
 function(drawproof_bugs group catalogue)
-  add_custom_target(${group})
-  set_property(DIRECTORY APPEND PROPERTY CMAKE_CONFIGURE_DEPENDS "${catalogue}")
+  drawproof_catalogue_column(ids "${catalogue}" id)
+  drawproof_catalogue_column(files "${catalogue}" file)
   file(READ "${catalogue}" json)
   string(JSON version GET "${json}" version)
   if(NOT version EQUAL 1)
     message(FATAL_ERROR "${catalogue}: version ${version} is not 1")
   endif()
-  string(JSON count LENGTH "${json}" bugs)
-  set(ids "")
-  set(index 0)
-  while(index LESS count)
-    foreach(member id file search replace)
-      string(JSON ${member} GET "${json}" bugs ${index} ${member})
-    endforeach()
-    if("${id}" IN_LIST ids)
+  add_custom_target(${group})
+  set_target_properties(${group} PROPERTIES DRAWPROOF_IDS "${ids}")
+  foreach(id file IN ZIP_LISTS ids files)
+    drawproof_check_bug("${id}" "${file}")
+    if(TARGET drawproof-${id})
       message(FATAL_ERROR "${catalogue}: two planted bugs are called ${id}")
     endif()
-    list(APPEND ids "${id}")
-    drawproof_bug(${group} "${id}" "${file}" "${search}" "${replace}")
-    math(EXPR index "${index} + 1")
-  endwhile()
+    add_custom_target(drawproof-${id})
+    add_dependencies(drawproof-${id} ${group}_drawproof)
+  endforeach()
+  drawproof_switched_sources(${group} "${catalogue}" "${ids}" "${files}")
+  drawproof_program_with_bugs(${group} drawproof drawproof_main)
 endfunction()
 
-if(TARGET drawproof AND EXISTS "${BUG_CATALOGUE}")
-  drawproof_bugs(bugs "${BUG_CATALOGUE}")
+get_property(system_libraries DIRECTORY PROPERTY DRAWPROOF_SYSTEM_LIBRARIES)
+if(MUTANT_CATALOGUE)  # a mutant replaces any one source
+  set_target_properties(${system_libraries} PROPERTIES UNITY_BUILD OFF)
+elseif(DRAWPROOF_UNITY)
+  drawproof_make_batches("${system_libraries}")
 endif()
-if(TARGET drawproof AND EXISTS "${MUTANT_CATALOGUE}")
-  drawproof_bugs(mutants "${MUTANT_CATALOGUE}")
+if(DRAWPROOF_BUGS)
+  add_executable(drawproof_add_switches EXCLUDE_FROM_ALL ${PROJECT_SOURCE_DIR}/tests/switches/main.cc)
+  target_sources(drawproof_add_switches PRIVATE ${PROJECT_SOURCE_DIR}/tests/switches/switches.cc)
+  target_sources(drawproof_add_switches PRIVATE ${PROJECT_SOURCE_DIR}/tests/tidy/code_only.cc)
+  target_compile_options(drawproof_add_switches PRIVATE -O0)
+  drawproof_bugs(bugs "${BUG_CATALOGUE}")
 endif()

@@ -20,4 +20,4 @@ const std::map<std::string, std::string, std::less<>>& shipped_scenarios() {
 
 }  // namespace properties
 ")
-target_sources(properties PRIVATE ${PROJECT_BINARY_DIR}/generated/shipped_scenarios.cc)
+target_sources(drawproof_properties PRIVATE ${PROJECT_BINARY_DIR}/generated/shipped_scenarios.cc)

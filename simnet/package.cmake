@@ -11,32 +11,45 @@ include(GNUInstallDirs)
 include(CMakePackageConfigHelpers)
 
 set(drawproof_cmake_dir ${CMAKE_INSTALL_LIBDIR}/cmake/drawproof)
+set(drawproof_source_dir ${CMAKE_INSTALL_DATADIR}/drawproof/source)
+
+# tests/demo builds only the program, and then `cmake --install` installs only that.
+install(CODE [[
+  if(NOT CMAKE_INSTALL_COMPONENT AND
+     NOT (EXISTS "$<TARGET_FILE:drawproof_trial>" AND EXISTS "$<TARGET_FILE:drawproof_guests>"))
+    message(STATUS "Without the libraries, because the targets trial and guests are not built")
+    set(CMAKE_INSTALL_COMPONENT program)
+  elseif(NOT CMAKE_INSTALL_COMPONENT AND NOT EXISTS "$<TARGET_FILE:drawproof>")
+    message(STATUS "Without the program, because the target drawproof is not built")
+    set(CMAKE_INSTALL_COMPONENT simnet)
+  endif()]] ALL_COMPONENTS)
 
 # What `trial` needs, and with it every part that is of use by itself.
-set(drawproof_installed simnet guests probe input faults traces fuzz script story terminal view exports commands trial)
+set(drawproof_installed simnet guests probe input faults traces tools fuzz script story terminal view exports commands trial)
 
 # XXHASH_LIBRARY and DUKTAPE_LIBRARY are paths of the machine that builds. The installed package uses
 # targets from drawproofConfig.cmake instead.
 foreach(library ${drawproof_installed})
-  get_property(interface TARGET ${library} PROPERTY INTERFACE_LINK_LIBRARIES)
+  get_property(interface TARGET drawproof_${library} PROPERTY INTERFACE_LINK_LIBRARIES)
   foreach(name xxhash duktape)
     string(TOUPPER ${name}_LIBRARY path)
     list(TRANSFORM interface
       REPLACE "^${${path}}$"
               "$<BUILD_INTERFACE:${${path}}>;$<INSTALL_INTERFACE:drawproof::${name}>")
   endforeach()
-  set_target_properties(${library} PROPERTIES INTERFACE_LINK_LIBRARIES "${interface}")
-  target_include_directories(${library} INTERFACE $<INSTALL_INTERFACE:${CMAKE_INSTALL_INCLUDEDIR}>)
+  set_target_properties(drawproof_${library} PROPERTIES INTERFACE_LINK_LIBRARIES "${interface}")
+  target_include_directories(drawproof_${library} INTERFACE $<INSTALL_INTERFACE:${CMAKE_INSTALL_INCLUDEDIR}>)
 endforeach()
 
-target_compile_features(asio INTERFACE cxx_std_20)
+target_compile_features(drawproof_asio INTERFACE cxx_std_20)
 if(DRAWPROOF_SANITIZE)
   set(sanitizers -fsanitize=address,undefined)
-  target_compile_options(asio INTERFACE $<INSTALL_INTERFACE:${sanitizers}>)
-  target_link_options(asio INTERFACE $<INSTALL_INTERFACE:${sanitizers}>)
+  target_compile_options(drawproof_asio INTERFACE $<INSTALL_INTERFACE:${sanitizers}>)
+  target_link_options(drawproof_asio INTERFACE $<INSTALL_INTERFACE:${sanitizers}>)
 endif()
 
-install(TARGETS asio ${drawproof_installed} EXPORT drawproof_simnet
+list(TRANSFORM drawproof_installed PREPEND drawproof_)
+install(TARGETS drawproof_asio ${drawproof_installed} EXPORT drawproof_simnet
   ARCHIVE DESTINATION ${CMAKE_INSTALL_LIBDIR}/drawproof COMPONENT simnet)
 install(EXPORT drawproof_simnet NAMESPACE drawproof:: FILE drawproofSimnet.cmake
   DESTINATION ${drawproof_cmake_dir} COMPONENT simnet)
@@ -44,7 +57,8 @@ install(DIRECTORY ${PROJECT_SOURCE_DIR}/simnet ${PROJECT_SOURCE_DIR}/faults ${PR
   DESTINATION ${CMAKE_INSTALL_INCLUDEDIR} COMPONENT simnet
   FILES_MATCHING PATTERN "*.h" PATTERN "simnet/env" EXCLUDE PATTERN "simnet/guests/examples" EXCLUDE
   PATTERN "traces/text.h" EXCLUDE PATTERN "traces/cli" EXCLUDE PATTERN "traces/witness" EXCLUDE
-  PATTERN "simnet/guests/kernel" EXCLUDE PATTERN "traces/corpus" EXCLUDE PATTERN "traces/cluster" EXCLUDE)
+  PATTERN "simnet/guests/kernel" EXCLUDE PATTERN "traces/corpus" EXCLUDE PATTERN "traces/cluster" EXCLUDE
+  PATTERN "traces/examples" EXCLUDE)
 install(FILES ${PROJECT_SOURCE_DIR}/system/input/input.h ${PROJECT_SOURCE_DIR}/system/input/nearest.h
   DESTINATION ${CMAKE_INSTALL_INCLUDEDIR}/system/input COMPONENT simnet)
 install(FILES ${PROJECT_SOURCE_DIR}/system/probe/probe.h
@@ -54,12 +68,17 @@ install(FILES ${PROJECT_SOURCE_DIR}/system/script/script.h ${PROJECT_SOURCE_DIR}
 install(FILES ${PROJECT_SOURCE_DIR}/simnet/guests/guest.cmake
   DESTINATION ${drawproof_cmake_dir} COMPONENT simnet)
 
+# For projects with another version of Boost (drawproofConfig.cmake.in).
+install(FILES ${PROJECT_SOURCE_DIR}/CMakeLists.txt DESTINATION ${drawproof_source_dir} COMPONENT simnet)
+install(DIRECTORY system simnet faults properties traces DESTINATION ${drawproof_source_dir} COMPONENT simnet
+  PATTERN "traces/corpus" EXCLUDE PATTERN "*.png" EXCLUDE PATTERN "*.md" EXCLUDE)
+
 configure_package_config_file(${CMAKE_CURRENT_LIST_DIR}/drawproofConfig.cmake.in
   ${PROJECT_BINARY_DIR}/generated/drawproofConfig.cmake
-  INSTALL_DESTINATION ${drawproof_cmake_dir}
+  INSTALL_DESTINATION ${drawproof_cmake_dir} PATH_VARS drawproof_source_dir
   NO_SET_AND_CHECK_MACRO NO_CHECK_REQUIRED_COMPONENTS_MACRO)
 write_basic_package_version_file(${PROJECT_BINARY_DIR}/generated/drawproofConfigVersion.cmake
-  COMPATIBILITY SameMinorVersion)
+  COMPATIBILITY SameMajorVersion)
 install(FILES ${PROJECT_BINARY_DIR}/generated/drawproofConfig.cmake
               ${PROJECT_BINARY_DIR}/generated/drawproofConfigVersion.cmake
   DESTINATION ${drawproof_cmake_dir} COMPONENT simnet)

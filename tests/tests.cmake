@@ -1,34 +1,48 @@
 find_package(GTest REQUIRED)
 include(GoogleTest)
 
+# TIMEOUT: many times what the longest takes, so that only one that hangs is ended and named.
+function(drawproof_discover target filter)
+  gtest_discover_tests(${target} DISCOVERY_MODE PRE_TEST DISCOVERY_TIMEOUT 60 TEST_FILTER ${filter}
+    PROPERTIES TIMEOUT 900 ${ARGN})
+endfunction()
+
 # One program per folder of tests, with the folders in it, mirroring the tree. Every
 # case is a CTest of label `unit`.
 function(drawproof_tests folder)
   file(GLOB sources CONFIGURE_DEPENDS
     ${PROJECT_SOURCE_DIR}/tests/${folder}/*.cc ${PROJECT_SOURCE_DIR}/tests/${folder}/*/*.cc)
-  if(NOT sources)
-    return()
-  endif()
+  list(REMOVE_ITEM sources ${generated_universe_sources})
   add_executable(tests_${folder} ${sources})
-  target_link_libraries(tests_${folder} PRIVATE ${ARGN} GTest::gtest_main rapidcheck)
-  set_target_properties(tests_${folder} PROPERTIES UNITY_BUILD_BATCH_SIZE 8)  # names repeat beyond that
+  drawproof_link(tests_${folder} PRIVATE ${ARGN} GTest::gtest_main rapidcheck)
+  drawproof_optimised_first(tests_${folder} ${ARGN})
+  set_target_properties(tests_${folder} PROPERTIES UNITY_BUILD_BATCH_SIZE 32)
   target_compile_definitions(tests_${folder}
     PRIVATE DRAWPROOF_SOURCE_DIR="${PROJECT_SOURCE_DIR}" DRAWPROOF_BINARY_DIR="${PROJECT_BINARY_DIR}")
   if(folder STREQUAL toolchain)  # which is about what the compiler makes of -O2
     target_compile_options(tests_${folder} PRIVATE $<$<CONFIG:Release>:-O2>)
-  elseif(folder STREQUAL env AND DRAWPROOF_UNITY)
-    target_precompile_headers(tests_env PRIVATE
-      <gtest/gtest.h> <boost/asio/awaitable.hpp> <boost/asio/co_spawn.hpp> <boost/asio/ip/tcp.hpp>
-      <boost/asio/use_awaitable.hpp> <boost/describe.hpp> <nlohmann/json.hpp> <algorithm> <functional>
-      <map> <memory> <optional> <set> <string> <vector>)
-  elseif(DRAWPROOF_UNITY AND NOT folder MATCHES "^(probe|script|raft|tidy|guests)$")
+  else()
+    drawproof_compile_quickly(tests_${folder})
+  endif()
+  if(folder STREQUAL env AND DRAWPROOF_UNITY)
+    target_precompile_headers(tests_env PRIVATE <gtest/gtest.h> ${drawproof_common_header_list})
+  elseif(DRAWPROOF_UNITY AND NOT folder MATCHES "^(probe|script|raft|tidy|guests|toolchain)$")
     target_precompile_headers(tests_${folder} REUSE_FROM tests_env)  # the others lack Asio's definitions
   endif()
-  # TIMEOUT: many times what the longest takes, so that only one that hangs is ended and named.
   # The cases that RapidCheck draws are the same in every run; tests/property_seeds draws others.
-  gtest_discover_tests(tests_${folder} DISCOVERY_MODE PRE_TEST DISCOVERY_TIMEOUT 60
-    PROPERTIES LABELS unit TIMEOUT 600 ENVIRONMENT "RC_PARAMS=seed=1")
+  drawproof_discover(tests_${folder} "-GeneratedUniverse.*" LABELS unit ENVIRONMENT "RC_PARAMS=seed=1")
 endfunction()
+
+# The properties of generated universes. They are a part of tests_properties, and with the planted bugs the
+# programs bugs/property_tests-<id>.
+set(generated_universe_sources ${PROJECT_SOURCE_DIR}/tests/properties/generated_universe_test.cc
+  ${PROJECT_SOURCE_DIR}/tests/properties/exploration.cc)
+add_library(generated_universe OBJECT ${generated_universe_sources})
+drawproof_link(generated_universe PUBLIC generators cli GTest::gtest_main)
+drawproof_common_headers(generated_universe)
+if(DRAWPROOF_BUGS)
+  drawproof_program_with_bugs(bugs property_tests generated_universe)
+endif()
 
 drawproof_tests(probe probe)
 drawproof_tests(env sim_env real)
@@ -57,7 +71,7 @@ if(TARGET tests_guests)
   target_link_libraries(fixed_addresses PRIVATE situations_code -no-pie)
   add_dependencies(tests_guests facts fixed_addresses drawproof)
   add_executable(bench_guests EXCLUDE_FROM_ALL ${PROJECT_SOURCE_DIR}/tests/bench_guests/main.cc)
-  target_link_libraries(bench_guests PRIVATE guests)
+  target_link_libraries(bench_guests PRIVATE drawproof::guests)
   add_dependencies(bench_guests situations situations-module)
   include(tests/gallery/gallery.cmake)
   include(tests/subjects/subjects.cmake)
@@ -66,7 +80,13 @@ endif()
 drawproof_tests(vfs simnet)
 drawproof_tests(faults faults)
 drawproof_tests(linearizability linearizability simnet)
-drawproof_tests(properties generators)
+drawproof_tests(properties generators generated_universe)
+# CTest starts a process for each test. These share their universes through a file, which lasts for one run.
+set(outcomes ${PROJECT_BINARY_DIR}/generated_outcomes.txt)
+add_test(NAME forget_generated_outcomes COMMAND ${CMAKE_COMMAND} -E rm -f ${outcomes})
+set_tests_properties(forget_generated_outcomes PROPERTIES LABELS unit FIXTURES_SETUP outcomes COST 2000)
+drawproof_discover(tests_properties "GeneratedUniverse.*" LABELS unit FIXTURES_REQUIRED outcomes
+  RESOURCE_LOCK outcomes COST 1000 ENVIRONMENT DRAWPROOF_OUTCOMES=${outcomes})
 drawproof_tests(traces properties traces story terminal)
 drawproof_tests(story witness)
 drawproof_tests(witness witness)
@@ -81,16 +101,14 @@ foreach(pages view website)
   add_custom_target(${pages}_browser
     COMMAND ${PROJECT_SOURCE_DIR}/tests/${pages}/browser ${PROJECT_BINARY_DIR} USES_TERMINAL)
 endforeach()
-if(TARGET tests_traces AND TARGET drawproof)
-  add_dependencies(tests_traces drawproof)
-  foreach(bug M25 A01 N01)
-    if(TARGET drawproof-${bug})
-      add_dependencies(tests_traces drawproof-${bug})
-    endif()
-  endforeach()
+add_dependencies(tests_traces drawproof)
+if(DRAWPROOF_BUGS)
+  add_dependencies(tests_traces bugs_drawproof)
 endif()
 drawproof_tests(fuzz fuzz)
 drawproof_tests(tidy nlohmann_json::nlohmann_json)
+target_sources(tests_tidy PRIVATE ${PROJECT_SOURCE_DIR}/tests/switches/switches.cc)
+target_sources(tests_tidy PRIVATE ${PROJECT_SOURCE_DIR}/tests/switches/switches_test.cc)
 drawproof_tests(toolchain Boost::headers)
 if(TARGET tests_toolchain AND CMAKE_CXX_COMPILER_ID STREQUAL "GNU")
   # Without separately compiled Asio, so that the sanitizer sees all of it.
@@ -102,6 +120,8 @@ add_test(NAME planted_bugs_mechanism
   COMMAND ${PROJECT_SOURCE_DIR}/tests/planted_bugs ${PROJECT_SOURCE_DIR}
           ${PROJECT_BINARY_DIR}/planted_bugs)
 set_tests_properties(planted_bugs_mechanism PROPERTIES LABELS unit TIMEOUT 600)
+add_test(NAME man_page_and_completions COMMAND ${PROJECT_SOURCE_DIR}/tests/manual ${PROJECT_BINARY_DIR})
+set_tests_properties(man_page_and_completions PROPERTIES LABELS unit TIMEOUT 120 SKIP_RETURN_CODE 77)
 if(TARGET drawproof)
   add_test(NAME determinism_between_processes
     COMMAND ${PROJECT_SOURCE_DIR}/tests/determinism $<TARGET_FILE:drawproof>
@@ -126,7 +146,7 @@ find_package(benchmark QUIET)
 if(benchmark_FOUND)
   file(GLOB bench_sources CONFIGURE_DEPENDS ${PROJECT_SOURCE_DIR}/tests/bench/*.cc)
   add_executable(bench EXCLUDE_FROM_ALL ${bench_sources})
-  target_link_libraries(bench PRIVATE simnet benchmark::benchmark)
+  target_link_libraries(bench PRIVATE drawproof::simnet benchmark::benchmark)
   set_target_properties(bench PROPERTIES UNITY_BUILD OFF)  # each workload as a user would compile it
 endif()
 file(GLOB bench_real_sources CONFIGURE_DEPENDS ${PROJECT_SOURCE_DIR}/tests/bench_real/*.cc)
@@ -136,21 +156,21 @@ add_library(slow_disk MODULE EXCLUDE_FROM_ALL ${PROJECT_SOURCE_DIR}/tests/bench_
 add_library(wrong_clock MODULE ${PROJECT_SOURCE_DIR}/tests/reality/wrong_clock/wrong_clock.cc)
 file(GLOB bench_ledger_sources CONFIGURE_DEPENDS ${PROJECT_SOURCE_DIR}/tests/bench_ledger/*.cc)
 add_executable(bench_ledger EXCLUDE_FROM_ALL ${bench_ledger_sources})
-target_link_libraries(bench_ledger PRIVATE properties)
+target_link_libraries(bench_ledger PRIVATE drawproof::properties)
 set_target_properties(bench_ledger PROPERTIES UNITY_BUILD OFF)
 file(GLOB bench_years_sources CONFIGURE_DEPENDS ${PROJECT_SOURCE_DIR}/tests/bench_years/*.cc)
 add_executable(bench_years EXCLUDE_FROM_ALL ${bench_years_sources})
-target_link_libraries(bench_years PRIVATE lottery)
+target_link_libraries(bench_years PRIVATE drawproof::lottery)
 # The chart of system/lottery/controller/README.md.
 file(GLOB forecast_chart_sources CONFIGURE_DEPENDS ${PROJECT_SOURCE_DIR}/tests/forecast_chart/*.cc)
 add_executable(forecast_chart EXCLUDE_FROM_ALL ${forecast_chart_sources})
 target_compile_definitions(forecast_chart PRIVATE
   DRAWPROOF_SOURCE_DIR="${PROJECT_SOURCE_DIR}")
-target_link_libraries(forecast_chart PRIVATE lottery)
+target_link_libraries(forecast_chart PRIVATE drawproof::lottery)
 # Are drawn numbers random? Needs ent and dieharder.
 file(GLOB randomness_sources CONFIGURE_DEPENDS ${PROJECT_SOURCE_DIR}/tests/randomness/*.cc)
 add_executable(randomness_numbers EXCLUDE_FROM_ALL ${randomness_sources})
-target_link_libraries(randomness_numbers PRIVATE lottery)
+target_link_libraries(randomness_numbers PRIVATE drawproof::lottery)
 add_custom_target(randomness
   COMMAND ${PROJECT_SOURCE_DIR}/tests/randomness/run $<TARGET_FILE:randomness_numbers> USES_TERMINAL)
 # How small the failures of planted bugs become, and how fast: a table.
@@ -169,3 +189,6 @@ endif()
 add_test(NAME consumer
   COMMAND ${PROJECT_SOURCE_DIR}/tests/consumer/run ${PROJECT_BINARY_DIR})
 set_tests_properties(consumer PROPERTIES LABELS consumer TIMEOUT 900 COST 1000)
+if(EXISTS "${MUTANT_CATALOGUE}")
+  include(tests/mutants.cmake)
+endif()

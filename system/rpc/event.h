@@ -21,14 +21,9 @@ std::string encode_event(const T& event) {
 }
 
 // Parses text that holds JSON, so that it is shown as JSON and not as a quoted string.
-inline Json opened(const std::string& text) {
-  Json json = Json::parse(text, nullptr, false);
-  return json.is_structured() ? json : Json(text);
-}
+Json opened(const std::string& text);
 
-inline std::string text_of(const Json& json) {
-  return json.dump(-1, ' ', false, Json::error_handler_t::replace);
-}
+std::string text_of(const Json& json);
 
 template <Event T>
 std::string describe_event(const T& event) {

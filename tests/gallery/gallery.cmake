@@ -9,7 +9,7 @@ list(GET example_folders 0 examples)
 
 file(GLOB gallery_sources CONFIGURE_DEPENDS ${PROJECT_SOURCE_DIR}/tests/gallery/*.cc)
 add_executable(gallery EXCLUDE_FROM_ALL ${gallery_sources})
-target_link_libraries(gallery PRIVATE guests trial)
+target_link_libraries(gallery PRIVATE drawproof::guests drawproof::trial)
 
 add_custom_target(gallery_programs)
 file(READ ${PROJECT_SOURCE_DIR}/tests/gallery/gallery.json rows)

@@ -2,7 +2,7 @@
 # `subject_trials` and runs it.
 set(subjects_folder ${PROJECT_BINARY_DIR}/subjects)
 add_executable(subject_trials EXCLUDE_FROM_ALL ${PROJECT_SOURCE_DIR}/tests/subjects/trials.cc)
-target_link_libraries(subject_trials PRIVATE guests trial)
+target_link_libraries(subject_trials PRIVATE drawproof::guests drawproof::trial)
 target_compile_definitions(subject_trials PRIVATE SUBJECTS_FOLDER="${subjects_folder}")
 set_target_properties(subject_trials PROPERTIES RUNTIME_OUTPUT_DIRECTORY ${subjects_folder} OUTPUT_NAME trials)
 

@@ -183,7 +183,8 @@ const Module kModules[] = {
       "faults"},
      {"boost", "nlohmann"}},
     {"properties/generators",
-     {"properties", "properties/universe", "system/lottery/protocol", "simnet", "faults"},
+     {"properties", "properties/universe", "system/lottery/protocol",
+      "system/lottery/backoffice/calendar.h", "simnet", "faults"},
      {"rapidcheck", "rapidcheck.h"}},
 };
 
@@ -265,7 +266,9 @@ std::vector<Library> libraries_of(std::string_view cmake) {
     for (std::string word; words >> word;) {
       if (word == "DEPS" || word == "ROOMS") {
         list = word == "DEPS" ? &library.deps : &library.rooms;
-      } else {
+      } else if (word == "INTO") {
+        words >> word;  // an archive, which is no dependency
+      } else if (word != "COLD") {
         list->insert(word);
       }
     }

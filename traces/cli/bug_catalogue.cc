@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <filesystem>
 #include <iterator>
+#include <regex>
 
 #include "faults/input.h"
 #include "traces/commands/words.h"
@@ -82,18 +83,39 @@ std::vector<Bug> read_catalogue(const std::string& file) {
     bug.fast = entry.boolean("fast");
     bug.scenario = entry.text("scenario");
     bug.seeds = entry.integer("seeds", 1, 1'000'000);
+    bug.seed = entry.integer_or("seed", 1, 1, bug.seeds);
+    bug.file = entry.text("file");
     if (entry.has("seen_in")) {
       bug.seen_in = entry.texts("seen_in");
     }
     bug.what = entry.text_or("what", "");
     bug.fault = entry.text("fault");
-    for (const char* told : {"file", "search", "replace", "source"}) {
+    for (const char* told : {"search", "replace", "source"}) {
       entry.text(told);  // for properties/bugs.cmake and for people
     }
     entry.finish();
     bugs.push_back(std::move(bug));
   }
   return bugs;
+}
+
+// Entries are in the order of the file, and each has one member `seeds`. The quotes of a name
+// cannot stand inside a string, where they would be escaped.
+void store_seeds(const std::string& file, const std::map<std::string, std::uint64_t>& seeds) {
+  const std::string text = input::read_text_file(file, input::kInputLimit_bytes);
+  const std::regex member(R"re("seeds"\s*:\s*\d+)re");
+  const std::regex stored(R"re(,\s*"seed"\s*:\s*\d+|"seed"\s*:\s*\d+\s*,\s*)re");
+  std::string rest = std::regex_replace(text, stored, "");
+  std::string changed;
+  for (const Bug& bug : read_catalogue(file)) {
+    std::smatch found;
+    std::regex_search(rest, found, member);
+    changed += found.prefix().str() + found.str();
+    const auto seed = seeds.contains(bug.id) ? seeds.at(bug.id) : std::uint64_t(bug.seed);
+    changed += seed == 1 ? "" : fmt::format(",\n      \"seed\": {}", seed);
+    rest = found.suffix();
+  }
+  traces::save_text(changed + rest, file, true, "--catalogue");
 }
 
 std::string generate_catalogue(const Generation& generation) {

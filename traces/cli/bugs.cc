@@ -1,7 +1,8 @@
 // `drawproof bugs` runs the program of each planted bug over a range of seeds until one of the
-// properties that must catch the bug is violated. If a bug needs a fault, runs without faults must
-// hold, which shows that the faults are necessary. If no property can see a bug, a campaign must
-// find it as a crash or as non-determinism. A generated bug is caught by anything that fails.
+// properties that must catch the bug is violated; the seed that did so last time goes first. If a
+// bug needs a fault, runs without faults must hold, which shows that the faults are necessary. If
+// no property can see a bug, a campaign must find it as a crash or as non-determinism. A generated
+// bug is caught by anything that fails.
 #include <cstdio>
 #include <filesystem>
 #include <fstream>
@@ -36,8 +37,11 @@ struct BugsOptions {
   std::string seeds;     // empty: as the catalogue says for each bug
   std::string fault_free_seeds = "1..200";
   std::string filter;
+  std::vector<std::string> files;  // empty: bugs in any file
   std::string shard = "0/1";
   bool fast = false;
+  bool caught_only = false;
+  bool stores_seeds = false;
   std::int64_t explained = 0;  // percent of the caught bugs; 0: do not ask
   Generation generation;
   bool list = false;
@@ -48,14 +52,20 @@ std::vector<Bug> selected(const BugsOptions& options) {
   const commands::Shard shard = commands::parse_shard(options.shard, "--shard");
   std::vector<Bug> bugs;
   std::uint64_t number = 0;
+  bool exists = false;
   for (Bug& bug : read_catalogue(options.catalogue)) {
     const bool named =
         options.filter.empty() || options.filter == bug.id || options.filter == bug.name;
-    if (named && (bug.fast || !options.fast) && number++ % shard.count == shard.index) {
+    if (!named || (options.fast && !bug.fast)) {
+      continue;
+    }
+    exists = true;
+    const bool is_in = options.files.empty() || std::ranges::count(options.files, bug.file) > 0;
+    if (is_in && number++ % shard.count == shard.index) {
       bugs.push_back(std::move(bug));
     }
   }
-  if (number == 0) {
+  if (!exists) {
     throw faults::InputError("--filter: no " + std::string(options.fast ? "fast " : "") +
                              "planted bug is called \"" + options.filter + "\"");
   }
@@ -95,21 +105,21 @@ std::vector<std::string> words(const BugsOptions& options, const Bug& bug, const
   return more;
 }
 
-faults::Json sweep(const BugsOptions& options, const Bug& bug) {
-  auto command = words(options, bug, "run", {"--seeds", seeds_of(options, bug), "--stop-on"});
+faults::Json sweep(const BugsOptions& options, const Bug& bug, SeedRange seeds) {
+  auto command = words(options, bug, "run",
+                       {"--seeds", fmt::format("{}..{}", seeds.first, seeds.last), "--stop-on"});
   command.insert(command.end(), bug.caught_by.begin(), bug.caught_by.end());
   return report_of(command);
 }
 
 // Runs every seed twice, for bugs that no property sees. Adds the members to the summary that the
 // summary of a sweep has.
-faults::Json campaign(const BugsOptions& options, const Bug& bug) {
+faults::Json campaign(const BugsOptions& options, const Bug& bug, SeedRange seeds) {
   const TemporaryFolder<> folder;
-  const SeedRange seeds = parse_range(seeds_of(options, bug), "--seeds");
   faults::Json summary =
       report_of(words(options, bug, "fuzz",
                       {"--seed-base", std::to_string(seeds.first), "--runs",
-                       std::to_string(seeds.count()), "--repeat", "100", "--db",
+                       std::to_string(seeds.count()), "--repeat", "100", "--shrink", "0", "--db",
                        folder.path() + "/campaign.db", "--findings", folder.path() + "/findings"}));
   summary["runs"] = summary.at("total").at("runs");
   summary["interrupted"] = summary["runs"] < seeds.count();
@@ -140,6 +150,37 @@ bool cut_short(const faults::Json& summary) {
   return terminal::interrupted() || summary.at("interrupted") == true;
 }
 
+struct Hunt {
+  faults::Json summary;  // of the last sweep or campaign
+  std::string catcher;
+  std::uint64_t runs = 0;
+  std::uint64_t seed = 0;  // that has caught the bug
+};
+
+Hunt hunt_in(const BugsOptions& options, const Bug& bug, SeedRange seeds) {
+  Hunt hunt;
+  hunt.summary = code_of(bug) ? campaign(options, bug, seeds) : sweep(options, bug, seeds);
+  hunt.catcher = catcher_of(bug, hunt.summary);
+  hunt.runs = hunt.summary.at("runs");
+  hunt.seed = seeds.first + hunt.runs - 1;
+  for (const auto& found : hunt.summary.value("findings", faults::Json::array())) {
+    hunt.seed = found.at("exit_code") == *code_of(bug) ? found.value("seed", hunt.seed) : hunt.seed;
+  }
+  return hunt;
+}
+
+// The stored seed belongs to the scenario and the seeds of the catalogue.
+Hunt hunt_for(const BugsOptions& options, const Bug& bug) {
+  if (options.seeds.empty() && options.scenario.empty()) {
+    const auto seed = static_cast<std::uint64_t>(bug.seed);
+    if (Hunt first = hunt_in(options, bug, {seed, seed});
+        !first.catcher.empty() || cut_short(first.summary)) {
+      return first;
+    }
+  }
+  return hunt_in(options, bug, parse_range(seeds_of(options, bug), "--seeds"));
+}
+
 void print_row(const Bug& bug, const std::string& scenario, const char* outcome,
                std::uint64_t seeds, double wall_s, const std::string& by, const char* last) {
   traces::say("{:5} {:29} {:13} {:9} {:6} {:8.1f}  {:11} {}\n", bug.id, bug.name, scenario, outcome,
@@ -148,13 +189,12 @@ void print_row(const Bug& bug, const std::string& scenario, const char* outcome,
 }
 
 // Whether the explanation of the failure shows an event in which the bug can be seen.
-bool is_explained(const BugsOptions& options, const Bug& bug, std::uint64_t runs) {
+bool is_explained(const BugsOptions& options, const Bug& bug, std::uint64_t seed) {
   if (code_of(bug)) {
     return false;
   }
   const TemporaryFolder<> folder;
   const std::string trace = folder.path() + "/trace.json";
-  const std::uint64_t seed = parse_range(seeds_of(options, bug), "--seeds").first + runs - 1;
   traces::output_of(
       words(options, bug, "run",
             {"--seed", std::to_string(seed), "--save-trace", trace, "--explain", "0"}));
@@ -170,35 +210,37 @@ bool is_explained(const BugsOptions& options, const Bug& bug, std::uint64_t runs
 struct TriedBug {
   bool behaves = false;  // it was caught, and did not show without faults
   bool explained = false;
+  std::uint64_t seed = 0;  // that has caught it, if that is not the stored one
 };
 
 // Whether the bug was caught, and did not show without faults. Null: the user interrupted the run.
 std::optional<TriedBug> try_bug(const BugsOptions& options, const Bug& bug) {
   const terminal::ProgressLine clock(true);
-  const faults::Json summary = code_of(bug) ? campaign(options, bug) : sweep(options, bug);
+  const Hunt hunt = hunt_for(options, bug);
   const double wall_s = clock.elapsed_s();
-  const faults::Json without = !bug.needs_fault || cut_short(summary)
-                                   ? summary
+  const bool asked = bug.needs_fault && !options.caught_only;
+  const faults::Json without = !asked || cut_short(hunt.summary)
+                                   ? hunt.summary
                                    : report_of(words(options, bug, "run",
                                                      {"--seeds", options.fault_free_seeds,
                                                       "--no-faults", "--stop-at-first"}));
   if (cut_short(without)) {
     return std::nullopt;
   }
-  const bool survived = !bug.needs_fault || without.at("failed") == 0;
-  const std::string catcher = catcher_of(bug, summary);
-  const bool killed = !catcher.empty();
-  print_row(bug, scenario_of(options, bug), killed ? "killed" : "SURVIVED", summary.at("runs"),
-            wall_s, killed ? catcher : "-",
-            !bug.needs_fault ? "not asked"
-            : survived       ? "survives"
-                             : "DIES");
-  const bool explained =
-      killed && options.explained > 0 && is_explained(options, bug, summary.at("runs"));
+  const bool survived = !asked || without.at("failed") == 0;
+  const bool killed = !hunt.catcher.empty();
+  print_row(bug, scenario_of(options, bug), killed ? "killed" : "SURVIVED", hunt.runs, wall_s,
+            killed ? hunt.catcher : "-",
+            !asked     ? "not asked"
+            : survived ? "survives"
+                       : "DIES");
+  const bool explained = killed && options.explained > 0 && is_explained(options, bug, hunt.seed);
   if (killed && options.explained > 0 && !explained) {
     traces::say("      its explanation shows none of its events\n");
   }
-  return TriedBug{killed && survived, explained};
+  const bool is_new = killed && options.seeds.empty() && options.scenario.empty() &&
+                      std::cmp_not_equal(hunt.seed, bug.seed);
+  return TriedBug{killed && survived, explained, is_new ? hunt.seed : 0};
 }
 
 // The digests of all seeds of a sweep; empty when something failed.
@@ -279,6 +321,7 @@ int run_bugs(const BugsOptions& options) {
               "seeds", "seconds", "by", "without faults");
   std::size_t good = 0;
   std::size_t explained = 0;
+  std::map<std::string, std::uint64_t> new_seeds;
   for (const Bug& bug : bugs) {
     const std::optional<TriedBug> tried =
         bug.is_generated() ? try_generated(options, bug) : try_bug(options, bug);
@@ -288,6 +331,16 @@ int run_bugs(const BugsOptions& options) {
     }
     good += tried->behaves ? 1 : 0;
     explained += tried->explained ? 1 : 0;
+    if (tried->seed != 0) {
+      new_seeds[bug.id] = tried->seed;
+    }
+  }
+  if (!new_seeds.empty()) {
+    if (options.stores_seeds) {
+      store_seeds(options.catalogue, new_seeds);
+    }
+    traces::say("{} were caught by another seed than the stored one; {}\n", new_seeds.size(),
+                options.stores_seeds ? "it is stored now" : "--store-seeds saves the search");
   }
   traces::say("{} of {} planted bugs behave as they should\n", good, bugs.size());
   bool clear = true;
@@ -316,8 +369,8 @@ void add_bugs(CLI::App& program, Action& action) {
   bugs->add_option("--catalogue", options->catalogue, "The JSON file that lists the planted bugs")
       ->capture_default_str();
   bugs->add_option("--programs", options->programs,
-                   "The folder with one program per planted bug, as the build target `bugs` makes\n"
-                   "them; default: the folder bugs/ next to this program");
+                   "The folder with drawproof-ID for each planted bug, as the build target `bugs`\n"
+                   "makes them; default: the folder bugs/ next to this program");
   bugs->add_option("--scenario", options->scenario,
                    "The scenario to run; default: the one that the catalogue names for each bug");
   bugs->add_option(
@@ -331,7 +384,13 @@ void add_bugs(CLI::App& program, Action& action) {
       bugs->add_flag("--list", options->list,
                      "Do not run. Print what is wrong in each, what catches it and what it needs");
   bugs->add_option("--filter", options->filter, "Run only the bug with this id or name");
-  bugs->add_flag("--fast", options->fast, "Run only bugs that few seeds catch, as CI does");
+  bugs->add_option("--in", options->files,
+                   "Run only the bugs in these files, named as in the catalogue");
+  bugs->add_flag("--fast", options->fast, "Run only bugs that few seeds catch");
+  bugs->add_flag("--caught-only", options->caught_only,
+                 "Only check that each bug is caught, and make no runs without faults");
+  bugs->add_flag("--store-seeds", options->stores_seeds,
+                 "Write the seed that has caught each bug into the catalogue, to be tried first");
   bugs->add_option("--explained", options->explained,
                    "Also let `explain` say why each bug fails. At least this percentage of the\n"
                    "explanations must show what the bug does")

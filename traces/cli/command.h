@@ -27,5 +27,7 @@ void add_care(CLI::App& program, Action& action);
 void add_payments(CLI::App& program, Action& action);
 void add_staff(CLI::App& program, Action& action);
 void add_bank(CLI::App& program, Action& action);
+// Hidden from --help: the build installs what it prints.
+void add_manual(CLI::App& program, Action& action);
 
 }  // namespace cli

@@ -11,6 +11,7 @@
 #include "traces/cli/disks.h"
 #include "traces/cli/event_log.h"
 #include "traces/cli/exit_code.h"
+#include "traces/cli/planted.h"
 #include "traces/cli/report.h"
 #include "traces/cli/run_options.h"
 #include "traces/cli/trace_of.h"
@@ -175,6 +176,10 @@ int run_replay(const ReplayOptions& options) {
   figures.wall_s = clock.elapsed_s();
   if (!trace.note.empty()) {
     add_note(figures, "Note", trace.note);
+  }
+  if (const std::string command = demo_of(trace); !command.empty()) {
+    add_note(figures, "See it fail",
+             command + "   (in a checkout; this program is without the bug)");
   }
   add_note(figures, "Recorded", recorded(trace.verdict));
   if (!run.tape.empty()) {

@@ -2,8 +2,8 @@
 
 #include <algorithm>
 
+#include "traces/cli/planted.h"
 #include "traces/cli/version.h"
-#include "traces/terminal/this_program.h"
 #include "traces/writer.h"
 
 namespace cli {
@@ -34,16 +34,6 @@ void add_violation(traces::Verdict& verdict, const Report& report, char family) 
   }
   verdict.message = legible(first->what);
   verdict.at_us = traces::microseconds(first->at);
-}
-
-// The program of a planted bug is called drawproof-M25 or the like. Its traces fail only there.
-std::string planted_note() {
-  const std::string self = terminal::this_program().filename();
-  constexpr std::string_view kPlanted = "drawproof-";
-  const std::string id = self.starts_with(kPlanted) ? self.substr(kPlanted.size()) : "";
-  const bool planted = id.size() == 3 && id[0] >= 'A' && id[0] <= 'Z' &&
-                       id.find_first_not_of("0123456789", 1) == std::string::npos;
-  return planted ? "planted bug " + id : "";
 }
 
 }  // namespace
@@ -111,8 +101,8 @@ RunOptions recipe_of(const traces::Trace& trace, const std::string& file,
 
 std::string origin_of(const traces::Trace& trace) {
   std::string text = trace.note.empty() ? "" : "; its note says: " + trace.note;
-  if (trace.note.starts_with("planted bug ")) {
-    text += ", so it needs the program of that bug (properties/README.md)";
+  if (const std::string command = demo_of(trace); !command.empty()) {
+    text += ", which this program does not have (`" + command + "` shows it)";
   }
   if (trace.made_by.commit != commit()) {
     text += "; it was made by " + to_string(trace.made_by) + ", this is " +

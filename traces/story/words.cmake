@@ -18,4 +18,4 @@ std::string_view words_script() {
 
 }  // namespace story
 ")
-target_sources(story PRIVATE ${PROJECT_BINARY_DIR}/generated/words.cc)
+target_sources(drawproof_tools PRIVATE ${PROJECT_BINARY_DIR}/generated/words.cc)

@@ -43,4 +43,4 @@ std::string_view page_script() {
 
 }  // namespace view
 ")
-target_sources(view PRIVATE ${PROJECT_BINARY_DIR}/generated/view_assets.cc)
+target_sources(drawproof_tools PRIVATE ${PROJECT_BINARY_DIR}/generated/view_assets.cc)

@@ -1,8 +1,8 @@
 # Adds the simulated kernel to the library `guests`, with the functions of generated.h.
 file(GLOB kernel_sources CONFIGURE_DEPENDS ${PROJECT_SOURCE_DIR}/simnet/guests/kernel/*.cc)
-add_library(guests_preload MODULE ${PROJECT_SOURCE_DIR}/simnet/guests/kernel/preload/preload.cc)
-target_compile_options(guests_preload PRIVATE -O2 -g0 -fno-exceptions -fno-sanitize=all -fno-lto)
-target_link_options(guests_preload PRIVATE -fno-sanitize=all -Wl,--as-needed -Wl,-z,now)
+add_library(drawproof_guests_preload MODULE ${PROJECT_SOURCE_DIR}/simnet/guests/kernel/preload/preload.cc)
+target_compile_options(drawproof_guests_preload PRIVATE -O2 -g0 -fno-exceptions -fno-sanitize=all -fno-lto)
+target_link_options(drawproof_guests_preload PRIVATE -fno-sanitize=all -Wl,--as-needed -Wl,-z,now)
 
 find_file(DRAWPROOF_SYSTEM_CALLS asm/unistd_64.h HINTS ${CMAKE_CXX_IMPLICIT_INCLUDE_DIRECTORIES} REQUIRED)
 file(STRINGS ${DRAWPROOF_SYSTEM_CALLS} cases REGEX "^#define __NR_")
@@ -11,7 +11,7 @@ set(generated ${PROJECT_BINARY_DIR}/generated/guests_kernel.cc)
 file(GENERATE OUTPUT ${generated}.in CONTENT "#include \"simnet/guests/kernel/generated.h\"
 asm(R\"(
   .pushsection .rodata
-guests_preload_begin: .incbin \"$<TARGET_FILE:guests_preload>\"
+guests_preload_begin: .incbin \"$<TARGET_FILE:drawproof_guests_preload>\"
 guests_preload_end: .popsection
 )\");
 extern \"C\" const char guests_preload_begin[], guests_preload_end[];
@@ -23,10 +23,10 @@ const char* guests::kernel::system_call_name(long number) {
 }
 ")
 # The copy is newer whenever the library is.
-add_custom_command(OUTPUT ${generated} DEPENDS guests_preload ${generated}.in
+add_custom_command(OUTPUT ${generated} DEPENDS drawproof_guests_preload ${generated}.in
   COMMAND ${CMAKE_COMMAND} -E copy ${generated}.in ${generated})
 set_source_files_properties(${generated} PROPERTIES SKIP_UNITY_BUILD_INCLUSION ON)
-add_library(guests_kernel OBJECT ${kernel_sources} ${generated})
-target_link_libraries(guests_kernel PRIVATE simnet)
-target_sources(guests PRIVATE $<TARGET_OBJECTS:guests_kernel>)
-target_compile_definitions(guests PRIVATE DRAWPROOF_KERNEL)
+add_library(drawproof_guests_kernel OBJECT ${kernel_sources} ${generated})
+target_link_libraries(drawproof_guests_kernel PRIVATE drawproof::simnet)
+target_sources(drawproof_guests PRIVATE $<TARGET_OBJECTS:drawproof_guests_kernel>)
+target_compile_definitions(drawproof_guests PRIVATE DRAWPROOF_KERNEL)

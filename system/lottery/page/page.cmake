@@ -31,7 +31,7 @@ function(drawproof_embed function)
   endforeach()
   drawproof_page_text(source ${function} "${text}")
   file(CONFIGURE OUTPUT ${PROJECT_BINARY_DIR}/generated/${function}.cc @ONLY CONTENT "@source@")
-  target_sources(lottery PRIVATE ${PROJECT_BINARY_DIR}/generated/${function}.cc)
+  target_sources(drawproof_lottery PRIVATE ${PROJECT_BINARY_DIR}/generated/${function}.cc)
 endfunction()
 
 drawproof_embed(page_model page_model.js)

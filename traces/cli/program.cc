@@ -1,9 +1,11 @@
+#include "traces/cli/program.h"
+
 #include "simnet/keep_memory.h"
 #include "traces/cli/command.h"
 #include "traces/cli/universe_subject.h"
 #include "traces/cli/version.h"
 
-int main(int argc, char** argv) {
+int cli::run_program(int argc, char** argv) {
   simnet::keep_freed_memory();
   CLI::App program(
       "drawproof runs a complete online lottery inside a deterministic simulation, breaks it on\n"
@@ -46,6 +48,7 @@ int main(int argc, char** argv) {
   commands::add_fuzz(program, *lottery, action);
   commands::add_report(program, *lottery, action);
   commands::add_campaign(program, *lottery, action);
+  cli::add_manual(program, action);
   // Hidden from --help: a campaign starts this command for repeated runs.
   program.add_subcommand(cli::kWorkerCommand, "")->group("")->callback([&action] {
     action = []() -> int { cli::serve_universe(); };

@@ -1,0 +1,14 @@
+#include "system/rpc/event.h"
+
+namespace rpc {
+
+Json opened(const std::string& text) {
+  Json json = Json::parse(text, nullptr, false);
+  return json.is_structured() ? json : Json(text);
+}
+
+std::string text_of(const Json& json) {
+  return json.dump(-1, ' ', false, Json::error_handler_t::replace);
+}
+
+}  // namespace rpc
