@@ -2,7 +2,6 @@
 
 #include <algorithm>
 #include <ostream>
-#include <span>
 
 #include "properties/universe/game_json.h"
 #include "system/lottery/backoffice/calendar.h"
@@ -87,7 +86,8 @@ Scenario scenario_of(const parts::All& all) {
     s.capacity = (s.capacity + 5) / 6;
   }
   // Troubles must outlast a bank's keys to meet one that is forgotten.
-  s.duration_s = s.draw_closes_at_s(s.draws) + kAfterClose_s + 2 * s.bank_keys_kept_s;
+  s.duration_s = std::max(s.draw_closes_at_s(s.draws) + kAfterClose_s,
+                          all.sale.rush_s + 3 * s.bank_keys_kept_s);
   s.grace_s = kGrace_s;
   s.users = s.intents_per_user = s.tickets_max = 1;
   for (const parts::Buyer& buyer : all.buyers) {
@@ -128,9 +128,7 @@ std::vector<std::string> hosts_of(Role role, const Scenario& scenario) {
 }
 
 Fault fault_of(const parts::Trouble& trouble, const Scenario& scenario) {
-  const auto ways =
-      lottery::traits_of(scenario.size.payments ? Role::payments : Role::bank).misbehaviours;
-  const lottery::Misbehaviour& way = ways[trouble.which % ways.size()];
+  const lottery::Misbehaviour& way = trouble.way;
   Fault fault;
   fault.kind = Kind::setting;
   fault.for_ms = scenario.duration_s * 1000;
@@ -203,7 +201,7 @@ Case assemble(const parts::All& all) {
   one.workload = workload_of(all, one.scenario);
   for (const parts::Trouble& trouble : all.payments.troubles) {
     const Fault fault = fault_of(trouble, one.scenario);
-    if (std::ranges::count(one.plan.faults, fault.name, &Fault::name) == 0) {
+    if (fault.name.starts_with(fault.hosts.front() + ".")) {
       faults::insert(one.plan, fault);
     }
   }

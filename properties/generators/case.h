@@ -50,10 +50,11 @@ struct Sale {
   std::int64_t beacon_period_s = 1;
 };
 
-// The bank or the provider misbehaves in one way until everything is healed.
+// The bank or the provider misbehaves in one way until everything is healed. A trouble of the one
+// that the case does not use is ignored.
 struct Trouble {
-  std::size_t which = 0;      // among the misbehaviours of its role (lottery::traits_of)
-  std::int64_t permille = 0;  // of the way from the mildest value to the worst
+  lottery::Misbehaviour way;
+  std::int64_t permille = 0;  // from its mildest value to its worst
 };
 
 struct Payments {

@@ -44,28 +44,51 @@ rc::Gen<parts::Sale> any_sale() {
     sale.draws = one_of<std::int64_t>({1, 1, 2, 3});
     sale.game = one_of<parts::Game>(
         {parts::Game::special, parts::Game::special, parts::Game::numbered, parts::Game::pick});
-    sale.capacity = *pick::count(1, 24);
-    sale.price = one_of<std::int64_t>({100, 1, 199, 333, 499, 499, 12'345, 0});
+    const bool has_plenty = *percent(40);
+    sale.capacity = *pick::count(1, 12) + (has_plenty ? 60 : 0);
+    sale.price = *percent(10) ? *between(0, 1) : one_of<std::int64_t>({100, 199, 333, 12'345});
     sale.hold_ttl_s = one_of<std::int64_t>({8, 1, 2, 4, 8, 20});
-    sale.lull_s = *between(0, 6);
+    sale.lull_s = one_of<std::int64_t>({0, 2, 6, 15, 25});
     sale.rush_s = *between(1, 8);
     sale.beacon_period_s = *between(1, 3);
     return sale;
   });
 }
 
-// Among them are lost answers, which make workers repeat a charge, and doubled webhooks.
-rc::Gen<parts::Trouble> any_trouble() {
-  return rc::gen::exec([] { return parts::Trouble{any_index(), *pick::any(0, 1000)}; });
+// A charge is in doubt only if its answer is lost and the news of it is lost or late too.
+// Independent draws would seldom have both, so `leaves_in_doubt` makes them come together. The
+// other troubles are mostly mild, or hardly a payment would get far enough to be repeated.
+void maybe_add(const lottery::Misbehaviour& way, bool leaves_in_doubt,
+               std::vector<parts::Trouble>& troubles) {
+  const std::string_view name = way.setting;
+  const bool loses_answers = name.ends_with("mute_ppm") || name.ends_with("fail_after_ppm");
+  const bool hides_news = name.ends_with("event_lost_ppm") || name.ends_with("lag_ms");
+  std::int64_t chance = name.ends_with("event_twice_ppm") ? 40 : 15;
+  std::int64_t permille = *pick::any(0, 1000);
+  permille >>= *pick::any(0, 2);
+  if (leaves_in_doubt && loses_answers) {
+    chance = 70;
+  } else if (leaves_in_doubt && hides_news) {
+    chance = 95;
+    permille = 1000 - permille / 3;
+  }
+  if (*percent(chance)) {
+    troubles.push_back({way, permille});
+  }
 }
 
 rc::Gen<parts::Payments> any_payments() {
   return rc::gen::exec([] {
     parts::Payments payments;
-    payments.troubles = *up_to(10, any_trouble());
+    const bool leaves_in_doubt = *pick::any(0, 1) == 1;
+    for (const Role role : {Role::bank, Role::payments}) {
+      for (const lottery::Misbehaviour& way : lottery::traits_of(role).misbehaviours) {
+        maybe_add(way, leaves_in_doubt, payments.troubles);
+      }
+    }
     payments.provider = *percent(50);
-    payments.keys_kept_s = one_of<std::int64_t>({0, 0, 16, 24});
-    payments.confirm_within_s = one_of<std::int64_t>({15, 2, 5});
+    payments.keys_kept_s = one_of<std::int64_t>({0, 0, 10, 16});
+    payments.confirm_within_s = one_of<std::int64_t>({15, 15, 2, 30});
     return payments;
   });
 }

@@ -107,16 +107,18 @@ TEST(Case, ShrinkingLeavesTheFaultThatMatters) {
 }
 
 TEST(Case, ShrinkingKeepsToItsBudgetAndTheSmallestSoFar) {
-  int attempts = 0;
+  std::set<std::string> attempts;  // RapidCheck may look at one twice
   const Case one = smallest_where(
       [&](const Case& tried) {
         const bool fails = tried.plan.faults.size() >= 2;
-        attempts += attempts > 0 || fails ? 1 : 0;
+        if (fails || !attempts.empty()) {
+          attempts.insert(rc::toString(tried));
+        }
         return fails;
       },
       10);
   EXPECT_GE(one.plan.faults.size(), 2U);
-  EXPECT_LE(attempts, 1 + 10 + 2);
+  EXPECT_LE(attempts.size(), 1U + 10);
 }
 
 TEST(Case, SearchesAreInProportionAndRepeat) {

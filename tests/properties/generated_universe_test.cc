@@ -52,7 +52,9 @@ TEST(GeneratedUniverse, HoldsAltogetherAndIsTheSameAgain) {
     for (const auto& [id, what] : outcome.violations) {
       must_hold(id, outcome);
     }
-    RC_ASSERT(one.seed % 16 != 0 || run_apart(one).digest == outcome.digest);
+    if (one.seed % 16 == 0) {
+      RC_ASSERT(run_apart(one).digest == outcome.digest);
+    }
   });
 }
 
