@@ -1,38 +1,104 @@
-// What an earlier release has stored for developers: its traces and its campaigns.
+// What an earlier release has stored for developers: its traces and its campaigns. And the
+// commands that it has offered.
 #include <gtest/gtest.h>
 
 #include <filesystem>
+#include <fstream>
+#include <iterator>
+#include <map>
+#include <set>
+#include <sstream>
 
 #include "tests/traces/program.h"
 
 namespace cli_test {
 namespace {
 
-const std::string kStored = DRAWPROOF_SOURCE_DIR "/tests/released/9597489/";
+std::string stored_by(const std::string& release, const std::string& file) {
+  return DRAWPROOF_SOURCE_DIR "/tests/released/" + release + "/" + file;
+}
 
-TEST(Released, ATraceOf9597489IsReplayedAndShown) {
-  const Ended replayed = run_drawproof({"replay", kStored + "trace.json"});
+void expect_replayed_and_shown(const std::string& trace) {
+  const Ended replayed = run_drawproof({"replay", trace});
   EXPECT_EQ(replayed.code, 0) << replayed.err;
   EXPECT_NE(replayed.out.find("Recorded       holds"), std::string::npos) << replayed.out;
   const Folder folder;
   const std::string page = folder.file("page.html");
-  EXPECT_EQ(run_drawproof({"view", kStored + "trace.json", "-o", page}).code, 0);
+  EXPECT_EQ(run_drawproof({"view", trace, "-o", page}).code, 0);
   EXPECT_GT(std::filesystem::file_size(page), 100'000u);
 }
 
-TEST(Released, ACampaignOf9597489IsShownAndGoesOn) {
+void expect_shown_and_not_resumed(const std::string& release, const std::string& runs) {
   const Folder folder;
   const std::string campaign = folder.file("campaign.db");
-  std::filesystem::copy(kStored + "campaign.db", campaign);
+  std::filesystem::copy(stored_by(release, "campaign.db"), campaign);
   const Ended shown = run_drawproof({"campaign", "show", campaign});
   EXPECT_EQ(shown.code, 0) << shown.err;
-  EXPECT_NE(shown.out.find("Runs           13, "), std::string::npos) << shown.out;
+  EXPECT_NE(shown.out.find("Runs           " + runs + ", "), std::string::npos) << shown.out;
   EXPECT_EQ(run_drawproof({"report", campaign, "-o", folder.file("page.html")}).code, 0);
   // The seeds belong to the program that drew them, so another one begins a campaign of its own.
   const Ended resumed = run_drawproof(
       {"fuzz", "--resume", "--db", campaign, "--runs", "1", "--findings", folder.file("findings")});
   EXPECT_EQ(resumed.code, 2);
-  EXPECT_NE(resumed.err.find("ran 0.1.0 9597489"), std::string::npos) << resumed.err;
+  EXPECT_NE(resumed.err.find("ran 0.1.0 " + release), std::string::npos) << resumed.err;
+}
+
+// The first word of each row of a help text: commands, options and arguments. The values that a row
+// lists in braces follow its word.
+std::set<std::string> offered_in(const std::string& help) {
+  std::set<std::string> offered;
+  std::istringstream lines(help.substr(std::min(help.size(), help.find("Usage: "))));
+  for (std::string line; std::getline(lines, line);) {
+    if (line.size() < 3 || !line.starts_with("  ") || line[2] == ' ') {
+      continue;
+    }
+    const std::string word = line.substr(2, line.find(' ', 2) - 2);
+    const std::size_t brace = line.find(":{");
+    std::istringstream names(word);
+    std::istringstream values(
+        brace == std::string::npos ? "" : line.substr(brace + 2, line.find('}') - brace - 2));
+    for (std::string name; std::getline(names, name, ',');) {
+      offered.insert(name);
+    }
+    for (std::string value; std::getline(values, value, ',');) {
+      offered.insert(word + " " + value);
+    }
+  }
+  return offered;
+}
+
+TEST(Released, ATraceOf9597489IsReplayedAndShown) {
+  expect_replayed_and_shown(stored_by("9597489", "trace.json"));
+}
+
+TEST(Released, ATraceOf9323a4cIsReplayedAndShown) {
+  expect_replayed_and_shown(stored_by("9323a4c", "trace.json"));
+}
+
+TEST(Released, ACampaignOf9597489IsShownAndGoesOn) {
+  expect_shown_and_not_resumed("9597489", "13");
+}
+
+TEST(Released, ACampaignOf9323a4cIsShownAndGoesOn) { expect_shown_and_not_resumed("9323a4c", "4"); }
+
+TEST(Released, EachCommandAndOptionOf9323a4cIsOffered) {
+  const std::string prompt = "$ drawproof ";
+  std::map<std::string, std::string> helps;
+  std::ifstream file(stored_by("9323a4c", "help.txt"));
+  for (std::string line, command; std::getline(file, line);) {
+    command = line.starts_with(prompt) ? line.substr(prompt.size()) : command;
+    helps[command] += line + "\n";
+  }
+  EXPECT_EQ(helps.size(), 40U);
+  for (const auto& [command, help] : helps) {
+    std::istringstream words(command);
+    const auto today =
+        offered_in(run_drawproof({std::istream_iterator<std::string>(words), {}}).out);
+    EXPECT_TRUE(offered_in(help).contains("--help")) << command;
+    for (const std::string& offered : offered_in(help)) {
+      EXPECT_TRUE(today.contains(offered)) << command << " has lost " << offered;
+    }
+  }
 }
 
 }  // namespace
