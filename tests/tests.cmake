@@ -1,6 +1,11 @@
 find_package(GTest REQUIRED)
 include(GoogleTest)
 
+# What takes more than a few seconds gets the label `slow_unit`, and tests/check leaves it out.
+string(JOIN ":" slow_tests Audit.* Backups.* Campaigns.FindingsAreMadeSmall Corpus.EveryTraceHoldsToday Examination.*
+  Examples.* ExcusesOfUniverses.* ExitCode.ASafetyViolation* House.* Interrupt.* KnownFindings.* PlantedBugs.The*
+  PowerCuts.TruncateWithFull* Released.*Lottery* Shrink.* ShrinkCommand.* Storm.* TraceMutations.*)
+
 # TIMEOUT: many times what the longest takes, so that only one that hangs is ended and named.
 function(drawproof_discover target filter)
   gtest_discover_tests(${target} DISCOVERY_MODE PRE_TEST DISCOVERY_TIMEOUT 60 TEST_FILTER ${filter}
@@ -30,7 +35,8 @@ function(drawproof_tests folder)
     target_precompile_headers(tests_${folder} REUSE_FROM tests_env)  # the others lack Asio's definitions
   endif()
   # The cases that RapidCheck draws are the same in every run; tests/property_seeds draws others.
-  drawproof_discover(tests_${folder} "-GeneratedUniverse.*" LABELS unit ENVIRONMENT "RC_PARAMS=seed=1")
+  drawproof_discover(tests_${folder} "-GeneratedUniverse.*:${slow_tests}" LABELS unit ENVIRONMENT "RC_PARAMS=seed=1")
+  drawproof_discover(tests_${folder} "${slow_tests}" LABELS slow_unit COST 100 ENVIRONMENT "RC_PARAMS=seed=1")
 endfunction()
 
 # The properties of generated universes. They are a part of tests_properties, and with the planted bugs the
@@ -119,7 +125,7 @@ endif()
 add_test(NAME planted_bugs_mechanism
   COMMAND ${PROJECT_SOURCE_DIR}/tests/planted_bugs ${PROJECT_SOURCE_DIR}
           ${PROJECT_BINARY_DIR}/planted_bugs)
-set_tests_properties(planted_bugs_mechanism PROPERTIES LABELS unit TIMEOUT 600)
+set_tests_properties(planted_bugs_mechanism PROPERTIES LABELS slow_unit TIMEOUT 600)
 add_test(NAME man_page_and_completions COMMAND ${PROJECT_SOURCE_DIR}/tests/manual ${PROJECT_BINARY_DIR})
 set_tests_properties(man_page_and_completions PROPERTIES LABELS unit TIMEOUT 120 SKIP_RETURN_CODE 77)
 if(TARGET drawproof)

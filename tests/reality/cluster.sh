@@ -10,6 +10,7 @@ declare -A supervisors=()
 # Runs the script again in a network and a file system of its own. The caller need not be root.
 enter_own_network() {
   [[ -z "${DRAWPROOF_OWN_NETWORK:-}" ]] || return 0
+  network_is_possible || { echo "$0: skipped, because this machine allows no network namespaces" && exit 77; }
   local rights=()
   ((EUID == 0)) || rights=(--user --map-root-user)
   DRAWPROOF_OWN_NETWORK=1 exec unshare "${rights[@]}" --net --mount -- "$0" "$@"

@@ -407,8 +407,8 @@ TEST(ExitCode, ASafetyViolationIsOneAndCanBeRunAgain) {
   if (!std::filesystem::exists(program)) {
     GTEST_SKIP() << "the target `bugs` was not built";
   }
-  const Ended sweep =
-      run_program(program, {"run", "--scenario", "quick", "--seeds", "1..200", "--stop-on", "S3"});
+  const Ended sweep = run_program(program, {"run", "--scenario", "charge_then_timeout", "--seeds",
+                                            "1..200", "--stop-on", "S3", "--explain", "1s"});
   EXPECT_EQ(sweep.code, 1) << sweep.out;
   EXPECT_NE(sweep.out.find("VIOLATED"), std::string::npos);
   std::string failing;

@@ -342,8 +342,9 @@ TEST(Replay, AFailureFailsAgainAndHoldsWithoutTheBug) {
   }
   const Folder folder;
   const std::string traces = folder.path() + "/new/traces";
-  const Ended sweep = run_program(program, {"run", "--scenario", "quick", "--seeds", "1..200",
-                                            "--stop-on", "S3", "--save-traces", traces});
+  const Ended sweep =
+      run_program(program, {"run", "--scenario", "charge_then_timeout", "--seeds", "1..200",
+                            "--stop-on", "S3", "--save-traces", traces, "--explain", "0"});
   EXPECT_EQ(sweep.code, 1);
   std::string file;
   for (const auto& entry : std::filesystem::directory_iterator(traces)) {

@@ -138,7 +138,7 @@ TEST(ShrinkCommand, ADoubleChargeNeedsOneIntent) {
   const Folder folder;
   const Ended sweep =
       run_program(program, {"run", "--scenario", "charge_then_timeout", "--seeds", "31..90",
-                            "--stop-on", "S3", "--save-traces", folder.path()});
+                            "--stop-on", "S3", "--save-traces", folder.path(), "--explain", "0"});
   std::string file;
   for (const std::string& name : folder.list()) {
     file = name.starts_with("S3-") ? folder.path() + "/" + name : file;

@@ -229,15 +229,15 @@ test('the checkout in the README is caught, and passes once it is mended as the 
   const options = readme.match(/drawproof bank --listen \S+ (.*--report)/)[1].split(' ');
   const report = async (change) => {
     const bank = await startBank(options);
-    const script = change(readme.match(/```js\n([^]*?)```/)[1]).replace('12111', bank.port);
-    await promisify(execFile)(process.execPath, ['--input-type=module', '--eval', script]);
+    const script = change(readFileSync(`${process.env.SOURCE}/traces/examples/checkout`, 'utf8'));
+    await promisify(execFile)('sh', ['-c', script, 'checkout', `http://127.0.0.1:${bank.port}`]);
     return bank.stop();
   };
   const caught = await report((script) => script);
   assert.equal(caught.code, 1);
   assert.match(caught.printed, /What to do: Each try has a key of its own. Make one key for each purchase/);
   assert.ok(readme.includes(caught.printed.match(/\d+ charges, .*/)[0]), caught.printed);
-  assert.equal((await report((script) => script.replace('${order}-${attempt}', '${order}'))).code, 0);
+  assert.equal((await report((script) => script.replace('$order-$try', () => '$order'))).code, 0);
 });
 
 test('wrong options are refused with what was expected', () => {

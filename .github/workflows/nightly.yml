@@ -1,0 +1,45 @@
+# tests/nightly, each stage on a machine of its own.
+name: nightly
+on:
+  schedule:
+    - cron: "0 2 * * *"
+  workflow_dispatch:
+permissions:
+  contents: read
+jobs:
+  stages:
+    runs-on: ubuntu-latest
+    outputs:
+      names: ${{ steps.list.outputs.names }}
+    steps:
+      - uses: actions/checkout@v4
+      - id: list
+        run: echo "names=$(tests/nightly --list | cut -d ' ' -f 1 | jq -cRn '[inputs]')" >>"$GITHUB_OUTPUT"
+  stage:
+    needs: stages
+    runs-on: ubuntu-latest
+    container:
+      image: debian:12
+      options: --privileged  # for network namespaces and chroot
+    timeout-minutes: 240
+    strategy:
+      fail-fast: false
+      matrix:
+        name: ${{ fromJSON(needs.stages.outputs.names) }}
+    steps:
+      - run: apt-get update && apt-get install -y ca-certificates git procps && git config --global safe.directory '*'
+      - uses: actions/checkout@v4
+        with:
+          fetch-depth: 0  # earlier releases are built from their commits
+      - run: tests/nightly "$STAGE"
+        env:
+          STAGE: ${{ matrix.name }}
+      - uses: actions/upload-artifact@v4
+        if: failure()
+        with:
+          name: findings-${{ matrix.name }}
+          path: |
+            findings
+            build/release/findings
+            build/release/property_seeds
+          if-no-files-found: ignore

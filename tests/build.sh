@@ -1,0 +1,32 @@
+# To be sourced in the root of the checkout: the one build that the demo and all tiers of tests share.
+#
+# JOBS: how many compilations or runs at a time. Default: one for each processor, as far as the memory allows.
+
+build=build/release  # the folder of the preset "release"
+
+default_jobs() {
+  local per_compilation_kb=3000000 fitting
+  fitting=$(($(awk '$1 == "MemTotal:" {print $2}' /proc/meminfo) / per_compilation_kb))
+  echo $((fitting < 1 ? 1 : fitting < $(nproc) ? fitting : $(nproc)))
+}
+jobs="${JOBS:-$(default_jobs)}"
+export JOBS="$jobs" CMAKE_BUILD_PARALLEL_LEVEL="$jobs"
+
+# A folder that has the options of the preset configures itself again when that is needed.
+configure() {
+  local options='^DRAWPROOF_(BUGS|TESTS|UNITY):[A-Z]*=ON$|^DRAWPROOF_DEBUG_INFO:[A-Z]*=OFF$'
+  if [[ ! -e "$build/build.ninja" || "$(grep -cE "$options" "$build/CMakeCache.txt")" != 4 ]]; then
+    cmake --preset release -Wno-dev >/dev/null
+  fi
+}
+
+# build_targets TARGET...: in CI a warning is an error. Elsewhere it is not: a newer compiler may know new ones.
+build_targets() {
+  local log="$build/build-$1.log"
+  configure
+  cmake --build "$build" --target "$@" 2>&1 | tee "$log"
+  if [[ -n "${CI:-}" ]] && grep -n -B 8 -A 8 'warning:' "$log"; then
+    echo "The compiler warned (above); in CI that is an error"
+    return 1
+  fi
+}
