@@ -146,7 +146,7 @@ include(traces/view/assets.cmake)
 include(simnet/package.cmake)
 
 include(traces/cli/cli.cmake)
-if(PROJECT_IS_TOP_LEVEL)
+if(PROJECT_IS_TOP_LEVEL AND NOT DRAWPROOF_SANITIZE)
   include(traces/cli/install.cmake)
 endif()
 if(DRAWPROOF_TESTS)

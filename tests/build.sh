@@ -12,13 +12,7 @@ default_jobs() {
 jobs="${JOBS:-$(default_jobs)}"
 export JOBS="$jobs" CMAKE_BUILD_PARALLEL_LEVEL="$jobs"
 
-# A folder that has the options of the preset configures itself again when that is needed.
-configure() {
-  local options='^DRAWPROOF_(BUGS|TESTS|UNITY):[A-Z]*=ON$|^DRAWPROOF_DEBUG_INFO:[A-Z]*=OFF$'
-  if [[ ! -e "$build/build.ninja" || "$(grep -cE "$options" "$build/CMakeCache.txt")" != 4 ]]; then
-    cmake --preset release -Wno-dev >/dev/null
-  fi
-}
+configure() { cmake --preset release -Wno-dev >/dev/null; }
 
 # build_targets TARGET...: in CI a warning is an error. Elsewhere it is not: a newer compiler may know new ones.
 build_targets() {

@@ -123,7 +123,8 @@ run_ctest() {
   ctest --test-dir "$1" --parallel "$jobs" --output-on-failure --no-tests=error "${@:2}" >"$log" || code=$?
   grep -vE '^ +Start +[0-9]+: | Passed +[0-9.]+ sec$' "$log" || true
   sed -nE 's/^.* Test +#[0-9]+: (.*[^.]) \.* +Passed .*/passed \1/p
-    s/^.* Test +#[0-9]+: (.*[^.]) \.*\*\*\*Skipped .*/skipped \1/p' "$log" >>"$results"
+    s/^.* Test +#[0-9]+: (.*[^.]) \.*\*\*\*Skipped .*/skipped \1/p
+    s/^.* Test +#[0-9]+: (.*[^.]) \.*\*\*\*(Failed|Timeout|Exception|Not Run).*/failed \1/p' "$log" >>"$results"
   return "$code"
 }
 

@@ -4,7 +4,8 @@ include(GoogleTest)
 # What takes more than a few seconds gets the label `slow_unit`, and tests/check leaves it out.
 string(JOIN ":" slow_tests Audit.* Backups.* Campaigns.FindingsAreMadeSmall Corpus.EveryTraceHoldsToday Examination.*
   Examples.* ExcusesOfUniverses.* ExitCode.ASafetyViolation* House.* Interrupt.* KnownFindings.* PlantedBugs.The*
-  PowerCuts.TruncateWithFull* Released.*Lottery* Shrink.* ShrinkCommand.* Storm.* TraceMutations.*)
+  PowerCuts.TruncateWithFull* Released.*Lottery* Shrink.* ShrinkCommand.* Storm.* TraceMutations.*
+  TraceOfAPlantedBug.Each*)
 
 # TIMEOUT: many times what the longest takes, so that only one that hangs is ended and named.
 function(drawproof_discover target filter)
@@ -126,8 +127,10 @@ add_test(NAME planted_bugs_mechanism
   COMMAND ${PROJECT_SOURCE_DIR}/tests/planted_bugs ${PROJECT_SOURCE_DIR}
           ${PROJECT_BINARY_DIR}/planted_bugs)
 set_tests_properties(planted_bugs_mechanism PROPERTIES LABELS slow_unit TIMEOUT 600)
-add_test(NAME man_page_and_completions COMMAND ${PROJECT_SOURCE_DIR}/tests/manual ${PROJECT_BINARY_DIR})
-set_tests_properties(man_page_and_completions PROPERTIES LABELS unit TIMEOUT 120 SKIP_RETURN_CODE 77)
+if(NOT DRAWPROOF_SANITIZE)
+  add_test(NAME man_page_and_completions COMMAND ${PROJECT_SOURCE_DIR}/tests/manual ${PROJECT_BINARY_DIR})
+  set_tests_properties(man_page_and_completions PROPERTIES LABELS unit TIMEOUT 120 SKIP_RETURN_CODE 77)
+endif()
 if(TARGET drawproof)
   add_test(NAME determinism_between_processes
     COMMAND ${PROJECT_SOURCE_DIR}/tests/determinism $<TARGET_FILE:drawproof>

@@ -27,10 +27,12 @@ jobs:
       matrix:
         name: ${{ fromJSON(needs.stages.outputs.names) }}
     steps:
-      - run: apt-get update && apt-get install -y ca-certificates git procps && git config --global safe.directory '*'
+      - run: apt-get update && apt-get install -y bzip2 ca-certificates git procps && git config --global safe.directory '*'
       - uses: actions/checkout@v4
         with:
           fetch-depth: 0  # earlier releases are built from their commits
+      - uses: mamba-org/setup-micromamba@v2  # for other versions of Boost
+        if: matrix.name == 'subjects' || matrix.name == 'consumer'
       - run: tests/nightly "$STAGE"
         env:
           STAGE: ${{ matrix.name }}

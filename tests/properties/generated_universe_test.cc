@@ -2,16 +2,18 @@
 // things twice while servers crash, the network splits and the bank misbehaves.
 // properties/generators/generators.cc draws them; `tests/demo oversell` shows a test fail.
 #include <cstdio>
+#include <iterator>
 #include <sstream>
 
+#include "properties/oracle.h"
 #include "tests/properties/exploration.h"
 #include "tests/properties/searched.h"
 
 namespace properties {
 namespace {
 
-// Below this number, chance alone may keep a situation or a property out of all cases.
-constexpr int kCasesToJudgeCoverage = 200;
+// In fewer cases, chance alone may make a situation too rare.
+constexpr int kCasesToJudgeCoverage = kGeneratedCases;
 
 void must_hold(const std::string& id, const Outcome& outcome) {
   if (outcome.violations.contains(id)) {
@@ -62,9 +64,15 @@ TEST(GeneratedUniverse, HoldsAltogetherAndIsTheSameAgain) {
 // aborts.
 TEST(GeneratedUniverse, HasTheChosenProperties) {
   const char* const chosen = std::getenv("DRAWPROOF_PROPERTIES");
+  std::istringstream words(chosen == nullptr ? "abort" : chosen);
+  const std::vector<std::string> ids{std::istream_iterator<std::string>(words), {}};
+  const Oracle oracle;
+  for (const std::string& id : ids) {
+    ASSERT_TRUE(id == "abort" || std::ranges::count(oracle.properties(), id, &Property::id) == 1)
+        << "DRAWPROOF_PROPERTIES: expected ids such as \"S3 S21\", got " << id;
+  }
   for_all_cases([&](const Case&, const Outcome& outcome) {
-    std::istringstream ids(chosen == nullptr ? "abort" : chosen);
-    for (std::string id; ids >> id;) {
+    for (const std::string& id : ids) {
       must_hold(id, outcome);
     }
   });

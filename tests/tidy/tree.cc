@@ -12,7 +12,7 @@ namespace fs = std::filesystem;
 
 // Folders that are no part of the source, such as what the program leaves where it is run.
 bool skipped_folder(const std::string& name) {
-  return name.starts_with("build") || name == "findings" || name == "lottery-data" ||
+  return name.starts_with("build") || name == "findings" || name.starts_with("lottery-") ||
          (name.starts_with(".") && name != ".ci");
 }
 

@@ -86,6 +86,21 @@ TEST(TraceOfAPlantedBug, ReplayAndExplainNameTheDemo) {
   }
 }
 
+TEST(TraceOfAPlantedBug, EachOfTheCorpusNamesItsBug) {
+  int planted = 0;
+  for (const auto& entry :
+       std::filesystem::directory_iterator(DRAWPROOF_SOURCE_DIR "/traces/corpus")) {
+    const std::string name = entry.path().filename();
+    if (name.find('-') == 3 && std::isupper(name.front()) != 0) {
+      const Ended replayed = run_drawproof({"replay", "--quiet", "--until", "0", entry.path()});
+      EXPECT_TRUE(mentions(replayed.out, "tests/demo " + name.substr(0, 3)))
+          << name << replayed.err;
+      ++planted;
+    }
+  }
+  EXPECT_GT(planted, 100);
+}
+
 TEST(TraceOfAPlantedBug, ANoteBecomesNoCommand) {
   const Folder folder;
   faults::Json trace = faults::read_json_file(kTraceOfM25);

@@ -5,8 +5,8 @@
 set(manual ${PROJECT_BINARY_DIR}/manual)
 file(MAKE_DIRECTORY ${manual})
 add_custom_command(TARGET drawproof POST_BUILD WORKING_DIRECTORY ${manual} VERBATIM
-  COMMAND sh -c "$0 manual man >drawproof.1 && $0 manual bash >drawproof && $0 manual zsh >_drawproof"
-          ../drawproof)
+  COMMAND sh -c [["$0" manual man >drawproof.1 && "$0" manual bash >drawproof && "$0" manual zsh >_drawproof]]
+          $<TARGET_FILE:drawproof>)
 
 install(TARGETS drawproof COMPONENT program)
 install(FILES ${manual}/drawproof.1 DESTINATION ${CMAKE_INSTALL_MANDIR}/man1 COMPONENT program)

@@ -33,10 +33,11 @@ std::string planted_note() {
 }
 
 std::string demo_of(const traces::Trace& trace) {
-  if (!trace.note.starts_with(kPlantedNote)) {
+  const std::size_t at = trace.note.find(kPlantedNote);
+  if (at == std::string::npos) {
     return {};
   }
-  const std::string rest = trace.note.substr(kPlantedNote.size());
+  const std::string rest = trace.note.substr(at + kPlantedNote.size());
   const std::string id = rest.substr(0, rest.find_first_of(":;,. "));
   return is_bug_id(id) && id != bug_of_this_program() ? "tests/demo " + id : "";
 }
