@@ -18,7 +18,7 @@ std::string chosen_bug() {
   const std::initializer_list<std::string_view> known{DRAWPROOF_BUG_IDS};
   if (std::ranges::find(known, id) == known.end()) {
     std::fprintf(stderr, "%s: expected a name that ends in a planted bug, such as drawproof-%s\n",
-                 name.c_str(), known.begin()->data());
+                 name.c_str(), std::string(*known.begin()).c_str());
     std::_Exit(2);
   }
   return id;
