@@ -65,17 +65,17 @@ constexpr std::array kRules{
     Rule{{"a sold-out draw", 10}, [](const Run& run) { return run.hit("saga.sold_out"); }},
     Rule{{"a double press", 25}, [](const Run& run) { return run.report.double_presses > 0; }},
     Rule{{"a retry", 20}, [](const Run& run) { return run.report.retries > 0; }},
-    Rule{{"a second browser", 3},
+    Rule{{"a second browser", 7},
          [](const Run& run) {
            return run.hit("curious.second_browser_stored_the_cart") ||
                   run.hit("curious.second_browser_was_behind");
          }},
-    Rule{{"a resent form", 1}, [](const Run& run) { return run.hit("player.resent_a_form"); }},
+    Rule{{"a resent form", 3}, [](const Run& run) { return run.hit("player.resent_a_form"); }},
     Rule{{"a duplicated message", 10},
          [](const Run& run) { return run.hit("network.packet_came_twice"); }},
-    Rule{{"a duplicated webhook", 3},
+    Rule{{"a duplicated webhook", 2},
          [](const Run& run) { return run.hit("bank_api.event_doubled"); }},
-    Rule{{"a charge by the provider", 15},
+    Rule{{"a charge by the provider", 10},
          [](const Run& run) {
            return run.one.scenario.size.payments && run.report.tally.charges > 0;
          }},
