@@ -147,8 +147,7 @@ rc::Gen<lottery::Intent> any_intent() {
 rc::Gen<parts::Buyer> any_buyer() {
   return rc::gen::exec([] {
     parts::Buyer buyer;
-    buyer.intents = *up_to(2, any_intent());
-    buyer.intents.insert(buyer.intents.begin(), *any_intent());
+    buyer.intents = *rc::gen::nonEmpty(up_to(3, any_intent()));
     buyer.collects = *percent(50);
     buyer.arrives_permille = *between(0, 1000);
     buyer.number = *pick::any(1, kUserNumbers);
@@ -158,8 +157,7 @@ rc::Gen<parts::Buyer> any_buyer() {
 
 rc::Gen<std::vector<parts::Buyer>> any_buyers() {
   return rc::gen::exec([] {
-    std::vector<parts::Buyer> buyers = *up_to(12, any_buyer());
-    buyers.push_back(*any_buyer());
+    std::vector<parts::Buyer> buyers = *rc::gen::nonEmpty(up_to(13, any_buyer()));
     std::ranges::stable_sort(buyers, {}, &parts::Buyer::number);
     const auto repeated = std::ranges::unique(buyers, {}, &parts::Buyer::number);
     buyers.erase(repeated.begin(), repeated.end());

@@ -95,7 +95,9 @@ TEST(Case, TheWholePlanGoesFirstAndAllThatIsLeftIsNothing) {
 // As if a crash and a second press were all that a failure needs.
 TEST(Case, ShrinkingLeavesTheFaultThatMatters) {
   const auto presses_twice = [](const User& user) {
-    return user.intents.front().press_again_ms.has_value();
+    return std::ranges::any_of(user.intents, [](const lottery::Intent& intent) {
+      return intent.press_again_ms.has_value();
+    });
   };
   const Case one = smallest_where([&](const Case& tried) {
     return std::ranges::count(tried.plan.faults, Kind::crash, &faults::Fault::kind) > 0 &&
@@ -103,7 +105,7 @@ TEST(Case, ShrinkingLeavesTheFaultThatMatters) {
   });
   ASSERT_EQ(one.plan.faults.size(), 1U);
   EXPECT_EQ(one.plan.faults.front().kind, Kind::crash);
-  EXPECT_LE(one.workload.users.size(), 2U) << "one buyer always stays";
+  EXPECT_EQ(size_of(one), "1 fault, 1 user, 1 intent");
 }
 
 TEST(Case, ShrinkingKeepsToItsBudgetAndTheSmallestSoFar) {

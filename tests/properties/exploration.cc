@@ -68,7 +68,7 @@ std::optional<std::string> save_trace(const Case& one) {
 struct Failing {
   std::optional<Case> first;
   Case smallest;
-  int shrinks = 0;  // attempts
+  std::set<const Outcome*> shrinks;  // of the cases that were tried
 };
 
 void report(const Searched& searched, const Failing& failing) {
@@ -78,8 +78,8 @@ void report(const Searched& searched, const Failing& failing) {
   }
   std::cout << "Found          in case " << searched.passed + 1
             << " of RC_PARAMS=seed=" << asked_seed() << ": " << size_of(*failing.first)
-            << "\nShrunk         in " << failing.shrinks << " runs to " << size_of(failing.smallest)
-            << "\n";
+            << "\nShrunk         in " << failing.shrinks.size() << " runs to "
+            << size_of(failing.smallest) << "\n";
   if (const std::optional<std::string> file = save_trace(failing.smallest)) {
     std::cout << "Trace          " << std::filesystem::absolute(*file).string() << "\n";
   }
@@ -103,7 +103,9 @@ Searched for_all_cases(const std::function<void(const Case&, const Outcome&)>& p
     for (const std::string& situation : outcome.situations) {
       RC_CLASSIFY(true, situation);
     }
-    failing.shrinks += failing.first ? 1 : 0;
+    if (failing.first) {
+      failing.shrinks.insert(&outcome);
+    }
     try {
       property(one, outcome);
     } catch (...) {

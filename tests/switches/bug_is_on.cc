@@ -1,6 +1,10 @@
 #include "tests/switches/bug_is_on.h"
 
+#include <unistd.h>
+
 #include <algorithm>
+#include <array>
+#include <climits>
 #include <cstdio>
 #include <cstdlib>
 #include <filesystem>
@@ -12,8 +16,10 @@ namespace {
 
 // With another name the program would have no bug, and whoever looks for one would be misled.
 std::string chosen_bug() {
-  std::error_code error;
-  const std::string name = std::filesystem::read_symlink("/proc/self/exe", error).filename();
+  std::array<char, PATH_MAX + 1>
+      path{};  // read_symlink() would call lstat(), which fails in a guest
+  const bool is_read = ::readlink("/proc/self/exe", path.data(), PATH_MAX) > 0;
+  const std::string name = std::filesystem::path(is_read ? path.data() : "").filename();
   const std::string id = name.substr(name.find('-') + 1);
   const std::initializer_list<std::string_view> known{DRAWPROOF_BUG_IDS};
   if (std::ranges::find(known, id) == known.end()) {
