@@ -258,6 +258,25 @@ void add_upgrades(std::vector<trial::Step>& steps, const Installation& installat
   }
 }
 
+// An app server of 0.1.0 waits long before it calls a bank again that was away, so operators are
+// told to upgrade the bank last. Steps that come too late for the run are left out.
+void upgrade_bank_last(std::vector<trial::Step>& steps) {
+  constexpr std::int64_t kRestart_ms = 3000;
+  constexpr std::int64_t kLastStep_ms = 59'000;
+  std::int64_t apps_ms = 0;
+  std::int64_t bank_ms = kLastStep_ms;
+  for (const trial::Step& step : steps) {
+    const std::string server = step.with.value("server", "");
+    apps_ms = server.starts_with("app-") ? std::max(apps_ms, step.at_ms + kRestart_ms) : apps_ms;
+    bank_ms = server == "bank" ? std::min(bank_ms, step.at_ms) : bank_ms;
+  }
+  for (trial::Step& step : steps) {
+    step.at_ms +=
+        step.with.value("server", "") == "bank" ? std::max(apps_ms, bank_ms) - bank_ms : 0;
+  }
+  std::erase_if(steps, [](const trial::Step& step) { return step.at_ms > kLastStep_ms; });
+}
+
 }  // namespace
 }  // namespace release
 
@@ -285,6 +304,7 @@ int main(int count, char** arguments) try {
                release::add_upgrades(steps, installation, random);
              }
              if (!has_faults) {
+               release::upgrade_bank_last(steps);
                steps.push_back({0, release::kNoFaults});
              }
              return steps;
