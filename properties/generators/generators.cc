@@ -38,36 +38,43 @@ rc::Gen<parts::Deployment> any_deployment() {
   });
 }
 
-rc::Gen<parts::Sale> any_sale() {
-  return rc::gen::exec([] {
+// A charge is made twice only if its answer is lost, the news of it is lost or late too, and the
+// purchase is still wanted when the call is repeated. Independent draws would seldom have all of
+// that, so with `leaves_in_doubt` the generators make it come together.
+rc::Gen<parts::Sale> any_sale(bool leaves_in_doubt) {
+  return rc::gen::exec([leaves_in_doubt] {
     parts::Sale sale;
     sale.draws = one_of<std::int64_t>({1, 1, 2, 3});
     sale.game = one_of<parts::Game>(
         {parts::Game::special, parts::Game::special, parts::Game::numbered, parts::Game::pick});
-    const bool has_plenty = *percent(40);
+    const bool has_plenty = *percent(leaves_in_doubt ? 80 : 20);
     sale.capacity = *pick::count(1, 12) + (has_plenty ? 60 : 0);
     sale.price = *percent(10) ? *between(0, 1) : one_of<std::int64_t>({100, 199, 333, 12'345});
     sale.hold_ttl_s = one_of<std::int64_t>({8, 1, 2, 4, 8, 20});
-    sale.lull_s = one_of<std::int64_t>({0, 2, 6, 15, 25});
+    sale.lull_s = leaves_in_doubt ? one_of<std::int64_t>({0, 15, 25, 25, 25, 25})
+                                  : one_of<std::int64_t>({0, 2, 6, 15});
     sale.rush_s = *between(1, 8);
     sale.beacon_period_s = *between(1, 3);
     return sale;
   });
 }
 
-// A charge is in doubt only if its answer is lost and the news of it is lost or late too.
-// Independent draws would seldom have both, so `leaves_in_doubt` makes them come together. The
-// other troubles are mostly mild, or hardly a payment would get far enough to be repeated.
+// Troubles are mostly mild, or hardly a payment would get far enough to be repeated.
 void maybe_add(const lottery::Misbehaviour& way, bool leaves_in_doubt,
                std::vector<parts::Trouble>& troubles) {
   const std::string_view name = way.setting;
   const bool loses_answers = name.ends_with("mute_ppm") || name.ends_with("fail_after_ppm");
   const bool hides_news = name.ends_with("event_lost_ppm") || name.ends_with("lag_ms");
-  std::int64_t chance = name.ends_with("event_twice_ppm") ? 40 : 15;
+  const bool adds_news = name.ends_with("event_twice_ppm") || name.ends_with("event_forged_ppm");
+  std::int64_t chance = leaves_in_doubt ? 8 : 15;
   std::int64_t permille = *pick::any(0, 1000);
   permille >>= *pick::any(0, 2);
-  if (leaves_in_doubt && loses_answers) {
-    chance = 70;
+  if (adds_news) {
+    chance = 40;
+  } else if (leaves_in_doubt && loses_answers) {
+    chance = 80;
+    // A charge is one call to the bank within. The provider must answer a first call before that.
+    permille = name.starts_with("bank.") ? 1000 - permille : permille;
   } else if (leaves_in_doubt && hides_news) {
     chance = 95;
     permille = 1000 - permille / 3;
@@ -77,18 +84,19 @@ void maybe_add(const lottery::Misbehaviour& way, bool leaves_in_doubt,
   }
 }
 
-rc::Gen<parts::Payments> any_payments() {
-  return rc::gen::exec([] {
+rc::Gen<parts::Payments> any_payments(bool leaves_in_doubt) {
+  return rc::gen::exec([leaves_in_doubt] {
     parts::Payments payments;
-    const bool leaves_in_doubt = *pick::any(0, 1) == 1;
     for (const Role role : {Role::bank, Role::payments}) {
       for (const lottery::Misbehaviour& way : lottery::traits_of(role).misbehaviours) {
         maybe_add(way, leaves_in_doubt, payments.troubles);
       }
     }
     payments.provider = *percent(50);
-    payments.keys_kept_s = one_of<std::int64_t>({0, 0, 10, 16});
-    payments.confirm_within_s = one_of<std::int64_t>({15, 15, 2, 30});
+    payments.keys_kept_s = leaves_in_doubt ? one_of<std::int64_t>({0, 10, 10, 16, 16})
+                                           : one_of<std::int64_t>({0, 0, 0, 10, 16});
+    payments.confirm_within_s =
+        leaves_in_doubt ? one_of<std::int64_t>({15, 30, 30}) : one_of<std::int64_t>({15, 2, 30});
     return payments;
   });
 }
@@ -155,9 +163,9 @@ rc::Gen<parts::Buyer> any_buyer() {
   });
 }
 
-rc::Gen<std::vector<parts::Buyer>> any_buyers() {
-  return rc::gen::exec([] {
-    std::vector<parts::Buyer> buyers = *rc::gen::nonEmpty(up_to(13, any_buyer()));
+rc::Gen<std::vector<parts::Buyer>> any_buyers(bool leaves_in_doubt) {
+  return rc::gen::exec([most = leaves_in_doubt ? 32 : 13] {
+    std::vector<parts::Buyer> buyers = *rc::gen::nonEmpty(up_to(most, any_buyer()));
     std::ranges::stable_sort(buyers, {}, &parts::Buyer::number);
     const auto repeated = std::ranges::unique(buyers, {}, &parts::Buyer::number);
     buyers.erase(repeated.begin(), repeated.end());
@@ -209,9 +217,10 @@ Case draw_case() {
     std::ranges::copy(*up_to(2, strike), std::back_inserter(all.strikes));
   }
   all.features = *any_features();
-  all.payments = *any_payments();
-  all.sale = *any_sale();
-  all.buyers = *any_buyers();
+  const bool leaves_in_doubt = *pick::any(0, 1) == 1;
+  all.payments = *any_payments(leaves_in_doubt);
+  all.sale = *any_sale(leaves_in_doubt);
+  all.buyers = *any_buyers(leaves_in_doubt);
   all.deployment = *any_deployment();
   all.seed = static_cast<std::uint64_t>(*pick::any(1, 999'999'999));
   return assemble(all);
