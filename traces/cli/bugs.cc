@@ -1,12 +1,7 @@
 // `drawproof bugs` runs the program of each planted bug over a range of seeds until one of the
 // properties that must catch the bug is violated; the seed that did so last time goes first. If a
 // bug needs a fault, runs without faults must hold, which shows that the faults are necessary. If
-// no property can see a bug, a campaign must find it as a crash or as non-determinism. A generated
-// bug is caught by anything that fails.
-#include <cstdio>
-#include <filesystem>
-#include <fstream>
-#include <iterator>
+// no property can see a bug, a campaign must find it as a crash or as non-determinism.
 #include <map>
 #include <optional>
 #include <string>
@@ -15,8 +10,10 @@
 #include "faults/input.h"
 #include "traces/apart.h"
 #include "traces/cli/bug_catalogue.h"
+#include "traces/cli/bug_run.h"
 #include "traces/cli/command.h"
 #include "traces/cli/exit_code.h"
+#include "traces/cli/generated_bug.h"
 #include "traces/cli/run_options.h"
 #include "traces/cli/temporary_folder.h"
 #include "traces/terminal/interrupt.h"
@@ -26,26 +23,6 @@
 
 namespace cli {
 namespace {
-
-// A generated bug may make a program spin for ever.
-constexpr int kGeneratedLimit_s = 45;
-
-struct BugsOptions {
-  std::string catalogue = "properties/bugs.json";
-  std::string programs;
-  std::string scenario;  // empty: as the catalogue says for each bug
-  std::string seeds;     // empty: as the catalogue says for each bug
-  std::string fault_free_seeds = "1..200";
-  std::string filter;
-  std::vector<std::string> files;  // empty: bugs in any file
-  std::string shard = "0/1";
-  bool fast = false;
-  bool caught_only = false;
-  bool stores_seeds = false;
-  std::int64_t explained = 0;  // percent of the caught bugs; 0: do not ask
-  Generation generation;
-  bool list = false;
-};
 
 // The entries that the options select.
 std::vector<Bug> selected(const BugsOptions& options) {
@@ -70,23 +47,6 @@ std::vector<Bug> selected(const BugsOptions& options) {
                              "planted bug is called \"" + options.filter + "\"");
   }
   return bugs;
-}
-
-std::string scenario_of(const BugsOptions& options, const Bug& bug) {
-  return options.scenario.empty() ? bug.scenario : options.scenario;
-}
-
-std::string program_of(const BugsOptions& options, const Bug& bug) {
-  const std::string program = std::filesystem::path(options.programs) / ("drawproof-" + bug.id);
-  if (!std::filesystem::exists(program) && !bug.is_generated()) {
-    throw faults::InputError("--programs: " + program +
-                             " cannot be started; build the target `bugs` first");
-  }
-  return program;
-}
-
-std::string seeds_of(const BugsOptions& options, const Bug& bug) {
-  return options.seeds.empty() ? "1.." + std::to_string(bug.seeds) : options.seeds;
 }
 
 faults::Json report_of(const std::vector<std::string>& command) {
@@ -181,13 +141,6 @@ Hunt hunt_for(const BugsOptions& options, const Bug& bug) {
   return hunt_in(options, bug, parse_range(seeds_of(options, bug), "--seeds"));
 }
 
-void print_row(const Bug& bug, const std::string& scenario, const char* outcome,
-               std::uint64_t seeds, double wall_s, const std::string& by, const char* last) {
-  traces::say("{:5} {:29} {:13} {:9} {:6} {:8.1f}  {:11} {}\n", bug.id, bug.name, scenario, outcome,
-              seeds, wall_s, by, last);
-  std::fflush(stdout);
-}
-
 // Whether the explanation of the failure shows an event in which the bug can be seen.
 bool is_explained(const BugsOptions& options, const Bug& bug, std::uint64_t seed) {
   if (code_of(bug)) {
@@ -206,12 +159,6 @@ bool is_explained(const BugsOptions& options, const Bug& bug, std::uint64_t seed
                   bug.seen_in.end();
          });
 }
-
-struct TriedBug {
-  bool behaves = false;  // it was caught, and did not show without faults
-  bool explained = false;
-  std::uint64_t seed = 0;  // that has caught it, if that is not the stored one
-};
 
 // Whether the bug was caught, and did not show without faults. Null: the user interrupted the run.
 std::optional<TriedBug> try_bug(const BugsOptions& options, const Bug& bug) {
@@ -241,74 +188,6 @@ std::optional<TriedBug> try_bug(const BugsOptions& options, const Bug& bug) {
   const bool is_new = killed && options.seeds.empty() && options.scenario.empty() &&
                       std::cmp_not_equal(hunt.seed, bug.seed);
   return TriedBug{killed && survived, explained, is_new ? hunt.seed : 0};
-}
-
-// The digests of all seeds of a sweep; empty when something failed.
-std::string digests_of(const std::string& program, const BugsOptions& options, const Bug& bug,
-                       const TemporaryFolder<>& folder, int limit_s,
-                       std::optional<std::string>& output) {
-  const std::string file = folder.path() + "/digests";
-  output =
-      traces::output_of({program, "run", "--scenario", scenario_of(options, bug), "--json",
-                         "--seeds", seeds_of(options, bug), "--stop-at-first", "--digests", file},
-                        limit_s);
-  std::ifstream stream(file);
-  return {std::istreambuf_iterator<char>(stream), {}};
-}
-
-// What the program without the bug does in the same sweep.
-const std::string& original_digests(const BugsOptions& options, const Bug& bug) {
-  static std::map<std::string, std::string> known;
-  std::string& digests = known[scenario_of(options, bug) + " " + seeds_of(options, bug)];
-  if (digests.empty()) {
-    const TemporaryFolder<> folder;
-    std::optional<std::string> output;
-    digests = digests_of("/proc/self/exe", options, bug, folder, 0, output);
-  }
-  return digests;
-}
-
-// The property that failed first, or how else the program ended. Empty: it survived.
-std::string killer_of(const std::optional<std::string>& output, std::uint64_t& runs) {
-  if (!output) {
-    return "hang";
-  }
-  const faults::Json summary = faults::Json::parse(*output, nullptr, false);
-  if (summary.is_discarded()) {
-    return "crash";
-  }
-  runs = summary.at("runs");
-  for (const auto& property : summary.at("properties")) {
-    if (property.at("seeds_violated") > 0) {
-      return property.at("id");
-    }
-  }
-  return summary.at("failed") == 0 ? "" : "abort";
-}
-
-// Whether a generated bug was caught. A program that does not exist did not compile.
-std::optional<TriedBug> try_generated(const BugsOptions& options, const Bug& bug) {
-  const std::string program = program_of(options, bug);
-  if (!std::filesystem::exists(program)) {
-    print_row(bug, "-", "NOT BUILT", 0, 0, "-", "");
-    return TriedBug{true, false};
-  }
-  const terminal::ProgressLine clock(true);
-  const TemporaryFolder<> folder;
-  std::optional<std::string> output;
-  const std::string digests = digests_of(program, options, bug, folder, kGeneratedLimit_s, output);
-  if (terminal::interrupted()) {
-    return std::nullopt;
-  }
-  std::uint64_t runs = 0;
-  const std::string killer = killer_of(output, runs);
-  const bool same = killer.empty() && digests == original_digests(options, bug);
-  print_row(bug, scenario_of(options, bug), killer.empty() ? "SURVIVED" : "killed", runs,
-            clock.elapsed_s(), killer.empty() ? "-" : killer,
-            !killer.empty() ? ""
-            : same          ? "same digests"
-                            : "other digests");
-  return TriedBug{!killer.empty(), false};
 }
 
 int run_bugs(const BugsOptions& options) {
