@@ -2,6 +2,8 @@
 
 #include <gtest/gtest.h>
 
+#include <list>
+
 #include <array>
 #include <boost/asio/buffer.hpp>
 
@@ -56,12 +58,13 @@ env::awaitable<void> join(env::TaskGroup* group, env::Instant deadline, std::opt
 class Tasks : public ::testing::Test {
  protected:
   std::optional<bool> joined_after(env::Duration patience, env::Duration run) {
-    std::optional<bool> all;
+    std::optional<bool>& all = joins.emplace_back();  // which may end after this call
     env::spawn(left, join(&group, left.now() + patience, &all));
     machines.run(run);
     return all;
   }
 
+  std::list<std::optional<bool>> joins;
   support::SimMachines machines;
   env::Env& left = machines.left();
   env::TaskGroup group{left};
