@@ -116,8 +116,7 @@ TEST(Fuzzer, StopsWhenInterruptedOrWhenTimeIsUp) {
   Log log;
   Setting setting = thirty();
   setting.options.schedule.runs.reset();
-  int asked = 0;
-  setting.interrupted = [&] { return ++asked > 20; };
+  setting.interrupted = [&] { return !log.failed.empty(); };
   EXPECT_GT(run(folder.file("a.db"), setting, log).runs, 0u);
   setting.interrupted = [] { return false; };
   setting.options.time_us = 300'000;

@@ -12,6 +12,7 @@
 #include <stdexcept>
 
 #include "tests/fuzz/support.h"
+#include "tests/support/sanitized.h"
 #include "traces/fuzz/finding.h"
 
 namespace fuzz_test {
@@ -104,11 +105,7 @@ Ending ending_of(What what, std::int64_t hang_after_us = 60'000'000) {
   return endings[0];
 }
 
-#if defined(__SANITIZE_ADDRESS__)
-constexpr bool kSanitized = true;
-#else
-constexpr bool kSanitized = false;
-#endif
+using support::kSanitized;
 
 TEST(Pool, AnAnswerComesBackWhole) {
   const Ending ending = ending_of(kAnswer);

@@ -209,10 +209,15 @@ TEST(Campaigns, CtrlCEndsItCleanlyAndItGoesOnLater) {
   const std::string scenario = tiny(folder);
   const std::vector<std::string> arguments =
       fuzz_in(folder, "c.db", {"--scenario", scenario, "--time", "10m", "--jobs", "2"});
-  const Ended ended = run_program(drawproof(), arguments, SIGINT, milliseconds(1500));
-  EXPECT_EQ(ended.code, 130) << ended.err;
-  EXPECT_NE(ended.out.find("; interrupted"), std::string::npos) << ended.out;
-  const std::uint64_t runs = shown(folder, "c.db")["total"]["runs"];
+  std::uint64_t runs = 0;
+  // With sanitizers the first run takes seconds.
+  for (milliseconds patience(1500); runs == 0 && patience.count() < 100'000; patience *= 4) {
+    std::filesystem::remove(folder.path() + "/c.db");
+    const Ended ended = run_program(drawproof(), arguments, SIGINT, patience);
+    ASSERT_EQ(ended.code, 130) << ended.err;
+    EXPECT_NE(ended.out.find("; interrupted"), std::string::npos) << ended.out;
+    runs = shown(folder, "c.db")["total"]["runs"];
+  }
   EXPECT_GT(runs, 0u);
   const Ended more = run_drawproof(
       fuzz_in(folder, "c.db", {"--resume", "--runs", std::to_string(runs + 5), "--jobs", "2"}));

@@ -108,6 +108,15 @@ std::size_t lines_in(const std::string& text) {
   return static_cast<std::size_t>(std::count(text.begin(), text.end(), '\n'));
 }
 
+std::string without_progress(const std::string& text) {
+  std::string rest;
+  std::istringstream lines(text);
+  for (std::string line; std::getline(lines, line);) {
+    rest += line.find(" %  ") == 3 ? "" : line + "\n";
+  }
+  return rest;
+}
+
 std::string last_line(const std::string& text) {
   const std::string body = text.ends_with('\n') ? text.substr(0, text.size() - 1) : text;
   return body.substr(body.rfind('\n') + 1);

@@ -37,6 +37,8 @@ void expect_refused(const std::vector<std::string>& arguments, const std::string
 using support::Folder;
 
 std::size_t lines_in(const std::string& text);
+// A command prints lines of progress only if it takes long, which depends on build and machine.
+std::string without_progress(const std::string& text);
 // The last line of the text, without its end.
 std::string last_line(const std::string& text);
 // What follows `label` on its line, or empty.
