@@ -30,6 +30,7 @@ struct Row {
   std::string speaker;          // who prints what is expected
   std::string finds;            // a bug that the program has for real, too; empty: none is known
   std::int64_t patience_s = 5;  // after which the client is started again
+  bool is_rare = false;         // few seeds show what it `finds`
 };
 
 struct Choice {
@@ -62,7 +63,8 @@ std::vector<Row> read_table(const Choice& choice) {
              row.value("backend_arguments", std::vector<std::string>()),
              row.value("speaker", "client"),
              row.value("finds", ""),
-             row.value("patience_s", 5)};
+             row.value("patience_s", 5),
+             row.value("rare", false)};
     for (std::string& argument : read.server_arguments) {
       argument = argument == "{site}" ? choice.site : argument;
     }
@@ -153,13 +155,15 @@ int try_all(const Choice& choice) {
     const trial::Swept swept =
         trial::sweep(trial_of(choice, row), {.last = choice.seeds, .repeat_percent = 100});
     const bool as_known =
-        row.finds.empty()
-            ? swept.findings.empty()
-            : swept.findings.size() == 1 && swept.findings.front().message.starts_with(row.finds);
+        swept.findings.empty()
+            ? row.finds.empty() || row.is_rare
+            : !row.finds.empty() && std::ranges::all_of(swept.findings, [&](const auto& finding) {
+                return finding.message.starts_with(row.finds);
+              });
     std::printf("%-62s %-62s %s\n", row.server.c_str(), row.client.c_str(),
-                !as_known           ? ""
-                : row.finds.empty() ? "holds"
-                                    : "fails, as it does for real");
+                !as_known                ? ""
+                : swept.findings.empty() ? "holds"
+                                         : "fails, by a bug of its own");
     for (const trial::Finding& finding : swept.findings) {
       std::printf("    %llu seeds, first %llu: %s\n",
                   static_cast<unsigned long long>(finding.seeds),

@@ -1,13 +1,16 @@
 // Connects, sends its other arguments as lines, and prints what comes until the other side closes
-// the connection or says nothing for a second.
+// the connection or says nothing for a second; with --patient, for three.
 //
-// usage: fetch HOST PORT [LINE...]
+// usage: fetch [--patient] HOST PORT [LINE...]
 #include <boost/asio.hpp>
 #include <iostream>
 
 using boost::asio::ip::tcp;
 
 int main(int count, char** arguments) {
+  const bool is_patient = std::string_view(arguments[1]) == "--patient";
+  count -= is_patient ? 1 : 0;
+  arguments += is_patient ? 1 : 0;
   boost::asio::io_context io;
   tcp::socket socket(io);
   boost::system::error_code error;
@@ -26,7 +29,7 @@ int main(int count, char** arguments) {
   boost::asio::steady_timer silence(io);
   std::array<char, 1024> part{};
   std::function<void()> listen = [&] {
-    silence.expires_after(std::chrono::seconds(1));
+    silence.expires_after(std::chrono::seconds(is_patient ? 3 : 1));
     silence.async_wait([&](auto cancelled) {
       if (!cancelled) {
         socket.close();
