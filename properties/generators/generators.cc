@@ -18,7 +18,7 @@ using pick::one_of;
 using pick::percent;
 using pick::up_to;
 
-constexpr std::int64_t kUserNumbers = 16;
+constexpr std::int64_t kUserNumbers = 24;
 
 std::size_t any_index() { return static_cast<std::size_t>(*pick::any(0, 839)); }  // 840 = lcm(1..8)
 
@@ -164,11 +164,12 @@ rc::Gen<parts::Buyer> any_buyer() {
 }
 
 rc::Gen<std::vector<parts::Buyer>> any_buyers(bool leaves_in_doubt) {
-  return rc::gen::exec([most = leaves_in_doubt ? 32 : 13] {
-    std::vector<parts::Buyer> buyers = *rc::gen::nonEmpty(up_to(most, any_buyer()));
-    std::ranges::stable_sort(buyers, {}, &parts::Buyer::number);
-    const auto repeated = std::ranges::unique(buyers, {}, &parts::Buyer::number);
-    buyers.erase(repeated.begin(), repeated.end());
+  return rc::gen::exec([most = leaves_in_doubt ? 18 : 10] {
+    using Buyers = std::vector<parts::Buyer>;
+    const auto number_of = [](const parts::Buyer& buyer) { return buyer.number; };
+    Buyers buyers = *rc::gen::nonEmpty(
+        rc::gen::resize(most, rc::gen::uniqueBy<Buyers>(any_buyer(), number_of)));
+    std::ranges::sort(buyers, {}, number_of);
     return buyers;
   });
 }
