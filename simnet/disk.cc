@@ -10,7 +10,7 @@ namespace simnet {
 Disk::Disk(DiskOptions options, DiskHooks hooks) : options_(options), hooks_(std::move(hooks)) {}
 
 DiskStatus Disk::open(std::string_view file, OpenMode mode, DiskHandle& into) {
-  if (const DiskStatus status = begin_io(file); status != DiskStatus::ok) {
+  if (const DiskStatus status = begin_io("open", file); status != DiskStatus::ok) {
     return status;
   }
   auto found = entries_.find(file);
@@ -27,6 +27,9 @@ DiskStatus Disk::open(std::string_view file, OpenMode mode, DiskHandle& into) {
     }
     found->second.live = std::make_shared<detail::StoredFile>(file, options_.sector_bytes);
     directory_changed_ = true;
+    if (options_.ordered_names) {
+      renames_.push_back({{}, found->first, found->second.live});
+    }
   }
   into.close();
   into.disk_ = this;
@@ -41,19 +44,20 @@ DiskStatus Disk::open(std::string_view file, OpenMode mode, DiskHandle& into) {
 }
 
 DiskStatus Disk::remove(std::string_view file, bool sync_directory) {
-  if (const DiskStatus status = begin_io(file); status != DiskStatus::ok) {
+  if (const DiskStatus status = begin_io("remove", file); status != DiskStatus::ok) {
     return status;
   }
   const auto found = entries_.find(file);
   if (found == entries_.end() || found->second.live == nullptr) {
     return DiskStatus::not_found;
   }
+  tell_drop(file);
   unlink(found);
   return sync_directory ? write_names(file) : DiskStatus::ok;
 }
 
 DiskStatus Disk::sync_names() {
-  const DiskStatus status = begin_io("/");
+  const DiskStatus status = begin_io("sync", "/");
   return status == DiskStatus::ok ? write_names("/") : status;
 }
 
@@ -71,7 +75,7 @@ DiskStatus Disk::write_names(std::string_view file) {
 }
 
 DiskStatus Disk::rename(std::string_view from, std::string_view to) {
-  if (const DiskStatus status = begin_io(from); status != DiskStatus::ok) {
+  if (const DiskStatus status = begin_io("rename", from); status != DiskStatus::ok) {
     return status;
   }
   const auto found = entries_.find(from);
@@ -80,6 +84,9 @@ DiskStatus Disk::rename(std::string_view from, std::string_view to) {
   }
   if (from == to) {
     return DiskStatus::ok;
+  }
+  if (image(to) != nullptr) {
+    tell_drop(to);
   }
   const FilePtr file = std::exchange(found->second.live, nullptr);
   file->name = to;
@@ -90,7 +97,7 @@ DiskStatus Disk::rename(std::string_view from, std::string_view to) {
 }
 
 DiskStatus Disk::exists(std::string_view file, bool& answer) {
-  const DiskStatus status = begin_io(file);
+  const DiskStatus status = begin_io("exists", file);
   answer = status == DiskStatus::ok && image(file) != nullptr;
   return status;
 }
@@ -108,7 +115,7 @@ void Disk::power_loss(const Draw& draw) {
     }
     cut_write_ = {};
   }
-  resolve_renames(draw);
+  options_.ordered_names ? resolve_ordered_names(draw) : resolve_renames(draw);
   for (auto it = entries_.begin(); it != entries_.end();) {
     const std::uint64_t key = hash_bytes(it->first);
     resolve_entry(it->second, draw, key);
@@ -138,47 +145,6 @@ void Disk::lose_everything() {
   cut_ = false;
   powered_ = false;
   forget_handles();
-}
-
-// A journal keeps the order of renames: those up to some point have happened.
-void Disk::resolve_renames(const Draw& draw) {
-  const std::uint64_t done =
-      renames_.empty() ? 0 : below(draw("renames", renames_.size(), 0), renames_.size() + 1);
-  for (std::size_t i = 0; i < renames_.size(); ++i) {
-    Entry& from = entries_[renames_[i].from];
-    Entry& to = entries_[renames_[i].to];
-    if (i < done) {
-      from.durable = nullptr;
-      to.durable = renames_[i].file;
-    } else {
-      from.live = from.durable;
-      to.live = to.durable;
-    }
-  }
-  renames_.clear();
-  for (const auto& [name, entry] : entries_) {
-    if (entry.durable != nullptr) {
-      entry.durable->name = name;
-    }
-  }
-}
-
-void Disk::resolve_entry(Entry& entry, const Draw& draw, std::uint64_t key) {
-  if (entry.live == entry.durable) {
-    return;
-  }
-  // The pending steps are, in this order: the old file is removed, the new one is created. The draw
-  // decides how many of them reached the medium.
-  const std::uint64_t steps =
-      (entry.durable != nullptr ? 1U : 0U) + (entry.live != nullptr ? 1U : 0U);
-  const std::uint64_t done = below(draw("directory", key, 0), steps + 1);
-  if (done == 0) {
-    entry.live = entry.durable;
-  } else if (done == steps) {
-    entry.durable = entry.live;
-  } else {
-    entry = {};
-  }
 }
 
 void Disk::set_faults(DiskFaults faults) {
@@ -215,6 +181,29 @@ std::uint64_t Disk::bytes_used() const {
   return bytes;
 }
 
+bool Disk::is_full() const {
+  return faulty_ && (faults_.no_space.permille >= 1000 ||
+                     (faults_.capacity_bytes != 0 && bytes_used() >= faults_.capacity_bytes));
+}
+
+AtRisk Disk::at_risk(std::string_view file) const {
+  const auto found = entries_.find(file);
+  if (found == entries_.end() || found->second.live == nullptr) {
+    return {};
+  }
+  const detail::StoredFile& stored = *found->second.live;
+  return {.content = !stored.image.has_durable_content(),
+          .own_writes = stored.written_in == epoch_ && stored.image.unsynced_sectors() != 0,
+          .truncation = stored.image.has_pending_truncation(),
+          .name = found->second.live != found->second.durable};
+}
+
+void Disk::tell_drop(std::string_view file) const {
+  if (on_drop_ && !observed_) {
+    on_drop_(file);
+  }
+}
+
 DiskStatus Disk::begin_call() {
   if (!powered_ || cut_) {
     return DiskStatus::off;
@@ -234,11 +223,16 @@ DiskStatus Disk::begin_call() {
   return DiskStatus::ok;
 }
 
-DiskStatus Disk::begin_io(std::string_view file) {
+DiskStatus Disk::begin_io(std::string_view call, std::string_view file) {
   const DiskStatus status = begin_call();
-  return status == DiskStatus::ok && faulty()
-             ? inject(faults_.io_error, "io_error", file, DiskStatus::io_error)
-             : status;
+  if (status != DiskStatus::ok || !faulty()) {
+    return status;
+  }
+  if (faults_.fails && faults_.fails(call, file)) {
+    ++stats_.injected_errors;
+    return DiskStatus::io_error;
+  }
+  return inject(faults_.io_error, "io_error", file, DiskStatus::io_error);
 }
 
 DiskStatus Disk::inject(FaultRate& rate, std::string_view purpose, std::string_view file,
@@ -291,35 +285,6 @@ void Disk::spend(Duration cost, std::string_view file) {
     }
   }
   hooks_.on_cost(cost);
-}
-
-void Disk::unlink(Entries::iterator entry) {
-  entry->second.live = nullptr;
-  if (entry->second.durable == nullptr) {
-    entries_.erase(entry);
-  } else {
-    directory_changed_ = true;
-  }
-}
-
-void Disk::sync_directory() {
-  for (auto it = entries_.begin(); it != entries_.end();) {
-    it->second.durable = it->second.live;
-    it = it->second.live == nullptr ? entries_.erase(it) : std::next(it);
-  }
-  renames_.clear();
-  directory_changed_ = false;
-}
-
-void Disk::sync_entry_of(const detail::StoredFile& file) {
-  if (!directory_changed_) {
-    return;
-  }
-  const auto found = entries_.find(file.name);
-  if (found != entries_.end() && found->second.live.get() == &file &&
-      found->second.durable.get() != &file) {
-    sync_directory();
-  }
 }
 
 void Disk::forget_handles() {

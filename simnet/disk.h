@@ -3,7 +3,7 @@
 // Names: the directory entry of a file becomes durable separately from its content. The first sync
 // of a new file, and a remove() with `sync_directory`, make all pending creations and removals
 // durable. A power loss decides for each name on its own how many of its pending steps (removal of
-// the old file, then creation of the new one) have happened.
+// the old file, then creation of the new one) have happened; but see DiskOptions::ordered_names.
 //
 // Failures: a process crash keeps what was written (the page cache) and forgets handles and locks.
 // A power loss decides what becomes of all unsynced data (file_image.h) and turns the disk off.
@@ -19,6 +19,7 @@
 
 #include <cstddef>
 #include <cstdint>
+#include <functional>
 #include <map>
 #include <memory>
 #include <string>
@@ -85,6 +86,13 @@ class Disk {
   const FileImage* image(std::string_view file) const;
   std::vector<std::string> files() const;
   std::uint64_t bytes_used() const;
+  bool is_full() const;                         // no write can extend a file
+  AtRisk at_risk(std::string_view file) const;  // nothing, if there is no such file
+  // Called before content is dropped: a file is cut, removed or replaced. It may use only these
+  // functions for checkers, and must not throw. May be empty.
+  void on_drop(std::function<void(std::string_view file)> watcher) {
+    on_drop_ = std::move(watcher);
+  }
 
  private:
   friend class DiskHandle;
@@ -95,6 +103,7 @@ class Disk {
     FilePtr durable;
   };
   using Entries = std::map<std::string, Entry, std::less<>>;
+  // With ordered names also a creation, which has no `from`, or a removal, which has no `to`.
   struct Renaming {
     std::string from;
     std::string to;
@@ -108,7 +117,7 @@ class Disk {
 
   // Each call begins with one of these two: begin_io() if an I/O error may strike it.
   DiskStatus begin_call();
-  DiskStatus begin_io(std::string_view file);
+  DiskStatus begin_io(std::string_view call, std::string_view file);
   bool faulty() const { return faulty_ && !observed_; }
   // The next four have REQUIRES: faulty().
   DiskStatus inject(FaultRate& rate, std::string_view purpose, std::string_view file,
@@ -117,16 +126,20 @@ class Disk {
   bool sync_lies();
   bool read_medium(const detail::StoredFile& file, std::uint64_t offset, std::span<std::byte> into);
   void spend(Duration cost, std::string_view file);
+  void tell_drop(std::string_view file) const;
   void unlink(Entries::iterator entry);
   DiskStatus write_names(std::string_view file);  // the sync of the directory, as a call
   void sync_directory();
   void sync_entry_of(const detail::StoredFile& file);  // no effect unless the file is new
   void forget_handles();
   void resolve_renames(const Draw& draw);
+  void resolve_ordered_names(const Draw& draw);
+  void name_durable_files();
   static void resolve_entry(Entry& entry, const Draw& draw, std::uint64_t key);
 
   DiskOptions options_;
   DiskHooks hooks_;
+  std::function<void(std::string_view)> on_drop_;
   DiskFaults faults_;
   DiskStats stats_;
   Entries entries_;

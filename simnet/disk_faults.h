@@ -16,6 +16,8 @@
 #pragma once
 
 #include <cstdint>
+#include <functional>
+#include <string_view>
 
 #include "simnet/file_image.h"
 #include "simnet/time.h"
@@ -64,6 +66,9 @@ struct DiskFaults {
   bool damage_stays = false;
 
   Draw draw;  // REQUIRED for any permille or ppm above 0
+  // Asked at each call that `io_error` may strike; true: it fails like that. `call` is one of open,
+  // read, write, truncate, sync, size, exists, rename and remove. May be empty.
+  std::function<bool(std::string_view call, std::string_view file)> fails = {};
 
   bool strikes_writes() const {
     return (lost_write_ppm | torn_write_ppm | misdirected_write_ppm) != 0;
@@ -73,7 +78,7 @@ struct DiskFaults {
   }
   bool any() const {
     return io_error.any() || sync_error.any() || no_space.any() || capacity_bytes != 0 ||
-           cost_permille != 1000 || stall_permille != 0 || lying_sync || strikes_reads();
+           cost_permille != 1000 || stall_permille != 0 || lying_sync || strikes_reads() || fails;
   }
 };
 

@@ -26,13 +26,13 @@ bool DiskHandle::stale() const { return disk_ == nullptr || epoch_ != disk_->epo
 
 DiskStatus DiskHandle::begin() const { return stale() ? DiskStatus::stale : disk_->begin_call(); }
 
-DiskStatus DiskHandle::begin_io() const {
-  return stale() ? DiskStatus::stale : disk_->begin_io(file_->name);
+DiskStatus DiskHandle::begin_io(std::string_view call) const {
+  return stale() ? DiskStatus::stale : disk_->begin_io(call, file_->name);
 }
 
 DiskStatus DiskHandle::read(std::uint64_t offset, std::span<std::byte> into, std::size_t& got) {
   got = 0;
-  if (const DiskStatus status = begin_io(); status != DiskStatus::ok) {
+  if (const DiskStatus status = begin_io("read"); status != DiskStatus::ok) {
     return status;
   }
   ++disk_->stats_.reads;
@@ -46,7 +46,14 @@ DiskStatus DiskHandle::read(std::uint64_t offset, std::span<std::byte> into, std
 }
 
 DiskStatus DiskHandle::write(std::uint64_t offset, std::span<const std::byte> from) {
-  DiskStatus status = begin_io();
+  std::size_t took = 0;
+  return write(offset, from, took);
+}
+
+DiskStatus DiskHandle::write(std::uint64_t offset, std::span<const std::byte> from,
+                             std::size_t& took) {
+  took = 0;
+  DiskStatus status = begin_io("write");
   if (status == DiskStatus::power_cut) {
     disk_->cut_write_ = {file_, offset, {from.begin(), from.end()}};
   }
@@ -60,13 +67,17 @@ DiskStatus DiskHandle::write(std::uint64_t offset, std::span<const std::byte> fr
     const std::uint64_t room =
         (file_->image.size() + sector_bytes - 1) / sector_bytes * sector_bytes;
     if (offset < room && room < end) {
-      file_->image.write(offset, from.first(static_cast<std::size_t>(room - offset)));
+      took = static_cast<std::size_t>(room - offset);
+      file_->image.write(offset, from.first(took));
+      file_->written_in = epoch_;
     }
   }
   if (status != DiskStatus::ok) {
     return status;
   }
+  took = from.size();
   file_->image.write(offset, from);
+  file_->written_in = epoch_;
   ++disk_->stats_.writes;
   disk_->stats_.bytes_written += from.size();
   disk_->spend(disk_->options_.write_cost, file_->name);
@@ -74,8 +85,11 @@ DiskStatus DiskHandle::write(std::uint64_t offset, std::span<const std::byte> fr
 }
 
 DiskStatus DiskHandle::truncate(std::uint64_t size) {
-  if (const DiskStatus status = begin_io(); status != DiskStatus::ok) {
+  if (const DiskStatus status = begin_io("truncate"); status != DiskStatus::ok) {
     return status;
+  }
+  if (size < file_->image.size()) {
+    disk_->tell_drop(file_->name);
   }
   file_->image.truncate(size);
   if (!file_->damage.empty()) {
@@ -84,11 +98,25 @@ DiskStatus DiskHandle::truncate(std::uint64_t size) {
   return DiskStatus::ok;
 }
 
+DiskStatus DiskHandle::allocate(std::uint64_t size) {
+  DiskStatus status = begin_io("write");
+  if (status != DiskStatus::ok || size <= file_->image.size()) {
+    return status;
+  }
+  if (disk_->faulty()) {
+    status = disk_->make_room(*file_, size - file_->image.size());
+  }
+  if (status == DiskStatus::ok) {
+    file_->image.truncate(size);
+  }
+  return status;
+}
+
 DiskStatus DiskHandle::sync() { return write_back(true); }
 DiskStatus DiskHandle::sync_content() { return write_back(false); }
 
 DiskStatus DiskHandle::write_back(bool with_name) {
-  DiskStatus status = begin_io();
+  DiskStatus status = begin_io("sync");
   const bool faulty = status == DiskStatus::ok && disk_->faulty();
   if (faulty) {
     status =
@@ -124,7 +152,7 @@ DiskStatus DiskHandle::fail_sync() {
 }
 
 DiskStatus DiskHandle::size(std::uint64_t& bytes) {
-  const DiskStatus status = begin_io();
+  const DiskStatus status = begin_io("size");
   bytes = status == DiskStatus::ok ? file_->image.size() : 0;
   return status;
 }

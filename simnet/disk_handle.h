@@ -34,6 +34,7 @@ struct StoredFile {
   DiskDamage damage;
   FileLock lock;
   FileNotes notes;
+  std::uint64_t written_in = 0;  // the epoch of the last write
   std::weak_ptr<VfsShm> shm;  // lives as long as a handle uses it
 };
 
@@ -53,7 +54,10 @@ class DiskHandle {
   // `got`: bytes read, fewer than asked at the end of the file.
   DiskStatus read(std::uint64_t offset, std::span<std::byte> into, std::size_t& got);
   DiskStatus write(std::uint64_t offset, std::span<const std::byte> from);
+  // `took`: bytes stored. A full disk may take the first of them, and still says no_space.
+  DiskStatus write(std::uint64_t offset, std::span<const std::byte> from, std::size_t& took);
   DiskStatus truncate(std::uint64_t size);
+  DiskStatus allocate(std::uint64_t size);  // extends the file like truncate(), but needs room
   DiskStatus sync();
   DiskStatus sync_content();  // the name of a new file may still be lost
   DiskStatus size(std::uint64_t& bytes);
@@ -73,7 +77,7 @@ class DiskHandle {
  private:
   friend class Disk;
   DiskStatus begin() const;
-  DiskStatus begin_io() const;  // for calls that an I/O error may strike
+  DiskStatus begin_io(std::string_view call) const;  // for calls that an I/O error may strike
   DiskStatus write_back(bool with_name);
   DiskStatus fail_sync();
 

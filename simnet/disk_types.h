@@ -30,6 +30,19 @@ struct DiskOptions {
   // The size of what a power loss keeps, drops or tears: 512 or 4096. Applies to files created from
   // now on.
   std::uint32_t sector_bytes = FileImage::kDefaultSectorBytes;
+  // As with the journal of ext4: creations, removals and renames reach the medium in their order.
+  // Change it only while none of them is pending.
+  bool ordered_names = false;
+};
+
+// What a power loss at this moment could take from a file.
+struct AtRisk {
+  bool content = false;     // a byte that can be read is not on the medium
+  bool own_writes = false;  // the running process has written since the last sync
+  bool truncation = false;  // what was cut off may come back
+  bool name = false;        // the file may be gone, or another one may have its name
+
+  bool operator==(const AtRisk&) const = default;
 };
 
 // Each may be empty. They are called from inside disk calls, so they must not call the disk and

@@ -44,6 +44,12 @@ struct FileImage::Outcome {
 FileImage::FileImage(std::uint32_t sector_bytes)
     : sector_shift_(static_cast<std::uint32_t>(std::countr_zero(sector_bytes))) {}
 
+bool FileImage::has_durable_content() const {
+  const std::size_t medium = truncated_ ? truncated_to_ : durable_.size();
+  return dirty_.empty() && live_.size() <= medium &&
+         (!abandoned_ || std::equal(live_.begin(), live_.end(), durable_.begin()));
+}
+
 std::size_t FileImage::read(std::size_t offset, std::span<std::byte> into) const {
   if (offset >= live_.size()) {
     return 0;
@@ -100,11 +106,13 @@ std::uint64_t FileImage::sync(bool with_hash) {
     i += run;
   }
   durable_.resize(live_.size());
+  abandoned_ = abandoned_ && live_ != durable_;
   clear_dirty();
   return with_hash ? hash : 0;
 }
 
 void FileImage::abandon(bool revert) {
+  abandoned_ = abandoned_ || (!revert && !dirty_.empty());
   for (const std::uint32_t sector : dirty_) {
     const std::size_t begin = std::size_t{sector} << sector_shift_;
     const std::size_t count = std::min(sector_bytes(), live_.size() - begin);
@@ -132,6 +140,7 @@ std::vector<std::uint32_t> FileImage::power_loss(const Draw& draw, std::uint64_t
     }
   }
   live_ = durable_;
+  abandoned_ = false;
   clear_dirty();
   return written;
 }

@@ -55,6 +55,10 @@ class FileImage {
     return sector / 64 < dirty_bits_.size() && (dirty_bits_[sector / 64] >> (sector % 64) & 1) != 0;
   }
 
+  // Whether every byte that the process sees is on the medium, also after abandon().
+  bool has_durable_content() const;
+  bool has_pending_truncation() const { return truncated_; }
+
   // Returns how many bytes were there to read.
   std::size_t read(std::size_t offset, std::span<std::byte> into) const;
   // Fills a gap before `offset` with zeros.
@@ -92,6 +96,7 @@ class FileImage {
   std::vector<std::uint64_t> dirty_bits_;  // one per sector
   std::vector<std::uint32_t> dirty_;       // the set bits, in the order they were set
   bool truncated_ = false;                 // truncated below the durable size since the last sync
+  bool abandoned_ = false;                 // sectors that count as synced may differ
   std::size_t truncated_to_ = 0;           // the lowest size since then
 };
 

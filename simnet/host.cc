@@ -82,8 +82,11 @@ void Host::start_process() {
     world_.tap()->on_process(world_.now(), id_, true);
   }
   context_ = std::make_unique<HostContext>(*this);
-  auto start = [this] { root_ = program_(*this); };
-  auto task = std::make_unique<FunctionTask<decltype(start)>>(std::move(start));
+  post([this] { root_ = program_(*this); });
+}
+
+void Host::post(std::function<void()> work) {
+  auto task = std::make_unique<FunctionTask<decltype(work)>>(std::move(work));
   task->host = id_;
   context_->post(std::move(task));
 }
@@ -129,6 +132,7 @@ void Host::end_process() {
   }
   context_->shut_down();
   on_terminate_ = nullptr;
+  on_resume_ = nullptr;
   root_.reset();
   context_.reset();
   drop_waiting();
@@ -145,10 +149,7 @@ void Host::terminate(Time at) {
     return;
   }
   down_until_ = std::max(down_until_, at);
-  auto ask = [this] { on_terminate_(); };
-  auto task = std::make_unique<FunctionTask<decltype(ask)>>(std::move(ask));
-  task->host = id_;
-  context_->post(std::move(task));
+  post([this] { on_terminate_(); });
   world_.at(at, EventKind::world, id_, 0, [this, at, asked = incarnation_] {
     if (up() && incarnation_ == asked && down_until_ >= at) {  // boot() has not called it off
       stop(StopKind::process);
@@ -200,8 +201,14 @@ void Host::aborted(std::string what) {
 }
 
 void Host::resume() {
-  if (paused_ > 0 && --paused_ == 0 && !waiting_.empty()) {
+  if (paused_ == 0 || --paused_ > 0) {
+    return;
+  }
+  if (!waiting_.empty()) {
     schedule_wake_up();
+  }
+  if (on_resume_) {
+    post(on_resume_);
   }
 }
 

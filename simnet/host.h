@@ -14,6 +14,7 @@
 #include <vector>
 
 #include "simnet/address.h"
+#include "simnet/call_faults.h"
 #include "simnet/clock.h"
 #include "simnet/context.h"
 #include "simnet/disk.h"
@@ -59,8 +60,11 @@ class Host {
   const std::string& region() const { return options_.region; }
   // Created at the first call.
   Disk& disk();
+  const Disk* used_disk() const { return disk_.get(); }  // null before that
   TcpStack& tcp() { return tcp_; }
   UdpStack& udp() { return udp_; }
+  CallFaults& network_calls() { return network_calls_; }
+  CallFaults& disk_calls() { return disk_calls_; }  // for DiskFaults::fails
   asio::ip::address_v4 address() const { return address_of(id_); }
 
   void set_program(Program program) { program_ = std::move(program); }
@@ -104,6 +108,8 @@ class Host {
   // the events run in their order.
   void pause() { ++paused_; }
   void resume();
+  // `then` is a task of the process each time that it is resumed.
+  void on_resume(std::function<void()> then) { on_resume_ = std::move(then); }
   bool paused() const { return paused_ > 0; }
   // Whether a task that is due has to wait: the process is paused or busy, or earlier tasks are
   // waiting.
@@ -156,6 +162,7 @@ class Host {
  private:
   std::unique_ptr<Disk> make_disk();
   void start_process();
+  void post(std::function<void()> work);
   void settle_task();
   void lose_power();
   bool has_power() const { return tcp_.powered() && (disk_ == nullptr || disk_->powered()); }
@@ -188,6 +195,9 @@ class Host {
   std::unique_ptr<Disk> disk_;
   Program program_;
   std::function<void()> on_kill_;
+  std::function<void()> on_resume_;
+  CallFaults network_calls_{*this};
+  CallFaults disk_calls_{*this};
   std::shared_ptr<void> root_;
   std::uint32_t incarnation_ = 0;
   Time down_until_{};

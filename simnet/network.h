@@ -15,6 +15,7 @@
 #include <utility>
 #include <vector>
 
+#include "simnet/call_faults.h"
 #include "simnet/end_table.h"
 #include "simnet/link.h"
 #include "simnet/time.h"
@@ -61,6 +62,10 @@ class Network {
   // Makes half-open connections (RFC 9293, 3.5.1): the ends on hosts in `forgetful` are gone, and
   // the ends on hosts in `others` learn of it when they next send. Returns how many there are.
   std::size_t half_open(const HostSet& forgetful, const HostSet& others);
+
+  // For Host::network_calls(). By default, only requests of HTTP have names.
+  void set_call_namer(CallNamer namer) { call_namer_ = std::move(namer); }
+  const CallNamer& call_namer() const { return call_namer_; }
 
   Link& link(std::uint32_t from, std::uint32_t to);
   void send(Link& link, Packet&& packet);
@@ -117,6 +122,7 @@ class Network {
   std::vector<Outgoing> outgoing_;  // indexed by sender
   std::vector<Link*> holding_;      // links with packets held back
   EndTable ends_;
+  CallNamer call_namer_ = name_http_call;
   NetworkStatistics statistics_;
 };
 

@@ -113,7 +113,7 @@ class TcpEnd {
     watcher_ = watcher;
     outlives_process_ = true;
   }
-  void start_connect() { send(Packet::Type::syn); }
+  void start_connect();
   void set_user_timeout(Duration timeout) { user_timeout_ = timeout; }
   std::size_t peek(asio::mutable_buffer into);
   bool writable() const { return write_error() || (connected_ && window_left() > 0); }
@@ -163,6 +163,8 @@ class TcpEnd {
 
   void send(Packet::Type type, PayloadPtr bytes = nullptr);
   void send_reset();
+  void begin_call(std::string_view bytes);
+  void fall_silent();
   void tell_watcher(bool only_room) {
     if (watcher_ != nullptr) {
       watcher_->port_changed(only_room);
@@ -200,6 +202,12 @@ class TcpEnd {
   bool received_fin_ = false;
   bool no_receive_ = false;  // shut down by the program
   bool outlives_process_ = false;
+  // For faults of calls (call_faults.h).
+  bool is_client_ = false;
+  bool is_in_call_ = false;  // it has written since it last received
+  bool loses_answer_ = false;
+  bool is_silent_ = false;  // no data passes, and a reset will follow
+  Duration stall_{};
   PortWatcher* watcher_ = nullptr;
   Duration user_timeout_ = kUserTimeout;
 

@@ -27,6 +27,11 @@ World& TcpEnd::world() const { return stack_->host().world(); }
 
 void TcpEnd::start_connect(IoTaskPtr task) {
   connect_.add(std::move(task));
+  start_connect();
+}
+
+void TcpEnd::start_connect() {
+  is_client_ = true;
   send(Packet::Type::syn);
 }
 
@@ -87,7 +92,10 @@ std::size_t TcpEnd::write_now(const WriteBytes& from, error_code& error) {
   if (error || !from.bytes || from.bytes->size() == 0) {
     return 0;
   }
-  const std::size_t sent = send_part(from);
+  if (is_client_ && connected_ && !std::exchange(is_in_call_, true)) {
+    begin_call(from.bytes->view());
+  }
+  const std::size_t sent = is_silent_ ? from.bytes->size() : send_part(from);
   if (sent == 0) {
     error = asio::error::would_block;
   }

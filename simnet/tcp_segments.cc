@@ -58,6 +58,15 @@ bool TcpEnd::take_in_order(const Packet& segment) {
     drop(asio::error::connection_reset);
     return false;
   }
+  if (segment.type == Packet::Type::data) {
+    is_in_call_ = false;
+    if (loses_answer_ && !is_silent_) {
+      fall_silent();
+    }
+  }
+  if (is_silent_) {
+    return true;
+  }
   switch (segment.type) {
     case Packet::Type::syn_ack:
       connected_ = true;
