@@ -12,6 +12,7 @@
 
 #include "simnet/guests/calls.h"
 #include "simnet/guests/file.h"
+#include "simnet/guests/name_order.h"
 #include "simnet/guests/paths.h"
 #include "simnet/guests/real.h"
 
@@ -115,6 +116,7 @@ DIR* list(Process& process, const std::string& path, int number) {
   }
   auto* opened = new Marked;
   opened->listing.names.assign(names.begin(), names.end());
+  shuffle_names(process.host(), opened->listing.names);
   opened->number = number;
   return reinterpret_cast<DIR*>(opened);
 }

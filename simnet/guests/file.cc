@@ -71,11 +71,13 @@ ssize_t File::write_at(std::span<const iovec> from, off_t offset) {
   const Thread::Outside outside;
   ssize_t done = 0;
   for (const iovec& part : from) {
-    const auto status = handle_.write(static_cast<std::uint64_t>(offset + done), bytes_of(part));
+    std::size_t took = 0;
+    const auto status =
+        handle_.write(static_cast<std::uint64_t>(offset + done), bytes_of(part), took);
+    done += static_cast<ssize_t>(took);
     if (status != simnet::DiskStatus::ok) {
       return done > 0 ? done : error_of(status);
     }
-    done += static_cast<ssize_t>(part.iov_len);
   }
   return done;
 }

@@ -35,7 +35,7 @@ struct Program {
   // Put on the disk before each start unless they are there, by path. A folder ends with "/".
   std::map<std::string, std::string> files = {};
   // False: a power loss may take a new file until its folder was synced, as fsync(2) says. True:
-  // syncing the file is enough, as on ext4.
+  // syncing the file is enough, and names change on the medium in their order, as on ext4.
   bool sync_keeps_name = false;
   // Called once when all of its threads wait for each other, with where they stand. May be empty.
   std::function<void(simnet::Host&, const std::string& where)> on_hang = {};

@@ -33,6 +33,7 @@ void tell_signals();
 void tell_threads();
 void tell_clocks();
 void tell_memory();
+void tell_bad_arguments();
 
 constexpr int kPatience_ms = 10'000;
 constexpr long kMillisecond_ns = 1'000'000;

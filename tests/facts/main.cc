@@ -17,7 +17,7 @@ constexpr Group kGroups[] = {{"tcp", tell_tcp},         {"udp_and_local", tell_u
                              {"waits", tell_waits},     {"descriptors", tell_descriptors},
                              {"files", tell_files},     {"signals", tell_signals},
                              {"threads", tell_threads}, {"clocks", tell_clocks},
-                             {"memory", tell_memory}};
+                             {"memory", tell_memory},   {"bad_arguments", tell_bad_arguments}};
 
 // Test runners pass on descriptors and blocked signals, and some close the standard input.
 void forget_inheritance() {

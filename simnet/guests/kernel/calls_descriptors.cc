@@ -5,6 +5,7 @@
 
 #include <cstring>
 
+#include "simnet/disk.h"
 #include "simnet/guests/kernel/calls.h"
 #include "simnet/guests/kernel/sockets.h"
 
@@ -80,6 +81,20 @@ long lock_file(Thread& thread, int number, int operation) {
   return result;
 }
 
+// A read lock needs a descriptor that can read, and a write lock one that can write.
+const struct flock& wanted_lock(Process& process, const OpenFile& file, long raw) {
+  const struct flock& wanted =
+      process.memory.checked(reinterpret_cast<const struct flock*>(raw), 1)[0];
+  require(wanted.l_type == F_RDLCK || wanted.l_type == F_WRLCK || wanted.l_type == F_UNLCK, EINVAL);
+  require(wanted.l_whence >= SEEK_SET && wanted.l_whence <= SEEK_END, EINVAL);
+  require(wanted.l_whence != SEEK_SET || wanted.l_start + std::min<off_t>(wanted.l_len, 0) >= 0,
+          EINVAL);
+  require(wanted.l_type == F_UNLCK ||
+              (file.flags & O_ACCMODE) != (wanted.l_type == F_RDLCK ? O_WRONLY : O_RDONLY),
+          EBADF);
+  return wanted;
+}
+
 long lock_records(Thread& thread, int number, const struct flock& wanted, bool waits) {
   if (wanted.l_whence != SEEK_SET || wanted.l_start != 0 || wanted.l_len != 0) {
     throw Refusal{"with F_OFD_SETLK for a part of a file"};
@@ -90,10 +105,10 @@ long lock_records(Thread& thread, int number, const struct flock& wanted, bool w
   return lock_file<&OpenFile::record_lock>(thread, number, kind | (waits ? 0 : LOCK_NB));
 }
 
-// F_SETLK always succeeds, because a host has one process.
+// F_SETLK meets no other lock, because a host has one process.
 long control_descriptor(Thread& thread, int number, int command, long raw) {
   Process& process = thread.process;
-  constexpr int kChangeable = O_NONBLOCK | O_APPEND;
+  constexpr int kChangeable = O_NONBLOCK | O_APPEND | O_DIRECT;
   Descriptors::Entry& entry = process.descriptors.at(number);
   const auto value = static_cast<int>(raw);
   switch (command) {
@@ -117,11 +132,11 @@ long control_descriptor(Thread& thread, int number, int command, long raw) {
       return 0;
     case F_SETLK:
     case F_SETLKW:
+      wanted_lock(process, *entry.file, raw);
       return 0;
     case F_OFD_SETLK:
     case F_OFD_SETLKW:
-      return lock_records(thread, number,
-                          process.memory.checked(reinterpret_cast<const struct flock*>(raw), 1)[0],
+      return lock_records(thread, number, wanted_lock(process, *entry.file, raw),
                           command == F_OFD_SETLKW);
     case F_GETPIPE_SZ:
     case F_SETPIPE_SZ:
@@ -167,9 +182,14 @@ void close_all(Process& process, unsigned first, unsigned last, unsigned flags) 
 void allocate(Process& process, int number, int mode, off_t offset, off_t bytes) {
   require(mode == 0 || mode == FALLOC_FL_KEEP_SIZE, EOPNOTSUPP);
   require(offset >= 0 && bytes > 0, EINVAL);
+  require((process.descriptors.at(number).file->flags & O_ACCMODE) != O_RDONLY, EBADF);
   const auto file = process.descriptors.as<DiskFile>(number, ENODEV);
-  if (mode == 0 && offset + bytes > file->status().st_size) {
-    file->truncate(offset + bytes);
+  if (offset + bytes <= file->status().st_size) {
+    return;
+  }
+  require(!process.machine.disk().is_full(), ENOSPC);
+  if (mode == 0) {
+    file->allocate(offset + bytes);
   }
 }
 
@@ -189,9 +209,11 @@ void add_descriptors(Calls& calls) {
   calls.add(SYS_pipe,
             [](Process& process, Pair& ends) { ends = open_pair(process, kPipeType, 0); });
   calls.add(SYS_pipe2, [](Process& process, Pair& ends, int flags) {
+    require((flags & ~(O_NONBLOCK | O_CLOEXEC | O_DIRECT)) == 0, EINVAL);
     ends = open_pair(process, kPipeType, flags);
   });
   calls.add(SYS_eventfd2, [](Process& process, unsigned count, int flags) {
+    require((flags & ~(EFD_NONBLOCK | EFD_CLOEXEC | EFD_SEMAPHORE)) == 0, EINVAL);
     return process.descriptors.add(
         std::make_shared<EventCounter>(count, (flags & EFD_SEMAPHORE) != 0), flags);
   });
@@ -207,7 +229,11 @@ void add_descriptors(Calls& calls) {
     process.descriptors.as<DiskFile>(number, EINVAL)->truncate(size);
   });
   calls.add(SYS_fallocate, allocate);
-  calls.add(SYS_flock, &lock_file<&OpenFile::lock>);
+  calls.add(SYS_flock, [](Thread& thread, int number, int operation) {
+    const int kind = operation & ~LOCK_NB;
+    require(kind == LOCK_SH || kind == LOCK_EX || kind == LOCK_UN, EINVAL);
+    return lock_file<&OpenFile::lock>(thread, number, operation);
+  });
   calls.add_constant(0, {SYS_fadvise64, SYS_readahead, SYS_sync_file_range});
 }
 

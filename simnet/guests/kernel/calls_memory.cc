@@ -18,7 +18,7 @@ char* map_disk_file(Process& process, char* at, std::size_t bytes, int protectio
 
 char* map_memory(Process& process, char* at, std::size_t bytes, int protection, int flags,
                  int number, off_t offset) {
-  require(offset % kPage == 0 && (flags & MAP_TYPE) != 0, EINVAL);
+  require(bytes > 0 && offset % kPage == 0 && (flags & MAP_TYPE) != 0, EINVAL);
   if ((flags & MAP_32BIT) != 0) {
     throw Refusal{"with MAP_32BIT"};
   }
@@ -34,6 +34,7 @@ char* map_memory(Process& process, char* at, std::size_t bytes, int protection, 
     return process.memory.map(at, bytes, protection);
   }
   if (const auto real = std::dynamic_pointer_cast<RealFile>(file)) {
+    require((flags & MAP_SHARED) == 0 || (protection & PROT_WRITE) == 0, EACCES);
     at = process.memory.map(at, bytes, protection, real->descriptor, offset);
     if (offset == 0) {
       process.memory.images[at] = real->path;
@@ -64,11 +65,15 @@ void add_memory(Calls& calls) {
   });
   calls.add(SYS_madvise, [](Process& process, char* at, std::size_t bytes, int advice) {
     require(advice >= 0 && advice <= MADV_PAGEOUT, EINVAL);
-    require(bytes == 0 || process.memory.has(at, bytes), ENOMEM);
+    require(reinterpret_cast<std::uintptr_t>(at) % kPage == 0, EINVAL);
+    require(process.memory.has(at, bytes), ENOMEM);
     return advice == MADV_DONTNEED && ::madvise(at, bytes, advice) != 0 ? -errno : 0;
   });
   calls.add(SYS_msync, [](Process& process, char* at, std::size_t bytes, int flags) {
     require(reinterpret_cast<std::uintptr_t>(at) % kPage == 0, EINVAL);
+    require((flags & ~(MS_SYNC | MS_ASYNC | MS_INVALIDATE)) == 0 &&
+                (flags & (MS_SYNC | MS_ASYNC)) != (MS_SYNC | MS_ASYNC),
+            EINVAL);
     require(process.memory.has(at, bytes), ENOMEM);
     DiskFile* const file = process.files.shared.file_at(at);
     return file != nullptr && (flags & MS_SYNC) != 0 ? file->sync() : 0;

@@ -6,7 +6,9 @@
 #include <cstdio>
 #include <cstring>
 
+#include "simnet/disk.h"
 #include "simnet/guests/kernel/calls.h"
+#include "simnet/guests/name_order.h"
 
 namespace guests::kernel {
 namespace {
@@ -14,10 +16,17 @@ namespace {
 using Path = std::string_view;
 
 std::string resolve(Process& process, Path path, int at = AT_FDCWD) {
-  std::string whole = FileSystem::joined(at == AT_FDCWD || path.starts_with('/')
-                                             ? process.files.working_folder
-                                             : process.descriptors.as<Folder>(at, ENOTDIR)->path,
-                                         path);
+  const std::string& from = at == AT_FDCWD || path.starts_with('/')
+                                ? process.files.working_folder
+                                : process.descriptors.as<Folder>(at, ENOTDIR)->path;
+  // What ".." leaves must be a folder.
+  if (const std::size_t up = path.find("/..");
+      up != 0 && up != Path::npos &&
+      (path.substr(up) == "/.." || path.substr(up).starts_with("/../"))) {
+    require(S_ISDIR(process.files.status(FileSystem::joined(from, path.substr(0, up))).st_mode),
+            ENOTDIR);
+  }
+  std::string whole = FileSystem::joined(from, path);
   const auto folder = path.ends_with('/') ? process.files.find(whole) : std::nullopt;
   require(!folder || S_ISDIR(folder->st_mode), ENOTDIR);
   return whole;
@@ -25,8 +34,9 @@ std::string resolve(Process& process, Path path, int at = AT_FDCWD) {
 
 int open_at(Process& process, int at, Path path, int flags, mode_t mode) {
   const int number = process.descriptors.first_free();
+  require((flags & O_CREAT) == 0 || !path.ends_with('/'), EISDIR);
   const auto file = process.files.open(resolve(process, path, at), flags, mode);
-  file->flags = flags & (O_ACCMODE | O_APPEND | O_SYNC);
+  file->flags = flags & (O_ACCMODE | O_APPEND | O_SYNC | O_DIRECT);
   return process.descriptors.add(file, flags, number);
 }
 
@@ -67,6 +77,7 @@ std::size_t list(Process& process, int number, char* into, unsigned size) {
   if (folder->position == 0) {
     folder->names = process.files.names_in(folder->path);
     folder->names.insert(folder->names.begin(), {".", ".."});
+    shuffle_names(process.machine.host(), folder->names);
   }
   std::size_t used = 0;
   for (; static_cast<std::size_t>(folder->position) < folder->names.size(); ++folder->position) {
@@ -113,11 +124,12 @@ void set_times_at(Process& process, int at, const char* path,
   }
 }
 
-void describe_disk(Process&, long, struct statfs& into) {
+void describe_disk(Process& process, struct statfs& into) {
   into = {};
   into.f_bsize = into.f_frsize = kPage;
   into.f_blocks = into.f_files = 1 << 24;
-  into.f_bfree = into.f_bavail = into.f_ffree = 1 << 23;
+  into.f_ffree = 1 << 23;
+  into.f_bfree = into.f_bavail = process.machine.disk().is_full() ? 0 : 1 << 23;
   into.f_namelen = NAME_MAX;
 }
 
@@ -174,8 +186,14 @@ void add_attributes(Calls& calls) {
     return std::exchange(process.files.mask, mask & ACCESSPERMS);
   });
   calls.add(SYS_utimensat, set_times_at);
-  calls.add(SYS_statfs, describe_disk);
-  calls.add(SYS_fstatfs, describe_disk);
+  calls.add(SYS_statfs, [](Process& process, Path path, struct statfs& into) {
+    process.files.status(resolve(process, path));
+    describe_disk(process, into);
+  });
+  calls.add(SYS_fstatfs, [](Process& process, int number, struct statfs& into) {
+    process.descriptors.at(number);
+    describe_disk(process, into);
+  });
   calls.add_constant(0, {SYS_chown, SYS_fchown, SYS_lchown, SYS_fchownat});
   calls.add_constant(-EOPNOTSUPP, {SYS_getxattr, SYS_lgetxattr, SYS_fgetxattr, SYS_listxattr,
                                    SYS_llistxattr, SYS_flistxattr, SYS_setxattr, SYS_fsetxattr});

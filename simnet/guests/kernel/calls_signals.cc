@@ -65,12 +65,12 @@ long wait_for_signal(Thread& thread, const SignalSet& wanted, siginfo_t* into,
                      const timespec* timeout) {
   Process& process = thread.process;
   const Watch watch(process.signals.arrivals, thread.waker(kAnyEvent));
-  return thread.retry(timeout == nullptr ? kNever : process.machine.after(length_of(*timeout)),
-                      -EAGAIN, -EINTR, [&] {
-                        const auto signal = process.signals.take(thread, wanted);
-                        tell(signal ? into : nullptr, signal.value_or(siginfo_t{}));
-                        return signal ? signal->si_signo : -EAGAIN;
-                      });
+  return thread.retry_unless_stopped(
+      timeout == nullptr ? kNever : process.machine.after(length_of(*timeout)), -EAGAIN, [&] {
+        const auto signal = process.signals.take(thread, wanted);
+        tell(signal ? into : nullptr, signal.value_or(siginfo_t{}));
+        return signal ? signal->si_signo : -EAGAIN;
+      });
 }
 
 long suspend(Thread& thread, const SignalSet* blocked) {

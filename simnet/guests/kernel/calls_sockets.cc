@@ -41,6 +41,7 @@ long connect_to(Thread& thread, int number, char* to, socklen_t size) {
 
 long accept_caller(Thread& thread, int number, char* told, socklen_t* size, int flags) {
   Process& process = thread.process;
+  require((flags & ~(SOCK_NONBLOCK | SOCK_CLOEXEC)) == 0, EINVAL);
   const auto listener = socket_at(process, number);
   return thread.retry_on(*listener, POLLIN, true, [&] {
     const int free = process.descriptors.first_free();  // without one, the caller goes on waiting

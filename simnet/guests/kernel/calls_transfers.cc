@@ -7,14 +7,22 @@
 namespace guests::kernel {
 namespace {
 
-// A guest's buffers as one.
+// A guest's buffer for a call on the descriptor `number`.
+std::span<char> buffer_for(Process& process, int number, char* bytes, std::size_t size,
+                           bool writing = true) {
+  process.descriptors.at(number).file->require_aligned(reinterpret_cast<std::uintptr_t>(bytes) |
+                                                       size);
+  return process.memory.checked(bytes, size, writing);
+}
+
+// Several of them as one.
 class Buffer {
  public:
-  Buffer(const Memory& memory, const iovec* parts, std::size_t count, bool writing = true) {
+  Buffer(Process& process, int number, const iovec* parts, std::size_t count, bool writing = true) {
     require(count <= IOV_MAX, EINVAL);
-    parts_ = memory.checked(parts, count);
+    parts_ = process.memory.checked(parts, count);
     for (const iovec& part : parts_) {
-      bytes = memory.checked(static_cast<char*>(part.iov_base), part.iov_len, writing);
+      bytes = buffer_for(process, number, static_cast<char*>(part.iov_base), part.iov_len, writing);
       if (count > 1) {
         bytes = joined_.append(bytes.data(), bytes.size());
       }
@@ -87,7 +95,7 @@ long transmit(Thread& thread, int number, Transfer from) {
 
 long receive_message(Thread& thread, int number, msghdr& message, int flags) {
   socket_at(thread.process, number);
-  const Buffer buffer(thread.process.memory, message.msg_iov, message.msg_iovlen);
+  const Buffer buffer(thread.process, number, message.msg_iov, message.msg_iovlen);
   Transfer into{buffer.bytes, flags};
   const long got = buffer.spread(receive(thread, number, into));
   if (got >= 0) {
@@ -103,7 +111,7 @@ long send_message(Thread& thread, int number, const msghdr& message, int flags) 
   if (message.msg_controllen != 0) {
     throw Refusal{"with control messages"};
   }
-  const Buffer buffer(thread.process.memory, message.msg_iov, message.msg_iovlen, false);
+  const Buffer buffer(thread.process, number, message.msg_iov, message.msg_iovlen, false);
   return transmit(
       thread, number,
       {buffer.bytes, flags, copy_in(thread.process, message.msg_name, message.msg_namelen)});
@@ -125,6 +133,7 @@ long each_message(Thread& thread, int number, mmsghdr* messages, unsigned count,
 }
 
 std::shared_ptr<RegularFile> seekable(Process& process, int number) {
+  require(!S_ISDIR(process.descriptors.at(number).file->status().st_mode), EISDIR);
   return process.descriptors.as<RegularFile>(number, ESPIPE);
 }
 
@@ -169,36 +178,36 @@ void add_messages(Calls& calls) {
 void add_transfers(Calls& calls) {
   add_messages(calls);
   calls.add(SYS_read, [](Thread& thread, int number, char* bytes, std::size_t size) {
-    Transfer into{thread.process.memory.checked(bytes, size)};
+    Transfer into{buffer_for(thread.process, number, bytes, size)};
     return receive(thread, number, into);
   });
   calls.add(SYS_write, [](Thread& thread, int number, char* bytes, std::size_t size) {
-    return transmit(thread, number, {thread.process.memory.checked(bytes, size, false)});
+    return transmit(thread, number, {buffer_for(thread.process, number, bytes, size, false)});
   });
   calls.add(SYS_readv, [](Thread& thread, int number, const iovec* parts, unsigned count) {
-    const Buffer buffer(thread.process.memory, parts, count);
+    const Buffer buffer(thread.process, number, parts, count);
     Transfer into{buffer.bytes};
     return buffer.spread(receive(thread, number, into));
   });
   calls.add(SYS_writev, [](Thread& thread, int number, const iovec* parts, unsigned count) {
-    return transmit(thread, number, {Buffer(thread.process.memory, parts, count, false).bytes});
+    return transmit(thread, number, {Buffer(thread.process, number, parts, count, false).bytes});
   });
   calls.add(SYS_pread64, [](Process& process, int number, char* bytes, std::size_t size, off_t at) {
-    return seekable(process, number)->read_at(process.memory.checked(bytes, size), at);
+    return seekable(process, number)->read_at(buffer_for(process, number, bytes, size), at);
   });
-  calls.add(
-      SYS_pwrite64, [](Process& process, int number, char* bytes, std::size_t size, off_t at) {
-        return seekable(process, number)->write_at(process.memory.checked(bytes, size, false), at);
-      });
+  calls.add(SYS_pwrite64, [](Process& process, int number, char* bytes, std::size_t size,
+                             off_t at) {
+    return seekable(process, number)->write_at(buffer_for(process, number, bytes, size, false), at);
+  });
   calls.add(SYS_preadv,
             [](Process& process, int number, const iovec* parts, unsigned count, off_t at) {
-              const Buffer buffer(process.memory, parts, count);
+              const Buffer buffer(process, number, parts, count);
               return buffer.spread(seekable(process, number)->read_at(buffer.bytes, at));
             });
   calls.add(SYS_pwritev,
             [](Process& process, int number, const iovec* parts, unsigned count, off_t at) {
               return seekable(process, number)
-                  ->write_at(Buffer(process.memory, parts, count, false).bytes, at);
+                  ->write_at(Buffer(process, number, parts, count, false).bytes, at);
             });
   calls.add(SYS_sendfile, send_file);
   calls.add_constant(

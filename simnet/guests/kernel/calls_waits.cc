@@ -78,7 +78,8 @@ long collect(Thread& thread, int number, epoll_event* events, int most, Timeout 
   const auto into = thread.process.memory.checked(events, static_cast<std::size_t>(most));
   const Watch watch(*poller, thread.waker(POLLIN));
   thread.signals.block_meanwhile(blocked);
-  return thread.retry(deadline(thread, timeout), 0, -EINTR, [&] { return poller->collect(into); });
+  return thread.retry_unless_stopped(deadline(thread, timeout), 0,
+                                     [&] { return poller->collect(into); });
 }
 
 }  // namespace
@@ -111,10 +112,12 @@ void add_waits(Calls& calls) {
     tell(timeout, timespec_of(left_until(thread, until)));
     return count;
   });
-  calls.add(SYS_epoll_create, [](Process& process) {
+  calls.add(SYS_epoll_create, [](Process& process, int size) {
+    require(size > 0, EINVAL);
     return process.descriptors.add(std::make_shared<Poller>(), 0);
   });
   calls.add(SYS_epoll_create1, [](Process& process, int flags) {
+    require((flags & ~EPOLL_CLOEXEC) == 0, EINVAL);
     return process.descriptors.add(std::make_shared<Poller>(), flags);
   });
   calls.add(SYS_epoll_ctl,

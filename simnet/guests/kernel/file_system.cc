@@ -26,6 +26,9 @@ bool is_hidden(std::string_view path) {
 FileSystem::FileSystem(Machine machine, const std::map<std::string, std::string>& installed,
                        bool sync_keeps_name)
     : machine_(machine), sync_keeps_name_(sync_keeps_name) {
+  simnet::DiskOptions options = machine.disk().options();
+  options.ordered_names = sync_keeps_name;
+  machine.disk().set_options(options);
   const std::string processors = "0-" + std::to_string(kProcessors - 1) + "\n";
   made_up_ = {
       {kPreloadPath, std::string(preload_library())},

@@ -3,6 +3,7 @@
 #include <unistd.h>
 
 #include <algorithm>
+#include <utility>
 
 #include "simnet/disk.h"
 #include "simnet/guests/file.h"
@@ -64,6 +65,9 @@ long RealFile::read_at(std::span<char> into, off_t offset) {
 long DiskFile::read_at(std::span<char> into, off_t offset) {
   require((flags & O_ACCMODE) != O_WRONLY, EBADF);
   require(offset >= 0, EINVAL);
+  if (std::cmp_less(offset, handle.image().size())) {  // the last read may end anywhere
+    require_aligned(static_cast<std::uint64_t>(offset) | into.size());
+  }
   shared_.store(*this, static_cast<std::size_t>(offset), into.size());
   std::size_t got = 0;
   succeed(handle.read(static_cast<std::uint64_t>(offset), std::as_writable_bytes(into), got));
@@ -87,19 +91,33 @@ long DiskFile::write_at(std::span<const char> from, off_t offset) {
   require(offset >= 0, EINVAL);
   const std::uint64_t at =
       (flags & O_APPEND) != 0 ? handle.image().size() : static_cast<std::uint64_t>(offset);
+  require_aligned(at | from.size());
+  std::size_t took = 0;
   if (!from.empty()) {
-    change(at, at + from.size(), [&] { return handle.write(at, std::as_bytes(from)); });
+    change(at, at + from.size(), [&] {
+      const simnet::DiskStatus status = handle.write(at, std::as_bytes(from), took);
+      return took > 0 ? simnet::DiskStatus::ok : status;  // the next call gets the error
+    });
   }
   if ((flags & O_DSYNC) != 0) {
     sync();
   }
-  return std::ssize(from);
+  return static_cast<long>(took);
 }
 
 void DiskFile::truncate(off_t size) {
   require(size >= 0 && (flags & O_ACCMODE) != O_RDONLY, EINVAL);
   const auto end = static_cast<std::uint64_t>(size);
   change(end, end, [&] { return handle.truncate(end); });
+}
+
+void DiskFile::allocate(off_t size) {
+  const auto end = static_cast<std::uint64_t>(size);
+  change(end, end, [&] { return handle.allocate(end); });
+}
+
+void DiskFile::require_aligned(std::uint64_t number) const {
+  require((flags & O_DIRECT) == 0 || number % handle.sector_bytes() == 0, EINVAL);
 }
 
 struct stat DiskFile::status() {

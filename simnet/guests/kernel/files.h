@@ -58,7 +58,9 @@ class DiskFile final : public RegularFile {
   long write_at(std::span<const char> from, off_t offset) override;
   struct stat status() override;
   long sync() override;
+  void require_aligned(std::uint64_t number) const override;
   void truncate(off_t size);
+  void allocate(off_t size);
 
   simnet::DiskHandle handle;
 

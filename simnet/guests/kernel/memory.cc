@@ -34,7 +34,7 @@ bool Memory::is_inside(const void* at, std::size_t bytes) const {
 }
 
 bool Memory::has(const void* at, std::size_t bytes) const {
-  return is_inside(at, bytes) && !intersects(free_, range(at, bytes));
+  return bytes == 0 || (is_inside(at, bytes) && !intersects(free_, range(at, bytes)));
 }
 
 bool Memory::is_free(const void* at, std::size_t bytes) const {
@@ -63,6 +63,9 @@ char* Memory::map(char* at, std::size_t bytes, int protection, int real_file, of
 
 void Memory::protect(char* at, std::size_t bytes, int protection) {
   require(reinterpret_cast<std::uintptr_t>(at) % kPage == 0, EINVAL);
+  if (bytes == 0) {
+    return;
+  }
   require(has(at, bytes), ENOMEM);
   if (::mprotect(at, bytes, protection & ~PROT_GROWSDOWN) != 0) {
     throw Failure{errno};
@@ -81,6 +84,7 @@ bool Memory::allows(const void* at, std::size_t bytes, bool writing) const {
 }
 
 void Memory::unmap(char* at, std::size_t bytes) {
+  require(bytes > 0 && reinterpret_cast<std::uintptr_t>(at) % kPage == 0, EINVAL);
   if (is_inside(at, bytes)) {
     map(at, bytes, PROT_NONE);
     free_.add(range(at, whole_pages(bytes)));

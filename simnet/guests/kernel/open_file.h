@@ -57,6 +57,8 @@ class OpenFile {
   virtual struct stat status() { return status_of(0600); }
   virtual long seek(off_t /*offset*/, int /*whence*/) { return -ESPIPE; }
   virtual long sync() { return -EINVAL; }
+  // For O_DIRECT, of an offset, a length or an address. Errors: EINVAL.
+  virtual void require_aligned(std::uint64_t /*number*/) const {}
   // Returns its capacity. Negative `bytes` change nothing.
   virtual int resize_pipe(int /*bytes*/) { return -EBADF; }
   virtual bool can_be_watched() { return !S_ISREG(status().st_mode) && !S_ISDIR(status().st_mode); }

@@ -45,6 +45,7 @@ Process::Process(simnet::Host& host, const Program& program)
   open_console();
   start();
   host.on_terminate([this] { terminate(); });
+  host.on_resume([this] { continued(); });
   host.on_kill([this] { clear(); });
 }
 
@@ -122,6 +123,12 @@ void Process::terminate() {
   };
   asked_to_end_ = true;
   signals.send(!knows(SIGTERM) && knows(SIGINT) ? SIGINT : SIGTERM, SI_USER);
+}
+
+// A pause is SIGSTOP and SIGCONT.
+void Process::continued() {
+  std::ranges::for_each(threads, &Thread::continued);
+  signals.send(SIGCONT, SI_USER);
 }
 
 void Process::exit(Thread& thread, int code) {

@@ -62,6 +62,7 @@ class Process {
   void open_console();
   void start();
   void terminate();
+  void continued();
   std::string whereabouts(const Thread* but) const;
 
   const std::unique_ptr<Program> program_;

@@ -3,9 +3,41 @@
 #include <netinet/in.h>
 #include <netinet/tcp.h>
 
+#include <algorithm>
+#include <array>
+
 #include "simnet/guests/kernel/process.h"
 
 namespace guests::kernel {
+namespace {
+
+// Whether Linux 6.1 has an option of this number. Those of IP are not told apart.
+bool is_known_option(int level, int name) {
+  constexpr int kLastOfSockets = 75;
+  constexpr int kLastOfTcp = 37;
+  constexpr int kNoneOfTcp = 15;
+  switch (level) {
+    case SOL_SOCKET:
+      return name > 0 && name <= kLastOfSockets;
+    case IPPROTO_TCP:
+      return name > 0 && name <= kLastOfTcp && name != kNoneOfTcp;
+    case IPPROTO_IP:
+    case IPPROTO_IPV6:
+    case IPPROTO_UDP:
+      return name > 0 && name < 128;
+    default:
+      return false;
+  }
+}
+
+bool is_read_only_option(int level, int name) {
+  constexpr std::array kOfSockets{SO_TYPE,       SO_ERROR,    SO_PROTOCOL, SO_DOMAIN,
+                                  SO_ACCEPTCONN, SO_SNDLOWAT, SO_PEERCRED};
+  return level == SOL_SOCKET ? std::ranges::count(kOfSockets, name) != 0
+                             : level == IPPROTO_TCP && name == TCP_INFO;
+}
+
+}  // namespace
 
 void Inbox::add(std::span<const char> bytes, std::string sender) {
   messages_.push_back({{bytes.data(), bytes.size()}, std::move(sender)});
@@ -51,7 +83,7 @@ void Socket::set_option(int level, int name, const std::string& value) {
   // As on a machine whose network has no multicast.
   require(!is(IPPROTO_IP, IP_ADD_MEMBERSHIP) && !is(IPPROTO_IPV6, IPV6_ADD_MEMBERSHIP), ENODEV);
   require(!is(IPPROTO_TCP, TCP_ULP), ENOENT);
-  require(name > 0 && name < 128, ENOPROTOOPT);
+  require(is_known_option(level, name) && !is_read_only_option(level, name), ENOPROTOOPT);
   if (is(SOL_SOCKET, SO_RCVTIMEO) || is(SOL_SOCKET, SO_SNDTIMEO)) {
     require(value.size() >= sizeof(timeval), EINVAL);
     require(static_cast<unsigned long>(unpacked<timeval>(value).tv_usec) < 1'000'000, EDOM);
@@ -96,6 +128,7 @@ std::string Socket::get_option(int level, int name) {
     case SO_PEERCRED:
       return packed(ucred{process_.id, kUser, kUser});
     default:
+      require(is_known_option(level, name), is_known_option(level, 1) ? ENOPROTOOPT : EOPNOTSUPP);
       require(level != IPPROTO_TCP || name != TCP_INFO, ENOPROTOOPT);
       return level == IPPROTO_IP && name == IP_OPTIONS ? "" : packed(0);
   }

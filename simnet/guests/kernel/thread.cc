@@ -43,6 +43,7 @@ void Thread::carry_out_call() {
     process.die(*this, "it calls " + Calls::name_of(call) + "()" + (refused->empty() ? "" : " ") +
                            *refused + ", which is not simulated");
   }
+  minds_stops_ = false;
   registers[REG_RAX] = result;
   if (result != -EINTR) {
     signals.block_as_before();
@@ -60,8 +61,22 @@ long Thread::retry_on(OpenFile& file, Events event, bool may_wait,
   }
   const Watch watch(file, waker(event));
   const Duration timeout = file.timeout(event);
-  return timeout == Duration() ? retry(kNever, 0, kRestart, attempt)
-                               : retry(process.machine.after(timeout), -EAGAIN, -EINTR, attempt);
+  return timeout == Duration()
+             ? retry(kNever, 0, kRestart, attempt)
+             : retry_unless_stopped(process.machine.after(timeout), -EAGAIN, attempt);
+}
+
+long Thread::retry_unless_stopped(Time until, long late, const std::function<long()>& attempt) {
+  minds_stops_ = true;
+  was_stopped_ = false;
+  return retry(until, late, -EINTR, [&] { return was_stopped_ ? -EINTR : attempt(); });
+}
+
+void Thread::continued() {
+  if (minds_stops_) {
+    was_stopped_ = true;
+    wake();
+  }
 }
 
 std::function<void(Events)> Thread::waker(Events wanted) {

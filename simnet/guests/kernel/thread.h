@@ -28,6 +28,9 @@ class Thread {
       }
     }
   }
+  // The same for the calls that fail with EINTR also when the process was stopped and has
+  // continued, without any handler: signal(7) lists them.
+  long retry_unless_stopped(Time until, long late, const std::function<long()>& attempt);
   // The same for a call on a file, with its O_NONBLOCK and its time-out.
   long retry_on(OpenFile& file, Events event, bool may_wait, const std::function<long()>& attempt);
   std::function<void(Events)> waker(Events wanted);
@@ -39,6 +42,7 @@ class Thread {
   [[noreturn]] void end();
 
   // For the process.
+  void continued();
   void run() { fiber_.resume(); }
   bool can_run() const { return !waits_; }
   bool has_ended() const { return ended_; }
@@ -64,6 +68,8 @@ class Thread {
 
   bool waits_ = false;
   bool ended_ = false;
+  bool minds_stops_ = false;
+  bool was_stopped_ = false;
   Timer alarm_;
   Fiber fiber_;
 };

@@ -1,0 +1,18 @@
+#include "simnet/guests/name_order.h"
+
+#include <algorithm>
+
+#include "simnet/host.h"
+#include "simnet/random.h"
+#include "simnet/world.h"
+
+namespace guests {
+
+void shuffle_names(simnet::Host& host, std::vector<std::string>& names) {
+  const simnet::StreamKey key(host.world().tape().draw(
+      {simnet::Purpose("guest.name_order"), simnet::place_of(host.label(), 0), 0, 0}));
+  std::ranges::stable_sort(names, {},
+                           [&](const std::string& name) { return key.child(name).at(0); });
+}
+
+}  // namespace guests
