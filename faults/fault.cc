@@ -27,6 +27,10 @@ constexpr Number kSlowDisk[] = {{"times", &Fault::value, 1, 1'000'000},
                                 {"stall_permille", &Fault::stall_permille, 0, 1000, 0},
                                 {"stall_ms", &Fault::stall_ms, 0, kDay_ms, 0}};
 constexpr Number kErrors[] = {{"error_permille", &Fault::value, 1, 1000}};
+constexpr Number kCallErrors[] = {{"error_permille", &Fault::value, 1, 1000},
+                                  {"stall_ms", &Fault::stall_ms, 0, kDay_ms, 0}};
+constexpr std::string_view kFailedSyncs[] = {"stays_dirty", "clean", "reverted"};
+constexpr std::string_view kLosses[] = {"answer", "request"};
 constexpr Number kAim[] = {{"after_ms", &Fault::after_ms, 0, kDay_ms, 0},
                            {"joins", &Fault::joins, 0, 1, 0}};
 constexpr Number kIsolation[] = {{"after_ms", &Fault::after_ms, 0, kDay_ms, 0},
@@ -50,6 +54,12 @@ constexpr Shape aimed(std::string_view name, Family family, std::span<const Numb
 
 constexpr Shape of(Family family, std::string_view name, std::span<const Number> numbers = {}) {
   return {.name = name, .family = family, .numbers = numbers};
+}
+
+constexpr Shape of_calls(Shape shape, Variants variants) {
+  shape.calls = true;
+  shape.variants = variants;
+  return shape;
 }
 
 constexpr std::array kShapes{
@@ -92,7 +102,8 @@ constexpr std::array kShapes{
     std::pair{Kind::disk_loss, of(Family::machine, "disk_loss")},
     std::pair{Kind::restart, of(Family::machine, "restart")},
     std::pair{Kind::disk_slow, of(Family::disk, "disk_slow", kSlowDisk)},
-    std::pair{Kind::disk_error, of(Family::disk, "disk_error", kErrors)},
+    std::pair{Kind::disk_error,
+              of_calls(of(Family::disk, "disk_error", kErrors), {"failed_sync", kFailedSyncs})},
     std::pair{Kind::disk_full, of(Family::disk, "disk_full")},
     std::pair{Kind::lying_sync, of(Family::disk, "lying_sync")},
     std::pair{Kind::bit_rot, of(Family::disk, "bit_rot", kSectors)},
@@ -104,6 +115,8 @@ constexpr std::array kShapes{
     std::pair{Kind::deafen_leader, aimed("deafen_leader", Family::network, kAim)},
     std::pair{Kind::pause_leader, aimed("pause_leader", Family::machine, kAim)},
     std::pair{Kind::crash_leader, aimed("crash_leader", Family::machine, kAim)},
+    std::pair{Kind::call_error,
+              of_calls(of(Family::network, "call_error", kCallErrors), {"loses", kLosses})},
 };
 
 constexpr bool in_order() {

@@ -48,7 +48,7 @@ enum class Kind : std::uint8_t {
   restart,    // an operator asks the process to end and starts it again
   // The disk.
   disk_slow,          // disk calls take `value` times as long, and some stall
-  disk_error,         // disk calls fail with EIO
+  disk_error,         // disk calls fail with EIO: all kinds, or only `calls`
   disk_full,          // writes that extend a file fail with ENOSPC
   lying_sync,         // fsync reports success and does nothing
   bit_rot,            // a sector is read with one bit flipped
@@ -61,6 +61,7 @@ enum class Kind : std::uint8_t {
   deafen_leader,   // receives nothing from the other `hosts`; they still receive from it
   pause_leader,
   crash_leader,
+  call_error,  // of the `calls` that `hosts` make, the request or the answer is lost
 };
 
 enum class Family : std::uint8_t { machine, network, clock, disk, service };
@@ -83,13 +84,17 @@ struct Fault {
   std::int64_t duplicate_ppm = 0;     // degrade only
   std::int64_t reorder_ppm = 0;       // degrade only
   bool checksum = true;               // flip only: the receiver's checksum detects it
-  std::int64_t stall_ms = 0;          // disk_slow only
+  std::int64_t stall_ms = 0;          // disk_slow and call_error
   std::int64_t stall_permille = 0;    // disk_slow only
   // Aimed kinds only: the time from claiming a leader to striking it (aim.h).
   std::int64_t after_ms = 0;
   std::int64_t joins = 0;    // 1: strikes together with other aimed faults
   std::int64_t reaches = 0;  // isolate_leader only: how many others the leader still reaches
   std::int64_t company = 0;  // isolate_leader only: how many others are cut off together with it
+  // call_error and disk_error, as in simnet::CallRule.
+  std::vector<std::string> calls = {};
+  std::vector<std::string> then = {};
+  std::int64_t variant = 0;  // which of the words of Shape::variants
 
   bool operator==(const Fault&) const = default;
 };
@@ -102,6 +107,16 @@ struct Number {
   std::int64_t high = 0;
   std::optional<std::int64_t> otherwise = std::nullopt;  // default; nullopt: required
 };
+
+// A field that is one of a few words. The first is its default, and is not written.
+struct Variants {
+  std::string_view name;  // in a plan file; empty: the kind has no such field
+  std::span<const std::string_view> words;
+};
+
+// The variants of call_error. Those of disk_error are the values of simnet::FailedSync.
+inline constexpr std::int64_t kLosesAnswer = 0;
+inline constexpr std::int64_t kLosesRequest = 1;
 
 // The fields that a kind of fault has.
 struct Shape {
@@ -116,6 +131,8 @@ struct Shape {
   bool checksum = false;
   bool aimed = false;  // strikes the leader of `hosts`; for_ms counts from the strike
   std::span<const Number> numbers{};
+  bool calls = false;  // may have `calls` and `then`
+  Variants variants{};
 };
 
 inline constexpr std::int64_t kDay_ms = 86'400'000;

@@ -50,12 +50,28 @@ simnet::Draw draw_of(simnet::Host& host) {
   };
 }
 
+// Those that name their calls are rules of Host::disk_calls().
+void add_errors(simnet::DiskFaults& faults, simnet::Host& host, const UnderWay& under_way) {
+  for (const Fault* fault : under_way) {
+    if (fault->kind != Kind::disk_error) {
+      continue;
+    }
+    faults.failed_sync =
+        std::max(faults.failed_sync, static_cast<simnet::FailedSync>(fault->variant));
+    if (fault->calls.empty()) {
+      faults.io_error.permille = add(faults.io_error.permille, fault->value, kPermille);
+    } else {
+      faults.fails = [&host](std::string_view call, std::string_view file) {
+        return host.disk_calls().strike(std::string(call).append(" ").append(file)) != nullptr;
+      };
+    }
+  }
+}
+
 void add_faults(simnet::DiskFaults& faults, const UnderWay& under_way) {
   const auto sectors = [&](std::uint32_t& rate, Kind kind) {
     rate = add(rate, sum_of(kind, under_way), simnet::kMillion);
   };
-  faults.io_error.permille =
-      add(faults.io_error.permille, sum_of(Kind::disk_error, under_way), kPermille);
   if (any_of(Kind::disk_full, under_way)) {
     faults.no_space.permille = kPermille;
   }
@@ -104,6 +120,7 @@ void Knobs::turn_clock(simnet::Host& host, Kind kind, const UnderWay& under_way)
 void Knobs::turn_disk(simnet::Host& host, Kind kind, const UnderWay& under_way) {
   simnet::DiskFaults faults =
       disks_before_.try_emplace(host.id(), host.disk().faults()).first->second;
+  add_errors(faults, host, under_way);
   add_faults(faults, under_way);
   if (kind == Kind::lost_write || kind == Kind::torn_write || kind == Kind::misdirected_write) {
     damaged_.insert(host.id());

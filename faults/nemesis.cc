@@ -109,6 +109,9 @@ void Nemesis::strike(std::size_t index) {
   for (simnet::LinkRule& rule : link_rules(fault, world_)) {
     rules_[index].push_back(world_.network().add_rule(std::move(rule)));
   }
+  if (!fault.calls.empty()) {
+    calls_.try_emplace(index, fault, world_);
+  }
   break_connections(fault, world_);
   spoil_names(fault, world_, true);
   for (const std::string& name : fault.hosts) {
@@ -164,6 +167,9 @@ void Nemesis::end(std::size_t index) {
   }
   for (const simnet::Network::RuleId rule : rules_[index]) {
     world_.network().remove_rule(rule);
+  }
+  if (!fault.calls.empty()) {
+    calls_.at(index).end();
   }
   spoil_names(fault, world_, false);
   for (const std::string& name : fault.hosts) {
@@ -237,7 +243,8 @@ std::uint64_t Nemesis::cuts_on(const std::vector<std::string>& hosts) const {
 
 bool Nemesis::has_struck(std::size_t index) const {
   const auto armed = cuts_before_.find(index);
-  return spells_.contains(index) &&
+  const auto calls = calls_.find(index);
+  return spells_.contains(index) && (calls == calls_.end() || calls->second.failures() > 0) &&
          (armed == cuts_before_.end() || cuts_on(acts_[index].hosts) > armed->second);
 }
 

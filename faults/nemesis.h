@@ -20,6 +20,7 @@
 
 #include "faults/aim.h"
 #include "faults/atlas.h"
+#include "faults/calls.h"
 #include "faults/knobs.h"
 #include "faults/plan.h"
 #include "simnet/world.h"
@@ -55,7 +56,7 @@ class Nemesis {
   // How many faults of each kind have struck.
   const std::map<Kind, std::uint64_t>& struck() const { return struck_; }
   // The faults of the plan that have struck nobody. A power cut strikes when the power goes, not
-  // when it is armed.
+  // when it is armed, and a fault that names calls when one of them fails.
   std::vector<Fault> idle() const;
   // When the last fault that has struck ended; the start of the universe when none has. REQUIRES:
   // after release().
@@ -107,6 +108,7 @@ class Nemesis {
   std::map<std::size_t, Spell> spells_;
   std::set<std::size_t> active_;
   std::map<std::size_t, std::vector<simnet::Network::RuleId>> rules_;
+  std::map<std::size_t, FailingCalls> calls_;
 };
 
 }  // namespace faults

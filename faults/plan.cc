@@ -57,6 +57,29 @@ std::int64_t read_number(Fields& fields, const Number& number) {
              : fields.integer(name.c_str(), number.low, number.high);
 }
 
+void read_calls(Fields& fields, Fault& fault) {
+  const bool has_then = fields.has("then");
+  if (fault.kind == Kind::call_error || has_then || fields.has("calls")) {
+    fault.calls = fields.texts("calls");
+  }
+  if (has_then) {
+    fault.then = fields.texts("then");
+  }
+}
+
+std::int64_t read_variant(Fields& fields, const Variants& variants) {
+  const std::string name(variants.name);
+  if (name.empty() || !fields.has(name.c_str())) {
+    return 0;
+  }
+  const auto found = std::ranges::find(variants.words, fields.text(name.c_str()));
+  if (found == variants.words.end()) {
+    fields.fail(name.c_str(), "one of " + listed(std::set<std::string>(variants.words.begin(),
+                                                                       variants.words.end())));
+  }
+  return found - variants.words.begin();
+}
+
 Fault read_fault(Fields fields, const PlanNames& names) {
   Fault fault;
   fault.kind = kind_from(fields, "kind", fields.text("kind"));
@@ -88,6 +111,10 @@ Fault read_fault(Fields fields, const PlanNames& names) {
   if (shape.checksum) {
     fault.checksum = fields.boolean_or("checksum", true);
   }
+  if (shape.calls) {
+    read_calls(fields, fault);
+  }
+  fault.variant = read_variant(fields, shape.variants);
   fields.finish();
   return fault;
 }
@@ -129,6 +156,16 @@ Json to_json(const Fault& fault) {
   }
   if (shape.checksum) {
     json["checksum"] = fault.checksum;
+  }
+  if (!fault.calls.empty()) {
+    json["calls"] = fault.calls;
+  }
+  if (!fault.then.empty()) {
+    json["then"] = fault.then;
+  }
+  if (fault.variant != 0) {
+    json[std::string(shape.variants.name)] =
+        shape.variants.words[static_cast<std::size_t>(fault.variant)];
   }
   return json;
 }

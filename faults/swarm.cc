@@ -1,9 +1,11 @@
 #include "faults/swarm.h"
 
 #include <algorithm>
+#include <array>
 #include <utility>
 
 #include "faults/swarm_ranges.h"
+#include "simnet/disk_faults.h"
 
 namespace faults {
 namespace {
@@ -156,6 +158,39 @@ void draw_machine(Random& random, const Victims& victims, Fault& fault) {
   }
 }
 
+// A few of the calls fail often. In two of three cases, a failure makes a later call fail too.
+void draw_calls(Random& random, const CallTarget& target, Fault& fault) {
+  fault.calls = pick_some(random, target.calls, 6);
+  if (random.ratio(2, 3)) {
+    fault.then = random.ratio(1, 3) ? fault.calls : pick_some(random, target.calls);
+  }
+}
+
+void draw_call_error(Random& random, const SwarmTargets& targets, Fault& fault) {
+  if (targets.network_calls.empty()) {
+    return;
+  }
+  const CallTarget& target = targets.network_calls[random.below(targets.network_calls.size())];
+  fault.hosts = random.ratio(2, 3) ? target.hosts : pick_some(random, target.hosts);
+  draw_calls(random, target, fault);
+  fault.variant = random.ratio(1, 3) ? kLosesRequest : kLosesAnswer;
+  fault.stall_ms = random.ratio(1, 3) ? random.between(500, 15'000) : 0;
+}
+
+// Half of the failed syncs are those of ext4 and XFS. Half of the faults name their calls.
+void draw_disk_error(Random& random, const SwarmTargets& targets, Fault& fault) {
+  using enum simnet::FailedSync;
+  constexpr std::array kFailedSyncs{clean, clean, reverted, stays_dirty};
+  fault.variant = static_cast<std::int64_t>(kFailedSyncs.at(random.below(kFailedSyncs.size())));
+  const auto target = std::ranges::find_if(targets.disk_calls, [&](const CallTarget& each) {
+    return !fault.hosts.empty() && std::ranges::count(each.hosts, fault.hosts.front()) != 0;
+  });
+  if (target != targets.disk_calls.end() && random.ratio(1, 2)) {
+    draw_calls(random, *target, fault);
+    fault.value = random.between(value_of(Kind::call_error).low, value_of(Kind::call_error).high);
+  }
+}
+
 // Only hosts that keep data are drawn. The others make no disk calls.
 void draw_disk(Random& random, const Victims& victims, Fault& fault) {
   const SwarmTargets& targets = victims.targets;
@@ -263,6 +298,8 @@ void draw_details(Random& random, const Victims& victims, Fault& fault) {
     if (!targets.regions.empty()) {
       fault.regions = {pick(random, targets.regions)};
     }
+  } else if (fault.kind == Kind::call_error) {
+    draw_call_error(random, targets, fault);
   } else if (shape.peers) {
     draw_links(random, targets, fault);
   } else if (shape.family == Family::disk) {
@@ -274,6 +311,9 @@ void draw_details(Random& random, const Victims& victims, Fault& fault) {
   if (has_value) {
     const Span span = value_of(fault.kind);
     fault.value = random.between(span.low, span.high);
+  }
+  if (fault.kind == Kind::disk_error) {
+    draw_disk_error(random, targets, fault);
   }
   const bool may_lose_the_hour = fault.kind == Kind::clock_jump &&
                                  std::ranges::count(victims.damaged, fault.hosts.front()) != 0;

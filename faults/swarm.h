@@ -21,6 +21,13 @@ struct SettingTarget {
   std::int64_t high = 0;
 };
 
+// Calls that belong together, so that one follows when another has failed, and the hosts that make
+// them. The calls are patterns, as in simnet::CallRule.
+struct CallTarget {
+  std::vector<std::string> hosts;
+  std::vector<std::string> calls;
+};
+
 // The hosts that may be struck, and their standing in the system.
 struct SwarmTargets {
   std::vector<std::string> servers;
@@ -41,6 +48,8 @@ struct SwarmTargets {
   Standing as_minority{.keeps = true, .copies = true, .promises = true, .disk_checks = true};
   Standing as_client{.keeps = true};
   std::vector<std::string> brief_moments = {};  // further moments, which last for two disk calls
+  std::vector<CallTarget> network_calls = {};
+  std::vector<CallTarget> disk_calls = {};
 };
 
 struct SwarmOptions {

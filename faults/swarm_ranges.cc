@@ -30,6 +30,8 @@ Span duration_of(Kind kind) {
       return {500, 10'000};
     case Kind::restart:
       return {2000, 12'000};
+    case Kind::call_error:
+      return {5000, 40'000};  // most calls go on working
     case Kind::degrade:
     case Kind::setting:
     case Kind::refuse:
@@ -80,6 +82,8 @@ Span value_of(Kind kind) {
       return {2, 200};
     case Kind::disk_error:
       return {1, 300};
+    case Kind::call_error:
+      return {100, 900};
     case Kind::bit_rot:
     case Kind::latent_error:
     case Kind::lost_write:

@@ -232,7 +232,12 @@ void simplify_intent(Shrinker& shrinker, const Pointer& intent) {
 
 // Does not change when the fault strikes, because at another moment it would be another fault.
 void simplify_fault(Shrinker& shrinker, const Pointer& fault) {
-  for (const char* list : {"hosts", "peers", "bridges", "regions"}) {
+  for (const char* member : {"then", "failed_sync"}) {
+    if (shrinker.recipe().at(fault).contains(member)) {
+      shrinker.drop(fault, {member});
+    }
+  }
+  for (const char* list : {"hosts", "peers", "bridges", "regions", "calls", "then"}) {
     if (shrinker.recipe().at(fault).contains(list)) {
       while (shrinker.half(fault / list)) {
       }

@@ -48,7 +48,10 @@ const std::map<std::string, std::string>& members() {
       {"disk_loss", R"("for_ms":2,"hosts":["a"])"},
       {"restart", R"("for_ms":2,"hosts":["a"])"},
       {"disk_slow", R"("for_ms":2,"hosts":["a"],"times":3,"stall_permille":4,"stall_ms":5)"},
-      {"disk_error", R"("for_ms":2,"hosts":["a"],"error_permille":3)"},
+      {"disk_error", R"("for_ms":2,"hosts":["a"],"error_permille":3,"calls":["sync *"],)"
+                     R"("then":["read *"],"failed_sync":"clean")"},
+      {"call_error", R"("for_ms":2,"hosts":["a"],"error_permille":3,"stall_ms":4,)"
+                     R"("calls":["POST *"],"then":["GET *"],"loses":"request")"},
       {"disk_full", R"("for_ms":2,"hosts":["a"])"},
       {"lying_sync", R"("for_ms":2,"hosts":["a"])"},
       {"bit_rot", R"("for_ms":2,"hosts":["a"],"sector_ppm":3)"},
@@ -96,8 +99,9 @@ TEST(Kinds, EachIsReadAndPrintedAsItIsWritten) {
 // Every field is needed but those with a default, and no kind takes another's fields.
 TEST(Kinds, NoFieldMayBeMissingOrForeign) {
   const std::set<std::string> optional{
-      "extra_latency_ms", "loss_ppm", "duplicate_ppm", "reorder_ppm", "stall_permille", "stall_ms",
-      "checksum",         "after_ms", "reaches",       "joins",       "company"};
+      "extra_latency_ms", "loss_ppm", "duplicate_ppm", "reorder_ppm", "stall_permille",
+      "stall_ms",         "checksum", "after_ms",      "reaches",     "joins",
+      "company",          "then",     "failed_sync",   "loses"};
   std::set<std::string> fields{"colour"};
   for (const auto& [kind, rest] : members()) {
     const Json named = Json::parse("{" + rest + "}");

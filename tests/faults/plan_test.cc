@@ -49,6 +49,11 @@ Fault any_fault() {
   for (const Number& each : shape.numbers) {
     fault.*each.member = number(each.low, each.high);
   }
+  if (shape.calls) {
+    fault.calls = some_hosts();
+    fault.then = number(0, 1) == 1 ? some_hosts() : std::vector<std::string>();
+    fault.variant = number(0, std::ssize(shape.variants.words) - 1);
+  }
   if (shape.named) {
     fault.name = *rc::gen::string<std::string>();
     for (char& c : fault.name) {

@@ -21,6 +21,8 @@ SwarmTargets targets() {
   targets.clients = {"user-1", "user-2"};
   targets.regions = {"centre", "home"};
   targets.settings = {{"bank", "bank.latency_ms", 500, 15'000}, {"bank", "bank.mute_ppm", 1, 9}};
+  targets.network_calls = {{{"app"}, {"POST /charges", "GET /charges/*", "POST /refunds"}}};
+  targets.disk_calls = {{{"ledger"}, {"sync log", "write log", "read log"}}};
   return targets;
 }
 
@@ -88,6 +90,20 @@ TEST(Swarm, WhatIsDrawnMustBeSurvived) {
     }
   }
   EXPECT_GT(disks_lost, kSeeds);
+}
+
+TEST(Swarm, FailedSyncsAreOfEveryKindAndSomeErrorsNameTheirCalls) {
+  std::set<std::int64_t> failed_syncs;
+  std::map<std::string, std::set<std::size_t>> lists;  // how many calls, by host
+  for (std::uint64_t seed = 0; seed < kSeeds; ++seed) {
+    for (const Fault& fault : of_kind(plan_of(seed), Kind::disk_error)) {
+      failed_syncs.insert(fault.variant);
+      lists[fault.hosts.front()].insert(fault.calls.size());
+    }
+  }
+  EXPECT_EQ(failed_syncs, (std::set<std::int64_t>{0, 1, 2}));
+  EXPECT_EQ(lists["ledger"], (std::set<std::size_t>{0, 1, 2, 3}));
+  EXPECT_EQ(lists["bank"], std::set<std::size_t>{0});
 }
 
 TEST(Swarm, DamageStrikesAMinorityOfTheReplicas) {

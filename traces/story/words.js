@@ -30,7 +30,7 @@ var NAMES = {
   S47: "A dispute did not block the payouts of its buyer",
   S48: "Somebody bought what a limit, a break or staff forbid", S49: "A page forgot what it knew because a server was busy",
   S50: "The first page did not tell truly what is on offer", S51: "A page lost a ticket, or said something untrue of it",
-  S52: "A message did not fit what had happened",
+  S52: "A message did not fit what had happened", S53: "A server relied on data that a power loss could have taken",
   L1: "A purchase never came to an end",
   L2: "Stock never came back", L3: "A replica never caught up",
   L6: "A failure outlived its cause: users were not served again",
@@ -218,6 +218,12 @@ function setting_text(f, all) {
   return words ? on + " " + words(f.value) : "setting " + f.name + " = " + f.value + " on " + on;
 }
 
+function calls_text(kind, f, all) {
+  var does = kind === "disk_error" ? "gets an error from " : "loses the " + (f.loses || "answer") + " of ";
+  return names_of(f.hosts, 2, all) + " " + does + percent(f.error_permille * 1000) + " of " + f.calls.join(", ") +
+    (f.then ? ", and then of " + f.then.join(" or ") : "");
+}
+
 // Describes a span: what a fault does to which hosts, who leads, or the state of a purchase.
 function span_text(family, kind, detail, all) {
   var f = parsed(detail), words = kind.replace(/_/g, " ");
@@ -229,6 +235,7 @@ function span_text(family, kind, detail, all) {
   if (f.regions) return words + " " + f.regions.join(", ");
   if (kind === "power_cut_when") return "power cut on " + names_of(f.hosts, 3, all) + ", " + counted(f.value, "disk call") + " after " + f.name;
   if (f.name) return setting_text(f, all);
+  if (f.calls) return calls_text(kind, f, all);
   return words + (f.hosts ? " on " + names_of(f.hosts, 3, all) : "");
 }
 
