@@ -59,6 +59,7 @@ Founders::Founders(env::Env& env, const env::DatabaseFile& file, raft::NodeId se
     : env_(env), file_(file), self_(self), voters_(std::move(voters)), peers_(std::move(peers)) {}
 
 void Founders::open(const Found& found) {
+  file_.save_again();
   std::optional<Founding> stored;
   try {
     if (const std::optional<std::string>& text = file_.text()) {

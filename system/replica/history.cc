@@ -20,6 +20,9 @@ void History::open(std::uint64_t number, const LogFile& dropped) {
     if (newest_->rest_bytes() == 0 ||
         (is_there_again && newest_->rest_bytes() <= dropped.record_bytes())) {
       newest_->cut_rest();
+      // After a sync that failed, what was copied last is in the system's memory only, and the next
+      // sync would pass it over. After a gap nobody knows where that copy began.
+      newest_->write_again_from(is_there_again ? dropped.first_sequence() : 0);
       return;
     }
   }

@@ -213,6 +213,7 @@ raft::Restored Log::recover(raft::Index applied) {
     make_durable(stored.head);
     commit_head();
   } else {
+    second_copy_.save_again();  // a torn save must find it on the disk
     commit_anew();
   }
 

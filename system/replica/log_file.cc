@@ -195,6 +195,21 @@ void LogFile::write_last_again() {
   has_second_ = true;
 }
 
+void LogFile::write_again_from(std::uint64_t sequence) {
+  if (last_sequence_ < sequence) {
+    return;
+  }
+  Scan scan(file_, copies_);
+  for (Record record; scan.next(record); record = {}) {
+    if (record.head.sequence >= sequence) {
+      file_.write(scan.last(), scan.record());
+    }
+  }
+  if (scan.at() < end_) {
+    throw store::Error(SQLITE_IOERR_DATA, "a record of the log cannot be read again");
+  }
+}
+
 void LogFile::add_from(const LogFile& other) {
   Scan scan(other.file_, other.copies_);
   for (Record record; scan.next(record); record = {}) {

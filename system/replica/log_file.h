@@ -61,9 +61,10 @@ class LogFile {
   std::uint64_t last_sequence() const { return last_sequence_; }
   // How long the records are together, each counted once.
   std::uint64_t record_bytes() const { return record_bytes_; }
-  // The next three are certain to outlast a power loss only after a sync().
+  // The next four are certain to outlast a power loss only after a sync().
   void cut_rest();
   void write_last_again();  // the last record, and its second copy if that is missing
+  void write_again_from(std::uint64_t sequence);  // the sound copies of these records
   void clear();
   void sync() { file_.sync(); }
   // Adds the records of `other` that came later than all in this file. REQUIRES: read().

@@ -104,6 +104,25 @@ TEST(ReplicaHistory, OutlivesAPowerLossAtEachCall) {
   }
 }
 
+// As on ext4: the process finds what it wrote, but no later sync writes it.
+TEST(ReplicaHistory, OutlivesAPowerLossLongAfterASyncThatFailed) {
+  LogMachine machine;
+  open_with_history(machine, 0);
+  simnet::DiskFaults faults;
+  faults.failed_sync = simnet::FailedSync::clean;
+  faults.fails = [](std::string_view call, std::string_view file) {
+    return call == "sync" && file.ends_with("-past-0");
+  };
+  machine.disk().set_faults(faults);
+  EXPECT_THROW(grow(machine, 1, kEntries), store::Error);
+  machine.crash();
+  const raft::Index last =
+      open_with_history(machine, machine.stored().head.mark.index).log.back().index;
+  grow(machine, last + 1, kEntries);
+  machine.lose_power(1);
+  expect_everything(machine, kEntries);
+}
+
 // A member that is alone has nobody who could send it the state.
 class AloneTest : public testing::Test {
  protected:
