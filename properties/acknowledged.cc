@@ -1,5 +1,7 @@
 #include "properties/acknowledged.h"
 
+#include <algorithm>
+
 #include "system/lottery/protocol/entry_codec.h"
 
 #include "properties/idempotency.h"
@@ -12,6 +14,12 @@ void Acknowledged::on_event(simnet::Time at, const env::EventRef& event, const E
     if (breach.property == id()) {
       violated(at, breach.what);
     }
+  }
+  for (const Folded& folded : reference.folded()) {
+    const auto confirmed =
+        std::ranges::count(folded.changes, PurchaseState::confirmed, &Change::to);
+    confirmed_in_.insert(confirmed_in_.end(), static_cast<std::size_t>(confirmed),
+                         folded.entry.index);
   }
   if (event.as<lottery::EntryCommitted>() != nullptr) {
     checked();
@@ -28,8 +36,31 @@ void Acknowledged::on_event(simnet::Time at, const env::EventRef& event, const E
   });
 }
 
+// A read replica is never elected, so what only it still has is lost to the lottery.
+void Acknowledged::judge_voters(const FinalState& final, const Reference& reference) {
+  std::int64_t kept = 0;
+  for (const FinalReplica& replica : final.replicas) {
+    const std::int64_t last = replica.log.empty() ? 0 : replica.log.rbegin()->first;
+    kept = replica.only_learns ? kept : std::max({kept, last, replica.applied_index});
+  }
+  expect(kept >= reference.committed_index(), final.at, [&] {
+    const auto purchases =
+        std::ranges::count_if(confirmed_in_, [&](std::int64_t index) { return index > kept; });
+    std::string faults;
+    for (const std::string& fault : final.excusing_faults) {
+      faults += (faults.empty() ? "" : "; ") + fault;
+    }
+    return "the voters have lost the committed entries " + std::to_string(kept + 1) + " to " +
+           std::to_string(reference.committed_index()) + ", and with them " +
+           std::to_string(purchases) +
+           (purchases == 1 ? " acknowledged purchase" : " acknowledged purchases") +
+           (faults.empty() ? "" : ", after " + faults);
+  });
+}
+
 // Entries that were dropped from the log are in the books, which S5 compares.
 void Acknowledged::at_end(const FinalState& final, const Reference& reference) {
+  judge_voters(final, reference);
   const FinalReplica& replica = final.furthest();
   for (const auto& [index, payload] : reference.log()) {
     const auto found = replica.log.find(index);

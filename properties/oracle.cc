@@ -13,6 +13,7 @@
 #include "properties/double_charge.h"
 #include "properties/drains.h"
 #include "properties/drawn_numbers.h"
+#include "properties/durability.h"
 #include "properties/duties/diligence.h"
 #include "properties/duties/live_pages.h"
 #include "properties/duties/manners.h"
@@ -97,6 +98,8 @@ store::Database* books_in(const env::EventRef& event, std::int64_t index) {
 Oracle::Oracle() {
   auto excuses = std::make_unique<Excuses>();
   excuses_ = excuses.get();
+  auto durability = std::make_unique<Durability>();
+  durability_ = durability.get();
   properties_.push_back(std::make_unique<Oversell>());
   properties_.push_back(std::make_unique<OneOwner>());
   properties_.push_back(std::make_unique<DoubleCharge>());
@@ -106,6 +109,7 @@ Oracle::Oracle() {
   properties_.push_back(std::make_unique<NoOverdraft>());
   properties_.push_back(std::make_unique<Idempotency>());
   properties_.push_back(std::make_unique<Acknowledged>());
+  properties_.push_back(std::move(durability));
   properties_.push_back(std::make_unique<FreshReads>());
   properties_.push_back(std::make_unique<ReplicaAgreement>());
   properties_.push_back(std::make_unique<SaleEnds>());
@@ -207,6 +211,10 @@ void Oracle::observe(simnet::Time at, const env::EventRef& event) {
     ++unreadable_;
     excuses_->grant(at, Excuse::unreadable_books, outside_);
   }
+}
+
+void Oracle::file_is_dropped(simnet::Time at, std::string_view file) {
+  durability_->on_drop(at, file, *outside_);
 }
 
 void Oracle::finish(const FinalState& final) {

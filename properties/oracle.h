@@ -16,6 +16,8 @@
 
 namespace properties {
 
+class Durability;
+
 class Oracle {
  public:
   Oracle();  // creates all properties
@@ -31,6 +33,8 @@ class Oracle {
   void observe(simnet::Time at, const env::EventRef& event);
   // A fault has emptied the disk of this replica.
   void disk_was_lost(std::int64_t node, bool learner) { reference_.lose_disk(node, learner); }
+  // See Durability::on_drop(). REQUIRES: set_outside().
+  void file_is_dropped(simnet::Time at, std::string_view file);
   void miss_provider() { reference_.miss_provider(); }
   void finish(const FinalState& final);
 
@@ -57,7 +61,8 @@ class Oracle {
   Audience audience_;
   Past past_;
   std::vector<std::unique_ptr<Property>> properties_;
-  Excuses* excuses_ = nullptr;  // one of them
+  Excuses* excuses_ = nullptr;  // one of them, like the next
+  Durability* durability_ = nullptr;
   std::uint64_t unreadable_ = 0;
   Reader reader_;
   const Outside* outside_ = nullptr;

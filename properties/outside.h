@@ -10,6 +10,10 @@
 #include "faults/fault.h"
 #include "simnet/time.h"
 
+namespace simnet {
+class Host;
+}
+
 namespace properties {
 
 struct Setup {
@@ -45,6 +49,8 @@ class Outside {
   // Whether the plan makes the bank forget keys, and settings have begun to change.
   virtual bool bank_may_forget() const = 0;
   virtual Setup setup() const = 0;
+  // The machine whose process is acting at this moment; null between tasks.
+  virtual const simnet::Host* running_host() const = 0;
   // Where this server stands.
   virtual std::string region_of(std::string_view server) const = 0;
 };

@@ -36,6 +36,8 @@ struct FinalReplica {
   bool excused = false;  // a fault struck its disk that it need not survive
   // The entry up to which the books had been committed. Not known of a lottery that ran for real.
   std::optional<std::int64_t> durable_index = std::nullopt;
+  // Its disk has never named it a voter, so the ledger cannot go on from what it holds.
+  bool only_learns = false;
 };
 
 struct Span {
@@ -54,6 +56,8 @@ struct FinalState {
   // The times in which no fault began, ended or was under way, except those that users should
   // hardly notice: the loss of one region, or a server that is slow.
   std::vector<Span> steady = {};
+  // In words, the faults that can have taken from replicas what they had stored.
+  std::vector<std::string> excusing_faults = {};
 
   // The replica that has applied the most entries.
   const FinalReplica& furthest() const;

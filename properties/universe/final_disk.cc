@@ -60,6 +60,15 @@ const raft::Entry* FinalDisk::entry(std::int64_t index) const {
   return has ? &*found : nullptr;
 }
 
+bool FinalDisk::was_voter() const {
+  const auto id = static_cast<raft::NodeId>(node_);
+  return !log_.head.mark.configuration.is_learner(id) ||
+         std::ranges::any_of(entries_, [id](const raft::Entry& each) {
+           return each.kind == raft::EntryKind::configuration &&
+                  raft::decode_configuration(each.data).is_voter(id);
+         });
+}
+
 FinalReplica FinalDisk::state(std::int64_t applied) {
   while (ledger_.applied_index() < applied) {
     const std::int64_t next = ledger_.applied_index() + 1;
@@ -78,6 +87,7 @@ FinalReplica FinalDisk::state(std::int64_t applied) {
   result.books = &books_;
   result.may_vote = log_.has_head && log_.head.distrusted_up_to == 0;
   result.applied_index = ledger_.applied_index();
+  result.only_learns = !was_voter();
   result.log_first =
       entries_.empty() ? result.applied_index + 1 : std::int64_t(entries_.front().index);
   for (const raft::Entry& each : entries_) {

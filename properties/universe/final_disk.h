@@ -31,6 +31,7 @@ class FinalDisk {
  private:
   // The entry of the log with this index; null when it has none.
   const raft::Entry* entry(std::int64_t index) const;
+  bool was_voter() const;
 
   const std::int64_t node_;
   replica::StoredLog log_;                  // without its entries

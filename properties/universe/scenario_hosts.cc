@@ -2,6 +2,7 @@
 #include <algorithm>
 #include <array>
 
+#include "properties/universe/calls.h"
 #include "properties/universe/scenario.h"
 #include "simnet/env/sim_env.h"
 #include "system/probe/probe.h"
@@ -148,6 +149,8 @@ faults::SwarmTargets Scenario::swarm_targets() const {
   targets.brief_moments = {"replica.state_replaced_before_the_log"};
   const std::set<std::string> all_regions = regions();
   targets.regions.assign(all_regions.begin(), all_regions.end());
+  targets.network_calls = network_calls_of(*this);
+  targets.disk_calls = disk_calls_of(*this);
   return targets;
 }
 

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "faults/swarm.h"
 #include "simnet/env/sim_env.h"
 
 namespace properties {
@@ -52,6 +53,25 @@ std::vector<std::uint64_t> StruckWorld::first_voters() const {
 
 simnet::Duration StruckWorld::clock_of(std::string_view host) const {
   return world_.find(host)->clock().steady(world_.now());
+}
+
+std::vector<std::string> StruckWorld::faults_that_lose_data() const {
+  const faults::Standing standing = faults::SwarmTargets().as_replica;
+  std::vector<std::string> found;
+  nemesis_.for_each_spell([&](const faults::Fault& fault, simnet::Time, simnet::Time) {
+    std::string replicas;
+    for (const lottery::LedgerMember& member : lottery::ledger_members(sites_)) {
+      if (std::ranges::count(fault.hosts, member.host) != 0) {
+        replicas += (replicas.empty() ? "" : ", ") + member.host;
+      }
+    }
+    if (!replicas.empty() && faults::shape_of(fault.kind).family != faults::Family::network &&
+        !faults::excuse(fault, standing).empty()) {
+      found.push_back(std::string(faults::to_string(fault.kind)) + " on " + replicas + " at " +
+                      std::to_string(fault.at_ms) + " ms");
+    }
+  });
+  return found;
 }
 
 std::string StruckWorld::region_of(std::string_view server) const {

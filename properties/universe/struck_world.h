@@ -26,7 +26,11 @@ class StruckWorld final : public Outside {
   simnet::Duration clock_of(std::string_view host) const override;
   bool bank_may_forget() const override;
   Setup setup() const override { return setup_; }
+  const simnet::Host* running_host() const override { return world_.running_host(); }
   std::string region_of(std::string_view server) const override;
+
+  // In words, the faults that can take from replicas what they have stored. Call it at the end.
+  std::vector<std::string> faults_that_lose_data() const;
 
  private:
   simnet::World& world_;

@@ -338,6 +338,7 @@ void Universe::judge_the_end(bool healed) {
         {world_.now(), "ledger", "no disk of it can be read at the end: " + unreadable});
     return;
   }
+  final.excusing_faults = outside_.faults_that_lose_data();
   oracle_.finish(final);
   if (keeps_draw_records_) {
     draw_records_ = read_draw_records(*final.furthest().books);

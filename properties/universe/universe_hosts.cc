@@ -2,6 +2,7 @@
 #include <map>
 #include <utility>
 
+#include "properties/universe/calls.h"
 #include "properties/universe/deployment.h"
 #include "properties/universe/universe.h"
 #include "system/lottery/client/client.h"
@@ -27,6 +28,7 @@ struct Nobody {};
 
 void Universe::set_links() {
   simnet::Network& network = world_.network();
+  network.set_call_namer(name_call);
   network.set_default_link(link(200, 100, 5));
   network.set_region_link("east", "centre", link(4'000, 1'000, 40));
   network.set_region_link("west", "centre", link(6'000, 1'000, 40));
@@ -57,6 +59,10 @@ void Universe::add_servers() {
     }
     if (site.role == lottery::Role::ledger && !site.learner && !site.joins_later) {
       voters_.push_back(&host);
+    }
+    if (lottery::traits_of(site.role).disk != lottery::Disk::nothing) {
+      host.disk().on_drop(
+          [this](std::string_view file) { oracle_.file_is_dropped(world_.now(), file); });
     }
     env::Env& env = make_env(host);
     host.set_program([this, &env, &site](simnet::Host&) {

@@ -87,6 +87,7 @@ struct PaperWorld final : Outside {
   std::int64_t latest_beacon_time_us() const override { return beacon_us; }
   std::vector<std::uint64_t> first_voters() const override { return voters; }
   bool has_struck(faults::Kind kind) const override { return struck.contains(kind); }
+  const simnet::Host* running_host() const override { return nullptr; }
   bool is_untouched() const override { return struck.empty(); }
   simnet::Duration clock_of(std::string_view) const override { return now; }
   bool bank_may_forget() const override { return is_bank_forgetful; }

@@ -41,7 +41,7 @@ TEST(Story, TheTruthHolds) {
                                      "S25", "S27", "S28", "S31", "L4",  "L5",  "L6",  "L7",  "L8",
                                      "L9",  "L13", "S35", "S36", "S37", "S38", "S39", "S40", "S41",
                                      "S42", "S43", "S44", "S45", "L14", "L15", "L16", "S46", "L17",
-                                     "S47", "S48", "S49", "S50", "S51", "S52"};
+                                     "S47", "S48", "S49", "S50", "S51", "S52", "S53"};
   for (const auto& [id, count] : checks) {
     EXPECT_TRUE(count > 30u || untold.contains(id)) << id;
   }

@@ -74,8 +74,10 @@ TEST_P(EachKind, AloneIsSurvivedOrNotDrawn) {
       const bool aimed = faults::shape_of(GetParam()).aimed;
       const bool waits = GetParam() == Kind::power_cut_when;
       EXPECT_TRUE(struck == plan.faults.size() || (aimed && struck > 0) || waits) << seed;
-      // A power cut that began strikes only if the disk is used.
-      const bool cuts = waits || GetParam() == Kind::power_cut;
+      // A power cut that began strikes only if the disk is used, and calls fail only if they are
+      // made.
+      const bool cuts =
+          waits || GetParam() == Kind::power_cut || faults::shape_of(GetParam()).calls;
       EXPECT_TRUE(struck + report.idle.size() == plan.faults.size() || cuts) << seed;
     }
   }
