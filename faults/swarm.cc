@@ -182,11 +182,14 @@ void draw_disk_error(Random& random, const SwarmTargets& targets, Fault& fault) 
   using enum simnet::FailedSync;
   constexpr std::array kFailedSyncs{clean, clean, reverted, stays_dirty};
   fault.variant = static_cast<std::int64_t>(kFailedSyncs.at(random.below(kFailedSyncs.size())));
-  const auto target = std::ranges::find_if(targets.disk_calls, [&](const CallTarget& each) {
-    return !fault.hosts.empty() && std::ranges::count(each.hosts, fault.hosts.front()) != 0;
+  std::vector<CallTarget> own = targets.disk_calls;
+  std::erase_if(own, [&](const CallTarget& each) {
+    return fault.hosts.empty() || std::ranges::count(each.hosts, fault.hosts.front()) == 0;
   });
-  if (target != targets.disk_calls.end() && random.ratio(1, 2)) {
-    draw_calls(random, *target, fault);
+  if (!own.empty() && random.ratio(1, 2)) {
+    const CallTarget& target = own[random.below(own.size())];
+    fault.hosts = random.ratio(1, 3) ? target.hosts : fault.hosts;
+    draw_calls(random, target, fault);
     fault.value = random.between(value_of(Kind::call_error).low, value_of(Kind::call_error).high);
   }
 }
@@ -367,6 +370,9 @@ Plan draw_plan(simnet::StreamKey randomness, const SwarmTargets& targets,
             std::max<std::int64_t>(1, std::min(random.between(span.low, span.high), left));
       }
       draw_details(random, victims, fault);
+      if (kind == Kind::disk_error && !fault.calls.empty()) {  // some calls are made seldom
+        fault.for_ms = std::min(4 * fault.for_ms, options.duration_ms - fault.at_ms);
+      }
       if (strikes_somebody(fault)) {
         insert(plan, std::move(fault));
       }

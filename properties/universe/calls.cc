@@ -121,12 +121,18 @@ std::vector<faults::CallTarget> disk_calls_of(const Scenario& scenario) {
   const Patterns database{"sync *.db",         "write *.db",      "read *.db",
                           "sync *-journal",    "write *-journal", "read *-journal",
                           "truncate *-journal"};
-  Patterns replica{"sync log-[12]",  "write log-[12]",   "read log-[12]",   "truncate log-[12]",
-                   "sync log-head",  "write log-head",   "sync log-past-*", "write log-past-*",
-                   "* log-founders", "* log-checkpoint", "* log-arriving*", "sync archive-*",
-                   "write archive-*"};
-  replica.insert(replica.end(), database.begin(), database.end());
-  std::vector<faults::CallTarget> all{{hosts_in_role(Role::ledger, scenario), replica}};
+  // A process stops at its first error, so calls that are made often must not hide the others.
+  const std::vector<std::string> ledgers = hosts_in_role(Role::ledger, scenario);
+  std::vector<faults::CallTarget> all{
+      {ledgers, database},
+      {ledgers,
+       {"sync log-[12]", "write log-[12]", "read log-[12]", "truncate log-[12]", "sync log-head",
+        "write log-head"}},
+      {ledgers, {"sync log-past-*", "write log-past-*", "* log-founders"}},
+      {ledgers, {"* log-checkpoint", "* log-arriving*"}}};
+  if (scenario.archive_after_s != 0) {
+    all.push_back({ledgers, {"sync archive-*", "write archive-*", "read archive-*"}});
+  }
   all.push_back({hosts_in_role(Role::provider, scenario), {"sync fleet.json", "write fleet.json"}});
   for (const Role role : {Role::bank, Role::payments, Role::auditor}) {
     all.push_back({hosts_in_role(role, scenario), database});
