@@ -186,11 +186,17 @@ TEST(TraceSchema, FaultsHaveTheMembersOfTheirTable) {
   const Json described =
       schema()["properties"]["plan"]["properties"]["faults"]["items"]["properties"];
   std::set<std::string> kinds;
-  std::set<std::string> names = {"kind",    "at_ms",   "for_ms", "hosts",   "peers",
-                                 "bridges", "regions", "name",   "checksum"};
+  std::set<std::string> names = {"kind",    "at_ms", "for_ms",   "hosts", "peers", "bridges",
+                                 "regions", "name",  "checksum", "calls", "then"};
   std::map<std::string, std::pair<std::int64_t, std::int64_t>> limits;
   for (const faults::Kind kind : faults::all_kinds()) {
     kinds.emplace(faults::to_string(kind));
+    if (const faults::Variants& variants = faults::shape_of(kind).variants;
+        !variants.name.empty()) {
+      names.emplace(variants.name);
+      EXPECT_EQ(texts_of(described[std::string(variants.name)]["enum"]),
+                std::set<std::string>(variants.words.begin(), variants.words.end()));
+    }
     for (const faults::Number& number : faults::shape_of(kind).numbers) {
       const std::string name(number.name);
       const auto at = limits.emplace(name, std::pair(number.low, number.high)).first;
