@@ -161,6 +161,8 @@ const Module kModules[] = {
      {"properties",
       "properties/reference",
       "system/lottery/protocol",
+      "system/rpc/codec.h",
+      "system/rpc/frame.h",
       "system/lottery/client",
       "system/lottery/player",
       "system/lottery/web",
