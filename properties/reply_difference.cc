@@ -3,6 +3,7 @@
 #include <set>
 
 #include "system/rpc/codec.h"
+#include "system/rpc/parse.h"
 
 namespace properties {
 namespace {
@@ -21,8 +22,8 @@ std::string value_at(const rpc::Json& members, const std::string& path) {
 }  // namespace
 
 std::string reply_difference(const lottery::Reply& got, const lottery::Reply& rules) {
-  const rpc::Json one = rpc::Json::parse(got.body, nullptr, false);
-  const rpc::Json other = rpc::Json::parse(rules.body, nullptr, false);
+  const rpc::Json one = rpc::try_parse(got.body);
+  const rpc::Json other = rpc::try_parse(rules.body);
   if (got.status != rules.status || !one.is_object() || !other.is_object() || one == other) {
     return whole(got) + " where the rules say " + whole(rules);
   }

@@ -6,6 +6,7 @@
 #include "properties/reference/ledger.h"
 #include "properties/reference/replies.h"
 #include "system/rpc/codec.h"
+#include "system/rpc/parse.h"
 
 namespace properties {
 namespace {
@@ -135,7 +136,7 @@ std::string error_word(std::string_view body) {
       return std::string(rest.substr(0, end));
     }
   }
-  const rpc::Json json = rpc::Json::parse(body, nullptr, false);
+  const rpc::Json json = rpc::try_parse(body);
   if (!json.is_object()) {
     return {};
   }

@@ -7,6 +7,7 @@
 #include "properties/universe/shipped_scenarios.h"
 #include "system/lottery/backoffice/calendar.h"
 #include "system/lottery/protocol/messages.h"
+#include "system/rpc/parse.h"
 
 namespace properties {
 namespace {
@@ -230,11 +231,11 @@ std::string member_in(const std::string& error, const std::string& where) {
 // of all his mistakes at once.
 Scenario scenario_from_json(const faults::Json& given, const std::string& where) {
   constexpr std::size_t kMistakesMax = 5;
-  const faults::Json sound = faults::Json::parse(shipped_text("quick", where));
+  const faults::Json sound = rpc::parse(shipped_text("quick", where));
   faults::Json json = given;
   if (json.is_object() && json.contains("like")) {
     faults::Fields fields(given, where);
-    json = faults::Json::parse(shipped_text(fields.text("like"), where + ": like"));
+    json = rpc::parse(shipped_text(fields.text("like"), where + ": like"));
     json.update(given);
     json.erase("like");
   }
@@ -356,7 +357,7 @@ Scenario load_scenario(const std::string& name_or_file) {
   if (file) {
     return scenario_from_json(faults::read_json_file(name_or_file), name_or_file);
   }
-  return scenario_from_json(faults::Json::parse(shipped_text(name_or_file, "--scenario")),
+  return scenario_from_json(rpc::parse(shipped_text(name_or_file, "--scenario")),
                             name_or_file + ".json");
 }
 

@@ -1,9 +1,11 @@
 #include "system/rpc/event.h"
 
+#include "system/rpc/parse.h"
+
 namespace rpc {
 
 Json opened(const std::string& text) {
-  Json json = Json::parse(text, nullptr, false);
+  Json json = try_parse(text);
   return json.is_structured() ? json : Json(text);
 }
 

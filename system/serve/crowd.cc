@@ -5,6 +5,7 @@
 
 #include "system/env/async.h"
 #include "system/lottery/protocol/protocol.h"
+#include "system/rpc/parse.h"
 #include "system/serve/data_folder.h"
 
 namespace serve {
@@ -95,9 +96,8 @@ env::awaitable<void> Crowd::open_doors() {
   request = request_for("GET", "/v1/calendar");
   const env::Result<rpc::HttpResponse> calendar =
       co_await client.request(std::move(request), kPatience);
-  const rpc::Json told = calendar && calendar->status == 200
-                             ? rpc::Json::parse(calendar->body, nullptr, false)
-                             : rpc::Json();
+  const rpc::Json told =
+      calendar && calendar->status == 200 ? rpc::try_parse(calendar->body) : rpc::Json();
   if (!form || !told.is_object() || !told.contains("every_us")) {
     fail("there is no lottery of `drawproof serve` at that address" +
          (form ? std::string() : ": " + form.error().message()));

@@ -7,6 +7,7 @@
 #include <utility>
 
 #include "system/rpc/codec.h"
+#include "system/rpc/parse.h"
 
 namespace serve {
 namespace {
@@ -117,7 +118,7 @@ Plan plan_alone(Secrets secrets) {
 }
 
 ClusterFile read_cluster(const std::string& file) {
-  rpc::Json json = rpc::Json::parse(read_file(file), nullptr, false);
+  rpc::Json json = rpc::try_parse(read_file(file));
   if (!json.is_object() || !json.contains("sites") || !json["sites"].is_array()) {
     throw StartError(file + ": expected a JSON object with a list called \"sites\"");
   }

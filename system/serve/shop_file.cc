@@ -3,6 +3,7 @@
 #include <filesystem>
 
 #include "system/rpc/codec.h"
+#include "system/rpc/parse.h"
 #include "system/serve/secrets.h"
 
 namespace serve {
@@ -14,7 +15,7 @@ lottery::Shop read_shop(const std::string& file) {
   rpc::Json whole = rpc::to_json(lottery::Shop());
   lottery::Shop shop;
   try {
-    const rpc::Json given = rpc::Json::parse(read_file(file));
+    const rpc::Json given = rpc::parse(read_file(file));
     if (!given.is_object()) {
       throw StartError(file + ": expected an object such as " + whole.dump());
     }

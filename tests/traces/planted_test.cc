@@ -35,6 +35,15 @@ class PlantedBugs : public testing::Test {
   Folder folder_;
 };
 
+TEST_F(PlantedBugs, AStoredSeedThatNoLongerCatchesOneIsReplaced) {
+  const auto stored = [](const std::string& file) {
+    run_drawproof({"bugs", "--catalogue", file, "--caught-only", "--store-seeds"});
+    return faults::read_json_file(file);
+  };
+  const faults::Json fresh = stored(catalogue(""));
+  EXPECT_EQ(stored(catalogue(R"("seed" : 1, )")), fresh);
+}
+
 TEST_F(PlantedBugs, TheSeedThatCatchesOneIsStoredAndThenGoesFirst) {
   const std::string file = catalogue("");
   const faults::Json before = faults::read_json_file(file);

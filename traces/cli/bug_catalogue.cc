@@ -3,7 +3,7 @@
 #include <algorithm>
 #include <filesystem>
 #include <iterator>
-#include <regex>
+#include <optional>
 
 #include "faults/input.h"
 #include "traces/commands/words.h"
@@ -18,6 +18,28 @@ namespace fs = std::filesystem;
 
 constexpr std::int64_t kSeedsPerMutant = 30;
 constexpr std::uint64_t kMutantsMax = 10'000;
+
+constexpr const char* kBlanks = " \t\r\n";
+
+struct Span {
+  std::size_t begin = 0;
+  std::size_t end = 0;
+};
+
+// The first `"name": 123` from there on.
+std::optional<Span> find_number(const std::string& text, const std::string& name,
+                                std::size_t from) {
+  const std::string quoted = '"' + name + '"';
+  for (std::size_t at = text.find(quoted, from); at != std::string::npos;
+       at = text.find(quoted, at + 1)) {
+    const std::size_t colon = text.find_first_not_of(kBlanks, at + quoted.size());
+    if (colon != std::string::npos && text[colon] == ':') {
+      return Span{at,
+                  text.find_first_not_of("0123456789", text.find_first_not_of(kBlanks, colon + 1))};
+    }
+  }
+  return std::nullopt;
+}
 
 std::vector<std::string> sources_in(const std::string& folder) {
   std::error_code error;
@@ -102,20 +124,23 @@ std::vector<Bug> read_catalogue(const std::string& file) {
 // Entries are in the order of the file, and each has one member `seeds`. The quotes of a name
 // cannot stand inside a string, where they would be escaped.
 void store_seeds(const std::string& file, const std::map<std::string, std::uint64_t>& seeds) {
-  const std::string text = input::read_text_file(file, input::kInputLimit_bytes);
-  const std::regex member(R"re("seeds"\s*:\s*\d+)re");
-  const std::regex stored(R"re(,\s*"seed"\s*:\s*\d+|"seed"\s*:\s*\d+\s*,\s*)re");
-  std::string rest = std::regex_replace(text, stored, "");
-  std::string changed;
-  for (const Bug& bug : read_catalogue(file)) {
-    std::smatch found;
-    std::regex_search(rest, found, member);
-    changed += found.prefix().str() + found.str();
-    const auto seed = seeds.contains(bug.id) ? seeds.at(bug.id) : std::uint64_t(bug.seed);
-    changed += seed == 1 ? "" : fmt::format(",\n      \"seed\": {}", seed);
-    rest = found.suffix();
+  std::string text = input::read_text_file(file, input::kInputLimit_bytes);
+  while (const std::optional<Span> stored = find_number(text, "seed", 0)) {
+    const std::size_t before = text.find_last_not_of(kBlanks, stored->begin - 1);
+    if (text[before] == ',') {
+      text.erase(before, stored->end - before);
+    } else {
+      const std::size_t next = text.find('"', stored->end);
+      text.erase(stored->begin, next - stored->begin);
+    }
   }
-  traces::save_text(changed + rest, file, true, "--catalogue");
+  std::size_t at = 0;
+  for (const Bug& bug : read_catalogue(file)) {
+    at = find_number(text, "seeds", at).value_or(Span{at, at}).end;
+    const auto seed = seeds.contains(bug.id) ? seeds.at(bug.id) : std::uint64_t(bug.seed);
+    text.insert(at, seed == 1 ? "" : fmt::format(",\n      \"seed\": {}", seed));
+  }
+  traces::save_text(text, file, true, "--catalogue");
 }
 
 std::string generate_catalogue(const Generation& generation) {

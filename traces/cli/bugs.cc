@@ -8,6 +8,7 @@
 #include <vector>
 
 #include "faults/input.h"
+#include "system/rpc/parse.h"
 #include "traces/apart.h"
 #include "traces/cli/bug_catalogue.h"
 #include "traces/cli/bug_run.h"
@@ -50,7 +51,7 @@ std::vector<Bug> selected(const BugsOptions& options) {
 }
 
 faults::Json report_of(const std::vector<std::string>& command) {
-  faults::Json report = faults::Json::parse(*traces::output_of(command), nullptr, false);
+  faults::Json report = rpc::try_parse(*traces::output_of(command));
   if (report.is_discarded()) {
     throw std::runtime_error(command.front() + " printed no report");
   }
@@ -153,7 +154,7 @@ bool is_explained(const BugsOptions& options, const Bug& bug, std::uint64_t seed
             {"--seed", std::to_string(seed), "--save-trace", trace, "--explain", "0"}));
   const std::optional<std::string> text = traces::output_of(
       {program_of(options, bug), "explain", "--json", "--brief", "--budget", "0", trace});
-  const faults::Json told = faults::Json::parse(text.value_or(""), nullptr, false);
+  const faults::Json told = rpc::try_parse(text.value_or(""));
   return told.is_object() && std::ranges::any_of(told.at("steps"), [&](const faults::Json& step) {
            return std::ranges::find(bug.seen_in, step.at("event").get<std::string>()) !=
                   bug.seen_in.end();

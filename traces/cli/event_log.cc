@@ -4,6 +4,7 @@
 #include <utility>
 
 #include "faults/plan.h"
+#include "system/rpc/parse.h"
 #include "traces/story/json.h"
 #include "traces/terminal/colour.h"
 #include "traces/text.h"
@@ -76,14 +77,14 @@ void EventLog::on_event(simnet::Time at, const std::string& host, const env::Eve
   ++lines_;
   const std::string name(event.name());
   if (!options_.json) {
-    line(at, host, name, Json::parse(event.describe()), terminal::kDim);
+    line(at, host, name, rpc::parse(event.describe()), terminal::kDim);
     return;
   }
   print_line({{"type", "event"},
               {"at_us", traces::microseconds(at)},
               {"host", host},
               {"name", name},
-              {"fields", Json::parse(event.describe())}});
+              {"fields", rpc::parse(event.describe())}});
 }
 
 void EventLog::on_fault(simnet::Time at, const faults::Fault& fault, bool strikes) {

@@ -5,17 +5,20 @@
 
 #include <boost/algorithm/hex.hpp>
 #include <chrono>
-#include <regex>
 
 #include "faults/input.h"
+#include "system/rpc/parse.h"
 
 namespace cli {
 namespace {
 
 // Accounts are sessions in the ledger, so its events contain what is stored of a password.
-std::string without_passwords(const std::string& text) {
-  static const std::regex hash(R"(\$argon2[^"\\]*)");
-  return text.find("$argon2") == std::string::npos ? text : std::regex_replace(text, hash, "...");
+std::string without_passwords(std::string text) {
+  constexpr std::string_view kHash = "$argon2";
+  for (std::size_t at = text.find(kHash); at != std::string::npos; at = text.find(kHash, at)) {
+    text.replace(at, text.find_first_of("\"\\", at) - at, "...");
+  }
+  return text;
 }
 
 }  // namespace
@@ -65,7 +68,7 @@ std::vector<properties::HeardEvent> read_event_record(const std::string& path) {
   std::string line;
   for (std::int64_t number = 1; std::getline(file, line); ++number) {
     try {
-      const faults::Json json = faults::Json::parse(line);
+      const faults::Json json = rpc::parse(line);
       events.push_back({json.at("at_us").get<std::int64_t>(), json.at("event").get<std::string>(),
                         boost::algorithm::unhex(json.at("packed").get<std::string>())});
     } catch (const std::exception& error) {

@@ -7,6 +7,7 @@
 #include <string>
 
 #include "faults/input.h"
+#include "system/rpc/parse.h"
 #include "traces/apart.h"
 #include "traces/cli/temporary_folder.h"
 #include "traces/terminal/interrupt.h"
@@ -48,7 +49,7 @@ std::string killer_of(const std::optional<std::string>& output, std::uint64_t& r
   if (!output) {
     return "hang";
   }
-  const faults::Json summary = faults::Json::parse(*output, nullptr, false);
+  const faults::Json summary = rpc::try_parse(*output);
   if (summary.is_discarded()) {
     return "crash";
   }

@@ -1,5 +1,6 @@
 // The report of a run as JSON.
 #include "system/rpc/codec.h"
+#include "system/rpc/parse.h"
 #include "traces/cli/curves.h"
 #include "traces/cli/report.h"
 #include "traces/cli/trace_of.h"
@@ -99,7 +100,7 @@ void print_json(const RunOptions& options, const Report& report, const RunFigure
   json["fail_stops"] = json_list(report.fail_stops, abort_json);
   json["unreadable"] = report.unreadable;
   if (!figures.explanation.empty()) {
-    json["explanation"] = Json::parse(figures.explanation, nullptr, false);
+    json["explanation"] = rpc::try_parse(figures.explanation);
   }
   json["reproduce"] = options.reproduce(options.seed);
   json["plan"] = faults::to_json(options.plan_for(options.seed));

@@ -5,6 +5,7 @@
 #include <string>
 #include <utility>
 
+#include "system/rpc/parse.h"
 #include "traces/cli/story_of.h"
 #include "traces/story/json.h"
 
@@ -53,7 +54,7 @@ std::vector<Json> guesses_of(const traces::Trace& trace, const Json& recipe) {
     const auto retold = story_of(trace, "trace", "drawproof");
     return retold ? suspects_in(retold->story, trace.verdict.property) : "null";
   };
-  const Json suspects = Json::parse(traces::Apart(tell, kLimit_s).wait().value_or("null"));
+  const Json suspects = rpc::parse(traces::Apart(tell, kLimit_s).wait().value_or("null"));
   if (!suspects.is_object()) {
     return {};
   }

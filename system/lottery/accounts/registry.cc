@@ -9,6 +9,7 @@
 #include "system/lottery/protocol/protocol.h"
 #include "system/lottery/protocol/sha256.h"
 #include "system/rpc/codec.h"
+#include "system/rpc/parse.h"
 
 namespace lottery {
 namespace {
@@ -51,7 +52,7 @@ std::string plain_code(const std::string& typed) {
 
 // A mark without an account would wait for whoever takes the name.
 env::awaitable<rpc::HttpResponse> mark_existing(rpc::HttpRequest request, rpc::HttpHandler api) {
-  const rpc::Json body = rpc::Json::parse(request.body, nullptr, false);
+  const rpc::Json body = rpc::try_parse(request.body);
   const rpc::Json name = body.is_object() ? body.value("customer", rpc::Json()) : rpc::Json();
   Done found = Done::refused;
   if (name.is_string() && complaint_about_name(name.get<std::string>()).empty()) {

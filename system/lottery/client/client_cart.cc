@@ -8,6 +8,7 @@
 #include "system/lottery/protocol/protocol.h"
 #include "system/probe/probe.h"
 #include "system/rpc/codec.h"
+#include "system/rpc/parse.h"
 
 namespace lottery {
 namespace {
@@ -16,7 +17,7 @@ constexpr env::Duration kCartTimeout = std::chrono::seconds(3);
 
 // The stored version, which a 409 `conflict` contains; 0 when the body has none.
 std::int64_t current_version(const std::string& body) {
-  const rpc::Json json = rpc::Json::parse(body, nullptr, false);
+  const rpc::Json json = rpc::try_parse(body);
   if (!json.is_object() || !json.contains("current")) {
     return 0;
   }

@@ -7,6 +7,7 @@
 
 #include "system/lottery/protocol/events.h"
 #include "system/rpc/event.h"
+#include "system/rpc/parse.h"
 
 namespace lottery {
 namespace {
@@ -22,7 +23,7 @@ rpc::HttpResponse passed_on(const env::Result<LedgerReply>& reply) {
 
 // The ledger refuses a name or a reason that is empty, but not one of spaces.
 bool is_signed_with_blanks(const std::string& text) {
-  const rpc::Json body = rpc::Json::parse(text, nullptr, false);
+  const rpc::Json body = rpc::try_parse(text);
   const auto is_blank = [&body](const char* member) {
     const rpc::Json given = body.value(member, rpc::Json());
     const std::string words = given.is_string() ? given.get<std::string>() : "";
@@ -128,7 +129,7 @@ env::awaitable<std::optional<rpc::HttpResponse>> Desk::refusal_of(rpc::HttpReque
   if (request->method == "GET") {
     co_return std::nullopt;
   }
-  rpc::Json body = rpc::Json::parse(request->body, nullptr, false);
+  rpc::Json body = rpc::try_parse(request->body);
   if (!body.is_object()) {
     co_return desk_error(400, "bad_request", "Expected a JSON object.");
   }

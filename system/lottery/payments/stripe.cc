@@ -7,6 +7,7 @@
 #include "system/lottery/protocol/protocol.h"
 #include "system/lottery/web/forms.h"
 #include "system/probe/probe.h"
+#include "system/rpc/parse.h"
 
 namespace lottery {
 namespace {
@@ -123,7 +124,7 @@ env::awaitable<Stripe::Said> Stripe::send(rpc::HttpRequest request) {
   Said said;
   if (outcome.response) {
     said.status = outcome.response->status;
-    said.body = rpc::Json::parse(outcome.response->body, nullptr, false);
+    said.body = rpc::try_parse(outcome.response->body);
   }
   if (said.status == 0) {
     complain(asked + ": " + outcome.response.error().message());

@@ -6,6 +6,7 @@
 #include "system/lottery/protocol/money.h"
 #include "system/lottery/web/forms.h"
 #include "system/probe/probe.h"
+#include "system/rpc/parse.h"
 
 namespace lottery {
 namespace {
@@ -54,7 +55,7 @@ env::awaitable<Heard> Stripe::hear(rpc::HttpRequest event) {
     probe::hit<"stripe.event_refused">();
     co_return Heard{400};
   }
-  const rpc::Json body = rpc::Json::parse(event.body, nullptr, false);
+  const rpc::Json body = rpc::try_parse(event.body);
   const rpc::Json& object = member(body, "data.object");
   Heard heard;
   if (text(object, "object") == "dispute") {

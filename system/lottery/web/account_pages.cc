@@ -4,6 +4,7 @@
 #include "system/lottery/protocol/messages.h"
 #include "system/lottery/protocol/protocol.h"
 #include "system/lottery/web/visit.h"
+#include "system/rpc/parse.h"
 
 namespace lottery {
 namespace {
@@ -12,7 +13,7 @@ constexpr const char* kTooManySignIns =
     "Too many people sign in from your address. Please wait five minutes.";
 
 std::string complaint_in(const rpc::HttpResponse& response) {
-  const rpc::Json body = rpc::Json::parse(response.body, nullptr, false);
+  const rpc::Json body = rpc::try_parse(response.body);
   const bool is_the_registrys =
       response.status < 404 || response.body.find("signed in") != std::string::npos;
   return is_the_registrys && body.is_object() ? body.value("detail", "")
@@ -76,7 +77,7 @@ Website::Response Website::security(Visit* visit, std::string message) {
   if (guard.status != 200) {
     co_return busy(*visit);
   }
-  Json view{{"page", "security"}, {"guard", Json::parse(guard.body)}, {"message", message}};
+  Json view{{"page", "security"}, {"guard", rpc::parse(guard.body)}, {"message", message}};
   co_return page(*visit, std::move(view), message.empty() ? 200 : 400);
 }
 

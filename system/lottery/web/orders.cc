@@ -7,6 +7,7 @@
 #include "system/env/async.h"
 #include "system/lottery/protocol/protocol.h"
 #include "system/lottery/web/visit.h"
+#include "system/rpc/parse.h"
 
 namespace lottery {
 namespace {
@@ -45,7 +46,7 @@ Website::Response Website::buy(Visit* visit) {
   Response asking = reserve(visit, number, field(visit->fields, "key"));
   const rpc::HttpResponse response = co_await std::move(asking);
   if (response.status == 201) {
-    co_return go_to("/purchases/" + Json::parse(response.body).at("purchase").get<std::string>());
+    co_return go_to("/purchases/" + rpc::parse(response.body).at("purchase").get<std::string>());
   }
   if (response.headers.contains(kPlaceHeader)) {
     Json view{{"page", "waiting"}};

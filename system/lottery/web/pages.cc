@@ -4,6 +4,7 @@
 
 #include "system/lottery/rules/prize_check.h"
 #include "system/lottery/web/visit.h"
+#include "system/rpc/parse.h"
 
 namespace lottery {
 namespace {
@@ -17,7 +18,7 @@ constexpr int kTicketsWithResult = 20;     // the latest ones, in the account
 Json history_in(const Json& rows) {
   Json history = Json::array();
   for (const Json& row : rows.at("rows")) {
-    Json what = Json::parse(row.at("payload").get<std::string>(), nullptr, false);
+    Json what = rpc::try_parse(row.at("payload").get<std::string>());
     history.insert(history.begin(), Json{{"kind", row.at("kind")}, {"what", std::move(what)}});
   }
   return history;
@@ -169,7 +170,7 @@ Website::Response Website::purchase(Visit* visit, std::string id) {
     co_return response.status == 404 ? problem(*visit, 404, "You have no such ticket")
                                      : busy(*visit);
   }
-  Json purchase = Json::parse(response.body);
+  Json purchase = rpc::parse(response.body);
   const std::string state = purchase.at("state").get<std::string>();
   if (state == "CONFIRMED") {
     co_await add_result(visit, &purchase);

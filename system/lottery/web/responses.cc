@@ -5,6 +5,7 @@
 #include "system/lottery/protocol/messages.h"
 #include "system/lottery/web/visit.h"
 #include "system/rpc/event.h"
+#include "system/rpc/parse.h"
 
 namespace lottery {
 namespace {
@@ -24,7 +25,7 @@ std::string policy_with(const std::string& payment_pages) {
 using rpc::Json;
 
 std::string detail_of(const rpc::HttpResponse& response) {
-  const Json body = Json::parse(response.body, nullptr, false);
+  const Json body = rpc::try_parse(response.body);
   if (response.status >= 500 || !body.is_object() || !body.value("detail", Json()).is_string()) {
     return "We have no answer yet. Please look whether it has worked, and else try again.";
   }

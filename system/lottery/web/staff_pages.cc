@@ -6,6 +6,7 @@
 #include "system/lottery/protocol/protocol.h"
 #include "system/lottery/web/visit.h"
 #include "system/rpc/event.h"
+#include "system/rpc/parse.h"
 
 namespace lottery {
 
@@ -20,7 +21,7 @@ Website::Response Website::staff(Visit* visit) {
     co_return matters.status == 403 ? problem(*visit, 403, detail_of(matters)) : busy(*visit);
   }
   const std::string wanted = plain_name(field(visit->fields, "q").substr(0, 100));
-  Json view{{"page", "staff"}, {"matters", Json::parse(matters.body)}, {"q", wanted}};
+  Json view{{"page", "staff"}, {"matters", rpc::parse(matters.body)}, {"q", wanted}};
   view["matters_at_once"] = kMattersAtOnce;
   std::string target = "/v1/standing";
   Json own = co_await look(visit, std::move(target));

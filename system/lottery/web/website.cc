@@ -11,6 +11,7 @@
 #include "system/lottery/protocol/protocol.h"
 #include "system/lottery/protocol/watermark.h"
 #include "system/lottery/web/visit.h"
+#include "system/rpc/parse.h"
 
 namespace lottery {
 namespace {
@@ -251,7 +252,7 @@ env::awaitable<Json> Website::look(Visit* visit, std::string target) {
   std::string method = "GET";
   const rpc::HttpResponse response = co_await ask(visit, std::move(method), std::move(target));
   visit->is_incomplete = visit->is_incomplete || response.status >= 500 || response.status == 429;
-  co_return response.status == 200 ? Json::parse(response.body, nullptr, false) : Json();
+  co_return response.status == 200 ? rpc::try_parse(response.body) : Json();
 }
 
 // Programs of other sites cannot send the header with the key, because browsers ask us first.

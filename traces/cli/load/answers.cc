@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <chrono>
 
+#include "system/rpc/parse.h"
 #include "traces/text.h"
 
 namespace cli {
@@ -10,7 +11,7 @@ namespace {
 
 // A text in a JSON object, with a space before it; else empty.
 std::string word_in(const std::string& text, const char* member) {
-  const rpc::Json body = rpc::Json::parse(text, nullptr, false);
+  const rpc::Json body = rpc::try_parse(text);
   return body.is_object() && body.contains(member) && body.at(member).is_string()
              ? " " + body.at(member).get<std::string>()
              : std::string();

@@ -4,6 +4,7 @@
 
 #include "system/lottery/bank/api/account.h"
 #include "system/probe/probe.h"
+#include "system/rpc/parse.h"
 
 namespace lottery::api {
 namespace {
@@ -159,7 +160,7 @@ Answer Account::create_transfer(const Parameters& given) {
 void Account::pay_out() {
   std::map<std::string, std::vector<Json>> by_currency;
   for (store::Query row = vault_.choose({"balance_transaction", "unpaid"}); row.step();) {
-    const Json unpaid = Json::parse(row.view(0));
+    const Json unpaid = rpc::parse(row.view(0));
     by_currency[text_in(unpaid, "currency")].push_back(unpaid);
   }
   for (const auto& [currency, rows] : by_currency) {

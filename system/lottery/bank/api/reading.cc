@@ -4,6 +4,8 @@
 #include <array>
 #include <utility>
 
+#include "system/rpc/parse.h"
+
 namespace lottery::api {
 namespace {
 
@@ -69,7 +71,7 @@ Json list_of(Vault& vault, const Collection& collection, const Parameters& given
   Json page = Json::array();
   bool has_more = false;
   for (store::Query row = vault.choose(choice); !has_more && row.step();) {
-    Json object = Json::parse(row.view(0));
+    Json object = rpc::parse(row.view(0));
     if (is_wanted(object, collection, given)) {
       has_more = std::ssize(page) == limit;
       if (!has_more) {

@@ -3,6 +3,7 @@
 #include <utility>
 
 #include "system/lottery/protocol/sha256.h"
+#include "system/rpc/parse.h"
 
 namespace lottery::api {
 namespace {
@@ -86,12 +87,12 @@ std::string Vault::parent_of(std::string_view id) {
 
 Json Vault::child_of(std::string parent, std::string kind) {
   store::Query row = choose({std::move(kind), std::move(parent)});
-  return row.step() ? Json::parse(row.view(0)) : Json();
+  return row.step() ? rpc::parse(row.view(0)) : Json();
 }
 
 Json Vault::find(std::string_view id, std::string_view kind) {
   store::Query row = database_.query("SELECT kind, json FROM objects WHERE id = ?1", id);
-  return row.step() && (kind.empty() || row.view(0) == kind) ? Json::parse(row.view(1)) : Json();
+  return row.step() && (kind.empty() || row.view(0) == kind) ? rpc::parse(row.view(1)) : Json();
 }
 
 Json Vault::get(const std::string& id, std::string_view kind, std::string_view parameter) {
