@@ -7,7 +7,7 @@
 
 namespace properties {
 
-// A small universe: up to 13 buyers in a rush of a few seconds, who submit things twice, while
+// A small universe: up to 18 buyers in a rush of a few seconds, who submit things twice, while
 // servers crash, the network splits and the bank or the payment provider misbehaves.
 //
 // Each attempt to shrink it is a run of a universe, and RapidCheck has no limit. So shrinking ends

@@ -71,7 +71,13 @@ constexpr std::array kRules{
                   run.hit("curious.second_browser_was_behind");
          }},
     Rule{{"a resent form", 3}, [](const Run& run) { return run.hit("player.resent_a_form"); }},
+    // TCP discards a doubled packet. A server gets a message twice when its sender retries.
     Rule{{"a duplicated message", 10},
+         [](const Run& run) {
+           return run.hit("raft.append_met_again") || run.hit("bank_lane.settled_twice") ||
+                  run.hit("sessions.written_twice") || run.hit("locks.taken_again_by_its_holder");
+         }},
+    Rule{{"a duplicated packet", 10},
          [](const Run& run) { return run.hit("network.packet_came_twice"); }},
     Rule{{"a duplicated webhook", 2},
          [](const Run& run) { return run.hit("bank_api.event_doubled"); }},
