@@ -62,12 +62,15 @@ TEST_F(PlantedBugs, TheSeedThatCatchesOneIsStoredAndThenGoesFirst) {
 }
 
 TEST_F(PlantedBugs, FilesChooseAmongThem) {
-  const Ended none = run_drawproof({"bugs", "--catalogue", catalogue(""), "--in", "README.md"});
+  const std::string other = folder_.write("other.cc", "");
+  const Ended none = run_drawproof({"bugs", "--catalogue", catalogue(""), "--in", other});
   EXPECT_EQ(none.code, 0);
-  EXPECT_EQ(last_line(none.out), "0 of 0 planted bugs behave as they should");
+  EXPECT_EQ(last_line(none.out), "These files have no planted bug to run");
   const Ended one = run_drawproof({"bugs", "--catalogue", catalogue(""), "--seeds", "1..1",
-                                   "--caught-only", "--in", "README.md", "system/worker.cc"});
+                                   "--caught-only", "--in", other, "./system/worker.cc"});
   EXPECT_TRUE(mentions(last_line(one.out), " of 1 planted bugs")) << one.out;
+  expect_refused({"bugs", "--catalogue", catalogue(""), "--in", "system/wroker.cc"},
+                 "--in: expected a source file");
 }
 
 TEST_F(PlantedBugs, AStoredSeedLiesWithinTheSeeds) {

@@ -2,6 +2,7 @@
 // properties that must catch the bug is violated; the seed that did so last time goes first. If a
 // bug needs a fault, runs without faults must hold, which shows that the faults are necessary. If
 // no property can see a bug, a campaign must find it as a crash or as non-determinism.
+#include <filesystem>
 #include <map>
 #include <optional>
 #include <string>
@@ -25,20 +26,37 @@
 namespace cli {
 namespace {
 
+// The files of --in as a catalogue names them: from the root of the sources, where this runs.
+std::vector<std::string> files_named(const BugsOptions& options, const std::vector<Bug>& all) {
+  namespace fs = std::filesystem;
+  std::vector<std::string> files;
+  for (const std::string& given : options.files) {
+    std::error_code error;
+    files.push_back(fs::absolute(given).lexically_normal().lexically_proximate(fs::current_path()));
+    if (std::ranges::count(all, files.back(), &Bug::file) == 0 &&
+        !fs::is_regular_file(given, error)) {
+      throw faults::InputError("--in: expected a source file, got \"" + given + "\"");
+    }
+  }
+  return files;
+}
+
 // The entries that the options select.
 std::vector<Bug> selected(const BugsOptions& options) {
   const commands::Shard shard = commands::parse_shard(options.shard, "--shard");
   std::vector<Bug> bugs;
   std::uint64_t number = 0;
   bool exists = false;
-  for (Bug& bug : read_catalogue(options.catalogue)) {
+  std::vector<Bug> all = read_catalogue(options.catalogue);
+  const std::vector<std::string> files = files_named(options, all);
+  for (Bug& bug : all) {
     const bool named =
         options.filter.empty() || options.filter == bug.id || options.filter == bug.name;
     if (!named || (options.fast && !bug.fast)) {
       continue;
     }
     exists = true;
-    const bool is_in = options.files.empty() || std::ranges::count(options.files, bug.file) > 0;
+    const bool is_in = files.empty() || std::ranges::count(files, bug.file) > 0;
     if (is_in && number++ % shard.count == shard.index) {
       bugs.push_back(std::move(bug));
     }
@@ -197,6 +215,10 @@ int run_bugs(const BugsOptions& options) {
   }
   parse_range(options.fault_free_seeds, "--fault-free-seeds");
   const std::vector<Bug> bugs = selected(options);
+  if (bugs.empty() && !options.files.empty()) {
+    traces::say("These files have no planted bug to run\n");
+    return kHolds;
+  }
   traces::say("{:5} {:29} {:13} {:9} {:>6} {:>8}  {:11} {}\n", "bug", "name", "scenario", "outcome",
               "seeds", "seconds", "by", "without faults");
   std::size_t good = 0;
@@ -264,8 +286,7 @@ void add_bugs(CLI::App& program, Action& action) {
       bugs->add_flag("--list", options->list,
                      "Do not run. Print what is wrong in each, what catches it and what it needs");
   bugs->add_option("--filter", options->filter, "Run only the bug with this id or name");
-  bugs->add_option("--in", options->files,
-                   "Run only the bugs in these files, named as in the catalogue");
+  bugs->add_option("--in", options->files, "Run only the bugs in these source files");
   bugs->add_flag("--fast", options->fast, "Run only bugs that few seeds catch");
   bugs->add_flag("--caught-only", options->caught_only,
                  "Only check that each bug is caught, and make no runs without faults");
