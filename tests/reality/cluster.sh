@@ -160,7 +160,6 @@ fast() {
   "${network[@]}" tc qdisc delete dev cable root
 }
 
-# fails TEXT: how a test ends that has found something.
 within_a_minute() {  # COMMAND...: until it succeeds
   local end=$((SECONDS + 60))
   until "$@"; do
@@ -170,6 +169,7 @@ within_a_minute() {  # COMMAND...: until it succeeds
 }
 is_ready() { curl -sf -m 5 -o /dev/null "http://$WEBSITE/readyz"; }
 
+# fails TEXT: how a test ends that has found something.
 fails() {
   echo "$(basename "$0"): $*. $work has the data, and what the servers said"
   exit 1
