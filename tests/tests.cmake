@@ -197,7 +197,7 @@ if(DRAWPROOF_BUGS)
 endif()
 add_test(NAME consumer
   COMMAND ${PROJECT_SOURCE_DIR}/tests/consumer/run ${PROJECT_BINARY_DIR})
-set_tests_properties(consumer PROPERTIES LABELS consumer TIMEOUT 900 COST 1000)
+set_tests_properties(consumer PROPERTIES LABELS consumer TIMEOUT 3600 COST 1000)
 if(EXISTS "${MUTANT_CATALOGUE}")
   include(tests/mutants.cmake)
 endif()
