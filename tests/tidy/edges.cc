@@ -14,6 +14,7 @@ struct Module {
 };
 
 constexpr std::string_view kCodec = "system/rpc/codec.h";
+constexpr std::string_view kParse = "system/rpc/parse.h";
 constexpr std::string_view kBinary = "system/rpc/binary.h";
 constexpr std::string_view kLedgerClient = "system/lottery/ledger/ledger_client.h";
 
@@ -144,7 +145,7 @@ const Module kModules[] = {
     // A second opinion: written from the rules, it knows the messages and nothing else of the
     // ledger.
     {"properties/reference",
-     {"system/lottery/protocol", kCodec, "system/env/event.h", "system/env/lookup.h",
+     {"system/lottery/protocol", kCodec, kParse, "system/env/event.h", "system/env/lookup.h",
       "properties/table_rows.h"},
      {"openssl"}},
     {"properties",
@@ -161,7 +162,8 @@ const Module kModules[] = {
      {"properties",
       "properties/reference",
       "system/lottery/protocol",
-      "system/rpc/codec.h",
+      kCodec,
+      kParse,
       "system/rpc/frame.h",
       "system/lottery/client",
       "system/lottery/player",
