@@ -72,7 +72,7 @@ constexpr std::array kRules{
          }},
     Rule{{"a resent form", 3}, [](const Run& run) { return run.hit("player.resent_a_form"); }},
     // TCP discards a doubled packet. A server gets a message twice when its sender retries.
-    Rule{{"a duplicated message", 10},
+    Rule{{"a duplicated message", 30},
          [](const Run& run) {
            return run.hit("raft.append_met_again") || run.hit("bank_lane.settled_twice") ||
                   run.hit("sessions.written_twice") || run.hit("locks.taken_again_by_its_holder");

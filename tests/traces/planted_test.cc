@@ -35,7 +35,7 @@ class PlantedBugs : public testing::Test {
   Folder folder_;
 };
 
-TEST_F(PlantedBugs, AStoredSeedThatNoLongerCatchesOneIsReplaced) {
+TEST_F(PlantedBugs, TheStoredSeedIsReplacedWhenAnotherCatchesTheBug) {
   const auto stored = [](const std::string& file) {
     run_drawproof({"bugs", "--catalogue", file, "--caught-only", "--store-seeds"});
     return faults::read_json_file(file);
