@@ -25,9 +25,11 @@ bool is_due(const Caller& caller, std::int64_t now_us) {
 }
 
 template <class Caller>
-void hand_out(Caller& caller, std::int64_t repeat_for_us, std::int64_t now_us) {
-  if (caller.sends == 0 && repeat_for_us > 0) {
-    caller.not_after_us = now_us + std::min(repeat_for_us, lottery::kMaxHoldTtl_us);
+void hand_out(Caller& caller, const lottery::LeaseBankCalls& lease, std::int64_t now_us) {
+  if (caller.sends == 0 && lease.repeat_for_us > 0) {
+    const std::int64_t behind_us = lease.bank_time_us > now_us ? lease.bank_time_us - now_us : 0;
+    caller.not_after_us = now_us + std::min(behind_us, lottery::kMaxHoldTtl_us) +
+                          std::min(lease.repeat_for_us, lottery::kMaxHoldTtl_us);
   }
   caller.sends += 1;
   caller.call_due_us = now_us + lease_us(caller.sends);
@@ -62,13 +64,13 @@ Reply ReferenceLedger::run(const lottery::LeaseBankCalls& command) {
   for (const auto& [when, id] : due) {
     if (const auto paying = payouts_.find(id); paying != payouts_.end()) {
       Payout& payout = paying->second;
-      hand_out(payout, command.repeat_for_us, now_us_);
+      hand_out(payout, command, now_us_);
       answer.calls.push_back({"payout", payout.text, "payout-" + payout.text, payout.amount,
                               payout.account, 1, payout.sends, payout.not_after_us});
       continue;
     }
     Purchase& purchase = purchases_.at(id);
-    hand_out(purchase, command.repeat_for_us, now_us_);
+    hand_out(purchase, command, now_us_);
     const bool refund = purchase.state == PurchaseState::refunding;
     answer.calls.push_back({refund ? "refund" : "charge", purchase.text,
                             refund ? purchase.refund_key : purchase.bank_key, purchase.price,

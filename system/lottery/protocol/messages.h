@@ -87,11 +87,15 @@ inline constexpr std::int64_t kMaxCallsPerLease = 100;
 // `repeat_for_us` after it was first handed out; 0: for ever.
 struct LeaseBankCalls {
   static constexpr std::string_view kType = "lease_bank_calls";
+  static constexpr std::size_t kFirstMembers = 3;
   std::string worker;
   std::int64_t limit = 0;
   std::int64_t repeat_for_us = 0;
+  // A time that the bank's clock has reached. If log time is behind it, `repeat_for_us` counts from
+  // here.
+  std::int64_t bank_time_us = 0;
 };
-BOOST_DESCRIBE_STRUCT(LeaseBankCalls, (), (worker, limit, repeat_for_us))
+BOOST_DESCRIBE_STRUCT(LeaseBankCalls, (), (worker, limit, repeat_for_us, bank_time_us))
 
 // A definite answer of the bank about `bank_key`: "captured" or "declined".
 struct RecordCharge {

@@ -57,7 +57,9 @@ std::int64_t bank_lease_us(std::int64_t sends) {
 std::int64_t last_execution_us(const LeaseBankCalls& lease, const LogPoint& at) {
   const std::int64_t repeat_for_us =
       std::clamp<std::int64_t>(lease.repeat_for_us, 0, kMaxHoldTtl_us);
-  return repeat_for_us == 0 ? 0 : at.now_us + repeat_for_us;
+  const std::int64_t from_us =
+      std::clamp(lease.bank_time_us, at.now_us, at.now_us + kMaxHoldTtl_us);
+  return repeat_for_us == 0 ? 0 : from_us + repeat_for_us;
 }
 
 Outcome Payouts::execute(const Withdraw& command, const LogPoint& at) {

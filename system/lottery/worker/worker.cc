@@ -120,7 +120,7 @@ std::int64_t Worker::free_calls() const {
 }
 
 LeaseBankCalls Worker::lease_of(std::int64_t calls) const {
-  return {std::string(env_.host_name()), calls, options_.terms.repeat_for_us()};
+  return {std::string(env_.host_name()), calls, options_.terms.repeat_for_us(), bank_time_us_};
 }
 
 std::optional<Command> Worker::lease() {
@@ -353,6 +353,7 @@ env::awaitable<void> Worker::settlement_loop() {
 
 // The rows are taken in order, and a row that was taken before does nothing.
 env::awaitable<void> Worker::take_settlement(SettlementFile file, DueView due) {
+  bank_time_us_ = std::max(bank_time_us_, file.as_of_us);
   Proposals facts;
   for (SettlementRow& row : file.rows) {
     facts.push_back(RecordSettlement{row.sequence, std::move(row.kind), std::move(row.key),

@@ -83,6 +83,8 @@ class Worker {
   traffic::HttpCaller bank_;
   CallLimit bank_calls_;
   std::int64_t leases_ = 0;  // by lease(), with no reply yet
+  // The latest as_of_us of a settlement file. A bank that keeps its keys for ever tells none.
+  std::int64_t bank_time_us_ = 0;
   bool calls_wait_ = false;  // there were more bank calls than places for them
   traffic::Breaker bank_breaker_;
   DrawSteps draws_;

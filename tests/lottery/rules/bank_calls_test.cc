@@ -121,6 +121,18 @@ class BankCallsTest : public ::testing::Test {
   LedgerDriver ledger;
 };
 
+TEST_F(BankCallsTest, TheAgreedTimeCountsFromTheLaterOfLogTimeAndTheBanksClock) {
+  for (const std::int64_t ahead_us : {-2 * kRepeat_us, 2 * kRepeat_us}) {
+    charging("h" + std::to_string(ahead_us));
+    ledger.now_us += 1'000'000;
+    const std::int64_t now_us = ledger.now_us;
+    const Reply reply = ledger.run(LeaseBankCalls{"w", 100, kRepeat_us, now_us + ahead_us});
+    const std::vector<BankCall> calls = rpc::decode<BankCalls>(reply.body).calls;
+    ASSERT_EQ(calls.size(), 1U);
+    EXPECT_EQ(calls[0].not_after_us, now_us + std::max<std::int64_t>(ahead_us, 0) + kRepeat_us);
+  }
+}
+
 TEST_F(BankCallsTest, ACallIsRepeatedForTheAgreedTimeOnly) {
   charging("h");
   const std::int64_t first_us = ledger.now_us;

@@ -85,7 +85,8 @@ class Interpreter {
           return lottery::EndBankCalls{state_.settled_sequence() + (c % 9 == 0 ? 1 : 0),
                                        state_.now_us() - c};
         }
-        return lottery::LeaseBankCalls{"w", a % 7 - 1, c % 3 == 0 ? 0 : c * 100'000 - 1};
+        return lottery::LeaseBankCalls{"w", a % 7 - 1, c % 3 == 0 ? 0 : c * 100'000 - 1,
+                                       b % 2 == 0 ? 0 : state_.now_us() + (a % 5 - 2) * 1'000'000};
       case 22:
         return lottery::RecordRefund{purchase(a),
                                      b % 7 == 0 ? "refund-x" : "refund-" + purchase(a)};

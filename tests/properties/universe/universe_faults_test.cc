@@ -126,6 +126,15 @@ TEST(UniverseFaults, AClockThatWasAnHourAheadHarmsNothing) {
   }
 }
 
+// Calls must reach such a bank within 5 s by its own clock.
+TEST(UniverseFaults, ABankThatForgetsKeysIsPaidAlthoughItsClockIsAhead) {
+  Scenario scenario = small();
+  scenario.bank_keys_kept_s = 10;
+  const Report report = run(scenario, 1, plan_of({on({"bank"}, Kind::clock_jump, 1, 0, 8'000)}));
+  EXPECT_EQ(report.verdict, Verdict::holds);
+  EXPECT_GT(report.tally.charges, 0);
+}
+
 // The clocks of a minority are not followed, whoever leads.
 TEST(UniverseFaults, AClockThatIsAnHourWrongMovesNoDraw) {
   constexpr std::int64_t kHour_ms = 3'600'000;
