@@ -70,7 +70,14 @@ TEST_F(PlantedBugs, FilesChooseAmongThem) {
                                    "--caught-only", "--in", other, "./system/worker.cc"});
   EXPECT_TRUE(mentions(last_line(one.out), " of 1 planted bugs")) << one.out;
   expect_refused({"bugs", "--catalogue", catalogue(""), "--in", "system/wroker.cc"},
-                 "--in: expected a source file");
+                 "--in: there is no file");
+}
+
+TEST(ListOfPlantedBugs, HasThoseThatAreChosen) {
+  const std::string all = DRAWPROOF_SOURCE_DIR "/properties/bugs.json";
+  const Ended one = run_drawproof({"bugs", "--catalogue", all, "--list", "--filter", "M25"});
+  EXPECT_TRUE(one.out.starts_with("M25 ")) << one.out;
+  EXPECT_EQ(lines_in(one.out), 3U);
 }
 
 TEST_F(PlantedBugs, AStoredSeedLiesWithinTheSeeds) {
@@ -80,6 +87,7 @@ TEST_F(PlantedBugs, AStoredSeedLiesWithinTheSeeds) {
 TEST_F(PlantedBugs, TheirOwnProgramNamesNoDemo) {
   const Ended replayed =
       run_program(DRAWPROOF_BINARY_DIR "/bugs/drawproof-M25", {"replay", "--quiet", kTraceOfM25});
+  EXPECT_EQ(replayed.code, 1) << "the example of traces/corpus/README.md must fail; renew it";
   EXPECT_TRUE(mentions(replayed.out, "planted bug M25")) << replayed.out;
   EXPECT_FALSE(mentions(replayed.out, "tests/demo")) << replayed.out;
 }

@@ -35,7 +35,7 @@ std::vector<std::string> files_named(const BugsOptions& options, const std::vect
     files.push_back(fs::absolute(given).lexically_normal().lexically_proximate(fs::current_path()));
     if (std::ranges::count(all, files.back(), &Bug::file) == 0 &&
         !fs::is_regular_file(given, error)) {
-      throw faults::InputError("--in: expected a source file, got \"" + given + "\"");
+      throw faults::InputError("--in: there is no file " + given);
     }
   }
   return files;
@@ -47,6 +47,10 @@ std::vector<Bug> selected(const BugsOptions& options) {
   std::vector<Bug> bugs;
   std::uint64_t number = 0;
   bool exists = false;
+  if (options.catalogue == BugsOptions().catalogue && !std::filesystem::exists(options.catalogue)) {
+    throw faults::InputError("there is no " + options.catalogue +
+                             " here; run this in the root of a checkout, or give --catalogue");
+  }
   std::vector<Bug> all = read_catalogue(options.catalogue);
   const std::vector<std::string> files = files_named(options, all);
   for (Bug& bug : all) {
@@ -61,7 +65,7 @@ std::vector<Bug> selected(const BugsOptions& options) {
       bugs.push_back(std::move(bug));
     }
   }
-  if (!exists) {
+  if (!exists && !(options.list && all.empty())) {
     throw faults::InputError("--filter: no " + std::string(options.fast ? "fast " : "") +
                              "planted bug is called \"" + options.filter + "\"");
   }
@@ -319,7 +323,7 @@ void add_bugs(CLI::App& program, Action& action) {
   bugs->callback([options, &action] {
     action = [options] {
       if (options->list) {
-        print_list(read_catalogue(options->catalogue));
+        print_list(selected(*options));
         return static_cast<int>(kHolds);
       }
       terminal::catch_interrupts();

@@ -51,6 +51,9 @@ void RunOptions::check() {
   if (!save_trace.empty()) {
     traces::check_can_save(save_trace, force, "--save-trace");
   }
+  if (!save_draws.empty()) {
+    traces::check_can_save(save_draws, force, "--save-draws");
+  }
   if (!save_traces.empty()) {
     commands::make_folder(save_traces, "--save-traces");
   }
