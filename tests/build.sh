@@ -12,6 +12,13 @@ default_jobs() {
 jobs="${JOBS:-$(default_jobs)}"
 export JOBS="$jobs" CMAKE_BUILD_PARALLEL_LEVEL="$jobs"
 
+# usage_if_asked ARGUMENT...: prints the comment at the head of the script, and ends it.
+usage_if_asked() {
+  [[ "${1:-}" == --help || "${1:-}" == -h ]] || return 0
+  sed -n '1d; /^#/!q; s/^# \?//p' "tests/${0##*/}"
+  exit
+}
+
 configure() { cmake --preset release -Wno-dev >/dev/null; }
 
 # build_targets TARGET...: in CI a warning is an error. Elsewhere it is not: a newer compiler may know new ones.

@@ -1,8 +1,8 @@
-# To be sourced in the root of the checkout: runs the stages of tests/check, tests/all and tests/nightly.
+# To be sourced in the root of the checkout, after tests/build.sh:
+# runs the stages of tests/check, tests/all and tests/nightly.
 #
 # A stage is a command. It passes with exit code 0, is skipped with 77 when this machine cannot run it, and
 # fails otherwise. The last line of a tier is "N passed, M failed, K skipped", and counts unit tests and stages.
-source tests/build.sh
 
 tier="tests/${0##*/}"
 stops_at_failure=1
