@@ -78,8 +78,9 @@ Registry::Registry(env::Env& env, const RegistryOptions& options, Passwords& pas
       logins_(env) {}
 
 std::string Registry::nonce() {
-  const std::string bits =
-      std::to_string(env_.random("site.key")) + " " + std::to_string(env_.random("site.key"));
+  // Two statements, because compilers evaluate operands in different orders.
+  const std::string low = std::to_string(env_.random("site.key"));
+  const std::string bits = std::to_string(env_.random("site.key")) + " " + low;
   return hex_of(sha256(bits)).substr(0, 32);
 }
 

@@ -74,10 +74,11 @@ std::string Website::token_for(const std::string& user) const {
 }
 
 std::string Website::new_key() {
+  // Two statements, because compilers evaluate arguments in different orders.
+  const unsigned long long low = env_.random("site.key");
+  const unsigned long long high = env_.random("site.key");
   char text[33];
-  std::snprintf(text, sizeof text, "%016llx%016llx",
-                static_cast<unsigned long long>(env_.random("site.key")),
-                static_cast<unsigned long long>(env_.random("site.key")));
+  std::snprintf(text, sizeof text, "%016llx%016llx", high, low);
   return text;
 }
 
