@@ -16,6 +16,7 @@ constexpr env::Duration kReadTimeout = std::chrono::milliseconds(1200);  // of o
 constexpr env::Duration kElectionPause = std::chrono::milliseconds(100);
 constexpr std::size_t kReaders = 2;  // replicas that one read asks, at most
 constexpr int kNot_leader = 421;
+constexpr std::int64_t kLatestIndex = -1;
 
 // A status of 500 or more reports a problem of the server and does not tell what became of the
 // command.
@@ -285,6 +286,9 @@ env::awaitable<env::Result<View>> LedgerClient::look(std::string name, std::stri
                                                      std::int64_t after, std::int64_t index,
                                                      Where where) {
   Freshness freshness{std::string(index == 0 ? kStale : kSession), index};
+  if (index == kLatestIndex) {
+    freshness = {std::string(kLinear), 0};
+  }
   const env::Result<LedgerReply> reply =
       co_await read(std::move(name), {}, std::move(id), std::move(freshness), after, where);
   if (!reply) {
@@ -355,7 +359,7 @@ env::awaitable<env::Result<ClockView>> LedgerClient::log_time(Where where) {
 }
 
 env::awaitable<env::Result<OutboxRows>> LedgerClient::outbox(std::int64_t sequence, Where where) {
-  return look<OutboxRows>("outbox", {}, sequence, 0, where);
+  return look<OutboxRows>("outbox", {}, sequence, kLatestIndex, where);
 }
 
 env::awaitable<env::Result<LedgerClient::News>> LedgerClient::news(std::int64_t sequence,

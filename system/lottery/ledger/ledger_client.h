@@ -90,18 +90,20 @@ class LedgerClient {
                                                   Where where = Where::current());
   env::awaitable<env::Result<WinsTask>> wins_task(std::string draw, std::int64_t index,
                                                   Where where = Where::current());
-  // The next five ask any replica, whose answer may be out of date.
+  // The next four ask any replica, whose answer may be out of date; due() only one that hears from
+  // a leader.
   env::awaitable<env::Result<LedgerReply>> lock(std::string resource,
                                                 Where where = Where::current());
   env::awaitable<env::Result<DueView>> due(Where where = Where::current());
   env::awaitable<env::Result<ClockView>> log_time(Where where = Where::current());
   env::awaitable<env::Result<JobViews>> parked_jobs(Where where = Where::current());
-  // The notifications after `sequence`, at most kOutboxRowsMax.
+  // The notifications after `sequence`, at most kOutboxRowsMax. The read is linear, because its
+  // callers ask rarely and would lose a whole round at a replica that is behind.
   env::awaitable<env::Result<OutboxRows>> outbox(std::int64_t sequence,
                                                  Where where = Where::current());
-  // The same, but waits up to a second for the next one when there is none, and asks no replica
-  // that hears of no leader, because it would have no news for ever. A negative `sequence` only
-  // finds out which is the last. `index`: how far the replica was that answered.
+  // The same as a stale read, which waits up to a second for the next one when there is none, and
+  // asks no replica that hears of no leader, because it would have no news for ever. A negative
+  // `sequence` only finds out which is the last. `index`: how far the replica was that answered.
   struct News {
     OutboxRows told;
     std::int64_t index = 0;
@@ -153,7 +155,7 @@ class LedgerClient {
   env::awaitable<env::Result<LedgerReply>> read(std::string name, std::string user, std::string id,
                                                 Freshness freshness, std::int64_t after,
                                                 Where where);
-  // Reads a view from a replica that has reached `index`; 0: from any.
+  // Reads a view from a replica that has reached `index`; 0: from any; -1: a linear read.
   template <class View>
   env::awaitable<env::Result<View>> look(std::string name, std::string id, std::int64_t after,
                                          std::int64_t index, Where where);

@@ -56,7 +56,9 @@ env::awaitable<LedgerAnswer> LedgerNode::read(LedgerQuery query) {
   }
   Reply reply;
   try {
-    if (known && waits(query) && !co_await wait_for_news(query)) {
+    // A worker that believed "nothing is due" here would rest as long as this replica is cut off.
+    const bool is_blind = query.operation == "due" && until_silence() == env::Duration::zero();
+    if (is_blind || (known && waits(query) && !co_await wait_for_news(query))) {
       probe::hit<"ledger.has_no_news">();
       co_return error_answer(503, "no_leader", "This replica hears nothing new, now.");
     }

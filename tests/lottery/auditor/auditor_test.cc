@@ -73,5 +73,26 @@ TEST_F(AuditorTest, ReadsOnAtOnceWhenThereIsMore) {
   EXPECT_EQ(world.kept.size(), static_cast<std::size_t>(kDraws));
 }
 
+// Reads go to learners first, and one that gets no entries any more still answers.
+TEST(AuditorAmongReplicas, PassesOverALearnerThatIsCutOff) {
+  ServicesWorld world;
+  const LedgerMembers members{{1, "ledger", false}, {2, "reader", true}};
+  for (const LedgerMember& member : members) {
+    world.add(member.host,
+              [=](env::Env& env) { return LedgerNode::start(env, {{}, member.id, members}); });
+  }
+  world.add("auditor", [=](env::Env& env) { return Auditor::start(env, {members}); });
+  world.run_for(seconds(10));
+  simnet::LinkRule cut;
+  cut.from = {world.host("ledger").id()};
+  cut.to = {world.host("reader").id()};
+  cut.block = true;
+  world.world.network().add_rule(cut);
+  world.insist(OpenDraw{"a", "s", 1, 1, 9'000'000'000'000'000, 1'000'000});
+  world.insist(CloseDraw{"a"});
+  world.run_for(seconds(9));
+  EXPECT_EQ(world.kept.size(), 1u);
+}
+
 }  // namespace
 }  // namespace lottery_test

@@ -154,7 +154,9 @@ TEST(LedgerNodeAlone, WithoutALeaderThereIsNoNews) {
   const LedgerQuery news{"news", "", "", std::string(kStale), 0, -1};
   EXPECT_EQ(world.query(news).status, 503);
   const LedgerQuery due{"due", "", "", std::string(kStale), 0, 0};
-  EXPECT_EQ(world.query(due).status, 200);
+  EXPECT_EQ(world.query(due).status, 503) << "and a worker would find nothing to do";
+  const LedgerQuery outbox{"outbox", "", "", std::string(kStale), 0, 0};
+  EXPECT_EQ(world.query(outbox).status, 200);
 }
 
 TEST(LedgerNodeAmongOthers, WritesALaterFormatOnceAllHaveSaidThatTheyKnowIt) {
