@@ -53,6 +53,9 @@ class Outside {
   virtual const simnet::Host* running_host() const = 0;
   // Where this server stands.
   virtual std::string region_of(std::string_view server) const = 0;
+  // What the slow tail of the network's latency has added so far to the packets of this user, and
+  // to those between servers.
+  virtual simnet::Duration tail_delay(std::string_view /*user*/) const { return {}; }
 };
 
 }  // namespace properties

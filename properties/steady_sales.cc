@@ -18,6 +18,9 @@ auto percentile_99(Waits& waits) {
 }  // namespace
 
 void SteadySales::on_event(simnet::Time at, const env::EventRef& event, const Evidence& evidence) {
+  if (evidence.is_audit()) {
+    return;
+  }
   if (!evidence.reference.folded().empty()) {
     const auto& draws = evidence.reference.state().draws();
     paying_ = std::any_of(draws.begin(), draws.end(), [](const auto& draw) {
@@ -26,12 +29,14 @@ void SteadySales::on_event(simnet::Time at, const env::EventRef& event, const Ev
   }
   if (const auto* intent = event.as<lottery::UserIntent>()) {
     if (!evidence.reference.state().draws().empty()) {  // else he waits for the first election
-      pressed_.emplace(intent->user + " " + intent->key, at);
+      pressed_.emplace(intent->user + " " + intent->key,
+                       at - evidence.outside->tail_delay(intent->user));
     }
   } else if (const auto* replied = event.as<lottery::ClientReplied>()) {
     const auto pressed = pressed_.find(replied->user + " " + replied->key);
     if (pressed != pressed_.end()) {
-      (paying_ ? meanwhile_ : before_).push_back(at - pressed->second);
+      const simnet::Time answered = at - evidence.outside->tail_delay(replied->user);
+      (paying_ ? meanwhile_ : before_).push_back(answered - pressed->second);
       pressed_.erase(pressed);
     }
   }

@@ -4,7 +4,8 @@
 //
 // Oracle: the time from a press on "buy" to the answer; its 99th percentile before and while the
 // prizes of another draw are found and paid. Only universes with 50 buyers in each of the two
-// phases are judged, such as those of result_burst.
+// phases are judged, such as those of result_burst. The network's slow tail is taken off each time:
+// about one buyer in a hundred meets it, so it alone would decide the percentile.
 #pragma once
 
 #include <map>

@@ -245,6 +245,7 @@ void Network::schedule_arrival(Link& link, Packet&& packet, std::uint64_t number
   }
   if (tape.chance(label(kTail, link, number), now.tail_ppm, kMillion)) {
     delay += now.tail_extra;
+    tail_delays_[{link.from, link.to}] += now.tail_extra;
   }
   if (tape.chance(label(kReorder, link, number), now.reorder_ppm, kMillion)) {
     ++statistics_.reordered;

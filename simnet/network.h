@@ -90,6 +90,9 @@ class Network {
   EndTable& ends() { return ends_; }
 
   const NetworkStatistics& statistics() const { return statistics_; }
+  // What LinkOptions::tail_extra has added so far, by the indexes of sender and receiver.
+  using TailDelays = std::map<std::pair<std::uint32_t, std::uint32_t>, Duration>;
+  const TailDelays& tail_delays() const { return tail_delays_; }
 
  private:
   struct PacketTask;
@@ -124,6 +127,7 @@ class Network {
   EndTable ends_;
   CallNamer call_namer_ = name_http_call;
   NetworkStatistics statistics_;
+  TailDelays tail_delays_;
 };
 
 }  // namespace simnet

@@ -78,4 +78,16 @@ std::string StruckWorld::region_of(std::string_view server) const {
   return world_.find(server)->region();
 }
 
+simnet::Duration StruckWorld::tail_delay(std::string_view user) const {
+  const auto counts = [&](std::uint32_t index) {
+    const std::string& host = world_.host(index).name();
+    return host == user || std::ranges::count(sites_, host, &lottery::Site::name) != 0;
+  };
+  simnet::Duration sum{};
+  for (const auto& [link, delay] : world_.network().tail_delays()) {
+    sum += counts(link.first) && counts(link.second) ? delay : simnet::Duration();
+  }
+  return sum;
+}
+
 }  // namespace properties

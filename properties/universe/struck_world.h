@@ -28,6 +28,7 @@ class StruckWorld final : public Outside {
   Setup setup() const override { return setup_; }
   const simnet::Host* running_host() const override { return world_.running_host(); }
   std::string region_of(std::string_view server) const override;
+  simnet::Duration tail_delay(std::string_view user) const override;
 
   // In words, the faults that can take from replicas what they have stored. Call it at the end.
   std::vector<std::string> faults_that_lose_data() const;

@@ -298,27 +298,28 @@ TEST_F(DrawsTest, APayoutThatComesTwiceIsNoticed) {
 
 // Fifty buyers before the numbers are published, and fifty while the prizes are paid.
 TEST_F(DrawsTest, BuyersWhoWaitBehindPrizesAreNoticed) {
-  for (const int slower : {1, 3}) {
+  for (const auto& [slower, network_s] : {std::pair(1, 0), {3, 0}, {3, 4}}) {
     DrawsTest::stage.~Stage();
     new (&stage) Stage();
     stage.faultless = true;
     stage.apply({opening(kSpecial)});
     buy("s", 3);
-    const auto ask = [&](const std::string& phase, int events) {
+    const auto ask = [&](const std::string& phase, int events, int tail_s) {
       for (int i = 0; i < 50; ++i) {
         const std::string key = phase + std::to_string(i);
         stage.emit(lottery::UserIntent{"bob", key, key, 1});
         for (int event = 0; event < events; ++event) {  // each takes a second
           stage.emit(lottery::UserDone{"nobody"});
         }
+        stage.world.tails += std::chrono::seconds(tail_s);
         stage.emit(lottery::ClientReplied{"bob", "hold", key, 503, "", stage.rules_index});
       }
     };
-    ask("before", 1);
+    ask("before", 1, 0);
     publish();
-    ask("meanwhile", slower * 2);
+    ask("meanwhile", slower * 2, network_s);
     stage.finish();
-    EXPECT_EQ(stage.violates("L13"), slower == 3) << stage.failures();
+    EXPECT_EQ(stage.violates("L13"), slower == 3 && network_s == 0) << stage.failures();
   }
 }
 

@@ -96,10 +96,12 @@ struct PaperWorld final : Outside {
     const auto found = regions.find(std::string(server));
     return found == regions.end() ? "here" : found->second;
   }
+  simnet::Duration tail_delay(std::string_view) const override { return tails; }
 
   // All kinds, unless the test says otherwise: a ledger of paper does nothing in time.
   std::set<faults::Kind> struck{faults::all_kinds().begin(), faults::all_kinds().end()};
   simnet::Duration now{};
+  simnet::Duration tails{};
   bool is_bank_forgetful = true;
   Setup set_up;
   std::vector<std::uint64_t> voters;
