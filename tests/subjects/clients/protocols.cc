@@ -63,7 +63,9 @@ void beanstalkd() {
   static std::map<std::string, std::string> stored;  // ids, by content
   Connection server("server", "11300");
   for (const auto& [job, id] : stored) {
-    expect(server.ask("peek " + id).starts_with("FOUND") && server.line() == job,
+    // By its length: a job whose end was not synced comes back with zeros and no end of line.
+    expect(server.ask("peek " + id) == "FOUND " + id + " " + std::to_string(job.size()) &&
+               server.read(job.size() + 2) == job + "\r\n",
            "server has lost " + job);
   }
   for (;;) {
