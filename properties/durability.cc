@@ -10,6 +10,14 @@ namespace properties {
 namespace {
 
 constexpr std::string_view kJournal = "-journal";
+constexpr std::string_view kHistory = "log-past-";
+
+// log-past-0 is followed by log-past-0-2, and that by log-past-0-3.
+std::string successor_of(const std::string& history) {
+  const std::size_t dash = history.find('-', kHistory.size());
+  const int copy = dash == std::string::npos ? 1 : std::stoi(history.substr(dash + 1));
+  return history.substr(0, dash) + "-" + std::to_string(copy + 1);
+}
 
 // The host whose task runs, if it can be held to what it does.
 const simnet::Host* answerable_host(const Outside* outside) {
@@ -66,10 +74,17 @@ void Durability::need_archive(const Claim& claim) {
   }
 }
 
+// What an earlier process left unsynced in a file that has a successor is in the successor too.
 void Durability::need_history(const Claim& claim) {
   for (const std::string& file : claim.disk.files()) {
-    if (file.starts_with("log-past-")) {
+    if (!file.starts_with(kHistory)) {
+      continue;
+    }
+    if (claim.disk.image(successor_of(file)) == nullptr) {
       need_file(claim, file);
+    } else {
+      const simnet::AtRisk risk = claim.disk.at_risk(file);
+      judge(claim, file, !risk.own_writes && !risk.name);
     }
   }
 }

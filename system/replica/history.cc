@@ -10,10 +10,15 @@ env::DatabaseFile History::part(std::uint64_t number, int copy) const {
 }
 
 // A crash tears the end of a copy, which is then made again. More than that is damage, and sound
-// records may follow it.
+// records may follow it. A file that has a successor is never written again, even if it looks sound
+// now: its new records would be read before the older ones of the successor.
 void History::open(std::uint64_t number, const LogFile& dropped) {
   number_ = number;
-  for (int copy = 1;; ++copy) {
+  int copy = 1;
+  while (store::PlainFile::exists(part(number, copy + 1))) {
+    ++copy;
+  }
+  for (;; ++copy) {
     newest_.emplace(part(number, copy), Copies::one);
     newest_->read([](const Record&) {});
     const bool is_there_again = newest_->last_sequence() + 1 >= dropped.first_sequence();

@@ -123,6 +123,25 @@ TEST(ReplicaHistory, OutlivesAPowerLossLongAfterASyncThatFailed) {
   expect_everything(machine, kEntries);
 }
 
+// A failed sync can leave zeros, which count as damage, and a power loss takes them away again.
+TEST(ReplicaHistory, NeverGoesBackToAFileThatLookedDamaged) {
+  LogMachine machine;
+  open_with_history(machine, 0);
+  grow(machine, 1, kEntries);
+  machine.close();
+  const std::string sound = machine.read("-past-0");
+  machine.replace("-past-0", sound + std::string(sound.size(), '\0'));
+  open_with_history(machine, kEntries);
+  grow(machine, kEntries + 1, 2 * kEntries);
+  machine.close();
+  ASSERT_NE(machine.read("-past-0-2"), "");
+  machine.replace("-past-0", sound);
+  open_with_history(machine, 2 * kEntries);
+  grow(machine, 2 * kEntries + 1, 3 * kEntries);
+  machine.close();
+  expect_everything(machine, 3 * kEntries);
+}
+
 // A member that is alone has nobody who could send it the state.
 class AloneTest : public testing::Test {
  protected:

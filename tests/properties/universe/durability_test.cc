@@ -44,6 +44,20 @@ INSTANTIATE_TEST_SUITE_P(Files, FailedSyncOf,
                          testing::Values("log-founders", "log-past-*", "log-head", "log-[12]",
                                          "*.db", "*-journal"));
 
+// The zeros that such a sync leaves count as damage, so the history goes on in another file.
+TEST(FailedSync, ThatIsRevertedLeavesNothingThatTheHistoryNeeds) {
+  std::uint64_t stops = 0;
+  for (std::uint64_t seed = 1; seed <= 3; ++seed) {
+    const Report report = run_with_fault(
+        R"("kind": "disk_error", "at_ms": 0, "for_ms": 60000, "hosts": ["ledger-1", "reader-1"],
+           "error_permille": 700, "failed_sync": "reverted", "calls": ["sync log-past-*"])",
+        seed);
+    EXPECT_EQ(first_violation_of(report, "S53"), "") << seed;
+    stops += report.excused_stops;
+  }
+  EXPECT_GT(stops, 0U);
+}
+
 TEST(LostData, IsReportedWithItsFaultEvenIfAReadReplicaStillHasIt) {
   const Report report = run_with_fault(
       R"("kind": "disk_loss", "at_ms": 30000, "for_ms": 1000, "hosts": ["ledger-1", "ledger-2", "ledger-3"])",
