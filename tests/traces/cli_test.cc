@@ -107,13 +107,18 @@ TEST(Report, JsonHasTheDocumentedMembers) {
   EXPECT_EQ(json["seed"], 6);
   EXPECT_EQ(json["repeat_check"], "same");
   EXPECT_EQ(json["settled"], true);
+  std::set<std::string> other_cases{"S16", "S17", "S23", "S33", "S24", "S27", "S28", "L6",  "L4",
+                                    "L7",  "L9",  "L12", "L13", "S37", "S40", "S41", "S44", "L14",
+                                    "L16", "L17", "S47", "S48", "S50", "S51", "S52"};
+  for (const auto& [probe, count] : json["probes"].items()) {
+    if (probe.starts_with("excuse.") && count > 0) {
+      other_cases.erase("S41");  // which judges excuses
+    }
+  }
   for (const Json& property : json["properties"]) {
     for (const char* member : {"id", "statement", "checks", "applies", "violations"}) {
       EXPECT_TRUE(property.contains(member)) << member;
     }
-    const std::set<std::string> other_cases{
-        "S16", "S17", "S23", "S33", "S24", "S27", "S28", "L6",  "L4",  "L7",  "L9",  "L12", "L13",
-        "S37", "S40", "S41", "S44", "L14", "L16", "L17", "S47", "S48", "S50", "S51", "S52"};
     EXPECT_EQ(property["applies"], !other_cases.contains(property["id"])) << property["id"];
     // Nobody has won anything in this universe and had it paid out.
     EXPECT_EQ(property["checks"] > 0, property["applies"] && property["id"] != "S31")
