@@ -269,8 +269,13 @@ std::optional<LedgerAnswer> LedgerNode::refuse_at_once(const Command& command, s
   const bool asks = asking != asking_.end();
   const std::int64_t under_way = machine_.state().under_way(hold->user) +
                                  (asks ? static_cast<std::int64_t>(asking->second.size()) : 0);
-  const bool repeated = (asks && asking->second.contains(hold->key)) ||
-                        machine_.state().reply_to(hold->user, hold->key).has_value();
+  bool repeated = asks && asking->second.contains(hold->key);
+  try {
+    repeated = repeated || machine_.state().reply_to(hold->user, hold->key).has_value();
+  } catch (const store::Error& error) {
+    env_.fail_stop(error.what());
+    return error_answer(503, "stopping", "");
+  }
   if (under_way >= kUnderWayMax && !repeated) {
     probe::hit<"ledger.user_has_too_much_under_way">();
     return error_answer(429, "too_many",

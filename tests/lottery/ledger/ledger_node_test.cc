@@ -159,6 +159,31 @@ TEST(LedgerNodeAlone, WithoutALeaderThereIsNoNews) {
   EXPECT_EQ(world.query(outbox).status, 200);
 }
 
+// The leader looks a Hold's key up before it proposes the command.
+TEST(LedgerNodeAlone, StopsInOrderWhenTheArchivedReplyToAHoldCannotBeRead) {
+  ServicesWorld world;
+  simnet::Host& host = world.add("ledger", [](env::Env& env) {
+    LedgerOptions options{{opening()}};
+    options.kept_in_books_us = 1'000'000;
+    return LedgerNode::start(env, options);
+  });
+  world.run_for(seconds(1));
+  for (int i = 0; i < 150; ++i) {  // replies move in groups of more than a hundred
+    world.insist(Hold{"user-" + std::to_string(i), "k", "d", "s", 1, 0});
+    world.run_for(milliseconds(100));
+  }
+  simnet::DiskFaults faults;
+  faults.fails = [](std::string_view call, std::string_view file) {
+    return call == "read" && file.find("archive-") != std::string_view::npos;
+  };
+  host.disk().set_faults(faults);
+  const std::size_t entries = world.committed.size();
+  world.frame(encode_call(Proposals{Hold{"user-0", "k", "d", "s", 1, 0}}));
+  EXPECT_TRUE(world.world.aborts().empty());
+  EXPECT_EQ(world.world.fail_stops().size(), 1u);
+  EXPECT_EQ(world.committed.size(), entries);
+}
+
 TEST(LedgerNodeAmongOthers, WritesALaterFormatOnceAllHaveSaidThatTheyKnowIt) {
   ServicesWorld world;
   const LedgerMembers members{{1, "ledger", false}, {2, "second", false}, {3, "third", false}};
