@@ -3,12 +3,12 @@
 #include <algorithm>
 
 #include "properties/pages/text.h"
+#include "system/probe/threshold.h"
 
 namespace properties {
 namespace {
 
 constexpr const char* kTicketPath = "/purchases/";
-constexpr std::size_t kLatestTickets = 20;  // whose results the account tells
 constexpr const char* kNoPrize = "no prize";
 constexpr const char* kNotDrawn = "not drawn yet";
 
@@ -68,7 +68,8 @@ void TicketsShown::judge_lists(simnet::Time at, const lottery::PlayerRead& read)
     judge_win(at, read, line);
   }
   std::vector<std::string> bought = page_text::lines_that_begin(read.text, "Bought ");
-  bought.resize(std::min(bought.size(), kLatestTickets));
+  const std::int64_t with_result = probe::thresholds().at("web.tickets_with_result").value;
+  bought.resize(std::min(bought.size(), static_cast<std::size_t>(with_result)));
   for (const std::string& line : bought) {
     if (const auto* purchase = own(at, read, page_text::between(line, kTicketPath, "]"), line)) {
       judge_paid(at, read, *purchase, result_in(line));

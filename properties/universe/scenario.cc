@@ -143,6 +143,21 @@ void read_ledger(faults::Fields& fields, Scenario& scenario) {
   scenario.appends_in_flight_max = fields.integer_or("appends_in_flight_max", 16, 1, 1000);
 }
 
+void read_thresholds(faults::Fields& fields, const std::string& where, Scenario& scenario) {
+  if (!fields.has("thresholds")) {
+    return;
+  }
+  faults::Fields given(fields.object("thresholds"), where + ": thresholds");
+  for (const auto& [name, known] : probe::thresholds()) {
+    const std::int64_t value =
+        given.integer_or(name.c_str(), known.usual, known.small.low, known.usual);
+    if (value != known.usual) {
+      scenario.thresholds.emplace(name, value);
+    }
+  }
+  given.finish();
+}
+
 const std::string& shipped_text(const std::string& name, const std::string& where) {
   const auto& shipped = shipped_scenarios();
   const auto found = shipped.find(name);
@@ -210,6 +225,7 @@ Scenario read(const faults::Json& json, const std::string& where) {
                 "at least 1, because there are spares, which would never run");
   }
   read_ledger(fields, s);
+  read_thresholds(fields, where, s);
   fields.finish();
   check_times(fields, s);
   check_intents(fields, s);
@@ -349,6 +365,9 @@ faults::Json to_json(const Scenario& s) {
   json["tick_ms"] = s.tick_ms;
   json["append_bytes_max"] = s.append_bytes_max;
   json["appends_in_flight_max"] = s.appends_in_flight_max;
+  if (!s.thresholds.empty()) {
+    json["thresholds"] = s.thresholds;
+  }
   return json;
 }
 

@@ -12,6 +12,7 @@
 #include "faults/swarm.h"
 #include "system/lottery/deployment/sites.h"
 #include "system/lottery/protocol/game.h"
+#include "system/probe/threshold.h"
 
 namespace properties {
 
@@ -77,6 +78,7 @@ struct Scenario {
   std::int64_t players = 0;           // further users, who buy on the pages of the website
   std::int64_t resend_percent = 0;    // of their orders' forms are sent twice
   lottery::DeploymentSize size;
+  probe::ThresholdValues thresholds;  // those that have not their usual value
   // Of the ledger.
   std::int64_t tick_ms = 0;                // of its replicas' clocks
   std::int64_t append_bytes_max = 0;       // of entries that one message carries

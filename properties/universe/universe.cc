@@ -62,6 +62,7 @@ Universe::Universe(const Scenario& scenario, std::uint64_t seed, faults::Plan pl
       nemesis_(world_, std::move(plan)),
       outside_(world_, nemesis_, deployment_.sites, setup_of(scenario, workload_)) {
   const probe::Recording recording(probes_);
+  const probe::ThresholdScope thresholds(scenario_.thresholds);
   oracle_.set_outside(outside_);
   set_links();
   add_servers();
@@ -218,6 +219,7 @@ bool Universe::advance(simnet::Time until, const std::function<bool(const Progre
 
 Report Universe::run(const std::function<bool(const Progress&)>& keep_going) {
   const probe::Recording recording(probes_);
+  const probe::ThresholdScope thresholds(scenario_.thresholds);
   sqlite_steps_before_ = store::sqlite_steps();
   nemesis_.start();
   const simnet::Time end_of_faults{std::chrono::seconds(scenario_.duration_s)};

@@ -3,14 +3,17 @@
 #include <utility>
 
 #include "system/probe/probe.h"
+#include "system/probe/threshold.h"
 
 namespace replica {
 namespace {
 
-constexpr std::size_t kTrial_bytes = 1 << 20;
+const probe::Threshold<std::size_t> kTrial_bytes{
+    "replica.arrival_piece_bytes", 1 << 20, {4096, 30'000}};
 // What is synced at a time, so that a power loss takes little back, and others who use the disk
 // need not wait for long.
-constexpr std::uint64_t kSynced_bytes = 4 << 20;
+const probe::Threshold<std::uint64_t> kSynced_bytes{
+    "replica.arrival_synced_bytes", 4 << 20, {10'000, 50'000}};
 
 // Which state it is, whoever sends it.
 std::string name_of(const SnapshotBegin& begin) {

@@ -14,6 +14,7 @@
 #include <utility>
 #include <vector>
 
+#include "system/probe/threshold.h"
 #include "system/replica/log_file.h"
 
 namespace replica {
@@ -31,7 +32,8 @@ class History {
   std::vector<env::DatabaseFile> files(std::uint64_t before) const;
 
  private:
-  static constexpr std::uint64_t kRecordsPerFile = 10'000;
+  static inline const probe::Threshold<std::uint64_t> kRecordsPerFile{
+      "replica.records_per_history_file", 10'000, {20, 200}};
 
   // `copy`: from 1.
   env::DatabaseFile part(std::uint64_t number, int copy) const;

@@ -4,13 +4,14 @@
 #include <utility>
 
 #include "system/probe/probe.h"
+#include "system/probe/threshold.h"
 #include "system/replica/codec.h"
 
 namespace replica {
 namespace {
 
 constexpr std::size_t kPrefix_bytes = 16;  // size and checksum of the body
-constexpr std::size_t kPiece_bytes = 1 << 20;
+const probe::Threshold<std::size_t> kPiece_bytes{"replica.log_read_bytes", 1 << 20, {512, 8192}};
 // Second copies begin at multiples of this: at least the unit in which disks write and fail.
 constexpr std::uint64_t kPlace_bytes = 4096;
 constexpr std::uint64_t kLongest_bytes = 1 << 30;  // far more than one change of the log
@@ -91,7 +92,7 @@ class Scan {
   // `count` bytes; fewer where the file ends.
   std::string_view bytes(std::uint64_t at, std::size_t count) {
     if (at < piece_at_ || at + count > piece_at_ + piece_.size()) {
-      piece_ = file_.read(at, std::max(count, kPiece_bytes));
+      piece_ = file_.read(at, std::max(count, kPiece_bytes.get()));
       piece_at_ = at;
     }
     return std::string_view(piece_).substr(at - piece_at_, count);

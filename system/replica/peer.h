@@ -11,6 +11,7 @@
 #include <deque>
 
 #include "system/env/async.h"
+#include "system/probe/threshold.h"
 #include "system/raft/message.h"
 
 namespace replica {
@@ -18,10 +19,12 @@ namespace replica {
 class Peer {
  public:
   // Limit of the queue. The message that crosses it is still queued.
-  static constexpr std::size_t kQueueLimit_bytes = 512 * 1024;
+  static inline const probe::Threshold<std::size_t> kQueueLimit_bytes{
+      "replica.queue_bytes", 512 * 1024, {2000, 8000}};
   // Limit of a frame, unless a single message is larger. It keeps what follows a large append from
   // being late on a slow link.
-  static constexpr std::size_t kFrame_bytes = 64 * 1024;
+  static inline const probe::Threshold<std::size_t> kFrame_bytes{
+      "replica.frame_bytes", 64 * 1024, {200, 2000}};
   static constexpr env::Duration kConnectTimeout = std::chrono::seconds(2);
   // After this time without a message an empty frame is sent. The peer closes a connection that was
   // silent for three times as long.

@@ -8,12 +8,14 @@
 #include <vector>
 
 #include "system/env/env.h"
+#include "system/probe/threshold.h"
 #include "system/replica/codec.h"
 #include "system/store/plain_file.h"
 
 namespace replica {
 
-inline constexpr std::size_t kChunk_bytes = 256 * 1024;
+inline const probe::Threshold<std::size_t> kChunk_bytes{
+    "replica.chunk_bytes", 256 * 1024, {5000, 30'000}};
 
 // The whole state at one entry, in files that stay as they are while they are sent, one behind the
 // other.

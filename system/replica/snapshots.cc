@@ -8,12 +8,16 @@
 #include <utility>
 
 #include "system/probe/probe.h"
+#include "system/probe/threshold.h"
 #include "system/replica/events.h"
 #include "system/replica/impl.h"
 #include "system/store/gradual_copy.h"
 
 namespace replica {
 namespace {
+
+const probe::Threshold<std::uint64_t> kFreed_bytes{
+    "replica.freed_bytes", 16 << 20, {20'000, 60'000}};
 
 // Pause before a follower that did not take a snapshot is offered another. It doubles while nothing
 // more of it arrives: then the follower's disk may be full.
@@ -25,10 +29,12 @@ constexpr env::Duration kPauseWhenFull = std::chrono::seconds(10);  // this disk
 constexpr int kMostRefusals = 2;
 // Between the steps in which a checkpoint is written, so that users do not notice it.
 constexpr env::Duration kPauseInWriting = std::chrono::milliseconds(30);
-constexpr std::size_t kHashed_bytes = 1 << 20;
+const probe::Threshold<std::size_t> kHashed_bytes{
+    "replica.hashed_bytes", 1 << 20, {20'000, 60'000}};
 // How long a checkpoint waits for a member that lost its connection, and the log for one that has
 // installed it and catches up; longer for a large one.
-constexpr env::Duration kCheckpointKept = std::chrono::minutes(1);
+const probe::Threshold<std::chrono::seconds> kCheckpointKept{
+    "replica.checkpoint_kept_s", 60, {1, 5}};
 
 }  // namespace
 
@@ -226,11 +232,10 @@ void Replica::Impl::drop_checkpoint() {
 
 // A file system takes most of a second to free gigabytes at once.
 env::awaitable<void> Replica::Impl::free_checkpoint_file() {
-  constexpr std::uint64_t kFreed_bytes = 16 << 20;
   try {
     for (std::uint64_t left = store::PlainFile(checkpoint_file()).size();
          left > 0 && checkpoint_ == nullptr && !writing_checkpoint_;) {
-      left -= std::min(left, kFreed_bytes);
+      left -= std::min(left, kFreed_bytes.get());
       store::PlainFile(checkpoint_file()).truncate(left);
       co_await env::sleep_for(env_, kPauseInWriting);
     }
@@ -242,7 +247,7 @@ env::awaitable<void> Replica::Impl::free_checkpoint_file() {
 
 void Replica::Impl::keep_checkpoint() {
   if (checkpoint_ != nullptr) {
-    checkpoint_until_ = env_.now() + kCheckpointKept + time_to_install(*checkpoint_);
+    checkpoint_until_ = env_.now() + kCheckpointKept.get() + time_to_install(*checkpoint_);
   }
 }
 

@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "system/probe/probe.h"
+#include "system/probe/threshold.h"
 #include "system/store/header.h"
 #include "system/store/page_checksum.h"
 
@@ -11,7 +12,7 @@ namespace {
 
 constexpr std::string_view kArchivePrefix = "archive-";
 // Of blocks that arrive, so much is synced at a time: others who use the disk wait for it.
-constexpr std::uint64_t kTakenTogether_bytes = 4 << 20;
+const probe::Threshold<std::uint64_t> kPagesAtOnce{"archive.pages_at_once", 4096, {4, 16}};
 
 // Of the database with which the file begins.
 std::uint64_t database_bytes(const PlainFile& file) {
@@ -24,8 +25,8 @@ std::uint64_t database_bytes(const PlainFile& file) {
 bool has_sound_pages(const PlainFile& file, std::uint64_t end) {
   constexpr std::uint64_t kLockPage = (1 << 30) / kPageBytes + 1;  // which SQLite never writes
   std::uint32_t number = 0;
-  for (std::uint64_t at = 0; at < end; at += kTakenTogether_bytes) {
-    const std::string pages = file.read(at, std::min(kTakenTogether_bytes, end - at));
+  for (std::uint64_t at = 0; at < end; at += kPagesAtOnce * kPageBytes) {
+    const std::string pages = file.read(at, std::min(kPagesAtOnce * kPageBytes, end - at));
     for (std::span<const char> rest(pages); !rest.empty(); rest = rest.subspan(kPageBytes)) {
       if (++number != kLockPage && !is_sealed(rest.first(kPageBytes), number)) {
         return false;
@@ -187,7 +188,7 @@ void Archive::take_files_from(const env::DatabaseFile& copy) {
       writing(block.file).write(offset, block.bytes);
     }
     at += block.bytes.size();
-    if (at - synced >= kTakenTogether_bytes) {
+    if (at - synced >= kPagesAtOnce * kPageBytes) {
       sync();
       synced = at;
     }

@@ -246,7 +246,7 @@ TEST_F(TransportTest, ASnapshotArrivesWhole) {
   for (std::size_t i = 0; i < bytes.size(); ++i) {
     bytes[i] = static_cast<char>(i * 31 >> 3);
   }
-  for (const std::size_t size : {bytes.size(), std::size_t{0}, replica::kChunk_bytes}) {
+  for (const std::size_t size : {bytes.size(), std::size_t{0}, replica::kChunk_bytes.get()}) {
     EXPECT_EQ(transfer_of(bytes.substr(0, size), seconds(10)), true);
     ASSERT_FALSE(right_box.snapshots.empty());
     EXPECT_EQ(right_box.snapshots.back().first, snapshot_message());

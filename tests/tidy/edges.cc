@@ -16,6 +16,7 @@ struct Module {
 constexpr std::string_view kCodec = "system/rpc/codec.h";
 constexpr std::string_view kParse = "system/rpc/parse.h";
 constexpr std::string_view kBinary = "system/rpc/binary.h";
+constexpr std::string_view kThreshold = "system/probe/threshold.h";
 constexpr std::string_view kLedgerClient = "system/lottery/ledger/ledger_client.h";
 
 // traces/cli and tests/ may use everything and are not listed.
@@ -41,7 +42,7 @@ const Module kModules[] = {
      {"system/env", "system/probe", "system/raft", "system/store", "system/rpc"},
      {"boost", "nlohmann", "sqlite3.h", "xxhash.h"}},
     {"system/lottery/protocol",
-     {kCodec, kBinary, "system/rpc/event.h", "system/rpc/sized.h"},
+     {kCodec, kBinary, kThreshold, "system/rpc/event.h", "system/rpc/sized.h"},
      {"boost", "openssl"}},
     // No clock, coroutine or network; the store knows the environment that gave it a file.
     {"system/lottery/rules",
@@ -95,12 +96,12 @@ const Module kModules[] = {
      {}},
     {"system/lottery/page", {"system/lottery/protocol/sha256.h"}, {}},
     {"system/lottery/accounts",
-     {"system/lottery/protocol", "system/env", "system/rpc"},
+     {"system/lottery/protocol", "system/env", "system/rpc", kThreshold},
      {"boost", "openssl"}},
     {"system/lottery/web",
      {"system/lottery/protocol", "system/lottery/page", "system/lottery/backoffice/calendar.h",
       "system/lottery/accounts", "system/lottery/rules/prize_check.h", "system/env", "system/rpc",
-      "system/script"},
+      "system/script", kThreshold},
      {"boost"}},
     {"system/lottery/client",
      {"system/lottery/protocol", "system/lottery/page", "system/env", "system/probe", "system/rpc",
@@ -157,7 +158,7 @@ const Module kModules[] = {
      {"properties/property.h", "system/lottery/protocol", "system/replica/events.h",
       "system/traffic/events.h"},
      {}},
-    {"properties/pages", {"properties/property.h", "system/lottery/protocol"}, {}},
+    {"properties/pages", {"properties/property.h", "system/lottery/protocol", kThreshold}, {}},
     {"properties/universe",
      {"properties",
       "properties/reference",

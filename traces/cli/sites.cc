@@ -30,6 +30,15 @@ int print_sites(const properties::Scenario& scenario) {
   return kHolds;
 }
 
+int print_thresholds() {
+  traces::say("{:34} {:>9}  {}\n", "threshold", "usual", "seeds draw");
+  for (const auto& [name, threshold] : probe::thresholds()) {
+    traces::say("{:34} {:9}  {}..{}\n", name, threshold.usual, threshold.small.low,
+                threshold.small.high);
+  }
+  return kHolds;
+}
+
 }  // namespace
 
 void add_sites(CLI::App& program, Action& action) {
@@ -41,8 +50,14 @@ void add_sites(CLI::App& program, Action& action) {
       "a service can be made to misbehave, with the values that the others must survive");
   sites->add_option("--scenario", *scenario, "A shipped scenario, or a file")
       ->capture_default_str();
-  sites->callback([scenario, &action] {
+  const CLI::Option* thresholds =
+      sites->add_flag("--thresholds")
+          ->description("List instead the sizes and counts that a scenario can make small");
+  sites->callback([scenario, thresholds, &action] {
     action = [scenario] { return print_sites(properties::load_scenario(*scenario)); };
+    if (thresholds->count() > 0) {
+      action = print_thresholds;
+    }
   });
 }
 

@@ -13,7 +13,7 @@ void Attempts::note(const std::string& name, bool right, env::Instant now) {
   if (wrong_.size() < kNames) {
     Wrong& wrong = wrong_[name];
     wrong.count = now >= wrong.until ? 1 : wrong.count + 1;
-    wrong.until = now + kWait;
+    wrong.until = now + kWait.get();
   }
 }
 

@@ -6,13 +6,16 @@
 #include <string>
 
 #include "system/env/time.h"
+#include "system/probe/threshold.h"
 
 namespace lottery {
 
 class Attempts {
  public:
-  static constexpr int kWrong = 10;  // wrong passwords in a row; then the name has to wait
-  static constexpr env::Duration kWait = std::chrono::minutes(5);
+  // Wrong passwords in a row; then the name has to wait.
+  static inline const probe::Threshold<int> kWrong{"accounts.wrong_passwords", 10, {2, 3}};
+  static inline const probe::Threshold<std::chrono::seconds> kWait{
+      "accounts.lockout_s", 300, {2, 8}};
 
   bool may_try(const std::string& name, env::Instant now) const {
     const auto found = wrong_.find(name);
@@ -21,7 +24,9 @@ class Attempts {
   void note(const std::string& name, bool right, env::Instant now);
 
  private:
-  static constexpr std::size_t kNames = 100'000;  // remembered; the memory must not grow for ever
+  // Remembered; the memory must not grow for ever.
+  static inline const probe::Threshold<std::size_t> kNames{
+      "accounts.names_counted", 100'000, {1, 2}};
 
   struct Wrong {
     int count = 0;

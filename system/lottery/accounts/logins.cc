@@ -58,7 +58,7 @@ env::awaitable<Logins::State> Logins::state(std::string login, rpc::HttpHandler 
     response = co_await api(std::move(request));
   }
   const bool answered = is_from_the_ledger(response);
-  const State before = known(login, kTrustInSilence);
+  const State before = known(login, kTrustInSilence.get());
   if (!answered || before == State::ended) {  // he may have signed out here meanwhile
     co_return before;
   }

@@ -13,6 +13,7 @@
 #include <string>
 
 #include "system/env/env.h"
+#include "system/probe/threshold.h"
 #include "system/rpc/http.h"
 
 namespace lottery {
@@ -20,7 +21,8 @@ namespace lottery {
 class Logins {
  public:
   static constexpr env::Duration kTrust = std::chrono::seconds(2);
-  static constexpr env::Duration kTrustInSilence = std::chrono::minutes(1);
+  static inline const probe::Threshold<std::chrono::seconds> kTrustInSilence{
+      "accounts.trust_in_silence_s", 60, {2, 4}};
 
   explicit Logins(env::Env& env) : env_(env) {}
 
@@ -36,7 +38,8 @@ class Logins {
   env::awaitable<std::optional<std::int64_t>> end_all(std::string user, rpc::HttpHandler api);
 
  private:
-  static constexpr std::size_t kRemembered = 100'000;
+  static inline const probe::Threshold<std::size_t> kRemembered{
+      "accounts.cached_sign_ins", 100'000, {1, 4}};
 
   struct Known {
     State state = State::unknown;

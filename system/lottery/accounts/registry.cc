@@ -8,6 +8,7 @@
 #include "system/lottery/protocol/messages.h"
 #include "system/lottery/protocol/protocol.h"
 #include "system/lottery/protocol/sha256.h"
+#include "system/probe/threshold.h"
 #include "system/rpc/codec.h"
 #include "system/rpc/parse.h"
 
@@ -16,7 +17,7 @@ namespace {
 
 using Done = Accounts::Outcome;
 
-constexpr int kRecoveryCodes = 10;
+const probe::Threshold<int> kRecoveryCodes{"accounts.recovery_codes", 10, {1, 2}};
 constexpr std::size_t kWish_bytes = 8000;
 constexpr std::string_view kWithFactor = "-twice";  // at the end of a sign-in
 

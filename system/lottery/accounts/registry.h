@@ -27,6 +27,7 @@
 #include "system/lottery/accounts/attempts.h"
 #include "system/lottery/accounts/logins.h"
 #include "system/lottery/protocol/signer.h"
+#include "system/probe/threshold.h"
 
 namespace lottery {
 
@@ -49,7 +50,8 @@ struct AccountView {
 };
 BOOST_DESCRIBE_STRUCT(AccountView, (), (login, has_factor, codes_left, codes, salt, secret))
 
-inline constexpr std::int64_t kSignedIn_s = 30 * 24 * 3600;
+inline const probe::Threshold<std::int64_t> kSignedIn_s{
+    "accounts.signed_in_s", 30 * 24 * 3600, {20, 60}};
 
 struct RegistryOptions {
   std::string login_secret;

@@ -11,6 +11,7 @@
 #include <string_view>
 
 #include "system/lottery/protocol/messages.h"
+#include "system/probe/threshold.h"
 
 namespace lottery {
 
@@ -28,7 +29,9 @@ class SessionCache {
   void keep(SessionView view, std::int64_t index);
 
  private:
-  static constexpr std::size_t kSessionsMax = 10'000;  // when it is reached, all are forgotten
+  // When it is reached, all are forgotten.
+  static inline const probe::Threshold<std::size_t> kSessionsMax{
+      "app.cached_sessions", 10'000, {1, 4}};
   std::map<std::string, Entry, std::less<>> entries_;
 };
 

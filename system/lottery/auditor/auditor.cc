@@ -4,10 +4,13 @@
 
 #include "system/lottery/protocol/events.h"
 #include "system/probe/probe.h"
+#include "system/probe/threshold.h"
 #include "system/rpc/codec.h"
 
 namespace lottery {
 namespace {
+
+const probe::Threshold<std::size_t> kManifestsKept{"auditor.manifests", 16, {1, 2}};
 
 constexpr env::Duration kAuditRound = std::chrono::seconds(4);
 constexpr std::string_view kManifests = "/v1/manifests/";
@@ -87,13 +90,12 @@ env::awaitable<rpc::HttpResponse> Auditor::handle(rpc::HttpRequest request) {
 }
 
 std::shared_ptr<Manifest> Auditor::manifest_of(const std::string& draw) {
-  constexpr std::size_t kKept = 16;
   for (const auto& [id, manifest] : manifests_) {
     if (id == draw) {
       return manifest;
     }
   }
-  if (manifests_.size() == kKept) {
+  if (manifests_.size() == kManifestsKept) {
     manifests_.pop_front();
   }
   return manifests_.emplace_back(draw, std::make_shared<Manifest>()).second;
@@ -123,7 +125,7 @@ void Auditor::go_on() {
   store::Query row = journal_.query(
       "SELECT sequence, topic, kind, payload FROM notifications"
       " WHERE sequence > (SELECT max(sequence) FROM notifications) - ?1 ORDER BY sequence",
-      kOutboxRowsMax);
+      kOutboxRowsMax.get());
   while (row.step()) {
     kept_ = row.integer(0);
     tell(env_, {kept_, row.text(1), row.text(2), row.text(3)});

@@ -6,13 +6,14 @@
 #include "system/lottery/protocol/messages.h"
 #include "system/lottery/protocol/protocol.h"
 #include "system/probe/probe.h"
+#include "system/probe/threshold.h"
 #include "system/rpc/codec.h"
 
 namespace lottery {
 namespace {
 
 constexpr const char* kWarden = "warden";
-constexpr std::int64_t kUniverseDay_s = 8;
+const probe::Threshold<std::int64_t> kUniverseDay_s{"staff.day_s", 8, {1, 2}};
 
 std::vector<traffic::Target> desks_of(std::vector<env::Endpoint> apps) {
   for (env::Endpoint& app : apps) {

@@ -3,11 +3,12 @@
 #include <algorithm>
 
 #include "system/probe/probe.h"
+#include "system/probe/threshold.h"
 
 namespace lottery {
 namespace {
 
-constexpr std::int64_t kRowsPerFile = 50;
+const probe::Threshold<std::int64_t> kRowsPerFile{"bank.settlement_rows", 50, {2, 6}};
 
 std::string outcome_for(std::string_view kind, std::string_view card) {
   const bool refused = card.find("declined") != std::string_view::npos;
@@ -153,7 +154,7 @@ SettlementFile BankBooks::settlement(std::int64_t after, std::int64_t lag_us) {
   store::Query rows = books_.query(
       "SELECT sequence, kind, key, reference, amount FROM journal"
       " WHERE sequence > ?1 AND at_us <= ?2 ORDER BY sequence LIMIT ?3",
-      after, until_us, kRowsPerFile);
+      after, until_us, kRowsPerFile.get());
   while (rows.step()) {
     file.rows.push_back(
         {rows.integer(0), rows.text(1), rows.text(2), rows.text(3), rows.integer(4)});

@@ -327,9 +327,9 @@ env::awaitable<env::Result<LedgerReply>> LedgerClient::history(std::string user,
   const std::string topic = "user:" + user;
   std::string of = topic;
   env::Result<News> news = co_await this->topic(std::move(of), 0, index);
-  if (news && news->told.last > kOutboxRowsMax) {
+  if (news && news->told.last > kTopicRowsMax) {
     of = topic;
-    const std::int64_t latest = news->told.last - kOutboxRowsMax;
+    const std::int64_t latest = news->told.last - kTopicRowsMax;
     news = co_await this->topic(std::move(of), latest, index);
   }
   if (!news) {

@@ -13,6 +13,7 @@
 #include "system/lottery/protocol/ledger_members.h"
 #include "system/lottery/protocol/messages.h"
 #include "system/lottery/protocol/protocol.h"
+#include "system/probe/threshold.h"
 #include "system/rpc/codec.h"
 #include "system/traffic/callers.h"
 
@@ -120,8 +121,11 @@ class LedgerClient {
                                                          Where where = Where::current());
 
  private:
-  static constexpr std::size_t kCarriers = 8;    // calls of a lane under way at once
-  static constexpr std::size_t kTogether = 128;  // commands in one of them
+  // Calls of a lane under way at once.
+  static inline const probe::Threshold<std::size_t> kCarriers{"ledger.calls_per_client", 8, {1, 3}};
+  // Commands in one of them.
+  static inline const probe::Threshold<std::size_t> kTogether{
+      "ledger.commands_per_call", 128, {2, 4}};
 
   struct Proposed {
     Proposed(env::Env& env, Command wanted, env::Instant until)

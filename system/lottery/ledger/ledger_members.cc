@@ -6,6 +6,7 @@
 #include "system/lottery/ledger/ledger_node.h"
 #include "system/lottery/protocol/refusals.h"
 #include "system/probe/probe.h"
+#include "system/probe/threshold.h"
 
 namespace lottery {
 namespace {
@@ -13,7 +14,7 @@ namespace {
 // A learner that lags by more entries than this, or does not answer, must not vote yet: until it
 // has caught up, the group would have a voter that cannot help to commit anything (Ongaro's thesis,
 // section 4.2.1). A ledger with a single voter would come to a halt.
-constexpr std::uint64_t kNearlyThere = 32;
+const probe::Threshold<std::uint64_t> kNearlyThere{"ledger.learner_lag_entries", 32, {1, 3}};
 
 LedgerAnswer refusal(std::string_view word, std::string_view detail) {
   const ErrorView view{std::string(word), std::string(detail)};

@@ -279,7 +279,8 @@ std::optional<LedgerAnswer> LedgerNode::refuse_at_once(const Command& command, s
   if (under_way >= kUnderWayMax && !repeated) {
     probe::hit<"ledger.user_has_too_much_under_way">();
     return error_answer(429, "too_many",
-                        "You have 100 purchases under way. Please pay one first, or give it back.");
+                        "You have " + std::to_string(kUnderWayMax) +
+                            " purchases under way. Please pay one first, or give it back.");
   }
   return std::nullopt;
 }

@@ -22,6 +22,7 @@
 #include "system/lottery/protocol/ledger_call.h"
 #include "system/lottery/protocol/ledger_members.h"
 #include "system/lottery/protocol/protocol.h"
+#include "system/probe/threshold.h"
 #include "system/replica/codec.h"
 #include "system/replica/replica.h"
 #include "system/rpc/serve.h"
@@ -79,18 +80,23 @@ class LedgerNode {
   };
   using Batch = std::vector<Pending>;
 
-  static constexpr std::size_t kBatchMax = 256;  // commands per entry
+  // Commands per entry.
+  static inline const probe::Threshold<std::size_t> kBatchMax{
+      "ledger.commands_per_entry", 256, {1, 4}};
   // An entry stays well below the limit of the log. No command that could succeed exceeds
   // kCommandMax_bytes.
   static constexpr std::size_t kBatchMax_bytes = replica::kPayloadLimit_bytes / 2;
   static constexpr std::size_t kCommandMax_bytes = 1 << 16;
   // Purchases that a user may hold or pay for at a time. More would let him keep tickets from
   // others, and fill the log.
-  static constexpr std::int64_t kUnderWayMax = 100;
+  static inline const probe::Threshold<std::int64_t> kUnderWayMax{
+      "ledger.purchases_per_user", 100, {2, 4}};
   // Up to kBatchesInFlight entries leave at once, whatever their size. Beyond that only full
   // batches leave, so that under load commands gather while they wait.
-  static constexpr std::size_t kBatchesInFlight = 2;
-  static constexpr std::size_t kFullBatchesInFlight = 8;
+  static inline const probe::Threshold<std::size_t> kBatchesInFlight{
+      "ledger.entries_in_flight", 2, {1, 1}};
+  static inline const probe::Threshold<std::size_t> kFullBatchesInFlight{
+      "ledger.full_entries_in_flight", 8, {2, 3}};
   // How long a command that can_wait() waits for the next entry. An edge takes calls of more than
   // half a second for a sign of overload.
   static constexpr env::Duration kCompanyWait = std::chrono::milliseconds(300);
@@ -98,7 +104,8 @@ class LedgerNode {
   // and the disk is synced a fifth as often.
   static constexpr env::Duration kBusyWait = std::chrono::milliseconds(10);
   static constexpr env::Duration kBusyWindow = std::chrono::milliseconds(100);
-  static constexpr std::size_t kBusy = 100;  // commands in one window
+  // Commands in one window.
+  static inline const probe::Threshold<std::size_t> kBusy{"ledger.busy_commands", 100, {1, 4}};
 
   // Between two tries to compare clocks.
   static constexpr env::Duration kClockPause = std::chrono::milliseconds(200);

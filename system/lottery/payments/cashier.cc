@@ -5,12 +5,13 @@
 
 #include "system/lottery/protocol/events.h"
 #include "system/probe/probe.h"
+#include "system/probe/threshold.h"
 
 namespace lottery {
 namespace {
 
 constexpr env::Duration kCashierRound = std::chrono::milliseconds(800);
-constexpr int kFactTries = 3;
+const probe::Threshold<int> kFactTries{"cashier.record_tries", 3, {1, 2}};
 // A payout is sent only so soon after it was handed out. A process that has stood still must not
 // send it under a key that is forgotten by now.
 constexpr env::Duration kPayoutIsFresh = std::chrono::seconds(10);

@@ -6,14 +6,20 @@
 #include "system/lottery/protocol/money.h"
 #include "system/lottery/web/forms.h"
 #include "system/probe/probe.h"
+#include "system/probe/threshold.h"
 #include "system/rpc/parse.h"
 
 namespace lottery {
 namespace {
 
-constexpr const char* kMovementList = "/v1/balance_transactions?limit=50&expand[]=data.source&";
+const probe::Threshold<int> kMovementsPerPage{"cashier.movements_per_page", 50, {2, 4}};
 constexpr std::int64_t kClocksDiffer_s = 86'400;  // at most, the provider's and the ledger's
-constexpr int kPayoutsSearched = 10;
+const probe::Threshold<int> kPayoutsSearched{"cashier.payouts_searched", 10, {1, 2}};
+
+std::string movement_list() {
+  return "/v1/balance_transactions?limit=" + std::to_string(kMovementsPerPage) +
+         "&expand[]=data.source&";
+}
 
 // `source`: the kind of object that has caused it. `is_income`: the balance grows.
 std::string kind_of_movement(const std::string& source, bool is_income) {
@@ -81,7 +87,7 @@ env::awaitable<Heard> Stripe::hear(rpc::HttpRequest event) {
 // The list begins with the newest row, so its last page has the oldest ones.
 env::awaitable<Stripe::Said> Stripe::oldest_movements(std::int64_t since_us) {
   const std::string first =
-      std::string(kMovementList) + "created[gte]=" +
+      movement_list() + "created[gte]=" +
       std::to_string(std::max<std::int64_t>(0, since_us / 1'000'000 - kClocksDiffer_s));
   for (std::string target = first;;) {
     Said said = co_await get(std::move(target));
@@ -96,7 +102,7 @@ env::awaitable<Stripe::Said> Stripe::oldest_movements(std::int64_t since_us) {
 env::awaitable<std::vector<RecordMovement>> Stripe::movements(ProviderView read) {
   Said said;
   if (!read.cursor.empty()) {
-    std::string target = std::string(kMovementList) + "ending_before=" + encoded(read.cursor);
+    std::string target = movement_list() + "ending_before=" + encoded(read.cursor);
     said = co_await get(std::move(target));
   }
   // An account that does not know the cursor is another one, as after a change from test to live.

@@ -8,6 +8,7 @@
 #include <vector>
 
 #include "system/lottery/protocol/game.h"
+#include "system/probe/threshold.h"
 
 namespace lottery {
 
@@ -163,7 +164,9 @@ struct TicketRow {
 };
 BOOST_DESCRIBE_STRUCT(TicketRow, (), (number, purchase, owner, price, choice))
 
-inline constexpr std::int64_t kTicketRowsMax = 1000;  // that one read returns
+// That one read returns.
+inline const probe::Threshold<std::int64_t> kTicketRowsMax{
+    "ledger.tickets_per_read", 1000, {4, 16}};
 
 struct TicketRows {
   std::vector<TicketRow> rows;

@@ -7,6 +7,8 @@
 #include <string_view>
 #include <vector>
 
+#include "system/probe/threshold.h"
+
 namespace lottery {
 
 // `consumer` has delivered everything up to `sequence`. The stored sequence never decreases.
@@ -30,7 +32,11 @@ struct OutboxRow {
 };
 BOOST_DESCRIBE_STRUCT(OutboxRow, (), (sequence, topic, kind, payload, place))
 
-inline constexpr std::int64_t kOutboxRowsMax = 100;   // that one read returns
+// That one read returns.
+inline const probe::Threshold<std::int64_t> kOutboxRowsMax{"ledger.notices_per_read", 100, {2, 8}};
+// The same for one topic, which is also how far back a user's history goes.
+inline const probe::Threshold<std::int64_t> kTopicRowsMax{
+    "ledger.topic_rows_per_read", 100, {1, 4}};
 inline constexpr std::int64_t kOutboxReach = 10'000;  // how far a reader of one topic may be behind
 
 struct OutboxRows {

@@ -13,6 +13,8 @@
 #include <string_view>
 #include <vector>
 
+#include "system/probe/threshold.h"
+
 namespace lottery {
 
 // As the card of a Pay: the user chooses his card on the provider's page.
@@ -174,7 +176,7 @@ struct StrayView {
 };
 BOOST_DESCRIBE_STRUCT(StrayView, (), (movement, kind, payment, object, amount))
 
-inline constexpr std::int64_t kMattersAtOnce = 100;
+inline const probe::Threshold<std::int64_t> kMattersAtOnce{"ledger.matters_per_read", 100, {1, 2}};
 
 // What waits for staff: at most kMattersAtOnce of each.
 struct MattersView {

@@ -5,9 +5,12 @@
 #include <utility>
 
 #include "system/lottery/protocol/refusals.h"
+#include "system/probe/threshold.h"
 
 namespace lottery {
 namespace {
+
+const probe::Threshold<std::size_t> kTermsKept{"ledger.cached_draws", 256, {1, 2}};
 
 // In the order of DrawState.
 constexpr std::array<std::string_view, 7> kStateNames{"OPEN",      "CLOSED",   "SEALED", "DRAWN",
@@ -28,7 +31,6 @@ std::string_view name_of(DrawState state) {
 }
 
 void Draws::begin() {
-  constexpr std::size_t kTermsKept = 256;
   known_.clear();
   if (terms_.size() > kTermsKept) {
     terms_.clear();

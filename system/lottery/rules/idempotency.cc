@@ -7,9 +7,12 @@
 #include <tuple>
 
 #include "system/probe/probe.h"
+#include "system/probe/threshold.h"
 
 namespace lottery {
 namespace {
+
+const probe::Threshold<std::int64_t> kKeysPerBlock{"archive.keys_per_block", 96, {1, 8}};
 
 void append_hex(std::string& text, std::uint64_t value) {
   constexpr char kDigits[] = "0123456789abcdef";
@@ -104,9 +107,8 @@ bool Idempotency::find_row(std::string_view full, const Is& is) {
 // A row that waits for its outcome stays in the books. Each key changes a page of its own in
 // archive_keys, which is what limits a block.
 std::int64_t Idempotency::take(std::int64_t last, store::PackedRows& rows) {
-  constexpr std::int64_t kRowsPerBlock = 96;
   probe::hit<"archive.replies_moved">();
-  last = std::min(last, moved() + kRowsPerBlock);
+  last = std::min(last, moved() + kKeysPerBlock);
   for (store::Query row = database_.query(
            "SELECT * FROM idempotency WHERE number > ?1 AND number <= ?2", moved(), last);
        row.step();) {

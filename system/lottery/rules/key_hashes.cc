@@ -5,13 +5,15 @@
 #include <string>
 #include <string_view>
 
+#include "system/probe/threshold.h"
+
 namespace lottery {
 namespace {
 
 // A short row of key_hashes fills a page. Many of them become a long one, whose pages lie side by
 // side: a start would have to look for single pages all over the file.
-constexpr std::int64_t kShort = 110;
-constexpr std::int64_t kJoined = 64;
+const probe::Threshold<std::int64_t> kShort{"ledger.key_hashes_per_row", 110, {1, 4}};
+const probe::Threshold<std::int64_t> kJoined{"ledger.key_hash_rows_joined", 64, {2, 3}};
 
 }  // namespace
 
@@ -70,7 +72,7 @@ void KeyHashes::join() {
   {
     store::Query row = database_.query(
         "SELECT last, hashes FROM key_hashes WHERE last > ?1 ORDER BY last LIMIT ?2", joined_,
-        kJoined);
+        kJoined.get());
     while (row.step()) {
       last = row.integer(0);
       joined += row.view(1);

@@ -8,13 +8,16 @@
 #include "system/lottery/rules/payment_table.h"
 #include "system/lottery/rules/schema.h"
 #include "system/probe/probe.h"
+#include "system/probe/threshold.h"
 
 namespace lottery {
 namespace {
 
 constexpr auto kPlacesPerEntry = static_cast<std::int64_t>(kMaxCommandsPerEntry);
-constexpr std::size_t kPurchaseBlock_bytes = 120'000;  // about a hundred purchases
-constexpr std::int64_t kEntriesPerBlock = 2048;
+// About a hundred purchases.
+const probe::Threshold<std::size_t> kPurchaseBlock_bytes{
+    "archive.purchase_block_bytes", 120'000, {500, 4000}};
+const probe::Threshold<std::int64_t> kEntriesPerBlock{"archive.entries_per_block", 2048, {4, 32}};
 
 std::int64_t place_in_log(const Purchase& purchase) {
   return purchase.entry * kPlacesPerEntry + purchase.position;

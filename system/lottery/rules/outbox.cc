@@ -4,8 +4,14 @@
 
 #include "system/lottery/protocol/refusals.h"
 #include "system/probe/probe.h"
+#include "system/probe/threshold.h"
 
 namespace lottery {
+namespace {
+
+const probe::Threshold<std::int64_t> kNoticesPerBlock{"archive.notices_per_block", 128, {1, 8}};
+
+}  // namespace
 
 void Outbox::append(std::string_view topic, std::string_view kind, std::string_view payload) {
   const std::int64_t sequence = last_sequence() + 1;
@@ -60,9 +66,8 @@ std::pair<OutboxRow, std::int64_t> Outbox::read(std::int64_t sequence) {
 
 // A user's history has a row here and a row there, and each costs the whole block.
 std::int64_t Outbox::take(std::int64_t last, store::PackedRows& rows) {
-  constexpr std::int64_t kRowsPerBlock = 128;
   probe::hit<"archive.notices_moved">();
-  last = std::min(last, moved() + kRowsPerBlock);
+  last = std::min(last, moved() + kNoticesPerBlock);
   for (store::Query row = database_.query("SELECT * FROM outbox WHERE sequence <= ?1", last);
        row.step();) {
     rows.add(row.integer(0), "outbox", row);
@@ -77,14 +82,14 @@ OutboxRows Outbox::of_topic(std::string_view topic, std::int64_t place) {
   found.last = last.place;
   std::int64_t first = std::max<std::int64_t>(place, 0);
   if (last.place - first > kOutboxReach) {
-    first = last.place - kOutboxRowsMax;
+    first = last.place - kTopicRowsMax;
   }
   for (std::int64_t sequence = last.sequence, at = last.place; at > first; --at) {
-    if (at > first + kOutboxRowsMax && sequence <= moved() && topic.starts_with("user:")) {
-      return of_topic(topic, last.place - kOutboxRowsMax);  // each step would cost a block
+    if (at > first + kTopicRowsMax && sequence <= moved() && topic.starts_with("user:")) {
+      return of_topic(topic, last.place - kTopicRowsMax);  // each step would cost a block
     }
     auto [row, before] = read(sequence);
-    if (at <= first + kOutboxRowsMax) {
+    if (at <= first + kTopicRowsMax) {
       found.rows.push_back(std::move(row));
     }
     sequence = before;

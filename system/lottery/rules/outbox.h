@@ -33,9 +33,9 @@ class Outbox final : public Shelf {
   // Rows after `sequence`, oldest first; `limit` is clamped to 1..kOutboxRowsMax. A negative
   // `sequence`: none.
   OutboxRows after(std::int64_t sequence, std::int64_t limit);
-  // The rows of the topic after `place`, oldest first, at most kOutboxRowsMax. Whoever has missed
+  // The rows of the topic after `place`, oldest first, at most kTopicRowsMax. Whoever has missed
   // more than kOutboxReach rows gets the latest ones, and so does a user who has missed more than
-  // kOutboxRowsMax of the archive.
+  // kTopicRowsMax of the archive.
   OutboxRows of_topic(std::string_view topic, std::int64_t place);
   std::int64_t acknowledged(std::string_view consumer);  // 0: nothing yet
 

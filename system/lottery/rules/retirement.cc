@@ -4,10 +4,12 @@
 #include <chrono>
 #include <string>
 
+#include "system/probe/threshold.h"
+
 namespace lottery {
 namespace {
 
-constexpr std::int64_t kMarksKept = 30;
+const probe::Threshold<std::int64_t> kMarksKept{"archive.marks", 30, {1, 3}};
 
 // Such as "2031-04", in UTC.
 std::string month_of(std::int64_t unix_us) {

@@ -7,6 +7,7 @@
 #include <vector>
 
 #include "system/env/time.h"
+#include "system/probe/threshold.h"
 #include "system/rpc/http.h"
 
 namespace lottery {
@@ -27,7 +28,8 @@ class Allowance {
   bool take(const std::string& address, env::Instant now);
 
  private:
-  static constexpr std::size_t kAddresses = 100'000;  // remembered; more have no limit
+  // Remembered; more have no limit.
+  static inline const probe::Threshold<std::size_t> kAddresses{"web.addresses", 100'000, {1, 3}};
 
   struct Used {
     int count = 0;

@@ -4,6 +4,7 @@
 
 #include "system/lottery/rules/prize_check.h"
 #include "system/lottery/web/visit.h"
+#include "system/probe/threshold.h"
 #include "system/rpc/parse.h"
 
 namespace lottery {
@@ -11,8 +12,10 @@ namespace {
 
 using rpc::Json;
 
-constexpr std::int64_t kResultsShown = 6;  // draws whose results are on the first page
-constexpr int kTicketsWithResult = 20;     // the latest ones, in the account
+// Draws whose results are on the first page.
+const probe::Threshold<std::int64_t> kResultsShown{"web.results_shown", 6, {2, 3}};
+// The latest ones, in the account.
+const probe::Threshold<int> kTicketsWithResult{"web.tickets_with_result", 20, {2, 4}};
 
 // The latest first.
 Json history_in(const Json& rows) {

@@ -22,7 +22,7 @@ Website::Response Website::staff(Visit* visit) {
   }
   const std::string wanted = plain_name(field(visit->fields, "q").substr(0, 100));
   Json view{{"page", "staff"}, {"matters", rpc::parse(matters.body)}, {"q", wanted}};
-  view["matters_at_once"] = kMattersAtOnce;
+  view["matters_at_once"] = kMattersAtOnce.get();
   std::string target = "/v1/standing";
   Json own = co_await look(visit, std::move(target));
   if (!own.is_object()) {

@@ -33,6 +33,7 @@
 #include "system/lottery/web/forms.h"
 #include "system/lottery/web/front.h"
 #include "system/lottery/web/shop.h"
+#include "system/probe/threshold.h"
 #include "system/rpc/codec.h"
 #include "system/script/script.h"
 
@@ -64,6 +65,11 @@ class Website final : public Front {
   void on_sign_out(std::function<void(const std::string& user)> told) override;
 
  private:
+  static inline const probe::Threshold<int> kRequests{"web.requests_per_address", 3000, {20, 40}};
+  static inline const probe::Threshold<int> kSignIns{"web.sign_ins_per_address", 60, {8, 16}};
+  static inline const probe::Threshold<std::chrono::seconds> kRequestPeriod{
+      "web.allowance_period_s", 60, {2, 6}};
+
   struct Visit;
   using Response = env::awaitable<rpc::HttpResponse>;
 
@@ -138,8 +144,8 @@ class Website final : public Front {
   const std::string visit_cookie_;
   const std::shared_ptr<Registry> registry_;
   std::function<void(const std::string& user)> signed_out_ = [](const std::string&) {};
-  Allowance requests_{3000, std::chrono::minutes(1)};
-  Allowance sign_ins_{60, std::chrono::minutes(5)};  // each costs the time of a password
+  Allowance requests_{kRequests, kRequestPeriod.get()};
+  Allowance sign_ins_{kSignIns, 5 * kRequestPeriod.get()};  // each costs the time of a password
   std::int64_t closed_from_ = 0;   // the draws from this number on are known to be closed,
   std::int64_t closed_until_ = 0;  // up to the one before this
   script::Script views_;

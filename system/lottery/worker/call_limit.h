@@ -6,6 +6,8 @@
 #include <algorithm>
 #include <cstdint>
 
+#include "system/probe/threshold.h"
+
 namespace lottery {
 
 class CallLimit {
@@ -28,7 +30,8 @@ class CallLimit {
  private:
   static constexpr std::int64_t kLeast = 2'000;
   static constexpr std::int64_t kMost = 512'000;
-  std::int64_t limit_thousandths_ = 16'000;
+  static inline const probe::Threshold<std::int64_t> kFirst{"worker.first_call_limit", 16, {2, 3}};
+  std::int64_t limit_thousandths_ = 1000 * kFirst;
   std::int64_t under_way_ = 0;
   bool refused_ = false;
 };

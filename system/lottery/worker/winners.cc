@@ -5,12 +5,13 @@
 
 #include "system/lottery/rules/prize_check.h"
 #include "system/probe/probe.h"
+#include "system/probe/threshold.h"
 
 namespace lottery {
 namespace {
 
 constexpr std::int64_t kBatchMin = 50;
-constexpr std::int64_t kBatchMax = 1000;
+const probe::Threshold<std::int64_t> kBatchMax{"worker.winners_per_job", 1000, {4, 12}};
 constexpr env::Duration kQuick = std::chrono::milliseconds(60);  // the ledger has time for more
 constexpr env::Duration kSlow = std::chrono::milliseconds(200);
 
@@ -20,9 +21,11 @@ Command given_up(const JobView& job, std::string reason) {
 
 }  // namespace
 
+std::int64_t Pace::batch() const { return std::min(batch_, kBatchMax.get()); }
+
 void Pace::took(env::Duration time) {
   if (time < kQuick) {
-    batch_ = std::min(kBatchMax, batch_ + batch_ / 4);
+    batch_ = std::min(kBatchMax.get(), batch_ + batch_ / 4);
   } else if (time > kSlow) {
     probe::hit<"winners.slowed_down">();
     batch_ = std::max(kBatchMin, batch_ / 2);

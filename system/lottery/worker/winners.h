@@ -14,7 +14,7 @@ namespace lottery {
 // The size of a batch, by how long the last one took.
 class Pace {
  public:
-  std::int64_t batch() const { return batch_; }
+  std::int64_t batch() const;
   void took(env::Duration time);
 
  private:

@@ -6,6 +6,7 @@
 #include "system/lottery/protocol/duty_events.h"
 #include "system/lottery/protocol/events.h"
 #include "system/probe/probe.h"
+#include "system/probe/threshold.h"
 #include "system/rpc/codec.h"
 #include "system/traffic/events.h"
 
@@ -19,8 +20,8 @@ constexpr env::Duration kBankRestart = std::chrono::milliseconds(2500);
 constexpr env::Duration kReconnect = std::chrono::milliseconds(500);
 static_assert(kBankRestart + kBankTimeout < std::chrono::microseconds(kLeaseBase_us));
 constexpr env::Duration kRecordRetry = std::chrono::milliseconds(300);
-constexpr std::int64_t kJobsPerRound = 100;
-constexpr int kRecordTries = 3;
+const probe::Threshold<std::int64_t> kJobsPerRound{"worker.jobs_per_round", 100, {1, 3}};
+const probe::Threshold<int> kRecordTries{"worker.record_tries", 3, {1, 2}};
 constexpr env::Duration kJobRenewal = std::chrono::seconds(5);  // the lease is kJobLease_us
 constexpr std::uint64_t kSlowJobsPerFailure = 3;
 
@@ -175,7 +176,7 @@ void Worker::take_jobs(const env::Result<LedgerReply>& reply) {
     work_.spawn(Winners::does(job) ? find_winners(std::move(job), reply->index)
                                    : write_receipt(std::move(job)));
   }
-  if (leased.jobs.size() == kJobsPerRound) {
+  if (std::ssize(leased.jobs) == kJobsPerRound) {
     wake();  // there are more
   }
 }

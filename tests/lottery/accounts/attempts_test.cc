@@ -14,8 +14,8 @@ TEST(Attempts, OneNameHasToWaitAfterTenWrongPasswords) {
   }
   EXPECT_FALSE(attempts.may_try("ada", now));
   EXPECT_TRUE(attempts.may_try("eve", now));
-  EXPECT_FALSE(attempts.may_try("ada", now + Attempts::kWait - std::chrono::seconds(1)));
-  EXPECT_TRUE(attempts.may_try("ada", now + Attempts::kWait));
+  EXPECT_FALSE(attempts.may_try("ada", now + Attempts::kWait.get() - std::chrono::seconds(1)));
+  EXPECT_TRUE(attempts.may_try("ada", now + Attempts::kWait.get()));
 }
 
 TEST(Attempts, TheRightPasswordEndsTheCount) {

@@ -96,14 +96,14 @@ TEST_F(OutboxTest, ATopicIsReadInPages) {
   }
   const auto first_after = [&](std::int64_t place) {
     const OutboxRows rows = outbox.of_topic("t", place);
-    EXPECT_EQ(rows.rows.size(), static_cast<std::size_t>(kOutboxRowsMax)) << place;
+    EXPECT_EQ(rows.rows.size(), static_cast<std::size_t>(kTopicRowsMax)) << place;
     EXPECT_EQ(rows.last, kOutboxReach + 1);
     return rows.rows.front().place;
   };
   EXPECT_EQ(first_after(1), 2);
   EXPECT_EQ(first_after(500), 501);
-  EXPECT_EQ(first_after(0), kOutboxReach + 2 - kOutboxRowsMax);
-  EXPECT_EQ(first_after(-7), kOutboxReach + 2 - kOutboxRowsMax);  // anybody can ask for it
+  EXPECT_EQ(first_after(0), kOutboxReach + 2 - kTopicRowsMax);
+  EXPECT_EQ(first_after(-7), kOutboxReach + 2 - kTopicRowsMax);  // anybody can ask for it
   EXPECT_EQ(outbox.of_topic("t", INT64_MIN).rows.size(), 100U);
   EXPECT_TRUE(outbox.of_topic("t", INT64_MAX).rows.empty());
 }
