@@ -119,7 +119,7 @@ endif()
 drawproof_library(traces     traces         COLD DEPS faults)
 drawproof_library(linearizability properties/linearizability DEPS input)
 drawproof_library(properties properties
-  ROOMS duties pages reference universe
+  ROOMS accounts duties pages reference universe
   DEPS lottery sim_env faults linearizability)
 drawproof_add_library(tools STATIC)
 drawproof_compile_quickly(drawproof_tools)

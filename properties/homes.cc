@@ -38,7 +38,8 @@ void Homes::on_event(simnet::Time at, const env::EventRef& event, const Evidence
   } else if (const auto* tried = event.as<lottery::CuriousTried>()) {
     users_.insert(tried->user);
   } else if (event.as<lottery::PlayerAsked>() != nullptr) {
-    users_.insert("");  // he reads the first page before he signs in
+    users_.insert("");        // he reads the first page before he signs in
+    users_.insert("nobody");  // whose account staff look for
   }
 }
 

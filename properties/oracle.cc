@@ -4,6 +4,8 @@
 #include <map>
 #include <stdexcept>
 
+#include "properties/accounts/credentials.h"
+#include "properties/accounts/staff_rights.h"
 #include "properties/acknowledged.h"
 #include "properties/admission.h"
 #include "properties/audit_journal.h"
@@ -43,6 +45,8 @@
 #include "properties/page_honesty.h"
 #include "properties/pages/messages_shown.h"
 #include "properties/pages/offer_shown.h"
+#include "properties/pages/one_order.h"
+#include "properties/pages/right_answers.h"
 #include "properties/pages/tickets_shown.h"
 #include "properties/payout_once.h"
 #include "properties/prizes_paid.h"
@@ -146,6 +150,12 @@ Oracle::Oracle() {
   properties_.push_back(std::make_unique<OfferShown>(past_));
   properties_.push_back(std::make_unique<TicketsShown>(past_));
   properties_.push_back(std::make_unique<MessagesShown>(past_));
+  properties_.push_back(std::make_unique<RevokedIsRefused>());
+  properties_.push_back(std::make_unique<CodeWorksOnce>());
+  properties_.push_back(std::make_unique<OneOrder>());
+  properties_.push_back(std::make_unique<ValidIsAccepted>());
+  properties_.push_back(std::make_unique<StaffRights>());
+  properties_.push_back(std::make_unique<RightAnswers>());
   properties_.push_back(std::make_unique<Turns>());
   properties_.push_back(std::make_unique<Rotation>());
   properties_.push_back(std::make_unique<Shedding>());

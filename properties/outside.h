@@ -44,6 +44,10 @@ class Outside {
   // Whether a fault of this kind has struck so far; whether none of any kind has.
   virtual bool has_struck(faults::Kind kind) const = 0;
   virtual bool is_untouched() const = 0;
+  bool clocks_may_be_wrong() const {
+    using enum faults::Kind;
+    return has_struck(clock_jump) || has_struck(clock_drift) || has_struck(clock_freeze);
+  }
   // What the steady clock of this machine shows now. Faults make it run fast or slow.
   virtual simnet::Duration clock_of(std::string_view host) const = 0;
   // Whether the plan makes the bank forget keys, and settings have begun to change.

@@ -3,9 +3,11 @@
 #include <algorithm>
 
 #include "system/lottery/protocol/curious_events.h"
+#include "system/lottery/protocol/duty_events.h"
 #include "system/lottery/protocol/events.h"
 #include "system/lottery/protocol/page_events.h"
 #include "system/lottery/protocol/player_events.h"
+#include "system/lottery/protocol/protocol.h"
 #include "system/traffic/events.h"
 
 namespace properties {
@@ -49,6 +51,12 @@ void UsersCounted::on_event(simnet::Time at, const env::EventRef& event, const E
     asked_[browsed->user] = at;
   } else if (const auto* read = event.as<lottery::PlayerRead>()) {
     asked_[read->user] = at;  // making a page takes requests in his name
+  } else if (const auto* passed = event.as<lottery::RequestPassedOn>()) {
+    // Whoever's account is read counts as here, also if staff or a stranger have named it.
+    const std::string account = std::string("/v1/sessions/").append(lottery::kAccountNote);
+    if (passed->target.starts_with(account)) {
+      asked_[passed->target.substr(account.size(), passed->target.find('?') - account.size())] = at;
+    }
   } else if (const auto* known = event.as<traffic::ServersKnown>()) {
     edges_[known->caller] = at;
   } else if (const auto* connected = event.as<lottery::PageConnected>()) {

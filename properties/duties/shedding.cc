@@ -17,10 +17,11 @@ constexpr auto kSurelyCounted = std::chrono::seconds(9);
 constexpr auto kPerhapsCounted = std::chrono::seconds(10);
 constexpr std::int64_t kCallsToOpen = 5;
 
-// Also he who pays on the website is asked whether he is still signed in.
+// Also he who pays on the website is asked whether he is still signed in. Staff must be able to
+// stop sales under any load.
 bool pays(const std::string& method, const std::string& target) {
   return (method == "POST" && target != lottery::kHoldsPath) ||
-         target.starts_with(lottery::kSignInsEnded);
+         target.starts_with(lottery::kSignInsEnded) || target.starts_with(lottery::kStaffPath);
 }
 
 }  // namespace

@@ -97,9 +97,7 @@ void OfferShown::judge_odds(simnet::Time at, const lottery::PlayerRead& read) {
 }
 
 std::string OfferShown::draw_on_sale(const Outside& outside) const {
-  if (outside.has_struck(faults::Kind::clock_jump) ||
-      outside.has_struck(faults::Kind::clock_drift) ||
-      outside.has_struck(faults::Kind::clock_freeze)) {
+  if (outside.clocks_may_be_wrong()) {
     return {};
   }
   const auto open = std::ranges::find_if(past_.draws(), [&](const auto& draw) {

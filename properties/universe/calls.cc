@@ -105,6 +105,16 @@ std::vector<faults::CallTarget> network_calls_of(const Scenario& scenario) {
   add(hosts_in_role(scenario.size.payments ? Role::payments : Role::bank, scenario),
       {"POST *-events"});
   add(scenario.player_hosts(), {"POST *", "GET *"});
+  if (scenario.holders > 0) {
+    add(apps, {"propose session_put", "read session"});
+    add(hosts_in_role(Role::edge, scenario),
+        {"PUT */account-*", "GET */account-*", "PUT */guard-*", "GET */guard-*", "PUT */ended-*",
+         "GET */ended-*", "POST /v1/accounts/*"});
+  }
+  if (scenario.clerks > 0) {
+    add(apps, {"read conduct", "read matters", "read money", "read topic", "read under_way",
+               "propose mark_account", "propose correct_result"});
+  }
   add(scenario.phone_hosts(), {"GET /v1/live", "GET /v1/results/*"});
   add(scenario.clients(), request_calls());
   add(hosts_in_role(Role::edge, scenario), request_calls());

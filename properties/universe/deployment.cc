@@ -98,9 +98,7 @@ lottery::Deployment deployment_of(const Scenario& scenario, std::uint64_t seed) 
     ledger.initial_draws.push_back(opening(scenario, seed, number, deployment.beacon));
   }
   if (scenario.players > 0) {
-    deployment.front = [scenario, price = price_of(scenario, seed)](env::Env& env) {
-      return website_of(env, scenario, price);
-    };
+    put_website_in_front(deployment, scenario, price_of(scenario, seed));
   }
   ledger.keep_entries = kKeptEntries;
   ledger.compact_every = kKeptEntries;

@@ -13,6 +13,10 @@ namespace properties {
 namespace {
 
 constexpr std::int64_t kDay_s = 86'400;
+constexpr std::pair<const char*, std::int64_t Scenario::*> kWebsitePeople[]{
+    {"holders", &Scenario::holders},
+    {"clerks", &Scenario::clerks},
+    {"testers", &Scenario::testers}};
 
 void check_times(const faults::Fields& fields, const Scenario& scenario) {
   if (scenario.closes_at_s > scenario.duration_s) {
@@ -119,10 +123,17 @@ void read_provider(faults::Fields& fields, Scenario& scenario) {
   }
 }
 
-// The website sells one game, by a calendar. Players pay with the cards of the bank within.
+// The website sells one game, by a calendar.
 void read_players(faults::Fields& fields, Scenario& scenario) {
   scenario.players = fields.integer_or("players", 0, 0, 100);
   scenario.resend_percent = fields.integer_or("resend_percent", 0, 0, 100);
+  for (const auto& [name, member] : kWebsitePeople) {
+    scenario.*member = fields.integer_or(name, 0, 0, 100);
+    if (scenario.*member > 0 && scenario.players == 0) {
+      fields.fail(name, "0, because without players there is no website");
+    }
+  }
+  scenario.has_registry_at_apps = fields.boolean_or("registry_at_apps", false);
   if (scenario.players == 0) {
     return;
   }
@@ -132,8 +143,8 @@ void read_players(faults::Fields& fields, Scenario& scenario) {
   if (scenario.draws_apart_s != scenario.closes_at_s || kDay_s % scenario.closes_at_s != 0) {
     fields.fail("players", "0, unless closes_at_s and draws_apart_s are equal and divide a day");
   }
-  if (scenario.size.payments) {
-    fields.fail("players", "0, because provider is true");
+  if (scenario.provider_from_s > 0) {
+    fields.fail("players", "0, because provider_from_s is above 0");
   }
 }
 
@@ -181,6 +192,7 @@ Scenario read(const faults::Json& json, const std::string& where) {
   Scenario s;
   s.name = fields.text("name");
   s.about = fields.text_or("about", "");
+  s.is_mixed = fields.boolean_or("mixed", false);
   s.duration_s = fields.integer("duration_s", 1, kDay_s);
   s.closes_at_s = fields.integer("closes_at_s", 1, kDay_s);
   s.users = fields.integer("users", 1, 10'000);
@@ -350,6 +362,17 @@ faults::Json to_json(const Scenario& s) {
   json["curious_pause_ms"] = s.curious_pause_ms;
   if (s.players > 0) {
     json["players"] = s.players;
+  }
+  for (const auto& [name, member] : kWebsitePeople) {
+    if (s.*member > 0) {
+      json[name] = s.*member;
+    }
+  }
+  if (s.has_registry_at_apps) {
+    json["registry_at_apps"] = true;
+  }
+  if (s.is_mixed) {
+    json["mixed"] = true;
   }
   if (s.resend_percent > 0) {
     json["resend_percent"] = s.resend_percent;

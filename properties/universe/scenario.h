@@ -31,6 +31,7 @@ struct Scenario {
 
   std::string name;
   std::string about;
+  bool is_mixed = false;         // each seed draws most of what follows (mix.h)
   std::int64_t duration_s = 0;   // faults strike until then
   std::int64_t closes_at_s = 0;  // the draw
   std::int64_t users = 0;
@@ -77,6 +78,11 @@ struct Scenario {
   std::int64_t curious_pause_ms = 1;  // at most, between two attempts of one of them
   std::int64_t players = 0;           // further users, who buy on the pages of the website
   std::int64_t resend_percent = 0;    // of their orders' forms are sent twice
+  // More people on the website, which only a scenario with players has.
+  std::int64_t holders = 0;
+  std::int64_t clerks = 0;
+  std::int64_t testers = 0;
+  bool has_registry_at_apps = false;  // as in a cluster whose servers have keys of their own
   lottery::DeploymentSize size;
   probe::ThresholdValues thresholds;  // those that have not their usual value
   // Of the ledger.
@@ -95,7 +101,7 @@ struct Scenario {
   // The names of the hosts that a universe of this scenario has.
   std::vector<std::string> servers() const;
   std::vector<std::string> clients() const;
-  std::vector<std::string> player_hosts() const;
+  std::vector<std::string> player_hosts() const;  // also of the other people on the website
   // Each carries a share of the phones: phones_of() has their users.
   std::vector<std::string> phone_hosts() const;
   std::vector<std::string> phones_of(std::size_t host) const;

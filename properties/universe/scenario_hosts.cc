@@ -66,7 +66,12 @@ std::vector<std::string> Scenario::curious_hosts() const {
 }
 
 std::vector<std::string> Scenario::player_hosts() const {
-  return numbered_names("player-", players);
+  std::vector<std::string> names = numbered_names("player-", players);
+  for (const auto& group : {numbered_names("holder-", holders), numbered_names("clerk-", clerks),
+                            numbered_names("tester-", testers)}) {
+    names.insert(names.end(), group.begin(), group.end());
+  }
+  return names;
 }
 
 std::set<std::string> Scenario::hosts() const {

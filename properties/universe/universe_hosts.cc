@@ -8,7 +8,10 @@
 #include "system/lottery/client/client.h"
 #include "system/lottery/client/curious.h"
 #include "system/lottery/client/phones.h"
+#include "system/lottery/player/clerk.h"
+#include "system/lottery/player/holder.h"
 #include "system/lottery/player/player.h"
+#include "system/lottery/player/tester.h"
 
 namespace properties {
 namespace {
@@ -175,16 +178,25 @@ void Universe::add_curious() {
 
 void Universe::add_players() {
   const std::vector<std::string> homes = scenario_.homes();
+  const std::vector<std::string> names = scenario_.player_hosts();
   std::size_t number = 0;
-  for (const std::string& name : scenario_.player_hosts()) {
+  for (const std::string& name : names) {
     simnet::Host& host = world_.add_host({name, homes[number++ % homes.size()]});
-    const lottery::PlayerOptions options{
-        name, lottery::http_endpoints(deployment_.sites, lottery::Role::edge),
-        std::chrono::seconds(scenario_.draw_closes_at_s(scenario_.draws)),
-        static_cast<std::size_t>(scenario_.resend_percent)};
-    host.set_program([&env = make_env(host), options](simnet::Host&) -> std::shared_ptr<void> {
-      return lottery::Player::start(env, options);
-    });
+    const bool plays = name.starts_with("player-");
+    const lottery::PersonOptions options{
+        name,
+        lottery::http_endpoints(deployment_.sites, lottery::Role::edge),
+        std::chrono::seconds(plays ? scenario_.draw_closes_at_s(scenario_.draws)
+                                   : scenario_.duration_s),
+        static_cast<std::size_t>(scenario_.resend_percent),
+        lottery::http_endpoints(deployment_.sites, lottery::Role::app),
+        {names.begin(), names.begin() + scenario_.players}};
+    const auto start = plays                         ? &lottery::start_person<lottery::Player>
+                       : name.starts_with("holder-") ? &lottery::start_person<lottery::Holder>
+                       : name.starts_with("clerk-")  ? &lottery::start_person<lottery::Clerk>
+                                                     : &lottery::start_person<lottery::Tester>;
+    host.set_program(
+        [&env = make_env(host), options, start](simnet::Host&) { return start(env, options); });
     host.boot();
   }
 }

@@ -1,48 +1,80 @@
 #include "properties/universe/website.h"
 
-#include <string>
-#include <utility>
-
-#include "system/lottery/player/plain_passwords.h"
+#include "system/lottery/player/simulated_passwords.h"
 #include "system/lottery/web/website.h"
 
 namespace properties {
 namespace {
 
+std::shared_ptr<lottery::Registry> simulated_registry(env::Env& env, bool trusts_callers) {
+  struct Both {
+    Both(env::Env& env, const lottery::RegistryOptions& options)
+        : passwords(env), registry(env, options, passwords) {}
+    lottery::SimulatedPasswords passwords;
+    lottery::Registry registry;
+  };
+  const auto both = std::make_shared<Both>(
+      env, lottery::RegistryOptions{"of sign-ins", "of factors", trusts_callers});
+  return {both, &both->registry};
+}
+
 class PagesOrApi final : public lottery::Front {
  public:
-  PagesOrApi(env::Env& env, lottery::WebsiteOptions options)
-      : website_(env, std::move(options),
-                 std::make_shared<lottery::Registry>(
-                     env, lottery::RegistryOptions{"of sign-ins", "of factors"}, passwords_)) {}
+  PagesOrApi(env::Env& env, lottery::WebsiteOptions options, bool has_registry)
+      : website_(env, std::move(options), has_registry ? simulated_registry(env, false) : nullptr) {
+  }
 
   env::awaitable<rpc::HttpResponse> answer(rpc::HttpRequest request,
                                            rpc::HttpHandler api) override {
-    if (request.header("accept") == "text/html") {
+    if (request.headers.contains("x-forwarded-for")) {
+      request.peer = kProxy;
+    }
+    if (is_of_a_browser(request) || request.target == lottery::kPaymentEventsPath) {
       co_return co_await website_.answer(std::move(request), std::move(api));
     }
     co_return co_await api(std::move(request));
   }
-  // Players have no WebSocket, and phones say themselves whose they are.
-  env::awaitable<void> identify(rpc::HttpRequest* /*request*/, rpc::HttpHandler /*api*/) override {
-    co_return;
+  // Phones say themselves whose they are.
+  env::awaitable<void> identify(rpc::HttpRequest* request, rpc::HttpHandler api) override {
+    if (is_of_a_browser(*request)) {
+      co_await website_.identify(request, std::move(api));
+    }
   }
-  void on_sign_out(std::function<void(const std::string& user)> /*told*/) override {}
+  void on_sign_out(std::function<void(const std::string& user)> told) override {
+    website_.on_sign_out(std::move(told));
+  }
+
+  // No machine stands for the proxy: a request that has its header counts as coming from it.
+  static constexpr const char* kProxy = "192.0.2.254";
 
  private:
-  lottery::PlainPasswords passwords_;
+  static bool is_of_a_browser(const rpc::HttpRequest& request) {
+    return request.header("accept") == "text/html";
+  }
+
   lottery::Website website_;
 };
 
 }  // namespace
 
-std::shared_ptr<lottery::Front> website_of(env::Env& env, const Scenario& scenario,
-                                           std::int64_t price) {
-  lottery::Calendar calendar = lottery::six_digits(scenario.draws_apart_s * 1'000'000);
-  calendar.name = Scenario::kSeries;
-  calendar.price = price;
-  calendar.copies = scenario.capacity;
-  return std::make_shared<PagesOrApi>(env, lottery::WebsiteOptions{"of forms", calendar});
+void put_website_in_front(lottery::Deployment& deployment, const Scenario& scenario,
+                          std::int64_t price) {
+  lottery::WebsiteOptions options{"of forms",
+                                  lottery::six_digits(scenario.draws_apart_s * 1'000'000)};
+  options.calendar.name = Scenario::kSeries;
+  options.calendar.price = price;
+  options.calendar.copies = scenario.capacity;
+  options.payment_pages = deployment.payments ? "http://" + deployment.payments->provider.host : "";
+  options.proxies = {PagesOrApi::kProxy};
+  deployment.front = [options, has_registry = !scenario.has_registry_at_apps](env::Env& env) {
+    return std::make_shared<PagesOrApi>(env, options, has_registry);
+  };
+  if (scenario
+          .has_registry_at_apps) {  // it trusts callers, because users of the API have no sign-in
+    deployment.screen = [](env::Env& env) -> lottery::Screen {
+      return std::bind_front(&lottery::Registry::answer, simulated_registry(env, true));
+    };
+  }
 }
 
 }  // namespace properties

@@ -3,6 +3,7 @@
 #include <utility>
 
 #include "system/lottery/client/client.h"
+#include "system/lottery/client/provider_page.h"
 #include "system/lottery/protocol/protocol.h"
 #include "system/probe/probe.h"
 #include "system/rpc/codec.h"
@@ -40,22 +41,7 @@ env::awaitable<void> Client::visit_provider(std::string url, bool is_declined) {
   }
   const std::chrono::milliseconds takes(draw("client.at_provider") % (habit < 3 ? 25'000 : 3000));
   co_await env::sleep_for(env_, takes);
-  url.erase(0, url.find("//") + 2);
-  const env::Endpoint provider{url.substr(0, url.find('/')), kHttpPort};
-  rpc::HttpClient browser(env_, provider);
-  // The page of a session may lead on to that of his own bank.
-  for (std::string target = url.substr(provider.host.size()); !target.empty();) {
-    rpc::HttpRequest request{
-        "POST",
-        std::move(target),
-        {},
-        is_declined ? "card=pm_card_chargeDeclined&answer=no" : "card=pm_card_visa&answer=yes"};
-    const bool was_at_bank = request.target.starts_with("/confirm/");
-    const env::Result<rpc::HttpResponse> response =
-        co_await browser.request(std::move(request), std::chrono::seconds(6));
-    const std::string next = response ? response->header("location") : std::string();
-    target = !was_at_bank && next.starts_with("/confirm/") ? next : std::string();
-  }
+  co_await pay_on_provider_page(&env_, std::move(url), is_declined);
 }
 
 }  // namespace lottery

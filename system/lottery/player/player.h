@@ -1,64 +1,43 @@
-// Somebody who plays on the website itself, in a browser without scripts. He signs up, may set
-// himself a limit, reserves one number or several, may close the tab and look for his tickets
-// again, pays them or not, and in the end reads his account until each ticket tells its result.
-// Some numbers are everybody's favourites, and sell out. The host's random numbers decide what he
-// does.
+// Somebody who plays on the website. They sign up, may set a limit, reserve one number or several,
+// may close the tab and look for their tickets again, and pay by card or from the balance, give a
+// ticket back or leave it. In the end they read their account until each ticket tells its result,
+// have their balance paid out, and may take a break. Some numbers are everybody's favourites, and
+// sell out. The host's random numbers decide what they do.
 //
-// He may send an order's form a second time, as a browser's "back" and "reload" do, whether or not
-// it was answered. Otherwise the next page tells him what came of a form whose answer is lost.
+// They may send an order's form a second time, as a browser's "back" and "reload" do, whether or
+// not it was answered. Otherwise the next page tells them what came of a form whose answer is lost.
 #pragma once
 
-#include <cstddef>
-#include <memory>
+#include <optional>
 #include <string>
-#include <vector>
 
-#include "system/env/env.h"
-#include "system/lottery/player/screen_reader.h"
-#include "system/rpc/http.h"
+#include "system/lottery/player/person.h"
 
 namespace lottery {
 
-struct PlayerOptions {
-  std::string user;
-  std::vector<env::Endpoint> edges;  // each request goes to any of them
-  env::Duration until{};             // he buys until then, on the steady clock from its zero
-  std::size_t resend_percent = 0;    // of the forms with a key are sent twice
-};
-
-class Player {
+class Player : public Person {
  public:
-  // The returned object is the process's root.
-  static std::shared_ptr<Player> start(env::Env& env, PlayerOptions options);
-
-  Player(env::Env& env, PlayerOptions options);
+  using Person::Person;
+  env::awaitable<void> live();
 
  private:
-  env::awaitable<void> live();
-  env::awaitable<void> enter(std::string action);
   env::awaitable<void> set_limit();
+  env::awaitable<void> take_break();
   env::awaitable<void> reserve_one();
   env::awaitable<void> reserve_several();
   env::awaitable<void> pay();
+  env::awaitable<void> pay_at_provider();
   env::awaitable<void> wait_for_results();
+  env::awaitable<void> collect();
 
-  env::awaitable<void> open(std::string path);
-  // Fills in the last form of the page with this action, if it has one, and sends it.
-  env::awaitable<void> submit(std::string action, Fields typed);
-  // Follows where the answers lead. Without an answer there is no page.
-  env::awaitable<void> browse(rpc::HttpRequest request, std::string key);
-  void keep_cookie(const std::string& header);
-
-  bool hears(std::string_view words) const;
-  bool has_time() const;
-  std::size_t one_of(std::size_t count);
+  env::awaitable<void> open(std::string_view path);
+  // Does nothing without a form.
+  env::awaitable<void> submit(std::optional<HeardForm> form);
+  // Tells the properties which page has come. Signs in again if the sign-in has run out.
+  env::awaitable<void> read(rpc::HttpRequest request, std::string key);
   std::string favourite();
 
-  env::Env& env_;
-  const PlayerOptions options_;
-  Fields cookies_;
-  HeardPage page_;
-  int status_ = 0;  // of the page; 0: there is none
+  Browser browser_ = start_browser(options_.user);
 };
 
 }  // namespace lottery

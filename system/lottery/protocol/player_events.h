@@ -1,4 +1,4 @@
-// What a player does on the website (player/player.h), as events for the properties and the story
+// What people do on the website (player/README.md), as events for the properties and the story
 // of a run.
 #pragma once
 
@@ -6,6 +6,7 @@
 #include <cstdint>
 #include <string>
 #include <string_view>
+#include <vector>
 
 #include "system/rpc/event.h"
 
@@ -36,5 +37,79 @@ struct PlayerRead {
   std::string text;
 };
 BOOST_DESCRIBE_STRUCT(PlayerRead, (), (user, path, status, order, key, text))
+
+// A player wants what a form says, once, however often the browser sends it. `form`: its body.
+struct PlayerOrdered {
+  static constexpr std::string_view kEventName = "player.ordered";
+  std::string user;
+  std::string action;
+  std::string form;
+};
+BOOST_DESCRIBE_STRUCT(PlayerOrdered, (), (user, action, form))
+
+// A browser sends a request about an account, with these credentials.
+struct AccountAsked {
+  static constexpr std::string_view kEventName = "account.asked";
+  std::string user;
+  std::int64_t request = 0;  // counts those of the account from 0
+  std::string deed;          // as in accounts/registry.h
+  std::string login = {};
+  std::string password = {};
+  std::string new_password = {};  // also that of a sign-up
+  std::string recovery_code = {};
+  std::string factor = {};  // the key from which its one-time code follows; empty: it has no code
+  std::int64_t code_step = 0;  // the time step of that code
+};
+BOOST_DESCRIBE_STRUCT(AccountAsked, (),
+                      (user, request, deed, login, password, new_password, recovery_code, factor,
+                       code_step))
+
+// Its definite outcome. Without this event the request may take effect at any time.
+struct AccountAnswered {
+  static constexpr std::string_view kEventName = "account.answered";
+  std::string user;
+  std::int64_t request = 0;
+  // Empty: it is accepted. Else what was refused: sign-in, password, recovery code, one-time code,
+  // name, or attempt (one too many).
+  std::string refused = {};
+  std::string login = {};                        // a new one
+  std::vector<std::string> recovery_codes = {};  // new ones
+};
+BOOST_DESCRIBE_STRUCT(AccountAnswered, (), (user, request, refused, login, recovery_codes))
+
+// One of the staff opens a page of the back office (deed: look) or sends one of its forms. `id`:
+// what that is about. Each sending has a reason of its own.
+struct ClerkAsked {
+  static constexpr std::string_view kEventName = "clerk.asked";
+  std::string user;
+  std::string deed;
+  std::string id;
+  std::string value = {};
+  std::string reason = {};
+};
+BOOST_DESCRIBE_STRUCT(ClerkAsked, (), (user, deed, id, value, reason))
+
+// `message`: "Done", or why not.
+struct ClerkAnswered {
+  static constexpr std::string_view kEventName = "clerk.answered";
+  std::string user;
+  std::string message;
+};
+BOOST_DESCRIBE_STRUCT(ClerkAnswered, (), (user, message))
+
+// A request with a known right answer (player/checklist.h) is answered. `answer`: the headers and
+// the text.
+struct TesterGot {
+  static constexpr std::string_view kEventName = "tester.got";
+  std::string user;
+  std::string request;
+  std::int64_t right_status = 0;
+  std::string right_words;
+  std::int64_t status = 0;
+  std::string answer;
+  std::int64_t signed_in_until_s = 0;  // Unix time, as the cookie tells it
+};
+BOOST_DESCRIBE_STRUCT(TesterGot, (),
+                      (user, request, right_status, right_words, status, answer, signed_in_until_s))
 
 }  // namespace lottery

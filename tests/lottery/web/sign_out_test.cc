@@ -5,10 +5,10 @@
 #include "system/lottery/app/app.h"
 #include "system/lottery/edge/edge.h"
 #include "system/lottery/ledger/ledger_node.h"
-#include "system/lottery/player/plain_passwords.h"
 #include "system/lottery/web/website.h"
 #include "system/rpc/websocket.h"
 #include "tests/lottery/services_world.h"
+#include "tests/lottery/web/plain_passwords.h"
 
 namespace lottery_test {
 namespace {

@@ -1,5 +1,4 @@
-// Passwords that are stored as they are, for simulated lotteries only: Argon2 would cost a universe
-// more than all else.
+// Passwords that are stored as they are, and at once.
 #pragma once
 
 #include <optional>

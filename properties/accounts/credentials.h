@@ -1,0 +1,48 @@
+// Which sign-ins, passwords and codes the website accepts.
+//
+// Oracle: what the holders of accounts have sent and got (history.h). Blind: what follows from a
+// request without an answer; a sign-in that has ended, for as long as a server that cannot reach
+// the ledger may believe it; times, once a fault has struck a clock.
+#pragma once
+
+#include "properties/accounts/history.h"
+
+namespace properties {
+
+// S54: what was never valid, has run out or was revoked is refused. A password is replaced once at
+// most, and while a second factor is on, a password alone is not enough.
+class RevokedIsRefused final : public AccountProperty {
+ public:
+  std::string_view id() const override { return "S54"; }
+  std::string_view statement() const override {
+    return "a sign-in, password or recovery code that was revoked is refused";
+  }
+
+ private:
+  void judge(const AccountCase& it, const Outside& outside) override;
+};
+
+// S55: a code of a second factor works once, and only near its time. A recovery code sets one
+// password.
+class CodeWorksOnce final : public AccountProperty {
+ public:
+  std::string_view id() const override { return "S55"; }
+  std::string_view statement() const override { return "a one-time code works once"; }
+
+ private:
+  void judge(const AccountCase& it, const Outside& outside) override;
+};
+
+// S57: the other direction, without which a website that refuses everybody would pass.
+class ValidIsAccepted final : public AccountProperty {
+ public:
+  std::string_view id() const override { return "S57"; }
+  std::string_view statement() const override {
+    return "a valid sign-in, password or code is never called wrong";
+  }
+
+ private:
+  void judge(const AccountCase& it, const Outside& outside) override;
+};
+
+}  // namespace properties

@@ -1,0 +1,121 @@
+#include "properties/pages/one_order.h"
+
+#include <algorithm>
+
+#include "properties/pages/text.h"
+#include "system/lottery/protocol/money.h"
+#include "system/lottery/protocol/player_events.h"
+
+namespace properties {
+namespace {
+
+// Says for each kind of command whether a form asks for it.
+struct OrderForm {
+  const std::string& action;
+  const lottery::Fields& fields;
+
+  std::string text(const char* name) const { return lottery::field(fields, name); }
+  bool has_key_of(const auto& command) const { return command.key.starts_with(text("key")); }
+  bool has_amount(std::int64_t amount) const {
+    return lottery::money(amount) == text("amount") ||
+           lottery::money(amount) == text("amount") + ".00";
+  }
+  bool names(const auto& command, const char* step) const {
+    return has_key_of(command) && (action == "/purchases/" + command.purchase + step ||
+                                   page_text::has(text("purchases"), command.purchase));
+  }
+
+  bool asks_for(const lottery::Hold& hold) const {
+    const std::string typed = text("number") + text("numbers");
+    const bool takes_any = action == "/buy" ? typed.empty() : text("lucky") != "0";
+    return has_key_of(hold) && hold.count == 1 && hold.draw == text("draw") &&
+           std::to_string(hold.seen_version) == text("version") &&
+           (hold.sku == lottery::kLucky ? takes_any
+                                        : !hold.sku.empty() && page_text::has(typed, hold.sku));
+  }
+  bool asks_for(const lottery::Pay& pay) const {
+    return names(pay, "/pay") && pay.card == text("card") && pay.card != "balance";
+  }
+  bool asks_for(const lottery::Spend& spend) const {
+    return names(spend, "/spend") && !text("card").starts_with("tok_");
+  }
+  bool asks_for(const lottery::Cancel& cancel) const {
+    return names(cancel, "/cancel") && action != "/basket";
+  }
+  bool asks_for(const lottery::Withdraw& payout) const {
+    return has_key_of(payout) && has_amount(payout.amount) && payout.account == text("account");
+  }
+  bool asks_for(const lottery::SetLimit& limit) const {
+    return limit.kind == text("kind") && std::to_string(limit.days) == text("days") &&
+           (limit.amount == lottery::kNoLimit ? text("amount").empty() : has_amount(limit.amount));
+  }
+  bool asks_for(const lottery::TakeBreak& pause) const {
+    return action == "/breaks" && std::to_string(pause.days) == text("days");
+  }
+
+  std::int64_t commands_max() const {
+    return 1 + std::ranges::count(text("numbers") + text("purchases"), ' ') +
+           (action == "/several" ? std::stoll(text("lucky")) : 0);
+  }
+};
+
+}  // namespace
+
+template <class Command>
+void OneOrder::judge(simnet::Time at, const Command& command) {
+  const auto unasked = [&] {
+    return "the log has a " + std::string(Command::kType) + " that " + command.user +
+           " has not ordered: " + rpc::encode(command);
+  };
+  if constexpr (std::is_same_v<Command, lottery::Hold> ||
+                std::is_same_v<Command, lottery::Withdraw>) {
+    if (const auto keys = announced_.find(command.user); keys != announced_.end()) {
+      expect(keys->second.contains(command.key), at, unasked);
+    }
+  }
+  const auto orders = orders_.find(command.user);
+  if (orders == orders_.end()) {
+    return;
+  }
+  const auto order = std::ranges::find_if(orders->second, [&](const Order& one) {
+    return OrderForm{one.action, one.fields}.asks_for(command);
+  });
+  expect(order != orders->second.end(), at, unasked);
+  if (order != orders->second.end() && order->action != "/limits" && order->action != "/breaks") {
+    order->keys.insert(command.key);
+    expect(std::ssize(order->keys) <= OrderForm{order->action, order->fields}.commands_max(), at,
+           [&] {
+             return "one form " + order->action + " of " + command.user + " has become " +
+                    std::to_string(order->keys.size()) + " orders";
+           });
+  }
+}
+
+void OneOrder::on_event(simnet::Time at, const env::EventRef& event, const Evidence& evidence) {
+  if (evidence.is_audit()) {
+    return;
+  }
+  if (const auto* intent = event.as<lottery::UserIntent>()) {
+    announced_[intent->user].insert(intent->key);
+  } else if (const auto* payout = event.as<lottery::WithdrawalAsked>()) {
+    announced_[payout->user].insert(payout->key);
+  } else if (const auto* ordered = event.as<lottery::PlayerOrdered>()) {
+    orders_[ordered->user].push_back({ordered->action, lottery::parse_form(ordered->form)});
+  }
+  for (const Folded& folded : evidence.reference.folded()) {
+    for (const lottery::Command& command : folded.entry.commands) {
+      std::visit(
+          [&](const auto& each) {
+            if constexpr (requires {
+                            each.user;
+                            each.key;
+                          }) {
+              judge(at, each);
+            }
+          },
+          command);
+    }
+  }
+}
+
+}  // namespace properties

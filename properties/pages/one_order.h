@@ -1,0 +1,44 @@
+// S56: one order of a user is one order in the ledger, whichever layer has repeated it: the user,
+// the browser, the website, an edge or an app server. So each reservation and payout has a key that
+// its user has announced, or that follows from the key of a form, and a form causes no more than it
+// says. S3 and S31 judge the rest of the way, from the ledger to the bank or provider.
+//
+// Oracle: the commands of the log; the intents and forms of the users. Blind: audits; limits and
+// breaks, whose keys the website makes, so that only their content is compared.
+#pragma once
+
+#include <map>
+#include <set>
+#include <string>
+#include <vector>
+
+#include "properties/property.h"
+#include "system/lottery/web/forms.h"
+
+namespace properties {
+
+class OneOrder final : public Property {
+ public:
+  std::string_view id() const override { return "S56"; }
+  std::string_view statement() const override {
+    return "one order of a user is one order in the ledger, whoever repeats it";
+  }
+  bool waits_for_its_case() const override { return true; }
+  void on_event(simnet::Time at, const env::EventRef& event, const Evidence& evidence) override;
+  void at_end(const FinalState& /*final*/, const Reference& /*reference*/) override {}
+
+ private:
+  struct Order {
+    std::string action;
+    lottery::Fields fields;
+    std::set<std::string> keys = {};  // of its commands
+  };
+
+  template <class Command>
+  void judge(simnet::Time at, const Command& command);
+
+  std::map<std::string, std::set<std::string>> announced_;  // the keys of each user of the API
+  std::map<std::string, std::vector<Order>> orders_;        // of each player
+};
+
+}  // namespace properties

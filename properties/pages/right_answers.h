@@ -1,0 +1,23 @@
+// S59: a request that is mistyped, forged or seldom made gets its documented answer, unless the
+// lottery says that it is busy.
+//
+// Oracle: the list in system/lottery/player/checklist.cc. Blind: all other requests; those whose
+// sign-in may have run out.
+#pragma once
+
+#include "properties/property.h"
+
+namespace properties {
+
+class RightAnswers final : public Property {
+ public:
+  std::string_view id() const override { return "S59"; }
+  std::string_view statement() const override {
+    return "a mistyped, forged or rare request gets its documented answer";
+  }
+  bool waits_for_its_case() const override { return true; }
+  void on_event(simnet::Time at, const env::EventRef& event, const Evidence& evidence) override;
+  void at_end(const FinalState& /*final*/, const Reference& /*reference*/) override {}
+};
+
+}  // namespace properties
