@@ -1,6 +1,5 @@
 // The lottery, for the commands that every program has.
 #include "properties/oracle.h"
-#include "properties/universe/shipped_scenarios.h"
 #include "traces/cli/command.h"
 #include "traces/cli/report.h"
 #include "traces/cli/story_of.h"
@@ -133,9 +132,7 @@ std::unique_ptr<commands::System> lottery_system(const std::string& called_as) {
   system->version = version();
   system->commit = commit();
   system->reader = read_scenario;
-  for (const auto& [name, text] : properties::shipped_scenarios()) {
-    system->scenarios.push_back(name);
-  }
+  system->scenarios = {"mixed"};
   return system;
 }
 

@@ -1,6 +1,7 @@
 #include "traces/cli/run_options.h"
 
 #include "properties/oracle.h"
+#include "properties/universe/mix.h"
 #include "properties/universe/universe.h"
 #include "traces/fuzz/duration.h"
 #include "traces/text.h"
@@ -28,6 +29,13 @@ void check_property_ids(const std::vector<std::string>& ids) {
 void RunOptions::check() {
   seed = commands::natural(seed_text, "--seed");
   scenario = properties::load_scenario(scenario_name);
+  if (seeds.empty()) {
+    scenario = scenario_for(seed);
+  } else if (scenario.is_mixed && !workload_file.empty()) {
+    throw faults::InputError(
+        "--workload: each seed of a mixed scenario has other draws; expected --seed instead of "
+        "--seeds");
+  }
   if (!plan_file.empty()) {
     plan =
         faults::plan_from_json(faults::read_json_file(plan_file), plan_file, scenario.plan_names());
@@ -59,19 +67,23 @@ void RunOptions::check() {
   }
 }
 
+properties::Scenario RunOptions::scenario_for(std::uint64_t run_seed) const {
+  return properties::scenario_of_seed(scenario, run_seed);
+}
+
 faults::Plan RunOptions::plan_for(std::uint64_t run_seed) const {
   if (no_faults) {
     return {};
   }
-  return plan ? *plan : properties::draw_plan(scenario, run_seed);
+  return plan ? *plan : properties::draw_plan(scenario_for(run_seed), run_seed);
 }
 
 properties::Workload RunOptions::workload_for(std::uint64_t run_seed) const {
-  return workload ? *workload : properties::draw_workload(scenario, run_seed);
+  return workload ? *workload : properties::draw_workload(scenario_for(run_seed), run_seed);
 }
 
 Recipe RunOptions::recipe(std::uint64_t run_seed) const {
-  return {scenario, run_seed, plan_for(run_seed), workload_for(run_seed), tape};
+  return {scenario_for(run_seed), run_seed, plan_for(run_seed), workload_for(run_seed), tape};
 }
 
 std::string RunOptions::reproduce(std::uint64_t run_seed) const {

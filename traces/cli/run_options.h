@@ -62,6 +62,7 @@ struct RunOptions {
 
   // Reads the files. Errors: faults::InputError.
   void check();
+  properties::Scenario scenario_for(std::uint64_t run_seed) const;
   faults::Plan plan_for(std::uint64_t run_seed) const;
   properties::Workload workload_for(std::uint64_t run_seed) const;
   Recipe recipe(std::uint64_t run_seed) const;

@@ -90,7 +90,7 @@ std::string trace_of_dead(const RunOptions& options, std::uint64_t seed,
                           const std::string& message) {
   traces::Trace trace;
   trace.made_by = {version(), commit()};
-  trace.scenario = properties::to_json(options.scenario);
+  trace.scenario = properties::to_json(options.scenario_for(seed));
   trace.seed = seed;
   trace.plan = options.plan_for(seed);
   trace.verdict.outcome = traces::Outcome::aborted;

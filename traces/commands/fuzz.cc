@@ -255,8 +255,8 @@ void add_options(CLI::App& fuzz, FuzzOptions& options) {
   fuzz.add_option("--jobs", options.jobs,
                   "How many runs to make at the same time; default: one per processor");
   fuzz.add_option("--scenario", options.scenario_names,
-                  "The scenarios to run; each seed is run in all of them. Default: all shipped\n"
-                  "scenarios");
+                  "The scenarios to run; each seed is run in all of them. Default: " +
+                      fmt::to_string(fmt::join(options.system.scenarios, ", ")));
   fuzz.add_option("--seed-base", options.seed_base,
                   "The first seed. Default: in CI it follows from the commit, elsewhere it is new\n"
                   "each time");
