@@ -79,7 +79,7 @@ std::shared_ptr<ApiBank> ApiBank::start(env::Env& env, BankOptions options) {
       env::spawn(env, bank->do_when_due(std::move(task)));
     }
     bank->server_ = rpc::serve_http(env, kHttpPort, [raw = bank.get()](rpc::HttpRequest request) {
-      return raw->handle(std::move(request));
+      return raw->pass_gateway(std::move(request));
     });
     return bank;
   } catch (const store::Error& failure) {
@@ -90,7 +90,20 @@ std::shared_ptr<ApiBank> ApiBank::start(env::Env& env, BankOptions options) {
 
 env::awaitable<void> ApiBank::drain(env::Instant deadline) { co_await server_->drain(deadline); }
 
-env::awaitable<rpc::HttpResponse> ApiBank::handle(rpc::HttpRequest request) {
+env::awaitable<rpc::HttpResponse> ApiBank::pass_gateway(rpc::HttpRequest request) {
+  if (!request.target.starts_with("/v1/") || !luck_.strikes(kGateway)) {
+    co_return co_await handle(std::move(request), true);
+  }
+  probe::hit<"bank_api.gateway_failed">();
+  if (luck_.below("payments.gateway", 2) == 0) {
+    co_await handle(std::move(request), false);
+  }
+  constexpr std::array kStatuses{500, 502, 503, 504};
+  co_return html_response(kStatuses.at(luck_.below("payments.gateway", kStatuses.size())),
+                          message_page("The bank cannot be reached"));
+}
+
+env::awaitable<rpc::HttpResponse> ApiBank::handle(rpc::HttpRequest request, bool is_heard) {
   const std::size_t query = std::min(request.target.find('?'), request.target.size());
   std::string path = request.target.substr(0, query);
   const bool is_api = path.starts_with("/v1/");
@@ -105,7 +118,7 @@ env::awaitable<rpc::HttpResponse> ApiBank::handle(rpc::HttpRequest request) {
     Parameters given(request.body.empty() ? form : request.body + "&" + form);
     if (request.method == "POST") {
       std::string key = request.header(kKeyHeader);
-      co_return co_await post(std::move(path), std::move(given), std::move(key));
+      co_return co_await post(std::move(path), std::move(given), std::move(key), is_heard);
     }
     if (request.method != "GET") {
       throw Invalid("", "", "Unrecognized request URL (" + request.method + ": " + path + ").",
@@ -114,7 +127,9 @@ env::awaitable<rpc::HttpResponse> ApiBank::handle(rpc::HttpRequest request) {
     Answer answer{200, read(vault_, path, given, env_.setting(kListLag, 0) * 1000)};
     expand(vault_, answer.body, given);
     rpc::HttpResponse response = response_of(answer);
-    journal_.note_heard(response.body);
+    if (is_heard) {
+      journal_.note_heard(response.body);
+    }
     co_return response;
   } catch (const Invalid& invalid) {
     co_return is_api ? response_of(invalid.answer)
@@ -145,11 +160,24 @@ std::optional<Answer> ApiBank::refusal_of(const rpc::HttpRequest& request) {
     return error_answer(429, "invalid_request_error", "rate_limit",
                         "Too many requests. Wait, and try again.");
   }
+  if (luck_.strikes(kTurnedAway)) {
+    probe::hit<"bank_api.turned_away">();
+    const std::array answers{
+        error_answer(400, "invalid_request_error", "rate_limit",
+                     "Too many requests for this object."),
+        error_answer(401, "invalid_request_error", "api_key_expired", "The key has expired."),
+        error_answer(403, "invalid_request_error", "", "The key may not do this now."),
+        error_answer(409, "idempotency_error", "", "This conflicts with another request."),
+        error_answer(424, "api_error", "", "A service outside the bank has failed."),
+        error_answer(429, "invalid_request_error", "lock_timeout",
+                     "Another request holds this object.")};
+    return answers.at(luck_.below("payments.turned_away", answers.size()));
+  }
   return std::nullopt;
 }
 
-env::awaitable<rpc::HttpResponse> ApiBank::post(std::string path, Parameters given,
-                                                std::string key) {
+env::awaitable<rpc::HttpResponse> ApiBank::post(std::string path, Parameters given, std::string key,
+                                                bool is_heard) {
   if (key.size() > kKeyLongest) {
     throw Invalid("", "", "An Idempotency-Key has at most 255 characters.");
   }
@@ -185,14 +213,14 @@ env::awaitable<rpc::HttpResponse> ApiBank::post(std::string path, Parameters giv
   }
   const bool is_mute = luck_.strikes(kMute, !rows.empty());
   for (const JournalRow& row : rows) {
-    if (is_mute || answer->status == 500) {
-      journal_.note_unheard(row, !is_mute);
+    if (is_mute || !is_heard || answer->status == 500) {
+      journal_.note_unheard(row, !is_mute && is_heard);
     }
   }
   if (is_mute) {
     probe::hit<"bank_api.acted_and_was_mute">();
     co_await env::sleep_for(env_, kSilence);
-  } else {
+  } else if (is_heard) {
     journal_.note_heard(answer->body);
   }
   rpc::HttpResponse response = rpc::json_response(answer->status, std::move(answer->body));
@@ -211,7 +239,10 @@ KeptAnswer ApiBank::execute(const std::string& path, const Parameters& given,
   KeptAnswer kept{std::move(request), 0, {}};
   rows = commit([&] {
     const bool acts = !luck_.strikes(kErrorBefore);
-    Answer answer = acts ? account_.post(path, given, key) : Answer();
+    Answer answer =
+        acts && !luck_.strikes(kRefused)
+            ? account_.post(path, given, key)
+            : error_answer(400, "invalid_request_error", "", "The account cannot do this now.");
     expand(vault_, answer.body, given);
     if (!acts || luck_.strikes(kErrorAfter, account_.has_moved())) {
       probe::hit_if<"bank_api.acted_and_answered_500">(acts);

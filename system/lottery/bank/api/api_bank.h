@@ -44,8 +44,10 @@ class ApiBank {
   Journal& journal() { return journal_; }
 
  private:
-  env::awaitable<rpc::HttpResponse> handle(rpc::HttpRequest request);
-  env::awaitable<rpc::HttpResponse> post(std::string path, Parameters given, std::string key);
+  env::awaitable<rpc::HttpResponse> pass_gateway(rpc::HttpRequest request);
+  env::awaitable<rpc::HttpResponse> handle(rpc::HttpRequest request, bool is_heard);
+  env::awaitable<rpc::HttpResponse> post(std::string path, Parameters given, std::string key,
+                                         bool is_heard);
   std::optional<Answer> refusal_of(const rpc::HttpRequest& request);
   // Carries the request out, and keeps its answer under the key. `rows`: what it has moved.
   KeptAnswer execute(const std::string& path, const Parameters& given, const std::string& key,

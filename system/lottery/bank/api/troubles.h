@@ -28,6 +28,13 @@ inline constexpr Trouble kErrorAfter{"error_after_charge", "payments.fail_after_
                                      "a POST is carried out and gets a 500, which its key repeats"};
 inline constexpr Trouble kErrorBefore{"error_before_charge", "payments.fail_before_ppm",
                                       "the same 500, but nothing was done"};
+inline constexpr Trouble kGateway{"bad_gateway", "payments.gateway_ppm",
+                                  "a request, done or not, gets a 500 to 504 that is no JSON"};
+inline constexpr Trouble kTurnedAway{
+    "turned_away", "payments.turned_away_ppm",
+    "a request gets a 401, 403, 409 or 424, or meets a lock; nothing is done"};
+inline constexpr Trouble kRefused{"request_refused", "payments.invalid_ppm",
+                                  "a POST gets a 400 and does nothing, which its key repeats"};
 inline constexpr Trouble kEventLost{"events_lost", "payments.event_lost_ppm",
                                     "an event is never delivered"};
 inline constexpr Trouble kEventTwice{"events_doubled", "payments.event_twice_ppm",
@@ -50,8 +57,9 @@ inline constexpr Trouble kDispute{"dispute", "payments.dispute_ppm",
                                   "the customer disputes a charge; he wins every second dispute"};
 
 inline constexpr std::array kTroubles{
-    kSlow,      kBusy,        kMute,         kErrorAfter,   kErrorBefore, kEventLost,   kEventTwice,
-    kEventLate, kEventForged, kCustomerLate, kCustomerGone, kDebit,       kRefundFails, kDispute};
+    kSlow,        kBusy,      kMute,        kErrorAfter,   kErrorBefore,  kEventLost,
+    kEventTwice,  kEventLate, kEventForged, kCustomerLate, kCustomerGone, kDebit,
+    kRefundFails, kDispute,   kGateway,     kTurnedAway,   kRefused};
 
 // The list of balance transactions has only those that are older.
 inline constexpr std::string_view kListLag = "payments.list_lag_ms";
