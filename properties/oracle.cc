@@ -30,6 +30,7 @@
 #include "properties/everybody_learns.h"
 #include "properties/fleet_discipline.h"
 #include "properties/fresh_reads.h"
+#include "properties/garbled_commands.h"
 #include "properties/hold_discipline.h"
 #include "properties/homes.h"
 #include "properties/idempotency.h"
@@ -156,6 +157,7 @@ Oracle::Oracle() {
   properties_.push_back(std::make_unique<ValidIsAccepted>());
   properties_.push_back(std::make_unique<StaffRights>());
   properties_.push_back(std::make_unique<RightAnswers>());
+  properties_.push_back(std::make_unique<GarbledCommands>());
   properties_.push_back(std::make_unique<Turns>());
   properties_.push_back(std::make_unique<Rotation>());
   properties_.push_back(std::make_unique<Shedding>());

@@ -45,6 +45,12 @@ struct Span {
   simnet::Time until;
 };
 
+// See universe/garbled_replay.h.
+struct GarbledReplay {
+  std::uint64_t commands = 0;  // whose replies were compared
+  std::string difference;      // between ledger and reference; empty: there is none
+};
+
 // The state after the end of a universe, when all hosts have stopped.
 struct FinalState {
   simnet::Time at;
@@ -58,6 +64,7 @@ struct FinalState {
   std::vector<Span> steady = {};
   // In words, the faults that can have taken from replicas what they had stored.
   std::vector<std::string> excusing_faults = {};
+  GarbledReplay garbled = {};
 
   // The replica that has applied the most entries.
   const FinalReplica& furthest() const;

@@ -147,6 +147,14 @@ void Disk::lose_everything() {
   forget_handles();
 }
 
+void Disk::lose_file(std::string_view file) {
+  if (const auto found = entries_.find(file);
+      found != entries_.end() && found->second.live != nullptr) {
+    unlink(found);
+    sync_directory();
+  }
+}
+
 void Disk::set_faults(DiskFaults faults) {
   faults_ = std::move(faults);
   faulty_ = faults_enabled_ && faults_.any();

@@ -55,6 +55,8 @@ class Disk {
   void power_loss(const Draw& draw);
   // A power loss after which the disk is empty.
   void lose_everything();
+  // Somebody else deletes the file, durably. REQUIRES: it is not open.
+  void lose_file(std::string_view file);
   void power_on() { powered_ = true; }
   bool powered() const { return powered_; }
   // Increases at each crash and power loss. A handle is valid for one epoch only.

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "properties/universe/folder_mishaps.h"
 #include "properties/universe/game_json.h"
 #include "simnet/random.h"
 #include "system/lottery/backoffice/calendar.h"
@@ -24,6 +25,8 @@ class Mixer {
     mix_game();
     mix_moods();
     mix_clocks();
+    mix_folders();
+    mix_replica_faults();
     mix_thresholds();
     return std::move(s_);
   }
@@ -50,6 +53,15 @@ class Mixer {
     return fault;
   }
 
+  std::vector<std::string> voters() const {
+    std::vector<std::string> names = s_.servers();
+    std::erase_if(names, [](const std::string& name) { return !name.starts_with("ledger-"); });
+    return names;
+  }
+  std::string a_voter(std::string_view name) const {
+    return "ledger-" + std::to_string(between(name, 1, s_.size.voters));
+  }
+
   void mix_servers();
   void mix_people();
   void mix_money();
@@ -57,6 +69,8 @@ class Mixer {
   void mix_game();
   void mix_moods();
   void mix_clocks();
+  void mix_folders();
+  void mix_replica_faults();
   void mix_thresholds();
 
   Scenario s_;
@@ -79,6 +93,7 @@ void Mixer::mix_servers() {
 
 void Mixer::mix_people() {
   s_.has_limits = s_.has_limits || chance("limits", 30);
+  s_.has_garbled_input = s_.has_garbled_input || chance("garbled input", 50);
   raise(s_.phones, "phones", 25, 2, 6);
   raise(s_.curious, "curious", 30, 1, 1);
   raise(s_.admissions, "waiting room", 10, 4 * s_.size.edges, 10 * s_.size.edges);
@@ -100,6 +115,7 @@ void Mixer::mix_money() {
   if (!s_.size.payments) {
     return;
   }
+  s_.provider_keys_kept_s = chance("provider's keys", 50) ? 40 : s_.provider_keys_kept_s;
   s_.confirm_within_s = between("confirm within", 3, 15);
   if (s_.players == 0 && s_.provider_from_s == 0 && chance("new provider", 20)) {
     s_.provider_from_s = between("new provider", 5, 20);
@@ -173,16 +189,69 @@ void Mixer::mix_clocks() {
   if (!chance("wrong clocks", 12)) {
     return;
   }
-  std::vector<std::string> voters;
-  for (std::int64_t voter = between("wrong clocks", 1, s_.size.voters); voter > 0; --voter) {
-    voters.push_back("ledger-" + std::to_string(voter));
-  }
+  std::vector<std::string> wrong = voters();
+  wrong.resize(static_cast<std::size_t>(between("wrong clocks", 1, s_.size.voters)));
   const std::int64_t at_ms = between("clocks go wrong", 10'000, 40'000);
   const std::int64_t by_ms =
       between("clock error", 70'000, 150'000) * (chance("clocks behind", 25) ? -1 : 1);
-  add_fault(faults::Kind::clock_jump, at_ms, 0, voters).value = by_ms;
-  add_fault(faults::Kind::clock_jump, at_ms + between("clocks are set", 1000, 15'000), 0, voters)
+  add_fault(faults::Kind::clock_jump, at_ms, 0, wrong).value = by_ms;
+  add_fault(faults::Kind::clock_jump, at_ms + between("clocks are set", 1000, 15'000), 0, wrong)
       .value = -by_ms;
+}
+
+// Only a minority may lose data, so the swarm then damages no other disk.
+void Mixer::mix_folders() {
+  if (!chance("folder", 25) || !s_.fault_kinds.empty()) {
+    return;
+  }
+  s_.fault_kinds = faults::all_kinds();
+  std::erase(s_.fault_kinds, faults::Kind::disk_loss);
+  std::erase(s_.fault_kinds, faults::Kind::bit_rot);
+  const auto choice =
+      static_cast<std::size_t>(between("folder", 0, std::ssize(kFolderMishaps) + 2));
+  const std::string_view mishap = kFolderMishaps[choice % kFolderMishaps.size()];
+  const std::vector<std::string> hosts = mishap == kFolderMoved && chance("all moved", 50)
+                                             ? voters()
+                                             : std::vector{a_voter("folder of")};
+  const std::int64_t at_ms = between("folder at", 3000, 45'000);
+  faults::Fault& setting = add_fault(faults::Kind::setting, at_ms, 1500, hosts);
+  setting.name = mishap;
+  setting.value = 1;
+  add_fault(faults::Kind::crash, at_ms, 1000, hosts);
+  if (chance("crash in recovery", 50)) {
+    add_fault(faults::Kind::power_loss, at_ms + between("crash in recovery", 1001, 1400), 600,
+              {hosts.front()});
+  }
+}
+
+// Moments that faults at uniform times hardly meet.
+void Mixer::mix_replica_faults() {
+  using enum faults::Kind;
+  if (chance("bootstrap", 15)) {
+    add_fault(chance("bootstrap's power", 50) ? power_loss : crash, between("bootstrap", 0, 250),
+              500, {a_voter("bootstrap of")});
+  }
+  if (chance("snapshot", 25)) {
+    const std::string late = a_voter("snapshot for");
+    const std::int64_t back_ms = between("snapshot at", 20'000, 40'000);
+    add_fault(crash, back_ms - 15'000, 15'000, {late});
+    constexpr std::array kMeanwhile{disk_full, reset, crash_leader, crash, clog};
+    const faults::Kind kind = kMeanwhile[static_cast<std::size_t>(
+        between("during the snapshot", 0, std::ssize(kMeanwhile) - 1))];
+    const bool is_of_all = kind == crash_leader || (kind == disk_full && chance("all full", 50));
+    faults::Fault& fault =
+        add_fault(kind, back_ms + between("within the snapshot", 0, 1500), kind == reset ? 0 : 3000,
+                  is_of_all ? voters() : std::vector{late});
+    fault.peers = voters();
+    std::erase(fault.peers, late);
+  }
+  for (std::int64_t left = chance("elections", 15) ? 12 : 0; left > 0; --left) {
+    const std::string name = "election " + std::to_string(left);
+    constexpr std::array kAimed{isolate_leader, isolate_leader, deafen_leader, pause_leader};
+    add_fault(kAimed[static_cast<std::size_t>(between(name, 0, std::ssize(kAimed) - 1))],
+              between("elections", 1000, 25'000), 3000, voters())
+        .after_ms = between(name + " after", 0, 200);
+  }
 }
 
 void Mixer::mix_thresholds() {

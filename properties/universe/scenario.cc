@@ -219,6 +219,7 @@ Scenario read(const faults::Json& json, const std::string& where) {
   read_size(fields, s.size);
   read_provider(fields, s);
   s.has_limits = fields.boolean_or("limits", false);
+  s.has_garbled_input = fields.boolean_or("garbled_input", false);
   s.phones = fields.integer_or("phones", 0, 0, 100'000);
   s.curious = fields.integer_or("curious", 0, 0, 100);
   read_players(fields, s);
@@ -370,6 +371,9 @@ faults::Json to_json(const Scenario& s) {
   }
   if (s.has_registry_at_apps) {
     json["registry_at_apps"] = true;
+  }
+  if (s.has_garbled_input) {
+    json["garbled_input"] = true;
   }
   if (s.is_mixed) {
     json["mixed"] = true;

@@ -3,6 +3,8 @@
 #include <array>
 
 #include "properties/universe/calls.h"
+#include "properties/universe/folder_mishaps.h"
+#include "properties/universe/inspector.h"
 #include "properties/universe/scenario.h"
 #include "simnet/env/sim_env.h"
 #include "system/probe/probe.h"
@@ -79,6 +81,9 @@ std::set<std::string> Scenario::hosts() const {
   for (const auto& group : {servers(), clients(), phone_hosts(), curious_hosts(), player_hosts()}) {
     result.insert(group.begin(), group.end());
   }
+  if (has_garbled_input) {
+    result.insert(kInspectorHost);
+  }
   return result;
 }
 
@@ -88,6 +93,11 @@ faults::PlanNames Scenario::plan_names() const {
   for (const lottery::Site& site : lottery::sites_of(size)) {
     for (const lottery::Misbehaviour& way : lottery::traits_of(site.role).misbehaviours) {
       (*names.settings)[site.name].emplace(way.setting);
+    }
+    if (site.role == lottery::Role::ledger) {
+      for (const std::string_view mishap : kFolderMishaps) {
+        (*names.settings)[site.name].emplace(mishap);
+      }
     }
   }
   for (const std::string_view probe : probe::names()) {

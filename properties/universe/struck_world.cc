@@ -3,15 +3,30 @@
 #include <algorithm>
 
 #include "faults/swarm.h"
+#include "properties/universe/folder_mishaps.h"
 #include "simnet/env/sim_env.h"
 
 namespace properties {
+namespace {
+
+bool had_mishap(const faults::Nemesis& nemesis, const std::string& host) {
+  bool found = false;
+  nemesis.for_each_spell([&](const faults::Fault& fault, simnet::Time, simnet::Time) {
+    found = found || ((fault.name == kFolderMoved || fault.name == kDatabaseDeleted ||
+                       fault.name == kLogDeleted) &&
+                      std::ranges::count(fault.hosts, host) != 0);
+  });
+  return found;
+}
+
+}  // namespace
 
 bool StruckWorld::disk_may_be_damaged(std::int64_t node) const {
   return std::ranges::any_of(lottery::ledger_members(sites_), [&](const auto& replica) {
     return static_cast<std::int64_t>(replica.id) == node &&
            (world_.find(replica.host)->disk().stats().disk_losses > 0 ||
-            nemesis_.excuses_stop(replica.host, world_.now()));
+            nemesis_.excuses_stop(replica.host, world_.now()) ||
+            had_mishap(nemesis_, replica.host));
   });
 }
 

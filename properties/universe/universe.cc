@@ -6,6 +6,7 @@
 #include "properties/log_time.h"
 #include "properties/universe/deployment.h"
 #include "properties/universe/final_disk.h"
+#include "properties/universe/garbled_replay.h"
 #include "properties/universe/steady.h"
 #include "system/lottery/protocol/player_events.h"
 #include "system/replica/events.h"
@@ -70,6 +71,7 @@ Universe::Universe(const Scenario& scenario, std::uint64_t seed, faults::Plan pl
   add_phones();
   add_curious();
   add_players();
+  add_inspector();
   for (const std::string& name : nemesis_.awaited()) {
     probes_.watch(name, [this, name] {
       if (const simnet::Host* host = world_.running_host()) {
@@ -341,6 +343,10 @@ void Universe::judge_the_end(bool healed) {
     return;
   }
   final.excusing_faults = outside_.faults_that_lose_data();
+  if (scenario_.has_garbled_input && healed) {
+    final.garbled = replay_garbled(oracle_.reference().log(),
+                                   simnet::StreamKey(0).child(world_.seed()).child("garbled"));
+  }
   oracle_.finish(final);
   if (keeps_draw_records_) {
     draw_records_ = read_draw_records(*final.furthest().books);

@@ -133,6 +133,8 @@ class Universe {
   void add_phones();
   void add_curious();
   void add_players();
+  void add_inspector();
+  std::shared_ptr<void> start_server(simnet::Host& host, env::Env& env, const lottery::Site& site);
   void set_links();
   simnet::Host::Program client(simnet::Host& host, const User& user);
   simnet::Host::Program phones(simnet::Host& host, std::size_t number);
@@ -156,6 +158,7 @@ class Universe {
   const Workload workload_;
   const lottery::Deployment deployment_;
   lottery::Deployment without_provider_;  // see Scenario::provider_from_s
+  lottery::Deployment with_copies_ = deployment_;  // see kFolderMoved
   probe::Counts probes_;
   Watcher* watcher_ = nullptr;
   simnet::Journal journal_;

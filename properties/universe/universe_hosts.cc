@@ -4,6 +4,8 @@
 
 #include "properties/universe/calls.h"
 #include "properties/universe/deployment.h"
+#include "properties/universe/folder_mishaps.h"
+#include "properties/universe/inspector.h"
 #include "properties/universe/universe.h"
 #include "system/lottery/client/client.h"
 #include "system/lottery/client/curious.h"
@@ -50,6 +52,22 @@ void Universe::set_links() {
   }
 }
 
+std::shared_ptr<void> Universe::start_server(simnet::Host& host, env::Env& env,
+                                             const lottery::Site& site) {
+  delete_files_by_mishap(host);
+  if (host.setting(kDatabaseDeleted, 0) != 0) {
+    oracle_.disk_was_lost(static_cast<std::int64_t>(site.replica), false);
+  }
+  if (host.setting(kFolderMoved, 0) != 0) {
+    with_copies_.copies.insert(site.name);
+    return lottery::start(env, with_copies_, site);
+  }
+  const bool is_early =
+      site.role == lottery::Role::app &&
+      world_.now() < simnet::Time(std::chrono::seconds(scenario_.provider_from_s));
+  return lottery::start(env, is_early ? without_provider_ : deployment_, site);
+}
+
 void Universe::add_servers() {
   if (scenario_.provider_from_s > 0) {
     without_provider_ = deployment_;
@@ -68,12 +86,8 @@ void Universe::add_servers() {
           [this](std::string_view file) { oracle_.file_is_dropped(world_.now(), file); });
     }
     env::Env& env = make_env(host);
-    host.set_program([this, &env, &site](simnet::Host&) {
-      const bool is_early =
-          site.role == lottery::Role::app &&
-          world_.now() < simnet::Time(std::chrono::seconds(scenario_.provider_from_s));
-      return lottery::start(env, is_early ? without_provider_ : deployment_, site);
-    });
+    host.set_program(
+        [this, &env, &site](simnet::Host& own) { return start_server(own, env, site); });
     host.boot();
   }
 }
@@ -197,6 +211,16 @@ void Universe::add_players() {
                                                      : &lottery::start_person<lottery::Tester>;
     host.set_program(
         [&env = make_env(host), options, start](simnet::Host&) { return start(env, options); });
+    host.boot();
+  }
+}
+
+void Universe::add_inspector() {
+  if (scenario_.has_garbled_input) {
+    simnet::Host& host = world_.add_host({kInspectorHost, deployment_.sites.front().region});
+    host.set_program([this, &env = make_env(host)](simnet::Host&) {
+      return start_inspector(env, deployment_.sites);
+    });
     host.boot();
   }
 }

@@ -1,0 +1,27 @@
+// What an operator may do to the folder of a replica while its process is down. Each is a setting
+// of the host, which counts when the process starts. A plan pairs it with a crash or a restart. The
+// swarm draws none of them, because a lottery need not survive lost files on a majority of its
+// voters.
+#pragma once
+
+#include <array>
+#include <string_view>
+
+#include "simnet/host.h"
+
+namespace properties {
+
+// It was copied to another disk, so the replica cannot know that its files are the latest.
+inline constexpr std::string_view kFolderMoved = "folder.moved";
+inline constexpr std::string_view kDatabaseDeleted = "folder.database_deleted";
+inline constexpr std::string_view kLogDeleted = "folder.log_deleted";
+inline constexpr std::string_view kHeadDeleted = "folder.head_deleted";  // its second copy
+inline constexpr std::string_view kFoundersDeleted = "folder.founders_deleted";
+
+inline constexpr std::array kFolderMishaps{kFolderMoved, kDatabaseDeleted, kLogDeleted,
+                                           kHeadDeleted, kFoundersDeleted};
+
+// Those that the host's settings name.
+void delete_files_by_mishap(simnet::Host& host);
+
+}  // namespace properties

@@ -1,0 +1,113 @@
+#include "properties/universe/garbled_replay.h"
+
+#include <algorithm>
+
+#include "properties/book_comparison.h"
+#include "properties/reference/replies.h"
+#include "properties/reply_difference.h"
+#include "properties/universe/garbler.h"
+#include "system/lottery/protocol/entry_codec.h"
+#include "system/lottery/rules/ledger_state.h"
+
+namespace properties {
+namespace {
+
+// Commands are appended to their entries, so those of the log keep the ids that their places give
+// them. One that is accepted may make the rest of the log meaningless, so only some types are
+// garbled.
+void garble_within(std::vector<lottery::Entry>& entries, Garbler& garbler, simnet::Random& random) {
+  constexpr int kCopies = 4;
+  constexpr std::size_t kGarbledMax = 40;   // commands of one type
+  std::map<std::size_t, std::size_t> left;  // by type
+  for (std::size_t i = 1; i < entries.size(); ++i) {
+    for (const lottery::Command& command : std::vector(entries[i].commands)) {
+      garbler.learn(command);
+      std::size_t& turns =
+          left.try_emplace(command.index(), random.ratio(1, 5) ? kGarbledMax : 0).first->second;
+      if (turns == 0 ||
+          std::max(std::ssize(entries[i - 1].commands), std::ssize(entries[i].commands)) + kCopies >
+              lottery::kMaxCommandsPerEntry) {
+        continue;
+      }
+      --turns;
+      for (int copy = 0; copy < kCopies; ++copy) {
+        const bool is_early = copy > 0 && entries[i - 1].now_us != 0;
+        entries[is_early ? i - 1 : i].commands.push_back(garbler.garbled(command));
+      }
+    }
+  }
+}
+
+// Leases and holds run out between these entries.
+void garble_behind(std::vector<lottery::Entry>& entries, Garbler& garbler, simnet::Random& random) {
+  constexpr int kEntries = 12;
+  constexpr int kCommands = 30;
+  std::int64_t now_us = 0;
+  for (const lottery::Entry& entry : entries) {
+    now_us = std::max(now_us, entry.now_us);
+  }
+  for (int i = 0; i < kEntries; ++i) {
+    lottery::Entry& entry = entries.emplace_back();
+    now_us += random.between(1, i < kEntries / 3 ? 1'000'000 : 150'000'000);
+    entry.now_us = now_us;
+    std::generate_n(std::back_inserter(entry.commands), kCommands, [&] { return garbler.any(); });
+  }
+}
+
+std::string garbled_text(const lottery::Command& command) {
+  constexpr std::size_t kShown_bytes = 600;
+  lottery::Entry alone;
+  alone.commands = {command};
+  return lottery::entry_text(lottery::encode_entry(alone)).substr(0, kShown_bytes);
+}
+
+// Empty: there is none.
+std::string first_difference(std::vector<lottery::Entry>& entries, std::uint64_t& compared) {
+  store::Database books({":memory:", ""});
+  lottery::LedgerState ledger(books);
+  ReferenceLedger reference;
+  for (lottery::Entry& entry : entries) {
+    entry.index = ledger.applied_index() + 1;
+    const std::vector<lottery::Reply> replies = ledger.apply(entry);
+    const std::vector<lottery::Reply> right = reference.apply(entry);
+    for (std::size_t i = 0; i < replies.size(); ++i, ++compared) {
+      if (!same_reply(replies[i], right[i])) {
+        return "the ledger replies " + reply_difference(replies[i], right[i]) + " to " +
+               garbled_text(entry.commands[i]);
+      }
+    }
+  }
+  for (const Differences& found : {compare_accounts(read_accounts(books), reference.books()),
+                                   compare_rest(books, reference)}) {
+    if (found.count > 0) {
+      return found.first.front();
+    }
+  }
+  return {};
+}
+
+}  // namespace
+
+GarbledReplay replay_garbled(const std::map<std::int64_t, std::string>& log,
+                             simnet::StreamKey key) {
+  simnet::Random random(key.child("places"));
+  Garbler garbler(key.child("values"));
+  GarbledReplay result;
+  try {
+    std::vector<lottery::Entry> entries;
+    for (const auto& [index, payload] : log) {
+      entries.push_back(payload.empty() ? lottery::Entry() : lottery::decode_entry(payload));
+    }
+    if (random.ratio(1, 2)) {  // so that the last commands meet purchases and jobs that are open
+      entries.resize(random.below(entries.size() + 1));
+    }
+    garble_within(entries, garbler, random);
+    garble_behind(entries, garbler, random);
+    result.difference = first_difference(entries, result.commands);
+  } catch (const std::exception& error) {
+    result.difference = std::string("an entry cannot be applied: ") + error.what();
+  }
+  return result;
+}
+
+}  // namespace properties
