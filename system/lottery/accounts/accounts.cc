@@ -45,21 +45,17 @@ env::awaitable<Accounts::Outcome> write_note(std::string_view note, std::string 
 
 env::awaitable<Accounts::Outcome> Accounts::create(std::string name, std::string password,
                                                    rpc::HttpHandler api) {
-  SessionRequest account{1, {}};
-  account.data = co_await passwords_.hash(std::move(password));
-  if (account.data.empty()) {
-    co_return Outcome::unavailable;
-  }
-  co_return co_await write_note(kAccountNote, std::move(name), std::move(account), std::move(api));
+  return change(std::move(name), std::move(password), 0, std::move(api));
 }
 
 env::awaitable<Accounts::Outcome> Accounts::check(std::string name, std::string password,
-                                                  rpc::HttpHandler api) {
+                                                  rpc::HttpHandler api, std::int64_t* version) {
   const std::optional<SessionView> account =
       co_await read_note(kAccountNote, std::move(name), std::move(api));
   if (!account) {
     co_return Outcome::unavailable;
   }
+  *version = account->version;
   // A name that does not exist takes as long as a wrong password.
   const std::optional<bool> matches =
       co_await passwords_.matches(std::move(password), account->data);
@@ -67,23 +63,20 @@ env::awaitable<Accounts::Outcome> Accounts::check(std::string name, std::string 
 }
 
 env::awaitable<Accounts::Outcome> Accounts::change(std::string name, std::string password,
-                                                   rpc::HttpHandler api) {
-  SessionRequest next;
+                                                   std::int64_t version, rpc::HttpHandler api) {
+  SessionRequest next{version + 1, {}};
   next.data = co_await passwords_.hash(std::move(password));
-  const std::optional<SessionView> account = co_await read_note(kAccountNote, name, api);
-  if (next.data.empty() || !account) {
+  if (next.data.empty()) {
     co_return Outcome::unavailable;
   }
-  next.version = account->version + 1;
   co_return co_await write_note(kAccountNote, std::move(name), std::move(next), std::move(api));
 }
 
-env::awaitable<Accounts::Outcome> Accounts::find(std::string name, rpc::HttpHandler api) {
+env::awaitable<std::optional<std::int64_t>> Accounts::version(std::string name,
+                                                              rpc::HttpHandler api) {
   const std::optional<SessionView> account =
       co_await read_note(kAccountNote, std::move(name), std::move(api));
-  co_return !account     ? Outcome::unavailable
-  : account->version > 0 ? Outcome::done
-                         : Outcome::refused;
+  co_return account ? std::optional(account->version) : std::nullopt;
 }
 
 env::awaitable<std::optional<Guard>> Accounts::guard(std::string name, rpc::HttpHandler api) {

@@ -39,13 +39,18 @@ class Accounts {
 
   enum class Outcome : std::uint8_t { done, taken, refused, unavailable };
   env::awaitable<Outcome> create(std::string name, std::string password, rpc::HttpHandler api);
-  // refused: there is no such account, or it has another password.
-  env::awaitable<Outcome> check(std::string name, std::string password, rpc::HttpHandler api);
-  // REQUIRES: the account exists.
-  env::awaitable<Outcome> change(std::string name, std::string password, rpc::HttpHandler api);
+  // refused: there is no such account, or it has another password. `version`: see below.
+  env::awaitable<Outcome> check(std::string name, std::string password, rpc::HttpHandler api,
+                                std::int64_t* version);
+  // Replaces the password of this version. taken: it has been replaced already.
+  env::awaitable<Outcome> change(std::string name, std::string password, std::int64_t version,
+                                 rpc::HttpHandler api);
 
-  // refused: there is no such account.
-  static env::awaitable<Outcome> find(std::string name, rpc::HttpHandler api);
+  // How many passwords the account has had; 0: there is no such account. Null: the ledger has not
+  // answered.
+  static env::awaitable<std::optional<std::int64_t>> version(std::string name,
+                                                             rpc::HttpHandler api);
+
   // Null: the ledger has not answered.
   static env::awaitable<std::optional<Guard>> guard(std::string name, rpc::HttpHandler api);
   // taken: somebody has changed it since it was read. `nonce` differs from call to call, so that

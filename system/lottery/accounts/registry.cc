@@ -55,15 +55,14 @@ std::string plain_code(const std::string& typed) {
 env::awaitable<rpc::HttpResponse> mark_existing(rpc::HttpRequest request, rpc::HttpHandler api) {
   const rpc::Json body = rpc::try_parse(request.body);
   const rpc::Json name = body.is_object() ? body.value("customer", rpc::Json()) : rpc::Json();
-  Done found = Done::refused;
+  std::optional<std::int64_t> version = 0;
   if (name.is_string() && complaint_about_name(name.get<std::string>()).empty()) {
     std::string customer = name.get<std::string>();
-    found = co_await Accounts::find(std::move(customer), api);
+    version = co_await Accounts::version(std::move(customer), api);
   }
-  if (found != Done::done) {
-    co_return found == Done::refused
-        ? registry_error(404, "not_found", "There is no account with this name.")
-        : not_now();
+  if (version.value_or(0) == 0) {
+    co_return version ? registry_error(404, "not_found", "There is no account with this name.")
+                      : not_now();
   }
   co_return co_await api(std::move(request));
 }
@@ -192,22 +191,24 @@ Registry::Response Registry::sign_in(Asked asked) {
     co_return not_now();
   }
   Guard guard;
-  const rpc::HttpResponse proof = co_await prove(asked, &guard);
+  std::int64_t version = 0;
+  const rpc::HttpResponse proof = co_await prove(asked, &guard, &version);
   co_return proof.status == 200 ? welcome(asked.wish.name, *generation, !guard.salt.empty())
                                 : proof;
 }
 
-Registry::Response Registry::prove(Asked asked, Guard* guard) {
+// The guard is read before the password: see replace_password().
+Registry::Response Registry::prove(Asked asked, Guard* guard, std::int64_t* version) {
   const AccountWish& wish = asked.wish;
   if (!attempts_.may_try(wish.name, env_.now())) {
     co_return too_many_tries();
   }
-  const Done checked = co_await accounts_.check(wish.name, wish.password, asked.api);
+  const std::optional<Guard> known = co_await Accounts::guard(wish.name, asked.api);
+  const Done checked = co_await accounts_.check(wish.name, wish.password, asked.api, version);
   if (checked == Done::refused) {
     attempts_.note(wish.name, false, env_.now());
     co_return refused_because("Name and password do not fit together.");
   }
-  const std::optional<Guard> known = co_await Accounts::guard(wish.name, asked.api);
   if (checked != Done::done || !known) {
     co_return not_now();
   }
@@ -249,8 +250,10 @@ Registry::Response Registry::recover(Asked asked) {
   if (std::string wrong = complaint_about_password(wish.new_password, wish.name); !wrong.empty()) {
     co_return refused_because(std::move(wrong));
   }
+  // In this order, or a repeat of this request that is held up could replace a later password.
+  const std::optional<std::int64_t> version = co_await Accounts::version(wish.name, asked.api);
   std::optional<Guard> guard = co_await Accounts::guard(wish.name, asked.api);
-  if (!guard) {
+  if (!version || !guard) {
     co_return not_now();
   }
   // The code is first bound to this password, and used up last. So of those who use it at once only
@@ -269,7 +272,7 @@ Registry::Response Registry::recover(Asked asked) {
     co_return refused_because("Name and code do not fit together. Each code works once.");
   }
   if (done == Done::done) {
-    done = co_await accounts_.change(wish.name, wish.new_password, asked.api);
+    done = co_await accounts_.change(wish.name, wish.new_password, *version, asked.api);
   }
   if (done == Done::done) {
     guard->salt.clear();
@@ -281,16 +284,45 @@ Registry::Response Registry::recover(Asked asked) {
         "That has not worked. Please try again, with the same code and the same new password.");
   }
   attempts_.note(wish.name, true, env_.now());
-  co_return co_await begin_anew(std::move(asked), false);
+  co_return co_await begin_anew(std::move(asked), *version + 1, false);
 }
 
-Registry::Response Registry::begin_anew(Asked asked, bool has_factor) {
+// Whoever replaces the password after it is read here ends the new sign-in, too.
+Registry::Response Registry::begin_anew(Asked asked, std::int64_t version, bool has_factor) {
   const std::optional<std::int64_t> generation =
       co_await logins_.end_all(asked.wish.name, asked.api);
-  co_return generation ? welcome(asked.wish.name, *generation, has_factor)
-                       : registry_error(503, "unavailable",
-                                        "That has worked, but other browsers may still be signed "
-                                        "in. Please sign out everywhere.");
+  if (!generation) {
+    co_return registry_error(503, "unavailable",
+                             "That has worked, but other browsers may still be signed "
+                             "in. Please sign out everywhere.");
+  }
+  const std::optional<std::int64_t> latest = co_await Accounts::version(asked.wish.name, asked.api);
+  co_return latest == version
+      ? welcome(asked.wish.name, *generation, has_factor)
+      : registry_error(401, "sign_in", "That has worked. Please sign in again.");
+}
+
+// Until the password is replaced, a thief can still make recovery codes with it. So they are made
+// void once more afterwards. That write also fails each request that has proved the old password
+// and has yet to store the guard.
+Registry::Response Registry::replace_password(Asked asked, std::int64_t version, bool has_factor) {
+  const AccountWish& wish = asked.wish;
+  Done done = co_await accounts_.change(wish.name, wish.new_password, version, asked.api);
+  if (done != Done::done) {
+    co_return not_now();
+  }
+  std::optional<Guard> guard = co_await Accounts::guard(wish.name, asked.api);
+  if (guard) {
+    guard->codes.clear();
+    const std::string mine = nonce();
+    done = co_await Accounts::keep(wish.name, *guard, mine, asked.api);
+  }
+  const rpc::HttpResponse outcome = co_await begin_anew(asked, version + 1, has_factor);
+  co_return guard&& done == Done::done
+      ? outcome
+      : refused_because(
+            "You have a new password, but earlier recovery codes may still work. Please sign in "
+            "and change it once more.");
 }
 
 Registry::Response Registry::look_after(Asked asked) {
@@ -331,7 +363,8 @@ Registry::Response Registry::change(Asked asked) {
     co_return refused_because(std::move(wrong));
   }
   Guard guard;
-  const rpc::HttpResponse proof = co_await prove(asked, &guard);
+  std::int64_t version = 0;
+  const rpc::HttpResponse proof = co_await prove(asked, &guard, &version);
   if (proof.status != 200) {
     co_return proof;
   }
@@ -357,14 +390,14 @@ Registry::Response Registry::change(Asked asked) {
     }
   }
   const std::string mine = nonce();
-  Done stored = co_await Accounts::keep(wish.name, guard, mine, asked.api);
+  const Done stored = co_await Accounts::keep(wish.name, guard, mine, asked.api);
   if (stored == Done::done && asked.deed == "password") {
-    stored = co_await accounts_.change(wish.name, wish.new_password, asked.api);
+    co_return co_await replace_password(std::move(asked), version, !guard.salt.empty());
   }
   if (stored != Done::done || asked.deed == "codes") {
     co_return stored == Done::done ? with_view(view) : not_now();
   }
-  co_return co_await begin_anew(std::move(asked), !guard.salt.empty());
+  co_return co_await begin_anew(std::move(asked), version, !guard.salt.empty());
 }
 
 }  // namespace lottery

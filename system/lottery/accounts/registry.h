@@ -87,10 +87,13 @@ class Registry {
   Response recover(Asked asked);
   Response look_after(Asked asked);
   Response change(Asked asked);
-  // Ends all his sign-ins, and gives him a new one.
-  Response begin_anew(Asked asked, bool has_factor);
-  // Checks password and code, and reads `guard`. Status 200: they are right.
-  Response prove(Asked asked, Guard* guard);
+  Response replace_password(Asked asked, std::int64_t version, bool has_factor);
+  // Ends all sign-ins of the user, and gives a new one unless the password of this version has been
+  // replaced.
+  Response begin_anew(Asked asked, std::int64_t version, bool has_factor);
+  // Checks password and code, and reads `guard` and the password's `version`. Status 200: they are
+  // right.
+  Response prove(Asked asked, Guard* guard, std::int64_t* version);
   // Whether it is the code of a step near now that is later than all that he has used.
   bool takes_code(const AccountWish& wish, Guard& guard) const;
 

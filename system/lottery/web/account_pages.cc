@@ -74,8 +74,8 @@ Website::Response Website::sign_out(Visit* visit, std::string deed) {
 Website::Response Website::security(Visit* visit, std::string message) {
   std::string deed = "guard";
   const rpc::HttpResponse guard = co_await ask_registry(visit, std::move(deed));
-  if (guard.status != 200) {
-    co_return busy(*visit);
+  if (guard.status != 200) {  // 401: what the message is about has ended this sign-in
+    co_return guard.status == 401 ? go_to("/sign-in", message) : busy(*visit);
   }
   Json view{{"page", "security"}, {"guard", rpc::parse(guard.body)}, {"message", message}};
   co_return page(*visit, std::move(view), message.empty() ? 200 : 400);
