@@ -2,6 +2,7 @@
 
 #include "system/lottery/protocol/curious_events.h"
 #include "system/lottery/protocol/events.h"
+#include "system/lottery/protocol/player_events.h"
 
 namespace properties {
 
@@ -60,6 +61,8 @@ void WaitersGetIn::on_event(simnet::Time, const env::EventRef& event, const Evid
     }
   } else if (const auto* tried = event.as<lottery::CuriousTried>()) {
     curious_.insert(tried->user);
+  } else if (const auto* came = event.as<lottery::VisitorCame>()) {
+    curious_.insert(came->user);
   } else if (const auto* admitted = event.as<lottery::UserAdmitted>()) {
     served_ += waiting_.erase(admitted->user);
   } else if (const auto* done = event.as<lottery::UserDone>()) {

@@ -30,6 +30,17 @@ void BuyersLearn::on_event(simnet::Time, const env::EventRef& event, const Evide
     for (const std::string& line : page_text::lines_that_begin(read->text, "Bought ")) {
       known_.insert(page_text::between(line, "[/purchases/", "]"));
     }
+    Payouts& payouts = of_players_[read->user];
+    if (page_text::has(read->text, "Your payout is on its way")) {
+      payouts.keys.insert(read->key);
+    }
+    payouts.ended = std::max(
+        payouts.ended, page_text::lines_that_begin(read->text, "Paid out to your bank").size() +
+                           page_text::lines_that_begin(read->text, "Your bank refused").size());
+  } else if (const auto* came = event.as<lottery::VisitorCame>()) {
+    visitors_.insert(came->user);
+  } else if (const auto* started = event.as<lottery::ClientStarted>()) {
+    of_players_.erase(started->user);
   }
 }
 
@@ -38,15 +49,19 @@ void BuyersLearn::at_end(const FinalState& final, const Reference& reference) {
     return;
   }
   for (const auto& [id, purchase] : reference.state().purchases()) {
-    if (purchase.state == PurchaseState::confirmed) {
+    if (purchase.state == PurchaseState::confirmed && !visitors_.contains(purchase.user)) {
       expect(known_.contains(purchase.text), final.at, [&, &purchase = purchase] {
         return "user " + purchase.user + " paid for purchase " + purchase.text +
                " and was never told that it is confirmed";
       });
     }
   }
+  for (const auto& player : of_players_) {
+    expect(player.second.ended >= player.second.keys.size(), final.at,
+           [&] { return "the account of " + player.first + " never shows what came of a payout"; });
+  }
   for (const auto& [id, payout] : reference.state().payouts()) {
-    if (payout.state != "PAYING") {
+    if (payout.state != "PAYING" && !of_players_.contains(payout.user)) {
       expect(withdrawals_.contains({payout.user, payout.pay_key}), final.at, [&, &payout = payout] {
         return "user " + payout.user + " was never told that payout " + payout.text + " is " +
                payout.state;

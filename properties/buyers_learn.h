@@ -5,6 +5,7 @@
 // reference. Blind: whether the browser shows what it received.
 #pragma once
 
+#include <map>
 #include <set>
 #include <string>
 
@@ -26,6 +27,12 @@ class BuyersLearn final : public Property {
 
   std::set<std::string> known_;  // purchases whose owner was told that they are CONFIRMED
   std::set<UserKey> withdrawals_;  // that got a definite reply
+  struct Payouts {
+    std::set<std::string> keys;  // of those that a page has announced since the browser started
+    std::size_t ended = 0;       // as the account page lists them
+  };
+  std::map<std::string, Payouts> of_players_;
+  std::set<std::string> visitors_;  // who do not wait for an outcome
 };
 
 }  // namespace properties

@@ -47,7 +47,7 @@ void Excuses::grant(simnet::Time at, Excuse excuse, const Outside* outside) {
       std::ranges::any_of(terms.needs,
                           [&](faults::Kind kind) { return outside->has_struck(kind); }) &&
       (excuse != Excuse::forgotten_key || outside->bank_may_forget());
-  expect(is_explained, at,
+  expect(is_explained || (excuse == Excuse::damaged_replica && outside->folder_had_mishap()), at,
          [&] { return std::string(terms.what) + ", and no fault has struck that explains it"; });
 }
 

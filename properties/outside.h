@@ -52,6 +52,8 @@ class Outside {
   virtual simnet::Duration clock_of(std::string_view host) const = 0;
   // Whether the plan makes the bank forget keys, and settings have begun to change.
   virtual bool bank_may_forget() const = 0;
+  // Whether an operator has moved the folder of a replica, or deleted its log or database.
+  virtual bool folder_had_mishap() const { return false; }
   virtual Setup setup() const = 0;
   // The machine whose process is acting at this moment; null between tasks.
   virtual const simnet::Host* running_host() const = 0;

@@ -14,6 +14,10 @@ void RightAnswers::on_event(simnet::Time at, const env::EventRef& event, const E
   if (evidence.outside->true_time_us() / 1'000'000 + ahead_s >= got->signed_in_until_s) {
     return;
   }
+  // A WebSocket is refused in the same way when the ledger cannot say who is signed in.
+  if (got->right_status == 101 && got->status == 400 && !evidence.outside->is_untouched()) {
+    return;
+  }
   for (const char* busy :
        {"Too much is going on", "We have no answer yet", "Too many", "in line"}) {
     if (page_text::has(got->answer, busy)) {

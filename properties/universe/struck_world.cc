@@ -30,6 +30,11 @@ bool StruckWorld::disk_may_be_damaged(std::int64_t node) const {
   });
 }
 
+bool StruckWorld::folder_had_mishap() const {
+  return std::ranges::any_of(sites_,
+                             [&](const auto& site) { return had_mishap(nemesis_, site.name); });
+}
+
 bool StruckWorld::bank_may_forget() const {
   return has_struck(faults::Kind::setting) &&
          std::ranges::count(nemesis_.plan().faults, "bank.forget_ppm", &faults::Fault::name) != 0;

@@ -23,6 +23,7 @@ class StruckWorld final : public Outside {
   std::vector<std::uint64_t> first_voters() const override;
   bool has_struck(faults::Kind kind) const override { return nemesis_.struck().contains(kind); }
   bool is_untouched() const override { return nemesis_.struck().empty(); }
+  bool folder_had_mishap() const override;
   simnet::Duration clock_of(std::string_view host) const override;
   bool bank_may_forget() const override;
   Setup setup() const override { return setup_; }

@@ -61,8 +61,8 @@ std::span<const WebCheck> web_checklist() {
        "upgrade=websocket&connection=upgrade&sec-websocket-version=13&sec-websocket-key="
        "AAAAAAAAAAAAAAAAAAAAAA=="},
       {customer, "GET /v1/balance", 200, "NAME", "x-page-user=NAME&sec-fetch-site=same-origin"},
-      {customer, "GET /v1/balance", 200, "NAME",
-       "sec-fetch-site=none&host=lottery.example&origin=http://lottery.example"},
+      {customer, "GET http://lottery.example/v1/balance", 200, "NAME",
+       "sec-fetch-site=none&origin=http://lottery.example"},
       {customer, "GET /v1/balance", 400, "bad_request", "x-watermark=7.forged"},
       {customer, "GET /v1/balance", 401, "sign_in", "x-page-user=somebody"},
       {customer, "GET /v1/balance", 403, "forbidden", "sec-fetch-site=cross-site"},

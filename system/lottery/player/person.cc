@@ -5,6 +5,7 @@
 #include "system/lottery/player/authenticator.h"
 #include "system/lottery/protocol/events.h"
 #include "system/lottery/protocol/messages.h"
+#include "system/lottery/protocol/player_events.h"
 
 namespace lottery {
 
@@ -15,7 +16,9 @@ Browser Person::start_browser(const std::string& user) {
 }
 
 std::string Person::new_name() {
-  return options_.user + "-" + std::to_string(one_of(1'000'000'000));
+  const VisitorCame came{options_.user + "-" + std::to_string(one_of(1'000'000'000))};
+  env_.emit(came);
+  return came.user;
 }
 
 // Nobody knows whether a sign-up without an answer has worked. A phone begins the name with a

@@ -97,7 +97,8 @@ env::awaitable<void> Player::pay() {
   }
   const std::string ticket = browser_.path();
   co_await submit(std::move(form));
-  if (browser_.status() == 303 || browser_.hears("Waiting for your payment")) {
+  if (browser_.response().header("location").starts_with("http") ||
+      browser_.hears("Waiting for your payment")) {
     co_await pay_at_provider();
     co_await open(ticket);
   }
@@ -115,13 +116,17 @@ env::awaitable<void> Player::pay_at_provider() {
 }
 
 // Each page that they have seen may be out of date, so the last one is a new one.
-env::awaitable<void> Player::wait_for_results() {
+env::awaitable<void> Player::wait_for_account() {
   do {
     co_await env::sleep_for(env_, std::chrono::seconds(2));
     co_await pause(3000);
     co_await open("/account");
   } while (browser_.status() != 200 || browser_.hears("Not paid yet") ||
-           browser_.hears("not drawn yet"));
+           browser_.hears("not drawn yet") || browser_.hears("on their way to your bank"));
+}
+
+env::awaitable<void> Player::wait_for_results() {
+  co_await wait_for_account();
   probe::hit_if<"player.has_won">(browser_.hears(" won "));
   std::vector<std::string> pages = browser_.links("/purchases/");
   if (!pages.empty()) {
@@ -140,8 +145,11 @@ env::awaitable<void> Player::collect() {
     typed["amount"] = "0.75";
   }
   std::optional<HeardForm> form = browser_.form("/payouts", std::move(typed));
-  probe::hit_if<"player.asked_for_a_payout">(form.has_value());
-  co_await submit(std::move(form));
+  if (form) {
+    probe::hit<"player.asked_for_a_payout">();
+    co_await submit(std::move(form));
+    co_await wait_for_account();
+  }
 }
 
 env::awaitable<void> Player::open(std::string_view path) {
@@ -170,7 +178,6 @@ env::awaitable<void> Player::read(rpc::HttpRequest request, std::string key) {
     probe::hit<"player.had_to_sign_in_again">();
     std::string name = options_.user;
     co_await enter(&browser_, std::move(name));
-    co_await browser_.open("/account");
     co_return;
   }
   if (browser_.page().text.empty()) {

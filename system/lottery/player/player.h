@@ -27,6 +27,8 @@ class Player : public Person {
   env::awaitable<void> reserve_several();
   env::awaitable<void> pay();
   env::awaitable<void> pay_at_provider();
+  // Until nothing in it is open.
+  env::awaitable<void> wait_for_account();
   env::awaitable<void> wait_for_results();
   env::awaitable<void> collect();
 

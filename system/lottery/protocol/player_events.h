@@ -47,6 +47,13 @@ struct PlayerOrdered {
 };
 BOOST_DESCRIBE_STRUCT(PlayerOrdered, (), (user, action, form))
 
+// This user will wait neither in the waiting room nor for the outcome of an order.
+struct VisitorCame {
+  static constexpr std::string_view kEventName = "visitor.came";
+  std::string user;
+};
+BOOST_DESCRIBE_STRUCT(VisitorCame, (), (user))
+
 // A browser sends a request about an account, with these credentials.
 struct AccountAsked {
   static constexpr std::string_view kEventName = "account.asked";
