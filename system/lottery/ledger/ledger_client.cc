@@ -132,7 +132,8 @@ void LedgerClient::send(const Group& group) {
 
 LedgerClient::Group LedgerClient::take_group(Lane& lane) {
   Group group;
-  while (!lane.queue.empty() && group.size() < kTogether) {
+  while (!lane.queue.empty() && (group.size() < kTogether ||
+                                 relies_on(lane.queue.front()->command, group.back()->command))) {
     const std::shared_ptr<Proposed> next = std::move(lane.queue.front());
     lane.queue.pop_front();
     if (next->deadline <= env_.now()) {

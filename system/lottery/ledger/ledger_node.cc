@@ -136,8 +136,15 @@ LedgerNode::Batch LedgerNode::take_batch() {
   Batch batch;
   std::size_t bytes = 0;
   const env::Instant now = env_.now();
-  while (!queue_.empty() && batch.size() < kBatchMax &&
-         bytes + queue_.front().bytes <= kBatchMax_bytes) {
+  const auto fits = [&](const Pending& next) {
+    if (!batch.empty() &&
+        relies_on(next.command, batch.back().command)) {  // up to the log's limits
+      return std::ssize(batch) < kMaxCommandsPerEntry &&
+             bytes + next.bytes <= kBatchMax_bytes * 3 / 2;
+    }
+    return batch.size() < kBatchMax && bytes + next.bytes <= kBatchMax_bytes;
+  };
+  while (!queue_.empty() && fits(queue_.front())) {
     Pending next = std::move(queue_.front());
     queue_.pop_front();
     if (next.deadline < now) {

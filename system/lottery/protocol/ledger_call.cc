@@ -39,6 +39,12 @@ bool can_wait(const Command& command) {
                    CompleteJob, RecordMovement>(command);
 }
 
+bool relies_on(const Command& next, const Command& first) {
+  const auto* const row = std::get_if<RecordSettlement>(&next);
+  const auto* const before = std::get_if<RecordSettlement>(&first);
+  return row != nullptr && before != nullptr && before->sequence < row->sequence;
+}
+
 std::string encode_call(const Proposals& commands) {
   rpc::Writer writer;
   const std::uint8_t format = format_of(commands);

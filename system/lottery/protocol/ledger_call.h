@@ -106,6 +106,9 @@ using LedgerAnswers = std::vector<LedgerAnswer>;
 // Whether the command may wait a moment for company in the log, because nobody who buys or has won
 // waits for its reply. Alone, such commands would make many entries.
 bool can_wait(const Command& command);
+// Whether `next` must not be committed without `first`, so that no batch may end between them. The
+// ledger takes a row of the settlement file as a sign that it has all rows before it.
+bool relies_on(const Command& next, const Command& first);
 
 std::string encode_call(const Proposals& commands);
 std::string encode_call(const LedgerQuery& query);
