@@ -253,6 +253,7 @@ env::awaitable<Json> Website::look(Visit* visit, std::string target) {
   std::string method = "GET";
   const rpc::HttpResponse response = co_await ask(visit, std::move(method), std::move(target));
   visit->is_incomplete = visit->is_incomplete || response.status >= 500 || response.status == 429;
+  visit->is_incomplete |= response.status == 401;  // the sign-in has ended since it was recognised
   co_return response.status == 200 ? rpc::try_parse(response.body) : Json();
 }
 
