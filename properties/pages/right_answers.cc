@@ -15,7 +15,8 @@ void RightAnswers::on_event(simnet::Time at, const env::EventRef& event, const E
     return;
   }
   // A WebSocket is refused in the same way when the ledger cannot say who is signed in.
-  if (got->right_status == 101 && got->status == 400 && !evidence.outside->is_untouched()) {
+  if (got->right_words != "no_user" && page_text::has(got->answer, "no_user") &&
+      !evidence.outside->is_untouched()) {
     return;
   }
   for (const char* busy :

@@ -82,17 +82,22 @@ std::string name_call(std::uint16_t port, std::string_view bytes) {
   }
 }
 
-std::vector<faults::CallTarget> network_calls_of(const Scenario& scenario) {
+std::vector<faults::CallTarget> money_calls_of(const Scenario& scenario) {
   std::vector<faults::CallTarget> all;
+  for (Patterns& calls : money_calls(scenario)) {
+    all.push_back({hosts_in_role(Role::app, scenario), std::move(calls)});
+  }
+  return all;
+}
+
+std::vector<faults::CallTarget> network_calls_of(const Scenario& scenario) {
+  std::vector<faults::CallTarget> all = money_calls_of(scenario);
   const auto add = [&](const std::vector<std::string>& hosts, Patterns calls) {
     if (!hosts.empty()) {
       all.push_back({hosts, std::move(calls)});
     }
   };
   const std::vector<std::string> apps = hosts_in_role(Role::app, scenario);
-  for (Patterns& calls : money_calls(scenario)) {
-    add(apps, std::move(calls));
-  }
   add(apps, {"propose hold", "propose pay", "propose cancel", "propose spend", "propose withdraw",
              "propose session_put", "read outcome", "read purchase", "read session"});
   add(apps, {"propose *_lock", "propose close_draw*", "propose seal_draw", "propose draw_numbers",

@@ -20,4 +20,7 @@ std::string name_call(std::uint16_t port, std::string_view bytes);
 std::vector<faults::CallTarget> network_calls_of(const Scenario& scenario);
 std::vector<faults::CallTarget> disk_calls_of(const Scenario& scenario);
 
+// Those of the network calls that make and record payments.
+std::vector<faults::CallTarget> money_calls_of(const Scenario& scenario);
+
 }  // namespace properties

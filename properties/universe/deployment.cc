@@ -1,5 +1,6 @@
 #include "properties/universe/deployment.h"
 
+#include "properties/universe/backups.h"
 #include "properties/universe/history.h"
 #include "properties/universe/website.h"
 #include "simnet/env/sim_env.h"
@@ -99,6 +100,9 @@ lottery::Deployment deployment_of(const Scenario& scenario, std::uint64_t seed) 
   }
   if (scenario.players > 0) {
     put_website_in_front(deployment, scenario, price_of(scenario, seed));
+  }
+  if (scenario.has_backups) {
+    deployment.offer_backups = simulate_backups;
   }
   ledger.keep_entries = kKeptEntries;
   ledger.compact_every = kKeptEntries;

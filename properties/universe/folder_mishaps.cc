@@ -11,6 +11,8 @@ void delete_files_by_mishap(simnet::Host& host) {
       {kLogDeleted, "log-1"},
       {kLogDeleted, "log-2"},
       {kLogDeleted, "log-head"},
+      {kLogFileDeleted, "log-1"},
+      {kHistoryDeleted, "log-past-0"},
       {kHeadDeleted, "log-head"},
       {kFoundersDeleted, "log-founders"}};
   for (const auto& [setting, file] : kFiles) {

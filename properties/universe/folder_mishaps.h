@@ -15,11 +15,14 @@ namespace properties {
 inline constexpr std::string_view kFolderMoved = "folder.moved";
 inline constexpr std::string_view kDatabaseDeleted = "folder.database_deleted";
 inline constexpr std::string_view kLogDeleted = "folder.log_deleted";
-inline constexpr std::string_view kHeadDeleted = "folder.head_deleted";  // its second copy
+inline constexpr std::string_view kLogFileDeleted = "folder.log_file_deleted";  // one of the two
+inline constexpr std::string_view kHistoryDeleted = "folder.history_deleted";   // its first file
+inline constexpr std::string_view kHeadDeleted = "folder.head_deleted";         // its second copy
 inline constexpr std::string_view kFoundersDeleted = "folder.founders_deleted";
 
-inline constexpr std::array kFolderMishaps{kFolderMoved, kDatabaseDeleted, kLogDeleted,
-                                           kHeadDeleted, kFoundersDeleted};
+inline constexpr std::array kFolderMishaps{kFolderMoved,    kDatabaseDeleted, kLogFileDeleted,
+                                           kLogDeleted,     kHistoryDeleted,  kHeadDeleted,
+                                           kFoundersDeleted};
 
 // Those that the host's settings name.
 void delete_files_by_mishap(simnet::Host& host);

@@ -4,6 +4,7 @@
 #include <array>
 #include <functional>
 
+#include "properties/universe/game_json.h"
 #include "system/rpc/codec.h"
 
 namespace properties {
@@ -46,7 +47,7 @@ void add_once(std::vector<Value>& values, const Value& value) {
 
 }  // namespace
 
-// It begins with the words that a log seldom has.
+// It begins with the words and draws that a log seldom has.
 Garbler::Garbler(simnet::StreamKey key)
     : random_(key),
       texts_{{"chain", {std::string(lottery::kQuicknet)}},
@@ -56,7 +57,15 @@ Garbler::Garbler(simnet::StreamKey key)
              {"sku", {"1-2", "1", "2-1", "1-9", "01-2", "1-", "1+2", "1-2-3", "12345x"}},
              {"state", {"open", "succeeded", "failed", "disputed"}},
              {"staff", {"somebody"}},
-             {"reason", {"a mistake"}}} {}
+             {"reason", {"a mistake"}}} {
+  lottery::OpenDraw open{"without-a-game", "ticket", 5, 100, 1'800'000'000'000'000, 5'000'000};
+  learn(open);
+  open.draw = "by-quicknet";
+  open.commitment = std::string(64, 'b');
+  open.game = usual_game();
+  open.beacon = {40'000'000, lottery::kQuicknetPeriod_us, 0, "", std::string(lottery::kQuicknet)};
+  learn(open);
+}
 
 void Garbler::learn(lottery::Command command) {
   const CommandMembers members(command);

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "properties/universe/calls.h"
 #include "properties/universe/folder_mishaps.h"
 #include "properties/universe/game_json.h"
 #include "simnet/random.h"
@@ -23,6 +24,8 @@ class Mixer {
     mix_money();
     mix_draws();
     mix_game();
+    mix_regulars();
+    mix_calls();
     mix_moods();
     mix_clocks();
     mix_folders();
@@ -67,6 +70,8 @@ class Mixer {
   void mix_money();
   void mix_draws();
   void mix_game();
+  void mix_regulars();
+  void mix_calls();
   void mix_moods();
   void mix_clocks();
   void mix_folders();
@@ -80,6 +85,7 @@ class Mixer {
 void Mixer::mix_servers() {
   raise(s_.size.voters, "voters", 15, 5, 5);
   raise(s_.size.learners, "learners", 50, 1, 1);
+  s_.has_backups = s_.has_backups || chance("backups", 25);
   if (s_.admissions == 0) {
     raise(s_.size.edges, "edges", 40, 2, 2);
   }
@@ -162,6 +168,58 @@ void Mixer::mix_game() {
   }
 }
 
+// A few users who buy on most of 80 days, of a second each.
+void Mixer::mix_regulars() {
+  if (!s_.has_limits || s_.players > 0 || !s_.faults.empty() || !chance("regulars", 25)) {
+    return;
+  }
+  s_.users = 2;
+  s_.intents_per_user = 70;
+  s_.tickets_max = s_.draws = 1;
+  s_.capacity = 1000;
+  s_.think_max_ms = 400;
+  s_.walk_away_percent = s_.rush_percent = 0;
+  s_.closes_at_s = s_.rush_s = 80;  // nobody is in that rush, so all come at the start
+  s_.duration_s = 90;
+  s_.thresholds.emplace("staff.day_s", 1);
+}
+
+// The swarm picks from all calls, for some seconds. Here those that move money fail throughout.
+void Mixer::mix_calls() {
+  const std::vector<faults::CallTarget> all = money_calls_of(s_);
+  for (std::size_t group = 0; group < all.size(); ++group) {
+    const std::string name = "calls " + std::to_string(group);
+    std::vector<std::string> calls = all[group].calls;
+    std::erase_if(calls, [&](const std::string& call) { return chance(name + call, 50); });
+    if (!calls.empty() && chance(name, 25)) {
+      faults::Fault& fault =
+          add_fault(faults::Kind::call_error, 0, s_.duration_s * 1000, all[group].hosts);
+      fault.calls = calls;
+      fault.value = between(name, 200, 700);
+      fault.variant = between(name + " loses", faults::kLosesAnswer, faults::kLosesRequest);
+      fault.stall_ms = chance(name + " stall", 25) ? between(name + " stall", 1, 9000) : 0;
+    }
+  }
+  // Nothing tells the outcome of a payout until its key is forgotten, and staff step in.
+  if (s_.size.payments && s_.duration_s > 100 && chance("payouts in doubt", 60)) {
+    constexpr std::int64_t kFrom_ms = 10'000;
+    const std::int64_t for_ms = s_.duration_s * 1000 - kFrom_ms;
+    s_.provider_keys_kept_s = 40;
+    const auto lose = [&](std::vector<std::string> hosts, const char* call, std::int64_t permille,
+                          std::int64_t what) {
+      faults::Fault& fault =
+          add_fault(faults::Kind::call_error, kFrom_ms, for_ms, std::move(hosts));
+      fault.calls = {call};
+      fault.value = permille;
+      fault.variant = what;
+    };
+    lose({"payments"}, "POST *-events", 1000, faults::kLosesRequest);
+    lose(all[0].hosts, "GET /v1/balance_transactions", 1000, faults::kLosesRequest);
+    lose(all[0].hosts, "POST /v1/transfers", 1000, between("transfers", 0, 1));
+    lose(all[0].hosts, "GET /v1/transfers", between("looks", 500, 850), faults::kLosesRequest);
+  }
+}
+
 // The swarm changes one setting for some seconds. Here several of them last, so that they meet.
 void Mixer::mix_moods() {
   const auto percent =
@@ -213,10 +271,15 @@ void Mixer::mix_folders() {
   const std::vector<std::string> hosts = mishap == kFolderMoved && chance("all moved", 50)
                                              ? voters()
                                              : std::vector{a_voter("folder of")};
-  const std::int64_t at_ms = between("folder at", 3000, 45'000);
+  const std::int64_t at_ms = between("folder at", 0, chance("new folder", 15) ? 1000 : 45'000);
   faults::Fault& setting = add_fault(faults::Kind::setting, at_ms, 1500, hosts);
   setting.name = mishap;
   setting.value = 1;
+  if (hosts.size() == 1 && chance("second mishap", 40)) {
+    faults::Fault second = setting;
+    second.name = mishap == kDatabaseDeleted ? kHistoryDeleted : kFolderMoved;
+    s_.faults.push_back(second);
+  }
   add_fault(faults::Kind::crash, at_ms, 1000, hosts);
   if (chance("crash in recovery", 50)) {
     add_fault(faults::Kind::power_loss, at_ms + between("crash in recovery", 1001, 1400), 600,
@@ -235,15 +298,22 @@ void Mixer::mix_replica_faults() {
     const std::string late = a_voter("snapshot for");
     const std::int64_t back_ms = between("snapshot at", 20'000, 40'000);
     add_fault(crash, back_ms - 15'000, 15'000, {late});
-    constexpr std::array kMeanwhile{disk_full, reset, crash_leader, crash, clog};
+    std::vector<std::string> others = voters();
+    std::erase(others, late);
+    faults::Fault& slow = add_fault(slow_link, back_ms, 8000, {late});
+    slow.peers = others;
+    slow.value = between("snapshot's speed", 30'000, 200'000);
+    constexpr std::array kMeanwhile{disk_full, disk_full, reset, crash_leader, crash, clog};
     const faults::Kind kind = kMeanwhile[static_cast<std::size_t>(
         between("during the snapshot", 0, std::ssize(kMeanwhile) - 1))];
     const bool is_of_all = kind == crash_leader || (kind == disk_full && chance("all full", 50));
     faults::Fault& fault =
-        add_fault(kind, back_ms + between("within the snapshot", 0, 1500), kind == reset ? 0 : 3000,
-                  is_of_all ? voters() : std::vector{late});
-    fault.peers = voters();
-    std::erase(fault.peers, late);
+        add_fault(kind, back_ms + between("within the snapshot", -100, 2500),
+                  kind == reset ? 0 : 3000, is_of_all ? voters() : std::vector{late});
+    fault.peers = others;
+    if (kind == disk_full && chance("start on a full disk", 50)) {
+      add_fault(crash, fault.at_ms + between("start on a full disk", 0, 500), 300, {late});
+    }
   }
   for (std::int64_t left = chance("elections", 15) ? 12 : 0; left > 0; --left) {
     const std::string name = "election " + std::to_string(left);

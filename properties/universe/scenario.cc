@@ -219,6 +219,7 @@ Scenario read(const faults::Json& json, const std::string& where) {
   read_size(fields, s.size);
   read_provider(fields, s);
   s.has_limits = fields.boolean_or("limits", false);
+  s.has_backups = fields.boolean_or("backups", false);
   s.has_garbled_input = fields.boolean_or("garbled_input", false);
   s.phones = fields.integer_or("phones", 0, 0, 100'000);
   s.curious = fields.integer_or("curious", 0, 0, 100);
@@ -374,6 +375,9 @@ faults::Json to_json(const Scenario& s) {
   }
   if (s.has_garbled_input) {
     json["garbled_input"] = true;
+  }
+  if (s.has_backups) {
+    json["backups"] = true;
   }
   if (s.is_mixed) {
     json["mixed"] = true;

@@ -84,6 +84,7 @@ struct Scenario {
   std::int64_t testers = 0;
   bool has_registry_at_apps = false;  // as in a cluster whose servers have keys of their own
   bool has_garbled_input = false;     // inspector.h and garbled_replay.h
+  bool has_backups = false;           // backups.h
   lottery::DeploymentSize size;
   probe::ThresholdValues thresholds;  // those that have not their usual value
   // Of the ledger.

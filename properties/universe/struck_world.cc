@@ -13,7 +13,7 @@ bool had_mishap(const faults::Nemesis& nemesis, const std::string& host) {
   bool found = false;
   nemesis.for_each_spell([&](const faults::Fault& fault, simnet::Time, simnet::Time) {
     found = found || ((fault.name == kFolderMoved || fault.name == kDatabaseDeleted ||
-                       fault.name == kLogDeleted) &&
+                       fault.name == kLogDeleted || fault.name == kLogFileDeleted) &&
                       std::ranges::count(fault.hosts, host) != 0);
   });
   return found;

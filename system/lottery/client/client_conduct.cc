@@ -10,15 +10,22 @@
 namespace lottery {
 
 env::awaitable<void> Client::restrain() {
-  const std::uint64_t mood = draw("client.restraint") % 16;
+  // A regular sets one wide limit, and so plays on more days than the ledger keeps.
+  const bool is_regular = options_.intents.size() >= 40;
+  const std::uint64_t mood = !is_regular            ? draw("client.restraint") % 16
+                             : progress_.intent < 4 ? 2
+                                                    : 10;
   if (mood >= 10) {
     co_return;
   }
   constexpr std::array<std::int64_t, 4> kDays{1, 1, 7, 30};
-  const LimitRequest limit{
+  LimitRequest limit{
       mood % 2 == 0 ? "deposits" : "losses", kDays[draw("client.restraint") % kDays.size()],
       mood == 9 ? kNoLimit
                 : progress_.amount * static_cast<std::int64_t>(draw("client.restraint") % 9) / 2};
+  if (is_regular) {
+    limit = {"deposits", 30, 20 * progress_.amount};
+  }
   const BreakRequest pause{mood == 0 ? 3 : 1};
   rpc::HttpRequest request = mood < 2 ? make_request("POST", "/v1/breaks", rpc::encode(pause))
                                       : make_request("POST", "/v1/limits", rpc::encode(limit));

@@ -174,7 +174,8 @@ env::awaitable<void> Player::submit(std::optional<HeardForm> form) {
 env::awaitable<void> Player::read(rpc::HttpRequest request, std::string key) {
   const std::string order = request.method == "POST" ? request.target : "";
   co_await browser_.browse(std::move(request));
-  if (browser_.path() == "/sign-in" || browser_.hears("This form is out of date")) {
+  if ((!browser_.login().empty() && browser_.hears("[/sign-in]")) ||
+      browser_.hears("This form is out of date")) {
     probe::hit<"player.had_to_sign_in_again">();
     std::string name = options_.user;
     co_await enter(&browser_, std::move(name));
