@@ -142,9 +142,7 @@ function(drawproof_bugs group catalogue)
 endfunction()
 
 get_property(system_libraries DIRECTORY PROPERTY DRAWPROOF_SYSTEM_LIBRARIES)
-if(MUTANT_CATALOGUE)  # a mutant replaces any one source
-  set_target_properties(${system_libraries} PROPERTIES UNITY_BUILD OFF)
-elseif(DRAWPROOF_UNITY)
+if(DRAWPROOF_UNITY)
   drawproof_make_batches("${system_libraries}")
 endif()
 if(DRAWPROOF_BUGS)
