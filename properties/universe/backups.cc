@@ -16,8 +16,13 @@ env::awaitable<void> take_backups(env::Env* env, store::BackupSource source) {
       continue;
     }
     try {
-      const std::shared_ptr<void> held = source.hold();
       source.commit();
+    } catch (const store::Error& error) {
+      env->fail_stop(error.what());
+      co_return;
+    }
+    try {
+      const std::shared_ptr<void> held = source.hold();
       const std::vector<store::FilePart> parts = source.other_files();
       co_await env::sleep_for(*env, pause / 3);
       for (const store::FilePart& part : parts) {
@@ -25,9 +30,8 @@ env::awaitable<void> take_backups(env::Env* env, store::BackupSource source) {
         env->emit(lottery::TesterGot{"backup", "a backup's read of " + part.file.path, 200, "whole",
                                      200, is_whole ? "whole" : "cut", INT64_MAX});
       }
-    } catch (const store::Error& error) {
-      env->fail_stop(error.what());
-      co_return;
+    } catch (const store::Error&) {
+      continue;  // this backup has failed, and the replica goes on
     }
   }
 }

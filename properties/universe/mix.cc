@@ -86,7 +86,7 @@ void Mixer::mix_servers() {
   raise(s_.size.voters, "voters", 15, 5, 5);
   raise(s_.size.learners, "learners", 50, 1, 1);
   s_.has_backups = s_.has_backups || chance("backups", 25);
-  if (s_.admissions == 0) {
+  if (s_.admissions == 0 && s_.faults.empty()) {  // which may name the users' region
     raise(s_.size.edges, "edges", 40, 2, 2);
   }
   raise(s_.archive_after_s, "archive", 40, 1, 8);

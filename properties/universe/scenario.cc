@@ -137,14 +137,17 @@ void read_players(faults::Fields& fields, Scenario& scenario) {
   if (scenario.players == 0) {
     return;
   }
+  if (scenario.provider_from_s > 0) {
+    fields.fail("players", "0, because provider_from_s is above 0");
+  }
+  if (scenario.is_mixed) {  // whose seeds choose game and times
+    return;
+  }
   if (scenario.game != lottery::six_digits(0).game || scenario.price == 0) {
     fields.fail("players", "0, unless game is that of the scenario busy_site and price is above 0");
   }
   if (scenario.draws_apart_s != scenario.closes_at_s || kDay_s % scenario.closes_at_s != 0) {
     fields.fail("players", "0, unless closes_at_s and draws_apart_s are equal and divide a day");
-  }
-  if (scenario.provider_from_s > 0) {
-    fields.fail("players", "0, because provider_from_s is above 0");
   }
 }
 

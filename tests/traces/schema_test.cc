@@ -99,6 +99,15 @@ TEST(TraceSchema, EveryObjectIsClosedAndNamesWhatIsWritten) {
       EXPECT_EQ(to_json(properties::load_scenario("limits"))["limits"], true);
       EXPECT_EQ(described.erase("players"), 1u);
       EXPECT_EQ(to_json(properties::load_scenario("busy_site"))["players"], 6);
+      const Json more =
+          Json::parse(R"({"like": "busy_site", "holders": 1, "clerks": 1, "testers": 1,
+          "resend_percent": 1, "registry_at_apps": true, "backups": true, "garbled_input": true,
+          "thresholds": {"archive.marks": 1}})");
+      const Json with_more = to_json(properties::scenario_from_json(more, "more.json"));
+      for (const auto& [name, value] : more.items()) {
+        EXPECT_TRUE(name == "like" || (described.erase(name) == 1 && with_more.at(name) == value))
+            << name;
+      }
       const Json with_provider = to_json(properties::load_scenario("checkout"));
       for (const char* name :
            {"provider", "provider_keys_kept_s", "confirm_within_s", "provider_from_s"}) {

@@ -40,7 +40,7 @@ TEST(Players, WhoWantsSeveralTicketsIsToldThatHeIsInLine) {
 TEST(Players, AreRefusedWhereTheWebsiteCouldNotSell) {
   for (
       const char* change :
-      {R"({"price": 0})", R"({"provider": true})", R"({"draws_apart_s": 10})",
+      {R"({"price": 0})", R"({"provider": true, "provider_from_s": 5})", R"({"draws_apart_s": 10})",
        R"({"closes_at_s": 7, "draws_apart_s": 7, "rush_s": 7})",
        R"({"game": {"kind": "numbered", "tiers": [{"match": "last", "figure": 1, "amount": 9}]}})"}) {
     faults::Json json = to_json(load_scenario("busy_site"));
