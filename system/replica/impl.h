@@ -68,6 +68,7 @@ class Replica::Impl final : public Inbox {
   env::awaitable<void> begin_when_founded();
   env::awaitable<Founders::Promised> remember_promises();
   env::awaitable<void> regain_vote();
+  env::awaitable<void> regain_vote_without_a_leader();
   bool takes_part() const { return !stopped_ && founders_.standing() != Standing::waiting; }
   env::WaiterPtr<Outcome> add(std::optional<raft::Core::Proposed> proposed);
   env::awaitable<void> tick_loop();

@@ -32,7 +32,6 @@ Peer::Peer(env::Env& env, env::Endpoint endpoint)
 void Peer::send(raft::Message message) {
   if (queued_bytes_ >= kQueueLimit_bytes) {
     probe::hit<"replica.peer_queue_full">();
-    ++dropped_;
     return;
   }
   queued_bytes_ += size_of(message);
@@ -42,7 +41,6 @@ void Peer::send(raft::Message message) {
 
 void Peer::drop_all() {
   probe::hit_if<"replica.messages_dropped">(!queue_.empty());
-  dropped_ += queue_.size();
   queue_.clear();
   queued_bytes_ = 0;
 }

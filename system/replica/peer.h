@@ -36,7 +36,6 @@ class Peer {
   void start() { env::spawn(env_, run()); }
   void send(raft::Message message);
 
-  std::uint64_t dropped() const { return dropped_; }
 
  private:
   // Keeps the connection open. Callbacks write to it, because a coroutine that waits for each
@@ -57,7 +56,6 @@ class Peer {
   env::Stream stream_;
   std::deque<raft::Message> queue_;
   std::size_t queued_bytes_ = 0;
-  std::uint64_t dropped_ = 0;
   std::string frame_;              // that is being written
   std::size_t written_bytes_ = 0;  // of it
   bool writing_ = false;           // or about to

@@ -183,14 +183,36 @@ env::awaitable<void> Replica::Impl::regain_vote() {
     env_.emit(copy);
   }
   const Founders::Promised promised = co_await remember_promises();
+  if (core_.may_vote()) {
+    co_return;  // a leader has sent the lost entries meanwhile
+  }
   core_.regain_vote(promised.term, promised.log);
   wake();
   const VoteRegained regained{options_.id, promised.term};
   env_.emit(regained);
 }
 
+// A member that has lost entries gets them from a leader. But there may be none without its own
+// vote, as among two voters. Then it asks what it can have confirmed, like one that has lost its
+// disk.
+env::awaitable<void> Replica::Impl::regain_vote_without_a_leader() {
+  const std::uint32_t patience_ticks = 3 * options_.election_ticks;
+  do {
+    co_await env::sleep_for(env_, patience_ticks * options_.tick);
+  } while (!core_.may_vote() && core_.leader() != raft::kNobody &&
+           core_.silent_ticks() < options_.election_ticks);
+  if (!core_.may_vote()) {
+    probe::hit<"replica.no_leader_repairs_the_log">();
+    co_await regain_vote();
+  }
+}
+
 Founding Replica::Impl::founding() const {
   Founding founding = founders_.told();
+  if (founders_.standing() == Standing::begun &&
+      !core_.may_vote()) {  // its log vouches for nothing
+    founding.standing = static_cast<std::uint64_t>(Standing::lost);
+  }
   founding.term = core_.term();
   founding.last_index = core_.last_index();
   founding.last_term = core_.term_at(founding.last_index).value_or(0);
@@ -203,6 +225,8 @@ Founding Replica::Impl::founding() const {
 void Replica::Impl::begin() {
   if (founders_.has_forgotten()) {
     env::spawn(env_, regain_vote());
+  } else if (!core_.may_vote()) {
+    env::spawn(env_, regain_vote_without_a_leader());
   }
   if (core_.configuration().voters == std::vector{options_.id}) {
     core_.campaign();  // alone, there is nobody to wait for
