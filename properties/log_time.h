@@ -1,5 +1,6 @@
 // S34: log time, by which draws close and holds end, does not run ahead of the clocks of most
-// ledgers. When it is ahead because those were wrong, it may creep on until it is set back.
+// ledgers. When it is ahead because those were wrong, it may run on until the leader can know that
+// they were set right, and then creep on until it is set back.
 //
 // Oracle: the clocks of the simulated machines. Blind: log time that is behind, which closes draws
 // too late; and audits, which see no clock.
@@ -7,6 +8,7 @@
 
 #include <boost/describe.hpp>
 #include <cstdint>
+#include <optional>
 
 #include "properties/property.h"
 #include "system/rpc/codec.h"
@@ -34,6 +36,9 @@ class LogTime final : public Property {
  private:
   std::int64_t most_us_ = 0;
   std::int64_t log_us_ = 0;
+  std::int64_t base_us_ = 0;                 // most_us_ less the virtual time
+  std::optional<simnet::Time> set_back_at_;  // most clocks, by more than a minute
+  std::int64_t base_before_us_ = 0;
 };
 
 }  // namespace properties

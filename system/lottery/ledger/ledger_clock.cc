@@ -20,6 +20,8 @@ namespace {
 
 constexpr env::Duration kRound = std::chrono::seconds(5);
 constexpr int kRounds = 4;  // a clock that is just being set gets no say
+// A leader whose clock went wrong together with others cannot notice that those were set right.
+constexpr env::Duration kRoutine = std::chrono::minutes(1);
 constexpr std::int64_t kMinute_us = 60'000'000;
 // A clock that has lost its date altogether is not believed.
 constexpr std::int64_t kMost_us = 7 * 24 * 60 * kMinute_us;
@@ -70,7 +72,7 @@ bool LedgerNode::clock_is_in_doubt() {
 // not answer counts as behind: otherwise two wrong clocks would outvote the right one of three. So
 // log time may stand still, but draws do not close too early. A voter that cannot tell, or has lost
 // its date, agrees with this one.
-env::awaitable<void> LedgerNode::compare_clocks() {
+env::awaitable<void> LedgerNode::compare_clocks(bool needs_all) {
   probe::hit<"ledger.clocks_compared">();
   const std::int64_t base_us = clock_base_us();
   std::vector<std::int64_t> errors{0};
@@ -89,6 +91,9 @@ env::awaitable<void> LedgerNode::compare_clocks() {
     probe::hit<"ledger.too_few_clocks">();
     co_return;
   }
+  if (needs_all && errors.size() < replica_->core().configuration().voters.size()) {
+    co_return;
+  }
   std::ranges::sort(errors);
   const std::int64_t error_us = errors[minority];
   clock_error_us_ = std::abs(error_us) > kMinute_us ? error_us : 0;
@@ -101,11 +106,15 @@ bool LedgerNode::is_behind_the_log() {
 }
 
 env::awaitable<void> LedgerNode::watch_clock() {
+  env::Instant routine = env_.now() + kRoutine;
   for (int rounds = 0;;) {
     co_await env::sleep_for(env_, kRound);
     // Somebody may have set one of them right, or a voter is back whose silence stopped log time.
     if (replica_->leads() && (clock_error_us_ != 0 || is_behind_the_log())) {
       co_await compare_clocks();
+    } else if (replica_->leads() && env_.now() >= routine) {
+      routine = env_.now() + kRoutine;
+      co_await compare_clocks(true);
     }
     rounds = replica_->leads() && is_behind_the_log() ? rounds + 1 : 0;
     const bool agreed =

@@ -126,7 +126,8 @@ class LedgerNode {
   std::int64_t clock_us() const;
   std::int64_t clock_base_us() const;
   bool clock_is_in_doubt();
-  env::awaitable<void> compare_clocks();
+  env::awaitable<void> compare_clocks(
+      bool needs_all = false);  // of the voters, or it changes nothing
   // Sets log time back when it is far ahead of most clocks (ledger_clock.cc).
   env::awaitable<void> watch_clock();
   env::awaitable<bool> most_are_behind(std::int64_t log_us);

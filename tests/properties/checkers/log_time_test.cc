@@ -42,5 +42,14 @@ TEST_F(LogTimeTest, CreepsWhenMostClocksWereSetBack) {
   EXPECT_FALSE(stage.violates("S34")) << stage.failures();
 }
 
+TEST_F(LogTimeTest, RunsOnOnlyUntilTheLeaderCanKnowThatMostClocksWereSetBack) {
+  entry(kHour_us, stage.now_us + kHour_us);
+  entry(2 * kSecond_us, stage.now_us - kHour_us);
+  EXPECT_FALSE(stage.violates("S34")) << stage.failures();
+  stage.seconds += 150;
+  entry(150 * kSecond_us, stage.now_us + 150 * kSecond_us - kHour_us);
+  EXPECT_TRUE(stage.violates("S34"));
+}
+
 }  // namespace
 }  // namespace properties
