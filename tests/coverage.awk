@@ -18,7 +18,9 @@ $1 == "SF" {
   for (count = 0; (getline text[count + 1] <file) > 0;) ++count
   close(file)
 }
-$1 == "DA" && $3 == 0 { left[$2] = "line  " }
+# llvm-cov lists the declarations behind this macro as unreached, but does not count them.
+$1 == "DA" { is_declaration = $3 == 0 && (text[$2] ~ /^BOOST_DESCRIBE/ || (is_declaration && $2 == last + 1)); last = $2 }
+$1 == "DA" && $3 == 0 && !is_declaration { left[$2] = "line  " }
 $1 == "BRDA" && $5 + 0 == 0 && !($2 in left) { left[$2] = "branch" }
 $1 ~ /^(LH|LF|BRH|BRF)$/ { add($1, $2) }
 $1 == "end_of_record" {

@@ -8,11 +8,14 @@
 #include <string_view>
 
 #include "simnet/host.h"
+#include "system/env/env.h"
 
 namespace properties {
 
 // It was copied to another disk, so the replica cannot know that its files are the latest.
 inline constexpr std::string_view kFolderMoved = "folder.moved";
+// `drawproof doctor --downgrade` has put the log into the format of the first release.
+inline constexpr std::string_view kLogDowngraded = "folder.log_downgraded";
 inline constexpr std::string_view kDatabaseDeleted = "folder.database_deleted";
 inline constexpr std::string_view kLogDeleted = "folder.log_deleted";
 inline constexpr std::string_view kLogFileDeleted = "folder.log_file_deleted";  // one of the two
@@ -20,11 +23,15 @@ inline constexpr std::string_view kHistoryDeleted = "folder.history_deleted";   
 inline constexpr std::string_view kHeadDeleted = "folder.head_deleted";         // its second copy
 inline constexpr std::string_view kFoundersDeleted = "folder.founders_deleted";
 
-inline constexpr std::array kFolderMishaps{kFolderMoved,    kDatabaseDeleted, kLogFileDeleted,
-                                           kLogDeleted,     kHistoryDeleted,  kHeadDeleted,
-                                           kFoundersDeleted};
+inline constexpr std::array kFolderMishaps{kFolderMoved,     kDatabaseDeleted, kLogFileDeleted,
+                                           kLogDeleted,      kHistoryDeleted,  kHeadDeleted,
+                                           kFoundersDeleted, kLogDowngraded};
 
 // Those that the host's settings name.
 void delete_files_by_mishap(simnet::Host& host);
+
+// With the steps of system/serve/downgrade.cc. An error of the disk leaves it half done. S59 judges
+// that no entry is lost.
+void downgrade_log(simnet::Host& host, env::Env& env);
 
 }  // namespace properties

@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "system/env/async.h"
+#include "system/lottery/ledger/ledger_client.h"
 #include "system/lottery/protocol/ledger_call.h"
 #include "system/lottery/protocol/player_events.h"
 #include "system/lottery/protocol/protocol.h"
@@ -122,6 +123,7 @@ class Inspector {
       co_await ask_replica(replica.host, std::move(check));
       if (env_.random("inspector") % 8 == 0) {
         co_await ask_about_the_provider();
+        co_await read_lists();
       }
     }
   }
@@ -167,6 +169,27 @@ class Inspector {
     }
   }
 
+  // Old rows, which may be in the archive by now.
+  env::awaitable<void> read_lists() {
+    const auto say = [this](const char* list, bool is_whole) {
+      tell({list, "", 200, "whole"}, 200, is_whole ? "whole" : "with gaps");
+    };
+    std::string name = "user-1";
+    const env::Result<lottery::LedgerReply> history = co_await ledger_.history(name, 0);
+    if (history) {
+      const auto told = rpc::decode<lottery::OutboxRows>(history->body);
+      say("the history of user-1",
+          told.rows.empty() ||
+              told.rows.back().place - told.rows.front().place + 1 == std::ssize(told.rows));
+    }
+    name = "draw-1";
+    const env::Result<lottery::TicketRows> tickets = co_await ledger_.tickets(name, 0, 0);
+    if (tickets) {
+      say("the tickets of draw-1",
+          tickets->rows.empty() || tickets->rows.back().number == std::ssize(tickets->rows));
+    }
+  }
+
   env::awaitable<void> ask_about_the_provider() {
     rpc::HttpClient client(env_, pick(lottery::http_endpoints(sites_, lottery::Role::app)));
     rpc::HttpRequest request{"GET", std::string(lottery::kProviderHealthPath), {}, {}};
@@ -182,6 +205,7 @@ class Inspector {
 
   env::Env& env_;
   const std::vector<lottery::Site>& sites_;
+  lottery::LedgerClient ledger_{env_, lottery::ledger_members(sites_)};
   const std::vector<LedgerCheck> checks_ = ledger_checklist();
 };
 

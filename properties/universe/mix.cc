@@ -83,8 +83,9 @@ class Mixer {
 };
 
 void Mixer::mix_servers() {
+  raise(s_.size.voters, "cluster", 92, 3, 3);
   raise(s_.size.voters, "voters", 15, 5, 5);
-  raise(s_.size.learners, "learners", 50, 1, 1);
+  raise(s_.size.learners, "learners", s_.size.voters == 1 ? 0 : 50, 1, 1);
   s_.has_backups = s_.has_backups || chance("backups", 25);
   if (s_.admissions == 0 && s_.faults.empty()) {  // which may name the users' region
     raise(s_.size.edges, "edges", 40, 2, 2);
@@ -259,7 +260,7 @@ void Mixer::mix_clocks() {
 
 // Only a minority may lose data, so the swarm then damages no other disk.
 void Mixer::mix_folders() {
-  if (!chance("folder", 25) || !s_.fault_kinds.empty()) {
+  if (!chance("folder", 25) || !s_.fault_kinds.empty() || s_.size.voters == 1) {
     return;
   }
   s_.fault_kinds = faults::all_kinds();
@@ -281,6 +282,10 @@ void Mixer::mix_folders() {
     s_.faults.push_back(second);
   }
   add_fault(faults::Kind::crash, at_ms, 1000, hosts);
+  if (mishap != kLogDowngraded && hosts.size() == 1 && chance("rot in recovery", 30)) {
+    add_fault(faults::Kind::bit_rot, at_ms, 4000, hosts).value =
+        between("rot in recovery", 5000, 400'000);
+  }
   if (chance("crash in recovery", 50)) {
     add_fault(faults::Kind::power_loss, at_ms + between("crash in recovery", 1001, 1400), 600,
               {hosts.front()});
@@ -293,6 +298,9 @@ void Mixer::mix_replica_faults() {
   if (chance("bootstrap", 15)) {
     add_fault(chance("bootstrap's power", 50) ? power_loss : crash, between("bootstrap", 0, 250),
               500, {a_voter("bootstrap of")});
+  }
+  if (s_.size.voters == 1) {
+    return;
   }
   if (chance("snapshot", 25)) {
     const std::string late = a_voter("snapshot for");
@@ -312,7 +320,7 @@ void Mixer::mix_replica_faults() {
                   kind == reset ? 0 : 3000, is_of_all ? voters() : std::vector{late});
     fault.peers = others;
     if (kind == disk_full && chance("start on a full disk", 50)) {
-      add_fault(crash, fault.at_ms + between("start on a full disk", 0, 500), 300, {late});
+      add_fault(crash, fault.at_ms, 300, {late});
     }
   }
   for (std::int64_t left = chance("elections", 15) ? 12 : 0; left > 0; --left) {

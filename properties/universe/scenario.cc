@@ -104,7 +104,7 @@ void read_size(faults::Fields& fields, lottery::DeploymentSize& size) {
   size.apps = fields.integer_or("apps", size.apps, 1, 64);
   size.spares = fields.integer_or("spares", size.spares, 0, 64);
   size.controllers = fields.integer_or("controllers", size.controllers, 1, 8);
-  size.voters = fields.integer_or("voters", size.voters, 3, 7);
+  size.voters = fields.integer_or("voters", size.voters, 1, 7);
   if (size.voters % 2 == 0) {
     fields.fail("voters", "an odd number");
   }

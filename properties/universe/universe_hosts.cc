@@ -55,10 +55,15 @@ void Universe::set_links() {
 std::shared_ptr<void> Universe::start_server(simnet::Host& host, env::Env& env,
                                              const lottery::Site& site) {
   delete_files_by_mishap(host);
+  if (host.setting(kLogDowngraded, 0) != 0) {
+    downgrade_log(host, env);
+  }
   if (host.setting(kDatabaseDeleted, 0) != 0) {
     oracle_.disk_was_lost(static_cast<std::int64_t>(site.replica), false);
   }
-  if (host.setting(kFolderMoved, 0) != 0) {
+  // A copy from before the bootstrap counts as a lost disk, of which one can be survived.
+  if (host.setting(kFolderMoved, 0) != 0 &&
+      (oracle_.reference().committed_index() > 0 || with_copies_.copies.empty())) {
     with_copies_.copies.insert(site.name);
     return lottery::start(env, with_copies_, site);
   }

@@ -176,6 +176,7 @@ const Module kModules[] = {
       "system/lottery/client",
       "system/lottery/player",
       "system/lottery/web",
+      kLedgerClient,
       "system/lottery/backoffice/calendar.h",
       "system/lottery/beacon/beacon_chain.h",
       "system/lottery/controller/fleet.h",
