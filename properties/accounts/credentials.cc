@@ -38,7 +38,10 @@ void RevokedIsRefused::judge(const AccountCase& it, const Outside& outside) {
     const int slowest = outside.has_struck(faults::Kind::clock_drift) ? 2 : 1;
     const AccountRequest* const revoker =
         it.revoker(Credential::login, slowest * seconds_of("accounts.trust_in_silence_s"));
-    require(revoker == nullptr, it, "its sign-in was ended by", revoker);
+    // A server by whose clock a sign-in has run out confirms a sign-out without storing it.
+    const bool may_be_unstored =
+        revoker != nullptr && revoker->deed == "sign-out" && outside.clocks_may_be_wrong();
+    require(revoker == nullptr || may_be_unstored, it, "its sign-in was ended by", revoker);
     const AccountRequest* const issuer = it.issuer(Credential::login);
     require(issuer != nullptr &&
                 (outside.clocks_may_be_wrong() ||
@@ -60,8 +63,8 @@ void RevokedIsRefused::judge(const AccountCase& it, const Outside& outside) {
     return one.may_have_acted() && one.new_password == request.password;
   }) > 0,
           it, "its password was never set");
-  require(!request.factor.empty() ||
-              (request.deed != "factor" && !it.is_surely_valid(Credential::factor)),
+  require(request.deed == "factor" ? !request.factor.empty()
+                                   : !it.is_surely_valid(Credential::factor) || uses_the_factor(it),
           it, "it lacks the code of the second factor");
 }
 

@@ -73,10 +73,14 @@ const AccountRequest* AccountCase::revoker(Credential credential, simnet::Durati
 
 bool AccountCase::is_surely_valid(Credential credential) const {
   const AccountRequest* const origin = issuer(credential);
-  return origin != nullptr && other([&](const AccountRequest& one) {
-                                return &one != origin && one.may_have_acted() &&
-                                       !one.precedes(*origin) && revokes(one, credential);
-                              }) == nullptr;
+  return origin != nullptr &&
+         other([&](const AccountRequest& one) {
+           // A new password undoes what was done to the account while it was being set.
+           const bool may_undo =
+               (one.deed == "password" || one.deed == "recover") && !origin->precedes(one);
+           return &one != origin && one.may_have_acted() && !one.precedes(*origin) &&
+                  (may_undo || revokes(one, credential));
+         }) == nullptr;
 }
 
 void AccountProperty::on_event(simnet::Time at, const env::EventRef& event,

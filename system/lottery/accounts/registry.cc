@@ -197,7 +197,7 @@ Registry::Response Registry::sign_in(Asked asked) {
                                 : proof;
 }
 
-// The guard is read before the password: see replace_password().
+// The guard is read before the password: see shut_out_old_password().
 Registry::Response Registry::prove(Asked asked, Guard* guard, std::int64_t* version) {
   const AccountWish& wish = asked.wish;
   if (!attempts_.may_try(wish.name, env_.now())) {
@@ -274,17 +274,13 @@ Registry::Response Registry::recover(Asked asked) {
   if (done == Done::done) {
     done = co_await accounts_.change(wish.name, wish.new_password, *version, asked.api);
   }
-  if (done == Done::done) {
-    guard->salt.clear();
-    const std::string mine = nonce();
-    done = co_await Accounts::keep(wish.name, *guard, mine, asked.api);
-  }
   if (done != Done::done) {
     co_return refused_because(
         "That has not worked. Please try again, with the same code and the same new password.");
   }
   attempts_.note(wish.name, true, env_.now());
-  co_return co_await begin_anew(std::move(asked), *version + 1, false);
+  guard->salt.clear();
+  co_return co_await shut_out_old_password(std::move(asked), *version + 1, std::move(*guard));
 }
 
 // Whoever replaces the password after it is read here ends the new sign-in, too.
@@ -299,30 +295,37 @@ Registry::Response Registry::begin_anew(Asked asked, std::int64_t version, bool 
   const std::optional<std::int64_t> latest = co_await Accounts::version(asked.wish.name, asked.api);
   co_return latest == version
       ? welcome(asked.wish.name, *generation, has_factor)
-      : registry_error(401, "sign_in", "That has worked. Please sign in again.");
+      : registry_error(401, kPartlyDone, "That has worked. Please sign in again.");
 }
 
-// Until the password is replaced, a thief can still make recovery codes with it. So they are made
-// void once more afterwards. That write also fails each request that has proved the old password
-// and has yet to store the guard.
-Registry::Response Registry::replace_password(Asked asked, std::int64_t version, bool has_factor) {
-  const AccountWish& wish = asked.wish;
-  Done done = co_await accounts_.change(wish.name, wish.new_password, version, asked.api);
-  if (done != Done::done) {
-    co_return not_now();
+// Until the password was replaced, a thief could still use it to make recovery codes or to change
+// the second factor. That is undone. The write also fails each request that has proved the old
+// password and has yet to store the guard.
+Registry::Response Registry::shut_out_old_password(Asked asked, std::int64_t version,
+                                                   Guard wanted) {
+  constexpr int kTries = 3;
+  Done stored = Done::unavailable;
+  for (int tries = 0; tries < kTries && stored != Done::done; ++tries) {
+    std::optional<Guard> guard = co_await Accounts::guard(asked.wish.name, asked.api);
+    if (guard) {
+      guard->salt = wanted.salt;
+      guard->used_step = std::max(guard->used_step, wanted.used_step);
+      std::erase_if(guard->codes, [&wanted](const std::string& code) {
+        return std::ranges::count(wanted.codes, code) == 0;
+      });
+      const std::string mine = nonce();
+      stored = co_await Accounts::keep(asked.wish.name, *guard, mine, asked.api);
+    }
   }
-  std::optional<Guard> guard = co_await Accounts::guard(wish.name, asked.api);
-  if (guard) {
-    guard->codes.clear();
-    const std::string mine = nonce();
-    done = co_await Accounts::keep(wish.name, *guard, mine, asked.api);
-  }
-  const rpc::HttpResponse outcome = co_await begin_anew(asked, version + 1, has_factor);
-  co_return guard&& done == Done::done
+  const rpc::HttpResponse outcome = co_await begin_anew(asked, version, !wanted.salt.empty());
+  co_return stored == Done::done
       ? outcome
-      : refused_because(
-            "You have a new password, but earlier recovery codes may still work. Please sign in "
-            "and change it once more.");
+      : registry_error(400, kPartlyDone,
+                       asked.deed == "recover"
+                           ? "That has worked only in part. Please try again, with the same code "
+                             "and the same new password."
+                           : "You have a new password, but earlier recovery codes and sign-ins may "
+                             "still work. Please change it once more.");
 }
 
 Registry::Response Registry::look_after(Asked asked) {
@@ -392,7 +395,12 @@ Registry::Response Registry::change(Asked asked) {
   const std::string mine = nonce();
   const Done stored = co_await Accounts::keep(wish.name, guard, mine, asked.api);
   if (stored == Done::done && asked.deed == "password") {
-    co_return co_await replace_password(std::move(asked), version, !guard.salt.empty());
+    const Done changed =
+        co_await accounts_.change(wish.name, wish.new_password, version, asked.api);
+    if (changed != Done::done) {
+      co_return not_now();
+    }
+    co_return co_await shut_out_old_password(std::move(asked), version + 1, std::move(guard));
   }
   if (stored != Done::done || asked.deed == "codes") {
     co_return stored == Done::done ? with_view(view) : not_now();

@@ -53,6 +53,10 @@ BOOST_DESCRIBE_STRUCT(AccountView, (), (login, has_factor, codes_left, codes, sa
 inline const probe::Threshold<std::int64_t> kSignedIn_s{
     "accounts.signed_in_s", 30 * 24 * 3600, {20, 60}};
 
+// The error of a request that has changed the account and may have ended its sign-ins, but gives no
+// new one.
+inline constexpr const char* kPartlyDone = "partly_done";
+
 struct RegistryOptions {
   std::string login_secret;
   std::string factor_secret;    // must outlast a restore
@@ -87,7 +91,8 @@ class Registry {
   Response recover(Asked asked);
   Response look_after(Asked asked);
   Response change(Asked asked);
-  Response replace_password(Asked asked, std::int64_t version, bool has_factor);
+  // `version`: of the new password. `wanted`: the guard that is to go with it.
+  Response shut_out_old_password(Asked asked, std::int64_t version, Guard wanted);
   // Ends all sign-ins of the user, and gives a new one unless the password of this version has been
   // replaced.
   Response begin_anew(Asked asked, std::int64_t version, bool has_factor);

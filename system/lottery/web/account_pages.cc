@@ -1,6 +1,7 @@
 // Signing in and out, and what users do for their own safety: passwords, codes, limits and breaks.
 #include <utility>
 
+#include "system/lottery/accounts/complaints.h"
 #include "system/lottery/protocol/messages.h"
 #include "system/lottery/protocol/protocol.h"
 #include "system/lottery/web/visit.h"
@@ -18,6 +19,10 @@ std::string complaint_in(const rpc::HttpResponse& response) {
       response.status < 404 || response.body.find("signed in") != std::string::npos;
   return is_the_registrys && body.is_object() ? body.value("detail", "")
                                               : "Too much is going on now. Please try again.";
+}
+
+bool is_partly_done(const rpc::HttpResponse& response) {
+  return response.body.find(kPartlyDone) != std::string::npos;
 }
 
 }  // namespace
@@ -46,6 +51,9 @@ Website::Response Website::sign_in(Visit* visit, std::string deed) {
       }
       response.headers.emplace("set-cookie", cookie(*visit, session_cookie_, login, kSignedIn_s));
       co_return response;
+    }
+    if (is_partly_done(outcome)) {
+      signed_out_(plain_name(field(visit->fields, "name")));
     }
     wrong = complaint_in(outcome);
   }
@@ -90,6 +98,9 @@ Website::Response Website::secure(Visit* visit, std::string deed) {
   }
   const rpc::HttpResponse outcome = co_await ask_registry(visit, deed);
   if (outcome.status != 200) {
+    if (is_partly_done(outcome)) {
+      signed_out_(visit->user);
+    }
     std::string wrong = complaint_in(outcome);
     co_return co_await security(visit, std::move(wrong));
   }

@@ -4,6 +4,7 @@
 #include <gtest/gtest.h>
 
 #include "system/lottery/accounts/registry.h"
+#include "system/lottery/player/authenticator.h"
 #include "tests/lottery/services_world.h"
 #include "tests/lottery/web/plain_passwords.h"
 
@@ -76,14 +77,18 @@ class OverlapWorld {
 };
 
 // Whether the owner's change was confirmed.
-bool overlap_change_with(const char* deed, int owner_calls, int thief_calls) {
+bool overlap_change_with(const char* change, const char* deed, int owner_calls, int thief_calls) {
   const std::string old = "the first password";
   OverlapWorld world;
   const std::string login = world.ask("sign-up", "", {"ada", old, "", "", ""}).view().login;
+  const std::string own_code =
+      world.ask("codes", login, {"ada", old, "", "", ""}).view().codes.at(0);
+  const AccountView offer = world.ask("guard", login).view();
+  const std::string app_code = authenticator_code(offer.secret, sim_env::kWallEpoch_s / 30);
   const auto owner =
-      world.begin("password", login, {"ada", old, "that of the owner", "", ""}, owner_calls);
-  const auto thief =
-      world.begin(deed, login, {"ada", old, "that of the thief", "", ""}, thief_calls);
+      world.begin(change, login, {"ada", old, "that of the owner", own_code, ""}, owner_calls);
+  const auto thief = world.begin(
+      deed, login, {"ada", old, "that of the thief", app_code, offer.salt}, thief_calls);
   world.finish(*owner);
   world.finish(*thief);
   if (owner->response.status != 200) {
@@ -99,19 +104,25 @@ bool overlap_change_with(const char* deed, int owner_calls, int thief_calls) {
   return true;
 }
 
-TEST(PasswordChange, LeavesNothingToARequestWithTheOldPassword) {
+void overlap_in_every_way(const char* change) {
   constexpr int kCallsMax = 12;
-  for (const char* deed : {"password", "codes", "no-factor", "sign-in"}) {
+  for (const char* deed : {"password", "codes", "factor", "no-factor", "sign-in"}) {
     int confirmed = 0;
     for (int owner = 0; owner < kCallsMax; ++owner) {
       for (int thief = 0; thief < kCallsMax; ++thief) {
         SCOPED_TRACE(testing::Message()
                      << deed << ", held up after " << owner << " and " << thief << " calls");
-        confirmed += overlap_change_with(deed, owner, thief) ? 1 : 0;
+        confirmed += overlap_change_with(change, deed, owner, thief) ? 1 : 0;
       }
     }
     EXPECT_GT(confirmed, kCallsMax * kCallsMax / 2) << deed;
   }
+}
+
+TEST(NewPassword, AChangeLeavesNothingToARequestWithTheOldOne) { overlap_in_every_way("password"); }
+
+TEST(NewPassword, ARecoveryLeavesNothingToARequestWithTheOldOne) {
+  overlap_in_every_way("recover");
 }
 
 }  // namespace
