@@ -1,5 +1,6 @@
 #include "traces/cli/generated_bug.h"
 
+#include <algorithm>
 #include <filesystem>
 #include <fstream>
 #include <iterator>
@@ -16,7 +17,8 @@
 namespace cli {
 namespace {
 
-// A generated bug may make a program spin for ever.
+// A generated bug may make a program spin for ever. It gets at least this time for a sweep, and
+// five times what the original took.
 constexpr int kGeneratedLimit_s = 45;
 
 // The digests of all seeds of a sweep; empty when something failed.
@@ -32,16 +34,23 @@ std::string digests_of(const std::string& program, const BugsOptions& options, c
   return {std::istreambuf_iterator<char>(stream), {}};
 }
 
+struct OriginalSweep {
+  std::string digests;
+  int took_s = 0;
+};
+
 // What the program without the bug does in the same sweep.
-const std::string& original_digests(const BugsOptions& options, const Bug& bug) {
-  static std::map<std::string, std::string> known;
-  std::string& digests = known[scenario_of(options, bug) + " " + seeds_of(options, bug)];
-  if (digests.empty()) {
+const OriginalSweep& original_sweep(const BugsOptions& options, const Bug& bug) {
+  static std::map<std::string, OriginalSweep> known;
+  OriginalSweep& sweep = known[scenario_of(options, bug) + " " + seeds_of(options, bug)];
+  if (sweep.digests.empty()) {
+    const terminal::ProgressLine clock(true);
     const TemporaryFolder<> folder;
     std::optional<std::string> output;
-    digests = digests_of("/proc/self/exe", options, bug, folder, 0, output);
+    sweep.digests = digests_of("/proc/self/exe", options, bug, folder, 0, output);
+    sweep.took_s = static_cast<int>(clock.elapsed_s());
   }
-  return digests;
+  return sweep;
 }
 
 // The property that failed first, or how else the program ended. Empty: it survived.
@@ -70,16 +79,18 @@ std::optional<TriedBug> try_generated(const BugsOptions& options, const Bug& bug
     print_row(bug, "-", "NOT BUILT", 0, 0, "-", "");
     return TriedBug{true, false};
   }
+  const OriginalSweep& original = original_sweep(options, bug);
   const terminal::ProgressLine clock(true);
   const TemporaryFolder<> folder;
   std::optional<std::string> output;
-  const std::string digests = digests_of(program, options, bug, folder, kGeneratedLimit_s, output);
+  const std::string digests = digests_of(program, options, bug, folder,
+                                         std::max(kGeneratedLimit_s, 5 * original.took_s), output);
   if (terminal::interrupted()) {
     return std::nullopt;
   }
   std::uint64_t runs = 0;
   const std::string killer = killer_of(output, runs);
-  const bool same = killer.empty() && digests == original_digests(options, bug);
+  const bool same = killer.empty() && digests == original.digests;
   print_row(bug, scenario_of(options, bug), killer.empty() ? "SURVIVED" : "killed", runs,
             clock.elapsed_s(), killer.empty() ? "-" : killer,
             !killer.empty() ? ""
