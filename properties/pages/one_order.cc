@@ -81,13 +81,16 @@ void OneOrder::judge(simnet::Time at, const Command& command) {
     return OrderForm{one.action, one.fields}.asks_for(command);
   });
   expect(order != orders->second.end(), at, unasked);
-  if (order != orders->second.end() && order->action != "/limits" && order->action != "/breaks") {
+  if (order != orders->second.end() && order->action != "/limits") {
     order->keys.insert(command.key);
-    expect(std::ssize(order->keys) <= OrderForm{order->action, order->fields}.commands_max(), at,
-           [&] {
-             return "one form " + order->action + " of " + command.user + " has become " +
-                    std::to_string(order->keys.size()) + " orders";
-           });
+    // The key of a break does not show its form, so all count towards the first.
+    const std::int64_t most = order->action == "/breaks"
+                                  ? std::ranges::count(orders->second, "/breaks", &Order::action)
+                                  : OrderForm{order->action, order->fields}.commands_max();
+    expect(std::ssize(order->keys) <= most, at, [&] {
+      return "one form " + order->action + " of " + command.user + " has become " +
+             std::to_string(order->keys.size()) + " orders";
+    });
   }
 }
 

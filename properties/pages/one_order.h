@@ -3,8 +3,8 @@
 // its user has announced, or that follows from the key of a form, and a form causes no more than it
 // says. S3 and S31 judge the rest of the way, from the ledger to the bank or provider.
 //
-// Oracle: the commands of the log; the intents and forms of the users. Blind: audits; limits and
-// breaks, whose keys the website makes, so that only their content is compared.
+// Oracle: the commands of the log; the intents and forms of the users. Blind: audits; how often a
+// limit is set, because the website gives that a new key each time.
 #pragma once
 
 #include <map>

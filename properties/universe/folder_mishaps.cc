@@ -7,7 +7,19 @@
 
 namespace properties {
 
-void delete_files_by_mishap(simnet::Host& host) {
+void delete_files_by_mishap(simnet::Host& host, env::Env& env) {
+  // Only the second copy of the head shows that the newest records are gone. If that is lost as
+  // well, it is a lost write, which no replica need survive (faults/atlas.h).
+  if (host.setting(kLogFileDeleted, 0) != 0) {
+    try {
+      const replica::StoredLog stored = replica::Log(env.database_file("log"), {}).read();
+      if (stored.has_head) {
+        store::SavedText(env.database_file("log-head")).save(encode(stored.head));
+      }
+    } catch (const store::Error&) {
+      return;
+    }
+  }
   constexpr std::pair<std::string_view, std::string_view> kFiles[]{
       {kDatabaseDeleted, "books.db"},
       {kDatabaseDeleted, "books.db-journal"},

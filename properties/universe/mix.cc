@@ -282,7 +282,8 @@ void Mixer::mix_folders() {
     s_.faults.push_back(second);
   }
   add_fault(faults::Kind::crash, at_ms, 1000, hosts);
-  if (mishap != kLogDowngraded && hosts.size() == 1 && chance("rot in recovery", 30)) {
+  if (mishap != kLogDowngraded && mishap != kLogFileDeleted && hosts.size() == 1 &&
+      chance("rot in recovery", 30)) {
     add_fault(faults::Kind::bit_rot, at_ms, 4000, hosts).value =
         between("rot in recovery", 5000, 400'000);
   }

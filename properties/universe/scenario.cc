@@ -165,7 +165,7 @@ void read_thresholds(faults::Fields& fields, const std::string& where, Scenario&
   for (const auto& [name, known] : probe::thresholds()) {
     const std::int64_t value =
         given.integer_or(name.c_str(), known.usual, known.small.low, known.usual);
-    if (value != known.usual) {
+    if (given.has(name.c_str())) {
       scenario.thresholds.emplace(name, value);
     }
   }

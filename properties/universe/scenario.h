@@ -86,7 +86,7 @@ struct Scenario {
   bool has_garbled_input = false;     // inspector.h and garbled_replay.h
   bool has_backups = false;           // backups.h
   lottery::DeploymentSize size;
-  probe::ThresholdValues thresholds;  // those that have not their usual value
+  probe::ThresholdValues thresholds;  // the others have their usual value
   // Of the ledger.
   std::int64_t tick_ms = 0;                // of its replicas' clocks
   std::int64_t append_bytes_max = 0;       // of entries that one message carries

@@ -134,6 +134,7 @@ class Universe {
   void add_curious();
   void add_players();
   void add_inspector();
+  void watch_drops(simnet::Host& host);
   std::shared_ptr<void> start_server(simnet::Host& host, env::Env& env, const lottery::Site& site);
   void set_links();
   simnet::Host::Program client(simnet::Host& host, const User& user);

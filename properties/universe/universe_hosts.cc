@@ -52,11 +52,18 @@ void Universe::set_links() {
   }
 }
 
+void Universe::watch_drops(simnet::Host& host) {
+  host.disk().on_drop(
+      [this](std::string_view file) { oracle_.file_is_dropped(world_.now(), file); });
+}
+
 std::shared_ptr<void> Universe::start_server(simnet::Host& host, env::Env& env,
                                              const lottery::Site& site) {
-  delete_files_by_mishap(host);
+  delete_files_by_mishap(host, env);
   if (host.setting(kLogDowngraded, 0) != 0) {
+    host.disk().on_drop({});  // S53 judges the order in which a server drops its files
     downgrade_log(host, env);
+    watch_drops(host);
   }
   if (host.setting(kDatabaseDeleted, 0) != 0) {
     oracle_.disk_was_lost(static_cast<std::int64_t>(site.replica), false);
@@ -87,8 +94,7 @@ void Universe::add_servers() {
       voters_.push_back(&host);
     }
     if (lottery::traits_of(site.role).disk != lottery::Disk::nothing) {
-      host.disk().on_drop(
-          [this](std::string_view file) { oracle_.file_is_dropped(world_.now(), file); });
+      watch_drops(host);
     }
     env::Env& env = make_env(host);
     host.set_program(

@@ -36,7 +36,6 @@ class Peer {
   void start() { env::spawn(env_, run()); }
   void send(raft::Message message);
 
-
  private:
   // Keeps the connection open. Callbacks write to it, because a coroutine that waits for each
   // message costs several times as much.

@@ -98,7 +98,7 @@ TEST(BadInput, EachFieldOfAScenario) {
     refused(field, 101, "expected an integer from 0 to 100, got 101");
   }
   refused("voters", 4, "expected an odd number, got 4");
-  refused("voters", 8, "expected an integer from 3 to 7, got 8");
+  refused("voters", 8, "expected an integer from 1 to 7, got 8");
   refused("tick_ms", 9, "expected an integer from 10 to 1000, got 9");
   refused("append_bytes_max", 0, "expected an integer from 1 to 1048576, got 0");
   refused("appends_in_flight_max", 0, "expected an integer from 1 to 1000, got 0");

@@ -4,6 +4,7 @@
 #include <memory>
 #include <sstream>
 
+#include "properties/universe/shipped_scenarios.h"
 #include "traces/cli/command.h"
 #include "traces/cli/exit_code.h"
 #include "traces/cli/version.h"
@@ -180,7 +181,10 @@ void add_manual(CLI::App& program, Action& action) {
   commands::when_chosen(*manual, action, [&program, format] {
     std::vector<Documented> all;
     list_commands(program, program.get_name(), all);
-    const std::vector<std::string> scenarios = lottery_system(program.get_name())->scenarios;
+    std::vector<std::string> scenarios;
+    for (const auto& [name, text] : properties::shipped_scenarios()) {
+      scenarios.push_back(name);
+    }
     traces::say("{}", *format == "man"    ? man_page(all)
                       : *format == "bash" ? bash_completions(all, scenarios)
                                           : zsh_completions(all, scenarios));

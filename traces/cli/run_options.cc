@@ -31,10 +31,10 @@ void RunOptions::check() {
   scenario = properties::load_scenario(scenario_name);
   if (seeds.empty()) {
     scenario = scenario_for(seed);
-  } else if (scenario.is_mixed && !workload_file.empty()) {
+  } else if (scenario.is_mixed && (!workload_file.empty() || !plan_file.empty())) {
     throw faults::InputError(
-        "--workload: each seed of a mixed scenario has other draws; expected --seed instead of "
-        "--seeds");
+        "--seeds: each seed of a mixed scenario has other hosts and draws; with --plan or "
+        "--workload expected --seed");
   }
   if (!plan_file.empty()) {
     plan =

@@ -2,6 +2,7 @@
 // each.
 #include <memory>
 
+#include "properties/universe/folder_mishaps.h"
 #include "properties/universe/scenario.h"
 #include "traces/cli/command.h"
 #include "traces/cli/exit_code.h"
@@ -27,6 +28,12 @@ int print_sites(const properties::Scenario& scenario) {
   }
   traces::say("and user-1 to user-{} in region {}\n", scenario.users,
               fmt::join(scenario.homes(), ", "));
+  traces::say("A plan may also give a ledger the settings {}\n",
+              fmt::join(properties::kFolderMishaps, ", "));
+  if (scenario.is_mixed) {
+    traces::say(
+        "Each seed adds more; `drawproof run --seed N --print-scenario` prints its scenario\n");
+  }
   return kHolds;
 }
 
