@@ -6,6 +6,7 @@
 #include "properties/universe/folder_mishaps.h"
 #include "properties/universe/inspector.h"
 #include "properties/universe/scenario.h"
+#include "properties/universe/website.h"
 #include "simnet/env/sim_env.h"
 #include "system/probe/probe.h"
 
@@ -93,6 +94,9 @@ faults::PlanNames Scenario::plan_names() const {
   for (const lottery::Site& site : lottery::sites_of(size)) {
     for (const lottery::Misbehaviour& way : lottery::traits_of(site.role).misbehaviours) {
       (*names.settings)[site.name].emplace(way.setting);
+    }
+    if (players > 0 && (site.role == lottery::Role::edge || site.role == lottery::Role::app)) {
+      (*names.settings)[site.name].emplace(kApiFails);
     }
     if (site.role == lottery::Role::ledger) {
       for (const std::string_view mishap : kFolderMishaps) {

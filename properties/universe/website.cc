@@ -6,6 +6,28 @@
 namespace properties {
 namespace {
 
+env::awaitable<rpc::HttpResponse> call_or_fail(env::Env* env, rpc::HttpHandler api,
+                                               std::shared_ptr<bool> has_failed,
+                                               rpc::HttpRequest request) {
+  const std::int64_t ppm = *has_failed ? 500'000 : env->setting(kApiFails, 0);
+  *has_failed = std::cmp_less(env->random(kApiFails) % 1'000'000, ppm);
+  if (!*has_failed) {
+    co_return co_await api(std::move(request));
+  }
+  if (env->random(kApiFails) % 2 == 0) {
+    co_await api(std::move(request));
+  }
+  const lottery::ErrorView error{"unavailable", "Nobody has answered."};
+  co_return rpc::json_response(503, rpc::encode(error));
+}
+
+rpc::HttpHandler unreliable(env::Env& env, rpc::HttpHandler api) {
+  if (env.setting(kApiFails, 0) == 0) {
+    return api;
+  }
+  return std::bind_front(call_or_fail, &env, std::move(api), std::make_shared<bool>());
+}
+
 std::shared_ptr<lottery::Registry> simulated_registry(env::Env& env, bool trusts_callers) {
   struct Both {
     Both(env::Env& env, const lottery::RegistryOptions& options)
@@ -21,7 +43,8 @@ std::shared_ptr<lottery::Registry> simulated_registry(env::Env& env, bool trusts
 class PagesOrApi final : public lottery::Front {
  public:
   PagesOrApi(env::Env& env, lottery::WebsiteOptions options, bool has_registry)
-      : website_(env, std::move(options), has_registry ? simulated_registry(env, false) : nullptr) {
+      : env_(env),
+        website_(env, std::move(options), has_registry ? simulated_registry(env, false) : nullptr) {
   }
 
   env::awaitable<rpc::HttpResponse> answer(rpc::HttpRequest request,
@@ -30,6 +53,7 @@ class PagesOrApi final : public lottery::Front {
       request.peer = kProxy;
     }
     if (is_of_a_browser(request) || request.target == lottery::kPaymentEventsPath) {
+      api = unreliable(env_, std::move(api));
       co_return co_await website_.answer(std::move(request), std::move(api));
     }
     co_return co_await api(std::move(request));
@@ -52,6 +76,7 @@ class PagesOrApi final : public lottery::Front {
     return request.header("accept") == "text/html";
   }
 
+  env::Env& env_;
   lottery::Website website_;
 };
 
@@ -72,7 +97,13 @@ void put_website_in_front(lottery::Deployment& deployment, const Scenario& scena
   if (scenario
           .has_registry_at_apps) {  // it trusts callers, because users of the API have no sign-in
     deployment.screen = [](env::Env& env) -> lottery::Screen {
-      return std::bind_front(&lottery::Registry::answer, simulated_registry(env, true));
+      return [&env, registry = simulated_registry(env, true)](rpc::HttpRequest request,
+                                                              rpc::HttpHandler api) {
+        if (request.target.starts_with(lottery::kAccountsPath)) {
+          api = unreliable(env, std::move(api));
+        }
+        return registry->answer(std::move(request), std::move(api));
+      };
     };
   }
 }

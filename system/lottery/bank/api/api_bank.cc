@@ -35,6 +35,20 @@ rpc::HttpResponse html_response(int status, std::string body) {
       std::move(body)};
 }
 
+Answer turned_away(Luck& luck) {
+  probe::hit<"bank_api.turned_away">();
+  const std::array answers{
+      error_answer(400, "invalid_request_error", "rate_limit",
+                   "Too many requests for this object."),
+      error_answer(401, "invalid_request_error", "api_key_expired", "The key has expired."),
+      error_answer(403, "invalid_request_error", "", "The key may not do this now."),
+      error_answer(409, "idempotency_error", "", "This conflicts with another request."),
+      error_answer(424, "api_error", "", "A service outside the bank has failed."),
+      error_answer(429, "invalid_request_error", "lock_timeout",
+                   "Another request holds this object.")};
+  return answers.at(luck.below("payments.turned_away", answers.size()));
+}
+
 // As a bearer token, or as the user of basic authentication, as `curl -u` sends it.
 std::string api_key_of(const rpc::HttpRequest& request) {
   const std::string header = request.header("authorization");
@@ -90,17 +104,32 @@ std::shared_ptr<ApiBank> ApiBank::start(env::Env& env, BankOptions options) {
 
 env::awaitable<void> ApiBank::drain(env::Instant deadline) { co_await server_->drain(deadline); }
 
+// The request that follows an error is mostly the one that is to find out or to clean up.
 env::awaitable<rpc::HttpResponse> ApiBank::pass_gateway(rpc::HttpRequest request) {
-  if (!request.target.starts_with("/v1/") || !luck_.strikes(kGateway)) {
+  constexpr env::Duration kRightAfter = std::chrono::milliseconds(100);
+  constexpr std::array kGatewayStatuses{500, 502, 503, 504};
+  if (!request.target.starts_with("/v1/")) {
     co_return co_await handle(std::move(request), true);
   }
-  probe::hit<"bank_api.gateway_failed">();
-  if (luck_.below("payments.gateway", 2) == 0) {
-    co_await handle(std::move(request), false);
+  const bool fails_again = env_.now() < std::exchange(shaky_until_, {}) && luck_.strikes(kAgain);
+  rpc::HttpResponse response;
+  if (fails_again ? luck_.below("payments.again", 2) == 0 : luck_.strikes(kTurnedAway)) {
+    response = response_of(turned_away(luck_));
+  } else if (fails_again || luck_.strikes(kGateway)) {
+    probe::hit<"bank_api.gateway_failed">();
+    if (luck_.below("payments.gateway", 2) == 0) {
+      co_await handle(std::move(request), false);
+    }
+    const int status =
+        kGatewayStatuses.at(luck_.below("payments.gateway", kGatewayStatuses.size()));
+    response = html_response(status, message_page("The bank cannot be reached"));
+  } else {
+    response = co_await handle(std::move(request), true);
   }
-  constexpr std::array kStatuses{500, 502, 503, 504};
-  co_return html_response(kStatuses.at(luck_.below("payments.gateway", kStatuses.size())),
-                          message_page("The bank cannot be reached"));
+  if (response.status >= 400 && !fails_again) {
+    shaky_until_ = env_.now() + kRightAfter;
+  }
+  co_return response;
 }
 
 env::awaitable<rpc::HttpResponse> ApiBank::handle(rpc::HttpRequest request, bool is_heard) {
@@ -159,19 +188,6 @@ std::optional<Answer> ApiBank::refusal_of(const rpc::HttpRequest& request) {
     probe::hit<"bank_api.rate_limited">();
     return error_answer(429, "invalid_request_error", "rate_limit",
                         "Too many requests. Wait, and try again.");
-  }
-  if (luck_.strikes(kTurnedAway)) {
-    probe::hit<"bank_api.turned_away">();
-    const std::array answers{
-        error_answer(400, "invalid_request_error", "rate_limit",
-                     "Too many requests for this object."),
-        error_answer(401, "invalid_request_error", "api_key_expired", "The key has expired."),
-        error_answer(403, "invalid_request_error", "", "The key may not do this now."),
-        error_answer(409, "idempotency_error", "", "This conflicts with another request."),
-        error_answer(424, "api_error", "", "A service outside the bank has failed."),
-        error_answer(429, "invalid_request_error", "lock_timeout",
-                     "Another request holds this object.")};
-    return answers.at(luck_.below("payments.turned_away", answers.size()));
   }
   return std::nullopt;
 }

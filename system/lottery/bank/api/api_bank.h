@@ -69,6 +69,7 @@ class ApiBank {
   std::optional<traffic::HttpCaller> merchant_;
   std::size_t deliveries_ = 0;
   std::set<std::string> under_way_;  // idempotency keys
+  env::Instant shaky_until_{};       // see kAgain
   env::Instant second_ends_{};
   std::int64_t in_this_second_ = 0;  // requests
   rpc::ServerPtr server_;

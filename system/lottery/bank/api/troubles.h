@@ -35,6 +35,9 @@ inline constexpr Trouble kTurnedAway{
     "a request gets a 401, 403, 409 or 424, or meets a lock; nothing is done"};
 inline constexpr Trouble kRefused{"request_refused", "payments.invalid_ppm",
                                   "a POST gets a 400 and does nothing, which its key repeats"};
+inline constexpr Trouble kAgain{
+    "fails_again", "payments.again_ppm",
+    "the request right after an error meets bad_gateway or turned_away"};
 inline constexpr Trouble kEventLost{"events_lost", "payments.event_lost_ppm",
                                     "an event is never delivered"};
 inline constexpr Trouble kEventTwice{"events_doubled", "payments.event_twice_ppm",
@@ -59,7 +62,7 @@ inline constexpr Trouble kDispute{"dispute", "payments.dispute_ppm",
 inline constexpr std::array kTroubles{
     kSlow,        kBusy,      kMute,        kErrorAfter,   kErrorBefore,  kEventLost,
     kEventTwice,  kEventLate, kEventForged, kCustomerLate, kCustomerGone, kDebit,
-    kRefundFails, kDispute,   kGateway,     kTurnedAway,   kRefused};
+    kRefundFails, kDispute,   kGateway,     kTurnedAway,   kRefused,      kAgain};
 
 // The list of balance transactions has only those that are older.
 inline constexpr std::string_view kListLag = "payments.list_lag_ms";
