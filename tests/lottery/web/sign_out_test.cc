@@ -128,7 +128,7 @@ TEST_F(SignOutTest, ALedgerThatIsSilentSignsNobodyOutAtOnce) {
   world.run_for(seconds(10));
   EXPECT_NE(send("edge-1", "GET", "/").body.find("ada"), std::string::npos);
   EXPECT_EQ(send("edge-2", "GET", "/").status, 503) << "which has never seen him";
-  world.run_for(Logins::kTrustInSilence);
+  world.run_for(Logins::kTrustInSilence.get());
   EXPECT_EQ(send("edge-1", "GET", "/").status, 503);
 }
 
