@@ -45,7 +45,8 @@ std::optional<Feed::Result> Feed::result(const std::string& draw) {
   }
   Draw& known = found->second;
   known.used = env_.now();
-  if (known.result.view.draw.empty()) {
+  // Between two pages of notifications nobody knows which entry the result belongs to.
+  if (known.result.view.draw.empty() || known.sequence > complete_sequence_) {
     return std::nullopt;
   }
   return Result{static_cast<std::int64_t>(known.told.size()), std::max(known.index, complete_),
@@ -94,6 +95,7 @@ env::awaitable<void> Feed::follow() {
       }
       if (whole && sequence_ == news->told.last) {
         complete_ = std::max(complete_, news->index);
+        complete_sequence_ = sequence_;
       }
     }
     if (!whole) {
@@ -123,6 +125,7 @@ env::awaitable<bool> Feed::take(OutboxRow row) {
 
 void Feed::add(Draw& draw, const OutboxRow& row) {
   lottery::follow(draw.result, row);
+  draw.sequence = row.sequence;
   const bool published = !draw.result.view.draw.empty();
   draw.told.push_back(pushed(row.topic, row.place, row.kind,
                              published ? rpc::encode(draw.result.view) : std::string()));
@@ -179,6 +182,7 @@ env::awaitable<bool> Feed::catch_up(std::string topic) {
     if (last >= news->told.last || last == known) {
       draw.known = true;
       draw.index = std::max(draw.index, news->index);
+      draw.sequence = last == news->told.last ? 0 : draw.sequence;
       co_return true;
     }
   }

@@ -55,6 +55,7 @@ class Feed {
     AnnouncedResult result;
     std::vector<Pushed> told;  // all announcements
     std::int64_t index = 0;    // of the log, when they were last read
+    std::int64_t sequence = 0;  // of the last one, unless `index` is known to cover it
     bool known = false;        // they have been read, or nothing was left out since the first
     env::WaiterPtr<bool> reading = nullptr;
     env::Instant used;  // when it was last announced or asked about
@@ -84,6 +85,7 @@ class Feed {
   std::int64_t sequence_ = -1;  // of the last notification that was taken; -1: not known yet
   std::int64_t index_ = 0;      // of the log, as far as it was read
   std::int64_t complete_ = 0;   // all notifications up to this entry have been taken
+  std::int64_t complete_sequence_ = 0;  // the last of them
   bool following_ = false;
   env::Condition begun_;
   env::TaskGroup work_;

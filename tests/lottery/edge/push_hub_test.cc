@@ -216,5 +216,30 @@ TEST_F(StrangerTest, IsCutOffWhenHeIsTooSlow) {
   EXPECT_TRUE(shown("ann", "draw:a").ends_with("+" + std::to_string(4 + kNotices)));
 }
 
+TEST_F(PushHubTest, AResultIsNeverNewerThanItsIndex) {
+  const probe::ThresholdScope small(probe::ThresholdValues{{"ledger.notices_per_read", 2}});
+  publish("a");
+  Feed* feed = nullptr;
+  world.add("feed", [&feed](env::Env& env) {
+    auto own = std::make_shared<Feed>(env, LedgerMembers{{1, "ledger", false}}, "here",
+                                      [](const Pushed&) {});
+    own->result("a");
+    feed = own.get();
+    return own;
+  });
+  world.run_for(seconds(2));
+  const Feed::Result before = feed->result("a").value();
+  const Proposals notices{CorrectResult{"a", "one"}, CorrectResult{"a", "two"},
+                          CorrectResult{"a", "three"}};
+  env::spawn(world.probe(), ask_frame(&world.probe(), encode_call(notices),
+                                      std::make_shared<Answer<std::string>>()));
+  for (int step = 0; step < 20'000; ++step) {
+    world.run_for(std::chrono::microseconds(20));
+    const std::optional<Feed::Result> result = feed->result("a");
+    ASSERT_TRUE(!result || result->body == before.body || result->index > before.index);
+  }
+  EXPECT_EQ(feed->result("a").value().offset, before.offset + 3);
+}
+
 }  // namespace
 }  // namespace lottery_test
