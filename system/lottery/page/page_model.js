@@ -166,6 +166,8 @@ var handlers = {
       effects.push(effect('line', {}));
     } else if (!answer.ledger) {
       effects.push(effect('pause', { offset: repeat_after(order, event.random) }));
+    } else if (answer.status === 429) {  // not stored under the key, so a repeat may still succeed
+      finish(page, order, 'not_now', effects);
     } else if (answer.status !== 202) {
       finish(page, order, answer.status < 300 ? 'confirmed' : 'rejected', effects);
     } else if (++order.open === order.patience) {

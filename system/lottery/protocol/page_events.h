@@ -46,8 +46,8 @@ BOOST_DESCRIBE_STRUCT(PageDisconnected, (), (user))
 
 // What a buyer's page says about something that he waits for. `what`: an operation (hold, pay,
 // spend, cancel, withdraw) under `key`, or a part of the page (shop, cart). `status`: pending,
-// waiting, confirmed, rejected or given_up; of a part: loading, ready or error. Part `sale`:
-// whether the user may buy.
+// waiting, confirmed, rejected, not_now or given_up; of a part: loading, ready or error. Part
+// `sale`: whether the user may buy.
 struct PageStatus {
   static constexpr std::string_view kEventName = "page.status";
   std::string user;

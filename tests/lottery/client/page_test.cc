@@ -174,6 +174,11 @@ TEST_F(OrderTest, OnlyTheLedgerRefuses) {
   EXPECT_EQ(answer("k1", 402, true), "rejected finished ");
 }
 
+TEST_F(OrderTest, TooManyPurchasesAreNoFinalRefusal) {
+  press("k1");
+  EXPECT_EQ(answer("k1", 429, true), "not_now finished ");
+}
+
 TEST_F(OrderTest, LooksUntilThereIsAnOutcomeOrNoPatience) {
   press("k1", 2);
   EXPECT_EQ(answer("k1", 202, true), "look ");
