@@ -21,15 +21,14 @@ std::string Person::new_name() {
   return came.user;
 }
 
-// Nobody knows whether a sign-up without an answer has worked. A phone begins the name with a
-// capital.
+// A second sign-up with the same password signs in. A phone begins the name with a capital.
 env::awaitable<void> Person::enter(Browser* browser, std::string name) {
   name.front() += 'A' - 'a';
   for (std::size_t tries = 0; tries == 0 || browser->status() != 303; ++tries) {
     co_await pause(2000 + 1000 * std::min<std::size_t>(tries, 10));
     Fields typed{{"name", name}, {"password", kPassword}};
     typed["numbers"] = one_of(2) == 0 ? "" : "004711";
-    const char* const action = tries % 2 == 0 ? "/sign-up" : "/sign-in";
+    const char* const action = browser->login().empty() ? "/sign-up" : "/sign-in";
     co_await browser->submit_at("/sign-in", action, std::move(typed));
   }
 }
