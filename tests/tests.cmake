@@ -7,6 +7,9 @@ string(JOIN ":" slow_tests Audit.* Backups.* Campaigns.FindingsAreMadeSmall Corp
   PowerCuts.TruncateWithFull* Released.*Lottery* Shrink.* ShrinkCommand.* Storm.* TraceMutations.*
   TraceOfAPlantedBug.Each*)
 
+# These measure a real sleep, so no other test may compete with them for the processor.
+set(timed_tests Real*.SleepTakesTheTimeAsked)
+
 # TIMEOUT: many times what the longest takes, so that only one that hangs is ended and named.
 function(drawproof_discover target filter)
   gtest_discover_tests(${target} DISCOVERY_MODE PRE_TEST DISCOVERY_TIMEOUT 60 TEST_FILTER ${filter}
@@ -36,7 +39,8 @@ function(drawproof_tests folder)
     target_precompile_headers(tests_${folder} REUSE_FROM tests_env)  # the others lack Asio's definitions
   endif()
   # The cases that RapidCheck draws are the same in every run; tests/property_seeds draws others.
-  drawproof_discover(tests_${folder} "-GeneratedUniverse.*:${slow_tests}" LABELS unit ENVIRONMENT "RC_PARAMS=seed=1")
+  drawproof_discover(tests_${folder} "-GeneratedUniverse.*:${slow_tests}:${timed_tests}" LABELS unit
+    ENVIRONMENT "RC_PARAMS=seed=1")
   drawproof_discover(tests_${folder} "${slow_tests}" LABELS slow_unit COST 100 ENVIRONMENT "RC_PARAMS=seed=1")
 endfunction()
 
@@ -53,6 +57,7 @@ endif()
 
 drawproof_tests(probe probe)
 drawproof_tests(env sim_env real)
+drawproof_discover(tests_env ${timed_tests} LABELS unit RUN_SERIAL ON)
 drawproof_tests(script script)
 drawproof_tests(store store simnet)
 drawproof_tests(rpc rpc sim_env)
