@@ -2,10 +2,12 @@
 
 #include <algorithm>
 #include <stdexcept>
+#include <type_traits>
 #include <utility>
 
 #include "system/probe/probe.h"
 #include "system/raft/impl.h"
+#include "system/raft/tracepoints.h"
 
 namespace raft {
 namespace {
@@ -17,6 +19,19 @@ Options checked(Options options) {
     throw std::invalid_argument("raft: impossible options");
   }
   return options;
+}
+
+template <class Act>
+auto monitored(const Core& core, const Call& call, Act act) {
+  probe::tracepoint(Called{core, call});
+  if constexpr (std::is_void_v<decltype(act())>) {
+    act();
+    probe::tracepoint(Returned{core});
+  } else {
+    const auto result = act();
+    probe::tracepoint(Returned{core});
+    return result;
+  }
 }
 
 }  // namespace
@@ -45,29 +60,60 @@ Core::Impl::Impl(Options options, Restored restored)
   restart_election_clock();
 }
 
-Core::Core(Options options, Restored restored)
-    : impl_(std::make_unique<Impl>(std::move(options), std::move(restored))) {}
+Core::Core(Options options, Restored restored) {
+  const Index distrusted_up_to = restored.distrusted_up_to;
+  impl_ = std::make_unique<Impl>(std::move(options), std::move(restored));
+  probe::tracepoint(Started{*this, impl_->options(), distrusted_up_to});
+}
 Core::~Core() = default;
 Core::Core(Core&&) noexcept = default;
 Core& Core::operator=(Core&&) noexcept = default;
 
-void Core::tick() { impl_->tick(); }
-void Core::step(Message message) { impl_->step(std::move(message)); }
+void Core::tick() {
+  monitored(*this, {Verb::tick}, [&] { impl_->tick(); });
+}
+void Core::step(Message message) {
+  monitored(*this, {Verb::step, 0, &message}, [&] { impl_->step(std::move(message)); });
+}
 std::optional<Core::Proposed> Core::propose(std::string data) {
-  return impl_->propose(EntryKind::command, std::move(data));
+  return monitored(*this, {Verb::propose},
+                   [&] { return impl_->propose(EntryKind::command, std::move(data)); });
 }
 std::optional<Core::Proposed> Core::change(const Configuration& next) {
-  return impl_->change(next);
+  return monitored(*this, {Verb::change}, [&] { return impl_->change(next); });
 }
-void Core::read_index(std::uint64_t id) { impl_->read_index(id); }
-bool Core::transfer_leadership(NodeId to) { return impl_->transfer_leadership(to); }
-void Core::campaign() { impl_->campaign(); }
-void Core::report_snapshot(NodeId to, bool arrived) { impl_->report_snapshot(to, arrived); }
-void Core::compact(Index index) { impl_->compact(index); }
+void Core::read_index(std::uint64_t id) {
+  monitored(*this, {Verb::read_index, id}, [&] { impl_->read_index(id); });
+}
+bool Core::transfer_leadership(NodeId to) {
+  return monitored(*this, {Verb::transfer_leadership, to},
+                   [&] { return impl_->transfer_leadership(to); });
+}
+void Core::campaign() {
+  monitored(*this, {Verb::campaign}, [&] { impl_->campaign(); });
+}
+void Core::report_snapshot(NodeId to, bool arrived) {
+  const Call call{.verb = Verb::report_snapshot, .number = to, .has_arrived = arrived};
+  monitored(*this, call, [&] { impl_->report_snapshot(to, arrived); });
+}
+void Core::regain_vote(Term term, LogEnd end) {
+  const Call call{.verb = Verb::regain_vote, .number = term, .end = end};
+  monitored(*this, call, [&] { impl_->regain_vote(term, end); });
+}
+void Core::compact(Index index) {
+  monitored(*this, {Verb::compact, index}, [&] { impl_->compact(index); });
+}
 
 bool Core::has_ready() const { return impl_->has_ready(); }
-Ready Core::ready() { return impl_->ready(); }
-void Core::advance() { impl_->advance(); }
+Ready Core::ready() {
+  probe::tracepoint(Called{*this, {Verb::ready}});
+  Ready ready = impl_->ready();
+  probe::tracepoint(Returned{*this, &ready});
+  return ready;
+}
+void Core::advance() {
+  monitored(*this, {Verb::advance}, [&] { impl_->advance(); });
+}
 
 NodeId Core::id() const { return impl_->options().id; }
 Role Core::role() const { return impl_->role(); }
@@ -89,7 +135,6 @@ const Configuration& Core::committed_configuration() const {
 const SnapshotMark& Core::snapshot() const { return impl_->log().snapshot(); }
 SnapshotMark Core::mark_at_applied() const { return impl_->mark_at_applied(); }
 bool Core::leads_with_quorum() const { return impl_->leads_with_quorum(); }
-void Core::regain_vote(Term term, LogEnd end) { impl_->regain_vote(term, end); }
 bool Core::may_vote() const { return impl_->may_vote(); }
 std::uint32_t Core::silent_ticks() const { return impl_->silent_ticks(); }
 std::map<NodeId, Progress> Core::progress() const { return impl_->progress(); }

@@ -91,6 +91,7 @@ struct Progress {
   bool recently_active = false;
   bool learner = false;
   bool counts = true;  // false: it lost its vote, and counts in no majority
+  bool operator==(const Progress&) const = default;
 };
 
 class Core {

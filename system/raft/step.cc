@@ -2,6 +2,7 @@
 #include <utility>
 
 #include "system/probe/probe.h"
+#include "system/probe/tracepoint.h"
 #include "system/raft/impl.h"
 
 namespace raft {
@@ -108,6 +109,7 @@ void Core::Impl::send(Message message) {
   if (message.term == 0) {
     message.term = hard_.term;
   }
+  probe::tracepoint(message);
   messages_.push_back(std::move(message));
 }
 
