@@ -4,6 +4,7 @@
 
 #include "system/probe/probe.h"
 #include "system/probe/threshold.h"
+#include "system/replica/tracepoints.h"
 
 namespace replica {
 namespace {
@@ -87,6 +88,7 @@ Arrival::Turn Arrival::begin(SnapshotBegin begin) {
     count_what_is_here();
   }
   probe::hit_if<"replica.snapshot_goes_on">(here_ != 0);
+  probe::tracepoint(ArrivalBegan{begin.hash, here_});
   begin_ = std::move(begin);
   return ++turn_;
 }
@@ -107,6 +109,7 @@ bool Arrival::add(Turn turn, const SnapshotChunk& chunk) {
     file_->sync();
   }
   here_ += chunk.bytes.size();
+  probe::tracepoint(ChunkStored{chunk.bytes.size()});
   if (here_ < begin_->total_bytes) {
     return false;
   }
@@ -125,6 +128,7 @@ void Arrival::clear() {
   }
   begin_.reset();
   here_ = 0;
+  probe::tracepoint(ArrivalCleared{});
 }
 
 }  // namespace replica

@@ -8,6 +8,7 @@
 #include "system/probe/probe.h"
 #include "system/replica/events.h"
 #include "system/replica/impl.h"
+#include "system/replica/tracepoints.h"
 
 namespace replica {
 
@@ -49,6 +50,13 @@ void Replica::Impl::drive() {
         founders_.regained();
       }
     }
+    const Settled settled{core_,
+                          options_,
+                          log_.head(),
+                          machine_.durable_index(),
+                          log_hold_.use_count() != 1,
+                          checkpoint_.get()};
+    probe::tracepoint(settled);
   } catch (const store::Error& error) {
     probe::hit<"replica.stopped_by_its_disk">();
     stopped_ = true;

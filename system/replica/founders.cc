@@ -7,6 +7,7 @@
 #include "system/probe/probe.h"
 #include "system/replica/codec.h"
 #include "system/replica/events.h"
+#include "system/replica/tracepoints.h"
 #include "system/rpc/binary.h"
 #include "system/rpc/frame.h"
 
@@ -102,9 +103,11 @@ void Founders::become(Standing standing, std::vector<Founder> founders) {
 }
 
 env::awaitable<void> Founders::ask_around(Answers* answers) {
+  probe::tracepoint(SurveyBegan{*answers});
   for (const auto& peer : peers_) {
     env::Endpoint member = peer.second;
     const std::optional<Founding> answer = co_await ask(&env_, std::move(member));
+    probe::tracepoint(SurveyAnswered{peer.first, answer});
     if (answer) {
       answers->insert_or_assign(peer.first, *answer);
     }

@@ -8,10 +8,13 @@
 
 #include "system/probe/probe.h"
 #include "system/replica/codec.h"
+#include "system/replica/tracepoints.h"
 #include "system/rpc/frame.h"
 
 namespace replica {
 namespace {
+
+using Link = LinkStep::Kind;
 
 constexpr env::Duration kWriteTimeout = std::chrono::seconds(10);
 constexpr env::Duration kFirstPause = std::chrono::milliseconds(50);
@@ -30,6 +33,7 @@ Peer::Peer(env::Env& env, env::Endpoint endpoint)
     : env_(env), endpoint_(std::move(endpoint)), lost_(env) {}
 
 void Peer::send(raft::Message message) {
+  probe::tracepoint(LinkStep{endpoint_.host, Link::offered, &message});
   if (queued_bytes_ >= kQueueLimit_bytes) {
     probe::hit<"replica.peer_queue_full">();
     return;
@@ -54,11 +58,14 @@ std::string Peer::next_frame() {
     queue_.pop_front();
   }
   queued_bytes_ -= size;
+  probe::tracepoint(LinkStep{endpoint_.host, Link::writes, nullptr, messages.size()});
   return encode_frame(FrameKind::messages, encode_messages(messages));
 }
 
 env::awaitable<bool> Peer::connect() {
+  probe::tracepoint(LinkStep{endpoint_.host, Link::connects});
   env::Result<env::Stream> stream = co_await env_.connect(endpoint_, kConnectTimeout);
+  probe::tracepoint(LinkStep{endpoint_.host, stream ? Link::connected : Link::unreachable});
   if (stream) {
     stream_ = std::move(*stream);
   }
@@ -122,6 +129,7 @@ void Peer::wrote(env::error_code error, std::size_t count) {
     write_rest();
     return;
   }
+  probe::tracepoint(LinkStep{endpoint_.host, error ? Link::broken : Link::written});
   writing_ = false;
   if (error) {
     probe::hit<"replica.peer_connection_lost">();

@@ -10,6 +10,7 @@
 #include "system/replica/codec.h"
 #include "system/replica/events.h"
 #include "system/replica/impl.h"
+#include "system/replica/tracepoints.h"
 
 namespace replica {
 namespace {
@@ -219,6 +220,7 @@ Founding Replica::Impl::founding() const {
   std::set<raft::NodeId> voters = voters_of(core_.configuration());
   voters.merge(voters_of(core_.committed_configuration()));
   founding.voters = {voters.begin(), voters.end()};
+  probe::tracepoint(FoundingTold{core_, founding});
   return founding;
 }
 
@@ -246,6 +248,8 @@ env::awaitable<void> Replica::Impl::tick_loop() {
     reads_.tick(options_.election_ticks);
     if (core_.has_ready()) {
       wake();
+    } else {
+      tell_role();  // a leader that has lost its majority steps down without a Ready
     }
   }
 }

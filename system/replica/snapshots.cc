@@ -11,6 +11,7 @@
 #include "system/probe/threshold.h"
 #include "system/replica/events.h"
 #include "system/replica/impl.h"
+#include "system/replica/tracepoints.h"
 #include "system/store/gradual_copy.h"
 
 namespace replica {
@@ -92,7 +93,9 @@ env::awaitable<void> Replica::Impl::transfer(raft::NodeId to) {
   const raft::Term term = core_.term();
   Transfer& transfer = transfers_.at(to);
   transfer.uses_checkpoint = true;
+  probe::tracepoint(TransferBegan{to});
   const Sent sent = co_await bring(to);
+  probe::tracepoint(TransferEnded{to, sent});
   transfer.uses_checkpoint = false;
   const bool more_arrived = sent.arrived || sent.there_bytes > transfer.there_bytes;
   if (more_arrived || transfer.pause == env::Duration::zero()) {  // not again and again for nothing
@@ -172,6 +175,7 @@ env::awaitable<bool> Replica::Impl::write_state(env::DatabaseFile file) {
 }
 
 env::awaitable<void> Replica::Impl::write_checkpoint() {
+  probe::tracepoint(CheckpointBegan{core_, checkpoint_.get()});
   drop_checkpoint();
   auto written = std::make_shared<Checkpoint>();
   env::DatabaseFile to = checkpoint_file();

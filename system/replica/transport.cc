@@ -5,6 +5,7 @@
 
 #include "system/probe/probe.h"
 #include "system/replica/codec.h"
+#include "system/replica/tracepoints.h"
 #include "system/rpc/binary.h"
 #include "system/rpc/frame.h"
 #include "system/rpc/serve.h"
@@ -69,6 +70,7 @@ std::string Transport::take(const std::string& bytes, Arrival::Turn& turn) {
       raft::Message message = arrival_.message();
       const bool arrived = inbox_.receive_snapshot(std::move(message), arrival_.file());
       arrival_.clear();
+      probe::tracepoint(ArrivalAnswered{});
       return encode_frame(FrameKind::snapshot_answer, encode_snapshot_answer(arrived));
     }
     case FrameKind::founding_question:

@@ -123,6 +123,19 @@ TEST_F(ReplicaTest, ALeaderThatIsCutOffDoesNotKnowAndDoesNotRead) {
   EXPECT_EQ(read_on(next, seconds(3)), true);
 }
 
+TEST_F(ReplicaTest, ALeaderAnswersItsProposalsAsItStepsDown) {
+  isolate(leader);
+  ASSERT_FALSE(propose_on(leader, "lost", milliseconds(10)));
+  const raft::Core& core = cluster.replica(leader)->core();
+  for (int i = 0; i < 300 && core.role() == raft::Role::leader; ++i) {
+    cluster.run_for(milliseconds(10));
+  }
+  ASSERT_EQ(core.role(), raft::Role::follower);
+  cluster.run_for(milliseconds(1));
+  ASSERT_TRUE(outcome);
+  EXPECT_EQ(outcome->result, ProposeResult::unknown);
+}
+
 TEST_F(ReplicaTest, EverybodyReadsWhatWasAcknowledged) {
   const std::uint64_t index = propose_on(leader, "a", milliseconds(200))->index;
   for (std::uint64_t id = 1; id <= cluster.size(); ++id) {
