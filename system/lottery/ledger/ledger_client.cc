@@ -5,6 +5,7 @@
 #include <utility>
 
 #include "system/env/async.h"
+#include "system/lottery/ledger/tracepoints.h"
 #include "system/lottery/protocol/ledger_call.h"
 #include "system/probe/probe.h"
 
@@ -52,7 +53,9 @@ std::vector<traffic::Target> targets_of(const LedgerMembers& members, std::strin
 LedgerClient::LedgerClient(env::Env& env, const LedgerMembers& members, std::string_view near)
     : env_(env),
       voters_(static_cast<std::size_t>(std::ranges::count(members, false, &LedgerMember::learner))),
-      nodes_(env, targets_of(members, near)) {}
+      nodes_(env, targets_of(members, near)) {
+  probe::tracepoint(ClientMade{this, members, near});
+}
 
 env::awaitable<LedgerClient::Called> LedgerClient::call(std::size_t node, std::string request,
                                                         std::size_t count, env::Instant deadline,
@@ -170,8 +173,13 @@ env::awaitable<void> LedgerClient::propose_together(Group group) {
       commands.push_back(proposed->command);
     }
     std::string request = encode_call(commands);
+    const std::string& host = nodes_.endpoints()[asked].host;
+    probe::tracepoint(ClientAsks{this, host, nullptr, &commands, &group});
     Called called =
         co_await call(asked, std::move(request), group.size(), deadline, Where::current());
+    probe::tracepoint(ClientHeard{this, host, &commands,
+                                  called.answers ? &*called.answers : nullptr, &group,
+                                  called.may_have_acted});
     if (called.answers) {
       group = deliver(std::move(group), std::move(*called.answers), asked);
     } else {
@@ -188,6 +196,7 @@ env::awaitable<void> LedgerClient::propose_together(Group group) {
       co_await env::sleep_for(env_, kElectionPause);
     }
   }
+  probe::tracepoint(ClientFinished{&group, deadline});
   for (const auto& proposed : group) {
     proposed->reply.finish(failure);
   }
@@ -223,6 +232,7 @@ env::awaitable<env::Result<LedgerReply>> LedgerClient::read(std::string name, st
   std::size_t asked = 0;
   for (const std::size_t node : nodes_.endpoints().order(env_.host_name())) {
     std::string copy = text;
+    probe::tracepoint(ClientAsks{this, nodes_.endpoints()[node].host, &query});
     const Called called = co_await call(node, std::move(copy), 1, env_.now() + kReadTimeout, where);
     const env::Result<LedgerAnswers>& answers = called.answers;
     reply = answers ? reply_in(answers->front()) : answers.error();
@@ -410,8 +420,11 @@ env::awaitable<env::Result<LedgerReply>> LedgerClient::change_member(MemberChang
   while (env_.now() < deadline) {
     const std::size_t asked = leader_;
     std::string copy = text;
+    const std::string& host = nodes_.endpoints()[asked].host;
+    probe::tracepoint(ClientAsks{this, host});
     const Called called = co_await call(asked, std::move(copy), 1, deadline, where);
     const env::Result<LedgerAnswers>& answers = called.answers;
+    probe::tracepoint(ClientHeard{this, host, nullptr, answers ? &*answers : nullptr});
     if (!answers) {
       leave(asked);
       co_return answers.error();

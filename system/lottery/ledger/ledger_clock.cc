@@ -13,6 +13,7 @@
 
 #include "system/lottery/ledger/ask_replica.h"
 #include "system/lottery/ledger/ledger_node.h"
+#include "system/lottery/ledger/tracepoints.h"
 #include "system/probe/probe.h"
 
 namespace lottery {
@@ -59,10 +60,12 @@ bool LedgerNode::clock_is_in_doubt() {
     clock_term_ = replica_->core().term();
     clock_error_us_ = 0;
     known_base_us_.reset();
+    probe::tracepoint(ClockForgotten{replica_->core().term()});
   }
   const std::int64_t log_us = machine_.state().last_now_us();
   if (!known_base_us_ && (log_us == 0 || !differ(env::to_unix_us(env_.wall_now()), log_us))) {
     known_base_us_ = clock_base_us();
+    probe::tracepoint(ClockBelieved{env::to_unix_us(env_.wall_now()), log_us});
   }
   return (!known_base_us_ || differ(*known_base_us_, clock_base_us())) &&
          replica_->core().configuration().voters.size() > 1;
@@ -75,10 +78,13 @@ bool LedgerNode::clock_is_in_doubt() {
 env::awaitable<void> LedgerNode::compare_clocks(bool needs_all) {
   probe::hit<"ledger.clocks_compared">();
   const std::int64_t base_us = clock_base_us();
+  probe::tracepoint(ComparisonBegan{replica_->core(), needs_all, env::to_unix_us(env_.wall_now()),
+                                    machine_.state().last_now_us()});
   std::vector<std::int64_t> errors{0};
   for (const LedgerMember& member : options_.members) {
     if (member.id != options_.id && replica_->core().configuration().is_voter(member.id)) {
       std::string host = member.host;
+      probe::tracepoint(ClockAsked{replica_->core(), member.id});
       const std::optional<std::int64_t> other_us = co_await clock_of(&env_, std::move(host));
       if (other_us) {
         const std::int64_t error_us = env::to_unix_us(env_.wall_now()) - *other_us;
@@ -99,6 +105,7 @@ env::awaitable<void> LedgerNode::compare_clocks(bool needs_all) {
   clock_error_us_ = std::abs(error_us) > kMinute_us ? error_us : 0;
   probe::hit_if<"ledger.clock_corrected">(clock_error_us_ != 0);
   known_base_us_ = base_us;
+  probe::tracepoint(ClocksCompared{replica_->core(), needs_all, errors, clock_error_us_});
 }
 
 bool LedgerNode::is_behind_the_log() {

@@ -5,6 +5,7 @@
 #include <utility>
 
 #include "system/lottery/ledger/bank_witness.h"
+#include "system/lottery/ledger/tracepoints.h"
 #include "system/lottery/protocol/entry_codec.h"
 #include "system/lottery/protocol/refusals.h"
 #include "system/probe/probe.h"
@@ -112,6 +113,7 @@ store::BackupSource LedgerNode::backup_source() {
 // a second or more. Voters that have not answered lately come last, because nothing can be
 // committed while one is being waited for.
 env::awaitable<void> LedgerNode::hand_over(env::Instant deadline) {
+  probe::tracepoint(HandOverBegan{replica_->core()});
   for (const raft::NodeId voter : successors()) {
     if (!replica_->leads()) {
       continue;
@@ -123,6 +125,7 @@ env::awaitable<void> LedgerNode::hand_over(env::Instant deadline) {
     }
     probe::hit_if<"ledger.handed_leadership_over">(!replica_->leads());
   }
+  probe::tracepoint(HandOverEnded{replica_->core(), deadline});
 }
 
 // LedgerState::apply() keeps log time growing, also across a change of leader.
@@ -157,6 +160,7 @@ LedgerNode::Batch LedgerNode::take_batch() {
   }
   probe::hit_if<"ledger.batch_filled_to_the_limit">(!queue_.empty());
   due_ = queue_.empty() ? env::Instant::max() : now;
+  probe::tracepoint(BatchTaken{batch.size(), bytes, queue_.size()});
   return batch;
 }
 
@@ -167,6 +171,8 @@ std::string LedgerNode::stamp(Batch& batch, bool sets_time_back) {
   for (Pending& pending : batch) {
     entry.commands.push_back(std::move(pending.command));
   }
+  probe::tracepoint(EntryStamped{replica_->core(), env::to_unix_us(env_.wall_now()),
+                                 machine_.state().last_now_us(), entry.now_us});
   return encode_entry(entry);
 }
 
@@ -204,6 +210,7 @@ env::awaitable<void> LedgerNode::carry(Batch batch) {
   std::string payload = stamp(batch, sets_time_back);
   const replica::Replica::Outcome outcome = co_await replica_->propose(std::move(payload));
   finish(batch, outcome);
+  probe::tracepoint(BatchFinished{});
   sets_time_back_ = sets_time_back_ && !sets_time_back;
   --batches_in_flight_;
   changed_.notify_all();
@@ -343,6 +350,7 @@ env::awaitable<LedgerAnswers> LedgerNode::propose(Proposals commands, env::Insta
       call->answer(i, std::move(*refusal));
       continue;
     }
+    probe::tracepoint(CommandQueued{commands[i], deadline});
     due_ = std::min(due_, env_.now() + company_wait(commands[i], deadline));
     queue_.push_back({call, i, take_place(commands[i]), std::move(commands[i]), bytes, deadline});
   }
@@ -379,6 +387,7 @@ env::awaitable<std::string> LedgerNode::handle(std::string request, env::Instant
   } catch (const rpc::CodecError&) {
     understood = false;
   }
+  probe::tracepoint(CallBegan{call, deadline, replica_->core(), options_.members});
   LedgerAnswers answers;
   if (!understood) {
     Reply reply = refuse(Refusal::bad_request);
@@ -396,6 +405,7 @@ env::awaitable<std::string> LedgerNode::handle(std::string request, env::Instant
     LedgerAnswer answer = co_await read(std::move(std::get<LedgerQuery>(call)));
     answers.push_back(std::move(answer));
   }
+  probe::tracepoint(CallEnded{&call, answers, replica_->core(), options_.members});
   co_return rpc::pack(answers);
 }
 

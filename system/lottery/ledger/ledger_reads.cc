@@ -1,8 +1,11 @@
 // The reads that a replica answers, each as fresh as its caller asks.
+#include "system/lottery/ledger/ledger_reads.h"
+
 #include <algorithm>
 #include <utility>
 
 #include "system/lottery/ledger/ledger_node.h"
+#include "system/lottery/ledger/tracepoints.h"
 #include "system/lottery/protocol/entry_codec.h"
 #include "system/lottery/protocol/refusals.h"
 #include "system/probe/probe.h"
@@ -107,7 +110,30 @@ env::awaitable<bool> LedgerNode::wait_for_news(const LedgerQuery& query) {
 }
 
 Reply LedgerNode::read_now(const LedgerQuery& query) {
-  LedgerState& state = machine_.state();
+  if (query.operation == "replica") {
+    return {200, rpc::encode(own_view())};
+  }
+  if (query.operation == "clock") {
+    return {200, rpc::encode(ClockView{env::to_unix_us(env_.wall_now())})};
+  }
+  if (query.operation == "format") {
+    return {200, rpc::encode(FormatView{kLatestFormat})};
+  }
+  if (query.operation == "figures" && options_.measure_disk) {
+    FiguresView figures = machine_.state().figures();
+    options_.measure_disk(figures);
+    return {200, rpc::encode(figures)};
+  }
+  const std::int64_t now_us =
+      query.operation == "due" || query.operation == "provider" || query.operation == "matters"
+          ? next_now_us()
+          : 0;
+  Reply reply = read_state(machine_.state(), query, now_us);
+  probe::tracepoint(StateRead{query, reply, machine_.state().applied_index(), now_us});
+  return reply;
+}
+
+Reply read_state(LedgerState& state, const LedgerQuery& query, std::int64_t now_us) {
   const std::string& operation = query.operation;
   const std::string& id = query.id;
   if (operation == "purchase") {
@@ -141,16 +167,8 @@ Reply LedgerNode::read_now(const LedgerQuery& query) {
     const bool own = view && view->user == query.user;
     return own ? Reply{200, rpc::encode(*view)} : refuse(Refusal::not_found);
   }
-  if (operation == "replica") {
-    return {200, rpc::encode(own_view())};
-  }
-  if (operation == "clock" || operation == "log_time") {
-    const ClockView clock{operation == "log_time" ? state.last_now_us()
-                                                  : env::to_unix_us(env_.wall_now())};
-    return {200, rpc::encode(clock)};
-  }
-  if (operation == "format") {
-    return {200, rpc::encode(FormatView{kLatestFormat})};
+  if (operation == "log_time") {
+    return {200, rpc::encode(ClockView{state.last_now_us()})};
   }
   if (operation == "states") {
     return {200, rpc::encode(state.purchase_counts())};
@@ -184,28 +202,23 @@ Reply LedgerNode::read_now(const LedgerQuery& query) {
     return {200, rpc::encode(state.conduct(query.user))};
   }
   if (operation == "figures") {
-    FiguresView figures = state.figures();
-    if (options_.measure_disk) {
-      options_.measure_disk(figures);
-    }
-    return {200, rpc::encode(figures)};
+    return {200, rpc::encode(state.figures())};
   }
   if (operation == "provider") {
-    return {200, rpc::encode(state.provider(next_now_us()))};
+    return {200, rpc::encode(state.provider(now_us))};
   }
   if (operation == "confirmation") {
     const auto view = state.confirmation(query.user, id);
     return view ? Reply{200, rpc::encode(*view)} : refuse(Refusal::not_found);
   }
   if (operation == "matters") {
-    return {200, rpc::encode(state.matters(next_now_us(), query.after))};
+    return {200, rpc::encode(state.matters(now_us, query.after))};
   }
   if (operation == "money") {
     const auto view = state.money(id);
     return view ? Reply{200, rpc::encode(*view)} : refuse(Refusal::not_found);
   }
   if (operation == "due") {
-    const std::int64_t now_us = next_now_us();
     const DueView due{state.bank_calls_due(now_us), state.holds_due(now_us),
                       state.draws_due(now_us),      state.jobs_due(now_us),
                       state.settled_sequence(),     state.first_not_after_us(),

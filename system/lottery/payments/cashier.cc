@@ -75,7 +75,9 @@ env::awaitable<void> Cashier::lease_loop() {
     if (used && used->is_due && free > 0) {
       Command lease = LeasePayments{std::string(env_.host_name()), free};
       const env::Result<LedgerReply> reply = co_await ledger_.propose(std::move(lease));
-      payments_wait_ = std::cmp_equal(take(reply), free);
+      const auto taken = static_cast<std::int64_t>(take(reply));
+      payments_wait_ = taken == free;
+      probe::tracepoint(slots(SlotStep::Kind::leased, free - taken));
     }
     if (!is_draining_) {
       co_await has_room_.wait_until(
@@ -112,17 +114,25 @@ std::int64_t Cashier::free_calls() const {
   return std::max<std::int64_t>(0, (breaker_.closed() ? calls_.free() : 1) - leases_);
 }
 
+SlotStep Cashier::slots(SlotStep::Kind kind, std::int64_t unused) const {
+  return {true,           kind,  free_calls(), calls_.limit(), is_draining_, breaker_.closed(),
+          payments_wait_, unused};
+}
+
 std::optional<Command> Cashier::lease() {
   if (free_calls() == 0) {
     payments_wait_ = true;
+    probe::tracepoint(slots(SlotStep::Kind::denied));
     return std::nullopt;
   }
   ++leases_;
+  probe::tracepoint(slots(SlotStep::Kind::reserved));
   return LeasePayments{std::string(env_.host_name()), 1};
 }
 
 void Cashier::take_leased(const env::Result<LedgerReply>& reply) {
   --leases_;
+  probe::tracepoint(slots(SlotStep::Kind::released));
   take(reply);
 }
 
@@ -134,6 +144,7 @@ std::size_t Cashier::take(const env::Result<LedgerReply>& reply) {
   for (PaymentView& payment : leased.payments) {
     if (breaker_.allows(env_.now())) {  // else it is handed out again
       calls_.begin();
+      probe::tracepoint(slots(SlotStep::Kind::began));
       work_.spawn(resolve(std::move(payment)));
     }
   }
@@ -152,6 +163,7 @@ env::awaitable<void> Cashier::resolve(PaymentView payment) {
     payments_wait_ = false;
     has_room_.notify_all();
   }
+  probe::tracepoint(slots(SlotStep::Kind::ended));
   const bool is_news = fact_of("", 0, standing).state != "open" || standing.url != payment.url ||
                        (payment.kind == "refund" && payment.object.empty());
   if (is_answered && standing.is != Is::absent && is_news) {

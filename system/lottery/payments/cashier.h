@@ -10,6 +10,7 @@
 #include "system/lottery/payments/payment_options.h"
 #include "system/lottery/payments/payment_provider.h"
 #include "system/lottery/worker/call_limit.h"
+#include "system/lottery/worker/tracepoints.h"
 #include "system/traffic/breaker.h"
 
 namespace lottery {
@@ -35,6 +36,7 @@ class Cashier {
   env::awaitable<void> lease_loop();
   env::awaitable<void> list_loop();
   std::int64_t free_calls() const;
+  SlotStep slots(SlotStep::Kind kind, std::int64_t unused = 0) const;
   std::size_t take(const env::Result<LedgerReply>& reply);  // how many there were
   env::awaitable<void> resolve(PaymentView payment);
   // Both return what the provider has said last.

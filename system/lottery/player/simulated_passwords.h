@@ -22,11 +22,14 @@ class SimulatedPasswords final : public Passwords {
                       : std::nullopt;
   }
 
+  int refusals() const { return refusals_; }
+
  private:
   static constexpr int kAtOnce = 2;
 
   env::awaitable<bool> compute() {
     if (under_way_ == kAtOnce) {
+      ++refusals_;
       co_return false;
     }
     ++under_way_;
@@ -38,6 +41,7 @@ class SimulatedPasswords final : public Passwords {
 
   env::Env& env_;
   int under_way_ = 0;
+  int refusals_ = 0;
 };
 
 }  // namespace lottery

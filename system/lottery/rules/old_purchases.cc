@@ -7,6 +7,7 @@
 #include "system/lottery/rules/draw_results.h"
 #include "system/lottery/rules/payment_table.h"
 #include "system/lottery/rules/schema.h"
+#include "system/lottery/rules/tracepoints.h"
 #include "system/probe/probe.h"
 #include "system/probe/threshold.h"
 
@@ -127,6 +128,7 @@ bool OldPurchases::is_over(const Purchase& purchase) {
 void OldPurchases::take_rows_of(const Purchase& purchase, const Draw& draw,
                                 store::PackedRows& rows) {
   probe::hit<"archive.purchase_moved">();
+  probe::tracepoint(PurchaseArchived{purchase.id});
   const auto take = [&](const Selection& which, const auto&... values) {
     bool found = false;
     for (store::Query row = database_.query(which.select, values...); row.step(); found = true) {
@@ -179,6 +181,7 @@ void OldPurchases::bring_back(std::string_view name) {
   const std::vector<store::ArchivedRow> rows = rows_named_in(name);
   probe::hit_if<"archive.purchase_brought_back">(!rows.empty());
   for (const store::ArchivedRow& row : rows) {
+    probe::tracepoint(RowBroughtBack{});
     row.insert_into(database_);
   }
 }

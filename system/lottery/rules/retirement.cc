@@ -4,6 +4,7 @@
 #include <chrono>
 #include <string>
 
+#include "system/lottery/rules/tracepoints.h"
 #include "system/probe/threshold.h"
 
 namespace lottery {
@@ -35,14 +36,17 @@ void Retirement::find_oldest_mark() {
 }
 
 void Retirement::mark(std::int64_t entry, std::int64_t before_us, std::int64_t now_us) {
+  probe::tracepoint(EntryBegan{entry, before_us, now_us, kept_us_});
   const std::int64_t every_us = std::max<std::int64_t>(kept_us_ / kMarksKept, 1);
   // The first entries are Raft's own, and have no time.
   if (before_us < every_us || before_us / every_us == now_us / every_us) {
     return;
   }
   for (Shelf* shelf : shelves_) {
-    database_.run("INSERT OR IGNORE INTO archive_marks VALUES (?1, ?2, ?3)", shelf->name(),
-                  shelf->newest(entry), before_us);
+    const std::int64_t place = shelf->newest(entry);
+    probe::tracepoint(ShelfMarked{shelf->name(), place});
+    database_.run("INSERT OR IGNORE INTO archive_marks VALUES (?1, ?2, ?3)", shelf->name(), place,
+                  before_us);
   }
   if (now_us < before_us) {  // marks of a clock that was ahead would hold up all later ones
     database_.run("UPDATE archive_marks SET at_us = ?1 WHERE at_us > ?1", now_us);

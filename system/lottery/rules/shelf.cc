@@ -1,5 +1,7 @@
 #include "system/lottery/rules/shelf.h"
 
+#include "system/lottery/rules/tracepoints.h"
+
 namespace lottery {
 
 Shelf::Shelf(store::Database& database, store::Archive& archive, std::string_view name)
@@ -18,6 +20,7 @@ bool Shelf::move(std::int64_t last, std::string_view month) {
     moved_ = reached;
     database_.run("REPLACE INTO archive_shelves VALUES (?1, ?2)", name_, moved_);
   }
+  probe::tracepoint(ShelfMoved{name_, last, moved_});
   return moved_ >= last;
 }
 

@@ -104,7 +104,9 @@ env::awaitable<void> Worker::work_loop() {
     const std::vector<env::Result<LedgerReply>> replies =
         co_await ledger_.propose(std::move(commands));
     if (calls) {
-      calls_wait_ = take_bank_calls(replies[leases]) == free;
+      const std::int64_t taken = take_bank_calls(replies[leases]);
+      calls_wait_ = taken == free;
+      probe::tracepoint(slots(SlotStep::Kind::leased, free - taken));
     }
     if (due->jobs) {
       take_jobs(replies.back());
@@ -124,17 +126,25 @@ LeaseBankCalls Worker::lease_of(std::int64_t calls) const {
   return {std::string(env_.host_name()), calls, options_.terms.repeat_for_us(), bank_time_us_};
 }
 
+SlotStep Worker::slots(SlotStep::Kind kind, std::int64_t unused) const {
+  return {false,       kind,  free_calls(), bank_calls_.limit(), draining_, bank_breaker_.closed(),
+          calls_wait_, unused};
+}
+
 std::optional<Command> Worker::lease() {
   if (free_calls() == 0) {
     calls_wait_ = true;
+    probe::tracepoint(slots(SlotStep::Kind::denied));
     return std::nullopt;
   }
   ++leases_;
+  probe::tracepoint(slots(SlotStep::Kind::reserved));
   return lease_of(1);
 }
 
 void Worker::take_leased(const env::Result<LedgerReply>& reply) {
   --leases_;
+  probe::tracepoint(slots(SlotStep::Kind::released));
   take_bank_calls(reply);
 }
 
@@ -274,6 +284,7 @@ env::awaitable<std::string> Worker::move_money(BankCall call) {
 env::awaitable<std::string> Worker::ask_bank_with(rpc::HttpRequest request) {
   const env::Instant begin = env_.now();
   bank_calls_.begin();
+  probe::tracepoint(slots(SlotStep::Kind::began));
   const traffic::HttpCaller::Outcome answer = co_await reach_bank(std::move(request));
   const bool answered = answer.response && answer.response->status < 429;
   probe::hit_if<"worker.bank_overloaded">(!answered);
@@ -282,6 +293,7 @@ env::awaitable<std::string> Worker::ask_bank_with(rpc::HttpRequest request) {
   env_.emit(over);
   bank_calls_.end(answered);
   fill_places();
+  probe::tracepoint(slots(SlotStep::Kind::ended));
   if (bank_breaker_.ended(answered, env_.now())) {
     const traffic::BreakerOpened opened{
         std::string(env_.host_name()), options_.bank.host,

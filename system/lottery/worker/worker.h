@@ -25,6 +25,7 @@
 #include "system/lottery/ledger/ledger_client.h"
 #include "system/lottery/worker/call_limit.h"
 #include "system/lottery/worker/draw_steps.h"
+#include "system/lottery/worker/tracepoints.h"
 #include "system/lottery/worker/winners.h"
 #include "system/traffic/breaker.h"
 #include "system/traffic/callers.h"
@@ -55,6 +56,7 @@ class Worker {
   env::awaitable<void> settlement_loop();
   // How many bank calls the worker can make now besides those that are under way.
   std::int64_t free_calls() const;
+  SlotStep slots(SlotStep::Kind kind, std::int64_t unused = 0) const;
   LeaseBankCalls lease_of(std::int64_t calls) const;
   // A bank call has ended. Others may wait for its place.
   void fill_places();

@@ -1,0 +1,31 @@
+// What the rules show to monitors about rows on their way to the archive (retirement.h).
+#pragma once
+
+#include <cstdint>
+#include <string_view>
+
+#include "system/probe/tracepoint.h"
+
+namespace lottery {
+
+struct EntryBegan {
+  std::int64_t entry = 0;
+  std::int64_t before_us = 0;
+  std::int64_t now_us = 0;
+  std::int64_t kept_us = 0;
+};
+struct ShelfMarked {
+  std::string_view shelf;
+  std::int64_t place = 0;
+};
+struct ShelfMoved {
+  std::string_view shelf;
+  std::int64_t wanted = 0;
+  std::int64_t reached = 0;
+};
+struct PurchaseArchived {
+  std::string_view purchase;
+};
+struct RowBroughtBack {};
+
+}  // namespace lottery
