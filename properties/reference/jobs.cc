@@ -193,6 +193,16 @@ Reply ReferenceJobs::run(const lottery::FailJob& command, const Moment& at) {
   return job_reply(*job);
 }
 
+lottery::JobViews ReferenceJobs::parked() const {
+  lottery::JobViews found;
+  for (const auto& [id, place] : places_) {
+    if (jobs_.at(place).state == JobState::poisoned && found.jobs.size() < 100) {
+      found.jobs.push_back(view(jobs_.at(place)));
+    }
+  }
+  return found;
+}
+
 TableRows ReferenceJobs::rows() const {
   TableRows rows;
   for (const auto& [place, job] : jobs_) {

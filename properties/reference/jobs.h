@@ -55,6 +55,8 @@ class ReferenceJobs {
   lottery::Reply complete(const std::string& job);
 
   const std::map<JobPlace, Job>& all() const { return jobs_; }
+  bool are_due(std::int64_t now_us) const { return !heads(now_us).empty(); }
+  lottery::JobViews parked() const;
   TableRows rows() const;
   TableRows receipt_rows() const;
 

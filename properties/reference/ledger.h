@@ -28,6 +28,7 @@
 #include "system/env/lookup.h"
 #include "system/lottery/protocol/announcements.h"
 #include "system/lottery/protocol/dispatch.h"
+#include "system/lottery/protocol/ledger_call.h"
 
 namespace properties {
 
@@ -195,6 +196,9 @@ class ReferenceLedger {
   const ReferenceOutbox& outbox() const { return outbox_; }
   const ReferenceJobs& jobs() const { return jobs_; }
 
+  // The reply to a read at this log time (reads.cc). Null: the state alone does not decide it.
+  std::optional<lottery::Reply> read(const lottery::LedgerQuery& query, std::int64_t now_us) const;
+
   // The expected rows of one of plain_tables().
   TableRows rows(std::string_view table) const;
 
@@ -263,6 +267,12 @@ class ReferenceLedger {
   Reply cancel(const lottery::Cancel& command);
   Reply withdraw(const lottery::Withdraw& command);
 
+  // reads.cc
+  std::optional<Reply> read_of_user(const lottery::LedgerQuery& query) const;
+  std::optional<Reply> read_of_draw(const lottery::LedgerQuery& query) const;
+  lottery::MattersView matters(std::int64_t now_us, std::int64_t skip) const;
+  Reply money(const std::string& reference) const;
+
   // conduct.cc
   lottery::StandingView standing(const std::string& user) const;
   lottery::RulesView house_rules() const;
@@ -322,7 +332,10 @@ class ReferenceLedger {
   // Returns when the call to the bank within is due: never, if a provider makes it.
   std::int64_t begin_payment(const std::string& key, std::string kind, PurchaseId place);
   Payment* find_payment(const std::string& key, std::int64_t since_us);
-  lottery::PaymentView payment_view(const std::string& key) const;
+  lottery::PaymentView payment_view(const std::string& key) const {
+    return payment_view(key, now_us_);
+  }
+  lottery::PaymentView payment_view(const std::string& key, std::int64_t now_us) const;
   void end_payment(const std::string& key, std::string state);
   void take_fact(const lottery::RecordPayment& fact);
   void charge_succeeded(const lottery::RecordPayment& fact);

@@ -1,5 +1,6 @@
 #include "properties/reference/outbox.h"
 
+#include <algorithm>
 #include <utility>
 
 #include "properties/reference/replies.h"
@@ -37,6 +38,13 @@ std::int64_t ReferenceOutbox::last_of(const std::string& topic) const {
 const TableRow* ReferenceOutbox::row_of(const std::string& topic, std::int64_t place) const {
   const bool exists = place >= 1 && place <= last_of(topic);
   return exists ? row(topics_.at(topic)[static_cast<std::size_t>(place - 1)]) : nullptr;
+}
+
+lottery::OutboxRow ReferenceOutbox::view(std::int64_t sequence) const {
+  const TableRow& own = *row(sequence);
+  const std::vector<std::int64_t>& of_topic = topics_.at(own[1]);
+  return {sequence, own[1], own[2], own[3],
+          std::ranges::upper_bound(of_topic, sequence) - of_topic.begin()};
 }
 
 TableRows ReferenceOutbox::rows() const {

@@ -24,6 +24,7 @@ class ReferenceOutbox {
   std::int64_t last_of(const std::string& topic) const;
   // The notification with this place in the topic. Null when there is none yet.
   const TableRow* row_of(const std::string& topic, std::int64_t place) const;
+  lottery::OutboxRow view(std::int64_t sequence) const;  // REQUIRES: it exists
   TableRows rows() const;  // with place and predecessor
   TableRows topic_rows() const;
   TableRows consumer_rows() const;

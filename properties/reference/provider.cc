@@ -50,7 +50,8 @@ Payment* ReferenceLedger::find_payment(const std::string& key, std::int64_t sinc
   return found == payments_.end() || found->second.since_us != since_us ? nullptr : &found->second;
 }
 
-lottery::PaymentView ReferenceLedger::payment_view(const std::string& key) const {
+lottery::PaymentView ReferenceLedger::payment_view(const std::string& key,
+                                                   std::int64_t now_us) const {
   const Payment& payment = payments_.at(key);
   lottery::PaymentView view{key,
                             payment.since_us,
@@ -69,7 +70,7 @@ lottery::PaymentView ReferenceLedger::payment_view(const std::string& key) const
     view.reference = payout.text;
     view.amount = payout.amount;
     view.card = payout.account;
-    view.is_wanted = view.is_wanted && (payment.sends == 0 || now_us_ < payment.until_us);
+    view.is_wanted = view.is_wanted && (payment.sends == 0 || now_us < payment.until_us);
     return view;
   }
   const Purchase& purchase = purchases_.at(payment.place);
@@ -78,7 +79,7 @@ lottery::PaymentView ReferenceLedger::payment_view(const std::string& key) const
   view.card = purchase.card;
   if (payment.kind == "charge") {
     view.is_wanted =
-        view.is_wanted && purchase.state == PurchaseState::charging && now_us_ < payment.until_us;
+        view.is_wanted && purchase.state == PurchaseState::charging && now_us < payment.until_us;
   }
   return view;
 }

@@ -6,6 +6,7 @@
 #include "properties/reference/replies.h"
 #include "properties/reply_difference.h"
 #include "properties/universe/garbler.h"
+#include "system/lottery/ledger/ledger_reads.h"
 #include "system/lottery/protocol/entry_codec.h"
 #include "system/lottery/rules/ledger_state.h"
 
@@ -61,6 +62,49 @@ std::string garbled_text(const lottery::Command& command) {
   return lottery::entry_text(lottery::encode_entry(alone)).substr(0, kShown_bytes);
 }
 
+// Each kind of read, about the purchases that the entry has changed, a payout and a draw.
+std::vector<lottery::LedgerQuery> queries_after(const lottery::Entry& entry,
+                                                const ReferenceLedger& state) {
+  std::vector<lottery::LedgerQuery> all;
+  const auto add = [&](std::initializer_list<const char*> operations, const std::string& id,
+                       const std::string& user) {
+    for (const char* const operation : operations) {
+      all.push_back({operation, id, user, "stale", 0, entry.index % 3 / 2});
+    }
+  };
+  add({"due", "provider", "figures", "states", "parked_jobs", "matters", "log_time"}, "", "");
+  for (const Change& change : state.changes()) {
+    const Purchase& purchase = state.purchases().at(change.purchase);
+    add({"purchase", "confirmation", "money", "under_way", "balance", "conduct"}, purchase.text,
+        purchase.user);
+    add({"purchase", "confirmation"}, purchase.text, "stranger");
+    add({"topic"}, "user:" + purchase.user, "");
+  }
+  if (!state.payouts().empty()) {
+    const Payout& payout = state.payouts().rbegin()->second;
+    add({"payout", "money"}, payout.text, entry.index % 3 == 0 ? "stranger" : payout.user);
+  }
+  if (!state.draws().empty()) {
+    const std::string& draw =
+        std::next(state.draws().begin(), entry.index % std::ssize(state.draws()))->first;
+    add({"draw", "result", "tickets", "wins_task"}, draw, "");
+  }
+  return all;
+}
+
+std::string read_difference(const lottery::Entry& entry, lottery::LedgerState& ledger,
+                            const ReferenceLedger& reference) {
+  for (const lottery::LedgerQuery& query : queries_after(entry, reference)) {
+    const lottery::Reply reply = lottery::read_state(ledger, query, reference.now_us());
+    const std::optional<lottery::Reply> right = reference.read(query, reference.now_us());
+    if (right && !same_reply(reply, *right)) {
+      return "the ledger replies " + reply_difference(reply, *right) + " to the read " +
+             query.operation + " " + query.id;
+    }
+  }
+  return {};
+}
+
 // Empty: there is none.
 std::string first_difference(std::vector<lottery::Entry>& entries, std::uint64_t& compared) {
   store::Database books({":memory:", ""});
@@ -75,6 +119,13 @@ std::string first_difference(std::vector<lottery::Entry>& entries, std::uint64_t
         return "the ledger replies " + reply_difference(replies[i], right[i]) + " to " +
                garbled_text(entry.commands[i]);
       }
+    }
+    constexpr std::int64_t kEntriesPerRead = 7;
+    if (entry.index % kEntriesPerRead != 0) {
+      continue;
+    }
+    if (std::string difference = read_difference(entry, ledger, reference); !difference.empty()) {
+      return difference;
     }
   }
   for (const Differences& found : {compare_accounts(read_accounts(books), reference.books()),
