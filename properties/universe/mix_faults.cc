@@ -162,6 +162,7 @@ void Mixer::mix_replica_faults() {
     if (kind == disk_full && chance("start on a full disk", 50)) {
       add_fault(crash, fault.at_ms, 300, {late});
     }
+    mix_snapshot_errors(late, back_ms);
   }
   for (std::int64_t left = chance("elections", 15) ? 12 : 0; left > 0; --left) {
     const std::string name = "election " + std::to_string(left);
@@ -169,6 +170,44 @@ void Mixer::mix_replica_faults() {
     add_fault(kAimed[static_cast<std::size_t>(between(name, 0, std::ssize(kAimed) - 1))],
               between("elections", 1000, 25'000), 3000, voters())
         .after_ms = between(name + " after", 0, 200);
+  }
+}
+
+void Mixer::mix_snapshot_errors(const std::string& late, std::int64_t back_ms) {
+  if (!chance("snapshot error", 30)) {
+    return;
+  }
+  constexpr std::array kCalls{"truncate log-checkpoint", "write log-checkpoint",
+                              "write log-arriving*"};
+  const std::int64_t at_ms = back_ms + between("snapshot error at", 0, 4000);
+  faults::Fault& fault =
+      add_fault(faults::Kind::disk_error, at_ms, s_.duration_s * 1000 - at_ms, voters());
+  fault.calls = {
+      kCalls[static_cast<std::size_t>(between("snapshot error", 0, std::ssize(kCalls) - 1))]};
+  fault.value = 700;
+  if (chance("restart in a snapshot", 40)) {
+    add_fault(faults::Kind::crash, at_ms, 300, {late});
+  }
+}
+
+// Calls that a process makes only as it starts or ends, or for old rows.
+void Mixer::mix_disk_errors() {
+  const auto fail = [this](const char* call, std::int64_t at_ms, std::int64_t for_ms,
+                           std::vector<std::string> hosts) {
+    faults::Fault& fault = add_fault(faults::Kind::disk_error, at_ms, for_ms, std::move(hosts));
+    fault.calls = {call};
+    fault.value = 500;
+  };
+  if (chance("error in bootstrap", 4)) {
+    fail("sync log-founders", 1, 500, {a_voter("error in bootstrap")});
+  }
+  if (chance("error in shutdown", 4)) {
+    const std::int64_t at_ms = between("shutdown at", 10'000, 40'000);
+    add_fault(faults::Kind::restart, at_ms, 4000, {a_voter("error in shutdown")});
+    fail("sync *.db", at_ms, 3000, {a_voter("error in shutdown")});
+  }
+  if (s_.archive_after_s != 0 && chance("error in archive", 10)) {
+    fail("read archive-*", between("error in archive", 10'000, 30'000), 6000, voters());
   }
 }
 

@@ -23,13 +23,18 @@ class Mixer {
     mix_game();
     mix_turnover();
     mix_regulars();
+    mix_thresholds();
+    if (chance("no faults", 4)) {  // some properties judge only such universes
+      s_.kind_off_percent = 100;
+      return std::move(s_);
+    }
     mix_calls();
     mix_doubts();
     mix_moods();
     mix_clocks();
     mix_folders();
     mix_replica_faults();
-    mix_thresholds();
+    mix_disk_errors();
     return std::move(s_);
   }
 
@@ -83,6 +88,8 @@ class Mixer {
   void mix_clocks();
   void mix_folders();
   void mix_replica_faults();
+  void mix_disk_errors();
+  void mix_snapshot_errors(const std::string& late, std::int64_t back_ms);
   void mix_thresholds();
 
   Scenario s_;
