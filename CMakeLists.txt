@@ -49,7 +49,7 @@ if(DRAWPROOF_UNITY)
   # Most of what a source costs is templates of Asio, JSON and the standard library, which its
   # neighbours instantiate too.
   set(CMAKE_UNITY_BUILD ON)
-  set(CMAKE_UNITY_BUILD_BATCH_SIZE 128)
+  set(CMAKE_UNITY_BUILD_BATCH_SIZE 256)
   if(CMAKE_CXX_COMPILER_ID STREQUAL "GNU")
     # A coroutine's frame may hold types of its own file's unnamed namespace: no included file is
     # a header here.
@@ -119,7 +119,7 @@ endif()
 drawproof_library(traces     traces         COLD DEPS faults)
 drawproof_library(linearizability properties/linearizability DEPS input)
 drawproof_library(properties properties
-  ROOMS accounts duties pages reference universe
+  ROOMS accounts duties monitors pages reference universe
   DEPS lottery sim_env faults linearizability)
 drawproof_add_library(tools STATIC)
 drawproof_compile_quickly(drawproof_tools)

@@ -37,6 +37,7 @@
 #include "properties/lock_discipline.h"
 #include "properties/log_time.h"
 #include "properties/majorities.h"
+#include "properties/monitors/monitors.h"
 #include "properties/no_overdraft.h"
 #include "properties/not_yet.h"
 #include "properties/one_at_a_time.h"
@@ -165,6 +166,10 @@ Oracle::Oracle() {
   properties_.push_back(std::make_unique<Manners>());
   properties_.push_back(std::make_unique<RequestLog>());
   properties_.push_back(std::move(excuses));
+  for (std::unique_ptr<Monitor>& monitor : all_monitors()) {
+    monitors_.push_back(monitor.get());
+    properties_.push_back(std::move(monitor));
+  }
   properties_.push_back(std::make_unique<PurchasesTerminate>());
   properties_.push_back(std::make_unique<StockReturns>());
   properties_.push_back(std::make_unique<ReplicasConverge>());
@@ -222,6 +227,14 @@ void Oracle::observe(simnet::Time at, const env::EventRef& event) {
   if (!readable) {
     ++unreadable_;
     excuses_->grant(at, Excuse::unreadable_books, outside_);
+  }
+}
+
+void Oracle::observe(simnet::Time at, const probe::Tracepoint& point) {
+  if (const auto context = Monitor::Context::of(at, outside_, reference_)) {
+    for (Monitor* const monitor : monitors_) {
+      monitor->on_tracepoint(*context, point);
+    }
   }
 }
 

@@ -13,10 +13,12 @@
 #include "properties/pages/past.h"
 #include "properties/property.h"
 #include "properties/pulse.h"
+#include "system/probe/tracepoint.h"
 
 namespace properties {
 
 class Durability;
+class Monitor;
 
 class Oracle {
  public:
@@ -31,6 +33,7 @@ class Oracle {
   // See Reference::begin_from(). What users have seen cannot be judged then.
   void begin_from(store::Database& books, RequestHash hash);
   void observe(simnet::Time at, const env::EventRef& event);
+  void observe(simnet::Time at, const probe::Tracepoint& point);
   // A fault has emptied the disk of this replica.
   void disk_was_lost(std::int64_t node, bool learner) { reference_.lose_disk(node, learner); }
   // See Durability::on_drop(). REQUIRES: set_outside().
@@ -63,6 +66,7 @@ class Oracle {
   std::vector<std::unique_ptr<Property>> properties_;
   Excuses* excuses_ = nullptr;  // one of them, like the next
   Durability* durability_ = nullptr;
+  std::vector<Monitor*> monitors_;
   std::uint64_t unreadable_ = 0;
   Reader reader_;
   const Outside* outside_ = nullptr;

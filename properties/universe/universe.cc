@@ -222,6 +222,8 @@ bool Universe::advance(simnet::Time until, const std::function<bool(const Progre
 Report Universe::run(const std::function<bool(const Progress&)>& keep_going) {
   const probe::Recording recording(probes_);
   const probe::ThresholdScope thresholds(scenario_.thresholds);
+  const probe::TracepointScope monitors(
+      [this](const probe::Tracepoint& point) { oracle_.observe(world_.now(), point); });
   sqlite_steps_before_ = store::sqlite_steps();
   nemesis_.start();
   const simnet::Time end_of_faults{std::chrono::seconds(scenario_.duration_s)};

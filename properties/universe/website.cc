@@ -1,5 +1,6 @@
 #include "properties/universe/website.h"
 
+#include "properties/monitors/site_requests.h"
 #include "system/lottery/player/simulated_passwords.h"
 #include "system/lottery/web/website.h"
 
@@ -28,24 +29,27 @@ rpc::HttpHandler unreliable(env::Env& env, rpc::HttpHandler api) {
   return std::bind_front(call_or_fail, &env, std::move(api), std::make_shared<bool>());
 }
 
-std::shared_ptr<lottery::Registry> simulated_registry(env::Env& env, bool trusts_callers) {
-  struct Both {
-    Both(env::Env& env, const lottery::RegistryOptions& options)
-        : passwords(env), registry(env, options, passwords) {}
-    lottery::SimulatedPasswords passwords;
-    lottery::Registry registry;
-  };
-  const auto both = std::make_shared<Both>(
-      env, lottery::RegistryOptions{"of sign-ins", "of factors", trusts_callers});
-  return {both, &both->registry};
+env::awaitable<rpc::HttpResponse> call_and_record(SiteAnswered* record, rpc::HttpHandler api,
+                                                  rpc::HttpRequest request) {
+  SiteAnswered::Call call{request, {}};
+  call.response = co_await api(std::move(request));
+  record->calls.push_back(call);
+  co_return std::move(call.response);
 }
+
+struct SimulatedRegistry {
+  SimulatedRegistry(env::Env& env, bool trusts_callers)
+      : passwords(env), registry(env, {"of sign-ins", "of factors", trusts_callers}, passwords) {}
+  lottery::SimulatedPasswords passwords;
+  lottery::Registry registry;
+};
 
 class PagesOrApi final : public lottery::Front {
  public:
   PagesOrApi(env::Env& env, lottery::WebsiteOptions options, bool has_registry)
       : env_(env),
-        website_(env, std::move(options), has_registry ? simulated_registry(env, false) : nullptr) {
-  }
+        own_(has_registry ? std::make_shared<SimulatedRegistry>(env, false) : nullptr),
+        website_(env, std::move(options), {own_, has_registry ? &own_->registry : nullptr}) {}
 
   env::awaitable<rpc::HttpResponse> answer(rpc::HttpRequest request,
                                            rpc::HttpHandler api) override {
@@ -54,7 +58,7 @@ class PagesOrApi final : public lottery::Front {
     }
     if (is_of_a_browser(request) || request.target == lottery::kPaymentEventsPath) {
       api = unreliable(env_, std::move(api));
-      co_return co_await website_.answer(std::move(request), std::move(api));
+      co_return co_await monitored_answer(std::move(request), std::move(api));
     }
     co_return co_await api(std::move(request));
   }
@@ -76,7 +80,19 @@ class PagesOrApi final : public lottery::Front {
     return request.header("accept") == "text/html";
   }
 
+  env::awaitable<rpc::HttpResponse> monitored_answer(rpc::HttpRequest request,
+                                                     rpc::HttpHandler api) {
+    SiteAnswered record{request, {}, {}, own_ != nullptr};
+    const int refusals = own_ ? own_->passwords.refusals() : 0;
+    rpc::HttpHandler recorded = std::bind_front(call_and_record, &record, std::move(api));
+    record.response = co_await website_.answer(std::move(request), std::move(recorded));
+    record.was_hashing_refused = own_ && own_->passwords.refusals() != refusals;
+    probe::tracepoint(record);
+    co_return std::move(record.response);
+  }
+
   env::Env& env_;
+  const std::shared_ptr<SimulatedRegistry> own_;  // null: the app servers have it
   lottery::Website website_;
 };
 
@@ -97,12 +113,12 @@ void put_website_in_front(lottery::Deployment& deployment, const Scenario& scena
   if (scenario
           .has_registry_at_apps) {  // it trusts callers, because users of the API have no sign-in
     deployment.screen = [](env::Env& env) -> lottery::Screen {
-      return [&env, registry = simulated_registry(env, true)](rpc::HttpRequest request,
-                                                              rpc::HttpHandler api) {
+      return [&env, own = std::make_shared<SimulatedRegistry>(env, true)](rpc::HttpRequest request,
+                                                                          rpc::HttpHandler api) {
         if (request.target.starts_with(lottery::kAccountsPath)) {
           api = unreliable(env, std::move(api));
         }
-        return registry->answer(std::move(request), std::move(api));
+        return own->registry.answer(std::move(request), std::move(api));
       };
     };
   }

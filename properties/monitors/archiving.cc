@@ -1,0 +1,123 @@
+#include "properties/monitors/archiving.h"
+
+#include "system/store/database.h"
+
+namespace properties {
+namespace {
+
+// Those that every purchase of its kind has. Rare ones, as of a dispute, stay in the database.
+std::string row_left_of(const Purchase& purchase, const Draw& draw, store::Database& books) {
+  const std::string& id = purchase.text;
+  std::vector<std::pair<const char*, std::string>> rows{
+      {"jobs WHERE id", "receipt:" + id},
+      {"receipts WHERE purchase", id},
+      {"accounts WHERE id", account::suspense(id)}};
+  for (const char* const kind : {"hold:", "balance:", "pool:", "house:"}) {
+    rows.emplace_back("transfers WHERE id", kind + id);
+  }
+  rows.emplace_back("transfers WHERE id", "fee:" + purchase.bank_key);
+  for (const std::string& key : {purchase.bank_key, purchase.refund_key}) {
+    rows.emplace_back("accounts WHERE id", account::clearing(key));
+    rows.emplace_back("payments WHERE key", key);
+    for (const char* const kind : {"capture:", "refund:", "settle:"}) {
+      rows.emplace_back("transfers WHERE id", kind + key);
+    }
+  }
+  if (draw.game.kind == lottery::kNumbered) {
+    rows.emplace_back("transfers WHERE id", "mint:" + purchase.draw + ":" + purchase.sku);
+    rows.emplace_back("accounts WHERE id", account::stock(purchase.draw, purchase.sku));
+  }
+  for (const auto& [place, key] : rows) {
+    if (books.query("SELECT 1 FROM " + std::string(place) + " = ?1", key).step()) {
+      return key;
+    }
+  }
+  const bool has_ticket = !purchase.tickets.empty() &&
+                          books
+                              .query("SELECT 1 FROM tickets WHERE draw = ?1 AND number = ?2",
+                                     purchase.draw, purchase.tickets.back())
+                              .step();
+  return has_ticket                                                        ? "a ticket"
+         : books.query("SELECT 1 FROM purchases WHERE id = ?1", id).step() ? id
+                                                                           : "";
+}
+
+}  // namespace
+
+void Archiving::on_event(simnet::Time at, const env::EventRef& event, const Evidence& evidence) {
+  if (archived_.empty() || event.as<lottery::EntryApplied>() == nullptr ||
+      evidence.books == nullptr) {
+    return;
+  }
+  for (const std::string& id : std::exchange(archived_, {})) {
+    if (const Purchase* const purchase = evidence.reference.state().purchase(id)) {
+      const Draw& draw = *evidence.reference.state().draw(purchase->draw);
+      expect(draw.state == DrawState::settled && terminal(purchase->state), at,
+             [&] { return id + " is archived before it is over"; });
+      const std::string left = row_left_of(*purchase, draw, *evidence.books);
+      expect(left.empty(), at, [&] { return id + " is archived without its row " + left; });
+    }
+  }
+}
+
+void Archiving::on_tracepoint(const Context& context, const probe::Tracepoint& point) {
+  if (const auto* began = point.as<lottery::EntryBegan>()) {
+    archived_.clear();
+    on_entry(context, *began, processes_.of(context.host));
+  } else if (const auto* marked = point.as<lottery::ShelfMarked>()) {
+    Process& own = processes_.of(context.host);
+    own.shelves[std::string(marked->shelf)].marks_us.emplace(marked->place, own.entry.before_us);
+    own.has_marked = true;
+  } else if (const auto* moved = point.as<lottery::ShelfMoved>()) {
+    on_moved(context, *moved, processes_.of(context.host));
+  } else if (const auto* archived = point.as<lottery::PurchaseArchived>()) {
+    archived_.emplace_back(archived->purchase);
+  } else if (point.as<lottery::RowBroughtBack>() != nullptr) {
+    archived_.clear();
+  }
+}
+
+void Archiving::on_entry(const Context& context, const lottery::EntryBegan& next, Process& own) {
+  const lottery::EntryBegan last = std::exchange(own.entry, next);
+  const std::int64_t every_us =
+      std::max<std::int64_t>(next.kept_us / threshold("archive.marks"), 1);
+  const bool needed_mark =
+      last.before_us >= every_us && last.before_us / every_us != last.now_us / every_us;
+  require(context, std::exchange(own.has_marked, false) == needed_mark,
+          "the age of rows is marked at fixed intervals");
+  require(context, next.now_us != next.before_us, "each entry has a time of its own");
+  own.knows_all_marks =
+      own.knows_all_marks && next.entry == last.entry + 1 && next.now_us > next.before_us;
+  for (auto& [name, shelf] : own.shelves) {
+    constexpr std::int64_t kEntriesPerTurn = 4;
+    const bool is_due = own.knows_all_marks && !shelf.marks_us.empty() &&
+                        shelf.marks_us.begin()->second <= next.now_us - next.kept_us;
+    shelf.waited_entries = is_due ? shelf.waited_entries + 1 : 0;
+    require(context, shelf.waited_entries <= kEntriesPerTurn, "old rows move within four entries",
+            name);
+  }
+}
+
+void Archiving::on_moved(const Context& context, const lottery::ShelfMoved& moved, Process& own) {
+  Shelf& shelf = own.shelves[std::string(moved.shelf)];
+  const auto mark = shelf.marks_us.find(moved.wanted);
+  if (!own.knows_all_marks) {
+    return;
+  }
+  require(context,
+          mark != shelf.marks_us.end() && mark->second <= own.entry.now_us - own.entry.kept_us &&
+              moved.reached <= std::max(moved.wanted, shelf.reached),
+          "rows move once, and when they are old enough", moved.shelf);
+  // Only purchases can be held up, by a draw that is not settled.
+  require(
+      context,
+      moved.reached >= std::min(moved.wanted, shelf.reached + (moved.shelf == "purchases" ? 0 : 1)),
+      "each turn moves some rows", moved.shelf);
+  shelf.reached = moved.reached;
+  shelf.waited_entries = 0;
+  if (moved.reached >= moved.wanted) {
+    shelf.marks_us.erase(shelf.marks_us.begin(), shelf.marks_us.upper_bound(moved.wanted));
+  }
+}
+
+}  // namespace properties

@@ -1,0 +1,84 @@
+#include "properties/monitors/leader_clock.h"
+
+namespace properties {
+namespace {
+
+constexpr std::int64_t kClockTolerance_us = 60'000'000;
+
+}  // namespace
+
+void LeaderClock::on_tracepoint(const Context& context, const probe::Tracepoint& point) {
+  if (point.as<raft::Started>() != nullptr) {
+    Process& own = processes_.of(context.host);
+    own.routine_at = own.routine_at.value_or(context.now());
+  } else if (const auto* forgotten = point.as<lottery::ClockForgotten>()) {
+    Process& own = processes_.of(context.host);
+    require(context, forgotten->term != own.term,
+            "what a leader knows of its clock lasts for a term");
+    own = {own.routine_at, false, 0, forgotten->term};
+  } else if (const auto* believed = point.as<lottery::ClockBelieved>()) {
+    require(context,
+            !std::exchange(processes_.of(context.host).is_trusted, true) &&
+                (believed->log_us == 0 ||
+                 std::abs(believed->clock_us - believed->log_us) <= kClockTolerance_us),
+            "a new leader believes its clock only if that is near log time");
+  } else if (const auto* began = point.as<lottery::ComparisonBegan>()) {
+    on_began(context, *began, processes_.of(context.host));
+  } else if (const auto* asked = point.as<lottery::ClockAsked>()) {
+    require(
+        context,
+        asked->member != asked->core.id() && asked->core.configuration().is_voter(asked->member),
+        "a leader asks the other voters for their clocks");
+  } else if (const auto* compared = point.as<lottery::ClocksCompared>()) {
+    on_compared(context, *compared, processes_.of(context.host));
+  } else if (const auto* stamped = point.as<lottery::EntryStamped>()) {
+    on_stamped(context, *stamped, processes_.of(context.host));
+  }
+}
+
+void LeaderClock::on_began(const Context& context, const lottery::ComparisonBegan& began,
+                           Process& own) {
+  require(context, began.core.role() == raft::Role::leader, "only a leader compares clocks");
+  if (began.is_routine) {
+    require(context,
+            context.now() - std::chrono::minutes(1) >= std::exchange(own.routine_at, context.now()),
+            "clocks that agree are compared once a minute");
+  } else {
+    require(context,
+            context.outside.clocks_may_be_wrong() || own.correction_us != 0 ||
+                (!own.is_trusted && std::abs(began.clock_us - began.log_us) > kClockTolerance_us),
+            "a leader doubts its clock only if that is a minute off");
+  }
+}
+
+void LeaderClock::on_compared(const Context& context, const lottery::ClocksCompared& compared,
+                              Process& own) {
+  std::vector<std::int64_t> errors_us = compared.errors_us;
+  std::ranges::sort(errors_us);
+  const std::size_t voters = compared.core.configuration().voters.size();
+  const bool are_enough = errors_us.size() >= (compared.is_routine ? voters : voters / 2 + 1);
+  const std::int64_t median_us = are_enough ? errors_us[voters / 2] : 0;
+  require(context,
+          are_enough &&
+              compared.correction_us == (std::abs(median_us) > kClockTolerance_us ? median_us : 0),
+          "a clock is corrected by the median of the voters");
+  own.correction_us = compared.correction_us;
+  own.is_trusted = true;
+}
+
+void LeaderClock::on_stamped(const Context& context, const lottery::EntryStamped& stamped,
+                             Process& own) {
+  const std::int64_t clock_us = stamped.clock_us - own.correction_us;
+  require(context,
+          stamped.stamp_us == std::max(clock_us, stamped.log_us + 1) ||
+              (stamped.stamp_us == -clock_us && clock_us < stamped.log_us - kClockTolerance_us),
+          "an entry has the leader's corrected time, which goes back only by more than a minute");
+  if (stamped.core.leads_with_quorum() &&
+      stamped.core.committed_configuration().voters.size() > 1 &&
+      stamped.core.configuration_committed()) {
+    require(context, own.is_trusted && own.term == stamped.core.term(),
+            "a new leader checks its clock before it uses it");
+  }
+}
+
+}  // namespace properties

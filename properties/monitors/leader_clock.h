@@ -1,0 +1,40 @@
+// S74: a leader compares its clock when it has a reason, and stamps entries with the voters'
+// median. S34 bounds the error of log time; this judges the steps of
+// system/lottery/ledger/ledger_clock.cc.
+//
+// Oracle: the leader's clock, and what the voters have told it. Blind: who has agreed when log time
+// is set back.
+#pragma once
+
+#include "properties/monitors/monitor.h"
+#include "system/lottery/ledger/tracepoints.h"
+#include "system/raft/tracepoints.h"
+
+namespace properties {
+
+class LeaderClock final : public Monitor {
+ public:
+  std::string_view id() const override { return "S74"; }
+  std::string_view statement() const override {
+    return "a leader compares its clock when it has a reason, and stamps entries with the voters' "
+           "median";
+  }
+  void on_tracepoint(const Context& context, const probe::Tracepoint& point) override;
+
+ private:
+  struct Process {
+    std::optional<simnet::Duration>
+        routine_at;           // the last comparison without a reason, or the start
+    bool is_trusted = false;  // its clock, with the correction
+    std::int64_t correction_us = 0;
+    raft::Term term = 0;  // in which it has last begun anew
+  };
+
+  void on_began(const Context& context, const lottery::ComparisonBegan& began, Process& own);
+  void on_compared(const Context& context, const lottery::ClocksCompared& compared, Process& own);
+  void on_stamped(const Context& context, const lottery::EntryStamped& stamped, Process& own);
+
+  PerProcess<Process> processes_;
+};
+
+}  // namespace properties

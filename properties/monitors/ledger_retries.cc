@@ -1,0 +1,48 @@
+#include "properties/monitors/ledger_retries.h"
+
+namespace properties {
+
+void LedgerRetries::on_tracepoint(const Context& context, const probe::Tracepoint& point) {
+  if (const auto* made = point.as<lottery::ClientMade>()) {
+    processes_.of(context.host).voters = static_cast<std::size_t>(
+        std::ranges::count(made->members, false, &lottery::LedgerMember::learner));
+  } else if (const auto* asks = point.as<lottery::ClientAsks>();
+             asks != nullptr && asks->call != nullptr) {
+    std::vector<Call>& calls = processes_.of(context.host).calls;
+    const auto call = std::ranges::find(calls, asks->call, &Call::address);
+    if (call == calls.end()) {
+      calls.push_back({asks->call, context.now()});
+      return;
+    }
+    require(context, asks->commands->size() == call->left,
+            "only commands that were refused or not sent are repeated");
+    require(context, !context.is_early(call->due) && !context.is_late(call->due),
+            "a client pauses only when it has tried as many replicas as vote");
+  } else if (const auto* heard = point.as<lottery::ClientHeard>();
+             heard != nullptr && heard->call != nullptr) {
+    constexpr int kNotLeader = 421;
+    Process& own = processes_.of(context.host);
+    Call& call = *std::ranges::find(own.calls, heard->call, &Call::address);
+    call.left = heard->answers != nullptr
+                    ? static_cast<std::size_t>(std::ranges::count(*heard->answers, kNotLeader,
+                                                                  &lottery::LedgerAnswer::status))
+                : heard->may_have_acted ? 0
+                                        : heard->commands->size();
+    const bool pauses = ++call.tries % own.voters == 0 && call.left > 0;
+    call.due = context.now() + std::chrono::milliseconds(pauses ? 100 : 0);
+  } else if (const auto* finished = point.as<lottery::ClientFinished>()) {
+    std::vector<Call>& calls = processes_.of(context.host).calls;
+    const simnet::Duration deadline = finished->deadline.time_since_epoch();
+    if (const auto call = std::ranges::find(calls, finished->call, &Call::address);
+        call != calls.end()) {
+      require(context,
+              (call->left == 0 || context.now() >= deadline) && !context.is_late(call->due),
+              "a client looks for the leader until its deadline");
+      require(context, deadline <= call->began_at + std::chrono::seconds(2),
+              "a call has two seconds at most");
+      calls.erase(call);
+    }
+  }
+}
+
+}  // namespace properties

@@ -1,0 +1,72 @@
+// The base class of properties that read tracepoints, and so judge single steps within a process.
+#pragma once
+
+#include <algorithm>
+#include <map>
+#include <optional>
+#include <string>
+#include <string_view>
+#include <utility>
+
+#include "properties/property.h"
+#include "simnet/host.h"
+#include "system/probe/tracepoint.h"
+
+namespace properties {
+
+class Monitor : public Property {
+ public:
+  // Where and when a tracepoint was passed.
+  struct Context {
+    simnet::Time at;
+    const simnet::Host& host;
+    const Outside& outside;
+    const Reference& reference;
+
+    // Null in an audit, and between tasks.
+    static std::optional<Context> of(simnet::Time at, const Outside* outside,
+                                     const Reference& reference);
+    // What the process's steady clock shows. All deadlines of monitors are on this clock.
+    simnet::Duration now() const { return host.clock().steady(at); }
+    // Whether the process has been idle since a step became due. A slow disk or processor is no
+    // delay in this sense, so the rules hold under faults.
+    bool is_late(std::optional<simnet::Duration> due) const;
+    bool is_early(simnet::Duration due) const;
+    std::uint64_t size_of(std::string_view file) const;
+  };
+
+  bool waits_for_its_case() const final { return true; }
+  void on_event(simnet::Time /*at*/, const env::EventRef& /*event*/,
+                const Evidence& /*evidence*/) override {}
+  void at_end(const FinalState& /*final*/, const Reference& /*reference*/) override {}
+  virtual void on_tracepoint(const Context& context, const probe::Tracepoint& point) = 0;
+
+ protected:
+  static std::int64_t threshold(const char* name);
+  // `about`: the request or file that the step concerns, if any.
+  void require(const Context& context, bool is_kept, std::string_view rule,
+               std::string_view about = {}) {
+    expect(is_kept, context.at, [&] {
+      return context.host.name() + " breaks the rule that " + std::string(rule) +
+             (about.empty() ? "" : " (" + std::string(about) + ")");
+    });
+  }
+};
+
+// A State for each process, which begins empty when its host starts again.
+template <class State>
+class PerProcess {
+ public:
+  State& of(const simnet::Host& host) {
+    auto& [incarnation, state] = states_[host.id()];
+    if (std::exchange(incarnation, host.incarnation()) != host.incarnation()) {
+      state = State();
+    }
+    return state;
+  }
+
+ private:
+  std::map<simnet::HostId, std::pair<std::uint32_t, State>> states_;
+};
+
+}  // namespace properties

@@ -1,0 +1,97 @@
+#include "properties/monitors/vote_recovery.h"
+
+#include "system/replica/events.h"
+
+namespace properties {
+namespace {
+
+bool stands_as(const replica::Founding& member, replica::Standing standing) {
+  return member.standing == static_cast<std::uint64_t>(standing);
+}
+
+}  // namespace
+
+void VoteRecovery::on_event(simnet::Time at, const env::EventRef& event, const Evidence& evidence) {
+  const auto context = event.name().starts_with("raft.")
+                           ? Context::of(at, evidence.outside, evidence.reference)
+                           : std::nullopt;
+  if (!context) {
+    return;
+  }
+  if (const auto* opened = event.as<replica::Opened>()) {
+    Process& own = processes_.of(context->host);
+    own.is_open = true;
+    own.votes_from_its_disk = opened->term != 0 && opened->distrusted_up_to == 0;
+    require(*context, !context->is_late(std::exchange(own.surveyed_at, std::nullopt)),
+            "a new replica takes part as soon as it knows enough");
+  } else if (const auto* waits = event.as<replica::WaitsForFounders>()) {
+    require(*context,
+            !waits->missing.empty() && std::exchange(processes_.of(context->host).missing,
+                                                     waits->missing) != waits->missing,
+            "the voters that a bootstrap lacks are reported when they change");
+  } else if (event.as<replica::DiskIsACopy>() != nullptr) {
+    require(*context, context->outside.folder_had_mishap(), "only a moved folder counts as a copy");
+  }
+}
+
+void VoteRecovery::on_tracepoint(const Context& context, const probe::Tracepoint& point) {
+  if (const auto* survey = point.as<replica::SurveyBegan>()) {
+    on_survey(context);
+    processes_.of(context.host).answers = survey->known;
+  } else if (const auto* answered = point.as<replica::SurveyAnswered>()) {
+    Process& own = processes_.of(context.host);
+    own.surveyed_at = context.now();
+    if (answered->answer) {
+      own.answers[answered->by] = *answered->answer;
+    }
+  } else if (const auto* telling = point.as<replica::FoundingTold>()) {
+    const raft::Core& core = telling->core;
+    const replica::Founding& told = telling->told;
+    require(context,
+            told.term == core.term() && told.last_index == core.last_index() &&
+                told.last_term == core.term_at(core.last_index()) &&
+                std::ranges::includes(told.voters, core.configuration().voters) &&
+                std::ranges::includes(told.voters, core.committed_configuration().voters),
+            "a replica tells its term, the end of its log and its voters");
+    require(context, core.may_vote() || !stands_as(told, replica::Standing::begun),
+            "a log with lost entries vouches for nothing");
+  } else if (const auto* settled = point.as<replica::Settled>();
+             settled != nullptr && settled->options.is_copy) {
+    require(
+        context,
+        settled->options.members.size() == 1 || !processes_.of(context.host).votes_from_its_disk,
+        "the copy of a disk is not trusted");
+  } else if (const auto* called = point.as<raft::Called>();
+             called != nullptr && called->call.verb == raft::Verb::regain_vote) {
+    on_regain(context, *called);
+  }
+}
+
+void VoteRecovery::on_survey(const Context& context) {
+  const Process& own = processes_.of(context.host);
+  require(context, !own.votes_from_its_disk, "a replica with a sound disk asks nobody");
+  if (!own.surveyed_at) {
+    return;
+  }
+  require(context, !context.is_early(*own.surveyed_at + std::chrono::milliseconds(100)),
+          "a replica pauses before it asks the others again");
+  const auto silent = std::ranges::count_if(
+      context.outside.first_voters(), [&](raft::NodeId id) { return !own.answers.contains(id); });
+  require(context, own.is_open || silent <= 1 || !own.missing.empty(),
+          "a bootstrap that lacks voters says so");
+}
+
+void VoteRecovery::on_regain(const Context& context, const raft::Called& called) {
+  const Process& own = processes_.of(context.host);
+  require(context, !called.core.may_vote(), "only a replica without a vote regains one");
+  for (const auto& [id, answer] : own.answers) {
+    if (stands_as(answer, replica::Standing::begun) && std::ranges::count(answer.voters, id) != 0) {
+      require(context,
+              called.call.number >= answer.term &&
+                  called.call.end >= raft::Core::LogEnd{answer.last_term, answer.last_index},
+              "a lost vote is regained beyond the term and log of every voter");
+    }
+  }
+}
+
+}  // namespace properties
