@@ -11,6 +11,9 @@ namespace lottery {
 namespace {
 
 constexpr env::Duration kOutcomeWait = std::chrono::milliseconds(1500);
+// A replica holds a read of an open outcome for most of this time. So none begins later than this
+// before the caller gives up, who would else never hear that the payment is open.
+constexpr env::Duration kOutcomeRead = std::chrono::seconds(1);
 constexpr int kPaymentIsOpen = 202;  // the status of a payment that the bank has yet to decide
 
 }  // namespace
@@ -79,7 +82,7 @@ env::awaitable<env::Result<LedgerReply>> App::propose_payment(Command command,
 
 env::awaitable<env::Result<LedgerReply>> App::outcome(std::string user, std::string key,
                                                       LedgerReply open, env::Instant until) {
-  const env::Instant deadline = std::min(until, env_.now() + kOutcomeWait);
+  const env::Instant deadline = std::min(until - kOutcomeRead, env_.now() + kOutcomeWait);
   while (open.status == kPaymentIsOpen && env_.now() < deadline) {
     Freshness freshness{std::string(kSession), open.index};
     env::Result<LedgerReply> seen = co_await ledger_.outcome(user, key, std::move(freshness));

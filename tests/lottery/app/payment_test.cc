@@ -35,14 +35,15 @@ class PaymentTest : public testing::Test {
         rpc::decode<PurchaseView>(world.insist(Hold{"ann", "hold", "d", "s", 1, 0}).body).purchase;
   }
 
-  rpc::HttpResponse pay(const std::string& key, const std::string& card) {
+  rpc::HttpResponse pay(const std::string& key, const std::string& card,
+                        env::Duration timeout = seconds(10)) {
     rpc::HttpRequest request;
     request.method = "POST";
     request.target = "/v1/purchases/" + purchase_ + "/pay";
     request.headers.emplace(kUserHeader, "ann");
     request.headers.emplace(kKeyHeader, key);
     request.body = rpc::encode(PayRequest{card});
-    return world.request("app", std::move(request));
+    return world.request("app", std::move(request), timeout);
   }
 
   // Entries of the log that hold a command of this kind.
@@ -94,6 +95,13 @@ TEST_F(PaymentTest, ABankThatIsSlowLeavesTheOutcomeOpen) {
   EXPECT_EQ(rpc::decode<PurchaseView>(open.body).state, "CHARGING");
   world.run_for(seconds(3));
   EXPECT_EQ(pay("pay", "visa").status, 200);
+}
+
+TEST_F(PaymentTest, AnOpenOutcomeIsToldBeforeTheCallerGivesUp) {
+  world.host("bank").set("bank.latency_ms", 60'000);
+  for (const int timeout_ms : {500, 1200, 2000}) {
+    EXPECT_EQ(pay("pay", "visa", milliseconds(timeout_ms)).status, 202) << timeout_ms;
+  }
 }
 
 }  // namespace
