@@ -267,22 +267,6 @@ OutboxRows LedgerState::topic(std::string_view topic, std::int64_t after_place) 
   return outbox_.of_topic(topic, after_place);
 }
 
-std::int64_t LedgerState::outbox_acknowledged(std::string_view consumer) {
-  return outbox_.acknowledged(consumer);
-}
-
-std::optional<JobView> LedgerState::job(std::string_view id) {
-  const std::optional<JobView> found = jobs_.find(id);
-  store::Database* const old = found ? nullptr : old_purchases_.look_at(id);
-  return old != nullptr ? Jobs(*old).find(id) : found;
-}
-
-std::optional<std::string> LedgerState::receipt(std::string_view purchase) {
-  const std::optional<std::string> found = jobs_.receipt(purchase);
-  store::Database* const old = found ? nullptr : old_purchases_.look_at(purchase);
-  return old != nullptr ? Jobs(*old).receipt(purchase) : found;
-}
-
 bool LedgerState::jobs_due(std::int64_t now_us) { return jobs_.due(now_us); }
 
 bool LedgerState::bank_calls_due(std::int64_t now_us) {

@@ -90,12 +90,9 @@ class LedgerState {
   std::optional<PlanView> plan(std::string_view resource);
   OutboxRows outbox(std::int64_t after_sequence, std::int64_t limit);  // limit: 1..100
   OutboxRows topic(std::string_view topic, std::int64_t after_place);
-  std::int64_t outbox_acknowledged(std::string_view consumer);
-  std::optional<JobView> job(std::string_view id);
   JobViews parked_jobs();
   StateCounts purchase_counts();
   std::int64_t under_way(std::string_view user) const;  // purchases that he holds or pays for
-  std::optional<std::string> receipt(std::string_view purchase);
   bool jobs_due(std::int64_t now_us);  // LeaseJobs would hand out one or park one
   bool bank_calls_due(std::int64_t now_us);
   bool holds_due(std::int64_t now_us);  // ExpireHolds would expire one

@@ -25,7 +25,9 @@ class JobsTest : public ::testing::Test {
     return ledger.run(CompleteJob{job.job, job.token, job.attempt, result});
   }
   Reply fail(const JobView& job) { return ledger.run(FailJob{job.job, job.token, job.attempt}); }
-  std::string state(const std::string& p) { return ledger.state.job("receipt:" + p)->state; }
+  std::string state(const std::string& p) {
+    return Jobs(ledger.database).find("receipt:" + p)->state;
+  }
   LedgerDriver ledger;
 };
 
@@ -45,10 +47,10 @@ TEST_F(JobsTest, ACompletedJobLeavesItsReceipt) {
   const JobView job = lease().at(0);
   const Reply done = complete(job);
   EXPECT_EQ(rpc::decode<JobView>(done.body).state, "DONE");
-  EXPECT_EQ(ledger.state.receipt(p), "thanks");
+  EXPECT_EQ(Jobs(ledger.database).receipt(p), "thanks");
   EXPECT_EQ(complete(job), done);  // asked again
   EXPECT_EQ(error_of(complete(job, "another text")), "superseded");
-  EXPECT_EQ(ledger.state.receipt(p), "thanks");
+  EXPECT_EQ(Jobs(ledger.database).receipt(p), "thanks");
   EXPECT_EQ(error_of(fail(job)), "superseded");
   EXPECT_EQ(error_of(ledger.run(RenewJob{job.job, job.token})), "superseded");
   EXPECT_TRUE(lease().empty());
@@ -131,9 +133,9 @@ TEST_F(JobsTest, AZombieIsSuperseded) {
   JobView mixed = taken;
   mixed.attempt = 1;
   EXPECT_EQ(error_of(complete(mixed)), "superseded");
-  EXPECT_FALSE(ledger.state.receipt(p).has_value());
+  EXPECT_FALSE(Jobs(ledger.database).receipt(p).has_value());
   EXPECT_EQ(complete(taken).status, 200);
-  EXPECT_EQ(ledger.state.receipt(p), "thanks");
+  EXPECT_EQ(Jobs(ledger.database).receipt(p), "thanks");
 }
 
 TEST_F(JobsTest, ALateCompletionCountsWhileNobodyHasTakenOver) {

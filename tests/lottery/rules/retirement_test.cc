@@ -57,8 +57,7 @@ class RetirementTest : public testing::Test {
         rpc::encode(state.outbox(70, 100)) + rpc::encode(state.topic("user:ann", kBought - 100)) +
         rpc::encode(state.purchase_counts());
     for (const std::string& id : bought) {
-      all += rpc::encode(state.purchase(id).value()) + state.receipt(id).value() +
-             rpc::encode(state.job("receipt:" + id).value());
+      all += rpc::encode(state.purchase(id).value());
     }
     for (const Entry& entry : sent) {
       if (const auto* pay = std::get_if<Pay>(&entry.commands.front())) {
@@ -97,6 +96,20 @@ TEST_F(RetirementTest, RowsMoveAfterThirtyDaysAndAreStillRead) {
   ledger->run(CloseDraw{"e"});
   wait_days(31);
   EXPECT_TRUE(std::filesystem::exists(folder.file("archive-1970-02")));
+}
+
+TEST_F(RetirementTest, AReceiptAndItsJobComeBackUnchanged) {
+  settle();
+  std::vector<JobView> jobs;
+  for (const std::string& id : bought) {
+    jobs.push_back(Jobs(ledger->database).find("receipt:" + id).value());
+  }
+  wait_days(40);
+  ASSERT_EQ(rows("receipts"), 0);
+  for (const JobView& job : jobs) {  // a repeat succeeds only with the text that is stored
+    const CompleteJob again{job.job, job.token, job.attempt, "receipt of " + job.payload};
+    EXPECT_EQ(ledger->run(again).body, rpc::encode(job));
+  }
 }
 
 TEST_F(RetirementTest, PurchasesWaitUntilTheirDrawIsSettled) {
