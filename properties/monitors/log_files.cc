@@ -101,7 +101,10 @@ LogFiles::Records LogFiles::judged_file(const Context& context, const char* file
     if (before != nullptr && record.head.sequence >= own.first_own && !record.has_entries) {
       replica::Head same = before->head;
       ++same.sequence;
-      require(context, record.head != same, "each record changes something", file);
+      const bool follows_snapshot =
+          same.last_index == same.mark.index;  // whose term is saved again
+      require(context, record.head != same || follows_snapshot, "each record changes something",
+              file);
     }
     end = record.copies.back() + record.bytes;
     before = &record;

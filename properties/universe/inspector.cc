@@ -182,7 +182,6 @@ class Inspector {
           told.rows.empty() ||
               told.rows.back().place - told.rows.front().place + 1 == std::ssize(told.rows));
     }
-    co_await ledger_.log_time();  // S67 judges the reply
     name = "draw-1";
     const env::Result<lottery::TicketRows> tickets = co_await ledger_.tickets(name, 0, 0);
     if (tickets) {
