@@ -101,17 +101,18 @@ void RaftFollowing::on_heartbeat(RaftStep& step) const {
 void RaftFollowing::on_snapshot(RaftStep& step) {
   const raft::SnapshotMark& mark = step.in.snapshot;
   const bool is_known = mark.index <= step.before.commit;
-  const bool is_needed = !is_known && !step.had_previous && mark.index >= step.before.applied;
+  const bool is_needed = !is_known && !step.had_previous;
   step.require(is_needed ? step.core->snapshot() == mark && step.after.end.index == mark.index &&
                                step.core->configuration() == mark.configuration
                          : step.after.end == step.before.end,
-               "a snapshot replaces the log exactly if the node lacks its state");
+               "a snapshot replaces the log exactly if that lacks its last entry");
   if (is_needed) {
-    saved_ = handed_ = mark.index;
+    saved_ = mark.index;
+    handed_ = std::max(handed_, mark.index);
   }
   if (is_known) {
     require_acknowledgement(step, step.before.commit);
-  } else if (is_needed || step.had_previous) {
+  } else {
     step.require(step.after.commit == mark.index, "a snapshot's entries are committed");
     matches_up_to(mark.index);
     require_acknowledgement(step, mark.index);

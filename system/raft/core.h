@@ -73,7 +73,7 @@ struct Ready {
   std::vector<Entry> entries;
   // The driver received the state together with the snapshot message. Installing it empties the
   // durable log; `entries` follow it. When a snapshot message does not lead to this member, the
-  // node did not need the snapshot.
+  // node did not need the snapshot. A state that is newer than the snapshot stays.
   std::optional<SnapshotMark> snapshot_to_install;
   std::vector<Message> messages;
   std::vector<Entry> committed;  // ascending; each entry comes out once

@@ -81,10 +81,10 @@ void Core::Impl::on_snapshot(const Message& message) {
   if (log_.matches(mark.index, mark.term)) {
     probe::hit<"raft.snapshot_within_the_log">();
     commit_to(mark.index);  // the log already holds all entries of the snapshot
-  } else if (mark.index < applied_) {
-    probe::hit<"raft.snapshot_older_than_the_state">();
-    return;  // the log was damaged, but the state is newer than the snapshot and never goes back
   } else {
+    // Also if a lost log has left a newer state: the leader may need this node to commit anything,
+    // and then never gets a newer snapshot.
+    probe::hit_if<"raft.snapshot_older_than_the_state">(mark.index < applied_);
     probe::hit<"raft.snapshot_installed">();
     log_.install(mark);
     commit_to(mark.index);

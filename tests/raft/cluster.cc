@@ -214,8 +214,9 @@ void Cluster::save(Node& node, const raft::Ready& ready) {
   if (ready.snapshot_to_install) {
     disk.snapshot = *ready.snapshot_to_install;
     disk.log.clear();
-    disk.state = node.arrived.value_or(State{});
-    safety.installed(node.id, disk.snapshot, disk.state);
+    const State arrived = node.arrived.value_or(State{});
+    safety.installed(node.id, disk.snapshot, arrived);
+    disk.state = disk.state.applied > arrived.applied ? disk.state : arrived;
     ++tally.snapshots;
   }
   if (ready.hard_state) {

@@ -354,6 +354,22 @@ TEST(Distrust, WhatWasAppliedIsNotHandedOutAgain) {
   EXPECT_TRUE(solo.core.may_vote());
 }
 
+// A leader that needs this node for its majority can never make a newer one.
+TEST(Distrust, ASnapshotOlderThanTheStateRestartsTheLog) {
+  raft::Restored had = damaged(0);
+  had.applied = 5;
+  Solo solo(three(), had);
+  Message snapshot = message(MessageKind::snapshot, 2, 3);
+  snapshot.snapshot = {4, 1, three()};
+  const auto sent = solo.step(snapshot);
+  ASSERT_EQ(sent.size(), 1u);
+  EXPECT_EQ(sent[0].log_index, 4u);
+  EXPECT_FALSE(solo.core.may_vote());
+  solo.step(append(2, 3, 4, 1, {command(5, 1), command(6, 3)}, 6));
+  EXPECT_EQ(solo.committed, std::vector{command(6, 3)});
+  EXPECT_TRUE(solo.core.may_vote());
+}
+
 // A leader must notice that a follower no longer has what it acknowledged.
 TEST(Distrust, ALeaderStartsOverWithAFollowerThatLostEntries) {
   Solo solo = leader_of(three());
