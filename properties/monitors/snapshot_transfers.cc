@@ -53,7 +53,7 @@ void SnapshotTransfers::on_ended(const Context& context, const replica::Transfer
       sent.there_bytes > (transfer.last.arrived ? 0 : transfer.last.there_bytes);
   transfer.pause = sent.arrived   ? seconds(0)
                    : has_progress ? seconds(1)
-                                  : std::clamp(2 * transfer.pause, seconds(1), seconds(30));
+                                  : std::clamp(2 * transfer.pause, seconds(1), seconds(10));
   transfer.due = context.now() + transfer.pause;
   transfer.last = sent;
   transfer.is_sending = false;

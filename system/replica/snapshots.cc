@@ -21,9 +21,10 @@ const probe::Threshold<std::uint64_t> kFreed_bytes{
     "replica.freed_bytes", 16 << 20, {20'000, 60'000}};
 
 // Pause before a follower that did not take a snapshot is offered another. It doubles while nothing
-// more of it arrives: then the follower's disk may be full.
+// more of it arrives: then the follower's disk may be full. It stays short, because the leader may
+// need that follower to commit anything.
 constexpr env::Duration kPauseAfterFailure = std::chrono::seconds(1);
-constexpr env::Duration kLongestBreak = std::chrono::seconds(30);
+constexpr env::Duration kLongestBreak = std::chrono::seconds(10);
 constexpr env::Duration kPauseWhenFull = std::chrono::seconds(10);  // this disk
 // A checkpoint that was sent whole so often, and not installed, is written anew: it may be damaged,
 // or older than what the follower has.

@@ -192,5 +192,29 @@ TEST(SnapshotInstall, AFollowerWhosePowerGoesMeanwhileCatchesUp) {
   EXPECT_GT(snapshots, 30u);
 }
 
+TEST(SnapshotInstall, AFollowerCatchesUpSoonAfterItsDiskIsRepaired) {
+  for (const int broken_s : {40, 50, 60}) {
+    Cluster cluster(1, {.clients = 2});
+    ASSERT_TRUE(cluster.run_until([&] { return cluster.leader() != 0; }, seconds(20)));
+    simnet::Host& follower = cluster.host(cluster.leader() % 3 + 1);
+    follower.stop(simnet::StopKind::process);
+    const std::uint64_t before = cluster.safety.committed();
+    ASSERT_TRUE(
+        cluster.run_until([&] { return cluster.safety.committed() > before + 60; }, seconds(60)));
+    cluster.history.stop = true;
+    simnet::DiskFaults faults;
+    faults.fails = [](std::string_view call, std::string_view file) {
+      return call == "write" && file == "log-arriving";
+    };
+    follower.disk().set_faults(faults);
+    follower.boot();
+    cluster.run_for(seconds(broken_s));
+    ASSERT_EQ(cluster.safety.snapshots(), 0u);
+    follower.disk().set_faults({});
+    EXPECT_TRUE(cluster.run_until([&] { return cluster.safety.snapshots() > 0; }, seconds(12)))
+        << broken_s;
+  }
+}
+
 }  // namespace
 }  // namespace replica_test
