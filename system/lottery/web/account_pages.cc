@@ -68,7 +68,11 @@ Website::Response Website::sign_in(Visit* visit, std::string deed) {
 Website::Response Website::sign_out(Visit* visit, std::string deed) {
   if (!visit->user.empty()) {
     const rpc::HttpResponse outcome = co_await ask_registry(visit, deed);
-    if (outcome.status != 200) {
+    const bool has_ended = outcome.status == 401;  // since it was recognised
+    if (has_ended && deed != "sign-out") {
+      co_return go_to("/sign-in");
+    }
+    if (outcome.status != 200 && !has_ended) {
       co_return problem(*visit, 503, "You are still signed in. Please sign out again");
     }
     signed_out_(visit->user);
