@@ -2,13 +2,11 @@
 
 #include <algorithm>
 
+#include "system/lottery/protocol/settlement_rows.h"
 #include "system/probe/probe.h"
-#include "system/probe/threshold.h"
 
 namespace lottery {
 namespace {
-
-const probe::Threshold<std::int64_t> kRowsPerFile{"bank.settlement_rows", 50, {2, 6}};
 
 std::string outcome_for(std::string_view kind, std::string_view card) {
   const bool refused = card.find("declined") != std::string_view::npos;

@@ -5,6 +5,7 @@
 
 #include "system/lottery/protocol/duty_events.h"
 #include "system/lottery/protocol/events.h"
+#include "system/lottery/protocol/settlement_rows.h"
 #include "system/probe/probe.h"
 #include "system/probe/threshold.h"
 #include "system/rpc/codec.h"
@@ -15,6 +16,7 @@ namespace {
 
 constexpr env::Duration kWorkRound = std::chrono::milliseconds(800);  // average, as for the next
 constexpr env::Duration kSettlementRound = std::chrono::seconds(2);
+constexpr env::Duration kNextFile = std::chrono::milliseconds(50);  // after a full one
 constexpr env::Duration kBankTimeout = std::chrono::seconds(3);
 constexpr env::Duration kBankRestart = std::chrono::milliseconds(2500);
 constexpr env::Duration kReconnect = std::chrono::milliseconds(500);
@@ -337,8 +339,10 @@ env::awaitable<void> Worker::record(Command fact) {
 }
 
 env::awaitable<void> Worker::settlement_loop() {
+  bool has_more = false;
   while (!draining_) {
-    const env::Instant next = env_.now() + jittered(env_, kSettlementRound);
+    const env::Instant next =
+        env_.now() + jittered(env_, std::exchange(has_more, false) ? kNextFile : kSettlementRound);
     while (env_.now() < next && !draining_) {
       co_await woken_.wait_until(next);
     }
@@ -360,6 +364,7 @@ env::awaitable<void> Worker::settlement_loop() {
     } catch (const rpc::CodecError&) {
       continue;
     }
+    has_more = std::ssize(file.rows) >= kRowsPerFile;
     co_await take_settlement(std::move(file), std::move(*due));
   }
 }

@@ -64,6 +64,21 @@ env::awaitable<void> end(Worker* worker, env::Instant deadline) {
   co_await worker->drain(deadline);
 }
 
+class SettlementBacklog : public WorkerTest {};
+
+TEST_F(SettlementBacklog, AFullFileIsFollowedByTheNextAtOnce) {
+  const probe::ThresholdScope small_files(probe::ThresholdValues{{"bank.settlement_rows", 2}});
+  constexpr int kPurchases = 40;
+  for (int i = 0; i < kPurchases; ++i) {
+    const std::string n = std::to_string(i);
+    const Reply held = world.insist(Hold{"ann", "hold-" + n, "d", "s", 1, 0});
+    world.insist(Pay{"ann", "pay-" + n, rpc::decode<PurchaseView>(held.body).purchase, "visa"});
+  }
+  world.run_for(seconds(12));
+  const LedgerAnswer due = world.query({"due", "", "", std::string(kStale), 0});
+  EXPECT_EQ(rpc::decode<DueView>(due.body).settled_sequence, kPurchases);
+}
+
 TEST_P(WorkerTest, APurchaseIsChargedOnce) {
   world.host("bank").set(GetParam().setting, GetParam().value);
   std::vector<std::string> purchases;
