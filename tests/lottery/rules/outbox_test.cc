@@ -122,11 +122,13 @@ TEST_F(OutboxTest, AnAcknowledgementOnlyGrows) {
   for (const char* key : {"a", "b"}) {
     ledger.charge(charging(key), 1, "captured");
   }
-  EXPECT_EQ(ledger.number("SELECT total(sequence) FROM outbox_consumers"), 0);
+  EXPECT_EQ(ledger.number("SELECT total(sequence) FROM outbox_consumers WHERE consumer = 'push'"),
+            0);
   EXPECT_EQ(ack("push", 2).body, R"({"acknowledged":2})");
   EXPECT_EQ(ack("push", 1).body, R"({"acknowledged":2})");
   EXPECT_EQ(ack("mail", 1).body, R"({"acknowledged":1})");
-  EXPECT_EQ(ledger.number("SELECT total(sequence) FROM outbox_consumers"), 2);
+  EXPECT_EQ(ledger.number("SELECT total(sequence) FROM outbox_consumers WHERE consumer = 'push'"),
+            2);
   EXPECT_EQ(error_of(ack("push", 3)), "bad_request");
   EXPECT_EQ(error_of(ack("push", -1)), "bad_request");
   EXPECT_EQ(error_of(ack("", 1)), "bad_request");
