@@ -1,7 +1,6 @@
 #include "properties/monitors/ledger_callers.h"
 
 #include <tuple>
-#include "system/lottery/protocol/protocol.h"
 #include "system/rpc/codec.h"
 
 namespace properties {

@@ -6,6 +6,7 @@
 
 #include "properties/monitors/monitor.h"
 #include "system/lottery/ledger/tracepoints.h"
+#include "system/lottery/protocol/protocol.h"
 
 namespace properties {
 

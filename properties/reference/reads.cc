@@ -2,6 +2,7 @@
 #include <algorithm>
 
 #include "properties/reference/ledger.h"
+#include "system/lottery/protocol/protocol.h"
 #include "system/rpc/codec.h"
 
 namespace properties {
