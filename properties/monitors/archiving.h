@@ -2,7 +2,8 @@
 // depends on where a row is, so a database that grows for ever would go unnoticed.
 //
 // Oracle: the times of the entries, the reference, and the rows that are left. Blind: the schedule
-// in a process that has not applied the log from its beginning, or after log time went back.
+// in a process that has not applied the log from its beginning, or after log time went back; a
+// purchase that is passed over.
 #pragma once
 
 #include "properties/monitors/monitor.h"

@@ -1,5 +1,5 @@
 // S72: workers and cashiers count their free call slots correctly. A slot that leaks
-// stops payments only after hours.
+// may stop payments only after a universe has ended.
 //
 // Oracle: the calls and reservations under way. Blind: how the limit follows the bank; the breaker
 // (S43).

@@ -1,7 +1,8 @@
 // S70: services send the ledger well-formed calls for work that is due, and follow its leader.
 //
 // Oracle: the answers that each client has had, and those that any replica has given about work.
-// Blind: where a client's reads go after its first.
+// Blind: where a client's reads go after its first; needless work of a kind that has been due
+// before.
 #pragma once
 
 #include "properties/monitors/monitor.h"

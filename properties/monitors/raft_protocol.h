@@ -1,8 +1,9 @@
 // S61: every step of a Raft node follows the protocol. S20 sees a wrong step only if faults turn it
 // into a lost entry, and never one that merely costs a timeout, because Raft repairs itself.
 //
-// Oracle: the rules of the paper and the thesis, applied to the node's inputs. Blind: which
-// messages are malformed (S59); the data of entries (S20); a node after its first wrong step.
+// Oracle: the rules of the paper and the thesis, and system/raft's flow control, applied to the
+// node's inputs. Blind: which messages are malformed (S59); the data of entries (S20); a node after
+// its first wrong step.
 #pragma once
 
 #include "properties/monitors/monitor.h"

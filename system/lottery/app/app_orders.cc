@@ -11,8 +11,8 @@ namespace lottery {
 namespace {
 
 constexpr env::Duration kOutcomeWait = std::chrono::milliseconds(1500);
-// A replica holds a read of an open outcome for most of this time. So none begins later than this
-// before the caller gives up, who would else never hear that the payment is open.
+// Reading an open outcome is a long poll. One starts only if this much is left until the caller's
+// deadline, so that the 202 arrives in time.
 constexpr env::Duration kOutcomeRead = std::chrono::seconds(1);
 constexpr int kPaymentIsOpen = 202;  // the status of a payment that the bank has yet to decide
 
