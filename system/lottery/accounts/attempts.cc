@@ -10,7 +10,7 @@ void Attempts::note(const std::string& name, bool right, env::Instant now) {
   if (wrong_.size() >= kNames) {
     std::erase_if(wrong_, [now](const auto& entry) { return now >= entry.second.until; });
   }
-  if (wrong_.size() < kNames) {
+  if (wrong_.size() < kNames || wrong_.contains(name)) {
     Wrong& wrong = wrong_[name];
     wrong.count = now >= wrong.until ? 1 : wrong.count + 1;
     wrong.until = now + kWait.get();
