@@ -81,7 +81,9 @@ Website::Response Website::buy_several(Visit* visit) {
                       "Many want tickets now. You are in line; please press again in a moment.");
     }
     const std::string why = detail_of(response);
-    missing += why == kSoldOut ? numbers[i] + " is sold out. " : why;
+    missing += why == kSoldOut
+                   ? (numbers[i].empty() ? "A lucky number" : numbers[i]) + " is sold out. "
+                   : why;
     if (why != kSoldOut) {
       break;
     }
