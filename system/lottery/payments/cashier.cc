@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <utility>
 
+#include "system/lottery/payments/tracepoints.h"
 #include "system/lottery/protocol/events.h"
 #include "system/probe/probe.h"
 #include "system/probe/threshold.h"
@@ -44,11 +45,13 @@ void Cashier::start() {
 }
 
 env::awaitable<void> Cashier::drain(env::Instant deadline) {
+  probe::tracepoint(DrainBegan{true});
   is_draining_ = true;
   changed_.notify_all();
   has_room_.notify_all();
   co_await rounds_.join(deadline);
   co_await work_.join(deadline);
+  probe::tracepoint(DrainEnded{true, env_.now() < deadline});
 }
 
 env::awaitable<bool> Cashier::is_ready(env::Instant deadline) {
@@ -79,26 +82,31 @@ env::awaitable<void> Cashier::lease_loop() {
       payments_wait_ = taken == free;
       probe::tracepoint(slots(SlotStep::Kind::leased, free - taken));
     }
+    const env::Duration pause = is_ready_ ? kCashierRound : kCashierRound / 4;
+    probe::tracepoint(LoopPaused{Loop::payments, pause});
     if (!is_draining_) {
-      co_await has_room_.wait_until(
-          after_about(env_, is_ready_ ? kCashierRound : kCashierRound / 4));
+      co_await has_room_.wait_until(after_about(env_, pause));
     }
+    probe::tracepoint(LoopResumed{Loop::payments});
   }
 }
 
 env::awaitable<void> Cashier::list_loop() {
   bool has_more = false;
   while (!is_draining_) {
+    probe::tracepoint(LoopPaused{Loop::movements, list_every_});
     const env::Instant next = after_about(env_, has_more ? kCashierRound : list_every_);
     while (env_.now() < next && !is_draining_) {
       co_await changed_.wait_until(next);
     }
+    probe::tracepoint(LoopResumed{Loop::movements});
     has_more = false;
     env::Result<ProviderView> used = co_await ledger_.provider();
     if (!used || used->since_us == 0 || is_draining_) {
       continue;
     }
     const std::vector<RecordMovement> rows = co_await provider_.movements(std::move(*used));
+    probe::tracepoint(LoopFetched{Loop::movements, std::ssize(rows)});
     if (!rows.empty()) {
       has_more = true;
       Proposals facts(rows.begin(), rows.end());
@@ -152,6 +160,7 @@ std::size_t Cashier::take(const env::Result<LedgerReply>& reply) {
 }
 
 env::awaitable<void> Cashier::resolve(PaymentView payment) {
+  probe::tracepoint(PaymentTaken{payment});
   env::awaitable<Standing> step =
       payment.kind == "charge" ? charge(payment) : pay_back_or_out(payment);
   Standing standing = co_await std::move(step);
@@ -168,21 +177,20 @@ env::awaitable<void> Cashier::resolve(PaymentView payment) {
                        (payment.kind == "refund" && payment.object.empty());
   if (is_answered && standing.is != Is::absent && is_news) {
     co_await record(std::move(payment), std::move(standing));
+  } else {
+    probe::tracepoint(PaymentLeft{});
   }
 }
 
 env::awaitable<Standing> Cashier::charge(PaymentView payment) {
-  PaymentView asked = payment;
   Standing standing;
   if (payment.object.empty()) {
-    announce("make", payment);
-    standing = co_await provider_.make(std::move(asked));
+    standing = co_await ask(kMake, payment);
     if (standing.object.empty()) {
       co_return standing;
     }
-    asked = payment;
-    Standing made = standing;
-    const std::optional<PaymentView> stored = co_await record(std::move(asked), std::move(made));
+    const std::optional<PaymentView> stored = co_await record(payment, standing);
+    probe::tracepoint(ObjectRecorded{standing, stored});
     if (!stored || stored->object != standing.object) {
       probe::hit<"cashier.id_was_not_stored">();
       co_return Standing{Is::absent};
@@ -192,18 +200,15 @@ env::awaitable<Standing> Cashier::charge(PaymentView payment) {
       co_return Standing{Is::absent};  // the ledger has all that is known
     }
   } else {
-    standing = co_await provider_.look(std::move(asked));
+    standing = co_await ask(kLook, payment);
   }
   if (standing.is == Is::unconfirmed && payment.is_wanted) {
-    announce("confirm", payment);
-    asked = payment;
-    standing = co_await provider_.confirm(std::move(asked));
+    standing = co_await ask(kConfirm, payment);
   }
   // A decline is no outcome yet: a confirmation that is still on its way might succeed.
   const bool can_be_paid = standing.is == Is::unconfirmed || standing.is == Is::waiting;
   if (standing.is == Is::declined || (can_be_paid && !payment.is_wanted)) {
-    announce("cancel", payment);
-    standing = co_await provider_.cancel(std::move(payment));
+    standing = co_await ask(kCancel, payment);
   }
   co_return standing;
 }
@@ -211,21 +216,22 @@ env::awaitable<Standing> Cashier::charge(PaymentView payment) {
 // It looks also the first time: a ledger that was restored does not know what it has sent.
 env::awaitable<Standing> Cashier::pay_back_or_out(PaymentView payment) {
   const env::Instant handed_out = env_.now();
-  PaymentView asked = payment;
-  Standing found = co_await provider_.look(std::move(asked));
+  Standing found = co_await ask(kLook, payment);
   const bool is_fresh = payment.kind == "refund" || env_.now() - handed_out < kPayoutIsFresh;
   probe::hit_if<"cashier.payout_is_sent_no_more">(found.is == Is::absent && !payment.is_wanted);
   if (found.is != Is::absent || !payment.is_wanted || !is_fresh) {
     co_return found;
   }
-  announce("make", payment);
-  co_return co_await provider_.make(std::move(payment));
+  co_return co_await ask(kMake, payment);
 }
 
 env::awaitable<std::optional<PaymentView>> Cashier::record(PaymentView payment, Standing standing) {
+  probe::tracepoint(PaymentStepBegan{"record", payment});
   for (int attempt = 0; attempt < kFactTries; ++attempt) {
+    probe::tracepoint(TryBegan{&payment, attempt == 0});
     Command fact = fact_of(payment.payment, payment.since_us, standing);
     const env::Result<LedgerReply> reply = co_await ledger_.propose(std::move(fact));
+    probe::tracepoint(TryEnded{&payment, TryEnded::Of::cashier, reply && reply->status == 200});
     if (reply && reply->status == 200) {
       co_return rpc::decode_known<PaymentView>(reply->body);
     }
@@ -234,20 +240,32 @@ env::awaitable<std::optional<PaymentView>> Cashier::record(PaymentView payment, 
   co_return std::nullopt;
 }
 
-void Cashier::announce(const char* step, const PaymentView& payment) {
-  env_.emit(ProviderAsked{step, payment.payment, payment.reference, payment.object});
+env::awaitable<Standing> Cashier::ask(Step step, PaymentView payment) {
+  if (step.name != kLook.name) {
+    const ProviderAsked asked{std::string(step.name), payment.payment, payment.reference,
+                              payment.object};
+    env_.emit(asked);
+  }
+  probe::tracepoint(PaymentStepBegan{step.name, payment});
+  const env::Instant begin = env_.now();
+  env::awaitable<Standing> asking = (provider_.*step.call)(payment);
+  Standing standing = co_await std::move(asking);
+  probe::tracepoint(ProviderAnswered{step.name, payment, standing, env_.now() - begin});
+  co_return standing;
 }
 
 // The provider sends the event again until it gets a 2xx.
 env::awaitable<rpc::HttpResponse> Cashier::hear(rpc::HttpRequest event) {
-  const env::Instant deadline = event.deadline;
-  Heard heard = co_await provider_.hear(std::move(event));
+  Heard heard = co_await provider_.hear(event);
+  int ledger_status = 0;
   if (heard.fact) {
     probe::hit<"cashier.told_by_an_event">();
     const env::Result<LedgerReply> reply =
-        co_await ledger_.propose(std::move(*heard.fact), deadline);
-    heard.status = reply && reply->status < 500 ? heard.status : 503;
+        co_await ledger_.propose(std::move(*heard.fact), event.deadline);
+    ledger_status = reply ? reply->status : 503;
+    heard.status = ledger_status < 500 ? heard.status : 503;
   }
+  probe::tracepoint(WebhookAnswered{event.body, ledger_status, heard.status});
   const ErrorView error = heard.status == 400
                               ? ErrorView{"bad_signature", "The signature is wrong or too old."}
                               : ErrorView{"unavailable", "Please send the event again."};

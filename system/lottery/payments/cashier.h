@@ -33,6 +33,15 @@ class Cashier {
   env::awaitable<rpc::HttpResponse> hear(rpc::HttpRequest event);
 
  private:
+  struct Step {
+    std::string_view name;
+    env::awaitable<Standing> (PaymentProvider::*call)(PaymentView);
+  };
+  static constexpr Step kMake{"make", &PaymentProvider::make};
+  static constexpr Step kLook{"look", &PaymentProvider::look};
+  static constexpr Step kConfirm{"confirm", &PaymentProvider::confirm};
+  static constexpr Step kCancel{"cancel", &PaymentProvider::cancel};
+
   env::awaitable<void> lease_loop();
   env::awaitable<void> list_loop();
   std::int64_t free_calls() const;
@@ -44,7 +53,7 @@ class Cashier {
   env::awaitable<Standing> pay_back_or_out(PaymentView payment);
   // The payment as the ledger has it afterwards; null: that is not known.
   env::awaitable<std::optional<PaymentView>> record(PaymentView payment, Standing standing);
-  void announce(const char* step, const PaymentView& payment);
+  env::awaitable<Standing> ask(Step step, PaymentView payment);
 
   env::Env& env_;
   LedgerClient ledger_;

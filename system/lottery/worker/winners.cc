@@ -4,6 +4,7 @@
 #include <utility>
 
 #include "system/lottery/rules/prize_check.h"
+#include "system/lottery/worker/tracepoints.h"
 #include "system/probe/probe.h"
 #include "system/probe/threshold.h"
 
@@ -41,6 +42,7 @@ env::awaitable<void> Winners::work_on(JobView job, std::int64_t index) {
   const env::Instant begin = env_.now();
   const env::Result<LedgerReply> reply = co_await ledger_.propose(std::move(done));
   pace_.took(env_.now() - begin);
+  probe::tracepoint(WinnersTimed{env_.now() - begin, pace_.batch()});
   if (reply && reply->status == 409) {
     probe::hit<"winners.refused">();
     const auto refusal = rpc::decode_known<ErrorView>(reply->body);

@@ -66,17 +66,21 @@ void Worker::start() {
 }
 
 env::awaitable<void> Worker::drain(env::Instant deadline) {
+  probe::tracepoint(DrainBegan{false});
   draining_ = true;
   woken_.notify_all();
   co_await rounds_.join(deadline);
   co_await work_.join(deadline);
+  probe::tracepoint(DrainEnded{false, env_.now() < deadline});
 }
 
 env::awaitable<void> Worker::work_loop() {
   while (!draining_) {
+    probe::tracepoint(LoopPaused{Loop::work, kWorkRound});
     if (!std::exchange(work_waits_, false)) {
       co_await woken_.wait_until(env_.now() + jittered(env_, kWorkRound));
     }
+    probe::tracepoint(LoopResumed{Loop::work});
     const env::Result<DueView> due = co_await ledger_.due();
     if (!due) {
       continue;
@@ -188,6 +192,7 @@ void Worker::take_jobs(const env::Result<LedgerReply>& reply) {
     work_.spawn(Winners::does(job) ? find_winners(std::move(job), reply->index)
                                    : write_receipt(std::move(job)));
   }
+  probe::tracepoint(LoopFetched{Loop::work, std::ssize(leased.jobs)});
   if (std::ssize(leased.jobs) == kJobsPerRound) {
     wake();  // there are more
   }
@@ -196,6 +201,7 @@ void Worker::take_jobs(const env::Result<LedgerReply>& reply) {
 // The next range or batch waits already.
 env::awaitable<void> Worker::find_winners(JobView job, std::int64_t index) {
   co_await winners_.work_on(std::move(job), index);
+  probe::tracepoint(WinnersDone{});
   wake();
 }
 
@@ -310,11 +316,14 @@ env::awaitable<std::string> Worker::ask_bank_with(rpc::HttpRequest request) {
 // which nothing was sent is tried again for that long.
 env::awaitable<traffic::HttpCaller::Outcome> Worker::reach_bank(rpc::HttpRequest request) {
   const env::Instant last_try = env_.now() + kBankRestart;
+  probe::tracepoint(TryBegan{&request, true});
   for (;;) {
     rpc::HttpRequest copy = request;
     traffic::HttpCaller::Outcome answer =
         co_await bank_.ask(0, std::move(copy), env_.now() + kBankTimeout);
-    if (answer.response || answer.may_have_acted || env_.now() >= last_try) {
+    const bool is_sent = answer.response || answer.may_have_acted;
+    probe::tracepoint(TryEnded{&request, TryEnded::Of::bank, is_sent});
+    if (is_sent || env_.now() >= last_try) {
       co_return answer;
     }
     co_await env::sleep_for(env_, std::min(kReconnect, last_try - env_.now()));
@@ -322,13 +331,16 @@ env::awaitable<traffic::HttpCaller::Outcome> Worker::reach_bank(rpc::HttpRequest
       co_return answer;
     }
     probe::hit<"worker.bank_tried_again">();
+    probe::tracepoint(TryBegan{&request, false});
   }
 }
 
 env::awaitable<void> Worker::record(Command fact) {
   for (int attempt = 0; attempt < kRecordTries; ++attempt) {
+    probe::tracepoint(TryBegan{&fact, attempt == 0});
     Command copy = fact;
     const env::Result<LedgerReply> reply = co_await ledger_.propose(std::move(copy));
+    probe::tracepoint(TryEnded{&fact, TryEnded::Of::worker, reply.has_value()});
     if (reply) {
       probe::hit_if<"worker.fact_recorded_late">(attempt > 0);
       co_return;
@@ -341,11 +353,13 @@ env::awaitable<void> Worker::record(Command fact) {
 env::awaitable<void> Worker::settlement_loop() {
   bool has_more = false;
   while (!draining_) {
+    probe::tracepoint(LoopPaused{Loop::settlement, kSettlementRound});
     const env::Instant next =
         env_.now() + jittered(env_, std::exchange(has_more, false) ? kNextFile : kSettlementRound);
     while (env_.now() < next && !draining_) {
       co_await woken_.wait_until(next);
     }
+    probe::tracepoint(LoopResumed{Loop::settlement});
     env::Result<DueView> due = co_await ledger_.due();
     if (!due) {
       continue;
@@ -364,6 +378,7 @@ env::awaitable<void> Worker::settlement_loop() {
     } catch (const rpc::CodecError&) {
       continue;
     }
+    probe::tracepoint(LoopFetched{Loop::settlement, std::ssize(file.rows)});
     has_more = std::ssize(file.rows) >= kRowsPerFile;
     co_await take_settlement(std::move(file), std::move(*due));
   }
