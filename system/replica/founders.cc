@@ -60,6 +60,7 @@ Founders::Founders(env::Env& env, const env::DatabaseFile& file, raft::NodeId se
     : env_(env), file_(file), self_(self), voters_(std::move(voters)), peers_(std::move(peers)) {}
 
 void Founders::open(const Found& found) {
+  probe::tracepoint(FoundersOpened{self_, voters_, !peers_.empty(), found, file_.text()});
   file_.save_again();
   std::optional<Founding> stored;
   try {
@@ -156,6 +157,7 @@ env::awaitable<void> Founders::settle() {
     Answers answers;
     co_await ask_around(&answers);
     judge(answers);
+    probe::tracepoint(StandingKnown{own_});
     if (standing() == Standing::waiting) {
       co_await env::sleep_for(env_, kPause);
     }

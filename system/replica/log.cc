@@ -6,6 +6,7 @@
 #include "system/probe/probe.h"
 #include "system/replica/codec.h"
 #include "system/replica/replay.h"
+#include "system/replica/tracepoints.h"
 
 namespace replica {
 namespace {
@@ -120,6 +121,7 @@ std::vector<raft::Entry> Log::read_past(const Head& head) {
 
 void Log::commit(raft::Index kept, const std::vector<raft::Entry>& entries) {
   ++head_.sequence;
+  probe::tracepoint(RecordBegan{head_});
   last_checksum_ = newer().append(last_checksum_, encode(head_), kept, entries);
 }
 
@@ -202,6 +204,7 @@ void Log::distrust_for_ever() {
 }
 
 raft::Restored Log::recover(raft::Index applied) {
+  probe::tracepoint(RecoveryBegan{second_copy_.text(), applied});
   StoredLog stored = read();
   existed_ = stored.has_head;
   recover_head(stored, applied);

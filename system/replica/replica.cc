@@ -95,6 +95,7 @@ raft::Core Replica::Impl::recover() {
   const bool is_new = restored.hard_state.term == 0 && restored.distrusted_up_to == 0;
   founders_.open(
       {log_.existed(), is_new, restored.distrusted_up_to == UINT64_MAX, options_.is_copy});
+  probe::tracepoint(StandingKnown{founders_.told()});
   if (founders_.has_forgotten() && restored.distrusted_up_to != UINT64_MAX) {
     log_.distrust_for_ever();
     restored.hard_state = log_.head().hard_state;
@@ -162,10 +163,12 @@ env::awaitable<Founders::Promised> Replica::Impl::remember_promises() {
   for (;;) {
     Founding own = founding();
     const Founders::Promised promised = co_await founders_.remember(std::move(own));
+    probe::tracepoint(SurveyEnded{promised});
     if (!promised.relies_on_copies || !options_.witness) {
       co_return promised;
     }
     const std::optional<raft::Index> witnessed = co_await options_.witness();
+    probe::tracepoint(WitnessAnswered{witnessed});
     if (witnessed && *witnessed <= promised.log.index) {
       co_return promised;
     }

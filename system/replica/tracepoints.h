@@ -19,6 +19,14 @@ struct Settled {
   const Checkpoint* checkpoint = nullptr;
 };
 
+struct RecoveryBegan {
+  const std::optional<std::string>& head_copy;  // as it was found
+  raft::Index applied = 0;
+};
+struct RecordBegan {  // of the log
+  const Head& head;
+};
+
 struct LinkStep {
   enum class Kind : std::uint8_t {
     offered,
@@ -57,6 +65,17 @@ struct ChunkStored {
 struct ArrivalCleared {};
 struct ArrivalAnswered {};
 
+struct FoundersOpened {
+  raft::NodeId self = raft::kNobody;
+  const std::set<raft::NodeId>& voters;
+  bool has_peers = false;
+  const Founders::Found& found;
+  const std::optional<std::string>& stored;
+};
+struct StandingKnown {  // at a start, and after each survey of a member that waits
+  const Founding& own;
+};
+
 // A member without a trusted log asks all others how far they are.
 struct SurveyBegan {
   const std::map<raft::NodeId, Founding>& known;  // from earlier rounds
@@ -64,6 +83,12 @@ struct SurveyBegan {
 struct SurveyAnswered {
   raft::NodeId by = raft::kNobody;
   const std::optional<Founding>& answer;
+};
+struct SurveyEnded {  // with enough answers
+  const Founders::Promised& promised;
+};
+struct WitnessAnswered {
+  std::optional<raft::Index> last;
 };
 struct FoundingTold {
   const raft::Core& core;

@@ -2,6 +2,8 @@
 
 #include <algorithm>
 
+#include "system/probe/tracepoint.h"
+
 namespace store {
 namespace {
 
@@ -64,6 +66,7 @@ std::string PlainFile::read(std::uint64_t offset, std::size_t count) const {
 }
 
 void PlainFile::write(std::uint64_t offset, std::string_view bytes) {
+  probe::tracepoint(FileChange{name(), FileChange::Kind::write, offset, bytes});
   while (!bytes.empty()) {
     const std::string_view piece = bytes.substr(0, kPiece_bytes);
     require(file_->pMethods->xWrite(file_, piece.data(), static_cast<int>(piece.size()),
@@ -75,10 +78,12 @@ void PlainFile::write(std::uint64_t offset, std::string_view bytes) {
 }
 
 void PlainFile::truncate(std::uint64_t size) {
+  probe::tracepoint(FileChange{name(), FileChange::Kind::truncate, size});
   require(file_->pMethods->xTruncate(file_, static_cast<sqlite3_int64>(size)), "cannot be cut");
 }
 
 void PlainFile::sync() {
+  probe::tracepoint(FileChange{name(), FileChange::Kind::sync});
   require(file_->pMethods->xSync(file_, SQLITE_SYNC_NORMAL), "cannot be synced");
 }
 

@@ -24,6 +24,15 @@ struct FilePart {
   std::uint64_t bytes = 0;
 };
 
+// A tracepoint, before the change.
+struct FileChange {
+  enum class Kind : std::uint8_t { write, truncate, sync };
+  std::string_view name;  // without its folder
+  Kind kind;
+  std::uint64_t offset = 0;  // or the new size
+  std::string_view bytes = {};
+};
+
 class PlainFile {
  public:
   // Opens the file, or creates an empty one. REQUIRES: no other process uses it.
@@ -45,6 +54,7 @@ class PlainFile {
 
  private:
   void require(int code, const char* what) const;
+  std::string_view name() const { return std::string_view(path_).substr(path_.rfind('/') + 1); }
 
   const std::string path_;
   std::unique_ptr<std::byte[]> memory_;  // of file_, whose size the VFS decides

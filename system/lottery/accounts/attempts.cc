@@ -1,6 +1,16 @@
 #include "system/lottery/accounts/attempts.h"
 
+#include "system/lottery/accounts/tracepoints.h"
+
 namespace lottery {
+
+bool Attempts::may_try(const std::string& name, env::Instant now) const {
+  const auto found = wrong_.find(name);
+  const bool may =
+      found == wrong_.end() || found->second.count < kWrong || now >= found->second.until;
+  probe::tracepoint(LockoutChecked{name, may});
+  return may;
+}
 
 void Attempts::note(const std::string& name, bool right, env::Instant now) {
   if (right) {

@@ -17,10 +17,7 @@ class Attempts {
   static inline const probe::Threshold<std::chrono::seconds> kWait{
       "accounts.lockout_s", 300, {2, 8}};
 
-  bool may_try(const std::string& name, env::Instant now) const {
-    const auto found = wrong_.find(name);
-    return found == wrong_.end() || found->second.count < kWrong || now >= found->second.until;
-  }
+  bool may_try(const std::string& name, env::Instant now) const;
   void note(const std::string& name, bool right, env::Instant now);
 
  private:

@@ -2,6 +2,7 @@
 
 #include <utility>
 
+#include "system/lottery/accounts/tracepoints.h"
 #include "system/lottery/protocol/protocol.h"
 #include "system/lottery/protocol/session_messages.h"
 #include "system/rpc/codec.h"
@@ -46,7 +47,9 @@ Logins::State Logins::known(const std::string& login, env::Duration trust) const
 }
 
 env::awaitable<Logins::State> Logins::state(std::string login, rpc::HttpHandler api) {
-  if (const State lately = known(login, kTrust); lately != State::unknown) {
+  const State lately = known(login, kTrust);
+  probe::tracepoint(LoginLookedUp{login, false, lately != State::unknown, lately == State::open});
+  if (lately != State::unknown) {
     co_return lately;
   }
   const env::Instant asked = env_.now();
@@ -60,9 +63,12 @@ env::awaitable<Logins::State> Logins::state(std::string login, rpc::HttpHandler 
   const bool answered = is_from_the_ledger(response);
   const State before = known(login, kTrustInSilence.get());
   if (!answered || before == State::ended) {  // he may have signed out here meanwhile
+    probe::tracepoint(
+        LoginLookedUp{login, !answered, before != State::unknown, before == State::open});
     co_return before;
   }
   const State state = response.status == 200 ? State::ended : State::open;
+  probe::tracepoint(LoginLearned{login, state == State::open, env_.now() - asked});
   remember(std::move(login), state, asked);
   co_return state;
 }
@@ -74,6 +80,7 @@ env::awaitable<bool> Logins::end(std::string login, rpc::HttpHandler api) {
   const rpc::HttpResponse response = co_await api(std::move(request));
   const bool done = response.headers.contains(kLedgerHeader) && response.status == 200;
   if (done) {
+    probe::tracepoint(LoginLearned{login, false});
     remember(std::move(login), State::ended, env_.now());
   }
   co_return done;
@@ -99,6 +106,7 @@ env::awaitable<std::optional<std::int64_t>> Logins::end_all(std::string user,
   if (!is_from_the_ledger(response) || response.status != 200) {
     co_return std::nullopt;
   }
+  probe::tracepoint(LoginsEnded{user, ended.version});
   for (auto it = known_.lower_bound(user + ".");
        it != known_.end() && it->first.starts_with(user + "."); ++it) {
     it->second.state = generation_in(it->first) < ended.version ? State::ended : it->second.state;

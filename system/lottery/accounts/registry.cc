@@ -5,6 +5,7 @@
 
 #include "system/lottery/accounts/complaints.h"
 #include "system/lottery/accounts/one_time_code.h"
+#include "system/lottery/accounts/tracepoints.h"
 #include "system/lottery/protocol/messages.h"
 #include "system/lottery/protocol/protocol.h"
 #include "system/lottery/protocol/sha256.h"
@@ -206,6 +207,7 @@ Registry::Response Registry::prove(Asked asked, Guard* guard, std::int64_t* vers
   const std::optional<Guard> known = co_await Accounts::guard(wish.name, asked.api);
   const Done checked = co_await accounts_.check(wish.name, wish.password, asked.api, version);
   if (checked == Done::refused) {
+    probe::tracepoint(ProofJudged{wish.name, false});
     attempts_.note(wish.name, false, env_.now());
     co_return refused_because("Name and password do not fit together.");
   }
@@ -217,6 +219,7 @@ Registry::Response Registry::prove(Asked asked, Guard* guard, std::int64_t* vers
     co_return too_many_tries();
   }
   const bool is_right = guard->salt.empty() || takes_code(wish, *guard);
+  probe::tracepoint(ProofJudged{wish.name, is_right});
   attempts_.note(wish.name, is_right, env_.now());
   if (!is_right) {
     co_return refused_because(
@@ -278,6 +281,7 @@ Registry::Response Registry::recover(Asked asked) {
     co_return refused_because(
         "That has not worked. Please try again, with the same code and the same new password.");
   }
+  probe::tracepoint(ProofJudged{wish.name, true});
   attempts_.note(wish.name, true, env_.now());
   guard->salt.clear();
   co_return co_await shut_out_old_password(std::move(asked), *version + 1, std::move(*guard));

@@ -237,13 +237,16 @@ env::awaitable<env::Result<LedgerReply>> LedgerClient::read(std::string name, st
     const env::Result<LedgerAnswers>& answers = called.answers;
     reply = answers ? reply_in(answers->front()) : answers.error();
     // One that does not run costs no time, so another one is asked in its place.
-    asked += reply || reply.error() != env::asio::error::connection_refused ? 1 : 0;
+    const bool is_refused = !reply && reply.error() == env::asio::error::connection_refused;
+    probe::tracepoint(ClientRead{&query, reply.has_value(), is_refused});
+    asked += is_refused ? 0 : 1;
     if (reply || asked == kReaders) {
       break;
     }
     nodes_.rest(node);  // it lags, or cannot reach a leader
     probe::hit<"caller.read_of_another_replica">();
   }
+  probe::tracepoint(ClientReadEnded{&query, nodes_.endpoints().size()});
   co_return reply;
 }
 

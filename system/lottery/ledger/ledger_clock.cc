@@ -123,11 +123,13 @@ env::awaitable<void> LedgerNode::watch_clock() {
       routine = env_.now() + kRoutine;
       co_await compare_clocks(true);
     }
+    probe::tracepoint(ClockRound{replica_->core(), clock_us(), machine_.state().last_now_us()});
     rounds = replica_->leads() && is_behind_the_log() ? rounds + 1 : 0;
     const bool agreed =
         rounds >= kRounds && co_await most_are_behind(machine_.state().last_now_us());
     probe::hit_if<"ledger.time_set_back">(agreed && !sets_time_back_);
     sets_time_back_ = agreed && replica_->leads();
+    probe::tracepoint(SetBackDecided{replica_->core(), sets_time_back_});
     changed_.notify_all();
   }
 }
@@ -146,6 +148,7 @@ env::awaitable<bool> LedgerNode::most_are_behind(std::int64_t log_us) {
       std::string host = member.host;
       clock_us = co_await clock_of(&env_, std::move(host));
     }
+    probe::tracepoint(ClockPolled{member.id, clock_us.value_or(0)});
     if (clock_us.value_or(0) == 0) {
       co_return false;
     }

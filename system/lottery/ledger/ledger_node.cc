@@ -67,6 +67,9 @@ std::shared_ptr<LedgerNode> LedgerNode::start(env::Env& env, LedgerOptions optio
 }
 
 void LedgerNode::serve() {
+  probe::tracepoint(LedgerConfigured{options_.keep_entries, options_.compact_every, options_.tick,
+                                     options_.append_bytes_max, options_.appends_in_flight_max,
+                                     options_.is_copy, options_.bank.has_value()});
   replica::ReplicaOptions options = replica_options(options_);
   if (options_.bank) {
     options.witness = [this, bank = std::shared_ptr<BankWitness>()]() mutable {
@@ -92,6 +95,7 @@ env::awaitable<void> LedgerNode::drain(env::Instant deadline) {
   co_await server_->drain(deadline);
   try {
     machine_.make_durable();  // so that the next start has nothing to apply again
+    probe::tracepoint(LedgerDrained{machine_.durable_index() == machine_.applied_index()});
   } catch (const store::Error& error) {
     env_.fail_stop(error.what());
   }

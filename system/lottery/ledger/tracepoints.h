@@ -12,6 +12,19 @@ class Core;
 
 namespace lottery {
 
+struct LedgerConfigured {  // with these LedgerOptions
+  std::uint64_t keep_entries = 0;
+  std::uint64_t compact_every = 0;
+  env::Duration tick{};
+  std::size_t append_bytes_max = 0;
+  std::size_t appends_in_flight_max = 0;
+  bool is_copy = false;
+  bool has_bank = false;
+};
+struct LedgerDrained {
+  bool is_durable = false;  // all that it has applied
+};
+
 struct CallBegan {
   const LedgerCall& call;
   env::Instant deadline;
@@ -65,6 +78,19 @@ struct ClocksCompared {
   const std::vector<std::int64_t>& errors_us;  // by which its own is ahead of each, and of itself
   std::int64_t correction_us = 0;
 };
+struct ClockRound {  // after its comparison, if any
+  const raft::Core& core;
+  std::int64_t clock_us = 0;  // with its correction
+  std::int64_t log_us = 0;
+};
+struct ClockPolled {  // before log time is set back
+  std::uint64_t member = 0;
+  std::int64_t clock_us = 0;  // 0: no answer
+};
+struct SetBackDecided {
+  const raft::Core& core;
+  bool sets_back = false;
+};
 struct EntryStamped {
   const raft::Core& core;
   std::int64_t clock_us = 0;
@@ -95,6 +121,15 @@ struct ClientAsks {
   const LedgerQuery* query = nullptr;   // null: it is for the leader
   const Proposals* commands = nullptr;  // null in a query or a change of members
   const void* call = nullptr;           // the same in all tries of these commands
+};
+struct ClientRead {  // one replica
+  const LedgerQuery* query = nullptr;
+  bool is_answered = false;
+  bool is_refused = false;  // the connection
+};
+struct ClientReadEnded {
+  const LedgerQuery* query = nullptr;
+  std::size_t replicas = 0;
 };
 // About a call that was meant for the leader.
 struct ClientHeard {

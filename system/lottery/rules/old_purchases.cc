@@ -86,6 +86,7 @@ std::int64_t OldPurchases::take_purchases(std::int64_t last, store::PackedRows& 
       }
       if (!is_over(purchase)) {
         probe::hit<"archive.purchase_stayed">();
+        probe::tracepoint(PurchaseStayed{id});
         continue;
       }
       take_rows_of(purchase, draw, rows);

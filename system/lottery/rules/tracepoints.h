@@ -27,5 +27,8 @@ struct PurchaseArchived {
   std::string_view purchase;
 };
 struct RowBroughtBack {};
+struct PurchaseStayed {  // it is old, but not over
+  std::string_view purchase;
+};
 
 }  // namespace lottery

@@ -10,6 +10,7 @@
 #include "system/lottery/protocol/messages.h"
 #include "system/lottery/protocol/protocol.h"
 #include "system/lottery/protocol/watermark.h"
+#include "system/lottery/web/tracepoints.h"
 #include "system/lottery/web/visit.h"
 #include "system/rpc/parse.h"
 
@@ -145,6 +146,7 @@ env::awaitable<rpc::HttpResponse> Website::answer(rpc::HttpRequest request, rpc:
                                                                 : "page";
   const auto answered = options_.on_request ? options_.on_request(kind) : nullptr;
   Visit visit;
+  probe::tracepoint(VisitBegan{&visit, request});
   begin(visit, std::move(request), std::move(api));
   rpc::HttpResponse response;
   try {
@@ -172,6 +174,7 @@ env::awaitable<rpc::HttpResponse> Website::answer(rpc::HttpRequest request, rpc:
     response.headers.emplace("strict-transport-security", "max-age=31536000");
   }
   response.headers.emplace("x-content-type-options", "nosniff");
+  probe::tracepoint(VisitEnded{&visit, response});
   if (answered) {
     answered(response.status);
   }
@@ -194,7 +197,7 @@ Website::Response Website::serve(Visit* visit) {
                            request.target,
                            {{std::string(kSignatureHeader), request.header(kSignatureHeader)}},
                            std::move(request.body)};
-    co_return co_await visit->api(std::move(event));
+    co_return co_await call_api(visit, std::move(event));
   }
   const bool is_known = co_await recognise(visit);
   if (!is_known) {
@@ -210,6 +213,13 @@ Website::Response Website::serve(Visit* visit) {
     co_return co_await post(visit);
   }
   co_return problem(*visit, 405, "That is not possible here");
+}
+
+Website::Response Website::call_api(Visit* visit, rpc::HttpRequest request) {
+  probe::tracepoint(ApiAsked{visit, request});
+  rpc::HttpResponse response = co_await visit->api(std::move(request));
+  probe::tracepoint(ApiAnswered{visit, response});
+  co_return response;
 }
 
 env::awaitable<rpc::HttpResponse> Website::ask(Visit* visit, std::string method, std::string target,
@@ -234,7 +244,7 @@ env::awaitable<rpc::HttpResponse> Website::ask(Visit* visit, std::string method,
       request.headers.emplace(name, value);
     }
   }
-  rpc::HttpResponse response = co_await visit->api(std::move(request));
+  rpc::HttpResponse response = co_await call_api(visit, std::move(request));
   for (auto& [name, value] : visit->carried) {
     const auto found = response.headers.find(name);
     // Answers that are the same for everybody may be older than what this visitor has seen.

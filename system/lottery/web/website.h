@@ -83,6 +83,7 @@ class Website final : public Front {
   std::string token_for(const std::string& user) const;
   std::string new_key();
 
+  static Response call_api(Visit* visit, rpc::HttpRequest request);
   // Asks the API in the name of the visitor.
   env::awaitable<rpc::HttpResponse> ask(Visit* visit, std::string method, std::string target,
                                         std::string body = {}, std::string key = {});
