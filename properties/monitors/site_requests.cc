@@ -1,106 +1,131 @@
 #include "properties/monitors/site_requests.h"
 
 #include <array>
-#include <ranges>
-#include <set>
+#include <sstream>
+
 #include "system/lottery/protocol/protocol.h"
 #include "system/lottery/protocol/watermark.h"
 #include "system/lottery/web/forms.h"
-#include "system/rpc/codec.h"
 
 namespace properties {
 namespace {
 
-bool mentions(const std::string& text, std::string_view words) {
-  return text.find(words) != std::string::npos;
+using Carried = std::vector<std::pair<std::string_view, std::string>>;
+
+// The headers that the API wants back: from the request itself, or else from its cookie.
+Carried carried_by(const rpc::HttpRequest& request) {
+  const char* const prefix =
+      request.header("x-forwarded-proto") == "https" ? "__Host-visit-" : "visit-";
+  std::istringstream cookie;
+  for (const auto& [name, value] : lottery::parse_cookies(request.header("cookie"))) {
+    if (name.starts_with(prefix)) {
+      cookie.str(value);
+    }
+  }
+  Carried carried;
+  for (const std::string_view name :
+       {lottery::kWatermarkHeader, lottery::kPlaceHeader, lottery::kPassHeader}) {
+    std::string value;
+    std::getline(cookie, value, '~');
+    carried.emplace_back(name, request.header(name).empty() ? value : request.header(name));
+  }
+  return carried;
 }
 
-// The ids that the page at `path` must have, because of this answer of the API.
-std::vector<std::string> ids_to_show(std::string_view path, const SiteAnswered::Call& call) {
-  std::vector<std::string> ids;
-  const std::string& target = call.request.target;
-  if (call.response.status != 200) {
-    return ids;
-  }
-  const bool is_on_offer = target.starts_with("/v1/draws/") &&
-                           mentions(call.response.body, "\"OPEN\"") &&
-                           call.request.headers.contains(lottery::kUserHeader);
-  if (target == "/v1/purchases" && (path == "/" || path == "/basket" || path == "/account")) {
-    for (const lottery::PurchaseView& purchase :
-         rpc::decode_known<lottery::PurchaseViews>(call.response.body).purchases) {
-      ids.push_back(purchase.purchase);
+// RFC 3986, 2.3.
+bool escapes_a_letter_or_digit(const std::string& url) {
+  for (std::size_t at = url.find('%'); at != std::string::npos; at = url.find('%', at + 1)) {
+    if (std::isalnum(static_cast<unsigned char>(
+            std::strtol(url.substr(at + 1, 2).c_str(), nullptr, 16))) != 0) {
+      return true;
     }
-  } else if (path == "/" && (target.starts_with("/v1/results/") || is_on_offer)) {
-    ids.push_back(target.substr(target.rfind('/') + 1));
   }
-  return ids;
+  return false;
 }
 
 }  // namespace
 
 void SiteRequests::on_tracepoint(const Context& context, const probe::Tracepoint& point) {
-  if (const auto* answered = point.as<SiteAnswered>()) {
-    judge_excuse(context, *answered);
-    judge_watermarks(context, *answered);
-    if (answered->request.method == "GET" && answered->response.status == 200) {
-      judge_page(context, *answered);
-    }
+  const auto own = [&]() -> Process& { return processes_.of(context.host); };
+  if (const auto* began = point.as<lottery::VisitBegan>()) {
+    own().visits[began->visit] = {began->request};
+  } else if (const auto* asked = point.as<lottery::ApiAsked>();
+             asked != nullptr && own().visits.contains(asked->visit)) {
+    own().visits[asked->visit].calls.push_back({asked->request, {}, context.now()});
+    judge_search(context, own().visits[asked->visit], own());
+  } else if (const auto* answered = point.as<lottery::ApiAnswered>();
+             answered != nullptr && own().visits.contains(answered->visit)) {
+    own().visits[answered->visit].calls.back().response = answered->response;
+    judge_search(context, own().visits[answered->visit], own());
+  } else if (const auto* ended = point.as<lottery::VisitEnded>()) {
+    own().visits[ended->visit].response = ended->response;
+    judge(context, own().visits.extract(ended->visit).mapped());
+  } else if (const auto* registry = point.as<RegistryAnswered>()) {
+    // A sign-in may end between two calls of a page, which the registry knows without asking.
+    const rpc::HttpRequest& request = registry->visit.request;
+    judge_excuse(context, registry->visit,
+                 registry->was_hashing_refused ||
+                     (request.method == "GET" && request.headers.contains("cookie")));
   }
 }
 
-void SiteRequests::judge_excuse(const Context& context, const SiteAnswered& answered) {
-  const rpc::HttpResponse& response = answered.response;
-  const std::string said =
-      response.body +
-      lottery::field(lottery::parse_form("to=" + response.header("location")), "to");
-  const bool pleads = response.status >= 500 ||
-                      std::ranges::any_of(std::array{"We have no answer yet", "That has not worked",
-                                                     "worked only in part", "may still"},
-                                          [&](const char* words) {
-                                            return response.status != 200 && mentions(said, words);
-                                          });
-  const bool has_cause = answered.was_hashing_refused ||
-                         std::ranges::any_of(answered.calls, [](const SiteAnswered::Call& call) {
-                           return call.response.status >= 400 && call.response.status != 404;
-                         });
-  // The registry may have ended the sign-in meanwhile, without a call of this request.
-  const bool may_be_signed_out = answered.request.method == "GET" && answered.has_registry &&
-                                 !answered.request.header("cookie").empty();
+void SiteRequests::judge(const Context& context, const SiteVisit& visit) {
+  judge_excuse(context, visit, false);
+  if (visit.path() == lottery::kPaymentEventsPath) {
+    return;
+  }
+  judge_carried(context, visit);
+  require(context, !escapes_a_letter_or_digit(visit.response.header("location")),
+          "a redirect escapes no letter or digit", visit.path());
+  if (visit.path().starts_with("/v1/") || visit.path() == "/readyz") {
+    return;
+  }
+  if (visit.request.method == "GET") {
+    judge_page(context, visit);
+  } else {
+    judge_form(context, visit);
+  }
+}
+
+void SiteRequests::judge_excuse(const Context& context, const SiteVisit& visit,
+                                bool has_other_cause) {
+  constexpr std::array kExcuses{"We have no answer yet", "That has not worked",
+                                "worked only in part", "may still", "Too much is going on"};
+  const bool pleads =
+      visit.response.status >= 500 ||
+      (visit.request.method != "GET" && visit.response.status != 200 &&
+       std::ranges::any_of(kExcuses, [&](const char* words) { return visit.says(words); }));
+  const bool has_cause = std::ranges::any_of(visit.calls, [](const SiteVisit::Call& call) {
+    return call.response.status >= 400 && call.response.status != 404;
+  });
+  require(context, !pleads || has_cause || has_other_cause || visit.path() == "/readyz",
+          "a request fails only if one of its calls has failed", visit.request.target);
+}
+
+void SiteRequests::judge_carried(const Context& context, const SiteVisit& visit) {
+  std::string cookie;
+  bool has_changed = false;
+  for (auto [name, value] : carried_by(visit.request)) {
+    for (const SiteVisit::Call& call : visit.calls) {
+      require(context, call.request.header(name) == value,
+              "each call carries the newest watermark, place and pass of its visitor",
+              call.request.target);
+      const std::string told = call.response.header(name);
+      if (name == lottery::kWatermarkHeader
+              ? lottery::index_of_watermark(told) > lottery::index_of_watermark(value)
+              : call.response.headers.contains(name)) {
+        has_changed = std::exchange(value, told) != told || has_changed;
+      }
+    }
+    cookie.append(cookie.empty() ? "=" : "~").append(value);
+  }
+  const std::string set = visit.response.header("set-cookie");
+  const bool is_private = visit.response.header("cache-control").starts_with("no-store");
   require(context,
-          !pleads || has_cause || may_be_signed_out || answered.request.target == "/readyz",
-          "a request fails only if one of its calls has failed", answered.request.target);
-}
-
-void SiteRequests::judge_watermarks(const Context& context, const SiteAnswered& answered) {
-  std::int64_t seen = 0;
-  for (const SiteAnswered::Call& call : answered.calls) {
-    if (call.request.target.starts_with("/v1/sessions/")) {
-      continue;  // the registry has watermarks of its own
-    }
-    const std::int64_t sent =
-        lottery::index_of_watermark(call.request.header(lottery::kWatermarkHeader));
-    require(context, sent >= seen, "each call carries the newest watermark of its visitor",
-            call.request.target);
-    seen = std::max(sent,
-                    lottery::index_of_watermark(call.response.header(lottery::kWatermarkHeader)));
-  }
-}
-
-void SiteRequests::judge_page(const Context& context, const SiteAnswered& answered) {
-  const std::string& target = answered.request.target;
-  std::set<std::string> asked_again;  // the last answer counts
-  for (const SiteAnswered::Call& call : std::views::reverse(answered.calls)) {
-    if (!asked_again.insert(call.request.target).second) {
-      continue;
-    }
-    for (const std::string& id : ids_to_show(target.substr(0, target.find('?')), call)) {
-      require(context,
-              mentions(answered.response.body, '/' + id) ||
-                  mentions(answered.response.body, '"' + id) ||
-                  mentions(answered.response.body, ' ' + id),
-              "a page shows the draws and purchases that it has read", id + " on " + target);
-    }
-  }
+          mentions(set, "session-") ||
+              (has_changed && is_private ? mentions(set, cookie + ";") : set.empty()),
+          "a new watermark, place or pass goes into the cookie, unless caches may keep the answer",
+          visit.path());
 }
 
 }  // namespace properties

@@ -1,25 +1,18 @@
 // S73: the website shows what the API told it, and is unavailable only if that was. The properties
 // of pages accept "please try again" at any time.
 //
-// Oracle: the API calls that a request has caused. Blind: the API's own answers (S7, S8); why a GET
-// with a cookie fails at an edge that checks sign-ins itself.
+// Oracle: the API calls that a request has caused. Blind: the API's own answers (S7, S8).
 #pragma once
 
 #include "properties/monitors/monitor.h"
-#include "system/rpc/http.h"
+#include "properties/monitors/site_visit.h"
+#include "system/lottery/web/tracepoints.h"
 
 namespace properties {
 
-// The tracepoint at which a simulated website has answered (universe/website.cc).
-struct SiteAnswered {
-  struct Call {
-    rpc::HttpRequest request;
-    rpc::HttpResponse response;
-  };
-  rpc::HttpRequest request;
-  rpc::HttpResponse response;
-  std::vector<Call> calls;
-  bool has_registry = false;         // in the same process
+// The tracepoint at which a simulated registry of accounts has answered (universe/website.cc).
+struct RegistryAnswered {
+  SiteVisit visit;
   bool was_hashing_refused = false;  // of any password meanwhile
 };
 
@@ -32,9 +25,26 @@ class SiteRequests final : public Monitor {
   void on_tracepoint(const Context& context, const probe::Tracepoint& point) override;
 
  private:
-  void judge_excuse(const Context& context, const SiteAnswered& answered);
-  void judge_watermarks(const Context& context, const SiteAnswered& answered);
-  void judge_page(const Context& context, const SiteAnswered& answered);
+  struct Process {
+    std::map<const void*, SiteVisit> visits;  // never iterated
+    std::int64_t draw_on_sale = 0;            // as the last search has found it
+  };
+
+  void judge(const Context& context, const SiteVisit& visit);
+  void judge_excuse(const Context& context, const SiteVisit& visit, bool has_other_cause);
+  void judge_carried(const Context& context, const SiteVisit& visit);
+  // site_pages.cc
+  void judge_search(const Context& context, const SiteVisit& visit, Process& own);
+  void judge_page(const Context& context, const SiteVisit& visit);
+  void judge_reads(const Context& context, const SiteVisit& visit);
+  // site_forms.cc
+  void judge_form(const Context& context, const SiteVisit& visit);
+  void judge_message(const Context& context, const SiteVisit& visit, const SiteVisit::Call& order);
+  void judge_holds(const Context& context, const SiteVisit& visit, const SiteVisit::Calls& holds);
+  void judge_basket(const Context& context, const SiteVisit& visit, const SiteVisit::Calls& orders);
+  void judge_checkout(const Context& context, const SiteVisit& visit);
+
+  PerProcess<Process> processes_;
 };
 
 }  // namespace properties

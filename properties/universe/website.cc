@@ -29,9 +29,9 @@ rpc::HttpHandler unreliable(env::Env& env, rpc::HttpHandler api) {
   return std::bind_front(call_or_fail, &env, std::move(api), std::make_shared<bool>());
 }
 
-env::awaitable<rpc::HttpResponse> call_and_record(SiteAnswered* record, rpc::HttpHandler api,
+env::awaitable<rpc::HttpResponse> call_and_record(SiteVisit* record, rpc::HttpHandler api,
                                                   rpc::HttpRequest request) {
-  SiteAnswered::Call call{request, {}};
+  SiteVisit::Call call{request};
   call.response = co_await api(std::move(request));
   record->calls.push_back(call);
   co_return std::move(call.response);
@@ -40,6 +40,20 @@ env::awaitable<rpc::HttpResponse> call_and_record(SiteAnswered* record, rpc::Htt
 struct SimulatedRegistry {
   SimulatedRegistry(env::Env& env, bool trusts_callers)
       : passwords(env), registry(env, {"of sign-ins", "of factors", trusts_callers}, passwords) {}
+
+  // Shows S73 which calls the registry has made for the answer of `server`.
+  template <class Server>
+  env::awaitable<rpc::HttpResponse> monitored(Server* server, rpc::HttpRequest request,
+                                              rpc::HttpHandler api) {
+    RegistryAnswered record{{request}};
+    const int refusals = passwords.refusals();
+    rpc::HttpHandler recorded = std::bind_front(call_and_record, &record.visit, std::move(api));
+    record.visit.response = co_await server->answer(std::move(request), std::move(recorded));
+    record.was_hashing_refused = passwords.refusals() != refusals;
+    probe::tracepoint(record);
+    co_return std::move(record.visit.response);
+  }
+
   lottery::SimulatedPasswords passwords;
   lottery::Registry registry;
 };
@@ -58,7 +72,10 @@ class PagesOrApi final : public lottery::Front {
     }
     if (is_of_a_browser(request) || request.target == lottery::kPaymentEventsPath) {
       api = unreliable(env_, std::move(api));
-      co_return co_await monitored_answer(std::move(request), std::move(api));
+      env::awaitable<rpc::HttpResponse> answering =
+          own_ ? own_->monitored(&website_, std::move(request), std::move(api))
+               : website_.answer(std::move(request), std::move(api));
+      co_return co_await std::move(answering);
     }
     co_return co_await api(std::move(request));
   }
@@ -78,17 +95,6 @@ class PagesOrApi final : public lottery::Front {
  private:
   static bool is_of_a_browser(const rpc::HttpRequest& request) {
     return request.header("accept") == "text/html";
-  }
-
-  env::awaitable<rpc::HttpResponse> monitored_answer(rpc::HttpRequest request,
-                                                     rpc::HttpHandler api) {
-    SiteAnswered record{request, {}, {}, own_ != nullptr};
-    const int refusals = own_ ? own_->passwords.refusals() : 0;
-    rpc::HttpHandler recorded = std::bind_front(call_and_record, &record, std::move(api));
-    record.response = co_await website_.answer(std::move(request), std::move(recorded));
-    record.was_hashing_refused = own_ && own_->passwords.refusals() != refusals;
-    probe::tracepoint(record);
-    co_return std::move(record.response);
   }
 
   env::Env& env_;
@@ -116,7 +122,8 @@ void put_website_in_front(lottery::Deployment& deployment, const Scenario& scena
       return [&env, own = std::make_shared<SimulatedRegistry>(env, true)](rpc::HttpRequest request,
                                                                           rpc::HttpHandler api) {
         if (request.target.starts_with(lottery::kAccountsPath)) {
-          api = unreliable(env, std::move(api));
+          return own->monitored(&own->registry, std::move(request),
+                                unreliable(env, std::move(api)));
         }
         return own->registry.answer(std::move(request), std::move(api));
       };
