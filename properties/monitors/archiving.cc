@@ -72,12 +72,19 @@ void Archiving::on_tracepoint(const Context& context, const probe::Tracepoint& p
     on_moved(context, *moved, processes_.of(context.host));
   } else if (const auto* archived = point.as<lottery::PurchaseArchived>()) {
     archived_.emplace_back(archived->purchase);
+    processes_.of(context.host).considered.emplace(archived->purchase);
+  } else if (const auto* stayed = point.as<lottery::PurchaseStayed>()) {
+    processes_.of(context.host).considered.emplace(stayed->purchase);
+    const Purchase* const purchase = context.reference.state().purchase(stayed->purchase);
+    require(context, purchase == nullptr || purchase->attempt > 0 || !purchase->tickets.empty(),
+            "a purchase that nobody has tried to pay does not stay behind", stayed->purchase);
   } else if (point.as<lottery::RowBroughtBack>() != nullptr) {
     archived_.clear();
   }
 }
 
 void Archiving::on_entry(const Context& context, const lottery::EntryBegan& next, Process& own) {
+  own.considered.clear();
   const lottery::EntryBegan last = std::exchange(own.entry, next);
   const std::int64_t every_us =
       std::max<std::int64_t>(next.kept_us / threshold("archive.marks"), 1);
@@ -113,10 +120,29 @@ void Archiving::on_moved(const Context& context, const lottery::ShelfMoved& move
       context,
       moved.reached >= std::min(moved.wanted, shelf.reached + (moved.shelf == "purchases" ? 0 : 1)),
       "each turn moves some rows", moved.shelf);
+  if (moved.shelf == "purchases") {
+    judge_range(context, shelf.reached, moved.reached, own);
+  }
   shelf.reached = moved.reached;
   shelf.waited_entries = 0;
   if (moved.reached >= moved.wanted) {
     shelf.marks_us.erase(shelf.marks_us.begin(), shelf.marks_us.upper_bound(moved.wanted));
+  }
+}
+
+// `after` and `last` are places in the log.
+void Archiving::judge_range(const Context& context, std::int64_t after, std::int64_t last,
+                            const Process& own) {
+  const auto id_at = [](std::int64_t place) {
+    return PurchaseId{place / lottery::kMaxCommandsPerEntry, place % lottery::kMaxCommandsPerEntry};
+  };
+  const ReferenceLedger& state = context.reference.state();
+  for (auto it = state.purchases().upper_bound(id_at(after));
+       it != state.purchases().end() && it->first <= id_at(last); ++it) {
+    require(
+        context,
+        own.considered.contains(it->second.text) || state.draw(it->second.draw)->game.kind.empty(),
+        "no old purchase is passed over", it->second.text);
   }
 }
 

@@ -4,6 +4,13 @@ namespace properties {
 namespace {
 
 constexpr std::int64_t kClockTolerance_us = 60'000'000;
+constexpr int kRoundsBehind = 4;
+
+// A clock that is a week behind has lost its date.
+bool lags_behind(std::int64_t clock_us, std::int64_t log_us) {
+  return log_us - clock_us > kClockTolerance_us &&
+         std::chrono::microseconds(log_us - clock_us) < std::chrono::weeks(1);
+}
 
 }  // namespace
 
@@ -33,12 +40,58 @@ void LeaderClock::on_tracepoint(const Context& context, const probe::Tracepoint&
     on_compared(context, *compared, processes_.of(context.host));
   } else if (const auto* stamped = point.as<lottery::EntryStamped>()) {
     on_stamped(context, *stamped, processes_.of(context.host));
+  } else {
+    judge_set_back(context, point);
   }
+}
+
+void LeaderClock::judge_set_back(const Context& context, const probe::Tracepoint& point) {
+  if (const auto* round = point.as<lottery::ClockRound>()) {
+    constexpr int kRoundsPerMinute = 12;
+    SetBack& own = set_backs_.of(context.host);
+    const bool leads = round->core.leads_with_quorum();
+    const bool is_behind = leads && lags_behind(round->clock_us, round->log_us);
+    const bool has_reason = is_behind || processes_.of(context.host).correction_us != 0;
+    require(context,
+            !leads || own.rounds_led++ <= (has_reason ? 0 : kRoundsPerMinute) ||
+                context.outside.has_struck(faults::Kind::clock_drift),
+            "a leader compares clocks every minute, and in every round while one is wrong");
+    own.rounds_behind = is_behind ? own.rounds_behind + 1 : 0;
+    own.log_us = round->log_us;
+    own.members = round->core.configuration();
+    own.clocks_us.clear();
+  } else if (const auto* polled = point.as<lottery::ClockPolled>()) {
+    SetBack& own = set_backs_.of(context.host);
+    require(context, own.rounds_behind >= kRoundsBehind && own.members.contains(polled->member),
+            "members are polled only when a leader has been behind log time for four rounds");
+    own.clocks_us[polled->member] = polled->clock_us;
+  } else if (const auto* decided = point.as<lottery::SetBackDecided>()) {
+    on_decided(context, *decided, set_backs_.of(context.host));
+  }
+}
+
+void LeaderClock::on_decided(const Context& context, const lottery::SetBackDecided& decided,
+                             SetBack& own) {
+  bool is_one_silent = false;
+  std::size_t behind = 0;
+  for (const auto& [member, clock_us] : own.clocks_us) {
+    is_one_silent = is_one_silent || clock_us == 0;
+    behind += own.members.is_voter(member) && lags_behind(clock_us, own.log_us) ? 1 : 0;
+  }
+  require(context,
+          own.rounds_behind < kRoundsBehind || is_one_silent ||
+              own.clocks_us.size() == own.members.voters.size() + own.members.learners.size(),
+          "a leader that stays behind log time polls all members");
+  own.is_agreed =
+      !is_one_silent && behind > own.members.voters.size() / 2 && decided.core.leads_with_quorum();
+  require(context, decided.sets_back == own.is_agreed,
+          "log time is set back when all members answer and most voters are behind it");
 }
 
 void LeaderClock::on_began(const Context& context, const lottery::ComparisonBegan& began,
                            Process& own) {
   require(context, began.core.role() == raft::Role::leader, "only a leader compares clocks");
+  set_backs_.of(context.host).rounds_led = 0;
   if (began.is_routine) {
     require(context,
             context.now() - std::chrono::minutes(1) >= std::exchange(own.routine_at, context.now()),
@@ -73,6 +126,9 @@ void LeaderClock::on_stamped(const Context& context, const lottery::EntryStamped
           stamped.stamp_us == std::max(clock_us, stamped.log_us + 1) ||
               (stamped.stamp_us == -clock_us && clock_us < stamped.log_us - kClockTolerance_us),
           "an entry has the leader's corrected time, which goes back only by more than a minute");
+  require(context,
+          stamped.stamp_us > 0 || std::exchange(set_backs_.of(context.host).is_agreed, false),
+          "no entry sets log time back without the voters");
   if (stamped.core.leads_with_quorum() &&
       stamped.core.committed_configuration().voters.size() > 1 &&
       stamped.core.configuration_committed()) {

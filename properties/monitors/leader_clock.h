@@ -2,8 +2,8 @@
 // median. S34 bounds the error of log time; this judges the steps of
 // system/lottery/ledger/ledger_clock.cc.
 //
-// Oracle: the leader's clock, and what the voters have told it. Blind: who has agreed when log time
-// is set back.
+// Oracle: the leader's clock, and what the voters have told it. Blind: whether they have told the
+// truth.
 #pragma once
 
 #include "properties/monitors/monitor.h"
@@ -30,11 +30,23 @@ class LeaderClock final : public Monitor {
     raft::Term term = 0;  // in which it has last begun anew
   };
 
+  struct SetBack {
+    int rounds_behind = 0;  // in a row
+    int rounds_led = 0;     // since the last comparison
+    std::int64_t log_us = 0;
+    raft::Configuration members;
+    std::map<raft::NodeId, std::int64_t> clocks_us;  // that were polled in this round
+    bool is_agreed = false;
+  };
+
+  void judge_set_back(const Context& context, const probe::Tracepoint& point);
+  void on_decided(const Context& context, const lottery::SetBackDecided& decided, SetBack& own);
   void on_began(const Context& context, const lottery::ComparisonBegan& began, Process& own);
   void on_compared(const Context& context, const lottery::ClocksCompared& compared, Process& own);
   void on_stamped(const Context& context, const lottery::EntryStamped& stamped, Process& own);
 
   PerProcess<Process> processes_;
+  PerProcess<SetBack> set_backs_;
 };
 
 }  // namespace properties

@@ -42,6 +42,22 @@ void LedgerRetries::on_tracepoint(const Context& context, const probe::Tracepoin
               "a call has two seconds at most");
       calls.erase(call);
     }
+  } else {
+    judge_read(context, point);
+  }
+}
+
+void LedgerRetries::judge_read(const Context& context, const probe::Tracepoint& point) {
+  if (const auto* tried = point.as<lottery::ClientRead>()) {
+    Read& read = processes_.of(context.host).reads[tried->query];
+    require(context, !read.is_over, "a read ends with an answer, or after two replicas that run");
+    ++read.tries;
+    read.failures += tried->is_refused ? 0 : 1;
+    read.is_over = tried->is_answered || read.failures == 2;
+  } else if (const auto* ended = point.as<lottery::ClientReadEnded>()) {
+    const auto read = processes_.of(context.host).reads.extract(ended->query);
+    require(context, read && (read.mapped().is_over || read.mapped().tries == ended->replicas),
+            "a read that fails goes to another replica");
   }
 }
 

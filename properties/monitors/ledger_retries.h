@@ -25,10 +25,18 @@ class LedgerRetries final : public Monitor {
     std::size_t tries = 0;
     std::size_t left = 0;  // commands to repeat
   };
+  struct Read {
+    std::size_t tries = 0;
+    std::size_t failures = 0;  // of replicas that run
+    bool is_over = false;
+  };
   struct Process {
     std::size_t voters = 1;
     std::vector<Call> calls;
+    std::map<const void*, Read> reads;  // never iterated
   };
+
+  void judge_read(const Context& context, const probe::Tracepoint& point);
 
   PerProcess<Process> processes_;
 };

@@ -18,6 +18,10 @@ std::string_view content_of(const simnet::Host& host, std::string_view file) {
              : std::string_view(reinterpret_cast<const char*>(image->live().data()), image->size());
 }
 
+bool has_records(const std::string& file) {
+  return file == "log-1" || file == "log-2" || file.starts_with("log-past-");
+}
+
 bool has_misbehaved(const simnet::DiskStats& disk) {
   return disk.lied_syncs + disk.injected_errors + disk.damaged_reads + disk.rotten_reads != 0;
 }
@@ -56,6 +60,11 @@ void LogFiles::on_tracepoint(const Context& context, const probe::Tracepoint& po
   if (const auto* called = point.as<raft::Called>();
       called != nullptr && called->call.verb == raft::Verb::compact) {
     processes_.of(context.host).has_compacted = true;
+  }
+  if (const auto* listed = point.as<BackupListed>()) {
+    judge_backup(context, *listed);
+  } else if (const auto* recovery = point.as<replica::RecoveryBegan>()) {
+    judge_rebuilt(context, recovery->applied);
   }
   const auto* settled = point.as<replica::Settled>();
   if (settled == nullptr) {
@@ -138,6 +147,44 @@ void LogFiles::judge(const Context& context, const replica::Head& head, Process&
       8;  // the history grows, so later it is read ever more rarely
   if (!older.empty() && (own.readings <= kEachTimeUpTo || std::has_single_bit(own.readings))) {
     judge_history(context, older.front().head.sequence, own);
+  }
+}
+
+// A log without a gap and without a snapshot has every entry.
+void LogFiles::judge_rebuilt(const Context& context, raft::Index applied) {
+  if (!context.outside.folder_had_mishap() || has_misbehaved(context.host.used_disk()->stats())) {
+    return;
+  }
+  std::map<std::uint64_t, replica::Head> heads;
+  for (const std::string& file : context.host.used_disk()->files()) {
+    for (const Record& record : has_records(file) ? records_in(context, file) : Records()) {
+      if (record.head.install || record.head.distrusted_up_to != 0) {
+        return;
+      }
+      heads[record.head.sequence] = record.head;
+    }
+  }
+  const bool is_whole = !heads.empty() && heads.rbegin()->first == heads.size() + 1;  // from 2
+  require(
+      context,
+      !is_whole || context.size_of("log-1") == 0 || applied >= heads.rbegin()->second.mark.index,
+      "a lost database is rebuilt from the history");
+}
+
+void LogFiles::judge_backup(const Context& context, const BackupListed& listed) {
+  if (has_misbehaved(context.host.used_disk()->stats()) || context.outside.folder_had_mishap()) {
+    return;
+  }
+  for (const std::string& file : context.host.used_disk()->files()) {
+    if (has_records(file)) {
+      require(context,
+              std::ranges::count_if(listed.parts,
+                                    [&](const store::FilePart& part) {
+                                      return part.file.path.ends_with("/" + file) &&
+                                             part.bytes == context.size_of(file);
+                                    }) == 1,
+              "a backup has each file of the log and its history", file);
+    }
   }
 }
 

@@ -11,6 +11,11 @@
 
 namespace properties {
 
+// The tracepoint at which a simulated backup knows its files (universe/backups.cc).
+struct BackupListed {
+  const std::vector<store::FilePart>& parts;
+};
+
 class LogFiles final : public Monitor {
  public:
   std::string_view id() const override { return "S63"; }
@@ -41,6 +46,8 @@ class LogFiles final : public Monitor {
   static Records records_in(const Context& context, std::string_view file);
   Records judged_file(const Context& context, const char* file, const Process& own);
   void judge(const Context& context, const replica::Head& head, Process& own);
+  void judge_rebuilt(const Context& context, raft::Index applied);
+  void judge_backup(const Context& context, const BackupListed& listed);
   void judge_history(const Context& context, std::uint64_t first_in_log, Process& own);
 
   PerProcess<Process> processes_;

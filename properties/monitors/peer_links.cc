@@ -69,7 +69,7 @@ void PeerLinks::on_write(const Context& context, const replica::LinkStep& step, 
           step.peer);
   link.queued_bytes -= bytes;
   link.phase = Link::Phase::writing;
-  link.latest.reset();
+  link.latest = context.now() + std::chrono::seconds(10);  // the write ends or times out
 }
 
 }  // namespace properties

@@ -44,6 +44,16 @@ void ReplicaDriver::on_tracepoint(const Context& context, const probe::Tracepoin
         returned->core.has_ready() ? std::optional(since.value_or(context.now())) : std::nullopt;
   } else if (const auto* settled = point.as<replica::Settled>()) {
     on_settled(context, *settled, processes_.of(context.host));
+  } else if (const auto* configured = point.as<lottery::LedgerConfigured>()) {
+    processes_.of(context.host).configured = *configured;
+  } else if (const auto* started = point.as<raft::Started>()) {
+    const lottery::LedgerConfigured& wanted = processes_.of(context.host).configured;
+    require(context,
+            started->options.append_bytes_max == wanted.append_bytes_max &&
+                started->options.inflight_max == wanted.appends_in_flight_max,
+            "Raft runs with the ledger's options");
+  } else if (const auto* drained = point.as<lottery::LedgerDrained>()) {
+    require(context, drained->is_durable, "a shutdown leaves no entry to apply again");
   }
 }
 
@@ -66,6 +76,13 @@ void ReplicaDriver::on_settled(const Context& context, const replica::Settled& s
   const raft::Core& core = settled.core;
   const replica::Head& head = settled.head;
   own.tick = settled.options.tick;
+  require(context,
+          own.tick == own.configured.tick &&
+              settled.options.keep_entries == own.configured.keep_entries &&
+              settled.options.compact_every == own.configured.compact_every &&
+              settled.options.is_copy == own.configured.is_copy &&
+              (settled.options.witness != nullptr) == own.configured.has_bank,
+          "a replica runs with the ledger's options");
   require(context,
           head.hard_state == raft::HardState{core.term(), core.vote()} &&
               head.mark == core.snapshot() && head.last_index == core.last_index() &&

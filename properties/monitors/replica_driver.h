@@ -5,6 +5,7 @@
 #pragma once
 
 #include "properties/monitors/monitor.h"
+#include "system/lottery/ledger/tracepoints.h"
 #include "system/replica/tracepoints.h"
 
 namespace properties {
@@ -20,6 +21,7 @@ class ReplicaDriver final : public Monitor {
 
  private:
   struct Process {
+    lottery::LedgerConfigured configured;
     std::optional<simnet::Duration> ready_since;
     std::optional<simnet::Duration> ticked_at;
     std::optional<simnet::Duration> tick;  // the interval

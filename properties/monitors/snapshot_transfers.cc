@@ -34,6 +34,12 @@ void SnapshotTransfers::on_tracepoint(const Context& context, const probe::Trace
                 writing->replaced->mark.index < writing->core.snapshot().index || refusals >= 2,
             "a checkpoint is used again unless it is outdated or was refused twice");
     own().needed_at.reset();
+    own().cuts_of_nothing = 0;
+  } else if (const auto* change = point.as<store::FileChange>()) {
+    if (change->name == "log-checkpoint" && change->kind == store::FileChange::Kind::truncate) {
+      own().cuts_of_nothing += context.size_of(change->name) == change->offset ? 1 : 0;
+      require(context, own().cuts_of_nothing < 10, "the freeing of a checkpoint comes to an end");
+    }
   } else if (const auto* settled = point.as<replica::Settled>()) {
     on_settled(context, *settled, own());
   } else if (point.as<raft::Started>() != nullptr) {

@@ -35,6 +35,7 @@ class SnapshotTransfers final : public Monitor {
     std::optional<simnet::Duration> used_at;
     std::optional<simnet::Duration> shrunk_at;  // its file, since it was given up
     std::uint64_t left_bytes = 0;
+    int cuts_of_nothing = 0;  // since it was last written
     // Of the snapshot that it receives.
     std::optional<std::uint64_t> hash;
     std::uint64_t here_bytes = 0;

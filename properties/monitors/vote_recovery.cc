@@ -1,5 +1,6 @@
 #include "properties/monitors/vote_recovery.h"
 
+#include "system/lottery/ledger/tracepoints.h"
 #include "system/replica/events.h"
 
 namespace properties {
@@ -7,6 +8,31 @@ namespace {
 
 bool stands_as(const replica::Founding& member, replica::Standing standing) {
   return member.standing == static_cast<std::uint64_t>(standing);
+}
+
+struct Quorums {
+  bool of_logs = false;       // all voters have answered, and every majority has one with a log
+  bool of_originals = false;  // even without the copies
+};
+
+// Null: the answers disagree on who votes.
+std::optional<Quorums> quorums_in(const std::map<raft::NodeId, replica::Founding>& answers) {
+  const std::vector<std::uint64_t>& voters = answers.begin()->second.voters;
+  std::size_t answered = 0;
+  std::size_t originals = 0;
+  std::size_t copies = 0;
+  for (const auto& [id, answer] : answers) {
+    if (answer.voters != voters || voters.empty()) {
+      return std::nullopt;
+    }
+    if (std::ranges::count(voters, id) != 0) {
+      ++answered;
+      originals += stands_as(answer, replica::Standing::begun) ? 1 : 0;
+      copies += stands_as(answer, replica::Standing::copied) ? 1 : 0;
+    }
+  }
+  return Quorums{answered == voters.size() && 2 * (originals + copies) >= answered,
+                 2 * originals >= answered};
 }
 
 }  // namespace
@@ -35,6 +61,7 @@ void VoteRecovery::on_event(simnet::Time at, const env::EventRef& event, const E
 }
 
 void VoteRecovery::on_tracepoint(const Context& context, const probe::Tracepoint& point) {
+  judge_quorum(context, point);
   if (const auto* survey = point.as<replica::SurveyBegan>()) {
     on_survey(context);
     processes_.of(context.host).answers = survey->known;
@@ -67,6 +94,36 @@ void VoteRecovery::on_tracepoint(const Context& context, const probe::Tracepoint
   }
 }
 
+void VoteRecovery::judge_quorum(const Context& context, const probe::Tracepoint& point) {
+  if (const auto* configured = point.as<lottery::LedgerConfigured>()) {
+    processes_.of(context.host).has_witness = configured->has_bank;
+  } else if (const auto* began = point.as<replica::SurveyBegan>();
+             began != nullptr && !began->known.empty()) {
+    Process& own = processes_.of(context.host);
+    require(context,
+            !std::exchange(own.is_surveying, true) ||
+                !quorums_in(own.answers).value_or(Quorums()).of_logs,
+            "a replica stops asking when it knows enough");
+  } else if (const auto* ended = point.as<replica::SurveyEnded>()) {
+    Process& own = processes_.of(context.host);
+    const std::optional<Quorums> quorums = quorums_in(own.answers);
+    require(
+        context,
+        !quorums || (quorums->of_logs && quorums->of_originals != ended->promised.relies_on_copies),
+        "a vote returns only when all voters have answered, and half of them have logs");
+    own.is_surveying = false;
+    own.unwitnessed = own.has_witness && ended->promised.relies_on_copies
+                          ? std::optional(ended->promised.log.index)
+                          : std::nullopt;
+  } else if (const auto* witness = point.as<replica::WitnessAnswered>()) {
+    Process& own = processes_.of(context.host);
+    require(context, own.unwitnessed.has_value(), "the witness is asked only about copies");
+    if (witness->last && witness->last <= own.unwitnessed) {
+      own.unwitnessed.reset();
+    }
+  }
+}
+
 void VoteRecovery::on_survey(const Context& context) {
   const Process& own = processes_.of(context.host);
   require(context, !own.votes_from_its_disk, "a replica with a sound disk asks nobody");
@@ -84,6 +141,7 @@ void VoteRecovery::on_survey(const Context& context) {
 void VoteRecovery::on_regain(const Context& context, const raft::Called& called) {
   const Process& own = processes_.of(context.host);
   require(context, !called.core.may_vote(), "only a replica without a vote regains one");
+  require(context, !own.unwitnessed, "copies count only if they have all that the witness knows");
   for (const auto& [id, answer] : own.answers) {
     if (stands_as(answer, replica::Standing::begun) && std::ranges::count(answer.voters, id) != 0) {
       require(context,

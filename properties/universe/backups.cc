@@ -1,5 +1,6 @@
 #include "properties/universe/backups.h"
 
+#include "properties/monitors/log_files.h"
 #include "system/env/async.h"
 #include "system/lottery/protocol/player_events.h"
 #include "system/store/error.h"
@@ -24,6 +25,7 @@ env::awaitable<void> take_backups(env::Env* env, store::BackupSource source) {
     try {
       const std::shared_ptr<void> held = source.hold();
       const std::vector<store::FilePart> parts = source.other_files();
+      probe::tracepoint(BackupListed{parts});
       co_await env::sleep_for(*env, pause / 3);
       for (const store::FilePart& part : parts) {
         const bool is_whole = store::PlainFile(part.file).size() >= part.bytes;
