@@ -9,6 +9,7 @@
 #include "properties/monitors/ledger_reads.h"
 #include "properties/monitors/ledger_retries.h"
 #include "properties/monitors/log_files.h"
+#include "properties/monitors/payment_steps.h"
 #include "properties/monitors/peer_links.h"
 #include "properties/monitors/raft_protocol.h"
 #include "properties/monitors/replica_driver.h"
@@ -35,6 +36,7 @@ std::vector<std::unique_ptr<Monitor>> all_monitors() {
   all.push_back(std::make_unique<SiteRequests>());
   all.push_back(std::make_unique<LeaderClock>());
   all.push_back(std::make_unique<LedgerRetries>());
+  all.push_back(std::make_unique<PaymentSteps>());
   return all;
 }
 
