@@ -11,6 +11,7 @@
 #include "properties/monitors/log_files.h"
 #include "properties/monitors/payment_steps.h"
 #include "properties/monitors/peer_links.h"
+#include "properties/monitors/polling.h"
 #include "properties/monitors/raft_protocol.h"
 #include "properties/monitors/replica_driver.h"
 #include "properties/monitors/site_requests.h"
@@ -37,6 +38,7 @@ std::vector<std::unique_ptr<Monitor>> all_monitors() {
   all.push_back(std::make_unique<LeaderClock>());
   all.push_back(std::make_unique<LedgerRetries>());
   all.push_back(std::make_unique<PaymentSteps>());
+  all.push_back(std::make_unique<Polling>());
   return all;
 }
 
