@@ -13,6 +13,7 @@
 #include "properties/monitors/peer_links.h"
 #include "properties/monitors/polling.h"
 #include "properties/monitors/raft_protocol.h"
+#include "properties/monitors/rate_limits.h"
 #include "properties/monitors/replica_driver.h"
 #include "properties/monitors/site_requests.h"
 #include "properties/monitors/snapshot_transfers.h"
@@ -39,6 +40,7 @@ std::vector<std::unique_ptr<Monitor>> all_monitors() {
   all.push_back(std::make_unique<LedgerRetries>());
   all.push_back(std::make_unique<PaymentSteps>());
   all.push_back(std::make_unique<Polling>());
+  all.push_back(std::make_unique<RateLimits>());
   return all;
 }
 
