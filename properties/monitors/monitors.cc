@@ -9,6 +9,7 @@
 #include "properties/monitors/ledger_reads.h"
 #include "properties/monitors/ledger_retries.h"
 #include "properties/monitors/log_files.h"
+#include "properties/monitors/login_cache.h"
 #include "properties/monitors/payment_steps.h"
 #include "properties/monitors/peer_links.h"
 #include "properties/monitors/polling.h"
@@ -41,6 +42,7 @@ std::vector<std::unique_ptr<Monitor>> all_monitors() {
   all.push_back(std::make_unique<PaymentSteps>());
   all.push_back(std::make_unique<Polling>());
   all.push_back(std::make_unique<RateLimits>());
+  all.push_back(std::make_unique<LoginCache>());
   return all;
 }
 
