@@ -9,6 +9,7 @@
 #include "properties/monitors/ledger_reads.h"
 #include "properties/monitors/ledger_retries.h"
 #include "properties/monitors/log_files.h"
+#include "properties/monitors/log_writes.h"
 #include "properties/monitors/login_cache.h"
 #include "properties/monitors/payment_steps.h"
 #include "properties/monitors/peer_links.h"
@@ -43,6 +44,7 @@ std::vector<std::unique_ptr<Monitor>> all_monitors() {
   all.push_back(std::make_unique<Polling>());
   all.push_back(std::make_unique<RateLimits>());
   all.push_back(std::make_unique<LoginCache>());
+  all.push_back(std::make_unique<LogWrites>());
   return all;
 }
 
