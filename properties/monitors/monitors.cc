@@ -1,6 +1,7 @@
 #include "properties/monitors/monitors.h"
 
 #include "properties/monitors/archiving.h"
+#include "properties/monitors/bootstrap.h"
 #include "properties/monitors/call_slots.h"
 #include "properties/monitors/group_commit.h"
 #include "properties/monitors/leader_calls.h"
@@ -45,6 +46,7 @@ std::vector<std::unique_ptr<Monitor>> all_monitors() {
   all.push_back(std::make_unique<RateLimits>());
   all.push_back(std::make_unique<LoginCache>());
   all.push_back(std::make_unique<LogWrites>());
+  all.push_back(std::make_unique<Bootstrap>());
   return all;
 }
 

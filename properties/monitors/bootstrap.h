@@ -1,0 +1,40 @@
+// S81: a cluster bootstraps once, with every first voter, and a new disk knows whether it was
+// there. See system/replica/founders.h. A mistake here would else show only after most disks are
+// lost.
+//
+// Oracle: what a replica has found on its disk, and what the others have answered. Blind: the later
+// return of its vote (S66).
+#pragma once
+
+#include "properties/monitors/monitor.h"
+#include "system/replica/tracepoints.h"
+
+namespace properties {
+
+class Bootstrap final : public Monitor {
+ public:
+  std::string_view id() const override { return "S81"; }
+  std::string_view statement() const override {
+    return "a cluster bootstraps once, with every first voter, and a new disk knows whether it was "
+           "there";
+  }
+  void on_tracepoint(const Context& context, const probe::Tracepoint& point) override;
+
+ private:
+  struct Process {
+    raft::NodeId self = raft::kNobody;
+    std::set<raft::NodeId> voters;
+    replica::Founding known;  // number 0: it has to draw one
+    bool has_file = false;
+    bool has_saved = false;  // since its standing was last known
+    bool is_starting = false;
+    std::map<raft::NodeId, replica::Founding> answers;  // of this survey
+  };
+
+  static replica::Founding after_survey(const Process& own);
+  void on_standing(const Context& context, const replica::Founding& told, Process& own);
+
+  PerProcess<Process> processes_;
+};
+
+}  // namespace properties
