@@ -21,6 +21,7 @@
 #include "properties/monitors/site_requests.h"
 #include "properties/monitors/snapshot_transfers.h"
 #include "properties/monitors/vote_recovery.h"
+#include "properties/monitors/worker_retries.h"
 
 namespace properties {
 
@@ -47,6 +48,7 @@ std::vector<std::unique_ptr<Monitor>> all_monitors() {
   all.push_back(std::make_unique<LoginCache>());
   all.push_back(std::make_unique<LogWrites>());
   all.push_back(std::make_unique<Bootstrap>());
+  all.push_back(std::make_unique<WorkerRetries>());
   return all;
 }
 
