@@ -42,7 +42,6 @@ std::vector<LedgerCheck> ledger_checklist() {
   return {read("replica", 200, "voters"),
           read("states", 200, "["),
           read("figures", 200, "at_bank"),
-          read("log_time", 200, "now_us"),
           read("payout", 404, "not_found"),
           read("purchase", 404, "not_found"),
           read("wins_task", 404, "not_found"),
@@ -188,6 +187,7 @@ class Inspector {
       say("the tickets of draw-1",
           tickets->rows.empty() || tickets->rows.back().number == std::ssize(tickets->rows));
     }
+    co_await ledger_.log_time();  // S67 judges the answer
   }
 
   env::awaitable<void> ask_about_the_provider() {

@@ -206,6 +206,15 @@ void Mixer::mix_disk_errors() {
     add_fault(faults::Kind::restart, at_ms, 4000, {a_voter("error in shutdown")});
     fail("sync *.db", at_ms, 3000, {a_voter("error in shutdown")});
   }
+  // After the sale a leader writes so little that its checkpoint is the first to find no room.
+  if (s_.size.voters > 1 && chance("no room for a checkpoint", 4)) {
+    const std::int64_t back_ms = s_.duration_s * 1000 - 3000;
+    const std::string late = a_voter("no room for a checkpoint");
+    std::vector<std::string> others = voters();
+    std::erase(others, late);
+    add_fault(faults::Kind::crash, 20'000, back_ms - 20'000, {late});
+    add_fault(faults::Kind::disk_full, back_ms, 2500, others);
+  }
   if (s_.archive_after_s != 0 && chance("error in archive", 10)) {
     fail("read archive-*", between("error in archive", 10'000, 30'000), 6000, voters());
   }
