@@ -176,7 +176,7 @@ void LogFiles::judge_backup(const Context& context, const BackupListed& listed) 
     return;
   }
   for (const std::string& file : context.host.used_disk()->files()) {
-    if (has_records(file)) {
+    if (has_records(file) && context.size_of(file) != 0) {
       require(context,
               std::ranges::count_if(listed.parts,
                                     [&](const store::FilePart& part) {
