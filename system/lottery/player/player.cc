@@ -115,14 +115,16 @@ env::awaitable<void> Player::pay_at_provider() {
   }
 }
 
-// Each page that they have seen may be out of date, so the last one is a new one.
+// Each page that they have seen may be out of date, so the last one is a new one. Servers whose
+// clocks differ may disagree on whether a sign-in has expired, and then lead to another page.
 env::awaitable<void> Player::wait_for_account() {
   do {
     co_await env::sleep_for(env_, std::chrono::seconds(2));
     co_await pause(3000);
     co_await open("/account");
-  } while (browser_.status() != 200 || browser_.hears("Not paid yet") ||
-           browser_.hears("not drawn yet") || browser_.hears("on their way to your bank"));
+  } while (browser_.status() != 200 || browser_.path() != "/account" ||
+           browser_.hears("Not paid yet") || browser_.hears("not drawn yet") ||
+           browser_.hears("on their way to your bank"));
 }
 
 env::awaitable<void> Player::wait_for_results() {
