@@ -101,6 +101,7 @@ class Client {
   env::awaitable<void> choose();
   env::awaitable<void> spend();
   env::awaitable<void> pay();
+  bool other_tab_may_succeed() const;
   env::awaitable<void> cancel();
   env::awaitable<void> find_out();
   // What follows the last intent: the user waits for the prizes, and has them paid out.

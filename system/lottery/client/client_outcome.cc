@@ -53,7 +53,9 @@ env::awaitable<void> Client::find_out() {
   for (int attempt = 0;; ++attempt) {
     const std::string state = co_await look_at_purchase();
     // A limit or a block that has refused one tab may be gone when the other one presses.
-    const bool may_be_paid_yet = state == "HELD" && options_.sets_limits && current_try().other_tab;
+    const bool may_be_paid_yet =
+        state == "HELD" &&
+        ((options_.sets_limits && current_try().other_tab) || other_tab_may_succeed());
     if (!state.empty() && !unsettled(state) && !may_be_paid_yet) {
       if (state == "CONFIRMED") {
         probe::hit<"client.had_paid_after_all">();

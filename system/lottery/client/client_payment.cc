@@ -71,7 +71,7 @@ env::awaitable<void> Client::pay() {
   press_twice(current_try().press_again_ms, "pay", std::move(second_key), request);
   PageWish wish{"pay", key, current_try().gives_up_after};
   const rpc::HttpResponse reply = co_await insist(std::move(wish), std::move(request));
-  if (reply.status == 402) {
+  if (reply.status == 402 && !other_tab_may_succeed()) {
     progress_.stage = "choose";  // another card, another key
   } else if (reply.status == 202) {
     // He hesitates, and the payment may go through meanwhile.
@@ -84,6 +84,11 @@ env::awaitable<void> Client::pay() {
     progress_.stage = reply.status == 200 ? "rest" : "find_out";
   }
   save();
+}
+
+// A provider may refuse a good card in one tab, and take it in the other.
+bool Client::other_tab_may_succeed() const {
+  return options_.meets_provider && current_try().other_tab && !current_try().declined;
 }
 
 void Client::note_tickets(const rpc::HttpResponse& reply) {
