@@ -55,8 +55,8 @@ void LedgerRetries::judge_read(const Context& context, const probe::Tracepoint& 
     read.failures += tried->is_refused ? 0 : 1;
     read.is_over = tried->is_answered || read.failures == 2;
   } else if (const auto* ended = point.as<lottery::ClientReadEnded>()) {
-    const auto read = processes_.of(context.host).reads.extract(ended->query);
-    require(context, read && (read.mapped().is_over || read.mapped().tries == ended->replicas),
+    const Read read = processes_.of(context.host).reads.take(ended->query);
+    require(context, read.is_over || read.tries == ended->replicas,
             "a read that fails goes to another replica");
   }
 }

@@ -3,6 +3,7 @@
 // Oracle: the answers to each try. Blind: commands that wait for a free call.
 #pragma once
 
+#include "properties/monitors/by_address.h"
 #include "properties/monitors/monitor.h"
 #include "system/lottery/ledger/tracepoints.h"
 
@@ -33,7 +34,7 @@ class LedgerRetries final : public Monitor {
   struct Process {
     std::size_t voters = 1;
     std::vector<Call> calls;
-    std::map<const void*, Read> reads;  // never iterated
+    ByAddress<Read> reads;
   };
 
   void judge_read(const Context& context, const probe::Tracepoint& point);

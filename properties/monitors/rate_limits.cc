@@ -51,8 +51,7 @@ void RateLimits::on_tracepoint(const Context& context, const probe::Tracepoint& 
              asked != nullptr && hashes_a_password(asked->request)) {
     on_sign_in(context, processes_.of(context.host).visits[asked->visit], true);
   } else if (const auto* ended = point.as<lottery::VisitEnded>()) {
-    const Visit visit = processes_.of(context.host).visits[ended->visit];
-    processes_.of(context.host).visits.erase(ended->visit);
+    const Visit visit = processes_.of(context.host).visits.take(ended->visit);
     const SiteVisit answer{{}, ended->response};
     require(context,
             visit.is_allowed !=

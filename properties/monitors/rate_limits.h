@@ -6,6 +6,7 @@
 // while its tables are full.
 #pragma once
 
+#include "properties/monitors/by_address.h"
 #include "properties/monitors/monitor.h"
 #include "system/lottery/accounts/tracepoints.h"
 #include "system/lottery/web/tracepoints.h"
@@ -32,7 +33,7 @@ class RateLimits final : public Monitor {
     bool is_allowed = true;
   };
   struct Process {
-    std::map<const void*, Visit> visits;  // never iterated
+    ByAddress<Visit> visits;
     Counts requests;
     Counts sign_ins;
     Counts wrong_proofs;

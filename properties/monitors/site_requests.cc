@@ -59,7 +59,7 @@ void SiteRequests::on_tracepoint(const Context& context, const probe::Tracepoint
     judge_search(context, own().visits[answered->visit], own());
   } else if (const auto* ended = point.as<lottery::VisitEnded>()) {
     own().visits[ended->visit].response = ended->response;
-    judge(context, own().visits.extract(ended->visit).mapped());
+    judge(context, own().visits.take(ended->visit));
   } else if (const auto* registry = point.as<RegistryAnswered>()) {
     // A sign-in may end between two calls of a page, which the registry knows without asking.
     const rpc::HttpRequest& request = registry->visit.request;

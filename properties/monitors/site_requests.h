@@ -4,6 +4,7 @@
 // Oracle: the API calls that a request has caused. Blind: the API's own answers (S7, S8).
 #pragma once
 
+#include "properties/monitors/by_address.h"
 #include "properties/monitors/monitor.h"
 #include "properties/monitors/site_visit.h"
 #include "system/lottery/web/tracepoints.h"
@@ -26,8 +27,8 @@ class SiteRequests final : public Monitor {
 
  private:
   struct Process {
-    std::map<const void*, SiteVisit> visits;  // never iterated
-    std::int64_t draw_on_sale = 0;            // as the last search has found it
+    ByAddress<SiteVisit> visits;
+    std::int64_t draw_on_sale = 0;  // as the last search has found it
   };
 
   void judge(const Context& context, const SiteVisit& visit);

@@ -29,7 +29,7 @@ void WorkerRetries::on_ended(const Context& context, const lottery::TryEnded& en
   call.due = ended.of == bank ? std::min(context.now() + milliseconds(500), last)
                               : context.now() + milliseconds(300);
   if (ended.is_final || !has_more) {
-    calls.erase(ended.call);
+    calls.take(ended.call);
   }
 }
 

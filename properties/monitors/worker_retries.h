@@ -4,6 +4,7 @@
 // Oracle: the result of each try. Blind: a call that is given up too early.
 #pragma once
 
+#include "properties/monitors/by_address.h"
 #include "properties/monitors/monitor.h"
 #include "system/lottery/worker/tracepoints.h"
 
@@ -23,7 +24,7 @@ class WorkerRetries final : public Monitor {
     std::int64_t tries = 0;
     std::optional<simnet::Duration> due = {};  // of the next try
   };
-  using Calls = std::map<const void*, Call>;  // never iterated
+  using Calls = ByAddress<Call>;
 
   static void on_ended(const Context& context, const lottery::TryEnded& ended, Calls& calls);
 
