@@ -1,5 +1,5 @@
-// S81: a cluster bootstraps once, with every first voter, and a new disk knows whether it was
-// there. See system/replica/founders.h. A mistake here would else show only after most disks are
+// S81: bootstrap needs every initial voter, and a replica with a replaced disk does not count as
+// one. See system/replica/founders.h. Otherwise a mistake here would show only after most disks are
 // lost.
 //
 // Oracle: what a replica has found on its disk, and what the others have answered. Blind: the later
@@ -15,8 +15,8 @@ class Bootstrap final : public Monitor {
  public:
   std::string_view id() const override { return "S81"; }
   std::string_view statement() const override {
-    return "a cluster bootstraps once, with every first voter, and a new disk knows whether it was "
-           "there";
+    return "bootstrap needs every initial voter, and a replica with a replaced disk does not count "
+           "as one";
   }
   void on_tracepoint(const Context& context, const probe::Tracepoint& point) override;
 

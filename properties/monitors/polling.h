@@ -1,6 +1,6 @@
-// S77: workers and cashiers poll at once while work waits, and else at their usual rate. Polling
-// too often uses up the provider's rate limit, and too seldom lets a backlog grow for longer than a
-// universe lasts.
+// S77: workers and cashiers poll sooner while work waits, and otherwise at their usual rate.
+// Polling too often uses up the provider's rate limit, and too seldom lets a backlog grow for
+// longer than a universe lasts.
 //
 // Oracle: what each loop has fetched, and the calls under way. Blind: the usual rate itself.
 #pragma once
@@ -15,7 +15,7 @@ class Polling final : public Monitor {
  public:
   std::string_view id() const override { return "S77"; }
   std::string_view statement() const override {
-    return "workers and cashiers poll at once while work waits, and else at their usual rate";
+    return "workers and cashiers poll sooner while work waits, and otherwise at their usual rate";
   }
   void on_tracepoint(const Context& context, const probe::Tracepoint& point) override;
 

@@ -1,5 +1,5 @@
 // S78: an address or a name is refused when it has used up its tries, and only then. The other
-// properties accept "too many" at any time, and demand it never.
+// properties accept "too many" at any time, and never demand it.
 //
 // Oracle: the requests and the wrong passwords that one process has seen. Blind: limits across
 // servers and restarts, which the lottery does not have. Nor does it limit new names and addresses

@@ -1,7 +1,8 @@
 // S73: the website shows what the API told it, and is unavailable only if that was. The properties
 // of pages accept "please try again" at any time.
 //
-// Oracle: the API calls that a request has caused. Blind: the API's own answers (S7, S8).
+// Oracle: the API calls that a request has caused. Blind: the API's own answers (S7, S8); whether a
+// call was refused through the caller's own fault.
 #pragma once
 
 #include "properties/monitors/by_address.h"
