@@ -83,6 +83,7 @@ include_directories(SYSTEM $<TARGET_PROPERTY:fmt::fmt,INTERFACE_INCLUDE_DIRECTOR
 find_library(XXHASH_LIBRARY xxhash REQUIRED)
 find_library(DUKTAPE_LIBRARY duktape REQUIRED)
 find_library(SODIUM_LIBRARY sodium REQUIRED)
+find_library(UTF8PROC_LIBRARY NAMES libutf8proc.a utf8proc REQUIRED)
 
 include_directories(${PROJECT_SOURCE_DIR})
 
@@ -97,9 +98,10 @@ drawproof_library(traffic    system/traffic DEPS rpc ${XXHASH_LIBRARY})
 drawproof_library(raft       system/raft    DEPS probe)
 drawproof_library(replica    system/replica DEPS raft store rpc ${XXHASH_LIBRARY})
 drawproof_library(script     system/script  DEPS Boost::headers ${DUKTAPE_LIBRARY})
+drawproof_library(bls        system/bls     DEPS OpenSSL::Crypto)
 drawproof_library(lottery    system/lottery
   ROOMS protocol rules ledger edge app worker controller backoffice auditor bank bank/api payments beacon provider page client player accounts web deployment
-  DEPS replica traffic script ${XXHASH_LIBRARY} OpenSSL::Crypto)
+  DEPS replica traffic script bls ${XXHASH_LIBRARY} ${UTF8PROC_LIBRARY} OpenSSL::Crypto)
 include(system/lottery/page/page.cmake)
 drawproof_library(serve      system/serve   COLD DEPS real lottery input ${SODIUM_LIBRARY})
 drawproof_library(simnet     simnet         DEPS asio SQLite::SQLite3 ${XXHASH_LIBRARY})
@@ -136,7 +138,7 @@ if(PROJECT_IS_TOP_LEVEL)
   if(NOT DRAWPROOF_SANITIZE)  # whose runtime replaces the same functions of the C library as guests
     include(traces/trial/examples/examples.cmake)
   endif()
-  foreach(hot simnet linearizability)  # programs of others, and large histories, wait for little else
+  foreach(hot simnet linearizability bls)  # programs of others, large histories and pairings wait for little else
     target_compile_options(drawproof_${hot} PRIVATE $<$<CONFIG:Release>:-O2>)
   endforeach()
 endif()

@@ -5,6 +5,7 @@
 
 #include "properties/reference/games.h"
 #include "properties/reference/results.h"
+#include "system/lottery/beacon/quicknet.h"
 #include "system/lottery/protocol/money.h"
 #include "system/rpc/codec.h"
 #include "system/store/database.h"
@@ -56,6 +57,10 @@ std::vector<std::int64_t> check_numbers(const DrawRecord& record, DrawCheck& res
   }
   if (!may_be_value(record.beacon_value, record.beacon)) {
     result.wrong.push_back("the beacon's value is not that of round " +
+                           std::to_string(record.beacon.round));
+  } else if (!record.beacon.chain.empty() &&
+             !lottery::quicknet_has_signed(record.beacon.round, record.beacon_value)) {
+    result.wrong.push_back("the beacon's value is not drand's signature of round " +
                            std::to_string(record.beacon.round));
   }
   const std::vector<std::int64_t> numbers =

@@ -35,7 +35,7 @@ function(drawproof_tests folder)
   endif()
   if(folder STREQUAL env AND DRAWPROOF_UNITY)
     target_precompile_headers(tests_env PRIVATE <gtest/gtest.h> ${drawproof_common_header_list})
-  elseif(DRAWPROOF_UNITY AND NOT folder MATCHES "^(probe|script|raft|tidy|guests|toolchain)$")
+  elseif(DRAWPROOF_UNITY AND NOT folder MATCHES "^(probe|bls|script|raft|tidy|guests|toolchain)$")
     target_precompile_headers(tests_${folder} REUSE_FROM tests_env)  # the others lack Asio's definitions
   endif()
   # The cases that RapidCheck draws are the same in every run; tests/property_seeds draws others.
@@ -56,6 +56,7 @@ if(DRAWPROOF_BUGS)
 endif()
 
 drawproof_tests(probe probe)
+drawproof_tests(bls bls Boost::headers)
 drawproof_tests(env sim_env real)
 drawproof_discover(tests_env ${timed_tests} LABELS unit RUN_SERIAL ON)
 drawproof_tests(script script)

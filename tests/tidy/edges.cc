@@ -18,10 +18,12 @@ constexpr std::string_view kParse = "system/rpc/parse.h";
 constexpr std::string_view kBinary = "system/rpc/binary.h";
 constexpr std::string_view kThreshold = "system/probe/threshold.h";
 constexpr std::string_view kLedgerClient = "system/lottery/ledger/ledger_client.h";
+constexpr std::string_view kQuicknet = "system/lottery/beacon/quicknet.h";
 
 // traces/cli and tests/ may use everything and are not listed.
 const Module kModules[] = {
     {"system/probe", {}, {}},
+    {"system/bls", {}, {"openssl"}},
     {"system/input", {}, {"nlohmann"}},
     {"system/env", {}, {"boost"}},
     {"system/script", {}, {"boost", "duktape.h"}},
@@ -61,8 +63,8 @@ const Module kModules[] = {
       "system/rpc", "system/traffic"},
      {"boost"}},
     {"system/lottery/worker",
-     {"system/lottery/protocol", "system/lottery/rules/prize_check.h", kLedgerClient, "system/env",
-      "system/probe", "system/rpc", "system/traffic"},
+     {"system/lottery/protocol", "system/lottery/rules/prize_check.h", kQuicknet, kLedgerClient,
+      "system/env", "system/probe", "system/rpc", "system/traffic"},
      {}},
     {"system/lottery/controller",
      {"system/lottery/protocol", kLedgerClient, "system/env", "system/probe", "system/rpc",
@@ -80,8 +82,8 @@ const Module kModules[] = {
      {"system/lottery/protocol", "system/env", "system/probe", "system/rpc", "system/store"},
      {}},
     {"system/lottery/beacon",
-     {"system/lottery/protocol", "system/env", "system/probe", "system/rpc"},
-     {}},
+     {"system/lottery/protocol", "system/bls", "system/env", "system/probe", "system/rpc"},
+     {"boost"}},
     {"system/lottery/bank",
      {"system/lottery/protocol", "system/env", "system/probe", "system/rpc", "system/store",
       "system/traffic"},
@@ -92,13 +94,14 @@ const Module kModules[] = {
      {"openssl"}},
     {"system/lottery/payments",
      {"system/lottery/protocol", "system/lottery/web/forms.h", "system/lottery/worker/call_limit.h",
-      "system/lottery/worker/tracepoints.h", kLedgerClient, "system/env", "system/probe",
-      "system/rpc", "system/traffic"},
+      "system/lottery/worker/failure_streak.h", "system/lottery/worker/tracepoints.h",
+      "system/lottery/accounts/guard.h", kLedgerClient, "system/env", "system/probe", "system/rpc",
+      "system/traffic"},
      {}},
     {"system/lottery/page", {"system/lottery/protocol/sha256.h"}, {}},
     {"system/lottery/accounts",
      {"system/lottery/protocol", "system/env", "system/rpc", "system/probe"},
-     {"boost", "openssl"}},
+     {"boost", "openssl", "utf8proc.h"}},
     {"system/lottery/web",
      {"system/lottery/protocol", "system/lottery/page", "system/lottery/backoffice/calendar.h",
       "system/lottery/accounts", "system/lottery/rules/prize_check.h", "system/env", "system/rpc",
@@ -155,7 +158,7 @@ const Module kModules[] = {
      {"properties/accounts", "properties/duties", "properties/monitors", "properties/pages",
       "properties/reference", "properties/linearizability", "system/lottery/protocol", "system/env",
       "system/probe", "system/raft", "system/store", "system/rpc", "system/replica",
-      "system/traffic/events.h", "simnet", "faults"},
+      "system/traffic/events.h", kQuicknet, "simnet", "faults"},
      {"boost", "nlohmann", "sqlite3.h", "xxhash.h"}},
     {"properties/duties",
      {"properties/property.h", "system/lottery/protocol", "system/replica/events.h",
@@ -214,7 +217,8 @@ const Module kModules[] = {
 
 const std::set<std::string_view> kExternals = {
     "boost",        "nlohmann", "openssl", "sqlite3.h", "xxhash.h", "rapidcheck",
-    "rapidcheck.h", "CLI",      "gtest",   "duktape.h", "zlib.h",   "sodium.h"};
+    "rapidcheck.h", "CLI",      "gtest",   "duktape.h", "zlib.h",   "sodium.h",
+    "utf8proc.h"};
 
 const Module* find(std::string_view folder) {
   const auto it = std::ranges::find(kModules, folder, &Module::folder);

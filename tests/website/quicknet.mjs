@@ -36,14 +36,14 @@ function verified(round, signature) {
   }, round);
 }
 
-async function startRelay(name, asked) {
+async function startRelay(name, asked, signature = () => recorded.signature) {
   const [key, cert] = [`data/${name}.key`, `data/${name}.pem`];
   execFileSync('openssl', ['req', '-x509', '-newkey', 'ec', '-pkeyopt', 'ec_paramgen_curve:prime256v1', '-noenc', '-subj',
     '/CN=localhost', '-addext', 'subjectAltName=DNS:localhost', '-keyout', key, '-out', cert], { stdio: 'ignore' });
   const relay = createServer({ key: readFileSync(key), cert: readFileSync(cert) }, (request, response) => {
     asked.push(request.url);
     response.statusCode = request.url === `/${chain.hash}/public/${recorded.round}` ? 200 : 404;
-    response.end(JSON.stringify(recorded));
+    response.end(JSON.stringify({ ...recorded, signature: signature() }));
   });
   await new Promise((resolve) => relay.listen(0, '127.0.0.1', resolve));
   return relay;
@@ -52,7 +52,9 @@ async function startRelay(name, asked) {
 test('drand decides a draw, through a relay whose certificate is trusted', async (t) => {
   const asked = [];
   const stranger = await startRelay('stranger', asked);
-  const relay = await startRelay('relay', asked);
+  // First 48 zero bytes, then a point of the curve that is not the signature.
+  const forged = ['00'.repeat(48), recorded.signature.replace(/^b/, '9')];
+  const relay = await startRelay('relay', asked, () => forged.shift() ?? recorded.signature);
   t.after(() => [stranger, relay].forEach((server) => server.close()));
   const closes_s = roundTime(chain, recorded.round) / 1000 - 9;
   const error = Buffer.alloc(4);
@@ -83,8 +85,11 @@ test('drand decides a draw, through a relay whose certificate is trusted', async
 
   const drawproof = (...words) => execFileSync(process.env.DRAWPROOF, words, { encoding: 'utf8' });
   drawproof('audit', 'data/quicknet', '--save-draws', 'data/draws.json');
-  assert.match(drawproof('verify-draw', 'data/draws.json'), /correct .*\n +NOT CHECKED +that drand quicknet signed round 1000/);
+  assert.match(drawproof('verify-draw', 'data/draws.json'), /correct .*\n +correct +drand quicknet has signed round 1000/);
   const [draw] = JSON.parse(readFileSync('data/draws.json')).draws;
+  assert.deepEqual([forged, draw.beacon_value], [[], recorded.signature]);
+  writeFileSync('data/forged.json', readFileSync('data/draws.json', 'utf8').replace(recorded.signature, '00'.repeat(48)));
+  assert.throws(() => drawproof('verify-draw', 'data/forged.json'), ({ status, stdout }) => status === 1 && /WRONG .*(sign|beacon)/i.test(stdout));
   await verified(draw.beacon.round, draw.beacon_value);
   await assert.rejects(verified(draw.beacon.round + 1, draw.beacon_value));
 });

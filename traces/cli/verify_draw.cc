@@ -29,8 +29,8 @@ bool print_check(const properties::DrawRecord& record) {
   if (check.wrong.empty()) {
     traces::say("  correct  tickets, seed, beacon, numbers and prizes fit together\n");
   }
-  if (!record.beacon.chain.empty() && !record.beacon_value.empty()) {
-    traces::say("  NOT CHECKED  that drand {} signed round {} with {}\n", record.beacon.chain,
+  if (check.wrong.empty() && !record.beacon.chain.empty() && !record.beacon_value.empty()) {
+    traces::say("  correct  drand {} has signed round {} with {}\n", record.beacon.chain,
                 record.beacon.round, record.beacon_value);
   }
   return check.wrong.empty();

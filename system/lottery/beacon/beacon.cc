@@ -3,10 +3,10 @@
 #include <charconv>
 #include <utility>
 
+#include "system/lottery/beacon/quicknet.h"
 #include "system/lottery/protocol/events.h"
 #include "system/lottery/protocol/messages.h"
 #include "system/lottery/protocol/protocol.h"
-#include "system/lottery/protocol/sha256.h"
 #include "system/probe/probe.h"
 #include "system/rpc/codec.h"
 
@@ -55,10 +55,10 @@ env::awaitable<rpc::HttpResponse> Beacon::ask_relay(std::int64_t round) {
   try {
     if (answer && answer->status == 200) {
       const auto told = rpc::decode_known<SignedRound>(answer->body, "answer");
-      if (told.round == round && is_signature(told.signature)) {
+      if (told.round == round && quicknet_has_signed(round, told.signature)) {
         co_return rpc::json_response(200, rpc::encode(BeaconValue{round, told.signature}));
       }
-      failed.why = "no signature of this round";
+      failed.why = "its answer is not drand's signature of this round";
     }
   } catch (const rpc::CodecError& error) {
     failed.why = error.what();

@@ -7,7 +7,7 @@
 // round belongs to the next chain.
 //
 // GET /v1/quicknet/<round> asks a relay of that public beacon, and returns its signature as the
-// value; 503 when the relay has no such answer.
+// value; 503 when the relay has none that the chain's public key verifies.
 //
 // The setting beacon.late_ms (env::Env::setting) delays every publication.
 #pragma once

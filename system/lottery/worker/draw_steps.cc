@@ -2,6 +2,7 @@
 
 #include <utility>
 
+#include "system/lottery/beacon/quicknet.h"
 #include "system/lottery/protocol/draw_seed.h"
 #include "system/probe/probe.h"
 #include "system/rpc/codec.h"
@@ -73,7 +74,7 @@ env::awaitable<std::optional<Command>> DrawSteps::next_step(DrawResultView draw,
     std::string target =
         "/v1/" + (draw.chain.empty() ? "rounds" : draw.chain) + "/" + std::to_string(draw.round);
     const auto value = co_await ask<BeaconValue>(&beacon_, std::move(target));
-    if (value) {
+    if (value && (draw.chain.empty() || quicknet_has_signed(draw.round, value->value))) {
       step =
           DrawNumbers{draw.draw, draw_seed(options_.seed_secret, draw.draw), value->value, token};
     }
