@@ -33,6 +33,13 @@ std::string pool(std::string_view draw) { return bracketed("POOL", draw); }
 std::string reserve(std::string_view draw) { return bracketed("RESERVE", draw); }
 std::string series(std::string_view name) { return bracketed("SERIES", name); }
 std::string wallet(std::string_view user) { return bracketed("WALLET", user); }
+std::string debt(std::string_view user) { return bracketed("DEBT", user); }
+
+std::string owner_of_balance(std::string_view id) {
+  const std::string_view of = kind(id);
+  const bool is_a_balance = of == "WALLET" || of == "DEBT";
+  return std::string(is_a_balance ? id.substr(of.size() + 1, id.size() - of.size() - 2) : "");
+}
 
 std::string_view kind(std::string_view id) { return id.substr(0, id.find('[')); }
 

@@ -47,12 +47,15 @@ std::string pool(std::string_view draw);
 std::string reserve(std::string_view draw);
 std::string series(std::string_view name);
 std::string wallet(std::string_view user);
+std::string debt(std::string_view user);
 inline constexpr std::string_view kHouse = "HOUSE";
 inline constexpr std::string_view kSettled = "SETTLED";
 inline constexpr std::string_view kCapital = "CAPITAL";
 
 // "STOCK" of "STOCK[d,s]"; the whole id when there are no brackets.
 std::string_view kind(std::string_view id);
+// The user of a WALLET or DEBT; empty for any other account.
+std::string owner_of_balance(std::string_view id);
 }  // namespace account
 
 class ReferenceBooks {

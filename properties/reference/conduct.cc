@@ -117,11 +117,26 @@ lottery::Reply ReferenceLedger::run(const lottery::SetRule& command) {
   return {200, rpc::encode(rules)};
 }
 
+lottery::Reply ReferenceLedger::run(const lottery::EndPayments& command) {
+  const lottery::StandingView own = standing(command.customer);
+  std::vector<PurchaseId> paying;
+  std::ranges::copy_if(open_, std::back_inserter(paying), [&](const PurchaseId& id) {
+    const Purchase& purchase = purchases_.at(id);
+    return purchase.user == command.customer && purchase.state == PurchaseState::charging &&
+           (own.break_until_us > now_us_ || !own.blocked.empty());
+  });
+  for (const PurchaseId& id : paying) {
+    release(purchases_.at(id), PurchaseState::abandoning, "void");
+  }
+  return number_reply("ended", std::ssize(paying));
+}
+
 std::optional<lottery::Reply> ReferenceLedger::refusal_to_play(const std::string& user) const {
   const lottery::StandingView own = standing(user);
-  const lottery::RulesView rules = house_rules();
+  const lottery::RulesView rules = user == "@ledger" ? lottery::RulesView() : house_rules();
   for (const auto& [applies, word] :
-       {std::pair(!rules.sales_stopped.empty(), "stopped"),
+       {std::pair<bool, const char*>(rules.restored_us != 0, "restored"),
+        {!rules.sales_stopped.empty(), "stopped"},
         {!own.blocked.empty(), "barred"},
         {own.break_until_us > now_us_, "on_a_break"},
         {own.verified.empty() && !rules.verified_only.empty(), "unverified"}}) {

@@ -272,7 +272,7 @@ Reply ReferenceLedger::spend(const lottery::Spend& command) {
     return *refused;
   }
   const std::string wallet = account::wallet(command.user);
-  if (books_.account(wallet).free() < purchase->price) {
+  if (balance_of(command.user) < purchase->price) {
     return refusal(402, "no_funds");
   }
   books_.post({"balance:" + purchase->text, "money", wallet, account::suspense(purchase->text),

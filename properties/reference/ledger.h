@@ -174,6 +174,7 @@ class ReferenceLedger {
 
   std::int64_t now_us() const { return now_us_; }  // log time of the last entry
   const ReferenceBooks& books() const { return books_; }
+  std::int64_t balance_of(std::string_view user) const;  // less what the user owes
   const std::map<PurchaseId, Purchase>& purchases() const { return purchases_; }
   const Purchase* purchase(std::string_view id) const;
   const std::map<std::string, Draw, std::less<>>& draws() const { return draws_; }
@@ -247,6 +248,12 @@ class ReferenceLedger {
   Reply run(const lottery::TakeBreak& command);
   Reply run(const lottery::MarkAccount& command);
   Reply run(const lottery::SetRule& command);
+  Reply run(const lottery::EndPayments& command);
+  Reply run(const lottery::CorrectBalance& command);
+  Reply run(const lottery::RecordStray& command);
+  Reply run(const lottery::SettleStray& command);
+  Reply run(const lottery::MarkRestored& command);
+  Reply run(const lottery::ConfirmRestore& command);
   // The other commands are handled by sessions_, locks_, outbox_ and jobs_.
   template <class Command>
   Reply run(const Command& command) {
@@ -281,6 +288,11 @@ class ReferenceLedger {
   std::optional<Reply> refusal_to_play(const std::string& user) const;
   bool is_over_limit(const Purchase& purchase, bool by_card) const;
   void count_play(const std::string& user, std::int64_t deposit, std::int64_t loss);
+
+  // corrections.cc
+  void keep_stray(const lottery::RecordStray& stray);
+  void book_for(const std::string& customer, const std::string& id, std::string_view other,
+                std::int64_t amount);
 
   // What a hold of `sku` gets, and how many there are.
   struct Offer {

@@ -108,9 +108,7 @@ lottery::Reply ReferenceLedger::run(const lottery::RecordMovement& row) {
     return number_reply("settled", 0);
   }
   if (!movement_fits(row)) {
-    strays_.try_emplace(row.movement,
-                        TableRow{row.movement, row.kind, row.payment, row.object,
-                                 std::to_string(row.amount), std::to_string(now_us_)});
+    keep_stray({row.movement, row.kind, row.payment, row.object, row.amount});
     return refusal(404, "unmatched");
   }
   const std::string fee = "fee:" + (row.kind == "charge" ? row.payment : row.movement);
@@ -158,7 +156,7 @@ lottery::Reply ReferenceLedger::run(const lottery::DecideDispute& command) {
   lottery::DisputeView& dispute = found->second;
   if (dispute.decision.empty()) {
     const std::string wallet = account::wallet(dispute.user);
-    const std::int64_t most = std::min(dispute.amount, books_.account(wallet).free());
+    const std::int64_t most = std::clamp<std::int64_t>(balance_of(dispute.user), 0, dispute.amount);
     books_.post({"recover:" + dispute.dispute, "money", wallet, "DISPUTES",
                  std::min(most, command.take_back)});
     dispute.decision = command.staff + ": " + command.reason;

@@ -14,6 +14,9 @@ Reply ReferenceLedger::withdraw(const lottery::Withdraw& command) {
   if (command.amount <= 0 || command.account.empty()) {
     return refusal(400, "bad_request");
   }
+  if (house_rules().restored_us != 0) {
+    return refusal(409, "restored");
+  }
   if (!standing(command.user).blocked.empty()) {
     return refusal(409, "barred");
   }
@@ -23,7 +26,7 @@ Reply ReferenceLedger::withdraw(const lottery::Withdraw& command) {
     }
   }
   const std::string wallet = account::wallet(command.user);
-  if (books_.account(wallet).free() < command.amount) {
+  if (balance_of(command.user) < command.amount) {
     return refusal(402, "no_funds");
   }
   const PurchaseId id{index_, position_};

@@ -70,6 +70,7 @@ lottery::PaymentView ReferenceLedger::payment_view(const std::string& key,
     view.reference = payout.text;
     view.amount = payout.amount;
     view.card = payout.account;
+    view.user = payout.user;
     view.is_wanted = view.is_wanted && (payment.sends == 0 || now_us < payment.until_us);
     return view;
   }
@@ -95,7 +96,7 @@ void ReferenceLedger::end_payment(const std::string& key, std::string state) {
 Reply ReferenceLedger::run(const lottery::LeasePayments& command) {
   std::vector<std::pair<std::int64_t, std::string>> due;
   for (const std::string& key : open_payments_) {
-    if (payments_.at(key).due_us <= now_us_) {
+    if (payments_.at(key).due_us <= now_us_ && house_rules().restored_us == 0) {
       due.emplace_back(payments_.at(key).due_us, key);
     }
   }

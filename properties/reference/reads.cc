@@ -122,6 +122,7 @@ std::optional<lottery::Reply> ReferenceLedger::read(const lottery::LedgerQuery& 
     lottery::ProviderView view = provider_;
     view.is_due = std::ranges::any_of(
         open_payments_, [&](const std::string& key) { return payments_.at(key).due_us <= now_us; });
+    view.is_due = view.is_due && house_rules().restored_us == 0;
     return found_view(view);
   }
   if (what == "figures") {
@@ -200,7 +201,8 @@ std::optional<lottery::Reply> ReferenceLedger::read_of_user(
   }
   if (what == "balance") {
     const Account& wallet = books_.account(account::wallet(query.user));
-    return found_view(lottery::BalanceView{query.user, wallet.free(), wallet.debits_pending});
+    return found_view(
+        lottery::BalanceView{query.user, balance_of(query.user), wallet.debits_pending});
   }
   if (what == "under_way") {
     std::string list;
@@ -220,6 +222,7 @@ std::optional<lottery::Reply> ReferenceLedger::read_of_user(
 
 lottery::MattersView ReferenceLedger::matters(std::int64_t now_us, std::int64_t skip) const {
   lottery::MattersView view;
+  view.restored_us = house_rules().restored_us;
   for (const auto& [id, dispute] : disputes_) {
     if (dispute.decision.empty()) {
       view.disputes.push_back(dispute);

@@ -17,7 +17,6 @@ constexpr env::Duration kReadTimeout = std::chrono::milliseconds(1200);  // of o
 constexpr env::Duration kElectionPause = std::chrono::milliseconds(100);
 constexpr std::size_t kReaders = 2;  // replicas that one read asks, at most
 constexpr int kNot_leader = 421;
-constexpr std::int64_t kLatestIndex = -1;
 
 // A status of 500 or more reports a problem of the server and does not tell what became of the
 // command.
@@ -120,6 +119,21 @@ env::awaitable<std::vector<env::Result<LedgerReply>>> LedgerClient::propose(Prop
     replies.push_back(*proposed->reply.value());
   }
   co_return replies;
+}
+
+// A ledger of an earlier release does not know EndPayments, and that must not hold up the command.
+env::awaitable<env::Result<LedgerReply>> LedgerClient::restrain(Command command,
+                                                                std::string customer,
+                                                                env::Instant deadline) {
+  Proposals both(1, command);
+  both.emplace_back(EndPayments{std::move(customer)});
+  const std::vector<env::Result<LedgerReply>> replies = co_await propose(both, deadline);
+  if (replies.front() && replies.back()) {
+    co_return replies.front();
+  }
+  const env::Result<LedgerReply> alone = co_await propose(std::move(command), deadline);
+  co_await propose(std::move(both.back()), deadline);
+  co_return alone;
 }
 
 void LedgerClient::send(const Group& group) {
@@ -248,172 +262,6 @@ env::awaitable<env::Result<LedgerReply>> LedgerClient::read(std::string name, st
   }
   probe::tracepoint(ClientReadEnded{&query, nodes_.endpoints().size()});
   co_return reply;
-}
-
-env::awaitable<env::Result<LedgerReply>> LedgerClient::purchase(std::string user, std::string id,
-                                                                Freshness freshness, Where where) {
-  return read("purchase", std::move(user), std::move(id), std::move(freshness), 0, where);
-}
-
-env::awaitable<env::Result<LedgerReply>> LedgerClient::outcome(std::string user, std::string key,
-                                                               Freshness freshness, Where where) {
-  return read("outcome", std::move(user), std::move(key), std::move(freshness), 0, where);
-}
-
-env::awaitable<env::Result<LedgerReply>> LedgerClient::draw(std::string id, Freshness freshness,
-                                                            Where where) {
-  return read("draw", {}, std::move(id), std::move(freshness), 0, where);
-}
-
-env::awaitable<env::Result<LedgerReply>> LedgerClient::result(std::string draw, Freshness freshness,
-                                                              Where where) {
-  return read("result", {}, std::move(draw), std::move(freshness), 0, where);
-}
-
-env::awaitable<env::Result<LedgerReply>> LedgerClient::balance(std::string user,
-                                                               Freshness freshness, Where where) {
-  return read("balance", std::move(user), {}, std::move(freshness), 0, where);
-}
-
-env::awaitable<env::Result<LedgerReply>> LedgerClient::payout(std::string user, std::string id,
-                                                              Freshness freshness, Where where) {
-  return read("payout", std::move(user), std::move(id), std::move(freshness), 0, where);
-}
-
-env::awaitable<env::Result<LedgerReply>> LedgerClient::session(std::string user, std::string id,
-                                                               Freshness freshness, Where where) {
-  return read("session", std::move(user), std::move(id), std::move(freshness), 0, where);
-}
-
-env::awaitable<env::Result<LedgerReply>> LedgerClient::plan(std::string resource,
-                                                            Freshness freshness, Where where) {
-  return read("plan", {}, std::move(resource), std::move(freshness), 0, where);
-}
-
-env::awaitable<env::Result<LedgerReply>> LedgerClient::lock(std::string resource, Where where) {
-  Freshness freshness{std::string(kStale), 0};
-  return read("lock", {}, std::move(resource), std::move(freshness), 0, where);
-}
-
-template <class View>
-env::awaitable<env::Result<View>> LedgerClient::look(std::string name, std::string id,
-                                                     std::int64_t after, std::int64_t index,
-                                                     Where where) {
-  Freshness freshness{std::string(index == 0 ? kStale : kSession), index};
-  if (index == kLatestIndex) {
-    freshness = {std::string(kLinear), 0};
-  }
-  const env::Result<LedgerReply> reply =
-      co_await read(std::move(name), {}, std::move(id), std::move(freshness), after, where);
-  if (!reply) {
-    co_return reply.error();
-  }
-  try {
-    co_return rpc::decode_known<View>(reply->body);
-  } catch (const rpc::CodecError&) {
-  }
-  co_return env::error_code(env::asio::error::try_again);
-}
-
-env::awaitable<env::Result<DueView>> LedgerClient::due(Where where) {
-  return look<DueView>("due", {}, 0, 0, where);
-}
-
-env::awaitable<env::Result<LedgerReply>> LedgerClient::confirmation(std::string user,
-                                                                    std::string purchase,
-                                                                    Freshness freshness,
-                                                                    Where where) {
-  return read("confirmation", std::move(user), std::move(purchase), std::move(freshness), 0, where);
-}
-
-env::awaitable<env::Result<LedgerReply>> LedgerClient::under_way(std::string user,
-                                                                 Freshness freshness, Where where) {
-  return read("under_way", std::move(user), {}, std::move(freshness), 0, where);
-}
-
-env::awaitable<env::Result<LedgerReply>> LedgerClient::conduct(std::string user,
-                                                               Freshness freshness, Where where) {
-  return read("conduct", std::move(user), {}, std::move(freshness), 0, where);
-}
-
-env::awaitable<env::Result<LedgerReply>> LedgerClient::history(std::string user,
-                                                               std::int64_t index) {
-  const std::string topic = "user:" + user;
-  std::string of = topic;
-  env::Result<News> news = co_await this->topic(std::move(of), 0, index);
-  if (news && news->told.last > kTopicRowsMax) {
-    of = topic;
-    const std::int64_t latest = news->told.last - kTopicRowsMax;
-    news = co_await this->topic(std::move(of), latest, index);
-  }
-  if (!news) {
-    co_return news.error();
-  }
-  LedgerReply reply;
-  reply.status = 200;
-  reply.body = rpc::encode(news->told);
-  reply.index = news->index;
-  co_return reply;
-}
-
-env::awaitable<env::Result<ProviderView>> LedgerClient::provider(Where where) {
-  return look<ProviderView>("provider", {}, 0, 0, where);
-}
-
-env::awaitable<env::Result<LedgerReply>> LedgerClient::matters(std::int64_t skip, Where where) {
-  return read("matters", {}, {}, {std::string(kLinear), 0}, skip, where);
-}
-
-env::awaitable<env::Result<LedgerReply>> LedgerClient::money(std::string reference, Where where) {
-  return read("money", {}, std::move(reference), {std::string(kLinear), 0}, 0, where);
-}
-
-env::awaitable<env::Result<ClockView>> LedgerClient::log_time(Where where) {
-  return look<ClockView>("log_time", {}, 0, 0, where);
-}
-
-env::awaitable<env::Result<OutboxRows>> LedgerClient::outbox(std::int64_t sequence, Where where) {
-  return look<OutboxRows>("outbox", {}, sequence, kLatestIndex, where);
-}
-
-env::awaitable<env::Result<LedgerClient::News>> LedgerClient::news(std::int64_t sequence,
-                                                                   Where where) {
-  Freshness freshness{std::string(kStale), 0};
-  co_return news_in(co_await read("news", {}, {}, std::move(freshness), sequence, where));
-}
-
-env::awaitable<env::Result<LedgerClient::News>> LedgerClient::topic(std::string topic,
-                                                                    std::int64_t place,
-                                                                    std::int64_t index,
-                                                                    Where where) {
-  Freshness freshness{std::string(kSession), index};
-  co_return news_in(
-      co_await read("topic", {}, std::move(topic), std::move(freshness), place, where));
-}
-
-env::Result<LedgerClient::News> LedgerClient::news_in(const env::Result<LedgerReply>& reply) {
-  if (!reply) {
-    return reply.error();
-  }
-  try {
-    return News{rpc::decode_known<OutboxRows>(reply->body), reply->index};
-  } catch (const rpc::CodecError&) {
-    return env::error_code(env::asio::error::try_again);
-  }
-}
-
-env::awaitable<env::Result<JobViews>> LedgerClient::parked_jobs(Where where) {
-  return look<JobViews>("parked_jobs", {}, 0, 0, where);
-}
-
-env::awaitable<env::Result<TicketRows>> LedgerClient::tickets(std::string draw, std::int64_t after,
-                                                              std::int64_t index, Where where) {
-  return look<TicketRows>("tickets", std::move(draw), after, index, where);
-}
-
-env::awaitable<env::Result<WinsTask>> LedgerClient::wins_task(std::string draw, std::int64_t index,
-                                                              Where where) {
-  return look<WinsTask>("wins_task", std::move(draw), 0, index, where);
 }
 
 env::awaitable<env::Result<LedgerReply>> LedgerClient::change_member(MemberChange change,

@@ -47,6 +47,9 @@ class LedgerClient {
   // in the same order.
   env::awaitable<std::vector<env::Result<LedgerReply>>> propose(
       Proposals commands, env::Instant deadline = env::Instant::max());
+  // Proposes a break or a block, which ends the payments that `customer` has under way.
+  env::awaitable<env::Result<LedgerReply>> restrain(Command command, std::string customer,
+                                                    env::Instant deadline = env::Instant::max());
   // Errors: no replica that is as fresh as asked answered in time.
   env::awaitable<env::Result<LedgerReply>> purchase(std::string user, std::string id,
                                                     Freshness freshness,
@@ -84,6 +87,9 @@ class LedgerClient {
                                                    Where where = Where::current());
   env::awaitable<env::Result<LedgerReply>> money(std::string reference,
                                                  Where where = Where::current());
+  // Those of the rows that some replica has not booked.
+  env::awaitable<env::Result<MovementRows>> unbooked(const MovementRows& listed,
+                                                     Where where = Where::current());
   // The tickets with numbers above `after`, at most kTicketRowsMax, from a replica that has reached
   // `index`.
   env::awaitable<env::Result<TicketRows>> tickets(std::string draw, std::int64_t after,
@@ -114,8 +120,9 @@ class LedgerClient {
   // reached `index`.
   env::awaitable<env::Result<News>> topic(std::string topic, std::int64_t place, std::int64_t index,
                                           Where where = Where::current());
-  // The latest notifications of a user, as OutboxRows.
-  env::awaitable<env::Result<LedgerReply>> history(std::string user, std::int64_t index);
+  // The HistoryView that ends with the row `sequence`; 0: with the newest.
+  env::awaitable<env::Result<LedgerReply>> history(std::string user, std::int64_t index,
+                                                   std::int64_t sequence = 0);
   // Errors: as for propose. A change that has taken effect may be repeated and then does nothing.
   env::awaitable<env::Result<LedgerReply>> change_member(MemberChange change,
                                                          Where where = Where::current());

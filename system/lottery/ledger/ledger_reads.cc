@@ -195,6 +195,17 @@ Reply read_state(LedgerState& state, const LedgerQuery& query, std::int64_t now_
   if (operation == "topic") {
     return {200, rpc::encode(state.topic(id, query.after))};
   }
+  if (operation == "history") {
+    const auto view = state.history(query.user, query.after);
+    return view ? Reply{200, rpc::encode(*view)} : refuse(Refusal::not_found);
+  }
+  if (operation == "unbooked") {
+    try {
+      return {200, rpc::encode(state.unbooked(rpc::decode_known<MovementRows>(id)))};
+    } catch (const rpc::CodecError&) {
+      return refuse(Refusal::bad_request);
+    }
+  }
   if (operation == "under_way") {
     return {200, rpc::encode(state.under_way_of(query.user))};
   }

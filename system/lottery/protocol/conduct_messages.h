@@ -57,6 +57,13 @@ struct SetRule {
 };
 BOOST_DESCRIBE_STRUCT(SetRule, (), (rule, value, staff, reason))
 
+// Gives up the payments that somebody has under way, if they are on a break or blocked.
+struct EndPayments {
+  static constexpr std::string_view kType = "end_payments";
+  std::string customer;
+};
+BOOST_DESCRIBE_STRUCT(EndPayments, (), (customer))
+
 struct Limit {
   std::string kind;
   std::int64_t days = 0;
@@ -84,11 +91,19 @@ struct StandingView {
 BOOST_DESCRIBE_STRUCT(StandingView, (), (limits, days, break_until_us, blocked, verified, role))
 
 struct RulesView {
+  static constexpr std::size_t kFirstMembers = 3;
   std::string sales_stopped = {};  // "<staff>: <reason>"; empty: they are not
   std::string verified_only = {};  // the same
   std::int64_t day_us = 86'400'000'000;
+  std::int64_t restored_us = 0;  // the time of the backup, until its restore is confirmed; else 0
 };
-BOOST_DESCRIBE_STRUCT(RulesView, (), (sales_stopped, verified_only, day_us))
+BOOST_DESCRIBE_STRUCT(RulesView, (), (sales_stopped, verified_only, day_us, restored_us))
+
+// GET /v1/sales
+struct SalesView {
+  bool are_stopped = false;
+};
+BOOST_DESCRIBE_STRUCT(SalesView, (), (are_stopped))
 
 // GET /v1/standing
 struct ConductView {

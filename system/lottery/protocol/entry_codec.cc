@@ -10,6 +10,7 @@ namespace {
 
 constexpr std::size_t kFirstCommands = 33;  // those of the first format
 constexpr std::size_t kProviderCommands = 41;  // ... and up to the third
+constexpr std::size_t kConductCommands = 45;   // ... and up to the fourth
 constexpr std::size_t kUsualCommand_bytes = 64;
 
 }  // namespace
@@ -20,7 +21,9 @@ std::uint8_t format_of(std::span<const Command> commands) {
     latest = std::max(latest, command.index());
   }
   if (latest >= kFirstCommands) {
-    return latest < kProviderCommands ? kProviderFormat : kConductFormat;
+    return latest < kProviderCommands  ? kProviderFormat
+           : latest < kConductCommands ? kConductFormat
+                                       : kCorrectionFormat;
   }
   const bool is_later = std::ranges::any_of(commands, [](const Command& command) {
     return std::visit([](const auto& value) { return rpc::needs_sizes(value); }, command);

@@ -17,7 +17,8 @@ inline constexpr std::uint8_t kFirstFormat = 1;  // system/rpc/binary.h
 inline constexpr std::uint8_t kSizedFormat = 2;  // system/rpc/sized.h; BeaconRound::chain
 inline constexpr std::uint8_t kProviderFormat = 3;  // the same bytes; payment_messages.h
 inline constexpr std::uint8_t kConductFormat = 4;   // the same bytes; conduct_messages.h
-inline constexpr std::uint8_t kLatestFormat = kConductFormat;
+inline constexpr std::uint8_t kCorrectionFormat = 5;  // the same bytes; correction_messages.h
+inline constexpr std::uint8_t kLatestFormat = kCorrectionFormat;
 
 // What a ledger must know to apply the commands.
 std::uint8_t format_of(std::span<const Command> commands);

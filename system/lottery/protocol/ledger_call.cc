@@ -42,7 +42,8 @@ bool can_wait(const Command& command) {
 bool relies_on(const Command& next, const Command& first) {
   const auto* const row = std::get_if<RecordSettlement>(&next);
   const auto* const before = std::get_if<RecordSettlement>(&first);
-  return row != nullptr && before != nullptr && before->sequence < row->sequence;
+  return (row != nullptr && before != nullptr && before->sequence < row->sequence) ||
+         (is_one_of<EndPayments>(next) && is_one_of<TakeBreak, MarkAccount>(first));
 }
 
 std::string encode_call(const Proposals& commands) {

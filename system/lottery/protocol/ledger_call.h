@@ -14,8 +14,9 @@
 namespace lottery {
 
 // `operation`: purchase, outcome, payout, balance, session, draw, result, tickets, wins_task, plan,
-// lock, parked_jobs, due, outbox, topic, news, replica, states, figures, under_way, conduct, or for
-// the views of payment_messages.h provider, confirmation, matters or money. `news` is `outbox`, but
+// lock, parked_jobs, due, outbox, topic, news, replica, states, figures, under_way, conduct,
+// history, or for the views of payment_messages.h provider, confirmation, matters, money or
+// unbooked. `news` is `outbox`, but
 // waits a moment for the next notification when there is none after `after`. `outcome` is the
 // ledger's reply to a request that is repeated with the key `id`; it waits a moment while the bank
 // has not decided. `replica` gives the replica's own ReplicaView, `states` StateCounts, `clock`

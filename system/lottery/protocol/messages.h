@@ -16,6 +16,7 @@
 #include <vector>
 
 #include "system/lottery/protocol/conduct_messages.h"
+#include "system/lottery/protocol/correction_messages.h"
 #include "system/lottery/protocol/draw_messages.h"
 #include "system/lottery/protocol/job_messages.h"
 #include "system/lottery/protocol/lock_messages.h"
@@ -143,7 +144,8 @@ using Command =
                  DrawNumbers, PublishDraw, CloseDraw, ReleaseJob, RecordWins, CreditPrizes, Spend,
                  Withdraw, RecordPayout, EndBankCalls, CorrectResult, UseProvider, LeasePayments,
                  RecordPayment, RecordDispute, RecordMovement, RefundPurchase, DecideDispute,
-                 ReturnPayout, SetLimit, TakeBreak, MarkAccount, SetRule>;
+                 ReturnPayout, SetLimit, TakeBreak, MarkAccount, SetRule, EndPayments,
+                 CorrectBalance, RecordStray, SettleStray, MarkRestored, ConfirmRestore>;
 
 // One log entry: up to kMaxCommandsPerEntry commands, applied in one SQLite transaction. It may be
 // empty, such as the entry with which a leader begins its term. `now_us` is the leader's time
@@ -232,5 +234,11 @@ inline constexpr std::int64_t kMaxPayAttempts = 3;        // definite declines b
 inline constexpr std::int64_t kPoolSharePercent = 50;     // of the price; the rest is HOUSE's
 inline constexpr std::int64_t kLeaseBase_us = 6'000'000;  // a bank call is repeated after this
 inline constexpr std::int64_t kLeaseMax_us = 12'000'000;  // ... doubled per send, up to this
+
+// Whether a command of staff says who has given it, and why.
+inline bool is_signed(std::string_view staff, std::string_view reason) {
+  return !staff.empty() && !reason.empty() && std::ssize(staff) <= kMaxReasonBytes &&
+         std::ssize(reason) <= kMaxReasonBytes;
+}
 
 }  // namespace lottery

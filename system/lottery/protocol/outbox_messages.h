@@ -24,8 +24,8 @@ BOOST_DESCRIBE_STRUCT(AckOutbox, (), (consumer, sequence))
 struct OutboxRow {
   std::int64_t sequence = 0;  // from 1, without gaps
   std::string topic;
-  // Of users: confirmed, failed, refunded, won, paid_out, returned. Of draws: closed, drawn,
-  // published, counted, settled, corrected.
+  // Of users: confirmed, failed, refunded, won, paid_out, returned, adjusted. Of draws: closed,
+  // drawn, published, counted, settled, corrected.
   std::string kind;
   std::string payload;
   std::int64_t place = 0;  // among the rows of its topic: from 1, without gaps
@@ -34,7 +34,7 @@ BOOST_DESCRIBE_STRUCT(OutboxRow, (), (sequence, topic, kind, payload, place))
 
 // That one read returns.
 inline const probe::Threshold<std::int64_t> kOutboxRowsMax{"ledger.notices_per_read", 100, {2, 8}};
-// The same for one topic, which is also how far back a user's history goes.
+// The same for one topic, and for a page of a user's history.
 inline const probe::Threshold<std::int64_t> kTopicRowsMax{
     "ledger.topic_rows_per_read", 100, {1, 4}};
 inline constexpr std::int64_t kOutboxReach = 10'000;  // how far a reader of one topic may be behind
@@ -46,5 +46,30 @@ struct OutboxRows {
   std::int64_t last = 0;
 };
 BOOST_DESCRIBE_STRUCT(OutboxRows, (), (rows, last))
+
+// An OutboxRow of a user, with what its payload does not say.
+struct HistoryRow {
+  static constexpr std::size_t kFirstMembers = 5;
+  std::int64_t sequence = 0;
+  std::string topic;
+  std::string kind;
+  std::string payload;
+  std::int64_t place = 0;
+  std::int64_t at_us = 0;    // when a ticket was paid, or a payout sent
+  std::string number = {};   // of a ticket that has won
+  std::string account = {};  // to which a payout went
+  bool was_unfunded = false;  // a payout was returned because the operator's balance was too low
+};
+BOOST_DESCRIBE_STRUCT(HistoryRow, (),
+                      (sequence, topic, kind, payload, place, at_us, number, account, was_unfunded))
+
+// GET /v1/history, and GET /v1/history/{earlier} for the page before it.
+struct HistoryView {
+  static constexpr std::size_t kFirstMembers = 2;
+  std::vector<HistoryRow> rows;  // the oldest first
+  std::int64_t last = 0;         // the place of the user's newest row
+  std::int64_t earlier = 0;      // the sequence of the row before these; 0: there is none
+};
+BOOST_DESCRIBE_STRUCT(HistoryView, (), (rows, last, earlier))
 
 }  // namespace lottery

@@ -89,6 +89,12 @@ struct RecordMovement {
 BOOST_DESCRIBE_STRUCT(RecordMovement, (),
                       (after, movement, kind, payment, since_us, object, amount, fee))
 
+// The read `unbooked` has these as its id, and replies with those that the books lack.
+struct MovementRows {
+  std::vector<RecordMovement> rows;
+};
+BOOST_DESCRIBE_STRUCT(MovementRows, (), (rows))
+
 // Staff give the price of a CONFIRMED purchase back. Its tickets stay in the draw.
 struct RefundPurchase {
   static constexpr std::string_view kType = "refund_purchase";
@@ -118,6 +124,7 @@ struct ReturnPayout {
 BOOST_DESCRIBE_STRUCT(ReturnPayout, (), (payout, staff, reason))
 
 struct PaymentView {
+  static constexpr std::size_t kFirstMembers = 12;
   std::string payment;  // the key
   std::int64_t since_us = 0;
   std::string kind;       // charge, refund or payout
@@ -130,10 +137,11 @@ struct PaymentView {
   std::string url;
   std::int64_t sends = 0;  // how often it was handed out
   bool is_wanted = false;  // the provider may still be asked to move the money
+  std::string user = {};   // who gets a payout
 };
 BOOST_DESCRIBE_STRUCT(PaymentView, (),
                       (payment, since_us, kind, reference, amount, card, state, object, intent, url,
-                       sends, is_wanted))
+                       sends, is_wanted, user))
 
 struct PaymentViews {
   std::vector<PaymentView> payments;
@@ -180,11 +188,13 @@ inline const probe::Threshold<std::int64_t> kMattersAtOnce{"ledger.matters_per_r
 
 // What waits for staff: at most kMattersAtOnce of each.
 struct MattersView {
+  static constexpr std::size_t kFirstMembers = 3;
   std::vector<DisputeView> disputes;  // undecided
   std::vector<PaymentView> doubts;    // without an outcome, although their keys may be forgotten
   std::vector<StrayView> strays;      // the latest first
+  std::int64_t restored_us = 0;       // as in RulesView
 };
-BOOST_DESCRIBE_STRUCT(MattersView, (), (disputes, doubts, strays))
+BOOST_DESCRIBE_STRUCT(MattersView, (), (disputes, doubts, strays, restored_us))
 
 // The money of a purchase or payout, for staff.
 struct MoneyView {
@@ -198,6 +208,14 @@ struct MoneyView {
 };
 BOOST_DESCRIBE_STRUCT(MoneyView, (),
                       (reference, user, state, amount, is_refunded_by_staff, payments, disputes))
+
+// What an app server knows of payments, as the body at kProviderHealthPath.
+struct PaymentHealth {
+  static constexpr std::size_t kFirstMembers = 0;
+  std::string failure = {};  // why its latest tries to charge have all failed; empty: they have not
+  std::int64_t refused_events = 0;  // since the last one with a right signature
+};
+BOOST_DESCRIBE_STRUCT(PaymentHealth, (), (failure, refused_events))
 
 // A worker is about to ask the provider to move money, or to stop that. `step`: make, confirm or
 // cancel.

@@ -22,8 +22,10 @@ inline constexpr std::string_view kSignInsEnded = "/v1/sessions/ended-";
 
 // Signing in and out, and all else about accounts (accounts/registry.h).
 inline constexpr std::string_view kAccountsPath = "/v1/accounts/";
-// Whether the payment provider answers (payments/desk.h).
+// Whether payments work (payments/desk.h).
 inline constexpr std::string_view kProviderHealthPath = "/provider";
+// Bank, auditor and app servers answer with a RecordsView; the app servers for the provider.
+inline constexpr std::string_view kRecordsPath = "/records";
 // What staff do (payments/desk.h).
 inline constexpr std::string_view kStaffPath = "/v1/staff/";
 
@@ -77,6 +79,13 @@ struct BankTerms {
   std::int64_t repeat_for_us() const { return keys_kept_us / 2; }
 };
 
+// What a server holds of lotteries that have run. A ledger asks before it bootstraps.
+struct RecordsView {
+  bool of_this_lottery = false;
+  bool of_another = false;  // which has other secrets
+};
+BOOST_DESCRIBE_STRUCT(RecordsView, (), (of_this_lottery, of_another))
+
 // One row of the bank's settlement file.
 struct SettlementRow {
   std::int64_t sequence = 0;
@@ -95,6 +104,9 @@ struct SettlementFile {
   std::int64_t as_of_us = 0;
 };
 BOOST_DESCRIBE_STRUCT(SettlementFile, (), (rows, as_of_us))
+
+// With each BankRequest: the last row of the bank's journal that the ledger has.
+inline constexpr std::string_view kSettledHeader = "x-settled";
 
 // POST /v1/charges, /v1/refunds and /v1/payouts of the bank.
 struct BankRequest {

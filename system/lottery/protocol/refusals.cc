@@ -79,6 +79,8 @@ Words words_of(Refusal refusal) {
       return {409, "We have to check your age and identity before you can buy."};
     case Refusal::over_limit:
       return {409, "This would go beyond a limit that you have set. Nothing was charged."};
+    case Refusal::restored:
+      return {409, "Sales and payouts wait while we check our books after a failure."};
   }
   throw std::logic_error("there is no such refusal");
 }

@@ -15,7 +15,7 @@ BOOST_DEFINE_ENUM_CLASS(Refusal, bad_request, not_found, unmatched, exists, key_
                         declined, refunded, conflict, locked, not_holder, fenced, stale, changed,
                         superseded, seed_reused, mismatch, irreversible, no_funds, unsettled,
                         blocked, not_refundable, stopped, barred, on_a_break, unverified,
-                        over_limit)
+                        over_limit, restored)
 
 Reply refuse(Refusal refusal);
 

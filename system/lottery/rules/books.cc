@@ -62,6 +62,11 @@ std::string pool_account(std::string_view draw) { return bracketed("POOL", draw)
 std::string reserve_account(std::string_view draw) { return bracketed("RESERVE", draw); }
 std::string series_account(std::string_view series) { return bracketed("SERIES", series); }
 std::string wallet_account(std::string_view user) { return bracketed("WALLET", user); }
+std::string debt_account(std::string_view user) { return bracketed("DEBT", user); }
+
+std::int64_t Books::balance_of(std::string_view user) {
+  return account(wallet_account(user)).spare() - account(debt_account(user)).debits_posted;
+}
 
 Account Books::read(std::string_view id) {
   Account account;

@@ -63,6 +63,7 @@ std::string pool_account(std::string_view draw);
 std::string reserve_account(std::string_view draw);
 std::string series_account(std::string_view series);
 std::string wallet_account(std::string_view user);
+std::string debt_account(std::string_view user);
 inline constexpr std::string_view kHouseAccount = "HOUSE";
 inline constexpr std::string_view kSettledAccount = "SETTLED";
 inline constexpr std::string_view kCapitalAccount = "CAPITAL";
@@ -80,6 +81,8 @@ class Books {
 
   // All zero when no transfer has named it yet.
   Account account(std::string_view id);
+  // What is free on the wallet, less the debt. It may be below 0.
+  std::int64_t balance_of(std::string_view user);
   // The amount, when the transfer exists in any state.
   std::optional<std::int64_t> amount_of(std::string_view transfer);
 

@@ -2,7 +2,6 @@
 
 #include <algorithm>
 
-#include "system/lottery/rules/disputes.h"
 #include "system/probe/probe.h"
 
 namespace lottery {
@@ -23,6 +22,9 @@ std::int64_t amount_at(const Limit& limit, std::int64_t now_us) {
 
 std::optional<Refusal> refusal_of(const StandingView& standing, const RulesView& rules,
                                   std::int64_t now_us) {
+  if (rules.restored_us != 0) {
+    return Refusal::restored;
+  }
   if (!rules.sales_stopped.empty()) {
     return Refusal::stopped;
   }
@@ -117,18 +119,22 @@ Reply Conduct::run(const SetRule& command) {
     (command.rule == "sales_stopped" ? all.sales_stopped : all.verified_only) =
         command.value == 1 ? command.staff + ": " + command.reason : "";
   }
-  sessions_.note(std::string(kRulesNote), rpc::encode(all));
-  return reply_with(200, all);
+  return save(all);
+}
+
+Reply Conduct::save(const RulesView& rules) {
+  sessions_.note(std::string(kRulesNote), rpc::encode(rules));
+  return reply_with(200, rules);
 }
 
 std::optional<Refusal> Conduct::refusal_to_hold(std::string_view user, const LogPoint& at) {
-  return refusal_of(standing(user), rules(), at.now_us);
+  return user == kLedgerItself ? std::nullopt : refusal_of(standing(user), rules(), at.now_us);
 }
 
 std::optional<Refusal> Conduct::refusal_to_pay(const Purchase& purchase, bool by_card,
                                                const LogPoint& at) {
   const StandingView own = standing(purchase.user);
-  const RulesView all = rules();
+  const RulesView all = purchase.user == kLedgerItself ? RulesView() : rules();
   if (const std::optional<Refusal> refusal = refusal_of(own, all, at.now_us)) {
     probe::hit<"conduct.refused_between_hold_and_payment">();
     return refusal;

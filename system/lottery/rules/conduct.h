@@ -32,6 +32,7 @@ class Conduct {
 
   StandingView standing(std::string_view user);
   RulesView rules();
+  Reply save(const RulesView& rules);  // replies with them
 
  private:
   Sessions& sessions_;

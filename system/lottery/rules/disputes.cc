@@ -20,11 +20,6 @@ std::vector<DisputeView> disputes_in(store::Query row) {
 
 }  // namespace
 
-bool is_signed(std::string_view staff, std::string_view reason) {
-  return !staff.empty() && !reason.empty() && std::ssize(staff) <= kMaxReasonBytes &&
-         std::ssize(reason) <= kMaxReasonBytes;
-}
-
 DisputeView Disputes::note(const RecordDispute& told, const Purchase& purchase) {
   std::optional<DisputeView> dispute = find(told.dispute);
   probe::hit_if<"disputes.told_again">(dispute.has_value());
@@ -48,11 +43,11 @@ Reply Disputes::run(const DecideDispute& command) {
     return refuse(Refusal::not_found);
   }
   if (dispute->decision.empty()) {
-    const Account wallet = books_.account(wallet_account(dispute->user));
-    const std::int64_t amount = std::min({command.take_back, dispute->amount, wallet.spare()});
+    const std::int64_t free = std::max<std::int64_t>(0, books_.balance_of(dispute->user));
+    const std::int64_t amount = std::min({command.take_back, dispute->amount, free});
     probe::hit_if<"disputes.taken_from_the_balance">(amount > 0);
-    books_.post(Ledger::money,
-                {"recover:" + dispute->dispute, wallet.id, std::string(kDisputesAccount), amount});
+    books_.post(Ledger::money, {"recover:" + dispute->dispute, wallet_account(dispute->user),
+                                std::string(kDisputesAccount), amount});
     dispute->decision = command.staff + ": " + command.reason;
     save(*dispute);
   }

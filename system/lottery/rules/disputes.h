@@ -12,9 +12,6 @@
 
 namespace lottery {
 
-// Whether a command of staff says who has given it, and why.
-bool is_signed(std::string_view staff, std::string_view reason);
-
 class Disputes {
  public:
   Disputes(store::Database& database, Books& books, Outbox& outbox)

@@ -35,6 +35,7 @@ LedgerState::LedgerState(store::Database& database, std::int64_t kept_us)
       conduct_(sessions_, purchases_),
       payments_(database),
       disputes_(database, books_, outbox_),
+      corrections_(database, books_, outbox_, sessions_, conduct_, payments_),
       stock_(books_, draws_),
       sale_(books_, draws_, purchases_, outbox_, jobs_, conduct_),
       prizes_(database, books_, draws_, outbox_, jobs_, conduct_),
@@ -43,8 +44,8 @@ LedgerState::LedgerState(store::Database& database, std::int64_t kept_us)
       draw_results_(database, books_, draws_, outbox_, locks_, prizes_),
       saga_(books_, draws_, purchases_, outbox_, stock_, sale_, payments_, conduct_),
       bank_lane_(database, books_, purchases_, keys_, outbox_, sale_, payouts_),
-      provider_lane_(books_, purchases_, payments_, disputes_, bank_lane_, payouts_),
-      movements_(database, books_, payments_, disputes_, provider_lane_),
+      provider_lane_(books_, purchases_, payments_, disputes_, bank_lane_, payouts_, conduct_),
+      movements_(books_, payments_, disputes_, provider_lane_, corrections_),
       old_purchases_(database, archive_, draws_, purchases_),
       retirement_(database, {&old_purchases_, &keys_, &outbox_},
                   database.file().path == ":memory:" ? INT64_MAX : kept_us) {
@@ -132,7 +133,7 @@ Reply LedgerState::run(const Command& command, const LogPoint& at) {
         } else {
           return run_rule(known, at, draw_rules_, draw_results_, saga_, bank_lane_, sessions_,
                           locks_, outbox_, jobs_, prizes_, payouts_, provider_lane_, movements_,
-                          disputes_, conduct_);
+                          disputes_, conduct_, corrections_);
         }
       },
       command);
@@ -183,11 +184,16 @@ bool LedgerState::is_open(std::string_view user, std::string_view key) {
   return row && row->outcome.reply.status == kUndecided;
 }
 
-std::optional<PurchaseView> LedgerState::purchase(std::string_view id) {
+std::optional<Purchase> LedgerState::any_purchase(std::string_view id) {
   std::optional<Purchase> found = purchases_.find(id);
   if (store::Database* old = found ? nullptr : old_purchases_.look_at(id)) {
     found = PurchaseTable(*old).find(id);
   }
+  return found;
+}
+
+std::optional<PurchaseView> LedgerState::purchase(std::string_view id) {
+  const std::optional<Purchase> found = any_purchase(id);
   if (!found.has_value()) {
     return std::nullopt;
   }

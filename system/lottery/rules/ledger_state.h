@@ -90,6 +90,9 @@ class LedgerState {
   std::optional<PlanView> plan(std::string_view resource);
   OutboxRows outbox(std::int64_t after_sequence, std::int64_t limit);  // limit: 1..100
   OutboxRows topic(std::string_view topic, std::int64_t after_place);
+  // A page that ends with the row of this sequence; 0: with the newest. Null: that row is not the
+  // user's (history_reads.cc).
+  std::optional<HistoryView> history(std::string_view user, std::int64_t sequence);
   JobViews parked_jobs();
   StateCounts purchase_counts();
   std::int64_t under_way(std::string_view user) const;  // purchases that he holds or pays for
@@ -106,6 +109,7 @@ class LedgerState {
   std::optional<ConfirmationView> confirmation(std::string_view user, std::string_view purchase);
   MattersView matters(std::int64_t now_us, std::int64_t skip = 0);  // so many of each list
   std::optional<MoneyView> money(const std::string& reference);     // a purchase or a payout
+  MovementRows unbooked(MovementRows listed);
 
  private:
   std::vector<Reply> carry_out(const Entry& entry);
@@ -114,6 +118,8 @@ class LedgerState {
   template <class Keyed, class Room>
   Reply run_once(const Keyed& command, const LogPoint& at, Room& room);
   Reply reply_in(const IdempotencyRow& row);
+  std::optional<Purchase> any_purchase(std::string_view id);  // also in the archive
+  void add_details(HistoryRow& row);
 
   store::Database& database_;
   store::Archive archive_;
@@ -128,6 +134,7 @@ class LedgerState {
   Conduct conduct_;
   PaymentTable payments_;
   Disputes disputes_;
+  Corrections corrections_;
   Stock stock_;
   Sale sale_;
   Prizes prizes_;

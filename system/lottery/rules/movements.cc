@@ -26,8 +26,7 @@ Reply Movements::run(const RecordMovement& row, const LogPoint& at) {
   }
   std::optional<Payment> payment = lane_.find(row.payment, row.since_us);
   if (!payment || row.object.empty() || !book(row, *payment, at)) {
-    database_.run("INSERT OR IGNORE INTO strays VALUES (?1, ?2, ?3, ?4, ?5, ?6)", row.movement,
-                  row.kind, row.payment, row.object, row.amount, at.now_us);
+    corrections_.keep({row.movement, row.kind, row.payment, row.object, row.amount}, at);
     return refuse(Refusal::unmatched);
   }
   post_once("fee:" + (row.kind == "charge" ? row.payment : row.movement), std::string(kFeesAccount),
@@ -78,14 +77,18 @@ void Movements::post_once(std::string id, std::string account, bool comes_in, st
   books_.post(Ledger::money, transfer);
 }
 
-std::vector<StrayView> Movements::strays(std::int64_t limit, std::int64_t skip) {
-  std::vector<StrayView> found;
-  store::Query row = database_.query(
-      "SELECT * FROM strays ORDER BY at_us DESC, movement LIMIT ?1 OFFSET ?2", limit, skip);
-  while (row.step()) {
-    found.push_back({row.text(0), row.text(1), row.text(2), row.text(3), row.integer(4)});
+bool Movements::is_booked(const RecordMovement& row) {
+  if (row.kind == "other" || row.amount == 0 || corrections_.knows(row.movement)) {
+    return true;
   }
-  return found;
+  if (row.kind.starts_with("dispute")) {
+    return books_.amount_of("moved:" + row.movement).has_value();
+  }
+  const std::optional<Payment> payment = lane_.find(row.payment, row.since_us);
+  const bool is_failure = row.kind == "refund_failure";
+  return payment && payment->kind() == (is_failure ? "refund" : row.kind) &&
+         row.object == (row.kind == "charge" ? payment->intent : payment->object) &&
+         books_.amount_of((is_failure ? "settle:failed-" : "settle:") + row.payment);
 }
 
 }  // namespace lottery

@@ -98,6 +98,24 @@ OutboxRows Outbox::of_topic(std::string_view topic, std::int64_t place) {
   return found;
 }
 
+std::optional<HistoryView> Outbox::page_of(std::string_view topic, std::int64_t sequence) {
+  const Last last = last_of(topic);
+  if (sequence < 0 || sequence > last.sequence) {
+    return std::nullopt;
+  }
+  HistoryView page{{}, last.place, sequence == 0 ? last.sequence : sequence};
+  while (page.earlier != 0 && std::ssize(page.rows) < kTopicRowsMax) {
+    const auto [row, before] = read(page.earlier);
+    if (row.topic != topic) {
+      return std::nullopt;
+    }
+    page.rows.push_back({row.sequence, row.topic, row.kind, row.payload, row.place});
+    page.earlier = before;
+  }
+  std::ranges::reverse(page.rows);
+  return page;
+}
+
 Outbox::Last Outbox::last_of(std::string_view topic) {
   store::Query query =
       database_.query("SELECT place, sequence FROM outbox_topics WHERE topic = ?1", topic);

@@ -37,6 +37,9 @@ class Outbox final : public Shelf {
   // more than kOutboxReach rows gets the latest ones, and so does a user who has missed more than
   // kTopicRowsMax of the archive.
   OutboxRows of_topic(std::string_view topic, std::int64_t place);
+  // At most kTopicRowsMax rows of the topic that end with `sequence`; 0: with its newest. Null:
+  // that is no row of the topic.
+  std::optional<HistoryView> page_of(std::string_view topic, std::int64_t sequence);
   std::int64_t acknowledged(std::string_view consumer);  // 0: nothing yet
 
  private:

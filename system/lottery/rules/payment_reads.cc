@@ -5,7 +5,7 @@ namespace lottery {
 
 ProviderView LedgerState::provider(std::int64_t now_us) {
   ProviderView view = payments_.provider();
-  view.is_due = !payments_.due(now_us, 1).empty();
+  view.is_due = !provider_lane_.due(now_us, 1).empty();
   return view;
 }
 
@@ -21,12 +21,20 @@ std::optional<ConfirmationView> LedgerState::confirmation(std::string_view user,
 }
 
 MattersView LedgerState::matters(std::int64_t now_us, std::int64_t skip) {
-  MattersView view{
-      disputes_.undecided(kMattersAtOnce, skip), {}, movements_.strays(kMattersAtOnce, skip)};
+  MattersView view{disputes_.undecided(kMattersAtOnce, skip),
+                   {},
+                   corrections_.strays(kMattersAtOnce, skip),
+                   conduct_.rules().restored_us};
   for (const Payment& payment : payments_.overdue(now_us, kMattersAtOnce, skip)) {
     view.doubts.push_back(provider_lane_.view(payment, now_us));
   }
   return view;
+}
+
+MovementRows LedgerState::unbooked(MovementRows listed) {
+  std::erase_if(listed.rows,
+                [this](const RecordMovement& row) { return movements_.is_booked(row); });
+  return listed;
 }
 
 std::optional<MoneyView> LedgerState::money(const std::string& reference) {

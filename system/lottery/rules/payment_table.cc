@@ -52,6 +52,13 @@ void PaymentTable::hurry(std::string_view key) {
   database_.run("UPDATE payments SET due_us = 1 WHERE key = ?1 AND due_us > 0", key);
 }
 
+void PaymentTable::end_charges_by(std::int64_t until_us) {
+  database_.run(
+      "UPDATE payments INDEXED BY payments_open SET until_us = min(until_us, ?1) "
+      "WHERE due_us > 0 AND key GLOB 'charge-*'",
+      until_us);
+}
+
 void PaymentTable::save(const Payment& payment) {
   database_.run("INSERT OR REPLACE INTO payments VALUES (?1, ?2, ?3, ?4, ?5, ?6, ?7, ?8, ?9, ?10)",
                 payment.key, payment.since_us, payment.reference, payment.state, payment.object,

@@ -44,6 +44,8 @@ class PaymentTable {
   bool begin(const std::string& key, const std::string& reference, std::int64_t now_us);
   // Makes an open payment due before all others.
   void hurry(std::string_view key);
+  // Moves the deadline of each open charge forward to this time.
+  void end_charges_by(std::int64_t until_us);
   void save(const Payment& payment);
 
   std::optional<Payment> find(std::string_view key);

@@ -66,16 +66,19 @@ Outcome Payouts::execute(const Withdraw& command, const LogPoint& at) {
   if (command.amount < 1 || command.account.empty()) {
     return {refuse(Refusal::bad_request), "", 0};
   }
+  if (conduct_.rules().restored_us != 0) {
+    return {refuse(Refusal::restored), "", 0};
+  }
   if (!conduct_.standing(command.user).blocked.empty()) {
     return {refuse(Refusal::barred), "", 0};
   }
   if (disputes_.blocks(command.user)) {
     return {refuse(Refusal::blocked), "", 0};
   }
-  const Account wallet = books_.account(wallet_account(command.user));
-  if (wallet.spare() < command.amount) {
+  if (books_.balance_of(command.user) < command.amount) {
     return {refuse(Refusal::no_funds), "", 0};
   }
+  const Account wallet = books_.account(wallet_account(command.user));
   Payout payout;
   payout.id = "w" + std::to_string(at.index) + "." + std::to_string(at.position);
   payout.entry = at.index;
@@ -200,7 +203,7 @@ std::optional<PayoutView> Payouts::find(std::string_view id) {
 
 BalanceView Payouts::balance(std::string_view user) {
   const Account wallet = books_.account(wallet_account(user));
-  return {std::string(user), wallet.spare(), wallet.debits_pending};
+  return {std::string(user), books_.balance_of(user), wallet.debits_pending};
 }
 
 }  // namespace lottery

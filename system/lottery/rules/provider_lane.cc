@@ -42,6 +42,7 @@ PaymentView view_of(const Payment& payment, const Purchase* purchase, const Payo
   view.intent = payment.intent;
   view.url = payment.url;
   view.sends = payment.sends;
+  view.user = purchase != nullptr ? "" : payout->user;
   view.is_wanted =
       payment.is_open() && !is_given_up && (payment.until_us == 0 || now_us < payment.until_us);
   return view;
@@ -69,6 +70,11 @@ std::optional<Payment> ProviderLane::find(std::string_view key, std::int64_t sin
   return payment && payment->since_us == since_us ? payment : std::nullopt;
 }
 
+std::vector<Payment> ProviderLane::due(std::int64_t now_us, std::int64_t limit) {
+  std::vector<Payment> found = payments_.due(now_us, limit);
+  return found.empty() || conduct_.rules().restored_us == 0 ? found : std::vector<Payment>();
+}
+
 Reply ProviderLane::run(const UseProvider& command, const LogPoint& at) {
   if (std::min(command.confirm_within_us, command.keys_kept_us) < 1 ||
       std::max(command.confirm_within_us, command.keys_kept_us) > kMaxHoldTtl_us) {
@@ -85,7 +91,7 @@ Reply ProviderLane::run(const UseProvider& command, const LogPoint& at) {
 Reply ProviderLane::run(const LeasePayments& command, const LogPoint& at) {
   const std::int64_t limit = std::clamp<std::int64_t>(command.limit, 1, kMaxCallsPerLease);
   PaymentViews leased;
-  for (Payment& payment : payments_.due(at.now_us, limit)) {
+  for (Payment& payment : due(at.now_us, limit)) {
     if (payment.kind() == "payout" && payment.sends == 0) {
       payment.until_us = at.now_us + payments_.provider().keys_kept_us / 2;
     }

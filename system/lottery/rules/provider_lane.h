@@ -15,13 +15,14 @@ namespace lottery {
 class ProviderLane {
  public:
   ProviderLane(Books& books, PurchaseTable& purchases, PaymentTable& payments, Disputes& disputes,
-               BankLane& steps, Payouts& payouts)
+               BankLane& steps, Payouts& payouts, Conduct& conduct)
       : books_(books),
         purchases_(purchases),
         payments_(payments),
         disputes_(disputes),
         steps_(steps),
-        payouts_(payouts) {}
+        payouts_(payouts),
+        conduct_(conduct) {}
 
   Reply run(const UseProvider& command, const LogPoint& at);
   Reply run(const LeasePayments& command, const LogPoint& at);
@@ -30,6 +31,8 @@ class ProviderLane {
   Reply run(const RefundPurchase& command, const LogPoint& at);
   Reply run(const ReturnPayout& command, const LogPoint& at);
 
+  // None while a restore waits for its confirmation.
+  std::vector<Payment> due(std::int64_t now_us, std::int64_t limit);
   // Null unless key and time both fit.
   std::optional<Payment> find(std::string_view key, std::int64_t since_us);
   // What a sound fact does to its payment.
@@ -49,6 +52,7 @@ class ProviderLane {
   Disputes& disputes_;
   BankLane& steps_;
   Payouts& payouts_;
+  Conduct& conduct_;
 };
 
 // The transfer by which the operator pays for a refund of staff.

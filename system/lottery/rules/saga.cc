@@ -111,7 +111,7 @@ Outcome Saga::execute(const Spend& command, const LogPoint& at) {
     return refused(*refusal);
   }
   const std::string wallet = wallet_account(command.user);
-  if (books_.account(wallet).spare() < purchase->price) {
+  if (books_.balance_of(command.user) < purchase->price) {
     return refused(Refusal::no_funds);
   }
   books_.post(Ledger::money,
@@ -153,6 +153,21 @@ Outcome Saga::execute(const Cancel& command, const LogPoint&) {
       probe::hit<"saga.cancelled_too_late">();
       return refused(Refusal::not_cancellable);
   }
+}
+
+Reply Saga::run(const EndPayments& command, const LogPoint& at) {
+  const StandingView own = conduct_.standing(command.customer);
+  std::int64_t ended = 0;
+  if (at.now_us < own.break_until_us || !own.blocked.empty()) {
+    for (Purchase& purchase : purchases_.under_way_of(command.customer)) {
+      if (purchase.state == PurchaseState::charging) {
+        probe::hit<"saga.payment_ended_by_a_break_or_block">();
+        abandon(purchase);
+        ++ended;
+      }
+    }
+  }
+  return reply_count("ended", ended);
 }
 
 void Saga::end_hold(Purchase& purchase, Resolution resolution) {

@@ -42,6 +42,7 @@ class Saga {
   Reply run(const ExpireHolds& command, const LogPoint& at);
   Reply run(const CloseDraws& command, const LogPoint& at);
   Reply run(const CloseDraw& command);
+  Reply run(const EndPayments& command, const LogPoint& at);
 
   // REQUIRES: the command's (user, key) is new; the caller stores the outcome.
   Outcome execute(const Hold& command, const LogPoint& at);

@@ -1,5 +1,5 @@
-// Random commands about limits, breaks and blocks for the twin test (twin_commands.h has the
-// others).
+// Random commands about limits, breaks, blocks and corrections for the twin test (twin_commands.h
+// has the others).
 #pragma once
 
 #include <array>
@@ -9,12 +9,34 @@
 
 namespace properties {
 
-inline constexpr int kConductKinds = 6;
+inline constexpr int kConductKinds = 10;
+
+inline lottery::Command correction_command(int kind, const std::string& user, int b, int c) {
+  const std::string reason = c % 19 == 0 ? "" : "because";
+  const std::string movement = b % 29 == 0 ? "" : "txn_" + std::to_string(b % 4);
+  if (kind == 0) {
+    return lottery::CorrectBalance{c % 31 == 0 ? "" : user, movement, 50 * (c % 13 - 5), "sue",
+                                   reason};
+  }
+  if (kind == 1) {
+    return lottery::RecordStray{movement, std::array{"payout", "charge", "refund", "odd"}[c % 4],
+                                "", "", 40 * (c % 7) - 1};
+  }
+  if (kind == 2) {
+    return lottery::SettleStray{movement, c % 3 == 0 ? "" : user, "sue", reason};
+  }
+  return b % 3 == 0    ? lottery::Command(lottery::EndPayments{user})
+         : b % 10 == 1 ? lottery::Command(lottery::MarkRestored{})
+                       : lottery::ConfirmRestore{"sue", reason};
+}
 
 // Most of them allow something again, so that people still buy.
 inline lottery::Command conduct_command(int kind, const std::string& user, const std::string& key,
                                         int b, int c) {
   const std::string reason = c % 19 == 0 ? "" : "because";
+  if (kind >= 6) {
+    return correction_command(kind - 6, user, b, c);
+  }
   if (kind < 3) {
     return lottery::SetLimit{user, key,
                              b % 23 == 0  ? "fun"
