@@ -30,7 +30,7 @@ replica::Standing standing_at_start(const replica::FoundersOpened& opened,
   if (!found.is_new || (found.has_log && stored == begun)) {
     return opened.has_peers && found.is_copy ? copied : begun;
   }
-  if (!opened.has_peers || !opened.voters.contains(opened.self)) {
+  if ((!opened.has_peers && !opened.is_guarded) || !opened.voters.contains(opened.self)) {
     return begun;
   }
   return stored == begun ? lost : stored;
@@ -61,7 +61,10 @@ void Bootstrap::on_tracepoint(const Context& context, const probe::Tracepoint& p
                                    opened->stored.has_value(),
                                    false,
                                    true,
-                                   {}};
+                                   {},
+                                   opened->is_guarded};
+  } else if (const auto* judged = point.as<replica::BootstrapJudged>()) {
+    processes_.of(context.host).lacks_leave = !judged->is_allowed;
   } else if (const auto* change = point.as<store::FileChange>();
              change != nullptr && change->name == "log-founders") {
     processes_.of(context.host).has_saved = change->kind == store::FileChange::Kind::sync;
@@ -91,7 +94,8 @@ replica::Founding Bootstrap::after_survey(const Process& own) {
     }
   }
   next.standing = static_cast<std::uint64_t>(begun);
-  return is_founder && next.founders.size() == own.voters.size() ? next : own.known;
+  return is_founder && !own.lacks_leave && next.founders.size() == own.voters.size() ? next
+                                                                                     : own.known;
 }
 
 void Bootstrap::on_standing(const Context& context, const replica::Founding& told, Process& own) {

@@ -29,6 +29,7 @@ class Bootstrap final : public Monitor {
     bool has_saved = false;  // since its standing was last known
     bool is_starting = false;
     std::map<raft::NodeId, replica::Founding> answers;  // of this survey
+    bool lacks_leave = false;
   };
 
   static replica::Founding after_survey(const Process& own);

@@ -56,11 +56,18 @@ env::awaitable<std::optional<Founding>> ask(env::Env* env, env::Endpoint member)
 }  // namespace
 
 Founders::Founders(env::Env& env, const env::DatabaseFile& file, raft::NodeId self,
-                   std::set<raft::NodeId> voters, std::map<raft::NodeId, env::Endpoint> peers)
-    : env_(env), file_(file), self_(self), voters_(std::move(voters)), peers_(std::move(peers)) {}
+                   std::set<raft::NodeId> voters, std::map<raft::NodeId, env::Endpoint> peers,
+                   std::function<env::awaitable<bool>()> may_bootstrap)
+    : env_(env),
+      file_(file),
+      self_(self),
+      voters_(std::move(voters)),
+      peers_(std::move(peers)),
+      may_bootstrap_(std::move(may_bootstrap)) {}
 
 void Founders::open(const Found& found) {
-  probe::tracepoint(FoundersOpened{self_, voters_, !peers_.empty(), found, file_.text()});
+  probe::tracepoint(FoundersOpened{self_, voters_, !peers_.empty(), found, file_.text(),
+                                   may_bootstrap_ != nullptr});
   file_.save_again();
   std::optional<Founding> stored;
   try {
@@ -82,7 +89,7 @@ void Founders::open(const Found& found) {
     become(Standing::copied, std::move(own_.founders));
     return;
   }
-  const bool founds = voters_.contains(self_) && !peers_.empty();
+  const bool founds = voters_.contains(self_) && (!peers_.empty() || may_bootstrap_);
   Standing standing = Standing::begun;
   if (found.is_new && founds) {
     standing = stored ? this->standing() : Standing::waiting;
@@ -117,7 +124,7 @@ env::awaitable<void> Founders::ask_around(Answers* answers) {
 
 // Only the founder begins by himself. So he alone looks at members that had no part in the
 // beginning: a term shows that there was one.
-void Founders::judge(const Answers& answers) {
+std::optional<std::vector<Founder>> Founders::judge(const Answers& answers) {
   const bool is_founder = self_ == *voters_.begin();
   std::vector<Founder> all{{self_, own_.number}};
   std::vector<std::uint64_t> missing;
@@ -132,7 +139,7 @@ void Founders::judge(const Answers& answers) {
       });
       probe::hit_if<"replica.disk_was_lost">(!known);
       become(known ? Standing::begun : Standing::lost, answer->second.founders);
-      return;
+      return std::nullopt;
     }
     if (!is_voter) {
       continue;
@@ -144,19 +151,31 @@ void Founders::judge(const Answers& answers) {
     }
   }
   if (missing.empty() && is_founder) {
-    become(Standing::begun, std::move(all));
-  } else if (!missing.empty() && missing != missing_) {
+    return all;
+  }
+  if (!missing.empty() && missing != missing_) {
     missing_ = missing;
     const WaitsForFounders waits{self_, std::move(missing)};
     env_.emit(waits);
   }
+  return std::nullopt;
 }
 
 env::awaitable<void> Founders::settle() {
   while (standing() == Standing::waiting) {
     Answers answers;
     co_await ask_around(&answers);
-    judge(answers);
+    std::optional<std::vector<Founder>> founders = judge(answers);
+    if (founders && may_bootstrap_) {
+      const bool may = co_await may_bootstrap_();
+      probe::tracepoint(BootstrapJudged{may});
+      if (!may) {
+        founders.reset();
+      }
+    }
+    if (founders) {
+      become(Standing::begun, std::move(*founders));
+    }
     probe::tracepoint(StandingKnown{own_});
     if (standing() == Standing::waiting) {
       co_await env::sleep_for(env_, kPause);

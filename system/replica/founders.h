@@ -20,12 +20,14 @@
 // (ReplicaOptions::witness).
 //
 // Limits: members that were added later are not known by number. When the founder and all other
-// voters have lost their disks, they begin again; so does a service that began with one member, if
-// that has lost its disk, or got a copy of that time, while all others are away.
+// voters have lost their disks, only ReplicaOptions::may_bootstrap keeps them from beginning again.
+// So it is with a service that began with one member, if that has lost its disk while all others
+// are away. Nothing does if it has got a copy of that time.
 #pragma once
 
 #include <boost/describe.hpp>
 #include <cstdint>
+#include <functional>
 #include <map>
 #include <optional>
 #include <set>
@@ -70,7 +72,8 @@ class Founders {
   // `voters`: of the first configuration. `peers`: all others that can be members. Errors:
   // store::Error, here and everywhere.
   Founders(env::Env& env, const env::DatabaseFile& file, raft::NodeId self,
-           std::set<raft::NodeId> voters, std::map<raft::NodeId, env::Endpoint> peers);
+           std::set<raft::NodeId> voters, std::map<raft::NodeId, env::Endpoint> peers,
+           std::function<env::awaitable<bool>()> may_bootstrap = {});
 
   // What was found of the member's log: whether there was one, whether it has ever known a term,
   // and whether its vote was lost. Call this once, before all that follows.
@@ -106,7 +109,8 @@ class Founders {
   void become(Standing standing, std::vector<Founder> founders);
   // Asks everybody once. Who does not answer keeps what he said before.
   env::awaitable<void> ask_around(Answers* answers);
-  void judge(const Answers& answers);
+  // Returns the founders if all that is left to do is to begin the service.
+  std::optional<std::vector<Founder>> judge(const Answers& answers);
   // Null: others have to answer first.
   std::optional<Promised> promised(const Answers& answers) const;
 
@@ -115,6 +119,7 @@ class Founders {
   const raft::NodeId self_;
   const std::set<raft::NodeId> voters_;
   const std::map<raft::NodeId, env::Endpoint> peers_;
+  const std::function<env::awaitable<bool>()> may_bootstrap_;
   Founding own_;
   std::vector<std::uint64_t> missing_;  // who did not answer last time
 };

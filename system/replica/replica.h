@@ -49,6 +49,8 @@ struct ReplicaOptions {
   // The last entry on which somebody outside has acted; null: he does not answer. A service does
   // not go on from copies that end before it. May be empty.
   std::function<env::awaitable<std::optional<raft::Index>>()> witness = {};
+  // Asked before the service begins, and again until it agrees. May be empty.
+  std::function<env::awaitable<bool>()> may_bootstrap = {};
 };
 
 enum class ProposeResult : std::uint8_t {

@@ -71,6 +71,10 @@ struct FoundersOpened {
   bool has_peers = false;
   const Founders::Found& found;
   const std::optional<std::string>& stored;
+  bool is_guarded = false;  // by ReplicaOptions::may_bootstrap
+};
+struct BootstrapJudged {  // by that guard
+  bool is_allowed = false;
 };
 struct StandingKnown {  // at a start, and after each survey of a member that waits
   const Founding& own;

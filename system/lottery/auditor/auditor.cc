@@ -69,6 +69,9 @@ env::awaitable<void> Auditor::drain(env::Instant deadline) {
 }
 
 env::awaitable<rpc::HttpResponse> Auditor::handle(rpc::HttpRequest request) {
+  if (request.method == "GET" && request.target == kRecordsPath) {
+    co_return rpc::json_response(200, rpc::encode(RecordsView{kept_ > 0}));
+  }
   if (request.method != "GET" || !request.target.starts_with(kManifests)) {
     co_return no_manifest(404, "no_such_route");
   }

@@ -91,12 +91,30 @@ env::awaitable<rpc::HttpResponse> Bank::handle(rpc::HttpRequest request) {
     std::int64_t after = 0;
     const char* end = request.target.data() + request.target.size();
     std::from_chars(request.target.data() + kSettlement.size(), end, after);
-    co_return settlement(after);
+    co_return has_rows_up_to(after) ? settlement(after) : error(503, "out_of_service");
   }
   if (request.method == "GET" && request.target.starts_with(kOutcomes)) {
     co_return outcome_of(request.target.substr(kOutcomes.size()));
   }
+  if (request.method == "GET" && request.target == kRecordsPath) {
+    const std::optional<bool> has = from_books([&] { return books_.has_records(); });
+    co_return has ? rpc::json_response(200, rpc::encode(RecordsView{*has}))
+                  : error(503, "out_of_service");
+  }
   co_return error(404, "no_such_route");
+}
+
+// A bank that has lost rows would carry out their keys again, and its new rows would never be read.
+bool Bank::has_rows_up_to(std::int64_t settled) {
+  if (settled > rows_seen_) {
+    rows_seen_ = from_books([&] { return books_.last_row(); }).value_or(0);
+  }
+  if (settled > rows_seen_) {
+    env_.fail_stop("its folder is empty or old: it ends with payment " +
+                   std::to_string(rows_seen_) + ", and the ledger knows of payment " +
+                   std::to_string(settled) + ". Mount or put back its latest folder");
+  }
+  return settled <= rows_seen_;
 }
 
 rpc::HttpResponse Bank::outcome_of(const std::string& key) {
@@ -125,6 +143,9 @@ env::awaitable<rpc::HttpResponse> Bank::act(std::string kind, rpc::HttpRequest r
   }
   if (!understood || body.amount < 0) {
     co_return error(400, "bad_request");
+  }
+  if (!has_rows_up_to(std::atoll(request.header(kSettledHeader).substr(0, 18).c_str()))) {
+    co_return error(503, "out_of_service");
   }
   if (chance("bank.refuse_ppm")) {
     probe::hit<"bank.overloaded">();

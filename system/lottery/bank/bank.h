@@ -52,6 +52,8 @@ class Bank {
   env::awaitable<rpc::HttpResponse> act(std::string kind, rpc::HttpRequest request);
   env::awaitable<rpc::HttpResponse> answer_badly_or(rpc::HttpResponse response, BankEvent event);
   env::awaitable<void> tell_later(BankEvent event);
+  // False: it has not, and the process ends.
+  bool has_rows_up_to(std::int64_t settled);
   rpc::HttpResponse outcome_of(const std::string& key);
   // The outcome once it is stored; null: the disk failed. Calls that come while the disk is busy
   // are decided together.
@@ -67,6 +69,7 @@ class Bank {
   BankBooks books_;
   rpc::ServerPtr server_;
   std::set<std::string> in_progress_;
+  std::int64_t rows_seen_ = 0;  // the journal has at least so many
   struct Undecided {
     MoneyCall call;
     env::WaiterPtr<std::optional<std::string>> outcome;

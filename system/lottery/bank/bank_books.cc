@@ -142,6 +142,15 @@ std::string BankBooks::decide(const MoneyCall& call, std::vector<BankMoved>& mov
   return outcome;
 }
 
+bool BankBooks::has_records() {
+  return books_.query("SELECT 1 FROM outcomes UNION ALL SELECT 1 FROM journal").step();
+}
+
+std::int64_t BankBooks::last_row() {
+  store::Query last = books_.query("SELECT max(sequence) FROM journal");
+  return last.step() ? last.integer(0) : 0;
+}
+
 void BankBooks::forget(std::string_view key) {
   books_.run("DELETE FROM outcomes WHERE key = ?1", key);
 }

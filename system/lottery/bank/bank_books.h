@@ -48,6 +48,8 @@ class BankBooks {
   // REQUIRES: outcome(key) is empty for each, no key comes twice, and there are at most kTogether.
   std::vector<std::string> decide(const std::vector<MoneyCall>& calls);
 
+  bool has_records();  // of any call
+  std::int64_t last_row();  // of the journal; 0: there is none
   // As if the key had never been used, although the bank promised to keep it.
   void forget(std::string_view key);
 

@@ -62,7 +62,8 @@ bool may_give(Role role, const Command& command) {
       return is_any_of<AckOutbox>(command);
     default:
       return role == Role::app && !is_for_planners(command) &&
-             !is_any_of<OpenDraw, AmendDraw, CloseDraw, ReleaseJob, AckOutbox>(command);
+             !is_any_of<OpenDraw, AmendDraw, CloseDraw, ReleaseJob, AckOutbox, MarkRestored>(
+                 command);
   }
 }
 
@@ -94,10 +95,11 @@ bool Rights::may_connect(const std::string& caller, Role callee, std::uint16_t p
     return port == kControlPort && *role == controller;
   }
   return port == kHttpPort &&
-         ((callee == app && is_among(*role, {edge, bank, controller})) ||
+         ((callee == app && is_among(*role, {edge, bank, controller, ledger})) ||
           (callee == bank && is_among(*role, {app, ledger})) ||
           (callee == beacon && is_among(*role, {app, backoffice})) ||
-          (callee == auditor && *role == app) || (callee == provider && *role == controller));
+          (callee == auditor && is_among(*role, {app, ledger})) ||
+          (callee == provider && *role == controller));
 }
 
 bool Rights::may_ask_ledger(const std::string& caller, const LedgerCall& call) const {
@@ -116,6 +118,7 @@ bool Rights::may_ask_ledger(const std::string& caller, const LedgerCall& call) c
 bool Rights::may_ask_app(const std::string& caller, std::string_view target) const {
   const Role entitled = target.starts_with("/v1/bank-events") ? Role::bank
                         : target == kProviderHealthPath       ? Role::controller
+                        : target == kRecordsPath              ? Role::ledger
                                                               : Role::edge;
   return may_all(caller) || role_of(caller) == entitled;
 }

@@ -53,7 +53,8 @@ class AppServer {
         cashier_(provider_ ? std::make_unique<Cashier>(env, ledger_members(deployment.sites),
                                                        *provider_, *deployment.payments)
                            : nullptr),
-        desk_(env, ledger_members(deployment.sites), provider_.get()),
+        desk_(env, ledger_members(deployment.sites), provider_.get(),
+              [this] { return provider_ ? provider_->health() : worker_.health(); }),
         app_(App::start(
             env, {deployment.secret, ledger_members(deployment.sites), bank_caller(),
                   [this](rpc::HttpRequest request) { return desk_.answer(std::move(request)); },
@@ -80,7 +81,8 @@ class AppServer {
     return {[this] { return cashier_->lease(); },
             [this](const auto& reply) { cashier_->take_leased(reply); },
             [this](env::Instant deadline) { return cashier_->is_ready(deadline); },
-            [this](rpc::HttpRequest event) { return cashier_->hear(std::move(event)); }};
+            [this](rpc::HttpRequest event) { return cashier_->hear(std::move(event)); },
+            [this](std::string purchase) { cashier_->begin_checkout(std::move(purchase)); }};
   }
 
   env::Env& env_;
@@ -126,6 +128,12 @@ LedgerOptions ledger_options(const Deployment& deployment, const Site& site) {
   options.is_copy = deployment.copies.contains(site.name);
   options.members = ledger_members(deployment.sites);
   options.bank = http_endpoints(deployment.sites, Role::bank).front();
+  if (deployment.guards_bootstrap) {
+    for (const Role role : {Role::bank, Role::auditor, Role::app}) {
+      const std::string name(role == Role::app ? "payment provider" : traits_of(role).name);
+      options.record_keepers.push_back({name, http_endpoints(deployment.sites, role)});
+    }
+  }
   return options;
 }
 

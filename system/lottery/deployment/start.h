@@ -45,6 +45,8 @@ struct Deployment {
   // Makes what an app server has in front of its API. May be empty.
   std::function<Screen(env::Env& env)> screen = {};
   std::vector<std::string> watched = {};  // users whom the simulated staff may block
+  // Whether a new ledger first asks bank, auditor and provider for records of an earlier one.
+  bool guards_bootstrap = false;
 };
 
 // Starts the service of the site. The returned object is the process's root; null when the process

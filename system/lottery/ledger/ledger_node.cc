@@ -80,6 +80,11 @@ void LedgerNode::serve() {
       return bank->last_entry();
     };
   }
+  if (!options_.record_keepers.empty()) {
+    const auto guard = std::make_shared<BootstrapGuard>(env_, options_.record_keepers,
+                                                        options_.tolerates_another_lottery);
+    options.may_bootstrap = [guard] { return guard->allows(); };
+  }
   replica_ = replica::Replica::start(env_, machine_, std::move(options));
   env::spawn(env_, commit_loop());
   env::spawn(env_, open_draws());

@@ -18,6 +18,7 @@
 
 #include "system/env/async.h"
 #include "system/env/waiter.h"
+#include "system/lottery/ledger/bootstrap_guard.h"
 #include "system/lottery/ledger/ledger_machine.h"
 #include "system/lottery/protocol/ledger_call.h"
 #include "system/lottery/protocol/ledger_members.h"
@@ -47,6 +48,9 @@ struct LedgerOptions {
   // Whether the server of this name may make the call. Empty: all may.
   std::function<bool(const std::string& caller, const LedgerCall& call)> permits = {};
   std::function<void(FiguresView& figures)> measure_disk = {};  // may be empty
+  // For the BootstrapGuard; without keepers there is none.
+  std::vector<RecordKeeper> record_keepers = {};
+  bool tolerates_another_lottery = false;
 };
 
 class LedgerNode {

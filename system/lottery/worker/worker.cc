@@ -85,6 +85,7 @@ env::awaitable<void> Worker::work_loop() {
     if (!due) {
       continue;
     }
+    settled_ = due->settled_sequence;
     if (!due->next_step.empty() && !draining_) {
       work_.spawn(draws_.advance(due->next_step));
     }
@@ -240,6 +241,13 @@ env::awaitable<bool> Worker::work_on(JobView job) {
 }
 
 env::awaitable<void> Worker::resolve(BankCall call) {
+  if (!settled_) {
+    const env::Result<DueView> due = co_await ledger_.due();
+    if (!due) {
+      co_return;
+    }
+    settled_ = due->settled_sequence;
+  }
   const std::string outcome = co_await ask_bank(call);
   if (call.kind == "charge" && (outcome == "captured" || outcome == "declined")) {
     Command fact = RecordCharge{call.purchase, call.key, outcome};
@@ -285,6 +293,7 @@ env::awaitable<std::string> Worker::move_money(BankCall call) {
   request.method = "POST";
   request.target = "/v1/" + call.kind + "s";
   request.headers.emplace(kKeyHeader, key);
+  request.headers.emplace(kSettledHeader, std::to_string(settled_.value_or(0)));
   request.body = rpc::encode(body);
   co_return co_await ask_bank_with(std::move(request));
 }
@@ -300,6 +309,8 @@ env::awaitable<std::string> Worker::ask_bank_with(rpc::HttpRequest request) {
                           std::chrono::ceil<std::chrono::milliseconds>(env_.now() - begin).count()};
   env_.emit(over);
   bank_calls_.end(answered);
+  answered ? failures_.succeeded()
+           : failures_.failed("the bank does not answer, or is overloaded", false, env_.now());
   fill_places();
   probe::tracepoint(slots(SlotStep::Kind::ended));
   if (bank_breaker_.ended(answered, env_.now())) {

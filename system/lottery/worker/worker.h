@@ -25,6 +25,7 @@
 #include "system/lottery/ledger/ledger_client.h"
 #include "system/lottery/worker/call_limit.h"
 #include "system/lottery/worker/draw_steps.h"
+#include "system/lottery/worker/failure_streak.h"
 #include "system/lottery/worker/tracepoints.h"
 #include "system/lottery/worker/winners.h"
 #include "system/traffic/breaker.h"
@@ -50,6 +51,7 @@ class Worker {
   // further call now, and the ledger hands the call out later.
   std::optional<Command> lease();
   void take_leased(const env::Result<LedgerReply>& reply);
+  PaymentHealth health() const { return {failures_.why(env_.now())}; }
 
  private:
   env::awaitable<void> work_loop();
@@ -87,8 +89,10 @@ class Worker {
   std::int64_t leases_ = 0;  // by lease(), with no reply yet
   // The latest as_of_us of a settlement file. A bank that keeps its keys for ever tells none.
   std::int64_t bank_time_us_ = 0;
+  std::optional<std::int64_t> settled_;  // for kSettledHeader; null: the ledger has not said yet
   bool calls_wait_ = false;  // there were more bank calls than places for them
   traffic::Breaker bank_breaker_;
+  FailureStreak failures_;
   DrawSteps draws_;
   Winners winners_;
   env::Condition woken_;  // also by drain()
