@@ -161,7 +161,8 @@ env::awaitable<rpc::HttpResponse> App::answer(rpc::HttpRequest request) {
   if (request.method != "GET" && is_too_long(request)) {
     co_return too_long(request);
   }
-  if (desk_ && (request.target.starts_with(kStaffPath) || request.target == kProviderHealthPath)) {
+  if (desk_ && (request.target.starts_with(kStaffPath) || request.target == kProviderHealthPath ||
+                request.target == kRecordsPath)) {
     co_return co_await desk_(std::move(request));
   }
   const std::vector<std::string> path = split_path(request.target);
@@ -221,7 +222,7 @@ env::awaitable<rpc::HttpResponse> App::read(rpc::HttpRequest request, std::strin
     co_return bad_request();
   }
   Freshness freshness = std::move(*asked);
-  const bool for_all = kind == "results" && freshness.level == kSession;
+  const bool for_all = (kind == "results" || kind == "sales") && freshness.level == kSession;
   env::Result<LedgerReply> reply = env::error_code(env::asio::error::operation_not_supported);
   std::string user = request.header(kUserHeader);
   const bool own = !user.empty();
@@ -235,8 +236,16 @@ env::awaitable<rpc::HttpResponse> App::read(rpc::HttpRequest request, std::strin
     reply = co_await ledger_.payout(std::move(user), std::move(id), std::move(freshness));
   } else if (kind == "balance" && id.empty() && own) {
     reply = co_await ledger_.balance(std::move(user), std::move(freshness));
-  } else if (kind == "history" && id.empty() && own) {
-    reply = co_await ledger_.history(std::move(user), freshness.watermark);
+  } else if (kind == "history" && own) {
+    const std::int64_t sequence = id.empty() ? 0 : std::atoll(id.substr(0, 18).c_str());
+    reply = co_await ledger_.history(std::move(user), freshness.watermark,
+                                     id.empty() || sequence > 0 ? sequence : -1);
+  } else if (kind == "sales" && id.empty()) {
+    reply = co_await ledger_.conduct(std::string(), std::move(freshness));
+    if (reply && reply->status == 200) {
+      const RulesView rules = rpc::decode_known<ConductView>(reply->body).rules;
+      reply->body = rpc::encode(SalesView{!rules.sales_stopped.empty() || rules.restored_us != 0});
+    }
   } else if (kind == "purchases" && own) {
     reply = co_await ledger_.under_way(std::move(user), std::move(freshness));
   } else if (kind == "standing" && id.empty() && own) {

@@ -9,7 +9,8 @@
 //   GET  /v1/purchases/{id}         (user)       its state
 //   GET  /v1/results/{draw}                      numbers and prizes, once they are published
 //   GET  /v1/balance                (user)       what he has won and not spent
-//   GET  /v1/history                (user)       the latest of his notifications: OutboxRows
+//   GET  /v1/history[/{earlier}]    (user)       his notifications, page by page: HistoryView
+//   GET  /v1/sales                               whether staff or a restore have stopped them
 //   POST /v1/payouts                (key, user)  have it paid out
 //   GET  /v1/payouts/{id}           (user)       whether the money has arrived
 //   GET  /v1/purchases/{id}/confirmation (user)  where he has to go to pay: ConfirmationView
@@ -56,16 +57,17 @@ struct BankCaller {
   std::function<std::optional<Command>()> lease = [] { return std::nullopt; };
   // Takes the ledger's reply to that command. Called once for each.
   std::function<void(const env::Result<LedgerReply>&)> take = [](const auto&) {};
-  // The next two are for a payment provider (payments/cashier.h), and empty without one.
+  // The rest is for a payment provider (payments/cashier.h), and empty without one.
   std::function<env::awaitable<bool>(env::Instant deadline)> is_ready = {};
   rpc::HttpHandler hear = {};
+  std::function<void(std::string purchase)> begin_checkout = {};
 };
 
 struct AppOptions {
   std::string watermark_secret;  // the same for all app servers
   LedgerMembers ledger;
   BankCaller bank_caller = {};
-  rpc::HttpHandler desk = {};  // answers at kStaffPath and kProviderHealthPath; may be empty
+  rpc::HttpHandler desk = {};  // answers as Desk::answer(); may be empty
   Screen screen = {};          // may be empty
 };
 

@@ -50,8 +50,11 @@ env::awaitable<rpc::HttpResponse> App::pay(rpc::HttpRequest request, std::string
   const std::string user = request.header(kUserHeader);
   const std::string key = request.header(kKeyHeader);
   const bool goes_to_provider = bank_caller_.hear && body.card == kAtProvider;
-  Command command = Pay{user, key, std::move(purchase), std::move(body.card)};
+  Command command = Pay{user, key, purchase, std::move(body.card)};
   env::Result<LedgerReply> reply = co_await propose_payment(std::move(command), request.deadline);
+  if (reply && reply->status == kPaymentIsOpen && bank_caller_.begin_checkout) {
+    bank_caller_.begin_checkout(std::move(purchase));
+  }
   if (reply && reply->status == kPaymentIsOpen && !goes_to_provider) {
     reply = co_await outcome(user, key, std::move(*reply), request.deadline);
   }
@@ -154,7 +157,10 @@ env::awaitable<rpc::HttpResponse> App::restrain(rpc::HttpRequest request) {
   } catch (const rpc::CodecError&) {
     co_return bad_request();
   }
-  env::Result<LedgerReply> reply = co_await ledger_.propose(std::move(command), request.deadline);
+  env::awaitable<env::Result<LedgerReply>> proposing =
+      std::holds_alternative<TakeBreak>(command) ? ledger_.restrain(command, user, request.deadline)
+                                                 : ledger_.propose(command, request.deadline);
+  env::Result<LedgerReply> reply = co_await std::move(proposing);
   co_return from_ledger(std::move(reply));
 }
 

@@ -34,6 +34,8 @@ Cashier::Cashier(env::Env& env, const LedgerMembers& ledger, PaymentProvider& pr
       provider_(provider),
       terms_(options.terms),
       list_every_(options.list_every),
+      list_pace_(env.now(), options.idle_list_every),
+      late_rows_(env, ledger_, provider, options),
       changed_(env),
       has_room_(env),
       rounds_(env),
@@ -42,11 +44,13 @@ Cashier::Cashier(env::Env& env, const LedgerMembers& ledger, PaymentProvider& pr
 void Cashier::start() {
   rounds_.spawn(lease_loop());
   rounds_.spawn(list_loop());
+  rounds_.spawn(late_rows_.watch());
 }
 
 env::awaitable<void> Cashier::drain(env::Instant deadline) {
   probe::tracepoint(DrainBegan{true});
   is_draining_ = true;
+  late_rows_.stop();
   changed_.notify_all();
   has_room_.notify_all();
   co_await rounds_.join(deadline);
@@ -102,14 +106,18 @@ env::awaitable<void> Cashier::list_loop() {
     probe::tracepoint(LoopResumed{Loop::movements});
     has_more = false;
     env::Result<ProviderView> used = co_await ledger_.provider();
-    if (!used || used->since_us == 0 || is_draining_) {
+    if (!used || used->since_us == 0 || is_draining_ ||
+        !list_pace_.is_due(env_.now(), used->cursor)) {
       continue;
     }
-    const std::vector<RecordMovement> rows = co_await provider_.movements(std::move(*used));
-    probe::tracepoint(LoopFetched{Loop::movements, std::ssize(rows)});
-    if (!rows.empty()) {
+    const std::optional<std::vector<RecordMovement>> rows =
+        co_await provider_.movements(std::move(*used));
+    probe::tracepoint(LoopFetched{Loop::movements, rows ? std::ssize(*rows) : 0});
+    if (rows && rows->empty()) {
+      list_pace_.has_read(env_.now());
+    } else if (rows) {
       has_more = true;
-      Proposals facts(rows.begin(), rows.end());
+      Proposals facts(rows->begin(), rows->end());
       co_await ledger_.propose(std::move(facts));
     }
   }
@@ -153,6 +161,9 @@ std::size_t Cashier::take(const env::Result<LedgerReply>& reply) {
     if (breaker_.allows(env_.now())) {  // else it is handed out again
       calls_.begin();
       probe::tracepoint(slots(SlotStep::Kind::began));
+      if (payment.kind == "charge" && payment.object.empty()) {
+        beginning_.insert(payment.reference);
+      }
       work_.spawn(resolve(std::move(payment)));
     }
   }
@@ -173,9 +184,61 @@ env::awaitable<void> Cashier::resolve(PaymentView payment) {
     has_room_.notify_all();
   }
   probe::tracepoint(slots(SlotStep::Kind::ended));
+  if (payment.object.empty()) {
+    beginning_.erase(payment.reference);
+  }
+  co_await report(std::move(payment), std::move(standing));
+}
+
+void Cashier::begin_checkout(std::string purchase) {
+  if (beginning_.insert(purchase).second) {
+    waiting_checkouts_.push_back(std::move(purchase));
+    start_checkouts();
+  }
+}
+
+// What is dropped here is still due in the ledger.
+void Cashier::start_checkouts() {
+  while (!waiting_checkouts_.empty() && checkouts_.free() > 0) {
+    std::string purchase = std::move(waiting_checkouts_.front());
+    waiting_checkouts_.pop_front();
+    if (is_draining_ || checkout_breaker_.pauses(env_.now())) {
+      beginning_.erase(purchase);
+    } else {
+      checkouts_.begin();
+      work_.spawn(check_out(std::move(purchase)));
+    }
+  }
+}
+
+env::awaitable<void> Cashier::check_out(std::string purchase) {
+  const env::Result<LedgerReply> known = co_await ledger_.money(purchase);
+  const MoneyView money =
+      known && known->status == 200 ? rpc::decode_known<MoneyView>(known->body) : MoneyView();
+  const auto payment = std::ranges::find_if(money.payments, [](const PaymentView& each) {
+    return each.kind == "charge" && each.is_wanted && each.object.empty();
+  });
+  const bool begins = payment != money.payments.end() && checkout_breaker_.allows(env_.now());
+  Standing standing{Is::absent};
+  if (begins) {
+    probe::hit<"cashier.checkout_without_a_lease">();
+    probe::tracepoint(PaymentTaken{*payment});
+    standing = co_await charge(*payment);
+    checkout_breaker_.ended(standing.is != Is::unknown, env_.now());
+  }
+  checkouts_.end(standing.is != Is::unknown);
+  beginning_.erase(purchase);
+  start_checkouts();
+  if (begins) {
+    co_await report(*payment, std::move(standing));
+  }
+}
+
+env::awaitable<void> Cashier::report(PaymentView payment, Standing standing) {
+  list_pace_.saw_activity(env_.now());
   const bool is_news = fact_of("", 0, standing).state != "open" || standing.url != payment.url ||
                        (payment.kind == "refund" && payment.object.empty());
-  if (is_answered && standing.is != Is::absent && is_news) {
+  if (standing.is != Is::unknown && standing.is != Is::absent && is_news) {
     co_await record(std::move(payment), std::move(standing));
   } else {
     probe::tracepoint(PaymentLeft{});
@@ -227,6 +290,15 @@ env::awaitable<Standing> Cashier::pay_back_or_out(PaymentView payment) {
 
 env::awaitable<std::optional<PaymentView>> Cashier::record(PaymentView payment, Standing standing) {
   probe::tracepoint(PaymentStepBegan{"record", payment});
+  if (standing
+          .is_unfunded) {  // staff are told first: afterwards the payout is not handed out again
+    probe::hit<"cashier.payout_was_unfunded">();
+    Command matter = RecordStray{unfunded_id(payment.reference), std::string(kUnfundedPayout),
+                                 payment.payment, "", payment.amount};
+    if (!co_await ledger_.propose(std::move(matter))) {
+      co_return std::nullopt;
+    }
+  }
   for (int attempt = 0; attempt < kFactTries; ++attempt) {
     probe::tracepoint(TryBegan{&payment, attempt == 0});
     Command fact = fact_of(payment.payment, payment.since_us, standing);
@@ -260,6 +332,7 @@ env::awaitable<rpc::HttpResponse> Cashier::hear(rpc::HttpRequest event) {
   int ledger_status = 0;
   if (heard.fact) {
     probe::hit<"cashier.told_by_an_event">();
+    list_pace_.saw_activity(env_.now());
     const env::Result<LedgerReply> reply =
         co_await ledger_.propose(std::move(*heard.fact), event.deadline);
     ledger_status = reply ? reply->status : 503;

@@ -3,10 +3,13 @@
 // could lose, and two cashiers with the same payment do no harm. README.md has the steps.
 #pragma once
 
+#include <deque>
 #include <optional>
+#include <set>
 
 #include "system/env/task_group.h"
 #include "system/lottery/ledger/ledger_client.h"
+#include "system/lottery/payments/late_rows.h"
 #include "system/lottery/payments/payment_options.h"
 #include "system/lottery/payments/payment_provider.h"
 #include "system/lottery/worker/call_limit.h"
@@ -29,6 +32,9 @@ class Cashier {
   // As Worker::lease() and Worker::take_leased().
   std::optional<Command> lease();
   void take_leased(const env::Result<LedgerReply>& reply);
+  // A buyer waits for this purchase. If no lease has brought its charge, because polls have taken
+  // the places or opened the breaker, it begins under a limit and a breaker of its own.
+  void begin_checkout(std::string purchase);
   // Answers a request to kPaymentEventsPath.
   env::awaitable<rpc::HttpResponse> hear(rpc::HttpRequest event);
 
@@ -48,6 +54,9 @@ class Cashier {
   SlotStep slots(SlotStep::Kind kind, std::int64_t unused = 0) const;
   std::size_t take(const env::Result<LedgerReply>& reply);  // how many there were
   env::awaitable<void> resolve(PaymentView payment);
+  void start_checkouts();
+  env::awaitable<void> check_out(std::string purchase);
+  env::awaitable<void> report(PaymentView payment, Standing standing);  // if it is news
   // Both return what the provider has said last.
   env::awaitable<Standing> charge(PaymentView payment);
   env::awaitable<Standing> pay_back_or_out(PaymentView payment);
@@ -62,6 +71,12 @@ class Cashier {
   const env::Duration list_every_;
   CallLimit calls_;
   traffic::Breaker breaker_;
+  CallLimit checkouts_;
+  traffic::Breaker checkout_breaker_;
+  std::deque<std::string> waiting_checkouts_;  // purchases
+  std::set<std::string> beginning_;            // purchases whose first step is under way, or waits
+  IdlePace list_pace_;
+  LateRows late_rows_;
   std::int64_t leases_ = 0;  // by lease(), with no reply yet
   bool is_ready_ = false;
   bool payments_wait_ = false;  // there were more than places for them

@@ -5,7 +5,9 @@
 #include <iterator>
 #include <utility>
 
+#include "system/lottery/accounts/guard.h"
 #include "system/lottery/protocol/events.h"
+#include "system/lottery/web/forms.h"
 #include "system/rpc/event.h"
 #include "system/rpc/parse.h"
 
@@ -21,6 +23,10 @@ rpc::HttpResponse passed_on(const env::Result<LedgerReply>& reply) {
                : desk_error(503, "unavailable", "The ledger has not answered. Please try again.");
 }
 
+rpc::HttpResponse lacks_a_reason() {
+  return desk_error(400, "bad_request", "Expected a reason of 1 to 200 bytes.");
+}
+
 // The ledger refuses a name or a reason that is empty, but not one of spaces.
 bool is_signed_with_blanks(const std::string& text) {
   const rpc::Json body = rpc::try_parse(text);
@@ -34,10 +40,13 @@ bool is_signed_with_blanks(const std::string& text) {
 
 }  // namespace
 
-Desk::Desk(env::Env& env, const LedgerMembers& ledger, PaymentProvider* provider)
+Desk::Desk(env::Env& env, const LedgerMembers& ledger, PaymentProvider* provider,
+           std::function<PaymentHealth()> health)
     : env_(env),
       ledger_(env, ledger),
       provider_(provider),
+      health_(std::move(health)),
+      reconciliation_(env, ledger_, provider),
       server_(rpc::serve_http(env, kDeskPort, [this](rpc::HttpRequest request) {
         return handle(std::move(request));
       })) {}
@@ -65,6 +74,7 @@ env::awaitable<rpc::HttpResponse> Desk::handle(rpc::HttpRequest request) {
   }
   Command command;
   std::optional<Correction> correction;
+  std::optional<AccountReset> resetting;
   try {
     if (asked == "POST /mark") {
       command = rpc::decode<MarkAccount>(request.body);
@@ -78,6 +88,14 @@ env::awaitable<rpc::HttpResponse> Desk::handle(rpc::HttpRequest request) {
       command = rpc::decode<DecideDispute>(request.body);
     } else if (asked == "POST /return") {
       command = rpc::decode<ReturnPayout>(request.body);
+    } else if (asked == "POST /balance") {
+      command = rpc::decode<CorrectBalance>(request.body);
+    } else if (asked == "POST /settle") {
+      command = rpc::decode<SettleStray>(request.body);
+    } else if (asked == "POST /confirm-restore") {
+      command = rpc::decode<ConfirmRestore>(request.body);
+    } else if (asked == "POST /reset") {
+      resetting = rpc::decode<AccountReset>(request.body);
     } else {
       co_return desk_error(404, "no_such_route", "There is nothing at this path for this method.");
     }
@@ -87,20 +105,60 @@ env::awaitable<rpc::HttpResponse> Desk::handle(rpc::HttpRequest request) {
   if (correction) {
     co_return co_await correct(std::move(*correction));
   }
+  if (resetting) {
+    co_return co_await reset(std::move(*resetting));
+  }
+  co_return co_await carry_out(std::move(command));
+}
+
+env::awaitable<rpc::HttpResponse> Desk::carry_out(Command command) {
   if (auto* payout = std::get_if<ReturnPayout>(&command)) {
     co_return co_await return_payout(std::move(*payout));
   }
-  const env::Result<LedgerReply> reply = co_await ledger_.propose(std::move(command));
-  co_return passed_on(reply);
+  if (const auto* mark = std::get_if<MarkAccount>(&command);
+      mark != nullptr && mark->mark == "blocked" && mark->value == "yes") {
+    std::string customer = mark->customer;
+    const env::Result<LedgerReply> reply =
+        co_await ledger_.restrain(std::move(command), std::move(customer));
+    co_return passed_on(reply);
+  }
+  const auto* const settling = std::get_if<SettleStray>(&command);
+  const auto* const confirming = std::get_if<ConfirmRestore>(&command);
+  if (settling == nullptr && confirming == nullptr) {
+    const env::Result<LedgerReply> reply = co_await ledger_.propose(std::move(command));
+    co_return passed_on(reply);
+  }
+  // These move money before the ledger sees their signature.
+  if (settling != nullptr ? !is_signed(settling->staff, settling->reason)
+                          : !is_signed(confirming->staff, confirming->reason)) {
+    co_return lacks_a_reason();
+  }
+  env::awaitable<Reply> work = settling != nullptr ? reconciliation_.settle(*settling)
+                                                   : reconciliation_.confirm(*confirming);
+  const Reply reply = co_await std::move(work);
+  co_return rpc::json_response(reply.status, reply.body);
+}
+
+env::awaitable<rpc::HttpResponse> Desk::tell_about_the_provider(std::string path) {
+  if (path == kProviderHealthPath) {
+    int status = 404;
+    if (provider_ != nullptr) {
+      const bool answers = co_await provider_->answers();
+      status = answers ? 200 : 503;
+    }
+    co_return rpc::json_response(status, rpc::encode(health_()));
+  }
+  std::optional<RecordsView> held = RecordsView();
+  if (provider_ != nullptr) {
+    held = co_await provider_->records();
+  }
+  co_return held ? rpc::json_response(200, rpc::encode(*held))
+                 : desk_error(503, "unavailable", "The provider has not answered.");
 }
 
 env::awaitable<rpc::HttpResponse> Desk::answer(rpc::HttpRequest request) {
-  if (request.target == kProviderHealthPath) {
-    if (provider_ == nullptr) {
-      co_return rpc::json_response(404, "{}");
-    }
-    const bool answers = co_await provider_->answers();
-    co_return rpc::json_response(answers ? 200 : 503, "{}");
+  if (!request.target.starts_with(kStaffPath)) {
+    co_return co_await tell_about_the_provider(std::move(request.target));
   }
   request.target.erase(0, kStaffPath.size() - 1);
   StaffAsked asked{request.header(kUserHeader), request.target};
@@ -133,7 +191,22 @@ env::awaitable<std::optional<rpc::HttpResponse>> Desk::refusal_of(rpc::HttpReque
   if (!body.is_object()) {
     co_return desk_error(400, "bad_request", "Expected a JSON object.");
   }
-  if (body.value("mark", rpc::Json()) == "role" || body.value("rule", rpc::Json()) == "day_s") {
+  bool is_for_operators = body.value("mark", rpc::Json()) == "role" ||
+                          body.value("rule", rpc::Json()) == "day_s" ||
+                          request->target == "/confirm-restore";
+  // Else a manager could act in the name of a colleague.
+  if (const rpc::Json name = body.value("customer", rpc::Json());
+      request->target == "/reset" && name.is_string()) {
+    std::string customer = name.get<std::string>();
+    linear = {std::string(kLinear), 0};
+    const env::Result<LedgerReply> other =
+        co_await ledger_.conduct(std::move(customer), std::move(linear));
+    if (!other || other->status != 200) {
+      co_return passed_on(other);
+    }
+    is_for_operators = !rpc::decode_known<ConductView>(other->body).standing.role.empty();
+  }
+  if (is_for_operators) {
     co_return desk_error(403, "forbidden", "Only operators may change this.");
   }
   bool is_own = body.value("customer", rpc::Json()) == staff;
@@ -168,7 +241,11 @@ env::awaitable<std::optional<rpc::HttpResponse>> Desk::refusal_of(rpc::HttpReque
   co_return std::nullopt;
 }
 
-env::awaitable<rpc::HttpResponse> Desk::customer(std::string name) {
+env::awaitable<rpc::HttpResponse> Desk::customer(std::string path) {
+  const std::size_t slash = std::min(path.find('/'), path.size());
+  const std::string name = percent_decoded(path.substr(0, slash));
+  const std::int64_t earlier =
+      std::atoll(path.substr(std::min(slash + 1, path.size()), 18).c_str());
   Freshness freshness{std::string(kLinear), 0};
   const env::Result<LedgerReply> conduct = co_await ledger_.conduct(name, freshness);
   if (!conduct || conduct->status != 200) {
@@ -180,7 +257,7 @@ env::awaitable<rpc::HttpResponse> Desk::customer(std::string name) {
   const env::Result<LedgerReply> account = co_await ledger_.session(registrar, note, freshness);
   const env::Result<LedgerReply> balance = co_await ledger_.balance(name, freshness);
   const env::Result<LedgerReply> under_way = co_await ledger_.under_way(name, freshness);
-  const env::Result<LedgerReply> history = co_await ledger_.history(name, conduct->index);
+  const env::Result<LedgerReply> history = co_await ledger_.history(name, conduct->index, earlier);
   for (const auto* part : {&account, &balance, &under_way, &history}) {
     if (!*part || (part != &account && (*part)->status != 200)) {
       co_return passed_on(*part);
@@ -189,20 +266,50 @@ env::awaitable<rpc::HttpResponse> Desk::customer(std::string name) {
   const CustomerView view{account->status == 200, rpc::decode_known<BalanceView>(balance->body),
                           rpc::decode_known<ConductView>(conduct->body),
                           rpc::decode_known<PurchaseViews>(under_way->body),
-                          rpc::decode_known<OutboxRows>(history->body)};
+                          rpc::decode_known<HistoryView>(history->body)};
   co_return rpc::json_response(200, rpc::encode(view));
 }
 
-// CorrectResult has no place for a name and a reason, so a note of the ledger goes before it.
-env::awaitable<rpc::HttpResponse> Desk::correct(Correction correction) {
-  if (correction.staff.empty() || correction.reason.empty() ||
-      std::ssize(correction.reason) > kMaxReasonBytes) {
-    co_return desk_error(400, "bad_request", "Expected a reason of 1 to 200 bytes.");
+env::awaitable<env::Result<LedgerReply>> Desk::sign(std::string kind, std::string staff,
+                                                    std::string reason, std::string act) {
+  if (!is_signed(staff, reason)) {
+    co_return LedgerReply{{400, lacks_a_reason().body}};
   }
   const std::string id =
-      "correction/" + std::to_string(env::to_unix_us(env_.wall_now())) + "-" + correction.staff;
-  Command note = SessionPut{std::string(kLedgerItself), id, 1, rpc::encode(correction)};
-  env::Result<LedgerReply> reply = co_await ledger_.propose(std::move(note));
+      kind + "/" + std::to_string(env::to_unix_us(env_.wall_now())) + "-" + staff;
+  Command note = SessionPut{std::string(kLedgerItself), id, 1, std::move(act)};
+  co_return co_await ledger_.propose(std::move(note));
+}
+
+// Password and second factor stay until the code is used, so nobody is locked out by a mistake.
+env::awaitable<rpc::HttpResponse> Desk::reset(AccountReset reset) {
+  env::awaitable<env::Result<LedgerReply>> signing =
+      sign("reset", reset.staff, reset.reason, rpc::encode(reset));
+  env::Result<LedgerReply> reply = co_await std::move(signing);
+  if (!reply || reply->status != 200) {
+    co_return passed_on(reply);
+  }
+  const std::string registrar(kRegistrar);
+  const std::string note = std::string(kGuardNote) + reset.customer;
+  Freshness linear{std::string(kLinear), 0};
+  reply = co_await ledger_.session(registrar, note, std::move(linear));
+  if (!reply) {
+    co_return passed_on(reply);
+  }
+  Guard guard =
+      guard_in(reply->status == 200 ? rpc::decode_known<SessionView>(reply->body) : SessionView());
+  guard.codes.clear();
+  const ResetCode made{add_recovery_code(guard, random_digits(env_))};
+  Command keeping = SessionPut{registrar, note, guard.version + 1, rpc::encode(guard)};
+  reply = co_await ledger_.propose(std::move(keeping));
+  co_return reply && reply->status == 200 ? rpc::json_response(200, rpc::encode(made))
+                                          : passed_on(reply);
+}
+
+env::awaitable<rpc::HttpResponse> Desk::correct(Correction correction) {
+  env::awaitable<env::Result<LedgerReply>> signing =
+      sign("correction", correction.staff, correction.reason, rpc::encode(correction));
+  env::Result<LedgerReply> reply = co_await std::move(signing);
   if (reply && reply->status == 200) {
     Command command = CorrectResult{correction.draw, correction.notice};
     reply = co_await ledger_.propose(std::move(command));

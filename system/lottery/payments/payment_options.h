@@ -17,6 +17,7 @@ struct PaymentOptions {
   std::string currency = "eur";
   UseProvider terms{900'000'000, 86'400'000'000};
   env::Duration list_every = std::chrono::minutes(1);  // how often each worker asks what has moved
+  env::Duration idle_list_every = list_every;  // ... at least, after a long time without payments
 };
 
 }  // namespace lottery

@@ -29,6 +29,8 @@ struct Standing {
   std::string object = {};
   std::string intent = {};
   std::string url = {};
+  std::string movement = {};  // of a refund: its row in the list of what has moved
+  bool is_unfunded = false;   // a payout has failed because the operator's balance is too low
 };
 
 // The same as a fact for the ledger. REQUIRES: it is neither unknown nor absent.
@@ -47,6 +49,23 @@ struct Heard {
   std::optional<Command> fact = {};
 };
 
+// A step backwards through the list of what has moved.
+struct LookBack {
+  std::string before;       // the row at which it goes on; empty: it has ended
+  std::int64_t span_s = 0;  // how far it goes, from the first row that it finds
+  std::int64_t from_s = 0;  // the provider's time at which it ends; 0: not known yet
+  MovementRows found = {};  // by the last step, the oldest first
+};
+
+// A payout that the provider has made for this lottery.
+struct PayoutMade {
+  RecordStray row;
+  std::string reference;
+  std::int64_t since_us = 0;
+  std::string user;  // empty: an earlier release has made it
+};
+
+// Null, everywhere: the provider has not answered.
 class PaymentProvider {
  public:
   virtual ~PaymentProvider() = default;
@@ -61,12 +80,25 @@ class PaymentProvider {
   virtual env::awaitable<Standing> confirm(PaymentView payment) = 0;
   virtual env::awaitable<Standing> cancel(PaymentView payment) = 0;
 
-  // The next rows of the list of what has moved, the oldest first. Empty also when it is not known.
-  virtual env::awaitable<std::vector<RecordMovement>> movements(ProviderView read) = 0;
+  // The next rows of the list of what has moved, the oldest first.
+  virtual env::awaitable<std::optional<std::vector<RecordMovement>>> movements(
+      ProviderView read) = 0;
+  virtual env::awaitable<std::optional<LookBack>> look_back(LookBack last) = 0;
   // Verifies that the event is the provider's.
   virtual env::awaitable<Heard> hear(rpc::HttpRequest event) = 0;
-  // For operators: whether it answers, and accepts the lottery's key.
+
+  // For operators: whether it answers, and accepts the lottery's key. While it does, this costs
+  // none of the reads that the provider allows.
   virtual env::awaitable<bool> answers() = 0;
+  virtual PaymentHealth health() const = 0;
+
+  // Whose payments the account has.
+  virtual env::awaitable<std::optional<RecordsView>> records() = 0;
+  // All since this time, at once; the list of what has moved may lag.
+  virtual env::awaitable<std::optional<std::vector<PayoutMade>>> payouts_since(
+      std::int64_t unix_us) = 0;
+  // Ends all of the lottery's pages on which somebody could still pay. False: some may be left.
+  virtual env::awaitable<bool> close_pages() = 0;
   // For staff: sentences about where the money of a payment is, up to the operator's own bank.
   virtual env::awaitable<std::vector<std::string>> trail(PaymentView payment) = 0;
 };

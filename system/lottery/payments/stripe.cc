@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <charconv>
 
+#include "system/env/async.h"
 #include "system/lottery/protocol/events.h"
 #include "system/lottery/protocol/protocol.h"
 #include "system/lottery/web/forms.h"
@@ -15,6 +16,10 @@ namespace {
 constexpr env::Duration kProviderTimeout = std::chrono::seconds(8);
 static_assert(kProviderTimeout < std::chrono::microseconds(kLookAgainLeast_us));
 constexpr const char* kApiVersion = "2026-02-25.clover";
+constexpr env::Duration kHealthIsFresh = std::chrono::seconds(5);
+constexpr int kRateLimited = 429;
+constexpr int kCheckoutTries = 5;
+constexpr std::uint64_t kCheckoutPause_ms = 150;  // at most, after the first try; then doubled
 
 std::string parameter(std::string_view name, std::string_view value) {
   return std::string(name) + "=" + encoded(value) + "&";
@@ -73,6 +78,7 @@ Standing Stripe::standing_of(const rpc::Json& object) {
   if (kind == "transfer") {
     standing.is = succeeded;
   } else if (kind == "refund") {
+    standing.movement = text(object, "balance_transaction");
     standing.is = status == "succeeded"                        ? succeeded
                   : status == "failed" || status == "canceled" ? failed
                                                                : processing;
@@ -116,9 +122,6 @@ env::awaitable<Stripe::Said> Stripe::send(rpc::HttpRequest request) {
   request.headers.emplace("stripe-version", kApiVersion);
   const std::string asked =
       request.method + " " + request.target.substr(0, request.target.find('?'));
-  // That a card or a cancellation is refused is no trouble: it is how the provider answers.
-  const bool makes =
-      !asked.ends_with("/confirm") && !asked.ends_with("/cancel") && !asked.ends_with("/expire");
   const traffic::HttpCaller::Outcome outcome =
       co_await provider_.ask(0, std::move(request), env_.now() + kProviderTimeout);
   Said said;
@@ -126,21 +129,55 @@ env::awaitable<Stripe::Said> Stripe::send(rpc::HttpRequest request) {
     said.status = outcome.response->status;
     said.body = rpc::try_parse(outcome.response->body);
   }
-  if (said.status == 0) {
-    complain(asked + ": " + outcome.response.error().message());
-  } else if (said.status == 401) {
-    complain(asked + ": it does not accept the key");  // its message has a part of the key
-  } else if (said.status == 403 || said.status == 404 || (said.is_refusal() && makes)) {
-    complain(asked + ": " + std::to_string(said.status) + " " + text(said.body, "error.message"));
-  }
+  judge(asked, said, outcome.response ? env::error_code() : outcome.response.error());
   co_return said;
 }
 
-void Stripe::complain(const std::string& what) {
-  if (env_.now() >= is_quiet_until_) {
-    is_quiet_until_ = env_.now() + std::chrono::minutes(1);
+void Stripe::judge(const std::string& asked, const Said& said, const env::error_code& error) {
+  const bool ends = asked.ends_with("/cancel") || asked.ends_with("/expire");
+  // That a card or a cancellation is refused is no trouble: it is how the provider answers.
+  const bool lasts = said.status == 401 || said.status == 403 || said.status == 404 ||
+                     (said.is_refusal() && !ends && !asked.ends_with("/confirm"));
+  // The message of a 401 has a part of the key.
+  const std::string why =
+      asked + ": " +
+      (said.status == 0     ? error.message()
+       : said.status == 401 ? "it does not accept the key"
+                            : std::to_string(said.status) + " " + text(said.body, "error.message"));
+  if (lasts || said.status == 0) {
+    complain(why, is_quiet_until_);
+  }
+  const bool is_down = said.status == 0 || said.status >= 500;
+  is_well_ = !is_down && said.status != 401 && (said.status != 403 || asked.starts_with("POST"));
+  is_well_until_ = env_.now() + kHealthIsFresh;
+  if (!ends &&
+      (asked.starts_with("POST /v1/payment_intents") || asked.starts_with("POST /v1/checkout"))) {
+    lasts || is_down || said.status == kRateLimited ? charges_.failed(why, lasts, env_.now())
+                                                    : charges_.succeeded();
+  }
+}
+
+void Stripe::complain(const std::string& what, env::Instant& quiet_until) {
+  if (env_.now() >= quiet_until) {
+    quiet_until = env_.now() + std::chrono::minutes(1);
     env_.emit(ProviderTrouble{what});
   }
+}
+
+// A connection shows that it is there, and the reads of the list show that the key is good.
+env::awaitable<bool> Stripe::answers() {
+  if (!is_well_ && env_.now() >= may_probe_at_) {
+    may_probe_at_ = env_.now() + kHealthIsFresh / 2;
+    std::string target = "/v1/payment_intents?limit=1";
+    co_await get(std::move(target));
+  } else if (is_well_ && env_.now() >= is_well_until_) {
+    env::Endpoint provider = options_.provider;
+    const env::Result<env::Stream> stream =
+        co_await env_.connect(std::move(provider), kHealthIsFresh / 2);
+    is_well_ = stream.has_value();
+    is_well_until_ = env_.now() + kHealthIsFresh;
+  }
+  co_return is_well_;
 }
 
 std::string Stripe::name_of(const PaymentView& payment) const {
@@ -195,8 +232,16 @@ env::awaitable<Standing> Stripe::make(PaymentView payment) {
   } else {
     form += parameter("amount", amount) + parameter("currency", options_.currency);
   }
-  std::string key = key_for(payment, "make");
-  const Said said = co_await post(std::move(path), std::move(form), std::move(key));
+  const std::string key = key_for(payment, "make");
+  Said said = co_await post(path, form, key);
+  // A buyer waits for this, and the ledger would hand it out again only after ten seconds.
+  for (int tries = 1; said.status == kRateLimited && tries < kCheckoutTries; ++tries) {
+    probe::hit<"stripe.checkout_tried_again">();
+    const std::chrono::milliseconds pause(env_.random("stripe.pause") %
+                                          (kCheckoutPause_ms << (tries - 1)));
+    co_await env::sleep_for(env_, pause);
+    said = co_await post(path, form, key);
+  }
   co_return said.is_refusal() ? Standing{Standing::Is::failed} : standing_of(said.body);
 }
 
@@ -266,7 +311,8 @@ env::awaitable<Standing> Stripe::refund(PaymentView payment) {
       parameter("payment_intent", payment.intent) + metadata_for(payment, "metadata");
   std::string key = key_for(payment, "make");
   const Said said = co_await post(std::move(path), std::move(form), std::move(key));
-  if (text(said.body, "error.code") != "charge_disputed") {
+  if (const std::string code = text(said.body, "error.code");
+      code != "charge_disputed" && code != "refund_disputed_payment") {
     co_return said.is_refusal() ? Standing{Standing::Is::absent} : standing_of(said.body);
   }
   probe::hit<"stripe.refund_waits_for_a_dispute">();
@@ -289,10 +335,13 @@ env::awaitable<Standing> Stripe::transfer(PaymentView payment) {
   std::string form =
       parameter("amount", std::to_string(payment.amount)) +
       parameter("currency", options_.currency) + parameter("destination", payment.card) +
-      parameter("transfer_group", name_of(payment)) + metadata_for(payment, "metadata");
+      parameter("transfer_group", name_of(payment)) + metadata_for(payment, "metadata") +
+      (payment.user.empty() ? "" : parameter("metadata[user]", payment.user));
   std::string key = name_of(payment);
   const Said said = co_await post(std::move(path), std::move(form), std::move(key));
-  co_return said.is_refusal() ? Standing{Standing::Is::failed} : standing_of(said.body);
+  Standing standing = said.is_refusal() ? Standing{Standing::Is::failed} : standing_of(said.body);
+  standing.is_unfunded = text(said.body, "error.code") == "balance_insufficient";
+  co_return standing;
 }
 
 }  // namespace lottery

@@ -13,7 +13,6 @@ namespace lottery {
 namespace {
 
 const probe::Threshold<int> kMovementsPerPage{"cashier.movements_per_page", 50, {2, 4}};
-constexpr std::int64_t kClocksDiffer_s = 86'400;  // at most, the provider's and the ledger's
 const probe::Threshold<int> kPayoutsSearched{"cashier.payouts_searched", 10, {1, 2}};
 
 std::string movement_list() {
@@ -59,8 +58,14 @@ env::awaitable<Heard> Stripe::hear(rpc::HttpRequest event) {
   if (options_.event_secret.empty() ||
       !signature_.verify(event.header(kSignatureHeader), event.body, now_s)) {
     probe::hit<"stripe.event_refused">();
+    ++refused_events_;
+    complain(
+        "an event is refused, because its signature is wrong or too old. Is whsec_... in the "
+        "key file the secret of this webhook?",
+        is_quiet_about_events_until_);
     co_return Heard{400};
   }
+  refused_events_ = 0;
   const rpc::Json body = rpc::try_parse(event.body);
   const rpc::Json& object = member(body, "data.object");
   Heard heard;
@@ -99,7 +104,7 @@ env::awaitable<Stripe::Said> Stripe::oldest_movements(std::int64_t since_us) {
   }
 }
 
-env::awaitable<std::vector<RecordMovement>> Stripe::movements(ProviderView read) {
+env::awaitable<std::optional<std::vector<RecordMovement>>> Stripe::movements(ProviderView read) {
   Said said;
   if (!read.cursor.empty()) {
     std::string target = movement_list() + "ending_before=" + encoded(read.cursor);
@@ -109,6 +114,30 @@ env::awaitable<std::vector<RecordMovement>> Stripe::movements(ProviderView read)
   if (read.cursor.empty() || text(said.body, "error.code") == "resource_missing") {
     said = co_await oldest_movements(read.since_us);
   }
+  co_return co_await movements_in(std::move(said), std::move(read.cursor));
+}
+
+// Times are those of the rows, so the lottery's clock has no part in it.
+env::awaitable<std::optional<LookBack>> Stripe::look_back(LookBack last) {
+  std::string target = movement_list() + "starting_after=" + encoded(last.before);
+  const Said said = co_await get(std::move(target));
+  std::optional<std::vector<RecordMovement>> rows = co_await movements_in(said, std::string());
+  const rpc::Json& page = said.rows();
+  if (!rows || rows->size() != page.size()) {
+    co_return std::nullopt;
+  }
+  if (last.from_s == 0 && !page.empty()) {
+    last.from_s = number(page.front(), "created") - last.span_s;
+  }
+  const bool goes_on = member(said.body, "has_more") == true && !page.empty() &&
+                       number(page.back(), "created") >= last.from_s;
+  last.before = goes_on ? rows->front().movement : "";
+  last.found.rows = std::move(*rows);
+  co_return last;
+}
+
+env::awaitable<std::optional<std::vector<RecordMovement>>> Stripe::movements_in(Said said,
+                                                                                std::string after) {
   std::vector<RecordMovement> rows;
   const rpc::Json& page = said.rows();
   for (auto row = page.rbegin(); row != page.rend(); ++row) {
@@ -119,8 +148,7 @@ env::awaitable<std::vector<RecordMovement>> Stripe::movements(ProviderView read)
     if (!owner) {
       break;
     }
-    RecordMovement movement{rows.empty() ? read.cursor : rows.back().movement, text(*row, "id"),
-                            "other"};
+    RecordMovement movement{rows.empty() ? after : rows.back().movement, text(*row, "id"), "other"};
     if (!owner->payment.empty()) {
       movement.kind = kind_of_movement(kind, number(*row, "amount") > 0);
       movement.payment = owner->payment;
@@ -132,13 +160,10 @@ env::awaitable<std::vector<RecordMovement>> Stripe::movements(ProviderView read)
     }
     rows.push_back(std::move(movement));
   }
+  if (!said.is_list() || (rows.empty() && !page.empty())) {
+    co_return std::nullopt;
+  }
   co_return rows;
-}
-
-env::awaitable<bool> Stripe::answers() {
-  std::string target = "/v1/payment_intents?limit=1";
-  const Said said = co_await get(std::move(target));
-  co_return said.is_list();
 }
 
 env::awaitable<std::vector<std::string>> Stripe::trail(PaymentView payment) {

@@ -114,6 +114,9 @@ std::string Account::book(const char* type, const char* category, const Json& so
                                {"status", "available"},
                                {"type", type}},
                               "unpaid");
+  if (luck_.strikes(kRowLate)) {
+    vault_.hide(text_in(row, "id"), luck_.later_us());
+  }
   if (!vault_.database().query("SELECT 1 FROM tasks WHERE what = 'payout'").step()) {
     plan("payout", row, 3 * luck_.later_us());
   }

@@ -40,7 +40,10 @@ Answer Account::create_refund(const Parameters& given) {
     return refused_with("charge_already_refunded", "The charge has been refunded already.");
   }
   if (charge.at("disputed") == true && vault_.child_of(intent, "dispute").at("status") != "won") {
-    return refused_with("charge_disputed", "The charge is disputed, and cannot be refunded.");
+    // Stripe's list of error codes has both for this.
+    const bool is_other = luck_.below("payments.dispute_code", 2) == 0;
+    return refused_with(is_other ? "refund_disputed_payment" : "charge_disputed",
+                        "The charge is disputed, and cannot be refunded.");
   }
   if (amount < 1 || amount > left) {
     throw Invalid("amount_too_large", "amount",
@@ -137,6 +140,9 @@ Answer Account::create_transfer(const Parameters& given) {
   }
   if (!destination.starts_with("acct_") || has_word(destination, "declined")) {
     throw Invalid("resource_missing", "destination", "No such destination: '" + destination + "'");
+  }
+  if (luck_.strikes(kBalanceLow)) {
+    return refused_with("balance_insufficient", "The available balance is too low.");
   }
   Json transfer = vault_.add("tr", "transfer",
                              {{"amount", amount},

@@ -72,7 +72,7 @@ Json list_of(Vault& vault, const Collection& collection, const Parameters& given
   bool has_more = false;
   for (store::Query row = vault.choose(choice); !has_more && row.step();) {
     Json object = rpc::parse(row.view(0));
-    if (is_wanted(object, collection, given)) {
+    if (is_wanted(object, collection, given) && !vault.is_hidden(text_in(object, "id"))) {
       has_more = std::ssize(page) == limit;
       if (!has_more) {
         page.insert(choice.from_oldest ? page.begin() : page.end(), std::move(object));

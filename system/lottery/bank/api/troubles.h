@@ -58,11 +58,16 @@ inline constexpr Trouble kRefundFails{"refund_fails", "payments.refund_fails_ppm
                                       "the card is closed, so its refunds fail afterwards"};
 inline constexpr Trouble kDispute{"dispute", "payments.dispute_ppm",
                                   "the customer disputes a charge; he wins every second dispute"};
+inline constexpr Trouble kBalanceLow{
+    "balance_low", "payments.balance_low_ppm",
+    "a transfer is refused with balance_insufficient, which its key repeats"};
+inline constexpr Trouble kRowLate{"rows_late", "payments.row_late_ppm",
+                                  "a balance transaction enters its list behind later ones"};
 
 inline constexpr std::array kTroubles{
-    kSlow,        kBusy,      kMute,        kErrorAfter,   kErrorBefore,  kEventLost,
-    kEventTwice,  kEventLate, kEventForged, kCustomerLate, kCustomerGone, kDebit,
-    kRefundFails, kDispute,   kGateway,     kTurnedAway,   kRefused,      kAgain};
+    kSlow,      kBusy,        kMute,         kErrorAfter,   kErrorBefore, kEventLost,   kEventTwice,
+    kEventLate, kEventForged, kCustomerLate, kCustomerGone, kDebit,       kRefundFails, kDispute,
+    kGateway,   kTurnedAway,  kRefused,      kAgain,        kBalanceLow,  kRowLate};
 
 // The list of balance transactions has only those that are older.
 inline constexpr std::string_view kListLag = "payments.list_lag_ms";

@@ -109,6 +109,17 @@ std::int64_t Vault::number_of(std::string_view id) {
   return row.step() ? row.integer(0) : 0;
 }
 
+void Vault::hide(std::string_view id, std::int64_t for_us) {
+  std::erase_if(hidden_until_us_,
+                [now_us = ran_us()](const auto& each) { return each.second <= now_us; });
+  hidden_until_us_.emplace(id, ran_us() + for_us);
+}
+
+bool Vault::is_hidden(std::string_view id) {
+  const auto found = hidden_until_us_.find(id);
+  return found != hidden_until_us_.end() && ran_us() < found->second;
+}
+
 store::Query Vault::choose(const Choice& choice) {
   const std::string sql =
       std::string(

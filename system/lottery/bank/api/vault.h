@@ -5,6 +5,7 @@
 // kept at least as long as promised, whatever the clock does.
 #pragma once
 
+#include <map>
 #include <optional>
 #include <string>
 #include <vector>
@@ -61,6 +62,9 @@ class Vault {
   // Errors: Invalid, which names the parameter, when there is none.
   Json get(const std::string& id, std::string_view kind, std::string_view parameter = "id");
   std::int64_t number_of(std::string_view id);
+  // No list has the object for so long.
+  void hide(std::string_view id, std::int64_t for_us);
+  bool is_hidden(std::string_view id);
   // Its rows have the object's JSON.
   store::Query choose(const Choice& choice);
 
@@ -77,6 +81,7 @@ class Vault {
   const std::uint64_t seed_;
   const env::Instant started_;
   std::int64_t ran_before_us_ = 0;
+  std::map<std::string, std::int64_t, std::less<>> hidden_until_us_;  // a restart shows all
 };
 
 // The member of an object as text; empty when it is null or missing.

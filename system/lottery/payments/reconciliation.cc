@@ -1,0 +1,245 @@
+#include "system/lottery/payments/reconciliation.h"
+
+#include <algorithm>
+#include <utility>
+
+#include "system/lottery/protocol/refusals.h"
+#include "system/probe/probe.h"
+
+namespace lottery {
+namespace {
+
+constexpr int kUnanswered = 503;
+
+Reply no_answer() {
+  return reply_with(
+      kUnanswered,
+      ErrorView{"unavailable", "The ledger or the provider has not answered. Please try again."});
+}
+
+// Of "charge-p12.0-1", "refund-p12.0" or "payout-w12.0".
+std::string reference_in(std::string_view key) {
+  key.remove_prefix(key.find('-') + 1);
+  return std::string(key.substr(0, key.find('-')));
+}
+
+}  // namespace
+
+env::awaitable<Reply> Reconciliation::propose(Command command) {
+  const env::Result<LedgerReply> reply = co_await ledger_.propose(std::move(command));
+  co_return reply ? Reply(*reply) : no_answer();
+}
+
+env::awaitable<std::optional<MattersView>> Reconciliation::all_strays() {
+  MattersView all;
+  for (;;) {
+    const env::Result<LedgerReply> reply = co_await ledger_.matters(std::ssize(all.strays));
+    if (!reply || reply->status != 200) {
+      co_return std::nullopt;
+    }
+    const auto page = rpc::decode_known<MattersView>(reply->body);
+    all.restored_us = page.restored_us;
+    all.strays.insert(all.strays.end(), page.strays.begin(), page.strays.end());
+    if (std::ssize(page.strays) < kMattersAtOnce) {
+      co_return all;
+    }
+  }
+}
+
+env::awaitable<Reply> Reconciliation::record_and_settle(RecordStray row, SettleStray wish) {
+  wish.movement = row.movement;
+  Command recording = std::move(row);
+  const Reply recorded = co_await propose(std::move(recording));
+  if (recorded.status != 200) {
+    co_return recorded;
+  }
+  Command settling = std::move(wish);
+  co_return co_await propose(std::move(settling));
+}
+
+env::awaitable<Reply> Reconciliation::settle(SettleStray wish) {
+  const std::optional<MattersView> matters = co_await all_strays();
+  if (!matters) {
+    co_return no_answer();
+  }
+  const auto stray = std::ranges::find(matters->strays, wish.movement, &StrayView::movement);
+  if (stray == matters->strays.end()) {  // the release 9323a4c has kept lost payouts as notes
+    std::string note = std::string(kLostPayoutNote) + wish.movement;
+    std::string owner(kLedgerItself);
+    Freshness linear{std::string(kLinear), 0};
+    const env::Result<LedgerReply> lost =
+        co_await ledger_.session(std::move(owner), std::move(note), std::move(linear));
+    if (lost && lost->status == 200) {
+      RecordStray row{wish.movement, "payout", "payout-" + wish.movement, "",
+                      std::atoll(rpc::decode_known<SessionView>(lost->body).data.c_str())};
+      co_return co_await record_and_settle(std::move(row), std::move(wish));
+    }
+  } else if (stray->kind == "charge" && wish.customer.empty()) {
+    co_return co_await refund_and_settle(*stray, std::move(wish));
+  }
+  Command command = std::move(wish);
+  co_return co_await propose(std::move(command));
+}
+
+// The provider refunds a charge once, so each try may have a key of its own. The refund is booked
+// before its row can turn up as another stray.
+env::awaitable<Reply> Reconciliation::refund_and_settle(StrayView charge, SettleStray wish) {
+  using enum Standing::Is;
+  const std::optional<bool> is_known = co_await has_payment(charge.payment, charge.object);
+  if (!is_known || provider_ == nullptr) {
+    co_return no_answer();
+  }
+  if (!*is_known) {
+    PaymentView refund;
+    refund.payment = "refund-" + charge.movement;
+    refund.kind = "refund";
+    refund.reference = reference_in(charge.payment);
+    refund.amount = charge.amount;
+    refund.intent = charge.object;
+    refund.sends = static_cast<std::int64_t>(env_.random("desk.refund") % INT64_MAX);
+    Standing standing = co_await provider_->look(refund);
+    if (standing.is == absent) {
+      standing = co_await provider_->make(refund);
+    }
+    if (standing.is == unknown) {
+      co_return no_answer();
+    }
+    if (standing.is == absent) {
+      co_return reply_with(
+          409, ErrorView{"not_refundable",
+                         "The provider does not refund this charge now. It may be disputed."});
+    }
+    probe::hit<"desk.stray_charge_refunded">();
+    if (!standing.movement.empty()) {
+      RecordStray row{standing.movement, "refund", refund.payment, standing.object, charge.amount};
+      const Reply booked = co_await record_and_settle(std::move(row), wish);
+      if (booked.status != 200) {
+        co_return booked;
+      }
+    }
+  }
+  Command command = std::move(wish);
+  co_return co_await propose(std::move(command));
+}
+
+// Whether a charge of the books has this intent, so that it has bought a ticket or is refunded
+// anyway.
+env::awaitable<std::optional<bool>> Reconciliation::has_payment(std::string key,
+                                                                std::string object) {
+  std::string reference = reference_in(key);
+  const env::Result<LedgerReply> money = co_await ledger_.money(std::move(reference));
+  if (!money) {
+    co_return std::nullopt;
+  }
+  co_return money->status == 200 &&
+      std::ranges::count(rpc::decode_known<MoneyView>(money->body).payments, object,
+                         &PaymentView::intent) != 0;
+}
+
+// A payout of the backup is known by its key and its time, whether or not it has an outcome yet.
+env::awaitable<std::optional<std::int64_t>> Reconciliation::book_lost_payouts(std::int64_t since_us,
+                                                                              ConfirmRestore wish) {
+  const std::optional<std::vector<PayoutMade>> made = co_await provider_->payouts_since(since_us);
+  if (!made) {
+    co_return std::nullopt;
+  }
+  std::int64_t booked = 0;
+  for (const PayoutMade& payout : *made) {
+    const env::Result<LedgerReply> money = co_await ledger_.money(payout.reference);
+    if (!money) {
+      co_return std::nullopt;
+    }
+    if (money->status == 200 &&
+        std::ranges::count(rpc::decode_known<MoneyView>(money->body).payments, payout.since_us,
+                           &PaymentView::since_us) != 0) {
+      continue;
+    }
+    SettleStray settling{"", payout.user, wish.staff, wish.reason};
+    env::awaitable<Reply> booking =
+        payout.user.empty() ? propose(payout.row) : record_and_settle(payout.row, settling);
+    const Reply reply = co_await std::move(booking);
+    if (reply.status != 200) {
+      co_return std::nullopt;
+    }
+    booked += payout.user.empty() ? 0 : 1;
+  }
+  co_return booked;
+}
+
+// Cashiers read it too, so some rows may be refused as out of turn.
+env::awaitable<bool> Reconciliation::read_list_to_its_end() {
+  for (;;) {
+    env::Result<ProviderView> used = co_await ledger_.provider();
+    if (!used || used->since_us == 0) {
+      co_return false;
+    }
+    const std::optional<std::vector<RecordMovement>> rows =
+        co_await provider_->movements(std::move(*used));
+    if (!rows || rows->empty()) {
+      co_return rows.has_value();
+    }
+    Proposals facts(rows->begin(), rows->end());
+    const std::vector<env::Result<LedgerReply>> replies =
+        co_await ledger_.propose(std::move(facts));
+    if (!replies.front() || replies.front()->status == 400) {
+      co_return false;
+    }
+  }
+}
+
+env::awaitable<Reply> Reconciliation::confirm(ConfirmRestore wish) {
+  std::optional<MattersView> matters = co_await all_strays();
+  const env::Result<ProviderView> used = co_await ledger_.provider();
+  if (!matters || !used || (used->since_us != 0 && provider_ == nullptr)) {
+    co_return no_answer();
+  }
+  RestoreConfirmed done{matters->restored_us != 0};
+  if (!done.was_waiting) {
+    co_return reply_with(200, done);
+  }
+  if (provider_ != nullptr) {
+    const std::optional<std::int64_t> booked =
+        co_await book_lost_payouts(matters->restored_us, wish);
+    const bool are_closed = co_await provider_->close_pages();
+    if (!booked || !are_closed) {
+      co_return no_answer();
+    }
+    const bool is_read = co_await read_list_to_its_end();
+    matters = co_await all_strays();
+    if (!is_read || !matters) {
+      co_return no_answer();
+    }
+    done.payouts_booked = *booked;
+  }
+  if (std::ranges::count(matters->strays, "payout", &StrayView::kind) != 0) {
+    co_return reply_with(
+        409, ErrorView{"unsettled",
+                       "Money was paid out after the backup, and nothing says from whose balance. "
+                       "`drawproof payments` lists these payouts. Settle each of them first."});
+  }
+  co_return co_await settle_lost(std::move(matters->strays), std::move(wish), done);
+}
+
+env::awaitable<Reply> Reconciliation::settle_lost(std::vector<StrayView> strays,
+                                                  ConfirmRestore wish, RestoreConfirmed done) {
+  for (const StrayView& stray : strays) {
+    Reply reply;
+    if (stray.kind == "charge" || stray.kind == "refund") {
+      SettleStray settling{stray.movement, "", wish.staff, wish.reason};
+      env::awaitable<Reply> step =
+          stray.kind == "charge" ? refund_and_settle(stray, settling) : propose(settling);
+      reply = co_await std::move(step);
+    }
+    if (reply.status == kUnanswered) {
+      co_return reply;
+    }
+    ++(reply.status != 200      ? done.left
+       : stray.kind == "charge" ? done.charges_refunded
+                                : done.refunds_booked);
+  }
+  Command command = std::move(wish);
+  const Reply reply = co_await propose(std::move(command));
+  co_return reply.status == 200 ? reply_with(200, done) : reply;
+}
+
+}  // namespace lottery

@@ -1,0 +1,89 @@
+// What Stripe's account holds that the ledger may not know: before a bootstrap, and after a
+// restore.
+#include <algorithm>
+
+#include "system/lottery/payments/stripe.h"
+#include "system/lottery/web/forms.h"
+#include "system/probe/threshold.h"
+
+namespace lottery {
+namespace {
+
+const probe::Threshold<int> kObjectsPerPage{"cashier.objects_per_page", 100, {2, 4}};
+constexpr int kPagesSearched =
+    10;  // for the payments of a lottery; the account may be a busy shop's
+
+}  // namespace
+
+env::awaitable<std::optional<std::vector<rpc::Json>>> Stripe::all_of(std::string list,
+                                                                     int pages_max) {
+  list += "limit=" + std::to_string(kObjectsPerPage);
+  std::vector<rpc::Json> all;
+  for (int page = 0; page < pages_max; ++page) {
+    std::string target =
+        list + (all.empty() ? "" : "&starting_after=" + encoded(text(all.back(), "id")));
+    const Said said = co_await get(std::move(target));
+    if (!said.is_list()) {
+      co_return std::nullopt;
+    }
+    all.insert(all.end(), said.rows().begin(), said.rows().end());
+    if (member(said.body, "has_more") != true || said.rows().empty()) {
+      break;
+    }
+  }
+  co_return all;
+}
+
+env::awaitable<std::optional<RecordsView>> Stripe::records() {
+  std::string list = "/v1/payment_intents?";
+  const std::optional<std::vector<rpc::Json>> intents =
+      co_await all_of(std::move(list), kPagesSearched);
+  if (!intents) {
+    co_return std::nullopt;
+  }
+  RecordsView held;
+  for (const rpc::Json& intent : *intents) {
+    const std::string lottery = text(intent, "metadata.lottery");
+    (lottery == options_.lottery ? held.of_this_lottery : held.of_another) |= !lottery.empty();
+  }
+  co_return held;
+}
+
+env::awaitable<std::optional<std::vector<PayoutMade>>> Stripe::payouts_since(std::int64_t unix_us) {
+  std::string list =
+      "/v1/transfers?created[gte]=" +
+      std::to_string(std::max<std::int64_t>(0, unix_us / 1'000'000 - kClocksDiffer_s)) + "&";
+  const std::optional<std::vector<rpc::Json>> transfers = co_await all_of(std::move(list));
+  if (!transfers) {
+    co_return std::nullopt;
+  }
+  std::vector<PayoutMade> made;
+  for (const rpc::Json& transfer : *transfers) {
+    if (const Owner owner = owner_of(transfer); !owner.payment.empty()) {
+      made.push_back({{text(transfer, "balance_transaction"), "payout", owner.payment,
+                       text(transfer, "id"), number(transfer, "amount")},
+                      text(transfer, "metadata.reference"),
+                      owner.since_us,
+                      text(transfer, "metadata.user")});
+    }
+  }
+  co_return made;
+}
+
+env::awaitable<bool> Stripe::close_pages() {
+  std::string list = "/v1/checkout/sessions?status=open&";
+  const std::optional<std::vector<rpc::Json>> sessions = co_await all_of(std::move(list));
+  bool are_closed = sessions.has_value();
+  for (std::size_t i = 0; are_closed && i < sessions->size(); ++i) {
+    const rpc::Json& session = (*sessions)[i];
+    if (!owner_of(session).payment.empty()) {
+      std::string path = "/v1/checkout/sessions/" + text(session, "id") + "/expire";
+      std::string key = "close-" + std::to_string(env_.random("stripe.key"));
+      const Said said = co_await post(std::move(path), std::string(), std::move(key));
+      are_closed = said.status == 200 || said.is_refusal();  // it has an outcome by now
+    }
+  }
+  co_return are_closed;
+}
+
+}  // namespace lottery
