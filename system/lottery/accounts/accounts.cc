@@ -1,14 +1,14 @@
 #include "system/lottery/accounts/accounts.h"
 
+#include <algorithm>
 #include <utility>
 
+#include "system/lottery/accounts/unicode.h"
 #include "system/lottery/protocol/protocol.h"
 #include "system/rpc/codec.h"
 
 namespace lottery {
 namespace {
-
-constexpr std::string_view kGuardNote = "guard-";
 
 rpc::HttpRequest request_about(std::string_view method, std::string_view note,
                                const std::string& name) {
@@ -56,15 +56,27 @@ env::awaitable<Accounts::Outcome> Accounts::check(std::string name, std::string 
     co_return Outcome::unavailable;
   }
   *version = account->version;
-  // A name that does not exist takes as long as a wrong password.
-  const std::optional<bool> matches =
-      co_await passwords_.matches(std::move(password), account->data);
-  co_return !matches ? Outcome::unavailable : *matches ? Outcome::done : Outcome::refused;
+  // Earlier releases have hashed a password as it came from the keyboard.
+  std::vector<std::string> forms{composed(password)};
+  for (const std::string& form : {password, decomposed(password)}) {
+    if (std::ranges::count(forms, form) == 0) {
+      forms.push_back(form);
+    }
+  }
+  for (const std::string& form : forms) {
+    // A name that does not exist takes as long as a wrong password.
+    const std::optional<bool> matches = co_await passwords_.matches(form, account->data);
+    if (matches != false) {
+      co_return matches ? Outcome::done : Outcome::unavailable;
+    }
+  }
+  co_return Outcome::refused;
 }
 
 env::awaitable<Accounts::Outcome> Accounts::change(std::string name, std::string password,
                                                    std::int64_t version, rpc::HttpHandler api) {
   SessionRequest next{version + 1, {}};
+  password = composed(password);
   next.data = co_await passwords_.hash(std::move(password));
   if (next.data.empty()) {
     co_return Outcome::unavailable;
@@ -82,12 +94,7 @@ env::awaitable<std::optional<std::int64_t>> Accounts::version(std::string name,
 env::awaitable<std::optional<Guard>> Accounts::guard(std::string name, rpc::HttpHandler api) {
   const std::optional<SessionView> note =
       co_await read_note(kGuardNote, std::move(name), std::move(api));
-  if (!note) {
-    co_return std::nullopt;
-  }
-  Guard guard = note->version == 0 ? Guard() : rpc::decode_known<Guard>(note->data);
-  guard.version = note->version;
-  co_return guard;
+  co_return note ? std::optional(guard_in(*note)) : std::nullopt;
 }
 
 env::awaitable<Accounts::Outcome> Accounts::keep(std::string name, Guard guard, std::string nonce,

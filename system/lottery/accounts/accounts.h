@@ -8,6 +8,7 @@
 #include <string>
 #include <vector>
 
+#include "system/lottery/accounts/guard.h"
 #include "system/lottery/protocol/session_messages.h"
 #include "system/rpc/http.h"
 
@@ -22,15 +23,6 @@ class Passwords {
   // `hash`: empty when there is no such account. No value when too many wait already.
   virtual env::awaitable<std::optional<bool>> matches(std::string password, std::string hash) = 0;
 };
-
-// What protects an account beside its password.
-struct Guard {
-  std::string salt;  // from which the secret of the second factor follows; empty: there is none
-  std::int64_t used_step = 0;      // of the latest one-time code
-  std::vector<std::string> codes;  // a hash of each recovery code that is left
-  std::int64_t version = 0;        // of the session, as it was read
-};
-BOOST_DESCRIBE_STRUCT(Guard, (), (salt, used_step, codes))
 
 // `api`, everywhere: answers requests whose header x-user is true.
 class Accounts {

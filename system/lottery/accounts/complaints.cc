@@ -4,6 +4,8 @@
 #include <set>
 #include <sstream>
 
+#include "system/lottery/accounts/unicode.h"
+
 namespace lottery {
 namespace {
 
@@ -31,24 +33,32 @@ bool is_pattern(const std::string& word) {
 }  // namespace
 
 std::string plain_name(std::string_view typed) {
-  typed.remove_prefix(std::min(typed.find_first_not_of(' '), typed.size()));
-  std::string name(typed.substr(0, typed.find_last_not_of(' ') + 1));
-  std::ranges::transform(name, name.begin(), [](char c) {
-    return c >= 'A' && c <= 'Z' ? static_cast<char>(c | ' ') : c;
-  });
-  return name;
+  std::string name = folded(typed);
+  name.erase(0, name.find_first_not_of(' '));
+  return name.erase(name.find_last_not_of(' ') + 1);
 }
 
 std::string complaint_about_name(std::string_view name) {
-  const bool is_sound =
-      name.size() >= 3 && name.size() <= 24 &&
-      name.find_first_not_of("abcdefghijklmnopqrstuvwxyz0123456789-") == name.npos;
-  return is_sound ? "" : "A name has 3 to 24 letters from a to z, digits and hyphens.";
+  constexpr std::size_t kName_bytes = 48;  // it is a part of keys, which have a limit
+  const std::u32string points = code_points(name);
+  const auto is_allowed = [](char32_t c) {
+    return is_small_letter(c) || (c >= '0' && c <= '9') || c == '-' || c == '_';
+  };
+  if (points.size() < 3 || points.size() > 24 || name.size() > kName_bytes ||
+      !std::ranges::all_of(points, is_allowed)) {
+    return "A name has 3 to 24 letters, digits, hyphens and underscores; in Asian scripts up to "
+           "16.";
+  }
+  // Some of these letters look the same, so one name could pass for another.
+  const bool is_mixed =
+      std::ranges::any_of(points, [](char32_t c) { return c >= 'a' && c <= 'z'; }) &&
+      std::ranges::any_of(points, [](char32_t c) { return c >= 0x370 && c < 0x530; });
+  return is_mixed ? "A name cannot mix Latin letters with Greek or Cyrillic ones." : "";
 }
 
 std::string complaint_about_password(std::string_view password, std::string_view name) {
   const auto characters =
-      std::ranges::count_if(password, [](char c) { return (c & 0xc0) != 0x80; });
+      std::ranges::count_if(composed(password), [](char c) { return (c & 0xc0) != 0x80; });
   if (characters < 8 || characters > 200 || password.size() > 800) {
     return "A password has 8 to 200 characters.";
   }

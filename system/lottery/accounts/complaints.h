@@ -6,7 +6,7 @@
 
 namespace lottery {
 
-// As it is stored: in small letters, without the spaces that a keyboard adds.
+// As it is stored: folded (unicode.h), without the spaces that a keyboard adds.
 std::string plain_name(std::string_view typed);
 
 // Both say what is wrong, in a sentence for people; empty: nothing.

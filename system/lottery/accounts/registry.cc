@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <utility>
 
+#include "system/lottery/accounts/answers.h"
 #include "system/lottery/accounts/complaints.h"
 #include "system/lottery/accounts/one_time_code.h"
 #include "system/lottery/accounts/tracepoints.h"
@@ -18,31 +19,24 @@ namespace {
 
 using Done = Accounts::Outcome;
 
-const probe::Threshold<int> kRecoveryCodes{"accounts.recovery_codes", 10, {1, 2}};
 constexpr std::size_t kWish_bytes = 8000;
 constexpr std::string_view kWithFactor = "-twice";  // at the end of a sign-in
+constexpr std::string_view kFromSignUp = "-new";    // before that
 
-rpc::HttpResponse registry_error(int status, const char* word, std::string detail) {
-  return rpc::json_response(status, rpc::encode(ErrorView{word, std::move(detail)}));
-}
-rpc::HttpResponse refused_because(std::string detail) {
-  return registry_error(400, "refused", std::move(detail));
-}
-rpc::HttpResponse not_now() {
-  return registry_error(503, "unavailable", "Too much is going on now. Please try again.");
-}
 rpc::HttpResponse too_many_tries() {
   return registry_error(400, "too_many",
                         "Too many wrong passwords for this name. Please wait five minutes.");
 }
-rpc::HttpResponse with_view(const AccountView& view) {
-  return rpc::json_response(200, rpc::encode(view));
+rpc::HttpResponse too_many_codes(std::int64_t left_s) {
+  return registry_error(400, "too_many",
+                        "Too many wrong codes. Please wait " + std::to_string(left_s / 60 + 1) +
+                            " min, or use a recovery code.");
 }
 
 // It is the same for everybody, or proves itself.
 bool needs_no_user(std::string_view target) {
   return target.starts_with("/v1/draws/") || target.starts_with("/v1/results/") ||
-         target == kPaymentEventsPath;
+         target == "/v1/sales" || target == kPaymentEventsPath;
 }
 
 // People copy codes with spaces and hyphens, and in capitals.
@@ -52,7 +46,16 @@ std::string plain_code(const std::string& typed) {
   return code;
 }
 
-// A mark without an account would wait for whoever takes the name.
+bool names_a_customer(const rpc::HttpRequest& request) {
+  const std::string deed = request.target.substr(kStaffPath.size());
+  if (deed != "settle") {
+    return deed == "mark" || deed == "balance" || deed == "reset";
+  }
+  const rpc::Json body = rpc::try_parse(request.body);
+  return body.is_object() && body.value("customer", rpc::Json()) != "";
+}
+
+// A mark or a balance without an account would wait for whoever takes the name.
 env::awaitable<rpc::HttpResponse> mark_existing(rpc::HttpRequest request, rpc::HttpHandler api) {
   const rpc::Json body = rpc::try_parse(request.body);
   const rpc::Json name = body.is_object() ? body.value("customer", rpc::Json()) : rpc::Json();
@@ -78,11 +81,12 @@ Registry::Registry(env::Env& env, const RegistryOptions& options, Passwords& pas
       accounts_(passwords),
       logins_(env) {}
 
-std::string Registry::nonce() {
-  // Two statements, because compilers evaluate operands in different orders.
-  const std::string low = std::to_string(env_.random("site.key"));
-  const std::string bits = std::to_string(env_.random("site.key")) + " " + low;
-  return hex_of(sha256(bits)).substr(0, 32);
+std::string Registry::nonce() { return random_digits(env_); }
+
+std::int64_t Registry::now_s() const { return env::to_unix_us(env_.wall_now()) / 1'000'000; }
+
+bool Registry::is_fresh(const std::string& login) const {
+  return now_s() < std::stoll(login.substr(login.find('.') + 1)) - kSignedIn_s + kFresh_s;
 }
 
 std::string Registry::secret_of(const std::string& name, const std::string& salt) const {
@@ -90,11 +94,11 @@ std::string Registry::secret_of(const std::string& name, const std::string& salt
   return std::string(bytes_of(digest).substr(0, 20));
 }
 
-rpc::HttpResponse Registry::welcome(const std::string& user, std::int64_t generation,
-                                    bool has_factor) {
-  const std::int64_t until_s = env::to_unix_us(env_.wall_now()) / 1'000'000 + kSignedIn_s;
-  const std::string text = user + "." + std::to_string(until_s) + "-" + nonce() + "-g" +
-                           std::to_string(generation) + std::string(has_factor ? kWithFactor : "");
+rpc::HttpResponse Registry::welcome(const Asked& asked, std::int64_t generation, bool has_factor) {
+  const std::string until_s = std::to_string(now_s() + kSignedIn_s);
+  std::string text = asked.wish.name + "." + until_s + "-" + nonce() + "-g";
+  text.append(std::to_string(generation)).append(asked.deed == "sign-up" ? kFromSignUp : "");
+  text.append(has_factor ? kWithFactor : "");
   return with_view({text + "." + logins_signer_.sign("session " + text)});
 }
 
@@ -108,8 +112,7 @@ std::string Registry::login_in(const rpc::HttpRequest& request) const {
       !logins_signer_.verify("session " + text, cookie.substr(text.size() + 1))) {
     return {};
   }
-  return env::to_unix_us(env_.wall_now()) / 1'000'000 < std::stoll(text.substr(user.size())) ? text
-                                                                                             : "";
+  return now_s() < std::stoll(text.substr(user.size())) ? text : "";
 }
 
 env::awaitable<rpc::HttpResponse> Registry::answer(rpc::HttpRequest request, rpc::HttpHandler api) {
@@ -159,8 +162,12 @@ env::awaitable<rpc::HttpResponse> Registry::answer(rpc::HttpRequest request, rpc
     co_return registry_error(403, "factor_needed",
                              "Staff need a second factor. Set one up under Security.");
   }
-  if (request.target == std::string(kStaffPath) + "mark") {
+  if (request.target.starts_with(kStaffPath) && names_a_customer(request)) {
     co_return co_await mark_existing(std::move(request), std::move(api));
+  }
+  if (request.method == "POST" && request.target.starts_with("/v1/payouts")) {
+    asked.wish.name = user;
+    co_return co_await pay_out(std::move(asked), std::move(request));
   }
   if (request.target.starts_with("/v1/sessions/") &&
       request.target.substr(0, request.target.find('?')) != "/v1/sessions/cart-" + user) {
@@ -175,8 +182,11 @@ Registry::Response Registry::sign_up(Asked asked) {
     co_return refused_because(std::move(wrong));
   }
   const Done made = co_await accounts_.create(wish.name, wish.password, asked.api);
+  if (made == Done::done) {
+    co_await make_first_codes(asked);
+  }
   if (made != Done::taken) {
-    co_return made == Done::done ? welcome(wish.name, 0, false) : not_now();
+    co_return made == Done::done ? welcome(asked, 0, false) : not_now();
   }
   // Also for somebody who has pressed "Create an account" twice: he has it already.
   const rpc::HttpResponse again = co_await sign_in(asked);
@@ -194,8 +204,10 @@ Registry::Response Registry::sign_in(Asked asked) {
   Guard guard;
   std::int64_t version = 0;
   const rpc::HttpResponse proof = co_await prove(asked, &guard, &version);
-  co_return proof.status == 200 ? welcome(asked.wish.name, *generation, !guard.salt.empty())
-                                : proof;
+  if (proof.status == 200 && asked.deed == "sign-up" && guard.version == 0) {
+    co_await make_first_codes(asked);
+  }
+  co_return proof.status == 200 ? welcome(asked, *generation, !guard.salt.empty()) : proof;
 }
 
 // The guard is read before the password: see shut_out_old_password().
@@ -218,14 +230,13 @@ Registry::Response Registry::prove(Asked asked, Guard* guard, std::int64_t* vers
   if (!attempts_.may_try(wish.name, env_.now())) {  // many may have tried at once
     co_return too_many_tries();
   }
-  const bool is_right = guard->salt.empty() || takes_code(wish, *guard);
-  probe::tracepoint(ProofJudged{wish.name, is_right});
-  attempts_.note(wish.name, is_right, env_.now());
-  if (!is_right) {
-    co_return refused_because(
-        "Please enter the code that your app shows now. Each code works once.");
+  if (now_s() < guard->locked_until_s) {
+    co_return too_many_codes(guard->locked_until_s - now_s());
   }
-  if (!guard->salt.empty()) {
+  const bool is_right = guard->salt.empty() || takes_code(wish, *guard);
+  // Nobody learns whether a code was right until it is counted, so tries at once gain nothing.
+  if (!guard->salt.empty() && !wish.code.empty()) {
+    count_code(*guard, is_right);
     const std::string mine = nonce();
     const Done kept = co_await Accounts::keep(wish.name, *guard, mine, asked.api);
     if (kept != Done::done) {
@@ -233,11 +244,22 @@ Registry::Response Registry::prove(Asked asked, Guard* guard, std::int64_t* vers
     }
     ++guard->version;
   }
-  co_return with_view({});
+  probe::tracepoint(ProofJudged{wish.name, is_right});
+  attempts_.note(wish.name, is_right, env_.now());
+  co_return is_right
+      ? with_view({})
+      : refused_because("Please enter the code that your app shows now. Each code works once.");
+}
+
+// Each wrong code beyond the allowed ones doubles the wait, which leaves about 26 guesses a year.
+void Registry::count_code(Guard& guard, bool is_right) const {
+  guard.wrong_codes = is_right ? 0 : guard.wrong_codes + 1;
+  const std::int64_t beyond = std::min<std::int64_t>(guard.wrong_codes - Attempts::kWrong, 20);
+  guard.locked_until_s = beyond < 0 ? 0 : now_s() + (Attempts::kWait.get().count() << beyond);
 }
 
 bool Registry::takes_code(const AccountWish& wish, Guard& guard) const {
-  const std::int64_t now = env::to_unix_us(env_.wall_now()) / 1'000'000 / kCodeStep_s;
+  const std::int64_t now = now_s() / kCodeStep_s;
   for (std::int64_t step = std::max(now - 1, guard.used_step + 1); step <= now + 1; ++step) {
     if (one_time_code(secret_of(wish.name, guard.salt), step) == plain_code(wish.code)) {
       guard.used_step = step;
@@ -298,13 +320,13 @@ Registry::Response Registry::begin_anew(Asked asked, std::int64_t version, bool 
   }
   const std::optional<std::int64_t> latest = co_await Accounts::version(asked.wish.name, asked.api);
   co_return latest == version
-      ? welcome(asked.wish.name, *generation, has_factor)
+      ? welcome(asked, *generation, has_factor)
       : registry_error(401, kPartlyDone, "That has worked. Please sign in again.");
 }
 
-// Until the password was replaced, a thief could still use it to make recovery codes or to change
-// the second factor. That is undone. The write also fails each request that has proved the old
-// password and has yet to store the guard.
+// Until the password was replaced, a thief could still use it to make recovery codes, to change the
+// second factor or to name an account for payouts. That is undone. The write also fails each
+// request that has proved the old password and has yet to store the guard.
 Registry::Response Registry::shut_out_old_password(Asked asked, std::int64_t version,
                                                    Guard wanted) {
   constexpr int kTries = 3;
@@ -313,6 +335,8 @@ Registry::Response Registry::shut_out_old_password(Asked asked, std::int64_t ver
     std::optional<Guard> guard = co_await Accounts::guard(asked.wish.name, asked.api);
     if (guard) {
       guard->salt = wanted.salt;
+      guard->destinations.clear();
+      count_code(*guard, true);
       guard->used_step = std::max(guard->used_step, wanted.used_step);
       std::erase_if(guard->codes, [&wanted](const std::string& code) {
         return std::ranges::count(wanted.codes, code) == 0;
@@ -344,6 +368,13 @@ Registry::Response Registry::look_after(Asked asked) {
   if (asked.deed == "sign-out-all") {
     const std::optional<std::int64_t> generation = co_await logins_.end_all(name, asked.api);
     co_return generation ? with_view({}) : not_now();
+  }
+  if (asked.deed == "first-codes") {
+    const bool may_see = asked.login.find(kFromSignUp, name.size()) != std::string::npos;
+    if (!may_see || !is_fresh(asked.login)) {
+      co_return with_view({});
+    }
+    co_return co_await show_first_codes(std::move(asked));
   }
   if (asked.deed == "guard") {
     const std::optional<Guard> guard = co_await Accounts::guard(name, asked.api);
@@ -381,10 +412,7 @@ Registry::Response Registry::change(Asked asked) {
   }
   if (asked.deed == "codes") {
     for (int i = 0; i < kRecoveryCodes; ++i) {
-      const std::string code = nonce().substr(0, 20);
-      guard.codes.push_back(hex_of(sha256(code)));
-      view.codes.push_back(code.substr(0, 5) + "-" + code.substr(5, 5) + "-" + code.substr(10, 5) +
-                           "-" + code.substr(15));
+      view.codes.push_back(add_recovery_code(guard, nonce()));
     }
   } else if (asked.deed == "no-factor") {
     guard.salt.clear();

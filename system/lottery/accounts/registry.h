@@ -8,6 +8,7 @@
 //     recover      name, a recovery code, new_password; the second factor is turned off
 //   ... and with a sign-in:
 //     who          nothing
+//     first-codes  nothing; for a while after a sign-up the answer has its recovery codes
 //     guard        nothing; the answer offers a new secret for a second factor
 //     sign-out, sign-out-all
 //     password     password, new_password
@@ -17,6 +18,7 @@
 //
 // Who has a second factor gives its code with each password. A new password or factor ends all his
 // sign-ins, and the answer has a new one. Routes of staff need a sign-in with a second factor.
+// POST /v1/payouts to a new destination needs `password`, and `code`, in its body.
 #pragma once
 
 #include <boost/describe.hpp>
@@ -72,6 +74,9 @@ class Registry {
   env::awaitable<rpc::HttpResponse> answer(rpc::HttpRequest request, rpc::HttpHandler api);
 
  private:
+  static inline const probe::Threshold<int> kRecoveryCodes{"accounts.recovery_codes", 10, {1, 2}};
+  static inline const probe::Threshold<std::int64_t> kFresh_s{"accounts.fresh_s", 300, {1, 4}};
+
   using Response = env::awaitable<rpc::HttpResponse>;
   struct Asked {
     std::string deed;
@@ -82,7 +87,10 @@ class Registry {
 
   // Empty unless we have signed it for this user, and it has not run out.
   std::string login_in(const rpc::HttpRequest& request) const;
-  rpc::HttpResponse welcome(const std::string& user, std::int64_t generation, bool has_factor);
+  // Whether it was given out less than kFresh_s ago.
+  bool is_fresh(const std::string& login) const;
+  rpc::HttpResponse welcome(const Asked& asked, std::int64_t generation, bool has_factor);
+  std::int64_t now_s() const;
   std::string nonce();
   std::string secret_of(const std::string& name, const std::string& salt) const;
 
@@ -101,6 +109,13 @@ class Registry {
   Response prove(Asked asked, Guard* guard, std::int64_t* version);
   // Whether it is the code of a step near now that is later than all that he has used.
   bool takes_code(const AccountWish& wish, Guard& guard) const;
+  void count_code(Guard& guard, bool is_right) const;
+  // first_codes.cc
+  std::vector<std::string> add_first_codes(const std::string& name, Guard& guard) const;
+  env::awaitable<void> make_first_codes(Asked asked);
+  Response show_first_codes(Asked asked);
+  // destinations.cc
+  Response pay_out(Asked asked, rpc::HttpRequest request);
 
   env::Env& env_;
   const bool trusts_callers_;
