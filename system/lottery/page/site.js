@@ -190,7 +190,7 @@
     fetch(order.api, {
       method: 'POST', body: order.body, signal: within(8000),
       headers: {
-        'content-type': 'application/json', 'idempotency-key': key, 'x-page-user': main.dataset.user
+        'content-type': 'application/json', 'idempotency-key': key, 'x-page-user': encodeURIComponent(main.dataset.user)
       }
     }).then(function (answer) {
       return answer.json().catch(function () { return {}; }).then(function (body) {
@@ -258,7 +258,7 @@
 
   var bodies = {
     hold: function (form) {
-      return { draw: form.draw.value, sku: form.number.value || 'lucky', count: 1, seen_available: 0,
+      return { draw: form.draw.value, sku: form.number.value.replace(/[\s.-]/g, '') || 'lucky', count: 1, seen_available: 0,
         seen_version: Number(form.version.value) };
     },
     pay: function (form) { return { card: form.card.value }; }
@@ -325,11 +325,16 @@
     next.dataset.path = location.pathname;
     var restore_focus = remember_focus(fresh);
     carry_input_over(main, next);
+    var moved = carry_number_over(main, next);
     document.title = fresh.title;
     main.replaceWith(next);
     main = next;
     document.querySelector('nav').replaceWith(fresh.querySelector('nav'));
     restore_focus();
+    if (moved) {
+      moved.focus();
+      tell_of_next_draw(moved);
+    }
     if (wanted.message) {
       announce(wanted.message, wanted.place, wanted.is_good);
     }

@@ -38,3 +38,28 @@ function carry_input_over(main, next) {
     if (same) { same.open = true; }
   });
 }
+
+var homeless_number = '';  // typed for a draw that has closed, while the page offers no other
+
+// Digits that were typed for a draw that is no longer on sale go to the next one. Returns the field that has got them.
+function carry_number_over(main, next) {
+  var typed = main.querySelector('input.number.written');
+  if (typed && !next.querySelector('#' + CSS.escape(typed.id))) {
+    homeless_number = typed.value;
+  }
+  var first = next.querySelector('input.number');
+  if (!next.classList.contains('page-home') || (first && first.value)) {
+    homeless_number = '';
+  }
+  if (!first || !homeless_number) {
+    return null;
+  }
+  first.value = homeless_number;
+  first.classList.add('written');
+  homeless_number = '';
+  return first;
+}
+
+function tell_of_next_draw(input) {
+  document.getElementById('hint-' + input.id).textContent = 'The sale for that draw has ended. Your digits are now for this one.';
+}

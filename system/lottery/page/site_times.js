@@ -3,17 +3,20 @@
 
 function show_local_times(main) {
   main.querySelectorAll('time[data-at]').forEach(function (time) {
-    time.textContent = local_time(new Date(Number(time.dataset.at)));
+    time.textContent = local_time(new Date(Number(time.dataset.at)), 'dated' in time.dataset);
   });
 }
 
 // "14:35", with seconds if there are any, and with the date if it is another day.
-function local_time(at) {
+function local_time(at, is_dated) {
   var style = { hour: '2-digit', minute: '2-digit' };
   if (at.getSeconds() > 0) {
     style.second = '2-digit';
   }
-  if (at.toDateString() !== new Date().toDateString()) {
+  if (is_dated) {
+    style.year = 'numeric';
+  }
+  if (is_dated || at.toDateString() !== new Date().toDateString()) {
     style.day = 'numeric';
     style.month = 'short';
   }

@@ -58,11 +58,11 @@ function date(days) {
   }
 }
 
-// The script in the browser replaces it by the user's own time.
-function time(us) {
+// The script in the browser replaces it by the user's own time. Today's date is left out unless `is_dated`.
+function time(us, is_dated) {
   var s = Math.floor(us / 1e6) || 0;
   var day = Math.floor(s / 86400);
-  return '<time data-at="' + Math.floor(us / 1000) + '">' + (day === Math.floor(now_us / 86400e6) ? '' : date(day) + ' ') +
+  return '<time data-at="' + Math.floor(us / 1000) + (is_dated ? '" data-dated>' : '">') + (!is_dated && day === Math.floor(now_us / 86400e6) ? '' : date(day) + ' ') +
     two(Math.floor(s / 3600) % 24) + ':' + two(Math.floor(s / 60) % 60) + (s % 60 ? ':' + two(s % 60) : '') + ' UTC</time>';
 }
 

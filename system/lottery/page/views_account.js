@@ -6,7 +6,7 @@ var PERIODS = { 1: 'a day', 7: '7 days', 30: '30 days' };
 var NEW_PASSWORD = 'type="password" required minlength="8" autocomplete="new-password"';
 
 function name_field(id, view, form_name) {
-  return field(id, 'name', 'Name', 'required maxlength="30" autocapitalize="none" autocomplete="username"' +
+  return field(id, 'name', 'Name', 'required maxlength="60" autocapitalize="none" autocomplete="username"' +
     (view.tried === form_name ? ' value="' + escaped(view.name) + '"' : ''));
 }
 
@@ -15,7 +15,7 @@ function password_field(id, label) {
 }
 
 function code_field(id, label) {
-  return field(id, 'code', label, 'inputmode="numeric" autocomplete="one-time-code" maxlength="7"');
+  return field(id, 'code', label, 'inputmode="numeric" autocomplete="one-time-code" maxlength="20"');
 }
 
 views.sign_in = { title: 'Sign in', still: true, html: function (view) {
@@ -23,13 +23,14 @@ views.sign_in = { title: 'Sign in', still: true, html: function (view) {
   return (/^\d{6}$/.test(view.numbers) ? '<p class="message good">Sign in or create an account to play ' + digits(view.numbers) + '</p>' : '') +
     '<div class="stage">' + card('Sign in', form(view, '/sign-in', '', numbers + name_field('in-name', view, 'sign-in') + password_field('in-password', 'Password') +
       code_field('in-code', 'Code of your app, if you use one') + '<button class="main">Sign in</button>') + '<p><a href="/recover">I have forgotten my password</a></p>', 1) +
-    card('New here?', form(view, '/sign-up', '', numbers + name_field('up-name', view, 'sign-up') + '<p class="hint">3 to 24 letters from a to z, digits and hyphens.</p>' +
+    card('New here?', form(view, '/sign-up', '', numbers + name_field('up-name', view, 'sign-up') + '<p class="hint">3 to 24 letters, digits, hyphens and underscores.</p>' +
       field('up-password', 'password', 'Password', NEW_PASSWORD) + '<p class="hint">At least 8 characters. Three or four words make a good one.</p>' +
       '<p>With an account you say that you are at least ' + view.shop.least_age + ', and accept <a href="/rules">the rules</a>.</p><button>Create an account</button>')) + '</div>';
 } };
 
 views.recover = { title: 'A new password', still: true, html: function (view) {
-  return card('A new password', '<p>You need one of the recovery codes that you have made under Security. It also turns your second factor off.</p>' +
+  return card('A new password', '<p>You need one of the recovery codes that you got with your account, or have made under Security. It also turns your second factor off. ' +
+    'If you have none, <a href="/rules">ask our staff</a> for one: they check who you are.</p>' +
     form(view, '/recover', '', name_field('name', view, 'recover') + field('code', 'code', 'Recovery code', 'required autocomplete="off"') +
       field('new-password', 'new_password', 'New password', NEW_PASSWORD) + '<button class="main">Set the password</button>'), 1);
 } };
@@ -46,7 +47,7 @@ views.security = { title: 'Security', still: true, html: function (view) {
   var guard = view.guard;
   var proof = function (id) { return password_field(id + '-password', 'Your password') + (guard.has_factor ? code_field(id + '-code', 'Code of your app') : ''); };
   return tabs('/security', view) +
-    card('Security', '<p>You have ' + counted(guard.codes_left, 'recovery code') + '. Without one, nobody can help you when you forget your password. ' +
+    card('Security', '<p>You have ' + counted(guard.codes_left, 'recovery code') + '. Without one, only our staff can help you when you forget your password. ' +
       'A new password or second factor makes them void, so make new ones then.</p>' +
       form(view, '/security/codes', '', proof('codes') + '<button>Make new recovery codes</button>'), 1) +
     card('Password', form(view, '/security/password', '', proof('change') + field('new-password', 'new_password', 'New password', NEW_PASSWORD) + '<button>Change the password</button>')) +
@@ -60,8 +61,8 @@ views.security = { title: 'Security', still: true, html: function (view) {
 
 views.codes = { title: 'Recovery codes', still: true, html: function (view) {
   return card('Your recovery codes', '<p>Print them or write them down now: we cannot show them again. Each one lets you set a new password, once. ' +
-    'Your earlier codes are void.</p><ul class="codes">' + view.codes.map(function (code) { return '<li><code>' + escaped(code) + '</code></li>'; }).join('') +
-    '</ul><p><a href="/security">I have kept them</a></p>', 1);
+    (view.next ? 'Your account is ready.' : 'Your earlier codes are void.') + '</p><ul class="codes">' + view.codes.map(function (code) { return '<li><code>' + escaped(code) + '</code></li>'; }).join('') +
+    '</ul><p><a class="button main" href="' + escaped(view.next || '/security') + '">I have kept them</a></p>', 1);
 } };
 
 // What keeps somebody from buying, as sentences.
@@ -106,50 +107,16 @@ views.limits = { title: 'Limits', still: true, html: function (view) {
       '<label class="radio"><input type="checkbox" name="sure" required> I know that nobody can end it early.</label><button>Begin the break</button>'));
 } };
 
-function amount_of(amount) {
-  return ' <span class="amount' + (amount > 0 ? ' plus' : '') + '">' + (amount > 0 ? '+' : '') + money(amount) + '</span>';
-}
-
-// `all`: the whole history.
-var events = {
-  confirmed: function (it, view) {
-    var prize = it.tiers ? prize_of(view, it) : 0;
-    return 'Bought <a href="' + view.ticket_path + escaped(it.purchase) + '">' + ticket_digits(view, it) + '</a> for ' + link_to_draw(it.draw) +
-      (!it.drawn ? '' : ' <span class="outcome' + (prize ? ' plus">won ' + money(prize) : it.tiers ? '">no prize' : '">not drawn yet') + '</span>') + amount_of(-it.price);
-  },
-  won: function (it, view, all) {
-    var bought = all.filter(function (event) {
-      return event.kind === 'confirmed' && event.what.draw === it.draw && event.what.tickets.indexOf(it.ticket) >= 0;
-    })[0];
-    return '<strong>Won</strong> with ' + (bought ? ticket_digits(view, bought.what) : 'ticket ' + it.ticket) + ' in ' + link_to_draw(it.draw) + amount_of(it.amount);
-  },
-  refunded: function (it) { return 'Refunded, ' + link_to_draw(it.draw) + amount_of(it.price); },
-  credited: function (it) { return 'Refunded to your balance instead of a card, ' + link_to_draw(it.draw) + amount_of(it.price); },
-  disputed: function (it) {
-    return 'You have disputed the payment for ' + link_to_draw(it.draw);
-  },
-  failed: function (it) { return 'Not paid, ' + link_to_draw(it.draw); },
-  paid_out: function (it) { return 'Paid out to your bank' + amount_of(-it.amount); },
-  returned: function (it) { return 'Your bank refused a payout' + amount_of(it.amount); },
-  charged_too_often: function (it) { return 'The bank had charged too much' + amount_of(it.amount || 0); }
-};
-
-function history_list(view, history, ticket_path) {
-  view.ticket_path = ticket_path;
-  return '<ul class="history">' + history.map(function (event) {
-    var say = events[event.kind];
-    return say ? '<li class="' + event.kind + '">' + say(event.what, view, history) + '</li>' : '';
-  }).join('') + '</ul>';
-}
-
 views.account = { title: 'My account', html: function (view) {
   return tabs('/account', view) + (view.conduct ? hindrances(view.conduct) : '') + card('My account', '<p class="balance">' + money(view.balance) + '</p>' +
     (view.leaving ? '<p class="hint">' + money(view.leaving) + ' are on their way to your bank.</p>' : '') +
     (view.balance > 0 ? form(view, '/payouts', view.key,
-      field('amount', 'amount', 'Pay out', 'inputmode="decimal" required pattern="[0-9]+([.,][0-9]{1,2})?" title="An amount such as 20 or 20.50" value="' + plain_money(view.balance) + '"') +
+      field('amount', 'amount', 'Pay out', 'inputmode="decimal" required title="An amount such as 20 or 20.50" value="' + plain_money(view.balance) + '"') +
       field('iban', 'account', view.provider ? 'Your account at our payment provider' : 'Account at the test bank', 'required maxlength="40" ' +
-        (view.provider ? 'placeholder="acct_\u2026" pattern="acct_.+" title="It begins with acct_"' : 'value="my account"')) + '<button>Pay out</button>') :
+        (view.provider ? 'placeholder="acct_\u2026" pattern="acct_.+" title="It begins with acct_"' : 'value="my account"')) +
+      field('payout-password', 'password', 'Your password, if the account is new to us', 'type="password" autocomplete="current-password"') +
+      code_field('payout-code', 'With it the code of your app, if you use one') + '<button>Pay out</button>') :
       '<p class="hint">What you win appears here. You can buy tickets from it, or have it paid out.</p>'), 1) + under_way_card(view) +
-    card('My tickets and payments', view.history.length ? history_list(view, view.history, '/purchases/') + '<p><a href="/several">Play the same again</a></p>' :
+    card('My tickets and payments', view.history.rows.length ? history_list(view, view.history, '/purchases/', '/history/') + '<p><a href="/several">Play the same again</a></p>' :
       '<p>Nothing yet. <a href="/">Buy the first ticket</a></p>');
 } };

@@ -42,7 +42,7 @@ function prize_table(view) {
 
 function number_field(id, number) {
   return field(id, 'number', 'Your six digits', 'class="number' + (number ? ' written" value="' + escaped(number) : '') +
-    '" inputmode="numeric" maxlength="6" pattern="[0-9]{6}" placeholder="\u00b7\u00b7\u00b7\u00b7\u00b7\u00b7" autocomplete="off" ' +
+    '" inputmode="numeric" pattern="\\s*(([0-9][\\s.\\-]*){6})?" placeholder="\u00b7\u00b7\u00b7\u00b7\u00b7\u00b7" autocomplete="off" ' +
     'title="Six digits, such as 004711" aria-describedby="hint-' + id + '"') +
     '<p class="hint" id="hint-' + id + '">Or leave it empty, and we choose for you.</p>';
 }
@@ -59,6 +59,11 @@ function sale(view, draw, first) {
     '<button class="main">Reserve for ' + money(draw.price) + '</button>', { operation: 'hold', api: '/v1/holds' });
   return first ? '<section class="card sale"><h2>' + name + '</h2>' + order + '<p><a href="/several">Several tickets, or your usual numbers</a></p></section>' :
     '<details class="card sale" id="sale-' + draw.draw + '"><summary>' + name + '</summary>' + order + '</details>';
+}
+
+function stopped_card(view) {
+  return card('Sales are stopped', '<p>We sell no tickets just now. Those that are paid take part in their draws, and your balance is safe.</p>' +
+    view.draws.map(function (draw) { return '<p>' + link_to_draw(draw.draw) + '</p>'; }).join(''));
 }
 
 function result_line(result) {
@@ -91,8 +96,8 @@ views.home = { html: function (view) {
     '<p>A lottery with a draw every ' + every_in_words() + '. Anybody can check each draw.</p><dl class="facts">' +
     fact('A ticket costs', money(next ? next.price : view.price)) + fact('Next draw', next ? time(next.closes_at_us) : '\u2013') +
     fact('Any prize', one_in(Math.max.apply(null, view.odds.winning))) + fact('Top prize', one_in(view.odds.winning[0])) + '</dl></section><div>' +
-    view.draws.map(function (draw, i) { return sale(view, draw, i === 0); }).join('') +
-    (next ? '' : view.is_incomplete ? card('Very many people are here', '<p>We cannot show the draws just now. This page loads itself again.</p>') :
+    (view.is_stopped ? stopped_card(view) : view.draws.map(function (draw, i) { return sale(view, draw, i === 0); }).join('')) +
+    (next || view.is_stopped ? '' : view.is_incomplete ? card('Very many people are here', '<p>We cannot show the draws just now. This page loads itself again.</p>') :
       card('The next draw opens in a moment', '<p>Reload the page, or wait: it comes by itself.</p>')) +
     under_way_card(view) + '</div></div><div class="stage">' + card('What you can win', prize_table(view)) +
     card('Latest results', view.results.length ? '<ul class="results">' + view.results.map(result_line).join('') + '</ul>' : '<p class="hint">' +
@@ -110,12 +115,12 @@ views.rules = { title: 'Rules', still: true, html: function (view) {
     '<li>You never pay twice for a ticket, however often you press a button.</li></ol>', 1) + card('Prizes and odds', prize_table(view)) +
     card('Help', '<p>Play only with money that you can spare. You can <a href="/limits">limit what you pay or lose, take a break, or exclude yourself</a>.</p>' +
       line(shop.help) + '<p>All your tickets and payments are <a href="/account">in your account</a>. If you have forgotten your password, ' +
-      '<a href="/recover">use a recovery code</a>.</p>') +
+      '<a href="/recover">use a recovery code</a>, or ask our staff for one.</p>') +
     card('Who runs this lottery', line(shop.run_by) + line(shop.address) + line(shop.contact) + line(shop.licence) || '<p>The operator has not said who he is.</p>');
 } };
 
 views.several = { title: 'Several tickets', still: true, html: function (view) {
-  var bought = view.history.filter(function (event) { return event.kind === 'confirmed'; }).map(function (event) { return event.what; });
+  var bought = events_of(view.history).filter(function (event) { return event.kind === 'confirmed'; }).map(function (event) { return event.what; });
   var times = {};
   bought.forEach(function (it) { times['n' + it.sku] = (times['n' + it.sku] || 0) + 1; });
   var usual = Object.keys(times).filter(function (name) { return times[name] > 1; })

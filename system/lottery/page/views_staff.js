@@ -15,21 +15,26 @@ function look_up(id) {
   return '<a href="/staff?q=' + escaped(encodeURIComponent(id)) + '">' + escaped(id) + '</a>';
 }
 
-function customer_card(view) {
+function customer_card(view, is_manager) {
   var it = view.customer;
   var own = it.conduct.standing;
   var mark = function (name, is_set, set, unset) {
     return act(view, 'mark', { id: view.q, mark: name, value: is_set ? 'no' : 'yes' }, is_set ? unset : set);
   };
-  var history = it.history.rows.map(function (row) { return { kind: row.kind, what: JSON.parse(row.payload) }; }).reverse();
+  var change = function (value, words) {
+    return act(view, 'balance', { id: view.q, value: value, key: view.key }, words,
+      field('amount-' + value, 'amount', 'Amount, in ' + sign, 'inputmode="decimal" required'));
+  };
   return card(escaped(view.q), hindrances(it.conduct) + '<p class="balance">' + money(it.balance.balance) + '</p>' +
     (it.balance.leaving ? '<p>' + money(it.balance.leaving) + ' are being paid out.</p>' : '') +
     (own.blocked ? '<p>Blocked by ' + escaped(own.blocked) + '</p>' : '') +
     '<p>' + (own.verified ? 'Age and identity were checked by ' + escaped(own.verified) : 'Nobody has checked age and identity.') + '</p>' +
     (own.limits.length ? limit_table(it.conduct) : '') + it.under_way.purchases.map(function (purchase) {
       return '<p>' + look_up(purchase.purchase) + ' is ' + (purchase.state === 'HELD' ? 'reserved.' : 'being paid.') + '</p>';
-    }).join('') + mark('blocked', own.blocked, 'Block', 'Unblock') + mark('verified', own.verified, 'Confirm age and identity', 'Withdraw the confirmation')) +
-    card('Latest tickets and payments', history.length ? history_list(view, history, '/staff?q=') : '<p>There are none.</p>');
+    }).join('') + mark('blocked', own.blocked, 'Block', 'Unblock') + mark('verified', own.verified, 'Confirm age and identity', 'Withdraw the confirmation') +
+    (!is_manager ? '' : change('yes', 'Add to the balance') + change('no', 'Take from the balance') + act(view, 'reset', { id: view.q }, 'Make a recovery code',
+      '<p class="hint">Whoever gets it can take the account over, so check first who asks. It replaces all other recovery codes.</p>'))) +
+    card('Tickets and payments', history_list(view, it.history, '/staff?q=', '/staff?q=' + encodeURIComponent(view.q) + '&amp;earlier=') || '<p>There are none.</p>');
 }
 
 function trail_card(view) {
@@ -45,6 +50,15 @@ function trail_card(view) {
       act(view, 'refund', { id: it.reference }, 'Refund ' + money(it.amount), '<p class="hint">This cannot be undone. The tickets stay in the draw.</p>') : ''));
 }
 
+function stray_line(view, it, is_manager) {
+  if (it.kind === 'unfunded_payout') {
+    return '<p>The provider has refused ' + money(Math.abs(it.amount)) + ' for ' + look_up(it.payment.replace(/^payout-/, '')) + ', because our balance there is too low. ' +
+      'The customer has the amount back, and can ask again when you have added funds.</p>' + (is_manager ? act(view, 'settle', { id: it.movement }, 'We have added funds') : '');
+  }
+  return '<p>The ' + escaped(it.kind + ' ' + it.movement) + ' of ' + money(it.amount) + ' fits no payment.</p>' + (!is_manager ? '' :
+    act(view, 'settle', { id: it.movement }, 'Book it', field('customer-' + (acts + 1), 'customer', 'To the balance of', 'autocapitalize="none" placeholder="empty: to the operator"')));
+}
+
 function matters_card(view, is_manager) {
   var all = view.matters;
   return card('Waiting for staff', all.disputes.map(function (it) {
@@ -53,15 +67,17 @@ function matters_card(view, is_manager) {
   }).join('') + all.doubts.map(function (it) {
     return '<p>The ' + escaped(it.kind) + ' for ' + look_up(it.reference) + ' has had no outcome for a day.</p>' +
       (is_manager && it.kind === 'payout' ? act(view, 'return', { id: it.reference }, 'Put it back on the balance') : '');
-  }).join('') + (Math.max(all.disputes.length, all.doubts.length) >= view.matters_at_once ?
+  }).join('') + (Math.max(all.disputes.length, all.doubts.length, all.strays.length) >= view.matters_at_once ?
     '<p>More may be waiting. They appear here as these are settled, and <code>drawproof payments</code> lists all.</p>' : '') +
-    (all.strays.length ? '<p>Some movements at the provider fit no payment. <code>drawproof payments</code> lists them.</p>' : '') || '<p>Nothing.</p>');
+    all.strays.map(function (it) { return stray_line(view, it, is_manager); }).join('') || '<p>Nothing.</p>');
 }
 
 function sales_card(view, is_manager) {
   var rules = view.own.rules;
   var rule = function (name, set, unset) { return act(view, 'rule', { id: name, value: rules[name] ? 'no' : 'yes' }, rules[name] ? unset : set); };
   return card('Sales', (rules.sales_stopped ? '<p class="message">Stopped by ' + escaped(rules.sales_stopped) + '</p>' : '<p>Staff have not stopped them.</p>') +
+    (rules.restored_us ? '<p class="message">The books were restored from a backup of ' + time(rules.restored_us) +
+      '. Nothing is sold or paid out until an operator runs <code>drawproof payments confirm-restore</code>.</p>' : '') +
     (rules.verified_only ? '<p>Only verified customers may buy, by ' + escaped(rules.verified_only) + '</p>' : '') + (!is_manager ? '' :
       rule('sales_stopped', 'Stop sales', 'Resume sales') + rule('verified_only', 'Sell to verified customers only', 'Sell to everybody') +
       act(view, 'correct', {}, 'Correct the notice of a result', '<p class="hint">Numbers and prizes follow from the record of a draw, so nobody can change them.</p>' +
@@ -73,7 +89,12 @@ views.staff = { title: 'Back office', still: true, html: function (view) {
   acts = 0;
   return card('Back office', '<form action="/staff">' + field('q', 'q', 'Customer, purchase or payout',
     'placeholder="anna or p12.0" autocapitalize="none" value="' + escaped(view.q) + '"') + '<button class="main">Look up</button></form>', 1) +
-    (view.trail ? trail_card(view) : view.customer && view.customer.has_account ? customer_card(view) :
+    (view.trail ? trail_card(view) : view.customer && view.customer.has_account ? customer_card(view, is_manager) :
       view.q ? '<p class="message">' + (view.is_incomplete ? 'That cannot be read just now.' : 'The lottery does not know ' + escaped(view.q) + '.') + '</p>' : '') +
     matters_card(view, is_manager) + sales_card(view, is_manager);
+} };
+
+views.reset = { title: 'A recovery code', still: true, html: function (view) {
+  return card('A recovery code', '<p>Give this code to ' + look_up(view.customer) + ', who can set a new password with it under \u201cI have forgotten my password\u201d. ' +
+    'It cannot be shown again. Your name and your reason are in the log.</p><ul class="codes"><li><code>' + escaped(view.reset.code) + '</code></li></ul>', 1);
 } };

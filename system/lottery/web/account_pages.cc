@@ -10,9 +10,6 @@
 namespace lottery {
 namespace {
 
-constexpr const char* kTooManySignIns =
-    "Too many people sign in from your address. Please wait five minutes.";
-
 std::string complaint_in(const rpc::HttpResponse& response) {
   const rpc::Json body = rpc::try_parse(response.body);
   const bool is_the_registrys =
@@ -30,26 +27,33 @@ bool is_partly_done(const rpc::HttpResponse& response) {
 using rpc::Json;
 
 Website::Response Website::ask_registry(Visit* visit, std::string deed) {
-  const Fields fields = deed == "guard" ? Fields() : visit->fields;  // which may have been refused
+  const Fields fields = deed == "guard" || deed == "first-codes"
+                            ? Fields()
+                            : visit->fields;  // which may have been refused
   const AccountWish wish{field(fields, "name"), field(fields, "password"),
                          field(fields, "new_password"), field(fields, "code"),
                          field(fields, "salt")};
   return ask(visit, "POST", std::string(kAccountsPath) + deed, rpc::encode(wish));
 }
 
+bool Website::may_try_a_password(const Visit& visit) {
+  return sign_ins_.take(visitor_address(visit.request, options_.proxies), env_.now());
+}
+
 Website::Response Website::sign_in(Visit* visit, std::string deed) {
   std::string wrong = kTooManySignIns;
-  const std::string numbers = field(visit->fields, "numbers").substr(0, kDigits);
-  if (sign_ins_.take(visitor_address(visit->request, options_.proxies), env_.now())) {
+  const std::string numbers = number_in(field(visit->fields, "numbers")).substr(0, kDigits);
+  if (may_try_a_password(*visit)) {
     const rpc::HttpResponse outcome = co_await ask_registry(visit, deed);
     if (outcome.status == 200) {
       const std::string login = rpc::decode_known<AccountView>(outcome.body).login;
-      rpc::HttpResponse response = go_to(numbers.empty() ? "/" : "/?number=" + encoded(numbers));
+      rpc::HttpResponse response =
+          go_to(with_number(deed == "sign-up" ? "/welcome" : "/", numbers));
       if (deed == "recover") {
         signed_out_(login.substr(0, login.find('.')));
         response = go_to("/security", "You have a new password, and no second factor.", News::good);
       }
-      response.headers.emplace("set-cookie", cookie(*visit, session_cookie_, login, kSignedIn_s));
+      response.headers.emplace("set-cookie", login_cookie(*visit, login));
       co_return response;
     }
     if (is_partly_done(outcome)) {
@@ -63,6 +67,26 @@ Website::Response Website::sign_in(Visit* visit, std::string deed) {
             {"name", field(visit->fields, "name").substr(0, 100)},
             {"numbers", numbers}};
   co_return page(*visit, std::move(view), 400);
+}
+
+Website::Response Website::welcome(Visit* visit) {
+  const std::string next =
+      with_number("/", number_in(field(visit->fields, "number")).substr(0, kDigits));
+  std::string deed = "first-codes";
+  const rpc::HttpResponse first = co_await ask_registry(visit, std::move(deed));
+  if (first.status >= 429) {
+    co_return busy(*visit);
+  }
+  const auto account =
+      first.status == 200 ? rpc::decode_known<AccountView>(first.body) : AccountView();
+  if (account.codes.empty()) {
+    co_return go_to(next, account.codes_left > 0
+                              ? ""
+                              : "Recovery codes are under Security, in your account. Make new "
+                                "ones there if you have not kept any.");
+  }
+  Json view{{"page", "codes"}, {"codes", account.codes}, {"next", next}};
+  co_return page(*visit, std::move(view));
 }
 
 Website::Response Website::sign_out(Visit* visit, std::string deed) {
@@ -97,7 +121,7 @@ Website::Response Website::secure(Visit* visit, std::string deed) {
   if (deed != "password" && deed != "codes" && deed != "factor" && deed != "no-factor") {
     co_return problem(*visit, 404, "There is nothing here");
   }
-  if (!sign_ins_.take(visitor_address(visit->request, options_.proxies), env_.now())) {
+  if (!may_try_a_password(*visit)) {
     co_return go_to("/security", kTooManySignIns);
   }
   const rpc::HttpResponse outcome = co_await ask_registry(visit, deed);
@@ -119,7 +143,7 @@ Website::Response Website::secure(Visit* visit, std::string deed) {
                                               : "Your second factor is off.";
   rpc::HttpResponse response =
       go_to("/security", news + " All other browsers are signed out.", News::good);
-  response.headers.emplace("set-cookie", cookie(*visit, session_cookie_, done.login, kSignedIn_s));
+  response.headers.emplace("set-cookie", login_cookie(*visit, done.login));
   co_return response;
 }
 
@@ -138,7 +162,8 @@ Website::Response Website::limits(Visit* visit) {
 Website::Response Website::restrain(Visit* visit, std::string path) {
   const std::int64_t days = std::atoll(field(visit->fields, "days").substr(0, 9).c_str());
   const std::string typed = field(visit->fields, "amount");
-  const std::optional<std::int64_t> amount = typed.empty() ? kNoLimit : amount_in(typed);
+  const std::optional<std::int64_t> amount =
+      typed.empty() ? kNoLimit : amount_in(typed, options_.currency);
   if (!amount) {
     co_return go_to("/limits", kHowToWriteAmounts);
   }

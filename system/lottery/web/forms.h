@@ -23,8 +23,15 @@ std::vector<std::pair<std::string, std::string>> form_pairs(std::string_view tex
 // As a part of an address.
 std::string encoded(std::string_view text);
 
-// "12", "12.5" and "12,50" in minor units; null when it is no amount.
-std::optional<std::int64_t> amount_in(std::string_view text);
+// The reverse; a plus sign stays one.
+std::string percent_decoded(std::string_view text);
+
+// "12", "12.5", "12,50" and "1,200.50" in minor units; null when it is no amount. The sign or the
+// code of `currency` may stand before or behind it.
+std::optional<std::int64_t> amount_in(std::string_view text, std::string_view currency = {});
+
+// Without what people put between the digits of a number: "12 34-56" gives "123456".
+std::string number_in(std::string_view text);
 
 // Reads the header `cookie`.
 Fields parse_cookies(std::string_view header);

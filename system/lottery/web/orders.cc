@@ -5,8 +5,10 @@
 #include <utility>
 
 #include "system/env/async.h"
+#include "system/lottery/accounts/unicode.h"
 #include "system/lottery/protocol/protocol.h"
 #include "system/lottery/web/visit.h"
+#include "system/rpc/event.h"
 #include "system/rpc/parse.h"
 
 namespace lottery {
@@ -27,6 +29,23 @@ bool is_number(const std::string& text) {
   return std::ssize(text) == kDigits && text.find_first_not_of("0123456789") == text.npos;
 }
 
+// Spaces may stand inside a number as well as between two; a comma always ends one.
+std::vector<std::string> numbers_in(std::string text) {
+  std::ranges::replace(text, ';', ',');
+  std::vector<std::string> numbers;
+  std::istringstream list(folded(text));
+  for (std::string part; std::getline(list, part, ',');) {
+    const std::size_t before = numbers.size();
+    for (const std::string& word : words_in(part)) {
+      if (numbers.size() == before || std::ssize(numbers.back()) >= kDigits) {
+        numbers.emplace_back();
+      }
+      numbers.back() += number_in(word);
+    }
+  }
+  return numbers;
+}
+
 }  // namespace
 
 Website::Response Website::reserve(Visit* visit, std::string number, std::string key) {
@@ -39,7 +58,7 @@ Website::Response Website::reserve(Visit* visit, std::string number, std::string
 }
 
 Website::Response Website::buy(Visit* visit) {
-  const std::string number = field(visit->fields, "number");
+  const std::string number = number_in(field(visit->fields, "number"));
   if (!number.empty() && !is_number(number)) {
     co_return go_to("/", "A number has six digits, such as 004711.");
   }
@@ -52,13 +71,13 @@ Website::Response Website::buy(Visit* visit) {
     Json view{{"page", "waiting"}};
     co_return page(*visit, std::move(view), 429);
   }
-  co_return go_to("/", detail_of(response));
+  co_return go_to(with_number("/", number), detail_of(response));
 }
 
 // Each number is a purchase of its own, under a key that follows from that of the form.
 Website::Response Website::buy_several(Visit* visit) {
   const std::string typed = field(visit->fields, "numbers").substr(0, 200);
-  std::vector<std::string> numbers = words_in(typed);
+  std::vector<std::string> numbers = numbers_in(typed);
   const bool are_numbers =
       typed == field(visit->fields, "numbers") && std::ranges::all_of(numbers, is_number);
   numbers.resize(numbers.size() +
@@ -155,13 +174,19 @@ env::awaitable<std::string> Website::where_to_pay(Visit* visit, std::string purc
 }
 
 Website::Response Website::pay_out(Visit* visit) {
-  const std::optional<std::int64_t> amount = amount_in(field(visit->fields, "amount"));
+  const std::optional<std::int64_t> amount =
+      amount_in(field(visit->fields, "amount"), options_.currency);
   if (!amount) {
     co_return go_to("/account", kHowToWriteAmounts);
   }
-  const WithdrawalRequest wanted{*amount, field(visit->fields, "account")};
+  Json wanted = rpc::to_json(WithdrawalRequest{*amount, field(visit->fields, "account")});
+  wanted["password"] = field(visit->fields, "password");
+  wanted["code"] = field(visit->fields, "code");
+  if (wanted.at("password") != "" && !may_try_a_password(*visit)) {
+    co_return go_to("/account", kTooManySignIns);
+  }
   Response asking =
-      ask(visit, "POST", "/v1/payouts", rpc::encode(wanted), field(visit->fields, "key"));
+      ask(visit, "POST", "/v1/payouts", rpc::text_of(wanted), field(visit->fields, "key"));
   const rpc::HttpResponse response = co_await std::move(asking);
   co_return go_to("/account", response, "Your payout is on its way.");
 }

@@ -14,44 +14,17 @@ using rpc::Json;
 
 // Draws whose results are on the first page.
 const probe::Threshold<std::int64_t> kResultsShown{"web.results_shown", 6, {2, 3}};
-// The latest ones, in the account.
-const probe::Threshold<int> kTicketsWithResult{"web.tickets_with_result", 20, {2, 4}};
-
-// The latest first.
-Json history_in(const Json& rows) {
-  Json history = Json::array();
-  for (const Json& row : rows.at("rows")) {
-    Json what = rpc::try_parse(row.at("payload").get<std::string>());
-    history.insert(history.begin(), Json{{"kind", row.at("kind")}, {"what", std::move(what)}});
-  }
-  return history;
-}
-
-Json not_paid_in(const Json& history, const Json& purchases) {
-  Json open = Json::array();
-  for (const Json& purchase : purchases) {
-    if (std::ranges::none_of(history, [&](const Json& event) {
-          return event.at("kind") == "confirmed" &&
-                 event.at("what").at("purchase") == purchase.at("purchase");
-        })) {
-      open.push_back(purchase);
-    }
-  }
-  return open;
-}
 
 }  // namespace
 
-env::awaitable<void> Website::add_result(Visit* visit, Json* purchase) {
-  std::string target = "/v1/results/" + purchase->at("draw").get<std::string>();
-  const Json result = co_await look(visit, std::move(target));
+void Website::add_result(const Visit& visit, const Json& result, Json& purchase) const {
   if (result.is_object() && !result.at("numbers").empty()) {
     const PrizeCheck check(options_.calendar.game,
                            result.at("numbers").get<std::vector<std::int64_t>>());
-    (*purchase)["drawn"] = result.at("numbers");
-    (*purchase)["tiers"] = check.tiers_of(0, purchase->at("sku").get<std::string>());
-  } else if (!visit->is_incomplete) {
-    (*purchase)["drawn"] = Json::array();
+    purchase["drawn"] = result.at("numbers");
+    purchase["tiers"] = check.tiers_of(0, purchase.at("sku").get<std::string>());
+  } else if (!visit.is_incomplete) {
+    purchase["drawn"] = Json::array();
   }
 }
 
@@ -71,7 +44,7 @@ Website::Response Website::several(Visit* visit) {
             {"draws", std::move(draws)},
             {"key", new_key()},
             {"numbers", field(visit->fields, "numbers").substr(0, 200)},
-            {"history", rows.is_object() ? history_in(rows) : Json::array()}};
+            {"history", rows}};
   co_return page(*visit, std::move(view));
 }
 
@@ -98,10 +71,19 @@ env::awaitable<std::int64_t> Website::next_on_sale(Visit* visit) {
   }
 }
 
+env::awaitable<bool> Website::are_sales_stopped(Visit* visit) {
+  std::string target = "/v1/sales";
+  const Json sales = co_await look(visit, std::move(target));
+  co_return sales.is_object() && sales.at("are_stopped") == true;
+}
+
 Website::Response Website::home(Visit* visit) {
   const Calendar& calendar = options_.calendar;
   const std::int64_t next = co_await next_on_sale(visit);
-  Json view{{"page", "home"}, {"number", field(visit->fields, "number").substr(0, 6)}};
+  const bool is_stopped = co_await are_sales_stopped(visit);
+  Json view{{"page", "home"},
+            {"number", number_in(field(visit->fields, "number")).substr(0, kDigits)},
+            {"is_stopped", is_stopped}};
   if (!visit->user.empty()) {
     std::string target = "/v1/purchases";
     Json under_way = co_await look(visit, std::move(target));
@@ -123,43 +105,12 @@ Website::Response Website::home(Visit* visit) {
     }
     topics.push_back("draw:" + id);
   }
-  if (draws.size() < 2) {  // the next one opens in a moment
-    view["reload_s"] = 1;
+  if (draws.size() < 2 || is_stopped) {  // else the next one opens in a moment
+    view["reload_s"] = is_stopped ? 15 : 1;
   }
   view["draws"] = std::move(draws);
   view["results"] = std::move(results);
   view["topics"] = std::move(topics);
-  co_return page(*visit, std::move(view));
-}
-
-// What is under way is read before the history: a ticket that is paid between the two reads would
-// else be in neither.
-Website::Response Website::account(Visit* visit) {
-  std::string target = "/v1/purchases";
-  Json under_way = co_await look(visit, std::move(target));
-  target = "/v1/history";
-  const Json rows = co_await look(visit, std::move(target));
-  if (!visit->balance.is_object() || !rows.is_object()) {
-    co_return problem(*visit, 503, "Your account cannot be read now. Please try again");
-  }
-  Json history = history_in(rows);
-  if (under_way.is_object()) {
-    under_way["purchases"] = not_paid_in(history, under_way.at("purchases"));
-  }
-  int tickets = 0;
-  for (Json& event : history) {
-    if (event.at("kind") == "confirmed" && ++tickets <= kTicketsWithResult) {
-      co_await add_result(visit, &event.at("what"));
-    }
-  }
-  target = "/v1/standing";
-  Json conduct = co_await look(visit, std::move(target));
-  Json view{{"page", "account"},
-            {"under_way", std::move(under_way)},
-            {"conduct", std::move(conduct)},
-            {"leaving", visit->balance.at("leaving")},
-            {"history", std::move(history)},
-            {"key", new_key()}};
   co_return page(*visit, std::move(view));
 }
 
@@ -176,7 +127,9 @@ Website::Response Website::purchase(Visit* visit, std::string id) {
   Json purchase = rpc::parse(response.body);
   const std::string state = purchase.at("state").get<std::string>();
   if (state == "CONFIRMED") {
-    co_await add_result(visit, &purchase);
+    std::string target = "/v1/results/" + purchase.at("draw").get<std::string>();
+    const Json result = co_await look(visit, std::move(target));
+    add_result(*visit, result, purchase);
   }
   const std::string topic = "draw:" + purchase.at("draw").get<std::string>();
   Json view{{"page", "purchase"},

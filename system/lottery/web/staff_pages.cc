@@ -23,6 +23,7 @@ Website::Response Website::staff(Visit* visit) {
   const std::string wanted = plain_name(field(visit->fields, "q").substr(0, 100));
   Json view{{"page", "staff"}, {"matters", rpc::parse(matters.body)}, {"q", wanted}};
   view["matters_at_once"] = kMattersAtOnce.get();
+  view["key"] = new_key();
   std::string target = "/v1/standing";
   Json own = co_await look(visit, std::move(target));
   if (!own.is_object()) {
@@ -32,6 +33,9 @@ Website::Response Website::staff(Visit* visit) {
   if (!wanted.empty()) {
     const bool is_money = wanted.find('.') != wanted.npos;
     target = desk + (is_money ? "money/" : "customers/") + encoded(wanted);
+    if (const std::string earlier = field(visit->fields, "earlier"); !earlier.empty()) {
+      target += "/" + encoded(earlier.substr(0, 18));
+    }
     Json found = co_await look(visit, std::move(target));
     view[is_money ? "trail" : "customer"] = std::move(found);
   }
@@ -50,15 +54,30 @@ Website::Response Website::staff_act(Visit* visit, std::string deed) {
   const Json correction{
       {"draw", id}, {"notice", given("notice")}, {"staff", name}, {"reason", reason}};
   const std::int64_t is_on = given("value") == "yes" ? 1 : 0;
+  const std::optional<std::int64_t> amount = amount_in(given("amount"), options_.currency);
+  if (deed == "balance" && !amount) {
+    co_return go_to(back, kHowToWriteAmounts);
+  }
+  const std::int64_t change = (is_on * 2 - 1) * amount.value_or(0);
+  // The same form, sent again, is the same correction.
+  const std::string key = signer_.sign("key " + given("key") + " " + std::to_string(change));
+  const SettleStray settling{id, plain_name(given("customer")), name, reason};
+  const Json reset{{"customer", id}, {"staff", name}, {"reason", reason}};
   const std::string body =
       deed == "mark"     ? rpc::encode(MarkAccount{id, given("mark"), given("value"), name, reason})
       : deed == "rule"   ? rpc::encode(SetRule{id, is_on, name, reason})
       : deed == "refund" ? rpc::encode(RefundPurchase{id, name, reason})
       : deed == "decide" ? rpc::encode(DecideDispute{id, is_on * kMaxMovement, name, reason})
       : deed == "return" ? rpc::encode(ReturnPayout{id, name, reason})
-                         : rpc::text_of(correction);
+      : deed == "settle" ? rpc::encode(settling)
+      : deed == "balance" ? rpc::encode(CorrectBalance{id, key.substr(0, 32), change, name, reason})
+                          : rpc::text_of(deed == "reset" ? reset : correction);
   Response asking = ask(visit, "POST", std::string(kStaffPath) + encoded(deed), body);
   const rpc::HttpResponse outcome = co_await std::move(asking);
+  if (deed == "reset" && outcome.status == 200) {  // an address would keep the code in logs
+    Json view{{"page", "reset"}, {"customer", id}, {"reset", rpc::parse(outcome.body)}};
+    co_return page(*visit, std::move(view));
+  }
   co_return go_to(back, outcome, "Done. Your name and your reason are in the log.");
 }
 

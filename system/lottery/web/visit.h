@@ -22,9 +22,20 @@ struct Website::Visit {
   rpc::Json balance;    // of the user, as the API tells it; null: unknown
 };
 
+// Whether a page of another site has caused the request. Browsers say where it comes from.
+bool is_foreign(const rpc::HttpRequest& request);
+inline std::string_view path_of(const rpc::HttpRequest& request) {
+  return std::string_view(request.target).substr(0, request.target.find('?'));
+}
 // What the API has refused, as a sentence for people.
 std::string detail_of(const rpc::HttpResponse& response);
+// The address of a page that takes the number on which somebody wants to play; that may be empty.
+inline std::string with_number(const std::string& path, const std::string& number) {
+  return number.empty() ? path : path + "?number=" + encoded(number);
+}
 inline constexpr const char* kHowToWriteAmounts = "Please write the amount like this: 20 or 20.50";
+inline constexpr const char* kTooManySignIns =
+    "Too many people sign in from your address. Please wait five minutes.";
 inline constexpr const char* kSoldOut =
     "All tickets with this number are taken for this draw. Please choose another number, or the "
     "next draw.";

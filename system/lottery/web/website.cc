@@ -33,14 +33,6 @@ rpc::HttpResponse file(const Asset& asset) {
   return response;
 }
 
-// Whether a page of another site has caused the request. Browsers say where it comes from.
-bool is_foreign(const rpc::HttpRequest& request) {
-  const std::string origin = request.header("origin");
-  const std::string from = request.header("sec-fetch-site");
-  return (!from.empty() && from != "same-origin" && from != "none") ||
-         (!origin.empty() && !origin.ends_with("://" + request.header("host")));
-}
-
 // An idempotency key is a short word. What comes from a form may be anything.
 bool is_key(std::string_view key) {
   constexpr std::size_t kLongest = 100;
@@ -48,11 +40,14 @@ bool is_key(std::string_view key) {
          std::ranges::all_of(key, [](char c) { return c > ' ' && c <= '~'; });
 }
 
-std::string_view path_of(const rpc::HttpRequest& request) {
-  return std::string_view(request.target).substr(0, request.target.find('?'));
-}
-
 }  // namespace
+
+bool is_foreign(const rpc::HttpRequest& request) {
+  const std::string origin = request.header("origin");
+  const std::string from = request.header("sec-fetch-site");
+  return (!from.empty() && from != "same-origin" && from != "none") ||
+         (!origin.empty() && !origin.ends_with("://" + request.header("host")));
+}
 
 Website::Website(env::Env& env, WebsiteOptions options, std::shared_ptr<Registry> registry)
     : env_(env),
@@ -68,6 +63,10 @@ std::string Website::cookie(const Visit& visit, const std::string& name, const s
   return (visit.secure ? kOwnHost : "") + name + "=" + value + "; Path=/; HttpOnly; SameSite=Lax" +
          (seconds > 0 || value.empty() ? "; Max-Age=" + std::to_string(seconds) : "") +
          (visit.secure ? "; Secure" : "");
+}
+
+std::string Website::login_cookie(const Visit& visit, const std::string& login) const {
+  return cookie(visit, session_cookie_, encoded(login), kSignedIn_s);
 }
 
 std::string Website::token_for(const std::string& user) const {
@@ -94,7 +93,7 @@ void Website::begin(Visit& visit, rpc::HttpRequest request, rpc::HttpHandler api
   visit.secure = options_.secure || visit.request.header("x-forwarded-proto").ends_with("https");
   visit.cookies = parse_cookies(visit.request.header("cookie"));
   const std::string prefix = visit.secure ? kOwnHost : "";
-  visit.login = field(visit.cookies, prefix + session_cookie_);
+  visit.login = percent_decoded(field(visit.cookies, prefix + session_cookie_));
   // Earlier releases had no prefix, and no generation. Their sign-ins run out by themselves.
   if (const std::string old = field(visit.cookies, session_cookie_);
       visit.login.empty() && old.find("-g", old.find('.')) == old.npos) {
@@ -111,7 +110,8 @@ void Website::begin(Visit& visit, rpc::HttpRequest request, rpc::HttpHandler api
 
 env::awaitable<bool> Website::recognise(Visit* visit) {
   visit->user = visit->login.substr(0, visit->login.find('.'));
-  if (!complaint_about_name(visit->user).empty()) {
+  if (!complaint_about_name(visit->user).empty() ||
+      std::ranges::any_of(visit->login, [](unsigned char c) { return c <= ' ' || c == 0x7f; })) {
     visit->user.clear();
     co_return true;
   }
@@ -165,7 +165,7 @@ env::awaitable<rpc::HttpResponse> Website::answer(rpc::HttpRequest request, rpc:
     }
     response.headers.emplace("set-cookie", cookie(visit, visit_cookie_, value));
   }
-  if (response.status == 405) {
+  if (response.status == 405 || visit.request.method == "OPTIONS") {
     response.headers.emplace("allow", visit.request.target.starts_with("/v1/")
                                           ? "GET, HEAD, POST, PUT"
                                           : "GET, HEAD, POST");
@@ -198,6 +198,9 @@ Website::Response Website::serve(Visit* visit) {
                            {{std::string(kSignatureHeader), request.header(kSignatureHeader)}},
                            std::move(request.body)};
     co_return co_await call_api(visit, std::move(event));
+  }
+  if (request.method == "OPTIONS" && request.target == "/") {  // the default check of HAProxy
+    co_return rpc::json_response(200, "{}");
   }
   const bool is_known = co_await recognise(visit);
   if (!is_known) {
@@ -267,38 +270,6 @@ env::awaitable<Json> Website::look(Visit* visit, std::string target) {
   co_return response.status == 200 ? rpc::try_parse(response.body) : Json();
 }
 
-// Programs of other sites cannot send the header with the key, because browsers ask us first.
-Website::Response Website::api_call(Visit* visit) {
-  const rpc::HttpRequest& request = visit->request;
-  const std::string own_cart = "/v1/sessions/cart-" + visit->user;
-  const bool foreign_session =
-      request.target.starts_with("/v1/sessions/") && path_of(request) != own_cart;
-  if (is_foreign(request) || foreign_session || request.target.starts_with(kAccountsPath)) {
-    const ErrorView error{"forbidden", "This is not yours."};
-    co_return rpc::json_response(403, rpc::encode(error));
-  }
-  if (request.method != "GET" && request.method != "POST" && request.method != "PUT") {
-    const ErrorView error{"no_such_route", "There is nothing at this path for this method."};
-    co_return rpc::json_response(405, rpc::encode(error));
-  }
-  // A page orders in the name of the user for whom it was made.
-  const std::string page_of = request.header("x-page-user");
-  const bool other = !page_of.empty() && page_of != visit->user;
-  if (other || (request.method != "GET" && visit->user.empty())) {
-    const ErrorView error{"sign_in", "You have signed out. Please sign in again."};
-    co_return rpc::json_response(401, rpc::encode(error));
-  }
-  if (request.target == "/v1/calendar") {
-    const Calendar& calendar = options_.calendar;
-    const std::int64_t next = co_await next_on_sale(visit);
-    const rpc::Json view{{"name", calendar.name}, {"every_us", calendar.every_us}, {"next", next}};
-    co_return rpc::json_response(200, view.dump());
-  }
-  Response asking =
-      ask(visit, request.method, request.target, request.body, request.header(kKeyHeader));
-  co_return co_await std::move(asking);
-}
-
 Website::Response Website::get(Visit* visit) {
   const std::string path(path_of(visit->request));
   if (path == "/healthz") {
@@ -322,7 +293,7 @@ Website::Response Website::get(Visit* visit) {
   }
   if (path == "/sign-in" || path == "/recover" || path == "/rules") {
     Json view{{"page", path == "/sign-in" ? "sign_in" : path.substr(1)},
-              {"numbers", field(visit->fields, "number").substr(0, kDigits)}};
+              {"numbers", number_in(field(visit->fields, "number")).substr(0, kDigits)}};
     co_return page(*visit, std::move(view));
   }
   static const std::map<std::string, Response (Website::*)(Visit*)> own_pages{
@@ -330,9 +301,12 @@ Website::Response Website::get(Visit* visit) {
       {"/several", &Website::several},
       {"/basket", &Website::basket},
       {"/limits", &Website::limits},
+      {"/welcome", &Website::welcome},
       {"/staff", &Website::staff}};
   const auto own = own_pages.find(path);
-  if (own == own_pages.end() && path != "/security" && !path.starts_with("/purchases/")) {
+  const bool is_history = path.starts_with("/history/");
+  if (own == own_pages.end() && path != "/security" && !path.starts_with("/purchases/") &&
+      !is_history) {
     co_return problem(*visit, 404, "There is nothing here");
   }
   if (visit->user.empty()) {
@@ -340,18 +314,21 @@ Website::Response Website::get(Visit* visit) {
   }
   Response showing = own != own_pages.end() ? (this->*own->second)(visit)
                      : path == "/security"  ? security(visit)
+                     : is_history           ? history(visit, path.substr(9))
                                             : purchase(visit, path.substr(11));
   co_return co_await std::move(showing);
 }
 
-// Whether the ledger answers, and has a draw on sale.
+// Whether the ledger answers, has a draw on sale, and sells.
 Website::Response Website::ready(Visit* visit) {
   const std::int64_t next = co_await next_on_sale(visit);
   std::string target = "/v1/draws/" + draw_id(options_.calendar, next) + "?level=linear";
   const Json draw = co_await look(visit, std::move(target));
   // By the ledger's time it may have closed already: that follows a clock that is ahead.
   const bool on_sale = draw.is_object() && draw.value("state", "") == "OPEN";
-  co_return rpc::json_response(on_sale ? 200 : 503, "{}");
+  const bool is_stopped = co_await are_sales_stopped(visit);
+  co_return rpc::json_response(on_sale && !is_stopped ? 200 : 503,
+                               is_stopped ? R"({"sales":"stopped"})" : "{}");
 }
 
 Website::Response Website::post(Visit* visit) {

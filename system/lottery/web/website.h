@@ -4,17 +4,19 @@
 //   GET  /                       what is on sale, and the latest results
 //   GET  /rules                  rules, odds, help, and who runs the lottery
 //   GET  /sign-in, /recover      POST /sign-in, /sign-up, /sign-out, /recover
+//   GET  /welcome                the recovery codes of a new account
 //   GET  /security               password, second factor, recovery codes; POST /security/{deed}
 //   GET  /limits                 limits and breaks; POST /limits, /breaks
 //   POST /buy                    reserve a ticket, then GET /purchases/{id}
 //   GET  /several                POST /several reserves up to ten, then GET /basket; POST /basket
 //   POST /purchases/{id}/pay     also /spend and /cancel
 //   GET  /account                balance, tickets, payments; POST /payouts
+//   GET  /history/{earlier}      earlier tickets and payments
 //   GET  /draws/{id}             the public record of a draw
 //   GET  /staff                  the back office; POST /staff/{deed}
 //   *    /v1/...                 the API (app/app.h), for scripts of these pages and programs
 //   POST /v1/payment-events      what a payment provider tells; its signature stands for a sign-in
-//   GET  /healthz                200 while the edge runs
+//   GET  /healthz                200 while the edge runs; so does OPTIONS /
 //   GET  /readyz                 200 while people can buy, else 503
 //   GET  /v1/calendar            which draws there are: `next` closes next, and one every
 //   `every_us`
@@ -80,6 +82,7 @@ class Website final : public Front {
   // The header set-cookie. An empty `value` deletes it.
   static std::string cookie(const Visit& visit, const std::string& name, const std::string& value,
                             std::int64_t seconds = 0);
+  std::string login_cookie(const Visit& visit, const std::string& login) const;
   std::string token_for(const std::string& user) const;
   std::string new_key();
 
@@ -91,20 +94,27 @@ class Website final : public Front {
   env::awaitable<rpc::Json> look(Visit* visit, std::string target);
   // The number of the calendar's next draw, leaving out those that have closed before their time.
   env::awaitable<std::int64_t> next_on_sale(Visit* visit);
+  env::awaitable<bool> are_sales_stopped(Visit* visit);
 
   Response get(Visit* visit);
   Response post(Visit* visit);
   Response api_call(Visit* visit);
   Response ready(Visit* visit);
   Response home(Visit* visit);
-  Response account(Visit* visit);
   Response purchase(Visit* visit, std::string id);
   Response draw(Visit* visit, std::string id);
   Response several(Visit* visit);
   Response basket(Visit* visit);
   // Adds to a confirmed purchase what its draw has brought.
-  env::awaitable<void> add_result(Visit* visit, rpc::Json* purchase);
+  void add_result(const Visit& visit, const rpc::Json& result, rpc::Json& purchase) const;
+  // history_pages.cc
+  Response account(Visit* visit);
+  Response history(Visit* visit, std::string earlier);
+  // Adds to the tickets of a HistoryView what their draws have brought.
+  env::awaitable<void> add_results(Visit* visit, rpc::Json* history);
   // account_pages.cc
+  bool may_try_a_password(const Visit& visit);
+  Response welcome(Visit* visit);
   Response ask_registry(Visit* visit, std::string deed);
   Response sign_in(Visit* visit, std::string deed);
   Response sign_out(Visit* visit, std::string deed);
