@@ -99,7 +99,11 @@ class Retold {
                         rows.integer(5)});
       first_moved_.emplace(rows.text(2), rows.integer(0));
     }
+    store::Query declined = books.query("SELECT count(*) FROM outcomes WHERE outcome = 'declined'");
+    declines_ = declined.step() ? declined.integer(0) : 0;
   }
+
+  std::int64_t declines() const { return declines_; }
 
   // `books`: of the ledger. The account may have the payments of others, too.
   void read_provider(const fs::path& file, store::Database& books) {
@@ -108,14 +112,19 @@ class Retold {
         "SELECT sequence, kind, name, reference, amount, movement, object, since FROM journal"
         " WHERE movement <> '' ORDER BY sequence");
     while (rows.step()) {
+      // After a restore, a refund may be one that the lost lottery has made.
       if (books
-              .query("SELECT 1 FROM payments WHERE key = ?1 AND since_us = ?2", rows.text(2),
-                     rows.integer(7))
+              .query("SELECT 1 FROM payments WHERE key = ?1 AND (since_us = ?2 OR object = ?3)",
+                     rows.text(2), rows.integer(7), rows.text(6))
               .step()) {
         provided_.push_back({rows.integer(0), rows.text(1), rows.text(2), rows.text(3),
                              rows.integer(4), 0, rows.text(5), rows.text(6)});
       }
     }
+    store::Query declined = account.query(
+        "SELECT count(*) FROM objects WHERE kind = 'event' AND"
+        " instr(json, '\"type\":\"payment_intent.payment_failed\"')");
+    declines_ += declined.step() ? declined.integer(0) : 0;
   }
 
   void read_auditor(const fs::path& file) {
@@ -286,6 +295,7 @@ class Retold {
   std::vector<lottery::BankMoved> moved_;
   std::vector<lottery::BankMoved> provided_;
   std::map<std::string, std::int64_t> first_moved_;  // sequence numbers, by key
+  std::int64_t declines_ = 0;
   std::size_t next_moved_ = 0;
   std::vector<HeardEvent> heard_;
   std::size_t next_heard_ = 0;
@@ -360,6 +370,23 @@ void require_log_after(std::int64_t trusted, const FinalReplica& replica, const 
   }
 }
 
+// Such money is still in a balance, or has been paid out of it again.
+void judge_unbooked_payouts(Audit& audit) {
+  if (audit.corrected.awaits_confirmation) {
+    return;
+  }
+  PropertyResult& once = *std::ranges::find(audit.report.properties, "S31", &PropertyResult::id);
+  for (const std::string& payout : audit.corrected.unbooked_payouts) {
+    once.violations.push_back({once.id, audit.report.end,
+                               "the payout " + payout +
+                                   " was lost in a restore and taken from no balance, so it is "
+                                   "paid twice. `drawproof payments settle` books it"});
+    once.checks += 1;
+    once.applies = true;
+    audit.report.verdict = Verdict::safety_violated;
+  }
+}
+
 }  // namespace
 
 Audit audit(const std::vector<std::string>& folders, std::vector<HeardEvent> heard,
@@ -417,6 +444,8 @@ Audit audit(const std::vector<std::string>& folders, std::vector<HeardEvent> hea
   result.draws = read_draw_records(*furthest.books);
   result.report.end = retold.now();
   result.report.tally = oracle.tally();
+  result.report.tally.declines = retold.declines();
+  result.corrected = read_corrected(*furthest.books);
   for (const auto& property : oracle.properties()) {
     result.report.properties.push_back({std::string(property->id()),
                                         std::string(property->statement()), property->checks(),
@@ -425,7 +454,8 @@ Audit audit(const std::vector<std::string>& folders, std::vector<HeardEvent> hea
       result.report.verdict = Verdict::safety_violated;
     }
   }
-  if (!checkpoints.save.empty() && oracle.holds()) {
+  judge_unbooked_payouts(result);
+  if (!checkpoints.save.empty() && result.report.verdict == Verdict::holds) {
     require_same_end(final, checkpoints.save);
     save_checkpoint(*furthest.books, checkpoints.save);
   }

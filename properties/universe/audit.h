@@ -12,6 +12,7 @@
 #include <vector>
 
 #include "properties/draw_record.h"
+#include "properties/universe/corrected.h"
 #include "properties/universe/universe.h"
 #include "system/lottery/protocol/events.h"
 
@@ -36,6 +37,7 @@ struct Audit {
   std::vector<DrawRecord> draws;
   // The log says that a restore has lost them, so nobody knows who asked for them.
   std::vector<lottery::BankMoved> lost_payouts;
+  Corrected corrected;
 };
 
 // Something that a user did or saw, as his browser told it.

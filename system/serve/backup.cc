@@ -6,12 +6,17 @@
 #include <filesystem>
 #include <optional>
 
+#include "system/lottery/protocol/protocol.h"
 #include "system/lottery/protocol/sha256.h"
 #include "system/lottery/rules/schema.h"
 #include "system/rpc/codec.h"
 #include "system/rpc/frame.h"
+#include "system/rpc/http.h"
+#include "system/rpc/parse.h"
 #include "system/serve/backup_offer.h"
+#include "system/serve/currency.h"
 #include "system/serve/new_folder.h"
+#include "system/serve/payments.h"
 
 namespace serve {
 namespace {
@@ -118,6 +123,42 @@ std::vector<std::string> fetch_part(Office& office, lottery::Role role, const st
   throw NoBackup("no backup was made. " + problems);
 }
 
+env::awaitable<void> ask_for_currency(env::Env* env, std::string edge, std::string* currency) {
+  rpc::HttpClient client(*env, {std::move(edge), lottery::kHttpPort});
+  rpc::HttpRequest request{"GET", "/v1/calendar", {}, {}};
+  const env::Result<rpc::HttpResponse> answer =
+      co_await client.request(std::move(request), std::chrono::seconds(3));
+  const rpc::Json calendar = rpc::try_parse(answer ? answer->body : "");
+  if (calendar.is_object() && calendar.value("currency", rpc::Json()).is_string()) {
+    *currency = calendar.at("currency").get<std::string>();
+  }
+}
+
+// What the books do not say of the money. Returns the names of the files.
+std::vector<std::string> copy_marks(Office& office, const std::string& backup) {
+  std::string currency;
+  std::vector<std::string> names;
+  if (office.data().empty()) {
+    for (const lottery::Site& site : office.plan().sites) {
+      if (site.role == lottery::Role::edge && currency.empty()) {
+        office.wait_for([&] { return ask_for_currency(&office.env(), site.name, &currency); });
+      }
+    }
+  } else {
+    currency = noted_currency(office.data());
+    currency = currency.empty() ? "eur" : currency;
+    if (const std::string mark = office.data() + "/" + kLiveMark; std::filesystem::exists(mark)) {
+      replace_file(backup, names.emplace_back(kLiveMark),
+                   [&](const std::string&) { return read_file(mark); });
+    }
+  }
+  if (!currency.empty()) {
+    note_currency(backup, currency);
+    names.emplace_back(kCurrencyFile);
+  }
+  return names;
+}
+
 }  // namespace
 
 Backup take_backup(Office& office, const std::string& folder) try {
@@ -127,6 +168,7 @@ Backup take_backup(Office& office, const std::string& folder) try {
   for (const auto role : {lottery::Role::ledger, lottery::Role::bank, lottery::Role::auditor}) {
     std::ranges::move(fetch_part(office, role, folder), std::back_inserter(names));
   }
+  std::ranges::move(copy_marks(office, folder), std::back_inserter(names));
   Backup backup;
   {
     store::Database books(on_disk(folder + "/ledger/books.db"));

@@ -1,5 +1,5 @@
 // A backup is a folder: `ledger/` with books, archive and log, `bank/`, `auditor/`, the secrets,
-// and `backup.json`, which lists them and is written last.
+// the currency, and `backup.json`, which lists them and is written last.
 //
 // Its moment is the entry with which the ledger's books end. Bank and auditor are copied
 // afterwards, so they have everything up to it; a restore drops what they have more.

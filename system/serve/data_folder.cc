@@ -82,11 +82,14 @@ DataFolder::DataFolder(std::string path, Use use) : path_(std::move(path)) {
   if (!is_new && !fs::exists(path_ + "/" + kLock)) {
     throw StartError(path_ + ": the folder holds something else; choose a new one with --data");
   }
-  lock_ = ::open((path_ + "/" + kLock).c_str(), O_RDWR | O_CREAT | O_CLOEXEC, 0600);
+  const bool writes = use != Use::read;
+  lock_ = ::open((path_ + "/" + kLock).c_str(), (writes ? O_RDWR | O_CREAT : O_RDONLY) | O_CLOEXEC,
+                 0600);
   if (lock_ < 0) {
-    throw StartError(path_ + ": the folder cannot be written: " + std::strerror(errno));
+    throw StartError(path_ + ": the folder cannot be " + (writes ? "written: " : "read: ") +
+                     std::strerror(errno));
   }
-  if (::flock(lock_, LOCK_EX | LOCK_NB) != 0) {
+  if (::flock(lock_, (writes ? LOCK_EX : LOCK_SH) | LOCK_NB) != 0) {
     ::close(lock_);
     throw StartError(path_ + ": another drawproof is running with this folder");
   }

@@ -14,8 +14,9 @@ class DataFolder {
   // Makes the folder if there is none, and keeps other processes out of it until destruction.
   // Errors: StartError when another process uses it, when it holds something else, or when it
   // cannot be written.
-  // With Use::look it must be there, and its mark stays as it is.
-  enum class Use { serve, look };
+  // With Use::look it must be there, and its mark stays as it is. Use::read also works where
+  // nothing can be written, and keeps out only those who write.
+  enum class Use { serve, look, read };
   explicit DataFolder(std::string path, Use use = Use::serve);
   ~DataFolder();
   DataFolder(const DataFolder&) = delete;

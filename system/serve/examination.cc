@@ -9,8 +9,8 @@
 #include "system/replica/log.h"
 #include "system/serve/backup.h"
 #include "system/serve/data_folder.h"
-#include "system/serve/new_folder.h"
 #include "system/serve/origin.h"
+#include "system/serve/read_only_disk.h"
 #include "system/serve/words.h"
 #include "system/store/archive.h"
 
@@ -46,7 +46,7 @@ std::string cause_of(const store::Error& error) {
 class Examiner {
  public:
   Examiner(const std::string& data, Depth depth)
-      : folder_(data, DataFolder::Use::look), depth_(depth) {}
+      : folder_(data, DataFolder::Use::read), depth_(depth) {}
 
   Examination go() {
     tell(folder_.path(), "data folder of format " + std::to_string(folder_.format()));
@@ -135,7 +135,7 @@ class Examiner {
       return;
     }
     try_to_read(file, if_damaged, [&] {
-      store::Database database(on_disk(file));
+      store::Database database(disk_.file(file));
       if (!database.query("SELECT 1 FROM sqlite_schema").step()) {
         tell(file, "empty");
         return;
@@ -161,7 +161,7 @@ class Examiner {
   LogRange look_at_log(const std::string& folder, const std::string& if_lost) {
     LogRange range;
     try_to_read(folder + "/log-1", if_lost, [&] {
-      replica::Log log(on_disk(folder + "/log"), {});
+      replica::Log log(disk_.file(folder + "/log"), {});
       const replica::StoredLog stored = log.read();
       const raft::Configuration members = members_of(stored);
       has_peers_ = members.voters.size() + members.learners.size() > 1;
@@ -187,10 +187,10 @@ class Examiner {
   }
 
   // If it has none, operators have deleted it.
-  static bool has_history_before(const std::string& folder, const replica::StoredLog& stored,
-                                 raft::Index first) {
+  bool has_history_before(const std::string& folder, const replica::StoredLog& stored,
+                          raft::Index first) const {
     return std::ranges::any_of(
-        replica::History(on_disk(folder + "/log")).files(stored.head.sequence),
+        replica::History(disk_.file(folder + "/log")).files(stored.head.sequence),
         [&](const env::DatabaseFile& file) {
           bool has_older = false;
           replica::LogFile(file, replica::Copies::one).read([&](const replica::Record& record) {
@@ -238,7 +238,7 @@ class Examiner {
     if (lacks && has_log && depth_ == Depth::start) {  // what to do depends on all of the log
       found_.problems.resize(problems);
       try_to_read(folder + "/log-1", if_lost(),
-                  [&] { log.first = replica::Log(on_disk(folder + "/log"), {}).first_kept(); });
+                  [&] { log.first = replica::Log(disk_.file(folder + "/log"), {}).first_kept(); });
       look_at_books();
     }
     if (found_.problems.size() == problems && applied < std::int64_t(log.cut) && !has_peers_ &&
@@ -259,6 +259,7 @@ class Examiner {
   }
 
   const DataFolder folder_;
+  ReadOnlyDisk disk_;
   const Depth depth_;
   std::optional<Secrets> secrets_;
   bool has_peers_ = false;  // its ledger

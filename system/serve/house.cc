@@ -42,7 +42,14 @@ lottery::Deployment deployment_of(const Plan& plan, const HouseOptions& options)
     // This secret stays the same in a restore.
     deployment.payments->lottery =
         lottery::hex_of(lottery::sha256("payments " + secrets.seeds)).substr(0, 12);
+    // Together the app servers of an idle lottery then make about 3,000 reads a month.
+    const auto apps = std::ranges::count(plan.sites, lottery::Role::app, &lottery::Site::role);
+    deployment.payments->idle_list_every =
+        std::max<env::Duration>(deployment.payments->list_every, apps * std::chrono::minutes(30));
   }
+  // In one process DataFolder::require_log() answers for bank and auditor.
+  deployment.guards_bootstrap = !plan.gates.empty() || options.payments;
+  deployment.ledger.tolerates_another_lottery = options.is_new_lottery;
   if (plan.gates.empty()) {
     // Nobody else votes, so the only replica need not wait long before it leads. And nobody follows
     // who might need older entries.

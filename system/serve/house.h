@@ -48,6 +48,8 @@ struct HouseOptions {
   // Called with each event of each server, one at a time, on the thread of that server. May be
   // empty.
   std::function<void(std::string_view host, const env::EventRef&)> observer = {};
+  // A new lottery may begin although the provider has the payments of another one.
+  bool is_new_lottery = false;
 };
 
 class House {

@@ -28,7 +28,7 @@ Office::Office(Plan cluster) : plan_(std::move(cluster)) {
 }
 
 Office::Office(const std::string& data)
-    : plan_(plan_alone(read_secrets(data + "/" + kSecretsFile))) {
+    : plan_(plan_alone(read_secrets(data + "/" + kSecretsFile))), data_(data) {
   for (const lottery::Site& site : plan_.sites) {
     const std::uint16_t port = site.role == lottery::Role::app ? lottery::kDeskPort : kBackupPort;
     network_.add_remote_hatch({site.name, port}, hatch_of(data, site.name));

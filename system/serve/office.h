@@ -27,10 +27,12 @@ class Office {
   void wait_for(std::function<env::awaitable<void>()> work);
 
   const Plan& plan() const { return plan_; }
+  const std::string& data() const { return data_; }  // empty for a cluster
   env::Env& env() { return env_; }
 
  private:
   const Plan plan_;
+  const std::string data_;
   real::Loop io_;
   real::Network network_;
   real::RealEnv env_{io_, network_, {kOffice, ".", {}, [this](std::string_view) { io_.stop(); }}};

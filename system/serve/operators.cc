@@ -56,6 +56,9 @@ env::awaitable<void> Operators::look() {
 }
 
 env::awaitable<rpc::HttpResponse> Operators::answer(rpc::HttpRequest request) {
+  if (request.method == "OPTIONS" && request.target == "/") {  // the default check of HAProxy
+    request = {"GET", "/healthz", {}, {}};
+  }
   if (request.method != "GET") {
     co_return rpc::json_response(405, "{}");
   }

@@ -3,10 +3,11 @@
 #include <fcntl.h>
 #include <sys/stat.h>
 
+#include <cstring>
 #include <filesystem>
 
 #include "system/replica/log.h"
-#include "system/serve/new_folder.h"
+#include "system/serve/read_only_disk.h"
 #include "system/store/database.h"
 
 namespace serve {
@@ -42,7 +43,8 @@ std::int64_t figure_of(const std::string& file, const char* table, const char* s
   if (!std::filesystem::exists(file)) {
     return 0;
   }
-  store::Database database(on_disk(file));
+  const ReadOnlyDisk disk;
+  store::Database database(disk.file(file));
   if (!database.query("SELECT 1 FROM sqlite_schema WHERE name = ?1", table).step()) {
     return 0;
   }
@@ -76,6 +78,18 @@ bool was_restored(const std::string& folder) {
   return std::filesystem::exists(file) && read_file(file).find(kRestoreLine) != std::string::npos;
 }
 
+std::optional<std::string> restore_of(const std::string& folder, const Secrets& secrets) {
+  const std::string file = folder + "/" + kOriginFile;
+  const std::string text = std::filesystem::exists(file) ? read_file(file) : "";
+  if (!text.starts_with(lottery_line(secrets))) {
+    return std::nullopt;
+  }
+  const std::size_t begin = text.find(kRestoreLine);
+  const std::string rest =
+      begin == std::string::npos ? "" : text.substr(begin + std::strlen(kRestoreLine));
+  return rest.substr(0, rest.find('\n'));
+}
+
 bool is_copy(const std::string& data, const std::string& server, const Secrets& secrets) {
   const std::string folder = data + "/" + server;
   const std::string file = folder + "/" + kOriginFile;
@@ -107,7 +121,7 @@ void require_same_age(const std::string& ledger, const std::string& bank) {
                   "SELECT max(CAST(substr(reference, 2) AS INTEGER)) FROM outcomes WHERE number > "
                   "(SELECT max(number) FROM outcomes) - 10000");
     if (paid != 0) {
-      const raft::Index last = replica::read_head(on_disk(ledger + "/log")).last_index;
+      const raft::Index last = replica::read_head(ReadOnlyDisk().file(ledger + "/log")).last_index;
       require_no_less(ledger, "entry", static_cast<std::int64_t>(last), bank, paid);
     }
     require_no_less(bank, "payment",

@@ -88,7 +88,7 @@ std::vector<ReplicaStatus> standings(
                (!is_known || (standing == "leads" && views[i]->leader != sites[i]->name))) {
       standing = standing_of(*sites[i], *views[i]);
     }
-    all.push_back({sites[i]->name, std::move(standing), 0});
+    all.push_back({sites[i]->name, std::move(standing), 0, views[i].has_value()});
   }
   return all;
 }
@@ -101,11 +101,17 @@ env::awaitable<bool> is_listening(env::Env* env, std::string host) {
 }
 
 // The status that an app server gives for it; 0: none.
-env::awaitable<int> health_of_provider(env::Env* env, std::string app) {
+env::awaitable<int> health_of_provider(env::Env* env, std::string app, Overview* overview) {
   rpc::HttpClient client(*env, {std::move(app), lottery::kHttpPort});
   rpc::HttpRequest request{"GET", std::string(lottery::kProviderHealthPath), {}, {}};
   const env::Result<rpc::HttpResponse> answer =
       co_await client.request(std::move(request), std::chrono::seconds(3));
+  if (answer && (answer->status == 200 || answer->status == 404 || answer->status == 503)) {
+    try {
+      overview->payments.push_back(rpc::decode_known<lottery::PaymentHealth>(answer->body));
+    } catch (const rpc::CodecError&) {
+    }
+  }
   co_return answer ? answer->status : answer.error() == env::asio::error::timed_out ? 503 : 0;
 }
 
@@ -114,21 +120,27 @@ env::awaitable<int> health_of_provider(env::Env* env, std::string app) {
 env::awaitable<void> look_closer(env::Env* env, const std::vector<lottery::Site>* sites,
                                  Overview* overview) {
   using enum lottery::Role;
-  std::string an_app;
+  std::vector<std::string> apps;
   for (const lottery::Site& site : *sites) {
     if (!site.spare &&
         (site.role == app || site.role == bank || site.role == auditor || site.role == beacon)) {
       const bool answers = co_await is_listening(env, site.name);
       overview->services.push_back(
           {site.name, std::string(lottery::traits_of(site.role).name), answers});
-      an_app = answers && site.role == app ? site.name : an_app;
+      if (answers && site.role == app) {
+        apps.push_back(site.name);
+      }
     }
   }
-  if (!an_app.empty()) {
-    const int health = co_await health_of_provider(env, an_app);
+  std::optional<bool> provider_answers;
+  for (const std::string& name : apps) {
+    const int health = co_await health_of_provider(env, name, overview);
     if (health == 200 || health == 503) {
-      overview->services.push_back({"payment provider", "payment provider", health == 200});
+      provider_answers = provider_answers.value_or(false) || health == 200;
     }
+  }
+  if (provider_answers) {
+    overview->services.push_back({"payment provider", "payment provider", *provider_answers});
   }
   for (const ReplicaStatus& replica : overview->ledger) {
     if (replica.standing == "no answer" || replica.standing == "not a member") {
@@ -147,8 +159,10 @@ env::awaitable<void> look_closer(env::Env* env, const std::vector<lottery::Site>
       overview->figures.push_back(figures);
       auto reading = ask(env, replica.name, "conduct");
       const std::optional<std::string> conduct = co_await std::move(reading);
-      overview->sales_stopped =
-          conduct ? rpc::decode_known<lottery::ConductView>(*conduct).rules.sales_stopped : "";
+      const lottery::RulesView rules =
+          conduct ? rpc::decode_known<lottery::ConductView>(*conduct).rules : lottery::RulesView();
+      overview->sales_stopped = rules.sales_stopped;
+      overview->restored_us = rules.restored_us;
     }
   }
 }

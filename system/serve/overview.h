@@ -15,8 +15,9 @@ struct ReplicaStatus {
   std::string name;
   std::string standing;     // "leads", "votes", "follows", "not a member" or "no answer"
   std::int64_t behind = 0;  // entries that the furthest replica has and this one lacks
+  bool answers = false;     // else `behind` is unknown
 };
-BOOST_DESCRIBE_STRUCT(ReplicaStatus, (), (name, standing, behind))
+BOOST_DESCRIBE_STRUCT(ReplicaStatus, (), (name, standing, behind, answers))
 
 struct EdgeStatus {
   std::string name;
@@ -50,9 +51,12 @@ struct Overview {
   std::vector<DiskStatus> disks;              // of the replicas
   std::vector<lottery::FiguresView> figures;  // of the furthest replica; empty: unknown
   std::string sales_stopped;                  // by whom, and why
+  std::int64_t restored_us = 0;               // as in RulesView
+  std::vector<lottery::PaymentHealth> payments = {};  // of each app server that answers
 };
 BOOST_DESCRIBE_STRUCT(Overview, (),
-                      (ledger, edges, purchases, draws, services, disks, figures, sales_stopped))
+                      (ledger, edges, purchases, draws, services, disks, figures, sales_stopped,
+                       restored_us, payments))
 
 // A server that does not answer within half a second counts as silent. Ownership: what the pointers
 // point to outlives the call.

@@ -141,7 +141,6 @@ void require_no_provider(const std::string& ledger) {
 
 void require_no_play_money(const std::string& data, const std::string& ledger,
                            const Payments& payments) {
-  constexpr const char* kLiveMark = "live";
   if (payments.options.api_key.find("_live_") != 2 ||
       std::filesystem::exists(data + "/" + kLiveMark)) {
     return;

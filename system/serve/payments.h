@@ -40,6 +40,9 @@ void read_payment_keys(const std::string& file, lottery::PaymentOptions& options
 // Errors: StartError when the books in this folder of a ledger use a provider.
 void require_no_provider(const std::string& ledger);
 
+// The file in a data folder which says that its lottery has had a live key.
+inline constexpr const char* kLiveMark = "live";
+
 // A lottery that has sold for play money would pay its prizes for real. Errors: StartError when it
 // gets a live key for the first time, unless the operator wants that. `data`: its folder.
 void require_no_play_money(const std::string& data, const std::string& ledger,

@@ -1,5 +1,6 @@
 #include "system/serve/reconcile.h"
 
+#include <algorithm>
 #include <cstdlib>
 #include <deque>
 #include <map>
@@ -8,6 +9,7 @@
 #include "system/lottery/backoffice/calendar.h"
 #include "system/lottery/protocol/entry_codec.h"
 #include "system/lottery/rules/schema.h"
+#include "system/rpc/codec.h"
 #include "system/serve/secrets.h"
 
 namespace serve {
@@ -37,8 +39,9 @@ void add(Sum& sum, std::int64_t amount) {
 
 class Reconciler {
  public:
-  Reconciler(lottery::LedgerState& ledger, store::Database& books, store::Database& bank)
-      : ledger_(ledger) {
+  Reconciler(lottery::LedgerState& ledger, store::Database& books, store::Database& bank,
+             const Remains& remains)
+      : ledger_(ledger), remains_(remains) {
     read_journal(bank, lottery::read_meta(books, "settled_sequence"), last_known_row(books, bank));
     store::Query asked = bank.query(
         "SELECT max(CAST(substr(reference, 2) AS INTEGER)) FROM outcomes");  // declines, too
@@ -55,21 +58,85 @@ class Reconciler {
       if (lost_.empty() && waiting_.empty()) {
         waiting_.swap(moved_);
       }
-      const lottery::Entry entry = next_entry();
-      store(entry);
-      const std::vector<lottery::Reply> replies = ledger_.apply(entry);
-      for (std::size_t i = 0; i < replies.size(); ++i) {
-        if (replies[i].status >= 300) {
-          throw StartError("the bank's journal does not fit this backup: " +
-                           lottery::command_to_json(entry.commands[i]).dump() +
-                           " is refused with " + replies[i].body);
-        }
-      }
+      apply(next_entry(), store);
+    }
+    take_sessions_over();
+    const std::string format =
+        std::string(lottery::kFormatNote) + std::to_string(lottery::kCorrectionFormat);
+    if (!ledger_.session(format)) {
+      waiting_.emplace_front(lottery::SessionPut{nobody_, format, 1, ""});
+    }
+    std::ranges::move(strays_, std::back_inserter(waiting_));
+    waiting_.emplace_back(lottery::MarkRestored{});
+    while (!waiting_.empty()) {
+      apply(next_entry(), store);
     }
     return result_;
   }
 
  private:
+  void apply(const lottery::Entry& entry, const std::function<void(const lottery::Entry&)>& store) {
+    store(entry);
+    const std::vector<lottery::Reply> replies = ledger_.apply(entry);
+    for (std::size_t i = 0; i < replies.size(); ++i) {
+      if (replies[i].status >= 300) {
+        throw StartError("the bank's journal does not fit this backup: " +
+                         lottery::command_to_json(entry.commands[i]).dump() + " is refused with " +
+                         replies[i].body);
+      }
+    }
+  }
+
+  // The rule or the break that the backup has may have ended before the bank was asked. So it is
+  // put aside until the payments are made again.
+  void put_aside(const std::string& note) {
+    const std::optional<lottery::SessionView> held = ledger_.session(note);
+    if (held && wanted_.emplace(note, *held).second) {
+      waiting_.emplace_back(lottery::SessionPut{nobody_, note, held->version + 1, ""});
+    }
+  }
+
+  void take_sessions_over() {
+    for (lottery::SessionView later : remains_.sessions) {
+      const auto aside = wanted_.find(later.session);
+      const std::string before =
+          aside != wanted_.end()
+              ? aside->second.data
+              : ledger_.session(later.session).value_or(lottery::SessionView()).data;
+      if (later.session == lottery::kRulesNote) {
+        auto rules = rpc::decode_known<lottery::RulesView>(later.data);
+        rules.restored_us =
+            before.empty() ? 0 : rpc::decode_known<lottery::RulesView>(before).restored_us;
+        later.data = rpc::encode(rules);
+      } else if (later.data != before) {
+        result_.accounts += later.session.starts_with(lottery::kAccountNote) ? 1 : 0;
+        result_.standings += later.user == nobody_ ? 1 : 0;
+      }
+      wanted_.insert_or_assign(later.session, later);
+    }
+    for (const auto& [id, wanted] : wanted_) {
+      const lottery::SessionView held = ledger_.session(id).value_or(lottery::SessionView());
+      if (held.data != wanted.data) {
+        waiting_.emplace_back(lottery::SessionPut{wanted.user, id, held.version + 1, wanted.data});
+      }
+    }
+  }
+
+  // The note tells an audit that the bank has rightly paid what the log has not asked for.
+  void lose_payout(const std::string& id, std::int64_t amount) {
+    waiting_.emplace_back(lottery::SessionPut{nobody_, std::string(lottery::kLostPayoutNote) + id,
+                                              1, std::to_string(amount)});
+    strays_.emplace_back(lottery::RecordStray{id, "payout", "payout-" + id, "", amount});
+    const auto payee = remains_.payees.find({id, amount});
+    if (payee == remains_.payees.end()) {
+      result_.lost_payouts.emplace_back(id, amount);
+      return;
+    }
+    strays_.emplace_back(
+        lottery::SettleStray{id, payee->second, "restore", "paid out after the backup"});
+    add(result_.payouts_booked, amount);
+  }
+
   // The books know all rows up to `settled`, some up to `last_known`, and none behind it.
   void read_journal(store::Database& bank, std::int64_t settled, std::int64_t last_known) {
     std::vector<Charge> charges;
@@ -89,12 +156,15 @@ class Reconciler {
         refunded_.insert(id);
       } else if (const std::string note = std::string(lottery::kLostPayoutNote) + id;
                  !ledger_.payout(id) && !ledger_.session(note)) {
-        result_.lost_payouts.emplace_back(id, row.integer(3));
-        waiting_.emplace_back(lottery::SessionPut{nobody_, note, 1, row.text(3)});
+        lose_payout(id, row.integer(3));
       }
     }
     for (const Charge& charge : charges) {
       if (const auto known = ledger_.purchase(charge.purchase)) {
+        if (known->attempt < charge.attempt) {
+          put_aside(std::string(lottery::kRulesNote));
+          put_aside(lottery::standing_note(known->user));
+        }
         follow_bank(*known, charge);
       } else {
         lost_.emplace(place_of(charge.purchase), charge);
@@ -180,6 +250,9 @@ class Reconciler {
 
   const std::string nobody_{lottery::kLedgerItself};
   lottery::LedgerState& ledger_;
+  const Remains& remains_;
+  std::map<std::string, lottery::SessionView> wanted_;  // at the end
+  std::vector<lottery::Command> strays_;
   std::set<std::string> refunded_;
   std::map<Place, Charge> lost_;
   std::deque<lottery::Command> waiting_;  // for any free place, in this order
@@ -210,8 +283,9 @@ std::int64_t last_known_row(store::Database& books, store::Database& bank) {
 }
 
 Reconciled reconcile(lottery::LedgerState& ledger, store::Database& books, store::Database& bank,
-                     const std::function<void(const lottery::Entry&)>& store) {
-  return Reconciler(ledger, books, bank).go(store);
+                     const std::function<void(const lottery::Entry&)>& store,
+                     const Remains& remains) {
+  return Reconciler(ledger, books, bank, remains).go(store);
 }
 
 }  // namespace serve

@@ -5,13 +5,14 @@
 #include "system/lottery/auditor/auditor.h"
 #include "system/lottery/bank/bank_books.h"
 #include "system/lottery/protocol/entry_codec.h"
-#include "system/lottery/protocol/money.h"
 #include "system/replica/log.h"
+#include "system/serve/ancestry.h"
 #include "system/serve/backup.h"
+#include "system/serve/currency.h"
 #include "system/serve/new_folder.h"
 #include "system/serve/origin.h"
 #include "system/serve/reconcile.h"
-#include "system/serve/words.h"
+#include "system/serve/restore_report.h"
 
 namespace serve {
 namespace {
@@ -47,20 +48,29 @@ std::vector<std::string> journal_row(const std::string& bank, std::int64_t seque
   return row.step() ? row.texts() : std::vector<std::string>();
 }
 
-// `known`: the last row of its journal of which the backup knows.
-void take_later_bank(fs::path folder, const std::string& own, std::int64_t known,
-                     const Secrets& secrets) {
+// Errors: StartError.
+fs::path bank_folder(fs::path folder, const Secrets& secrets) {
   if (!fs::exists(folder / "bank.db") && fs::exists(folder / "bank" / "bank.db")) {
     folder /= "bank";
   }
   if (!fs::exists(folder / "bank.db")) {
     throw StartError("--bank: " + folder.string() + ": expected a folder with bank.db");
   }
-  std::optional<DataFolder> at_rest;
-  if (fs::exists(folder / ".." / "lock")) {
-    at_rest.emplace(fs::weakly_canonical(folder / ".."), DataFolder::Use::look);
-  }
   require_same_lottery(folder, secrets);
+  return folder;
+}
+
+// Empty: the folder of this server is in no data folder.
+std::string data_around(const fs::path& folder) {
+  return fs::exists(folder / ".." / "lock") ? fs::weakly_canonical(folder / "..").string() : "";
+}
+
+// `known`: the last row of its journal of which the backup knows.
+void take_later_bank(const fs::path& folder, const std::string& own, std::int64_t known) {
+  std::optional<DataFolder> at_rest;
+  if (!data_around(folder).empty()) {
+    at_rest.emplace(data_around(folder), DataFolder::Use::read);
+  }
   const std::vector<std::string> expected = journal_row(own, known);
   for (const std::string ending : {"", "-journal"}) {
     if (fs::exists(folder / ("bank.db" + ending))) {
@@ -86,7 +96,7 @@ void set_back(store::Database& bank, std::int64_t known) {
 
 // Whatever the log has behind the books may not be committed, and is replaced.
 Reconciled go_on_alone(const std::string& folder, lottery::LedgerState& ledger,
-                       store::Database& books, store::Database& bank) {
+                       store::Database& books, store::Database& bank, const Remains& remains) {
   constexpr std::size_t kEntriesPerRecord = 4096;
   replica::Log log(on_disk(folder + "/log"), {});
   const raft::Term term = log.recover(ledger.applied_index()).hard_state.term + 1;
@@ -97,9 +107,12 @@ Reconciled go_on_alone(const std::string& folder, lottery::LedgerState& ledger,
       log.save(raft::HardState{term, raft::kNobody}, std::exchange(entries, {}));
     }
   };
-  const Reconciled reconciled = reconcile(ledger, books, bank, [&](const lottery::Entry& entry) {
-    add(entry.index, raft::EntryKind::command, lottery::encode_entry(entry));
-  });
+  const Reconciled reconciled = reconcile(
+      ledger, books, bank,
+      [&](const lottery::Entry& entry) {
+        add(entry.index, raft::EntryKind::command, lottery::encode_entry(entry));
+      },
+      remains);
   add(ledger.applied_index() + 1, raft::EntryKind::configuration,
       raft::encode(raft::Configuration{{kOnlyMember}, {}}));
   log.trust();
@@ -107,57 +120,8 @@ Reconciled go_on_alone(const std::string& folder, lottery::LedgerState& ledger,
   return reconciled;
 }
 
-std::string line_of(const Sum& sum, const char* what) {
-  return sum.count == 0 ? ""
-                        : "  " + counted(sum.count, "payment") + " of together " +
-                              lottery::money(sum.amount) + ": " + what + "\n";
-}
-
-std::string bank_report(const Reconciled& done) {
-  std::string text =
-      line_of(done.completed, "the backup has the reservation, so the ticket counts") +
-      line_of(done.to_refund, "the ticket is lost, and the lottery refunds it when it starts") +
-      line_of(done.refunded_before, "refunded already");
-  for (const auto& [id, amount] : done.lost_payouts) {
-    text += "  payout " + id + " of " + lottery::money(amount) +
-            ": somebody has this money, and may still have it as his balance. Ask the bank who\n";
-  }
-  return text.empty() ? "The bank has moved no money since.\n" : "The bank has gone on:\n" + text;
-}
-
-std::string provider_report(lottery::LedgerState& ledger) {
-  return ledger.provider(0).since_us == 0
-             ? ""
-             : "The payment provider has gone on. Let the time of --confirm-within pass before "
-               "you start, so that no payment is begun again. Then `drawproof payments` lists what "
-               "was charged or paid out for purchases and balances that are lost. Refund these "
-               "charges at the provider.\n";
-}
-
-std::string draws_report(store::Database& books) {
-  std::string names;
-  store::Query draw = books.query(
-      "SELECT id FROM draws WHERE (state = 'OPEN' OR state = 'CLOSED') AND game <> '' "
-      "ORDER BY closes_at_us");
-  while (draw.step()) {
-    names += (names.empty() ? "" : ", ") + draw.text(0);
-  }
-  return names.empty() ? ""
-                       : "These draws have the tickets of the backup. If they were drawn since, "
-                         "they may get other numbers now: " +
-                             names + ".\n";
-}
-
-std::string log_report(const std::string& folder) {
-  const raft::Index first = replica::Log(on_disk(folder + "/log"), {}).first_kept();
-  return first <= 1 ? ""
-                    : "The log begins with entry " + std::to_string(first) +
-                          ", so `audit` needs --checkpoint: one that you have saved, or "
-                          "ledger/books.db in a copy of the backup.\n";
-}
-
 std::string restore_books(const std::string& data, const std::string& later_bank,
-                          const Secrets& secrets) {
+                          const Remains& remains) {
   const std::string folder = data + "/" + kOnlyLedger;
   const std::string bank_file = data + "/bank/bank.db";
   store::Database books(on_disk(folder + "/books.db"));
@@ -172,34 +136,47 @@ std::string restore_books(const std::string& data, const std::string& later_bank
   const std::int64_t known = last_known_row(books, *bank);
   if (!later_bank.empty()) {
     bank.reset();
-    take_later_bank(later_bank, bank_file, known, secrets);
+    take_later_bank(later_bank, bank_file, known);
     bank.emplace(on_disk(bank_file));
   }
   store::migrate(*bank, lottery::bank_schema());
   if (later_bank.empty()) {
     set_back(*bank, known);
   }
-  const Reconciled done = go_on_alone(folder, ledger, books, *bank);
-  return (later_bank.empty() ? "The bank has gone back with it, and knows of no later payment. If "
-                               "its folder is still there, restore again with --bank.\n"
-                             : bank_report(done)) +
-         provider_report(ledger) + draws_report(books) + log_report(folder);
+  const Reconciled done = go_on_alone(folder, ledger, books, *bank, remains);
+  const bool has_provider = ledger.provider(0).since_us != 0;
+  return accounts_report(remains, done) + bank_report(done, !later_bank.empty(), has_provider) +
+         draws_report(books) + log_report(folder);
+}
+
+// The data folder around the bank counts without being named.
+Remains remains_for(const Backup& backup, const Secrets& secrets, const std::string& bank,
+                    std::vector<std::string> folders) {
+  std::vector<std::string> restores{secrets.restored};
+  if (!bank.empty()) {
+    restores.push_back(restore_of(bank, secrets).value_or(secrets.restored));
+    folders.push_back(data_around(bank));
+    std::erase(folders, "");
+  }
+  return read_remains(folders, secrets, restores, backup.entry);
 }
 
 }  // namespace
 
-std::string restore(const std::string& backup, const std::string& data,
-                    const std::string& bank) try {
+std::string restore(const std::string& backup, const std::string& data, const std::string& bank,
+                    const std::vector<std::string>& remains) try {
   const Backup list = read_backup(backup);
   NewFolder folder(data);
   copy_files(list, backup, data);
   Secrets secrets = read_secrets(data + "/" + kSecretsFile);
-  const std::string report =
-      "This lottery was restored as it was at " + utc_time(list.at_us) + ", entry " +
-      std::to_string(list.entry) +
-      ". Accounts, reservations, prizes and purchases from a balance of a later time are lost. "
-      "Everybody has to sign in again.\n" +
-      restore_books(data, bank, secrets);
+  const std::string later_bank = bank.empty() ? "" : bank_folder(bank, secrets).string();
+  const std::string ancestry = ancestry_after(later_bank, secrets, list.entry);
+  const Remains left = remains_for(list, secrets, later_bank, remains);
+  if (noted_currency(data).empty() && !left.currency.empty()) {
+    note_currency(data, left.currency);
+  }
+  const std::string books = restore_books(data, later_bank, left);
+  const std::string report = losses_report(list) + books + next_steps_report(data);
   secrets.servers = new_secret();
   secrets.site = new_secret();
   secrets.restored = new_secret().substr(0, 16);
@@ -207,11 +184,14 @@ std::string restore(const std::string& backup, const std::string& data,
   for (const char* server : {kOnlyLedger, "bank", "auditor"}) {
     adopt(data, server, secrets);
   }
+  replace_file(data + "/bank", kAncestryFile, [&](const std::string&) { return ancestry; });
   replace_file(data, kRestoreReport, [&](const std::string&) { return report; });
   DataFolder::mark(data);  // last: without it, `serve` does not take the folder
   folder.keep();
   return report;
 } catch (const store::Error& error) {
+  throw StartError(std::string("nothing was restored. ") + error.what());
+} catch (const rpc::CodecError& error) {
   throw StartError(std::string("nothing was restored. ") + error.what());
 } catch (const fs::filesystem_error& error) {
   throw StartError(std::string("nothing was restored. ") + error.what());

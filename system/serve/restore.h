@@ -6,13 +6,15 @@
 #pragma once
 
 #include <string>
+#include <vector>
 
 namespace serve {
 
 // `data` must be new or empty, and is so again after an error. `bank`: the folder of a bank that
-// has gone on since the backup, which is only read; empty: the bank goes back, too. Returns the
-// report. Errors: StartError.
-std::string restore(const std::string& backup, const std::string& data, const std::string& bank);
+// has gone on since the backup; empty: the bank goes back, too. `remains`: other folders of the
+// lost lottery (remains.h). Both are only read. Returns the report. Errors: StartError.
+std::string restore(const std::string& backup, const std::string& data, const std::string& bank,
+                    const std::vector<std::string>& remains = {});
 
 // What that has returned for this data folder; empty: it was not restored.
 std::string restore_report(const std::string& data);

@@ -2,6 +2,8 @@
 
 #include <algorithm>
 
+#include "system/serve/words.h"
+
 namespace serve {
 namespace {
 
@@ -24,6 +26,11 @@ void judge_ledger(const Overview& overview, std::vector<Problem>& problems) {
   if (!overview.sales_stopped.empty()) {
     problems.push_back({"sales_stopped", "Sales were stopped by " + overview.sales_stopped + ".",
                         "A manager can resume them in the back office.", true});
+  }
+  if (overview.restored_us != 0) {
+    problems.push_back(
+        {"restored", "The books were restored from a backup, and nobody has confirmed that.",
+         "Read what the restore has lost, and run `drawproof payments confirm-restore`.", true});
   }
   for (const ReplicaStatus& replica : overview.ledger) {
     if (replica.standing == "no answer") {
@@ -79,12 +86,38 @@ void judge_others(const Overview& overview, std::vector<Problem>& problems) {
   }
 }
 
+// Buyers are spread over the app servers, so half of them are enough to say no.
+void judge_payments(const Overview& overview, std::vector<Problem>& problems) {
+  std::string failure;
+  std::size_t failing = 0;
+  std::int64_t refused_events = 0;
+  for (const lottery::PaymentHealth& health : overview.payments) {
+    failure = health.failure.empty() ? failure : health.failure;
+    failing += health.failure.empty() ? 0 : 1;
+    refused_events += health.refused_events;
+  }
+  if (failing > 0 && std::ranges::count(problems, "bank_down", &Problem::kind) == 0) {
+    problems.push_back({"payments_fail", "The latest payments have all failed: " + failure,
+                        "Look at the keys, and at the account with the provider. This ends with "
+                        "the next payment that works.",
+                        2 * failing >= overview.payments.size()});
+  }
+  if (refused_events > 0) {
+    problems.push_back({"events_refused",
+                        "The signature of the provider's webhook events is wrong, in the last " +
+                            counted(refused_events, "event") + ".",
+                        "Put the webhook secret (whsec_...) into the key file. Until then buyers "
+                        "wait longer for their tickets."});
+  }
+}
+
 }  // namespace
 
 Verdict verdict_on(const Overview& overview, const Verdict& before, std::int64_t now_us) {
   std::vector<Problem> found;
   judge_ledger(overview, found);
   judge_others(overview, found);
+  judge_payments(overview, found);
   Verdict verdict;
   for (const bool stops_sales : {true, false}) {
     for (const Problem& problem : found) {

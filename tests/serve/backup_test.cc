@@ -115,6 +115,21 @@ TEST_F(Backups, APayoutSinceIsNamed) {
   EXPECT_EQ(audit.lost_payouts.size(), 1U);
 }
 
+TEST_F(Backups, OneOfATimeThatWasGivenUpDoesNotFitTheBank) {
+  back_up();
+  const std::string first = folder.file("first");
+  std::filesystem::rename(backup, first);
+  trade(folder);
+  back_up();
+  restore(first, restored, data);
+  EXPECT_NE(refusal_of([&] {
+              restore(backup, folder.file("again"), restored);
+            }).find("was restored from an earlier backup"),
+            std::string::npos);
+  EXPECT_EQ(refusal_of([&] { restore(first, folder.file("again"), restored); }), "");
+  EXPECT_EQ(refusal_of([&] { restore(backup, folder.file("other"), data); }), "");
+}
+
 TEST_F(Backups, NothingIsMadeOfWhatDoesNotFit) {
   EXPECT_NE(refusal_of([&] {
               Office office(data);

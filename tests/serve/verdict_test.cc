@@ -45,6 +45,11 @@ TEST(OperatorsVerdict, TellsWhatStopsSalesFromWhatOnlyNeedsAttention) {
       verdict_after([](Overview& it) { it.services.push_back({"it", "payment provider", false}); }),
       "no bank_down");
   EXPECT_EQ(verdict_after([](Overview& it) { it.sales_stopped = "sue: why"; }), "no sales_stopped");
+  EXPECT_EQ(verdict_after([](Overview& it) { it.restored_us = 1; }), "no restored");
+  EXPECT_EQ(verdict_after([](Overview& it) { it.payments = {{"403"}, {}}; }), "no payments_fail");
+  EXPECT_EQ(verdict_after([](Overview& it) { it.payments = {{"403"}, {}, {}}; }),
+            "yes payments_fail");
+  EXPECT_EQ(verdict_after([](Overview& it) { it.payments = {{"", 3}}; }), "yes events_refused");
   EXPECT_EQ(verdict_after([](Overview& it) { it.draws.clear(); }), "no no_draw");
 }
 

@@ -8,10 +8,10 @@
 #include <optional>
 
 #include "faults/input.h"
-#include "system/lottery/protocol/money.h"
 #include "system/rpc/codec.h"
 #include "system/serve/backup.h"
 #include "system/serve/data_folder.h"
+#include "system/serve/words.h"
 #include "system/store/error.h"
 #include "traces/cli/command.h"
 #include "traces/cli/draw_file.h"
@@ -85,9 +85,18 @@ int run(const AuditChoice& choice) {
     traces::say("The log was not read up to entry {}: {} stands for it.\n", audit.trusted,
                 choice.checkpoints.from);
   }
-  for (const lottery::BankMoved& lost : audit.lost_payouts) {
-    traces::say("Not judged: payout {} of {}, which a restore has lost.\n", lost.reference,
-                lottery::money(lost.amount));
+  const properties::Corrected& corrected = audit.corrected;
+  if (corrected.awaits_confirmation) {
+    traces::say("A restore waits for its confirmation, so nothing is sold or paid out.\n");
+    for (const std::string& payout : corrected.unbooked_payouts) {
+      traces::say("Staff have yet to settle payout {}, which a restore has lost.\n", payout);
+    }
+  }
+  if (corrected.settled + corrected.corrections > 0) {
+    traces::say(
+        "Booked with a name and a reason: {} for movements that fit no payment, {} of balances.\n",
+        serve::counted(corrected.settled, "settlement"),
+        serve::counted(corrected.corrections, "correction"));
   }
   if (!audit.bank) {
     traces::say("There are no books of a bank, so nothing says what users were charged.\n");

@@ -19,6 +19,7 @@ struct CareChoice {
   std::string folder;  // the command's argument
   std::string data = "lottery-data";
   std::string bank;
+  std::vector<std::string> remains;
   ClusterFiles cluster;
 };
 
@@ -38,7 +39,7 @@ int back_up(const CareChoice& choice) {
 }
 
 int restore(const CareChoice& choice) {
-  traces::say("{}", serve::restore(choice.folder, choice.data, choice.bank));
+  traces::say("{}", serve::restore(choice.folder, choice.data, choice.bank, choice.remains));
   return kHolds;
 }
 
@@ -102,9 +103,15 @@ void add_care(CLI::App& program, Action& action) {
   restoring->add_option("--bank", choice->bank,
                         "Folder of the bank, if it is still there: what was paid since the backup\n"
                         "gets its ticket, or is refunded");
+  restoring
+      ->add_option("--remains", choice->remains,
+                   "Other folders that are left of the lottery, for later passwords, breaks "
+                   "and\npayouts. The data folder around --bank is read anyway")
+      ->allow_extra_args(false);
   add("doctor", doctor,
-      "Read all files of a lottery that does not run: say what is in them, what is damaged, and\n"
-      "what to do. The exit code is 1 if something is",
+      "Read all files of a lottery that does not run, and change none: say what is in them, what "
+      "is\n"
+      "damaged, and what to do. The exit code is 1 if something is",
       "A data folder, a folder with several, or a backup");
   add("downgrade", downgrade,
       "Give the folder of a server that does not run the formats of release 0.1.0 again",

@@ -91,12 +91,20 @@ int show(const ClusterFiles& files) {
   office.wait_for([&] { return look(&office, &overview); });
   bool leads = false;
   for (const serve::ReplicaStatus& replica : overview.ledger) {
-    traces::say("{:12} {:13} {} entries behind\n", replica.name, replica.standing, replica.behind);
+    if (replica.answers) {
+      traces::say("{:12} {:13} {} entries behind\n", replica.name, replica.standing,
+                  replica.behind);
+    } else {
+      traces::say("{:12} {}\n", replica.name, replica.standing);
+    }
     leads = leads || replica.standing == "leads";
   }
   for (const serve::EdgeStatus& edge : overview.edges) {
-    traces::say("{:12} {:13} {} users connected\n", edge.name,
-                edge.answers ? "answers" : "no answer", edge.connected);
+    if (edge.answers) {
+      traces::say("{:12} {:13} {} users connected\n", edge.name, "answers", edge.connected);
+    } else {
+      traces::say("{:12} no answer\n", edge.name);
+    }
   }
   return leads ? kHolds : kLivenessViolated;
 }

@@ -1,6 +1,10 @@
 #include "traces/cli/desk_call.h"
 
+#include "faults/input.h"
+#include "system/lottery/accounts/complaints.h"
+#include "system/lottery/payments/desk.h"
 #include "system/lottery/protocol/messages.h"
+#include "system/lottery/web/forms.h"
 #include "system/rpc/codec.h"
 #include "traces/cli/exit_code.h"
 #include "traces/terminal/paper.h"
@@ -10,10 +14,10 @@ namespace cli {
 namespace {
 
 env::awaitable<void> ask_desk(env::Env* env, std::string host, rpc::HttpRequest request,
-                              rpc::HttpResponse* answer) {
+                              env::Duration patience, rpc::HttpResponse* answer) {
   rpc::HttpClient desk(*env, {std::move(host), lottery::kDeskPort});
   const env::Result<rpc::HttpResponse> response =
-      co_await desk.request(std::move(request), std::chrono::seconds(30));
+      co_await desk.request(std::move(request), patience);
   if (response) {
     *answer = *response;
   }
@@ -41,14 +45,33 @@ void add_signature(CLI::App& command, std::string& staff, std::string& reason) {
   command.add_option("--reason", reason, "Why, for the log")->required()->check(is_short);
 }
 
-rpc::HttpResponse ask_any_desk(serve::Office& office, const rpc::HttpRequest& request) {
+rpc::HttpResponse ask_any_desk(serve::Office& office, const rpc::HttpRequest& request,
+                               env::Duration patience) {
   rpc::HttpResponse answer;
   for (const lottery::Site& site : office.plan().sites) {
     if (site.role == lottery::Role::app && (answer.status == 0 || answer.status == 503)) {
-      office.wait_for([&] { return ask_desk(&office.env(), site.name, request, &answer); });
+      office.wait_for(
+          [&] { return ask_desk(&office.env(), site.name, request, patience, &answer); });
     }
   }
   return answer;
+}
+
+std::string account_name(const std::string& typed) {
+  std::string name = lottery::plain_name(typed);
+  if (const std::string wrong = lottery::complaint_about_name(name); !wrong.empty()) {
+    throw faults::InputError("name: " + wrong);
+  }
+  return name;
+}
+
+int require_account(serve::Office& office, const std::string& name) {
+  rpc::HttpResponse answer =
+      ask_any_desk(office, {"GET", "/customers/" + lottery::encoded(name), {}, {}});
+  if (answer.status == 200 && !rpc::decode_known<lottery::CustomerView>(answer.body).has_account) {
+    answer = rpc::json_response(404, "{}");
+  }
+  return answer.status == 200 ? kHolds : tell_refusal(answer, "the account " + name);
 }
 
 int tell_refusal(const rpc::HttpResponse& answer, const std::string& id) {

@@ -24,7 +24,14 @@ struct DeskPlace {
 void add_signature(CLI::App& command, std::string& staff, std::string& reason);
 
 // Status 0: none has answered.
-rpc::HttpResponse ask_any_desk(serve::Office& office, const rpc::HttpRequest& request);
+rpc::HttpResponse ask_any_desk(serve::Office& office, const rpc::HttpRequest& request,
+                               env::Duration patience = std::chrono::seconds(30));
+
+// As it is stored. Errors: faults::InputError.
+std::string account_name(const std::string& typed);
+// A mark or a balance without an account would wait for whoever takes the name. Returns the exit
+// code, and says why unless that is 0.
+int require_account(serve::Office& office, const std::string& name);
 
 // Says why it is no 200, and returns the exit code. `id`: what was asked about.
 int tell_refusal(const rpc::HttpResponse& answer, const std::string& id);

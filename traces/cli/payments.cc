@@ -1,8 +1,11 @@
 // `drawproof payments`: staff look after the money of a lottery that runs.
+#include <algorithm>
 #include <memory>
 
+#include "faults/input.h"
 #include "system/lottery/payments/desk.h"
 #include "system/lottery/protocol/money.h"
+#include "system/lottery/web/forms.h"
 #include "system/serve/words.h"
 #include "traces/cli/command.h"
 #include "traces/cli/desk_call.h"
@@ -23,7 +26,44 @@ struct DeskChoice {
   std::string staff;
   std::string reason;
   bool takes_back = false;
+  std::string customer;
+  std::string amount;
 };
+
+// Errors: faults::InputError.
+std::int64_t signed_amount(std::string_view text) {
+  const bool takes = text.starts_with('-');
+  const std::optional<std::int64_t> amount =
+      lottery::amount_in(text.substr(takes || text.starts_with('+') ? 1 : 0));
+  if (amount.value_or(0) == 0) {
+    throw faults::InputError(
+        "--amount: expected an amount such as 20.50, or -20.50 to take it, got \"" +
+        harmless(std::string(text)) + "\"");
+  }
+  return takes ? -*amount : *amount;
+}
+
+std::string body_for(const DeskChoice& choice) {
+  const std::string& id = choice.id;
+  if (choice.deed == "refund") {
+    return rpc::encode(lottery::RefundPurchase{id, choice.staff, choice.reason});
+  }
+  if (choice.deed == "return") {
+    return rpc::encode(lottery::ReturnPayout{id, choice.staff, choice.reason});
+  }
+  if (choice.deed == "settle") {
+    return rpc::encode(lottery::SettleStray{id, choice.customer, choice.staff, choice.reason});
+  }
+  if (choice.deed == "balance") {
+    return rpc::encode(lottery::CorrectBalance{choice.customer, id, signed_amount(choice.amount),
+                                               choice.staff, choice.reason});
+  }
+  if (choice.deed == "confirm-restore") {
+    return rpc::encode(lottery::ConfirmRestore{choice.staff, choice.reason});
+  }
+  return rpc::encode(lottery::DecideDispute{id, choice.takes_back ? lottery::kMaxMovement : 0,
+                                            choice.staff, choice.reason});
+}
 
 rpc::HttpRequest request_for(const DeskChoice& choice, std::int64_t skip) {
   if (choice.deed.empty() || choice.deed == "show") {
@@ -32,16 +72,7 @@ rpc::HttpRequest request_for(const DeskChoice& choice, std::int64_t skip) {
             {},
             {}};
   }
-  return {"POST",
-          "/" + choice.deed,
-          {},
-          choice.deed == "refund"
-              ? rpc::encode(lottery::RefundPurchase{choice.id, choice.staff, choice.reason})
-          : choice.deed == "return"
-              ? rpc::encode(lottery::ReturnPayout{choice.id, choice.staff, choice.reason})
-              : rpc::encode(lottery::DecideDispute{choice.id,
-                                                   choice.takes_back ? lottery::kMaxMovement : 0,
-                                                   choice.staff, choice.reason})};
+  return {"POST", "/" + choice.deed, {}, body_for(choice)};
 }
 
 void print_dispute(const lottery::DisputeView& it) {
@@ -51,8 +82,33 @@ void print_dispute(const lottery::DisputeView& it) {
       it.decision.empty() ? "It blocks the payouts" : "Decided by " + harmless(it.decision));
 }
 
+void print_strays(std::vector<lottery::StrayView> strays) {
+  const auto others = std::ranges::stable_partition(
+      strays, [](const lottery::StrayView& it) { return it.kind == lottery::kUnfundedPayout; });
+  if (others.begin() != strays.begin()) {
+    traces::say(
+        "Payouts that the provider has refused, because your balance there is too low. The players "
+        "have the amounts back. Add funds, then `payments settle ID`:\n");
+  }
+  for (auto it = strays.begin(); it != strays.end(); ++it) {
+    if (it == others.begin()) {
+      traces::say(
+          "Movements that fit no payment, as after a restore or a refund by hand. Look them up at "
+          "the provider. `payments settle ID` books one:\n");
+    }
+    traces::say("  {}\n", harmless(fmt::format("{}: {}{}{} of {}, for {}", it->movement, it->kind,
+                                               it->object.empty() ? "" : " ", it->object,
+                                               money(it->amount), it->payment)));
+  }
+}
+
 void print_matters(const lottery::MattersView& matters) {
-  if (matters.disputes.empty() && matters.doubts.empty() && matters.strays.empty()) {
+  if (matters.restored_us != 0) {
+    traces::say(
+        "The books were restored from a backup of {}. Nothing is sold or paid out until `payments "
+        "confirm-restore`.\n",
+        serve::utc_time(matters.restored_us));
+  } else if (matters.disputes.empty() && matters.doubts.empty() && matters.strays.empty()) {
     traces::say("Nothing waits for staff.\n");
   }
   if (!matters.disputes.empty()) {
@@ -68,15 +124,22 @@ void print_matters(const lottery::MattersView& matters) {
                   serve::utc_time(it.since_us));
     }
   }
-  if (!matters.strays.empty()) {
-    traces::say(
-        "Movements that fit no payment, as after a restore or a refund by hand. Look them up at "
-        "the provider:\n");
-    for (const lottery::StrayView& it : matters.strays) {
-      traces::say("  {}\n", harmless(fmt::format("{}: {} {} of {}, for {}", it.movement, it.kind,
-                                                 it.object, money(it.amount), it.payment)));
-    }
+  print_strays(matters.strays);
+}
+
+void print_confirmation(const lottery::RestoreConfirmed& done) {
+  if (!done.was_waiting) {
+    traces::say("No restore waits for a confirmation.\n");
+    return;
   }
+  if (done.payouts_booked + done.charges_refunded + done.refunds_booked > 0) {
+    traces::say("Of the time after the backup: {} taken from balances, {} refunded, {} booked.\n",
+                serve::counted(done.payouts_booked, "payout"),
+                serve::counted(done.charges_refunded, "charge"),
+                serve::counted(done.refunds_booked, "refund"));
+  }
+  traces::say("The restore is confirmed, and no longer stops sales and payouts.{}\n",
+              done.left == 0 ? "" : " `payments` lists what is left for staff.");
 }
 
 void print_trail(const lottery::Trail& trail) {
@@ -106,6 +169,7 @@ int print_all_matters(serve::Office& office, std::string body) {
     all.disputes.insert(all.disputes.end(), page.disputes.begin(), page.disputes.end());
     all.doubts.insert(all.doubts.end(), page.doubts.begin(), page.doubts.end());
     all.strays.insert(all.strays.end(), page.strays.begin(), page.strays.end());
+    all.restored_us = page.restored_us;
     const bool is_last = page.disputes.empty() && page.doubts.empty() && page.strays.empty();
     rpc::HttpResponse next =
         is_last ? rpc::HttpResponse() : ask_any_desk(office, request_for({}, skip));
@@ -119,9 +183,18 @@ int print_all_matters(serve::Office& office, std::string body) {
   }
 }
 
-int run_desk(const DeskChoice& choice) {
+int run_desk(DeskChoice choice) {
+  const bool names_somebody = choice.deed == "balance" || !choice.customer.empty();
+  choice.customer = names_somebody ? account_name(choice.customer) : "";
+  const rpc::HttpRequest request = request_for(choice, 0);
   const std::unique_ptr<serve::Office> office = choice.place.open();
-  const rpc::HttpResponse answer = ask_any_desk(*office, request_for(choice, 0));
+  if (const int code = names_somebody ? require_account(*office, choice.customer) : kHolds;
+      code != kHolds) {
+    return code;
+  }
+  // A confirmation asks the provider about each payment since the backup.
+  const std::chrono::seconds patience(choice.deed == "confirm-restore" ? 3600 : 30);
+  const rpc::HttpResponse answer = ask_any_desk(*office, request, patience);
   if (answer.status != 200) {
     return tell_refusal(answer, choice.id);
   }
@@ -132,6 +205,19 @@ int run_desk(const DeskChoice& choice) {
     print_trail(rpc::decode_known<lottery::Trail>(answer.body));
   } else if (choice.deed == "decide") {
     print_dispute(rpc::decode_known<lottery::DisputeView>(answer.body));
+  } else if (choice.deed == "confirm-restore") {
+    print_confirmation(rpc::decode_known<lottery::RestoreConfirmed>(answer.body));
+  } else if (choice.deed == "balance") {
+    traces::say("The correction {} is booked, once. {} has {}.\n", choice.id, choice.customer,
+                money(rpc::decode_known<lottery::BalanceView>(answer.body).balance));
+  } else if (choice.deed == "settle") {
+    const auto settled = rpc::decode_known<lottery::SettledStray>(answer.body);
+    traces::say(
+        "{}\n",
+        harmless(fmt::format(
+            "The {} {} of {} is settled{}, by {}", settled.kind, choice.id, money(settled.amount),
+            settled.customer.empty() ? "" : " with the balance of " + settled.customer,
+            settled.decision)));
   } else if (choice.deed == "refund") {
     traces::say(
         "{0} is refunded, once. Its tickets stay in the draw. `payments show {0}` follows the "
@@ -153,7 +239,8 @@ void add_payments(CLI::App& program, Action& action) {
   CLI::App* payments = program.add_subcommand(
       "payments",
       "For staff, while the lottery runs: list the disputes and payouts that wait for them, "
-      "follow\nthe money of a purchase, refund it. The exit code is 3 if no server answers");
+      "follow\nthe money of a purchase, refund it, correct a balance, confirm a restore. The exit "
+      "code is 3 if\nno server answers");
   payments->require_subcommand(0, 1)->fallthrough(false);
   choice->place.add_to(*payments);
   const auto is_id = [](const std::string& id) {
@@ -163,11 +250,13 @@ void add_payments(CLI::App& program, Action& action) {
   };
   const auto add = [&](const std::string& deed, const char* about, const char* id) {
     CLI::App* command = payments->add_subcommand(deed, about)->fallthrough();
-    command->add_option("id", choice->id, id)->required()->check(is_id);
+    if (id != nullptr) {
+      command->add_option("id", choice->id, id)->required()->check(is_id);
+    }
     if (deed != "show") {
       add_signature(*command, choice->staff, choice->reason);
     }
-    command->callback([choice, deed] { choice->deed = deed; });
+    command->callback([choice, deed] { choice->deed = deed == "correct" ? "balance" : deed; });
     return command;
   };
   add("show", "Follow the money from the intent to the operator's own bank",
@@ -177,6 +266,18 @@ void add_payments(CLI::App& program, Action& action) {
       ->add_flag("--take-back", choice->takes_back,
                  "Take the disputed amount from the balance, as far as it is there");
   add("return", "Put a payout that is in doubt back on the balance", "The payout");
+  add("settle", "Book a movement that fits no payment. A charge without --customer is refunded",
+      "The movement")
+      ->add_option("--customer", choice->customer,
+                   "Whose balance it concerns; default: it is the operator's");
+  CLI::App* correct =
+      add("correct", "Add to a balance, or take from it",
+          "A name for this correction, such as case-17. Each is booked once for a customer");
+  correct->add_option("--customer", choice->customer, "Whose balance it is")->required();
+  correct->add_option("--amount", choice->amount, "Such as 20.50, or -20.50 to take it")
+      ->required();
+  add("confirm-restore",
+      "After `restore`: reconcile with the payment provider, then sell and pay out again", nullptr);
   payments->callback([choice, &action] { action = [choice] { return run_desk(*choice); }; });
 }
 

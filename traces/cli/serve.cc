@@ -8,6 +8,7 @@
 #include <memory>
 
 #include "faults/input.h"
+#include "system/lottery/ledger/bootstrap_guard.h"
 #include "system/lottery/ledger/format_waits.h"
 #include "system/lottery/payments/payment_provider.h"
 #include "system/lottery/protocol/entry_codec.h"
@@ -49,6 +50,7 @@ struct ServeChoice {
   ClusterFiles cluster;
   std::vector<std::string> sites;
   PaymentsChoice payments;
+  bool is_new_lottery = false;
 };
 
 real::Place relay_of(std::string text) {
@@ -73,6 +75,7 @@ serve::HouseOptions options_of(const ServeChoice& choice) {
   options.uses_quicknet = choice.beacon == lottery::kQuicknet;
   options.relay = relay_of(choice.relay);
   options.shop_file = choice.shop;
+  options.is_new_lottery = choice.is_new_lottery;
   options.currency = choice.payments.currency_code();
   for (const std::string& proxy : choice.proxies) {
     env::error_code error;
@@ -165,8 +168,15 @@ void tell_trouble(const serve::HouseOptions& options, const env::EventRef& event
                 format->format == lottery::kProviderFormat
                     ? "money goes through the payment provider"
                 : format->format == lottery::kConductFormat ? "limit, break or block is taken"
-                                                            : "draw with a public beacon is opened",
+                : format->format == lottery::kCorrectionFormat
+                    ? "balance is corrected"
+                    : "draw with a public beacon is opened",
                 format->member);
+  } else if (const auto* keeper = event.as<lottery::BootstrapWaits>()) {
+    traces::say(stderr,
+                "The ledger has an empty folder. A new lottery begins when the {} has said that "
+                "it has no records of an earlier one, and it has not answered yet\n",
+                keeper->keeper);
   } else if (const auto* trouble = event.as<lottery::ProviderTrouble>()) {
     traces::say(stderr, "Trouble with the payment provider: {}\n",
                 terminal::harmless(trouble->what));
@@ -354,6 +364,9 @@ void add_serve(CLI::App& program, Action& action) {
       ->capture_default_str();
   serve->add_option("--relay", choice->relay, "HOST[:PORT] that has drand's values, by HTTPS")
       ->capture_default_str();
+  serve->add_flag("--new-lottery", choice->is_new_lottery,
+                  "Let ledgers with empty folders begin a lottery although the payment provider\n"
+                  "has the payments of another one. Give it for the first start only");
   choice->payments.add_to(*serve);
   serve->callback([choice, &action] {
     action = [choice] {
