@@ -34,9 +34,11 @@ void BuyersLearn::on_event(simnet::Time, const env::EventRef& event, const Evide
     if (page_text::has(read->text, "Your payout is on its way")) {
       payouts.keys.insert(read->key);
     }
-    payouts.ended = std::max(
-        payouts.ended, page_text::lines_that_begin(read->text, "Paid out to your bank").size() +
-                           page_text::lines_that_begin(read->text, "Your bank refused").size());
+    std::size_t ended = 0;
+    for (const char* words : {"Paid out to ", "A payout to ", "We could not send a payout"}) {
+      ended += page_text::lines_that_begin(read->text, words).size();
+    }
+    payouts.ended = std::max(payouts.ended, ended);
   } else if (const auto* came = event.as<lottery::VisitorCame>()) {
     visitors_.insert(came->user);
   } else if (const auto* started = event.as<lottery::ClientStarted>()) {

@@ -38,14 +38,13 @@ void FreshReads::remember_results(std::int64_t index, const ReferenceLedger& sta
 // A balance that no transfer has touched is 0 from the first entry on.
 void FreshReads::remember_balances(const Folded& folded, const ReferenceLedger& state) {
   for (const std::string& id : folded.accounts) {
-    if (account::kind(id) == "WALLET") {
-      const std::string user = id.substr(7, id.size() - 8);
-      const Account& wallet = state.books().account(id);
+    if (const std::string user = account::owner_of_balance(id); !user.empty()) {
+      const Account& wallet = state.books().account(account::wallet(user));
       Versions& versions = versions_[balance_target(user)];
       versions.try_emplace(0, rpc::encode(lottery::BalanceView{user, 0, 0}));
       versions.insert_or_assign(
           folded.entry.index,
-          rpc::encode(lottery::BalanceView{user, wallet.free(), wallet.debits_pending}));
+          rpc::encode(lottery::BalanceView{user, state.balance_of(user), wallet.debits_pending}));
     }
   }
 }

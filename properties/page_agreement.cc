@@ -42,8 +42,8 @@ void PageAgreement::on_event(simnet::Time at, const env::EventRef& event,
 void PageAgreement::note_balances(const Reference& reference) {
   for (const Folded& folded : reference.folded()) {
     for (const std::string& id : folded.accounts) {
-      if (account::kind(id) == "WALLET") {
-        balances_[id].insert(reference.state().books().account(id).free());
+      if (const std::string user = account::owner_of_balance(id); !user.empty()) {
+        balances_[account::wallet(user)].insert(reference.state().balance_of(user));
       }
     }
   }

@@ -11,6 +11,7 @@ namespace {
 // Null: the word has nothing to do with conduct.
 const char* hindrance_in(const std::string& word) {
   static const std::map<std::string, const char*> all{{"stopped", "sales are stopped"},
+                                                      {"restored", "a restore is not confirmed"},
                                                       {"barred", "staff have blocked him"},
                                                       {"on_a_break", "he is taking a break"},
                                                       {"unverified", "nobody has checked his age"},

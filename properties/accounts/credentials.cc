@@ -24,6 +24,28 @@ bool uses_the_factor(const AccountCase& it) {
          it.issuer(Credential::factor)->factor == it.request.factor;
 }
 
+bool is_wrong_code(const AccountRequest& one) {
+  return one.answer && one.answer->refused == "one-time code" && !one.factor.empty() &&
+         one.deed != "factor";
+}
+
+// The last of so many wrong codes in a row that no server may try another yet; else null.
+const AccountRequest* locking_guess(const AccountCase& it) {
+  const auto is_in_the_row = [&](const AccountRequest& guess) {
+    return is_wrong_code(guess) && guess.precedes(it.request) &&
+           it.other([&](const AccountRequest& one) {
+             return one.may_have_acted() && !one.precedes(guess) &&
+                    (!one.password.empty() || one.deed == "recover");
+           }) == nullptr;
+  };
+  const auto wait = seconds_of("accounts.lockout_s") - std::chrono::seconds(1);
+  const bool are_too_many =
+      it.count(is_in_the_row) >= probe::thresholds().at("accounts.wrong_passwords").value;
+  return it.other([&](const AccountRequest& guess) {
+    return are_too_many && is_in_the_row(guess) && it.request.answered_at < guess.asked_at + wait;
+  });
+}
+
 }  // namespace
 
 void RevokedIsRefused::judge(const AccountCase& it, const Outside& outside) {
@@ -70,6 +92,10 @@ void RevokedIsRefused::judge(const AccountCase& it, const Outside& outside) {
 
 void CodeWorksOnce::judge(const AccountCase& it, const Outside& outside) {
   const AccountRequest& request = it.request;
+  if (is_wrong_code(request) && !outside.clocks_may_be_wrong()) {
+    const AccountRequest* const guess = locking_guess(it);
+    require(guess == nullptr, it, "no code may be tried so soon after", guess);
+  }
   if (!request.is_accepted()) {
     return;
   }

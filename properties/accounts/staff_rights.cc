@@ -26,12 +26,20 @@ lottery::ClerkAsked staff_form_of(const lottery::Command& command) {
   if (const auto* payout = std::get_if<lottery::ReturnPayout>(&command)) {
     return {payout->staff, "return", payout->payout, "", payout->reason};
   }
+  if (const auto* change = std::get_if<lottery::CorrectBalance>(&command)) {
+    return {change->staff, "balance", change->customer, change->amount > 0 ? "yes" : "no",
+            change->reason};
+  }
+  if (const auto* stray = std::get_if<lottery::SettleStray>(&command)) {
+    return {stray->staff, "settle", stray->movement, "", stray->reason};
+  }
   const auto* note = std::get_if<lottery::SessionPut>(&command);
   if (note != nullptr && note->user == lottery::kLedgerItself &&
-      note->session.starts_with("correction/")) {
+      (note->session.starts_with("correction/") || note->session.starts_with("reset/"))) {
     const rpc::Json data = rpc::parse(note->data);
-    return {data.value("staff", ""), "correct", data.value("draw", ""), "",
-            data.value("reason", "")};
+    const bool is_reset = note->session.starts_with("reset/");
+    return {data.value("staff", ""), is_reset ? "reset" : "correct",
+            data.value(is_reset ? "customer" : "draw", ""), "", data.value("reason", "")};
   }
   return {};
 }

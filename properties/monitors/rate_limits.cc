@@ -17,8 +17,12 @@ std::string limited_address(const rpc::HttpRequest& request) {
 }
 
 bool hashes_a_password(const rpc::HttpRequest& call) {
+  if (call.target == "/v1/payouts") {
+    return mentions(call.body, "\"password\"") && !mentions(call.body, R"("password":"")");
+  }
   return call.target.starts_with(lottery::kAccountsPath) && !call.target.ends_with("/who") &&
-         !call.target.ends_with("/guard") && !mentions(call.target, "sign-out");
+         !call.target.ends_with("/guard") && !call.target.ends_with("/first-codes") &&
+         !mentions(call.target, "sign-out");
 }
 
 }  // namespace

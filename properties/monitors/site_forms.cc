@@ -17,9 +17,22 @@ std::vector<std::string> list_in(std::string text) {
   return {std::istream_iterator<std::string>(stream), {}};
 }
 
+// Six digits at a time, whatever stands between them.
+std::vector<std::string> tickets_in(std::string text) {
+  std::erase_if(text, [](char c) { return c < '0' || c > '9'; });
+  std::vector<std::string> numbers;
+  for (std::size_t at = 0; at < text.size(); at += 6) {
+    numbers.push_back(text.substr(at, 6));
+  }
+  return numbers;
+}
+
 std::int64_t cents_in(std::string text) {
   std::ranges::replace(text, ',', '.');
-  std::erase(text, ' ');
+  std::erase_if(text, [](char c) { return c != '.' && (c < '0' || c > '9'); });
+  if (const std::size_t first = text.find('.'); first != text.rfind('.')) {
+    text.erase(first, 1);  // it groups thousands
+  }
   const std::string fraction = mentions(text, ".") ? text.substr(text.find('.') + 1) : "";
   return 100 * std::atoll(text.c_str()) + std::atoll((fraction + "00").substr(0, 2).c_str());
 }
@@ -59,10 +72,10 @@ void SiteRequests::judge_form(const Context& context, const SiteVisit& visit) {
   } else if (path.starts_with("/purchases/")) {
     judge_checkout(context, visit);
   } else if (const std::string amount = visit.typed("amount"); !amount.empty()) {
-    require(
-        context,
-        rpc::parse(orders.back()->request.body).value("amount", rpc::Json()) == cents_in(amount),
-        "an order has the amount that was typed", amount);
+    require(context,
+            rpc::parse(orders.back()->request.body).value("amount", rpc::Json()) ==
+                (visit.typed("value") == "no" ? -cents_in(amount) : cents_in(amount)),
+            "an order has the amount that was typed", amount);
   }
 }
 
@@ -91,7 +104,7 @@ void SiteRequests::judge_message(const Context& context, const SiteVisit& visit,
 void SiteRequests::judge_holds(const Context& context, const SiteVisit& visit,
                                const SiteVisit::Calls& holds) {
   const bool is_one = visit.path() == "/buy";
-  std::vector<std::string> numbers = list_in(visit.typed(is_one ? "number" : "numbers"));
+  std::vector<std::string> numbers = tickets_in(visit.typed(is_one ? "number" : "numbers"));
   numbers.resize(
       is_one ? 1 : numbers.size() + std::strtoul(visit.typed("lucky").c_str(), nullptr, 10),
       std::string(lottery::kLucky));

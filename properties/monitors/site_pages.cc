@@ -82,17 +82,31 @@ void SiteRequests::judge_page(const Context& context, const SiteVisit& visit) {
 void SiteRequests::judge_reads(const Context& context, const SiteVisit& visit) {
   const std::string path = visit.path();
   const std::int64_t results = std::ssize(visit.calls_to("/v1/results/"));
-  if (path == "/account") {
+  if (path == "/account" || path.starts_with("/history/")) {
     const SiteVisit::Calls reads = visit.calls_to("/v1/history");
     const bool has_history = !reads.empty() && reads.front()->response.status == 200;
     const auto history = has_history
-                             ? rpc::decode_known<lottery::OutboxRows>(reads.front()->response.body)
-                             : lottery::OutboxRows();
-    const std::int64_t tickets =
-        std::ranges::count(history.rows, "confirmed", &lottery::OutboxRow::kind);
-    require(context,
-            has_history && results == std::min(tickets, threshold("web.tickets_with_result")),
-            "the account has the results of the latest tickets");
+                             ? rpc::decode_known<lottery::HistoryView>(reads.front()->response.body)
+                             : lottery::HistoryView();
+    std::set<std::string> draws;
+    for (const lottery::HistoryRow& row : history.rows) {
+      if (row.kind == "confirmed") {
+        const auto ticket = rpc::decode_known<lottery::PurchaseView>(row.payload);
+        draws.insert(ticket.draw);
+        require(context, visit.says("/purchases/" + ticket.purchase + '"'),
+                "a page of the history shows each ticket that it has read", ticket.purchase);
+      }
+      require(context, visit.says(row.account), "the history shows where a payout went",
+              row.account);
+    }
+    require(
+        context,
+        has_history && results == std::min(std::ssize(draws), threshold("web.tickets_with_result")),
+        "the history has the results of its latest draws");
+    require(
+        context,
+        visit.says("/history/" + std::to_string(history.earlier) + '"') == (history.earlier != 0),
+        "the history leads on to earlier events, if there are any");
   } else if (path == "/" || path == "/several") {
     std::set<std::int64_t> read;
     int open = 0;
@@ -108,8 +122,15 @@ void SiteRequests::judge_reads(const Context& context, const SiteVisit& visit) {
             path != "/" || read.empty() ||
                 results == std::min(*read.begin(), threshold("web.results_shown")) - 1,
             "the first page has the latest results");
-    require(context, path != "/" || visit.says("data-reload=\"0\"") == (open == 2),
-            "the first page reloads while it lacks a draw");
+    const bool is_stopped = std::ranges::any_of(
+        visit.calls_to("/v1/sales"),
+        [](const SiteVisit::Call* call) { return mentions(call->response.body, "true"); });
+    require(context,
+            path != "/" || (visit.calls_to("/v1/sales").size() == 1 &&
+                            visit.says("Sales are stopped") == is_stopped),
+            "the first page says whether sales are stopped");
+    require(context, path != "/" || visit.says("data-reload=\"0\"") == (open == 2 && !is_stopped),
+            "the first page reloads while it lacks a draw, or sales are stopped");
   }
 }
 

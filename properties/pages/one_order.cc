@@ -9,6 +9,11 @@
 namespace properties {
 namespace {
 
+std::string only(std::string text, std::string_view kept) {
+  std::erase_if(text, [kept](char c) { return kept.find(c) == std::string_view::npos; });
+  return text;
+}
+
 // Says for each kind of command whether a form asks for it.
 struct OrderForm {
   const std::string& action;
@@ -17,8 +22,9 @@ struct OrderForm {
   std::string text(const char* name) const { return lottery::field(fields, name); }
   bool has_key_of(const auto& command) const { return command.key.starts_with(text("key")); }
   bool has_amount(std::int64_t amount) const {
-    return lottery::money(amount) == text("amount") ||
-           lottery::money(amount) == text("amount") + ".00";
+    std::string typed = only(text("amount"), "0123456789.,");
+    std::ranges::replace(typed, ',', '.');
+    return lottery::money(amount) == typed || lottery::money(amount) == typed + ".00";
   }
   bool names(const auto& command, const char* step) const {
     return has_key_of(command) && (action == "/purchases/" + command.purchase + step ||
@@ -26,7 +32,7 @@ struct OrderForm {
   }
 
   bool asks_for(const lottery::Hold& hold) const {
-    const std::string typed = text("number") + text("numbers");
+    const std::string typed = only(text("number") + text("numbers"), "0123456789");
     const bool takes_any = action == "/buy" ? typed.empty() : text("lucky") != "0";
     return has_key_of(hold) && hold.count == 1 && hold.draw == text("draw") &&
            std::to_string(hold.seen_version) == text("version") &&
@@ -54,7 +60,8 @@ struct OrderForm {
   }
 
   std::int64_t commands_max() const {
-    return 1 + std::ranges::count(text("numbers") + text("purchases"), ' ') +
+    return std::max<std::int64_t>(1, std::ssize(only(text("numbers"), "0123456789")) / 6) +
+           std::ranges::count(text("purchases"), ' ') +
            (action == "/several" ? std::stoll(text("lucky")) : 0);
   }
 };

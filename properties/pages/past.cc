@@ -47,7 +47,7 @@ void Past::note_entry(const Folded& folded, const ReferenceLedger& state) {
     }
   }
   for (auto& [user, amounts] : balances_) {
-    amounts.insert(page_text::euros(state.books().account(account::wallet(user)).free()));
+    amounts.insert(page_text::euros(state.balance_of(user)));
   }
 }
 

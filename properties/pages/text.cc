@@ -40,7 +40,9 @@ std::string grouped(std::int64_t number) {
 }
 
 std::string euros(std::int64_t amount) {
-  return "\u20ac" + grouped(amount / 100) + lottery::money(amount % 100).substr(1);
+  const std::int64_t size = std::abs(amount);
+  return (amount < 0 ? "\u2212\u20ac" : "\u20ac") + grouped(size / 100) +
+         lottery::money(size % 100).substr(1);
 }
 
 std::string name_of(const lottery::PlayerRead& read) { return read.user + "'s page " + read.path; }

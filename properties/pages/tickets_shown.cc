@@ -64,8 +64,13 @@ void TicketsShown::judge_ticket_page(simnet::Time at, const lottery::PlayerRead&
 
 // In this order, so that a page which contradicts itself is a violation too.
 void TicketsShown::judge_lists(simnet::Time at, const lottery::PlayerRead& read) {
-  for (const std::string& line : page_text::lines_that_begin(read.text, "Won with ")) {
-    judge_win(at, read, line);
+  std::string draw;  // of the heading
+  for (const std::string& line : page_text::lines_that_begin(read.text, "")) {
+    if (page_text::has(line, "[/draws/")) {
+      draw = page_text::between(line, "[/draws/", "]");
+    } else if (line.starts_with("Won with ")) {
+      judge_win(at, read, line, draw);
+    }
   }
   std::vector<std::string> bought = page_text::lines_that_begin(read.text, "Bought ");
   const std::int64_t with_result = probe::thresholds().at("web.tickets_with_result").value;
@@ -91,7 +96,8 @@ void TicketsShown::judge_completeness(simnet::Time at, const lottery::PlayerRead
   for (const std::string& id : told_[read.user].purchases) {
     const PurchaseState state = past_.purchases().at(id).latest.state;
     if (state == PurchaseState::held || state == PurchaseState::charging ||
-        (is_account && state == PurchaseState::confirmed)) {
+        (is_account && !page_text::has(read.text, "[/history/") &&
+         state == PurchaseState::confirmed)) {
       expect(page_text::has(read.text, kTicketPath + id + "]"), at, [&] {
         return page_text::name_of(read) + " lacks his purchase " + id + ", which is " +
                std::string(name(state));
@@ -101,9 +107,8 @@ void TicketsShown::judge_completeness(simnet::Time at, const lottery::PlayerRead
 }
 
 void TicketsShown::judge_win(simnet::Time at, const lottery::PlayerRead& read,
-                             const std::string& line) {
+                             const std::string& line, const std::string& draw) {
   const std::string number = page_text::between(line, "Won with ", " ");
-  const std::string draw = page_text::between(line, "[/draws/", "]");
   const bool has_won = std::ranges::any_of(past_.purchases(), [&](const auto& each) {
     const Purchase& it = each.second.latest;
     return it.user == read.user && it.sku == number && it.draw == draw && !it.tickets.empty() &&

@@ -41,7 +41,8 @@ class TicketsShown final : public Property {
   void judge_ticket_page(simnet::Time at, const lottery::PlayerRead& read);
   void judge_lists(simnet::Time at, const lottery::PlayerRead& read);
   void judge_completeness(simnet::Time at, const lottery::PlayerRead& read);
-  void judge_win(simnet::Time at, const lottery::PlayerRead& read, const std::string& line);
+  void judge_win(simnet::Time at, const lottery::PlayerRead& read, const std::string& line,
+                 const std::string& draw);
   // `words`: what the page says of the purchase. Null, and a violation, unless it is his and they
   // have its number.
   const Past::OfPurchase* own(simnet::Time at, const lottery::PlayerRead& read,

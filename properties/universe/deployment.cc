@@ -87,11 +87,13 @@ lottery::Deployment deployment_of(const Scenario& scenario, std::uint64_t seed) 
     payments.terms = {scenario.confirm_within_s * 1'000'000,
                       scenario.provider_keys_kept_s * 1'000'000};
     payments.list_every = std::chrono::seconds(2);
+    payments.idle_list_every = std::chrono::seconds(4);
   }
   if (scenario.has_limits) {
     deployment.watched = scenario.clients();
   }
   deployment.requests_per_server = scenario.requests_per_server;
+  deployment.guards_bootstrap = scenario.guards_bootstrap;
   deployment.admissions = scenario.admissions;
   deployment.history = history_of(scenario, seed);
   lottery::LedgerOptions& ledger = deployment.ledger;

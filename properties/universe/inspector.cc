@@ -47,6 +47,7 @@ std::vector<LedgerCheck> ledger_checklist() {
           read("wins_task", 404, "not_found"),
           read("money", 404, "not_found"),
           read("result", 404, "not_found"),
+          read("unbooked", 400, "bad_request"),
           read("nothing", 400, "bad_request"),
           read("news", 400, "bad_request", "eventual"),
           change("demote", 1),
@@ -176,7 +177,7 @@ class Inspector {
     std::string name = "user-1";
     const env::Result<lottery::LedgerReply> history = co_await ledger_.history(name, 0);
     if (history) {
-      const auto told = rpc::decode<lottery::OutboxRows>(history->body);
+      const auto told = rpc::decode<lottery::HistoryView>(history->body);
       say("the history of user-1",
           told.rows.empty() ||
               told.rows.back().place - told.rows.front().place + 1 == std::ssize(told.rows));
@@ -198,7 +199,7 @@ class Inspector {
     // An app server may not know of the provider yet.
     const bool may_have_one = !lottery::http_endpoints(sites_, lottery::Role::payments).empty();
     if (response) {
-      tell({"GET /provider", "", may_have_one && response->status != 404 ? 200 : 404, "{}"},
+      tell({"GET /provider", "", may_have_one && response->status != 404 ? 200 : 404, "{"},
            response->status, response->body);
     }
   }

@@ -20,6 +20,7 @@ void Mixer::mix_servers() {
   raise(s_.size.voters, "voters", 15, 5, 5);
   raise(s_.size.learners, "learners", s_.size.voters == 1 ? 0 : 50, 1, 1);
   s_.has_backups = s_.has_backups || chance("backups", 25);
+  s_.guards_bootstrap = s_.guards_bootstrap || chance("guarded bootstrap", 30);
   if (s_.admissions == 0 && s_.faults.empty()) {  // which may name the users' region
     raise(s_.size.edges, "edges", 40, 2, 2);
   }

@@ -66,7 +66,7 @@ void Mixer::mix_moods() {
     for (const lottery::Misbehaviour& way : lottery::traits_of(site.role).misbehaviours) {
       const std::string name(way.setting);
       const bool lets_pass = std::ranges::any_of(
-          std::array{"event", "lag", "dispute", "refund", "again"},
+          std::array{"event", "lag", "dispute", "refund", "again", "row_late", "balance_low"},
           [&](const char* word) { return name.find(word) != std::string::npos; });
       const bool may_last = site.role == lottery::Role::bank ||
                             site.role == lottery::Role::payments || name.starts_with("worker.");

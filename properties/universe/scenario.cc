@@ -223,6 +223,7 @@ Scenario read(const faults::Json& json, const std::string& where) {
   read_provider(fields, s);
   s.has_limits = fields.boolean_or("limits", false);
   s.has_backups = fields.boolean_or("backups", false);
+  s.guards_bootstrap = fields.boolean_or("guards_bootstrap", false);
   s.has_garbled_input = fields.boolean_or("garbled_input", false);
   s.phones = fields.integer_or("phones", 0, 0, 100'000);
   s.curious = fields.integer_or("curious", 0, 0, 100);
@@ -378,6 +379,9 @@ faults::Json to_json(const Scenario& s) {
   }
   if (s.has_garbled_input) {
     json["garbled_input"] = true;
+  }
+  if (s.guards_bootstrap) {
+    json["guards_bootstrap"] = true;
   }
   if (s.has_backups) {
     json["backups"] = true;

@@ -85,6 +85,7 @@ struct Scenario {
   bool has_registry_at_apps = false;  // as in a cluster whose servers have keys of their own
   bool has_garbled_input = false;     // inspector.h and garbled_replay.h
   bool has_backups = false;           // backups.h
+  bool guards_bootstrap = false;      // as in a cluster (ledger/bootstrap_guard.h)
   lottery::DeploymentSize size;
   probe::ThresholdValues thresholds;  // the others have their usual value
   // Of the ledger.

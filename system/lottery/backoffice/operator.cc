@@ -47,7 +47,9 @@ std::shared_ptr<Operator> Operator::start(env::Env& env, OperatorOptions options
   }
   if (!staff->options_.watched.empty()) {
     staff->work_.spawn(
-        staff->warden_.emplace(env, staff->options_.apps, staff->options_.watched).work());
+        staff->warden_
+            .emplace(env, staff->options_.ledger, staff->options_.apps, staff->options_.watched)
+            .work());
   }
   staff->maintenance_.start();
   return staff;

@@ -39,6 +39,13 @@ env::awaitable<void> Treasurer::settle_matters() {
       co_await ask(std::move(target), std::move(body));
     }
   }
+  for (const StrayView& stray : matters.strays) {
+    if (stray.kind == kUnfundedPayout) {
+      target = "/settle";
+      std::string body = rpc::encode(SettleStray{stray.movement, "", kTreasurer, "added funds"});
+      co_await ask(std::move(target), std::move(body));
+    }
+  }
   for (const PaymentView& payout : matters.doubts) {
     target = "/return";  // which is refused for a charge or a refund
     std::string body = rpc::encode(ReturnPayout{payout.reference, kTreasurer, "never made"});

@@ -1,6 +1,6 @@
 // The simulated staff who look after money, at the same desk as real ones (payments/desk.h). They
-// decide on disputes, return payouts that are in doubt, and now and then refund a purchase. Some of
-// what they ask for must be refused.
+// decide on disputes, return payouts that are in doubt, settle unfunded ones, and now and then
+// refund a purchase. Some of what they ask for must be refused.
 #pragma once
 
 #include <string>

@@ -24,9 +24,10 @@ std::vector<traffic::Target> desks_of(std::vector<env::Endpoint> apps) {
 
 }  // namespace
 
-Warden::Warden(env::Env& env, const std::vector<env::Endpoint>& apps,
+Warden::Warden(env::Env& env, const LedgerMembers& ledger, const std::vector<env::Endpoint>& apps,
                std::vector<std::string> users)
     : env_(env),
+      ledger_(env, ledger),
       apps_(env, traffic::equals(apps)),
       desks_(env, desks_of(apps)),
       users_(std::move(users)) {}
@@ -41,8 +42,18 @@ env::awaitable<void> Warden::work() {
   for (;;) {
     co_await env::sleep_for(env_,
                             std::chrono::milliseconds(1000 + env_.random("warden.pause") % 6000));
-    const std::uint64_t choice = env_.random("warden.choice") % 8;
+    const std::uint64_t choice = env_.random("warden.choice") % 11;
     const std::string& user = users_[env_.random("warden.user") % users_.size()];
+    if (choice == 10) {
+      co_await begin_rehearsal();
+    }
+    co_await end_rehearsal(user);
+    if (choice == 8 || choice == 9) {
+      co_await correct_balance(user);
+    }
+    if (choice >= 8) {
+      continue;
+    }
     if (choice == 7) {
       env::awaitable<int> daring =
           insist(user, "rule", rpc::encode(SetRule{"sales_stopped", 1, kWarden, "for fun"}));
@@ -62,6 +73,53 @@ env::awaitable<void> Warden::work() {
       co_await env::sleep_for(env_, std::chrono::milliseconds(is_set ? 2000 : 0));
     }
   }
+}
+
+env::awaitable<void> Warden::correct_balance(std::string user) {
+  CorrectBalance command{std::move(user), "case-" + std::to_string(env_.random("warden.case")),
+                         static_cast<std::int64_t>(env_.random("warden.amount") % 800) - 300,
+                         kWarden, "a mistake"};
+  for (int step = 0; step < 2; ++step) {
+    env::awaitable<int> asking = insist(kWarden, "balance", rpc::encode(command));
+    co_await std::move(asking);
+    co_await env::sleep_for(env_, std::chrono::seconds(1));
+    command.id += "-undone";
+    command.amount = -command.amount;
+  }
+}
+
+// It writes what `drawproof restore` does, with a lost payout of no amount.
+env::awaitable<void> Warden::begin_rehearsal() {
+  const std::string id = "w0." + std::to_string(env_.random("warden.case") % 1'000'000);
+  Proposals restored{MarkRestored{}};
+  if (env_.random("warden.loss") % 3 != 0) {
+    restored.emplace_back(RecordStray{id, "payout", "payout-" + id, "", 0});
+    restored.emplace_back(ConfirmRestore{kWarden, "too early"});
+  }
+  co_await ledger_.propose(std::move(restored));
+  co_await env::sleep_for(env_, std::chrono::seconds(2));
+}
+
+env::awaitable<void> Warden::end_rehearsal(std::string user) {
+  const env::Result<LedgerReply> reply = co_await ledger_.matters(0);
+  const MattersView matters =
+      reply && reply->status == 200 ? rpc::decode_known<MattersView>(reply->body) : MattersView();
+  if (matters.restored_us == 0) {
+    co_return;
+  }
+  const std::string confirmation = rpc::encode(ConfirmRestore{kWarden, "a rehearsal"});
+  for (const StrayView& stray : matters.strays) {
+    if (stray.kind == "payout") {
+      env::awaitable<int> early = insist("", "confirm-restore", confirmation);
+      const int status = co_await std::move(early);
+      probe::hit_if<"warden.confirmation_waits_for_a_payout">(status == 409);
+      env::awaitable<int> settling = insist(
+          kWarden, "settle", rpc::encode(SettleStray{stray.movement, user, kWarden, "found out"}));
+      co_await std::move(settling);
+    }
+  }
+  env::awaitable<int> confirming = insist("", "confirm-restore", confirmation);
+  co_await std::move(confirming);
 }
 
 env::awaitable<void> Warden::mark(std::string user, std::string mark, bool is_set) {

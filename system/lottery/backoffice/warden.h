@@ -1,11 +1,13 @@
 // The simulated staff who decide who may buy. They sign in as a manager and use the routes of the
-// back office (payments/desk.h): they block users, check identities, stop sales, and undo each of
-// these after a few seconds. Somebody without a role tries the same.
+// back office (payments/desk.h): they block users, check identities, stop sales, correct balances,
+// and undo each of these after a few seconds. Somebody without a role tries the same. They also
+// rehearse a restore, in which nothing is lost.
 #pragma once
 
 #include <string>
 #include <vector>
 
+#include "system/lottery/ledger/ledger_client.h"
 #include "system/traffic/callers.h"
 
 namespace lottery {
@@ -13,7 +15,8 @@ namespace lottery {
 class Warden {
  public:
   // `apps`: the HTTP ports of the app servers. `users`: their names.
-  Warden(env::Env& env, const std::vector<env::Endpoint>& apps, std::vector<std::string> users);
+  Warden(env::Env& env, const LedgerMembers& ledger, const std::vector<env::Endpoint>& apps,
+         std::vector<std::string> users);
 
   // Never returns.
   env::awaitable<void> work();
@@ -23,8 +26,13 @@ class Warden {
   env::awaitable<int> insist(std::string user, std::string deed, std::string body);
   env::awaitable<void> mark(std::string user, std::string mark, bool is_set);
   env::awaitable<void> rule(std::string rule, std::int64_t value);
+  env::awaitable<void> correct_balance(std::string user);
+  env::awaitable<void> begin_rehearsal();
+  // Also one that an earlier process has begun.
+  env::awaitable<void> end_rehearsal(std::string user);
 
   env::Env& env_;
+  LedgerClient ledger_;
   traffic::HttpCaller apps_;
   traffic::HttpCaller desks_;
   const std::vector<std::string> users_;

@@ -84,6 +84,8 @@ env::awaitable<void> Clerk::act() {
     fields["notice"] = "Prizes are paid until New Year's Eve.";
   } else if (form.action == "/staff/decide" && one_of(2) == 0) {
     fields.erase("value");
+  } else if (form.action == "/staff/balance") {
+    fields["amount"] = "0.25";
   }
   co_await send(form);
   if (resends()) {
@@ -104,7 +106,8 @@ env::awaitable<void> Clerk::send(HeardForm form) {
   env_.emit(asked);
   rpc::HttpRequest request = request_of(form);
   co_await browser_.exchange(std::move(request));
-  const ClerkAnswered answered{name_, browser_.message()};
+  const ClerkAnswered answered{name_,
+                               browser_.hears("Give this code to") ? "Done" : browser_.message()};
   env_.emit(answered);
   probe::hit_if<"clerk.form_was_accepted">(answered.message.starts_with("Done"));
   probe::hit_if<"clerk.had_lost_the_role">(answered.message.starts_with("Your role"));

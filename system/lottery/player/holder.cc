@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <sstream>
 
+#include "system/lottery/accounts/unicode.h"
 #include "system/lottery/player/authenticator.h"
 #include "system/probe/probe.h"
 
@@ -15,7 +16,8 @@ constexpr std::pair<const char*, const char*> kRefusalWords[]{
     {"Please enter the code that your app", "one-time code"},
     {"This is not the code for this key", "one-time code"},
     {"Somebody has this name already", "name"},
-    {"Too many wrong passwords", "attempt"}};
+    {"Too many wrong passwords", "attempt"},
+    {"Too many wrong codes", "attempt"}};
 
 std::vector<std::string> recovery_codes_in(const std::string& page) {
   std::vector<std::string> codes;
@@ -128,6 +130,23 @@ env::awaitable<void> Holder::send(Browser* browser, Filled filled) {
   }
   learn(asked, answer.value_or(AccountAnswered()));  // without an answer they hope for the best
   has_account_ = has_account_ || answer.has_value();
+  if (browser->response().header("location") == "/welcome") {
+    co_await read_first_codes(browser);
+  }
+}
+
+env::awaitable<void> Holder::read_first_codes(Browser* browser) {
+  co_await pause(2000);
+  const AccountAsked asked{name_, requests_++, "welcome", browser->login()};
+  env_.emit(asked);
+  rpc::HttpRequest request{"GET", "/welcome", {}, {}};
+  co_await browser->exchange(std::move(request));
+  const std::optional<AccountAnswered> answer = answer_to(asked, *browser);
+  if (answer) {
+    probe::hit<"holder.got_codes_at_sign_up">();
+    env_.emit(*answer);
+    learn(asked, *answer);
+  }
 }
 
 Holder::Filled Holder::fill_in(const Browser& browser, HeardForm form) {
@@ -140,10 +159,13 @@ Holder::Filled Holder::fill_in(const Browser& browser, HeardForm form) {
     fields["password"] = asked.password = asked.new_password = kPassword;
   } else if (fields.contains("password")) {
     fields["password"] = asked.password = one_of(12) == 0 ? "a wrong guess" : recall(passwords_);
+    if (one_of(3) == 0) {  // at another keyboard
+      fields["password"] = decomposed(asked.password);
+    }
   }
   if (fields.contains("new_password")) {
     fields["new_password"] = asked.new_password =
-        "battery number " + std::to_string(env_.random("player"));
+        "b\u00e4ttery number " + std::to_string(env_.random("player"));
   }
   if (deed == "recover") {
     asked.recovery_code = recall(recovery_codes_);

@@ -26,6 +26,7 @@ class Holder : public Person {
   env::awaitable<void> use(Browser browser);
   // Opens /security, which tells whether the browser is signed in.
   env::awaitable<void> look(Browser* browser);
+  env::awaitable<void> read_first_codes(Browser* browser);
   env::awaitable<void> submit(Browser* browser, HeardForm form);
   env::awaitable<void> send(Browser* browser, Filled filled);
   env::awaitable<void> send_soon(Browser browser, Filled filled);

@@ -134,6 +134,11 @@ env::awaitable<void> Player::wait_for_results() {
   if (!pages.empty()) {
     pages.push_back(any_of(browser_.links("/draws/")));
   }
+  while (!browser_.links("/history/").empty()) {
+    probe::hit<"player.read_earlier_tickets">();
+    const std::string earlier = browser_.links("/history/").front();
+    co_await open(earlier);
+  }
   for (const std::string& page : pages) {
     co_await open(page);
   }
@@ -142,9 +147,9 @@ env::awaitable<void> Player::wait_for_results() {
 // Mostly a part of the balance, so that a second payout would not be refused.
 env::awaitable<void> Player::collect() {
   co_await open("/account");
-  Fields typed{{"account", "acct_" + options_.user}};
+  Fields typed{{"account", "acct_" + options_.user}, {"password", kPassword}};
   if (one_of(4) != 0) {
-    typed["amount"] = "0.75";
+    typed["amount"] = one_of(2) == 0 ? "0.75" : "\u20ac 0,75";
   }
   std::optional<HeardForm> form = browser_.form("/payouts", std::move(typed));
   if (form) {
@@ -195,6 +200,6 @@ env::awaitable<void> Player::read(rpc::HttpRequest request, std::string key) {
   env_.emit(page);
 }
 
-std::string Player::favourite() { return "77777" + std::to_string(one_of(3)); }
+std::string Player::favourite() { return "777 77" + std::to_string(one_of(3)); }
 
 }  // namespace lottery

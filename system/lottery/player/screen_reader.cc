@@ -10,7 +10,7 @@ namespace {
 
 using namespace std::string_view_literals;
 
-constexpr std::array kBlocks{"p"sv,  "div"sv, "li"sv,   "tr"sv,      "h1"sv,
+constexpr std::array kBlocks{"p"sv,  "div"sv, "li"sv,   "tr"sv,      "h1"sv,     "h3"sv,
                              "h2"sv, "nav"sv, "form"sv, "summary"sv, "section"sv};
 constexpr std::array kCells{"dd"sv, "td"sv, "span"sv, "label"sv, "button"sv};
 
