@@ -1,0 +1,50 @@
+// People who buy tickets and withdraw whatever they have, and what they know of their own money.
+#pragma once
+
+#include <cstdint>
+#include <map>
+#include <set>
+#include <string>
+#include <vector>
+
+#include "system/lottery/player/browser.h"
+#include "traces/trial/run.h"
+
+namespace mishaps {
+
+inline constexpr std::int64_t kPlayers = 4;
+
+// A payout leaves this remainder of kPlayers, so the bank's journal shows whose it was.
+inline std::int64_t payee_of(std::int64_t amount) { return amount % kPlayers; }
+inline std::string player_name(std::int64_t player) { return "player-" + std::to_string(player); }
+
+struct Purse {
+  // All that was ever put on the balance, by what it was for. A restore takes nothing from it.
+  std::map<std::string, std::int64_t> received;
+  // As the lottery showed them last: the ids of paid purchases, and the balance.
+  std::set<std::string> tickets;
+  std::int64_t balance = 0;
+  simnet::Time read_at;
+  simnet::Time bought_at;
+};
+
+class Players {
+ public:
+  Players(trial::Run& run, bool has_provider);
+
+  std::vector<Purse>& purses() { return purses_; }
+  // From now on they only read their accounts.
+  void stop_ordering() { orders_ = false; }
+
+ private:
+  env::awaitable<void> play(env::Env* env, std::int64_t player);
+  env::awaitable<bool> read_account(lottery::Browser* browser, Purse* purse);
+  env::awaitable<void> buy(env::Env* env, lottery::Browser* browser, Purse* purse);
+
+  trial::Run& run_;
+  const bool has_provider_;
+  std::vector<Purse> purses_{kPlayers};
+  bool orders_ = true;
+};
+
+}  // namespace mishaps
