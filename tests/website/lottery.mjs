@@ -99,6 +99,7 @@ export async function newPerson(browser, lottery, options = {}) {
   await page.fill('#up-name', `person-${++people}`);
   await page.fill('#up-password', 'correct horse battery');
   await page.click('button:has-text("Create an account")');
+  await page.click('text=I have kept them');
   await page.waitForSelector('.sale .number');
   return { context, page, complaints, name: `person-${people}` };
 }

@@ -1,22 +1,18 @@
 // What careless, unlucky and cheeky people send: odd values, old forms, and the same form twice at once.
 import assert from 'node:assert/strict';
-import { execFile } from 'node:child_process';
 import { writeFileSync } from 'node:fs';
 import { after, before, describe, test } from 'node:test';
 import { drawproof, freePort, soon, startLottery } from './lottery.mjs';
 import { codeOf, password } from './security.mjs';
+import { run, unescaped, visitorOf } from './visitor.mjs';
 
 const MARKUP = '<i x="\'">&amp; $& grün 😀 \u202e';
 let lottery;
 let people = 0;
 
 const start = (name, ...options) => startLottery(`data/odd-${name}`, 7200, ['--password-memory', '1', ...options]);
-// It does not hold up the tests that run meanwhile.
-const run = (...words) => new Promise((resolve) => execFile(process.env.DRAWPROOF, words, { timeout: 60000 },
-  (error, _, stderr) => resolve({ status: error ? error.code : 0, stderr })));
 const staff = (...words) => run('staff', ...words, '--data', 'data/odd-input');
 const times = (count, make) => Promise.all(Array.from({ length: count }, (_, i) => make(i)));
-const unescaped = (html) => html.replace(/&(lt|gt|quot|#39|amp);/g, (_, name) => ({ lt: '<', gt: '>', quot: '"', '#39': "'", amp: '&' })[name]);
 
 before(async () => { lottery = await start('input'); });
 
@@ -26,33 +22,7 @@ after(async () => {
   assert.equal(audit.status, 0, audit.stdout);
 });
 
-// A browser without scripts. It keeps its cookies, and follows no redirect.
-function visitor(site = lottery) {
-  const cookies = new Map();
-  const ask = async (path, body) => {
-    const answer = await fetch(site.url + path, { method: body ? 'POST' : 'GET', body, redirect: 'manual',
-      headers: { cookie: [...cookies.values()].join('; ') } });
-    for (const line of answer.headers.getSetCookie()) { cookies.set(line.split('=')[0], line.split(';')[0]); }
-    const html = new TextDecoder('utf-8', { fatal: true }).decode(await answer.arrayBuffer());
-    const next = new URL(answer.headers.get('location') ?? '/', site.url);
-    const good = next.searchParams.get('told');
-    const said = good ?? next.searchParams.get('said') ?? unescaped(html.match(/role="alert">([^<]*)/)?.[1] ?? '');
-    return { status: answer.status, html, path: next.pathname, good, said };
-  };
-  // The hidden fields of the first form on the page that has this action.
-  const form = async (page, action = page) => {
-    const inside = (await ask(page)).html.split(`action="${action}"`)[1].split('</form>')[0];
-    return Object.fromEntries([...inside.matchAll(/type="hidden" name="(\w+)" value="([^"]*)"/g)].map(([, name, value]) => [name, unescaped(value)]));
-  };
-  // A Buffer is sent as the bytes that it has.
-  const post = (action, fields) => ask(action, Object.entries(fields).map(([name, value]) =>
-    `${name}=${Buffer.isBuffer(value) ? value.toString('hex').replace(/../g, '%$&') : encodeURIComponent(value)}`).join('&'));
-  return {
-    get: ask, form, post,
-    send: async (page, action, fields) => post(action, { ...await form(page, action), ...fields }),
-    read: async (what) => JSON.parse((await ask(`/v1/${what}?level=linear`)).html),
-  };
-}
+const visitor = (site = lottery) => visitorOf(site);
 
 async function newUser(site = lottery, secret = password) {
   const user = { ...visitor(site), name: `odd-${++people}` };

@@ -129,7 +129,7 @@ test('staff follow the money and refund it; a refund that fails, a dispute, and 
   await isRefused('mark', { customer: name, mark: 'verified', value: 'yes' });
   assert.match(staff('decide', dispute), /Decided by sue: a test/);
   await payOut();
-  await page.waitForSelector('text=Paid out to your bank');
+  await page.waitForSelector('text=Paid out to acct_');
   const { rows } = await (await page.request.get('/v1/history')).json();
   await isRefused('return', { payout: JSON.parse(rows.find((row) => row.kind === 'paid_out').payload).payout });
   assert.match(staff(), /Nothing waits for staff/);
