@@ -34,7 +34,8 @@ void BuyersLearn::on_event(simnet::Time, const env::EventRef& event, const Evide
     if (page_text::has(read->text, "Your payout is on its way")) {
       payouts.keys.insert(read->key);
     }
-    std::size_t ended = 0;
+    std::size_t& ended = payouts.ended_on_pages;
+    ended = read->path.starts_with("/history/") ? ended : 0;
     for (const char* words : {"Paid out to ", "A payout to ", "We could not send a payout"}) {
       ended += page_text::lines_that_begin(read->text, words).size();
     }

@@ -30,6 +30,7 @@ class BuyersLearn final : public Property {
   struct Payouts {
     std::set<std::string> keys;  // of those that a page has announced since the browser started
     std::size_t ended = 0;       // as the account page lists them
+    std::size_t ended_on_pages = 0;  // of the history, since its first one
   };
   std::map<std::string, Payouts> of_players_;
   std::set<std::string> visitors_;  // who do not wait for an outcome

@@ -20,7 +20,8 @@ std::int64_t ReferenceLedger::balance_of(std::string_view user) const {
 }
 
 void ReferenceLedger::book_for(const std::string& customer, const std::string& id,
-                               std::string_view other, std::int64_t amount) {
+                               std::string_view other, std::int64_t amount,
+                               const std::string& kind) {
   const bool is_operator = customer.empty();
   const std::string capital(account::kCapital);
   if (amount > 0) {
@@ -32,7 +33,7 @@ void ReferenceLedger::book_for(const std::string& customer, const std::string& i
   }
   if (amount != 0 && !is_operator) {
     outbox_.tell("user:" + customer, "adjusted",
-                 rpc::encode(lottery::AdjustmentView{amount, now_us_}));
+                 rpc::encode(lottery::AdjustmentView{amount, now_us_, kind}));
   }
 }
 
@@ -45,7 +46,9 @@ lottery::Reply ReferenceLedger::run(const lottery::CorrectBalance& command) {
   }
   const std::string id = "correct:" + command.customer + ":" + command.id;
   if (books_.transfer(id) == nullptr) {
-    book_for(command.customer, id, account::kCapital, command.amount);
+    book_for(command.customer, id, account::kCapital, command.amount, "");
+  } else if (books_.transfer(id)->amount != std::abs(command.amount)) {
+    return refusal(409, "conflict");
   }
   return read_of_user({"balance", "", command.customer, "", 0, 0}).value();
 }
@@ -84,7 +87,7 @@ lottery::Reply ReferenceLedger::run(const lottery::SettleStray& command) {
                                         command.customer, command.staff + ": " + command.reason};
     if (const auto sign = signs.find(settled.kind); sign != signs.end()) {
       book_for(command.customer, "stray:" + command.movement, account::kSettled,
-               sign->second * settled.amount);
+               sign->second * settled.amount, settled.kind);
     }
     sessions_.note(note, rpc::encode(settled));
   }

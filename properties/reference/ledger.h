@@ -292,7 +292,8 @@ class ReferenceLedger {
   // corrections.cc
   void keep_stray(const lottery::RecordStray& stray);
   void book_for(const std::string& customer, const std::string& id, std::string_view other,
-                std::int64_t amount);
+                std::int64_t amount,
+                const std::string& kind);
 
   // What a hold of `sku` gets, and how many there are.
   struct Offer {

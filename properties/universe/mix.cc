@@ -146,9 +146,7 @@ void Mixer::mix_regulars() {
 void Mixer::mix_thresholds() {
   const auto percent = static_cast<std::uint64_t>(between("small thresholds", 10, 90));
   for (const auto& [name, threshold] : probe::thresholds()) {
-    // The account page shows one read of a player's history, and S51 wants every ticket there.
-    const bool hides_tickets = s_.players > 0 && name == "ledger.topic_rows_per_read";
-    if (!hides_tickets && chance(name, percent)) {
+    if (chance(name, percent)) {
       s_.thresholds.emplace(name, between(name, threshold.small.low, threshold.small.high));
     }
   }

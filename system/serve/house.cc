@@ -42,7 +42,7 @@ lottery::Deployment deployment_of(const Plan& plan, const HouseOptions& options)
     // This secret stays the same in a restore.
     deployment.payments->lottery =
         lottery::hex_of(lottery::sha256("payments " + secrets.seeds)).substr(0, 12);
-    // Together the app servers of an idle lottery then make about 3,000 reads a month.
+    // Together the app servers of an idle lottery then make about 1,500 reads a month.
     const auto apps = std::ranges::count(plan.sites, lottery::Role::app, &lottery::Site::role);
     deployment.payments->idle_list_every =
         std::max<env::Duration>(deployment.payments->list_every, apps * std::chrono::minutes(30));

@@ -12,10 +12,11 @@
 namespace serve {
 
 struct ReplicaStatus {
+  static constexpr std::size_t kFirstMembers = 3;
   std::string name;
   std::string standing;     // "leads", "votes", "follows", "not a member" or "no answer"
   std::int64_t behind = 0;  // entries that the furthest replica has and this one lacks
-  bool answers = false;     // else `behind` is unknown
+  bool answers = true;      // else `behind` is unknown
 };
 BOOST_DESCRIBE_STRUCT(ReplicaStatus, (), (name, standing, behind, answers))
 

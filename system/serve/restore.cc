@@ -60,6 +60,18 @@ fs::path bank_folder(fs::path folder, const Secrets& secrets) {
   return folder;
 }
 
+// Without it, what the bank has paid out since would be paid again. Empty: there is none.
+std::string bank_among(const std::vector<std::string>& remains, const Secrets& secrets) {
+  for (const std::string& folder : remains) {
+    for (const std::string& data : DataFolder::find_all(folder)) {
+      if (fs::exists(data + "/bank/bank.db") && restore_of(data + "/bank", secrets)) {
+        return data + "/bank";
+      }
+    }
+  }
+  return {};
+}
+
 // Empty: the folder of this server is in no data folder.
 std::string data_around(const fs::path& folder) {
   return fs::exists(folder / ".." / "lock") ? fs::weakly_canonical(folder / "..").string() : "";
@@ -169,14 +181,15 @@ std::string restore(const std::string& backup, const std::string& data, const st
   NewFolder folder(data);
   copy_files(list, backup, data);
   Secrets secrets = read_secrets(data + "/" + kSecretsFile);
-  const std::string later_bank = bank.empty() ? "" : bank_folder(bank, secrets).string();
+  const std::string later_bank =
+      bank.empty() ? bank_among(remains, secrets) : bank_folder(bank, secrets).string();
   const std::string ancestry = ancestry_after(later_bank, secrets, list.entry);
   const Remains left = remains_for(list, secrets, later_bank, remains);
   if (noted_currency(data).empty() && !left.currency.empty()) {
     note_currency(data, left.currency);
   }
   const std::string books = restore_books(data, later_bank, left);
-  const std::string report = losses_report(list) + books + next_steps_report(data);
+  const std::string report = losses_report(list) + books;
   secrets.servers = new_secret();
   secrets.site = new_secret();
   secrets.restored = new_secret().substr(0, 16);
@@ -188,7 +201,7 @@ std::string restore(const std::string& backup, const std::string& data, const st
   replace_file(data, kRestoreReport, [&](const std::string&) { return report; });
   DataFolder::mark(data);  // last: without it, `serve` does not take the folder
   folder.keep();
-  return report;
+  return report + next_steps_report(data);
 } catch (const store::Error& error) {
   throw StartError(std::string("nothing was restored. ") + error.what());
 } catch (const rpc::CodecError& error) {

@@ -16,7 +16,7 @@ namespace serve {
 std::string restore(const std::string& backup, const std::string& data, const std::string& bank,
                     const std::vector<std::string>& remains = {});
 
-// What that has returned for this data folder; empty: it was not restored.
+// What that has said of losses for this data folder; empty: it was not restored.
 std::string restore_report(const std::string& data);
 
 }  // namespace serve

@@ -9,9 +9,9 @@
 namespace serve {
 namespace {
 
-std::string line_of(const Sum& sum, const char* what) {
+std::string line_of(const Sum& sum, const char* kind, const char* what) {
   return sum.count == 0 ? ""
-                        : "  " + counted(sum.count, "payment") + " of together " +
+                        : "  " + counted(sum.count, kind) + " of together " +
                               lottery::money(sum.amount) + ": " + what + "\n";
 }
 
@@ -45,26 +45,27 @@ std::string accounts_report(const Remains& remains, const Reconciled& done) {
 
 std::string bank_report(const Reconciled& done, bool is_later, bool has_provider) {
   std::string text =
-      line_of(done.completed, "the backup has the reservation, so the ticket counts") +
-      line_of(done.to_refund, "the ticket is lost, and the lottery refunds it when it starts") +
-      line_of(done.refunded_before, "refunded already") +
-      line_of(done.payouts_booked, "paid out, and taken from the balance again");
+      line_of(done.completed, "payment", "the backup has the reservation, so the ticket counts") +
+      line_of(done.to_refund, "payment",
+              "the ticket is lost, and the lottery refunds it when it starts") +
+      line_of(done.refunded_before, "payment", "refunded already") +
+      line_of(done.payouts_booked, "payout", "debited from the restored balances");
   for (const auto& [id, amount] : done.lost_payouts) {
     text.append("  payout ").append(id).append(" of ").append(lottery::money(amount));
-    text.append(
-        ": somebody has this money, and still has it as a balance. Find out who, and run "
-        "`drawproof payments settle ");
-    text.append(id).append(" --customer NAME`\n");
+    text.append(": nothing says whose it was. `drawproof payments settle ")
+        .append(id)
+        .append(" --customer NAME` debits it\n");
   }
-  text = !is_later ? "The bank has gone back with it, and knows of no later payment. If its folder "
+  text = text.empty() ? "" : "The bank has gone on:\n" + text;
+  if (has_provider) {
+    return text +
+           "The payment provider has gone on. The confirmation reads what it has done: it refunds "
+           "charges whose tickets are lost, and debits payouts from the restored balances.\n";
+  }
+  return !is_later ? "The bank has gone back with it, and knows of no later payment. If its folder "
                      "is still there, restore again with --bank.\n"
          : text.empty() ? "The bank has moved no money since.\n"
-                        : "The bank has gone on:\n" + text;
-  return !has_provider ? text
-                       : text +
-                             "The payment provider has gone on. The confirmation reads what it has "
-                             "done: it refunds charges whose tickets are lost, and takes payouts "
-                             "from their balances again.\n";
+                        : text;
 }
 
 std::string draws_report(store::Database& books) {
@@ -96,8 +97,9 @@ std::string next_steps_report(const std::string& data) {
           : currency == "eur"
               ? ""
               : "It counts in " + currency + ": start it with --currency " + currency + ".\n") +
-         "Nothing is sold or paid out until you start it, and confirm this report with `drawproof "
-         "payments confirm-restore`.\n";
+         "Nothing is sold or paid out until you start it and confirm this report:\n  drawproof "
+         "payments confirm-restore --data " +
+         data + " --by NAME --reason TEXT\n";
 }
 
 }  // namespace serve

@@ -71,7 +71,7 @@ TEST(House, SigningOutEndsTheSession) {
   for (int start = 0; start < 2; ++start) {
     visitor.set_cookie(old);
     EXPECT_EQ(visitor.send("GET", "/account").status, 303);
-    EXPECT_EQ(visitor.send("GET", "/v1/balance").status, 404);
+    EXPECT_EQ(visitor.send("GET", "/v1/balance").status, 401);
     const std::string payout = R"({"amount":640,"account":"mallory"})";
     EXPECT_EQ(visitor.send("POST", "/v1/payouts", payout).status, 401);
     visitor.set_cookie(other);

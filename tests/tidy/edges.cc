@@ -39,7 +39,7 @@ const Module kModules[] = {
       "system/store", "system/replica/log.h", "system/input", "system/lottery/rules",
       "system/lottery/bank/bank_books.h", "system/lottery/payments/payment_options.h",
       "system/lottery/auditor/auditor.h", "system/lottery/accounts"},
-     {"boost", "sodium.h"}},
+     {"boost", "sodium.h", "sqlite3.h"}},
     {"system/replica",
      {"system/env", "system/probe", "system/raft", "system/store", "system/rpc"},
      {"boost", "nlohmann", "sqlite3.h", "xxhash.h"}},

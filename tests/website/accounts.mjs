@@ -38,12 +38,12 @@ test('a new password signs the other browsers out, and a common one is refused',
   await send(page, { 'change-password': password, 'new-password': 'Password123' }, 'Change the password');
   await page.waitForSelector('text=first that thieves try');
   await send(page, { 'change-password': password, 'new-password': 'grüne Gärten' }, 'Change the password');
-  assert.deepEqual([await balanceStatus(page), await balanceStatus(thief)], [200, 404]);
+  assert.deepEqual([await balanceStatus(page), await balanceStatus(thief)], [200, 401]);
   await thief.goto('/recover');
   await send(thief, { name, code, 'new-password': 'another fine horse' }, 'Set the password');
   await thief.waitForSelector('text=Each code works once');
   await send(page, {}, 'Sign out everywhere');
-  assert.equal(await balanceStatus(page), 404);
+  assert.equal(await balanceStatus(page), 401);
 });
 
 test('a password is stored at a cost that OWASP recommends', async () => {
@@ -73,7 +73,7 @@ test('a recovery code gets past a second factor once', async () => {
     await send(other, { name, code: code.toUpperCase(), 'new-password': 'another fine horse' }, 'Set the password');
     await other.waitForSelector(`text=${said}`);
   }
-  assert.equal(await balanceStatus(page), 404);
+  assert.equal(await balanceStatus(page), 401);
   assert.ok(!readFileSync('data/accounts.log', 'utf8').includes(code.replaceAll('-', '')));
 });
 

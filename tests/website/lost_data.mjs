@@ -40,13 +40,14 @@ async function loseAPayout(t, name, card, ...options) {
 describe('a restore', { concurrency: true }, () => {
   test('takes a later payout from the balance, and sells when it is confirmed', async (t) => {
     await loseAPayout(t, 'paid', 'tok_visa');
-    assert.match(await succeed('restore', 'data/paid-backup', '--data', 'data/paid-again', '--bank', 'data/paid/bank'), /5\.00: paid out, and taken/);
+    assert.match(await succeed('restore', 'data/paid-backup', '--data', 'data/paid-again', '--remains', 'data/paid'), /1 payout of together 5\.00: debited/);
     const lottery = await start(t, 'data/paid-again');
     const ada = await customerOf(lottery, 'ada');
     assert.deepEqual([await ada.balance(), await readiness(lottery), (await ada.reserve('111111')).error], [0, 503, 'restored']);
+    assert.match((await ada.get('/account')).html, /Earlier payout/);
     assert.match((await ada.get('/')).html, /Sales are stopped/);
     assert.equal((await confirm('data/paid-again')).status, 0);
-    assert.equal((await ada.order('payouts', { amount: 500, account: 'acct_1', password })).status, 409);
+    assert.equal((await ada.order('payouts', { amount: 500, account: 'acct_1', password })).status, 402);
     await ada.buy();
     await lottery.stop();
     assert.match(await succeed('audit', 'data/paid-again'), /1 settlement .* 1 correction/);
@@ -59,7 +60,7 @@ describe('a restore', { concurrency: true }, () => {
     assert.match(report, /Also lost: .*passwords.*self-exclusions/);
     const lottery = await start(t, 'data/bare-again');
     const ada = await customerOf(lottery, 'ada');
-    assert.match((await ada.withdraw('5.00')).said, /restored/);
+    assert.match((await ada.withdraw('5.00')).said, /payouts wait/);
     assert.match((await confirm('data/bare-again')).stderr, /Settle each of them first/);
     await succeed('payments', 'settle', report.match(/payments settle (\S+)/)[1], '--customer', 'Ada', '--data', 'data/bare-again', ...signed);
     assert.equal((await confirm('data/bare-again')).status, 0);

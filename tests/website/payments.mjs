@@ -112,6 +112,7 @@ test('staff follow the money and refund it; a refund that fails, a dispute, and 
     await page.goto('/account');
     assert.equal(await page.textContent('.balance'), '€2.00');
     await page.fill('#iban', 'acct_mine');
+    await page.fill('#payout-password', 'correct horse battery');
     await page.click('button:has-text("Pay out")');
   };
   await payOut();

@@ -2,16 +2,24 @@
 import assert from 'node:assert/strict';
 import { connect } from 'node:net';
 import { after, before, describe, test } from 'node:test';
-import { soon, startLottery } from './lottery.mjs';
+import { newPerson, soon, startBrowser, startLottery } from './lottery.mjs';
 import { codeOf, password } from './security.mjs';
 import { customerOf, signed, succeed, visitorOf } from './visitor.mjs';
 
 const data = 'data/players';
 const options = ['--password-memory', '1'];
 let lottery;
+let quick;
+let firstDraw;
 
-before(async () => { lottery = await startLottery(data, 7200, options); });
+before(async () => {
+  [lottery, quick] = await Promise.all([startLottery(data, 7200, options), startLottery('data/quick-draws', 10, options)]);
+  await soon(async () => (await fetch(`${quick.url}/readyz`)).ok);
+  firstDraw = (await (await fetch(`${quick.url}/v1/calendar`)).json()).next;
+});
+
 after(async () => {
+  await quick.stop();
   assert.equal(await lottery.stop(), 0);
   await succeed('audit', data);
 });
@@ -51,7 +59,7 @@ describe('a player', { concurrency: true }, () => {
     const ada = await customerOf(lottery, 'winner');
     await succeed('payments', 'correct', 'gift', '--customer', 'winner', '--amount', '90', '--data', data, ...signed);
     const withdraw = (account, secret) => ada.send('/account', '/payouts', { amount: '€20', account, password: secret });
-    assert.match((await withdraw('mine', '')).said, /needs your password/);
+    assert.match((await withdraw('mine', '')).html, /needs your password.*value="€20".*value="mine"/);
     assert.match((await withdraw('mine', 'a guess')).said, /do not fit/);
     assert.ok((await withdraw('mine', password)).good);
     assert.ok((await withdraw('mine', '')).good);
@@ -68,6 +76,19 @@ describe('a player', { concurrency: true }, () => {
     assert.deepEqual((await jose.read('purchases')).purchases.map((it) => it.sku).sort(), ['000001', '095612', '123456', '654321']);
     await succeed('staff', 'verified', 'José', 'yes', '--data', data, ...signed);
     assert.ok((await jose.send('/account', '/sign-out')).status === 303 && (await jose.get('/v1/balance')).status === 401);
+  });
+
+  test('keeps the digits that were typed when the draw closes', async (t) => {
+    const browser = await startBrowser();
+    t.after(() => browser.close());
+    const { page } = await newPerson(browser, quick);
+    const field = page.locator('section.sale .number');
+    const first = await field.getAttribute('id');
+    await field.fill('12 34 56');
+    await soon(async () => await field.getAttribute('id') !== first);
+    assert.equal(await field.inputValue(), '12 34 56');
+    await field.press('Enter');
+    await page.waitForSelector('.purchase [aria-label="123456"]');
   });
 
   test('is not robbed by guesses at the second factor, across restarts', async () => {
@@ -90,8 +111,8 @@ describe('a player', { concurrency: true }, () => {
 });
 
 test('caches get a 304, and the plain check of HAProxy a 200', async () => {
-  const { next } = await (await fetch(`${lottery.url}/v1/calendar`)).json();
-  const url = `${lottery.url}/v1/results/six-${next + 1}`;
+  const url = `${quick.url}/v1/results/six-${firstDraw}`;
+  await soon(async () => (await (await fetch(url)).json()).state === 'SETTLED');
   const tag = await soon(async () => (await fetch(url)).headers.get('etag'));
   for (const [sent, status] of [[tag, 304], [`"old", W/${tag}`, 304], ['"old"', 200]]) {
     assert.equal((await fetch(url, { headers: { 'if-none-match': sent } })).status, status);

@@ -34,6 +34,7 @@ test('the first view of a phone says what is sold, the price, the time and the o
   await page.fill('#up-name', 'Anna ');
   await page.fill('#up-password', 'correct horse battery');
   await page.click('button:has-text("Create an account")');
+  await page.click('text=I have kept them');
   assert.equal(await page.inputValue('section.sale .number'), '004711');
   await page.getByRole('link', { name: /^Account of anna ?, balance €0\.00$/ }).waitFor();
   await page.goto('/rules');
@@ -101,7 +102,7 @@ test('of a number that is brought to the sign-in, six digits go on', async () =>
   const token = (await (await fetch(`${lottery.url}/sign-in`)).text()).match(/name="token" value="(\w+)"/)[1];
   const answer = await fetch(`${lottery.url}/sign-up`, { method: 'POST', redirect: 'manual',
     body: new URLSearchParams({ token, name: 'long', password: 'correct horse battery', numbers: '12'.repeat(100000) }) });
-  assert.equal(answer.headers.get('location'), '/?number=121212');
+  assert.equal(answer.headers.get('location'), '/welcome?number=121212');
 });
 
 test('a cut holds for a ticket that is reserved, a rise waits, and a break cannot be ended', async () => {

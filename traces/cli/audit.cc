@@ -94,7 +94,8 @@ int run(const AuditChoice& choice) {
   }
   if (corrected.settled + corrected.corrections > 0) {
     traces::say(
-        "Booked with a name and a reason: {} for movements that fit no payment, {} of balances.\n",
+        "Booked with a name and a reason, and not counted above: {} of movements that fit no "
+        "payment, {} of balances.\n",
         serve::counted(corrected.settled, "settlement"),
         serve::counted(corrected.corrections, "correction"));
   }

@@ -106,7 +106,7 @@ void add_care(CLI::App& program, Action& action) {
   restoring
       ->add_option("--remains", choice->remains,
                    "Other folders that are left of the lottery, for later passwords, breaks "
-                   "and\npayouts. The data folder around --bank is read anyway")
+                   "and\npayouts. A bank among them counts as --bank")
       ->allow_extra_args(false);
   add("doctor", doctor,
       "Read all files of a lottery that does not run, and change none: say what is in them, what "

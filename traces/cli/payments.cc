@@ -33,8 +33,12 @@ struct DeskChoice {
 // Errors: faults::InputError.
 std::int64_t signed_amount(std::string_view text) {
   const bool takes = text.starts_with('-');
-  const std::optional<std::int64_t> amount =
-      lottery::amount_in(text.substr(takes || text.starts_with('+') ? 1 : 0));
+  std::optional<std::int64_t> amount;
+  for (const char* currency : {"eur", "gbp", "usd"}) {
+    amount =
+        amount ? amount
+               : lottery::amount_in(text.substr(takes || text.starts_with('+') ? 1 : 0), currency);
+  }
   if (amount.value_or(0) == 0) {
     throw faults::InputError(
         "--amount: expected an amount such as 20.50, or -20.50 to take it, got \"" +
@@ -94,7 +98,7 @@ void print_strays(std::vector<lottery::StrayView> strays) {
     if (it == others.begin()) {
       traces::say(
           "Movements that fit no payment, as after a restore or a refund by hand. Look them up at "
-          "the provider. `payments settle ID` books one:\n");
+          "the bank or provider. `payments settle ID` books one:\n");
     }
     traces::say("  {}\n", harmless(fmt::format("{}: {}{}{} of {}, for {}", it->movement, it->kind,
                                                it->object.empty() ? "" : " ", it->object,
@@ -195,6 +199,10 @@ int run_desk(DeskChoice choice) {
   // A confirmation asks the provider about each payment since the backup.
   const std::chrono::seconds patience(choice.deed == "confirm-restore" ? 3600 : 30);
   const rpc::HttpResponse answer = ask_any_desk(*office, request, patience);
+  if (answer.status == 409 && choice.deed == "balance") {
+    throw faults::InputError(
+        choice.id + " is booked already, with another amount. Give this correction a new name");
+  }
   if (answer.status != 200) {
     return tell_refusal(answer, choice.id);
   }
@@ -246,7 +254,7 @@ void add_payments(CLI::App& program, Action& action) {
   const auto is_id = [](const std::string& id) {
     const bool is_plain = !id.empty() && id.size() <= lottery::kMaxIdBytes &&
                           std::ranges::all_of(id, [](char c) { return c > ' ' && c <= '~'; });
-    return is_plain ? "" : "expected an id such as p12.0";
+    return is_plain ? "" : "expected an id without spaces, such as p12.0 or case-17";
   };
   const auto add = [&](const std::string& deed, const char* about, const char* id) {
     CLI::App* command = payments->add_subcommand(deed, about)->fallthrough();

@@ -31,7 +31,9 @@ std::string PaymentsChoice::currency_code() const {
 void PaymentsChoice::add_to(CLI::App& serve) {
   CLI::Option* provider =
       serve.add_option("--payments", url,
-                       "Take money through a provider with Stripe's API, such as a `drawproof bank`.\nA lottery that has done so cannot go back. Real money needs a licence, and\nStripe itself prohibits lotteries");
+                       "Take money through a provider with Stripe's API, such as a `drawproof "
+                       "bank`.\nA lottery that has done so cannot go back. Real money needs a "
+                       "licence, and\nStripe itself prohibits lotteries");
   const auto add = [&](const char* name, auto& value, const char* about) {
     return serve.add_option(name, value, about)->needs(provider)->capture_default_str();
   };

@@ -44,10 +44,10 @@ std::string complaint_about_name(std::string_view name) {
   const auto is_allowed = [](char32_t c) {
     return is_small_letter(c) || (c >= '0' && c <= '9') || c == '-' || c == '_';
   };
-  if (points.size() < 3 || points.size() > 24 || name.size() > kName_bytes ||
+  const std::size_t least = name.size() >= 3 * points.size() ? 2 : 3;  // as in Chinese names
+  if (points.size() < least || points.size() > 24 || name.size() > kName_bytes ||
       !std::ranges::all_of(points, is_allowed)) {
-    return "A name has 3 to 24 letters, digits, hyphens and underscores; in Asian scripts up to "
-           "16.";
+    return "A name has 3 to 24 letters, digits, hyphens and underscores; in Asian scripts 2 to 16.";
   }
   // Some of these letters look the same, so one name could pass for another.
   const bool is_mixed =

@@ -10,11 +10,17 @@
 namespace lottery {
 namespace {
 
+// Marks are put in order in quadratic time, and no name, password or number is longer.
+constexpr std::size_t kNormalized_bytes = 1000;
+
 const utf8proc_uint8_t* utf8_bytes(std::string_view text) {
   return reinterpret_cast<const utf8proc_uint8_t*>(text.data());
 }
 
 std::string normalized(std::string_view text, int options) {
+  if (text.size() > kNormalized_bytes) {
+    return std::string(text);
+  }
   utf8proc_uint8_t* result = nullptr;
   const utf8proc_ssize_t size =
       utf8proc_map(utf8_bytes(text), std::ssize(text), &result,

@@ -1,5 +1,5 @@
 // The forms of a text that differ only in how a keyboard has encoded it (Unicode Standard Annex
-// 15). A text that is not UTF-8 comes back unchanged.
+// 15). A text that is not UTF-8, or has more than 1,000 bytes, comes back unchanged.
 #pragma once
 
 #include <string>

@@ -33,8 +33,8 @@ env::awaitable<std::optional<RecordsView>> records_at(env::Env* env,
 std::string why_not_beside(const std::string& keeper, bool is_own) {
   return "its folder is empty, but the " + keeper + " has records of " +
          (is_own ? "this" : "an earlier") +
-         " lottery, so no new one begins. Mount or put back the folders, or use `drawproof "
-         "restore`. To begin another lottery, " +
+         " lottery, so no new one begins. Mount or put back the folders, or restore a backup "
+         "into a new folder. To begin another lottery, " +
          (is_own ? "make new secrets with `drawproof cluster new`, and give every server an empty "
                    "folder"
                  : "start with --new-lottery");

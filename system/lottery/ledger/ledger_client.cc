@@ -121,19 +121,22 @@ env::awaitable<std::vector<env::Result<LedgerReply>>> LedgerClient::propose(Prop
   co_return replies;
 }
 
-// A ledger of an earlier release does not know EndPayments, and that must not hold up the command.
+// EndPayments raises the format of the log, so it is sent only when there is something to end. A
+// ledger of an earlier release refuses it, and the command holds all the same.
 env::awaitable<env::Result<LedgerReply>> LedgerClient::restrain(Command command,
                                                                 std::string customer,
                                                                 env::Instant deadline) {
-  Proposals both(1, command);
-  both.emplace_back(EndPayments{std::move(customer)});
-  const std::vector<env::Result<LedgerReply>> replies = co_await propose(both, deadline);
-  if (replies.front() && replies.back()) {
-    co_return replies.front();
+  const env::Result<LedgerReply> reply = co_await propose(std::move(command), deadline);
+  if (!reply || reply->status != 200) {
+    co_return reply;
   }
-  const env::Result<LedgerReply> alone = co_await propose(std::move(command), deadline);
-  co_await propose(std::move(both.back()), deadline);
-  co_return alone;
+  Freshness afterwards{std::string(kSession), reply->index};
+  const env::Result<LedgerReply> open = co_await under_way(customer, std::move(afterwards));
+  if (!open || open->status != 200 || open->body.find("CHARGING") != std::string::npos) {
+    Command ending = EndPayments{std::move(customer)};
+    co_await propose(std::move(ending), deadline);
+  }
+  co_return reply;
 }
 
 void LedgerClient::send(const Group& group) {

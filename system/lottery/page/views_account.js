@@ -48,7 +48,7 @@ views.security = { title: 'Security', still: true, html: function (view) {
   var proof = function (id) { return password_field(id + '-password', 'Your password') + (guard.has_factor ? code_field(id + '-code', 'Code of your app') : ''); };
   return tabs('/security', view) +
     card('Security', '<p>You have ' + counted(guard.codes_left, 'recovery code') + '. Without one, only our staff can help you when you forget your password. ' +
-      'A new password or second factor makes them void, so make new ones then.</p>' +
+      'Changing the password here, or turning a second factor on, makes them void, so make new ones then.</p>' +
       form(view, '/security/codes', '', proof('codes') + '<button>Make new recovery codes</button>'), 1) +
     card('Password', form(view, '/security/password', '', proof('change') + field('new-password', 'new_password', 'New password', NEW_PASSWORD) + '<button>Change the password</button>')) +
     card('Second factor', guard.has_factor ? '<p>It is on.</p>' + form(view, '/security/no-factor', '', proof('off') + '<button>Turn it off</button>') :
@@ -60,7 +60,7 @@ views.security = { title: 'Security', still: true, html: function (view) {
 } };
 
 views.codes = { title: 'Recovery codes', still: true, html: function (view) {
-  return card('Your recovery codes', '<p>Print them or write them down now: we cannot show them again. Each one lets you set a new password, once. ' +
+  return card('Your recovery codes', '<p>Print them or write them down now: later we cannot show them. Each one lets you set a new password, once. ' +
     (view.next ? 'Your account is ready.' : 'Your earlier codes are void.') + '</p><ul class="codes">' + view.codes.map(function (code) { return '<li><code>' + escaped(code) + '</code></li>'; }).join('') +
     '</ul><p><a class="button main" href="' + escaped(view.next || '/security') + '">I have kept them</a></p>', 1);
 } };
@@ -107,15 +107,25 @@ views.limits = { title: 'Limits', still: true, html: function (view) {
       '<label class="radio"><input type="checkbox" name="sure" required> I know that nobody can end it early.</label><button>Begin the break</button>'));
 } };
 
+function payout_form(view, amount, account) {
+  return form(view, '/payouts', view.key,
+    field('amount', 'amount', 'Pay out', 'inputmode="decimal" required title="An amount such as 20 or 20.50" value="' + escaped(amount) + '"') +
+    field('iban', 'account', view.provider ? 'Your account at our payment provider' : 'Account at the test bank', 'required maxlength="40" value="' + escaped(account) + '"' +
+      (view.provider ? ' placeholder="acct_\u2026" pattern="acct_.+" title="It begins with acct_"' : '')) +
+    field('payout-password', 'password', 'Your password, if the account is new to us', 'type="password" autocomplete="current-password"') +
+    code_field('payout-code', 'With it the code of your app, if you use one') + '<button>Pay out</button>');
+}
+
+// The form again, with what was typed.
+views.payout = { title: 'Pay out', still: true, html: function (view) {
+  return card('Pay out', payout_form(view, view.amount, view.account) + '<p><a href="/account">Back to my account</a></p>', 1);
+} };
+
 views.account = { title: 'My account', html: function (view) {
   return tabs('/account', view) + (view.conduct ? hindrances(view.conduct) : '') + card('My account', '<p class="balance">' + money(view.balance) + '</p>' +
     (view.leaving ? '<p class="hint">' + money(view.leaving) + ' are on their way to your bank.</p>' : '') +
-    (view.balance > 0 ? form(view, '/payouts', view.key,
-      field('amount', 'amount', 'Pay out', 'inputmode="decimal" required title="An amount such as 20 or 20.50" value="' + plain_money(view.balance) + '"') +
-      field('iban', 'account', view.provider ? 'Your account at our payment provider' : 'Account at the test bank', 'required maxlength="40" ' +
-        (view.provider ? 'placeholder="acct_\u2026" pattern="acct_.+" title="It begins with acct_"' : 'value="my account"')) +
-      field('payout-password', 'password', 'Your password, if the account is new to us', 'type="password" autocomplete="current-password"') +
-      code_field('payout-code', 'With it the code of your app, if you use one') + '<button>Pay out</button>') :
+    (view.balance > 0 ? payout_form(view, plain_money(view.balance), view.provider ? '' : 'my account') :
+      view.balance < 0 ? '<p class="hint">What you win next makes up for this first.</p>' :
       '<p class="hint">What you win appears here. You can buy tickets from it, or have it paid out.</p>'), 1) + under_way_card(view) +
     card('My tickets and payments', view.history.rows.length ? history_list(view, view.history, '/purchases/', '/history/') + '<p><a href="/several">Play the same again</a></p>' :
       '<p>Nothing yet. <a href="/">Buy the first ticket</a></p>');

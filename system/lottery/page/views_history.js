@@ -27,7 +27,9 @@ var events = {
     return (row.was_unfunded ? 'We could not send a payout' + to + '. The fault is ours, and our staff know of it. Please ask for it again later' :
       'A payout' + to + ' did not go through, and is back in your balance') + amount_of(it.amount);
   },
-  adjusted: function (it) { return 'We have corrected your balance' + amount_of(it.amount); },
+  adjusted: function (it) {
+    return (it.kind === 'payout' ? 'Earlier payout, booked again after a failure of ours' : 'We have corrected your balance') + amount_of(it.amount);
+  },
   charged_too_often: function (it) { return 'The bank had charged too much' + amount_of(it.amount || 0); }
 };
 
@@ -46,8 +48,9 @@ function history_list(view, history, ticket_path, earlier_path) {
   view.ticket_path = ticket_path;
   all.forEach(function (row) {
     var group = row.what.draw || '';
+    var at_us = row.kind === 'adjusted' ? row.what.at_us : row.at_us;
     groups[group] = (groups[group] || '') + '<li class="' + row.kind + '">' + events[row.kind](row.what, view, row, all) +
-      (row.at_us ? ' <span class="when">' + time(row.at_us, true) + '</span>' : '') + '</li>';
+      (at_us ? ' <span class="when">' + time(at_us, true) + '</span>' : '') + '</li>';
   });
   return [''].concat(Object.keys(groups).filter(Boolean).sort().reverse()).map(function (draw) {
     return !groups[draw] ? '' : '<h3>' + (draw ? '<a href="/draws/' + escaped(draw) + '">Draw of ' + time(closing_of(draw), true) + '</a>' : 'Payouts and corrections') +

@@ -26,7 +26,7 @@ function render_for_operators(text) {
     '<body><header class="top"><span class="brand">' + BRAND + '</span><nav>' + time(view.now_us) + '</nav></header><main class="figures">' + verdict_of(view.verdict) +
     (view.restored ? card('What a restore has lost', '<p>' + escaped(view.restored).split('\n').join('<br>') + '</p>') : '') + '<div class="stage"><div>' +
     card('Ledger', table(['Replica', 'Standing', 'Entries behind'], view.ledger.map(function (replica) {
-      return row([escaped(replica.name), escaped(replica.standing), replica.answers ? replica.behind : 'unknown']);
+      return row([escaped(replica.name), escaped(replica.standing), replica.answers === false ? 'unknown' : replica.behind]);
     }))) +
     card('Other servers', table(['Server', 'Standing'], view.services.map(function (service) {
       return row([escaped(service.name), service.answers ? 'answers' : 'no answer']);

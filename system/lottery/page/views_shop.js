@@ -101,7 +101,7 @@ views.home = { html: function (view) {
       card('The next draw opens in a moment', '<p>Reload the page, or wait: it comes by itself.</p>')) +
     under_way_card(view) + '</div></div><div class="stage">' + card('What you can win', prize_table(view)) +
     card('Latest results', view.results.length ? '<ul class="results">' + view.results.map(result_line).join('') + '</ul>' : '<p class="hint">' +
-      (view.is_incomplete ? 'They cannot be read just now.' : 'There are none yet. The first numbers are drawn soon after the first draw closes.') + '</p>') + '</div>';
+      (view.is_incomplete ? 'They cannot be read just now.' : 'There are none yet of the latest draws. The next numbers are drawn soon after the next draw closes.') + '</p>') + '</div>';
 } };
 
 views.rules = { title: 'Rules', still: true, html: function (view) {

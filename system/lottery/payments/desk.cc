@@ -136,6 +136,12 @@ env::awaitable<rpc::HttpResponse> Desk::carry_out(Command command) {
   env::awaitable<Reply> work = settling != nullptr ? reconciliation_.settle(*settling)
                                                    : reconciliation_.confirm(*confirming);
   const Reply reply = co_await std::move(work);
+  if (settling != nullptr && reply.status == 200 &&
+      rpc::decode_known<SettledStray>(reply.body).customer != settling->customer) {
+    co_return desk_error(
+        409, "conflict",
+        "This was settled before, with another balance. Correct the balances instead.");
+  }
   co_return rpc::json_response(reply.status, reply.body);
 }
 

@@ -30,6 +30,10 @@ env::awaitable<void> LateRows::watch() {
     }
     const env::Instant now = env_.now();
     const env::Result<ProviderView> used = co_await ledger_.provider();
+    if (used && used->cursor != cursor_) {
+      cursor_ = used->cursor;
+      cursor_moved_at_ = now;
+    }
     if (!used || used->cursor.empty() || !pace_.is_due(now, used->cursor)) {
       continue;
     }
@@ -37,9 +41,12 @@ env::awaitable<void> LateRows::watch() {
     while (depth > 0 && now < due_at_.at(depth)) {
       --depth;
     }
-    // A search that is overdue goes back so much further.
-    const env::Duration span = kDepths.at(depth).span * unit_ + (now - due_at_.at(depth));
-    LookBack first{used->cursor, std::chrono::ceil<std::chrono::seconds>(span).count()};
+    // A search that is overdue goes back so much further. The span counts from the newest row, so
+    // the time since that has come is taken off, until nothing is left to read.
+    const env::Duration span =
+        kDepths.at(depth).span * unit_ + (cursor_moved_at_ - due_at_.at(depth));
+    LookBack first{span > env::Duration::zero() ? used->cursor : "",
+                   std::chrono::ceil<std::chrono::seconds>(span).count()};
     if (co_await search(std::move(first))) {
       pace_.has_read(now);
       for (std::size_t done = 0; done <= depth; ++done) {

@@ -42,6 +42,8 @@ class LateRows {
   PaymentProvider& provider_;
   const env::Duration unit_;
   IdlePace pace_;
+  std::string cursor_;
+  env::Instant cursor_moved_at_;
   std::array<env::Instant, kDepths.size()> due_at_;
   bool is_stopped_ = false;
   env::Condition stopped_;

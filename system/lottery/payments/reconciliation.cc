@@ -104,10 +104,11 @@ env::awaitable<Reply> Reconciliation::refund_and_settle(StrayView charge, Settle
     if (standing.is == unknown) {
       co_return no_answer();
     }
-    if (standing.is == absent) {
+    if (standing.is == absent || standing.is == failed) {
       co_return reply_with(
           409, ErrorView{"not_refundable",
-                         "The provider does not refund this charge now. It may be disputed."});
+                         "The provider does not refund this charge. It may be disputed, or the "
+                         "card is closed. To put it on a balance, name the customer."});
     }
     probe::hit<"desk.stray_charge_refunded">();
     if (!standing.movement.empty()) {

@@ -2,7 +2,6 @@
 // restore. Each step may be repeated, so a request that has failed can be sent again.
 #pragma once
 
-#include <boost/describe.hpp>
 #include <optional>
 #include <string>
 #include <vector>

@@ -3,7 +3,6 @@
 #include <algorithm>
 #include <sstream>
 
-#include "system/lottery/accounts/unicode.h"
 #include "system/lottery/player/authenticator.h"
 #include "system/probe/probe.h"
 
@@ -159,8 +158,8 @@ Holder::Filled Holder::fill_in(const Browser& browser, HeardForm form) {
     fields["password"] = asked.password = asked.new_password = kPassword;
   } else if (fields.contains("password")) {
     fields["password"] = asked.password = one_of(12) == 0 ? "a wrong guess" : recall(passwords_);
-    if (one_of(3) == 0) {  // at another keyboard
-      fields["password"] = decomposed(asked.password);
+    if (asked.password.starts_with("b\u00e4") && one_of(3) == 0) {  // at another keyboard
+      fields["password"].replace(1, 2, "a\u0308");
     }
   }
   if (fields.contains("new_password")) {

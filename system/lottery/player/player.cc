@@ -118,13 +118,21 @@ env::awaitable<void> Player::pay_at_provider() {
 // Each page that they have seen may be out of date, so the last one is a new one. Servers whose
 // clocks differ may disagree on whether a sign-in has expired, and then lead to another page.
 env::awaitable<void> Player::wait_for_account() {
+  const auto is_final = [this] {
+    return browser_.status() == 200 && browser_.hears("[/security]") &&
+           !browser_.hears("Not paid yet") && !browser_.hears("not drawn yet") &&
+           !browser_.hears("on their way to your bank");
+  };
   do {
     co_await env::sleep_for(env_, std::chrono::seconds(2));
     co_await pause(3000);
     co_await open("/account");
-  } while (browser_.status() != 200 || browser_.path() != "/account" ||
-           browser_.hears("Not paid yet") || browser_.hears("not drawn yet") ||
-           browser_.hears("on their way to your bank"));
+    while (is_final() && browser_.hears("[/history/")) {
+      probe::hit<"player.read_earlier_tickets">();
+      const std::string earlier = browser_.links("/history/").front();
+      co_await open(earlier);
+    }
+  } while (!is_final());
 }
 
 env::awaitable<void> Player::wait_for_results() {
@@ -133,11 +141,6 @@ env::awaitable<void> Player::wait_for_results() {
   std::vector<std::string> pages = browser_.links("/purchases/");
   if (!pages.empty()) {
     pages.push_back(any_of(browser_.links("/draws/")));
-  }
-  while (!browser_.links("/history/").empty()) {
-    probe::hit<"player.read_earlier_tickets">();
-    const std::string earlier = browser_.links("/history/").front();
-    co_await open(earlier);
   }
   for (const std::string& page : pages) {
     co_await open(page);

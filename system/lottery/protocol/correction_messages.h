@@ -27,8 +27,9 @@ BOOST_DESCRIBE_STRUCT(CorrectBalance, (), (customer, id, amount, staff, reason))
 struct AdjustmentView {
   std::int64_t amount = 0;
   std::int64_t at_us = 0;
+  std::string kind;  // of the stray; empty: staff have corrected the balance
 };
-BOOST_DESCRIBE_STRUCT(AdjustmentView, (), (amount, at_us))
+BOOST_DESCRIBE_STRUCT(AdjustmentView, (), (amount, at_us, kind))
 
 // The kind of a stray that has moved no money: the provider has refused a payout, because the
 // operator's balance there was too low.

@@ -25,7 +25,8 @@ std::int64_t direction_of(std::string_view kind) {
 // A debit does not touch the wallet, because the money may come there only later: a prize that a
 // restore has lost is won a second time.
 void Corrections::adjust(std::string transfer, std::string_view source, const std::string& customer,
-                         std::int64_t amount, const LogPoint& at) {
+                         const AdjustmentView& change) {
+  const std::int64_t amount = change.amount;
   const std::string own = customer.empty() ? std::string(kCapitalAccount)
                           : amount > 0     ? wallet_account(customer)
                                            : debt_account(customer);
@@ -36,7 +37,7 @@ void Corrections::adjust(std::string transfer, std::string_view source, const st
   books_.post(Ledger::money, moved);
   if (!customer.empty() && amount != 0) {
     probe::hit_if<"corrections.balance_below_zero">(books_.balance_of(customer) < 0);
-    outbox_.append("user:" + customer, "adjusted", rpc::encode(AdjustmentView{amount, at.now_us}));
+    outbox_.append("user:" + customer, "adjusted", rpc::encode(change));
   }
 }
 
@@ -47,8 +48,12 @@ Reply Corrections::run(const CorrectBalance& command, const LogPoint& at) {
     return refuse(Refusal::bad_request);
   }
   std::string transfer = "correct:" + command.customer + ":" + command.id;
-  if (!books_.amount_of(transfer)) {
-    adjust(std::move(transfer), kCapitalAccount, command.customer, command.amount, at);
+  const std::optional<std::int64_t> booked = books_.amount_of(transfer);
+  if (booked && *booked != std::abs(command.amount)) {
+    return refuse(Refusal::conflict);
+  }
+  if (!booked) {
+    adjust(std::move(transfer), kCapitalAccount, command.customer, {command.amount, at.now_us, ""});
   }
   return reply_with(200,
                     BalanceView{command.customer, books_.balance_of(command.customer),
@@ -94,7 +99,7 @@ Reply Corrections::run(const SettleStray& command, const LogPoint& at) {
   }
   database_.run("DELETE FROM strays WHERE movement = ?1", command.movement);
   adjust("stray:" + command.movement, kSettledAccount, command.customer,
-         direction_of(settled.kind) * settled.amount, at);
+         {direction_of(settled.kind) * settled.amount, at.now_us, settled.kind});
   sessions_.note(settled_note(command.movement), rpc::encode(settled));
   return reply_with(200, settled);
 }

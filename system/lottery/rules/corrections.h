@@ -39,7 +39,7 @@ class Corrections {
   // Moves `amount` from the account `source` to the customer, who is told; below 0, the other way.
   // An empty `customer` stands for the operator.
   void adjust(std::string transfer, std::string_view source, const std::string& customer,
-              std::int64_t amount, const LogPoint& at);
+              const AdjustmentView& change);
 
   store::Database& database_;
   Books& books_;

@@ -141,8 +141,9 @@ Website::Response Website::secure(Visit* visit, std::string deed) {
   const std::string news = deed == "password" ? "You have a new password."
                            : deed == "factor" ? "Your second factor is on."
                                               : "Your second factor is off.";
+  const char* const renew = deed == "no-factor" ? "" : " Please make new recovery codes.";
   rpc::HttpResponse response =
-      go_to("/security", news + " All other browsers are signed out.", News::good);
+      go_to("/security", news + " All other browsers are signed out." + renew, News::good);
   response.headers.emplace("set-cookie", login_cookie(*visit, done.login));
   co_return response;
 }

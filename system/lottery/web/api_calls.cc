@@ -42,8 +42,8 @@ Website::Response Website::api_call(Visit* visit) {
   std::string target = request.target;
   const std::string own_cart = "/v1/sessions/cart-" + visit->user;
   const bool is_own_cart = percent_decoded(path_of(request)) == own_cart;
-  const bool foreign_session =
-      target.starts_with("/v1/sessions/") && !is_own_cart && !visit->user.empty();
+  const bool foreign_session = target.starts_with("/v1/sessions/") && !is_own_cart &&
+                               !(visit->user.empty() && target.starts_with(own_cart));
   if (is_foreign(request) || foreign_session || request.target.starts_with(kAccountsPath)) {
     co_return api_refusal(403, "forbidden", "This is not yours.");
   }

@@ -177,7 +177,7 @@ Website::Response Website::pay_out(Visit* visit) {
   const std::optional<std::int64_t> amount =
       amount_in(field(visit->fields, "amount"), options_.currency);
   if (!amount) {
-    co_return go_to("/account", kHowToWriteAmounts);
+    co_return payout_again(*visit, kHowToWriteAmounts);
   }
   Json wanted = rpc::to_json(WithdrawalRequest{*amount, field(visit->fields, "account")});
   wanted["password"] = field(visit->fields, "password");
@@ -188,7 +188,19 @@ Website::Response Website::pay_out(Visit* visit) {
   Response asking =
       ask(visit, "POST", "/v1/payouts", rpc::text_of(wanted), field(visit->fields, "key"));
   const rpc::HttpResponse response = co_await std::move(asking);
-  co_return go_to("/account", response, "Your payout is on its way.");
+  const bool lacks_proof = response.body.starts_with(R"({"error":"password_needed")") ||
+                           response.body.starts_with(R"({"error":"refused")");
+  co_return lacks_proof ? payout_again(*visit, detail_of(response))
+                        : go_to("/account", response, "Your payout is on its way.");
+}
+
+// The account's page would offer the whole balance again, and forget the destination.
+rpc::HttpResponse Website::payout_again(const Visit& visit, const std::string& message) {
+  Json view{{"page", "payout"}, {"message", message}};
+  for (const char* name : {"amount", "account", "key"}) {
+    view[name] = field(visit.fields, name).substr(0, 100);
+  }
+  return page(visit, std::move(view), 400);
 }
 
 }  // namespace lottery

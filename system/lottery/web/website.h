@@ -132,6 +132,7 @@ class Website final : public Front {
   Response buy(Visit* visit);
   Response act(Visit* visit, std::string path);
   Response pay_out(Visit* visit);
+  rpc::HttpResponse payout_again(const Visit& visit, const std::string& message);
   // The provider's page on which the purchase waits to be paid; empty: there is none now.
   env::awaitable<std::string> where_to_pay(Visit* visit, std::string purchase);
   // Renders `view`, which gets what every page needs.

@@ -80,9 +80,26 @@ TEST(EntryCodec, EachCommandAboutConductMakesAnEntryOneOfTheFourthFormat) {
   }
 }
 
+std::vector<Command> commands_of_corrections() {
+  return {EndPayments{"u"},
+          CorrectBalance{"u", "i", -5, "s", "r"},
+          RecordStray{"m", "k", "p", "o", 5},
+          SettleStray{"m", "u", "s", "r"},
+          MarkRestored{},
+          ConfirmRestore{"s", "r"}};
+}
+
+TEST(EntryCodec, EachCorrectionMakesAnEntryOneOfTheFifthFormat) {
+  for (const Command& command : commands_of_corrections()) {
+    EXPECT_EQ(encode_entry({3, 5, {command, SetRule{}}}).front(), kCorrectionFormat)
+        << command.index();
+  }
+}
+
 TEST(EntryCodec, EveryCommandSurvivesTheRoundTrip) {
   Entry entry = every_first_command();
-  for (const std::vector<Command>& later : {commands_of_a_provider(), commands_of_conduct()}) {
+  for (const std::vector<Command>& later :
+       {commands_of_a_provider(), commands_of_conduct(), commands_of_corrections()}) {
     entry.commands.insert(entry.commands.end(), later.begin(), later.end());
   }
   ASSERT_EQ(entry.commands.size(), std::variant_size_v<Command>);
@@ -128,11 +145,11 @@ TEST(EntryCodec, WhatEndsEarlyOrLateIsRefused) {
 
 TEST(EntryCodec, DamagedEntriesAreRefused) {
   for (const std::string& bytes :
-       {std::string("{}"), std::string("\x05\x02\x02\x00", 4), std::string("\x01\x02\x02\x01\x7f"),
+       {std::string("{}"), std::string("\x06\x02\x02\x00", 4), std::string("\x01\x02\x02\x01\x7f"),
         std::string("\x01\x02\x02\x7f"), std::string("\x01\x02\x02\x01\x03\x7fu")}) {
     EXPECT_THROW(decode_entry(bytes), rpc::CodecError) << entry_text(bytes);
   }
-  EXPECT_EQ(entry_text("\x05"), R"({"no entry":"entry.version: another one"})");
+  EXPECT_EQ(entry_text("\x06"), R"({"no entry":"entry.version: another one"})");
 }
 
 // Whatever arrives: an error or an entry, and nothing read past the end.

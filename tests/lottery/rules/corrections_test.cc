@@ -27,13 +27,14 @@ TEST_F(CorrectionsTest, EachIsBookedOnce) {
   EXPECT_EQ(correct("case-1", 500), 500);
   EXPECT_EQ(correct("case-1", 500), 500);
   EXPECT_EQ(correct("case-2", -200), 300);
+  EXPECT_EQ(error_of(ledger_.run(CorrectBalance{"ann", "case-1", 5, "sue", "why"})), "conflict");
   EXPECT_EQ(error_of(ledger_.run(CorrectBalance{"ann", "case-3", 100, "sue", ""})), "bad_request");
 }
 
 TEST_F(CorrectionsTest, ADebtIsPaidFromWhatComesLater) {
   EXPECT_EQ(correct("case-1", -300), -300);
   EXPECT_EQ(correct("case-2", 500), 200);
-  EXPECT_EQ(withdraw("too much", 201).status, 409);
+  EXPECT_EQ(withdraw("too much", 201).status, 402);
   EXPECT_EQ(withdraw("all", 200).status, 202);
 }
 

@@ -85,11 +85,11 @@ TEST_F(SignOutTest, HoldsAtEveryEdge) {
   EXPECT_EQ(send("edge-1", "GET", "/v1/balance").status, 200);
   EXPECT_EQ(send("edge-2", "GET", "/v1/balance").status, 200);
   EXPECT_EQ(post("edge-1", "/sign-out", "").status, 303);
-  EXPECT_EQ(send("edge-1", "GET", "/v1/balance").status, 404) << "at once";
+  EXPECT_EQ(send("edge-1", "GET", "/v1/balance").status, 401) << "at once";
   world.run_for(Logins::kTrust);
-  EXPECT_EQ(send("edge-2", "GET", "/v1/balance").status, 404);
+  EXPECT_EQ(send("edge-2", "GET", "/v1/balance").status, 401);
   world.restart("edge-1", simnet::StopKind::process);
-  EXPECT_EQ(send("edge-1", "GET", "/v1/balance").status, 404);
+  EXPECT_EQ(send("edge-1", "GET", "/v1/balance").status, 401);
 }
 
 TEST_F(SignOutTest, NobodyGoesOnListening) {
@@ -117,7 +117,7 @@ TEST_F(SignOutTest, SaysWhenTheLedgerCannotBeTold) {
   world.run_for(seconds(3));
   EXPECT_EQ(send("edge-1", "GET", "/v1/balance").status, 200) << "he can try again";
   EXPECT_EQ(post("edge-1", "/sign-out", "").status, 303);
-  EXPECT_EQ(send("edge-1", "GET", "/v1/balance").status, 404);
+  EXPECT_EQ(send("edge-1", "GET", "/v1/balance").status, 401);
 }
 
 // An edge that knows a sign-in believes it while the ledger is silent, but not for long.

@@ -18,6 +18,10 @@ TEST(TypedInput, ANumberKeepsItsDigits) {
   EXPECT_EQ(number_in("12345x"), "12345x");
 }
 
+TEST(TypedInput, ALongTextIsNotNormalized) {
+  EXPECT_EQ(number_in(std::string(1001, 'A')), std::string(1001, 'A'));
+}
+
 TEST(TypedInput, AnAmountMayHaveItsCurrencyAndGroups) {
   for (const char* typed : {"\u20ac20", "20 \u20ac", " \u20ac 20,0", "EUR 20", "20.00eur"}) {
     EXPECT_EQ(amount_in(typed, "eur"), 2000) << typed;

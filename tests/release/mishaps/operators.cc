@@ -176,7 +176,7 @@ env::awaitable<void> Operators::restore(env::Env* env, trial::Step step) {
     co_return;
   }
   for (const auto& [situation, pattern] :
-       {std::pair(kPayoutLost, "from the balance again|payments settle"),
+       {std::pair(kPayoutLost, "debited from the restored|payments settle"),
         {kChargeLost, "ticket is lost"}}) {
     if (mentions(ended, pattern)) {
       run_.reached(situation);
