@@ -115,6 +115,16 @@ TEST_F(Backups, APayoutSinceIsNamed) {
   EXPECT_EQ(audit.lost_payouts.size(), 1U);
 }
 
+// A restore that only named the lost payout has made this folder. Its balance was paid out again.
+TEST_F(Backups, TheAuditFindsAPayoutThatWasMadeTwice) {
+  const std::string command =
+      "tar xzf '" DRAWPROOF_SOURCE_DIR "/tests/serve/paid-twice.tar.gz' -C '" + folder.path() + "'";
+  ASSERT_EQ(std::system(command.c_str()), 0);  // NOLINT(cert-env33-c): our own words
+  const properties::Audit audit = properties::audit({folder.file("paid-twice")}, {});
+  EXPECT_EQ(audit.report.verdict, properties::Verdict::safety_violated);
+  EXPECT_EQ(audit.corrected.unbooked_payouts.size(), 1U);
+}
+
 TEST_F(Backups, OneOfATimeThatWasGivenUpDoesNotFitTheBank) {
   back_up();
   const std::string first = folder.file("first");
