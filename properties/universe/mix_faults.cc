@@ -34,6 +34,18 @@ void Mixer::mix_calls() {
 }
 
 void Mixer::mix_doubts() {
+  // While prizes are paid out, the provider's gateway fails, and so does the request after each
+  // error.
+  if (s_.size.payments && chance("shaky gateway", 20)) {
+    constexpr std::int64_t kFrom_ms = 30'000;
+    for (const auto& [name, ppm] :
+         {std::pair("payments.gateway_ppm", 400'000), {"payments.again_ppm", 900'000}}) {
+      faults::Fault& fault =
+          add_fault(faults::Kind::setting, kFrom_ms, s_.duration_s * 1000 - kFrom_ms, {"payments"});
+      fault.name = name;
+      fault.value = ppm;
+    }
+  }
   // Nothing tells the outcome of a payout until its key is forgotten, and staff step in.
   if (s_.size.payments && s_.duration_s > 100 && chance("payouts in doubt", 60)) {
     constexpr std::int64_t kFrom_ms = 36'000;
@@ -66,7 +78,7 @@ void Mixer::mix_moods() {
     for (const lottery::Misbehaviour& way : lottery::traits_of(site.role).misbehaviours) {
       const std::string name(way.setting);
       const bool lets_pass = std::ranges::any_of(
-          std::array{"event", "lag", "dispute", "refund", "again", "row_late", "balance_low"},
+          std::array{"event", "lag", "dispute", "refund", "again", "row_late"},
           [&](const char* word) { return name.find(word) != std::string::npos; });
       const bool may_last = site.role == lottery::Role::bank ||
                             site.role == lottery::Role::payments || name.starts_with("worker.");

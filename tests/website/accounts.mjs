@@ -115,7 +115,9 @@ test('staff look a customer up, refund, block and stop sales, as far as their ro
   assert.equal((await stop()).status(), 403);
   grant(sue.name, 'manager');
   assert.equal((await (await stop()).json()).sales_stopped, `${sue.name}: x`);
-  await tryToBuy('Sales are stopped');
+  await customer.page.goto('/');
+  await customer.page.waitForSelector('h2:text-is("Sales are stopped")');
+  assert.equal(await customer.page.locator('.sale').count(), 0);
   await page.goto(`/staff?q=${customer.name}`);
   await act('Resume sales');
   await act('Sell to verified customers only');

@@ -169,11 +169,12 @@ describe('odd input', { concurrency: 8 }, () => {
 
   test('an amount is read as it is meant, or refused', async () => {
     const user = await newUser();
-    for (const [amount, cents] of [['9999999999.99', 999999999999], [' 020 ', 2000], ['7,5', 750], ['7.05', 705], ['7.', 700], ['0', 0]]) {
+    for (const [amount, cents] of [['9999999999.99', 999999999999], ['1 000', 100000], ['1.000,00', 100000], ['２０', 2000],
+      [' 020 ', 2000], ['€20', 2000], ['7,5', 750], ['7.05', 705], ['7.', 700], ['0', 0]]) {
       assert.ok((await user.send('/limits', '/limits', { kind: 'losses', days: 7, amount })).good, amount);
       assert.equal((await limitOf(user)).amount, cents, amount);
     }
-    for (const amount of ['1,000', '1.000', '1 000', '1.000,00', '1e3', '-5', '0x10', '２０', '1.2.', ' ', '99999999999']) {
+    for (const amount of ['1,000', '1.000', '1 00', '$20', '1e3', '-5', '0x10', '1.2.', ' ', '99999999999']) {
       assert.match((await user.send('/limits', '/limits', { kind: 'losses', days: 7, amount })).said, /write the amount/, amount);
     }
   });

@@ -126,7 +126,7 @@ test('two people see the numbers and the prize without touching anything', async
   await winner.page.click('#balance');
   await winner.page.waitForSelector('.history .won');
   await soundPage(winner.page, 'winner');
-  await winner.page.click('.history .won a[href^="/draws"]');
+  await winner.page.click('h3:has(+ .history .won) a');
   await winner.page.waitForSelector('.record');
   await soundPage(winner.page, 'draw');
   // He buys a ticket from what he has won, and has the rest paid out.

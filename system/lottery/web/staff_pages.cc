@@ -20,7 +20,11 @@ Website::Response Website::staff(Visit* visit) {
   if (matters.status != 200) {
     co_return matters.status == 403 ? problem(*visit, 403, detail_of(matters)) : busy(*visit);
   }
-  const std::string wanted = plain_name(field(visit->fields, "q").substr(0, 100));
+  const std::string typed = field(visit->fields, "q").substr(0, 100);
+  const std::string plain = plain_name(typed);
+  const bool may_exist =
+      plain.find('.') != std::string::npos || complaint_about_name(plain).empty();
+  const std::string wanted = may_exist || plain.empty() ? plain : typed;
   Json view{{"page", "staff"}, {"matters", rpc::parse(matters.body)}, {"q", wanted}};
   view["matters_at_once"] = kMattersAtOnce.get();
   view["key"] = new_key();
