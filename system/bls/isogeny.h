@@ -13,6 +13,7 @@ inline constexpr std::string_view kB =
     "12e2908d11688030018b12e8753eee3b2016c1f0f24f4070"
     "a0b9c14fcef35ef55a23215a316ceaa5d1cc48e98e172be0";
 
+// NOLINTBEGIN(bugprone-suspicious-missing-comma): each number takes two lines
 inline constexpr std::string_view kXNumerator[] = {
     "11a05f2b1e833340b809101dd99815856b303e88a2d7005f"
     "f2627b56cdb4e2c85610c2d5f2e62d6eaeac1662734649b7",
@@ -128,5 +129,6 @@ inline constexpr std::string_view kYDenominator[] = {
     "e0fa1d816ddc03e6b24255e0d7819c171c40f65e273b8533"
     "24efcd6356caa205ca2f570f13497804415473a1d634b8f",
     "1"};
+// NOLINTEND(bugprone-suspicious-missing-comma)
 
 }  // namespace bls::isogeny
