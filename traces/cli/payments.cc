@@ -1,6 +1,7 @@
 // `drawproof payments`: staff look after the money of a lottery that runs.
 #include <algorithm>
 #include <memory>
+#include <utility>
 
 #include "faults/input.h"
 #include "system/lottery/payments/desk.h"
@@ -86,23 +87,15 @@ void print_dispute(const lottery::DisputeView& it) {
       it.decision.empty() ? "It blocks the payouts" : "Decided by " + harmless(it.decision));
 }
 
-void print_strays(std::vector<lottery::StrayView> strays) {
-  const auto others = std::ranges::stable_partition(
-      strays, [](const lottery::StrayView& it) { return it.kind == lottery::kUnfundedPayout; });
-  if (others.begin() != strays.begin()) {
-    traces::say(
-        "Payouts that the provider has refused, because your balance there is too low. The players "
-        "have the amounts back. Add funds, then `payments settle ID`:\n");
-  }
-  for (auto it = strays.begin(); it != strays.end(); ++it) {
-    if (it == others.begin()) {
-      traces::say(
-          "Movements that fit no payment, as after a restore or a refund by hand. Look them up at "
-          "the bank or provider. `payments settle ID` books one:\n");
+void print_strays(const std::vector<lottery::StrayView>& strays, bool are_unfunded,
+                  std::string_view heading) {
+  for (const lottery::StrayView& it : strays) {
+    if ((it.kind == lottery::kUnfundedPayout) == are_unfunded) {
+      traces::say("{}  {}\n", std::exchange(heading, ""),
+                  harmless(fmt::format("{}: {}{}{} of {}, for {}", it.movement, it.kind,
+                                       it.object.empty() ? "" : " ", it.object, money(it.amount),
+                                       it.payment)));
     }
-    traces::say("  {}\n", harmless(fmt::format("{}: {}{}{} of {}, for {}", it->movement, it->kind,
-                                               it->object.empty() ? "" : " ", it->object,
-                                               money(it->amount), it->payment)));
   }
 }
 
@@ -128,7 +121,12 @@ void print_matters(const lottery::MattersView& matters) {
                   serve::utc_time(it.since_us));
     }
   }
-  print_strays(matters.strays);
+  print_strays(matters.strays, true,
+               "Payouts that the provider has refused, because your balance there is too low. The "
+               "players have the amounts back. Add funds, then `payments settle ID`:\n");
+  print_strays(matters.strays, false,
+               "Movements that fit no payment, as after a restore or a refund by hand. Look them "
+               "up at the bank or provider. `payments settle ID` books one:\n");
 }
 
 void print_confirmation(const lottery::RestoreConfirmed& done) {

@@ -128,14 +128,15 @@ Reply Conduct::save(const RulesView& rules) {
 }
 
 std::optional<Refusal> Conduct::refusal_to_hold(std::string_view user, const LogPoint& at) {
-  return user == kLedgerItself ? std::nullopt : refusal_of(standing(user), rules(), at.now_us);
+  return refusal_of(standing(user), user == kLedgerItself ? RulesView() : rules(), at.now_us);
 }
 
 std::optional<Refusal> Conduct::refusal_to_pay(const Purchase& purchase, bool by_card,
                                                const LogPoint& at) {
   const StandingView own = standing(purchase.user);
-  const RulesView all = purchase.user == kLedgerItself ? RulesView() : rules();
-  if (const std::optional<Refusal> refusal = refusal_of(own, all, at.now_us)) {
+  const RulesView all = rules();
+  if (const std::optional<Refusal> refusal =
+          refusal_of(own, purchase.user == kLedgerItself ? RulesView() : all, at.now_us)) {
     probe::hit<"conduct.refused_between_hold_and_payment">();
     return refusal;
   }
