@@ -164,6 +164,8 @@ Hunt hunt_for(const BugsOptions& options, const Bug& bug) {
   return hunt_in(options, bug, parse_range(seeds_of(options, bug), "--seeds"));
 }
 
+bool names_events(const Bug& bug) { return !bug.seen_in.empty(); }
+
 // Whether the explanation of the failure shows an event in which the bug can be seen.
 bool is_explained(const BugsOptions& options, const Bug& bug, std::uint64_t seed) {
   if (code_of(bug)) {
@@ -204,8 +206,9 @@ std::optional<TriedBug> try_bug(const BugsOptions& options, const Bug& bug) {
             !asked     ? "not asked"
             : survived ? "survives"
                        : "DIES");
-  const bool explained = killed && options.explained > 0 && is_explained(options, bug, hunt.seed);
-  if (killed && options.explained > 0 && !explained) {
+  const bool is_judged = killed && options.explained > 0 && names_events(bug);
+  const bool explained = is_judged && is_explained(options, bug, hunt.seed);
+  if (is_judged && !explained) {
     traces::say("      its explanation shows none of its events\n");
   }
   const bool is_new = killed && options.seeds.empty() && options.scenario.empty() &&
@@ -251,8 +254,10 @@ int run_bugs(const BugsOptions& options) {
   traces::say("{} of {} planted bugs behave as they should\n", good, bugs.size());
   bool clear = true;
   if (options.explained > 0) {
-    traces::say("{} of {} are explained\n", explained, bugs.size());
-    clear = explained * 100 >= bugs.size() * static_cast<std::size_t>(options.explained);
+    const auto judged = static_cast<std::size_t>(std::ranges::count_if(bugs, names_events));
+    traces::say("{} of {} are explained; {} more have no `seen_in` to judge them by\n", explained,
+                judged, bugs.size() - judged);
+    clear = judged > 0 && explained * 100 >= judged * static_cast<std::size_t>(options.explained);
   }
   return good == bugs.size() && clear ? kHolds : kSafetyViolated;
 }
