@@ -40,17 +40,27 @@ Statement statement_in(std::string& bytes) {
   return statement;
 }
 
-// A purchase that was refunded to the card is not refunded to the balance as well.
-std::int64_t owed_to(const Purse& purse, Statement& statement) {
-  std::int64_t owed = 0;
+// A restore refunds a lost purchase to the card. If staff had refunded it to the balance and that
+// was paid out, the bank's journal does not show it, so the second refund can only be booked as a
+// debt.
+void judge_payouts(trial::Run& run, std::int64_t player, const Purse& purse, Statement& statement) {
+  std::int64_t received = 0;
+  std::int64_t also_on_the_card = 0;
   for (const auto& [what, amount] : purse.received) {
     const std::string purchase = what.substr(what.find(' ') + 1);
     const bool is_on_the_card =
         what.starts_with("refund ") &&
         statement.refunds[purchase] >= std::max(1, statement.charges[purchase]);
-    owed += is_on_the_card ? 0 : amount;
+    received += amount;
+    also_on_the_card += is_on_the_card ? amount : 0;
   }
-  return owed;
+  const std::int64_t paid = statement.paid_out[player];
+  if (paid > received || paid + purse.balance > received - also_on_the_card) {
+    run.violated("nobody is paid twice",
+                 player_name(player) + " was owed " + lottery::money(received - also_on_the_card) +
+                     ", and has " + lottery::money(paid) + " in payouts and a balance of " +
+                     lottery::money(purse.balance));
+  }
 }
 
 }  // namespace
@@ -62,12 +72,7 @@ void judge_statement(trial::Run& run, std::string database, const std::vector<Pu
   for (std::int64_t player = 0; player < kPlayers; ++player) {
     const Purse& purse = purses.at(static_cast<std::size_t>(player));
     tickets.insert(purse.tickets.begin(), purse.tickets.end());
-    const std::int64_t has = statement.paid_out[player] + std::max<std::int64_t>(purse.balance, 0);
-    if (const std::int64_t owed = owed_to(purse, statement); has > owed) {
-      run.violated("nobody is paid twice", player_name(player) + " was owed " +
-                                               lottery::money(owed) + ", and has " +
-                                               lottery::money(has) + " in payouts and balance");
-    }
+    judge_payouts(run, player, purse, statement);
   }
   for (const std::string& ticket : tickets) {
     if (statement.charges[ticket] == 0) {
