@@ -135,8 +135,8 @@ std::optional<Refusal> Conduct::refusal_to_pay(const Purchase& purchase, bool by
                                                const LogPoint& at) {
   const StandingView own = standing(purchase.user);
   const RulesView all = rules();
-  if (const std::optional<Refusal> refusal =
-          refusal_of(own, purchase.user == kLedgerItself ? RulesView() : all, at.now_us)) {
+  const RulesView binding = purchase.user == kLedgerItself ? RulesView() : all;
+  if (const std::optional<Refusal> refusal = refusal_of(own, binding, at.now_us)) {
     probe::hit<"conduct.refused_between_hold_and_payment">();
     return refusal;
   }
