@@ -135,6 +135,7 @@ test('two people see the numbers and the prize without touching anything', async
   await winner.page.click('text=/^Pay from your balance/');
   await winner.page.waitForSelector('text=It is paid');
   await winner.page.goto('/account');
+  await winner.page.fill('#payout-password', 'correct horse battery');
   await winner.page.click('button:has-text("Pay out")');
   await winner.page.waitForSelector('.history .paid_out', wait);
 });
