@@ -109,12 +109,13 @@ bool Bank::has_rows_up_to(std::int64_t settled) {
   if (settled > rows_seen_) {
     rows_seen_ = from_books([&] { return books_.last_row(); }).value_or(0);
   }
-  if (settled > rows_seen_) {
+  const bool is_behind = guards_journal_ && settled > rows_seen_;
+  if (is_behind) {
     env_.fail_stop("its folder is empty or old: it ends with payment " +
                    std::to_string(rows_seen_) + ", and the ledger knows of payment " +
                    std::to_string(settled) + ". Mount or put back its latest folder");
   }
-  return settled <= rows_seen_;
+  return !is_behind;
 }
 
 rpc::HttpResponse Bank::outcome_of(const std::string& key) {

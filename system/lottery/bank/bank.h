@@ -45,6 +45,8 @@ class Bank {
   Bank(env::Env& env, BankTerms terms, std::vector<env::Endpoint> listeners);
 
   env::awaitable<void> drain(env::Instant deadline);
+  // From now on it ends when a caller knows of rows that its journal lacks.
+  void guard_journal() { guards_journal_ = true; }
   store::BackupSource backup_source() { return {&books_.database()}; }
 
  private:
@@ -70,6 +72,7 @@ class Bank {
   rpc::ServerPtr server_;
   std::set<std::string> in_progress_;
   std::int64_t rows_seen_ = 0;  // the journal has at least so many
+  bool guards_journal_ = false;
   struct Undecided {
     MoneyCall call;
     env::WaiterPtr<std::optional<std::string>> outcome;

@@ -219,10 +219,13 @@ std::shared_ptr<void> start(env::Env& env, const Deployment& deployment, const S
       return ends_when_asked(env, Operator::start(env, operator_options(deployment)));
     case Role::auditor:
       return with_backups(env, deployment, Auditor::start(env, {ledger_members(deployment.sites)}));
-    case Role::bank:
-      return with_backups(
-          env, deployment,
-          Bank::start(env, deployment.bank, http_endpoints(deployment.sites, Role::app)));
+    case Role::bank: {
+      auto bank = Bank::start(env, deployment.bank, http_endpoints(deployment.sites, Role::app));
+      if (bank != nullptr && deployment.guards_bootstrap) {
+        bank->guard_journal();
+      }
+      return with_backups(env, deployment, std::move(bank));
+    }
     case Role::beacon:
       return ends_when_asked(env, Beacon::start(env, deployment.beacon));
     case Role::provider:

@@ -45,7 +45,8 @@ struct Deployment {
   // Makes what an app server has in front of its API. May be empty.
   std::function<Screen(env::Env& env)> screen = {};
   std::vector<std::string> watched = {};  // users whom the simulated staff may block
-  // Whether a new ledger first asks bank, auditor and provider for records of an earlier one.
+  // Whether a new ledger first asks bank, auditor and provider for records of an earlier one,
+  // and a bank that has lost rows of its journal ends.
   bool guards_bootstrap = false;
 };
 
