@@ -23,6 +23,16 @@ std::string reference_in(std::string_view key) {
   return std::string(key.substr(0, key.find('-')));
 }
 
+PaymentView refund_of(const StrayView& charge) {
+  PaymentView refund;
+  refund.payment = "refund-" + charge.movement;
+  refund.kind = "refund";
+  refund.reference = reference_in(charge.payment);
+  refund.amount = charge.amount;
+  refund.intent = charge.object;
+  return refund;
+}
+
 }  // namespace
 
 env::awaitable<Reply> Reconciliation::propose(Command command) {
@@ -30,10 +40,10 @@ env::awaitable<Reply> Reconciliation::propose(Command command) {
   co_return reply ? Reply(*reply) : no_answer();
 }
 
-env::awaitable<std::optional<MattersView>> Reconciliation::all_strays() {
+env::awaitable<std::optional<MattersView>> all_strays(LedgerClient* ledger) {
   MattersView all;
   for (;;) {
-    const env::Result<LedgerReply> reply = co_await ledger_.matters(std::ssize(all.strays));
+    const env::Result<LedgerReply> reply = co_await ledger->matters(std::ssize(all.strays));
     if (!reply || reply->status != 200) {
       co_return std::nullopt;
     }
@@ -58,7 +68,7 @@ env::awaitable<Reply> Reconciliation::record_and_settle(RecordStray row, SettleS
 }
 
 env::awaitable<Reply> Reconciliation::settle(SettleStray wish) {
-  const std::optional<MattersView> matters = co_await all_strays();
+  const std::optional<MattersView> matters = co_await all_strays(&ledger_);
   if (!matters) {
     co_return no_answer();
   }
@@ -76,6 +86,29 @@ env::awaitable<Reply> Reconciliation::settle(SettleStray wish) {
     }
   } else if (stray->kind == "charge" && wish.customer.empty()) {
     co_return co_await refund_and_settle(*stray, std::move(wish));
+  } else if (stray->kind == "charge") {
+    co_return co_await credit_unless_refunded(*stray, std::move(wish));
+  }
+  Command command = std::move(wish);
+  co_return co_await propose(std::move(command));
+}
+
+// The lost lottery may have refunded it, or a request that has failed half-way.
+env::awaitable<Reply> Reconciliation::credit_unless_refunded(StrayView charge, SettleStray wish) {
+  using enum Standing::Is;
+  Standing standing;
+  if (provider_ != nullptr) {
+    PaymentView refund = refund_of(charge);
+    standing = co_await provider_->look(std::move(refund));
+  }
+  if (standing.is == unknown) {
+    co_return no_answer();
+  }
+  if (standing.is != absent && standing.is != failed) {
+    probe::hit<"desk.refunded_charge_is_not_credited">();
+    co_return reply_with(409, ErrorView{"refunded",
+                                        "The provider has refunded this charge, so the buyer has "
+                                        "the money. Settle it without a customer."});
   }
   Command command = std::move(wish);
   co_return co_await propose(std::move(command));
@@ -90,12 +123,7 @@ env::awaitable<Reply> Reconciliation::refund_and_settle(StrayView charge, Settle
     co_return no_answer();
   }
   if (!*is_known) {
-    PaymentView refund;
-    refund.payment = "refund-" + charge.movement;
-    refund.kind = "refund";
-    refund.reference = reference_in(charge.payment);
-    refund.amount = charge.amount;
-    refund.intent = charge.object;
+    PaymentView refund = refund_of(charge);
     refund.sends = static_cast<std::int64_t>(env_.random("desk.refund") % INT64_MAX);
     Standing standing = co_await provider_->look(refund);
     if (standing.is == absent) {
@@ -189,7 +217,7 @@ env::awaitable<bool> Reconciliation::read_list_to_its_end() {
 }
 
 env::awaitable<Reply> Reconciliation::confirm(ConfirmRestore wish) {
-  std::optional<MattersView> matters = co_await all_strays();
+  std::optional<MattersView> matters = co_await all_strays(&ledger_);
   const env::Result<ProviderView> used = co_await ledger_.provider();
   if (!matters || !used || (used->since_us != 0 && provider_ == nullptr)) {
     co_return no_answer();
@@ -206,7 +234,7 @@ env::awaitable<Reply> Reconciliation::confirm(ConfirmRestore wish) {
       co_return no_answer();
     }
     const bool is_read = co_await read_list_to_its_end();
-    matters = co_await all_strays();
+    matters = co_await all_strays(&ledger_);
     if (!is_read || !matters) {
       co_return no_answer();
     }

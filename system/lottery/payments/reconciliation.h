@@ -22,6 +22,9 @@ struct RestoreConfirmed {
 BOOST_DESCRIBE_STRUCT(RestoreConfirmed, (),
                       (was_waiting, payouts_booked, charges_refunded, refunds_booked, left))
 
+// `restored_us`, and the strays of all pages. Null: the ledger has not answered.
+env::awaitable<std::optional<MattersView>> all_strays(LedgerClient* ledger);
+
 class Reconciliation {
  public:
   // Ownership: both outlive it. `provider`: null if the lottery has none.
@@ -30,7 +33,8 @@ class Reconciliation {
 
   // Both return a Reply for staff. 503: the ledger or the provider has not answered.
   //
-  // A charge for which no customer is named is refunded first.
+  // A charge for which no customer is named is refunded first. One that has been refunded is put on
+  // no balance: 409.
   env::awaitable<Reply> settle(SettleStray wish);
   // Books all that the provider has done since the backup, and then lets the lottery sell. 409: a
   // payout is left of which nobody knows whose it was; then nothing was refunded.
@@ -38,7 +42,6 @@ class Reconciliation {
 
  private:
   // Null or false, everywhere: somebody has not answered.
-  env::awaitable<std::optional<MattersView>> all_strays();
   env::awaitable<std::optional<bool>> has_payment(std::string key, std::string object);
   env::awaitable<std::optional<std::int64_t>> book_lost_payouts(std::int64_t since_us,
                                                                 ConfirmRestore wish);
@@ -46,6 +49,7 @@ class Reconciliation {
   env::awaitable<Reply> settle_lost(std::vector<StrayView> strays, ConfirmRestore wish,
                                     RestoreConfirmed done);
   env::awaitable<Reply> refund_and_settle(StrayView charge, SettleStray wish);
+  env::awaitable<Reply> credit_unless_refunded(StrayView charge, SettleStray wish);
   env::awaitable<Reply> record_and_settle(RecordStray row, SettleStray wish);
   env::awaitable<Reply> propose(Command command);
 

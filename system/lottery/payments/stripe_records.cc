@@ -77,10 +77,14 @@ env::awaitable<bool> Stripe::close_pages() {
   for (std::size_t i = 0; are_closed && i < sessions->size(); ++i) {
     const rpc::Json& session = (*sessions)[i];
     if (!owner_of(session).payment.empty()) {
-      std::string path = "/v1/checkout/sessions/" + text(session, "id") + "/expire";
+      std::string path = "/v1/checkout/sessions/" + text(session, "id");
+      std::string expiry = path + "/expire";
       std::string key = "close-" + std::to_string(env_.random("stripe.key"));
-      const Said said = co_await post(std::move(path), std::string(), std::move(key));
-      are_closed = said.status == 200 || said.is_refusal();  // it has an outcome by now
+      Said said = co_await post(std::move(expiry), std::string(), std::move(key));
+      if (said.is_refusal()) {  // it may have an outcome by now
+        said = co_await get(std::move(path));
+      }
+      are_closed = said.status == 200 && text(said.body, "status") != "open";
     }
   }
   co_return are_closed;
