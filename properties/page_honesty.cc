@@ -46,7 +46,9 @@ std::int64_t PageHonesty::unknown_to_page(const std::string& user, simnet::Time 
 void PageHonesty::on_event(simnet::Time at, const env::EventRef& event, const Evidence& evidence) {
   note_what_staff_take(evidence.reference);
   if (const auto* saw = event.as<lottery::ClientSaw>()) {
-    last_read_[saw->user] = {at, saw->index};
+    if (saw->body.find(R"("balance":)") != std::string::npos) {
+      last_read_[saw->user] = {at, saw->index};
+    }
   } else if (const auto* intent = event.as<lottery::UserIntent>()) {
     announced_.emplace(intent->user, intent->key);
     const std::string& first =
