@@ -150,6 +150,10 @@ void Mixer::mix_thresholds() {
       s_.thresholds.emplace(name, between(name, threshold.small.low, threshold.small.high));
     }
   }
+  // Who has used up a few sign-ins waits for five periods, which must fit into the grace period.
+  if (s_.thresholds.contains("web.sign_ins_per_address")) {
+    s_.thresholds.emplace("web.allowance_period_s", 30);
+  }
 }
 
 // Through JSON, so that the run has exactly the scenario that its trace will have.
