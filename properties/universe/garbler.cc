@@ -52,12 +52,14 @@ Garbler::Garbler(simnet::StreamKey key)
     : random_(key),
       texts_{
           {"chain", {std::string(lottery::kQuicknet)}},
-          {"kind", {"charge", "refund", "payout", "dispute", "refund_failure", "unfunded_payout"}},
+          {"kind",
+           {"charge", "refund", "payout", "dispute", "refund_failure", "unfunded_payout", "other"}},
           {"kinds", {"receipt", "wins"}},
           {"match", {"exact", "neighbour", "first", "place", "hits"}},
           {"sku", {"1-2", "1", "2-1", "1-9", "01-2", "1-", "1+2", "1-2-3", "12345x"}},
           {"state", {"open", "succeeded", "failed", "disputed"}},
           {"staff", {"somebody"}},
+          {"user", {std::string(lottery::kLedgerItself)}},
           {"reason", {"a mistake"}}} {
   lottery::OpenDraw open{"without-a-game", "ticket", 5, 100, 1'800'000'000'000'000, 5'000'000};
   learn(open);

@@ -4,6 +4,7 @@
 
 #include "system/lottery/page/assets.h"
 #include "system/lottery/protocol/player_events.h"
+#include "system/lottery/protocol/protocol.h"
 
 namespace lottery {
 namespace {
@@ -47,6 +48,9 @@ env::awaitable<void> Tester::work_as(WebCheck::Who who) {
             {"STYLE", asset_path("site.css")},
             {"LONG", std::string(300, 'x')},
             {"HUGE", std::string(9000, 'x')}};
+  if (one_of(3) == 0) {
+    co_await name_two_destinations(own, name);
+  }
   co_await own.open("/sign-in");
   co_await stranger.open("/sign-in");
   while (has_time() && own.form("/sign-out") && stranger.form("/sign-in")) {
@@ -71,6 +75,57 @@ env::awaitable<void> Tester::work_as(WebCheck::Who who) {
     if (env::to_unix_us(env_.wall_now()) / 1'000'000 >= got.signed_in_until_s) {
       co_return;
     }
+    if (one_of(20) == 0) {
+      co_await read_result_twice(own, name);
+    }
+  }
+}
+
+// Whether the first one needs the password depends on how old the sign-in is. The second always
+// does. The ledger refuses the amount.
+env::awaitable<void> Tester::name_two_destinations(Browser browser, std::string name) {
+  rpc::HttpRequest request{"POST", "/v1/payouts", {}, R"({"amount":0,"account":"acct_first"})"};
+  request.headers.emplace(kKeyHeader, "first");
+  co_await browser.exchange(request);
+  if (browser.status() != 400 && browser.status() != 403) {
+    co_return;
+  }
+  request.body = R"({"amount":0,"account":"acct_second"})";
+  co_await browser.exchange(request);
+  if (browser.status() != 0) {
+    const TesterGot got{name,
+                        "POST /v1/payouts to a second destination",
+                        403,
+                        "password_needed",
+                        browser.status(),
+                        answer_text(browser),
+                        std::stoll(browser.login().substr(name.size() + 1))};
+    env_.emit(got);
+  }
+}
+
+env::awaitable<void> Tester::read_result_twice(Browser browser, std::string name) {
+  co_await browser.open("/");
+  constexpr std::string_view kDraws = "/draws/";
+  const std::vector<std::string> draws = browser.links(kDraws);
+  if (draws.empty()) {
+    co_return;
+  }
+  rpc::HttpRequest request{"GET", "/v1/results/" + any_of(draws).substr(kDraws.size()), {}, {}};
+  request.headers.emplace("if-none-match", R"("another")");
+  co_await browser.exchange(request);
+  const std::string tag = browser.response().header("etag");
+  request.headers["if-none-match"] += ", W/" + tag;
+  co_await browser.exchange(request);
+  if (!tag.empty() && browser.status() != 0 && browser.response().header("etag") == tag) {
+    const TesterGot got{name,
+                        "GET " + request.target + " with its ETag",
+                        304,
+                        "",
+                        browser.status(),
+                        answer_text(browser),
+                        INT64_MAX};
+    env_.emit(got);
   }
 }
 

@@ -17,6 +17,9 @@ class Tester : public Person {
  private:
   // With a new account. Ends when its sign-in has run out, or when it could not be set up.
   env::awaitable<void> work_as(WebCheck::Who who);
+  env::awaitable<void> name_two_destinations(Browser browser, std::string name);
+  // The second time with the ETag of the first.
+  env::awaitable<void> read_result_twice(Browser browser, std::string name);
   rpc::HttpRequest request_for(const WebCheck& check, const Browser& browser) const;
   std::string filled(std::string text) const;
 
