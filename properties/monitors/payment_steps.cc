@@ -1,5 +1,6 @@
 #include "properties/monitors/payment_steps.h"
 
+#include "system/lottery/bank/api/tracepoints.h"
 #include "system/rpc/parse.h"
 
 namespace properties {
@@ -67,6 +68,28 @@ void PaymentSteps::on_tracepoint(const Context& context, const probe::Tracepoint
     on_step(context, kNoStep, nullptr);
   } else if (const auto* answered = point.as<lottery::WebhookAnswered>()) {
     on_webhook(context, *answered);
+  } else if (const auto* late = point.as<lottery::api::RowListedLate>()) {
+    late_rows_.insert(late->movement);
+  }
+}
+
+// The search behind the cursor would find a skipped row, but only later and only so far back.
+void PaymentSteps::on_event(simnet::Time at, const env::EventRef& /*event*/,
+                            const Evidence& evidence) {
+  const Reference& reference = evidence.reference;
+  if (evidence.outside == nullptr || reference.folded().empty()) {
+    return;
+  }
+  const auto cursor = reference.provider_rows().find(reference.state().provider().cursor);
+  if (cursor == reference.provider_rows().end()) {
+    return;
+  }
+  for (const std::string& unread : reference.unread_rows()) {
+    expect(reference.provider_rows().at(unread).sequence > cursor->second.sequence ||
+               late_rows_.contains(unread),
+           at, [&] {
+             return "the provider's list is read up to " + cursor->first + ", without " + unread;
+           });
   }
 }
 

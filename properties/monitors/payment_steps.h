@@ -2,7 +2,8 @@
 // never made, or is cancelled although the card is good, breaks no rule about money.
 //
 // Oracle: the steps in system/lottery/payments/README.md, and the provider's answers as the adapter
-// reads them. Blind: whether it reads them correctly; the content of what is recorded.
+// reads them. The provider's list is read without gaps, but for rows that it has listed late.
+// Blind: whether the adapter reads answers correctly; the content of what is recorded.
 #pragma once
 
 #include <set>
@@ -17,6 +18,7 @@ class PaymentSteps final : public Monitor {
   std::string_view statement() const override {
     return "a cashier takes each payment to its next step, and records what it learns";
   }
+  void on_event(simnet::Time at, const env::EventRef& event, const Evidence& evidence) override;
   void on_tracepoint(const Context& context, const probe::Tracepoint& point) override;
 
  private:
@@ -31,6 +33,7 @@ class PaymentSteps final : public Monitor {
   void on_webhook(const Context& context, const lottery::WebhookAnswered& answered);
 
   PerProcess<Process> processes_;
+  std::set<std::string> late_rows_;
 };
 
 }  // namespace properties

@@ -193,6 +193,7 @@ class ReferenceLedger {
   const std::map<std::string, lottery::DisputeView>& disputes() const { return disputes_; }
 
   const ReferenceSessions& sessions() const { return sessions_; }
+  const lottery::ProviderView& provider() const { return provider_; }
   const ReferenceLocks& locks() const { return locks_; }
   const ReferenceOutbox& outbox() const { return outbox_; }
   const ReferenceJobs& jobs() const { return jobs_; }

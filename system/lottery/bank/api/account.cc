@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <utility>
 
+#include "system/lottery/bank/api/tracepoints.h"
 #include "system/probe/probe.h"
 
 namespace lottery::api {
@@ -116,6 +117,7 @@ std::string Account::book(const char* type, const char* category, const Json& so
                               "unpaid");
   if (luck_.strikes(kRowLate)) {
     vault_.hide(text_in(row, "id"), luck_.later_us());
+    probe::tracepoint(RowListedLate{text_in(row, "id")});
   }
   if (!vault_.database().query("SELECT 1 FROM tasks WHERE what = 'payout'").step()) {
     plan("payout", row, 3 * luck_.later_us());
