@@ -9,7 +9,8 @@ namespace properties {
 
 void DoubleCharge::on_event(simnet::Time at, const env::EventRef& event, const Evidence& evidence) {
   const auto* moved = event.as<lottery::BankMoved>();
-  if (moved == nullptr || moved->kind != "charge") {
+  if (moved == nullptr || moved->kind != "charge" ||
+      evidence.reference.lost().contains(moved->reference)) {
     return;
   }
   const Reference& reference = evidence.reference;

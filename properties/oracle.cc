@@ -36,6 +36,7 @@
 #include "properties/idempotency.h"
 #include "properties/lock_discipline.h"
 #include "properties/log_time.h"
+#include "properties/losses_settled.h"
 #include "properties/majorities.h"
 #include "properties/monitors/monitors.h"
 #include "properties/no_overdraft.h"
@@ -147,6 +148,7 @@ Oracle::Oracle() {
   properties_.push_back(std::make_unique<AuditJournal>());
   properties_.push_back(std::make_unique<PayoutOnce>());
   properties_.push_back(std::make_unique<DisputesBlock>());
+  properties_.push_back(std::make_unique<LossesSettled>());
   properties_.push_back(std::make_unique<WithinLimits>());
   properties_.push_back(std::make_unique<PageMemory>());
   properties_.push_back(std::make_unique<OfferShown>(past_));

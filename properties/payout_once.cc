@@ -7,7 +7,8 @@ namespace properties {
 
 void PayoutOnce::on_event(simnet::Time at, const env::EventRef& event, const Evidence& evidence) {
   const auto* moved = event.as<lottery::BankMoved>();
-  if (moved == nullptr || moved->kind != "payout") {
+  if (moved == nullptr || moved->kind != "payout" ||
+      evidence.reference.lost().contains(moved->reference)) {
     return;
   }
   const Reference& reference = evidence.reference;

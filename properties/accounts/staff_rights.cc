@@ -55,6 +55,13 @@ std::string concerned_by(const std::string& id, const Reference& reference) {
   return hold != nullptr ? hold->user : payout != nullptr ? payout->user : id;
 }
 
+// Who settles a charge that was lost also books the refund that this makes.
+bool is_refund_for(const std::string& id, const std::string& charge, const Reference& reference) {
+  const auto& rows = reference.provider_rows();
+  return rows.contains(id) && rows.contains(charge) && rows.at(id).kind == "refund" &&
+         rows.at(charge).kind == "charge" && rows.at(id).reference == rows.at(charge).reference;
+}
+
 std::string staff_form_text(const lottery::ClerkAsked& form) {
   return "\"" + form.deed + " " + form.id + "\" of " + form.user;
 }
@@ -103,13 +110,14 @@ void StaffRights::on_command(simnet::Time at, const lottery::Command& command,
   Staff& staff = staff_[done.user];
   const auto form = std::ranges::find_if(staff.forms, [&](const Form& one) {
     return one.asked.reason == done.reason && one.asked.deed == done.deed &&
-           one.asked.id == done.id && (one.asked.value == "yes") == (done.value == "yes");
+           (one.asked.id == done.id || is_refund_for(done.id, one.asked.id, reference)) &&
+           (one.asked.value == "yes") == (done.value == "yes");
   });
   if (form == staff.forms.end()) {
     violated(at, "the log has " + staff_form_text(done) + ", who has sent no such form");
     return;
   }
-  form->is_in_log = true;
+  form->is_in_log = form->is_in_log || form->asked.id == done.id;
   expect(staff.had_role(*form, true), at, [&] {
     return "the log has " + staff_form_text(done) + ", whose role is " + staff.roles.back();
   });

@@ -45,11 +45,15 @@ void Diligence::judge(simnet::Time at, const env::EventRef& event, const Evidenc
   } else if (const auto* asked = event.as<lottery::ProviderAsked>()) {
     done(to_call(asked->key));
   } else if (const auto* moved = event.as<lottery::BankMoved>()) {
-    owe(to_record(moved->key), at, kToRecord);
+    if (!evidence.reference.lost().contains(moved->reference)) {
+      owe(to_record(moved->key), at, kToRecord);
+    }
     owe(moved->movement.empty() ? to_settle(moved->sequence) : to_read(moved->movement), at,
         kToSettle);
   } else if (const auto* declined = event.as<lottery::BankDeclined>()) {
-    owe(to_record(declined->key), at, kToRecord);
+    if (!evidence.reference.lost().contains(declined->reference)) {
+      owe(to_record(declined->key), at, kToRecord);
+    }
   } else if (event.as<traffic::RequestRefused>() != nullptr) {
     stop_judging();
   }

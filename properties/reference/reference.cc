@@ -5,6 +5,7 @@
 #include <utility>
 
 #include "system/lottery/protocol/entry_codec.h"
+#include "system/lottery/protocol/restore_events.h"
 
 namespace properties {
 
@@ -64,6 +65,11 @@ void Reference::observe(const env::EventRef& event) {
     on_moved(*moved);
   } else if (const auto* declined = event.as<lottery::BankDeclined>()) {
     declined_.insert(declined->key);
+  } else if (const auto* lost = event.as<lottery::PaymentLost>()) {
+    lost_.try_emplace(lost->reference);
+  } else if (const auto* foreign = event.as<lottery::NeighbourPays>()) {
+    lost_.try_emplace(foreign->reference);
+    neighbours_.insert(foreign->reference);
   } else if (const auto* intent = event.as<lottery::UserIntent>()) {
     on_intent(*intent);
   } else if (const auto* asked = event.as<lottery::WithdrawalAsked>()) {
@@ -203,9 +209,11 @@ void Reference::fold(std::int64_t index) {
   folded.accounts = state_.touched_accounts();
   for (std::size_t i = 0; i < folded.replies.size(); ++i) {
     const auto* row = std::get_if<lottery::RecordMovement>(&folded.entry.commands[i]);
-    if (row != nullptr && folded.replies[i].status != 409) {
-      read_rows_.insert(row->movement);
-      unread_rows_.erase(row->movement);
+    const auto* stray = std::get_if<lottery::RecordStray>(&folded.entry.commands[i]);
+    if ((row != nullptr || stray != nullptr) && folded.replies[i].status != 409) {
+      const std::string& movement = row != nullptr ? row->movement : stray->movement;
+      read_rows_.insert(movement);
+      unread_rows_.erase(movement);
     }
   }
   folded_.push_back(std::move(folded));
@@ -222,6 +230,9 @@ void Reference::rewind(std::int64_t index) {
 }
 
 void Reference::on_moved(const lottery::BankMoved& event) {
+  if (is_neighbours(event.reference)) {
+    return;
+  }
   bool is_new = false;
   if (event.movement.empty()) {
     const std::string row = lottery::encode_event(event);
@@ -239,11 +250,14 @@ void Reference::on_moved(const lottery::BankMoved& event) {
     taken_again_[event.sequence] = event.amount;
     return;
   }
+  const bool is_lost = lost_.contains(event.reference);
   if (event.kind == "payout") {
-    paid_out_[event.reference] += event.amount;
+    if (!is_lost) {
+      paid_out_[event.reference] += event.amount;
+    }
     return;
   }
-  BankTotal& total = bank_[event.reference];
+  BankTotal& total = (is_lost ? lost_ : bank_)[event.reference];
   if (event.kind == "charge") {
     total.charges += 1;
     total.captured += event.amount;

@@ -152,6 +152,10 @@ class Reference {
   const std::map<std::string, lottery::BankMoved>& provider_rows() const { return provider_rows_; }
   // The ids of those that the ledger has not read yet.
   const std::set<std::string>& unread_rows() const { return unread_rows_; }
+  // What the provider has moved for purchases and payouts that a restore has lost or that are
+  // another lottery's, by their ids. bank() and paid_out() do not count it.
+  const std::map<std::string, BankTotal, std::less<>>& lost() const { return lost_; }
+  bool is_neighbours(const std::string& reference) const { return neighbours_.contains(reference); }
   // An audit may lack the provider's own books. Then nothing says what it has charged.
   void miss_provider() { sees_provider_ = false; }
   bool sees_provider() const { return sees_provider_; }
@@ -198,6 +202,8 @@ class Reference {
   std::map<std::string, lottery::BankMoved> provider_rows_;
   std::set<std::string> unread_rows_;
   std::set<std::string> read_rows_;
+  std::map<std::string, BankTotal, std::less<>> lost_;
+  std::set<std::string> neighbours_;
   bool sees_provider_ = true;
   std::set<std::string> declined_;
   std::map<IntentId, Intent> intents_;

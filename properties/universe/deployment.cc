@@ -91,6 +91,7 @@ lottery::Deployment deployment_of(const Scenario& scenario, std::uint64_t seed) 
   }
   if (scenario.has_limits) {
     deployment.watched = scenario.clients();
+    deployment.ledger.tolerates_another_lottery = true;  // backoffice/lost_payments.h
   }
   deployment.requests_per_server = scenario.requests_per_server;
   deployment.guards_bootstrap = scenario.guards_bootstrap;

@@ -68,6 +68,45 @@ void Mixer::mix_doubts() {
   }
 }
 
+// Calls that are made only before a bootstrap, after a restore, for staff, or for a checkout.
+void Mixer::mix_bad_days() {
+  if (s_.guards_bootstrap && chance("late keeper", s_.has_limits ? 40 : 10)) {
+    add_fault(faults::Kind::crash, 0, between("late keeper", 1000, 6000),
+              {s_.size.payments && chance("late provider", 50) ? "payments" : "bank"});
+  }
+  if (s_.size.payments && chance("rate limit", 12)) {
+    faults::Fault& fault = add_fault(faults::Kind::setting, between("rate limit", 2000, 25'000),
+                                     between("rate limit lasts", 4000, 12'000), {"payments"});
+    fault.name = "payments.refuse_ppm";
+    fault.value = 950'000;
+  }
+  if ((!s_.has_limits && s_.clerks == 0) || !chance("reconciliation", 60)) {
+    return;
+  }
+  constexpr std::array kCalls{"read matters",
+                              "read money",
+                              "read provider",
+                              "propose record_stray",
+                              "propose settle_stray",
+                              "propose confirm_restore",
+                              "GET /v1/transfers*",
+                              "GET /v1/checkout/*",
+                              "POST */expire",
+                              "* /v1/refunds*",
+                              "propose record_movement",
+                              "read session",
+                              "read conduct"};
+  std::vector<std::string> calls(kCalls.begin(), kCalls.end());
+  std::erase_if(calls, [&](const std::string& call) { return chance("spared " + call, 75); });
+  if (!calls.empty()) {
+    faults::Fault& fault =
+        add_fault(faults::Kind::call_error, 0, s_.duration_s * 1000, servers("app-"));
+    fault.calls = calls;
+    fault.value = between("reconciliation", 300, 900);
+    fault.variant = between("reconciliation loses", faults::kLosesAnswer, faults::kLosesRequest);
+  }
+}
+
 // The swarm changes one setting for some seconds. Here several of them last, so that they meet. Few
 // of them make requests fail, because all together would let no payment through.
 void Mixer::mix_moods() {

@@ -30,6 +30,7 @@ class Mixer {
     }
     mix_calls();
     mix_doubts();
+    mix_bad_days();
     mix_moods();
     mix_clocks();
     mix_folders();
@@ -84,6 +85,7 @@ class Mixer {
   void mix_regulars();
   void mix_calls();
   void mix_doubts();
+  void mix_bad_days();
   void mix_moods();
   void mix_clocks();
   void mix_folders();

@@ -46,10 +46,9 @@ std::shared_ptr<Operator> Operator::start(env::Env& env, OperatorOptions options
         staff->treasurer_.emplace(env, staff->options_.ledger, staff->options_.desks).work());
   }
   if (!staff->options_.watched.empty()) {
+    const OperatorOptions& all = staff->options_;
     staff->work_.spawn(
-        staff->warden_
-            .emplace(env, staff->options_.ledger, staff->options_.apps, staff->options_.watched)
-            .work());
+        staff->warden_.emplace(env, all.ledger, all.apps, all.watched, all.payments).work());
   }
   staff->maintenance_.start();
   return staff;

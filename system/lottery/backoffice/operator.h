@@ -29,6 +29,7 @@ struct OperatorOptions {
   std::vector<env::Endpoint> apps = {};   // for the warden
   std::vector<std::string> watched =
       {};  // ... and the users whom he may block; empty: there is none
+  std::optional<PaymentOptions> payments = {};  // for the warden
 };
 
 class Operator {

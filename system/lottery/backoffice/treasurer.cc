@@ -3,6 +3,7 @@
 #include <utility>
 
 #include "system/env/async.h"
+#include "system/lottery/payments/desk.h"
 
 namespace lottery {
 namespace {
@@ -65,10 +66,29 @@ env::awaitable<void> Treasurer::follow_news() {
     }
     const std::string purchase = rpc::decode<PurchaseView>(row.payload).purchase;
     std::string target = "/money/" + purchase;
-    co_await ask(std::move(target), std::string());
+    std::string trail = co_await ask(std::move(target), std::string());
+    if (!trail.empty() && env_.random("treasurer.known") % 4 == 0) {
+      co_await settle_known_charge(std::move(trail));
+      continue;
+    }
     target = "/refund";
     std::string body = rpc::encode(RefundPurchase{purchase, kTreasurer, "he has complained"});
     co_await ask(std::move(target), std::move(body));
+  }
+}
+
+// The desk must not refund it, because it has bought a ticket. The stray has no amount.
+env::awaitable<void> Treasurer::settle_known_charge(std::string trail) {
+  const MoneyView money = rpc::decode<Trail>(trail).money;
+  for (const PaymentView& payment : money.payments) {
+    if (payment.kind == "charge" && payment.state == "SUCCEEDED") {
+      const std::string id = "again-" + payment.payment;
+      Command stray = RecordStray{id, "charge", payment.payment, payment.intent, 0};
+      co_await ledger_.propose(std::move(stray));
+      std::string target = "/settle";
+      std::string body = rpc::encode(SettleStray{id, "", kTreasurer, "it is in the books"});
+      co_await ask(std::move(target), std::move(body));
+    }
   }
 }
 

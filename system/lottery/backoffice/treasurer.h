@@ -22,6 +22,7 @@ class Treasurer {
  private:
   env::awaitable<void> settle_matters();
   env::awaitable<void> follow_news();
+  env::awaitable<void> settle_known_charge(std::string trail);
   // The body of a 200; else empty.
   env::awaitable<std::string> ask(std::string target, std::string body);
 

@@ -144,6 +144,7 @@ OperatorOptions operator_options(const Deployment& deployment) {
   }
   options.apps = http_endpoints(deployment.sites, Role::app);
   options.watched = deployment.watched;
+  options.payments = deployment.payments;
   if (deployment.payments) {
     for (const env::Endpoint& app : http_endpoints(deployment.sites, Role::app)) {
       options.desks.push_back({app.host, kDeskPort});

@@ -38,12 +38,12 @@ TEST(Story, TheTruthHolds) {
   // Nothing is drawn in these stories, no worker calls the bank, and no edge an app server: see
   // draws_test.cc, one_at_a_time_test.cc, spreads_load_test.cc and duties/.
   const std::set<std::string> untold{
-      "S12", "S13", "S16", "S17", "S33", "S21", "S22", "S23", "S24", "S25", "S27", "S28",
-      "S31", "L4",  "L5",  "L6",  "L7",  "L8",  "L9",  "L13", "S35", "S36", "S37", "S38",
-      "S39", "S40", "S41", "S42", "S43", "S44", "S45", "L14", "L15", "L16", "S46", "L17",
-      "S47", "S48", "S49", "S50", "S51", "S52", "S53", "S54", "S55", "S56", "S57", "S58",
-      "S59", "S60", "S61", "S62", "S63", "S64", "S65", "S66", "S67", "S68", "S69", "S70",
-      "S71", "S72", "S73", "S74", "S75", "S76", "S77", "S78", "S79", "S80", "S81", "S82"};
+      "S12", "S13", "S16", "S17", "S33", "S21", "S22", "S23", "S24", "S25", "S27", "S28", "S31",
+      "L4",  "L5",  "L6",  "L7",  "L8",  "L9",  "L13", "S35", "S36", "S37", "S38", "S39", "S40",
+      "S41", "S42", "S43", "S44", "S45", "L14", "L15", "L16", "S46", "L17", "S47", "S48", "S49",
+      "S50", "S51", "S52", "S53", "S54", "S55", "S56", "S57", "S58", "S59", "S60", "S61", "S62",
+      "S63", "S64", "S65", "S66", "S67", "S68", "S69", "S70", "S71", "S72", "S73", "S74", "S75",
+      "S76", "S77", "S78", "S79", "S80", "S81", "S82", "S83"};
   for (const auto& [id, count] : checks) {
     EXPECT_TRUE(count > 30u || untold.contains(id)) << id;
   }
