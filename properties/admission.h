@@ -22,11 +22,6 @@ namespace properties {
 
 class AdmitsInTime final : public Property {
  public:
-  std::string_view id() const override { return "S27"; }
-  std::string_view statement() const override {
-    return "no more users are let into the sale than it can take, and nobody gets in on another's "
-           "pass";
-  }
   bool waits_for_its_case() const override { return true; }
   void on_event(simnet::Time at, const env::EventRef& event, const Evidence& evidence) override;
   void at_end(const FinalState& final, const Reference& reference) override;
@@ -39,10 +34,6 @@ class AdmitsInTime final : public Property {
 
 class NeverSentBack final : public Property {
  public:
-  std::string_view id() const override { return "S28"; }
-  std::string_view statement() const override {
-    return "who has been let into the sale is never sent to the queue";
-  }
   bool waits_for_its_case() const override { return true; }
   void on_event(simnet::Time at, const env::EventRef& event, const Evidence& evidence) override;
   void at_end(const FinalState&, const Reference&) override {}
@@ -54,8 +45,6 @@ class NeverSentBack final : public Property {
 
 class WaitersGetIn final : public Property {
  public:
-  std::string_view id() const override { return "L9"; }
-  std::string_view statement() const override { return "who waits for the sale and stays gets in"; }
   bool waits_for_its_case() const override { return true; }
   void on_event(simnet::Time at, const env::EventRef& event, const Evidence& evidence) override;
   void at_end(const FinalState& final, const Reference& reference) override;

@@ -12,10 +12,6 @@ namespace properties {
 
 class AuditJournal final : public Property {
  public:
-  std::string_view id() const override { return "S30"; }
-  std::string_view statement() const override {
-    return "the auditor's journal is the ledger's outbox, and holds all that he acknowledged";
-  }
   void on_event(simnet::Time at, const env::EventRef& event, const Evidence& evidence) override;
   void at_end(const FinalState&, const Reference&) override {}
 

@@ -15,10 +15,6 @@ namespace properties {
 
 class BuyersLearn final : public Property {
  public:
-  std::string_view id() const override { return "L10"; }
-  std::string_view statement() const override {
-    return "users learn that a purchase is confirmed or a payout is over, also after a restart";
-  }
   void on_event(simnet::Time at, const env::EventRef& event, const Evidence& evidence) override;
   void at_end(const FinalState& final, const Reference& reference) override;
 

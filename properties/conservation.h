@@ -21,10 +21,6 @@ namespace properties {
 
 class Conservation final : public Property {
  public:
-  std::string_view id() const override { return "S5"; }
-  std::string_view statement() const override {
-    return "debits equal credits, posted sums only grow, and the books equal the fold of the log";
-  }
   void on_event(simnet::Time at, const env::EventRef& event, const Evidence& evidence) override;
   void at_end(const FinalState& final, const Reference& reference) override;
 

@@ -24,10 +24,6 @@ namespace properties {
 
 class DoubleCharge final : public Property {
  public:
-  std::string_view id() const override { return "S3"; }
-  std::string_view statement() const override {
-    return "the bank never captures more than the price of a user intent, refunds not netted";
-  }
   void on_event(simnet::Time at, const env::EventRef& event, const Evidence& evidence) override;
   void at_end(const FinalState& final, const Reference& reference) override;
 

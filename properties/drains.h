@@ -12,10 +12,6 @@ namespace properties {
 
 class Drains final : public Property {
  public:
-  std::string_view id() const override { return "S23"; }
-  std::string_view statement() const override {
-    return "a server that is asked to end answers what it has accepted first";
-  }
   bool waits_for_its_case() const override { return true; }
   void on_event(simnet::Time at, const env::EventRef& event, const Evidence&) override {
     if (const auto* ended = event.as<lottery::ServerEnded>()) {

@@ -12,10 +12,6 @@ namespace properties {
 
 class DrawnNumbers final : public Property {
  public:
-  std::string_view id() const override { return "S12"; }
-  std::string_view statement() const override {
-    return "the numbers follow from seed, tickets and beacon, and each seed serves one draw";
-  }
   void on_event(simnet::Time, const env::EventRef&, const Evidence&) override {}
   void at_end(const FinalState& final, const Reference& reference) override;
 };

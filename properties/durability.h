@@ -18,10 +18,6 @@ namespace properties {
 
 class Durability final : public Property {
  public:
-  std::string_view id() const override { return "S53"; }
-  std::string_view statement() const override {
-    return "what is acknowledged, or whose older copy is dropped, would survive a power loss";
-  }
   void on_event(simnet::Time at, const env::EventRef& event, const Evidence& evidence) override;
   void at_end(const FinalState& /*final*/, const Reference& /*reference*/) override {}
 

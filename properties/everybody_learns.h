@@ -17,10 +17,6 @@ class EverybodyLearns final : public Property {
  public:
   explicit EverybodyLearns(const Audience& audience) : audience_(audience) {}
 
-  std::string_view id() const override { return "L4"; }
-  std::string_view statement() const override {
-    return "whoever has the page open learns what is new; without faults, all within a second";
-  }
   bool waits_for_its_case() const override { return true; }
   void on_event(simnet::Time, const env::EventRef&, const Evidence&) override {}
   void at_end(const FinalState& final, const Reference& reference) override;

@@ -23,10 +23,6 @@ enum class Excuse : std::uint8_t {
 
 class Excuses final : public Property {
  public:
-  std::string_view id() const override { return "S41"; }
-  std::string_view statement() const override {
-    return "nothing is excused unless a fault has struck that explains it";
-  }
   bool waits_for_its_case() const override { return true; }
   void on_event(simnet::Time at, const env::EventRef& event, const Evidence& evidence) override;
   void at_end(const FinalState& /*final*/, const Reference& /*reference*/) override {}

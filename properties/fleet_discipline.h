@@ -13,10 +13,6 @@ namespace properties {
 
 class FleetDiscipline final : public Property {
  public:
-  std::string_view id() const override { return "S24"; }
-  std::string_view statement() const override {
-    return "app servers are given up only when the others can carry the load";
-  }
   bool waits_for_its_case() const override { return true; }
   void on_event(simnet::Time at, const env::EventRef& event, const Evidence& evidence) override;
   void at_end(const FinalState&, const Reference&) override {}

@@ -18,10 +18,6 @@ namespace properties {
 
 class FreshReads final : public Property {
  public:
-  std::string_view id() const override { return "S8"; }
-  std::string_view statement() const override {
-    return "reads are the log's state at their index, linear and session reads new enough";
-  }
   void on_event(simnet::Time at, const env::EventRef& event, const Evidence& evidence) override;
   void at_end(const FinalState&, const Reference&) override {}
 

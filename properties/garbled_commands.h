@@ -10,10 +10,6 @@ namespace properties {
 
 class GarbledCommands final : public Property {
  public:
-  std::string_view id() const override { return "S60"; }
-  std::string_view statement() const override {
-    return "garbled commands get the replies and have the effects that the rules specify";
-  }
   bool waits_for_its_case() const override { return true; }
   void on_event(simnet::Time /*at*/, const env::EventRef& /*event*/,
                 const Evidence& /*evidence*/) override {}

@@ -15,10 +15,6 @@ namespace properties {
 
 class HoldDiscipline final : public Property {
  public:
-  std::string_view id() const override { return "S15"; }
-  std::string_view statement() const override {
-    return "purchases are confirmed only from a live hold and never expire while charging";
-  }
   void on_event(simnet::Time at, const env::EventRef& event, const Evidence& evidence) override;
   void at_end(const FinalState& final, const Reference& reference) override;
 

@@ -23,10 +23,6 @@ namespace properties {
 
 class Homes final : public Property {
  public:
-  std::string_view id() const override { return "S39"; }
-  std::string_view statement() const override {
-    return "each user has one home server, which is near, and all servers are homes alike";
-  }
   bool waits_for_its_case() const override { return true; }
   void on_event(simnet::Time at, const env::EventRef& event, const Evidence& evidence) override;
   void at_end(const FinalState& final, const Reference& reference) override;

@@ -19,10 +19,6 @@ bool terminal_reply(std::int64_t status, std::string_view body);
 
 class Idempotency final : public Property {
  public:
-  std::string_view id() const override { return "S7"; }
-  std::string_view statement() const override {
-    return "terminal replies to one (user, key) are identical; another request under it is refused";
-  }
   void on_event(simnet::Time at, const env::EventRef& event, const Evidence& evidence) override;
   void at_end(const FinalState& final, const Reference& reference) override;
 

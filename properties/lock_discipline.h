@@ -15,10 +15,6 @@ namespace properties {
 
 class LockDiscipline final : public Property {
  public:
-  std::string_view id() const override { return "S14"; }
-  std::string_view statement() const override {
-    return "one live holder per lock, and accepted writes carry the holder's token";
-  }
   void begin_from(const Reference& reference) override;
   void on_event(simnet::Time at, const env::EventRef& event, const Evidence& evidence) override;
   void at_end(const FinalState&, const Reference&) override {}

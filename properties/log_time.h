@@ -26,10 +26,6 @@ inline std::string describe_event(const MostClocks& event) { return rpc::encode(
 
 class LogTime final : public Property {
  public:
-  std::string_view id() const override { return "S34"; }
-  std::string_view statement() const override {
-    return "log time is not ahead of the clocks of most ledgers";
-  }
   void on_event(simnet::Time at, const env::EventRef& event, const Evidence& evidence) override;
   void at_end(const FinalState&, const Reference&) override {}
 

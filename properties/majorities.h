@@ -17,10 +17,6 @@ namespace properties {
 
 class Majorities final : public Property {
  public:
-  std::string_view id() const override { return "S38"; }
-  std::string_view statement() const override {
-    return "each leader and each commit has a majority of those whom the log names as voters";
-  }
   bool waits_for_its_case() const override { return true; }
   void on_event(simnet::Time at, const env::EventRef& event, const Evidence& evidence) override;
   void at_end(const FinalState& /*final*/, const Reference& /*reference*/) override {}

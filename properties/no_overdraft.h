@@ -11,10 +11,6 @@ namespace properties {
 
 class NoOverdraft final : public Property {
  public:
-  std::string_view id() const override { return "S6"; }
-  std::string_view statement() const override {
-    return "limited accounts never go below zero, pending included";
-  }
   void on_event(simnet::Time at, const env::EventRef& event, const Evidence& evidence) override;
   void at_end(const FinalState& final, const Reference& reference) override;
 

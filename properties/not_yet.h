@@ -19,10 +19,6 @@ class NotYet final : public Property {
  public:
   explicit NotYet(Excuses& excuses) : excuses_(excuses) {}
 
-  std::string_view id() const override { return "S36"; }
-  std::string_view statement() const override {
-    return "no numbers are drawn, or can be known, before the moment that was announced for them";
-  }
   void on_event(simnet::Time at, const env::EventRef& event, const Evidence& evidence) override;
   void at_end(const FinalState& /*final*/, const Reference& /*reference*/) override {}
 

@@ -19,10 +19,6 @@ namespace properties {
 
 class OneAtATime final : public Property {
  public:
-  std::string_view id() const override { return "S21"; }
-  std::string_view statement() const override {
-    return "one bank key or intent per purchase at a time, and one job per lane";
-  }
   void on_event(simnet::Time at, const env::EventRef& event, const Evidence& evidence) override;
   void at_end(const FinalState& final, const Reference& reference) override;
 

@@ -15,10 +15,6 @@ namespace properties {
 
 class OneOwner final : public Property {
  public:
-  std::string_view id() const override { return "S2"; }
-  std::string_view statement() const override {
-    return "each copy of a number is sold once, and a ticket never changes its owner";
-  }
   void on_event(simnet::Time at, const env::EventRef& event, const Evidence& evidence) override;
   void at_end(const FinalState& final, const Reference& reference) override;
 

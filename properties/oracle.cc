@@ -4,77 +4,8 @@
 #include <map>
 #include <stdexcept>
 
-#include "properties/accounts/credentials.h"
-#include "properties/accounts/staff_rights.h"
-#include "properties/acknowledged.h"
-#include "properties/admission.h"
-#include "properties/audit_journal.h"
-#include "properties/buyers_learn.h"
-#include "properties/conservation.h"
-#include "properties/disputes_block.h"
-#include "properties/double_charge.h"
-#include "properties/drains.h"
-#include "properties/drawn_numbers.h"
 #include "properties/durability.h"
-#include "properties/duties/diligence.h"
-#include "properties/duties/live_pages.h"
-#include "properties/duties/manners.h"
-#include "properties/duties/page_memory.h"
-#include "properties/duties/planning.h"
-#include "properties/duties/request_log.h"
-#include "properties/duties/rotation.h"
-#include "properties/duties/scaling.h"
-#include "properties/duties/shedding.h"
-#include "properties/duties/shielding.h"
-#include "properties/duties/turns.h"
-#include "properties/everybody_learns.h"
-#include "properties/fleet_discipline.h"
-#include "properties/fresh_reads.h"
-#include "properties/garbled_commands.h"
-#include "properties/hold_discipline.h"
-#include "properties/homes.h"
-#include "properties/idempotency.h"
-#include "properties/lock_discipline.h"
-#include "properties/log_time.h"
-#include "properties/losses_settled.h"
-#include "properties/majorities.h"
-#include "properties/monitors/monitors.h"
-#include "properties/no_overdraft.h"
-#include "properties/not_yet.h"
-#include "properties/one_at_a_time.h"
-#include "properties/one_owner.h"
-#include "properties/oversell.h"
-#include "properties/page_agreement.h"
-#include "properties/page_honesty.h"
-#include "properties/pages/messages_shown.h"
-#include "properties/pages/offer_shown.h"
-#include "properties/pages/one_order.h"
-#include "properties/pages/right_answers.h"
-#include "properties/pages/tickets_shown.h"
-#include "properties/payout_once.h"
-#include "properties/prizes_paid.h"
-#include "properties/purchases_terminate.h"
-#include "properties/raft_safety.h"
-#include "properties/ready_in_time.h"
-#include "properties/recovers.h"
-#include "properties/refusals.h"
-#include "properties/replica_agreement.h"
-#include "properties/replicas_converge.h"
-#include "properties/return_spread.h"
-#include "properties/sale_ends.h"
-#include "properties/service.h"
-#include "properties/session_survival.h"
-#include "properties/settlement_of_purchases.h"
-#include "properties/shown_price.h"
-#include "properties/shown_results.h"
-#include "properties/spreads_load.h"
-#include "properties/steady_sales.h"
-#include "properties/stock_returns.h"
-#include "properties/taken_again.h"
-#include "properties/users_counted.h"
-#include "properties/voters_vote.h"
-#include "properties/winners_wait.h"
-#include "properties/within_limits.h"
+#include "properties/monitors/monitor.h"
 
 namespace properties {
 namespace {
@@ -105,90 +36,17 @@ store::Database* books_in(const env::EventRef& event, std::int64_t index) {
 Oracle::Oracle() {
   auto excuses = std::make_unique<Excuses>();
   excuses_ = excuses.get();
-  auto durability = std::make_unique<Durability>();
-  durability_ = durability.get();
-  properties_.push_back(std::make_unique<Oversell>());
-  properties_.push_back(std::make_unique<OneOwner>());
-  properties_.push_back(std::make_unique<DoubleCharge>());
-  properties_.push_back(std::make_unique<TakenAgain>());
-  properties_.push_back(std::make_unique<SettlementOfPurchases>());
-  properties_.push_back(std::make_unique<Conservation>());
-  properties_.push_back(std::make_unique<NoOverdraft>());
-  properties_.push_back(std::make_unique<Idempotency>());
-  properties_.push_back(std::make_unique<Acknowledged>());
-  properties_.push_back(std::move(durability));
-  properties_.push_back(std::make_unique<FreshReads>());
-  properties_.push_back(std::make_unique<ReplicaAgreement>());
-  properties_.push_back(std::make_unique<SaleEnds>());
-  properties_.push_back(std::make_unique<LogTime>());
-  properties_.push_back(std::make_unique<DrawnNumbers>());
-  properties_.push_back(std::make_unique<NotYet>(*excuses_));
-  properties_.push_back(std::make_unique<PrizesPaid>());
-  properties_.push_back(std::make_unique<LockDiscipline>());
-  properties_.push_back(std::make_unique<HoldDiscipline>());
-  properties_.push_back(std::make_unique<RaftSafety>(*excuses_));
-  properties_.push_back(std::make_unique<Majorities>());
-  properties_.push_back(std::make_unique<ShownResults>());
-  properties_.push_back(std::make_unique<InOrder>());
-  properties_.push_back(std::make_unique<OwnDataOnly>());
-  properties_.push_back(std::make_unique<Refusals>());
-  properties_.push_back(std::make_unique<PageHonesty>());
-  properties_.push_back(std::make_unique<PageAgreement>());
-  properties_.push_back(std::make_unique<ReturnSpread>());
-  properties_.push_back(std::make_unique<OneAtATime>());
-  properties_.push_back(std::make_unique<SpreadsLoad>());
-  properties_.push_back(std::make_unique<Homes>());
-  properties_.push_back(std::make_unique<Drains>());
-  properties_.push_back(std::make_unique<FleetDiscipline>());
-  properties_.push_back(std::make_unique<UsersCounted>());
-  properties_.push_back(std::make_unique<SessionSurvival>());
-  properties_.push_back(std::make_unique<AdmitsInTime>());
-  properties_.push_back(std::make_unique<NeverSentBack>());
-  properties_.push_back(std::make_unique<ShownPrice>());
-  properties_.push_back(std::make_unique<AuditJournal>());
-  properties_.push_back(std::make_unique<PayoutOnce>());
-  properties_.push_back(std::make_unique<DisputesBlock>());
-  properties_.push_back(std::make_unique<LossesSettled>());
-  properties_.push_back(std::make_unique<WithinLimits>());
-  properties_.push_back(std::make_unique<PageMemory>());
-  properties_.push_back(std::make_unique<OfferShown>(past_));
-  properties_.push_back(std::make_unique<TicketsShown>(past_));
-  properties_.push_back(std::make_unique<MessagesShown>(past_));
-  properties_.push_back(std::make_unique<RevokedIsRefused>());
-  properties_.push_back(std::make_unique<CodeWorksOnce>());
-  properties_.push_back(std::make_unique<OneOrder>());
-  properties_.push_back(std::make_unique<ValidIsAccepted>());
-  properties_.push_back(std::make_unique<StaffRights>());
-  properties_.push_back(std::make_unique<RightAnswers>());
-  properties_.push_back(std::make_unique<GarbledCommands>());
-  properties_.push_back(std::make_unique<Turns>());
-  properties_.push_back(std::make_unique<Rotation>());
-  properties_.push_back(std::make_unique<Shedding>());
-  properties_.push_back(std::make_unique<Scaling>());
-  properties_.push_back(std::make_unique<Manners>());
-  properties_.push_back(std::make_unique<RequestLog>());
-  properties_.push_back(std::move(excuses));
-  for (std::unique_ptr<Monitor>& monitor : all_monitors()) {
-    monitors_.push_back(monitor.get());
-    properties_.push_back(std::move(monitor));
+  std::unique_ptr<Property> excuses_owner = std::move(excuses);
+  const SharedEvidence shared{*excuses_, past_, audience_, pulse_, excuses_owner};
+  for (const PropertyRow& row : property_rows()) {
+    Property& property = *properties_.emplace_back(row.make(shared));
+    property.set_row(row);
+    if (auto* const monitor = dynamic_cast<Monitor*>(&property)) {
+      monitors_.push_back(monitor);
+    } else if (auto* const durability = dynamic_cast<Durability*>(&property)) {
+      durability_ = durability;
+    }
   }
-  properties_.push_back(std::make_unique<PurchasesTerminate>());
-  properties_.push_back(std::make_unique<StockReturns>());
-  properties_.push_back(std::make_unique<ReplicasConverge>());
-  properties_.push_back(std::make_unique<EverybodyLearns>(audience_));
-  properties_.push_back(std::make_unique<PageResolves>());
-  properties_.push_back(std::make_unique<WinnersWait>());
-  properties_.push_back(std::make_unique<BuyersLearn>());
-  properties_.push_back(std::make_unique<Recovers>(pulse_));
-  properties_.push_back(std::make_unique<ReadyInTime>());
-  properties_.push_back(std::make_unique<WaitersGetIn>());
-  properties_.push_back(std::make_unique<VotersVote>(*excuses_));
-  properties_.push_back(std::make_unique<Service>());
-  properties_.push_back(std::make_unique<SteadySales>());
-  properties_.push_back(std::make_unique<Diligence>());
-  properties_.push_back(std::make_unique<Planning>());
-  properties_.push_back(std::make_unique<Shielding>());
-  properties_.push_back(std::make_unique<LivePages>());
 }
 
 void Oracle::begin_from(store::Database& books, RequestHash hash) {

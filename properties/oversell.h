@@ -16,10 +16,6 @@ namespace properties {
 
 class Oversell final : public Property {
  public:
-  std::string_view id() const override { return "S1"; }
-  std::string_view statement() const override {
-    return "tickets sold and held never exceed tickets minted";
-  }
   void on_event(simnet::Time at, const env::EventRef& event, const Evidence& evidence) override;
   void at_end(const FinalState& final, const Reference& reference) override;
 

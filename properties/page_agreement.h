@@ -22,10 +22,6 @@ namespace properties {
 
 class PageAgreement final : public Property {
  public:
-  std::string_view id() const override { return "S35"; }
-  std::string_view statement() const override {
-    return "what a page says of orders, carts and balances is what the ledger holds";
-  }
   void on_event(simnet::Time at, const env::EventRef& event, const Evidence& evidence) override;
   void at_end(const FinalState& final, const Reference& reference) override;
 

@@ -23,10 +23,6 @@ namespace properties {
 
 class PageHonesty final : public Property {
  public:
-  std::string_view id() const override { return "S19"; }
-  std::string_view statement() const override {
-    return "a page calls nothing done before the ledger does, and asks for one thing under one key";
-  }
   void on_event(simnet::Time at, const env::EventRef& event, const Evidence& evidence) override;
   void at_end(const FinalState&, const Reference&) override {}
 
@@ -48,10 +44,6 @@ class PageHonesty final : public Property {
 
 class PageResolves final : public Property {
  public:
-  std::string_view id() const override { return "L8"; }
-  std::string_view statement() const override {
-    return "whatever a page shows as under way comes to an end";
-  }
   void on_event(simnet::Time at, const env::EventRef& event, const Evidence& evidence) override;
   void at_end(const FinalState& final, const Reference& reference) override;
 

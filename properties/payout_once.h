@@ -14,10 +14,6 @@ namespace properties {
 
 class PayoutOnce final : public Property {
  public:
-  std::string_view id() const override { return "S31"; }
-  std::string_view statement() const override {
-    return "the bank never pays out more than a user asked for";
-  }
   void on_event(simnet::Time at, const env::EventRef& event, const Evidence& evidence) override;
   void at_end(const FinalState& final, const Reference& reference) override;
 

@@ -13,10 +13,6 @@ namespace properties {
 
 class PrizesPaid final : public Property {
  public:
-  std::string_view id() const override { return "S13"; }
-  std::string_view statement() const override {
-    return "each prize is credited once, to the owner of the ticket, and nobody else gets anything";
-  }
   void on_event(simnet::Time, const env::EventRef&, const Evidence&) override {}
   void at_end(const FinalState& final, const Reference& reference) override;
 

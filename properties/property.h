@@ -10,6 +10,7 @@
 #include <vector>
 
 #include "properties/book_rows.h"
+#include "properties/catalogue.h"
 #include "simnet/time.h"
 #include "system/env/event.h"
 
@@ -73,8 +74,10 @@ struct FinalState {
 class Property {
  public:
   virtual ~Property() = default;
-  virtual std::string_view id() const = 0;
-  virtual std::string_view statement() const = 0;
+  // REQUIRES: it is called before any other function.
+  void set_row(const PropertyRow& row) { row_ = &row; }
+  std::string_view id() const { return row_->id; }
+  std::string_view statement() const { return row_->statement; }
   // Whether it judges only universes in which no fault struck.
   virtual bool without_faults_only() const { return false; }
   // Whether many universes give it nothing to judge.
@@ -107,6 +110,7 @@ class Property {
 
  private:
   static constexpr std::size_t kKept = 8;
+  const PropertyRow* row_ = nullptr;
   std::uint64_t checks_ = 0;
   std::uint64_t violation_count_ = 0;
   std::vector<Violation> violations_;

@@ -14,11 +14,6 @@ namespace properties {
 
 class PurchasesTerminate final : public Property {
  public:
-  std::string_view id() const override { return "L1"; }
-  std::string_view statement() const override {
-    return "after healing every purchase is terminal, SUSPENSE = CLEARING = 0, every user has "
-           "answers";
-  }
   void on_event(simnet::Time at, const env::EventRef& event, const Evidence& evidence) override;
   void at_end(const FinalState& final, const Reference& reference) override;
 };

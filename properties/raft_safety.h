@@ -25,10 +25,6 @@ class RaftSafety final : public Property {
  public:
   explicit RaftSafety(Excuses& excuses) : excuses_(excuses) {}
 
-  std::string_view id() const override { return "S20"; }
-  std::string_view statement() const override {
-    return "one leader per term, logs match, leaders hold what is committed, votes are kept";
-  }
   void on_event(simnet::Time at, const env::EventRef& event, const Evidence& evidence) override;
   void at_end(const FinalState&, const Reference&) override {}
 

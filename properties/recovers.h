@@ -15,10 +15,6 @@ class Recovers final : public Property {
  public:
   explicit Recovers(const Pulse& pulse) : pulse_(pulse) {}
 
-  std::string_view id() const override { return "L6"; }
-  std::string_view statement() const override {
-    return "soon after a failure, or the loss of one region, nine of ten requests are answered";
-  }
   bool waits_for_its_case() const override { return true; }
   void on_event(simnet::Time, const env::EventRef&, const Evidence&) override {}
   void at_end(const FinalState& final, const Reference& reference) override;

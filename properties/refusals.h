@@ -15,10 +15,6 @@ namespace properties {
 
 class Refusals final : public Property {
  public:
-  std::string_view id() const override { return "S37"; }
-  std::string_view statement() const override {
-    return "nobody gets anything with the ids of others, with forged headers, or by a back door";
-  }
   bool waits_for_its_case() const override { return true; }
   void on_event(simnet::Time at, const env::EventRef& event, const Evidence& evidence) override;
   void at_end(const FinalState& /*final*/, const Reference& /*reference*/) override {}

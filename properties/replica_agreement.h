@@ -44,10 +44,6 @@ class WholeBooks {
 
 class ReplicaAgreement final : public Property {
  public:
-  std::string_view id() const override { return "S10"; }
-  std::string_view statement() const override {
-    return "replicas that have applied the same entries hold the same state";
-  }
   void on_event(simnet::Time at, const env::EventRef& event, const Evidence& evidence) override;
   void at_end(const FinalState& final, const Reference& reference) override;
 

@@ -15,10 +15,6 @@ namespace properties {
 
 class SaleEnds final : public Property {
  public:
-  std::string_view id() const override { return "S11"; }
-  std::string_view statement() const override {
-    return "no ticket is issued after the close, and a draw never goes back";
-  }
   void on_event(simnet::Time at, const env::EventRef& event, const Evidence& evidence) override;
   void at_end(const FinalState&, const Reference&) override {}
 

@@ -19,10 +19,6 @@ namespace properties {
 
 class Service final : public Property {
  public:
-  std::string_view id() const override { return "L12"; }
-  std::string_view statement() const override {
-    return "without faults each request is answered at the first try, and holds end in time";
-  }
   bool without_faults_only() const override { return true; }
   void on_event(simnet::Time at, const env::EventRef& event, const Evidence& evidence) override;
   void at_end(const FinalState& final, const Reference& reference) override;

@@ -19,10 +19,6 @@ namespace properties {
 
 class SessionSurvival final : public Property {
  public:
-  std::string_view id() const override { return "S26"; }
-  std::string_view statement() const override {
-    return "session versions grow one by one, and an acknowledged session write survives";
-  }
   void on_event(simnet::Time at, const env::EventRef& event, const Evidence& evidence) override;
   void at_end(const FinalState& final, const Reference& reference) override;
 

@@ -16,10 +16,6 @@ namespace properties {
 
 class ShownPrice final : public Property {
  public:
-  std::string_view id() const override { return "S29"; }
-  std::string_view statement() const override {
-    return "a buyer is sold tickets at the price that he was shown, or not at all";
-  }
   void on_event(simnet::Time at, const env::EventRef& event, const Evidence& evidence) override;
   void at_end(const FinalState&, const Reference&) override {}
 

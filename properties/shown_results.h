@@ -21,10 +21,6 @@ namespace properties {
 
 class ShownResults final : public Property {
  public:
-  std::string_view id() const override { return "S16"; }
-  std::string_view statement() const override {
-    return "every result on a page is the ledger's, and none is shown before it is published";
-  }
   bool waits_for_its_case() const override { return true; }
   void on_event(simnet::Time at, const env::EventRef& event, const Evidence& evidence) override;
   void at_end(const FinalState&, const Reference&) override {}
@@ -36,10 +32,6 @@ class ShownResults final : public Property {
 
 class InOrder final : public Property {
  public:
-  std::string_view id() const override { return "S17"; }
-  std::string_view statement() const override {
-    return "a page shows the messages of a topic in order, and leaves none out unannounced";
-  }
   bool waits_for_its_case() const override { return true; }
   void on_event(simnet::Time at, const env::EventRef& event, const Evidence& evidence) override;
   void at_end(const FinalState&, const Reference&) override {}
@@ -54,8 +46,6 @@ class InOrder final : public Property {
 
 class OwnDataOnly final : public Property {
  public:
-  std::string_view id() const override { return "S18"; }
-  std::string_view statement() const override { return "nobody sees what belongs to another user"; }
   void on_event(simnet::Time at, const env::EventRef& event, const Evidence& evidence) override;
   void at_end(const FinalState&, const Reference&) override {}
 

@@ -34,10 +34,6 @@ namespace properties {
 
 class SpreadsLoad final : public Property {
  public:
-  std::string_view id() const override { return "S22"; }
-  std::string_view statement() const override {
-    return "no call goes to a server that fails or is swamped, and few are repeated";
-  }
   void on_event(simnet::Time at, const env::EventRef& event, const Evidence& evidence) override;
   void at_end(const FinalState&, const Reference&) override {}
 

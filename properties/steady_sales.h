@@ -18,10 +18,6 @@ namespace properties {
 
 class SteadySales final : public Property {
  public:
-  std::string_view id() const override { return "L13"; }
-  std::string_view statement() const override {
-    return "without faults, buyers wait at most twice as long while prizes are paid";
-  }
   bool without_faults_only() const override { return true; }
   void on_event(simnet::Time at, const env::EventRef& event, const Evidence& evidence) override;
   void at_end(const FinalState& final, const Reference& reference) override;

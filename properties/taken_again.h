@@ -14,11 +14,6 @@ namespace properties {
 
 class TakenAgain final : public Property {
  public:
-  std::string_view id() const override { return "S32"; }
-  std::string_view statement() const override {
-    return "what a bank takes twice or fails to refund is put on the user's balance, and nothing "
-           "else is";
-  }
   void on_event(simnet::Time, const env::EventRef&, const Evidence&) override {}
   void at_end(const FinalState& final, const Reference& reference) override;
 

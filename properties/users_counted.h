@@ -22,10 +22,6 @@ namespace properties {
 
 class UsersCounted final : public Property {
  public:
-  std::string_view id() const override { return "S25"; }
-  std::string_view statement() const override {
-    return "the number of users who are here is known, but for those who just came or went";
-  }
   void on_event(simnet::Time at, const env::EventRef& event, const Evidence& evidence) override;
   void at_end(const FinalState& final, const Reference& reference) override;
 

@@ -19,10 +19,6 @@ class VotersVote final : public Property {
  public:
   explicit VotersVote(Excuses& excuses) : excuses_(excuses) {}
 
-  std::string_view id() const override { return "L11"; }
-  std::string_view statement() const override {
-    return "no restart costs a replica its vote, and after healing all vote whose disks are sound";
-  }
   void on_event(simnet::Time at, const env::EventRef& event, const Evidence& evidence) override;
   void at_end(const FinalState& final, const Reference& reference) override;
 

@@ -10,10 +10,6 @@ namespace properties {
 
 class WinnersWait final : public Property {
  public:
-  std::string_view id() const override { return "L5"; }
-  std::string_view statement() const override {
-    return "after healing every draw has its numbers, and all winners have their money";
-  }
   void on_event(simnet::Time, const env::EventRef&, const Evidence&) override {}
   void at_end(const FinalState& final, const Reference& reference) override;
 };

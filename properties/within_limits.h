@@ -11,10 +11,6 @@ namespace properties {
 
 class WithinLimits final : public Property {
  public:
-  std::string_view id() const override { return "S48"; }
-  std::string_view statement() const override {
-    return "nobody buys beyond his limits, during his break, or while staff forbid it";
-  }
   bool waits_for_its_case() const override { return true; }
   void on_event(simnet::Time at, const env::EventRef& event, const Evidence& evidence) override;
   void at_end(const FinalState& /*final*/, const Reference& /*reference*/) override {}

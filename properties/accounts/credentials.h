@@ -12,12 +12,6 @@ namespace properties {
 // S54: what was never valid, has run out or was revoked is refused. A password is replaced once at
 // most, and while a second factor is on, a password alone is not enough.
 class RevokedIsRefused final : public AccountProperty {
- public:
-  std::string_view id() const override { return "S54"; }
-  std::string_view statement() const override {
-    return "a sign-in, password or recovery code that was revoked is refused";
-  }
-
  private:
   void judge(const AccountCase& it, const Outside& outside) override;
 };
@@ -25,22 +19,12 @@ class RevokedIsRefused final : public AccountProperty {
 // S55: a code of a second factor works once, and only near its time. A recovery code sets one
 // password.
 class CodeWorksOnce final : public AccountProperty {
- public:
-  std::string_view id() const override { return "S55"; }
-  std::string_view statement() const override { return "a one-time code works once"; }
-
  private:
   void judge(const AccountCase& it, const Outside& outside) override;
 };
 
 // S57: the other direction, without which a website that refuses everybody would pass.
 class ValidIsAccepted final : public AccountProperty {
- public:
-  std::string_view id() const override { return "S57"; }
-  std::string_view statement() const override {
-    return "a valid sign-in, password or code is never called wrong";
-  }
-
  private:
   void judge(const AccountCase& it, const Outside& outside) override;
 };

@@ -17,10 +17,6 @@ namespace properties {
 
 class StaffRights final : public Property {
  public:
-  std::string_view id() const override { return "S58"; }
-  std::string_view statement() const override {
-    return "staff do what their present role allows, and nothing about themselves";
-  }
   bool waits_for_its_case() const override { return true; }
   void on_event(simnet::Time at, const env::EventRef& event, const Evidence& evidence) override;
   void at_end(const FinalState& /*final*/, const Reference& /*reference*/) override {}

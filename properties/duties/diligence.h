@@ -16,12 +16,6 @@
 namespace properties {
 
 class Diligence final : public BeforeFaults {
- public:
-  std::string_view id() const override { return "L14"; }
-  std::string_view statement() const override {
-    return "until a fault strikes, workers and auditor do each piece of work soon, and once";
-  }
-
  private:
   void judge(simnet::Time at, const env::EventRef& event, const Evidence& evidence) override;
   void on_command(simnet::Time at, const lottery::Command& command, const lottery::Reply& reply);

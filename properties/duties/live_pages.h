@@ -15,12 +15,6 @@
 namespace properties {
 
 class LivePages final : public BeforeFaults {
- public:
-  std::string_view id() const override { return "L17"; }
-  std::string_view statement() const override {
-    return "until a fault strikes, pages stay connected, fill soon, and show how many are here";
-  }
-
  private:
   void judge(simnet::Time at, const env::EventRef& event, const Evidence& evidence) override;
   void on_count(const lottery::PageShowed& showed);

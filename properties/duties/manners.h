@@ -23,10 +23,6 @@ namespace properties {
 
 class Manners final : public Property {
  public:
-  std::string_view id() const override { return "S45"; }
-  std::string_view statement() const override {
-    return "a page says what is under way and who waits, and repeats requests at a measured pace";
-  }
   bool waits_for_its_case() const override { return true; }
   void on_event(simnet::Time at, const env::EventRef& event, const Evidence& evidence) override;
   void at_end(const FinalState& /*final*/, const Reference& /*reference*/) override {}

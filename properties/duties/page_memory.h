@@ -12,10 +12,6 @@ namespace properties {
 
 class PageMemory final : public Property {
  public:
-  std::string_view id() const override { return "S49"; }
-  std::string_view statement() const override {
-    return "a page keeps what it knows until a server tells it something newer";
-  }
   bool waits_for_its_case() const override { return true; }
   void on_event(simnet::Time at, const env::EventRef& event, const Evidence& evidence) override;
   void at_end(const FinalState& /*final*/, const Reference& /*reference*/) override {}

@@ -20,12 +20,6 @@
 namespace properties {
 
 class Planning final : public BeforeFaults {
- public:
-  std::string_view id() const override { return "L15"; }
-  std::string_view statement() const override {
-    return "until a fault strikes, a planner knows the load, and its plans are carried out soon";
-  }
-
  private:
   struct Forecast {
     simnet::Time at;

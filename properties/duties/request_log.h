@@ -16,10 +16,6 @@ namespace properties {
 
 class RequestLog final : public Property {
  public:
-  std::string_view id() const override { return "S46"; }
-  std::string_view statement() const override {
-    return "each answer to an order is in the log of an edge, as the user has received it";
-  }
   bool waits_for_its_case() const override { return true; }
   void on_event(simnet::Time at, const env::EventRef& event, const Evidence& evidence) override;
   void at_end(const FinalState& /*final*/, const Reference& /*reference*/) override {}

@@ -18,11 +18,6 @@ namespace properties {
 
 class Rotation final : public Property {
  public:
-  std::string_view id() const override { return "S42"; }
-  std::string_view statement() const override {
-    return "an edge leaves out the servers that fail, for the stated time, and then uses them "
-           "again";
-  }
   bool waits_for_its_case() const override { return true; }
   void on_event(simnet::Time at, const env::EventRef& event, const Evidence& evidence) override;
   void at_end(const FinalState& /*final*/, const Reference& /*reference*/) override {}

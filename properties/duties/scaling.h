@@ -15,10 +15,6 @@ namespace properties {
 
 class Scaling final : public Property {
  public:
-  std::string_view id() const override { return "S44"; }
-  std::string_view statement() const override {
-    return "app servers are added at once when the load needs them, and given back one by one";
-  }
   bool waits_for_its_case() const override { return true; }
   void on_event(simnet::Time at, const env::EventRef& event, const Evidence& evidence) override;
   void at_end(const FinalState& /*final*/, const Reference& /*reference*/) override {}

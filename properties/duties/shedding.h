@@ -22,10 +22,6 @@ namespace properties {
 
 class Shedding final : public Property {
  public:
-  std::string_view id() const override { return "S43"; }
-  std::string_view statement() const override {
-    return "edges and workers hold requests back when servers are overloaded, and only then";
-  }
   bool waits_for_its_case() const override { return true; }
   void on_event(simnet::Time at, const env::EventRef& event, const Evidence& evidence) override;
   void at_end(const FinalState& /*final*/, const Reference& /*reference*/) override {}

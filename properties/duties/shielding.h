@@ -17,12 +17,6 @@
 namespace properties {
 
 class Shielding final : public BeforeFaults {
- public:
-  std::string_view id() const override { return "L16"; }
-  std::string_view statement() const override {
-    return "until a fault strikes, edges answer themselves what is the same for everybody";
-  }
-
  private:
   struct Asked {
     simnet::Time first;

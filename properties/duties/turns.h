@@ -18,13 +18,6 @@
 namespace properties {
 
 class Turns final : public BeforeFaults {
- public:
-  std::string_view id() const override { return "S40"; }
-  std::string_view statement() const override {
-    return "until a fault strikes, users get into the sale in turn, once, and as soon as there is "
-           "room";
-  }
-
  private:
   struct Asked {
     simnet::Time came;

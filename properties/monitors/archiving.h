@@ -15,10 +15,6 @@ namespace properties {
 
 class Archiving final : public Monitor {
  public:
-  std::string_view id() const override { return "S71"; }
-  std::string_view statement() const override {
-    return "old rows move to the archive on time, and a purchase takes all its rows along";
-  }
   void on_tracepoint(const Context& context, const probe::Tracepoint& point) override;
   void on_event(simnet::Time at, const env::EventRef& event, const Evidence& evidence) override;
 

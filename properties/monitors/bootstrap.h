@@ -13,11 +13,6 @@ namespace properties {
 
 class Bootstrap final : public Monitor {
  public:
-  std::string_view id() const override { return "S81"; }
-  std::string_view statement() const override {
-    return "bootstrap needs every initial voter, and a replica with a replaced disk does not count "
-           "as one";
-  }
   void on_tracepoint(const Context& context, const probe::Tracepoint& point) override;
 
  private:

@@ -13,10 +13,6 @@ namespace properties {
 
 class CallSlots final : public Monitor {
  public:
-  std::string_view id() const override { return "S72"; }
-  std::string_view statement() const override {
-    return "workers and cashiers count their free call slots correctly";
-  }
   void on_tracepoint(const Context& context, const probe::Tracepoint& point) override;
 
  private:

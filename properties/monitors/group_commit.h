@@ -14,10 +14,6 @@ namespace properties {
 
 class GroupCommit final : public Monitor {
  public:
-  std::string_view id() const override { return "S68"; }
-  std::string_view statement() const override {
-    return "commands enter the log in order, within the limits and delays of group commit";
-  }
   void on_tracepoint(const Context& context, const probe::Tracepoint& point) override;
 
  private:

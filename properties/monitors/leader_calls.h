@@ -12,10 +12,6 @@ namespace properties {
 
 class LeaderCalls final : public Monitor {
  public:
-  std::string_view id() const override { return "S69"; }
-  std::string_view statement() const override {
-    return "the leader changes members and hands over safely, and other replicas point to it";
-  }
   void on_tracepoint(const Context& context, const probe::Tracepoint& point) override;
 
  private:

@@ -14,11 +14,6 @@ namespace properties {
 
 class LeaderClock final : public Monitor {
  public:
-  std::string_view id() const override { return "S74"; }
-  std::string_view statement() const override {
-    return "a leader compares its clock when it has a reason, and stamps entries with the voters' "
-           "median";
-  }
   void on_tracepoint(const Context& context, const probe::Tracepoint& point) override;
 
  private:

@@ -13,10 +13,6 @@ namespace properties {
 
 class LedgerCallers final : public Monitor {
  public:
-  std::string_view id() const override { return "S70"; }
-  std::string_view statement() const override {
-    return "services send the ledger well-formed calls for work that is due, and follow its leader";
-  }
   void on_tracepoint(const Context& context, const probe::Tracepoint& point) override;
 
  private:

@@ -12,10 +12,6 @@ namespace properties {
 
 class LedgerReads final : public Monitor {
  public:
-  std::string_view id() const override { return "S67"; }
-  std::string_view statement() const override {
-    return "every read of the ledger is right, and waits exactly as long as its freshness needs";
-  }
   void on_tracepoint(const Context& context, const probe::Tracepoint& point) override;
 
  private:

@@ -11,11 +11,6 @@ namespace properties {
 
 class LedgerRetries final : public Monitor {
  public:
-  std::string_view id() const override { return "S75"; }
-  std::string_view statement() const override {
-    return "a client repeats exactly the commands that cannot have been appended, until their "
-           "deadline";
-  }
   void on_tracepoint(const Context& context, const probe::Tracepoint& point) override;
 
  private:

@@ -18,11 +18,6 @@ struct BackupListed {
 
 class LogFiles final : public Monitor {
  public:
-  std::string_view id() const override { return "S63"; }
-  std::string_view statement() const override {
-    return "the files of a replica's log have their redundancy, and drop records only into the "
-           "history";
-  }
   void on_tracepoint(const Context& context, const probe::Tracepoint& point) override;
 
  private:

@@ -13,10 +13,6 @@ namespace properties {
 
 class LogWrites final : public Monitor {
  public:
-  std::string_view id() const override { return "S80"; }
-  std::string_view statement() const override {
-    return "a replica makes the log that it finds durable before it adds to it";
-  }
   void on_tracepoint(const Context& context, const probe::Tracepoint& point) override;
 
  private:

@@ -11,10 +11,6 @@ namespace properties {
 
 class LoginCache final : public Monitor {
  public:
-  std::string_view id() const override { return "S79"; }
-  std::string_view statement() const override {
-    return "a sign-in is cached for two seconds, and longer only while the ledger is silent";
-  }
   void on_tracepoint(const Context& context, const probe::Tracepoint& point) override;
 
  private:

@@ -14,10 +14,6 @@ namespace properties {
 
 class PaymentSteps final : public Monitor {
  public:
-  std::string_view id() const override { return "S76"; }
-  std::string_view statement() const override {
-    return "a cashier takes each payment to its next step, and records what it learns";
-  }
   void on_event(simnet::Time at, const env::EventRef& event, const Evidence& evidence) override;
   void on_tracepoint(const Context& context, const probe::Tracepoint& point) override;
 

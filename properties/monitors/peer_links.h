@@ -13,11 +13,6 @@ namespace properties {
 
 class PeerLinks final : public Monitor {
  public:
-  std::string_view id() const override { return "S64"; }
-  std::string_view statement() const override {
-    return "a link between replicas sends its queue at once, keeps it bounded, and reconnects with "
-           "backoff";
-  }
   void on_tracepoint(const Context& context, const probe::Tracepoint& point) override;
 
  private:

@@ -13,10 +13,6 @@ namespace properties {
 
 class Polling final : public Monitor {
  public:
-  std::string_view id() const override { return "S77"; }
-  std::string_view statement() const override {
-    return "workers and cashiers poll sooner while work waits, and otherwise at their usual rate";
-  }
   void on_tracepoint(const Context& context, const probe::Tracepoint& point) override;
 
  private:

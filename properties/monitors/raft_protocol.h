@@ -15,10 +15,6 @@ namespace properties {
 
 class RaftProtocol final : public Monitor {
  public:
-  std::string_view id() const override { return "S61"; }
-  std::string_view statement() const override {
-    return "every step of a Raft node follows the protocol";
-  }
   void on_tracepoint(const Context& context, const probe::Tracepoint& point) override;
 
  private:

@@ -15,10 +15,6 @@ namespace properties {
 
 class RateLimits final : public Monitor {
  public:
-  std::string_view id() const override { return "S78"; }
-  std::string_view statement() const override {
-    return "an address or a name is refused when it has used up its tries, and only then";
-  }
   void on_tracepoint(const Context& context, const probe::Tracepoint& point) override;
 
  private:

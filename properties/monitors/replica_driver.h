@@ -12,10 +12,6 @@ namespace properties {
 
 class ReplicaDriver final : public Monitor {
  public:
-  std::string_view id() const override { return "S62"; }
-  std::string_view statement() const override {
-    return "a replica saves, reports and compacts what Raft decides, without delay";
-  }
   void on_tracepoint(const Context& context, const probe::Tracepoint& point) override;
   void on_event(simnet::Time at, const env::EventRef& event, const Evidence& evidence) override;
 

@@ -20,10 +20,6 @@ struct RegistryAnswered {
 
 class SiteRequests final : public Monitor {
  public:
-  std::string_view id() const override { return "S73"; }
-  std::string_view statement() const override {
-    return "the website shows what the API told it, and is unavailable only if that was";
-  }
   void on_tracepoint(const Context& context, const probe::Tracepoint& point) override;
 
  private:

@@ -10,11 +10,6 @@ namespace properties {
 
 class SnapshotTransfers final : public Monitor {
  public:
-  std::string_view id() const override { return "S65"; }
-  std::string_view statement() const override {
-    return "a snapshot is sent when Raft asks, resumes where it broke off, and leaves no files "
-           "behind";
-  }
   void on_tracepoint(const Context& context, const probe::Tracepoint& point) override;
 
  private:

@@ -12,11 +12,6 @@ namespace properties {
 
 class VoteRecovery final : public Monitor {
  public:
-  std::string_view id() const override { return "S66"; }
-  std::string_view statement() const override {
-    return "a replica that cannot trust its disk asks the voters before it votes, and no other one "
-           "does";
-  }
   void on_tracepoint(const Context& context, const probe::Tracepoint& point) override;
   void on_event(simnet::Time at, const env::EventRef& event, const Evidence& evidence) override;
 

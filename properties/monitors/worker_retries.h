@@ -12,10 +12,6 @@ namespace properties {
 
 class WorkerRetries final : public Monitor {
  public:
-  std::string_view id() const override { return "S82"; }
-  std::string_view statement() const override {
-    return "workers and cashiers retry a few times, with pauses, and only what has failed";
-  }
   void on_tracepoint(const Context& context, const probe::Tracepoint& point) override;
 
  private:

@@ -17,10 +17,6 @@ class MessagesShown final : public Property {
   // Ownership: `past` outlives it, and sees each event first.
   explicit MessagesShown(const Past& past) : past_(past) {}
 
-  std::string_view id() const override { return "S52"; }
-  std::string_view statement() const override {
-    return "messages fit what the ledger has done, and good news is no alert";
-  }
   bool waits_for_its_case() const override { return true; }
   void on_event(simnet::Time at, const env::EventRef& event, const Evidence& evidence) override;
   void at_end(const FinalState& /*final*/, const Reference& /*reference*/) override {}

@@ -21,10 +21,6 @@ class OfferShown final : public Property {
   // Ownership: `past` outlives it, and sees each event first.
   explicit OfferShown(const Past& past) : past_(past) {}
 
-  std::string_view id() const override { return "S50"; }
-  std::string_view statement() const override {
-    return "the first page tells price and odds truly, and never hides that a draw is on sale";
-  }
   bool waits_for_its_case() const override { return true; }
   void on_event(simnet::Time at, const env::EventRef& event, const Evidence& evidence) override;
   void at_end(const FinalState& /*final*/, const Reference& /*reference*/) override {}

@@ -19,10 +19,6 @@ namespace properties {
 
 class OneOrder final : public Property {
  public:
-  std::string_view id() const override { return "S56"; }
-  std::string_view statement() const override {
-    return "one order of a user is one order in the ledger, whoever repeats it";
-  }
   bool waits_for_its_case() const override { return true; }
   void on_event(simnet::Time at, const env::EventRef& event, const Evidence& evidence) override;
   void at_end(const FinalState& /*final*/, const Reference& /*reference*/) override {}

@@ -11,10 +11,6 @@ namespace properties {
 
 class RightAnswers final : public Property {
  public:
-  std::string_view id() const override { return "S59"; }
-  std::string_view statement() const override {
-    return "a mistyped, forged or rare request gets its documented answer";
-  }
   bool waits_for_its_case() const override { return true; }
   void on_event(simnet::Time at, const env::EventRef& event, const Evidence& evidence) override;
   void at_end(const FinalState& /*final*/, const Reference& /*reference*/) override {}

@@ -23,10 +23,6 @@ class TicketsShown final : public Property {
   // Ownership: `past` outlives it, and sees each event first.
   explicit TicketsShown(const Past& past) : past_(past) {}
 
-  std::string_view id() const override { return "S51"; }
-  std::string_view statement() const override {
-    return "a player finds each of his tickets, with its true state and result";
-  }
   bool waits_for_its_case() const override { return true; }
   void on_event(simnet::Time at, const env::EventRef& event, const Evidence& evidence) override;
   void at_end(const FinalState& /*final*/, const Reference& /*reference*/) override {}

@@ -30,6 +30,7 @@ class PulseTest : public testing::Test {
   }
   std::uint64_t violations(const std::vector<Span>& steady) {
     Recovers recovers(pulse);
+    recovers.set_row(*find_property("L6"));
     FinalState final{};
     final.healed = true;
     final.steady = steady;

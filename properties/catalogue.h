@@ -1,0 +1,43 @@
+// The list of all properties. A new property needs a row in catalogue.cc, from which the oracle,
+// `drawproof properties` and docs/reference/properties.md follow.
+#pragma once
+
+#include <memory>
+#include <span>
+#include <string>
+#include <string_view>
+
+namespace properties {
+
+class Audience;
+class Excuses;
+class Past;
+class Property;
+class Pulse;
+
+// What several properties of one oracle read. A property names what it needs in its constructor.
+struct SharedEvidence {
+  Excuses& excuses;
+  Past& past;
+  Audience& audience;
+  Pulse& pulse;
+  std::unique_ptr<Property>& excuses_owner;  // is empty once the row of Excuses has been made
+};
+
+struct PropertyRow {
+  std::string_view id;    // in traces and JSON; S for safety, L for liveness
+  std::string_view name;  // for people, beside the id
+  std::string_view statement;
+  std::unique_ptr<Property> (*make)(const SharedEvidence&) = nullptr;
+
+  bool is_liveness() const { return id.starts_with('L'); }
+};
+
+// In the order in which they are checked and reported.
+std::span<const PropertyRow> property_rows();
+// Null: there is none.
+const PropertyRow* find_property(std::string_view id);
+// "S3 no-double-charge". Any other text, such as "abort", stays as it is.
+std::string label_of(std::string_view id);
+
+}  // namespace properties
