@@ -1,4 +1,5 @@
 // The lottery, for the commands that every program has.
+#include "properties/catalogue.h"
 #include "properties/oracle.h"
 #include "traces/cli/command.h"
 #include "traces/cli/report.h"
@@ -63,6 +64,9 @@ struct Lottery final : commands::System {
     return run ? std::optional(write(*run)) : std::nullopt;
   }
   std::string origin_of(const traces::Trace& trace) const override { return cli::origin_of(trace); }
+  std::string label_of(const std::string& property) const override {
+    return properties::label_of(property);
+  }
   std::string trace_of_dead(const std::string& scenario, std::uint64_t seed,
                             const std::string& message) const override {
     return cli::trace_of_dead(loaded(scenario), seed, message);

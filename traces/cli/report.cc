@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <cstdio>
 
+#include "properties/catalogue.h"
 #include "properties/reference/games.h"
 #include "properties/repeats.h"
 #include "system/lottery/protocol/game.h"
@@ -228,8 +229,8 @@ void print_properties(const Report& report, bool verbose) {
     holding += verdict == "holds" ? 1 : 0;
     open += verdict == "no verdict" || verdict == "not checked" ? 1 : 0;
     if (verbose || verdict == "VIOLATED") {
-      traces::say("  {:4} {:12} {:9} checks  {}\n", property.id, verdict.data(), property.checks,
-                  property.statement);
+      traces::say("  {:26} {:12} {:9} checks  {}\n", properties::label_of(property.id),
+                  verdict.data(), property.checks, property.statement);
       print_violations(property, verbose);
     }
   }

@@ -196,7 +196,7 @@ void add_run(CLI::App& program, const std::string& called_as, Action& action) {
       ->needs(seeds);
   run->add_option(
          "--quota", options->quota_file,
-         "Sweep: exit with code 7 if a rare situation (probe) was reached less often than\n"
+         "Sweep: exit with code 7 if a coverage probe fired less often than\n"
          "this JSON file demands. For the shipped scenarios: properties/probes.json")
       ->needs(seeds)
       ->excludes("--plan")
@@ -226,7 +226,7 @@ void add_run(CLI::App& program, const std::string& called_as, Action& action) {
       ->excludes(seeds);
   run->add_flag("--force", options->force, "Replace files that exist already");
   run->add_flag("--verbose", options->verbose,
-                "Print every property that holds, and every rare situation that was never reached");
+                "Print every property that holds, and every coverage probe that never fired");
   run->add_option("--explain", options->explain,
                   "How long to look for the smallest run with the same failure, before the report\n"
                   "says why a run failed; 0: do not explain failures")

@@ -2,6 +2,7 @@
 
 #include <map>
 
+#include "properties/catalogue.h"
 #include "traces/cli/curves.h"
 
 namespace cli {
@@ -29,7 +30,7 @@ RunTally tally_of(const properties::Report& report) {
     tried = {property.id, property.statement, property.checks, ""};
     if (!property.violations.empty()) {
       tried.violation = property.violations.front().what;
-      tally.wrong.push_back(property.id + ": " + tried.violation);
+      tally.wrong.push_back(properties::label_of(property.id) + ": " + tried.violation);
     }
   }
   for (const auto& [state, count] : report.tally.purchases_by_state) {

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "properties/catalogue.h"
 #include "system/rpc/codec.h"
 #include "traces/cli/report.h"
 #include "traces/cli/run_tally.h"
@@ -111,7 +112,7 @@ void print_summary(const RunOptions& options, const Summary& summary) {
     holding += !violated && tried.checks > 0 ? 1 : 0;
     open += !violated && tried.checks == 0 ? 1 : 0;
     if (options.verbose || violated) {
-      traces::say("  {:4} {:9} {:10} checks  {}\n", tried.id,
+      traces::say("  {:26} {:9} {:10} checks  {}\n", properties::label_of(tried.id),
                   violated           ? "VIOLATED"
                   : tried.checks > 0 ? "holds"
                                      : "unchecked",

@@ -107,8 +107,8 @@ void print_findings(std::FILE* out, const System& system,
                     const std::vector<FindingView>& findings) {
   for (const FindingView& finding : findings) {
     const std::string& kind = std::string(to_string(finding.cause.kind));
-    traces::say(out, "  {:4} {:17} in {} runs ({})\n", finding.cause.property, kind, finding.count,
-                seeds_text(finding));
+    traces::say(out, "  {:4} {:17} in {} runs ({})\n", system.label_of(finding.cause.property),
+                kind, finding.count, seeds_text(finding));
     traces::say(out, "       {}\n", one_line(finding.message, 300));
     traces::say(out, "       {}\n", reproduce(system, finding));
     if (!finding.trace.empty()) {

@@ -106,6 +106,7 @@ Explanation explanation_of(const story::Story& story, const std::string& propert
   story::Words words(story);
   Explanation explanation;
   explanation.property = violation.property;
+  explanation.label = violation.label;
   explanation.headline = words.headline(violation.property);
   explanation.what = violation.what;
   explanation.scenario = story.recipe.scenario;
@@ -125,9 +126,10 @@ std::string to_text(const Explanation& explanation, std::size_t width, bool colo
   const std::optional<Turn> turn = turn_of(explanation.moments);
   terminal::Telling telling(width, colour);
   const bool named = explanation.headline.ends_with(explanation.property);
+  const std::string& label = explanation.label.empty() ? explanation.property : explanation.label;
   telling.head(explanation.headline,
-               fmt::format("{}{}, seed {}", named ? "" : explanation.property + " in ",
-                           explanation.scenario, explanation.seed),
+               fmt::format("{}{}, seed {}", named ? "" : label + " in ", explanation.scenario,
+                           explanation.seed),
                explanation.what);
   for (const ExplainedStep& step : explanation.steps) {
     telling.step(step.line, decides(step.line, turn));

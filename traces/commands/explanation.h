@@ -31,6 +31,7 @@ struct Explanation {
   std::vector<Moment> moments;       // futures.h; empty: not asked
   std::set<std::string> hosts;       // of the steps
   std::string waits;                 // what they waited for then, as lines; empty: not asked
+  std::string label = {};            // of the property, for people; empty: `property`
 };
 
 // All events and faults, in the order of time.

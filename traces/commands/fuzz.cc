@@ -46,7 +46,8 @@ class Teller {
     std::ranges::replace(message, '\n', ' ');
     const std::string kind(to_string(run.failure.cause.kind));
     traces::say(out_, "{} seed {}: {}{}{}: {}\n  {}\n", scenario_name(run), run.task.seed, kind,
-                property.empty() ? "" : " ", property, message, reproduce_line(run));
+                property.empty() ? "" : " ", options_.system.label_of(property), message,
+                reproduce_line(run));
     if (run.recorded.nth == kToldPerFinding) {
       traces::say(out_, "  further runs like this one are counted but not printed\n");
     }

@@ -71,6 +71,8 @@ struct System {
   // the run died or was interrupted.
   virtual std::optional<std::string> retold(const traces::Trace& trace, const std::string& file,
                                             const Retelling& write) const = 0;
+  // What people read for the id of a property.
+  virtual std::string label_of(const std::string& property) const { return property; }
   // Who made the trace, as a clause that begins with "; ". Empty: this very program.
   virtual std::string origin_of(const traces::Trace& /*trace*/) const { return {}; }
   // The trace of a run whose process died; empty: there can be none.

@@ -131,6 +131,7 @@ struct Violation {
   std::vector<std::string> named;
   std::vector<HostIndex> hosts;  // the hosts in its text
   std::vector<Step> steps;       // what led to it, in the order of time
+  std::string label = {};        // of the property, for people; empty: `property`
 };
 
 struct Recipe {

@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <utility>
 
+#include "properties/catalogue.h"
 #include "properties/repeats.h"
 #include "system/lottery/deployment/sites.h"
 #include "system/lottery/protocol/events.h"
@@ -177,6 +178,7 @@ void Collector::add_violations(const properties::Report& report) {
       told.times = found.times;
       told.property = property.id;
       told.statement = property.statement;
+      told.label = properties::label_of(property.id);
       told.what = found.first->what;
       story_.violations.push_back(std::move(told));
     }
