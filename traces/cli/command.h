@@ -17,6 +17,7 @@ void add_run(CLI::App& program, const std::string& called_as, Action& action);
 void add_replay(CLI::App& program, const std::string& called_as, Action& action);
 void add_bugs(CLI::App& program, Action& action);
 void add_sites(CLI::App& program, Action& action);
+void add_properties(CLI::App& program, Action& action);
 void add_check(CLI::App& program, Action& action);
 void add_verify_draw(CLI::App& program, Action& action);
 void add_serve(CLI::App& program, Action& action);

@@ -18,7 +18,7 @@ int cli::run_program(int argc, char** argv) {
       "  4    two runs that should be the same differ\n"
       "  5    a process of the system under test aborted\n"
       "  6    internal error; for `check`: undecided\n"
-      "  7    a sweep reached a rare situation less often than its quota demands\n"
+      "  7    a coverage probe fired less often than --quota demands\n"
       "  130  interrupted");
   program.name("drawproof");
   program.set_version_flag("--version", std::string("drawproof ") + cli::version());
@@ -26,28 +26,39 @@ int cli::run_program(int argc, char** argv) {
   cli::Action action;
   const std::string called_as = argc > 0 ? argv[0] : "drawproof";
   const auto lottery = cli::lottery_system(called_as);
+  std::size_t grouped = 0;
+  const auto end_group = [&](const char* title) {  // of the commands since the last one
+    const std::vector<CLI::App*> all = program.get_subcommands([](CLI::App*) { return true; });
+    for (; grouped < all.size(); ++grouped) {
+      all[grouped]->group(title);
+    }
+  };
+  cli::add_run(program, called_as, action);
+  commands::add_fuzz(program, *lottery, action);
+  commands::add_campaign(program, *lottery, action);
+  commands::add_report(program, *lottery, action);
+  cli::add_properties(program, action);
+  cli::add_sites(program, action);
+  cli::add_bugs(program, action);
+  cli::add_bank(program, action);
+  end_group("Simulate");
+  cli::add_replay(program, called_as, action);
+  commands::add_explain(program, *lottery, action);
+  commands::add_shrink(program, *lottery, action);
+  commands::add_view(program, *lottery, action);
+  commands::add_export(program, *lottery, action);
+  commands::add_diff(program, *lottery, action);
+  cli::add_check(program, action);
+  end_group("Investigate");
   cli::add_serve(program, action);
   cli::add_load(program, action);
   cli::add_audit(program, action);
+  cli::add_verify_draw(program, action);
   cli::add_cluster(program, action);
   cli::add_care(program, action);
   cli::add_payments(program, action);
   cli::add_staff(program, action);
-  cli::add_bank(program, action);
-  cli::add_run(program, called_as, action);
-  cli::add_replay(program, called_as, action);
-  commands::add_shrink(program, *lottery, action);
-  commands::add_explain(program, *lottery, action);
-  commands::add_view(program, *lottery, action);
-  commands::add_export(program, *lottery, action);
-  commands::add_diff(program, *lottery, action);
-  cli::add_bugs(program, action);
-  cli::add_check(program, action);
-  cli::add_verify_draw(program, action);
-  cli::add_sites(program, action);
-  commands::add_fuzz(program, *lottery, action);
-  commands::add_report(program, *lottery, action);
-  commands::add_campaign(program, *lottery, action);
+  end_group("Run the lottery");
   cli::add_manual(program, action);
   // Hidden from --help: a campaign starts this command for repeated runs.
   program.add_subcommand(cli::kWorkerCommand, "")->group("")->callback([&action] {
