@@ -1,12 +1,15 @@
-// `drawproof manual man|bash|zsh` prints the man page or a shell's completions. They are made from
-// the same definitions as --help, so they have every command and option.
+// `drawproof manual FORMAT` prints the man page, a shell's completions, or a generated page of
+// docs/reference. Those about commands are made from the same definitions as --help, so they have
+// every command and option.
 #include <algorithm>
 #include <memory>
+#include <span>
 #include <sstream>
 
 #include "properties/universe/shipped_scenarios.h"
 #include "traces/cli/command.h"
 #include "traces/cli/exit_code.h"
+#include "traces/cli/reference_pages.h"
 #include "traces/cli/version.h"
 #include "traces/text.h"
 
@@ -60,11 +63,34 @@ std::string roff(const std::string& text) {
   return result;
 }
 
+std::string usage_of(const CLI::Option& option) {
+  if (option.get_positional()) {
+    return option.get_name(true);
+  }
+  return fmt::format("{}{}", fmt::join(spellings_of(option), ", "),
+                     option.get_items_expected_max() == 0 ? "" : " VALUE");
+}
+
+std::string commands_page(const std::vector<Documented>& all) {
+  std::string body = "```\n" + all.front().command->get_description() + "\n```\n";
+  for (const auto& [words, command] : std::span(all).subspan(1)) {
+    body += fmt::format("\n## {}\n\n{}\n", words, markdown_text(command->get_description()));
+    std::string rows;
+    for (const CLI::Option* option : shown_options(*command)) {
+      const std::string usual = option->get_default_str();
+      if (option != command->get_help_ptr()) {
+        rows += fmt::format("| `{}` | {}{} |\n", usage_of(*option),
+                            markdown_text(option->get_description()),
+                            usual.empty() ? "" : " (default: " + usual + ")");
+      }
+    }
+    body += rows.empty() ? "" : "\n| option | meaning |\n|---|---|\n" + rows;
+  }
+  return reference_page("commands", "Commands", body);
+}
+
 std::string man_option(const CLI::Option& option) {
-  std::string head = option.get_positional()
-                         ? option.get_name(true)
-                         : fmt::format("{}", fmt::join(spellings_of(option), ", "));
-  head += option.get_positional() || option.get_items_expected_max() == 0 ? "" : " VALUE";
+  const std::string head = usage_of(option);
   const std::string usual = option.get_default_str();
   return ".TP\n.B " + roff(head) + roff(option.get_description()) +
          (usual.empty() ? "" : roff("(default: " + usual + ")"));
@@ -175,9 +201,13 @@ std::string zsh_completions(const std::vector<Documented>& all,
 
 void add_manual(CLI::App& program, Action& action) {
   auto format = std::make_shared<std::string>();
-  CLI::App* manual = program.add_subcommand("manual", "Print the man page or completions");
+  CLI::App* manual = program.add_subcommand(
+      "manual", "Print the man page, completions, or a page of the reference");
   manual->group("");
-  manual->add_option("FORMAT", *format)->required()->check(CLI::IsMember({"man", "bash", "zsh"}));
+  manual->add_option("FORMAT", *format)
+      ->required()
+      ->check(
+          CLI::IsMember({"man", "bash", "zsh", "commands", "properties", "faults", "scenarios"}));
   commands::when_chosen(*manual, action, [&program, format] {
     std::vector<Documented> all;
     list_commands(program, program.get_name(), all);
@@ -185,9 +215,13 @@ void add_manual(CLI::App& program, Action& action) {
     for (const auto& [name, text] : properties::shipped_scenarios()) {
       scenarios.push_back(name);
     }
-    traces::say("{}", *format == "man"    ? man_page(all)
-                      : *format == "bash" ? bash_completions(all, scenarios)
-                                          : zsh_completions(all, scenarios));
+    traces::say("{}", *format == "man"          ? man_page(all)
+                      : *format == "bash"       ? bash_completions(all, scenarios)
+                      : *format == "zsh"        ? zsh_completions(all, scenarios)
+                      : *format == "commands"   ? commands_page(all)
+                      : *format == "properties" ? properties_page()
+                      : *format == "faults"     ? faults_page()
+                                                : scenarios_page());
     return static_cast<int>(kHolds);
   });
 }
