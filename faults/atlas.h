@@ -1,7 +1,7 @@
 // What a system must survive. For a fault and a host that it may strike, excuse() returns an empty
 // string (the host must survive it) or the reason why no system with these properties can. The
 // swarm draws only faults that must be survived. A plan written by hand may contain any fault.
-// README.md repeats the reasons.
+// docs/reference/fault-plans.md repeats the reasons.
 //
 // Limits: faults are judged one by one. Faults that must be survived alone must also be survived
 // together. A fault that ends is judged as temporary: a host must survive a sector that is

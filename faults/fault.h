@@ -1,6 +1,17 @@
 // One fault as plain data, and the shape of each kind: its fields and their ranges. The reader and
-// the writer of plans, the swarm and the tests all use this table. README.md describes what each
-// kind does and the real cause it stands for.
+// the writer of plans, the swarm and the tests all use this table. descriptions.cc describes what
+// each kind does and the real cause it stands for.
+//
+// Decisions:
+// - The fields of a kind are a table (`fault.cc`), which the reader, the writer, the swarm and the
+//   tests use. A new kind therefore needs a row there, its action in one file, a row in
+//   descriptions.cc and a test.
+// - The main number of a kind is stored as `value`, but its name in the file contains the unit, so
+//   that nobody confuses `drift_ppm` and `task_cost_us` when editing a plan.
+// - A power cut counts disk calls, not time. The interesting moments lie between two calls of one
+//   commit, and a time would hardly ever hit them.
+// - A fault's end is part of the plan. Removing one fault leaves the rest of the plan as it was,
+//   which the shrinker relies on.
 #pragma once
 
 #include <cstdint>

@@ -2,6 +2,12 @@
 // because many failures appear only when a certain kind is absent (Groce et al., "Swarm Testing",
 // ISSTA 2012). Each kind and each fault has its own random stream. Only faults that must be
 // survived (atlas.h) are drawn.
+//
+// The ranges are limited so that a run can still finish its work in the time that the scenario
+// grants after the last fault: if a link carries 1 kB/s for a minute, it is no defect when a user
+// is late. For the same reason, overlapping slow-disk faults do not multiply. Three of them would
+// make a single sync last 38 s, and a disk call that has begun takes its full time even after
+// `heal()`.
 #pragma once
 
 #include <string>

@@ -1,4 +1,14 @@
 // All properties of a run behind one interface. Call observe() for every event, then finish() once.
+//
+// Decisions:
+// - One mistake may violate several properties. An oversold ticket is also a wrong row and a wrong
+//   reply. All violations are reported.
+// - Lost data is a violation of S9 even if faults excuse it, and the message names them. The swarm
+//   draws no such faults.
+// - Durability is judged when it is claimed (S53). A missing sync may show only after a power loss
+//   and the loss of another file, which hardly any universe has in that order.
+// - Books that went back before their last commit are a violation of S5. The numbers of the entries
+//   say when the books are committed, so nobody has to take the ledger's word for it.
 #pragma once
 
 #include <cstddef>

@@ -10,6 +10,9 @@
 //
 // A cancelled wait may leave an entry in the queue, which would end a later wait too early. While
 // there is such an entry, each wait gets a task of its own (LateWake).
+//
+// A loop resumes actors instead of symmetric transfer. g++ 12 makes that a tail call only when it
+// optimises, so a million calls that never wait would overflow the stack of a debug build.
 #pragma once
 
 #include <boost/asio/cancellation_signal.hpp>

@@ -11,6 +11,9 @@
 // Costs: an entry is moved at most once per level, and moving it does not touch its task. In a
 // large world, the memory that the next tasks will touch is prefetched. A cancelled task leaves a
 // spent entry behind. When more than half of all entries are spent, they are removed.
+//
+// The cost of a binary heap would grow with the number of pending events, and each of its steps
+// misses the cache.
 #pragma once
 
 #include <array>

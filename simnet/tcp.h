@@ -6,6 +6,17 @@
 // Limits: a segment is acknowledged at the instant it arrives (unless the way back is cut), but a
 // syn only by its answer. A connection can be accepted half a round trip early, when its syn
 // arrives. Window updates are never lost. There is no congestion control.
+//
+// Decisions:
+// - The arrival of a packet and the receive that it completes are one step of the world and two
+//   entries of the digest. No event can come between them, so no fault can be planned for that
+//   point. A crash just before or after reaches the same states.
+// - TCP has no timer for each segment. Whether a link is cut is decided when a packet arrives, and
+//   a retransmission is scheduled at that moment.
+// - Segments that arrive too early count against the window. Otherwise a single lost packet would
+//   let the receiver's buffer grow without limit.
+// - A socket cannot be used again after `abort`. Bytes that had arrived are dropped with it, so a
+//   stream stays ended after its deadline has passed.
 #pragma once
 
 #include <array>

@@ -1,6 +1,40 @@
 // One simulated universe: virtual time, the event queue, the hosts and the network. Time jumps from
 // event to event, and nothing outside moves it. The same seed and the same calls give the same
 // digest. Only one World at a time may use SQLite, because SQLite's default VFS is global.
+//
+// Guarantees:
+// - Order. Events run in the order of their times, and events of the same time in the order in
+//   which they were scheduled. A completion handler is never called inside the function that
+//   started the operation. When an action of the world completes an operation (a packet arrives, a
+//   connection is reset), the handler runs directly after that action and before any other event,
+//   unless the process is paused or busy.
+// - A crash runs no code of the process, except destructors. Every coroutine frame of the process
+//   is destroyed, whatever it waits for. What its destructors send to the network, write to the
+//   disk or report to observers is dropped. Only the disk survives.
+// - A task is atomic. A task of a host runs to its end at one instant of virtual time. Disk calls
+//   make the process busy: packets that it sends afterwards leave, and its next event runs, when
+//   the call would be done. A crash during this time counts as one after the whole task. The power
+//   can also be cut during a disk call; then nothing that the rest of the task does leaves the
+//   machine.
+// - TCP. Bytes arrive in order, once and completely, despite loss, duplication and reordering. When
+//   a process dies, its peers get a reset; when a machine loses power, they hear nothing. A segment
+//   for a connection that no longer exists is answered by a reset, also after a restart. A program
+//   with unacknowledged data gets `timed_out` after 15 to 18 s. A program that only reads is told
+//   nothing.
+// - Asio's rules hold for completion tokens, associated executors and allocators, cancellation
+//   slots and destruction. A cancelled operation ends at once and has had no effect. The tests of
+//   `tests/net` run on these types and on Asio's own types over loopback.
+// - Independent choices. Every random choice has a label, and its number is a hash of seed and
+//   label (`tape.h`). A fault on one link therefore does not change the packets of another.
+// - Faults can be undone. Rules on links and faults of disks can be removed at any time; a disk
+//   then has its true bytes again.
+//
+// Determinism:
+// - A new purpose of random numbers needs a new label. Never add another draw under an existing
+//   label.
+// - The digest covers each executed event, sync and emitted event. The same seed gives the same
+//   digest in any process, with any compiler and at any optimisation level, as `tests/determinism`
+//   and `tests/matrix` check.
 #pragma once
 
 #include <algorithm>

@@ -1,3 +1,18 @@
+# Decisions:
+# - `toolchain` is compiled with AddressSanitizer in every g++ build, with its own copy of Asio,
+#   because it looks for memory that is freed wrongly.
+# - Commands, reports and tests are compiled with -Og. With g++ 12 that takes a quarter less time
+#   than -O1, and a little less than -O0. Large units instantiate each template once. `extern
+#   template` does not stop g++ from instantiating inline members, so the JSON parser stands behind
+#   `rpc::parse()`.
+#
+# Limits:
+# - The presets `release`, `clang` and `asan` compile a library, or 32 sources of tests, as one
+#   unit, which takes up to 3 GB of memory. Names in unnamed namespaces must therefore differ within
+#   a library. Most read the headers of Asio and others from a precompiled one, so a missing include
+#   is found only with `edit` or `dev`. `release` has no line numbers in its stacks.
+# - The sanitizers run at -O0, which is too slow for the tests with the label `slow_unit`. Of those
+#   they run only the damaged traces.
 find_package(GTest REQUIRED)
 include(GoogleTest)
 
@@ -176,7 +191,7 @@ set_target_properties(bench_ledger PROPERTIES UNITY_BUILD OFF)
 file(GLOB bench_years_sources CONFIGURE_DEPENDS ${PROJECT_SOURCE_DIR}/tests/bench_years/*.cc)
 add_executable(bench_years EXCLUDE_FROM_ALL ${bench_years_sources})
 target_link_libraries(bench_years PRIVATE drawproof::lottery)
-# The chart of system/lottery/controller/README.md.
+# The chart of docs/reference/performance.md.
 file(GLOB forecast_chart_sources CONFIGURE_DEPENDS ${PROJECT_SOURCE_DIR}/tests/forecast_chart/*.cc)
 add_executable(forecast_chart EXCLUDE_FROM_ALL ${forecast_chart_sources})
 target_compile_definitions(forecast_chart PRIVATE

@@ -1,6 +1,10 @@
 // Makes the recipe of a failure small: it removes faults, users, intents, steps and choices,
 // simplifies the rest, and shortens the virtual time. A callback runs each smaller recipe and says
 // whether it still has the same failure.
+//
+// Callers pass in how to read a scenario and how to run a recipe. The shrinker changes the JSON of
+// a recipe, and the strict reader decides which results are valid. Dropping a member means to use
+// its default.
 #pragma once
 
 #include <cstddef>

@@ -1,6 +1,16 @@
 // A trace is the recipe of one run (scenario, seed, plan, workload, overridden choices) together
 // with its result. It is plain data without the events: running the recipe again produces them.
-// README.md documents every member of the file.
+// docs/reference/file-formats.md documents every member of the file.
+//
+// Decisions:
+// - The library uses `faults`, because a trace contains a plan, and one JSON reader that names file
+//   and member in its errors is enough.
+// - A new member may keep version 1 if its name was reserved, as `workload` was: older programs
+//   refuse such a trace with a clear message.
+// - Hashes are written as hexadecimal text, because readers that use doubles would change them as
+//   numbers.
+// - A run that was stopped early has no checkpoint of its last moment, because stopping causes
+//   events that a whole run does not have.
 #pragma once
 
 #include <cstdint>

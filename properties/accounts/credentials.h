@@ -3,6 +3,9 @@
 // Oracle: what the holders of accounts have sent and got (history.h). Blind: what follows from a
 // request without an answer; a sign-in that has ended, for as long as a server that cannot reach
 // the ledger may believe it; times, once a fault has struck a clock.
+//
+// These properties accept a lockout at any time, and an ended sign-in for
+// `accounts.trust_in_silence_s`. S78 and S79 judge both exactly.
 #pragma once
 
 #include "properties/accounts/history.h"

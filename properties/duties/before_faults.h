@@ -1,6 +1,21 @@
 // The base class of properties that judge a universe until its first fault strikes. Faults excuse
 // delays and wasted work, so only until then can a property demand that things are done in time,
 // and once. Audits and slow set-ups are not judged.
+//
+// Most properties say what must never happen, and what must be true in the end. They are content
+// with an edge that never uses a server again, or a worker whose dropped work somebody else
+// repairs. The properties of this folder demand that each part does its own work, and in time.
+//
+// Limits:
+// - S40 and L14 to L17 judge a universe only until its first fault strikes, because a fault excuses
+//   delays and repeated work. The scenarios `calm`, `calm_site` and `calm_payday` have no faults,
+//   so they are judged to the end.
+// - Their deadlines assume a `tick_ms` of at most 200 and an `app_step_us` of at most 15,000. With
+//   slower servers they judge nothing. L14 also stops when an edge is overloaded.
+// - Times and limits stand here a second time, on purpose. Who changes one in the system must
+//   change it here, too.
+// - `drawproof audit` uses none of these properties: the log of a real lottery does not have their
+//   events.
 #pragma once
 
 #include <map>

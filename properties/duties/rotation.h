@@ -1,6 +1,6 @@
 // S42: an edge leaves out the app servers that fail, for the stated times, and gives them their
-// users back afterwards (system/traffic/README.md). S22 says whom it must not ask; this property
-// says what it must do.
+// users back afterwards (docs/explanation/architecture.md). S22 says whom it must not ask; this
+// property says what it must do.
 //
 // Oracle: the calls of the edge and their ends, and the true reading of its clock. Blind: audits;
 // the order of servers that are equally good; calls of others than the edges.

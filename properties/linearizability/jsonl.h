@@ -1,6 +1,6 @@
 // Histories as JSON lines: one event per line,
 //   {"process":0,"type":"invoke","f":"write","key":"x","value":3}
-// Blank lines are skipped. README.md documents the members.
+// Blank lines are skipped. docs/how-to/check-a-history.md documents the members.
 #pragma once
 
 #include <string_view>

@@ -1,5 +1,5 @@
 // S68: commands enter the log in order, within the limits and delays of group commit.
-// system/lottery/ledger/README.md states them.
+// system/lottery/ledger/ledger_node.h states them.
 //
 // Oracle: the commands that the leader has accepted. Blind: delays after a clock fault, and until a
 // comparison of clocks has succeeded.

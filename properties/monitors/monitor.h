@@ -1,4 +1,16 @@
 // The base class of properties that read tracepoints, and so judge single steps within a process.
+//
+// Raft, retries and leases repair most mistakes, so a property that judges outcomes sees them only
+// after rare faults, or never. A monitor reads tracepoints and reports the first step that breaks a
+// rule.
+//
+// Limits:
+// - The rules were written with the implementation at hand, and repeat its times and limits. They
+//   catch a step that departs from the design, not a wrong design. A deliberate change of policy
+//   needs a change here, too.
+// - A step is late only if its process was idle when the step was due. After a pause or a clock
+//   drift anywhere, no step counts as late.
+// - `drawproof audit` and the release universes have no tracepoints.
 #pragma once
 
 #include <algorithm>

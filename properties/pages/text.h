@@ -1,5 +1,11 @@
 // Finds the phrases of a page (system/lottery/player/screen_reader.h), and writes amounts as pages
 // do.
+//
+// Limits:
+// - The properties find what a page says by its words. Who changes the words of a page must change
+//   them here, and in the player.
+// - Players have no scripts. What the script of a page keeps and shows is judged by S19, S35 and
+//   S49, and `tests/website` runs both in a browser.
 #pragma once
 
 #include <cstdint>

@@ -1,4 +1,4 @@
-// Corrections, strays and restores, in the reference (system/lottery/rules/corrections.md).
+// Corrections, strays and restores, in the reference (docs/reference/ledger-corrections.md).
 #include <algorithm>
 
 #include "properties/reference/ledger.h"

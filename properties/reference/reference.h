@@ -5,6 +5,9 @@
 // reports that its books have reached i, not when the entry is committed. So reference and books
 // can be compared after every event, also between a commit and its effects, and after a crash
 // between them. S10 checks the books of replicas that are behind.
+//
+// The reference follows the books, not the log. So a ledger that stores effects without their index
+// is detected at once.
 #pragma once
 
 #include <cstdint>

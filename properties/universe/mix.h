@@ -1,5 +1,7 @@
 // Swarm testing for the lottery's features: in a mixed scenario, each seed decides independently
 // which features are on, how many servers there are, and which thresholds are small.
+//
+// One seed in 25 draws no faults, for the properties that need none.
 #pragma once
 
 #include <cstdint>

@@ -1,6 +1,14 @@
 // A workload: what each user wants, when, and how he behaves. It is plain data that can be written
-// and read as JSON (README.md, Workloads). A workload, a scenario, a seed and a plan make a
-// universe. Users and intents have names, so removing one does not change the others.
+// and read as JSON (docs/reference/scenario-files.md, Workloads). A workload, a scenario, a seed
+// and a plan make a universe. Users and intents have names, so removing one does not change the
+// others.
+//
+// Decisions:
+// - A user who is not in the workload keeps a machine, with a process that does nothing. So the
+//   numbers and addresses of all hosts and the recorded random choices stay the same, and a plan
+//   may still name the machine.
+// - The browser, not the user, chooses the level of a read (session or linear), because the number
+//   of reads while it waits for an outcome is not known before the run.
 #pragma once
 
 #include <cstdint>

@@ -2,6 +2,22 @@
 // run; each incarnation of the host's process gets the same one.
 //
 // The wall clock shows kWallEpoch_s plus virtual time plus the offset of the host's clock.
+//
+// - Each host has one `SimEnv` for the whole run. Every incarnation of its process gets the same
+//   one.
+// - The steady clock is the host's, which follows virtual time. The wall clock starts at 2026-01-01
+//   UTC and is off by the jumps, drifts and stops that faults cause.
+// - An emitted event is added to the digest and then passed to the observer, inside the task that
+//   emitted it. Events of a process whose power was cut, or that is being destroyed, are dropped.
+// - `tests/env/contract.h` tests what every Env promises. `SimEnv` passes it.
+//
+// Limits:
+// - The steady clock never jumps or stops.
+// - `env::sleep_for` overflows if it would end more than 292 years after the start of the run.
+//
+// Decisions:
+// - A deadline that was cleared never fires, although Asio lets a wait succeed that was cancelled
+//   too late. A flag that is shared with the handler prevents it.
 #pragma once
 
 #include <functional>

@@ -1,7 +1,7 @@
 # drawproof_guest(NAME [MODULE] SOURCE... [LIBRARIES LIBRARY...]): a program with a main(), for
 # guests::run(). Its sources need no change, and its file is $<TARGET_FILE:NAME>. It is an ordinary
 # program, which also runs for real. With MODULE, and on other processors than x86-64, it is a library that
-# is loaded into the simulating process (README.md, "Modules").
+# is loaded into the simulating process (docs/reference/guests.md, "Modules").
 function(drawproof_guest name)
   cmake_parse_arguments(ARG "MODULE" "" "LIBRARIES" ${ARGN})
   if(ARG_MODULE OR NOT CMAKE_SYSTEM_PROCESSOR STREQUAL x86_64)

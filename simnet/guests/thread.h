@@ -1,6 +1,6 @@
-// A thread of a guest (README.md). It is a thread of the operating system, so it has a stack and
-// thread-local variables of its own, but only one runs at a time: either the one that runs the
-// world or one guest. A guest runs until it waits for something that is simulated.
+// A thread of a guest (docs/reference/guests.md). It is a thread of the operating system, so it has
+// a stack and thread-local variables of its own, but only one runs at a time: either the one that
+// runs the world or one guest. A guest runs until it waits for something that is simulated.
 #pragma once
 
 #include <pthread.h>

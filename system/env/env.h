@@ -5,6 +5,21 @@
 //
 // Ownership: the Env outlives the service it was given to. All calls and all
 // completions happen on one thread.
+//
+// Limits:
+// - One read and one write may be pending per stream, one wait per timer.
+// - A wall clock may be wrong and may jump; only differences of `Instant`s of one host mean
+//   anything.
+// - Two implementations: `simnet/env` for the simulation, `system/real` for real machines.
+//
+// Decisions:
+// - Virtual functions over templates: services compile once, and the object code under test is the
+//   one that would run for real. A virtual call is cheap next to a message.
+// - Type erasure of our own for handlers (`IoOperation`), because Boost 1.81's
+//   `any_completion_handler` recurses for ever when it is moved through a forwarding constructor.
+// - Destroying a pending operation destroys the coroutine that waits for it. That is how a crash
+//   takes a process away without running its code.
+// - Errors are `error_code`s. An exception that crosses this interface is a bug.
 #pragma once
 
 #include <boost/asio/awaitable.hpp>

@@ -8,6 +8,29 @@
 // A hit never changes what the program does.
 //
 // Concurrency: a Recording and all hits must be on the same thread.
+//
+// A name has the form `area.what_happened`. It occurs in one place of the sources only, so that its
+// count belongs to one branch. `tests/tidy` checks both rules. `hit_if<"...">(condition)` is for a
+// situation that has no branch of its own; its condition is always evaluated.
+//
+// Limits:
+// - All hits must be on one thread. In real mode nothing records them: a hit then only reads one
+//   pointer.
+// - A probe counts how often all hosts together took a branch. It does not say which host or when;
+//   events do.
+// - In a coroutine, a hit is an ordinary call and keeps nothing alive.
+//
+// Decisions:
+// - Probes are a library of their own that uses only the standard library. Raft may use nothing
+//   else, and every other part of the system has probes too, so they cannot be a part of `env`.
+// - The name is a template argument, not a string at run time. Translation units that use the same
+//   name share one object, a malformed name does not compile, and a hit is a load, a test and an
+//   increment.
+// - simnet and faults have no probes. They must not depend on anything in `system`, and simnet is a
+//   package of its own. They have counters instead, which `properties/universe/probes.cc` turns
+//   into probes.
+// - Counts are separate from the probes, with one array per universe, so that universes in the same
+//   process do not affect each other's counts.
 #pragma once
 
 #include <algorithm>

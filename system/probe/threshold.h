@@ -7,6 +7,10 @@
 // system must be correct with every value from the least small one to the usual one.
 //
 // Concurrency: while a scope lives, thresholds are read on its thread only.
+//
+// `drawproof sites --thresholds` lists them. Their values are global to the process, like probes,
+// because the ledger's rules have no `Env`. A number that decides the reply to a command stays a
+// constant, because old logs must keep their meaning.
 #pragma once
 
 #include <cstdint>

@@ -16,6 +16,28 @@
 // Their results are part of the next Ready.
 //
 // The core keeps all entries after the last compaction in memory.
+//
+// If the driver keeps this order, the core keeps S20 raft-safety: election safety, log matching,
+// leader completeness and state machine safety (paper figure 3), and terms and votes that never go
+// back. A linearizable read sees everything that any client had been told before the read was
+// asked. The cluster makes progress as long as a majority of the voters is up, connected and
+// allowed to vote.
+//
+// Limits:
+// - The core keeps all entries after the last compaction in memory, and copies entries into
+//   messages.
+// - A membership change adds or removes one server; there is no joint consensus (paper 6). A voter
+//   cannot become a learner: remove it, then add it again.
+// - There are no lease reads: every read costs a round of heartbeats, which all waiting reads
+//   share.
+// - The core checks that messages are well formed but otherwise trusts them. It does not tolerate
+//   Byzantine nodes.
+// - Nobody tells a removed server that it was removed. It sends pre-votes in vain until somebody
+//   stops it.
+// - After a leader has removed itself, the others wait for an election time-out.
+// - Two damaged logs at the same time may have lost all copies of a committed entry, and no node
+//   can tell that alone. An election then needs a majority of undamaged nodes, so the cluster may
+//   have to wait.
 #pragma once
 
 #include <cstdint>

@@ -4,6 +4,20 @@
 // A service runs on one thread, that of its io_context, which others may share. Ownership: the
 // Network, the io_context and what the options point to outlive the RealEnv, which outlives its
 // service.
+//
+// Limits:
+// - A service runs on one thread.
+// - A timer waits by the machine's steady clock. Nothing here corrects a wrong wall clock.
+// - Names of other machines are looked up when a connection is opened; only the first address is
+//   tried.
+//
+// Decisions:
+// - One contract suite for all worlds (`tests/env/contract.h`): what the simulation promises to a
+//   service holds here as well, within a process and between processes.
+// - Services of one process are joined by socket pairs, not by ports: no other program can reach
+//   the ledger.
+// - One address for each server. The caller says in the TLS handshake which of its ports it wants
+//   (ALPN, RFC 7301), so a firewall needs one rule.
 #pragma once
 
 #include <boost/asio/io_context.hpp>

@@ -10,6 +10,24 @@
 // is damaged.
 //
 // Errors everywhere: store::Error.
+//
+// `log-1` and `log-2` hold records, each of them twice. `log-head` has a second copy of the head
+// (term, vote, and what the log holds). It is written after each record, and synced when a change
+// concerns more than entries. `log-checkpoint` is what this member sends to others, and
+// `log-arriving` what others send to it; both are empty most of the time.
+//
+// Decisions:
+// - Checksums form a chain, and one break drops the whole log. A lost write leaves the old record,
+//   which is valid by itself but does not match the next record or the head. It is impossible to
+//   tell which of the two is out of date, and how many records before it are. If an outdated record
+//   were kept, the next heartbeat would commit it, because the leader relies on what the member
+//   confirmed before. The log is short (`compact_every`), and a leader sends it again.
+// - The log is two plain files, not a database. A database writes a dozen pages and syncs four
+//   times for each change. Entries are only ever added, and read once, at start.
+// - Records are written twice, with one sync, at places that no damaged sector has in common. One
+//   copy with a second file would need two syncs, and syncs are what an entry costs.
+// - The head has a copy in a file of its own, because the vote has none on any other node. The copy
+//   is written when the record is on the disk, so it never knows of a record that a crash has torn.
 #pragma once
 
 #include <algorithm>

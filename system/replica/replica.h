@@ -6,6 +6,34 @@
 // is sent or served. A log whose records do not match their checksums is dropped. The replica then
 // neither votes nor campaigns until a leader has sent the lost entries again
 // (raft::Restored::distrusted_up_to).
+//
+// Guarantees:
+// - A proposal that is `committed` is applied here, durable on a majority, and stays. `not_leader`
+//   means that it will never be committed, and `unknown` that another leader decides.
+// - After `wait_linearizable` the local state has every write that was acknowledged anywhere before
+//   the call, on leaders, followers and learners.
+// - Any error of the disk ends the process before anything that depended on it is sent or served.
+// - One task handles everything that arrived while the disk was busy, so those messages and
+//   proposals share one transaction of the log and, on the followers, one append.
+//
+// Limits:
+// - A disk that was reset as a whole to an earlier state (a restored backup, an fsync that lied
+//   before a power loss) looks sound, unless the service knows it (`is_copy`), or what the state
+//   machine has made durable is ahead of it. Such a member must come back under another id, because
+//   it may have voted.
+// - An empty disk of a member that was added later looks like that of a new member, too.
+// - After a power loss, a last record with entries alone looks like one that the crash has torn if
+//   both of its copies are damaged, or if the disk has confirmed it and lost it.
+// - A copy of a folder from before the bootstrap counts as a lost disk.
+// - A checkpoint takes as much room on the leader's disk as the state. If there is not enough, the
+//   leader tries again every 10 seconds, and goes on otherwise; but an entry that finds the disk
+//   full at that moment ends the process.
+// - When the disk does not return the log as it was written, the process does not start. Nothing
+//   deletes the files automatically.
+// - While a member installs a checkpoint it does nothing else: for books of a gigabyte that takes
+//   minutes on a slow disk.
+// - Members' endpoints are fixed at start; a configuration may only name members of that list.
+// - A proposal has at most 1 MiB.
 #pragma once
 
 #include <cstdint>

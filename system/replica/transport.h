@@ -2,6 +2,14 @@
 // others send, and separate connections for snapshots.
 //
 // A frame that does not decode ends its connection; the sender opens another one.
+//
+// Decisions:
+// - The leader does not write in parallel with its followers (thesis 10.2.1 would allow it):
+//   persist comes before send for everybody. It costs the leader's own sync per commit, but there
+//   is only one order to reason about.
+// - Frames have a checksum of their own; TCP's misses some damage.
+// - Small appends and a small queue (64 KiB, 512 KiB) so that heartbeats are not late behind data
+//   on a slow link; snapshots have their own connection.
 #pragma once
 
 #include <cstdint>

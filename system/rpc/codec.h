@@ -6,6 +6,18 @@
 // A struct that has grown says by `kFirstMembers` how many members its first release had. The later
 // ones are written only if they differ from their default, and may be missing. So what does not use
 // them has the bytes that it always had.
+//
+// Limits:
+// - Members are integers, strings, booleans, vectors and described structs; there is no floating
+//   point.
+//
+// Decisions:
+// - Structs are described once. Members are encoded in the order in which they are declared, so
+//   equal values have equal bytes and may enter a digest.
+// - There are two encodings. Clients and people get JSON. Log entries, calls between servers and
+//   digests are packed, because the names of the members would cost more than the members.
+// - Unknown and missing members are errors in what users send: it is safer to refuse a message than
+//   to understand half of it. Between servers, whose releases may differ, structs can grow.
 #pragma once
 
 #include <boost/describe.hpp>

@@ -1,4 +1,12 @@
 // A listening port and its connections, which end together.
+//
+// Both clients send how long they wait for the answer, and both servers hand it to the handler as a
+// deadline.
+//
+// - After an error of a call nobody knows whether the server acted, unless nothing was sent.
+//   Callers need an idempotency key; `system/traffic` decides whom to ask next.
+// - A server that drains waits for the client to close (`linger`). Otherwise the end of the process
+//   could overtake the last answer on its way.
 #pragma once
 
 #include <cstdint>

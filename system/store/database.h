@@ -3,6 +3,33 @@
 // Errors are exceptions (store::Error): a failed statement leaves a state the
 // caller cannot mend locally. A service catches it where it decides to stop
 // (env::Env::fail_stop); nothing goes on after a failed commit.
+//
+// A committed transaction survives a power loss if the disk keeps what it synced:
+// `journal_mode=TRUNCATE`, `synchronous=FULL`, `locking_mode=EXCLUSIVE`, 1024-byte pages. The VFS
+// named in `env::DatabaseFile` decides which disk that is.
+//
+// Limits:
+// - One connection per database, used from one thread.
+// - The text of a statement is its cache key; do not build texts from values.
+// - One use of the same text at a time: a nested use would reset the outer one.
+// - Files with another page size or without room for checksums are refused, not converted. No
+//   `VACUUM`, no `ATTACH`, no memory-mapped I/O.
+// - The header is read once before SQLite has a lock, and that read is not checked: the playback of
+//   a journal may be about to repair the page. SQLite reads page 1 again, checked, before it acts
+//   on any of it.
+// - A page that lies in SQLite's cache (2 MB) is not read again: damage on the disk is noticed
+//   later.
+//
+// Decisions:
+// - Opening commits once. A process that stops because a sync failed, or is killed in the middle of
+//   a commit, may leave a commit that exists only in the page cache. The next process would read
+//   it, act on it, and lose it in a power loss. So it first makes that commit durable with a commit
+//   of its own (Rebello et al., "Can Applications Recover from fsync Failures?", ATC 2020). It
+//   costs a few syncs per start.
+// - Exceptions, not error codes. After a failed statement the caller cannot know what the file
+//   holds. A service catches `store::Error` where it decides to stop.
+// - Rollback journal instead of WAL: on a simulated disk 216,000 transactions per second against
+//   66,000, and a single writer gains nothing from WAL.
 #pragma once
 
 #include <sqlite3.h>

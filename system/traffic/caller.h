@@ -1,5 +1,19 @@
 // How one service calls another: which server it asks, how long it waits, when it may ask the next
 // one, and over which connection. `Client` is rpc::HttpClient or rpc::FrameClient: one connection.
+//
+// A deadline travels as the milliseconds that are left, because the clocks of two hosts agree on
+// nothing but their rate. The server gets it back as an instant of its own
+// (`rpc::HttpRequest::deadline`) and passes it on with the commands that it sends. Reads of the
+// ledger have a time-out of their own.
+//
+// Decisions:
+// - Only a request that is harmless twice is repeated when a server may have executed it. The
+//   caller decides: for the edge that is what reads, and what has an idempotency key.
+// - A connection that the peer has closed is not used again, so the restart of a server is no
+//   unknown outcome for those who had a connection to it.
+// - A caller opens at most 64 connections to one server at a time, because hundreds of TLS
+//   handshakes that begin together all end too late. Further calls wait for up to half of their
+//   time.
 #pragma once
 
 #include <algorithm>

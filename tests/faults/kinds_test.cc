@@ -9,6 +9,7 @@
 #include <string>
 
 #include "faults/atlas.h"
+#include "faults/descriptions.h"
 #include "faults/plan.h"
 
 namespace faults {
@@ -185,7 +186,7 @@ TEST(Kinds, PlansOfEarlierVersionsAreStillRead) {
 }
 
 std::string readme() {
-  std::ifstream file(std::string(DRAWPROOF_SOURCE_DIR) + "/faults/README.md");
+  std::ifstream file(std::string(DRAWPROOF_SOURCE_DIR) + "/docs/reference/fault-plans.md");
   std::ostringstream text;
   text << file.rdbuf();
   std::string flat = text.str();
@@ -193,14 +194,9 @@ std::string readme() {
   return flat;
 }
 
-TEST(Kinds, TheCatalogueHasARowForEachWithItsFields) {
-  const std::string text = readme();
+TEST(Kinds, EachHasOneDescription) {
   for (const Kind kind : all_kinds()) {
-    EXPECT_NE(text.find("| `" + std::string(to_string(kind)) + "` |"), std::string::npos)
-        << to_string(kind);
-    for (const Number& number : shape_of(kind).numbers) {
-      EXPECT_NE(text.find("`" + std::string(number.name) + "`"), std::string::npos) << number.name;
-    }
+    EXPECT_EQ(std::ranges::count(descriptions(), kind, &Description::kind), 1) << to_string(kind);
   }
 }
 

@@ -72,7 +72,7 @@ TEST(Kernel, TellsWhichDescriptorsAGuestLeavesOpen) {
 TEST(Kernel, HasTheCallsThatItsPageLists) {
   using guests::kernel::Calls;
   std::string page;
-  std::ifstream file(DRAWPROOF_SOURCE_DIR "/simnet/guests/kernel/README.md");
+  std::ifstream file(DRAWPROOF_SOURCE_DIR "/docs/reference/guests.md");
   for (std::string word; file >> word;) {
     page += " " + word;
   }

@@ -1,4 +1,10 @@
-// The program that people install, as a cluster of guests: README.md.
+// The program that people install, as a cluster of guests: docs/how-to/run-the-tests.md.
+//
+// Limits:
+// - In an upgrade the beacon has 100,000 values instead of the 3,000,000 of a real lottery of
+//   0.1.0, because each start computes them all.
+// - Under faults it does not judge how long users are turned away.
+// - The users' machine is struck only by faults of the network.
 #include <iostream>
 #include <sstream>
 

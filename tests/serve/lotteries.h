@@ -39,7 +39,7 @@ inline void trade(const support::Folder& folder) {
   lottery.run_for(20s);
 }
 
-// That of tests/released/README.md. Returns its path.
+// That of tests/released/data. Returns its path.
 inline std::string released_lottery(const support::Folder& folder) {
   const std::string command = "tar xzf '" DRAWPROOF_SOURCE_DIR
                               "/tests/released/9597489/lottery-data.tar.gz' -C '" +

@@ -1,5 +1,5 @@
 // The data folder of a lottery that an earlier release has run: this one opens it, with everything
-// that was bought, and goes on. What each folder holds stands in tests/released/README.md.
+// that was bought, and goes on. What each folder holds stands in tests/released/data.
 #include <gtest/gtest.h>
 
 #include <filesystem>

@@ -73,6 +73,23 @@ bool exists(const std::vector<File>& files, std::string path) {
          });
 }
 
+// `anchor`: as GitHub derives it from a heading.
+bool has_heading(const File& page, const std::string& anchor) {
+  static const std::regex heading(R"((?:^|\n)#+ ([^\n]*))");
+  for (std::sregex_iterator it(page.text.begin(), page.text.end(), heading), end; it != end; ++it) {
+    std::string derived;
+    for (const unsigned char c : (*it)[1].str()) {
+      if (std::isalnum(c) != 0 || c == ' ' || c == '-' || c == '_') {
+        derived += c == ' ' ? '-' : static_cast<char>(std::tolower(c));
+      }
+    }
+    if (derived == anchor) {
+      return true;
+    }
+  }
+  return false;
+}
+
 }  // namespace
 
 Findings check_dead_files(const std::vector<File>& files) {
@@ -109,17 +126,17 @@ Findings check_dead_files(const std::vector<File>& files) {
 
 Findings check_readmes(const std::vector<File>& files) {
   std::set<std::string> folders;
+  Findings findings;
   for (const File& file : files) {
     const std::string folder = folder_of(file.path);
-    if (folder.empty() || folder.starts_with(".")) {
+    if (folder.empty() || folder.starts_with(".") || starts_with_folder(file.path, "docs")) {
       continue;
     }
     folders.insert(folder.substr(0, folder.find('/')));
-    if (starts_with_folder(folder, "system")) {
-      folders.insert(folder);
+    if (file.path.ends_with(".md") && folder.find('/') != std::string::npos) {
+      findings.push_back(file.path + " belongs into docs/, or into the header that it concerns");
     }
   }
-  Findings findings;
   for (const std::string& folder : folders) {
     if (std::ranges::find(files, folder + "/README.md", &File::path) == files.end()) {
       findings.push_back(folder + "/ has no README.md");
@@ -162,7 +179,7 @@ Findings check_text(const File& file) {
 }
 
 Findings check_links_of_markdown(const File& file, const std::vector<File>& files) {
-  static const std::regex link(R"(\]\(([^)#\s]+)(#[^)]*)?\))");
+  static const std::regex link(R"(\]\(([^)#\s]*)(?:#([^)]*))?\))");
   Findings findings;
   for (std::sregex_iterator it(file.text.begin(), file.text.end(), link), end; it != end; ++it) {
     const std::string target = (*it)[1];
@@ -170,8 +187,12 @@ Findings check_links_of_markdown(const File& file, const std::vector<File>& file
       continue;
     }
     const std::string folder = folder_of(file.path);
-    if (!exists(files, normal_path(folder.empty() ? target : folder + "/" + target))) {
-      findings.push_back(file.path + ": the link to " + target + " leads nowhere");
+    const std::string path = normal_path(folder.empty() ? target : folder + "/" + target);
+    const auto other = std::ranges::find(files, path, &File::path);
+    const File* const page = target.empty() ? &file : other == files.end() ? nullptr : &*other;
+    const std::string anchor = (*it)[2];
+    if (!exists(files, path) || (!anchor.empty() && (!page || !has_heading(*page, anchor)))) {
+      findings.push_back(file.path + ": the link " + it->str().substr(1) + " leads nowhere");
     }
   }
   return findings;

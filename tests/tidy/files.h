@@ -13,13 +13,14 @@ namespace tidy {
 // includes from its own root, and what is installed.
 Findings check_dead_files(const std::vector<File>& files);
 
-// Every top-level folder and every folder of system/ has a README.md.
+// Every top-level folder of code has a README.md, and no deeper one has.
 Findings check_readmes(const std::vector<File>& files);
 
 // Machine paths and words that mark unfinished work.
 Findings check_text(const File& file);
 
-// Relative links of a Markdown file lead to a file or folder of `files`.
+// Relative links of a Markdown file lead to a file or folder of `files`, and to a heading there if
+// they name one.
 Findings check_links_of_markdown(const File& file, const std::vector<File>& files);
 
 }  // namespace tidy

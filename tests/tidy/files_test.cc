@@ -61,7 +61,8 @@ TEST(Files, MissingReadmesAreFound) {
                                    {"system/b/README.md", ""}, {"tests/a/x.cc", ""},
                                    {"CMakeLists.txt", ""},     {".ci/run", ""}};
   EXPECT_EQ(check_readmes(files),
-            (Findings{"system/a/ has no README.md", "tests/ has no README.md"}));
+            (Findings{"system/b/README.md belongs into docs/, or into the header that it concerns",
+                      "tests/ has no README.md"}));
 }
 
 TEST(Files, BadTextIsFound) {
@@ -77,11 +78,13 @@ TEST(Files, BadTextIsFound) {
 }
 
 TEST(Files, LinksIntoTheVoidAreFound) {
-  const std::vector<File> files = {{"a/README.md", ""}, {"b/c.md", ""}};
+  const std::vector<File> files = {{"a/README.md", ""}, {"b/c.md", "# C\n\n## It's a `part`\n"}};
   const auto check = [&](std::string text) {
     return check_links_of_markdown({"a/README.md", std::move(text)}, files).size();
   };
-  EXPECT_EQ(check("[x](../b/c.md) [y](../b/) [z](https://a.org/q) [w](#part)"), 0u);
+  EXPECT_EQ(check("[x](../b/c.md) [y](../b/) [z](https://a.org/q) [w](#part)\n# Part"), 0u);
+  EXPECT_EQ(check("[x](../b/c.md#its-a-part) [y](../b/c.md#c)"), 0u);
+  EXPECT_EQ(check("[x](../b/c.md#part) [y](#part) [z](../b#c)"), 3u);
   EXPECT_EQ(check("[x](../b/d.md)"), 1u);
   EXPECT_EQ(check("[x](b/c.md#part)"), 1u);
 }

@@ -181,7 +181,7 @@ TEST(Report, AFullDiskIsAnError) {
 }
 
 TEST(Report, ThePlanInTheReadmeWorks) {
-  std::ifstream readme(DRAWPROOF_SOURCE_DIR "/faults/README.md");
+  std::ifstream readme(DRAWPROOF_SOURCE_DIR "/docs/reference/fault-plans.md");
   const std::string text((std::istreambuf_iterator<char>(readme)), {});
   const std::size_t begin = text.find("{\"version\": 1, \"faults\": [");
   ASSERT_NE(begin, std::string::npos);

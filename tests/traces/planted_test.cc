@@ -87,7 +87,7 @@ TEST_F(PlantedBugs, AStoredSeedLiesWithinTheSeeds) {
 TEST_F(PlantedBugs, TheirOwnProgramNamesNoDemo) {
   const Ended replayed =
       run_program(DRAWPROOF_BINARY_DIR "/bugs/drawproof-M25", {"replay", "--quiet", kTraceOfM25});
-  EXPECT_EQ(replayed.code, 1) << "the example of traces/corpus/README.md must fail; renew it";
+  EXPECT_EQ(replayed.code, 1) << "this trace must fail; renew it";
   EXPECT_TRUE(mentions(replayed.out, "planted bug M25")) << replayed.out;
   EXPECT_FALSE(mentions(replayed.out, "tests/demo")) << replayed.out;
 }

@@ -224,8 +224,8 @@ test('a seed gives the same ids and faults again, and --data outlives kill -9', 
   assert.deepEqual(await outcomes('8', ['--data', 'data/bank']), first);
 });
 
-test('the checkout in the README is caught, and passes once it is mended as the report says', async () => {
-  const readme = readFileSync(process.env.README, 'utf8');
+test('the checkout in the docs is caught, and passes once it is fixed as the report says', async () => {
+  const readme = readFileSync(`${process.env.SOURCE}/docs/how-to/test-a-checkout.md`, 'utf8');
   const options = readme.match(/drawproof bank --listen \S+ (.*--report)/)[1].split(' ');
   const report = async (change) => {
     const bank = await startBank(options);

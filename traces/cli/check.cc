@@ -142,7 +142,7 @@ void add_check(CLI::App& program, Action& action) {
   CLI::App* check = program.add_subcommand(
       "check",
       "Check whether histories of calls are linearizable. A history has one event per line, as\n"
-      "JSON or in Jepsen's EDN; traces/README.md describes the format. The exit code is 0 if all\n"
+      "JSON or in Jepsen's EDN (docs/how-to/check-a-history.md). The exit code is 0 if all\n"
       "are linearizable, 1 if one is not (with an explanation), 2 for wrong input, and 6 if the\n"
       "search reached its limits before it could decide, or no operation has a result");
   check->add_option("FILE", options->files, "Files with one history each; - for standard input")

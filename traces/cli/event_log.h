@@ -1,5 +1,5 @@
 // Prints a run while it happens: one line per event of the services and per fault, as text or as
-// JSON. README.md documents the members.
+// JSON. docs/reference/file-formats.md documents the members.
 #pragma once
 
 #include <string>

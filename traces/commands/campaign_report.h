@@ -18,7 +18,7 @@ void print_findings(std::FILE* out, const System& system,
                     const std::vector<fuzz::FindingView>& findings);
 void print_overview(const System& system, const fuzz::Overview& overview);
 
-// README.md documents the members.
+// docs/reference/file-formats.md documents the members.
 faults::Json overview_json(const System& system, const fuzz::Overview& overview);
 
 }  // namespace commands

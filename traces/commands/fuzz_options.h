@@ -18,7 +18,7 @@ struct FuzzOptions {
   std::string runs;
   std::string jobs;                         // empty: one per processor
   std::vector<std::string> scenario_names;  // empty: all shipped ones
-  std::string seed_base;                    // empty: drawn, see README.md
+  std::string seed_base;                    // empty: drawn, see --help
   std::string findings = "findings";        // the folder for traces
   std::string db = "campaign.db";
   std::string shard;  // "i/n"; empty: 0/1

@@ -1,5 +1,9 @@
 // What the commands need to know of the system that a program tries, and the commands themselves.
 // Errors everywhere: faults::InputError for bad input.
+//
+// Each kind of program has its own `run` and `replay`, because most of what they accept and print
+// is about their system: scenarios, purchases and books in the lottery. They share the pool of
+// processes, and the explanation at the end.
 #pragma once
 
 #include <CLI/CLI.hpp>

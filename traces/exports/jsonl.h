@@ -1,5 +1,5 @@
 // Writes a run as JSON lines for other programs: one line for each thing in a Story, in the order
-// of time. traces/README.md documents the members.
+// of time. docs/reference/file-formats.md documents the members.
 #pragma once
 
 #include <string>

@@ -1,5 +1,14 @@
 // Opens the database of a campaign. Checks that the file is one of this program and has a known
-// version, and locks it against a second writer. README.md documents the tables.
+// version, and locks it against a second writer. docs/reference/file-formats.md documents the
+// tables.
+//
+// Decisions:
+// - The numbers of faults and probes are stored per run and added up when they are shown. So
+//   merging databases that overlap counts nothing twice.
+// - The library uses SQLite directly, not `system/store`, which sets up the database of a ledger
+//   (page checksums, one connection that excludes readers) and takes its files from an `Env`.
+// - A database is opened for writing even to show it, because SQLite must first roll back what a
+//   killed writer left.
 #pragma once
 
 #include <memory>

@@ -1,5 +1,19 @@
 // Runs a limited number of workers at the same time. A single thread collects their answers and
 // notices when one ends or hangs.
+//
+// Each run is a fork of the campaign's process, which has one thread and has read the scenarios. So
+// an abort, a sanitizer's report, an uncaught exception, a stack overflow or a hang ends only that
+// run. A worker inherits only its pipes, is killed when its parent dies, and writes no core file.
+// It sends its result as 8 bytes with the length and a JSON text. The first 4 KiB and the last 12
+// KiB of its output are kept.
+//
+// Decisions:
+// - Each run is a fork, not each batch of runs. A fork costs almost nothing, every run starts from
+//   the same memory, and no run can affect the next one.
+// - Repeated runs are not forks, because forks of one process have the same addresses.
+//
+// Limits:
+// - Workers end with `_exit`, so memory leaks are not reported. `tests/matrix` reports them.
 #pragma once
 
 #include <functional>

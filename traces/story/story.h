@@ -2,6 +2,21 @@
 // made from it. Times are virtual microseconds since the start of the universe. Texts may contain
 // anything, because they come from the run and from the trace's author: code that prints them must
 // escape them.
+//
+// Limits:
+// - Datagrams are not shown. A connection attempt is shown only if its first packet did not get
+//   through. A segment at which a fault reset the connection counts as arrived.
+// - A message counts as arrived when it reaches the machine, even if the process never reads it.
+// - The steps that led to a violation are selected by what they mention, not by what they caused.
+//   For a violation that mentions nothing, they are the latest decisions: who leads, how many
+//   servers there are, who is left out.
+//
+// Decisions:
+// - All formats are made from one model, so that they cannot contradict each other.
+// - Messages come from the network, not from events of the services. A service would have to report
+//   what it sends and could be wrong, and only the network knows which packets were lost.
+// - Steps are selected by names, not only by Lamport's happened-before relation. Heartbeats link
+//   all hosts, so by that relation almost everything happened before everything else.
 #pragma once
 
 #include <cstddef>

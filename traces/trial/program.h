@@ -2,7 +2,7 @@
 //
 //   int main(int count, char** arguments) { return trial::run_program(count, arguments, kShop); }
 //
-// README.md describes its commands.
+// docs/reference/trials.md describes its commands.
 #pragma once
 
 #include <string>

@@ -1,5 +1,5 @@
-// The recipe of a run as JSON: the members `scenario` and `workload` of a trace. README.md
-// documents them.
+// The recipe of a run as JSON: the members `scenario` and `workload` of a trace.
+// docs/reference/trials.md documents them.
 #pragma once
 
 #include <string>

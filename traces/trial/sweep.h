@@ -24,7 +24,7 @@ struct SweepOptions {
   std::function<void(std::uint64_t seeds)> progress = {};  // called often
 };
 
-// Failures with the same cause (traces/fuzz/README.md).
+// Failures with the same cause (traces/fuzz/finding.h).
 inline constexpr std::size_t kTracesMax = 3;
 struct Finding {
   fuzz::Cause cause;

@@ -6,6 +6,8 @@
 //   const trial::Trial kShop{.name = "shop", .begin = [](trial::Run& run) {
 //     return std::make_unique<Shop>(run);
 //   }};
+//
+// A scene is an object, made anew for each run, so that nothing is left from one run to the next.
 #pragma once
 
 #include <chrono>
@@ -57,7 +59,7 @@ struct Trial {
   std::chrono::seconds lasts{60};  // steps happen and faults strike until then
   std::chrono::seconds calm{60};   // afterwards everything works for so long
   // The kinds of faults that a seed may draw. Null: all that the machines must survive
-  // (faults/README.md).
+  // (docs/reference/fault-plans.md).
   std::optional<std::vector<faults::Kind>> kinds = std::nullopt;
   std::vector<Sometimes> sometimes = {};
 };

@@ -1,9 +1,33 @@
 // Writes a story as one HTML page that includes its style, its scripts and its data. The page loads
-// nothing else. README.md says what it shows.
+// nothing else. docs/how-to/debug-a-seed.md says what it shows.
 //
 // The page treats its data as hostile, because notes, replies and names may contain anything. The
 // data are packed into letters and digits, which cannot end the script element around them. The
 // scripts add them to the page as text, never as markup.
+//
+// Limits:
+// - The members of an event are cut after 1,200 bytes, the texts of a message after 400, and the
+//   hosts of a fault after 12. `drawproof export --format jsonl` has everything.
+// - If more than 1,400 messages are visible, an even selection of them is drawn. Messages of the
+//   story and messages that never arrived are always drawn.
+// - Screen readers cannot read a canvas. The tabs Story, Details, Books and Run say in text what it
+//   shows, and each selection is announced.
+// - The page needs a browser of 2023 or later.
+//
+// Decisions:
+// - Texts of a run are treated as hostile. They are in the page as JSON in which `<`, `>` and `&`
+//   are escaped, and the scripts write them only with `textContent`; a test checks that no other
+//   way is used. The Content-Security-Policy of the page forbids every request.
+// - There is no JavaScript library. A canvas and plain scripts are enough, and a dependency would
+//   need maintenance and a licence.
+// - The scripts share one scope and are joined in the order of `assets.cmake`, because modules
+//   would need a bundler.
+//
+// Marks that would cover each other are drawn once, so a frame takes about the same time however
+// much is visible. tests/view/browser fails if one takes 16 ms or more.
+//
+// failure-light.png and failure-dark.png show a shrunk double charge of the planted bug M25:
+// `drawproof-M25 run --scenario quick --seeds 1..300 --stop-on S3` names a seed for new ones.
 #pragma once
 
 #include <string>

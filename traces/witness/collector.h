@@ -1,5 +1,14 @@
 // Watches one universe of the lottery and makes a Story of it. Use it once:
 //   Collector collector(universe); universe.run(...); collector.finish(report, recipe)
+//
+// Messages are taken from the simulated network, as a packet sniffer would do it. So the services
+// need not report them. The books are the rows that the oracle read from the ledger after each
+// entry: what the ledger has, not what the rules demand. The rows of the bank are its own journal.
+//
+// Limits:
+// - After an entry, only those rows of the books are read that the entry may have changed. If the
+//   oracle could not read them, the change shows at the next entry that concerns them.
+// - An old leader that does not know of the newer term is still shown as a leader, as in reality.
 #pragma once
 
 #include <map>

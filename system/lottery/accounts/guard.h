@@ -1,4 +1,7 @@
 // What protects an account beside its password. The ledger keeps it as a session of kRegistrar.
+//
+// The secret of a second factor is not stored. It follows from a salt and the lottery's secrets, so
+// the ledger's log and `--log` do not give it away.
 #pragma once
 
 #include <boost/describe.hpp>

@@ -1,5 +1,8 @@
 // The forms of a text that differ only in how a keyboard has encoded it (Unicode Standard Annex
 // 15). A text that is not UTF-8, or has more than 1,000 bytes, comes back unchanged.
+//
+// Names are stored in NFKC and small letters, and new passwords in NFC. A password is also tried as
+// typed and in NFD, because earlier releases hashed it unchanged.
 #pragma once
 
 #include <string>

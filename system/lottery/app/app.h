@@ -35,6 +35,12 @@
 // The setting app.carts_off switches carts off, which nobody needs in order to buy.
 // The setting app.latency_ms (env::Env::setting) makes every request wait that long, as on a server
 // that is not down, but slow.
+//
+// Decisions:
+// - A worker runs in the app server's process. The server writes a payment and the lease of its
+//   bank call into one entry of the log, so its worker calls the bank at once.
+// - The buyer's answer waits for the bank, up to 1.5 s, without an entry of the log. A replica
+//   answers as soon as it has applied the outcome.
 #pragma once
 
 #include <functional>

@@ -5,6 +5,8 @@
 // he computes from them (ManifestView). A draw is sealed only when he and the ledger agree. 404:
 // the draw is still on sale, or unknown; 503: he could not read all tickets in time, and continues
 // at the next request.
+//
+// Limit: the auditor keeps notifications, and does not check them.
 #pragma once
 
 #include <cstdint>

@@ -3,8 +3,28 @@
 // have ended between the two.
 //
 // Their clock does not go back while the process runs, whatever the server's clock does: what the
-// bank has promised about a moment that is over stays true. README.md tells what a restart may
-// change.
+// bank has promised about a moment that is over stays true.
+//
+// How long the bank keeps its keys is agreed with the merchant (`BankTerms`): for ever, or for some
+// time. Real banks keep them for a day or a month. Then each call has a `not_after_us`, after which
+// the bank refuses it, and the settlement file says up to which moment it is complete. A call that
+// is missing there, and that may not be executed any more, never happened; nothing else proves
+// that.
+//
+// A bank may also break its promise and forget a key at once. It then charges again when the
+// merchant asks again. The second charge appears in the settlement file, and the ledger puts the
+// money on the user's balance.
+//
+// Limits:
+// No partial captures, no disputes, no cancelling by key. It sends events only for calls that it
+// did not answer properly. It forgets no key of a refund or payout too soon: who pays out twice has
+// nobody to ask for the money.
+//
+// After a restart its clock goes on from the latest movement of money and the latest promise about
+// the settlement file. If the server's clock is behind by then, a decline that is younger is
+// decided anew, with the same result. Only the latest promise is stored. When the file is suddenly
+// published later (`bank.settlement_lag_ms`), that promise reaches less far than the one before it,
+// and the bank may then execute a call that the earlier file excluded.
 #pragma once
 
 #include <cstdint>

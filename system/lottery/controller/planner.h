@@ -2,6 +2,9 @@
 // Several planners run, and only the one that holds the ledger's lock makes plans. A holder that
 // was paused past its lease may still believe that it holds the lock, so every plan carries the
 // lock's token, and the ledger refuses a plan whose token is not the holder's (locks.h).
+//
+// The other planners check whether the holder renews its lease, and request the lock only when it
+// does not, because even a refused request is an entry of the log.
 #pragma once
 
 #include <memory>

@@ -8,6 +8,13 @@
 // Limits: an edge that starts after a draw's announcement number kOutboxReach never learns its
 // result. Beyond kDrawsKept draws it forgets those that nobody has asked about for a minute, and
 // names about which nothing was announced, which anybody may invent.
+//
+// A replica that hears of no leader says so, and the feed then reads at another one.
+//
+// Messages of one topic are numbered. A page that was away says which one it has shown last, and
+// gets the rest. What comes meanwhile it holds back until the gap is closed. Corrections reach it
+// the same way, and what concerns only its user: payments and prizes. A page that opens gets the
+// balance first.
 #pragma once
 
 #include <functional>

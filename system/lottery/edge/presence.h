@@ -1,5 +1,7 @@
 // Which users were here lately, as one edge knows it. The controller adds up what the edges know
 // (controller/users_here.h).
+//
+// Visitors who have not signed in are not counted, and share one server as if they were one user.
 #pragma once
 
 #include <map>

@@ -1,6 +1,7 @@
 // The worker for payments that go through a provider. It gets the open payments from the ledger,
 // takes each a step further, and reports what the provider says. It holds nothing that a crash
-// could lose, and two cashiers with the same payment do no harm. README.md has the steps.
+// could lose, and two cashiers with the same payment do no harm. docs/explanation/architecture.md
+// has the steps.
 #pragma once
 
 #include <deque>

@@ -1,5 +1,17 @@
 // All that the lottery needs of a payment provider. stripe.h implements it; another provider needs
 // another implementation, and no change elsewhere.
+//
+// Decisions:
+// - Payouts are transfers at the provider, and no file for the operator's bank. The money is there
+//   already, the provider knows who the winner is, and no person has to upload a file exactly once.
+//   So a universe can judge the whole way.
+// - The card is entered on a page of the provider, and not in a frame. That works without scripts,
+//   and our pages load nothing of the provider's. Their content security policy only lets a form
+//   lead there.
+// - The built-in bank keeps its own simple protocol. It moves no real money, and with it a lottery
+//   can still be upgraded server by server, go back, and be restored together with its bank.
+// - The choice of a provider is in the ledger, so that a server that was started without
+//   `--payments` cannot give tickets for play money.
 #pragma once
 
 #include <cstdint>

@@ -1,5 +1,5 @@
 // What puts the books right after something has gone wrong outside them: a restore from a backup, a
-// movement that fits no payment, a wrong balance. The rules: system/lottery/rules/corrections.md.
+// movement that fits no payment, a wrong balance. The rules: docs/reference/ledger-corrections.md.
 #pragma once
 
 #include <boost/describe.hpp>

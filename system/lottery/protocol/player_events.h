@@ -1,4 +1,4 @@
-// What people do on the website (player/README.md), as events for the properties and the story
+// What people do on the website (system/lottery/player), as events for the properties and the story
 // of a run.
 #pragma once
 

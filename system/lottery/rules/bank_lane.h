@@ -6,6 +6,10 @@
 // the first one that fits the state has an effect. Without an answer a call stays due under the
 // same key until an outcome is recorded, or until the bank can no longer execute it: then the
 // settlement file tells whether it did (EndBankCalls).
+//
+// A bank call is handed out again after at most 12 s, however often it failed. With a cap of 24 s,
+// a call that failed at the end of the faults could take most of the 30 s within which everything
+// has to come to rest.
 #pragma once
 
 #include <string>

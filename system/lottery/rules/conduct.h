@@ -1,5 +1,9 @@
-// Who may buy, and for how much (conduct.md): limits and breaks that users set for themselves, and
-// what staff decide about an account or about all sales.
+// Who may buy, and for how much (docs/reference/ledger-conduct.md): limits and breaks that users
+// set for themselves, and what staff decide about an account or about all sales.
+//
+// Decisions:
+// - Both views are sessions, so a lottery that uses none of this keeps the books and the entries
+//   that it has, and can still be upgraded server by server.
 #pragma once
 
 #include <optional>

@@ -1,4 +1,10 @@
-// What waits for staff because it fits nothing, and how they put the books right (corrections.md).
+// What waits for staff because it fits nothing, and how they put the books right
+// (docs/reference/ledger-corrections.md).
+//
+// Decisions:
+// - A debit does not touch the wallet. A restore may lose a prize together with its payout. The
+//   payout is booked first, and the prize is won again when its draw is repeated, so the wallet can
+//   be empty at the time of the debit.
 #pragma once
 
 #include <string>

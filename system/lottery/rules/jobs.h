@@ -7,6 +7,10 @@
 // handed out. An operator reads why, and releases it.
 //
 // Limits: jobs are never removed.
+//
+// An expired lease of a job stays valid until the job is handed out again. The job's effect is
+// applied once in any case, and a refusal would only cause the work to be done twice. A lock is
+// stricter, because its holder also acts outside the ledger.
 #pragma once
 
 #include <optional>

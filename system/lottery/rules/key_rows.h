@@ -4,6 +4,10 @@
 //
 // The table takes 9 to 19 bytes per key. It has many parts that grow one by one, so that no command
 // waits until all of it has grown. Limits: 2^32 - 2 rows.
+//
+// A ledger that opens its books or receives a snapshot builds the table from the hashes in
+// `key_hashes`, and from the latest rows. Keys of rows that have moved to the archive are in
+// `archive_keys` instead.
 #pragma once
 
 #include <array>

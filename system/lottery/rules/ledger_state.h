@@ -3,7 +3,21 @@
 // has an entry's effects has its applied_index, too.
 //
 // What is over moves to files beside the database (retirement.h). The rules as a specification:
-// README.md.
+// docs/reference/ledger-rules.md.
+//
+// Decisions:
+// - The archive is no part of the specification. No reply depends on where a row is, and keys never
+//   expire. So it needs no command, replicas need not agree about it, and the properties compare
+//   books and archive together with the reference.
+// - Figures of OpenDraw are bounded so that no sum of one purchase overflows, and ids may not hold
+//   the punctuation of account ids, so that two draws cannot share an account.
+// - SHA-256 where attackers matter, XXH3 where only mistakes do. Commitment, root and numbers use
+//   SHA-256, computed by libcrypto.
+// - A seed serves one draw. Two draws with one commitment would have related numbers, and the
+//   second draw's would be known when the first one's are published.
+// - A repeated command succeeds again, without effect: a session's same version with the same data,
+//   a plan, a change of a draw, a seal. The caller may have lost the first reply, and should not
+//   have to find out what happened.
 #pragma once
 
 #include <optional>

@@ -4,6 +4,15 @@
 // are checked when a command is applied.
 //
 // Limits: the ledger has no queue of waiting owners; an owner that was refused asks again.
+//
+// Decisions:
+// - A grant to the present owner has a new token. The owner's process may have restarted while a
+//   write that it sent before is still under way, and that write must be refused because of the
+//   greater token. The disadvantage: when an acquire is sent twice, the token in the first reply
+//   may be out of date already. This is safe, because the ledger refuses that token and the owner
+//   asks again.
+// - An expired lease is not renewed, even if nobody else took the lock. Its holder has to acquire
+//   the lock again and read again what it is about to change.
 #pragma once
 
 #include <optional>

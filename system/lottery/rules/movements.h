@@ -1,5 +1,6 @@
-// Reconciles the books with the provider's list of what has moved (payments.md). A row also tells
-// what no answer and no event has told. One that fits nothing is kept for staff.
+// Reconciles the books with the provider's list of what has moved
+// (docs/reference/ledger-payments.md). A row also tells what no answer and no event has told. One
+// that fits nothing is kept for staff.
 #pragma once
 
 #include "system/lottery/rules/corrections.h"

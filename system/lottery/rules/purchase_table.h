@@ -1,5 +1,16 @@
 // The rows of the purchases and of the tickets they were given. Knows no rule of
 // the saga beyond which states are live; the rules are in saga.h and bank_lane.h.
+//
+// Decisions:
+// - No index of live purchases by draw. Only the closing of a draw would use it, and every hold
+//   would pay for it. Closing scans the live purchases of all draws.
+// - One deadline column, and the time charging began, in place of a remaining time and a zeroed
+//   deadline: the state alone tells whether a hold is suspended. A view shows the deadline only
+//   when HELD.
+// - Partial indexes over live purchases keep sweeps and leases at O(log n + found) as history
+//   grows.
+// - A purchase's tickets are consecutive, so its view needs only the first number; `tickets` is
+//   what checkers and, later, win checks read.
 #pragma once
 
 #include <cstdint>

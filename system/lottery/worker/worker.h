@@ -5,7 +5,7 @@
 //
 // Payments are resolved forward: the same bank key is sent again until the bank gives a definite
 // answer, or until it may no longer execute the call; then the settlement file decides
-// (system/lottery/rules/README.md, Purchase). A time-out, a 5xx or a
+// (docs/reference/ledger-rules.md, Purchase). A time-out, a 5xx or a
 // conflict says nothing about the money.
 //
 // When the bank mostly fails, the worker stops calling it for some seconds (system/traffic,
@@ -15,6 +15,11 @@
 // worker then renews its lease on the job while it works, and one such job in three fails. With
 // worker.job_fails_ppm so many of all receipts fail. A worker that is asked to end gives back the
 // jobs that it has not finished.
+//
+// A call that cannot connect is tried again for 2.5 s, which is about how long a restart of the
+// bank takes. Before a call is repeated, the bank is asked what became of its key; "not found" says
+// nothing, because the outcome may be on its way. The time between rounds is random, so that two
+// workers that started together do not do the same work twice.
 #pragma once
 
 #include <memory>

@@ -1,4 +1,4 @@
-// Jobs: lanes, leases, completion: README.md of system/lottery, "Jobs".
+// Jobs: lanes, leases, completion: docs/reference/ledger-rules.md, "Jobs".
 #include <gtest/gtest.h>
 
 #include "tests/lottery/rules/ledger_driver.h"

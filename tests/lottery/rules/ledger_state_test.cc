@@ -1,4 +1,4 @@
-// The saga of a purchase, transition by transition; README.md of the folder holds
+// The saga of a purchase, transition by transition; docs/reference/ledger-rules.md holds
 // the rules these tests follow.
 #include "system/lottery/rules/ledger_state.h"
 

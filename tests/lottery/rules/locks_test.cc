@@ -1,4 +1,4 @@
-// Locks, tokens and plans: README.md of system/lottery, "Locks and plans".
+// Locks, tokens and plans: docs/reference/ledger-rules.md, "Locks and plans".
 #include <gtest/gtest.h>
 
 #include "tests/lottery/rules/ledger_driver.h"

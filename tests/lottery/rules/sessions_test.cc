@@ -1,4 +1,4 @@
-// Sessions by compare-and-set: README.md of system/lottery, "Sessions".
+// Sessions by compare-and-set: docs/reference/ledger-rules.md, "Sessions".
 #include <gtest/gtest.h>
 
 #include "tests/lottery/rules/ledger_driver.h"

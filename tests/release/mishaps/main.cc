@@ -1,4 +1,18 @@
-// Volumes that do not mount and backups that are restored, while people buy: README.md.
+// Volumes that do not mount and backups that are restored, while people buy:
+// docs/how-to/run-the-tests.md.
+//
+// What must hold:
+// - Ledgers that are all empty, and an empty bank, must refuse to run and say why. The lottery must
+//   sell again when their folders are back, and after each restore.
+// - The journal of the bank or provider is compared with what the players know, without the ledger:
+//   each ticket has one charge, and every other charge is refunded. Nobody is paid out more than
+//   was ever put on their balance, and nobody's payouts and balance together exceed what they were
+//   owed.
+// - `drawproof audit` must find nothing.
+//
+// It runs clusters only, because a machine has one guest, and a backup of a single process is made
+// on its machine. It empties a folder only after a sale, and never loses the bank's folder for
+// good.
 #include <algorithm>
 #include <iostream>
 

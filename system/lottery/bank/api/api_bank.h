@@ -1,6 +1,12 @@
-// A stand-in for a payment provider, which speaks a part of Stripe's API v1 (README.md). This file
-// has what lies around the account: HTTP, API keys, idempotency keys, the limit of rate, the
-// troubles of requests, and the delivery of events.
+// A stand-in for a payment provider, which speaks a part of Stripe's API v1
+// (docs/how-to/test-a-checkout.md). This file has what lies around the account: HTTP, API keys,
+// idempotency keys, the limit of rate, the troubles of requests, and the delivery of events.
+//
+// Decisions:
+// - Keys and tasks age while the bank runs, whatever its clock shows. So a key is kept at least as
+//   long as promised.
+// - On the command line each fault strikes at its first chance. A test with one purchase would
+//   otherwise mostly pass by luck.
 #pragma once
 
 #include <functional>
