@@ -22,6 +22,12 @@ void LossesSettled::on_event(simnet::Time at, const env::EventRef& event,
   } else if (const auto* moved = event.as<lottery::BankMoved>()) {
     expect(moved->kind != "refund" || !evidence.reference.is_neighbours(moved->reference), at,
            [&] { return moved->reference + " is another lottery's, and was refunded"; });
+    if (moved->kind == "refund" && moved->key != "refund-" + moved->reference) {  // by a desk
+      refunded_.insert(moved->reference);
+      expect(!credited_.contains(moved->reference), at, [&] {
+        return "the lost charge for " + moved->reference + " is on a balance, and is refunded too";
+      });
+    }
   } else if (const auto* closed = event.as<lottery::BankDeclined>()) {
     expect(!evidence.reference.is_neighbours(closed->reference), at,
            [&] { return closed->reference + " is another lottery's, and was canceled"; });
@@ -59,8 +65,9 @@ void LossesSettled::on_settled(simnet::Time at, const lottery::SettleStray& comm
       return "the lost charge for " + row.reference + " is booked to " + whose +
              ", and was not refunded";
     });
-  } else if (row.kind == "charge") {
-    expect(!refunded_.contains(row.reference) || total->second.unrefunded != 0, at, [&] {
+  } else if (row.kind == "charge" && total->second.unrefunded == 0) {  // else the card is closed
+    credited_.insert(row.reference);
+    expect(!refunded_.contains(row.reference), at, [&] {
       return "the lost charge for " + row.reference + " was refunded, and is booked to " + whose +
              " as well";
     });

@@ -2,10 +2,9 @@
 //
 // Oracle: the provider's journal, and what simulated staff have made there behind the ledger's back
 // (protocol/restore_events.h). A payout is taken from the balance of the user whom it names, before
-// the restore is confirmed. A charge goes back to the card, by a refund or a dispute, or else to
-// a balance. No checkout stays open. Another lottery's payments are left alone. Blind: a refund
-// that is on its way while staff put the same charge on a balance; whose payout a clerk says it
-// was.
+// the restore is confirmed. A charge goes back to the card, by a refund or a dispute, or else to a
+// balance. No checkout stays open. Another lottery's payments are left alone. Blind: a refund of
+// the lost lottery that is still on its way; whose payout a clerk says it was.
 #pragma once
 
 #include <map>
@@ -29,7 +28,8 @@ class LossesSettled final : public Property {
 
   std::map<std::string, std::string> users_;  // by lost payout
   std::set<std::string> by_clerks_;           // movements
-  std::set<std::string> refunded_;            // purchases, before the restore
+  std::set<std::string> refunded_;            // purchases
+  std::set<std::string> credited_;            // purchases
   std::set<std::string> settled_;             // purchases and payouts
 };
 

@@ -95,7 +95,8 @@ void Mixer::mix_bad_days() {
                               "* /v1/refunds*",
                               "propose record_movement",
                               "read session",
-                              "read conduct"};
+                              "read conduct",
+                              "propose session_put"};
   std::vector<std::string> calls(kCalls.begin(), kCalls.end());
   std::erase_if(calls, [&](const std::string& call) { return chance("spared " + call, 75); });
   if (!calls.empty()) {

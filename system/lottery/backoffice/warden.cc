@@ -156,12 +156,12 @@ env::awaitable<bool> Warden::end_rehearsal(std::string user) {
   const std::optional<MattersView> read = co_await all_strays(&ledger_);
   const MattersView matters = read.value_or(MattersView());
   for (const StrayView& stray : matters.strays) {
+    const std::string customer = env_.random("warden.customer") % 2 == 0 ? user : "";
     if (stray.kind == "payout" && matters.restored_us != 0) {
       const int status = co_await confirm_restore();
       probe::hit_if<"warden.confirmation_waits_for_a_payout">(status == 409);
-      co_await settle(stray.movement, user);
+      co_await settle(stray.movement, customer);
     } else if (stray.kind == "charge" && env_.random("warden.charge") % 2 == 0) {
-      const std::string customer = env_.random("warden.customer") % 2 == 0 ? user : "";
       co_await settle(stray.movement, customer);
     }
   }

@@ -73,24 +73,54 @@ env::awaitable<Reply> Reconciliation::settle(SettleStray wish) {
     co_return no_answer();
   }
   const auto stray = std::ranges::find(matters->strays, wish.movement, &StrayView::movement);
-  if (stray == matters->strays.end()) {  // the release 9323a4c has kept lost payouts as notes
-    std::string note = std::string(kLostPayoutNote) + wish.movement;
-    std::string owner(kLedgerItself);
-    Freshness linear{std::string(kLinear), 0};
-    const env::Result<LedgerReply> lost =
-        co_await ledger_.session(std::move(owner), std::move(note), std::move(linear));
-    if (lost && lost->status == 200) {
-      RecordStray row{wish.movement, "payout", "payout-" + wish.movement, "",
-                      std::atoll(rpc::decode_known<SessionView>(lost->body).data.c_str())};
-      co_return co_await record_and_settle(std::move(row), std::move(wish));
-    }
-  } else if (stray->kind == "charge" && wish.customer.empty()) {
-    co_return co_await refund_and_settle(*stray, std::move(wish));
-  } else if (stray->kind == "charge") {
-    co_return co_await credit_unless_refunded(*stray, std::move(wish));
+  if (stray == matters->strays.end()) {
+    co_return co_await settle_unlisted(std::move(wish));
+  }
+  if (stray->kind == "charge") {
+    env::awaitable<Reply> step = wish.customer.empty() ? refund_and_settle(*stray, wish)
+                                                       : credit_unless_refunded(*stray, wish);
+    co_return co_await std::move(step);
   }
   Command command = std::move(wish);
   co_return co_await propose(std::move(command));
+}
+
+env::awaitable<env::Result<LedgerReply>> Reconciliation::note(std::string id) {
+  return ledger_.session(std::string(kLedgerItself), std::move(id), {std::string(kLinear), 0});
+}
+
+// The list may also have missed it, if another row was settled between two pages. So the ledger is
+// not asked to settle it: a charge would pass without a look at the provider.
+env::awaitable<Reply> Reconciliation::settle_unlisted(SettleStray wish) {
+  constexpr int kNotFound = 404;
+  std::string id = settled_note(wish.movement);
+  env::Result<LedgerReply> found = co_await note(std::move(id));
+  const bool was_settled = found && found->status == 200;
+  if (found && found->status == kNotFound) {  // the release 9323a4c has kept lost payouts as notes
+    id = std::string(kLostPayoutNote) + wish.movement;
+    found = co_await note(std::move(id));
+  }
+  if (!found || found->status != 200) {
+    co_return found ? Reply(*found) : no_answer();
+  }
+  const std::string data = rpc::decode_known<SessionView>(found->body).data;
+  if (was_settled) {
+    co_return Reply{200, data};
+  }
+  RecordStray row{wish.movement, "payout", "payout-" + wish.movement, "", std::atoll(data.c_str())};
+  co_return co_await record_and_settle(std::move(row), std::move(wish));
+}
+
+// Two desks may work on one charge, and a request that has timed out may still be under way. So the
+// ledger decides once whether it goes to the card or to a balance. 409: it goes the other way.
+env::awaitable<Reply> Reconciliation::claim(std::string movement, const char* way) {
+  Command claiming = SessionPut{std::string(kLedgerItself), "claim/" + movement, 1, way};
+  const Reply reply = co_await propose(std::move(claiming));
+  co_return reply.status != 409
+      ? reply
+      : reply_with(409, ErrorView{"conflict",
+                                  "Somebody has begun to settle this charge the other way, with a "
+                                  "customer or without. Please finish that."});
 }
 
 // The lost lottery may have refunded it, or a request that has failed half-way.
@@ -110,6 +140,12 @@ env::awaitable<Reply> Reconciliation::credit_unless_refunded(StrayView charge, S
                                         "The provider has refunded this charge, so the buyer has "
                                         "the money. Settle it without a customer."});
   }
+  if (standing.is == absent) {
+    const Reply claimed = co_await claim(charge.movement, "balance");
+    if (claimed.status != 200) {
+      co_return claimed;
+    }
+  }
   Command command = std::move(wish);
   co_return co_await propose(std::move(command));
 }
@@ -127,16 +163,21 @@ env::awaitable<Reply> Reconciliation::refund_and_settle(StrayView charge, Settle
     refund.sends = static_cast<std::int64_t>(env_.random("desk.refund") % INT64_MAX);
     Standing standing = co_await provider_->look(refund);
     if (standing.is == absent) {
+      const Reply claimed = co_await claim(charge.movement, "card");
+      if (claimed.status != 200) {
+        co_return claimed;
+      }
       standing = co_await provider_->make(refund);
     }
     if (standing.is == unknown) {
       co_return no_answer();
     }
     if (standing.is == absent || standing.is == failed) {
-      co_return reply_with(
-          409, ErrorView{"not_refundable",
-                         "The provider does not refund this charge. It may be disputed, or the "
-                         "card is closed. To put it on a balance, name the customer."});
+      co_return reply_with(409,
+                           ErrorView{"not_refundable",
+                                     "The provider does not refund this charge. If it is disputed, "
+                                     "try again when the dispute has ended. If its refund has "
+                                     "failed, name the customer to put it on a balance."});
     }
     probe::hit<"desk.stray_charge_refunded">();
     if (!standing.movement.empty()) {

@@ -33,8 +33,8 @@ class Reconciliation {
 
   // Both return a Reply for staff. 503: the ledger or the provider has not answered.
   //
-  // A charge for which no customer is named is refunded first. One that has been refunded is put on
-  // no balance: 409.
+  // A charge for which no customer is named is refunded first. One whose refund has been asked
+  // for, and has not failed, is put on no balance: 409.
   env::awaitable<Reply> settle(SettleStray wish);
   // Books all that the provider has done since the backup, and then lets the lottery sell. 409: a
   // payout is left of which nobody knows whose it was; then nothing was refunded.
@@ -50,6 +50,9 @@ class Reconciliation {
                                     RestoreConfirmed done);
   env::awaitable<Reply> refund_and_settle(StrayView charge, SettleStray wish);
   env::awaitable<Reply> credit_unless_refunded(StrayView charge, SettleStray wish);
+  env::awaitable<Reply> settle_unlisted(SettleStray wish);
+  env::awaitable<Reply> claim(std::string movement, const char* way);
+  env::awaitable<env::Result<LedgerReply>> note(std::string id);
   env::awaitable<Reply> record_and_settle(RecordStray row, SettleStray wish);
   env::awaitable<Reply> propose(Command command);
 

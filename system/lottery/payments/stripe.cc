@@ -268,7 +268,8 @@ env::awaitable<Standing> Stripe::look(PaymentView payment) {
         number(object, "amount") == payment.amount && found.is != Standing::Is::failed;
     if (payment.object.empty() ? owner_of(object).payment == payment.payment || is_as_good
                                : found.object == payment.object) {
-      standing = found;
+      standing = standing.is == Standing::Is::absent || found.is != Standing::Is::failed ? found
+                                                                                         : standing;
     }
   }
   co_return standing;
