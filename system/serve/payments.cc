@@ -135,7 +135,7 @@ void require_no_provider(const std::string& ledger) {
   if (has_rows(ledger, "provider")) {
     throw StartError(ledger +
                      ": this lottery takes its money through a payment provider, and cannot go "
-                     "back to the bank within. Start it with --payments");
+                     "back to the built-in bank. Start it with --payments");
   }
 }
 

@@ -133,10 +133,9 @@ void add_audit(CLI::App& program, Action& action) {
   auto choice = std::make_shared<AuditChoice>();
   CLI::App* audit = program.add_subcommand(
       "audit",
-      "Judge a lottery that ran for real (`drawproof serve`): read its log, its books and the "
-      "bank's\n"
-      "journal, and check the properties that judge a simulated run. The exit code is 1 if one is\n"
-      "violated");
+      "Judge a lottery that ran for real (`drawproof serve`): read the Raft log, the ledger\n"
+      "database and the bank's records, and check the properties that judge a simulated run. The\n"
+      "exit code is 1 if one is violated");
   audit
       ->add_option("folders", choice->folders,
                    "The data folder of the lottery, or the folders of its servers")

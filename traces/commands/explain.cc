@@ -174,7 +174,7 @@ void add_explain(CLI::App& program, System& system, Action& action) {
   CLI::App* explain = program.add_subcommand(
       "explain",
       "Say why the run of a trace fails: what is wrong, the steps that led to it, and when it was\n"
-      "decided. The trace is made small first, and written beside the original one");
+      "decided. The trace is shrunk first, and written beside the original one");
   explain->add_option("TRACE", options->file, "A trace that this program has written")->required();
   explain
       ->add_option("--budget,--explain", options->budget,

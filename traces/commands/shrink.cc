@@ -135,7 +135,7 @@ void add_shrink(CLI::App& program, const System& system, Action& action) {
   command->budget = system.shrink_budget;
   CLI::App* shrink = program.add_subcommand(
       "shrink",
-      "Make the trace of a failure small: remove faults and what users do, and simplify the rest,\n"
+      "Shrink the trace of a failure: remove faults and what users do, and simplify the rest,\n"
       "as long as the failure stays the same. The exit code is 4 if this program does not have it");
   shrink
       ->add_option("TRACE", command->files,
