@@ -3,9 +3,6 @@
 // each kind does and the real cause it stands for.
 //
 // Decisions:
-// - The fields of a kind are a table (`fault.cc`), which the reader, the writer, the swarm and the
-//   tests use. A new kind therefore needs a row there, its action in one file, a row in
-//   descriptions.cc and a test.
 // - The main number of a kind is stored as `value`, but its name in the file contains the unit, so
 //   that nobody confuses `drift_ppm` and `task_cost_us` when editing a plan.
 // - A power cut counts disk calls, not time. The interesting moments lie between two calls of one

@@ -8,9 +8,7 @@
 // Limits: the original value is read once per host, when its first such fault begins. What somebody
 // else sets later is overwritten.
 //
-// Properties of which a host has only one are computed anew from all active faults whenever a fault
-// begins or ends. If each fault undid its own change, the result would depend on the order in which
-// they end.
+// If each fault undid its own change, the result would depend on the order in which they end.
 #pragma once
 
 #include <map>

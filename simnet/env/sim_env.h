@@ -3,8 +3,6 @@
 //
 // The wall clock shows kWallEpoch_s plus virtual time plus the offset of the host's clock.
 //
-// - Each host has one `SimEnv` for the whole run. Every incarnation of its process gets the same
-//   one.
 // - The steady clock is the host's, which follows virtual time. The wall clock starts at 2026-01-01
 //   UTC and is off by the jumps, drifts and stops that faults cause.
 // - An emitted event is added to the digest and then passed to the observer, inside the task that

@@ -10,7 +10,6 @@
 // - One read and one write may be pending per stream, one wait per timer.
 // - A wall clock may be wrong and may jump; only differences of `Instant`s of one host mean
 //   anything.
-// - Two implementations: `simnet/env` for the simulation, `system/real` for real machines.
 //
 // Decisions:
 // - Virtual functions over templates: services compile once, and the object code under test is the

@@ -15,8 +15,6 @@
 // The driver may call step(), tick() and propose() between ready() and advance(), while it writes.
 // Their results are part of the next Ready.
 //
-// The core keeps all entries after the last compaction in memory.
-//
 // If the driver keeps this order, the core keeps S20 raft-safety: election safety, log matching,
 // leader completeness and state machine safety (paper figure 3), and terms and votes that never go
 // back. A linearizable read sees everything that any client had been told before the read was

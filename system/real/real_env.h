@@ -6,7 +6,6 @@
 // service.
 //
 // Limits:
-// - A service runs on one thread.
 // - A timer waits by the machine's steady clock. Nothing here corrects a wrong wall clock.
 // - Names of other machines are looked up when a connection is opened; only the first address is
 //   tried.

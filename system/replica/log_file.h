@@ -17,11 +17,11 @@
 // `log-arriving` what others send to it; both are empty most of the time.
 //
 // Decisions:
-// - Checksums form a chain, and one break drops the whole log. A lost write leaves the old record,
-//   which is valid by itself but does not match the next record or the head. It is impossible to
-//   tell which of the two is out of date, and how many records before it are. If an outdated record
-//   were kept, the next heartbeat would commit it, because the leader relies on what the member
-//   confirmed before. The log is short (`compact_every`), and a leader sends it again.
+// - Checksums form a chain, and a lost write drops the whole log. It leaves the old record, which
+//   is valid by itself but does not match the next record or the head. Nobody can tell which of the
+//   two is out of date. If an outdated record were kept, the next heartbeat would commit it,
+//   because the leader relies on what the member confirmed before. The log is short
+//   (`compact_every`), and a leader sends it again.
 // - The log is two plain files, not a database. A database writes a dozen pages and syncs four
 //   times for each change. Entries are only ever added, and read once, at start.
 // - Records are written twice, with one sync, at places that no damaged sector has in common. One

@@ -14,11 +14,11 @@
 // - the files are gone, but the state machine has applied entries: term and vote are lost, and the
 //   member is distrusted until all others have told their terms and how far their logs go
 //   (`founders.h`)
-// - everything is gone: it asks the others: the service is new, or the disk was lost, which is like
-//   the row above
+// - everything is gone: it asks the others whether the service is new. If not, term and vote are
+//   lost
 // - the service says that the disk is a copy: the entries stay, and the member is distrusted until
 //   all voters have told how far they are
-// - the state machine is ahead of every index that the log knows: the same
+// - the state machine is ahead of every index that the log knows: it is distrusted like a copy
 // - the state machine is behind the log's beginning: the state was lost. It is built again from
 //   `log-past-N`. If these are not whole, the log is dropped too, the member is distrusted up to
 //   its last index, and a leader sends everything; a member that is alone does not start

@@ -1,10 +1,10 @@
-// One member of a replicated service: drives raft::Core over an Env. The log, the term and
-// the vote are in a SQLite database of its own (log.h); peers talk over frames
-// (transport.h); committed entries go to a StateMachine.
+// One member of a replicated service: drives raft::Core over an Env. The log, the term and the vote
+// are in files of their own (log.h); peers talk over frames (transport.h); committed entries go to
+// a StateMachine.
 //
 // Any error of the disk ends the process (env::Env::fail_stop) before anything that depended on it
-// is sent or served. A log whose records do not match their checksums is dropped. The replica then
-// neither votes nor campaigns until a leader has sent the lost entries again
+// is sent or served. A log that has lost a write is dropped (replay.h). The replica then neither
+// votes nor campaigns until a leader has sent the lost entries again
 // (raft::Restored::distrusted_up_to).
 //
 // Guarantees:
@@ -12,7 +12,6 @@
 //   means that it will never be committed, and `unknown` that another leader decides.
 // - After `wait_linearizable` the local state has every write that was acknowledged anywhere before
 //   the call, on leaders, followers and learners.
-// - Any error of the disk ends the process before anything that depended on it is sent or served.
 // - One task handles everything that arrived while the disk was busy, so those messages and
 //   proposals share one transaction of the log and, on the followers, one append.
 //

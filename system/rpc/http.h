@@ -2,9 +2,6 @@
 // include Beast's parsers, because they take most of a minute to compile.
 //
 // Messages are whole: bodies up to kBodyLimit_bytes, no streaming, no trailers.
-//
-// - Only `http.cc` and `websocket.cc` include Beast's parsers, because they take most of a minute
-//   to compile.
 #pragma once
 
 #include <functional>

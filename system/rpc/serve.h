@@ -1,7 +1,7 @@
 // A listening port and its connections, which end together.
 //
-// Both clients send how long they wait for the answer, and both servers hand it to the handler as a
-// deadline.
+// The clients of HTTP and of frames send how long they wait for the answer, and the servers hand
+// that to the handler as a deadline.
 //
 // - After an error of a call nobody knows whether the server acted, unless nothing was sent.
 //   Callers need an idempotency key; `system/traffic` decides whom to ask next.

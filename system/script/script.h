@@ -1,9 +1,6 @@
 // A JavaScript file in an engine of its own (Duktape, which knows ECMAScript 5). It is
 // deterministic: the engine has neither a clock nor random numbers.
 //
-// A script has neither clock nor random numbers, so it is as deterministic as the program around
-// it.
-//
 // Limits:
 // The engine knows ECMAScript 5. Functions take and return texts, whole numbers below 2^53, lists,
 // and structs described with Boost.Describe (`values.h`). A member that a returned object does not

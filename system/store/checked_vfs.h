@@ -21,8 +21,7 @@
 // - flipped bits, at rest or on the way: always, when the page is read
 // - torn write of a page, half a page lost or misdirected: unless an older version of the page
 //   results
-// - a page written to another page's place: always where it landed; for the place where it is
-//   missing, see the next row
+// - a page written to another page's place: where it landed, but not where it is missing
 // - a page that was never written, the older one still there: no
 // - a flipped bit in a journal that is played back: always; flips in its magic and its number of
 //   records are repaired

@@ -9,7 +9,6 @@
 // named in `env::DatabaseFile` decides which disk that is.
 //
 // Limits:
-// - One connection per database, used from one thread.
 // - The text of a statement is its cache key; do not build texts from values.
 // - One use of the same text at a time: a nested use would reset the outer one.
 // - Files with another page size or without room for checksums are refused, not converted. No
@@ -26,10 +25,8 @@
 //   it, act on it, and lose it in a power loss. So it first makes that commit durable with a commit
 //   of its own (Rebello et al., "Can Applications Recover from fsync Failures?", ATC 2020). It
 //   costs a few syncs per start.
-// - Exceptions, not error codes. After a failed statement the caller cannot know what the file
-//   holds. A service catches `store::Error` where it decides to stop.
-// - Rollback journal instead of WAL: on a simulated disk 216,000 transactions per second against
-//   66,000, and a single writer gains nothing from WAL.
+// - Rollback journal instead of WAL: it is three times as fast on a simulated disk, and a single
+//   writer gains nothing from WAL.
 #pragma once
 
 #include <sqlite3.h>

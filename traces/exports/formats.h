@@ -1,7 +1,7 @@
 // The formats by name, as the command `export` takes them.
 //
 // The tests check the rules of the importers (nesting, pairs, order, clocks), because Debian has
-// none of these programs.
+// neither Perfetto nor ShiViz.
 #pragma once
 
 #include <string>

@@ -8,8 +8,7 @@
 // KiB of its output are kept.
 //
 // Decisions:
-// - Each run is a fork, not each batch of runs. A fork costs almost nothing, every run starts from
-//   the same memory, and no run can affect the next one.
+// - A fork for each run costs almost nothing, and no run can affect the next one.
 // - Repeated runs are not forks, because forks of one process have the same addresses.
 //
 // Limits:

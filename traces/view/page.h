@@ -15,9 +15,8 @@
 // - The page needs a browser of 2023 or later.
 //
 // Decisions:
-// - Texts of a run are treated as hostile. They are in the page as JSON in which `<`, `>` and `&`
-//   are escaped, and the scripts write them only with `textContent`; a test checks that no other
-//   way is used. The Content-Security-Policy of the page forbids every request.
+// - A test checks that the scripts write texts only with `textContent`. The page's
+//   Content-Security-Policy forbids every request.
 // - There is no JavaScript library. A canvas and plain scripts are enough, and a dependency would
 //   need maintenance and a licence.
 // - The scripts share one scope and are joined in the order of `assets.cmake`, because modules

@@ -13,8 +13,6 @@
 // Limits: Books does not check that debits equal credits over all accounts; the properties do.
 //
 // Decisions:
-// - Accounts are written once per entry, not once per transfer: most commands of an entry move the
-//   same STOCK and SOLD. `Books` collects the changes and writes them before the commit.
 // - The account just read is passed to `Books::pend`. Hold reads STOCK once; the limit is checked
 //   on that reading, in one place, inside the transaction that writes.
 // - No CHECK constraint repeats a limit. A second check would hide that the first one is broken.

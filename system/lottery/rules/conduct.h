@@ -2,8 +2,8 @@
 // set for themselves, and what staff decide about an account or about all sales.
 //
 // Decisions:
-// - Both views are sessions, so a lottery that uses none of this keeps the books and the entries
-//   that it has, and can still be upgraded server by server.
+// - StandingView and RulesView are stored as sessions, so a lottery that uses none of this keeps
+//   its tables and entries, and can still be upgraded server by server.
 #pragma once
 
 #include <optional>

@@ -10,7 +10,7 @@
 // - Partial indexes over live purchases keep sweeps and leases at O(log n + found) as history
 //   grows.
 // - A purchase's tickets are consecutive, so its view needs only the first number; `tickets` is
-//   what checkers and, later, win checks read.
+//   what checkers and win checks read.
 #pragma once
 
 #include <cstdint>
