@@ -89,8 +89,8 @@ env::awaitable<env::Result<LedgerReply>> Reconciliation::note(std::string id) {
   return ledger_.session(std::string(kLedgerItself), std::move(id), {std::string(kLinear), 0});
 }
 
-// The list may also have missed it, if another row was settled between two pages. So the ledger is
-// not asked to settle it: a charge would pass without a look at the provider.
+// The list may also have missed it, if another row was settled between two pages. Then the ledger
+// is not asked to settle it, because a charge would pass without a look at the provider.
 env::awaitable<Reply> Reconciliation::settle_unlisted(SettleStray wish) {
   constexpr int kNotFound = 404;
   std::string id = settled_note(wish.movement);
@@ -103,10 +103,11 @@ env::awaitable<Reply> Reconciliation::settle_unlisted(SettleStray wish) {
   if (!found || found->status != 200) {
     co_return found ? Reply(*found) : no_answer();
   }
-  const std::string data = rpc::decode_known<SessionView>(found->body).data;
-  if (was_settled) {
-    co_return Reply{200, data};
+  if (was_settled) {  // which changes nothing, but puts name and reason into the log
+    Command command = std::move(wish);
+    co_return co_await propose(std::move(command));
   }
+  const std::string data = rpc::decode_known<SessionView>(found->body).data;
   RecordStray row{wish.movement, "payout", "payout-" + wish.movement, "", std::atoll(data.c_str())};
   co_return co_await record_and_settle(std::move(row), std::move(wish));
 }
