@@ -5,13 +5,20 @@ import { readFileSync } from 'node:fs';
 import { createServer } from 'node:net';
 import { chromium } from 'playwright-core';
 
-export function freePort() {
-  return new Promise((resolve) => {
-    const server = createServer().listen(0, '127.0.0.1', () => {
-      const { port } = server.address();
-      server.close(() => resolve(port));
+let portsTried = 0;
+
+// The ports lie below those that Linux gives to outgoing connections, which could else take one before its server has
+// started. Each test file is a process, and has a hundred of its own.
+export async function freePort() {
+  for (let left = 100; left > 0; --left) {
+    const port = 13000 + (process.pid % 190) * 100 + (portsTried++ % 100);
+    const isFree = await new Promise((resolve) => {
+      const server = createServer().on('error', () => resolve(false));
+      server.listen(port, '127.0.0.1', () => server.close(() => resolve(true)));
     });
-  });
+    if (isFree) { return port; }
+  }
+  throw new Error('no port is free');
 }
 
 // Starts the program, and resolves when it says that the lottery is open.

@@ -22,16 +22,16 @@ async function start(t, name, { keys = 'sk_test_1 whsec_test', faults = [], medd
     response.writeHead(status, { 'content-type': 'application/json' }).end(JSON.stringify(body));
   });
   await new Promise((resolve) => proxy.listen(0, '127.0.0.1', resolve));
-  const data = `data/${name}`;
-  writeFileSync(`${data}-keys`, keys);
-  const lottery = await startLottery(data, 7200, ['--payments', `http://127.0.0.1:${proxy.address().port}`, '--payments-key-file', `${data}-keys`,
-    '--payments-pages', bank.url, '--password-memory', '1', '--operators', operators, ...options], {}, port);
-  t.after(async () => {
-    lottery.signal('SIGKILL');
+  t.after(async () => {  // also if the lottery does not start, or the test would never end
     proxy.close();
     proxy.closeAllConnections();
     await bank.stop();
   });
+  const data = `data/${name}`;
+  writeFileSync(`${data}-keys`, keys);
+  const lottery = await startLottery(data, 7200, ['--payments', `http://127.0.0.1:${proxy.address().port}`, '--payments-key-file', `${data}-keys`,
+    '--payments-pages', bank.url, '--password-memory', '1', '--operators', operators, ...options], {}, port);
+  t.after(() => lottery.signal('SIGKILL'));
   const ask = (path) => fetch(`http://${operators}${path}`);
   return {
     lottery, data, ada: await customerOf(lottery, 'ada'),
