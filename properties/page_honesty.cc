@@ -45,8 +45,14 @@ std::int64_t PageHonesty::unknown_to_page(const std::string& user, simnet::Time 
 
 void PageHonesty::on_event(simnet::Time at, const env::EventRef& event, const Evidence& evidence) {
   note_what_staff_take(evidence.reference);
-  if (const auto* saw = event.as<lottery::ClientSaw>()) {
-    if (saw->body.find(R"("balance":)") != std::string::npos) {
+  if (const auto* looked = event.as<lottery::ClientLooked>()) {
+    if (looked->target.starts_with("/v1/balance")) {
+      balance_looks_.emplace(looked->user, looked->look);
+    } else {  // a browser that has restarted counts anew
+      balance_looks_.erase({looked->user, looked->look});
+    }
+  } else if (const auto* saw = event.as<lottery::ClientSaw>()) {
+    if (balance_looks_.contains({saw->user, saw->look})) {
       last_read_[saw->user] = {at, saw->index};
     }
   } else if (const auto* intent = event.as<lottery::UserIntent>()) {

@@ -40,6 +40,7 @@ class PageHonesty final : public Property {
   std::int64_t unknown_to_page(const std::string& user, simnet::Time at);
   std::map<std::string, std::map<std::string, TakenBack>> taken_;           // by user and dispute
   std::map<std::string, std::pair<simnet::Time, std::int64_t>> last_read_;  // when, and the index
+  std::set<std::pair<std::string, std::int64_t>> balance_looks_;            // user and look
 };
 
 class PageResolves final : public Property {

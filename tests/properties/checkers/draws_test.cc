@@ -8,8 +8,8 @@
 #include "system/lottery/protocol/page_events.h"
 #include "system/lottery/protocol/protocol.h"
 #include "system/rpc/codec.h"
-#include "tests/properties/reference/twin_commands.h"
 #include "tests/properties/checkers/stage.h"
+#include "tests/properties/reference/twin_commands.h"
 
 namespace properties {
 namespace {
@@ -175,9 +175,13 @@ TEST_F(DrawsTest, WhatStaffTakeBackCountsOnceThePageHasReadOfIt) {
   stage.apply({lottery::DecideDispute{"dp", 200, "sue", "stolen card"}});
   stage.emit(lottery::PageShowedBalance{"ann", 300, 0});
   EXPECT_FALSE(stage.violates("S19")) << stage.failures();
+  stage.seconds_per_event = 0;
+  stage.emit(lottery::ClientLooked{"ann", 2, "/v1/draws/d", "session", 0});
+  stage.emit(lottery::ClientSaw{"ann", 2, 200, "{}", stage.rules_index});
+  stage.emit(lottery::PageShowedBalance{"ann", 300, 0});
+  EXPECT_FALSE(stage.violates("S19")) << "another read tells nothing of the balance";
   stage.emit(lottery::ClientLooked{"ann", 1, "/v1/balance", "session", 0});
   stage.emit(lottery::ClientSaw{"ann", 1, 200, "{}", stage.rules_index});
-  stage.seconds_per_event = 0;
   stage.emit(lottery::PageShowedBalance{"ann", 300, 0});
   EXPECT_TRUE(stage.violates("S19"));
 }
