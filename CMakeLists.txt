@@ -121,7 +121,7 @@ endif()
 drawproof_library(traces     traces         COLD DEPS faults)
 drawproof_library(linearizability properties/linearizability DEPS input)
 drawproof_library(properties properties
-  ROOMS accounts duties monitors pages reference universe
+  ROOMS evidence sales draws replication traffic pages accounts monitors monitors/raft reference universe universe/mix
   DEPS lottery sim_env faults linearizability)
 drawproof_add_library(tools STATIC)
 drawproof_compile_quickly(drawproof_tools)

@@ -4,7 +4,7 @@
 #include <map>
 #include <stdexcept>
 
-#include "properties/durability.h"
+#include "properties/replication/durability.h"
 #include "properties/monitors/monitor.h"
 
 namespace properties {

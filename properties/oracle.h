@@ -18,11 +18,11 @@
 #include <utility>
 #include <vector>
 
-#include "properties/audience.h"
-#include "properties/excuses.h"
+#include "properties/evidence/audience.h"
+#include "properties/evidence/excuses.h"
 #include "properties/pages/past.h"
-#include "properties/property.h"
-#include "properties/pulse.h"
+#include "properties/evidence/property.h"
+#include "properties/evidence/pulse.h"
 #include "system/probe/tracepoint.h"
 
 namespace properties {

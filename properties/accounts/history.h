@@ -8,7 +8,7 @@
 #include <string>
 #include <vector>
 
-#include "properties/property.h"
+#include "properties/evidence/property.h"
 #include "system/lottery/protocol/player_events.h"
 
 namespace properties {

@@ -1,6 +1,6 @@
 #include "properties/monitors/ledger_reads.h"
 
-#include "properties/reply_difference.h"
+#include "properties/evidence/reply_difference.h"
 #include "system/lottery/protocol/protocol.h"
 #include "system/replica/tracepoints.h"
 #include "system/rpc/codec.h"

@@ -20,7 +20,7 @@
 #include <string_view>
 #include <utility>
 
-#include "properties/property.h"
+#include "properties/evidence/property.h"
 #include "simnet/host.h"
 #include "system/probe/tracepoint.h"
 

@@ -6,8 +6,8 @@
 // other refusals.
 #pragma once
 
+#include "properties/evidence/property.h"
 #include "properties/pages/past.h"
-#include "properties/property.h"
 #include "system/lottery/protocol/player_events.h"
 
 namespace properties {

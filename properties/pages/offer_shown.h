@@ -10,8 +10,8 @@
 #include <set>
 #include <string>
 
+#include "properties/evidence/property.h"
 #include "properties/pages/past.h"
-#include "properties/property.h"
 #include "system/lottery/protocol/player_events.h"
 
 namespace properties {

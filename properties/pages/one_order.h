@@ -12,7 +12,7 @@
 #include <string>
 #include <vector>
 
-#include "properties/property.h"
+#include "properties/evidence/property.h"
 #include "system/lottery/web/forms.h"
 
 namespace properties {

@@ -9,7 +9,7 @@
 #include <string>
 #include <vector>
 
-#include "properties/property.h"
+#include "properties/evidence/property.h"
 
 namespace properties {
 

@@ -5,7 +5,7 @@
 // other requests; those whose sign-in may have run out.
 #pragma once
 
-#include "properties/property.h"
+#include "properties/evidence/property.h"
 
 namespace properties {
 

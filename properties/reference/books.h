@@ -9,7 +9,7 @@
 #include <string_view>
 #include <vector>
 
-#include "properties/table_rows.h"
+#include "properties/evidence/table_rows.h"
 
 namespace properties {
 

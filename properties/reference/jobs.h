@@ -12,7 +12,7 @@
 #include <vector>
 
 #include "properties/reference/moment.h"
-#include "properties/table_rows.h"
+#include "properties/evidence/table_rows.h"
 #include "system/lottery/protocol/messages.h"
 
 namespace properties {

@@ -7,7 +7,7 @@
 #include <string>
 
 #include "properties/reference/moment.h"
-#include "properties/table_rows.h"
+#include "properties/evidence/table_rows.h"
 #include "system/lottery/protocol/messages.h"
 
 namespace properties {

@@ -6,7 +6,7 @@
 #include <string>
 #include <vector>
 
-#include "properties/table_rows.h"
+#include "properties/evidence/table_rows.h"
 #include "system/lottery/protocol/messages.h"
 
 namespace properties {

@@ -5,7 +5,7 @@
 #include <map>
 #include <string>
 
-#include "properties/table_rows.h"
+#include "properties/evidence/table_rows.h"
 #include "system/lottery/protocol/messages.h"
 
 namespace properties {

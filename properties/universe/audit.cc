@@ -11,7 +11,7 @@
 #include <optional>
 #include <utility>
 
-#include "properties/all_rows.h"
+#include "properties/evidence/all_rows.h"
 #include "properties/oracle.h"
 #include "properties/universe/final_disk.h"
 #include "system/lottery/protocol/entry_codec.h"

@@ -11,7 +11,7 @@
 #include <string>
 #include <vector>
 
-#include "properties/draw_record.h"
+#include "properties/draws/draw_record.h"
 #include "properties/universe/corrected.h"
 #include "properties/universe/universe.h"
 #include "system/lottery/protocol/events.h"

@@ -5,7 +5,7 @@
 #include <ranges>
 #include <utility>
 
-#include "properties/all_rows.h"
+#include "properties/evidence/all_rows.h"
 #include "system/lottery/protocol/entry_codec.h"
 
 namespace properties {

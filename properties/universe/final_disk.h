@@ -5,7 +5,7 @@
 #include <string>
 #include <utility>
 
-#include "properties/property.h"
+#include "properties/evidence/property.h"
 #include "system/lottery/rules/ledger_state.h"
 #include "system/replica/log.h"
 #include "system/store/database.h"

@@ -2,9 +2,9 @@
 
 #include <algorithm>
 
-#include "properties/book_comparison.h"
+#include "properties/evidence/book_comparison.h"
+#include "properties/evidence/reply_difference.h"
 #include "properties/reference/replies.h"
-#include "properties/reply_difference.h"
 #include "properties/universe/garbler.h"
 #include "system/lottery/ledger/ledger_reads.h"
 #include "system/lottery/protocol/entry_codec.h"

@@ -5,7 +5,7 @@
 // the result.
 #pragma once
 
-#include "properties/property.h"
+#include "properties/evidence/property.h"
 #include "simnet/random.h"
 
 namespace properties {

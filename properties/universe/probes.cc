@@ -1,6 +1,6 @@
 #include "properties/universe/probes.h"
 
-#include "properties/excuses.h"
+#include "properties/evidence/excuses.h"
 #include "properties/universe/command_counts.h"
 
 namespace properties {

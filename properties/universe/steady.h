@@ -4,7 +4,7 @@
 #include <vector>
 
 #include "faults/nemesis.h"
-#include "properties/property.h"
+#include "properties/evidence/property.h"
 #include "properties/universe/scenario.h"
 
 namespace properties {

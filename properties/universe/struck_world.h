@@ -4,7 +4,7 @@
 #include <vector>
 
 #include "faults/nemesis.h"
-#include "properties/outside.h"
+#include "properties/evidence/outside.h"
 #include "simnet/world.h"
 #include "system/lottery/deployment/sites.h"
 

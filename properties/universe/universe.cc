@@ -3,7 +3,7 @@
 #include <algorithm>
 #include <utility>
 
-#include "properties/log_time.h"
+#include "properties/replication/log_time.h"
 #include "properties/universe/deployment.h"
 #include "properties/universe/final_disk.h"
 #include "properties/universe/garbled_replay.h"

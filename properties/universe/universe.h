@@ -11,7 +11,7 @@
 
 #include "faults/nemesis.h"
 #include "faults/plan.h"
-#include "properties/draw_record.h"
+#include "properties/draws/draw_record.h"
 #include "properties/oracle.h"
 #include "properties/universe/command_counts.h"
 #include "properties/universe/cost.h"

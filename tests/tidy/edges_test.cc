@@ -58,13 +58,13 @@ TEST(Edges, ForbiddenIncludesAreFound) {
   EXPECT_EQ(found("simnet/a.h", "#include \"system/probe/probe.h\"\n"), 1u);
   EXPECT_EQ(found("simnet/a.h", "#include \"simnet/env/sim_env.h\"\n"), 1u);
   EXPECT_EQ(found("simnet/a.h", "#include <nlohmann/json.hpp>\n"), 1u);
-  EXPECT_EQ(found("faults/a.h", "#include \"properties/property.h\"\n"), 1u);
+  EXPECT_EQ(found("faults/a.h", "#include \"properties/evidence/property.h\"\n"), 1u);
   EXPECT_EQ(found("properties/a.h", "#include \"system/real/net.h\"\n"), 1u);
   EXPECT_EQ(found("properties/a.h", "#include \"traces/format.h\"\n"), 1u);
   EXPECT_EQ(found("properties/a.h", "#include \"traces/cli/command.h\"\n"), 1u);
-  EXPECT_EQ(found("properties/linearizability/a.h", "#include \"properties/property.h\"\n"), 1u);
+  EXPECT_EQ(found("properties/linearizability/a.h", "#include \"properties/evidence/property.h\"\n"), 1u);
   EXPECT_EQ(found("properties/linearizability/a.h", "#include \"simnet/random.h\"\n"), 1u);
-  EXPECT_EQ(found("traces/a.h", "#include \"properties/property.h\"\n"), 1u);
+  EXPECT_EQ(found("traces/a.h", "#include \"properties/evidence/property.h\"\n"), 1u);
   EXPECT_EQ(found("system/lottery/rules/a.cc", "#include <rapidcheck.h>\n"), 1u);
   EXPECT_EQ(found("system/lottery/rules/a.cc", "#include \"messages.h\"\n"), 1u);
 }
@@ -74,7 +74,7 @@ TEST(Edges, AllowedIncludesPass) {
   EXPECT_EQ(found("system/lottery/rules/a.cc", "#include \"system/store/database.h\"\n"), 0u);
   EXPECT_EQ(found("simnet/env/a.cc", "#include \"system/env/env.h\"\n"), 0u);
   EXPECT_EQ(found("simnet/env/a.cc", "#include \"simnet/world.h\"\n"), 0u);
-  EXPECT_EQ(found("traces/cli/a.cc", "#include \"properties/property.h\"\n"), 0u);
+  EXPECT_EQ(found("traces/cli/a.cc", "#include \"properties/evidence/property.h\"\n"), 0u);
   EXPECT_EQ(found("tests/simnet/a.cc", "#include \"system/env/env.h\"\n"), 0u);
   EXPECT_EQ(found("system/raft/a.h", "#include <vector>\n"), 0u);
 }

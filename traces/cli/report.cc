@@ -5,7 +5,7 @@
 
 #include "properties/catalogue.h"
 #include "properties/reference/games.h"
-#include "properties/repeats.h"
+#include "properties/evidence/repeats.h"
 #include "system/lottery/protocol/game.h"
 #include "system/lottery/protocol/money.h"
 #include "system/traffic/events.h"

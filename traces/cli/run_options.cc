@@ -1,7 +1,7 @@
 #include "traces/cli/run_options.h"
 
 #include "properties/oracle.h"
-#include "properties/universe/mix.h"
+#include "properties/universe/mix/mix.h"
 #include "properties/universe/universe.h"
 #include "traces/fuzz/duration.h"
 #include "traces/text.h"

@@ -4,7 +4,7 @@
 #include <utility>
 
 #include "properties/catalogue.h"
-#include "properties/repeats.h"
+#include "properties/evidence/repeats.h"
 #include "system/lottery/deployment/sites.h"
 #include "system/lottery/protocol/events.h"
 #include "system/replica/events.h"

@@ -2,7 +2,7 @@
 // of paper: they hold for a whole season and notice what is spoilt.
 #include <gtest/gtest.h>
 
-#include "properties/draw_record.h"
+#include "properties/draws/draw_record.h"
 #include "properties/reference/games.h"
 #include "system/lottery/protocol/curious_events.h"
 #include "system/lottery/protocol/page_events.h"

@@ -1,5 +1,5 @@
 // S41: an excuse needs its fault, so universes without faults grant none.
-#include "properties/excuses.h"
+#include "properties/evidence/excuses.h"
 
 #include <gtest/gtest.h>
 

@@ -1,9 +1,9 @@
 // What users get, second by second, and the property that judges it.
-#include "properties/pulse.h"
+#include "properties/evidence/pulse.h"
 
 #include <gtest/gtest.h>
 
-#include "properties/recovers.h"
+#include "properties/traffic/recovers.h"
 #include "properties/reference/reference.h"
 #include "system/lottery/protocol/events.h"
 

@@ -1,4 +1,4 @@
-#include "properties/repeats.h"
+#include "properties/evidence/repeats.h"
 
 #include <gtest/gtest.h>
 

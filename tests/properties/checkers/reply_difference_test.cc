@@ -1,4 +1,4 @@
-#include "properties/reply_difference.h"
+#include "properties/evidence/reply_difference.h"
 
 #include <gtest/gtest.h>
 

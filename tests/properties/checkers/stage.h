@@ -14,7 +14,7 @@
 #include <vector>
 
 #include "properties/oracle.h"
-#include "properties/table_rows.h"
+#include "properties/evidence/table_rows.h"
 #include "system/lottery/protocol/entry_codec.h"
 #include "system/store/archive.h"
 #include "system/store/database.h"

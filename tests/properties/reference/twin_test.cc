@@ -8,8 +8,8 @@
 #include <random>
 #include <set>
 
-#include "properties/all_rows.h"
-#include "properties/book_comparison.h"
+#include "properties/evidence/all_rows.h"
+#include "properties/evidence/book_comparison.h"
 #include "properties/reference/ledger.h"
 #include "system/lottery/protocol/entry_codec.h"
 #include "system/lottery/protocol/refusals.h"

@@ -1,4 +1,4 @@
-#include "properties/universe/mix.h"
+#include "properties/universe/mix/mix.h"
 
 #include <gtest/gtest.h>
 

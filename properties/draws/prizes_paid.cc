@@ -1,0 +1,99 @@
+#include "properties/draws/prizes_paid.h"
+
+#include <map>
+#include <set>
+
+#include "system/lottery/protocol/money.h"
+#include "system/store/database.h"
+
+namespace properties {
+namespace {
+
+struct Credit {
+  std::string account;
+  std::int64_t amount = 0;
+  bool operator==(const Credit&) const = default;
+};
+
+// The transfers that pay the prizes of this draw, by id.
+std::map<std::string, Credit> credits_of(store::Database& books, const std::string& draw) {
+  const std::string prefix = "win:" + draw + ":";
+  store::Query query =
+      books.query("SELECT id, credit, amount FROM transfers WHERE id >= ?1 AND id < ?2", prefix,
+                  "win:" + draw + ";");
+  std::map<std::string, Credit> credits;
+  while (query.step()) {
+    credits[query.text(0)] = {query.text(1), query.integer(2)};
+  }
+  return credits;
+}
+
+}  // namespace
+
+void PrizesPaid::check_draw(simnet::Time at, store::Database& books, const DrawRecord& record) {
+  std::map<std::string, Credit> credits = credits_of(books, record.draw);
+  const bool settled = record.state == "SETTLED";
+  const std::vector<Prize> prizes = check(record).prizes;
+  if (settled || record.state == "SETTLING") {
+    check_counts(at, books, record, std::ssize(prizes));
+  }
+  for (const Prize& prize : prizes) {
+    const std::string id = "win:" + record.draw + ":" + std::to_string(prize.win.ticket) + ":" +
+                           std::to_string(prize.win.tier);
+    const auto credit = credits.find(id);
+    if (prize.amount == 0 || (credit == credits.end() && !settled)) {
+      continue;
+    }
+    const Credit due{account::wallet(prize.owner), prize.amount};
+    expect(credit != credits.end() && credit->second == due, at, [&] {
+      return "ticket " + std::to_string(prize.win.ticket) + " of " + record.draw + " wins " +
+             lottery::money(prize.amount) + " for " + prize.owner + ", but " +
+             (credit == credits.end() ? std::string("nothing was credited")
+                                      : lottery::money(credit->second.amount) +
+                                            " were credited to " + credit->second.account);
+    });
+    if (credit != credits.end()) {
+      credits.erase(credit);
+    }
+  }
+  for (const auto& [id, credit] : credits) {
+    violated(at, lottery::money(credit.amount) + " were credited to " + credit.account + " as " +
+                     id + ", a prize that nobody won");
+  }
+}
+
+void PrizesPaid::check_counts(simnet::Time at, store::Database& books, const DrawRecord& record,
+                              std::int64_t wins) {
+  store::Query query =
+      books.query("SELECT checked, wins FROM draw_results WHERE draw = ?1", record.draw);
+  const bool has_row = query.step();
+  const std::int64_t looked_at = has_row ? query.integer(0) : 0;
+  const std::int64_t found = has_row ? query.integer(1) : 0;
+  expect(looked_at == std::ssize(record.tickets) && found == wins, at, [&] {
+    return record.draw + " has " + std::to_string(record.tickets.size()) + " tickets with " +
+           std::to_string(wins) + " wins, and " + std::to_string(looked_at) +
+           " were checked, with " + std::to_string(found) + " wins";
+  });
+}
+
+void PrizesPaid::check_accounts(simnet::Time at, store::Database& books, const DrawRecord& record) {
+  for (const std::string& id : {account::pool(record.draw), account::reserve(record.draw)}) {
+    const std::int64_t left = read_account(books, id).balance();
+    expect(left == 0, at, [&] {
+      return id + " still holds " + std::to_string(left) + " although the draw is settled";
+    });
+  }
+}
+
+void PrizesPaid::at_end(const FinalState& final, const Reference&) {
+  store::Database& books = *final.furthest().books;
+  for (const DrawRecord& record : read_draw_records(books)) {
+    checked();
+    check_draw(final.at, books, record);
+    if (record.state == "SETTLED") {
+      check_accounts(final.at, books, record);
+    }
+  }
+}
+
+}  // namespace properties

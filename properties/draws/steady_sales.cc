@@ -1,0 +1,59 @@
+#include "properties/draws/steady_sales.h"
+
+#include <algorithm>
+#include <chrono>
+
+namespace properties {
+namespace {
+
+constexpr std::size_t kEnoughAnswers = 50;  // answers, for a percentile that says something
+
+template <class Waits>
+auto percentile_99(Waits& waits) {
+  const auto place = waits.begin() + static_cast<std::ptrdiff_t>(waits.size() * 99 / 100);
+  std::nth_element(waits.begin(), place, waits.end());
+  return std::chrono::duration_cast<std::chrono::milliseconds>(*place).count();
+}
+
+}  // namespace
+
+void SteadySales::on_event(simnet::Time at, const env::EventRef& event, const Evidence& evidence) {
+  if (evidence.is_audit()) {
+    return;
+  }
+  if (!evidence.reference.folded().empty()) {
+    const auto& draws = evidence.reference.state().draws();
+    paying_ = std::any_of(draws.begin(), draws.end(), [](const auto& draw) {
+      return draw.second.state == DrawState::published || draw.second.state == DrawState::settling;
+    });
+  }
+  if (const auto* intent = event.as<lottery::UserIntent>()) {
+    if (!evidence.reference.state().draws().empty()) {  // else he waits for the first election
+      pressed_.emplace(intent->user + " " + intent->key,
+                       at - evidence.outside->tail_delay(intent->user));
+    }
+  } else if (const auto* replied = event.as<lottery::ClientReplied>()) {
+    const auto pressed = pressed_.find(replied->user + " " + replied->key);
+    if (pressed != pressed_.end()) {
+      const simnet::Time answered = at - evidence.outside->tail_delay(replied->user);
+      (paying_ ? meanwhile_ : before_).push_back(answered - pressed->second);
+      pressed_.erase(pressed);
+    }
+  }
+}
+
+void SteadySales::at_end(const FinalState& final, const Reference&) {
+  if (!final.healed || !final.faultless || before_.size() < kEnoughAnswers ||
+      meanwhile_.size() < kEnoughAnswers) {
+    return;
+  }
+  checked(meanwhile_.size());
+  const auto before = percentile_99(before_);
+  const auto meanwhile = percentile_99(meanwhile_);
+  expect(meanwhile <= 2 * before, final.at, [&] {
+    return "one buyer in a hundred waited " + std::to_string(meanwhile) +
+           " ms or more while prizes were paid, and " + std::to_string(before) + " ms before";
+  });
+}
+
+}  // namespace properties

@@ -1,0 +1,51 @@
+#include "properties/monitors/raft/raft_protocol.h"
+
+namespace properties {
+
+void RaftProtocol::Node::judge(RaftStep& step) {
+  if (leading && step.after.term == step.before.term) {
+    leading->judge(step);
+  }
+  elections.judge(step, leading && leading->must_resign());
+  if (!step.after.leads()) {
+    leading.reset();
+  } else if (!leading) {
+    leading.emplace(step);
+  }
+  following.judge(step);
+  reads.judge(step, leading ? &*leading : nullptr);
+  for (const raft::Message& message : step.sent) {
+    using enum raft::MessageKind;
+    step.require(step.before.leads() || (message.kind != append && message.kind != heartbeat),
+                 "only a leader sends appends and heartbeats");
+  }
+}
+
+void RaftProtocol::on_tracepoint(const Context& context, const probe::Tracepoint& point) {
+  if (const auto* started = point.as<raft::Started>()) {
+    nodes_.insert_or_assign(started->options.id, Node(*started));
+  } else if (const auto* called = point.as<raft::Called>()) {
+    const auto node = nodes_.find(called->core.id());
+    called_ = node == nodes_.end() ? nullptr : &node->second;
+    if (called_ != nullptr) {
+      step_.begin(*called, called_->options);
+    }
+  } else if (called_ == nullptr) {
+    return;
+  } else if (const auto* message = point.as<raft::Message>()) {
+    step_.sent.push_back(*message);
+  } else if (const auto* returned = point.as<raft::Returned>()) {
+    step_.end(*returned);
+    std::exchange(called_, nullptr)->judge(step_);
+    if (step_.broken == nullptr) {
+      checked();
+      return;
+    }
+    require(context, false, step_.broken,
+            "term " + std::to_string(step_.after.term) + ", last entry " +
+                std::to_string(step_.after.end.index));
+    nodes_.erase(returned->core.id());
+  }
+}
+
+}  // namespace properties

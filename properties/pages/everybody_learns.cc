@@ -1,0 +1,38 @@
+#include "properties/pages/everybody_learns.h"
+
+namespace properties {
+namespace {
+
+constexpr auto kTogether = std::chrono::seconds(1);
+constexpr auto kSoon = std::chrono::seconds(2);
+
+}  // namespace
+
+void EverybodyLearns::at_end(const FinalState& final, const Reference& reference) {
+  if (!final.healed || audience_.phones() == 0) {
+    return;
+  }
+  const std::size_t behind = audience_.behind(reference.state());
+  expect(behind == 0, final.at, [&] {
+    return std::to_string(behind) + " of " + std::to_string(audience_.phones()) +
+           " phones do not show the latest result, or the latest message to their owner";
+  });
+  if (!final.faultless) {
+    return;
+  }
+  const auto ms = [](simnet::Duration time) {
+    return std::to_string(std::chrono::duration_cast<std::chrono::milliseconds>(time).count());
+  };
+  for (const Audience::Spread& spread : audience_.spreads()) {
+    const bool in_time =
+        spread.last - spread.first <= kTogether && spread.last - spread.made <= kSoon;
+    expect(in_time, spread.last, [&] {
+      return "announcement " + std::to_string(spread.offset) + " of " + spread.draw + " reached " +
+             std::to_string(spread.phones) + " phones, the first " +
+             ms(spread.first - spread.made) + " ms after it was made and the last " +
+             ms(spread.last - spread.first) + " ms later";
+    });
+  }
+}
+
+}  // namespace properties

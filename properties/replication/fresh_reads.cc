@@ -1,0 +1,135 @@
+#include "properties/replication/fresh_reads.h"
+
+#include <algorithm>
+
+#include "system/lottery/protocol/protocol.h"
+#include "system/rpc/codec.h"
+
+namespace properties {
+namespace {
+
+std::string purchase_target(std::string_view id) { return "/v1/purchases/" + std::string(id); }
+std::string session_target(std::string_view id) { return "/v1/sessions/" + std::string(id); }
+std::string draw_target(std::string_view id) { return "/v1/draws/" + std::string(id); }
+std::string result_target(std::string_view id) { return "/v1/results/" + std::string(id); }
+
+// All users ask for their balance at the same path.
+constexpr std::string_view kBalance = "/v1/balance";
+std::string balance_target(std::string_view user) {
+  return std::string(kBalance) + " of " + std::string(user);
+}
+std::string target_of(const lottery::ClientLooked& looked) {
+  return looked.target == kBalance ? balance_target(looked.user) : looked.target;
+}
+
+}  // namespace
+
+void FreshReads::remember_results(std::int64_t index, const ReferenceLedger& state) {
+  for (const auto& [id, draw] : state.draws()) {
+    const std::pair now(draw.state, draw.announced.size());
+    const auto [known, fresh] = results_.try_emplace(id, now);
+    if (fresh || known->second != now) {
+      known->second = now;
+      versions_[result_target(id)].insert_or_assign(index, ReferenceLedger::result_text(id, draw));
+    }
+  }
+}
+
+// A balance that no transfer has touched is 0 from the first entry on.
+void FreshReads::remember_balances(const Folded& folded, const ReferenceLedger& state) {
+  for (const std::string& id : folded.accounts) {
+    if (const std::string user = account::owner_of_balance(id); !user.empty()) {
+      const Account& wallet = state.books().account(account::wallet(user));
+      Versions& versions = versions_[balance_target(user)];
+      versions.try_emplace(0, rpc::encode(lottery::BalanceView{user, 0, 0}));
+      versions.insert_or_assign(
+          folded.entry.index,
+          rpc::encode(lottery::BalanceView{user, state.balance_of(user), wallet.debits_pending}));
+    }
+  }
+}
+
+// Stores the views of all rows that the entries just folded have changed.
+void FreshReads::remember(const Evidence& evidence) {
+  const ReferenceLedger& state = evidence.reference.state();
+  for (const Folded& folded : evidence.reference.folded()) {
+    const std::int64_t index = folded.entry.index;
+    for (const Change& change : folded.changes) {
+      const std::string id = change.purchase.text();
+      if (const Purchase* purchase = state.purchase(id)) {
+        versions_[purchase_target(id)].insert_or_assign(index, view_reply(200, *purchase).body);
+      }
+    }
+    for (std::size_t i = 0; i < folded.replies.size(); ++i) {
+      const auto* put = std::get_if<lottery::SessionPut>(&folded.entry.commands[i]);
+      if (put != nullptr && folded.replies[i].status == 200) {
+        versions_[session_target(put->session)].insert_or_assign(index, folded.replies[i].body);
+      }
+    }
+    remember_results(index, state);
+    remember_balances(folded, state);
+    for (const auto& [id, draw] : state.draws()) {
+      std::string view = state.draw_text(id, draw);
+      Versions& versions = versions_[draw_target(id)];
+      if (versions.empty() || versions.rbegin()->second != view) {
+        versions.insert_or_assign(index, std::move(view));
+      }
+    }
+  }
+}
+
+void FreshReads::judge(simnet::Time at, const lottery::ClientSaw& saw, const Reference& reference) {
+  const auto look = looks_.find({saw.user, saw.look});
+  if (look == looks_.end()) {
+    return;
+  }
+  const auto [target, not_before] = look->second;
+  looks_.erase(look);
+  const std::string who =
+      "user " + saw.user + " read " + target + " at entry " + std::to_string(saw.index);
+  expect(saw.index >= not_before, at, [&] {
+    return who + ", but entry " + std::to_string(not_before) + " had been acknowledged before";
+  });
+  expect(saw.index <= reference.applied_index(), at,
+         [&] { return who + ", which no replica has applied"; });
+  if (target.starts_with(kBalance)) {
+    versions_[target].try_emplace(0, rpc::encode(lottery::BalanceView{saw.user, 0, 0}));
+  }
+  const auto row = versions_.find(target);
+  if (saw.status != 200) {
+    const bool there = row != versions_.end() && row->second.begin()->first <= saw.index;
+    expect(!there, at, [&] { return who + " and was told that there is nothing"; });
+    return;
+  }
+  const bool known = row != versions_.end() && row->second.begin()->first <= saw.index;
+  const std::string& rules = known ? std::prev(row->second.upper_bound(saw.index))->second : target;
+  expect(known && rules == saw.body, at,
+         [&] { return who + " and saw " + saw.body + " where the rules say " + rules; });
+}
+
+void FreshReads::on_event(simnet::Time at, const env::EventRef& event, const Evidence& evidence) {
+  if (!evidence.reference.folded().empty()) {
+    remember(evidence);
+  }
+  if (const auto* looked = event.as<lottery::ClientLooked>()) {
+    const bool linear = looked->level == lottery::kLinear;
+    const std::int64_t not_before =
+        std::max(looked->watermark, linear ? acknowledged_ : told_[looked->user]);
+    looks_.insert_or_assign({looked->user, looked->look}, Look{target_of(*looked), not_before});
+  } else if (const auto* saw = event.as<lottery::ClientSaw>()) {
+    judge(at, *saw, evidence.reference);
+    tell(saw->user, saw->index);
+  } else if (const auto* replied = event.as<lottery::ClientReplied>()) {
+    tell(replied->user, replied->index);
+  } else if (const auto* started = event.as<lottery::ClientStarted>()) {
+    told_.erase(started->user);
+  }
+}
+
+void FreshReads::tell(const std::string& user, std::int64_t index) {
+  acknowledged_ = std::max(acknowledged_, index);
+  std::int64_t& told = told_[user];
+  told = std::max(told, index);
+}
+
+}  // namespace properties

@@ -1,0 +1,105 @@
+#include "properties/replication/session_survival.h"
+
+#include <algorithm>
+
+#include "system/lottery/protocol/curious_events.h"
+#include "system/lottery/protocol/protocol.h"
+
+namespace properties {
+namespace {
+
+lottery::SessionView decoded(const std::string& body) {
+  try {
+    return rpc::decode<lottery::SessionView>(body);
+  } catch (const rpc::CodecError&) {
+    return {};
+  }
+}
+
+}  // namespace
+
+// This uses the ledger's own replies and not those of the reference; S7 compares the two.
+void SessionSurvival::applied(simnet::Time at, const Folded& folded,
+                              const std::vector<lottery::CommandReply>& replies) {
+  const std::size_t count = std::min(replies.size(), folded.entry.commands.size());
+  for (std::size_t i = 0; i < count; ++i) {
+    const auto* put = std::get_if<lottery::SessionPut>(&folded.entry.commands[i]);
+    if (put == nullptr || replies[i].status != 200) {
+      continue;
+    }
+    const std::int64_t stored = decoded(replies[i].body).version;
+    std::int64_t& before = versions_[put->session];
+    expect(stored == before || stored == before + 1, at, [&] {
+      return "session " + put->session + " went from version " + std::to_string(before) + " to " +
+             std::to_string(stored) + " in entry " + std::to_string(folded.entry.index);
+    });
+    before = stored;
+  }
+}
+
+void SessionSurvival::told(simnet::Time at, const std::string& body) {
+  const lottery::SessionView view = decoded(body);
+  const std::string& first =
+      data_.try_emplace({view.session, view.version}, view.data).first->second;
+  expect(first == view.data, at, [&] {
+    return "version " + std::to_string(view.version) + " of session " + view.session + " is \"" +
+           first + "\" in one browser, and \"" + view.data + "\" in another";
+  });
+}
+
+void SessionSurvival::saw(simnet::Time at, const lottery::ClientSaw& event) {
+  const auto look = looks_.find({event.user, event.look});
+  if (look == looks_.end()) {
+    return;
+  }
+  const auto [target, stored] = look->second;
+  looks_.erase(look);
+  const lottery::SessionView seen = decoded(event.body);
+  const bool same = seen.version == stored.version && event.body == stored.body;
+  expect(event.status == 200 && (seen.version > stored.version || same), at,
+         [&, &target = target, &stored = stored] {
+           return "user " + event.user + " had stored " + stored.body + " and then found " +
+                  std::to_string(event.status) + " " + event.body + " at " + target;
+         });
+}
+
+void SessionSurvival::on_event(simnet::Time at, const env::EventRef& event,
+                               const Evidence& evidence) {
+  for (const Folded& folded : evidence.reference.folded()) {
+    applied(at, folded, replies_told(folded, event));
+  }
+  if (const auto* got = event.as<lottery::CuriousGot>()) {
+    if (got->attempt == lottery::attempt::kSecondBrowser && got->status == 200) {
+      told(at, got->body);
+    }
+  } else if (const auto* stored = event.as<lottery::CartStored>()) {
+    told(at, stored->body);
+    Stored& known = acknowledged_[stored->target];
+    if (known.version <= stored->version) {
+      known = {stored->version, stored->body};
+    }
+  } else if (const auto* looked = event.as<lottery::ClientLooked>()) {
+    looks_.erase({looked->user, looked->look});  // a restarted client counts from 1 again
+    const auto known = acknowledged_.find(looked->target);
+    if (known != acknowledged_.end()) {
+      looks_.emplace(std::pair{looked->user, looked->look}, *known);
+    }
+  } else if (const auto* seen = event.as<lottery::ClientSaw>()) {
+    saw(at, *seen);
+  }
+}
+
+void SessionSurvival::at_end(const FinalState& final, const Reference&) {
+  for (const auto& [target, stored] : acknowledged_) {
+    const std::string session = target.substr(target.rfind('/') + 1);
+    store::Query query =
+        final.furthest().books->query("SELECT version FROM sessions WHERE id = ?1", session);
+    const std::int64_t version = query.step() ? query.integer(0) : 0;
+    expect(version >= stored.version, final.at, [&, &stored = stored] {
+      return "session " + session + " ended at version " + std::to_string(version) +
+             " after version " + std::to_string(stored.version) + " was acknowledged";
+    });
+  }
+}
+
+}  // namespace properties

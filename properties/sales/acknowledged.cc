@@ -1,0 +1,82 @@
+#include "properties/sales/acknowledged.h"
+
+#include <algorithm>
+
+#include "system/lottery/protocol/entry_codec.h"
+
+#include "properties/sales/idempotency.h"
+
+namespace properties {
+
+void Acknowledged::on_event(simnet::Time at, const env::EventRef& event, const Evidence& evidence) {
+  const Reference& reference = evidence.reference;
+  for (const Breach& breach : reference.breaches()) {
+    if (breach.property == id()) {
+      violated(at, breach.what);
+    }
+  }
+  for (const Folded& folded : reference.folded()) {
+    const auto confirmed =
+        std::ranges::count(folded.changes, PurchaseState::confirmed, &Change::to);
+    confirmed_in_.insert(confirmed_in_.end(), static_cast<std::size_t>(confirmed),
+                         folded.entry.index);
+  }
+  if (event.as<lottery::EntryCommitted>() != nullptr) {
+    checked();
+    return;
+  }
+  const auto* replied = event.as<lottery::ClientReplied>();
+  if (replied == nullptr || !terminal_reply(replied->status, replied->body)) {
+    return;
+  }
+  expect(reference.in_log({replied->user, replied->key}), at, [&] {
+    return "user " + replied->user + " was answered " + std::to_string(replied->status) + " to " +
+           replied->operation + " with key " + replied->key +
+           ", but no committed entry holds that command";
+  });
+}
+
+// A read replica is never elected, so what only it still has is lost to the lottery.
+void Acknowledged::judge_voters(const FinalState& final, const Reference& reference) {
+  std::int64_t kept = 0;
+  for (const FinalReplica& replica : final.replicas) {
+    const std::int64_t last = replica.log.empty() ? 0 : replica.log.rbegin()->first;
+    kept = replica.only_learns ? kept : std::max({kept, last, replica.applied_index});
+  }
+  expect(kept >= reference.committed_index(), final.at, [&] {
+    const auto purchases =
+        std::ranges::count_if(confirmed_in_, [&](std::int64_t index) { return index > kept; });
+    std::string faults;
+    for (const std::string& fault : final.excusing_faults) {
+      faults += (faults.empty() ? "" : "; ") + fault;
+    }
+    return "the voters have lost the committed entries " + std::to_string(kept + 1) + " to " +
+           std::to_string(reference.committed_index()) + ", and with them " +
+           std::to_string(purchases) +
+           (purchases == 1 ? " acknowledged purchase" : " acknowledged purchases") +
+           (faults.empty() ? "" : ", after " + faults);
+  });
+}
+
+// Entries that were dropped from the log are in the books, which S5 compares.
+void Acknowledged::at_end(const FinalState& final, const Reference& reference) {
+  judge_voters(final, reference);
+  const FinalReplica& replica = final.furthest();
+  for (const auto& [index, payload] : reference.log()) {
+    const auto found = replica.log.find(index);
+    if (found == replica.log.end()) {
+      const bool in_books = index < replica.log_first && index <= replica.applied_index;
+      expect(in_books, final.at, [&, &index = index] {
+        return "entry " + std::to_string(index) + " was committed but is not in the final log";
+      });
+      continue;
+    }
+    expect(found->second == payload, final.at, [&, &index = index, &payload = payload] {
+      return "entry " + std::to_string(index) + " was committed as " +
+             lottery::entry_text(payload) + " and is in the final log as " +
+             lottery::entry_text(found->second);
+    });
+  }
+}
+
+}  // namespace properties

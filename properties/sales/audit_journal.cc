@@ -1,0 +1,37 @@
+#include "properties/sales/audit_journal.h"
+
+#include <algorithm>
+
+#include "system/lottery/protocol/events.h"
+
+namespace properties {
+
+void AuditJournal::on_event(simnet::Time at, const env::EventRef& event, const Evidence& evidence) {
+  if (const auto* row = event.as<lottery::NotificationKept>()) {
+    // After a restart the auditor tells his last rows again.
+    expect(row->sequence <= kept_ + 1, at, [&] {
+      return "the auditor wrote notification " + std::to_string(row->sequence) + " after " +
+             std::to_string(kept_);
+    });
+    const TableRow* announced = evidence.reference.state().outbox().row(row->sequence);
+    const TableRow kept{std::to_string(row->sequence), row->topic, row->kind, row->payload};
+    expect(announced != nullptr && *announced == kept, at, [&] {
+      return "the auditor's notification " + std::to_string(row->sequence) + " is " + row->payload +
+             " where the rules say " + (announced == nullptr ? "nothing" : announced->back());
+    });
+    kept_ = std::max(kept_, row->sequence);
+  }
+  for (const Folded& folded : evidence.reference.folded()) {
+    for (const lottery::Command& command : folded.entry.commands) {
+      const auto* done = std::get_if<lottery::AckOutbox>(&command);
+      if (done != nullptr && done->consumer == "auditor") {
+        expect(done->sequence <= kept_, at, [&] {
+          return "the auditor acknowledged notification " + std::to_string(done->sequence) +
+                 " and had written only " + std::to_string(kept_);
+        });
+      }
+    }
+  }
+}
+
+}  // namespace properties

@@ -1,0 +1,55 @@
+#include "properties/sales/double_charge.h"
+
+#include "system/lottery/protocol/money.h"
+
+#include <algorithm>
+#include <optional>
+
+namespace properties {
+
+void DoubleCharge::on_event(simnet::Time at, const env::EventRef& event, const Evidence& evidence) {
+  const auto* moved = event.as<lottery::BankMoved>();
+  if (moved == nullptr || moved->kind != "charge" ||
+      evidence.reference.lost().contains(moved->reference)) {
+    return;
+  }
+  const Reference& reference = evidence.reference;
+  const lottery::Hold* const hold = reference.hold_of(moved->reference);
+  if (hold == nullptr) {
+    expect(false, at, [&] {
+      return "the bank captured " + lottery::money(moved->amount) + " under " + moved->key +
+             " for " + moved->reference + ", which no hold of the log began";
+    });
+    return;
+  }
+  const IntentId id = reference.intent_of({hold->user, hold->key});
+  std::set<std::string>& purchases = purchases_[id];
+  purchases.insert(moved->reference);
+  BankTotal total;
+  std::string listed;
+  std::optional<std::int64_t> price_per_ticket;
+  for (const std::string& purchase : purchases) {
+    if (const Purchase* const known = reference.state().purchase(purchase)) {
+      price_per_ticket = std::max(price_per_ticket.value_or(0), known->price / known->count);
+    }
+    const BankTotal part = reference.bank_of(purchase);
+    total.charges += part.charges;
+    total.captured += part.captured;
+    listed += (listed.empty() ? "" : ", ") + purchase;
+  }
+  const Intent* const intent = reference.intent(id);
+  const std::int64_t count = intent != nullptr ? intent->count : hold->count;
+  // Whether the rules refused the purchase is S4's business; here it costs what the draw costs.
+  const Draw* const draw = reference.state().draw(hold->draw);
+  const std::int64_t price = count * price_per_ticket.value_or(draw != nullptr ? draw->price : 0);
+  expect(total.captured <= price, at, [&] {
+    return id.first + " paid " + lottery::money(total.captured) + " for " +
+           (count == 1 ? "a ticket that costs " : std::to_string(count) + " tickets that cost ") +
+           lottery::money(price) + " (" + std::to_string(total.charges) + " charges for " + listed +
+           ", the last one under " + moved->key + ")";
+  });
+}
+
+void DoubleCharge::at_end(const FinalState&, const Reference&) {}
+
+}  // namespace properties

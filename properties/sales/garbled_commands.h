@@ -1,0 +1,24 @@
+// S60: the ledger's rules treat garbled commands as specified, and none of them stops the ledger.
+//
+// Oracle: the reference, in a second pass over the log (universe/garbled_replay.h). Blind: the
+// archive, which a ledger in memory lacks; what services make of the replies.
+#pragma once
+
+#include "properties/evidence/property.h"
+
+namespace properties {
+
+class GarbledCommands final : public Property {
+ public:
+  bool waits_for_its_case() const override { return true; }
+  void on_event(simnet::Time /*at*/, const env::EventRef& /*event*/,
+                const Evidence& /*evidence*/) override {}
+  void at_end(const FinalState& final, const Reference& /*reference*/) override {
+    checked(final.garbled.commands);
+    if (!final.garbled.difference.empty()) {
+      violated(final.at, "with garbled commands in the log, " + final.garbled.difference);
+    }
+  }
+};
+
+}  // namespace properties

@@ -1,0 +1,139 @@
+#include "properties/sales/one_at_a_time.h"
+
+#include <algorithm>
+
+#include "system/rpc/codec.h"
+
+namespace properties {
+
+void OneAtATime::on_call(const lottery::BankCallSent& call) {
+  if (failed_.contains(call.key)) {
+    return;  // a worker that is behind; the bank moves nothing under this key any more
+  }
+  std::set<std::string>& keys = keys_[call.kind + " " + call.purchase];
+  keys.insert(call.key);
+  checked();
+  if (keys.size() > 1 && second_key_.empty()) {
+    std::string listed;
+    for (const std::string& key : keys) {
+      listed += (listed.empty() ? "" : ", ") + key;
+    }
+    second_key_ = "the bank is asked for the " + call.kind + " of " + call.purchase +
+                  " under several keys that it has not declined: " + listed;
+  }
+}
+
+void OneAtATime::on_confirm(const lottery::ProviderAsked& asked, const ReferenceLedger& state) {
+  const auto payment = state.payments().find(asked.key);
+  checked();
+  if ((payment == state.payments().end() || payment->second.object != asked.object) &&
+      second_key_.empty()) {
+    second_key_ = "the provider is asked to confirm " + asked.object + " for " + asked.purchase +
+                  ", and the ledger has not stored that id";
+  }
+}
+
+void OneAtATime::on_unpaid(const Folded& folded, const ReferenceLedger& state) {
+  for (const Change& change : folded.changes) {
+    const Purchase& purchase = state.purchases().at(change.purchase);
+    const auto payment = state.payments().find(purchase.bank_key);
+    if (payment == state.payments().end() || payment->second.state != "FAILED" ||
+        payment->second.object.empty()) {
+      continue;
+    }
+    checked();
+    if (!failed_.contains(purchase.bank_key) && second_key_.empty()) {
+      second_key_ = "an attempt to pay " + purchase.text +
+                    " ends unpaid, and its customer can still pay under " + payment->second.object;
+    }
+  }
+}
+
+// The bank cannot execute these calls any more, and has not executed them.
+void OneAtATime::on_ended(const lottery::EndedCalls& ended) {
+  for (const std::string& key : ended.keys) {
+    failed_.insert(key);
+    for (auto& [purchase, keys] : keys_) {
+      keys.erase(key);
+    }
+  }
+}
+
+// A second key is reported at the end, so that a double charge that follows from it (S3) is told
+// first.
+void OneAtATime::at_end(const FinalState& final, const Reference&) {
+  if (!second_key_.empty()) {
+    violated(final.at, second_key_);
+  }
+}
+
+void OneAtATime::on_lease(simnet::Time at, std::int64_t now_us, const std::string& body) {
+  lottery::JobViews leased;
+  try {
+    leased = rpc::decode<lottery::JobViews>(body);
+  } catch (const rpc::CodecError&) {
+    return;  // S7 compares the reply
+  }
+  for (const lottery::JobView& job : leased.jobs) {
+    Leased& lane = lanes_[job.lane];
+    expect(lane.job == job.job || lane.until_us <= now_us, at, [&] {
+      return "job " + job.job + " is handed out while somebody works on " + lane.job +
+             " of the same lane";
+    });
+    lane = {job.job, job.due_us};
+  }
+}
+
+// A job that is prolonged keeps its lane; one that is done or given back leaves it.
+template <class Command>
+void OneAtATime::on_job(const Command& command, const std::string& body) {
+  if constexpr (std::is_same_v<Command, lottery::RenewJob>) {
+    const auto lane = std::ranges::find_if(
+        lanes_, [&](const auto& each) { return each.second.job == command.job; });
+    if (lane != lanes_.end()) {
+      lane->second.until_us = rpc::decode<lottery::JobView>(body).due_us;
+    }
+  } else if constexpr (!std::is_same_v<Command, lottery::ReleaseJob> && requires { command.job; }) {
+    std::erase_if(lanes_, [&](const auto& lane) { return lane.second.job == command.job; });
+  }
+}
+
+void OneAtATime::on_entry(simnet::Time at, const Folded& folded,
+                          const std::vector<lottery::CommandReply>& replies, std::int64_t now_us) {
+  const std::size_t count = std::min(folded.entry.commands.size(), replies.size());
+  for (std::size_t i = 0; i < count; ++i) {
+    const lottery::Command& command = folded.entry.commands[i];
+    if (replies[i].status == 200 && std::holds_alternative<lottery::LeaseJobs>(command)) {
+      on_lease(at, now_us, replies[i].body);
+    } else if (replies[i].status == 200 && std::holds_alternative<lottery::EndBankCalls>(command)) {
+      on_ended(rpc::decode<lottery::EndedCalls>(replies[i].body));
+    } else if (replies[i].status == 200) {
+      std::visit([&](const auto& known) { on_job(known, replies[i].body); }, command);
+    }
+  }
+}
+
+void OneAtATime::on_event(simnet::Time at, const env::EventRef& event, const Evidence& evidence) {
+  if (const auto* call = event.as<lottery::BankCallSent>()) {
+    on_call(*call);
+  } else if (const auto* asked = event.as<lottery::ProviderAsked>()) {
+    if (asked->step == "confirm") {
+      on_confirm(*asked, evidence.reference.state());
+    }
+  } else if (const auto* declined = event.as<lottery::BankDeclined>()) {
+    failed_.insert(declined->key);
+    keys_["charge " + declined->reference].erase(declined->key);
+    keys_["payout " + declined->reference].erase(declined->key);
+  }
+  if (evidence.reference.rewound()) {
+    lanes_.clear();
+  }
+  for (const Folded& folded : evidence.reference.folded()) {
+    on_entry(at, folded, replies_told(folded, event), evidence.reference.state().now_us());
+    if (!evidence.is_audit()) {
+      on_unpaid(folded, evidence.reference.state());
+    }
+  }
+}
+
+}  // namespace properties

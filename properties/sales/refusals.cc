@@ -1,0 +1,54 @@
+#include "properties/sales/refusals.h"
+
+#include "system/lottery/protocol/curious_events.h"
+
+namespace properties {
+namespace {
+
+// Empty if the answer is right.
+std::string wrong_in(const lottery::CuriousGot& got) {
+  namespace attempt = lottery::attempt;
+  const std::string answer = "is answered " + std::to_string(got.status) + " " + got.body;
+  const bool is_accepted = got.status < 400;
+  if (got.attempt == attempt::kOthers) {
+    return is_accepted || got.body.find("\"user\":") != std::string::npos ? answer : "";
+  }
+  if (got.attempt == attempt::kBackDoor || got.attempt == attempt::kWatermark) {
+    return is_accepted || got.of_ledger != 0 ? "gets through to the ledger, and " + answer : "";
+  }
+  if (got.attempt == attempt::kPass) {
+    if (got.of_ledger != 0 && got.given.empty()) {
+      return "is let in, and gets no pass of his own";
+    }
+    return got.given == got.brought ? "is let in with it" : "";
+  }
+  if (got.attempt == attempt::kPlace) {
+    return lottery::arrival_in(got.given) == lottery::arrival_in(got.brought)
+               ? "stands in the queue with it"
+               : "";
+  }
+  if (got.attempt == attempt::kOtherEdge) {
+    return !got.given.empty() && got.given != got.brought ? "loses it" : "";
+  }
+  if (got.attempt == attempt::kTag) {
+    return got.status == 304 ? "is told that he has this one" : "";
+  }
+  return {};
+}
+
+}  // namespace
+
+void Refusals::on_event(simnet::Time at, const env::EventRef& event, const Evidence& /*evidence*/) {
+  const auto* got = event.as<lottery::CuriousGot>();
+  if (got == nullptr || got->attempt == lottery::attempt::kQueue ||
+      got->attempt == lottery::attempt::kSecondBrowser ||
+      got->attempt == lottery::attempt::kRound) {  // two are allowed, and S36 judges the third
+    return;
+  }
+  const std::string wrong = wrong_in(*got);
+  expect(wrong.empty(), at, [&] {
+    return got->user + " tries " + got->attempt + " (" + got->target + "), and " + wrong;
+  });
+}
+
+}  // namespace properties

@@ -1,0 +1,51 @@
+#include "properties/sales/within_limits.h"
+
+#include <algorithm>
+#include <map>
+
+#include "properties/reference/replies.h"
+
+namespace properties {
+namespace {
+
+// Null: the word has nothing to do with conduct.
+const char* hindrance_in(const std::string& word) {
+  static const std::map<std::string, const char*> all{{"stopped", "sales are stopped"},
+                                                      {"restored", "a restore is not confirmed"},
+                                                      {"barred", "staff have blocked him"},
+                                                      {"on_a_break", "he is taking a break"},
+                                                      {"unverified", "nobody has checked his age"},
+                                                      {"over_limit", "that goes beyond his limit"}};
+  const auto found = all.find(word);
+  return found == all.end() ? nullptr : found->second;
+}
+
+std::string deed_in(const lottery::Command& command) {
+  return std::visit(
+      [](const auto& known) -> std::string {
+        if constexpr (requires { known.user; }) {
+          return known.user + " may " + std::string(known.kType);
+        }
+        return {};
+      },
+      command);
+}
+
+}  // namespace
+
+void WithinLimits::on_event(simnet::Time at, const env::EventRef& event, const Evidence& evidence) {
+  for (const Folded& folded : evidence.reference.folded()) {
+    for (std::size_t i = 0; i < folded.replies.size(); ++i) {
+      const lottery::Reply& due = folded.replies[i];
+      const char* const why = due.status == 409 ? hindrance_in(error_word(due.body)) : nullptr;
+      if (why == nullptr) {
+        continue;
+      }
+      const std::vector<lottery::CommandReply> told = replies_told(folded, event);
+      expect(i >= told.size() || told[i].status >= 400, at,
+             [&] { return deed_in(folded.entry.commands[i]) + ", although " + why; });
+    }
+  }
+}
+
+}  // namespace properties

@@ -1,0 +1,86 @@
+#include "properties/traffic/admission.h"
+
+#include "system/lottery/protocol/curious_events.h"
+#include "system/lottery/protocol/events.h"
+#include "system/lottery/protocol/player_events.h"
+
+namespace properties {
+
+void AdmitsInTime::on_event(simnet::Time at, const env::EventRef& event, const Evidence&) {
+  const auto* admitted = event.as<lottery::UserAdmitted>();
+  if (admitted == nullptr) {
+    return;
+  }
+  admitted_.insert(admitted->user);
+  edges_.insert(admitted->edge);
+  lately_.push_back(at);
+  while (lately_.front() < at - std::chrono::seconds(10)) {
+    lately_.pop_front();
+  }
+  const auto count = static_cast<std::int64_t>(lately_.size());
+  // Each edge may have one admission saved up, however small its share is.
+  const auto edges = static_cast<std::int64_t>(edges_.size());
+  expect(100 * (count - edges) <= 120 * admitted->limit, at, [&] {
+    return std::to_string(count) + " users were let in within ten seconds, and " +
+           std::to_string(admitted->limit) + " may be";
+  });
+}
+
+void AdmitsInTime::at_end(const FinalState& final, const Reference& reference) {
+  if (admitted_.empty()) {
+    return;
+  }
+  for (const auto& [id, purchase] : reference.state().purchases()) {
+    expect(admitted_.contains(purchase.user), final.at,
+           [&] { return purchase.user + " got tickets reserved without having been let in"; });
+  }
+}
+
+void NeverSentBack::on_event(simnet::Time at, const env::EventRef& event, const Evidence&) {
+  if (const auto* admitted = event.as<lottery::UserAdmitted>()) {
+    admitted_.insert(admitted->user);
+  } else if (const auto* replied = event.as<lottery::ClientReplied>()) {
+    if (replied->operation == "hold" && admitted_.contains(replied->user)) {
+      inside_.insert(replied->user);
+      checked();
+    }
+  } else if (const auto* started = event.as<lottery::ClientStarted>()) {
+    inside_.erase(started->user);  // his browser may have lost the newest that it was told
+  } else if (const auto* queued = event.as<lottery::UserQueued>()) {
+    expect(queued->with_pass == 0 || !inside_.contains(queued->user), at, [&] {
+      return queued->edge + " sent " + queued->user +
+             " to the queue, who had been let into the sale and knew it";
+    });
+  }
+}
+
+void WaitersGetIn::on_event(simnet::Time, const env::EventRef& event, const Evidence&) {
+  if (const auto* queued = event.as<lottery::UserQueued>()) {
+    if (!curious_.contains(queued->user)) {
+      waiting_.insert(queued->user);
+    }
+  } else if (const auto* tried = event.as<lottery::CuriousTried>()) {
+    curious_.insert(tried->user);
+  } else if (const auto* came = event.as<lottery::VisitorCame>()) {
+    curious_.insert(came->user);
+  } else if (const auto* admitted = event.as<lottery::UserAdmitted>()) {
+    served_ += waiting_.erase(admitted->user);
+  } else if (const auto* done = event.as<lottery::UserDone>()) {
+    waiting_.erase(done->user);  // he left, or his second press came late
+  }
+}
+
+// The friends for whom some users try their pass do not come back (client_queue.cc).
+void WaitersGetIn::at_end(const FinalState& final, const Reference&) {
+  std::erase_if(waiting_, [](const std::string& user) { return user.ends_with("-friend"); });
+  if (!final.healed || (served_ == 0 && waiting_.empty())) {
+    return;
+  }
+  checked(served_);
+  expect(waiting_.empty(), final.at, [&] {
+    return *waiting_.begin() + " waits for the sale and was never let in, and so do " +
+           std::to_string(waiting_.size() - 1) + " others";
+  });
+}
+
+}  // namespace properties

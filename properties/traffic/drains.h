@@ -1,0 +1,28 @@
+// S23: a server that is asked to end answers every request that it has accepted, as long as it has
+// time.
+//
+// Oracle: the server's own count of requests under way when it ends. Blind: requests that wait in
+// its machine and were never read.
+#pragma once
+
+#include "properties/evidence/property.h"
+#include "system/lottery/protocol/events.h"
+
+namespace properties {
+
+class Drains final : public Property {
+ public:
+  bool waits_for_its_case() const override { return true; }
+  void on_event(simnet::Time at, const env::EventRef& event, const Evidence&) override {
+    if (const auto* ended = event.as<lottery::ServerEnded>()) {
+      expect(ended->cut_off == 0 || ended->left_ms <= 0, at, [&] {
+        return ended->server + " ended with " + std::to_string(ended->cut_off) +
+               " requests that it had accepted and not answered, although it had " +
+               std::to_string(ended->left_ms) + " ms left";
+      });
+    }
+  }
+  void at_end(const FinalState&, const Reference&) override {}
+};
+
+}  // namespace properties

@@ -1,0 +1,75 @@
+#include "properties/traffic/return_spread.h"
+
+#include <algorithm>
+#include <array>
+
+#include "system/lottery/protocol/page_events.h"
+
+namespace properties {
+namespace {
+
+// A page returns within five seconds, so a twentieth of those who left would be usual.
+constexpr auto kWindow = std::chrono::milliseconds(250);
+constexpr std::size_t kShare = 5;                 // at most one phone in so many
+constexpr std::size_t kEnoughPhones = 200;        // phones, for a share that says something
+constexpr auto kAway = std::chrono::seconds(40);  // the longest time until a page tries again
+constexpr auto kBackWithin = std::chrono::milliseconds(5010);
+constexpr std::array kHoldUp{faults::Kind::pause, faults::Kind::clock_drift,
+                             faults::Kind::slow_cpu};
+
+void forget_before(std::deque<simnet::Time>& times, simnet::Time begin) {
+  while (!times.empty() && times.front() < begin) {
+    times.pop_front();
+  }
+}
+
+}  // namespace
+
+void ReturnSpread::judge_absence(simnet::Time at, const std::string& user, simnet::Time since) {
+  if (keeps_time_) {
+    expect(at - since <= kBackWithin, at, [&] {
+      return user + "'s page has been without an edge for " +
+             std::to_string((at - since) / std::chrono::milliseconds(1)) +
+             " ms before it looks for one";
+    });
+  }
+}
+
+void ReturnSpread::at_end(const FinalState& final, const Reference&) {
+  if (final.healed) {
+    for (const auto& [user, since] : away_) {
+      judge_absence(final.at, user, since);
+    }
+  }
+}
+
+void ReturnSpread::on_event(simnet::Time at, const env::EventRef& event, const Evidence& evidence) {
+  keeps_time_ = !evidence.is_audit() && std::ranges::none_of(kHoldUp, [&](faults::Kind kind) {
+    return evidence.outside->has_struck(kind);
+  });
+  if (const auto* opened = event.as<lottery::PageOpened>()) {
+    left_.push_back(at);
+    away_[opened->user] = at;
+  } else if (const auto* lost = event.as<lottery::PageDisconnected>()) {
+    left_.push_back(at);
+    away_[lost->user] = at;
+  }
+  const auto* calls = event.as<lottery::PageCalls>();
+  if (calls == nullptr) {
+    return;
+  }
+  if (const auto away = away_.extract(calls->user)) {
+    judge_absence(at, away.key(), away.mapped());
+  }
+  calls_.push_back(at);
+  forget_before(calls_, at - kWindow);
+  forget_before(left_, at - kAway);
+  if (left_.size() >= kEnoughPhones) {
+    expect(calls_.size() <= left_.size() / kShare, at, [&] {
+      return std::to_string(calls_.size()) + " of " + std::to_string(left_.size()) +
+             " phones that had lost their edge called within a quarter of a second";
+    });
+  }
+}
+
+}  // namespace properties

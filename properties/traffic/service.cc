@@ -1,0 +1,51 @@
+#include "properties/traffic/service.h"
+
+namespace properties {
+
+void Service::note(simnet::Time at, std::string what) {
+  if (!first_) {
+    first_ = Violation{std::string(id()), at, std::move(what)};
+  }
+}
+
+void Service::look_for_overdue(simnet::Time at, const Reference& reference) {
+  const ReferenceLedger& state = reference.state();
+  for (const PurchaseId& id : state.open_purchases()) {
+    const Purchase& purchase = state.purchases().at(id);
+    if (purchase.state == PurchaseState::held &&
+        purchase.expires_at_us + kReleased_us < state.now_us()) {
+      note(at, "purchase " + purchase.text + " of " + purchase.user +
+                   " still holds its tickets long after its time");
+    }
+  }
+}
+
+void Service::on_event(simnet::Time at, const env::EventRef& event, const Evidence& evidence) {
+  if (!first_ && !evidence.reference.folded().empty()) {
+    look_for_overdue(at, evidence.reference);
+  }
+  if (const auto* repeated = event.as<lottery::UserRepeated>()) {
+    if (repeated->why == "retry") {
+      note(at, "user " + repeated->user + " had to repeat his request with key " + repeated->key);
+    }
+  } else if (const auto* looked = event.as<lottery::ClientLooked>()) {
+    looks_.emplace(looked->user, looked->look);
+  } else if (const auto* saw = event.as<lottery::ClientSaw>()) {
+    looks_.erase({saw->user, saw->look});
+    ++served_;
+  }
+}
+
+void Service::at_end(const FinalState& final, const Reference&) {
+  if (!final.healed || !final.faultless) {
+    return;
+  }
+  checked(served_);
+  expect(!first_, final.at, [&] { return first_->what; });
+  expect(looks_.empty(), final.at, [&] {
+    return "user " + looks_.begin()->first + " read something and got no answer, and " +
+           std::to_string(looks_.size() - 1) + " other reads were not answered either";
+  });
+}
+
+}  // namespace properties
