@@ -100,7 +100,8 @@ drawproof_library(replica    system/replica DEPS raft store rpc ${XXHASH_LIBRARY
 drawproof_library(script     system/script  DEPS Boost::headers ${DUKTAPE_LIBRARY})
 drawproof_library(bls        system/bls     DEPS OpenSSL::Crypto)
 drawproof_library(lottery    system/lottery
-  ROOMS protocol rules ledger edge app worker controller backoffice auditor bank bank/api payments beacon provider page client player accounts web deployment
+  ROOMS protocol rules ledger edge app worker controller backoffice auditor bank bank/api payments beacon machines page
+        accounts web deployment simulated/client simulated/player simulated/staff
   DEPS replica traffic script bls ${XXHASH_LIBRARY} ${UTF8PROC_LIBRARY} OpenSSL::Crypto)
 include(system/lottery/page/page.cmake)
 drawproof_library(serve      system/serve   COLD DEPS real lottery input ${SODIUM_LIBRARY})

@@ -1,8 +1,8 @@
 // S59: a request that is mistyped, forged or seldom made gets its documented answer, unless the
 // lottery says that it is busy.
 //
-// Oracle: the lists in system/lottery/player/checklist.cc and universe/inspector.cc. Blind: all
-// other requests; those whose sign-in may have run out.
+// Oracle: the lists in system/lottery/simulated/player/checklist.cc and universe/inspector.cc.
+// Blind: all other requests; those whose sign-in may have run out.
 #pragma once
 
 #include "properties/evidence/property.h"

@@ -1,5 +1,5 @@
-// Finds the phrases of a page (system/lottery/player/screen_reader.h), and writes amounts as pages
-// do.
+// Finds the phrases of a page (system/lottery/simulated/player/screen_reader.h), and writes amounts
+// as pages do.
 //
 // Limits:
 // - The properties find what a page says by its words. Who changes the words of a page must change

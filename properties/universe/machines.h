@@ -7,7 +7,7 @@
 #include <string>
 
 #include "simnet/world.h"
-#include "system/lottery/provider/machines.h"
+#include "system/lottery/machines/machines.h"
 
 namespace properties {
 

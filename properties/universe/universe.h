@@ -24,7 +24,7 @@
 #include "properties/universe/workload.h"
 #include "simnet/env/sim_env.h"
 #include "simnet/world.h"
-#include "system/lottery/client/overheard.h"
+#include "system/lottery/simulated/client/overheard.h"
 #include "system/lottery/deployment/start.h"
 
 namespace properties {

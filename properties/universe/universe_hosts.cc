@@ -7,13 +7,13 @@
 #include "properties/universe/folder_mishaps.h"
 #include "properties/universe/inspector.h"
 #include "properties/universe/universe.h"
-#include "system/lottery/client/client.h"
-#include "system/lottery/client/curious.h"
-#include "system/lottery/client/phones.h"
-#include "system/lottery/player/clerk.h"
-#include "system/lottery/player/holder.h"
-#include "system/lottery/player/player.h"
-#include "system/lottery/player/tester.h"
+#include "system/lottery/simulated/client/client.h"
+#include "system/lottery/simulated/client/curious.h"
+#include "system/lottery/simulated/client/phones.h"
+#include "system/lottery/simulated/player/clerk.h"
+#include "system/lottery/simulated/player/holder.h"
+#include "system/lottery/simulated/player/player.h"
+#include "system/lottery/simulated/player/tester.h"
 
 namespace properties {
 namespace {

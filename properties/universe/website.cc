@@ -1,7 +1,7 @@
 #include "properties/universe/website.h"
 
 #include "properties/monitors/site_requests.h"
-#include "system/lottery/player/simulated_passwords.h"
+#include "system/lottery/simulated/player/simulated_passwords.h"
 #include "system/lottery/web/website.h"
 
 namespace properties {

@@ -17,7 +17,7 @@
 
 #include "faults/input.h"
 #include "properties/universe/scenario.h"
-#include "system/lottery/client/intent.h"
+#include "system/lottery/simulated/client/intent.h"
 
 namespace properties {
 

@@ -1,5 +1,5 @@
 // Simulated users who use a lottery that runs for real: the same browser and the same page as in
-// the simulation (system/lottery/client), over real connections. They sign up, reserve tickets,
+// the simulation (system/lottery/simulated/client), over real connections. They sign up, reserve tickets,
 // pay, change their minds, and press buttons twice.
 #pragma once
 
@@ -10,7 +10,7 @@
 #include <string>
 #include <vector>
 
-#include "system/lottery/client/client.h"
+#include "system/lottery/simulated/client/client.h"
 #include "system/real/loop.h"
 #include "system/real/real_env.h"
 #include "system/rpc/http.h"

@@ -10,7 +10,7 @@
 #include <string>
 #include <vector>
 
-#include "system/lottery/provider/machines.h"
+#include "system/lottery/machines/machines.h"
 
 namespace serve {
 

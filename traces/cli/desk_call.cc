@@ -2,7 +2,7 @@
 
 #include "faults/input.h"
 #include "system/lottery/accounts/complaints.h"
-#include "system/lottery/payments/desk.h"
+#include "system/lottery/backoffice/desk.h"
 #include "system/lottery/protocol/messages.h"
 #include "system/lottery/web/forms.h"
 #include "system/rpc/codec.h"

@@ -1,4 +1,4 @@
-// How commands reach the desk of staff (system/lottery/payments/desk.h) of a lottery that runs.
+// How commands reach the desk of staff (system/lottery/backoffice/desk.h) of a lottery that runs.
 #pragma once
 
 #include <CLI/CLI.hpp>

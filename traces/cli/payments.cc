@@ -4,7 +4,7 @@
 #include <utility>
 
 #include "faults/input.h"
-#include "system/lottery/payments/desk.h"
+#include "system/lottery/backoffice/desk.h"
 #include "system/lottery/protocol/money.h"
 #include "system/lottery/web/forms.h"
 #include "system/serve/words.h"

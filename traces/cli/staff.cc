@@ -1,7 +1,7 @@
 // `drawproof staff`: operators say who belongs to the staff, and their services mark accounts.
 #include <memory>
 
-#include "system/lottery/payments/desk.h"
+#include "system/lottery/backoffice/desk.h"
 #include "system/rpc/codec.h"
 #include "traces/cli/command.h"
 #include "traces/cli/desk_call.h"

@@ -16,7 +16,7 @@
 #include "system/lottery/deployment/sites.h"
 #include "system/lottery/ledger/ledger_node.h"
 #include "system/lottery/payments/payment_options.h"
-#include "system/lottery/provider/machines.h"
+#include "system/lottery/machines/machines.h"
 #include "system/lottery/web/front.h"
 
 namespace lottery {

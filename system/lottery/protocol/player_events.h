@@ -1,5 +1,5 @@
-// What people do on the website (system/lottery/player), as events for the properties and the story
-// of a run.
+// What people do on the website (system/lottery/simulated/player), as events for the properties and
+// the story of a run.
 #pragma once
 
 #include <boost/describe.hpp>

@@ -4,7 +4,7 @@
 #include <gtest/gtest.h>
 
 #include "system/lottery/accounts/registry.h"
-#include "system/lottery/player/authenticator.h"
+#include "system/lottery/simulated/player/authenticator.h"
 #include "tests/lottery/services_world.h"
 #include "tests/lottery/web/plain_passwords.h"
 

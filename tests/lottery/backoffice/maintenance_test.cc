@@ -1,5 +1,5 @@
 // Replicas of the ledger that leave the group and come back while it serves.
-#include "system/lottery/backoffice/maintenance.h"
+#include "system/lottery/simulated/staff/maintenance.h"
 
 #include <gtest/gtest.h>
 

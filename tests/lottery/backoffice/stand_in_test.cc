@@ -1,5 +1,5 @@
 // Who votes while a replica is away.
-#include "system/lottery/backoffice/stand_in.h"
+#include "system/lottery/simulated/staff/stand_in.h"
 
 #include <gtest/gtest.h>
 

@@ -1,5 +1,5 @@
 // A user before the whole lottery, crashed at many moments: an intent has one key.
-#include "system/lottery/client/client.h"
+#include "system/lottery/simulated/client/client.h"
 
 #include <gtest/gtest.h>
 

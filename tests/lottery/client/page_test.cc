@@ -1,5 +1,5 @@
 // page_model.js: what the page shows, whatever order messages come in.
-#include "system/lottery/client/page.h"
+#include "system/lottery/simulated/client/page.h"
 
 #include <gtest/gtest.h>
 

@@ -9,7 +9,7 @@
 #include "system/lottery/app/app.h"
 #include "system/lottery/auditor/manifest.h"
 #include "system/lottery/beacon/beacon_chain.h"
-#include "system/lottery/client/phones.h"
+#include "system/lottery/simulated/client/phones.h"
 #include "system/lottery/edge/edge.h"
 #include "system/lottery/ledger/ledger_node.h"
 #include "system/lottery/protocol/draw_seed.h"

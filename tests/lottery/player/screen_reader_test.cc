@@ -1,4 +1,4 @@
-#include "system/lottery/player/screen_reader.h"
+#include "system/lottery/simulated/player/screen_reader.h"
 
 #include <gtest/gtest.h>
 

@@ -2,9 +2,9 @@
 
 #include "simnet/env/sim_env.h"
 #include "system/env/async.h"
-#include "system/lottery/client/provider_page.h"
 #include "system/lottery/protocol/messages.h"
 #include "system/lottery/protocol/protocol.h"
+#include "system/lottery/simulated/client/provider_page.h"
 #include "system/rpc/parse.h"
 #include "tests/release/mishaps/cluster.h"
 

@@ -7,7 +7,7 @@
 #include <string>
 #include <vector>
 
-#include "system/lottery/player/browser.h"
+#include "system/lottery/simulated/player/browser.h"
 #include "traces/trial/run.h"
 
 namespace mishaps {

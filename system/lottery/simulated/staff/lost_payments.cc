@@ -1,0 +1,113 @@
+#include "system/lottery/simulated/staff/lost_payments.h"
+
+#include <array>
+#include <utility>
+
+#include "system/lottery/protocol/restore_events.h"
+#include "system/rpc/event.h"
+
+namespace lottery {
+namespace {
+
+PaymentOptions of_neighbour(PaymentOptions options) {
+  options.lottery = "another-" + options.lottery;
+  return options;
+}
+
+}  // namespace
+
+LostPayments::LostPayments(env::Env& env, const PaymentOptions& options)
+    : env_(env), provider_(env, options), neighbour_(env, of_neighbour(options)) {}
+
+// No log has an entry 0.
+PaymentView LostPayments::invent(const std::string& kind) {
+  const bool is_payout = kind == "payout";
+  PaymentView payment;
+  payment.kind = kind;
+  payment.reference =
+      (is_payout ? "w0." : "p0.") + std::to_string(1 + env_.random("lost.id") % 1'000'000'000);
+  payment.payment = kind + "-" + payment.reference + (is_payout ? "" : "-1");
+  payment.since_us = env::to_unix_us(env_.wall_now());
+  payment.amount = 50 + static_cast<std::int64_t>(env_.random("lost.amount") % 200);
+  return payment;
+}
+
+PaymentView LostPayments::announce(const std::string& kind, std::string user) {
+  PaymentView payment = invent(kind);
+  payment.user = std::move(user);
+  const PaymentLost lost{kind, payment.reference, payment.user};
+  env_.emit(lost);
+  return payment;
+}
+
+env::awaitable<void> LostPayments::make_some(std::string user) {
+  for (std::uint64_t left = 1 + env_.random("lost.count") % 4; left > 0; --left) {
+    const std::uint64_t choice = env_.random("lost.kind") % 7;
+    if (choice < 4) {
+      co_await charge(choice == 0);
+    } else if (choice == 4) {
+      PaymentView checkout = announce("charge", "");
+      checkout.card = kAtProvider;
+      const Standing made = co_await provider_.make(checkout);
+      checkout.object = made.object;
+      if (made.is == Standing::Is::waiting) {
+        checkouts_.push_back(std::move(checkout));
+      }
+    } else {
+      PaymentView payout = announce("payout", choice == 5 ? user : "");  // 9323a4c names none
+      payout.card = "acct_lost";
+      const Standing made = co_await provider_.make(payout);
+      if (made.is == Standing::Is::succeeded) {
+        payouts_.push_back(payout.reference);
+      }
+    }
+  }
+}
+
+env::awaitable<void> LostPayments::charge(bool is_refunded) {
+  PaymentView payment = announce("charge", "");
+  payment.card = env_.random("lost.card") % 5 == 0 ? "pm_refundFail" : "pm_card_visa";
+  Standing standing = co_await provider_.make(payment);
+  if (standing.is != Standing::Is::unconfirmed) {
+    co_return;
+  }
+  payment.object = payment.intent = standing.object;
+  standing = co_await provider_.confirm(payment);
+  if (!is_refunded || standing.is != Standing::Is::succeeded) {
+    co_return;
+  }
+  payment.kind = "refund";
+  payment.payment = "refund-" + payment.reference;
+  standing = co_await provider_.make(payment);
+  if (!standing.movement.empty()) {
+    const PaymentLost lost{payment.kind, payment.reference, ""};
+    env_.emit(lost);
+  }
+}
+
+env::awaitable<void> LostPayments::let_neighbour_pay() {
+  constexpr std::array<std::string_view, 4> kCards{"acct_other", kAtProvider, "pm_card_visa",
+                                                   "pm_card_createDispute"};
+  const std::size_t choice = env_.random("lost.neighbour") % kCards.size();
+  PaymentView payment = invent(choice == 0 ? "payout" : "charge");
+  payment.card = kCards.at(choice);
+  const NeighbourPays pays{payment.reference};
+  env_.emit(pays);
+  const Standing made = co_await neighbour_.make(payment);
+  if (made.is == Standing::Is::unconfirmed) {
+    payment.object = made.object;
+    co_await neighbour_.confirm(payment);
+  }
+}
+
+env::awaitable<void> LostPayments::report_confirmed() {
+  RestoreEnded ended{std::exchange(payouts_, {})};
+  const std::vector<PaymentView> checkouts = std::exchange(checkouts_, {});
+  for (const PaymentView& checkout : checkouts) {
+    const Standing standing = co_await provider_.look(checkout);
+    ended.open_pages += standing.is == Standing::Is::waiting ? 1 : 0;
+  }
+  env_.emit(ended);
+}
+
+}  // namespace lottery
