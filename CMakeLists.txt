@@ -104,7 +104,7 @@ drawproof_library(lottery    system/lottery
         accounts web deployment simulated/client simulated/player simulated/staff
   DEPS replica traffic script bls ${XXHASH_LIBRARY} ${UTF8PROC_LIBRARY} OpenSSL::Crypto)
 include(system/lottery/page/page.cmake)
-drawproof_library(serve      system/serve   COLD DEPS real lottery input ${SODIUM_LIBRARY})
+drawproof_library(serve      system/serve   COLD ROOMS backup watch DEPS real lottery input ${SODIUM_LIBRARY})
 drawproof_library(simnet     simnet         DEPS asio SQLite::SQLite3 ${XXHASH_LIBRARY})
 # xxh_x86dispatch.h, which hashes with wide vectors, redefines names of xxhash.h. So the source that
 # includes it is compiled alone.

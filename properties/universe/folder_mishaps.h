@@ -30,8 +30,8 @@ inline constexpr std::array kFolderMishaps{kFolderMoved,     kDatabaseDeleted, k
 // Those that the host's settings name.
 void delete_files_by_mishap(simnet::Host& host, env::Env& env);
 
-// With the steps of system/serve/downgrade.cc. An error of the disk leaves it half done. S59 judges
-// that no entry is lost.
+// With the steps of system/serve/backup/downgrade.cc. An error of the disk leaves it half done. S59
+// judges that no entry is lost.
 void downgrade_log(simnet::Host& host, env::Env& env);
 
 }  // namespace properties

@@ -7,7 +7,7 @@
 #include <utility>
 
 #include "system/lottery/protocol/sha256.h"
-#include "system/serve/backup_offer.h"
+#include "system/serve/backup/backup_offer.h"
 #include "system/serve/currency.h"
 #include "system/serve/office.h"
 #include "system/serve/origin.h"

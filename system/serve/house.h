@@ -32,8 +32,8 @@
 #include "system/real/real_env.h"
 #include "system/serve/argon2.h"
 #include "system/serve/data_folder.h"
-#include "system/serve/metrics.h"
-#include "system/serve/operators.h"
+#include "system/serve/watch/metrics.h"
+#include "system/serve/watch/operators.h"
 #include "system/serve/payments.h"
 #include "system/serve/plan.h"
 

@@ -6,9 +6,9 @@
 
 #include "system/lottery/protocol/sha256.h"
 #include "system/lottery/web/website.h"
+#include "system/serve/backup/restore.h"
 #include "system/serve/house.h"
 #include "system/serve/office.h"
-#include "system/serve/restore.h"
 #include "system/serve/shop_file.h"
 
 namespace serve {

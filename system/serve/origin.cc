@@ -7,7 +7,7 @@
 #include <filesystem>
 
 #include "system/replica/log.h"
-#include "system/serve/read_only_disk.h"
+#include "system/serve/backup/read_only_disk.h"
 #include "system/store/database.h"
 
 namespace serve {

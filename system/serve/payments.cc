@@ -6,7 +6,7 @@
 #include <filesystem>
 #include <sstream>
 
-#include "system/serve/new_folder.h"
+#include "system/serve/backup/new_folder.h"
 #include "system/store/database.h"
 
 namespace serve {

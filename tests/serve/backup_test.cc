@@ -1,14 +1,14 @@
 // Backups of a running lottery, and what is restored from them. tests/reality/backups does it under
 // load.
-#include "system/serve/backup.h"
+#include "system/serve/backup/backup.h"
 
 #include <gtest/gtest.h>
 
 #include <future>
 
 #include "properties/universe/audit.h"
-#include "system/serve/downgrade.h"
-#include "system/serve/restore.h"
+#include "system/serve/backup/downgrade.h"
+#include "system/serve/backup/restore.h"
 #include "tests/serve/lotteries.h"
 #include "tests/serve/visitor.h"
 

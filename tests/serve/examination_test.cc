@@ -1,5 +1,5 @@
 // What `drawproof doctor` finds, and whether its advice helps.
-#include "system/serve/examination.h"
+#include "system/serve/backup/examination.h"
 
 #include <gtest/gtest.h>
 

@@ -1,5 +1,5 @@
 // Books of a backup, and a bank that has gone on.
-#include "system/serve/reconcile.h"
+#include "system/serve/backup/reconcile.h"
 
 #include <gtest/gtest.h>
 

@@ -8,7 +8,7 @@
 
 #include "properties/universe/audit.h"
 #include "system/rpc/codec.h"
-#include "system/serve/downgrade.h"
+#include "system/serve/backup/downgrade.h"
 #include "system/store/database.h"
 #include "tests/serve/lotteries.h"
 #include "tests/serve/visitor.h"

@@ -9,7 +9,7 @@
 
 #include "faults/input.h"
 #include "system/rpc/codec.h"
-#include "system/serve/backup.h"
+#include "system/serve/backup/backup.h"
 #include "system/serve/data_folder.h"
 #include "system/serve/words.h"
 #include "system/store/error.h"

@@ -1,10 +1,10 @@
 // What operators do with the data of a lottery: `backup`, `restore`, `doctor` and `downgrade`.
 #include <filesystem>
 
-#include "system/serve/backup.h"
-#include "system/serve/downgrade.h"
-#include "system/serve/examination.h"
-#include "system/serve/restore.h"
+#include "system/serve/backup/backup.h"
+#include "system/serve/backup/downgrade.h"
+#include "system/serve/backup/examination.h"
+#include "system/serve/backup/restore.h"
 #include "system/serve/words.h"
 #include "traces/cli/cluster_files.h"
 #include "traces/cli/command.h"

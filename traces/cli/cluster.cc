@@ -7,7 +7,7 @@
 #include "system/lottery/ledger/ledger_client.h"
 #include "system/serve/machine_keys.h"
 #include "system/serve/office.h"
-#include "system/serve/overview.h"
+#include "system/serve/watch/overview.h"
 #include "traces/cli/cluster_files.h"
 #include "traces/cli/command.h"
 #include "traces/cli/exit_code.h"

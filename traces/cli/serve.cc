@@ -14,7 +14,7 @@
 #include "system/lottery/protocol/entry_codec.h"
 #include "system/lottery/protocol/events.h"
 #include "system/replica/events.h"
-#include "system/serve/examination.h"
+#include "system/serve/backup/examination.h"
 #include "system/serve/house.h"
 #include "system/serve/inherited.h"
 #include "system/serve/machines.h"

@@ -5,7 +5,7 @@
 #include <string>
 #include <vector>
 
-#include "system/serve/overview.h"
+#include "system/serve/watch/overview.h"
 
 namespace serve {
 

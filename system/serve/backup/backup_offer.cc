@@ -1,4 +1,4 @@
-#include "system/serve/backup_offer.h"
+#include "system/serve/backup/backup_offer.h"
 
 #include <algorithm>
 #include <filesystem>

@@ -1,4 +1,4 @@
-#include "system/serve/verdict.h"
+#include "system/serve/watch/verdict.h"
 
 #include <algorithm>
 

@@ -1,4 +1,4 @@
-#include "system/serve/metrics.h"
+#include "system/serve/watch/metrics.h"
 
 #include <algorithm>
 #include <chrono>

@@ -11,7 +11,7 @@
 #include <string>
 
 #include "system/env/event.h"
-#include "system/serve/verdict.h"
+#include "system/serve/watch/verdict.h"
 
 namespace serve {
 

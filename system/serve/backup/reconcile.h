@@ -15,7 +15,7 @@
 #include <vector>
 
 #include "system/lottery/rules/ledger_state.h"
-#include "system/serve/remains.h"
+#include "system/serve/backup/remains.h"
 
 namespace serve {
 

@@ -3,8 +3,8 @@
 
 #include <string>
 
-#include "system/serve/backup.h"
-#include "system/serve/reconcile.h"
+#include "system/serve/backup/backup.h"
+#include "system/serve/backup/reconcile.h"
 
 namespace serve {
 

@@ -1,4 +1,4 @@
-#include "system/serve/new_folder.h"
+#include "system/serve/backup/new_folder.h"
 
 #include <sys/stat.h>
 

@@ -1,4 +1,4 @@
-#include "system/serve/restore.h"
+#include "system/serve/backup/restore.h"
 
 #include <filesystem>
 
@@ -6,13 +6,13 @@
 #include "system/lottery/bank/bank_books.h"
 #include "system/lottery/protocol/entry_codec.h"
 #include "system/replica/log.h"
-#include "system/serve/ancestry.h"
-#include "system/serve/backup.h"
+#include "system/serve/backup/ancestry.h"
+#include "system/serve/backup/backup.h"
+#include "system/serve/backup/new_folder.h"
+#include "system/serve/backup/reconcile.h"
+#include "system/serve/backup/restore_report.h"
 #include "system/serve/currency.h"
-#include "system/serve/new_folder.h"
 #include "system/serve/origin.h"
-#include "system/serve/reconcile.h"
-#include "system/serve/restore_report.h"
 
 namespace serve {
 namespace {

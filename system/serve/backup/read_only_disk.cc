@@ -1,4 +1,4 @@
-#include "system/serve/read_only_disk.h"
+#include "system/serve/backup/read_only_disk.h"
 
 #include <fcntl.h>
 #include <sys/stat.h>

@@ -1,4 +1,4 @@
-#include "system/serve/remains.h"
+#include "system/serve/backup/remains.h"
 
 #include <algorithm>
 #include <filesystem>
@@ -8,10 +8,10 @@
 #include "system/lottery/rules/ledger_state.h"
 #include "system/replica/log.h"
 #include "system/rpc/codec.h"
+#include "system/serve/backup/read_only_disk.h"
 #include "system/serve/currency.h"
 #include "system/serve/data_folder.h"
 #include "system/serve/origin.h"
-#include "system/serve/read_only_disk.h"
 
 namespace serve {
 namespace {

@@ -1,4 +1,4 @@
-#include "system/serve/operators.h"
+#include "system/serve/watch/operators.h"
 
 #include <utility>
 
@@ -7,7 +7,7 @@
 #include "system/lottery/protocol/protocol.h"
 #include "system/rpc/codec.h"
 #include "system/rpc/event.h"
-#include "system/serve/overview.h"
+#include "system/serve/watch/overview.h"
 
 namespace serve {
 namespace {

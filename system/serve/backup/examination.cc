@@ -1,4 +1,4 @@
-#include "system/serve/examination.h"
+#include "system/serve/backup/examination.h"
 
 #include <filesystem>
 #include <optional>
@@ -7,10 +7,10 @@
 #include "system/lottery/bank/bank_books.h"
 #include "system/lottery/rules/schema.h"
 #include "system/replica/log.h"
-#include "system/serve/backup.h"
+#include "system/serve/backup/backup.h"
+#include "system/serve/backup/read_only_disk.h"
 #include "system/serve/data_folder.h"
 #include "system/serve/origin.h"
-#include "system/serve/read_only_disk.h"
 #include "system/serve/words.h"
 #include "system/store/archive.h"
 

@@ -1,4 +1,4 @@
-#include "system/serve/reconcile.h"
+#include "system/serve/backup/reconcile.h"
 
 #include <algorithm>
 #include <cstdlib>

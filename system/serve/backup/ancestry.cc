@@ -1,4 +1,4 @@
-#include "system/serve/ancestry.h"
+#include "system/serve/backup/ancestry.h"
 
 #include <filesystem>
 #include <sstream>

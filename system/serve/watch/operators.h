@@ -14,7 +14,7 @@
 #include "system/lottery/deployment/sites.h"
 #include "system/rpc/http.h"
 #include "system/script/script.h"
-#include "system/serve/metrics.h"
+#include "system/serve/watch/metrics.h"
 
 namespace serve {
 

@@ -1,4 +1,4 @@
-#include "system/serve/downgrade.h"
+#include "system/serve/backup/downgrade.h"
 
 #include <chrono>
 #include <filesystem>
@@ -8,8 +8,8 @@
 #include "system/lottery/protocol/entry_codec.h"
 #include "system/lottery/rules/schema.h"
 #include "system/replica/log.h"
+#include "system/serve/backup/new_folder.h"
 #include "system/serve/data_folder.h"
-#include "system/serve/new_folder.h"
 #include "system/serve/origin.h"
 #include "system/serve/words.h"
 #include "system/store/archive.h"

@@ -1,4 +1,4 @@
-#include "system/serve/overview.h"
+#include "system/serve/watch/overview.h"
 
 #include <algorithm>
 #include <optional>

@@ -1,9 +1,9 @@
-#include "system/serve/restore_report.h"
+#include "system/serve/backup/restore_report.h"
 
 #include "system/lottery/protocol/money.h"
 #include "system/replica/log.h"
+#include "system/serve/backup/new_folder.h"
 #include "system/serve/currency.h"
-#include "system/serve/new_folder.h"
 #include "system/serve/words.h"
 
 namespace serve {
