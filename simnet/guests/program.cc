@@ -5,7 +5,7 @@
 #include <cstdio>
 
 #include "simnet/guests/elf_file.h"
-#include "simnet/guests/process.h"
+#include "simnet/guests/modules/process.h"
 #ifdef DRAWPROOF_KERNEL
 #include "simnet/guests/kernel/process.h"
 #endif

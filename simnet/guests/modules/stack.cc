@@ -1,4 +1,4 @@
-#include "simnet/guests/stack.h"
+#include "simnet/guests/modules/stack.h"
 
 #include <dlfcn.h>
 #include <execinfo.h>
@@ -7,7 +7,7 @@
 #include <vector>
 
 #include "simnet/guests/elf_file.h"
-#include "simnet/guests/process.h"
+#include "simnet/guests/modules/process.h"
 
 namespace guests {
 

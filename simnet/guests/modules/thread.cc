@@ -1,4 +1,4 @@
-#include "simnet/guests/thread.h"
+#include "simnet/guests/modules/thread.h"
 
 #include <sys/mman.h>
 #include <sys/syscall.h>
@@ -10,8 +10,8 @@
 #include <cstdlib>
 #include <utility>
 
-#include "simnet/guests/process.h"
-#include "simnet/guests/real.h"
+#include "simnet/guests/modules/process.h"
+#include "simnet/guests/modules/real.h"
 
 namespace guests {
 namespace {

@@ -1,4 +1,4 @@
-#include "simnet/guests/epoll.h"
+#include "simnet/guests/modules/epoll.h"
 
 #include <cerrno>
 

@@ -2,7 +2,7 @@
 #pragma once
 
 #include "simnet/datagram_socket.h"
-#include "simnet/guests/socket.h"
+#include "simnet/guests/modules/socket.h"
 
 namespace guests {
 

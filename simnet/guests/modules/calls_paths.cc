@@ -10,11 +10,11 @@
 #include <set>
 #include <string>
 
-#include "simnet/guests/calls.h"
-#include "simnet/guests/file.h"
+#include "simnet/guests/modules/calls.h"
+#include "simnet/guests/modules/file.h"
 #include "simnet/guests/name_order.h"
-#include "simnet/guests/paths.h"
-#include "simnet/guests/real.h"
+#include "simnet/guests/modules/paths.h"
+#include "simnet/guests/modules/real.h"
 
 namespace guests {
 

@@ -9,7 +9,7 @@
 #include <utility>
 #include <vector>
 
-#include "simnet/guests/descriptor.h"
+#include "simnet/guests/modules/descriptor.h"
 
 namespace guests {
 

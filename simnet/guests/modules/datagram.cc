@@ -1,9 +1,9 @@
-#include "simnet/guests/datagram.h"
+#include "simnet/guests/modules/datagram.h"
 
 #include <cerrno>
 #include <utility>
 
-#include "simnet/guests/buffers.h"
+#include "simnet/guests/modules/buffers.h"
 #include "simnet/host.h"
 
 namespace guests {

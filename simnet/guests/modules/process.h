@@ -15,9 +15,9 @@
 #include <string>
 #include <vector>
 
-#include "simnet/guests/descriptor.h"
+#include "simnet/guests/modules/descriptor.h"
 #include "simnet/guests/program.h"
-#include "simnet/guests/thread.h"
+#include "simnet/guests/modules/thread.h"
 #include "simnet/world.h"
 
 namespace guests {

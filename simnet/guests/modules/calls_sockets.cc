@@ -10,11 +10,11 @@
 #include <cstdarg>
 #include <span>
 
-#include "simnet/guests/calls.h"
-#include "simnet/guests/channels.h"
-#include "simnet/guests/datagram.h"
-#include "simnet/guests/real.h"
-#include "simnet/guests/stream.h"
+#include "simnet/guests/modules/calls.h"
+#include "simnet/guests/modules/channels.h"
+#include "simnet/guests/modules/datagram.h"
+#include "simnet/guests/modules/real.h"
+#include "simnet/guests/modules/stream.h"
 
 namespace guests {
 

@@ -1,4 +1,4 @@
-#include "simnet/guests/paths.h"
+#include "simnet/guests/modules/paths.h"
 
 #include <fcntl.h>
 
@@ -7,10 +7,10 @@
 #include <filesystem>
 
 #include "simnet/digest.h"
-#include "simnet/guests/calls.h"
+#include "simnet/guests/modules/calls.h"
 #include "simnet/guests/disk_names.h"
-#include "simnet/guests/file.h"
-#include "simnet/guests/real.h"
+#include "simnet/guests/modules/file.h"
+#include "simnet/guests/modules/real.h"
 
 namespace guests {
 namespace {

@@ -3,8 +3,8 @@
 #include <time.h>
 #include <unistd.h>
 
-#include "simnet/guests/calls.h"
-#include "simnet/guests/real.h"
+#include "simnet/guests/modules/calls.h"
+#include "simnet/guests/modules/real.h"
 #include "simnet/guests/times.h"
 
 namespace guests {

@@ -1,4 +1,4 @@
-#include "simnet/guests/socket.h"
+#include "simnet/guests/modules/socket.h"
 
 #include <netinet/in.h>
 

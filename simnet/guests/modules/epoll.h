@@ -6,7 +6,7 @@
 #include <map>
 #include <memory>
 
-#include "simnet/guests/descriptor.h"
+#include "simnet/guests/modules/descriptor.h"
 
 namespace guests {
 

@@ -10,8 +10,8 @@
 #include <map>
 #include <string>
 
-#include "simnet/guests/calls.h"
-#include "simnet/guests/real.h"
+#include "simnet/guests/modules/calls.h"
+#include "simnet/guests/modules/real.h"
 
 namespace guests {
 

@@ -6,10 +6,10 @@
 
 #include <span>
 
-#include "simnet/guests/calls.h"
-#include "simnet/guests/channels.h"
-#include "simnet/guests/epoll.h"
-#include "simnet/guests/real.h"
+#include "simnet/guests/modules/calls.h"
+#include "simnet/guests/modules/channels.h"
+#include "simnet/guests/modules/epoll.h"
+#include "simnet/guests/modules/real.h"
 
 namespace guests {
 

@@ -1,4 +1,4 @@
-#include "simnet/guests/stream.h"
+#include "simnet/guests/modules/stream.h"
 
 #include <netinet/in.h>
 #include <netinet/tcp.h>
@@ -8,7 +8,7 @@
 #include <cstring>
 #include <utility>
 
-#include "simnet/guests/buffers.h"
+#include "simnet/guests/modules/buffers.h"
 #include "simnet/host.h"
 
 namespace guests {

@@ -7,7 +7,7 @@
 #include <cerrno>
 #include <memory>
 
-#include "simnet/guests/process.h"
+#include "simnet/guests/modules/process.h"
 
 namespace guests {
 

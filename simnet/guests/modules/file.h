@@ -8,7 +8,7 @@
 #include <string>
 
 #include "simnet/disk_handle.h"
-#include "simnet/guests/descriptor.h"
+#include "simnet/guests/modules/descriptor.h"
 
 namespace guests {
 

@@ -12,9 +12,9 @@
 #include <cstdlib>
 #include <random>
 
-#include "simnet/guests/calls.h"
-#include "simnet/guests/real.h"
-#include "simnet/guests/stack.h"
+#include "simnet/guests/modules/calls.h"
+#include "simnet/guests/modules/real.h"
+#include "simnet/guests/modules/stack.h"
 
 namespace guests {
 

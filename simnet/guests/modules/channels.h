@@ -8,7 +8,7 @@
 #include <string>
 #include <utility>
 
-#include "simnet/guests/socket.h"
+#include "simnet/guests/modules/socket.h"
 #include "simnet/timer.h"
 
 namespace guests {

@@ -8,10 +8,10 @@
 #include <array>
 #include <cstdio>
 
-#include "simnet/guests/calls.h"
-#include "simnet/guests/file.h"
-#include "simnet/guests/paths.h"
-#include "simnet/guests/real.h"
+#include "simnet/guests/modules/calls.h"
+#include "simnet/guests/modules/file.h"
+#include "simnet/guests/modules/paths.h"
+#include "simnet/guests/modules/real.h"
 
 namespace guests {
 

@@ -1,8 +1,8 @@
-#include "simnet/guests/descriptor.h"
+#include "simnet/guests/modules/descriptor.h"
 
 #include <cerrno>
 
-#include "simnet/guests/process.h"
+#include "simnet/guests/modules/process.h"
 
 namespace guests {
 

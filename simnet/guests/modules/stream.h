@@ -5,7 +5,7 @@
 #include <optional>
 
 #include "simnet/acceptor.h"
-#include "simnet/guests/socket.h"
+#include "simnet/guests/modules/socket.h"
 #include "simnet/stream_socket.h"
 
 namespace guests {

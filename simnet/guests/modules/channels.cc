@@ -1,10 +1,10 @@
-#include "simnet/guests/channels.h"
+#include "simnet/guests/modules/channels.h"
 
 #include <algorithm>
 #include <cerrno>
 #include <cstring>
 
-#include "simnet/guests/buffers.h"
+#include "simnet/guests/modules/buffers.h"
 #include "simnet/guests/times.h"
 #include "simnet/host.h"
 

@@ -1,4 +1,4 @@
-#include "simnet/guests/process.h"
+#include "simnet/guests/modules/process.h"
 
 #include <dlfcn.h>
 #include <fcntl.h>
@@ -12,10 +12,10 @@
 #include <cstdlib>
 #include <utility>
 
-#include "simnet/guests/calls.h"
-#include "simnet/guests/file.h"
-#include "simnet/guests/real.h"
-#include "simnet/guests/stack.h"
+#include "simnet/guests/modules/calls.h"
+#include "simnet/guests/modules/file.h"
+#include "simnet/guests/modules/real.h"
+#include "simnet/guests/modules/stack.h"
 
 namespace guests {
 namespace {

@@ -7,8 +7,8 @@
 #include <memory>
 #include <string_view>
 
-#include "simnet/guests/calls.h"
-#include "simnet/guests/real.h"
+#include "simnet/guests/modules/calls.h"
+#include "simnet/guests/modules/real.h"
 
 namespace guests {
 

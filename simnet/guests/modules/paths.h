@@ -7,7 +7,7 @@
 #include <string>
 #include <vector>
 
-#include "simnet/guests/process.h"
+#include "simnet/guests/modules/process.h"
 
 namespace guests {
 

@@ -1,11 +1,11 @@
-#include "simnet/guests/file.h"
+#include "simnet/guests/modules/file.h"
 
 #include <unistd.h>
 
 #include <cerrno>
 #include <numeric>
 
-#include "simnet/guests/calls.h"
+#include "simnet/guests/modules/calls.h"
 
 namespace guests {
 namespace {
