@@ -1,5 +1,5 @@
 // Simulated users who use a lottery that runs for real: the same browser and the same page as in
-// the simulation (system/lottery/simulated/client), over real connections. They sign up, reserve tickets,
+// the simulation (lottery/simulated/client), over real connections. They sign up, reserve tickets,
 // pay, change their minds, and press buttons twice.
 #pragma once
 

@@ -117,7 +117,8 @@ Findings check_dead_files(const std::vector<File>& files) {
     if (file.path.ends_with(".cc") && !compiled) {
       findings.push_back(file.path + " is compiled by no target");
     }
-    if (file.path.ends_with(".h") && !included.contains(file.path)) {
+    const bool forwards = file.text.ends_with("// a release has installed it under this name\n");
+    if (file.path.ends_with(".h") && !included.contains(file.path) && !forwards) {
       findings.push_back(file.path + " is included by nothing");
     }
   }

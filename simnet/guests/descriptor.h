@@ -1,0 +1,1 @@
+#include "simnet/guests/modules/descriptor.h"  // a release has installed it under this name

@@ -1,0 +1,1 @@
+#include "simnet/guests/modules/process.h"  // a release has installed it under this name
