@@ -60,6 +60,7 @@ install(DIRECTORY ${PROJECT_SOURCE_DIR}/simnet ${PROJECT_SOURCE_DIR}/faults ${PR
   PATTERN "simnet/guests/kernel" EXCLUDE PATTERN "traces/corpus" EXCLUDE PATTERN "traces/cluster" EXCLUDE
   PATTERN "traces/examples" EXCLUDE)
 install(FILES ${PROJECT_SOURCE_DIR}/system/input/input.h ${PROJECT_SOURCE_DIR}/system/input/nearest.h
+  ${PROJECT_SOURCE_DIR}/system/input/exit_code.h ${PROJECT_SOURCE_DIR}/system/input/options.h
   DESTINATION ${CMAKE_INSTALL_INCLUDEDIR}/system/input COMPONENT simnet)
 install(FILES ${PROJECT_SOURCE_DIR}/system/probe/probe.h
   DESTINATION ${CMAKE_INSTALL_INCLUDEDIR}/system/probe COMPONENT simnet)

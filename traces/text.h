@@ -1,29 +1,16 @@
-// Text by fmt. Only its headers are used, and only by sources, so that who links these libraries
-// does not need it.
+// Text for reports. Only sources include it, for the reason that system/input/say.h gives.
 #pragma once
 
-#define FMT_HEADER_ONLY
-#include <fmt/format.h>
-#include <fmt/ranges.h>
-
-#include <cstdio>
 #include <map>
 
 #include "faults/input.h"
 #include "simnet/time.h"
+#include "system/input/say.h"
 
 namespace traces {
 
-// Unlike fmt::print() they do not throw: a command goes on to save its findings when its output is
-// full, and terminal::printed() reports that at the end.
-template <class... Values>
-void say(std::FILE* out, fmt::format_string<Values...> format, Values&&... values) {
-  std::fputs(fmt::vformat(format, fmt::make_format_args(values...)).c_str(), out);
-}
-template <class... Values>
-void say(fmt::format_string<Values...> format, Values&&... values) {
-  say(stdout, format, std::forward<Values>(values)...);
-}
+using input::indented;
+using input::say;
 
 inline double seconds(std::int64_t us) { return static_cast<double>(us) / 1e6; }
 inline double seconds(simnet::Time time) {
@@ -48,11 +35,6 @@ inline std::string escaped(std::string_view text, const std::map<char, std::stri
     result += found == by.end() ? std::string_view(&c, 1) : found->second;
   }
   return result;
-}
-
-// The text of a file or a report, with a line break at its end. Invalid UTF-8 is replaced.
-inline std::string indented(const faults::Json& json) {
-  return json.dump(2, ' ', false, faults::Json::error_handler_t::replace) + "\n";
 }
 
 template <class Things, class Make>

@@ -114,40 +114,6 @@ std::string legible(const std::string& text) {
       .get<std::string>();
 }
 
-void check_can_save(const std::string& path, bool replace, const std::string& option) {
-  std::error_code error;
-  if (fs::is_directory(path, error)) {
-    throw faults::InputError(option + ": " + path + " is a directory");
-  }
-  if (!replace && fs::exists(path, error)) {
-    throw faults::InputError(option + ": " + path + " exists; --force replaces it");
-  }
-  const fs::path folder = fs::path(path).parent_path();
-  if (!folder.empty() && !fs::is_directory(folder, error)) {
-    throw faults::InputError(option + ": " + path + " cannot be written: there is no folder " +
-                             folder.string());
-  }
-}
-
-void save_text(const std::string& text, const std::string& path, bool replace,
-               const std::string& option) {
-  check_can_save(path, replace, option);
-  std::error_code error;
-  const bool in_place = fs::is_symlink(path, error) || fs::is_other(path, error);  // a pipe, say
-  const std::string half = in_place ? path : path + ".part";
-  error.clear();
-  std::ofstream file(half, std::ios::binary | std::ios::trunc);
-  file << text;
-  file.close();
-  if (file && !in_place) {
-    fs::rename(half, path, error);
-  }
-  if (!file || error) {
-    fs::remove(path + ".part", error);
-    throw faults::InputError(option + ": " + path + " cannot be written");
-  }
-}
-
 void save(const Trace& trace, const std::string& path, bool replace, const std::string& option) {
   save_text(to_text(trace), path, replace, option);
 }

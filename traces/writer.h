@@ -4,6 +4,7 @@
 #include <string>
 #include <vector>
 
+#include "system/input/options.h"
 #include "traces/trace.h"
 
 namespace traces {
@@ -22,17 +23,9 @@ std::vector<Checkpoint> thinned(const std::vector<Checkpoint>& checkpoints);
 // gets.
 std::string legible(const std::string& text);
 
-// Call this before a run, so that the run is not lost when its file cannot be saved. Messages name
-// `option`. Errors: faults::InputError if the file exists and `replace` is false, if `path` is a
-// folder, or if its folder does not exist.
-void check_can_save(const std::string& path, bool replace, const std::string& option);
-
-// Saves a text under a temporary name and then renames the file, so that a kill leaves no half file
-// at `path`, unless that is a link or a pipe. Errors: faults::InputError, which names `option`;
-// then no temporary file is left.
-void save_text(const std::string& text, const std::string& path, bool replace,
-               const std::string& option);
-// Saves the text of a trace in the same way.
+using input::check_can_save;
+using input::save_text;
+// Saves the text of a trace with save_text().
 void save(const Trace& trace, const std::string& path, bool replace, const std::string& option);
 
 }  // namespace traces

@@ -10,10 +10,7 @@
 namespace commands {
 namespace {
 
-bool parse_number(std::string_view text, std::uint64_t& value) {
-  const auto [end, error] = std::from_chars(text.data(), text.data() + text.size(), value);
-  return error == std::errc() && end == text.data() + text.size();
-}
+using input::parse_number;
 
 simnet::Time virtual_time(const std::string& text, const std::string& option) {
   constexpr double kMost_s = 1e6;
@@ -42,16 +39,6 @@ Period::Period(const std::string& from_text, const std::string& until_text)
     throw faults::InputError(fmt::format("--until: expected no less than --from ({}), got \"{}\"",
                                          from_text, until_text));
   }
-}
-
-std::uint64_t natural(const std::string& text, const std::string& option, std::uint64_t low,
-                      std::uint64_t high) {
-  std::uint64_t number = 0;
-  if (!parse_number(text, number) || number < low || number > high) {
-    throw faults::InputError(
-        fmt::format("{}: expected an integer from {} to {}, got \"{}\"", option, low, high, text));
-  }
-  return number;
 }
 
 void make_folder(const std::string& folder, const std::string& option) {

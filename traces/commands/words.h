@@ -5,6 +5,7 @@
 #include <string>
 
 #include "simnet/time.h"
+#include "system/input/options.h"
 
 namespace commands {
 
@@ -28,9 +29,7 @@ Shard parse_shard(const std::string& text, const std::string& option);
 // "A..B" with A <= B. Errors: faults::InputError naming `option`.
 SeedRange parse_range(const std::string& text, const std::string& option);
 
-// CLI11 would wrap negative numbers and clamp large ones. Errors: faults::InputError.
-std::uint64_t natural(const std::string& text, const std::string& option, std::uint64_t low = 0,
-                      std::uint64_t high = UINT64_MAX);
+using input::natural;
 
 // Seconds for a text such as "90s" or "5m"; "0" is none. Errors: faults::InputError naming
 // `option`.

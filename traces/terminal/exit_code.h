@@ -1,21 +1,13 @@
-// The exit codes of all programs of this project.
+// The exit code for how a run has ended.
 #pragma once
 
+#include "system/input/exit_code.h"
 #include "traces/fuzz/finding.h"
 
 namespace terminal {
 
-enum ExitCode : int {
-  kHolds = 0,
-  kSafetyViolated = 1,
-  kUsage = 2,
-  kLivenessViolated = 3,
-  kNonDeterminism = 4,
-  kAborted = 5,
-  kInternalError = 6,
-  kQuotaMissed = 7,    // everything holds, but a sweep reached some probe less often than required
-  kInterrupted = 130,  // as shells report SIGINT
-};
+using input::ExitCode;
+using enum input::ExitCode;
 
 inline int exit_code(fuzz::Kind kind) {
   switch (kind) {

@@ -5,6 +5,8 @@
 #include <string>
 #include <string_view>
 
+#include "system/input/options.h"
+
 namespace terminal {
 
 // The columns of the terminal on standard output, between 80 and 160; 100 when it is no terminal.
@@ -14,9 +16,7 @@ std::size_t paper_width();
 // with `indent` spaces; `used`: so many columns of the first one are taken.
 std::string wrapped(std::string_view text, std::size_t width, std::size_t indent, std::size_t used);
 
-// The text with control characters replaced, because parts of it come from a run or from a file and
-// must not steer the terminal.
-std::string harmless(std::string text);
+using input::harmless;
 
 // Columns, not bytes, of a UTF-8 text without wide characters.
 std::size_t columns_of(std::string_view text);

@@ -1,0 +1,19 @@
+// The exit codes of all programs of this project.
+#pragma once
+
+namespace input {
+
+// NOLINTNEXTLINE(performance-enum-size): main() returns it
+enum ExitCode : int {
+  kHolds = 0,
+  kSafetyViolated = 1,
+  kUsage = 2,
+  kLivenessViolated = 3,
+  kNonDeterminism = 4,
+  kAborted = 5,
+  kInternalError = 6,
+  kQuotaMissed = 7,    // everything holds, but a sweep reached some probe less often than required
+  kInterrupted = 130,  // as shells report SIGINT
+};
+
+}  // namespace input

@@ -1,0 +1,68 @@
+#include "system/input/options.h"
+
+#include <algorithm>
+#include <charconv>
+#include <filesystem>
+#include <fstream>
+
+#include "system/input/say.h"
+
+namespace input {
+
+namespace fs = std::filesystem;
+
+bool parse_number(std::string_view text, std::uint64_t& value) {
+  const auto [end, error] = std::from_chars(text.data(), text.data() + text.size(), value);
+  return error == std::errc() && end == text.data() + text.size();
+}
+
+std::uint64_t natural(const std::string& text, const std::string& option, std::uint64_t low,
+                      std::uint64_t high) {
+  std::uint64_t number = 0;
+  if (!parse_number(text, number) || number < low || number > high) {
+    throw InputError(
+        fmt::format("{}: expected an integer from {} to {}, got \"{}\"", option, low, high, text));
+  }
+  return number;
+}
+
+std::string harmless(std::string text) {
+  std::ranges::replace_if(text, [](unsigned char c) { return c < 0x20 || c == 0x7f; }, '?');
+  return text;
+}
+
+void check_can_save(const std::string& path, bool replace, const std::string& option) {
+  std::error_code error;
+  if (fs::is_directory(path, error)) {
+    throw InputError(option + ": " + path + " is a directory");
+  }
+  if (!replace && fs::exists(path, error)) {
+    throw InputError(option + ": " + path + " exists; --force replaces it");
+  }
+  const fs::path folder = fs::path(path).parent_path();
+  if (!folder.empty() && !fs::is_directory(folder, error)) {
+    throw InputError(option + ": " + path + " cannot be written: there is no folder " +
+                     folder.string());
+  }
+}
+
+void save_text(const std::string& text, const std::string& path, bool replace,
+               const std::string& option) {
+  check_can_save(path, replace, option);
+  std::error_code error;
+  const bool in_place = fs::is_symlink(path, error) || fs::is_other(path, error);  // a pipe, say
+  const std::string half = in_place ? path : path + ".part";
+  error.clear();
+  std::ofstream file(half, std::ios::binary | std::ios::trunc);
+  file << text;
+  file.close();
+  if (file && !in_place) {
+    fs::rename(half, path, error);
+  }
+  if (!file || error) {
+    fs::remove(path + ".part", error);
+    throw InputError(option + ": " + path + " cannot be written");
+  }
+}
+
+}  // namespace input
