@@ -133,6 +133,7 @@ drawproof_library(exports    traces/exports  INTO tools DEPS story)
 drawproof_library(view       traces/view     INTO tools DEPS story ZLIB::ZLIB OpenSSL::Crypto)
 drawproof_library(commands   traces/commands INTO tools DEPS fuzz terminal view exports CLI11::CLI11)
 drawproof_add_library(cli STATIC)  # traces/cli/cli.cmake has the rest
+drawproof_library(serve_commands system/serve/commands INTO cli DEPS serve CLI11::CLI11)
 drawproof_library(witness    traces/witness  INTO cli DEPS story properties)
 drawproof_library(trial      traces/trial DEPS commands fuzz terminal view probe)
 if(PROJECT_IS_TOP_LEVEL)

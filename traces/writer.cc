@@ -1,14 +1,9 @@
 #include "traces/writer.h"
 
-#include <filesystem>
-#include <fstream>
-
 #include "traces/text.h"
 
 namespace traces {
 namespace {
-
-namespace fs = std::filesystem;
 
 // Whether each member or element of `json` gets a line of its own: only near the top of the file.
 bool broken_up(const Json& json, int depth) {

@@ -1,6 +1,8 @@
 // `drawproof audit` judges a lottery that ran for real, from what is on its disks.
 #include "properties/universe/audit.h"
 
+#include <boost/algorithm/hex.hpp>
+#include <fstream>
 #include <cstdio>
 #include <filesystem>
 #include <list>
@@ -15,13 +17,40 @@
 #include "system/store/error.h"
 #include "traces/cli/command.h"
 #include "traces/cli/draw_file.h"
-#include "traces/cli/event_record.h"
+#include "system/rpc/parse.h"
 #include "traces/cli/exit_code.h"
 #include "traces/cli/report.h"
 #include "traces/text.h"
 
 namespace cli {
 namespace {
+
+// Of EventRecord. Errors: faults::InputError, which names file and line.
+std::vector<properties::HeardEvent> read_event_record(const std::string& path) {
+  std::ifstream file(path);
+  if (!file) {
+    throw faults::InputError(path + ": the file cannot be read");
+  }
+  std::vector<properties::HeardEvent> events;
+  std::string line;
+  for (std::int64_t number = 1; std::getline(file, line); ++number) {
+    try {
+      const faults::Json json = rpc::parse(line);
+      events.push_back({json.at("at_us").get<std::int64_t>(), json.at("event").get<std::string>(),
+                        boost::algorithm::unhex(json.at("packed").get<std::string>())});
+    } catch (const std::exception& error) {
+      const bool no_hex =
+          dynamic_cast<const boost::algorithm::hex_decode_error*>(&error) != nullptr;
+      if (file.eof() || file.peek() == std::ifstream::traits_type::eof()) {
+        break;  // the program that wrote it was killed
+      }
+      throw faults::InputError(path + ":" + std::to_string(number) +
+                               ": this is no line that `load --record` writes: " +
+                               (no_hex ? "\"packed\" must be hexadecimal digits" : error.what()));
+    }
+  }
+  return events;
+}
 
 struct AuditChoice {
   std::vector<std::string> folders;

@@ -16,7 +16,7 @@ add_library(drawproof_main OBJECT ${main_sources})
 
 target_sources(drawproof_cli PRIVATE ${cli_sources} ${load_sources} ${version_source})
 add_dependencies(drawproof_cli drawproof_commit)
-drawproof_link(drawproof_cli PUBLIC commands serve)
+drawproof_link(drawproof_cli PUBLIC commands)
 drawproof_compile_quickly(drawproof_cli)
 if(NOT DRAWPROOF_SANITIZE)
   # Universes allocate all the time, and calls into a shared library are dearer: 2 % less time.

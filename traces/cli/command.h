@@ -4,11 +4,10 @@
 
 #include <memory>
 
+#include "system/serve/commands/commands.h"
 #include "traces/commands/system.h"
 
 namespace cli {
-
-using commands::Action;
 
 std::unique_ptr<commands::System> lottery_system(const std::string& called_as);
 
@@ -20,14 +19,8 @@ void add_sites(CLI::App& program, Action& action);
 void add_properties(CLI::App& program, Action& action);
 void add_check(CLI::App& program, Action& action);
 void add_verify_draw(CLI::App& program, Action& action);
-void add_serve(CLI::App& program, Action& action);
 void add_load(CLI::App& program, Action& action);
 void add_audit(CLI::App& program, Action& action);
-void add_cluster(CLI::App& program, Action& action);
-void add_care(CLI::App& program, Action& action);
-void add_payments(CLI::App& program, Action& action);
-void add_staff(CLI::App& program, Action& action);
-void add_bank(CLI::App& program, Action& action);
 // Hidden from --help: the build installs what it prints.
 void add_manual(CLI::App& program, Action& action);
 

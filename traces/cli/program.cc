@@ -1,9 +1,19 @@
 #include "traces/cli/program.h"
 
 #include "simnet/keep_memory.h"
+#include "simnet/random.h"
 #include "traces/cli/command.h"
 #include "traces/cli/universe_subject.h"
 #include "traces/cli/version.h"
+
+namespace {
+
+std::uint64_t seeded_choice(std::uint64_t seed, std::string_view purpose, std::uint64_t number) {
+  simnet::Random random(simnet::StreamKey(0).child(seed).child(purpose).child(number));
+  return static_cast<std::uint64_t>(random.between(0, INT64_MAX - 1));
+}
+
+}  // namespace
 
 int cli::run_program(int argc, char** argv) {
   simnet::keep_freed_memory();
@@ -40,7 +50,7 @@ int cli::run_program(int argc, char** argv) {
   cli::add_properties(program, action);
   cli::add_sites(program, action);
   cli::add_bugs(program, action);
-  cli::add_bank(program, action);
+  cli::add_bank(program, seeded_choice, action);
   end_group("Simulate");
   cli::add_replay(program, called_as, action);
   commands::add_explain(program, *lottery, action);

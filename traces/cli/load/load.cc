@@ -8,9 +8,9 @@
 
 #include "faults/input.h"
 #include "system/serve/crowd.h"
-#include "traces/cli/address.h"
+#include "system/serve/commands/address.h"
 #include "traces/cli/command.h"
-#include "traces/cli/event_record.h"
+#include "system/serve/commands/event_record.h"
 #include "traces/cli/exit_code.h"
 #include "traces/cli/load/answers.h"
 #include "traces/cli/load/twin.h"

@@ -1,4 +1,4 @@
-#include "traces/cli/cluster_files.h"
+#include "system/serve/commands/cluster_files.h"
 
 #include <filesystem>
 

@@ -1,8 +1,8 @@
-#include "traces/cli/address.h"
+#include "system/serve/commands/address.h"
 
 #include <cstdlib>
 
-#include "faults/input.h"
+#include "system/input/input.h"
 
 namespace cli {
 
@@ -17,7 +17,7 @@ boost::asio::ip::tcp::endpoint any_address(const std::string& option, const std:
       boost::asio::ip::make_address(host == "localhost" ? "127.0.0.1" : host, error);
   const int port = colon == std::string::npos ? 0 : std::atoi(text.c_str() + colon + 1);
   if (error || port < 1 || port > 65'535) {
-    throw faults::InputError(option + ": \"" + text +
+    throw input::InputError(option + ": \"" + text +
                              "\" is no address with a port, such as 127.0.0.1:8080 or [::1]:8080");
   }
   return {address, static_cast<std::uint16_t>(port)};
@@ -27,7 +27,7 @@ boost::asio::ip::tcp::endpoint loopback_address(const std::string& option, const
                                                 const std::string& why) {
   const boost::asio::ip::tcp::endpoint address = any_address(option, text);
   if (!address.address().is_loopback()) {
-    throw faults::InputError(option + ": " + text +
+    throw input::InputError(option + ": " + text +
                              " is not an address of this machine alone, such as 127.0.0.1:8080. " +
                              why);
   }

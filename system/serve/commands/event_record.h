@@ -7,9 +7,7 @@
 #include <functional>
 #include <mutex>
 #include <string>
-#include <vector>
 
-#include "properties/universe/audit.h"
 #include "system/env/event.h"
 
 namespace cli {
@@ -17,11 +15,11 @@ namespace cli {
 class EventRecord {
  public:
   // Appends to the file; empty: records nothing. `option`: for the error.
-  // Errors: faults::InputError when the file cannot be written.
+  // Errors: input::InputError when the file cannot be written.
   EventRecord(const std::string& option, const std::string& path, bool packed);
 
   void add(std::string_view host, const env::EventRef& event);
-  // Goes on in the file that has the path now. Errors: faults::InputError; then the old one stays.
+  // Goes on in the file that has the path now. Errors: input::InputError; then the old one stays.
   void open();
 
  private:
@@ -31,8 +29,5 @@ class EventRecord {
   std::mutex mutex_;  // guards file_
   std::ofstream file_;
 };
-
-// Errors: faults::InputError, which names file and line.
-std::vector<properties::HeardEvent> read_event_record(const std::string& path);
 
 }  // namespace cli

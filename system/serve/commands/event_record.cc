@@ -1,4 +1,4 @@
-#include "traces/cli/event_record.h"
+#include "system/serve/commands/event_record.h"
 
 #include <fcntl.h>
 #include <unistd.h>
@@ -6,8 +6,7 @@
 #include <boost/algorithm/hex.hpp>
 #include <chrono>
 
-#include "faults/input.h"
-#include "system/rpc/parse.h"
+#include "system/input/input.h"
 
 namespace cli {
 namespace {
@@ -38,7 +37,7 @@ void EventRecord::open() {
   }
   std::ofstream file(path_, std::ios::app);
   if (!file) {
-    throw faults::InputError(option_ + ": " + path_ + " cannot be written");
+    throw input::InputError(option_ + ": " + path_ + " cannot be written");
   }
   const std::lock_guard lock(mutex_);
   file_ = std::move(file);
@@ -57,32 +56,6 @@ void EventRecord::add(std::string_view host, const env::EventRef& event) {
   } else {
     file_ << "\"data\":" << without_passwords(event.describe()) << "}\n" << std::flush;
   }
-}
-
-std::vector<properties::HeardEvent> read_event_record(const std::string& path) {
-  std::ifstream file(path);
-  if (!file) {
-    throw faults::InputError(path + ": the file cannot be read");
-  }
-  std::vector<properties::HeardEvent> events;
-  std::string line;
-  for (std::int64_t number = 1; std::getline(file, line); ++number) {
-    try {
-      const faults::Json json = rpc::parse(line);
-      events.push_back({json.at("at_us").get<std::int64_t>(), json.at("event").get<std::string>(),
-                        boost::algorithm::unhex(json.at("packed").get<std::string>())});
-    } catch (const std::exception& error) {
-      const bool no_hex =
-          dynamic_cast<const boost::algorithm::hex_decode_error*>(&error) != nullptr;
-      if (file.eof() || file.peek() == std::ifstream::traits_type::eof()) {
-        break;  // the program that wrote it was killed
-      }
-      throw faults::InputError(path + ":" + std::to_string(number) +
-                               ": this is no line that `load --record` writes: " +
-                               (no_hex ? "\"packed\" must be hexadecimal digits" : error.what()));
-    }
-  }
-  return events;
 }
 
 }  // namespace cli

@@ -3,22 +3,21 @@
 #include <memory>
 #include <utility>
 
-#include "faults/input.h"
+#include "system/input/input.h"
+#include "system/input/options.h"
+#include "system/input/say.h"
 #include "system/lottery/backoffice/desk.h"
 #include "system/lottery/protocol/money.h"
 #include "system/lottery/web/forms.h"
+#include "system/serve/commands/commands.h"
+#include "system/serve/commands/desk_call.h"
 #include "system/serve/words.h"
-#include "traces/cli/command.h"
-#include "traces/cli/desk_call.h"
-#include "traces/cli/exit_code.h"
-#include "traces/terminal/paper.h"
-#include "traces/text.h"
 
 namespace cli {
 namespace {
 
+using input::harmless;
 using lottery::money;
-using terminal::harmless;
 
 struct DeskChoice {
   DeskPlace place;
@@ -31,7 +30,7 @@ struct DeskChoice {
   std::string amount;
 };
 
-// Errors: faults::InputError.
+// Errors: input::InputError.
 std::int64_t signed_amount(std::string_view text) {
   const bool takes = text.starts_with('-');
   std::optional<std::int64_t> amount;
@@ -41,7 +40,7 @@ std::int64_t signed_amount(std::string_view text) {
                : lottery::amount_in(text.substr(takes || text.starts_with('+') ? 1 : 0), currency);
   }
   if (amount.value_or(0) == 0) {
-    throw faults::InputError(
+    throw input::InputError(
         "--amount: expected an amount such as 20.50, or -20.50 to take it, got \"" +
         harmless(std::string(text)) + "\"");
   }
@@ -81,44 +80,43 @@ rpc::HttpRequest request_for(const DeskChoice& choice, std::int64_t skip) {
 }
 
 void print_dispute(const lottery::DisputeView& it) {
-  traces::say(
-      "  dispute {} of {} about {}, {}: {}. {}\n", harmless(it.dispute), harmless(it.user),
-      it.purchase, money(it.amount), it.state,
-      it.decision.empty() ? "It blocks the payouts" : "Decided by " + harmless(it.decision));
+  input::say("  dispute {} of {} about {}, {}: {}. {}\n", harmless(it.dispute), harmless(it.user),
+             it.purchase, money(it.amount), it.state,
+             it.decision.empty() ? "It blocks the payouts" : "Decided by " + harmless(it.decision));
 }
 
 void print_strays(const std::vector<lottery::StrayView>& strays, bool are_unfunded,
                   std::string_view heading) {
   for (const lottery::StrayView& it : strays) {
     if ((it.kind == lottery::kUnfundedPayout) == are_unfunded) {
-      traces::say("{}  {}\n", std::exchange(heading, ""),
-                  harmless(fmt::format("{}: {}{}{} of {}, for {}", it.movement, it.kind,
-                                       it.object.empty() ? "" : " ", it.object, money(it.amount),
-                                       it.payment)));
+      input::say("{}  {}\n", std::exchange(heading, ""),
+                 harmless(fmt::format("{}: {}{}{} of {}, for {}", it.movement, it.kind,
+                                      it.object.empty() ? "" : " ", it.object, money(it.amount),
+                                      it.payment)));
     }
   }
 }
 
 void print_matters(const lottery::MattersView& matters) {
   if (matters.restored_us != 0) {
-    traces::say(
+    input::say(
         "The books were restored from a backup of {}. Nothing is sold or paid out until `payments "
         "confirm-restore`.\n",
         serve::utc_time(matters.restored_us));
   } else if (matters.disputes.empty() && matters.doubts.empty() && matters.strays.empty()) {
-    traces::say("Nothing waits for staff.\n");
+    input::say("Nothing waits for staff.\n");
   }
   if (!matters.disputes.empty()) {
-    traces::say("Disputes. `payments decide ID` lets the user have payouts again:\n");
+    input::say("Disputes. `payments decide ID` lets the user have payouts again:\n");
     std::ranges::for_each(matters.disputes, print_dispute);
   }
   if (!matters.doubts.empty()) {
-    traces::say(
+    input::say(
         "Without an outcome for a day. For a payout, `payments return ID` asks the provider, and "
         "puts the money back on the balance:\n");
     for (const lottery::PaymentView& it : matters.doubts) {
-      traces::say("  {} of {} for {}, since {}\n", it.kind, money(it.amount), it.reference,
-                  serve::utc_time(it.since_us));
+      input::say("  {} of {} for {}, since {}\n", it.kind, money(it.amount), it.reference,
+                 serve::utc_time(it.since_us));
     }
   }
   print_strays(matters.strays, true,
@@ -131,35 +129,35 @@ void print_matters(const lottery::MattersView& matters) {
 
 void print_confirmation(const lottery::RestoreConfirmed& done) {
   if (!done.was_waiting) {
-    traces::say("No restore waits for a confirmation.\n");
+    input::say("No restore waits for a confirmation.\n");
     return;
   }
   if (done.payouts_booked + done.charges_refunded + done.refunds_booked > 0) {
-    traces::say("Of the time after the backup: {} taken from balances, {} refunded, {} booked.\n",
-                serve::counted(done.payouts_booked, "payout"),
-                serve::counted(done.charges_refunded, "charge"),
-                serve::counted(done.refunds_booked, "refund"));
+    input::say("Of the time after the backup: {} taken from balances, {} refunded, {} booked.\n",
+               serve::counted(done.payouts_booked, "payout"),
+               serve::counted(done.charges_refunded, "charge"),
+               serve::counted(done.refunds_booked, "refund"));
   }
-  traces::say("The restore is confirmed, and no longer stops sales and payouts.{}\n",
-              done.left == 0 ? "" : " `payments` lists what is left for staff.");
+  input::say("The restore is confirmed, and no longer stops sales and payouts.{}\n",
+             done.left == 0 ? "" : " `payments` lists what is left for staff.");
 }
 
 void print_trail(const lottery::Trail& trail) {
   const lottery::MoneyView& it = trail.money;
-  traces::say("{} of {}, {}: {}{}\n", it.reference, harmless(it.user), money(it.amount), it.state,
-              it.is_refunded_by_staff ? ", and refunded by staff" : "");
+  input::say("{} of {}, {}: {}{}\n", it.reference, harmless(it.user), money(it.amount), it.state,
+             it.is_refunded_by_staff ? ", and refunded by staff" : "");
   for (const lottery::PaymentView& payment : it.payments) {
     const bool has_failed = payment.kind == "refund" && payment.state == "FAILED";
-    traces::say("  {}  {} {}: {}{}\n", serve::utc_time(payment.since_us), payment.kind,
-                payment.object.empty() ? "without an id" : harmless(payment.object), payment.state,
-                has_failed ? ", so the money is on the user's balance" : "");
+    input::say("  {}  {} {}: {}{}\n", serve::utc_time(payment.since_us), payment.kind,
+               payment.object.empty() ? "without an id" : harmless(payment.object), payment.state,
+               has_failed ? ", so the money is on the user's balance" : "");
   }
   if (it.payments.empty()) {
-    traces::say("  Nothing of it has gone through a payment provider.\n");
+    input::say("  Nothing of it has gone through a payment provider.\n");
   }
   std::ranges::for_each(it.disputes, print_dispute);
   for (const std::string& line : trail.at_provider) {
-    traces::say("{}\n", harmless(line));
+    input::say("{}\n", harmless(line));
   }
 }
 
@@ -177,8 +175,8 @@ int print_all_matters(serve::Office& office, std::string body) {
         is_last ? rpc::HttpResponse() : ask_any_desk(office, request_for({}, skip));
     if (next.status != 200) {
       print_matters(all);
-      traces::say(stderr, "{}",
-                  is_last ? "" : "drawproof: there may be more, but no app server answers\n");
+      input::say(stderr, "{}",
+                 is_last ? "" : "drawproof: there may be more, but no app server answers\n");
       return is_last ? kHolds : kLivenessViolated;
     }
     body = std::move(next.body);
@@ -198,7 +196,7 @@ int run_desk(DeskChoice choice) {
   const std::chrono::seconds patience(choice.deed == "confirm-restore" ? 3600 : 30);
   const rpc::HttpResponse answer = ask_any_desk(*office, request, patience);
   if (answer.status == 409 && choice.deed == "balance") {
-    throw faults::InputError(
+    throw input::InputError(
         choice.id + " is booked already, with another amount. Give this correction a new name");
   }
   if (answer.status != 200) {
@@ -214,26 +212,26 @@ int run_desk(DeskChoice choice) {
   } else if (choice.deed == "confirm-restore") {
     print_confirmation(rpc::decode_known<lottery::RestoreConfirmed>(answer.body));
   } else if (choice.deed == "balance") {
-    traces::say("The correction {} is booked, once. {} has {}.\n", choice.id, choice.customer,
-                money(rpc::decode_known<lottery::BalanceView>(answer.body).balance));
+    input::say("The correction {} is booked, once. {} has {}.\n", choice.id, choice.customer,
+               money(rpc::decode_known<lottery::BalanceView>(answer.body).balance));
   } else if (choice.deed == "settle") {
     const auto settled = rpc::decode_known<lottery::SettledStray>(answer.body);
-    traces::say(
+    input::say(
         "{}\n",
         harmless(fmt::format(
             "The {} {} of {} is settled{}, by {}", settled.kind, choice.id, money(settled.amount),
             settled.customer.empty() ? "" : " with the balance of " + settled.customer,
             settled.decision)));
   } else if (choice.deed == "refund") {
-    traces::say(
+    input::say(
         "{0} is refunded, once. Its tickets stay in the draw. `payments show {0}` follows the "
         "money.\n",
         choice.id);
   } else {
-    traces::say("{} is {}.\n", choice.id,
-                rpc::decode_known<lottery::PaymentView>(answer.body).state == "FAILED"
-                    ? "back on the balance"
-                    : "paid after all");
+    input::say("{} is {}.\n", choice.id,
+               rpc::decode_known<lottery::PaymentView>(answer.body).state == "FAILED"
+                   ? "back on the balance"
+                   : "paid after all");
   }
   return kHolds;
 }

@@ -5,19 +5,17 @@
 #include <map>
 #include <memory>
 
-#include "faults/nearest.h"
-#include "simnet/random.h"
+#include "system/input/nearest.h"
+#include "system/input/options.h"
+#include "system/input/say.h"
 #include "system/lottery/bank/api/api_bank.h"
 #include "system/lottery/bank/api/pages.h"
 #include "system/lottery/protocol/protocol.h"
 #include "system/real/loop.h"
 #include "system/real/real_env.h"
+#include "system/serve/commands/address.h"
+#include "system/serve/commands/commands.h"
 #include "system/serve/payments.h"
-#include "traces/cli/address.h"
-#include "traces/cli/command.h"
-#include "traces/cli/exit_code.h"
-#include "traces/commands/words.h"
-#include "traces/text.h"
 
 namespace cli {
 namespace {
@@ -26,6 +24,7 @@ constexpr const char* kKeysForgotten = "keys_forgotten";
 constexpr const char* kBankHost = "drawproof bank";  // no address can name it
 
 struct BankChoice {
+  SeededChoice random = nullptr;
   std::string listen = "127.0.0.1:12111";
   std::string pages;
   std::string data;
@@ -58,15 +57,15 @@ void set_fault(const std::string& fault, real::RealEnv& env, lottery::api::BankO
   for (const lottery::api::Trouble& trouble : lottery::api::kTroubles) {
     names.emplace_back(trouble.name);
     if (trouble.name == name) {
-      const std::uint64_t percent = name == fault ? 30
-                                                  : commands::natural(fault.substr(name.size() + 1),
-                                                                      "--faults " + name, 0, 100);
+      const std::uint64_t percent =
+          name == fault ? 30
+                        : input::natural(fault.substr(name.size() + 1), "--faults " + name, 0, 100);
       env.set(std::string(trouble.setting), static_cast<std::int64_t>(percent) * 10'000);
       return;
     }
   }
-  const std::string meant = faults::did_you_mean(name, names);
-  throw faults::InputError(
+  const std::string meant = input::did_you_mean(name, names);
+  throw input::InputError(
       "--faults: there is no fault \"" + fault + "\"" +
       (meant.empty() ? fmt::format("; known: {}", fmt::join(names, ", ")) : meant));
 }
@@ -85,19 +84,18 @@ lottery::api::BankOptions bank_options(const BankChoice& choice, real::Network& 
   options.later = std::chrono::seconds(choice.day_s);
   options.requests_per_s = choice.rate;
   options.is_durable = !choice.data.empty();
-  options.seed = commands::natural(choice.seed, "--seed");
-  options.random = [key = simnet::StreamKey(0).child(options.seed),
+  options.seed = input::natural(choice.seed, "--seed");
+  options.random = [random = choice.random, seed = options.seed,
                     drawn =
                         std::map<std::string, std::uint64_t>()](std::string_view purpose) mutable {
     const std::uint64_t number = drawn[std::string(purpose)]++;
     if (number == 0 && purpose.ends_with("_ppm")) {
       return std::uint64_t{0};  // so that a test with a single purchase meets the fault
     }
-    return static_cast<std::uint64_t>(
-        simnet::Random(key.child(purpose).child(number)).between(0, INT64_MAX - 1));
+    return random(seed, purpose, number);
   };
   options.on_finding = [](const std::string& line) {
-    traces::say("{}\n", line);
+    input::say("{}\n", line);
     std::fflush(stdout);
   };
   return options;
@@ -120,18 +118,18 @@ int run_bank(const BankChoice& choice) {
   }
   if (std::error_code error;
       options.is_durable && !std::filesystem::create_directories(choice.data, error) && error) {
-    throw faults::InputError("--data: " + choice.data + " cannot be made: " + error.message());
+    throw input::InputError("--data: " + choice.data + " cannot be made: " + error.message());
   }
   const auto bank = lottery::api::ApiBank::start(env, std::move(options));
   io.poll();
   if (!failure.empty()) {
     io.end();
-    throw faults::InputError("the bank cannot start at " + choice.listen +
-                             (choice.data.empty() ? "" : " with " + choice.data) + ": " + failure);
+    throw input::InputError("the bank cannot start at " + choice.listen +
+                            (choice.data.empty() ? "" : " with " + choice.data) + ": " + failure);
   }
   env::asio::signal_set signals(io, SIGINT, SIGTERM);
   signals.async_wait([&io](const env::error_code&, int) { io.stop(); });
-  traces::say(
+  input::say(
       "The bank is open at {}, which shows what it has charged. It takes any key sk_test_... "
       "Ctrl-C ends it.\n",
       pages);
@@ -139,9 +137,9 @@ int run_bank(const BankChoice& choice) {
   io.run();
   int code = failure.empty() ? kHolds : kAborted;
   if (!failure.empty()) {
-    traces::say(stderr, "drawproof: {}\n", failure);
+    input::say(stderr, "drawproof: {}\n", failure);
   } else if (choice.reports) {
-    traces::say("\n{}", lottery::api::report_of(bank->journal()));
+    input::say("\n{}", lottery::api::report_of(bank->journal()));
     code = bank->journal().paid_twice().empty() ? kHolds : kSafetyViolated;
   }
   io.end();
@@ -150,8 +148,9 @@ int run_bank(const BankChoice& choice) {
 
 }  // namespace
 
-void add_bank(CLI::App& program, Action& action) {
+void add_bank(CLI::App& program, SeededChoice random, Action& action) {
   const auto choice = std::make_shared<BankChoice>();
+  choice->random = random;
   CLI::App* bank = program.add_subcommand(
       "bank",
       "Stand in for a payment provider with Stripe's API, to test a checkout in any language: "

@@ -1,12 +1,11 @@
 // `drawproof staff`: operators say who belongs to the staff, and their services mark accounts.
 #include <memory>
 
+#include "system/input/say.h"
 #include "system/lottery/backoffice/desk.h"
 #include "system/rpc/codec.h"
-#include "traces/cli/command.h"
-#include "traces/cli/desk_call.h"
-#include "traces/cli/exit_code.h"
-#include "traces/text.h"
+#include "system/serve/commands/commands.h"
+#include "system/serve/commands/desk_call.h"
 
 namespace cli {
 namespace {
@@ -33,16 +32,16 @@ int mark_account(const StaffChoice& choice) {
     return tell_refusal(answer, "the account " + mark.customer);
   }
   if (resets) {
-    traces::say(
+    input::say(
         "{}\nWith this recovery code {} sets a new password, at /recover of the website. All "
         "earlier codes are void.\n",
         rpc::decode_known<lottery::ResetCode>(answer.body).code, mark.customer);
     return kHolds;
   }
-  traces::say("{}: {} is now {}.{}\n", mark.customer, mark.mark, mark.value,
-              mark.mark == "role" && mark.value != "none"
-                  ? " With a second factor, the back office is at /staff of the website."
-                  : "");
+  input::say("{}: {} is now {}.{}\n", mark.customer, mark.mark, mark.value,
+             mark.mark == "role" && mark.value != "none"
+                 ? " With a second factor, the back office is at /staff of the website."
+                 : "");
   return kHolds;
 }
 

@@ -1,4 +1,4 @@
-#include "traces/cli/payments_choice.h"
+#include "system/serve/commands/payments_choice.h"
 
 #include <algorithm>
 

@@ -3,16 +3,15 @@
 #include <filesystem>
 #include <memory>
 
-#include "faults/input.h"
+#include "system/input/input.h"
+#include "system/input/options.h"
+#include "system/input/say.h"
 #include "system/lottery/ledger/ledger_client.h"
+#include "system/serve/commands/cluster_files.h"
+#include "system/serve/commands/commands.h"
 #include "system/serve/machine_keys.h"
 #include "system/serve/office.h"
 #include "system/serve/watch/overview.h"
-#include "traces/cli/cluster_files.h"
-#include "traces/cli/command.h"
-#include "traces/cli/exit_code.h"
-#include "traces/text.h"
-#include "traces/writer.h"
 
 namespace cli {
 namespace {
@@ -56,7 +55,7 @@ serve::ClusterFile describe(const NewChoice& choice) {
 int make_new(const NewChoice& choice) {
   const fs::path folder = choice.folder;
   if (fs::exists(folder / "deployment.json")) {
-    throw faults::InputError((folder / "deployment.json").string() +
+    throw input::InputError((folder / "deployment.json").string() +
                              ": it exists already, and open draws depend on its secrets");
   }
   try {
@@ -67,12 +66,12 @@ int make_new(const NewChoice& choice) {
     fs::create_directories(folder / "keys");
     serve::write_secrets((folder / "keys").string(), secrets);
   } catch (const fs::filesystem_error& error) {
-    throw faults::InputError(error.what());
+    throw input::InputError(error.what());
   }
   const serve::ClusterFile cluster = describe(choice);
-  traces::save_text(traces::indented(rpc::to_json(cluster)), folder / "deployment.json", false,
+  input::save_text(input::indented(rpc::to_json(cluster)), folder / "deployment.json", false,
                     "folder");
-  traces::say(
+  input::say(
       "{0} describes {1} servers. Next, make their certificates and keys:\n\n"
       "  system/serve/cluster/certificates {2}\n  drawproof cluster keys {2}\n",
       (folder / "deployment.json").string(), cluster.sites.size(), choice.folder);
@@ -92,18 +91,18 @@ int show(const ClusterFiles& files) {
   bool leads = false;
   for (const serve::ReplicaStatus& replica : overview.ledger) {
     if (replica.answers) {
-      traces::say("{:12} {:13} {} entries behind\n", replica.name, replica.standing,
+      input::say("{:12} {:13} {} entries behind\n", replica.name, replica.standing,
                   replica.behind);
     } else {
-      traces::say("{:12} {}\n", replica.name, replica.standing);
+      input::say("{:12} {}\n", replica.name, replica.standing);
     }
     leads = leads || replica.standing == "leads";
   }
   for (const serve::EdgeStatus& edge : overview.edges) {
     if (edge.answers) {
-      traces::say("{:12} {:13} {} users connected\n", edge.name, "answers", edge.connected);
+      input::say("{:12} {:13} {} users connected\n", edge.name, "answers", edge.connected);
     } else {
-      traces::say("{:12} no answer\n", edge.name);
+      input::say("{:12} no answer\n", edge.name);
     }
   }
   return leads ? kHolds : kLivenessViolated;
@@ -138,7 +137,7 @@ env::awaitable<void> insist(Office* office, Wish* wish) {
     }
     const bool copies = reply && wish->problem.find("\"behind\"") != std::string::npos;
     if (copies && patience == kPatience && office->env().now() > begin + kSoon) {
-      traces::say(stderr, "It copies the books. If you do not want to wait, ask again later.\n");
+      input::say(stderr, "It copies the books. If you do not want to wait, ask again later.\n");
       patience = kCopying;
     }
     co_await env::sleep_for(office->env(), kAskAgain);
@@ -150,7 +149,7 @@ int change(const ClusterFiles& files, const std::string& name,
   Office office(plan_of(files, {}));
   const auto site = std::ranges::find(office.plan().sites, name, &lottery::Site::name);
   if (site == office.plan().sites.end() || site->role != lottery::Role::ledger) {
-    throw faults::InputError(files.deployment + ": it has no server of the ledger called " + name);
+    throw input::InputError(files.deployment + ": it has no server of the ledger called " + name);
   }
   for (const std::string& action : actions) {
     if (action == "promote" && site->learner) {
@@ -159,12 +158,12 @@ int change(const ClusterFiles& files, const std::string& name,
     Wish wish{action, static_cast<std::int64_t>(site->replica)};
     office.wait_for([&] { return insist(&office, &wish); });
     if (!wish.problem.empty()) {
-      traces::say(stderr, "drawproof: {}: the ledger did not agree: {}\n", name, wish.problem);
+      input::say(stderr, "drawproof: {}: the ledger did not agree: {}\n", name, wish.problem);
       return kLivenessViolated;
     }
   }
   const bool added = actions.front() == "add";
-  traces::say("{} is {} of the ledger{}\n", name, added ? "a member" : "no member",
+  input::say("{} is {} of the ledger{}\n", name, added ? "a member" : "no member",
               added ? "" : " any more");
   return kHolds;
 }
@@ -217,7 +216,7 @@ void add_cluster(CLI::App& program, Action& action) {
   keys->add_option("folder", *folder, "That of `cluster new`, with the certificates")->required();
   keys->callback([folder, &action] {
     action = [folder] {
-      traces::say(
+      input::say(
           "{}/machines has a folder for each of: {}\nCopy each to its machine, and nothing else.\n",
           *folder, fmt::join(serve::write_machine_keys(*folder), ", "));
       return kHolds;

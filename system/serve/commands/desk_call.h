@@ -6,8 +6,8 @@
 #include <string>
 
 #include "system/rpc/http.h"
+#include "system/serve/commands/cluster_files.h"
 #include "system/serve/office.h"
-#include "traces/cli/cluster_files.h"
 
 namespace cli {
 
@@ -27,7 +27,7 @@ void add_signature(CLI::App& command, std::string& staff, std::string& reason);
 rpc::HttpResponse ask_any_desk(serve::Office& office, const rpc::HttpRequest& request,
                                env::Duration patience = std::chrono::seconds(30));
 
-// As it is stored. Errors: faults::InputError.
+// As it is stored. Errors: input::InputError.
 std::string account_name(const std::string& typed);
 // A mark or a balance without an account would wait for whoever takes the name. Returns the exit
 // code, and says why unless that is 0.

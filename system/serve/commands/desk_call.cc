@@ -1,14 +1,14 @@
-#include "traces/cli/desk_call.h"
+#include "system/serve/commands/desk_call.h"
 
-#include "faults/input.h"
+#include "system/input/input.h"
+#include "system/input/options.h"
+#include "system/input/say.h"
 #include "system/lottery/accounts/complaints.h"
 #include "system/lottery/backoffice/desk.h"
 #include "system/lottery/protocol/messages.h"
 #include "system/lottery/web/forms.h"
 #include "system/rpc/codec.h"
-#include "traces/cli/exit_code.h"
-#include "traces/terminal/paper.h"
-#include "traces/text.h"
+#include "system/serve/commands/commands.h"
 
 namespace cli {
 namespace {
@@ -60,7 +60,7 @@ rpc::HttpResponse ask_any_desk(serve::Office& office, const rpc::HttpRequest& re
 std::string account_name(const std::string& typed) {
   std::string name = lottery::plain_name(typed);
   if (const std::string wrong = lottery::complaint_about_name(name); !wrong.empty()) {
-    throw faults::InputError("name: " + wrong);
+    throw input::InputError("name: " + wrong);
   }
   return name;
 }
@@ -79,7 +79,7 @@ int tell_refusal(const rpc::HttpResponse& answer, const std::string& id) {
                           : answer.status == 404
                               ? "the lottery does not know " + id
                               : rpc::decode_known<lottery::ErrorView>(answer.body).detail;
-  traces::say(stderr, "drawproof: {}\n", terminal::harmless(why));
+  input::say(stderr, "drawproof: {}\n", input::harmless(why));
   return answer.status == 0 || answer.status >= 500 ? kLivenessViolated : kUsage;
 }
 

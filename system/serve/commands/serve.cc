@@ -7,7 +7,9 @@
 #include <filesystem>
 #include <memory>
 
-#include "faults/input.h"
+#include "system/input/input.h"
+#include "system/input/options.h"
+#include "system/input/say.h"
 #include "system/lottery/ledger/bootstrap_guard.h"
 #include "system/lottery/ledger/format_waits.h"
 #include "system/lottery/payments/payment_provider.h"
@@ -15,18 +17,14 @@
 #include "system/lottery/protocol/events.h"
 #include "system/replica/events.h"
 #include "system/serve/backup/examination.h"
+#include "system/serve/commands/address.h"
+#include "system/serve/commands/cluster_files.h"
+#include "system/serve/commands/commands.h"
+#include "system/serve/commands/event_record.h"
+#include "system/serve/commands/payments_choice.h"
 #include "system/serve/house.h"
 #include "system/serve/inherited.h"
 #include "system/serve/machines.h"
-#include "traces/cli/address.h"
-#include "traces/cli/cluster_files.h"
-#include "traces/cli/command.h"
-#include "traces/cli/event_record.h"
-#include "traces/cli/exit_code.h"
-#include "traces/cli/payments_choice.h"
-#include "traces/commands/words.h"
-#include "traces/terminal/paper.h"
-#include "traces/text.h"
 
 namespace cli {
 namespace {
@@ -59,10 +57,10 @@ real::Place relay_of(std::string text) {
   text.erase(text.find_last_not_of('/') + 1);
   const std::size_t colon = text.find(':');
   if (text.empty() || colon == 0 || text.find('/') != text.npos) {
-    throw faults::InputError("--relay: expected HOST or HOST:PORT, got \"" + text + "\"");
+    throw input::InputError("--relay: expected HOST or HOST:PORT, got \"" + text + "\"");
   }
   const std::uint64_t port =
-      colon == text.npos ? 443 : commands::natural(text.substr(colon + 1), "--relay", 1, 65'535);
+      colon == text.npos ? 443 : input::natural(text.substr(colon + 1), "--relay", 1, 65'535);
   return {text.substr(0, colon), static_cast<std::uint16_t>(port)};
 }
 
@@ -81,7 +79,7 @@ serve::HouseOptions options_of(const ServeChoice& choice) {
     env::error_code error;
     options.proxies.push_back(asio::ip::make_address(proxy, error));
     if (error) {
-      throw faults::InputError("--proxy: expected an IP address such as 10.0.0.5, got \"" + proxy +
+      throw input::InputError("--proxy: expected an IP address such as 10.0.0.5, got \"" + proxy +
                                "\"");
     }
   }
@@ -143,28 +141,28 @@ void tell_trouble(const serve::HouseOptions& options, const env::EventRef& event
     for (const std::uint64_t replica : waits->missing) {
       missing += (missing.empty() ? "" : ", ") + name_of(options, replica);
     }
-    traces::say(stderr,
+    input::say(stderr,
                 "{} has an empty folder. A new lottery begins when all of its ledgers are there, "
                 "because one of them may have the log of an old one. Missing: {}\n",
                 name_of(options, waits->node), missing);
   } else if (const auto* lost = event.as<replica::DiskWasLost>()) {
-    traces::say(stderr,
+    input::say(stderr,
                 "{} has lost its folder: the lottery has begun long ago. It gets a copy from the "
                 "others, and votes again when all of them have answered. If most ledgers have "
                 "lost theirs, end them, and give each a copy of the folder that is left\n",
                 name_of(options, lost->node));
   } else if (const auto* refused = event.as<replica::SnapshotRefused>()) {
-    traces::say(stderr,
+    input::say(stderr,
                 "{} has got damaged books from {}. If that happens again, end the sender and look "
                 "after its disk\n",
                 name_of(options, refused->node), name_of(options, refused->from));
   } else if (const auto* copy = event.as<replica::DiskIsACopy>()) {
-    traces::say(stderr,
+    input::say(stderr,
                 "{} has a folder that is a copy, and may be out of date. It votes again when all "
                 "other ledgers have answered\n",
                 name_of(options, copy->node));
   } else if (const auto* format = event.as<lottery::FormatWaits>()) {
-    traces::say(stderr, "No {} until {} runs, with this release\n",
+    input::say(stderr, "No {} until {} runs, with this release\n",
                 format->format == lottery::kProviderFormat
                     ? "money goes through the payment provider"
                 : format->format == lottery::kConductFormat ? "limit, break or block is taken"
@@ -173,18 +171,18 @@ void tell_trouble(const serve::HouseOptions& options, const env::EventRef& event
                     : "draw with a public beacon is opened",
                 format->member);
   } else if (const auto* keeper = event.as<lottery::BootstrapWaits>()) {
-    traces::say(stderr,
+    input::say(stderr,
                 "The ledger has an empty folder. A new lottery begins when the {} has said that "
                 "it has no records of an earlier one, and it has not answered yet\n",
                 keeper->keeper);
   } else if (const auto* trouble = event.as<lottery::ProviderTrouble>()) {
-    traces::say(stderr, "Trouble with the payment provider: {}\n",
-                terminal::harmless(trouble->what));
+    input::say(stderr, "Trouble with the payment provider: {}\n",
+                input::harmless(trouble->what));
   } else if (const auto* failed = event.as<lottery::RelayFailed>()) {
-    traces::say(stderr, "A draw waits for round {} of drand, and {} does not give it: {}\n",
+    input::say(stderr, "A draw waits for round {} of drand, and {} does not give it: {}\n",
                 failed->round, options.relay.host, failed->why);
   } else if (const auto* doubt = event.as<replica::CopiesInDoubt>()) {
-    traces::say(
+    input::say(
         stderr,
         "{} waits, because most ledgers have copies that end with entry {}, and the bank {}\n",
         name_of(options, doubt->node), doubt->last_index,
@@ -202,14 +200,14 @@ void tell(const ServeChoice& choice, const serve::HouseOptions& options) {
                std::ranges::count(options.plan->here, site.name) != 0;
       });
   if (website) {
-    traces::say("The lottery is open at {}://{}\n", options.certificate ? "https" : "http",
+    input::say("The lottery is open at {}://{}\n", options.certificate ? "https" : "http",
                 choice.listen);
   } else {
-    traces::say("Running: {}\n", fmt::join(options.plan->here, ", "));
+    input::say("Running: {}\n", fmt::join(options.plan->here, ", "));
   }
   if (options.payments && !options.payments->options.api_key.empty()) {
     const lottery::PaymentOptions& payments = options.payments->options;
-    traces::say(
+    input::say(
         "Money goes through {}. {}\n", options.payments->provider.origin(),
         payments.event_secret.empty()
             ? "The key file has no whsec_..., so its events are refused, and buyers wait longer."
@@ -217,9 +215,9 @@ void tell(const ServeChoice& choice, const serve::HouseOptions& options) {
                           lottery::kPaymentEventsPath));
   }
   if (options.operators) {
-    traces::say("Figures for operators are at http://{}\n", choice.operators);
+    input::say("Figures for operators are at http://{}\n", choice.operators);
   }
-  traces::say("Its data is in {}. Ctrl-C ends it.\n", choice.data);
+  input::say("Its data is in {}. Ctrl-C ends it.\n", choice.data);
   std::fflush(stdout);
 }
 
@@ -237,7 +235,7 @@ void inherit(ServeChoice& choice) {
 void tell_problems(const std::string& data) {
   try {
     for (const std::string& problem : serve::examine(data, serve::Depth::start).problems) {
-      traces::say(stderr, "drawproof: {}\n", problem);
+      input::say(stderr, "drawproof: {}\n", problem);
     }
   } catch (const std::runtime_error&) {
     // The reason why it has ended stands above.
@@ -257,13 +255,13 @@ void read_again_on(asio::signal_set& hangups, serve::House& house, EventRecord& 
     std::vector<std::string> problems = house.read_again();
     try {
       log.open();
-    } catch (const faults::InputError& failure) {
+    } catch (const input::InputError& failure) {
       problems.emplace_back(failure.what());
     }
     for (const std::string& problem : problems) {
-      traces::say(stderr, "drawproof: {}. What was read before stays in use\n", problem);
+      input::say(stderr, "drawproof: {}. What was read before stays in use\n", problem);
     }
-    traces::say("Has read its files again\n");
+    input::say("Has read its files again\n");
     std::fflush(stdout);
     read_again_on(hangups, house, log);
   });
@@ -291,7 +289,7 @@ int run(const ServeChoice& choice) {
   asio::signal_set signals(io, SIGINT, SIGTERM);
   signals.async_wait([&](const env::error_code& error, int) {
     if (!error) {
-      traces::say("Finishing what is under way\n");
+      input::say("Finishing what is under way\n");
       std::fflush(stdout);
       house->drain();
       signals.async_wait([&io](const env::error_code& again, int) {
@@ -303,7 +301,7 @@ int run(const ServeChoice& choice) {
   });
   io.run();
   if (!house->failure().empty()) {
-    traces::say(stderr, "drawproof: {}\n", house->failure());
+    input::say(stderr, "drawproof: {}\n", house->failure());
     return kAborted;
   }
   return kHolds;

@@ -6,7 +6,7 @@
 
 namespace cli {
 
-// "127.0.0.1:8080". `option`: for the errors. Errors: faults::InputError.
+// "127.0.0.1:8080". `option`: for the errors. Errors: input::InputError.
 boost::asio::ip::tcp::endpoint any_address(const std::string& option, const std::string& text);
 // The same, but of this machine only. `why`: what would happen with another one.
 boost::asio::ip::tcp::endpoint loopback_address(const std::string& option, const std::string& text,

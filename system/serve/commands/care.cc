@@ -1,16 +1,15 @@
 // What operators do with the data of a lottery: `backup`, `restore`, `doctor` and `downgrade`.
 #include <filesystem>
 
+#include "system/input/options.h"
+#include "system/input/say.h"
 #include "system/serve/backup/backup.h"
 #include "system/serve/backup/downgrade.h"
 #include "system/serve/backup/examination.h"
 #include "system/serve/backup/restore.h"
+#include "system/serve/commands/cluster_files.h"
+#include "system/serve/commands/commands.h"
 #include "system/serve/words.h"
-#include "traces/cli/cluster_files.h"
-#include "traces/cli/command.h"
-#include "traces/cli/exit_code.h"
-#include "traces/terminal/paper.h"
-#include "traces/text.h"
 
 namespace cli {
 namespace {
@@ -29,25 +28,25 @@ int back_up(const CareChoice& choice) {
                           : std::make_unique<serve::Office>(plan_of(choice.cluster, {}));
   try {
     const serve::Backup backup = serve::take_backup(*office, choice.folder);
-    traces::say("{} has the lottery as it was at {}, entry {}. It holds its secrets, too.\n",
-                choice.folder, serve::utc_time(backup.at_us), backup.entry);
+    input::say("{} has the lottery as it was at {}, entry {}. It holds its secrets, too.\n",
+               choice.folder, serve::utc_time(backup.at_us), backup.entry);
     return kHolds;
   } catch (const serve::NoBackup& error) {
-    traces::say(stderr, "drawproof: {}\n", terminal::harmless(error.what()));
+    input::say(stderr, "drawproof: {}\n", input::harmless(error.what()));
     return kLivenessViolated;
   }
 }
 
 int restore(const CareChoice& choice) {
-  traces::say("{}", serve::restore(choice.folder, choice.data, choice.bank, choice.remains));
+  input::say("{}", serve::restore(choice.folder, choice.data, choice.bank, choice.remains));
   return kHolds;
 }
 
 std::vector<std::string> data_folders(const std::string& folder) {
   std::vector<std::string> found = serve::DataFolder::find_all(folder);
   if (found.empty()) {
-    throw faults::InputError(folder +
-                             ": expected a folder of `drawproof serve`, with its file `lock`");
+    throw input::InputError(folder +
+                            ": expected a folder of `drawproof serve`, with its file `lock`");
   }
   return found;
 }
@@ -59,11 +58,11 @@ int doctor(const CareChoice& choice) {
        is_backup ? std::vector{choice.folder} : data_folders(choice.folder)) {
     const serve::Examination found =
         is_backup ? serve::examine_backup(folder) : serve::examine(folder, serve::Depth::whole);
-    traces::say("{}\n", fmt::join(found.facts, "\n"));
+    input::say("{}\n", fmt::join(found.facts, "\n"));
     problems.insert(problems.end(), found.problems.begin(), found.problems.end());
   }
-  traces::say("\n{}\n", problems.empty() ? "Nothing is damaged or missing."
-                                         : fmt::format("{}", fmt::join(problems, "\n")));
+  input::say("\n{}\n", problems.empty() ? "Nothing is damaged or missing."
+                                        : fmt::format("{}", fmt::join(problems, "\n")));
   return problems.empty() ? kHolds : kSafetyViolated;
 }
 
@@ -71,7 +70,7 @@ int downgrade(const CareChoice& choice) {
   const std::vector<std::string> folders = data_folders(choice.folder);
   serve::downgrade(folders);
   for (const std::string& data : folders) {
-    traces::say("{} has the formats of release 0.1.0.\n", data);
+    input::say("{} has the formats of release 0.1.0.\n", data);
   }
   return kHolds;
 }
