@@ -134,7 +134,7 @@ drawproof_library(view       traces/view     INTO tools DEPS story ZLIB::ZLIB Op
 drawproof_library(commands   traces/commands INTO tools DEPS fuzz terminal view exports CLI11::CLI11)
 drawproof_add_library(cli STATIC)  # traces/cli/cli.cmake has the rest
 drawproof_library(serve_commands system/serve/commands INTO cli DEPS serve CLI11::CLI11)
-drawproof_library(witness    traces/witness  INTO cli DEPS story properties)
+drawproof_library(witness    traces/lottery/witness  INTO cli DEPS story properties)
 drawproof_library(trial      traces/trial DEPS commands fuzz terminal view probe)
 if(PROJECT_IS_TOP_LEVEL)
   if(NOT DRAWPROOF_SANITIZE)  # whose runtime replaces the same functions of the C library as guests

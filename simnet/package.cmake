@@ -56,7 +56,7 @@ install(EXPORT drawproof_simnet NAMESPACE drawproof:: FILE drawproofSimnet.cmake
 install(DIRECTORY ${PROJECT_SOURCE_DIR}/simnet ${PROJECT_SOURCE_DIR}/faults ${PROJECT_SOURCE_DIR}/traces
   DESTINATION ${CMAKE_INSTALL_INCLUDEDIR} COMPONENT simnet
   FILES_MATCHING PATTERN "*.h" PATTERN "simnet/env" EXCLUDE PATTERN "simnet/guests/examples" EXCLUDE
-  PATTERN "traces/text.h" EXCLUDE PATTERN "traces/cli" EXCLUDE PATTERN "traces/witness" EXCLUDE
+  PATTERN "traces/text.h" EXCLUDE PATTERN "traces/cli" EXCLUDE PATTERN "traces/lottery" EXCLUDE
   PATTERN "simnet/guests/kernel" EXCLUDE PATTERN "traces/corpus" EXCLUDE PATTERN "traces/cluster" EXCLUDE
   PATTERN "traces/examples" EXCLUDE)
 install(FILES ${PROJECT_SOURCE_DIR}/system/input/input.h ${PROJECT_SOURCE_DIR}/system/input/nearest.h

@@ -8,8 +8,8 @@
 #include "simnet/keep_memory.h"
 #include "tests/properties/searched.h"
 #include "traces/apart.h"
-#include "traces/cli/play.h"
-#include "traces/cli/trace_of.h"
+#include "traces/lottery/play.h"
+#include "traces/lottery/trace_of.h"
 #include "traces/writer.h"
 
 namespace properties {

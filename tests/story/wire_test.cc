@@ -4,7 +4,7 @@
 #include "simnet/payload.h"
 #include "system/lottery/protocol/protocol.h"
 #include "traces/story/wire.h"
-#include "traces/witness/dissect.h"
+#include "traces/lottery/witness/dissect.h"
 
 namespace story {
 namespace {

@@ -94,6 +94,7 @@ bool applies(Where where, std::string_view path) {
     case Where::kFolders:
       return simulated ||
              (starts_with_folder(path, "traces") && !starts_with_folder(path, "traces/cli") &&
+              !starts_with_folder(path, "traces/lottery") &&
               !starts_with_folder(path, "traces/commands") &&
               !starts_with_folder(path, "traces/terminal"));
   }

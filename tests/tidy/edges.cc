@@ -20,7 +20,7 @@ constexpr std::string_view kThreshold = "system/probe/threshold.h";
 constexpr std::string_view kLedgerClient = "system/lottery/ledger/ledger_client.h";
 constexpr std::string_view kQuicknet = "system/lottery/beacon/quicknet.h";
 
-// traces/cli and tests/ may use everything and are not listed.
+// traces/cli, traces/lottery and tests/ may use everything and are not listed.
 const Module kModules[] = {
     {"system/probe", {}, {}},
     {"system/bls", {}, {"openssl"}},
@@ -136,7 +136,7 @@ const Module kModules[] = {
     {"traces", {"simnet", "faults", "system/input"}, {"nlohmann"}},
     {"traces/fuzz", {"simnet", "faults", "traces"}, {"nlohmann", "sqlite3.h"}},
     {"traces/story", {"simnet", "faults", "traces", "system/script"}, {"nlohmann"}},
-    {"traces/witness",
+    {"traces/lottery/witness",
      {"traces", "traces/story", "simnet", "faults", "system/env", "system/raft", "system/rpc",
       "system/replica", "system/lottery/protocol", "system/lottery/deployment", "properties",
       "properties/evidence", "properties/reference", "properties/universe"},

@@ -3,7 +3,7 @@
 
 #include "tests/traces/program.h"
 #include "tests/traces/sample.h"
-#include "traces/cli/exit_code.h"
+#include "traces/lottery/exit_code.h"
 #include "traces/writer.h"
 
 namespace traces_test {

@@ -5,7 +5,7 @@
 #include "system/lottery/protocol/protocol.h"
 #include "system/replica/codec.h"
 #include "system/rpc/frame.h"
-#include "traces/witness/dissect.h"
+#include "traces/lottery/witness/dissect.h"
 
 namespace witness {
 namespace {

@@ -3,7 +3,7 @@
 
 #include <cstdint>
 
-#include "traces/witness/collector.h"
+#include "traces/lottery/witness/collector.h"
 
 namespace witness {
 

@@ -10,7 +10,7 @@
 #include "properties/linearizability/jsonl.h"
 #include "system/input/not_json.h"
 #include "traces/cli/command.h"
-#include "traces/cli/exit_code.h"
+#include "traces/lottery/exit_code.h"
 #include "traces/commands/words.h"
 #include "traces/text.h"
 

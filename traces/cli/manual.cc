@@ -8,9 +8,9 @@
 
 #include "properties/universe/shipped_scenarios.h"
 #include "traces/cli/command.h"
-#include "traces/cli/exit_code.h"
-#include "traces/cli/reference_pages.h"
 #include "traces/cli/version.h"
+#include "traces/lottery/exit_code.h"
+#include "traces/lottery/reference_pages.h"
 #include "traces/text.h"
 
 namespace cli {

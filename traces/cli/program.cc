@@ -3,7 +3,7 @@
 #include "simnet/keep_memory.h"
 #include "simnet/random.h"
 #include "traces/cli/command.h"
-#include "traces/cli/universe_subject.h"
+#include "traces/lottery/universe_subject.h"
 #include "traces/cli/version.h"
 
 namespace {

@@ -1,0 +1,143 @@
+// The lottery, for the commands that every program has.
+#include "properties/catalogue.h"
+#include "properties/oracle.h"
+#include "traces/cli/command.h"
+#include "traces/cli/version.h"
+#include "traces/lottery/report.h"
+#include "traces/lottery/story_of.h"
+#include "traces/lottery/trace_of.h"
+#include "traces/lottery/universe_subject.h"
+#include "traces/story/json.h"
+#include "traces/terminal/interrupt.h"
+#include "traces/terminal/this_program.h"
+#include "traces/text.h"
+#include "traces/writer.h"
+
+namespace cli {
+namespace {
+
+std::string trace_of_run(const Recipe& recipe, const traces::RunHow& run) {
+  const simnet::Time turn_at{std::chrono::seconds(run.turn_at_s)};
+  Playing how;
+  how.heeds_interrupts = run.heeds_interrupts;
+  how.before = [&](properties::Universe& universe) {
+    universe.turn(run.turn_at_s == 0 ? run.future : 0);
+  };
+  how.go_on = [&](properties::Universe& universe, const properties::Progress& progress) {
+    universe.turn(progress.now >= turn_at ? run.future : 0);
+    return !(run.stop_when_unsafe && progress.unsafe);
+  };
+  return to_text(trace_of(recipe, play(recipe, how).report));
+}
+
+struct Lottery final : commands::System {
+  RunOptions loaded(const std::string& scenario) const {
+    RunOptions options;
+    options.scenario = properties::load_scenario(scenario);
+    return options;
+  }
+
+  // The commit does not describe a program with local changes or with a planted bug.
+  std::string build() const override {
+    const std::string self = terminal::this_program().filename();
+    const bool described = self == name && !commit.ends_with('+') && commit != "unknown";
+    return version + " " + commit +
+           (described ? "" : " " + self + " " + traces::hex(terminal::hash_of_this_program()));
+  }
+  std::string content_of(const std::string& scenario) const override {
+    return story::dumped(to_json(loaded(scenario).scenario));
+  }
+  fuzz::Subject subject(const std::vector<std::string>& chosen) const override {
+    std::vector<RunOptions> all;
+    for (const std::string& scenario : chosen) {
+      all.push_back(loaded(scenario));
+    }
+    return universe_subject(all, program);
+  }
+  std::function<std::string()> run_of(const traces::Trace& trace,
+                                      const traces::RunHow& how) const override {
+    return std::bind_front(trace_of_run, recipe_of(trace, "recipe", "").recipe(trace.seed), how);
+  }
+  std::optional<std::string> retold(const traces::Trace& trace, const std::string& file,
+                                    const commands::Retelling& write) const override {
+    std::optional<commands::Retold> run = story_of(trace, file, program);
+    return run ? std::optional(write(*run)) : std::nullopt;
+  }
+  std::string origin_of(const traces::Trace& trace) const override { return cli::origin_of(trace); }
+  std::string label_of(const std::string& property) const override {
+    return properties::label_of(property);
+  }
+  std::string trace_of_dead(const std::string& scenario, std::uint64_t seed,
+                            const std::string& message) const override {
+    return cli::trace_of_dead(loaded(scenario), seed, message);
+  }
+  std::string trace_name(const std::string& what, std::uint64_t seed) const override {
+    return trace_file_name(what, seed);
+  }
+  std::string reproduce(const fuzz::SeedOf& run, fuzz::Kind kind) const override {
+    RunOptions options;
+    options.program = program;
+    options.scenario_name = run.scenario;
+    return options.reproduce(run.seed) +
+           (kind == fuzz::Kind::non_determinism ? " --repeat-check" : "");
+  }
+  fuzz::ReportContext context(const fuzz::Overview&) const override {
+    fuzz::ReportContext context;
+    context.program_version = version + " (" + commit + ")";
+    const properties::Oracle oracle;
+    for (const auto& each : oracle.properties()) {
+      context.properties.push_back({std::string(each->id()), std::string(each->statement())});
+    }
+    return context;
+  }
+  void print_probes(const fuzz::Counts& reached) const override {
+    properties::ProbeCounts all = properties::no_probes();
+    properties::add(all, reached);
+    cli::print_probes(all, true);
+  }
+  void prepare_shrinking(traces::Trace& trace, traces::ShrinkingOptions& options) const override {
+    trace.workload = to_json(recipe_of(trace, "trace", "").workload_for(trace.seed));
+    options.guesses = guesses_of;
+  }
+  std::string sizes(const traces::RecipeSize& before, const traces::RecipeSize& after,
+                    bool whole) const override {
+    using Size = traces::RecipeSize;
+    const auto row = [&](const char* what, auto member) {
+      return fmt::format("{:14} {:8} {:8}\n", what, before.*member, after.*member);
+    };
+    std::string text = "                 before    after\n" + row("Faults", &Size::faults) +
+                       row("Users", &Size::users) + row("Intents", &Size::intents) +
+                       row("Tape", &Size::tape) + row("Virtual s", &Size::duration_s) +
+                       row("For sale", &Size::capacity);
+    if (after.faults == before.faults && after.intents == before.intents) {
+      text += fmt::format("Nothing became smaller: no fault and no intent could be left out{}\n",
+                          whole ? "" : " in this time");
+    }
+    return text;
+  }
+  std::optional<std::string> parting(const terminal::TraceFile& a,
+                                     const terminal::TraceFile& b) const override {
+    const auto again = [this](const terminal::TraceFile& file, const char* shown_as) {
+      return play(recipe_of(file.trace, file.name, program).recipe(file.trace.seed),
+                  {.shown_as = shown_as, .records = true});
+    };
+    const Played first = again(a, "A, ");
+    const Played second = again(b, "B, ");
+    return terminal::interrupted() ? std::nullopt : std::optional(cli::parting(first, second));
+  }
+};
+
+}  // namespace
+
+std::unique_ptr<commands::System> lottery_system(const std::string& called_as) {
+  auto system = std::make_unique<Lottery>();
+  system->name = "drawproof";
+  system->program = called_as;
+  system->version = version();
+  system->commit = commit();
+  system->reader = read_scenario;
+  system->scenarios = {"mixed"};
+  return system;
+}
+
+}  // namespace cli

@@ -1,0 +1,34 @@
+// Prints the report of a run as text or as JSON.
+#pragma once
+
+#include <string>
+#include <vector>
+
+#include "properties/universe/universe.h"
+#include "traces/lottery/run_options.h"
+
+namespace cli {
+
+struct RunFigures {
+  double wall_s = 0;
+  std::string divergence;  // where the second run of --repeat-check differed; empty: nowhere
+  bool repeated = false;
+  std::vector<std::string> notes;  // lines that are printed before the verdict
+  std::string explanation;         // of a failure, as JSON; empty: none
+};
+
+// How many rare situations were reached; if `verbose`, also which were not.
+void print_probes(const properties::ProbeCounts& counts, bool verbose);
+// One line for the properties that are not violated. `open`: those that had nothing to judge.
+void print_holding(std::size_t holding, std::size_t open);
+// What is violated, with the first findings; the rest only if `verbose`.
+void print_properties(const properties::Report& report, bool verbose);
+// Purchases, what the bank did, and the draws.
+void print_outcome(const properties::Report& report);
+void print_header(const RunOptions& options);
+void print_report(const RunOptions& options, const properties::Report& report,
+                  const RunFigures& figures);
+void print_json(const RunOptions& options, const properties::Report& report,
+                const RunFigures& figures);
+
+}  // namespace cli

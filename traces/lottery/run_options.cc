@@ -1,0 +1,99 @@
+#include "traces/lottery/run_options.h"
+
+#include "properties/oracle.h"
+#include "properties/universe/mix/mix.h"
+#include "properties/universe/universe.h"
+#include "traces/fuzz/duration.h"
+#include "traces/text.h"
+#include "traces/writer.h"
+
+namespace cli {
+namespace {
+
+void check_property_ids(const std::vector<std::string>& ids) {
+  const properties::Oracle oracle;
+  std::vector<std::string> known;
+  for (const auto& property : oracle.properties()) {
+    known.emplace_back(property->id());
+  }
+  for (const std::string& id : ids) {
+    if (std::ranges::count(known, id) == 0) {
+      throw faults::InputError(fmt::format("--stop-on: there is no property \"{}\"; known: {}", id,
+                                           fmt::join(known, ", ")));
+    }
+  }
+}
+
+}  // namespace
+
+void RunOptions::check() {
+  seed = commands::natural(seed_text, "--seed");
+  scenario = properties::load_scenario(scenario_name);
+  if (seeds.empty()) {
+    scenario = scenario_for(seed);
+  } else if (scenario.is_mixed && (!workload_file.empty() || !plan_file.empty())) {
+    throw faults::InputError(
+        "--seeds: each seed of a mixed scenario has other hosts and draws; with --plan or "
+        "--workload expected --seed");
+  }
+  if (!plan_file.empty()) {
+    plan =
+        faults::plan_from_json(faults::read_json_file(plan_file), plan_file, scenario.plan_names());
+  }
+  if (!workload_file.empty()) {
+    workload = properties::workload_from_json(faults::read_json_file(workload_file), workload_file,
+                                              scenario);
+  }
+  if (no_faults && plan) {
+    throw faults::InputError("--plan and --no-faults contradict each other; give one of them");
+  }
+  if (!seeds.empty()) {
+    range = parse_range(seeds, "--seeds");
+  }
+  check_property_ids(stop_on);
+  fuzz::parse_duration(hang_after, "--hang-after");
+  commands::budget_s(explain, "--explain");
+  if (!quota_file.empty()) {
+    quota = properties::probe_quota(faults::read_json_file(quota_file), quota_file, scenario.name);
+  }
+  if (!save_trace.empty()) {
+    traces::check_can_save(save_trace, force, "--save-trace");
+  }
+  if (!save_draws.empty()) {
+    traces::check_can_save(save_draws, force, "--save-draws");
+  }
+  if (!save_traces.empty()) {
+    commands::make_folder(save_traces, "--save-traces");
+  }
+}
+
+properties::Scenario RunOptions::scenario_for(std::uint64_t run_seed) const {
+  return properties::scenario_of_seed(scenario, run_seed);
+}
+
+faults::Plan RunOptions::plan_for(std::uint64_t run_seed) const {
+  if (no_faults) {
+    return {};
+  }
+  return plan ? *plan : properties::draw_plan(scenario_for(run_seed), run_seed);
+}
+
+properties::Workload RunOptions::workload_for(std::uint64_t run_seed) const {
+  return workload ? *workload : properties::draw_workload(scenario_for(run_seed), run_seed);
+}
+
+Recipe RunOptions::recipe(std::uint64_t run_seed) const {
+  return {scenario_for(run_seed), run_seed, plan_for(run_seed), workload_for(run_seed), tape};
+}
+
+std::string RunOptions::reproduce(std::uint64_t run_seed) const {
+  if (!trace_file.empty()) {
+    return quoted(program) + " replay " + quoted(trace_file);
+  }
+  return fmt::format("{} run --scenario {} --seed {}{}{}{}", quoted(program), quoted(scenario_name),
+                     run_seed, no_faults ? " --no-faults" : "",
+                     plan_file.empty() ? "" : " --plan " + quoted(plan_file),
+                     workload_file.empty() ? "" : " --workload " + quoted(workload_file));
+}
+
+}  // namespace cli

@@ -1,0 +1,51 @@
+#include "traces/lottery/story_of.h"
+
+#include "traces/lottery/curves.h"
+#include "traces/lottery/run_options.h"
+#include "traces/lottery/trace_of.h"
+#include "traces/cli/version.h"
+#include "traces/lottery/waits.h"
+#include "traces/lottery/witness/collector.h"
+
+namespace cli {
+namespace {
+
+story::Recipe told(const RunOptions& run, const traces::Trace& trace,
+                   const properties::Report& report) {
+  story::Recipe recipe;
+  recipe.scenario = run.scenario.name;
+  recipe.about = run.scenario.about;
+  recipe.seed = run.seed;
+  recipe.version = version();
+  recipe.commit = commit();
+  recipe.trace_commit = trace.made_by.commit;
+  recipe.digest = traces::hex(report.digest);
+  recipe.outcome = traces::to_string(outcome_of(report.verdict));
+  recipe.note = trace.note;
+  recipe.reproduce = run.reproduce(run.seed);
+  recipe.faults = trace.plan.faults.size();
+  return recipe;
+}
+
+}  // namespace
+
+std::optional<commands::Retold> story_of(const traces::Trace& trace, const std::string& trace_file,
+                                         const std::string& called_as) {
+  const RunOptions run = recipe_of(trace, trace_file, called_as);
+  std::optional<witness::Collector> collector;
+  const auto collect = [&](properties::Universe& universe) { collector.emplace(universe); };
+  const auto report = play(run.recipe(run.seed), {.shown_as = "", .before = collect}).report;
+  if (!report.whole) {
+    return std::nullopt;
+  }
+  const traces::Comparison compared = compare(trace, report);
+  commands::Retold retold{collector->finish(report, told(run, trace, report)),
+                          compared.same ? "" : compared.text,
+                          std::bind_front(waits_text, report.waits)};
+  Curves curves = curves_of(report);
+  retold.story.curves = std::move(curves.curves);
+  retold.story.slice_s = curves.slice_s;
+  return retold;
+}
+
+}  // namespace cli

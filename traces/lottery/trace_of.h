@@ -1,0 +1,39 @@
+// Makes the trace of a run, and the options that run a trace again.
+#pragma once
+
+#include <string>
+#include <vector>
+
+#include "properties/universe/universe.h"
+#include "traces/lottery/exit_code.h"
+#include "traces/lottery/run_options.h"
+#include "traces/compare.h"
+#include "traces/reader.h"
+
+namespace cli {
+
+traces::Verdict verdict_of(const properties::Report& report);
+
+// The checkpoints of the report, and one for the end of the run (traces::with_end).
+std::vector<traces::Checkpoint> checkpoints_of(const properties::Report& report);
+
+traces::Comparison compare(const traces::Trace& trace, const properties::Report& report);
+
+traces::Trace trace_of(const Recipe& recipe, const properties::Report& report);
+
+// The options that run the trace again. Errors: faults::InputError if its scenario or workload is
+// invalid.
+RunOptions recipe_of(const traces::Trace& trace, const std::string& file,
+                     const std::string& called_as);
+
+// Who made the trace, as a clause: what its note says, and whether other sources did. Empty: this
+// very program, and there is no note.
+std::string origin_of(const traces::Trace& trace);
+
+// Such as "S3-seed-17.json". `what` is the violated property, or how else the run ended.
+std::string trace_file_name(const std::string& what, std::uint64_t seed);
+
+// The traces::ScenarioReader of this program.
+traces::Names read_scenario(const faults::Json& json, const std::string& where);
+
+}  // namespace cli
