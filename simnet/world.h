@@ -23,7 +23,7 @@
 //   nothing.
 // - Asio's rules hold for completion tokens, associated executors and allocators, cancellation
 //   slots and destruction. A cancelled operation ends at once and has had no effect. The tests of
-//   `tests/net` run on these types and on Asio's own types over loopback.
+//   `tests/simnet/net` run on these types and on Asio's own types over loopback.
 // - Independent choices. Every random choice has a label, and its number is a hash of seed and
 //   label (`tape.h`). A fault on one link therefore does not change the packets of another.
 // - Faults can be undone. Rules on links and faults of disks can be removed at any time; a disk

@@ -146,6 +146,6 @@ planted_bugs() {
 upgrade() {
   local earlier
   [[ "$(uname -m)" == x86_64 ]] || { echo "On this processor only modules are guests" && return 77; }
-  earlier="$(tests/release/earlier "$build" "$1")"
+  earlier="$(tests/e2e/release/earlier "$build" "$1")"
   DRAWPROOF_EARLIER="$earlier" "$build/release" "${@:2}"
 }

@@ -2,7 +2,7 @@
 // ticket or number is drawn for two places.
 //
 // Oracle: the final books, from which everything is computed again.
-// tests/lottery/rules/draw_numbers_test.cc and tests/randomness check that all numbers are equally
+// tests/system/lottery/rules/draw_numbers_test.cc and tests/system/randomness check that all numbers are equally
 // likely.
 #pragma once
 

@@ -3,7 +3,7 @@
 // takes the place of what it had.
 //
 // Oracle: the status that the browser has got. Blind: what a browser draws, which
-// tests/website/busy.mjs watches.
+// tests/e2e/website/busy.mjs watches.
 #pragma once
 
 #include "properties/evidence/property.h"

@@ -7,7 +7,7 @@
 //   UTC and is off by the jumps, drifts and stops that faults cause.
 // - An emitted event is added to the digest and then passed to the observer, inside the task that
 //   emitted it. Events of a process whose power was cut, or that is being destroyed, are dropped.
-// - `tests/env/contract.h` tests what every Env promises. `SimEnv` passes it.
+// - `tests/system/env/contract.h` tests what every Env promises. `SimEnv` passes it.
 //
 // Limits:
 // - The steady clock never jumps or stops.

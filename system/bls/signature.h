@@ -1,8 +1,8 @@
 // Verification of BLS signatures in G1 under public keys in G2: the basic scheme of
 // draft-irtf-cfrg-bls-signature, with the suite BLS_SIG_BLS12381G1_XMD:SHA-256_SSWU_RO_NUL_.
 //
-// `tests/bls` compares it with the vectors of RFC 9380 and with signatures that `@noble/curves` has
-// made. Nobody has audited it.
+// `tests/system/bls` compares it with the vectors of RFC 9380 and with signatures that
+// `@noble/curves` has made. Nobody has audited it.
 //
 // Decisions:
 // - The code is ours, although conda-forge has `libblst`. Debian packages neither a BLS12-381

@@ -11,7 +11,7 @@
 //   tried.
 //
 // Decisions:
-// - One contract suite for all worlds (`tests/env/contract.h`): what the simulation promises to a
+// - One contract suite for all worlds (`tests/system/env/contract.h`): what the simulation promises to a
 //   service holds here as well, within a process and between processes.
 // - Services of one process are joined by socket pairs, not by ports: no other program can reach
 //   the ledger.

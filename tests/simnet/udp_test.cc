@@ -1,5 +1,5 @@
 // UDP between hosts that fail: what arrives, whole, and what does not. The semantics of
-// the socket itself are in tests/net.
+// the socket itself are in tests/simnet/net.
 #include "simnet/udp.h"
 
 #include <gtest/gtest.h>

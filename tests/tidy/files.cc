@@ -11,7 +11,7 @@ namespace {
 
 // The folders whose *.cc a target compiles, from the CMake files themselves; also single files.
 std::set<std::string> compiled_folders(const std::vector<File>& files) {
-  static const std::regex tests(R"(\n\s*drawproof_tests\(\s*(\w+))");
+  static const std::regex tests(R"(\n\s*drawproof_tests\(\s*([\w/]+))");
   static const std::regex single(R"(\$\{PROJECT_SOURCE_DIR\}/([\w/]+\.cc)\))");
   static const std::regex glob(R"(CONFIGURE_DEPENDS\s+\$\{PROJECT_SOURCE_DIR\}/([\w/]+)/\*\.cc)");
   std::set<std::string> folders;

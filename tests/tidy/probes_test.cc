@@ -25,7 +25,7 @@ TEST(Probes, BadNamesAreFound) {
 
 TEST(Probes, PlacesAreTold) {
   const auto probes = probes_of({{"system/raft/a.cc", "\n\nprobe::hit<\"raft.a\">();"},
-                                 {"tests/raft/a.cc", "probe::hit<\"raft.b\">();"},
+                                 {"tests/system/raft/a.cc", "probe::hit<\"raft.b\">();"},
                                  {"system/store/b.cc", "probe::hit<\"raft.a\">();"}});
   ASSERT_EQ(probes.size(), 2u);
   EXPECT_EQ(

@@ -8,7 +8,7 @@
 namespace cli_test {
 namespace {
 
-const std::string kExamples = DRAWPROOF_SOURCE_DIR "/tests/linearizability/examples/";
+const std::string kExamples = DRAWPROOF_SOURCE_DIR "/tests/properties/linearizability/examples/";
 
 Ended check(const std::string& file, std::vector<std::string> more = {}) {
   std::vector<std::string> arguments{"check", file};

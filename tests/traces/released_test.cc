@@ -15,7 +15,7 @@ namespace cli_test {
 namespace {
 
 std::string stored_by(const std::string& release, const std::string& file) {
-  return DRAWPROOF_SOURCE_DIR "/tests/released/" + release + "/" + file;
+  return DRAWPROOF_SOURCE_DIR "/tests/e2e/released/" + release + "/" + file;
 }
 
 void expect_replayed_and_shown(const std::string& trace) {

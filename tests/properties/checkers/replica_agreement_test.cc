@@ -3,7 +3,7 @@
 
 #include "properties/evidence/whole_comparisons.h"
 #include "tests/properties/checkers/stage.h"
-#include "tests/store/machine.h"
+#include "tests/system/store/machine.h"
 
 namespace properties {
 namespace {

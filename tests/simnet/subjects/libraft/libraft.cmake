@@ -1,0 +1,11 @@
+# Debian's libraft-dev as a subject, and the same with a repair. Not part of `all`; needs that package.
+find_library(RAFT_LIBRARY raft)
+if(RAFT_LIBRARY)
+  file(GLOB libraft_sources CONFIGURE_DEPENDS ${PROJECT_SOURCE_DIR}/tests/simnet/subjects/libraft/*.cc)
+  foreach(program libraft libraft-repaired)
+    add_executable(${program} EXCLUDE_FROM_ALL ${libraft_sources})
+    target_link_libraries(${program} PRIVATE drawproof::trial ${RAFT_LIBRARY})
+    string(COMPARE EQUAL ${program} libraft-repaired repaired)
+    target_compile_definitions(${program} PRIVATE LIBRAFT_REPAIRED=${repaired})
+  endforeach()
+endif()

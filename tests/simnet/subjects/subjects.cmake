@@ -1,0 +1,25 @@
+# Published servers and libraries as guests. Not part of `all`: tests/simnet/subjects/run builds the target
+# `subject_trials` and runs it.
+set(subjects_folder ${PROJECT_BINARY_DIR}/subjects)
+add_executable(subject_trials EXCLUDE_FROM_ALL ${PROJECT_SOURCE_DIR}/tests/simnet/subjects/trials.cc)
+target_link_libraries(subject_trials PRIVATE drawproof::guests drawproof::trial)
+target_compile_definitions(subject_trials PRIVATE SUBJECTS_FOLDER="${subjects_folder}")
+set_target_properties(subject_trials PROPERTIES RUNTIME_OUTPUT_DIRECTORY ${subjects_folder} OUTPUT_NAME trials)
+
+function(subject_client name libraries source)
+  drawproof_guest(${name} ${source} LIBRARIES ${libraries})
+  set_target_properties(${name} PROPERTIES EXCLUDE_FROM_ALL ON RUNTIME_OUTPUT_DIRECTORY ${subjects_folder})
+  add_dependencies(subject_trials ${name})
+endfunction()
+subject_client(protocols "" ${PROJECT_SOURCE_DIR}/tests/simnet/subjects/clients/protocols.cc)
+subject_client(activator "event_core;event_pthreads" ${PROJECT_SOURCE_DIR}/tests/simnet/subjects/clients/activator.cc)
+subject_client(keep_alive cpp-httplib ${PROJECT_SOURCE_DIR}/tests/simnet/subjects/clients/keep_alive.cc)
+# As Debian has compiled the library.
+target_compile_definitions(keep_alive PRIVATE CPPHTTPLIB_OPENSSL_SUPPORT CPPHTTPLIB_ZLIB_SUPPORT)
+foreach(version 1.85 1.91)
+  if(EXISTS ${subjects_folder}/boost-${version}/include)
+    subject_client(pinger-${version} OpenSSL::SSL ${PROJECT_SOURCE_DIR}/tests/simnet/subjects/clients/pinger.cc)
+    target_include_directories(pinger-${version} SYSTEM PRIVATE ${subjects_folder}/boost-${version}/include)
+    target_compile_options(pinger-${version} PRIVATE -O0 -g0 -Wno-deprecated-declarations)
+  endif()
+endforeach()
