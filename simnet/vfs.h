@@ -7,9 +7,9 @@
 // Limits: no memory-mapped I/O; the shared memory of WAL belongs to the process and makes no "-shm"
 // file; files without a name (temporary ones) are on a disk of the Vfs that no fault reaches; paths
 // are taken literally, also "." and ".."; no file controls; no extension can be loaded.
-// - The VFS differs from SQLite's VFS for Unix, as `tests/simnet/vfs` shows: exclusive creation of an
-//   existing file is refused, a failing existence check is an error, the sector size is the disk's,
-//   and safe overwriting at a power loss is not promised.
+// - The VFS differs from SQLite's VFS for Unix, as `tests/simnet/vfs` shows: exclusive creation of
+//   an existing file is refused, a failing existence check is an error, the sector size is the
+//   disk's, and safe overwriting at a power loss is not promised.
 // - An observer that reads through a process's own database handle costs no virtual time, but fills
 //   the process's page cache. So a run without it is a different one.
 #pragma once

@@ -126,8 +126,9 @@ if(TARGET lost_row)
   add_dependencies(tests_trial lost_row)
 endif()
 # Need a browser and npm; say what is missing.
-foreach(pages view website)
-  add_custom_target(${pages}_browser
+foreach(pages traces/view e2e/website)
+  cmake_path(GET pages FILENAME name)
+  add_custom_target(${name}_browser
     COMMAND ${PROJECT_SOURCE_DIR}/tests/${pages}/browser ${PROJECT_BINARY_DIR} USES_TERMINAL)
 endforeach()
 add_dependencies(tests_traces drawproof)

@@ -2,8 +2,8 @@
 // ticket or number is drawn for two places.
 //
 // Oracle: the final books, from which everything is computed again.
-// tests/system/lottery/rules/draw_numbers_test.cc and tests/system/randomness check that all numbers are equally
-// likely.
+// tests/system/lottery/rules/draw_numbers_test.cc and tests/system/randomness check that all
+// numbers are equally likely.
 #pragma once
 
 #include "properties/evidence/property.h"

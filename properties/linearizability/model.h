@@ -2,11 +2,11 @@
 // integers. It is made for the operations of one object, and refers to them by their numbers.
 //
 // The search relies on two laws. The file of each model says why the model keeps them, and
-// tests/properties/linearizability/twin_test.cc compares every model with a search that does not need them.
-//   Observers. An operation for which observes() is true never changes the state.
-//   Postponement. Let u be an operation of unknown outcome, and let another operation t be
-//   applicable in a state both before and after u. Then either u can take effect after t instead,
-//   with the same state at the end, or u can be left out and all that follows remains possible.
+// tests/properties/linearizability/twin_test.cc compares every model with a search that does not
+// need them. Observers. An operation for which observes() is true never changes the state.
+// Postponement. Let u be an operation of unknown outcome, and let another operation t be applicable
+// in a state both before and after u. Then either u can take effect after t instead, with the same
+// state at the end, or u can be left out and all that follows remains possible.
 #pragma once
 
 #include <cstddef>

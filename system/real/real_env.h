@@ -11,8 +11,8 @@
 //   tried.
 //
 // Decisions:
-// - One contract suite for all worlds (`tests/system/env/contract.h`): what the simulation promises to a
-//   service holds here as well, within a process and between processes.
+// - One contract suite for all worlds (`tests/system/env/contract.h`): what the simulation promises
+//   to a service holds here as well, within a process and between processes.
 // - Services of one process are joined by socket pairs, not by ports: no other program can reach
 //   the ledger.
 // - One address for each server. The caller says in the TLS handshake which of its ports it wants

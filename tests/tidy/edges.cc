@@ -40,6 +40,12 @@ const Module kModules[] = {
       "system/lottery/bank/bank_books.h", "system/lottery/payments/payment_options.h",
       "system/lottery/auditor/auditor.h", "system/lottery/accounts"},
      {"boost", "sodium.h", "sqlite3.h"}},
+    {"system/serve/commands",
+     {"system/serve", "system/env", "system/real", "system/rpc", "system/input",
+      "system/replica/events.h", "system/lottery/protocol", "system/lottery/ledger",
+      "system/lottery/accounts", "system/lottery/backoffice", "system/lottery/bank/api",
+      "system/lottery/payments", "system/lottery/web/forms.h"},
+     {"boost", "CLI"}},
     {"system/replica",
      {"system/env", "system/probe", "system/raft", "system/store", "system/rpc"},
      {"boost", "nlohmann", "sqlite3.h", "xxhash.h"}},
@@ -124,7 +130,8 @@ const Module kModules[] = {
     {"system/lottery/deployment",
      {"system/lottery/protocol", "system/lottery/ledger", "system/lottery/edge",
       "system/lottery/app", "system/lottery/worker", "system/lottery/controller",
-      "system/lottery/backoffice", "system/lottery/simulated/staff", "system/lottery/auditor", "system/lottery/bank",
+      "system/lottery/backoffice", "system/lottery/simulated/staff", "system/lottery/auditor",
+      "system/lottery/bank",
       "system/lottery/bank/api", "system/lottery/payments", "system/lottery/beacon",
       "system/lottery/machines", "system/lottery/web/front.h", "system/env", "system/traffic",
       "system/store/backup_source.h"},
@@ -174,7 +181,8 @@ const Module kModules[] = {
       "system/traffic/events.h", kQuicknet, "simnet", "faults"},
      {"boost", "nlohmann", "sqlite3.h", "xxhash.h"}},
     {"properties/monitors",
-     {"properties/evidence/property.h", "properties/evidence/reply_difference.h", "system/lottery/protocol",
+     {"properties/evidence/property.h", "properties/evidence/reply_difference.h",
+      "system/lottery/protocol",
       "system/lottery/ledger/tracepoints.h", "system/lottery/rules/tracepoints.h",
       "system/lottery/worker/tracepoints.h", "system/lottery/accounts/tracepoints.h",
       "system/lottery/payments/tracepoints.h", "system/lottery/web/tracepoints.h",
@@ -258,7 +266,10 @@ void check_include(const File& file, const Module& module, const Include& includ
 }  // namespace
 
 std::string module_of(std::string_view path) {
-  if (starts_with_folder(path, "traces/cli")) {
+  const bool is_free = starts_with_folder(path, "traces/cli") ||
+                       (starts_with_folder(path, "traces/lottery") &&
+                        !starts_with_folder(path, "traces/lottery/witness"));
+  if (is_free) {
     return "";
   }
   std::string_view best;

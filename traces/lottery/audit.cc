@@ -2,22 +2,22 @@
 #include "properties/universe/audit.h"
 
 #include <boost/algorithm/hex.hpp>
-#include <fstream>
 #include <cstdio>
 #include <filesystem>
+#include <fstream>
 #include <list>
 #include <memory>
 #include <optional>
 
 #include "faults/input.h"
 #include "system/rpc/codec.h"
+#include "system/rpc/parse.h"
 #include "system/serve/backup/backup.h"
 #include "system/serve/data_folder.h"
 #include "system/serve/words.h"
 #include "system/store/error.h"
 #include "traces/cli/command.h"
 #include "traces/lottery/draw_file.h"
-#include "system/rpc/parse.h"
 #include "traces/lottery/exit_code.h"
 #include "traces/lottery/report.h"
 #include "traces/text.h"

@@ -1,5 +1,5 @@
-// Transcripts of scripted scenarios against tests/system/raft/golden/*.txt. After a wanted change, run
-// with DRAWPROOF_REWRITE_GOLDEN=1 and read the difference.
+// Transcripts of scripted scenarios against tests/system/raft/golden/*.txt. After a wanted change,
+// run with DRAWPROOF_REWRITE_GOLDEN=1 and read the difference.
 #include <gtest/gtest.h>
 
 #include <cstdlib>
