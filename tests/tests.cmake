@@ -116,7 +116,7 @@ add_test(NAME forget_generated_outcomes COMMAND ${CMAKE_COMMAND} -E rm -f ${outc
 set_tests_properties(forget_generated_outcomes PROPERTIES LABELS unit FIXTURES_SETUP outcomes COST 2000)
 drawproof_discover(tests_properties "GeneratedUniverse.*" LABELS unit FIXTURES_REQUIRED outcomes
   RESOURCE_LOCK outcomes COST 1000 ENVIRONMENT DRAWPROOF_OUTCOMES=${outcomes})
-drawproof_tests(traces DEPS properties traces story terminal)
+drawproof_tests(traces DEPS witness terminal)
 drawproof_tests(traces/story DEPS witness)
 drawproof_tests(traces/witness DEPS witness)
 drawproof_tests(traces/exports DEPS exports witness)

@@ -45,7 +45,7 @@ void only_in(const auto& from, const auto& other, const char* sign, Text text, L
   }
 }
 
-// The users of a lottery, or the steps of a trial.
+// The users of a workload, or its steps.
 std::vector<Json> entries_of(const Json& workload) {
   const Json& entries = workload.at(workload.contains("steps") ? "steps" : "users");
   return {entries.begin(), entries.end()};

@@ -43,23 +43,11 @@ std::vector<Json> Shrinker::variants_of(const Json& candidate, std::size_t seeds
     variants.push_back(candidate);
     variants.back().at("seed") = seed + i;
   }
-  Json other = candidate;
-  if (smaller_stock(other)) {
-    variants.push_back(std::move(other));
+  const auto& variant = options_.simplifier.variant;
+  if (std::optional<Json> other = variant ? variant(recipe_, candidate) : std::nullopt) {
+    variants.push_back(std::move(*other));
   }
   return variants;
-}
-
-bool Shrinker::smaller_stock(Json& candidate) const {
-  const RecipeSize now = size_of(recipe_);
-  const RecipeSize then = size_of(candidate);
-  const bool scarce = now.capacity > 0 && static_cast<std::size_t>(now.capacity) < now.tickets;
-  if (!scarce || then.intents >= now.intents || then.capacity != now.capacity) {
-    return false;
-  }
-  const auto share = static_cast<std::size_t>(now.capacity) * then.intents / now.intents;
-  candidate.at("scenario").at("capacity") = std::max<std::size_t>(1, share);
-  return true;
 }
 
 std::size_t Shrinker::seeds_for(std::size_t kept, std::size_t now) const {

@@ -11,6 +11,8 @@
 #include <cstdint>
 #include <functional>
 #include <memory>
+#include <optional>
+#include <string>
 #include <vector>
 
 #include "faults/input.h"
@@ -33,6 +35,19 @@ class Attempt {
   virtual Tried wait() = 0;  // REQUIRES: called only once
 };
 
+// What only a system knows about making its recipes simpler. Each member may be empty.
+struct Simplifier {
+  // Simpler forms of a step or of a user's intent, the simplest first. Those of the form that is
+  // kept are asked for again.
+  std::function<std::vector<Json>(const Json& step)> forms = {};
+  // Members of the scenario that count something, and may be halved down to 1.
+  std::vector<std::string> amounts = {};
+  // Fits the rest of a scenario to its duration_s, which has become shorter.
+  std::function<void(Json& scenario)> shortened = {};
+  // Another recipe to try if `candidate`, which is smaller than `recipe`, lacks the failure.
+  std::function<std::optional<Json>(const Json& recipe, Json candidate)> variant = {};
+};
+
 struct ShrinkOptions {
   // Starts to run a recipe, which is the JSON of a trace. Its checkpoints and verdict mean nothing.
   std::function<std::unique_ptr<Attempt>(const Json& recipe)> start;
@@ -49,13 +64,14 @@ struct ShrinkOptions {
   // come to rest. It must stay for the violation of a liveness property, because with too little
   // grace every run violates one.
   bool grace_may_go = false;
+  Simplifier simplifier = {};
 };
 
-// The size of a recipe. Only the lottery has users, tickets and a capacity.
+// The size of a recipe. Its workload has steps, or users with intents.
 struct RecipeSize {
   std::size_t faults = 0;
   std::size_t users = 0;
-  std::size_t intents = 0;  // of all users; of other systems: steps
+  std::size_t intents = 0;  // of all users, or steps
   std::size_t tickets = 0;  // that all intents together want
   std::size_t tape = 0;
   std::int64_t duration_s = 0;

@@ -5,28 +5,24 @@
 //
 //   1. Large steps, which soon make the runs short. Remove the virtual time after the failure,
 //      with the faults in it; for a safety violation also the grace, because nothing needs to come
-//      to rest. Halve the tickets for sale. Remove all faults, or all but those of one kind or on
+//      to rest. Halve the scenario's amounts. Remove all faults, or all but those of one kind or on
 //      one host, and all users. Then halve the faults, the users and the intents of each user, in
 //      turns.
 //   2. Remove whole faults, whole users and then intents with ddmin (ddmin.h), first in large
 //      pieces and then in smaller ones, until no single one can go.
-//   3. Replace all intents by the simplest one: buy one ticket at once.
-//   4. Do the same for each intent alone. If that fails, drop its members one by one and halve
-//      its numbers.
+//   3. Replace all steps and intents by their simplest forms (Simplifier::forms).
+//   4. Try the simpler forms of each one alone.
 //   5. For each fault, halve the lists of hosts and regions that it strikes, and drop or halve
 //      its other members. The time at which it strikes stays.
 //   6. Remove choices from the tape, so that the seed makes them.
-//
-// If fewer tickets are for sale than wanted, removing an intent may end the shortage that the
-// failure needs. Such a step is therefore also tried with proportionally fewer tickets.
 //
 // A failure that needs an exact moment vanishes with any change, but may come back in another
 // universe with the same few faults. So a step that removes half or more is also tried with the
 // next three seeds, and one that removes a quarter with the next one. While more than three faults
 // or intents are left, all this is repeated with 4 and with 16 times as many seeds. The small trace
 // may therefore have another seed, which the report says.
-#include <algorithm>
 #include <map>
+#include <set>
 #include <string>
 #include <utility>
 
@@ -39,23 +35,15 @@ namespace {
 using Pointer = Shrinker::Pointer;
 
 const Pointer kFaults("/plan/faults");
-const Pointer kUsers("/workload/users");  // of the lottery
-const Pointer kSteps("/workload/steps");  // of other systems
+const Pointer kUsers("/workload/users");
+const Pointer kSteps("/workload/steps");
 
-// The recipe with a shorter duration. The last draw closes at its end at the latest, and faults and
-// steps after it are removed.
-Json ending_at(Json recipe, std::int64_t duration_s) {
-  Json& scenario = recipe.at("scenario");
-  scenario["duration_s"] = duration_s;
-  const std::int64_t others_s =
-      (scenario.value("draws", std::int64_t{1}) - 1) * scenario.value("draws_apart_s", 0);
-  if (scenario.contains("closes_at_s")) {
-    const std::int64_t closes_at_s =
-        std::min(scenario.at("closes_at_s").get<std::int64_t>(), duration_s - others_s);
-    scenario["closes_at_s"] = closes_at_s;
-    if (scenario.contains("rush_s")) {
-      scenario["rush_s"] = std::min(scenario.at("rush_s").get<std::int64_t>(), closes_at_s);
-    }
+// The recipe with a shorter duration. Faults and steps after its end are removed.
+Json ending_at(const Shrinker& shrinker, std::int64_t duration_s) {
+  Json recipe = shrinker.recipe();
+  recipe.at("scenario")["duration_s"] = duration_s;
+  if (const auto& shortened = shrinker.options().simplifier.shortened) {
+    shortened(recipe.at("scenario"));
   }
   for (const Pointer& list : {kFaults, kSteps}) {
     if (!recipe.contains(list)) {
@@ -87,9 +75,6 @@ std::vector<Place> places_of(const Json& users) {
   return places;
 }
 
-Pointer intent_at(const Place& place) { return kUsers / place.user / "intents" / place.intent; }
-
-// The users of the recipe; none if it is not of the lottery.
 Json users_of(const Shrinker& shrinker) { return shrinker.recipe().value(kUsers, Json::array()); }
 
 void thin_intents(Shrinker& shrinker, std::size_t parts_max) {
@@ -180,53 +165,33 @@ void one_of_a_sort(Shrinker& shrinker) {
   shrinker.take_first(candidates, std::vector<std::size_t>(candidates.size(), kSeeds));
 }
 
-// The simplest intent: buy one ticket at once.
-Json plain(const Json& intent) { return {{"intent", intent.at("intent")}}; }
-
-// Drops members that have a default. Members of one group are dropped together, because the second
-// is not allowed without the first.
-void drop_members(Shrinker& shrinker, const Pointer& object) {
-  shrinker.drop_each(object, {{"press_again_ms", "other_cart"},
-                              {"press_again_ms", "other_tab"},
-                              {"other_cart"},
-                              {"other_tab"},
-                              {"cancel_again_ms"},
-                              {"think_ms"},
-                              {"tickets"},
-                              {"draw"},
-                              {"choice"},
-                              {"declined"},
-                              {"from_balance"},
-                              {"gives_up_after"},
-                              {"act"}});
+// Where the steps or the intents are.
+std::vector<Pointer> steps_of(const Shrinker& shrinker) {
+  std::vector<Pointer> steps;
+  for (std::size_t i = 0; i < shrinker.recipe().value(kSteps, Json::array()).size(); ++i) {
+    steps.push_back(kSteps / i);
+  }
+  for (const Place& place : places_of(users_of(shrinker))) {
+    steps.push_back(kUsers / place.user / "intents" / place.intent);
+  }
+  return steps;
 }
 
-void halve_members(Shrinker& shrinker, const Pointer& object,
-                   const std::vector<std::pair<const char*, std::int64_t>>& members) {
-  for (const auto& [member, low] : members) {
-    if (shrinker.recipe().at(object).contains(member)) {
-      shrinker.halve(object / member, low);
+std::vector<Json> forms_of(const Shrinker& shrinker, const Pointer& step) {
+  const auto& forms = shrinker.options().simplifier.forms;
+  return forms ? forms(shrinker.recipe().at(step)) : std::vector<Json>();
+}
+
+// Goes through the forms once. Stops if they lead back to an earlier one.
+void simplify_step(Shrinker& shrinker, const Pointer& step) {
+  std::set<std::string> kept;
+  for (std::size_t next = 0; kept.insert(shrinker.recipe().at(step).dump()).second;) {
+    const std::vector<Json> forms = forms_of(shrinker, step);
+    std::vector<Json> candidates;
+    for (std::size_t i = next; i < forms.size(); ++i) {
+      candidates.emplace_back(shrinker.recipe()).at(step) = forms[i];
     }
-  }
-}
-
-void simplify_intent(Shrinker& shrinker, const Pointer& intent) {
-  Json candidate = shrinker.recipe();
-  candidate.at(intent) = plain(candidate.at(intent));
-  if (shrinker.take(candidate)) {
-    return;
-  }
-  drop_members(shrinker, intent);
-  halve_members(shrinker, intent,
-                {{"think_ms", 0}, {"tickets", 1}, {"press_again_ms", 0}, {"cancel_again_ms", 0}});
-  if (!shrinker.recipe().at(intent).contains("tries") || shrinker.drop(intent, {"tries"})) {
-    return;
-  }
-  shrinker.thin(intent / "tries");
-  for (std::size_t i = 0; i < shrinker.recipe().at(intent / "tries").size(); ++i) {
-    const Pointer each = intent / "tries" / i;
-    drop_members(shrinker, each);
-    halve_members(shrinker, each, {{"think_ms", 0}, {"gives_up_after", 1}, {"press_again_ms", 0}});
+    next += shrinker.take_first(candidates, std::vector<std::size_t>(candidates.size(), 1));
   }
 }
 
@@ -262,9 +227,9 @@ void cut_time(Shrinker& shrinker) {
   };
   const std::int64_t after_failure_s = shrinker.at_us() / 1'000'000 + 1;
   if (after_failure_s < duration_s()) {
-    shrinker.take(ending_at(shrinker.recipe(), after_failure_s));
+    shrinker.take(ending_at(shrinker, after_failure_s));
   } else {
-    while (duration_s() > 1 && shrinker.take(ending_at(shrinker.recipe(), duration_s() / 2))) {
+    while (duration_s() > 1 && shrinker.take(ending_at(shrinker, duration_s() / 2))) {
     }
   }
   if (shrinker.options().grace_may_go) {
@@ -276,8 +241,10 @@ void cut_time(Shrinker& shrinker) {
 
 void halve_all(Shrinker& shrinker) {
   cut_time(shrinker);
-  if (shrinker.recipe().at("scenario").contains("capacity")) {
-    shrinker.halve(Pointer("/scenario/capacity"), 1);  // few users can sell out few tickets
+  for (const std::string& amount : shrinker.options().simplifier.amounts) {
+    if (shrinker.recipe().at("scenario").contains(amount)) {
+      shrinker.halve(Pointer("/scenario") / amount, 1);
+    }
   }
   without(shrinker, kFaults);
   one_of_a_sort(shrinker);
@@ -306,22 +273,28 @@ void thin_users(Shrinker& shrinker, std::size_t parts_max) {
 
 bool make_plain(Shrinker& shrinker) {
   Json candidate = shrinker.recipe();
-  for (const Place& place : places_of(users_of(shrinker))) {
-    Json& intent = candidate.at(intent_at(place));
-    intent = plain(intent);
+  for (const Pointer& step : steps_of(shrinker)) {
+    if (const std::vector<Json> forms = forms_of(shrinker, step); !forms.empty()) {
+      candidate.at(step) = forms.front();
+    }
   }
   return shrinker.take(candidate);
 }
 
 void simplify_intents(Shrinker& shrinker) {
-  for (std::size_t i = 0; i < users_of(shrinker).size(); ++i) {
-    shrinker.drop(kUsers / i, {"collects"});
+  const Json users = users_of(shrinker);
+  for (std::size_t i = 0; i < users.size(); ++i) {
+    for (const auto& [member, value] : users[i].items()) {
+      if (member != "user" && member != "intents") {
+        shrinker.drop(kUsers / i, {member});
+      }
+    }
   }
   if (make_plain(shrinker)) {
     return;
   }
-  for (const Place& place : places_of(users_of(shrinker))) {
-    simplify_intent(shrinker, intent_at(place));
+  for (const Pointer& step : steps_of(shrinker)) {
+    simplify_step(shrinker, step);
   }
 }
 

@@ -28,9 +28,7 @@ class Shrinker {
   //
   // `seeds` says how many seeds are tried: that of the candidate and those that follow it. A
   // failure that needs an exact moment may vanish in one universe and come back in another one.
-  //
-  // If fewer tickets are for sale than wanted and the candidate has fewer intents, it is also tried
-  // with proportionally fewer tickets for sale, so that tickets stay scarce.
+  // Simplifier::variant adds one more try.
   bool take(const Json& candidate, std::size_t seeds = 1) {
     return take_first({candidate}, {seeds}) == 0;
   }
@@ -60,11 +58,8 @@ class Shrinker {
  private:
   class Ahead;
 
-  // The candidate with each of its seeds, and with fewer tickets for sale if smaller_stock() says
-  // so.
+  // The candidate with each of its seeds, and its Simplifier::variant.
   std::vector<Json> variants_of(const Json& candidate, std::size_t seeds) const;
-  // Reduces the tickets for sale as take() describes. False: that does not apply.
-  bool smaller_stock(Json& candidate) const;
   // The recipe without these members of an object. Null: the object has none of them.
   std::optional<Json> without(const Pointer& object, const std::vector<std::string>& members) const;
   // Whether no more runs may start.
@@ -88,7 +83,7 @@ void halve_all(Shrinker& shrinker);
 // Remove whole faults, or whole steps and users and then intents. `parts_max`: see ddmin().
 void thin_faults(Shrinker& shrinker, std::size_t parts_max);
 void thin_users(Shrinker& shrinker, std::size_t parts_max);
-// Replaces all intents together by the simplest one: buy one ticket at once.
+// Replaces all steps and intents together by their simplest forms.
 bool make_plain(Shrinker& shrinker);
 void simplify_intents(Shrinker& shrinker);
 void simplify_faults(Shrinker& shrinker);

@@ -75,6 +75,7 @@ Shrunk Shrinking::shrink() {
     return std::make_unique<Try>(*this, recipe);
   };
   options.jobs = options_.jobs;
+  options.simplifier = options_.simplifier;
   options.stop = [this] { return options_.interrupted() || elapsed_s() > options_.budget_s; };
   options.runs_max = options_.runs_max;
   if (options_.guesses) {

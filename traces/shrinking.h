@@ -45,6 +45,7 @@ struct ShrinkingOptions {
   double budget_s = 60;  // of wall time
   std::size_t runs_max = SIZE_MAX;
   std::size_t jobs = 1;  // processes at the same time
+  Simplifier simplifier = {};
 };
 
 class Shrinking {

@@ -9,6 +9,7 @@
 
 #include "properties/universe/universe.h"
 #include "tests/traces/sample.h"
+#include "traces/lottery/witness/simplifier.h"
 #include "traces/writer.h"
 
 namespace traces_test {
@@ -76,6 +77,7 @@ struct Runner {
     };
     options.stop = [] { return false; };
     options.grace_may_go = true;
+    options.simplifier = witness::simplifier();
     return options;
   }
 };

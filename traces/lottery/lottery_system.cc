@@ -7,6 +7,7 @@
 #include "traces/lottery/story_of.h"
 #include "traces/lottery/trace_of.h"
 #include "traces/lottery/universe_subject.h"
+#include "traces/lottery/witness/simplifier.h"
 #include "traces/story/json.h"
 #include "traces/terminal/interrupt.h"
 #include "traces/terminal/this_program.h"
@@ -98,6 +99,7 @@ struct Lottery final : commands::System {
   void prepare_shrinking(traces::Trace& trace, traces::ShrinkingOptions& options) const override {
     trace.workload = to_json(recipe_of(trace, "trace", "").workload_for(trace.seed));
     options.guesses = guesses_of;
+    options.simplifier = witness::simplifier();
   }
   std::string sizes(const traces::RecipeSize& before, const traces::RecipeSize& after,
                     bool whole) const override {

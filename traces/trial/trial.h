@@ -62,6 +62,9 @@ struct Trial {
   // (docs/reference/fault-plans.md).
   std::optional<std::vector<faults::Kind>> kinds = std::nullopt;
   std::vector<Sometimes> sometimes = {};
+  // Simpler forms of a step, the simplest first, which shrinking tries in its place. Empty: steps
+  // are only removed.
+  std::function<std::vector<Step>(const Step&)> simpler = {};
 };
 
 }  // namespace trial

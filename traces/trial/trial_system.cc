@@ -85,6 +85,15 @@ struct TrialSystem final : commands::System {
   void prepare_shrinking(traces::Trace& trace, traces::ShrinkingOptions& options) const override {
     const auto end = lasts(trace.scenario) + calm(trace.scenario);
     options.grace_may_go = std::chrono::microseconds(trace.verdict.at_us) < end;
+    if (trial.simpler) {
+      options.simplifier.forms = [this](const Json& step) {
+        Json workload = workload_of({});
+        workload.at("steps").push_back(step);
+        const Json forms =
+            workload_of(trial.simpler(steps_from(workload, "workload").front())).at("steps");
+        return std::vector<Json>(forms.begin(), forms.end());
+      };
+    }
   }
   std::string sizes(const traces::RecipeSize&, const traces::RecipeSize& after,
                     bool whole) const override {

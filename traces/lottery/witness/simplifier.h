@@ -1,0 +1,10 @@
+// How the lottery's recipes become simpler.
+#pragma once
+
+#include "traces/shrink.h"
+
+namespace witness {
+
+traces::Simplifier simplifier();
+
+}  // namespace witness
