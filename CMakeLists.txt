@@ -146,6 +146,7 @@ if(PROJECT_IS_TOP_LEVEL)
 endif()
 include(properties/scenarios.cmake)
 include(traces/story/words.cmake)
+drawproof_words(cli traces/lottery/witness/words.js traces/lottery/witness/narration.h witness::words_script)
 include(traces/view/assets.cmake)
 include(simnet/package.cmake)
 

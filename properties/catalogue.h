@@ -25,8 +25,9 @@ struct SharedEvidence {
 };
 
 struct PropertyRow {
-  std::string_view id;    // in traces and JSON; S for safety, L for liveness
-  std::string_view name;  // for people, beside the id
+  std::string_view id;        // in traces and JSON; S for safety, L for liveness
+  std::string_view name;      // for people, beside the id
+  std::string_view headline;  // of a violation
   std::string_view statement;
   std::unique_ptr<Property> (*make)(const SharedEvidence&) = nullptr;
 

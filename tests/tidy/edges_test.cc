@@ -62,7 +62,7 @@ TEST(Edges, ForbiddenIncludesAreFound) {
   EXPECT_EQ(found("properties/a.h", "#include \"system/real/net.h\"\n"), 1u);
   EXPECT_EQ(found("properties/a.h", "#include \"traces/format.h\"\n"), 1u);
   EXPECT_EQ(found("properties/a.h", "#include \"traces/cli/command.h\"\n"), 1u);
-  EXPECT_EQ(found("properties/linearizability/a.h", "#include \"properties/evidence/property.h\"\n"), 1u);
+  EXPECT_EQ(found("properties/linearizability/a.h", "#include \"properties/oracle.h\"\n"), 1u);
   EXPECT_EQ(found("properties/linearizability/a.h", "#include \"simnet/random.h\"\n"), 1u);
   EXPECT_EQ(found("traces/a.h", "#include \"properties/evidence/property.h\"\n"), 1u);
   EXPECT_EQ(found("system/lottery/rules/a.cc", "#include <rapidcheck.h>\n"), 1u);

@@ -16,7 +16,7 @@ namespace commands {
 
 struct ExplainedStep {
   story::Line line;
-  std::string event;  // its name, such as "bank.moved"; of a fault or a message: its kind
+  std::string event;  // its name, such as "raft.elected"; of a fault or a message: its kind
 };
 
 struct Explanation {

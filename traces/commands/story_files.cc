@@ -120,7 +120,7 @@ void add_export(CLI::App& program, const System& system, Action& action) {
       "           which ShiViz must parse it:\n"
       "           {}\n"
       "           ShiViz can show only some thousand lines, so use --from and --until\n"
-      "  jsonl    JSON lines, one per event, message, fault and change of the books\n",
+      "  jsonl    JSON lines, one per event, message, fault and change of state\n",
       exports::kShivizParser);
   CLI::App* command = add_story_command(program, "export", about, *options);
   command->add_option("--format", options->format, "chrome, shiviz or jsonl")->required();

@@ -166,7 +166,8 @@ class Timeline {
       } else if (span.family == "leader") {
         add_pair(pid(host), tid(host), "leads " + span.kind, "leader", span, id);
       } else {
-        add_pair(pid(host), tid(host), span.detail + " " + span.kind, "purchase", span, id);
+        add_pair(pid(host), tid(host), span.detail + " " + span.kind, span.family.c_str(), span,
+                 id);
       }
     }
   }

@@ -5,7 +5,7 @@
 // Decisions:
 // - The numbers of faults and probes are stored per run and added up when they are shown. So
 //   merging databases that overlap counts nothing twice.
-// - The library uses SQLite directly, not `system/store`, which sets up the database of a ledger
+// - The library uses SQLite directly, not `system/store`, which sets up the database of a server
 //   (page checksums, one connection that excludes readers) and takes its files from an `Env`.
 // - A database is opened for writing even to show it, because SQLite must first roll back what a
 //   killed writer left.

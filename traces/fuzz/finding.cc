@@ -49,7 +49,7 @@ void add_number(std::string& shape) {
   shape += '#';
 }
 
-// Replaces the number of a host, because "ledger-2" is one of several hosts with the same role.
+// Replaces the number of a host, because "server-2" is one of several hosts with the same role.
 std::string role_of(std::string host) {
   while (!host.empty() && host.back() >= '0' && host.back() <= '9') {
     host.pop_back();

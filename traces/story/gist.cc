@@ -3,7 +3,6 @@
 #include <algorithm>
 #include <map>
 #include <string>
-#include <string_view>
 #include <utility>
 
 #include "traces/story/answers.h"
@@ -14,24 +13,6 @@ namespace {
 
 constexpr std::size_t kAimed = 4;      // a fault that strikes more hosts was aimed at none of them
 constexpr std::size_t kFaultsMax = 3;  // of them in the gist, the latest
-constexpr int kOrdinary = 1;
-
-// How much an event tells somebody who does not know the code. All others: kOrdinary.
-constexpr std::pair<std::string_view, int> kWeights[] = {
-    {"bank.moved", 9},     {"worker.bank_call", 8},     {"bank.declined", 7},
-    {"raft.elected", 7},   {"client.intent", 6},        {"raft.hard_state", 6},
-    {"client.replied", 5}, {"raft.snapshot", 5},        {"ledger.restored", 5},
-    {"raft.opened", 4},    {"page.status", 4},          {"page.showed", 4},
-    {"page.balance", 5},   {"ledger.applied", 4},       {"ledger.committed", 4},
-    {"client.saw", 5},     {"traffic.answered", 2},     {"raft.appended", 2},
-    {"raft.commit", 0},    {"ledger.recovered", 2},     {"client.done", 0},
-    {"trial.told", 6},     {"worker.provider_call", 8},
-};
-
-int weight_of(std::string_view name) {
-  const auto* found = std::ranges::find(kWeights, name, &std::pair<std::string_view, int>::first);
-  return found == std::end(kWeights) ? kOrdinary : found->second;
-}
 
 struct Candidate {
   int rank = 0;  // the highest come in first
@@ -75,7 +56,7 @@ class Chooser {
   static constexpr int kFailed = 120;  // a message that nobody answered
   static constexpr int kFound = 300;   // an event of the very moment
   static constexpr int kFault = 200;
-  static constexpr int kMoney = 9;      // the weight of events that move money
+  static constexpr int kHeaviest = 9;   // the weight of events such as those that move money
   static constexpr int kMovements = 3;  // of them in the gist: one alone is seldom wrong
 
   int rank_of(const Step& step) {
@@ -87,9 +68,9 @@ class Chooser {
   int rank_of_event(const Event& event) {
     seen_any_ = true;
     const int times = seen_[event.name]++;
-    const int weight = weight_of(event.name);
+    const int weight = kind_of(story_, event).weight;
     const bool matters = weight >= kMatters;
-    const int latest = weight == kMoney ? kMovements : 1;
+    const int latest = weight == kHeaviest ? kMovements : 1;
     return event.at_us == 0                                ? 0
            : event.at_us == violation_.at_us && times == 0 ? kFound + weight
            : times < latest && matters                     ? kLatest + weight

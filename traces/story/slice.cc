@@ -38,7 +38,7 @@ bool any_within(const std::set<std::int64_t>& numbers, std::int64_t first, std::
   return at != numbers.end() && *at <= last;
 }
 
-// Whether an event of Raft or of the ledger concerns the terms and entries of the subject.
+// Whether an event of Raft concerns the terms and entries of the subject.
 bool concerns_log(const Subject& subject, const Event& event) {
   if (event.name == "raft.hard_state") {
     return subject.terms.contains(member(event, "term"));
@@ -54,10 +54,7 @@ bool concerns_log(const Subject& subject, const Event& event) {
     return subject.ids.empty() &&
            any_within(subject.entries, first, first + length_of(event.fields, "terms") - 1);
   }
-  if (event.name == "raft.snapshot") {
-    return subject.hosts.contains(event.host);
-  }
-  return event.name.starts_with("ledger.") && subject.entries.contains(member(event, "index"));
+  return event.name == "raft.snapshot" && subject.hosts.contains(event.host);
 }
 
 // The same for a message between replicas.
@@ -76,10 +73,6 @@ bool concerns_log(const Subject& subject, const Message& message) {
 bool is_read(const Message& message) {
   return message.kind == "query" || message.label.find(" read of ") != std::string::npos ||
          message.label.find("GET ") != std::string::npos;
-}
-
-bool is_read(const Event& event) {
-  return event.name == "client.looked" || event.name == "client.saw";
 }
 
 class Slicer {
@@ -124,10 +117,13 @@ class Slicer {
 
   bool wanted(const Violation& violation, const Event& event) {
     if (concerns_log(subject_, event)) {
-      return !event.name.starts_with("ledger.") || !told_before(event);
+      return true;
+    }
+    if (subject_.entries.contains(member(event, "index")) && kind_of(story_, event).of_entry) {
+      return !told_before(event);
     }
     if (subject_.named_in(event.fields)) {
-      return (subject_.reads || !is_read(event)) && !told_before(event);
+      return (subject_.reads || !kind_of(story_, event).reads) && !told_before(event);
     }
     return nothing_but_hosts() && subject_.hosts.contains(event.host) &&
            lately(violation, event.at_us);
@@ -136,19 +132,11 @@ class Slicer {
   // A violation that names nothing may follow from what the system has decided: who leads, how many
   // servers there are, and who is left out. The latest decisions of each kind are steps.
   void add_changes(Violation& violation) {
-    constexpr std::string_view kDecisions[] = {
-        "raft.elected",    "controller.planned", "provider.applied",
-        "traffic.ejected", "traffic.breaker",    "edge.spares",
-        "server.ended",    "traffic.asked",      "trial.told"};
-    std::map<std::string_view, int> left;
-    for (const std::string_view name : kDecisions) {
-      left[name] = kDecisionsShown;
-    }
+    std::map<std::string_view, int> shown;
     for (std::size_t i = story_.events.size(); i-- > 0;) {
       const Event& event = story_.events[i];
-      const auto kind = left.find(event.name);
-      if (event.at_us > 0 && event.at_us <= violation.at_us && kind != left.end() &&
-          kind->second-- > 0) {
+      if (event.at_us > 0 && event.at_us <= violation.at_us && kind_of(story_, event).decides &&
+          shown[event.name]++ < kDecisionsShown) {
         took_part_.insert(event.host);
         add(violation, {Step::Of::event, i}, event.at_us);
       }

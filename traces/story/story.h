@@ -25,6 +25,8 @@
 #include <string_view>
 #include <vector>
 
+#include "traces/story/narration.h"
+
 namespace story {
 
 using Time_us = std::int64_t;
@@ -33,7 +35,7 @@ inline constexpr Time_us kNever = -1;
 
 struct Host {
   std::string name;
-  std::string role;  // ledger, app, edge, bank, planner, user
+  std::string role;  // "user", or what kind of server it is
   std::string region;
 };
 
@@ -41,7 +43,7 @@ struct Host {
 struct Event {
   Time_us at_us = 0;
   HostIndex host = 0;
-  std::string name;    // such as "bank.moved"
+  std::string name;    // such as "raft.elected"
   std::string fields;  // a JSON object
 };
 
@@ -75,11 +77,14 @@ struct Message {
 struct Span {
   Time_us from_us = 0;
   Time_us until_us = 0;
-  std::string family;            // fault, down, leader, purchase
+  std::string family;            // fault, down, leader, or what has a state
   std::string kind;              // for instance, by family: partition; no process; term 3; HELD
   std::vector<HostIndex> hosts;  // the hosts that it concerns
   std::string detail;            // a JSON object, or text
 };
+
+// The next four are released, and so are their lines in exports. For
+// anything else there is Narration::tables.
 
 // The new state of an account in the ledger.
 struct AccountChange {
@@ -191,6 +196,7 @@ struct Story {
   std::vector<Curve> curves;
   std::int64_t slice_s = 1;     // virtual seconds
   std::vector<Future> futures;  // in the order of time; empty: nobody asked
+  Narration narration = {};
 };
 
 }  // namespace story

@@ -10,72 +10,12 @@ bool figure(char c) { return c >= '0' && c <= '9'; }
 bool letter(char c) { return (c >= 'a' && c <= 'z') || (c >= 'A' && c <= 'Z'); }
 bool inside_id(char c) { return figure(c) || letter(c) || c == '-' || c == '_' || c == '.'; }
 
-void add_once(std::vector<std::string>& list, const std::string& id) {
-  if (!id.empty() && std::ranges::find(list, id) == list.end()) {
-    list.push_back(id);
-  }
-}
-
 std::optional<std::int64_t> number_at(std::string_view text, std::size_t at) {
   std::int64_t number = 0;
   if (std::from_chars(text.data() + at, text.data() + text.size(), number).ec != std::errc()) {
     return std::nullopt;
   }
   return number;
-}
-
-// All numbers that follow `word`, as in "node 3 and node 5".
-std::set<std::int64_t> numbers_after(std::string_view text, std::string_view word) {
-  std::set<std::int64_t> numbers;
-  for (std::size_t at = text.find(word); at != text.npos; at = text.find(word, at + 1)) {
-    if (const auto number = number_at(text, at + word.size())) {
-      numbers.insert(*number);
-    }
-  }
-  return numbers;
-}
-
-// Whether an id contains another one between hyphens, as "charge-p165.0-3" contains "p165.0".
-bool holds(std::string_view id, std::string_view part) {
-  const std::size_t at = id.find(part);
-  const std::size_t end = at + part.size();
-  return at != id.npos && (at == 0 || id[at - 1] == '-') && (end == id.size() || id[end] == '-');
-}
-
-void add_purchases(std::vector<std::string>& ids, const Story& story) {
-  const std::vector<std::string> named = ids;
-  for (const PurchaseChange& change : story.purchases) {
-    if (std::ranges::any_of(named,
-                            [&](const std::string& id) { return holds(id, change.purchase); })) {
-      add_once(ids, change.purchase);
-    }
-  }
-}
-
-// Removes the user of a named purchase, because the user's other actions would only distract.
-void drop_owners(std::vector<std::string>& ids, const Story& story) {
-  std::set<std::string> owners;
-  for (const PurchaseChange& change : story.purchases) {
-    if (std::ranges::find(ids, change.purchase) != ids.end()) {
-      owners.insert(change.user);
-    }
-  }
-  std::erase_if(ids, [&](const std::string& id) { return owners.contains(id); });
-}
-
-// Adds the keys and purchases of the bank's rows, which a text names by id or by number.
-void add_keys(std::vector<std::string>& ids, const Story& story,
-              const std::set<std::int64_t>& rows) {
-  const std::vector<std::string> named = ids;
-  const auto is_named = [&](const std::string& id) {
-    return std::ranges::find(named, id) != named.end();
-  };
-  for (const BankRow& row : story.bank) {
-    if (is_named(row.purchase) || is_named(row.key) || rows.contains(row.sequence)) {
-      add_once(ids, row.key);
-      add_once(ids, row.purchase);
-    }
-  }
 }
 
 std::vector<std::string> ids_of(const Story& story, const Violation& violation) {
@@ -90,13 +30,29 @@ std::vector<std::string> ids_of(const Story& story, const Violation& violation) 
     add_once(ids, id);
   }
   std::erase_if(ids, [&](const std::string& id) { return servers.contains(id); });
-  add_purchases(ids, story);
-  add_keys(ids, story, numbers_after(violation.what, "row "));
-  drop_owners(ids, story);
+  if (story.narration.follow) {
+    story.narration.follow(ids, story, violation);
+  }
   return ids;
 }
 
 }  // namespace
+
+void add_once(std::vector<std::string>& list, const std::string& id) {
+  if (!id.empty() && std::ranges::find(list, id) == list.end()) {
+    list.push_back(id);
+  }
+}
+
+std::set<std::int64_t> numbers_after(std::string_view text, std::string_view word) {
+  std::set<std::int64_t> numbers;
+  for (std::size_t at = text.find(word); at != text.npos; at = text.find(word, at + 1)) {
+    if (const auto number = number_at(text, at + word.size())) {
+      numbers.insert(*number);
+    }
+  }
+  return numbers;
+}
 
 bool Subject::named_in(std::string_view text) const {
   return std::ranges::any_of(ids, [&](const std::string& id) { return names(text, id); });
@@ -119,7 +75,7 @@ Subject subject_of(const Story& story, const Nodes& nodes, const Violation& viol
   subject.ids = ids_of(story, violation);
   subject.terms = numbers_after(violation.what, "term ");
   subject.entries = numbers_after(violation.what, "entry ");
-  subject.reads = violation.property == "S8" || violation.property == "S26";
+  subject.reads = story.narration.about_reads.contains(violation.property);
   for (const std::int64_t node : numbers_after(violation.what, "node ")) {
     if (const auto host = nodes.find(node); host != nodes.end()) {
       subject.hosts.insert(host->second);

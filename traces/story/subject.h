@@ -1,5 +1,5 @@
-// Finds the subject of a violation in its text: ids of purchases, users and keys, hosts, and terms
-// and entries of the log. The keys that a purchase has at the bank belong to its subject too.
+// Finds the subject of a violation in its text: ids, hosts, and terms and entries of the log. The
+// system may add ids that belong to them (Narration::follow).
 #pragma once
 
 #include <cstdint>
@@ -41,5 +41,10 @@ std::vector<std::string> ids_in(std::string_view text);
 
 // The number after the first occurrence of `word`. Null: there is none.
 std::optional<std::int64_t> number_after(std::string_view text, std::string_view word);
+// All numbers that follow `word`, as in "node 3 and node 5".
+std::set<std::int64_t> numbers_after(std::string_view text, std::string_view word);
+
+// Does nothing if the id is empty or in the list already.
+void add_once(std::vector<std::string>& list, const std::string& id);
 
 }  // namespace story

@@ -14,7 +14,7 @@ Words::Words(const Story& story)
     : story_(story), script_("words.js", words_script()), answers_(story) {}
 
 std::string Words::headline(std::string_view property) {
-  return script_.call<std::string>("headline", property);
+  return headline_of(story_, property);
 }
 
 Line Words::line(const Step& step) {
@@ -23,7 +23,7 @@ Line Words::line(const Step& step) {
   Line line;
   if (step.of == Step::Of::event) {
     const Event& event = story_.events[step.index];
-    json.update({{"of", "event"}, {"kind", event.name}, {"detail", event.fields}});
+    json.update({{"of", "event"}, {"words", words_of(story_, event)}});
     hosts = {event.host};
     line.at_us = event.at_us;
   } else if (step.of == Step::Of::message) {
@@ -44,6 +44,7 @@ Line Words::line(const Step& step) {
                  {"family", span.family},
                  {"kind", span.kind},
                  {"detail", span.detail},
+                 {"words", setting_of(story_, span.detail)},
                  {"took_us", span.until_us - span.from_us}});
     hosts = span.hosts;
     line.at_us = span.from_us;

@@ -1,21 +1,20 @@
-# Compiles words.js into the library, so that the program needs no other files at run time. The text
-# must not contain the end mark of the string literal.
-set(words ${PROJECT_SOURCE_DIR}/traces/story/words.js)
-set_property(DIRECTORY APPEND PROPERTY CMAKE_CONFIGURE_DEPENDS ${words})
-file(READ ${words} text)
-string(FIND "${text}" ")words\"" end)
-if(NOT end EQUAL -1)
-  message(FATAL_ERROR "words.js holds the end of a string literal")
-endif()
-file(CONFIGURE OUTPUT ${PROJECT_BINARY_DIR}/generated/words.cc @ONLY CONTENT
-"#include \"traces/story/words.h\"
+# Compiles a script into `target` as `function`, which `header` declares, so that the program needs no other files at run
+# time. The text must not contain the end mark of the string literal.
+function(drawproof_words target file header function)
+  set_property(DIRECTORY APPEND PROPERTY CMAKE_CONFIGURE_DEPENDS ${PROJECT_SOURCE_DIR}/${file})
+  file(READ ${PROJECT_SOURCE_DIR}/${file} text)
+  string(FIND "${text}" ")words\"" end)
+  if(NOT end EQUAL -1)
+    message(FATAL_ERROR "${file} holds the end of a string literal")
+  endif()
+  file(CONFIGURE OUTPUT ${PROJECT_BINARY_DIR}/generated/${target}_words.cc @ONLY CONTENT
+"#include \"@header@\"
 
-namespace story {
-
-std::string_view words_script() {
+std::string_view @function@() {
   return R\"words(@text@)words\";
 }
-
-}  // namespace story
 ")
-target_sources(drawproof_tools PRIVATE ${PROJECT_BINARY_DIR}/generated/words.cc)
+  target_sources(drawproof_${target} PRIVATE ${PROJECT_BINARY_DIR}/generated/${target}_words.cc)
+endfunction()
+
+drawproof_words(tools traces/story/words.js traces/story/words.h story::words_script)

@@ -1,5 +1,5 @@
-// Tells a story in words, for people who read a terminal. The words are in words.js, which the page
-// of `drawproof view` uses, too.
+// Tells a story in words, for people who read a terminal. The words are the system's own
+// (narration.h) or in words.js; the page of `drawproof view` uses both, too.
 #pragma once
 
 #include <string>

@@ -135,10 +135,18 @@ class Player {
       recorder_.add_host({host->name(), client ? "user" : "server", host->region()});
     }
     world_.set_tap(&recorder_.tap());
-    run_.on_told([this](const Told& told) {
-      recorder_.add_event(told.at, told.host - 1, "trial.told",
-                          story::dumped({{"text", told.what}}));
+    story::Narration& narration = recorder_.story().narration = trial_.narration;
+    if (!narration.kind) {  // a scene reports only what matters
+      narration.kind = [](std::string_view) {
+        return story::EventKind{.weight = 7, .decides = true};
+      };
+    }
+    run_.on_told([this](Told told) {
+      const bool is_named = !told.fields.is_null();
+      recorder_.add_event(told.at, told.host - 1, is_named ? told.what : "trial.told",
+                          story::dumped(is_named ? told.fields : Json{{"text", told.what}}));
       if (how_.on_told) {
+        told.what = words_of(recorder_.story(), recorder_.story().events.back());
         how_.on_told(world_.hosts()[told.host - 1]->name(), told);
       }
     });

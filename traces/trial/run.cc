@@ -2,6 +2,8 @@
 
 #include <utility>
 
+#include "traces/story/json.h"
+
 namespace trial {
 
 simnet::Host& Run::add(Machine machine) {
@@ -16,6 +18,14 @@ void Run::tell(const simnet::Host& host, std::string what) {
   world_.note(host.id(), simnet::EventKind::emit, simnet::hash_bytes(what));
   if (observer_) {
     observer_({world_.now(), host.id(), std::move(what)});
+  }
+}
+
+void Run::happened(const simnet::Host& host, std::string name, const faults::Json& fields) {
+  const faults::Json object = fields.is_object() ? fields : faults::Json::object();
+  world_.note(host.id(), simnet::EventKind::emit, simnet::hash_bytes(name + story::dumped(object)));
+  if (observer_) {
+    observer_({world_.now(), host.id(), std::move(name), object});
   }
 }
 

@@ -8,6 +8,7 @@
 #include <vector>
 
 #include "faults/atlas.h"
+#include "faults/input.h"
 #include "simnet/world.h"
 
 namespace trial {
@@ -37,6 +38,7 @@ struct Told {
   simnet::Time at;
   simnet::HostId host = 0;
   std::string what;
+  faults::Json fields = {};  // not null: `what` is the name of an event with these members
 };
 
 class Run {
@@ -50,6 +52,9 @@ class Run {
   // Adds a line to the story of the run: what `host` does, as a predicate, such as "counts the vote
   // of ada". The digest includes it.
   void tell(const simnet::Host& host, std::string what);
+  // The same for an event with a name, such as "vote.counted", and members. Trial::narration turns
+  // it into words and tables.
+  void happened(const simnet::Host& host, std::string name, const faults::Json& fields);
   // Reports that a property does not hold. `property` says what should be, such as "everybody votes
   // once", and `what` what is wrong, such as "ada has voted twice". The story shows the events and
   // messages in which one of `names` occurs, and those of hosts that `what` names.

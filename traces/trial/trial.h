@@ -21,6 +21,7 @@
 #include "faults/fault.h"
 #include "faults/input.h"
 #include "simnet/random.h"
+#include "traces/story/story.h"
 #include "traces/trial/run.h"
 
 namespace trial {
@@ -65,6 +66,8 @@ struct Trial {
   // Simpler forms of a step, the simplest first, which shrinking tries in its place. Empty: steps
   // are only removed.
   std::function<std::vector<Step>(const Step&)> simpler = {};
+  // The words for its events (Run::happened) and properties, and the tables beside its timeline.
+  story::Narration narration = {};
 };
 
 }  // namespace trial

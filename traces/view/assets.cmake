@@ -1,7 +1,7 @@
 # Compiles the files of the page into the program, so that it needs no other files at run time. The
 # scripts are joined in the order of this list: each may use what the earlier ones define.
 set(view_folder ${PROJECT_SOURCE_DIR}/traces/view)
-set(view_scripts data format filter lanes scale colours draw_bands draw_marks draw hit books detail
+set(view_scripts data format filter lanes scale colours draw_bands draw_marks draw hit tables detail
   curves panel story overview select find keys pointer main)
 
 # Appends the text of traces/view/<file> to the variable `out`, as a C++ string literal. The text

@@ -2,8 +2,8 @@
 // per theme.
 const colour = {};
 const COLOUR_NAMES = ["ground", "paper", "lane", "lane-other", "ink", "soft", "line", "grid", "accent", "accent-soft", "bad", "bad-soft", "good", "mark",
-  "client", "worker", "bank", "ledger", "raft", "request", "call", "replication", "vote", "connect", "machine", "network", "clock", "disk",
-  "service", "down", "held", "charging", "abandoning", "refunding", "leader"];
+  ...EVENT_CATEGORIES, "request", "call", "replication", "vote", "connect", "machine", "network", "clock", "disk",
+  "service", "down", "state-0", "state-1", "state-2", "state-3", "leader"];
 
 function read_colours() {
   const style = getComputedStyle(document.documentElement);
@@ -26,15 +26,17 @@ function toggle_theme() {
 }
 wants_dark.addEventListener("change", () => { if (!stored_theme()) use_theme(wants_dark.matches ? "dark" : "light"); });
 
+const has_messages = (category) => message_kind.includes(MESSAGE_CATEGORIES.indexOf(category));
 const LEGEND = () => [
-  ["dot", "client", of_lottery ? "user" : "program"], ["dot", "worker", "worker"], ["dot", "bank", "bank"], ["dot", "ledger", "ledger"], ["dot", "raft", "Raft"],
-  ["line", "request", of_lottery ? "HTTP" : "message"], ["line", "call", "ledger call"], ["dash", "bad", "lost or unanswered"],
-  ["", "machine", "machine"], ["", "network", "network"], ["", "clock", "clock"], ["", "disk", "disk"], ["", "service", "bank misbehaves"],
-  ["", "down", "no process"], ["", "leader", "leads"], ["", "held", "held"], ["", "charging", "charging"],
+  ...EVENT_CATEGORIES.map((category) => ["dot", category, CATEGORY_WORDS[category]]),
+  ["line", "request", "request"], ...(has_messages("calls") ? [["line", "call", "call between servers"]] : []), ["dash", "bad", "lost or unanswered"],
+  ["", "machine", "machine"], ["", "network", "network"], ["", "clock", "clock"], ["", "disk", "disk"],
+  ...(spans.some((span) => family_of(span.kind) === "service") ? [["", "service", "service misbehaves"]] : []),
+  ["", "down", "no process"], ["", "leader", "leads"],
+  ...states.map((name, place) => ["", "state-" + place, name.toLowerCase()]).filter((_, place) => spans.some((span) => span.kind === states[place])),
 ];
-const PLAIN_LEGEND = ["client", "request", "bad", "machine", "network", "clock", "disk", "down", "leader"];
 function fill_legend() {
-  by_id("legend").replaceChildren(...LEGEND().filter(([, name]) => of_lottery || PLAIN_LEGEND.includes(name)).map(([shape, name, words]) => {
+  by_id("legend").replaceChildren(...LEGEND().map(([shape, name, words]) => {
     const sign = element("i", { class: shape });
     if (shape === "dash" || shape === "line") sign.style.borderColor = "var(--" + name + ")";
     else sign.style.background = "var(--" + name + ")";

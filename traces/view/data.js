@@ -9,8 +9,9 @@ const texts = raw.texts;
 const run = raw.run;
 const hosts = raw.hosts.map(([name, role, region]) => ({ name, role, region }));
 const violations = raw.violations;
-const books = raw.books;
-const of_lottery = run.version !== "";  // other systems have neither books nor a version of this program
+const tables = raw.tables;
+const sources = raw.sources.length > 0 ? raw.sources.slice(0, 5) : [["", "program"]];  // of events: prefix and word
+const states = raw.states.slice(0, 4);
 const OF_EVENT = 0, OF_MESSAGE = 1, OF_SPAN = 2;
 const end_us = Math.max(1, run.end_us);
 
@@ -31,6 +32,7 @@ const events = {
   host: Uint16Array.from(raw.events.host),
   name: Uint32Array.from(raw.events.name),
   fields: Uint32Array.from(raw.events.fields),
+  words: Uint32Array.from(raw.events.words),
 };
 
 const messages = {
@@ -53,8 +55,8 @@ for (let i = 0; i < messages.count; ++i) {
 }
 
 const fault_families = raw.fault_families;  // of each kind of fault
-const spans = raw.spans.map(([from, until, family, kind, on, detail]) => (
-  { from, until, family, kind, hosts: on, detail: texts[detail] }));
+const spans = raw.spans.map(([from, until, family, kind, on, detail, setting]) => (
+  { from, until, family, kind, hosts: on, detail: texts[detail], setting }));
 raw.events = raw.messages = raw.spans = null;
 
 // The first index whose value is at least `value`, or `count` if there is none.
@@ -84,7 +86,7 @@ function hosts_of([of, i]) {
 // What the page shows now. All parts of the page read and change it.
 const state = {
   from: 0, until: end_us,       // the visible time
-  cursor: 0,                    // the moment for which the Books tab shows the books
+  cursor: 0,                    // the moment for which the State tab shows its tables
   hover: null, selected: null,  // [of, index]
   violation: violations.length > 0 ? 0 : -1,
   story: { events: new Set(), messages: new Set(), spans: new Set() },

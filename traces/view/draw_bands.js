@@ -1,4 +1,4 @@
-// Draws what lasts: lanes, faults, hosts without a process, leaders and purchases.
+// Draws what lasts: lanes, faults, hosts without a process, leaders and states.
 function draw_lanes(pen) {
   pen.fillStyle = colour.ground;
   pen.fillRect(0, 0, picture.width_px, picture.height_px);
@@ -23,8 +23,6 @@ function bar(pen, span, y, height, least_px = 2) {
   if (x + width >= LABELS_PX) pen.fillRect(x, y, width, height);
   return [x, width];
 }
-
-const PURCHASE_COLOURS = { HELD: "held", CHARGING: "charging", ABANDONING: "abandoning", REFUNDING: "refunding" };
 
 function draw_spans(pen) {
   for (let i = 0; i < spans.length; ++i) {
@@ -59,8 +57,8 @@ function draw_span(pen, span, index, y) {
     const [x, width] = bar(pen, span, y - half + 2, 4);
     if (width > 50 && lanes.lane > 26) words_in(pen, "leads " + span.kind, x + 3, y - half + 12, width - 6, colour.soft, 10);
   } else {
-    pen.fillStyle = colour[PURCHASE_COLOURS[span.kind]] || colour.held;
-    const lit = state.spotlight && state.story.purchases && !state.story.purchases.has(span.detail);
+    pen.fillStyle = colour["state-" + Math.max(0, states.indexOf(span.kind))];
+    const lit = state.spotlight && state.story.named && !state.story.named.has(span.detail);
     pen.globalAlpha = lit ? 0.35 : 1;
     const [x, width] = bar(pen, span, y + half - 10, 8);
     pen.globalAlpha = 1;

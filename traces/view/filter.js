@@ -1,10 +1,10 @@
 // Decides what is drawn: by the kind of events and messages, by host, and by the search.
-const EVENT_CATEGORIES = ["client", "worker", "bank", "ledger", "raft"];
+const EVENT_CATEGORIES = sources.map((_, place) => "source-" + place);
 const MESSAGE_CATEGORIES = ["requests", "calls", "polls", "replication", "votes", "heartbeats", "connects"];
 const MESSAGE_TONES = { requests: "request", calls: "call", polls: "call", replication: "replication", votes: "vote", heartbeats: "connect", connects: "connect" };
 const CATEGORY_WORDS = {
-  client: "users", worker: "workers", bank: "bank", ledger: "ledger's books", raft: "Raft",
-  requests: "HTTP requests and replies", calls: "calls of the ledger", polls: "polls for work", replication: "log entries and snapshots",
+  ...Object.fromEntries(sources.map(([, word], place) => [EVENT_CATEGORIES[place], word])),
+  requests: "HTTP requests and replies", calls: "calls between servers", polls: "polls for work", replication: "log entries and snapshots",
   votes: "votes", heartbeats: "heartbeats", connects: "connections that failed at first",
 };
 const OF_KIND = {
@@ -19,7 +19,7 @@ function category_of_event(i) {
   let category = event_category_of_name.get(name);
   if (!category) {
     const family = texts[name].split(".")[0];
-    category = EVENT_CATEGORIES.includes(family) ? family : "client";
+    category = EVENT_CATEGORIES[Math.max(0, sources.findIndex(([prefix]) => prefix === family))];
     event_category_of_name.set(name, category);
   }
   return category;

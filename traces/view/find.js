@@ -18,7 +18,7 @@ function search_now(text) {
     const hit = matching_texts(wanted), on = hosts.map((host) => host.name.toLowerCase() === wanted);
     state.matches = { events: new Set(), messages: new Set() };
     for (let i = 0; i < events.count; ++i) {
-      if (hit[events.name[i]] || hit[events.fields[i]] || on[events.host[i]]) { state.matches.events.add(i); found.list.push([OF_EVENT, i]); }
+      if (hit[events.name[i]] || hit[events.fields[i]] || hit[events.words[i]] || on[events.host[i]]) { state.matches.events.add(i); found.list.push([OF_EVENT, i]); }
     }
     for (let i = 0; i < messages.count; ++i) {
       if (hit[messages.label[i]] || hit[messages.detail[i]] || hit[messages.kind[i]] || on[messages.from[i]] || on[messages.to[i]]) {

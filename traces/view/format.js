@@ -6,10 +6,10 @@ const FAMILY_WORDS = { machine: "machine fault", network: "network fault", clock
 function family_of(kind) { return fault_families[kind]; }
 
 const host_list = (on, most = 3) => names_of(on.map((host) => (typeof host === "number" ? hosts[host].name : host)), most, hosts.length);
-const event_words = (i) => event_text(texts[events.name[i]], texts[events.fields[i]]);
+const event_words = (i) => texts[events.words[i]];
 const message_words = (i) => message_text(texts[messages.kind[i]], texts[messages.label[i]]);
 const fate_words = (i) => fate_text(messages.fate[i], messages.took[i], messages.resent[i], unanswered(i));
-const span_words = (span) => span_text(span.family, span.kind, span.detail, hosts.length);
+const span_words = (span) => span_text(span.family, span.kind, span.detail, hosts.length, span.setting);
 
 // Describes an event, message or span in one line: when, who, what, further facts, whether it is
 // bad, and the colour for its edge.

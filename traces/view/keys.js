@@ -3,7 +3,7 @@ const KEYS = [
   ["←  →", "move; with Shift by a whole screen"], ["+  −", "zoom in, out"], ["0", "the whole run"], ["Home", "the story of the violation"],
   ["M", "the moment of the violation"], ["J  K", "next, previous step of the story"], ["N  P", "next, previous event"], ["F  Shift+F", "next, previous fault"],
   ["V  Shift+V", "next, previous violation"], ["/", "search; Enter next, Shift+Enter previous match"], ["G", "filter: kinds, hosts, users"], ["S", "spotlight on the story"],
-  ["1 2 3 4", "story, details, books, run"], ["↑  ↓", "scroll the lanes"], ["T", "light or dark"], ["Esc", "close, unselect"], ["?", "this help"],
+  ["1 2 3 4", "story, details, state, run"], ["↑  ↓", "scroll the lanes"], ["T", "light or dark"], ["Esc", "close, unselect"], ["?", "this help"],
 ];
 
 const ACTIONS = {
@@ -16,7 +16,7 @@ const ACTIONS = {
   v: () => step_violation(1), V: () => step_violation(-1), j: () => step_story(1), k: () => step_story(-1),
   s: () => by_id("spotlight").click(), t: toggle_theme, g: () => toggle_filter(), "?": () => toggle_help(),
   "/": () => by_id("find").focus(),
-  1: () => show_tab("story"), 2: () => show_tab("detail"), 3: () => show_tab("books"), 4: () => show_tab("run"),
+  1: () => show_tab("story"), 2: () => show_tab("detail"), 3: () => show_tab("tables"), 4: () => show_tab("run"),
   Escape: () => { if (!by_id("filter").hidden) toggle_filter(false); else select(null); },
 };
 // The moment that stays in its place while zooming: the cursor if it is visible, otherwise the
@@ -44,7 +44,7 @@ function toggle_help() {
   help.replaceChildren(
     element("h2", { id: "help-title", text: "How to read this page" }),
     element("p", { text: "Each lane is a host, and time runs to the right. Dots are events that services reported, lines are messages, and the bars at the top are faults. The red line is the moment at which a violated property was found. The Story tab shows what led to it; click on a step to go there." }),
-    element("p", { text: "Wheel: zoom. Drag: move. Shift and wheel: scroll the lanes. The Books tab shows the books of the ledger and the bank at the time of the cursor." }),
+    element("p", { text: "Wheel: zoom. Drag: move. Shift and wheel: scroll the lanes. The State tab shows the system's tables at the time of the cursor." }),
     element("h3", { text: "Keys" }), element("div", { class: "keys" }, ...keys),
     element("p", {}, element("br"), element("button", { type: "button", text: "Close", onclick: () => help.close() })));
   help.showModal();

@@ -4,7 +4,7 @@ const LABELS_PX = 132;  // the width of the names to the left of the lanes
 const AXIS_PX = 26;     // the height of the time axis above the lanes
 const FAULT_ROW_PX = 17, FAULT_ROWS_MAX = 5;  // the rows of faults between the axis and the lanes
 const REGION_PX = 17, LANE_PX_MIN = 20, LANE_PX_MAX = 64;
-const REGION_ORDER = ["home", "bank", "centre", "east", "west"];
+const REGION_ORDER = raw.regions;
 const ROLE_ORDER = ["user", ...new Set(hosts.map((host) => host.role))];
 
 const lanes = {

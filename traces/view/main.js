@@ -22,8 +22,7 @@ function init() {
   place_faults();
   fill_run();
   show_tab("story");
-  // Violations of these properties can only be understood with the messages that replicate the log.
-  if (violations.length > 0 && ["S9", "S10", "S20"].includes(violations[0].property)) filter.messages.add("replication");
+  if (violations.length > 0 && violations[0].about_log) filter.messages.add("replication");
   show_violation(state.violation);
   new ResizeObserver(fit_canvases).observe(by_id("canvases"));
   fit_canvases();

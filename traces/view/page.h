@@ -10,7 +10,7 @@
 //   hosts of a fault after 12. `drawproof export --format jsonl` has everything.
 // - If more than 1,400 messages are visible, an even selection of them is drawn. Messages of the
 //   story and messages that never arrived are always drawn.
-// - Screen readers cannot read a canvas. The tabs Story, Details, Books and Run say in text what it
+// - Screen readers cannot read a canvas. The tabs Story, Details, State and Run say in text what it
 //   shows, and each selection is announced.
 // - The page needs a browser of 2023 or later.
 //

@@ -77,17 +77,20 @@ Json run_of(const Story& story) {
 // Each time is written as the difference to the one before, which is shorter.
 Json events_of(const Story& story, Texts& texts) {
   Json at = Json::array(), host = Json::array(), name = Json::array(), fields = Json::array();
+  Json words = Json::array();
   story::Time_us before = 0;
   for (const story::Event& event : story.events) {
     at.push_back(event.at_us - std::exchange(before, event.at_us));
     host.push_back(event.host);
     name.push_back(texts(event.name));
     fields.push_back(texts(shortened(event.fields, kFields_bytes)));
+    words.push_back(texts(shortened(words_of(story, event), kFields_bytes)));
   }
   return {{"at", std::move(at)},
           {"host", std::move(host)},
           {"name", std::move(name)},
-          {"fields", std::move(fields)}};
+          {"fields", std::move(fields)},
+          {"words", std::move(words)}};
 }
 
 Json messages_of(const Story& story, Texts& texts) {
@@ -117,8 +120,8 @@ Json messages_of(const Story& story, Texts& texts) {
 
 Json spans_of(const Story& story, Texts& texts) {
   return json_list(story.spans, [&](const story::Span& span) -> Json {
-    return {span.from_us, span.until_us, span.family,
-            span.kind,    span.hosts,    texts(with_short_lists(span.detail))};
+    return {span.from_us, span.until_us, span.family, span.kind, span.hosts,
+            texts(with_short_lists(span.detail)), setting_of(story, span.detail)};
   });
 }
 
@@ -131,30 +134,18 @@ Json families_of_faults() {
   return families;
 }
 
-Json books_of(const Story& story, Texts& texts) {
-  Json accounts = Json::array(), purchases = Json::array(), bank = Json::array();
-  Json draws = Json::array();
-  for (const story::DrawChange& change : story.draws) {
-    draws.push_back({change.at_us, change.entry, texts(change.draw), texts(change.state),
-                     change.tickets, texts(change.numbers), change.prizes, change.paid});
-  }
-  for (const story::AccountChange& change : story.accounts) {
-    accounts.push_back({change.at_us, change.entry, texts(change.account), texts(change.unit),
-                        change.posted, change.incoming, change.outgoing});
-  }
-  for (const story::PurchaseChange& change : story.purchases) {
-    purchases.push_back({change.at_us, change.entry, texts(change.purchase), texts(change.user),
-                         texts(change.draw), texts(change.state), change.count, change.price,
-                         change.attempt});
-  }
-  for (const story::BankRow& row : story.bank) {
-    bank.push_back({row.at_us, row.sequence, texts(row.kind), texts(row.key), texts(row.purchase),
-                    row.amount});
-  }
-  return {{"accounts", std::move(accounts)},
-          {"purchases", std::move(purchases)},
-          {"draws", std::move(draws)},
-          {"bank", std::move(bank)}};
+Json tables_of(const Story& story, Texts& texts) {
+  const auto row = [&](const story::Table::Row& it) -> Json {
+    return {it.at_us, texts(it.key), json_list(it.cells, std::ref(texts)), it.wrong, it.settled,
+            it.bar};
+  };
+  const auto& tables = story.narration.tables;
+  return json_list(tables ? tables(story) : std::vector<story::Table>(), [&](const auto& it) {
+    return Json{{"title", it.title},
+                {"columns", it.columns},
+                {"most", it.most},
+                {"rows", json_list(it.rows, row)}};
+  });
 }
 
 Json steps_of(const std::vector<story::Step>& steps) {
@@ -167,6 +158,8 @@ Json violations_of(const Story& story) {
   return json_list(story.violations, [&](const story::Violation& violation) -> Json {
     return {{"at", violation.at_us},
             {"property", violation.property},
+            {"headline", headline_of(story, violation.property)},
+            {"about_log", story.narration.about_log.contains(violation.property)},
             {"statement", violation.statement},
             {"what", violation.what},
             {"times", violation.times},
@@ -197,7 +190,10 @@ std::string page_data(const Story& story) {
   data["events"] = events_of(story, texts);
   data["messages"] = messages_of(story, texts);
   data["spans"] = spans_of(story, texts);
-  data["books"] = books_of(story, texts);
+  data["tables"] = tables_of(story, texts);
+  data["sources"] = story.narration.sources;
+  data["states"] = story.narration.states;
+  data["regions"] = story.narration.regions;
   data["violations"] = violations_of(story);
   data["curves"] = {{"slice_s", story.slice_s}, {"list", json_list(story.curves, curve)}};
   data["futures"] = json_list(story.futures, future);

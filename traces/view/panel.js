@@ -1,8 +1,9 @@
 // The tabs beside the timeline.
-const TABS = of_lottery ? ["story", "detail", "books", "run"] : ["story", "detail", "run"];
+const TABS = tables.length > 0 ? ["story", "detail", "tables", "run"] : ["story", "detail", "run"];
 let open_tab = "story";
 
 function show_tab(name, focus = false) {
+  if (!TABS.includes(name)) return;
   open_tab = name;
   for (const tab of TABS) {
     const on = tab === name, button = by_id("tab-" + tab);
@@ -11,12 +12,12 @@ function show_tab(name, focus = false) {
     by_id("pane-" + tab).hidden = !on;
     if (on && focus) button.focus();
   }
-  if (name === "books") fill_books();
+  if (name === "tables") fill_tables();
   if (name === "detail") fill_detail();
 }
 
 function init_tabs() {
-  by_id("tab-books").hidden = !of_lottery;
+  by_id("tab-tables").hidden = tables.length === 0;
   for (const tab of TABS) by_id("tab-" + tab).addEventListener("click", () => show_tab(tab));
   by_id("tabs").addEventListener("keydown", (event) => {
     const turn = { ArrowRight: 1, ArrowLeft: -1 }[event.key];
@@ -32,13 +33,13 @@ function fill_run() {
   by_id("pane-run").replaceChildren(
     ...curve_charts(), element("h2", { text: "The recipe" }),
     facts([["Scenario", run.scenario], ["", run.about], ["Seed", run.seed], ["Faults", run.faults + " in the plan"], ["Outcome", run.outcome.replace(/_/g, " ")],
-      ["Digest", run.digest], ["Ended at", seconds(end_us)], ["Program", of_lottery ? "drawproof " + run.version : ""], ["Commit", run.commit],
+      ["Digest", run.digest], ["Ended at", seconds(end_us)], ["Program", run.version ? "drawproof " + run.version : ""], ["Commit", run.commit],
       ["Trace written by", run.trace_commit === run.commit ? "" : run.trace_commit]]),
     element("h2", { text: "Run it again" }), element("pre", { text: run.reproduce }), ...note,
     element("h2", { text: "On this page" }),
     facts([["Events", grouped(events.count)], ["Messages", grouped(messages.count)], ["Hosts", hosts.length], ["Violations", violations.length]]),
     element("h2", { text: "Violations" }), violations.length === 0 ? element("p", { text: "None." }) : violation_list());
-  by_id("print").textContent = (of_lottery ? "drawproof " + run.version + " (" + run.commit + ")  ·  " : "") + "scenario " + run.scenario + ", seed " + run.seed + "  ·  digest " + run.digest + "  ·  " + run.reproduce;
+  by_id("print").textContent = (run.version ? "drawproof " + run.version + " (" + run.commit + ")  ·  " : "") + "scenario " + run.scenario + ", seed " + run.seed + "  ·  digest " + run.digest + "  ·  " + run.reproduce;
 }
 function violation_list() {
   return element("ol", { class: "steps" }, ...violations.map((violation, index) => element("li", {},

@@ -47,15 +47,15 @@ function pinch(touches, event) {
   zoom(wide / now, at_of((after[0] + after[1]) / 2));
 }
 
-let books_asked = false;
+let tables_asked = false;
 function hover_at(x, y) {
   state.hover = thing_at(x, y);
   if (x >= LABELS_PX) state.cursor = Math.max(0, Math.min(end_us, at_of(x)));
   show_tip(state.hover, x, y);
   draw_overlay();
-  if (open_tab === "books" && !books_asked) {
-    books_asked = true;
-    requestAnimationFrame(() => { books_asked = false; fill_books(); });
+  if (open_tab === "tables" && !tables_asked) {
+    tables_asked = true;
+    requestAnimationFrame(() => { tables_asked = false; fill_tables(); });
   }
 }
 

@@ -15,7 +15,7 @@ function select(thing, move = true) {
     }
   }
   mark_step();
-  if (open_tab === "books") fill_books();
+  if (open_tab === "tables") fill_tables();
   if (open_tab === "detail" || !in_story(thing)) show_tab(thing ? "detail" : open_tab);
   draw();
 }

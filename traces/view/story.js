@@ -4,11 +4,11 @@ const QUIET_US = 400000;  // pauses between steps that are at least this long ar
 
 function show_violation(index) {
   state.violation = index;
-  state.story = { events: new Set(), messages: new Set(), spans: new Set(), purchases: new Set() };
+  state.story = { events: new Set(), messages: new Set(), spans: new Set(), named: new Set() };
   state.selected = null;
   if (index >= 0) {
     for (const [of, i] of violations[index].steps) (of === OF_EVENT ? state.story.events : of === OF_MESSAGE ? state.story.messages : state.story.spans).add(i);
-    violations[index].named.forEach((name) => state.story.purchases.add(name));
+    violations[index].named.forEach((name) => state.story.named.add(name));
     state.cursor = violations[index].at;
   }
   apply_filter();
@@ -32,7 +32,7 @@ function fill_headline() {
     return;
   }
   by_id("badge").textContent = /^[SL]\d+$/.test(violation.property) ? violation.property : "!";
-  by_id("title").textContent = headline(violation.property) + (violation.at_end ? ", found at the end" : ", at " + seconds(violation.at));
+  by_id("title").textContent = violation.headline + (violation.at_end ? ", found at the end" : ", at " + seconds(violation.at));
   by_id("what").textContent = violation.what.charAt(0).toUpperCase() + violation.what.slice(1) + "." + (violation.times > 1 ? " Found " + violation.times + " times until " + seconds(violation.last) + "." : "");
   by_id("rule").textContent = violation.statement === violation.property ? "" : "Must hold (" + violation.property + "): " + violation.statement + ".";
 }

@@ -15,6 +15,7 @@ namespace {
 // A worker charges twice under different keys, among much that is of less importance.
 Story double_charge() {
   Story story;
+  story.narration = witness::narration();
   story.hosts = {{"app-1", "app", "r1"}, {"bank", "bank", "r1"}};
   const auto event = [&](Time_us at, HostIndex host, const char* name, const std::string& fields) {
     story.events.push_back({at, host, name, fields});

@@ -2,6 +2,7 @@
 // is lost, and a second one.
 #pragma once
 
+#include "traces/lottery/witness/narration.h"
 #include "traces/story/story.h"
 
 namespace story {
@@ -24,6 +25,7 @@ inline constexpr HostIndex kLedger1 = 0, kLedger2 = 1, kApp = 2, kBank = 3, kUse
 
 inline Story paper_story() {
   Story story;
+  story.narration = witness::narration();
   story.hosts = {{"ledger-1", "ledger", "centre"},
                  {"ledger-2", "ledger", "east"},
                  {"app-1", "app", "centre"},

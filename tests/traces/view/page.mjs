@@ -134,12 +134,12 @@ await check("what is under the mouse is told, a click shows its details", async 
   await page.keyboard.press("2");
   assert.match(await text(page, "#pane-detail"), /bank\.moved/);
 });
-await check("the books at the cursor show the double charge", async () => {
+await check("the tables at the cursor show the double charge", async () => {
   await page.keyboard.press("3");
   await page.keyboard.press("Escape");
   await page.evaluate(() => { window.drawproof.state.cursor = window.drawproof.violations[0].at; });
   await page.keyboard.press("3");
-  const named = page.locator("#pane-books tr.named").first();
+  const named = page.locator("#pane-tables tr.named", { hasText: finding.user }).first();
   assert.match(await named.textContent(), new RegExp(`${finding.purchase}.*${finding.user}.*${Number(finding.sum).toLocaleString("en")}`));
   assert.equal(await named.locator("td.bad").count(), 1);
 });

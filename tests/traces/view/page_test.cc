@@ -3,12 +3,9 @@
 #include <openssl/evp.h>
 #include <zlib.h>
 
-#include <fstream>
 #include <regex>
-#include <sstream>
 
 #include "faults/input.h"
-#include "properties/oracle.h"
 #include "tests/traces/story/paper_story.h"
 #include "traces/view/page.h"
 
@@ -108,7 +105,7 @@ TEST(Page, HoldsTheStory) {
     EXPECT_EQ(texts[columns.at("label")[i].get<std::size_t>()], message.label);
   }
   EXPECT_EQ(data.at("spans").size(), story.spans.size());
-  EXPECT_EQ(data.at("books").at("bank").size(), story.bank.size());
+  EXPECT_EQ(data.at("tables").at(4).at("rows").size(), story.bank.size());
   EXPECT_EQ(data.at("violations")[0].at("what"), story.violations[0].what);
 }
 
@@ -191,17 +188,6 @@ TEST(Page, AnEmptyStoryIsAPageToo) {
   const Json data = data_in(page(story::Story()));
   EXPECT_TRUE(data.at("violations").empty());
   EXPECT_EQ(data.at("run").at("end_us"), 0);
-}
-
-TEST(Page, EveryPropertyHasAHeadline) {
-  std::ifstream in(DRAWPROOF_SOURCE_DIR "/traces/story/words.js");
-  std::ostringstream script;
-  script << in.rdbuf();
-  const properties::Oracle oracle;
-  for (const auto& property : oracle.properties()) {
-    EXPECT_NE(script.str().find(std::string(property->id()) + ": \""), std::string::npos)
-        << property->id() << " has no headline in NAMES";
-  }
 }
 
 }  // namespace

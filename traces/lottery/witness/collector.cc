@@ -10,6 +10,7 @@
 #include "system/replica/events.h"
 #include "traces/trace.h"
 #include "traces/lottery/witness/dissect.h"
+#include "traces/lottery/witness/narration.h"
 
 namespace witness {
 
@@ -61,14 +62,11 @@ void keep(std::vector<Change>& changes, std::map<std::string, std::size_t>& last
   changes.push_back(std::move(change));
 }
 
-constexpr bool is_terminal(std::string_view state) {
-  return state != "HELD" && state != "CHARGING" && state != "ABANDONING" && state != "REFUNDING";
-}
-
 }  // namespace
 
 Collector::Collector(properties::Universe& universe)
     : recorder_(dissect), story_(recorder_.story()) {
+  story_.narration = narration();
   for (const auto& host : universe.hosts()) {
     recorder_.add_host({host->name(), role_of(universe.sites(), host->name()), host->region()});
     hosts_.insert(host->name());

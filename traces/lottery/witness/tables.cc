@@ -1,0 +1,156 @@
+// The lottery's tables beside the timeline: the ledger database and the bank's records.
+#include <algorithm>
+#include <map>
+#include <utility>
+
+#include "system/lottery/protocol/money.h"
+#include "traces/lottery/witness/narration.h"
+#include "traces/story/in_order.h"
+
+namespace witness {
+namespace {
+
+using story::Table;
+using Cells = std::vector<std::string>;
+
+Table draws_table(const story::Story& story) {
+  Table table{"Draws", {"draw", "state", "tickets", "numbers", "prizes paid"}};
+  for (const story::DrawChange& it : story.draws) {
+    const std::string paid =
+        it.prizes == 0 ? "" : std::to_string(it.paid) + " of " + std::to_string(it.prizes);
+    table.rows.push_back(
+        {it.at_us, it.draw, {it.draw, it.state, std::to_string(it.tickets), it.numbers, paid}});
+  }
+  return table;
+}
+
+Table states_table(const story::Story& story) {
+  Table table{"Purchases by state", {"state", "purchases"}};
+  std::map<std::string, std::string> states;  // by purchase
+  std::map<std::string, int> counts;
+  const auto count = [&](story::Time_us at, const std::string& state, int more) {
+    const int now = counts[state] += more;
+    table.rows.push_back({at, state, now > 0 ? Cells{state, std::to_string(now)} : Cells()});
+  };
+  for (const story::PurchaseChange& it : story.purchases) {
+    if (const std::string before = std::exchange(states[it.purchase], it.state);
+        before != it.state) {
+      count(it.at_us, before, -1);
+      count(it.at_us, it.state, 1);
+    }
+  }
+  return table;
+}
+
+// Each with what the bank has moved for it by then.
+Table purchases_table(const story::Story& story) {
+  struct Known {
+    const story::PurchaseChange* latest = nullptr;
+    std::int64_t charged = 0;
+    std::int64_t refunded = 0;
+    int charges = 0;
+  };
+  Table table{"Purchases", {"purchase", "user", "state", "n / price", "bank"}};
+  std::map<std::string, Known> purchases;
+  const auto show = [&](story::Time_us at, const Known& known) {
+    if (const story::PurchaseChange* const it = known.latest) {
+      table.rows.push_back(
+          {at,
+           it->purchase,
+           {it->purchase, it->user,
+            it->state + (it->attempt > 1 ? " #" + std::to_string(it->attempt) : ""),
+            std::to_string(it->count) + " / " + lottery::money(it->price),
+            lottery::money(known.charged) +
+                (known.refunded > 0 ? " − " + lottery::money(known.refunded) : "")},
+           known.charged > it->price || known.charges > 1,
+           is_terminal(it->state)});
+    }
+  };
+  auto row = story.bank.begin();
+  const auto move_until = [&](story::Time_us until) {
+    for (; row != story.bank.end() && row->at_us <= until; ++row) {
+      Known& known = purchases[row->purchase];
+      (row->kind == "charge" ? known.charged : known.refunded) += row->amount;
+      known.charges += row->kind == "charge" ? 1 : 0;
+      show(row->at_us, known);
+    }
+  };
+  for (const story::PurchaseChange& change : story.purchases) {
+    move_until(change.at_us);
+    purchases[change.purchase].latest = &change;
+    show(change.at_us, purchases[change.purchase]);
+  }
+  move_until(INT64_MAX);
+  return table;
+}
+
+// Also adds the sum of each kind to `money`.
+Table bank_table(const story::Story& story, Table& money) {
+  Table table{.title = "Bank", .columns = {"row", "kind", "key", "amount"}, .most = 6};
+  std::map<std::string, std::int64_t> sums;
+  for (const story::BankRow& it : story.bank) {
+    table.rows.push_back(
+        {it.at_us,
+         std::to_string(table.rows.size()),
+         {std::to_string(it.sequence), it.kind, it.key, lottery::money(it.amount)}});
+    const std::string sum = "bank: " + it.kind;
+    money.rows.push_back({it.at_us, sum, {sum, lottery::money(sums[sum] += it.amount)}});
+  }
+  return table;
+}
+
+// Accounts are added up by family: those of tickets for each draw, those of money over all users
+// and purchases.
+void add_accounts(const story::Story& story, Table& tickets, Table& balances, Table& money) {
+  std::map<std::string, story::AccountChange> before;
+  std::map<std::string, story::AccountChange> sums;
+  for (const story::AccountChange& it : story.accounts) {
+    const std::string family = it.account.substr(0, it.account.find('['));
+    const std::string of = it.account.substr(std::min(family.size() + 1, it.account.size()));
+    const std::string owner = of.substr(0, of.find_first_of(",]"));
+    const bool is_stock = family == "STOCK" || family == "SOLD" || family == "MINT";
+    const story::AccountChange was = std::exchange(before[it.account], it);
+    story::AccountChange& sum = sums[is_stock ? family + owner : family];
+    sum.posted += it.posted - was.posted;
+    sum.incoming += it.incoming - was.incoming;
+    sum.outgoing += it.outgoing - was.outgoing;
+    if (is_stock) {
+      const std::int64_t sold = sums["SOLD" + owner].posted;
+      const std::int64_t held = sums["SOLD" + owner].incoming;
+      const std::int64_t free = sums["STOCK" + owner].posted - sums["STOCK" + owner].outgoing;
+      const std::int64_t minted = -sums["MINT" + owner].posted;
+      tickets.rows.push_back({it.at_us,
+                              owner,
+                              {owner, std::to_string(sold), std::to_string(held),
+                               std::to_string(free), std::to_string(minted)},
+                              sold + held > minted,
+                              false,
+                              {sold, held, free}});
+    } else if (it.posted != was.posted) {
+      money.rows.push_back({it.at_us, family, {family, lottery::money(sum.posted)}});
+    }
+    if (family == "WALLET") {
+      balances.rows.push_back(
+          {it.at_us,
+           owner,
+           {owner, lottery::money(it.posted - it.outgoing), lottery::money(it.outgoing)},
+           false,
+           it.posted == 0 && it.outgoing == 0});
+    }
+  }
+}
+
+}  // namespace
+
+std::vector<Table> tables_of(const story::Story& story) {
+  Table tickets{"Tickets", {"draw", "sold", "held", "free", "minted"}};
+  Table balances{"Balances of users", {"user", "can spend", "being paid out"}};
+  Table money{.title = "Money", .columns = {"accounts", "balance"}, .most = 40};
+  add_accounts(story, tickets, balances, money);
+  Table bank = bank_table(story, money);
+  story::in_order(money.rows, &Table::Row::at_us);
+  return {draws_table(story), std::move(tickets),  states_table(story), purchases_table(story),
+          std::move(bank),    std::move(balances), std::move(money)};
+}
+
+}  // namespace witness
