@@ -15,10 +15,9 @@
 #include "traces/lottery/universe_subject.h"
 #include "traces/cli/version.h"
 #include "traces/commands/explain.h"
+#include "traces/commands/sweep.h"
 #include "traces/fuzz/duration.h"
-#include "traces/fuzz/runs.h"
 #include "traces/terminal/interrupt.h"
-#include "traces/terminal/machine.h"
 #include "traces/terminal/progress.h"
 #include "traces/text.h"
 #include "traces/writer.h"
@@ -45,16 +44,14 @@ class Sweep {
     subject.run = [this](const fuzz::Task& task) {
       return run_universe(options_, task.seed, task.compared);
     };
-    fuzz::Runs runs(std::move(subject),
-                    {.jobs = options_.jobs == 0 ? terminal::processors() : options_.jobs,
-                     .hang_after_us = fuzz::parse_duration(options_.hang_after, "--hang-after"),
-                     .processor_us = terminal::processor_us},
-                    terminal::monotonic_us);
-    runs.sweep(
-        options_.range->first, options_.range->last,
-        [this](std::uint64_t) { return options_.repeat_check; },
-        std::bind_front(&Sweep::count, this),
-        [this] { return !stopped_ && !terminal::interrupted(); });
+    const commands::SweepOptions how{
+        .first = options_.range->first,
+        .last = options_.range->last,
+        .jobs = options_.jobs,
+        .repeat_percent = options_.repeat_check ? 100U : 0U,
+        .interrupted = terminal::interrupted,
+        .hang_after_us = fuzz::parse_duration(options_.hang_after, "--hang-after")};
+    findings_ = sweep_seeds(std::move(subject), how, std::bind_front(&Sweep::count, this)).findings;
     line_.clear();
     if (digests_.is_open() && !digests_.flush()) {
       throw faults::InputError("--digests: " + options_.digests_file +
@@ -69,16 +66,19 @@ class Sweep {
   }
 
   // The first trace of each kind of failure.
-  const std::map<std::string, std::string>& to_explain() const { return to_explain_; }
+  std::map<std::string, std::string> to_explain() {
+    std::ranges::sort(findings_, {}, &commands::Finding::first);
+    std::map<std::string, std::string> texts;
+    for (const auto& [cause, message, seeds, first, traces] : findings_) {
+      if (options_.explain != "0" && !traces.empty() && texts.size() < kExplained) {
+        texts.emplace(cause.property + std::string(to_string(cause.kind)), traces.front());
+      }
+    }
+    return texts;
+  }
 
  private:
-  void count(const fuzz::Done& run) {
-    const std::vector<fuzz::Failure> failures = failures_of(run);
-    // After Ctrl-C, seeds before this one may be missing. What has failed counts all the same.
-    const bool in_turn = run.first.task.seed == options_.range->first + summary_.runs;
-    if (stopped_ || (!in_turn && failures.empty())) {
-      return;
-    }
+  bool count(const fuzz::Done& run, const std::vector<fuzz::Failure>& failures) {
     summary_.add(run, failures);
     if (run.first.result && digests_.is_open()) {
       digests_ << run.first.task.seed << ' ' << traces::hex(run.first.result->digest) << std::endl;
@@ -86,10 +86,11 @@ class Sweep {
     if (!failures.empty()) {
       line_.clear();
       tell(run, failures);
-      stopped_ = options_.stop_at_first || (run.first.result && stops_on(*run.first.result));
     }
     line_.show(summary_.runs, options_.range->count(),
                fmt::format("{} runs, {} failed", summary_.runs, summary_.failed));
+    return failures.empty() ||
+           !(options_.stop_at_first || (run.first.result && stops_on(*run.first.result)));
   }
 
   bool stops_on(const fuzz::Result& result) const {
@@ -126,10 +127,6 @@ class Sweep {
     const std::uint64_t seed = run.first.task.seed;
     const std::string& property = failure.cause.property;
     const std::string kind(to_string(failure.cause.kind));
-    if (run.first.result && !options_.json && options_.explain != "0" &&
-        run.first.result->outcome != traces::Outcome::holds && to_explain_.size() < kExplained) {
-      to_explain_.emplace(property + kind, run.first.result->trace);
-    }
     if (options_.save_traces.empty()) {
       return;
     }
@@ -148,9 +145,8 @@ class Sweep {
 
   const RunOptions& options_;
   std::ofstream digests_;
-  bool stopped_ = false;
   Summary summary_;
-  std::map<std::string, std::string> to_explain_;
+  std::vector<commands::Finding> findings_;
   terminal::ProgressLine line_;
 };
 

@@ -1,9 +1,8 @@
 #include "traces/lottery/universe_subject.h"
 
-#include <algorithm>
-
 #include "properties/universe/universe.h"
 #include "system/rpc/codec.h"
+#include "traces/commands/sweep.h"
 #include "traces/lottery/run_tally.h"
 #include "traces/lottery/trace_of.h"
 #include "traces/cli/version.h"
@@ -16,34 +15,16 @@ namespace {
 using properties::Report;
 
 fuzz::Result result_of(const Recipe& recipe, const Report& report, bool compared) {
-  const traces::Verdict verdict = verdict_of(report);
-  fuzz::Result result;
-  result.outcome = verdict.outcome;
-  result.property = verdict.property;
+  commands::Counted counted{report.events, traces::microseconds(report.end), report.faults,
+                            {report.probes.begin(), report.probes.end()}, {},
+                            checkpoints_of(report)};
   for (const properties::PropertyResult& each : report.properties) {
     if (!each.violations.empty()) {
-      result.violated.push_back(each.id);
+      counted.violated.push_back(each.id);
     }
   }
-  result.message = verdict.message;
-  result.digest = report.digest;
-  result.events = report.events;
-  result.virtual_us = traces::microseconds(report.end);
-  for (const auto& [kind, count] : report.faults) {
-    result.faults.emplace(faults::to_string(kind), count);
-  }
-  result.probes = {report.probes.begin(), report.probes.end()};
-  std::erase_if(result.probes, [](const auto& probe) { return probe.second == 0; });
-  if (verdict.outcome == traces::Outcome::aborted) {
-    result.place = std::ranges::min_element(verdict.aborts, {}, &traces::Abort::at_us)->host;
-  }
-  if (compared) {
-    result.checkpoints = checkpoints_of(report);
-  }
-  if (compared || verdict.outcome != traces::Outcome::holds) {
-    result.trace = traces::to_text(trace_of(recipe, report));
-  }
-  return result;
+  return commands::result_of(verdict_of(report), std::move(counted), compared,
+                             [&] { return trace_of(recipe, report); });
 }
 
 }  // namespace

@@ -1,0 +1,71 @@
+// Runs many seeds of any system, each in a process of its own, several at the same time.
+#pragma once
+
+#include <cstdint>
+#include <functional>
+#include <map>
+#include <string>
+#include <vector>
+
+#include "traces/fuzz/runs.h"
+#include "traces/fuzz/worker.h"
+#include "traces/trace.h"
+
+namespace commands {
+
+// What a system counts of a run, beside its verdict.
+struct Counted {
+  std::uint64_t events = 0;
+  std::int64_t virtual_us = 0;
+  std::map<faults::Kind, std::uint64_t> struck;
+  fuzz::Counts probes;
+  std::vector<std::string> violated;  // properties
+  std::vector<traces::Checkpoint> checkpoints;
+};
+
+// What the process of a run hands to its sweep or campaign. `trace` is called only if the run has
+// failed or is `compared` with a second one.
+fuzz::Result result_of(const traces::Verdict& verdict, Counted counted, bool compared,
+                       const std::function<traces::Trace()>& trace);
+
+struct SweepOptions {
+  std::uint64_t first = 1;
+  std::uint64_t last = 1;
+  std::size_t jobs = 0;  // processes at the same time; 0: one per processor
+  // How many percent of the seeds run a second time, with another memory layout. Both runs must be
+  // equal, event by event.
+  unsigned repeat_percent = 5;
+  std::int64_t hang_after_s = 60;  // a run that takes longer fails; processor time
+  std::function<bool()> interrupted = {};
+  std::function<void(std::uint64_t seeds)> progress = {};  // called often
+  std::int64_t hang_after_us = 0;                          // not 0: in place of hang_after_s
+};
+
+// Failures with the same cause (traces/fuzz/finding.h).
+inline constexpr std::size_t kTracesMax = 3;
+struct Finding {
+  fuzz::Cause cause;
+  std::string message;      // of the first seed
+  std::uint64_t seeds = 0;  // how many fail in this way
+  std::uint64_t first = 0;  // the smallest of them
+  // Texts of traces, of the first seeds that fail. Empty: their runs died without one.
+  std::vector<std::string> traces;
+};
+
+struct Swept {
+  std::uint64_t seeds = 0;  // that have run
+  std::uint64_t events = 0;
+  std::uint64_t faults = 0;       // that have struck
+  std::vector<Finding> findings;  // by cause
+  // A sentence for each of Trial::sometimes that too few seeds have reached.
+  std::vector<std::string> missed = {};
+  fuzz::Counts reached = {};  // in how many seeds each probe or situation was
+};
+
+// Sees each run, in the order of the seeds, and may reword its failures. False ends the sweep.
+using OnRun = std::function<bool(const fuzz::Done&, std::vector<fuzz::Failure>&)>;
+
+// Errors: std::runtime_error if the system cannot start a process.
+Swept sweep_seeds(fuzz::Subject subject, const SweepOptions& options, const OnRun& on_run);
+
+}  // namespace commands
