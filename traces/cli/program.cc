@@ -52,7 +52,7 @@ int cli::run_program(int argc, char** argv) {
   cli::add_bugs(program, action);
   cli::add_bank(program, seeded_choice, action);
   end_group("Simulate");
-  cli::add_replay(program, called_as, action);
+  cli::add_replay(program, *lottery, action);
   commands::add_explain(program, *lottery, action);
   commands::add_shrink(program, *lottery, action);
   commands::add_view(program, *lottery, action);

@@ -1,5 +1,4 @@
-// `drawproof replay` runs the recipe of a trace again, prints what happens, and can compare the run
-// with the trace.
+// The lottery's part of `replay`: its log of events, breakpoints, disks and report.
 #include <algorithm>
 #include <cstdio>
 #include <memory>
@@ -17,6 +16,7 @@
 #include "traces/lottery/trace_of.h"
 #include "traces/lottery/waits.h"
 #include "traces/commands/explain.h"
+#include "traces/commands/replay.h"
 #include "traces/terminal/colour.h"
 #include "traces/terminal/interrupt.h"
 #include "traces/terminal/paper.h"
@@ -27,17 +27,10 @@
 namespace cli {
 namespace {
 
-struct ReplayOptions {
-  std::string program;
+struct ReplayOptions : commands::Shown {
   std::string file;
-  std::string from;   // virtual seconds; empty: the start
-  std::string until;  // virtual seconds; empty: the end
-  std::string follow;
-  std::string color = "auto";
   std::string break_at;
   std::string disks;
-  bool verify = false;
-  bool quiet = false;
   bool json = false;
 };
 
@@ -99,26 +92,13 @@ Replayed run_recipe(const RunOptions& run, const EventLogOptions& what,
   return result;
 }
 
-std::string recorded(const traces::Verdict& verdict) {
-  std::string text(traces::to_string(verdict.outcome));
-  if (!verdict.message.empty()) {
-    const std::string at = fmt::format(" at {:.3f} s: ", traces::seconds(verdict.at_us));
-    text += (verdict.property.empty() ? "" : " " + verdict.property) + at + verdict.message;
-  }
-  return text;
-}
-
-std::string tape_note(std::size_t given, std::size_t unmatched) {
-  return fmt::format("{} choices given, {} of them ({} %) never came up", given, unmatched,
-                     unmatched * 100 / given);
-}
-
-std::string break_note(const ReplayOptions& options, const Replayed& replayed) {
+std::string break_note(const std::string& program, const ReplayOptions& options,
+                       const Replayed& replayed) {
   if (replayed.met.empty()) {
     return options.break_at + " never came";
   }
   return replayed.met + "; under a debugger the program stops there: gdb --args " +
-         options.program + " replay " + options.file + " --break " + options.break_at;
+         program + " replay " + options.file + " --break " + options.break_at;
 }
 
 // What the followed host waits for at the event of --break, or else all hosts.
@@ -129,12 +109,6 @@ std::string waits_note(const ReplayOptions& options, const Replayed& replayed) {
   return "Waiting then\n" +
          waits_text(replayed.waits,
                     follows_host ? std::set{options.follow} : std::set<std::string>(), kMost);
-}
-
-// Adds a line to the report. Replaces control characters, because the text may come from the file
-// and must not steer the terminal.
-void add_note(RunFigures& figures, const char* label, const std::string& text) {
-  figures.notes.push_back(terminal::harmless(fmt::format("{:15}{}", label, text)));
 }
 
 void print_end_json(const RunOptions& run, const Replayed& replayed,
@@ -151,7 +125,8 @@ void print_end_json(const RunOptions& run, const Replayed& replayed,
   print_line(json);
 }
 
-int run_replay(const ReplayOptions& options) {
+commands::Replayed replay(const commands::System& system, const ReplayOptions& options,
+                          const traces::Trace& trace) {
   const EventLogOptions what = log_options(options);
   std::optional<BreakAt> break_at;
   if (!options.break_at.empty()) {
@@ -160,8 +135,7 @@ int run_replay(const ReplayOptions& options) {
   if (!options.disks.empty()) {
     check_folder_for_disks(options.disks);
   }
-  const traces::Trace trace = traces::read_trace_file(options.file, read_scenario);
-  RunOptions run = recipe_of(trace, options.file, options.program);
+  RunOptions run = recipe_of(trace, options.file, system.program);
   run.json = options.json;
   if (!options.json) {
     print_header(run);
@@ -172,40 +146,31 @@ int run_replay(const ReplayOptions& options) {
     throw faults::InputError("--follow: nothing in this run is about \"" + options.follow + "\"" +
                              faults::did_you_mean(options.follow, replayed.host_names));
   }
-  RunFigures figures;
-  figures.wall_s = clock.elapsed_s();
-  if (!trace.note.empty()) {
-    add_note(figures, "Note", trace.note);
-  }
+  commands::Replayed result{outcome_of(replayed.report.verdict), compare(trace, replayed.report),
+                            {}, {}, replayed.stopped, replayed.unmatched};
+  const auto note = [&](const char* label, const std::string& text) {
+    result.notes.push_back(commands::note_line(label, text));
+  };
   if (const std::string command = demo_of(trace); !command.empty()) {
-    add_note(figures, "See it fail",
-             command + "   (in a checkout; this program is without the bug)");
-  }
-  add_note(figures, "Recorded", recorded(trace.verdict));
-  if (!run.tape.empty()) {
-    add_note(figures, "Tape", tape_note(run.tape.size(), replayed.unmatched));
+    note("See it fail", command + "   (in a checkout; this program is without the bug)");
   }
   if (!options.break_at.empty()) {
-    add_note(figures, "Break", break_note(options, replayed));
+    note("Break", break_note(system.program, options, replayed));
   }
   if (!options.disks.empty()) {
-    add_note(figures, "Disks",
-             std::to_string(replayed.disks) + " hosts in " + options.disks +
-                 ", for instance: sqlite3 " + options.disks + "/ledger-1/books.db");
+    note("Disks", std::to_string(replayed.disks) + " hosts in " + options.disks +
+                      ", for instance: sqlite3 " + options.disks + "/ledger-1/books.db");
   }
-  std::optional<traces::Comparison> compared = compare(trace, replayed.report);
-  compared->text += compared->same ? "" : origin_of(trace);
-  if (options.verify) {
-    add_note(figures, "Verify", (compared->same ? "" : "DIFFERENT: ") + compared->text);
-  } else if (!compared->same) {
-    add_note(figures, "Another run", "than the one that was recorded: " + compared->text);
-  }
-  if (!options.verify) {
-    compared.reset();  // it decides neither the exit code nor the JSON
-  }
-  if (options.json) {
-    print_end_json(run, replayed, compared ? &*compared : nullptr);
-  } else {
+  traces::Comparison compared = result.compared;
+  compared.text += compared.same ? "" : origin_of(trace);
+  result.report = [=, &system, wall_s = clock.elapsed_s()](const std::vector<std::string>& notes) {
+    if (options.json) {
+      print_end_json(run, replayed, options.verify ? &compared : nullptr);
+      return;
+    }
+    RunFigures figures;
+    figures.wall_s = wall_s;
+    figures.notes = notes;
     traces::say("{}", options.quiet ? "" : "\n");
     print_report(run, replayed.report, figures);
     if (!replayed.waits.empty()) {
@@ -213,43 +178,21 @@ int run_replay(const ReplayOptions& options) {
     }
     if (!replayed.stopped && replayed.report.whole &&
         replayed.report.verdict != properties::Verdict::holds) {
-      traces::say("\n{}", explained(*lottery_system(options.program), options.file));
+      traces::say("\n{}", explained(system, options.file));
     }
-  }
-  if (compared && !compared->same) {
-    return kNonDeterminism;
-  }
-  const int code = exit_code(replayed.report.verdict);
-  return code == kInterrupted && replayed.stopped ? static_cast<int>(kHolds) : code;
+  };
+  return result;
 }
 
 }  // namespace
 
-void add_replay(CLI::App& program, const std::string& called_as, Action& action) {
+void add_replay(CLI::App& program, const commands::System& system, Action& action) {
   auto options = std::make_shared<ReplayOptions>();
-  options->program = called_as;
-  CLI::App* replay = program.add_subcommand(
-      "replay",
-      "Run a trace again. Print one line per event of the services and per fault, then the "
-      "report.\n"
-      "The exit code is that of the run; with --verify it is 4 if the run differs from the trace");
-  replay->add_option("TRACE", options->file, "A trace, as written by run --save-trace")->required();
-  replay->add_flag("--verify", options->verify,
-                   "Compare the run with the checkpoints and the verdict of the trace, and print\n"
-                   "where they begin to differ");
-  replay->add_option("--from", options->from,
-                     "Print nothing that happens before this virtual second; default: the start");
-  replay->add_option(
-      "--until", options->until,
-      "Print nothing that happens after this virtual second, and stop the run at the\n"
-      "next whole second; default: the end");
-  replay->add_option("--follow", options->follow,
-                     "Print only what concerns this host, purchase, user or key");
-  replay
-      ->add_option("--color", options->color,
-                   "Colour the output: always, never, or auto, which means on a terminal unless\n"
-                   "NO_COLOR is set")
-      ->capture_default_str();
+  const auto run = [&system, options](const traces::Trace& trace, const std::string& file) {
+    options->file = file;
+    return replay(system, *options, trace);
+  };
+  CLI::App* replay = &commands::add_replay(program, system, *options, action, run);
   replay->add_option(
       "--break", options->break_at,
       "Stop at one event, given by its number or as HOST:NAME[:N], the N-th event\n"
@@ -260,10 +203,8 @@ void add_replay(CLI::App& program, const std::string& called_as, Action& action)
       "--disks", options->disks,
       "Write the disks of all hosts into this new folder, as they are at the event of\n"
       "--break or else at the end, for instance for sqlite3");
-  replay->add_flag("--quiet", options->quiet, "Print only the report, no events and faults");
   replay->add_flag("--json", options->json,
                    "Print JSON lines: one per event and per fault, and one at the end");
-  commands::when_chosen(*replay, action, [options] { return run_replay(*options); });
 }
 
 }  // namespace cli

@@ -246,6 +246,7 @@ class Player {
     played.trace = trace_;
     played.events = world_.digest().events();
     played.struck = nemesis_->struck();
+    played.unmatched = world_.tape().unmatched();
     played.situations = probes_.by_name();
     for (const auto& [name, times] : run_.situations()) {
       played.situations[name] += times;

@@ -34,6 +34,7 @@ struct Played {
   std::optional<story::Story> story;  // if asked; its recipe has no command line
   traces::Comparison compared = {};   // with the trace that was its recipe
   std::map<std::string, std::uint64_t> situations = {};  // how often each was reached
+  std::size_t unmatched = 0;  // choices of the recipe's tape that it never came to
 };
 
 // Runs in this process. A scene that keeps something in static variables needs a process for each

@@ -33,7 +33,6 @@ constexpr std::size_t kExplained = 3;  // findings; the others are only named
 struct Options {
   std::string seed;
   std::string seeds;
-  std::string trace;
   Shown shown;
   std::string findings = "findings";  // the folder for traces
   std::string budget = "10s";         // for making a failure smaller; "0": it stays as it is
@@ -111,18 +110,7 @@ int run(const Trial& trial, const commands::System& system, const Options& optio
              : sweep(trial, system, options);
 }
 
-int replay(const Trial& trial, const commands::System& system, const Options& options) {
-  const traces::Trace trace = system.read(options.trace);
-  try {
-    return show(trial, {.recipe = &trace}, options.shown);
-  } catch (const faults::InputError& error) {
-    throw faults::InputError(options.trace + ": " + error.what());
-  }
-}
-
-}  // namespace
-
-int show(const Trial& trial, Play how, const Shown& shown) {
+commands::Replayed play_and_print(const Trial& trial, Play how, const Shown& shown) {
   const commands::Period period(shown.from, shown.until);
   terminal::Telling telling(terminal::paper_width(), terminal::wants_colour(shown.color));
   how.tells = true;
@@ -148,16 +136,20 @@ int show(const Trial& trial, Play how, const Shown& shown) {
       telling.step(line);
     }
   }
+  traces::say("{}", telling.take());
   const traces::Verdict& verdict = played.trace.verdict;
-  traces::say("{}\nDigest         {}\nVerdict        {}\n", telling.take(),
-              traces::hex(verdict.digest),
-              verdict.outcome == traces::Outcome::holds ? "HOLDS" : "DOES NOT HOLD");
-  if (shown.verify || !played.compared.same) {
-    traces::say("{:14} {}\n", played.compared.same ? "Verify" : "Another run",
-                terminal::harmless(played.compared.text));
-  }
-  return shown.verify && !played.compared.same ? kNonDeterminism
-                                               : terminal::exit_code(verdict.outcome);
+  return {verdict.outcome, played.compared, [verdict](const std::vector<std::string>& notes) {
+            traces::say("\nDigest         {}\nVerdict        {}\n{}{}", traces::hex(verdict.digest),
+                        verdict.outcome == traces::Outcome::holds ? "HOLDS" : "DOES NOT HOLD",
+                        fmt::join(notes, "\n"), notes.empty() ? "" : "\n");
+          },
+          {}, false, played.unmatched};
+}
+
+}  // namespace
+
+int show(const Trial& trial, Play how, const Shown& shown) {
+  return commands::conclude(play_and_print(trial, std::move(how), shown), shown.verify);
 }
 
 int run_program(int count, char** arguments, const Trial& trial) {
@@ -192,21 +184,18 @@ int run_program(int count, char** arguments, const Trial& trial) {
       ->add_option("--jobs", options.sweep.jobs,
                    "How many runs to make at the same time; default: one per processor")
       ->check(CLI::Range(1, 1024));
-  CLI::App* replay_command = program.add_subcommand("replay", "Run a trace and show what happens");
-  commands::when_chosen(*replay_command, action, [&] { return replay(trial, *system, options); });
-  replay_command->add_option("TRACE", options.trace, "A trace that this program has written")
-      ->required();
-  replay_command->add_flag("--verify", options.shown.verify,
-                           "The exit code is 4 if the run differs from the trace");
-  for (CLI::App* each : {run_command, replay_command}) {
-    each->add_option("--from", options.shown.from, "Show nothing before this virtual second");
-    each->add_option("--until", options.shown.until, "Show nothing after this virtual second");
-    each->add_option("--follow", options.shown.follow,
-                     "Show only lines with this text, such as the name of a machine");
-    each->add_option("--color", options.shown.color, "auto, always or never");
+  commands::add_shown(*run_command, options.shown);
+  const auto replay = [&](const traces::Trace& trace, const std::string& file) {
+    try {
+      return play_and_print(trial, {.recipe = &trace}, options.shown);
+    } catch (const faults::InputError& error) {
+      throw faults::InputError(file + ": " + error.what());
+    }
+  };
+  for (CLI::App* each :
+       {run_command, &commands::add_replay(program, *system, options.shown, action, replay)}) {
     each->add_flag("--live", options.shown.live,
                    "Also write what machines print to standard error, while the run goes on");
-    each->add_flag("--quiet", options.shown.quiet, "Show only the verdict");
   }
   commands::add_explain(program, *system, action);
   for (const auto add :

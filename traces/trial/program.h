@@ -7,6 +7,7 @@
 
 #include <string>
 
+#include "traces/commands/replay.h"
 #include "traces/trial/play.h"
 #include "traces/trial/trial.h"
 
@@ -15,16 +16,7 @@ namespace trial {
 // Returns the exit code (traces/terminal/exit_code.h).
 int run_program(int count, char** arguments, const Trial& trial);
 
-// What to print of a run.
-struct Shown {
-  std::string from = {};  // virtual seconds; empty: no limit
-  std::string until = {};
-  std::string follow = {};  // only lines with this text; empty: all
-  std::string color = "auto";
-  bool quiet = false;   // no lines at all
-  bool live = false;    // what machines tell also goes to standard error at once
-  bool verify = false;  // a run that differs from its trace has the exit code 4
-};
+using commands::Shown;
 
 // Makes one run in this process, and prints what happens and whether it holds. Returns the exit
 // code.
