@@ -62,10 +62,7 @@ std::optional<std::string> why(const System& system, const ExplainOptions& optio
       json["trace"] = options.file;
       return traces::indented(json);
     }
-    const std::string opening = system.is_trial ? (small ? small->sizes + "\n" : "")
-                                : options.brief
-                                    ? "The smallest run found that fails in the same way:\n\n"
-                                    : "";
+    const std::string opening = system.opening(small ? small->sizes : "", options.brief);
     return fmt::format("{}{}\nSee it         {} view {}   ({})\n", opening,
                        to_text(explanation, terminal::paper_width(), colour),
                        quoted(system.program), quoted(options.file),
@@ -147,7 +144,7 @@ std::string keep_and_explain(const System& system, const std::vector<std::string
       files.push_back(keep(system, system.parse(text), folder));
     }
   } catch (const faults::InputError& error) {
-    if (system.is_trial) {
+    if (system.conventions().needs_findings) {
       throw;
     }
     return excuse(error.what(), json);

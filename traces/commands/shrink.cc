@@ -52,7 +52,7 @@ int run_shrink(const System& system, ShrinkCommand command) {
     throw faults::InputError(
         fmt::format("--out: expected one trace, got {}", command.files.size()));
   }
-  if (!system.is_trial) {
+  if (!system.conventions().shrinks_any_trace) {
     fuzz::parse_duration(command.budget, "--budget");  // which refuses 0
   }
   command.search.budget_s =
@@ -61,7 +61,8 @@ int run_shrink(const System& system, ShrinkCommand command) {
   for (const std::string& file : command.files) {
     const std::string out = command.out.empty() ? small_file(file) : command.out;
     if (const auto small =
-            shrink_file(system, file, out, command.force || system.is_trial, command.search)) {
+            shrink_file(system, file, out, command.force || system.conventions().replaces_files,
+                        command.search)) {
       traces::say("{}\n", small->report);
       by_size.emplace(parts_of(small->trace), out);
     }
@@ -111,7 +112,7 @@ std::optional<Small> shrink_file(const System& system, const std::string& file,
                                  const std::string& out, bool replace, const Search& search) {
   const traces::Trace trace = system.read(file);
   const traces::Outcome outcome = trace.verdict.outcome;
-  if (!system.is_trial &&
+  if (!system.conventions().shrinks_any_trace &&
       (outcome == traces::Outcome::holds || outcome == traces::Outcome::interrupted)) {
     throw faults::InputError(fmt::format(
         "{}: verdict.outcome: expected a failure to shrink, got \"{}\"", file, to_string(outcome)));

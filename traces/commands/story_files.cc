@@ -24,7 +24,7 @@ struct StoryOptions {
 };
 
 void choose_output(const System& system, StoryOptions& options, const std::string& ending) {
-  options.force = options.force || options.output.empty() || system.is_trial;
+  options.force = options.force || options.output.empty() || system.conventions().replaces_files;
   if (options.output.empty()) {
     options.output = std::filesystem::path(options.file).replace_extension(ending);
   }
@@ -51,7 +51,8 @@ int deliver(const System& system, const StoryOptions& options, const traces::Tra
   }
   const std::size_t summary_end = both->find('\n');
   traces::save_text(both->substr(summary_end + 1), options.output, options.force, "--output");
-  traces::say("{}{}\n", options.output, both->substr(0, system.is_trial ? 0 : summary_end));
+  traces::say("{}{}\n", options.output,
+              both->substr(0, system.conventions().names_files_only ? 0 : summary_end));
   return kHolds;
 }
 

@@ -1,9 +1,8 @@
 // What the commands need to know of the system that a program tries, and the commands themselves.
 // Errors everywhere: faults::InputError for bad input.
 //
-// Each kind of program has its own `run` and `replay`, because most of what they accept and print
-// is about their system: scenarios, purchases and books in the lottery. They share the pool of
-// processes, and the explanation at the end.
+// Each kind of program has its own `run`, because most of what it accepts and prints is about its
+// system. They share the sweep (sweep.h), and the explanation at the end.
 #pragma once
 
 #include <CLI/CLI.hpp>
@@ -35,6 +34,14 @@ struct Retold {
 };
 using Retelling = std::function<std::string(Retold&)>;
 
+// Where the commands of trials were released with other behaviour than those of `drawproof`.
+struct Conventions {
+  bool replaces_files = false;     // without --force
+  bool names_files_only = false;   // and says nothing else of a file that it has written
+  bool shrinks_any_trace = false;  // also one that holds, and with the budget 0
+  bool needs_findings = false;     // it is an error if the trace of a failure cannot be kept
+};
+
 struct System {
   virtual ~System() = default;
 
@@ -45,10 +52,11 @@ struct System {
   std::vector<std::string> scenarios;  // that a campaign runs unless it is told others
   traces::ScenarioReader reader;
   std::string shrink_budget = "60s";
-  // The programs of trials were released with ways of their own: they replace a file without
-  // --force and print only its name, shrink any trace with any budget, and begin an explanation
-  // with sizes().
-  bool is_trial = false;
+  bool is_trial = false;  // chooses the conventions()
+
+  Conventions conventions() const {
+    return is_trial ? Conventions{true, true, true, true} : Conventions();
+  }
 
   // `text`: what run_of() has made.
   traces::Trace parse(const std::string& text) const {
@@ -95,6 +103,10 @@ struct System {
   // Lines about what is left of a recipe. `whole`: nothing more could be left out.
   virtual std::string sizes(const traces::RecipeSize& before, const traces::RecipeSize& after,
                             bool whole) const = 0;
+  // What stands above an explanation. `sizes`: of shrinking; empty: there was none.
+  virtual std::string opening(const std::string& sizes, bool /*brief*/) const {
+    return sizes.empty() ? "" : sizes + "\n";
+  }
   // Runs both, and says where they part; empty: nowhere. Null: the user has interrupted it.
   virtual std::optional<std::string> parting(const terminal::TraceFile& a,
                                              const terminal::TraceFile& b) const = 0;
