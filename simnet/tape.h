@@ -130,7 +130,7 @@ class Tape {
   std::size_t next_byte_ = 0;
 };
 
-// For reports: "net jitter app-1>bank #17 = " and the number in hexadecimal. A host whose name is
+// For reports: "net jitter app-1>db-1 #17 = " and the number in hexadecimal. A host whose name is
 // not among `host_names` is shown by its label.
 std::string to_string(const Tape::Entry& entry, const std::vector<std::string>& host_names);
 

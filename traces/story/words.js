@@ -14,7 +14,7 @@ function parsed(text) {
   try { return JSON.parse(text); } catch (error) { return null; }  // the text was cut, or is not JSON
 }
 
-// Names hosts as "bank", "app-1 and app-2" or "ledger-1, ledger-2 and 11 others". Long lists are
+// Names hosts as "db-1", "app-1 and app-2" or "app-1, app-2 and 11 others". Long lists are
 // shortened: their last element is then a text such as "+488", the number of further hosts. `all`:
 // how many there are.
 function names_of(list, most, all) {
