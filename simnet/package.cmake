@@ -62,7 +62,7 @@ install(DIRECTORY ${PROJECT_SOURCE_DIR}/simnet ${PROJECT_SOURCE_DIR}/faults ${PR
 install(FILES ${PROJECT_SOURCE_DIR}/system/input/input.h ${PROJECT_SOURCE_DIR}/system/input/nearest.h
   ${PROJECT_SOURCE_DIR}/system/input/exit_code.h ${PROJECT_SOURCE_DIR}/system/input/options.h
   DESTINATION ${CMAKE_INSTALL_INCLUDEDIR}/system/input COMPONENT simnet)
-install(FILES ${PROJECT_SOURCE_DIR}/system/probe/probe.h
+install(FILES ${PROJECT_SOURCE_DIR}/system/probe/probe.h ${PROJECT_SOURCE_DIR}/system/probe/invariant.h
   DESTINATION ${CMAKE_INSTALL_INCLUDEDIR}/system/probe COMPONENT simnet)
 install(FILES ${PROJECT_SOURCE_DIR}/system/script/script.h ${PROJECT_SOURCE_DIR}/system/script/values.h
   DESTINATION ${CMAKE_INSTALL_INCLUDEDIR}/system/script COMPONENT simnet)

@@ -91,8 +91,11 @@ std::optional<Mutant> with_context(const std::string& text, const Lines& lines, 
 std::vector<Mutant> mutants_of(const std::string& file, const std::string& text) {
   const Lines lines = lines_of(text);
   std::vector<Mutant> mutants;
+  bool in_invariant = false;  // a wrong one would be caught, and show nothing
   for (std::size_t at = 0; at < lines.size(); ++at) {
-    if (!may_change(lines[at])) {
+    in_invariant = lines[at].find(" invariant(") != std::string::npos ||
+                   (in_invariant && !lines[at - 1].ends_with(");"));
+    if (in_invariant || !may_change(lines[at])) {
       continue;
     }
     for (const Rule& rule : rules()) {

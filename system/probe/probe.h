@@ -26,7 +26,7 @@
 // - The name is a template argument, not a string at run time. Translation units that use the same
 //   name share one object, a malformed name does not compile, and a hit is a load, a test and an
 //   increment.
-// - simnet and faults have no probes. They must not depend on anything in `system`, and simnet is a
+// - simnet and faults have no probes. They link nothing of `system/probe`, and simnet is a
 //   package of its own. They have counters instead, which `properties/universe/probes.cc` turns
 //   into probes.
 // - Counts are separate from the probes, with one array per universe, so that universes in the same

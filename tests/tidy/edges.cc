@@ -17,6 +17,7 @@ constexpr std::string_view kCodec = "system/rpc/codec.h";
 constexpr std::string_view kParse = "system/rpc/parse.h";
 constexpr std::string_view kBinary = "system/rpc/binary.h";
 constexpr std::string_view kThreshold = "system/probe/threshold.h";
+constexpr std::string_view kInvariant = "system/probe/invariant.h";
 constexpr std::string_view kLedgerClient = "system/lottery/ledger/ledger_client.h";
 constexpr std::string_view kQuicknet = "system/lottery/beacon/quicknet.h";
 
@@ -41,7 +42,7 @@ const Module kModules[] = {
       "system/lottery/auditor/auditor.h", "system/lottery/accounts"},
      {"boost", "sodium.h", "sqlite3.h"}},
     {"system/serve/commands",
-     {"system/serve", "system/env", "system/real", "system/rpc", "system/input",
+     {"system/serve", "system/env", "system/real", "system/rpc", "system/input", kInvariant,
       "system/replica/events.h", "system/lottery/protocol", "system/lottery/ledger",
       "system/lottery/accounts", "system/lottery/backoffice", "system/lottery/bank/api",
       "system/lottery/payments", "system/lottery/web/forms.h"},
@@ -136,7 +137,7 @@ const Module kModules[] = {
       "system/lottery/machines", "system/lottery/web/front.h", "system/env", "system/traffic",
       "system/store/backup_source.h"},
      {}},
-    {"simnet", {}, {"boost", "sqlite3.h", "xxhash.h"}},
+    {"simnet", {kInvariant}, {"boost", "sqlite3.h", "xxhash.h"}},
     {"simnet/guests", {"simnet"}, {"boost", "sqlite3.h"}},
     {"simnet/env", {"simnet", "system/env"}, {"boost", "sqlite3.h"}},
     {"faults", {"simnet", "system/input"}, {"boost", "nlohmann"}},

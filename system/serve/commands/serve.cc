@@ -22,6 +22,7 @@
 #include "system/serve/commands/commands.h"
 #include "system/serve/commands/event_record.h"
 #include "system/serve/commands/payments_choice.h"
+#include "system/serve/commands/stop.h"
 #include "system/serve/house.h"
 #include "system/serve/inherited.h"
 #include "system/serve/machines.h"
@@ -281,6 +282,7 @@ int run(const ServeChoice& choice) {
     tell_trouble(options, event);
   };
   asio::signal_set hangups(io, SIGHUP);
+  stop_on_broken_invariants();
   auto house = std::make_unique<serve::House>(io, options);
   read_again_on(hangups, *house, log);
   if (house->failure().empty()) {
