@@ -5,6 +5,9 @@
 # does not apply: such a bug must not pass as one that was caught. The copies are linked ahead of the static
 # libraries. They define every symbol of the originals, so the linker never takes those out of their archives.
 # bugs/drawproof-<id> is a hard link to that program, which turns on the bug that its name ends in.
+#
+# The bugs of a catalogue with "invariants": false test the properties, so they go on past a broken invariant, unless
+# DRAWPROOF_INVARIANTS is set in the environment.
 
 set(BUG_CATALOGUE ${PROJECT_SOURCE_DIR}/properties/bugs.json CACHE FILEPATH "Planted bugs to build")
 set(MUTANT_CATALOGUE "" CACHE FILEPATH "A catalogue by `drawproof bugs --generate`")
@@ -102,6 +105,10 @@ function(drawproof_switched_sources group catalogue ids files)
   list(JOIN ids "\",\"" quoted)
   add_library(${group}_switch OBJECT EXCLUDE_FROM_ALL ${PROJECT_SOURCE_DIR}/tests/switches/bug_is_on.cc)
   target_compile_definitions(${group}_switch PRIVATE "DRAWPROOF_BUG_IDS=\"${quoted}\"")
+  file(READ "${catalogue}" json)
+  if(json MATCHES "\"invariants\"[ \t\r\n]*:[ \t\r\n]*false")
+    target_compile_definitions(${group}_switch PRIVATE DRAWPROOF_PAST_INVARIANTS)
+  endif()
 endfunction()
 
 # The target `group`_`name`: the program `name` with the bugs of the group, as `group`/`name`-<id> for each of

@@ -11,6 +11,8 @@
 #include <initializer_list>
 #include <string>
 
+#include "system/probe/invariant.h"
+
 namespace switches {
 namespace {
 
@@ -27,6 +29,12 @@ std::string chosen_bug() {
                  name.c_str(), std::string(*known.begin()).c_str());
     std::_Exit(2);
   }
+#ifdef DRAWPROOF_PAST_INVARIANTS
+  if (std::getenv("DRAWPROOF_INVARIANTS") ==
+      nullptr) {  // NOLINT(concurrency-mt-unsafe): before main()
+    probe::on_broken_invariant([](const std::string& /*message*/) {});
+  }
+#endif
   return id;
 }
 

@@ -92,6 +92,7 @@ std::vector<Bug> read_catalogue(const std::string& file) {
   const faults::Json json = faults::read_json_file(file);
   faults::Fields fields(json, file);
   fields.integer("version", 1, 1);
+  fields.boolean_or("invariants", true);  // for properties/bugs.cmake
   const faults::Json& list = fields.array("bugs");
   fields.finish();
   std::vector<Bug> bugs;
