@@ -1,6 +1,7 @@
 // Elections (paper section 5.2 and 5.4.1), with pre-vote (thesis section 9.6).
 #include <utility>
 
+#include "system/probe/invariant.h"
 #include "system/probe/probe.h"
 #include "system/raft/impl.h"
 
@@ -14,6 +15,8 @@ void Core::Impl::restart_election_clock() {
 }
 
 void Core::Impl::become_follower(Term term, NodeId leader) {
+  invariant(term >= hard_.term, "a node never returns to an earlier term");
+  invariant(leader != options_.id, "a node does not follow itself");
   if (term != hard_.term) {
     hard_ = {term, kNobody};
   }
@@ -59,11 +62,14 @@ void Core::Impl::campaign() {
 // that returns from a partition would depose a working leader by its newer term (thesis section
 // 9.6).
 void Core::Impl::start_pre_vote() {
+  invariant(may_vote(), "a node that may not vote does not campaign");
+  invariant(leader_ == kNobody, "a node that hears a leader asks for no pre-vote");
   role_ = Role::pre_candidate;
   ask_for_votes(MessageKind::pre_vote, hard_.term + 1, false);
 }
 
 void Core::Impl::start_election(bool force) {
+  invariant(!leads(), "a leader does not campaign");
   role_ = Role::candidate;
   leader_ = kNobody;
   abandon_forwarded_reads();
@@ -73,6 +79,7 @@ void Core::Impl::start_election(bool force) {
 }
 
 void Core::Impl::ask_for_votes(MessageKind kind, Term term, bool force) {
+  invariant(term > log_.last_term(), "a campaign is for a term without entries");
   for (const NodeId voter : voters()) {
     if (voter == options_.id) {
       continue;
@@ -91,6 +98,8 @@ void Core::Impl::ask_for_votes(MessageKind kind, Term term, bool force) {
 }
 
 void Core::Impl::judge_votes() {
+  invariant((role_ == Role::candidate) != (role_ == Role::pre_candidate),
+            "votes count only in a campaign");
   switch (count_votes(voters(), votes_)) {
     case Verdict::open:
       return;
@@ -107,6 +116,7 @@ void Core::Impl::judge_votes() {
 // Does not check that the candidate and this node are voters in this node's configuration. The
 // candidate's configuration may be newer, and it asks only the voters in it (thesis section 4.1).
 void Core::Impl::on_pre_vote(const Message& message) {
+  invariant(message.term >= hard_.term, "a pre-vote for a past term is not considered");
   const bool granted = may_vote_for(message) && message.term > hard_.term &&
                        log_.is_no_newer_than(message.log_index, message.log_term);
   probe::hit_if<"raft.pre_vote_refused">(!granted);
@@ -121,6 +131,7 @@ void Core::Impl::on_pre_vote(const Message& message) {
 }
 
 void Core::Impl::on_vote(const Message& message) {
+  invariant(message.term == hard_.term, "a vote is given only in the present term");
   const bool free = hard_.vote == message.from || (hard_.vote == kNobody && leader_ == kNobody);
   const bool granted =
       may_vote_for(message) && free && log_.is_no_newer_than(message.log_index, message.log_term);

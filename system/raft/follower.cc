@@ -2,6 +2,7 @@
 #include <algorithm>
 #include <utility>
 
+#include "system/probe/invariant.h"
 #include "system/probe/probe.h"
 #include "system/raft/impl.h"
 
@@ -9,6 +10,8 @@ namespace raft {
 
 // REQUIRES: a message from the leader of the current term has arrived.
 void Core::Impl::follow(NodeId leader) {
+  invariant(leader != kNobody, "a node follows only a known leader");
+  invariant(!leads(), "a leader follows nobody in its own term");
   if (role_ != Role::follower || leader_ != leader) {
     become_follower(hard_.term, leader);
   }
@@ -18,6 +21,7 @@ void Core::Impl::follow(NodeId leader) {
 void Core::Impl::commit_to(Index index) { commit_ = std::max(commit_, index); }
 
 void Core::Impl::on_append(Message message) {
+  invariant(message.term == hard_.term, "entries come from the leader of the present term");
   if (leads()) {
     return;  // no other node leads this term (paper section 5.2)
   }
@@ -37,6 +41,7 @@ void Core::Impl::on_append(Message message) {
   if (!log_.merge(std::move(message.entries), commit_)) {
     return;  // the message conflicts with committed entries, which no correct leader sends
   }
+  invariant(matched <= log_.last_index(), "the log has all entries of an append that fits");
   commit_to(std::min(message.commit, matched));
   regain_trust(matched);
   if (!message.force) {
@@ -45,12 +50,14 @@ void Core::Impl::on_append(Message message) {
 }
 
 void Core::Impl::on_heartbeat(const Message& message) {
+  invariant(message.term == hard_.term, "a heartbeat counts only in the present term");
   if (leads()) {
     return;
   }
   follow(message.from);
   const Index sound = std::min(log_.last_index(), compared_.value_or(log_.last_index()));
   commit_to(std::min(message.commit, sound));
+  invariant(commit_ <= log_.last_index(), "a heartbeat commits nothing beyond the log");
   Message reply;
   reply.kind = MessageKind::heartbeat_reply;
   reply.to = message.from;
@@ -67,6 +74,7 @@ void Core::Impl::on_heartbeat(const Message& message) {
 
 // Paper section 7, "InstallSnapshot RPC".
 void Core::Impl::on_snapshot(const Message& message) {
+  invariant(message.term == hard_.term, "a snapshot comes from the leader of the present term");
   if (leads()) {
     return;
   }
@@ -91,11 +99,14 @@ void Core::Impl::on_snapshot(const Message& message) {
     handed_ = std::max(handed_, mark.index);
     snapshot_to_install_ = mark;
   }
+  invariant(commit_ == mark.index, "what a new snapshot covers is committed, and no more");
+  invariant(log_.matches(mark.index, mark.term), "the log agrees with an accepted snapshot");
   regain_trust(mark.index);
   acknowledge(message.from, mark.index);
 }
 
 void Core::Impl::acknowledge(NodeId leader, Index matched) {
+  invariant(matched <= log_.last_index(), "a follower acknowledges only what it has");
   Message reply;
   reply.kind = MessageKind::append_reply;
   reply.to = leader;
@@ -115,6 +126,8 @@ void Core::Impl::reject_append(const Message& message) {
   reply.force = lost_its_vote();
   reply.hint_index = log_.latest_at_or_below(message.log_index, message.log_term);
   reply.hint_term = *log_.term_at(reply.hint_index);
+  invariant(reply.hint_index <= message.log_index,
+            "a rejection sends the leader back, not forward");
   send(std::move(reply));
 }
 
@@ -148,6 +161,10 @@ void Core::Impl::regain_vote(Term term, LogEnd end) {
     regain_trust(
         end.index);  // nobody has a better log, so there may be no leader without this node
   }
+  invariant(hard_.term >= term,
+            "a node that regains its vote is past all terms that it may have seen");
+  invariant(implies(hard_.term == term, hard_.vote != kNobody),
+            "a vote that may be given is not free");
 }
 
 }  // namespace raft

@@ -2,12 +2,16 @@
 #include <algorithm>
 #include <utility>
 
+#include "system/probe/invariant.h"
 #include "system/probe/probe.h"
 #include "system/raft/impl.h"
 
 namespace raft {
 
 void Core::Impl::become_leader() {
+  invariant(role_ == Role::candidate, "only a candidate becomes leader");
+  invariant(hard_.vote == options_.id, "a leader has voted for itself");
+  invariant(count_votes(voters(), votes_) == Verdict::won, "a leader has the votes of a majority");
   role_ = Role::leader;
   leader_ = options_.id;
   heartbeat_elapsed_ticks_ = 0;
@@ -31,6 +35,7 @@ std::optional<Core::Proposed> Core::Impl::propose(EntryKind kind, std::string da
 // Adapts `peers_` to the latest configuration, which is in force once it is in the log (thesis
 // section 4.1).
 void Core::Impl::sync_peers() {
+  invariant(leads(), "only a leader takes on followers");
   const Configuration& configuration = log_.configuration();
   std::erase_if(peers_, [&](const auto& peer) { return !configuration.contains(peer.first); });
   for (const auto* ids : {&configuration.voters, &configuration.learners}) {
@@ -42,6 +47,7 @@ void Core::Impl::sync_peers() {
     }
   }
   appends_due_ = true;
+  invariant(!peers_.contains(options_.id), "a leader is not its own follower");
 }
 
 void Core::Impl::on_append_reply(const Message& message) {
@@ -49,6 +55,7 @@ void Core::Impl::on_append_reply(const Message& message) {
   if (!leads() || it == peers_.end() || message.log_index > log_.last_index()) {
     return;
   }
+  invariant(message.term == hard_.term, "only acknowledgements of the present term count");
   Peer& peer = it->second;
   peer.silent_ticks = 0;
   peer.counts = !message.force;
@@ -77,6 +84,7 @@ void Core::Impl::on_heartbeat_reply(const Message& message) {
   if (!leads() || it == peers_.end()) {
     return;
   }
+  invariant(message.term == hard_.term, "only replies of the present term confirm a leader");
   Peer& peer = it->second;
   peer.silent_ticks = 0;
   peer.counts = !message.force;
@@ -92,7 +100,9 @@ void Core::Impl::on_heartbeat_reply(const Message& message) {
 }
 
 void Core::Impl::send_heartbeats() {
+  invariant(leads(), "only a leader sends heartbeats");
   for (const auto& [id, peer] : peers_) {
+    invariant(peer.match() <= log_.last_index(), "no follower matches more than the leader has");
     Message message;
     message.kind = MessageKind::heartbeat;
     message.to = id;
@@ -130,6 +140,10 @@ void Core::Impl::send_appends(NodeId to, Peer& peer) {
 }
 
 void Core::Impl::send_append(NodeId to, Peer& peer, bool with_entries) {
+  invariant(leads(), "only a leader sends entries");
+  invariant(!peer.snapshotting(), "no entries are sent beside a snapshot");
+  invariant(peer.next() >= log_.first_index(), "the entry before an append is known");
+  invariant(peer.next() <= log_.last_index() + 1, "an append leaves no gap behind the log");
   Message message;
   message.kind = MessageKind::append;
   message.to = to;
@@ -149,6 +163,7 @@ void Core::Impl::send_append(NodeId to, Peer& peer, bool with_entries) {
 // only for entries that are durable, and not at all once the configuration has removed it (thesis
 // sections 10.2.1 and 4.2.2).
 void Core::Impl::advance_commit() {
+  invariant(leads(), "only a leader counts replicas");
   std::vector<std::uint64_t> matches;
   for (const NodeId voter : voters()) {
     const auto peer = peers_.find(voter);

@@ -5,6 +5,7 @@
 #include <string>
 #include <utility>
 
+#include "system/probe/invariant.h"
 #include "system/probe/probe.h"
 
 namespace raft {
@@ -44,6 +45,8 @@ Index Log::latest_at_or_below(Index index, Term term) const {
 }
 
 void Log::append(Entry entry) {
+  invariant(entry.index == last_index() + 1, "entries are appended without a gap");
+  invariant(entry.term >= last_term(), "terms never fall along the log");
   if (entry.kind == EntryKind::configuration) {
     configurations_[entry.index] = decode_configuration(entry.data);
   }
@@ -61,6 +64,7 @@ bool Log::merge(std::vector<Entry> entries, Index commit) {
     return false;
   }
   probe::hit_if<"raft.suffix_replaced">(news->index <= last_index());
+  invariant(news->index <= last_index() + 1, "a leader's entries follow one that is in the log");
   cut_from(news->index);
   for (auto it = news; it != entries.end(); ++it) {
     append(std::move(*it));
@@ -69,6 +73,7 @@ bool Log::merge(std::vector<Entry> entries, Index commit) {
 }
 
 void Log::cut_from(Index index) {
+  invariant(index > snapshot_.index, "what a snapshot covers is never cut");
   if (index > last_index()) {
     return;
   }
@@ -76,9 +81,13 @@ void Log::cut_from(Index index) {
   configurations_.erase(configurations_.lower_bound(index), configurations_.end());
   taken_ = std::min(taken_, index - 1);
   saved_ = std::min(saved_, index - 1);
+  invariant(!configurations_.empty(), "a configuration is always in force");
+  invariant(taken_ <= last_index(), "what was handed out for saving is in the log");
 }
 
 void Log::compact(Index index) {
+  invariant(index > snapshot_.index, "compaction only goes forward");
+  invariant(index <= saved_, "only durable entries are compacted");
   SnapshotMark mark{index, *term_at(index), configuration_at(index)};
   entries_.erase(entries_.begin(),
                  entries_.begin() + static_cast<std::ptrdiff_t>(index - snapshot_.index));
@@ -88,6 +97,7 @@ void Log::compact(Index index) {
 }
 
 void Log::install(SnapshotMark mark) {
+  invariant(!mark.configuration.voters.empty(), "a snapshot names its voters");
   entries_.clear();
   configurations_.clear();
   configurations_[mark.index] = mark.configuration;
@@ -107,6 +117,8 @@ std::vector<Entry> Log::slice(Index from, Index to) const {
 }
 
 std::vector<Entry> Log::batch(Index from, std::size_t bytes_max) const {
+  invariant(from >= first_index(), "a batch begins behind the snapshot");
+  invariant(from <= last_index(), "a batch has at least one entry");
   Index to = from;
   std::size_t bytes = entries_.at(from - first_index()).data.size();
   while (to < last_index()) {
@@ -121,12 +133,14 @@ std::vector<Entry> Log::batch(Index from, std::size_t bytes_max) const {
 }
 
 std::vector<Entry> Log::take_unsaved() {
+  invariant(saved_ <= taken_, "only what was handed out is durable");
   std::vector<Entry> entries = slice(taken_ + 1, last_index());
   taken_ = last_index();
   return entries;
 }
 
 const Configuration& Log::configuration_at(Index index) const {
+  invariant(index >= snapshot_.index, "no configuration before the snapshot is asked for");
   return std::prev(configurations_.upper_bound(index))->second;
 }
 

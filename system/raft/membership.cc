@@ -4,6 +4,7 @@
 #include <set>
 #include <stdexcept>
 
+#include "system/probe/invariant.h"
 #include "system/probe/probe.h"
 #include "system/raft/impl.h"
 
@@ -62,6 +63,7 @@ std::optional<Core::Proposed> Core::Impl::change(const Configuration& next) {
   const auto proposed = propose(EntryKind::configuration, encode(next));
   if (proposed) {
     probe::hit<"raft.membership_changed">();
+    invariant(log_.configuration() == next, "a configuration is in force once it is in the log");
     sync_peers();
   }
   return proposed;

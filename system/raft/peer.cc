@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "system/probe/invariant.h"
 #include "system/probe/probe.h"
 
 namespace raft {
@@ -11,6 +12,8 @@ bool Peer::ready_for_append(std::size_t inflight_max) const {
 }
 
 void Peer::sent_append(Index last, bool has_entries) {
+  invariant(state_ != State::snapshot, "a follower that gets a snapshot gets no append");
+  invariant(implies(has_entries, last >= next_), "an append brings entries that were not sent yet");
   empty_due = commit_due = false;
   if (state_ == State::probe) {
     probe_sent_ = true;
@@ -29,6 +32,7 @@ void Peer::matched(Index index, Index first_index) {
   while (!inflight_.empty() && inflight_.front() <= match_) {
     inflight_.pop_front();
   }
+  invariant(next_ > match_, "what is known to match is not sent again");
 }
 
 void Peer::rejected(Index index, Index agreed) {
@@ -56,6 +60,7 @@ void Peer::resume() {
 }
 
 void Peer::sent_snapshot(Index index) {
+  invariant(state_ != State::snapshot, "a follower gets one snapshot at a time");
   state_ = State::snapshot;
   snapshot_index_ = index;
   inflight_.clear();
@@ -69,6 +74,7 @@ void Peer::snapshot_reported(bool arrived) {
 }
 
 void Peer::become_probe(Index next) {
+  invariant(next >= 1, "a probe follows an index that can exist");
   state_ = State::probe;
   next_ = next;
   probe_sent_ = false;

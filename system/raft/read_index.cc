@@ -1,6 +1,7 @@
 // Linearizable reads without writing to the log (thesis section 6.4).
 #include <utility>
 
+#include "system/probe/invariant.h"
 #include "system/probe/probe.h"
 #include "system/raft/impl.h"
 
@@ -42,6 +43,7 @@ void Core::Impl::on_read_index_reply(const Message& message) {
 // Until a new leader has committed an entry of its own term, its commit index may be behind that
 // of the leader before it (thesis section 6.4, step 1). Such early reads wait.
 void Core::Impl::ask_read(NodeId from, std::uint64_t id) {
+  invariant(leads(), "only a leader chooses the index of a read");
   if (own_term_committed()) {
     leader_reads_.ask(from, id, commit_);
   } else {
@@ -58,6 +60,7 @@ void Core::Impl::open_read_round() {
 }
 
 void Core::Impl::answer_confirmed_reads() {
+  invariant(leads(), "only a leader confirms reads");
   std::vector<std::uint64_t> rounds;
   for (const NodeId voter : voters()) {
     const auto peer = peers_.find(voter);
@@ -66,6 +69,9 @@ void Core::Impl::answer_confirmed_reads() {
     rounds.push_back(voter == options_.id ? leader_reads_.round() : round);
   }
   for (const AskedRead& read : leader_reads_.confirmed(reached_by_majority(std::move(rounds)))) {
+    invariant(read.index <= commit_, "a read is of committed entries");
+    invariant(own_term_committed(),
+              "a leader answers no read before it has committed in its own term");
     answer_read(read, false);
   }
 }

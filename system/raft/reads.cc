@@ -2,6 +2,8 @@
 
 #include <utility>
 
+#include "system/probe/invariant.h"
+
 namespace raft {
 
 void LeaderReads::ask(NodeId from, std::uint64_t id, Index commit) {
@@ -16,6 +18,7 @@ void LeaderReads::settle(Index commit) {
 }
 
 void LeaderReads::open_round() {
+  invariant(wants_round_, "a round of heartbeats is opened only for a read");
   ++round_;
   wants_round_ = false;
 }
@@ -39,6 +42,7 @@ std::vector<AskedRead> LeaderReads::abandon() {
 }
 
 std::uint64_t ForwardedReads::add(std::uint64_t id) {
+  invariant(!waiting_.contains(next_), "each forwarded read has a number of its own");
   waiting_[next_] = {id, 0};
   return next_++;
 }

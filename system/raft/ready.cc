@@ -2,6 +2,7 @@
 #include <algorithm>
 #include <utility>
 
+#include "system/probe/invariant.h"
 #include "system/raft/impl.h"
 
 namespace raft {
@@ -15,6 +16,20 @@ bool Core::Impl::has_ready() const {
 // Appends and read rounds are created here and not when they become due, so that all proposals and
 // reads since the last Ready share them.
 Ready Core::Impl::ready() {
+  invariant(commit_ <= log_.last_index(), "what is committed is in the log");
+  invariant(commit_ >= log_.snapshot().index, "a snapshot covers only committed entries");
+  invariant(applied_ <= handed_, "only what was handed out is applied");
+  invariant(hard_.term >= log_.last_term(), "no entry is of a later term than the node");
+  invariant(hard_.term >= handed_hard_.term, "the term never falls");
+  invariant(implies(handed_hard_.vote !=
+                    kNobody, implies(hard_.term == handed_hard_.term, hard_.vote == handed_hard_.vote)),
+            "a node votes once in a term");
+  invariant(leads() == (leader_ == options_.id), "only a leader takes itself for the leader");
+  invariant(implies(leads(), log_.last_term() == hard_.term),
+            "a leader's log ends in its own term");
+  invariant(implies(!leads(), peers_.empty()), "only a leader tracks followers");
+  invariant(implies(!leads(), transferee_ == kNobody), "only a leader hands over its leadership");
+  invariant(implies(!leads(), snapshots_to_send_.empty()), "only a leader sends snapshots");
   if (appends_due_) {
     flush_appends();
   }
@@ -43,6 +58,7 @@ void Core::Impl::advance() {
   if (leads()) {
     advance_commit();
   }
+  invariant(applied_ >= log_.snapshot().index, "the state covers the snapshot");
 }
 
 void Core::Impl::compact(Index index) {
@@ -52,6 +68,7 @@ void Core::Impl::compact(Index index) {
   if (index > log_.snapshot().index) {
     log_.compact(index);
   }
+  invariant(log_.snapshot().index <= commit_, "only committed entries are compacted");
 }
 
 SnapshotMark Core::Impl::mark_at_applied() const {

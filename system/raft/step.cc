@@ -1,6 +1,7 @@
 // Handles incoming messages, by their term first (paper section 5.1), and ticks.
 #include <utility>
 
+#include "system/probe/invariant.h"
 #include "system/probe/probe.h"
 #include "system/probe/tracepoint.h"
 #include "system/raft/impl.h"
@@ -109,6 +110,8 @@ void Core::Impl::send(Message message) {
   if (message.term == 0) {
     message.term = hard_.term;
   }
+  invariant(message.to != options_.id, "a node sends nothing to itself");
+  invariant(is_well_formed(message), "a node sends only what it would accept");
   probe::tracepoint(message);
   messages_.push_back(std::move(message));
 }

@@ -1,6 +1,7 @@
 // Leadership transfer (thesis section 3.10).
 #include <utility>
 
+#include "system/probe/invariant.h"
 #include "system/probe/probe.h"
 #include "system/raft/impl.h"
 
@@ -11,6 +12,7 @@ bool Core::Impl::transfer_leadership(NodeId to) {
       !log_.configuration().is_voter(to)) {
     return false;
   }
+  invariant(peers_.contains(to), "every other voter is a follower of the leader");
   transferee_ = to;
   transfer_ticks_ = 0;
   appends_due_ = true;
@@ -19,6 +21,7 @@ bool Core::Impl::transfer_leadership(NodeId to) {
 }
 
 void Core::Impl::hand_over_if_caught_up(NodeId to, const Peer& peer) {
+  invariant(leads(), "only a leader has a leadership to hand over");
   if (to == transferee_ && peer.match() == log_.last_index()) {
     probe::hit<"raft.leadership_transferred">();
     Message message;
