@@ -2,6 +2,7 @@
 
 #include <utility>
 
+#include "system/probe/invariant.h"
 #include "system/probe/probe.h"
 #include "system/probe/threshold.h"
 #include "system/replica/tracepoints.h"
@@ -103,6 +104,8 @@ bool Arrival::add(Turn turn, const SnapshotChunk& chunk) {
     probe::hit<"replica.snapshot_chunk_out_of_place">();
     Reader::fail("snapshot.chunk", "out of place");
   }
+  invariant(file_.has_value(), "the file is open while a snapshot arrives");
+  invariant(here_ <= begin_->total_bytes, "no more of a snapshot is here than was announced");
   write_if_it_fits([&] { file_->write(here_, chunk.bytes); });
   XXH3_64bits_update(hash_.get(), chunk.bytes.data(), chunk.bytes.size());
   if (here_ / kSynced_bytes != (here_ + chunk.bytes.size()) / kSynced_bytes) {

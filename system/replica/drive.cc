@@ -5,6 +5,7 @@
 #include <boost/asio/post.hpp>
 #include <utility>
 
+#include "system/probe/invariant.h"
 #include "system/probe/probe.h"
 #include "system/replica/events.h"
 #include "system/replica/impl.h"
@@ -66,6 +67,10 @@ void Replica::Impl::drive() {
 
 void Replica::Impl::handle(raft::Ready ready) {
   persist(ready);
+  invariant(log_.head().hard_state.term == core_.term(),
+            "the term is durable before anything is sent");
+  invariant(log_.head().last_index == core_.last_index(),
+            "entries are durable before anything is sent");
   tell_role();
   tell_commit();
   transport_.send(std::move(ready.messages));
@@ -121,6 +126,7 @@ void Replica::Impl::tell_role() {
   }
   if (leads && leading_ == 0) {
     proposals_.give_up();
+    invariant(log_.head().hard_state.vote == options_.id, "a leader's own vote is durable");
     leading_ = core_.term();
     const Elected elected{options_.id, leading_, core_.last_index()};
     env_.emit(elected);
@@ -146,8 +152,12 @@ env::awaitable<void> Replica::Impl::give_up_later() {
 
 void Replica::Impl::apply(const std::vector<raft::Entry>& committed) {
   for (const raft::Entry& entry : committed) {
+    invariant(entry.index <= core_.commit(), "only committed entries are applied");
+    invariant(entry.index <= log_.head().last_index, "only durable entries are applied");
     const bool command = entry.kind == raft::EntryKind::command;
     machine_.apply(entry.index, entry.term, command ? entry.data : std::string_view());
+    invariant(machine_.applied_index() == entry.index,
+              "the state machine stands at the entry that it has applied");
     proposals_.applied(entry.index, entry.term);
   }
   applied_waits_.applied(machine_.applied_index());
@@ -164,6 +174,8 @@ void Replica::Impl::compact_if_due() {
   if (applied + 1 > core_.first_index() + kept + options_.compact_every) {
     core_.compact(applied - kept);
     if (core_.snapshot().index > log_.head().mark.index) {  // not when the log was lost
+      invariant(core_.snapshot().index <= machine_.durable_index(),
+                "the log drops only what the state has durably");
       log_.compact(core_.snapshot());
       transport_.forget_snapshot();  // with so many entries, this member needs none
     }

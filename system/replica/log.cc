@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <utility>
 
+#include "system/probe/invariant.h"
 #include "system/probe/probe.h"
 #include "system/replica/codec.h"
 #include "system/replica/replay.h"
@@ -120,6 +121,9 @@ std::vector<raft::Entry> Log::read_past(const Head& head) {
 }
 
 void Log::commit(raft::Index kept, const std::vector<raft::Entry>& entries) {
+  invariant(kept >= head_.mark.index, "no record replaces what the snapshot covers");
+  invariant(kept + entries.size() == head_.last_index,
+            "the head names the last entry of its record");
   ++head_.sequence;
   probe::tracepoint(RecordBegan{head_});
   last_checksum_ = newer().append(last_checksum_, encode(head_), kept, entries);
@@ -132,6 +136,8 @@ void Log::commit_head() {
 
 // The second copy goes first, so that a crash on the way finds the new head.
 void Log::commit_anew() {
+  invariant(head_.last_index == head_.mark.index,
+            "the files are emptied only for a log without entries");
   ++head_.sequence;
   head_.begins = true;
   second_copy_.save(encode(head_));
@@ -154,11 +160,15 @@ void Log::restart_at(const raft::SnapshotMark& mark) {
 
 void Log::save(const std::optional<raft::HardState>& hard_state,
                const std::vector<raft::Entry>& entries) {
+  invariant(hard_state.value_or(head_.hard_state).term >= head_.hard_state.term,
+            "the durable term never falls");
+  invariant(!head_.install, "nothing is saved while a snapshot is installed");
   head_.hard_state = hard_state.value_or(head_.hard_state);
   if (entries.empty()) {
     commit_head();
     return;
   }
+  invariant(entries.front().index <= head_.last_index + 1, "the durable log has no gap");
   head_.last_index = entries.back().index;
   commit(entries.front().index - 1, entries);
   if (hard_state) {
@@ -170,17 +180,22 @@ void Log::save(const std::optional<raft::HardState>& hard_state,
 
 void Log::begin_install(const raft::SnapshotMark& mark,
                         const std::optional<raft::HardState>& hard_state) {
+  invariant(!head_.install, "one snapshot is installed at a time");
+  invariant(mark.index > head_.mark.index, "a snapshot is newer than the one that it replaces");
   head_.hard_state = hard_state.value_or(head_.hard_state);
   head_.install = mark;
   commit_head();
 }
 
 void Log::finish_install() {
+  invariant(head_.install.has_value(), "only an install that has begun is finished");
   restart_at(*std::exchange(head_.install, std::nullopt));
   commit_head();
 }
 
 void Log::compact(const raft::SnapshotMark& mark) {
+  invariant(mark.index >= head_.mark.index, "the start of the durable log never goes back");
+  invariant(mark.index <= head_.last_index, "the log is cut at an entry that it holds");
   head_.mark = mark;
   commit_head();
   if (older().greatest_index() <= mark.index) {
@@ -228,6 +243,12 @@ raft::Restored Log::recover(raft::Index applied) {
   }
   restored.applied = applied;
   restored.distrusted_up_to = head_.distrusted_up_to;
+  invariant(restored.log.size() == head_.last_index - head_.mark.index,
+            "a recovered log has every entry that its head names");
+  invariant(applied >= head_.mark.index, "a recovered log continues the state");
+  invariant(applied <= std::max(head_.last_index, head_.distrusted_up_to),
+            "a member whose log is behind its state does not vote");
+  invariant(!head_.install, "recovery finishes an install or forgets it");
   return restored;
 }
 

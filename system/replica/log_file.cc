@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <utility>
 
+#include "system/probe/invariant.h"
 #include "system/probe/probe.h"
 #include "system/probe/threshold.h"
 #include "system/replica/codec.h"
@@ -147,10 +148,13 @@ std::uint64_t LogFile::append(std::uint64_t previous, std::string_view head, raf
   body.integer(kept);
   body.integer(entries.size());
   for (const raft::Entry& entry : entries) {
+    invariant(entry.index > kept, "a record's entries follow the one that it keeps");
+    invariant(entry.index <= kept + entries.size(), "a record's entries have no gap");
     write(body, entry);
     greatest_index_ = std::max(greatest_index_, entry.index);
   }
   const std::string bytes = body.take();
+  invariant(bytes.size() <= kLongest_bytes, "a record is short enough to be read again");
   const std::uint64_t checksum = hash_of(bytes);
   Writer writer;
   writer.reserve(kPrefix_bytes + bytes.size());
@@ -159,6 +163,9 @@ std::uint64_t LogFile::append(std::uint64_t previous, std::string_view head, raf
   writer.raw(bytes);
   const std::string record = writer.take();
   const std::uint64_t second = copies_ == Copies::two ? next_place(end_ + record.size()) : end_;
+  invariant(implies(copies_ ==
+                    Copies::two, second / kPlace_bytes > (end_ + record.size() - 1) / kPlace_bytes),
+            "the two copies of a record share no sector");
   file_.write(end_, record);
   if (second != end_) {
     file_.write(second, record);
@@ -182,6 +189,8 @@ void LogFile::write_last_again() {
   if (end_ == 0) {
     return;
   }
+  invariant(copies_ == Copies::two, "only the log's own files get second copies");
+  invariant(last_ < end_, "the last record lies within the file");
   // A disk may return other bytes than a moment ago. They must not replace the right ones.
   Scan scan(file_, copies_, last_);
   Record last;
@@ -212,6 +221,7 @@ void LogFile::write_again_from(std::uint64_t sequence) {
 }
 
 void LogFile::add_from(const LogFile& other) {
+  invariant(copies_ == Copies::one, "records are copied only into the history");
   Scan scan(other.file_, other.copies_);
   for (Record record; scan.next(record); record = {}) {
     if (record.head.sequence > last_sequence_) {

@@ -7,6 +7,7 @@
 #include <stdexcept>
 #include <utility>
 
+#include "system/probe/invariant.h"
 #include "system/probe/probe.h"
 #include "system/probe/threshold.h"
 #include "system/replica/events.h"
@@ -51,6 +52,7 @@ bool Replica::Impl::receive_snapshot(raft::Message message, const env::DatabaseF
     return false;
   }
   const raft::Index index = message.snapshot.index;
+  invariant(!arriving_, "one snapshot is handed to Raft at a time");
   arriving_ = Arriving{index, state};
   core_.step(std::move(message));
   drive();
@@ -74,6 +76,8 @@ void Replica::Impl::install(const raft::Ready& ready) {
   }
   machine_.make_durable();  // the entries up to the mark leave the log
   probe::hit<"replica.state_replaced_before_the_log">();
+  invariant(machine_.durable_index() >= mark.index,
+            "the state is durable before the log is emptied");
   log_.finish_install();
   const SnapshotInstalled installed{options_.id, mark.index, mark.term};
   env_.emit(installed);
@@ -93,6 +97,8 @@ void Replica::Impl::send_snapshots(const std::vector<raft::NodeId>& receivers) {
 env::awaitable<void> Replica::Impl::transfer(raft::NodeId to) {
   const raft::Term term = core_.term();
   Transfer& transfer = transfers_.at(to);
+  invariant(transfer.under_way, "a transfer is noted before it begins");
+  invariant(!transfer.uses_checkpoint, "a member gets one transfer at a time");
   transfer.uses_checkpoint = true;
   probe::tracepoint(TransferBegan{to});
   const Sent sent = co_await bring(to);
@@ -176,6 +182,7 @@ env::awaitable<bool> Replica::Impl::write_state(env::DatabaseFile file) {
 }
 
 env::awaitable<void> Replica::Impl::write_checkpoint() {
+  invariant(writing_checkpoint_, "others wait while a checkpoint is written");
   probe::tracepoint(CheckpointBegan{core_, checkpoint_.get()});
   drop_checkpoint();
   auto written = std::make_shared<Checkpoint>();
@@ -186,6 +193,9 @@ env::awaitable<void> Replica::Impl::write_checkpoint() {
     co_return;
   }
   written->mark = core_.mark_at_applied();
+  invariant(written->mark.index <= machine_.applied_index(),
+            "a checkpoint claims no more than its state has");
+  invariant(written->mark.index >= core_.snapshot().index, "the log continues a new checkpoint");
   checkpoint_ = written;  // from now on the log keeps what follows it
   written->parts = machine_.unchanging_parts();
   written->parts.insert(written->parts.begin(),

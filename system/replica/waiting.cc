@@ -2,11 +2,13 @@
 
 #include <utility>
 
+#include "system/probe/invariant.h"
 #include "system/probe/probe.h"
 
 namespace replica {
 
 env::WaiterPtr<Proposals::Outcome> Proposals::add(env::Env& env, raft::Core::Proposed proposed) {
+  invariant(proposed.index > 0, "a proposal has its place in the log");
   auto waiter = std::make_shared<env::Waiter<Outcome>>(env);
   pending_[proposed.index] = {proposed.term, waiter};
   return waiter;
@@ -38,6 +40,7 @@ env::WaiterPtr<raft::ReadPoint> Reads::add(env::Env& env) {
 void Reads::ask(raft::Core& core) {
   if (!wanted_.empty()) {
     const std::uint64_t id = next_id_++;
+    invariant(!asked_.contains(id), "each question for the read index has an id of its own");
     asked_[id] = {ticks_, std::exchange(wanted_, {})};
     core.read_index(id);
   }
