@@ -5,6 +5,7 @@
 
 #include "system/lottery/protocol/entry_codec.h"
 #include "system/lottery/protocol/events.h"
+#include "system/probe/invariant.h"
 
 namespace lottery {
 namespace {
@@ -72,6 +73,9 @@ void LedgerMachine::apply(std::uint64_t index, std::uint64_t, std::string_view p
   EntryCommitted committed{static_cast<std::int64_t>(index), std::string(payload), node_};
   env_.emit(committed);
   std::vector<Reply> replies = state_->apply(to_entry(index, payload));
+  invariant(state_->applied_index() == committed.index,
+            "the database stands at the entry that was applied");
+  invariant(state_->durable_index() <= committed.index, "nothing is durable that was not applied");
   for (const RequestKey& request : state_->decided()) {
     outcomes_.decided(request);
   }
@@ -88,6 +92,8 @@ bool LedgerMachine::write_checkpoint(const env::DatabaseFile& file) {
     checkpoint_.emplace(books_, file);
   }
   state_->commit();
+  invariant(state_->durable_index() == state_->applied_index(),
+            "a checkpoint copies a committed database");
   if (!checkpoint_->go_on(checkpoint_pages_)) {
     return false;
   }

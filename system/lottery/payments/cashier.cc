@@ -5,6 +5,7 @@
 
 #include "system/lottery/payments/tracepoints.h"
 #include "system/lottery/protocol/events.h"
+#include "system/probe/invariant.h"
 #include "system/probe/probe.h"
 #include "system/probe/threshold.h"
 
@@ -147,6 +148,7 @@ std::optional<Command> Cashier::lease() {
 }
 
 void Cashier::take_leased(const env::Result<LedgerReply>& reply) {
+  invariant(leases_ > 0, "each lease is taken once");
   --leases_;
   probe::tracepoint(slots(SlotStep::Kind::released));
   take(reply);
@@ -212,6 +214,7 @@ void Cashier::start_checkouts() {
 }
 
 env::awaitable<void> Cashier::check_out(std::string purchase) {
+  invariant(!purchase.empty(), "a checkout is for a purchase");
   const env::Result<LedgerReply> known = co_await ledger_.money(purchase);
   const MoneyView money =
       known && known->status == 200 ? rpc::decode_known<MoneyView>(known->body) : MoneyView();
@@ -246,6 +249,7 @@ env::awaitable<void> Cashier::report(PaymentView payment, Standing standing) {
 }
 
 env::awaitable<Standing> Cashier::charge(PaymentView payment) {
+  invariant(payment.kind == "charge", "only a charge is confirmed or cancelled");
   Standing standing;
   if (payment.object.empty()) {
     standing = co_await ask(kMake, payment);
@@ -278,6 +282,7 @@ env::awaitable<Standing> Cashier::charge(PaymentView payment) {
 
 // It looks also the first time: a ledger that was restored does not know what it has sent.
 env::awaitable<Standing> Cashier::pay_back_or_out(PaymentView payment) {
+  invariant(payment.kind != "charge", "a charge is never sent as a refund or payout");
   const env::Instant handed_out = env_.now();
   Standing found = co_await ask(kLook, payment);
   const bool is_fresh = payment.kind == "refund" || env_.now() - handed_out < kPayoutIsFresh;
@@ -313,6 +318,18 @@ env::awaitable<std::optional<PaymentView>> Cashier::record(PaymentView payment, 
 }
 
 env::awaitable<Standing> Cashier::ask(Step step, PaymentView payment) {
+  invariant(!payment.payment.empty(), "the provider is asked under an idempotency key");
+  invariant(implies(step.name == kConfirm.name, !payment.object.empty()),
+            "a payment's id is stored before it is confirmed");
+  invariant(implies(step.name == kConfirm.name, payment.is_wanted),
+            "a charge that was given up is not confirmed");
+  invariant(implies(step.name == kCancel.name, !payment.object.empty()),
+            "only a charge that exists is cancelled");
+  invariant(
+      implies(step.name == kMake.name, implies(payment.kind == "charge", payment.object.empty())),
+      "a charge that has its id is not made again");
+  invariant(implies(step.name == kMake.name, implies(payment.kind != "charge", payment.is_wanted)),
+            "a refund or payout that has ended is not sent");
   if (step.name != kLook.name) {
     const ProviderAsked asked{std::string(step.name), payment.payment, payment.reference,
                               payment.object};

@@ -6,6 +6,7 @@
 #include "system/lottery/protocol/refusals.h"
 #include "system/lottery/rules/schema.h"
 #include "system/lottery/rules/stock.h"
+#include "system/probe/invariant.h"
 #include "system/probe/probe.h"
 
 namespace lottery {
@@ -22,6 +23,8 @@ BankCall call_of(const Purchase& purchase) {
   call.attempt = purchase.attempt;
   call.send = purchase.sends;
   call.not_after_us = purchase.not_after_us;
+  invariant(!call.key.empty(), "each call of the bank has a key");
+  invariant(call.attempt >= 1, "the bank is called only after a payment has begun");
   return call;
 }
 
@@ -50,16 +53,21 @@ Reply BankLane::run(const LeaseBankCalls& command, const LogPoint& at) {
     calls.calls.push_back(pays_out ? payouts_.hand_out(*payout++, command, at)
                                    : hand_out(*purchase++, command, at));
   }
+  invariant(std::ssize(calls.calls) <= limit, "a worker gets no more calls than it has asked for");
   return reply_with(200, calls);
 }
 
 BankCall BankLane::hand_out(Purchase& purchase, const LeaseBankCalls& lease, const LogPoint& at) {
+  invariant(awaits_charge(purchase) != (purchase.state == PurchaseState::refunding),
+            "the bank is called only for an open charge or refund");
+  invariant(purchase.call_due_us <= at.now_us, "a call is not handed out while its lease lasts");
   probe::hit_if<"bank_lane.lease_ran_out_during_the_call">(purchase.sends > 0);
   if (purchase.sends == 0) {
     purchase.not_after_us = last_execution_us(lease, at);
   }
   purchase.sends += 1;
   purchase.call_due_us = at.now_us + bank_lease_us(purchase.sends);
+  invariant(purchase.call_due_us > at.now_us, "a call that is handed out is leased");
   purchases_.save(purchase);
   return call_of(purchase);
 }
@@ -102,6 +110,9 @@ void BankLane::captured(Purchase& purchase, const LogPoint& at) {
 }
 
 void BankLane::start_refund(Purchase& purchase, std::string key, const LogPoint& at) {
+  invariant(purchase.state == PurchaseState::refunding,
+            "only a purchase that is being refunded gets a refund");
+  invariant(key != purchase.bank_key, "a refund has another key than its charge");
   purchase.refund_key = std::move(key);
   purchase.sends = 0;
   purchase.not_after_us = 0;
@@ -110,6 +121,7 @@ void BankLane::start_refund(Purchase& purchase, std::string key, const LogPoint&
 }
 
 void BankLane::capture_money(const Purchase& purchase) {
+  invariant(awaits_charge(purchase), "money is captured only for an open charge");
   books_.post(Ledger::money, {"capture:" + purchase.bank_key, clearing_account(purchase.bank_key),
                               suspense_account(purchase.id), purchase.price});
 }
@@ -125,6 +137,7 @@ void BankLane::declined(Purchase& purchase, const LogPoint& at) {
     const std::int64_t left_us = purchase.hold_deadline_us - purchase.charging_since_us;
     probe::hit_if<"bank_lane.charging_stopped_the_clock_of_the_hold">(at.now_us >=
                                                                       purchase.hold_deadline_us);
+    invariant(left_us > 0, "a hold had time left when its payment began");
     purchase.hold_deadline_us = at.now_us + left_us;
     purchase.state = PurchaseState::held;
   } else {
@@ -133,6 +146,7 @@ void BankLane::declined(Purchase& purchase, const LogPoint& at) {
     probe::hit<"bank_lane.attempts_used_up">();
   }
   purchases_.save(purchase);
+  invariant(!awaits_charge(purchase), "a declined charge is not sent again");
   complete_pay(purchase, refuse(Refusal::declined));
   if (purchase.state == PurchaseState::failed) {
     tell(purchase, "failed");
@@ -140,6 +154,7 @@ void BankLane::declined(Purchase& purchase, const LogPoint& at) {
 }
 
 void BankLane::complete_pay(const Purchase& purchase, const Reply& reply) {
+  invariant(!purchase.pay_key.empty(), "the outcome of a payment belongs to a request");
   keys_.complete(purchase.user, purchase.pay_key, reply);
 }
 
@@ -161,6 +176,7 @@ void BankLane::refunded(Purchase& purchase) {
     probe::hit<"bank_lane.refund_told_again">();
     return;
   }
+  invariant(purchase.first_ticket == 0, "a purchase that was given up has no tickets");
   books_.post(Ledger::money, {"refund:" + purchase.refund_key, suspense_account(purchase.id),
                               clearing_account(purchase.refund_key), purchase.price});
   purchase.state = PurchaseState::refunded;
@@ -241,6 +257,9 @@ Reply BankLane::run(const EndBankCalls& command, const LogPoint& at) {
   }
   EndedCalls ended;
   for (Purchase& purchase : purchases_.unanswered(command.as_of_us)) {
+    invariant(purchase.sends > 0, "only a call that was sent can be unanswered");
+    invariant(purchase.not_after_us <= command.as_of_us,
+              "a call is given up only when the bank can no longer execute it");
     if (purchase.state == PurchaseState::refunding) {
       probe::hit<"bank_lane.refund_never_executed">();
       ended.keys.push_back(purchase.refund_key);

@@ -1,5 +1,7 @@
 #include "system/lottery/rules/books.h"
 
+#include "system/probe/invariant.h"
+
 namespace lottery {
 namespace {
 
@@ -110,6 +112,8 @@ void Books::flush() {
       continue;
     }
     const Account& now = known.account;
+    invariant(now.debits_posted >= 0, "posted debits only grow");
+    invariant(now.credits_posted >= 0, "posted credits only grow");
     database_.run(
         "INSERT INTO accounts VALUES (?1, ?2, ?3, ?4, ?5, ?6) ON CONFLICT(id) DO UPDATE SET "
         "debits_pending = ?3, debits_posted = ?4, credits_pending = ?5, credits_posted = ?6",
@@ -128,6 +132,9 @@ std::optional<std::int64_t> Books::amount_of(std::string_view transfer) {
 }
 
 void Books::append(const Transfer& transfer, std::string_view state) {
+  invariant(!transfer.id.empty(), "a transfer has an id");
+  invariant(transfer.amount > 0, "a transfer moves a positive amount");
+  invariant(transfer.debit != transfer.credit, "a transfer is between two accounts");
   database_.run("INSERT INTO transfers(id, debit, credit, amount, state) VALUES (?1,?2,?3,?4,?5)",
                 transfer.id, transfer.debit, transfer.credit, transfer.amount, state);
 }
@@ -142,13 +149,22 @@ void Books::post(Ledger ledger, const Transfer& transfer) {
   append(transfer, "posted");
   changing(transfer.debit, ledger).debits_posted += transfer.amount;
   changing(transfer.credit, ledger).credits_posted += transfer.amount;
+  invariant(implies(is_limited(transfer.debit), known(transfer.debit).account.spare() >= 0),
+            "a posted transfer overdraws no limited account");
 }
 
 void Books::pend(Ledger ledger, const Transfer& transfer, const Account& debit) {
+  invariant(debit.id == transfer.debit, "the limit is checked on the account that is debited");
+  invariant(debit.debits_pending == known(debit.id).account.debits_pending,
+            "nothing was reserved on the account since it was read");
+  invariant(debit.debits_posted == known(debit.id).account.debits_posted,
+            "nothing was debited from the account since it was read");
   check_limit(transfer, debit);
   append(transfer, "pending");
   changing(transfer.debit, ledger).debits_pending += transfer.amount;
   changing(transfer.credit, ledger).credits_pending += transfer.amount;
+  invariant(implies(is_limited(transfer.debit), known(transfer.debit).account.spare() >= 0),
+            "a pending transfer overdraws no limited account");
 }
 
 void Books::resolve(std::string_view transfer, Resolution resolution) {
@@ -173,6 +189,8 @@ void Books::resolve(std::string_view transfer, Resolution resolution) {
   Account& credit = changing(pending.credit);
   credit.credits_pending -= pending.amount;
   credit.credits_posted += posted;
+  invariant(debit.debits_pending >= 0, "no more debits are resolved than were pending");
+  invariant(credit.credits_pending >= 0, "no more credits are resolved than were pending");
 }
 
 }  // namespace lottery

@@ -4,6 +4,7 @@
 #include <utility>
 
 #include "system/lottery/protocol/refusals.h"
+#include "system/probe/invariant.h"
 #include "system/probe/probe.h"
 
 namespace lottery {
@@ -46,6 +47,8 @@ Reply Disputes::run(const DecideDispute& command) {
     const std::int64_t free = std::max<std::int64_t>(0, books_.balance_of(dispute->user));
     const std::int64_t amount = std::min({command.take_back, dispute->amount, free});
     probe::hit_if<"disputes.taken_from_the_balance">(amount > 0);
+    invariant(amount >= 0, "a decision on a dispute gives the buyer nothing");
+    invariant(amount <= dispute->amount, "no more is taken back than was disputed");
     books_.post(Ledger::money, {"recover:" + dispute->dispute, wallet_account(dispute->user),
                                 std::string(kDisputesAccount), amount});
     dispute->decision = command.staff + ": " + command.reason;

@@ -6,6 +6,7 @@
 #include "system/lottery/rules/draw_numbers.h"
 #include "system/lottery/rules/merkle_tree.h"
 #include "system/lottery/rules/number_list.h"
+#include "system/probe/invariant.h"
 #include "system/probe/probe.h"
 
 namespace lottery {
@@ -87,6 +88,7 @@ Reply DrawResults::run(const SealDraw& command, const LogPoint& at) {
 // What nobody won in earlier draws of the series. Nothing is added later, so the pool is known
 // before the numbers are.
 void DrawResults::add_what_the_series_has(const Draw& draw) {
+  invariant(draw.state == DrawState::closed, "the pool is fixed before the draw is sealed");
   const std::string series = draws_.terms(draw.id).series;
   if (!series.empty()) {
     const std::string account = series_account(series);
@@ -147,6 +149,7 @@ Reply DrawResults::run(const PublishDraw& command, const LogPoint& at) {
   database_.run("UPDATE draw_results SET log_offset = ?2 WHERE draw = ?1", command.draw, at.index);
   draws_.move_to(*draw, DrawState::published);
   PublishedResult published{{}, read(*draw)};
+  invariant(!published.result.seed.empty(), "a result is published only after it was drawn");
   published.key = result_key(command.draw, published.result.seed);
   hide_numbers(published.result);
   outbox_.append(draw_topic(command.draw), "published", rpc::encode(published));

@@ -5,6 +5,7 @@
 #include <utility>
 
 #include "system/lottery/protocol/refusals.h"
+#include "system/probe/invariant.h"
 #include "system/probe/threshold.h"
 
 namespace lottery {
@@ -72,6 +73,9 @@ std::optional<Draw> Draws::read(std::string_view id) {
 }
 
 void Draws::insert(const Draw& draw, const DrawTerms& terms) {
+  invariant(draw.state == DrawState::open, "a draw begins open");
+  invariant(draw.capacity >= 1, "a draw has tickets");
+  invariant(draw.hold_ttl_us >= 1, "the holds of a draw last a while");
   database_.run(
       "INSERT INTO draws(id, sku, state, capacity, price, closes_at_us, hold_ttl_us, next_ticket, "
       "version, commitment, game, numbers_at_us) "
@@ -100,12 +104,15 @@ const DrawTerms& Draws::terms(std::string_view id) {
 }
 
 void Draws::amend(const Draw& draw) {
+  invariant(draw.state == DrawState::open, "price and end change only while a draw is open");
+  invariant(draw.price >= 0, "no draw has a negative price");
   known_.insert_or_assign(draw.id, draw);
   database_.run("UPDATE draws SET price = ?2, closes_at_us = ?3, version = ?4 WHERE id = ?1",
                 draw.id, draw.price, draw.closes_at_us, draw.version);
 }
 
 void Draws::move_to(Draw& draw, DrawState state) {
+  invariant(state > draw.state, "a draw never goes back");
   draw.state = state;
   known_.insert_or_assign(draw.id, draw);
   database_.run("UPDATE draws SET state = ?2 WHERE id = ?1", draw.id, name_of(state));
@@ -118,6 +125,7 @@ bool Draws::is_committed(std::string_view commitment) {
 }
 
 std::int64_t Draws::take_numbers(std::string_view id, std::int64_t count) {
+  invariant(count >= 1, "the numbers of tickets only grow");
   const std::int64_t first = sold(id) + 1;
   if (database_.run("UPDATE draws SET next_ticket = ?2 WHERE id = ?1", id, first + count) == 0) {
     throw store::Error(SQLITE_CORRUPT, "draw " + std::string(id) + " is missing");

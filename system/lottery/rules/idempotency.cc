@@ -6,6 +6,7 @@
 #include <string>
 #include <tuple>
 
+#include "system/probe/invariant.h"
 #include "system/probe/probe.h"
 #include "system/probe/threshold.h"
 
@@ -138,6 +139,10 @@ std::optional<IdempotencyRow> Idempotency::find(std::string_view user, std::stri
 
 void Idempotency::store(std::string_view user, std::string_view key, std::string_view request_hash,
                         const Outcome& outcome) {
+  invariant(!user.empty(), "a key belongs to a user");
+  invariant(!key.empty(), "a stored reply has a key");
+  invariant(implies(outcome.reply.status == 202, !outcome.purchase.empty()),
+            "an open reply names what it waits for");
   database_.run(
       "INSERT INTO idempotency(user, key, request_hash, status, body, purchase, attempt) "
       "VALUES (?1, ?2, ?3, ?4, ?5, ?6, ?7)",
@@ -148,6 +153,7 @@ void Idempotency::store(std::string_view user, std::string_view key, std::string
 }
 
 void Idempotency::complete(std::string_view user, std::string_view key, const Reply& reply) {
+  invariant(reply.status != 202, "a key is completed with a final reply");
   // A row of another key, which only shares the hash, is not changed.
   const bool completed = find_row(full_key(user, key), [&](std::int64_t number) {
     return database_.run(

@@ -4,6 +4,7 @@
 #include <utility>
 
 #include "system/lottery/protocol/refusals.h"
+#include "system/probe/invariant.h"
 #include "system/probe/probe.h"
 
 namespace lottery {
@@ -54,6 +55,7 @@ std::int64_t backoff_us(std::int64_t attempt) { return kJobBackoffBase_us << (at
 }  // namespace
 
 void Jobs::add(const NewJob& job, const LogPoint& at) {
+  invariant(!job.lane.empty(), "each job is in a lane");
   database_.run(
       "INSERT INTO jobs(id, entry, position, kind, lane, payload, state, attempt, token, due_us, "
       "reason) VALUES (?1, ?2, ?3, ?4, ?5, ?6, ?7, 0, 0, ?8, '')",
@@ -67,6 +69,9 @@ Reply Jobs::run(const LeaseJobs& command, const LogPoint& at) {
   JobViews leased{due_heads(at.now_us, limit, command.kinds)};
   for (JobView& job : leased.jobs) {
     probe::hit_if<"jobs.lease_ran_out">(job.token != 0);
+    invariant(job.state == kOpen, "only open jobs are leased");
+    invariant(job.due_us <= at.now_us, "a job is not handed out while its lease lasts");
+    invariant(at.token() != job.token, "each lease of a job has a token of its own");
     job.attempt += 1;
     job.token = at.token();
     job.due_us = at.now_us + lease_us(job);
@@ -86,6 +91,7 @@ void Jobs::park_used_up(std::int64_t now_us) {
   }
   for (JobView& job : used_up) {
     probe::hit<"jobs.attempts_used_up">();
+    invariant(job.attempt >= kMaxJobAttempts, "a job is parked only after its last attempt");
     job.state = kPoisoned;
     job.token = 0;
     job.reason = kLeaseRanOut;
@@ -188,6 +194,7 @@ Reply Jobs::run(const FailJob& command, const LogPoint& at) {
     return refuse(Refusal::superseded);
   }
   probe::hit<"jobs.failed">();
+  invariant(job->attempt >= 1, "only a job that was leased can fail");
   job->state = job->attempt < kMaxJobAttempts ? kOpen : kPoisoned;
   job->token = 0;
   job->reason = command.reason;
@@ -228,6 +235,7 @@ std::vector<JobView> Jobs::due_heads(std::int64_t now_us, std::size_t limit,
 }
 
 void Jobs::save(const JobView& job) {
+  invariant(implies(job.state == kPoisoned, job.token == 0), "nobody holds a parked job");
   database_.run(
       "UPDATE jobs SET state = ?2, attempt = ?3, token = ?4, due_us = ?5, reason = ?6 WHERE id = "
       "?1",
@@ -235,6 +243,7 @@ void Jobs::save(const JobView& job) {
 }
 
 void Jobs::write_receipt(const JobView& job, std::string_view text) {
+  invariant(job.state == kDone, "a receipt is written with the end of its job");
   database_.run("INSERT INTO receipts(purchase, text) VALUES (?1, ?2)", job.payload, text);
 }
 

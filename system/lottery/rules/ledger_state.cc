@@ -5,6 +5,7 @@
 #include "system/lottery/protocol/dispatch.h"
 #include "system/lottery/protocol/refusals.h"
 #include "system/lottery/rules/schema.h"
+#include "system/probe/invariant.h"
 #include "system/probe/probe.h"
 
 namespace lottery {
@@ -86,6 +87,8 @@ std::vector<Reply> LedgerState::carry_out(const Entry& entry) {
   if (!open_) {
     open_.emplace(database_);
   }
+  invariant(durable_index_ <= applied_index_, "only what was applied is committed");
+  invariant(now_us > 0, "every entry has a time");
   books_.begin();
   draws_.begin();
   keys_.begin();
@@ -101,6 +104,7 @@ std::vector<Reply> LedgerState::carry_out(const Entry& entry) {
     replies.push_back(run(command, at));
     ++at.position;
   }
+  invariant(replies.size() == entry.commands.size(), "each command has one reply");
   books_.flush();
   record_progress(database_, entry.index, now_us, purchases_.counts_as_text());
   applied_index_ = entry.index;
@@ -155,6 +159,7 @@ Reply LedgerState::run_once(const Keyed& command, const LogPoint& at, Room& room
     return reply_in(*row);
   }
   const Outcome outcome = room.execute(command, at);
+  invariant(outcome.reply.status >= 200, "a key is stored with a reply");
   keys_.store(command.user, command.key, hash, outcome);
   return outcome.reply;
 }

@@ -1,6 +1,7 @@
 #include "system/lottery/rules/locks.h"
 
 #include "system/lottery/protocol/refusals.h"
+#include "system/probe/invariant.h"
 #include "system/probe/probe.h"
 
 namespace lottery {
@@ -29,6 +30,8 @@ Reply Locks::run(const AcquireLock& command, const LogPoint& at) {
   probe::hit_if<"locks.taken_again_by_its_holder">(held.has_value() &&
                                                    held->owner == command.owner);
   const LockView granted{command.resource, command.owner, at.token(), at.now_us + command.ttl_us};
+  invariant(granted.token > held.value_or(LockView()).token, "fencing tokens only grow");
+  invariant(granted.expires_at_us > at.now_us, "a lock that is granted is live");
   database_.run(
       "REPLACE INTO locks(resource, owner, token, ttl_us, expires_at_us) "
       "VALUES (?1, ?2, ?3, ?4, ?5)",
@@ -43,6 +46,7 @@ Reply Locks::run(const RenewLock& command, const LogPoint& at) {
     return refuse(Refusal::not_holder);
   }
   set_expiry(*held, at.now_us + ttl_us(command.resource));
+  invariant(is_live(*held, at), "a lock that is renewed is live");
   return reply_with(200, *held);
 }
 
@@ -75,6 +79,7 @@ Reply Locks::run(const PutPlan& command, const LogPoint& at) {
     probe::hit<"locks.plan_superseded">();
     return refuse(Refusal::stale);
   }
+  invariant(next.generation >= current.generation, "the generation of a plan never falls");
   database_.run("REPLACE INTO plans(resource, generation, token, value) VALUES (?1, ?2, ?3, ?4)",
                 next.resource, next.generation, next.token, next.value);
   return reply_with(200, next);

@@ -4,6 +4,7 @@
 #include <utility>
 
 #include "system/lottery/protocol/refusals.h"
+#include "system/probe/invariant.h"
 #include "system/probe/probe.h"
 
 namespace lottery {
@@ -67,6 +68,7 @@ bool Movements::book(const RecordMovement& row, Payment& payment, const LogPoint
 }
 
 void Movements::post_once(std::string id, std::string account, bool comes_in, std::int64_t amount) {
+  invariant(amount >= 0, "the direction of a movement is not in its sign");
   if (amount == 0 || books_.amount_of(id)) {
     return;
   }

@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "system/lottery/protocol/refusals.h"
+#include "system/probe/invariant.h"
 #include "system/probe/probe.h"
 #include "system/probe/threshold.h"
 
@@ -17,6 +18,10 @@ void Outbox::append(std::string_view topic, std::string_view kind, std::string_v
   const std::int64_t sequence = last_sequence() + 1;
   const Last before = last_of(topic);
   const std::int64_t place = before.place + 1;
+  invariant(!topic.empty(), "a notification has a topic");
+  invariant(before.sequence < sequence,
+            "the notifications of a topic are in the order of the outbox");
+  invariant(place <= sequence, "a topic has no more notifications than the outbox");
   database_.run(
       "INSERT INTO outbox(sequence, topic, kind, payload, place, before) "
       "VALUES (?1, ?2, ?3, ?4, ?5, ?6)",

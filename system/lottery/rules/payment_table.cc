@@ -2,6 +2,8 @@
 
 #include <utility>
 
+#include "system/probe/invariant.h"
+
 namespace lottery {
 namespace {
 
@@ -17,6 +19,7 @@ std::vector<Payment> payments_in(store::Query row) {
 }  // namespace
 
 void Payment::end(std::string last_state) {
+  invariant(last_state != "OPEN", "a payment that has ended is not open");
   state = std::move(last_state);
   url.clear();
   due_us = 0;
@@ -44,6 +47,7 @@ bool PaymentTable::begin(const std::string& key, const std::string& reference,
   Payment payment{key, now_us, reference};
   payment.until_us = payment.kind() == "charge" ? now_us + terms.confirm_within_us : 0;
   payment.due_us = now_us;
+  invariant(payment.is_open(), "a new payment is due");
   save(payment);
   return true;
 }
@@ -60,6 +64,10 @@ void PaymentTable::end_charges_by(std::int64_t until_us) {
 }
 
 void PaymentTable::save(const Payment& payment) {
+  invariant(!payment.key.empty(), "a payment has an idempotency key");
+  invariant(!payment.reference.empty(), "a payment says what it is for");
+  invariant(implies(payment.state == "OPEN", payment.is_open()),
+            "an open payment is looked at again");
   database_.run("INSERT OR REPLACE INTO payments VALUES (?1, ?2, ?3, ?4, ?5, ?6, ?7, ?8, ?9, ?10)",
                 payment.key, payment.since_us, payment.reference, payment.state, payment.object,
                 payment.intent, payment.url, payment.until_us, payment.due_us, payment.sends);

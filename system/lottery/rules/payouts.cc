@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "system/lottery/protocol/refusals.h"
+#include "system/probe/invariant.h"
 #include "system/probe/probe.h"
 
 namespace lottery {
@@ -79,6 +80,7 @@ Outcome Payouts::execute(const Withdraw& command, const LogPoint& at) {
     return {refuse(Refusal::no_funds), "", 0};
   }
   const Account wallet = books_.account(wallet_account(command.user));
+  invariant(wallet.spare() >= command.amount, "no more is paid out than the wallet holds");
   Payout payout;
   payout.id = "w" + std::to_string(at.index) + "." + std::to_string(at.position);
   payout.entry = at.index;
@@ -118,6 +120,8 @@ Reply Payouts::run(const RecordPayout& command) {
 }
 
 void Payouts::end(Payout& payout, bool paid) {
+  invariant(payout.state == kPaying, "a payout ends once");
+  invariant(!payout.pay_key.empty(), "the outcome of a payout belongs to a request");
   books_.resolve(transfer_of(payout), paid ? Resolution::posted : Resolution::voided);
   payout.state = paid ? kPaid : kReturned;
   save(payout);
@@ -134,6 +138,8 @@ std::vector<std::string> Payouts::end_unanswered(std::int64_t as_of_us) {
   std::vector<std::string> keys;
   for (Payout& payout : read_payouts(database_.query(kUnansweredPayouts, as_of_us))) {
     probe::hit<"payouts.never_executed">();
+    invariant(payout.not_after_us <= as_of_us,
+              "a payout is returned only when the bank can no longer execute it");
     keys.push_back(payout.bank_key());
     end(payout, false);
   }
@@ -149,6 +155,9 @@ std::int64_t Payouts::first_not_after_us() {
 }
 
 BankCall Payouts::hand_out(Payout& payout, const LeaseBankCalls& lease, const LogPoint& at) {
+  invariant(payout.state == kPaying, "a payout that has ended is not sent");
+  invariant(payout.amount > 0, "a payout is of a positive amount");
+  invariant(payout.call_due_us <= at.now_us, "a payout is not handed out while its lease lasts");
   probe::hit_if<"payouts.call_repeated">(payout.sends > 0);
   if (payout.sends == 0) {
     payout.not_after_us = last_execution_us(lease, at);
@@ -171,6 +180,7 @@ bool Payouts::settle(const RecordSettlement& row) {
     probe::hit<"payouts.found_by_settlement">();
     end(*payout, true);
   }
+  invariant(payout->state == kPaid, "only a payout that was paid is settled");
   books_.post(Ledger::money, {"settle:" + row.key, clearing_account(row.key),
                               std::string(kSettledAccount), row.amount});
   return true;

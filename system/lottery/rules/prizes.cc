@@ -7,6 +7,7 @@
 #include "system/lottery/rules/games.h"
 #include "system/lottery/rules/number_list.h"
 #include "system/lottery/rules/prize_check.h"
+#include "system/probe/invariant.h"
 #include "system/probe/probe.h"
 
 namespace lottery {
@@ -20,6 +21,7 @@ std::string purse_of(const Draw& draw) {
 }  // namespace
 
 void Prizes::begin(Draw& draw, const LogPoint& at) {
+  invariant(draw.state == DrawState::published, "winners are sought only for published numbers");
   const Game game = draws_.terms(draw.id).game;
   for (std::size_t tier = 0; tier < game.tiers.size(); ++tier) {
     database_.run("INSERT INTO prizes(draw, tier, winners, amount) VALUES (?1, ?2, 0, 0)", draw.id,
@@ -75,6 +77,9 @@ bool Prizes::are_true(const RecordWins& command, const std::string& draw, std::i
 void Prizes::count(const std::string& draw, const RecordWins& command, std::int64_t known) {
   std::vector<std::int64_t> winners(static_cast<std::size_t>(kTiersMax));
   for (const Win& win : command.wins) {
+    invariant(win.ticket <= command.last, "a winner is among the tickets that were checked");
+    invariant(static_cast<std::size_t>(win.tier) < winners.size(),
+              "a win is in a tier that can exist");
     database_.run("INSERT INTO wins(draw, number, ticket, tier) VALUES (?1, ?2, ?3, ?4)", draw,
                   ++known, win.ticket, win.tier);
     winners[static_cast<std::size_t>(win.tier)] += 1;
@@ -102,6 +107,8 @@ Reply Prizes::run(const RecordWins& command, const LogPoint& at) {
   if (done.refused.has_value()) {
     return *done.refused;
   }
+  invariant(command.last > before.checked, "no ticket is checked twice");
+  invariant(command.last <= before.tickets, "only tickets that exist are checked");
   count(draw, command, before.wins);
   if (command.last < before.tickets) {
     probe::hit<"prizes.range_was_a_part">();
@@ -125,6 +132,7 @@ void Prizes::fix_amounts(const std::string& draw) {
   std::vector<TierResult> tiers = this->tiers(draw);
   divide_pool(draws_.terms(draw).game, books_.account(pool_account(draw)).spare(), tiers);
   for (std::size_t tier = 0; tier < tiers.size(); ++tier) {
+    invariant(tiers[tier].amount >= 0, "no prize is negative");
     database_.run("UPDATE prizes SET amount = ?3 WHERE draw = ?1 AND tier = ?2", draw,
                   static_cast<std::int64_t>(tier), tiers[tier].amount);
   }
@@ -137,6 +145,7 @@ Reply Prizes::run(const CreditPrizes& command, const LogPoint& at) {
     return *done.refused;
   }
   Draw draw = draws_.find(done.job.payload).value();
+  invariant(draw.state == DrawState::settling, "prizes are paid only when all winners are known");
   const Progress before = progress(draw.id);
   std::int64_t credited = before.credited;
   {
@@ -147,6 +156,7 @@ Reply Prizes::run(const CreditPrizes& command, const LogPoint& at) {
         "WHERE w.draw = ?1 AND w.number > ?2 ORDER BY w.number LIMIT ?3",
         draw.id, before.credited, std::clamp<std::int64_t>(command.limit, 1, kPrizesPerBatchMax));
     while (wins.step()) {
+      invariant(wins.integer(0) == credited + 1, "prizes are paid in order, each once");
       credited = wins.integer(0);
       const PrizeView prize{draw.id, wins.integer(1), wins.integer(2), wins.integer(4)};
       const std::string owner = wins.text(3);
@@ -157,6 +167,7 @@ Reply Prizes::run(const CreditPrizes& command, const LogPoint& at) {
       conduct_.count(owner, {0, 0, -prize.amount}, at);
     }
   }
+  invariant(credited <= before.wins, "no more prizes are paid than were won");
   database_.run("UPDATE draw_results SET credited = ?2 WHERE draw = ?1", draw.id, credited);
   if (credited < before.wins) {
     probe::hit<"prizes.batch_was_a_part">();
@@ -170,6 +181,8 @@ Reply Prizes::run(const CreditPrizes& command, const LogPoint& at) {
 // All prizes are paid. What is left of the pool goes to the next draw of the series, or to the
 // house; what is left of the reserve goes back to where it came from.
 void Prizes::settle(Draw& draw) {
+  invariant(draw.state >= DrawState::published,
+            "a draw is settled only after its result is public");
   const std::string series = draws_.terms(draw.id).series;
   const std::string pool = pool_account(draw.id);
   const std::string reserve = reserve_account(draw.id);
@@ -178,6 +191,8 @@ void Prizes::settle(Draw& draw) {
                               books_.account(pool).spare()});
   books_.post(Ledger::money, {"unreserve:" + draw.id, reserve, std::string(kCapitalAccount),
                               books_.account(reserve).spare()});
+  invariant(books_.account(pool).spare() == 0, "a settled draw has nothing left in its pool");
+  invariant(books_.account(reserve).spare() == 0, "a settled draw has nothing left in its reserve");
   draws_.move_to(draw, DrawState::settled);
   announce_prizes(draw, "settled");
 }

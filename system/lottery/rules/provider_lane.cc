@@ -4,6 +4,7 @@
 
 #include "system/lottery/protocol/refusals.h"
 #include "system/lottery/rules/stock.h"
+#include "system/probe/invariant.h"
 #include "system/probe/probe.h"
 
 namespace lottery {
@@ -28,6 +29,8 @@ bool is_sound(const RecordPayment& fact, std::string_view kind) {
 
 PaymentView view_of(const Payment& payment, const Purchase* purchase, const Payout* payout,
                     std::int64_t now_us) {
+  invariant(implies(purchase == nullptr, payout != nullptr),
+            "a payment is for a purchase or a payout");
   const bool is_given_up = payment.kind() == "charge" && purchase != nullptr &&
                            purchase->state != PurchaseState::charging;
   PaymentView view;
@@ -92,6 +95,8 @@ Reply ProviderLane::run(const LeasePayments& command, const LogPoint& at) {
   const std::int64_t limit = std::clamp<std::int64_t>(command.limit, 1, kMaxCallsPerLease);
   PaymentViews leased;
   for (Payment& payment : due(at.now_us, limit)) {
+    invariant(payment.is_open(), "only open payments are handed out");
+    invariant(payment.due_us <= at.now_us, "a payment is not handed out before it is due");
     if (payment.kind() == "payout" && payment.sends == 0) {
       payment.until_us = at.now_us + payments_.provider().keys_kept_us / 2;
     }
@@ -111,6 +116,8 @@ Reply ProviderLane::run(const LeasePayments& command, const LogPoint& at) {
     payments_.save(payment);
     leased.payments.push_back(std::move(call));
   }
+  invariant(std::ssize(leased.payments) <= limit,
+            "a cashier gets no more payments than it has asked for");
   return reply_with(200, leased);
 }
 
@@ -144,6 +151,7 @@ void ProviderLane::take(Payment& payment, const RecordPayment& fact, const LogPo
 
 // The intent of a provider's page has another id than the page, so a success counts under any id.
 void ProviderLane::take_charge(Payment& payment, const RecordPayment& fact, const LogPoint& at) {
+  invariant(payment.is_open(), "a charge that has ended stays as it is");
   if (payment.object.empty() && fact.state != "failed") {
     payment.object = fact.object;
     payment.state = "OPEN";
@@ -154,6 +162,9 @@ void ProviderLane::take_charge(Payment& payment, const RecordPayment& fact, cons
     payments_.save(payment);
     Purchase purchase = purchase_of(payment);
     probe::hit_if<"provider_lane.paid_after_the_deadline">(at.now_us >= payment.until_us);
+    invariant(!payment.intent.empty(),
+              "a charge that has succeeded can be found again for a refund");
+    invariant(purchase.bank_key == payment.key, "only the latest charge of a purchase is open");
     steps_.captured(purchase, at);
     if (purchase.state == PurchaseState::refunding) {
       begin_refund(purchase, payment, at);
@@ -170,6 +181,8 @@ void ProviderLane::take_charge(Payment& payment, const RecordPayment& fact, cons
 
 // A customer who has walked away gets no further attempt.
 void ProviderLane::end_unpaid(Payment& payment, const LogPoint& at) {
+  invariant(payment.is_open(), "a charge fails once, and never after it has succeeded");
+  invariant(payment.kind() == "charge", "only a charge ends unpaid");
   payment.end("FAILED");
   payments_.save(payment);
   Purchase purchase = purchase_of(payment);
@@ -185,6 +198,8 @@ void ProviderLane::end_unpaid(Payment& payment, const LogPoint& at) {
 }
 
 void ProviderLane::begin_refund(Purchase& purchase, const Payment& charge, const LogPoint& at) {
+  invariant(charge.state == "SUCCEEDED", "only what was charged is refunded");
+  invariant(charge.reference == purchase.id, "a refund is of the purchase's own charge");
   purchase.refund_key = "refund-" + purchase.id;
   purchase.call_due_us = kNeverDue_us;
   purchases_.save(purchase);
@@ -207,6 +222,7 @@ void ProviderLane::take_refund(Payment& payment, const RecordPayment& fact) {
   if (ends && payment.is_open()) {
     probe::hit_if<"provider_lane.refund_met_a_lost_dispute">(is_disputed);
     payment.end(is_disputed ? "DISPUTED" : "SUCCEEDED");
+    invariant(payment.key == purchase.refund_key, "a purchase has one refund at the provider");
     books_.post(Ledger::money,
                 {"refund:" + payment.key, suspense_account(purchase.id),
                  is_disputed ? std::string(kDisputesAccount) : clearing_account(payment.key),

@@ -6,6 +6,7 @@
 #include <utility>
 
 #include "system/lottery/rules/schema.h"
+#include "system/probe/invariant.h"
 
 namespace lottery {
 namespace {
@@ -63,6 +64,17 @@ const std::string kChargingByUser =
 
 bool is_under_way(PurchaseState state) {
   return state == PurchaseState::held || state == PurchaseState::charging;
+}
+
+// The steps of docs/reference/ledger-rules.md. A purchase may also stay as it is.
+bool may_follow(PurchaseState from, PurchaseState to) {
+  using enum PurchaseState;
+  static const std::set<std::pair<PurchaseState, PurchaseState>> kSteps{
+      {held, charging},       {held, confirmed},       {held, expired},
+      {charging, held},       {charging, confirmed},   {charging, failed},
+      {charging, abandoning}, {charging, cancelled},   {abandoning, refunding},
+      {refunding, refunded},  {abandoning, cancelled}};
+  return implies(from != to, kSteps.contains({from, to}));
 }
 
 Purchase read_purchase(const store::Query& row) {
@@ -151,6 +163,9 @@ std::optional<Purchase> PurchaseTable::find(std::string_view id) {
 }
 
 void PurchaseTable::insert(const Purchase& purchase) {
+  invariant(purchase.state == PurchaseState::held, "a purchase begins as a hold");
+  invariant(purchase.count >= 1, "a purchase is of at least one ticket");
+  invariant(purchase.price >= 0, "no price is negative");
   database_.run(
       "INSERT INTO purchases(id, entry, position, user, draw, sku, count, price, state, attempt, "
       "hold_deadline_us, charging_since_us, bank_key, card, pay_key, refund_key, call_due_us, "
@@ -163,6 +178,15 @@ void PurchaseTable::insert(const Purchase& purchase) {
 }
 
 void PurchaseTable::save(Purchase& purchase) {
+  invariant(may_follow(purchase.stored_state, purchase.state),
+            "a purchase takes only the steps of the saga");
+  invariant(purchase.attempt <= kMaxPayAttempts, "a purchase has no more attempts than allowed");
+  invariant((purchase.state == PurchaseState::confirmed) == (purchase.first_ticket > 0),
+            "a purchase has tickets if and only if it is confirmed");
+  invariant(implies(purchase.state == PurchaseState::charging, !purchase.bank_key.empty()),
+            "a charge has its key before it is sent");
+  invariant(implies(purchase.state == PurchaseState::refunding, !purchase.refund_key.empty()),
+            "a refund has its key before it is sent");
   if (purchase.state != purchase.stored_state) {
     count(purchase, purchase.stored_state, -1);
     count(purchase, purchase.state, 1);
@@ -179,6 +203,8 @@ void PurchaseTable::save(Purchase& purchase) {
 }
 
 void PurchaseTable::insert_tickets(const Purchase& purchase) {
+  invariant(purchase.state == PurchaseState::confirmed,
+            "tickets are issued only for a confirmed purchase");
   for (std::int64_t i = 0; i < purchase.count; ++i) {
     database_.run("INSERT INTO tickets(draw, number, purchase, owner) VALUES (?1, ?2, ?3, ?4)",
                   purchase.draw, purchase.first_ticket + i, purchase.id, purchase.user);

@@ -1,6 +1,7 @@
 #include "system/lottery/rules/saga.h"
 
 #include "system/lottery/protocol/refusals.h"
+#include "system/probe/invariant.h"
 #include "system/probe/probe.h"
 
 namespace lottery {
@@ -52,6 +53,9 @@ Outcome Saga::execute(const Hold& command, const LogPoint& at) {
   purchase.price = command.count * draw->price;
   purchase.draw_version = draw->version;
   purchase.hold_deadline_us = at.now_us + draw->hold_ttl_us;
+  invariant(purchase.count <= kMaxTicketsPerPurchase,
+            "a hold is for no more tickets than one may buy");
+  invariant(purchase.hold_deadline_us > at.now_us, "a new hold has time left");
   stock_.hold(*draw, purchase, stock);
   purchases_.insert(purchase);
   return done(201, purchase);
@@ -114,6 +118,8 @@ Outcome Saga::execute(const Spend& command, const LogPoint& at) {
   if (books_.balance_of(command.user) < purchase->price) {
     return refused(Refusal::no_funds);
   }
+  invariant(purchase->state == PurchaseState::held, "the balance pays only for what is held");
+  invariant(purchase->user == command.user, "a balance pays only for its owner");
   books_.post(Ledger::money,
               {"balance:" + purchase->id, wallet, suspense_account(purchase->id), purchase->price});
   sale_.complete(*purchase, at);
@@ -121,6 +127,10 @@ Outcome Saga::execute(const Spend& command, const LogPoint& at) {
 }
 
 Outcome Saga::start_payment(Purchase& purchase, const Pay& command, const LogPoint& at) {
+  invariant(purchase.state == PurchaseState::held, "a payment begins only for a hold");
+  invariant(purchase.user == command.user, "a purchase is paid by its own user");
+  invariant(at.now_us < purchase.hold_deadline_us, "a payment begins only while the hold lasts");
+  invariant(purchase.attempt < kMaxPayAttempts, "a hold has an attempt left");
   purchase.state = PurchaseState::charging;
   purchase.attempt += 1;
   purchase.bank_key = "charge-" + purchase.id + "-" + std::to_string(purchase.attempt);
@@ -171,12 +181,15 @@ Reply Saga::run(const EndPayments& command, const LogPoint& at) {
 }
 
 void Saga::end_hold(Purchase& purchase, Resolution resolution) {
+  invariant(purchase.state == PurchaseState::held, "a hold does not end while it is being paid");
+  invariant(resolution != Resolution::posted, "a hold that ends unpaid sells nothing");
   books_.resolve(hold_transfer(purchase.id), resolution);
   purchase.state = PurchaseState::expired;
   purchases_.save(purchase);
 }
 
 void Saga::abandon(Purchase& purchase) {
+  invariant(purchase.state == PurchaseState::charging, "only a payment under way is given up");
   books_.resolve(hold_transfer(purchase.id), Resolution::voided);
   purchase.state = PurchaseState::abandoning;
   purchases_.save(purchase);
@@ -189,6 +202,7 @@ Reply Saga::run(const ExpireHolds&, const LogPoint& at) {
   std::vector<Purchase> due = purchases_.due_holds(at.now_us, -1);
   for (Purchase& purchase : due) {
     probe::hit<"saga.hold_ran_out">();
+    invariant(purchase.hold_deadline_us <= at.now_us, "no hold expires before its time");
     end_hold(purchase, Resolution::expired);
   }
   return reply_count("expired", static_cast<std::int64_t>(due.size()));
@@ -219,6 +233,7 @@ Reply Saga::run(const CloseDraw& command) {
 
 void Saga::close(const std::string& draw) {
   Draw closing = draws_.find(draw).value();
+  invariant(closing.state == DrawState::open, "a sale ends once");
   draws_.move_to(closing, DrawState::closed);
   for (Purchase& purchase : purchases_.live_of(draw)) {
     if (purchase.state == PurchaseState::held) {

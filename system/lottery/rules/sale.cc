@@ -2,13 +2,18 @@
 
 #include "system/lottery/protocol/refusals.h"
 #include "system/lottery/rules/stock.h"
+#include "system/probe/invariant.h"
 
 namespace lottery {
 
 void Sale::complete(Purchase& purchase, const LogPoint& at) {
+  invariant(purchase.first_ticket == 0, "a purchase gets its tickets once");
+  invariant((purchase.state == PurchaseState::held) != (purchase.state == PurchaseState::charging),
+            "only a live hold is sold");
   books_.resolve(hold_transfer(purchase.id), Resolution::posted);
   const std::int64_t pool = purchase.price * kPoolSharePercent / 100;
   const std::int64_t house = purchase.price - pool;
+  invariant(pool <= purchase.price, "the pool gets no more than the price");
   books_.post(Ledger::money, {"pool:" + purchase.id, suspense_account(purchase.id),
                               pool_account(purchase.draw), pool});
   books_.post(Ledger::money, {"house:" + purchase.id, suspense_account(purchase.id),

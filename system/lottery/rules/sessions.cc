@@ -1,6 +1,7 @@
 #include "system/lottery/rules/sessions.h"
 
 #include "system/lottery/protocol/refusals.h"
+#include "system/probe/invariant.h"
 #include "system/probe/probe.h"
 
 namespace lottery {
@@ -44,6 +45,8 @@ void Sessions::note(std::string session, std::string data) {
 }
 
 void Sessions::save(const SessionView& session) {
+  invariant(session.version >= 1, "a stored session has a version");
+  invariant(!session.user.empty(), "a stored session has an owner");
   database_.run(
       "INSERT INTO sessions(id, user, version, data) VALUES (?1, ?2, ?3, ?4) "
       "ON CONFLICT(id) DO UPDATE SET version = excluded.version, data = excluded.data",

@@ -1,6 +1,7 @@
 #include "system/lottery/rules/stock.h"
 
 #include "system/lottery/rules/games.h"
+#include "system/probe/invariant.h"
 #include "system/probe/probe.h"
 
 namespace lottery {
@@ -68,6 +69,9 @@ std::optional<Stock::Offer> Stock::offer(const Draw& draw, const std::string& sk
 }
 
 void Stock::hold(const Draw& draw, const Purchase& purchase, const Account& stock) {
+  invariant(draw.state == DrawState::open, "tickets are held only in an open draw");
+  invariant(purchase.draw == draw.id, "tickets are held in the draw of their purchase");
+  invariant(stock.spare() >= purchase.count, "no more tickets are held than are left");
   const std::string& sku = stock_sku(draw, purchase.sku);
   if (draw.game == kNumbered && books_.account(stock.id).credits_posted == 0) {
     probe::hit<"stock.first_hold_of_a_number">();
