@@ -4,6 +4,7 @@
 
 #include "simnet/digest.h"
 #include "simnet/random.h"
+#include "system/probe/invariant.h"
 
 namespace simnet {
 
@@ -31,6 +32,7 @@ DiskStatus Disk::open(std::string_view file, OpenMode mode, DiskHandle& into) {
       renames_.push_back({{}, found->first, found->second.live});
     }
   }
+  invariant(found->second.live != nullptr, "a handle is of a file that exists");
   into.close();
   into.disk_ = this;
   into.file_ = found->second.live;
@@ -116,6 +118,7 @@ void Disk::power_loss(const Draw& draw) {
     cut_write_ = {};
   }
   options_.ordered_names ? resolve_ordered_names(draw) : resolve_renames(draw);
+  invariant(renames_.empty(), "a power loss decides every pending rename");
   for (auto it = entries_.begin(); it != entries_.end();) {
     const std::uint64_t key = hash_bytes(it->first);
     resolve_entry(it->second, draw, key);
@@ -245,6 +248,7 @@ DiskStatus Disk::begin_io(std::string_view call, std::string_view file) {
 
 DiskStatus Disk::inject(FaultRate& rate, std::string_view purpose, std::string_view file,
                         DiskStatus failure) {
+  invariant(faulty(), "no error is injected while faults are off");
   bool fails = false;
   if (rate.spare > 0) {
     --rate.spare;
@@ -262,6 +266,8 @@ DiskStatus Disk::inject(FaultRate& rate, std::string_view purpose, std::string_v
 }
 
 DiskStatus Disk::make_room(const detail::StoredFile& file, std::uint64_t growth) {
+  invariant(faulty(), "a disk is full only while faults are on");
+  invariant(growth > 0, "only a file that grows needs room");
   if (faults_.capacity_bytes != 0 && bytes_used() + growth > faults_.capacity_bytes) {
     ++stats_.injected_errors;
     return DiskStatus::no_space;
@@ -270,12 +276,14 @@ DiskStatus Disk::make_room(const detail::StoredFile& file, std::uint64_t growth)
 }
 
 bool Disk::sync_lies() {
+  invariant(faulty(), "no sync lies while faults are off");
   stats_.lied_syncs += faults_.lying_sync ? 1U : 0U;
   return faults_.lying_sync;
 }
 
 bool Disk::read_medium(const detail::StoredFile& file, std::uint64_t offset,
                        std::span<std::byte> into) {
+  invariant(faulty(), "no read is damaged while faults are off");
   return !faults_.strikes_reads() ||
          file.damage.read(file.image, hash_bytes(file.name), faults_, offset, into, stats_);
 }

@@ -7,6 +7,7 @@
 
 #include "simnet/ppm.h"
 #include "simnet/random.h"
+#include "system/probe/invariant.h"
 
 namespace simnet {
 namespace {
@@ -43,6 +44,7 @@ void DiskDamage::write_back(const FileImage& image, std::uint64_t key, const Dis
 void DiskDamage::strike(const FileImage& image, std::uint64_t key, std::uint32_t sector,
                         const DiskFaults& faults, DiskStats& stats) {
   const std::size_t bytes = image.sector_bytes();
+  invariant(sector * bytes < image.size(), "only a sector of the file is struck");
   const Bytes fresh = sector_of(image.live(), sector * bytes, bytes);
   const std::uint64_t hash = place_and_content(sector, fresh);
   const auto struck = [&](std::string_view purpose, std::uint32_t ppm) {
@@ -51,6 +53,7 @@ void DiskDamage::strike(const FileImage& image, std::uint64_t key, std::uint32_t
   const auto found = sectors_.find(sector);
   Bytes old =
       found != sectors_.end() ? found->second : sector_of(image.durable(), sector * bytes, bytes);
+  invariant(old.size() == bytes, "damage is kept as whole sectors");
   if (struck("lost_write", faults.lost_write_ppm)) {
     ++stats.lost_writes;
     sectors_[sector] = std::move(old);
@@ -89,6 +92,7 @@ bool DiskDamage::read(const FileImage& image, std::uint64_t key, const DiskFault
   }
   const std::size_t bytes = image.sector_bytes();
   const std::size_t end = offset + into.size();
+  invariant(end <= image.size(), "nothing beyond the file is read from the medium");
   for (std::size_t begin = offset / bytes * bytes; begin < end; begin += bytes) {
     const auto sector = static_cast<std::uint32_t>(begin / bytes);
     if (image.is_dirty(sector)) {

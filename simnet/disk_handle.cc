@@ -5,6 +5,7 @@
 #include "simnet/digest.h"
 #include "simnet/disk.h"
 #include "simnet/vfs_shm.h"
+#include "system/probe/invariant.h"
 
 namespace simnet {
 
@@ -68,6 +69,7 @@ DiskStatus DiskHandle::write(std::uint64_t offset, std::span<const std::byte> fr
         (file_->image.size() + sector_bytes - 1) / sector_bytes * sector_bytes;
     if (offset < room && room < end) {
       took = static_cast<std::size_t>(room - offset);
+      invariant(took < from.size(), "a write that finds the disk full is short");
       file_->image.write(offset, from.first(took));
       file_->written_in = epoch_;
     }
@@ -133,6 +135,7 @@ DiskStatus DiskHandle::write_back(bool with_name) {
                                faulty ? &disk_->faults_ : nullptr, disk_->stats_);
     }
     hash = file_->image.sync(static_cast<bool>(disk_->hooks_.on_sync));
+    invariant(file_->image.unsynced_sectors() == 0, "an honest sync leaves nothing dirty");
     if (with_name) {
       disk_->sync_entry_of(*file_);
     }
@@ -165,6 +168,7 @@ DiskStatus DiskHandle::lock(LockLevel wanted) {
 }
 
 DiskStatus DiskHandle::unlock(LockLevel wanted) {
+  invariant(wanted <= LockLevel::shared, "a lock is lowered to shared or none");
   if (const DiskStatus status = begin(); status != DiskStatus::ok) {
     return status;
   }

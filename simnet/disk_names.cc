@@ -1,10 +1,12 @@
 // The directory of a disk: when names become durable, and what a power loss makes of the others.
 #include "simnet/disk.h"
 #include "simnet/random.h"
+#include "system/probe/invariant.h"
 
 namespace simnet {
 
 void Disk::unlink(Entries::iterator entry) {
+  invariant(entry->second.live != nullptr, "only a name that exists is removed");
   if (options_.ordered_names) {
     renames_.push_back({entry->first, {}, nullptr});
   }
@@ -95,6 +97,7 @@ void Disk::resolve_entry(Entry& entry, const Draw& draw, std::uint64_t key) {
   } else {
     entry = {};
   }
+  invariant(entry.live == entry.durable, "after a power loss a name is what the medium has");
 }
 
 }  // namespace simnet

@@ -5,6 +5,7 @@
 #include <utility>
 
 #include "simnet/prefetch.h"
+#include "system/probe/invariant.h"
 
 namespace simnet {
 namespace {
@@ -21,6 +22,7 @@ EventQueue::~EventQueue() {
 }
 
 Time EventQueue::next_time() {
+  invariant(size_ > 0, "only a queue with entries has a next time");
   if (line_next_ < line_.size()) {
     return now_;
   }
@@ -31,6 +33,7 @@ Time EventQueue::next_time() {
 }
 
 EventQueue::Item EventQueue::pop() {
+  invariant(size_ > 0, "only a queue with entries is popped");
   Item item{};
   pop_until(Time::max(), item);
   return item;
@@ -61,6 +64,7 @@ bool EventQueue::pop_until(Time until, Item& item) {
 
 EventQueue::Item EventQueue::pop_line() {
   const Item item = line_[line_next_++];
+  invariant(item.at == now_, "the line has only tasks of the present moment");
   if (line_next_ == line_.size()) {
     line_.clear();
     line_next_ = 0;
@@ -74,6 +78,8 @@ EventQueue::Item EventQueue::pop_line() {
 EventQueue::Item EventQueue::pop_front() {
   const Item item = front_.back();
   front_.pop_back();
+  invariant(item.at > now_, "the front has only later tasks, so time never goes back");
+  invariant(line_.empty(), "time goes on only when all tasks of a moment have run");
   now_ = item.at;
   look_ahead();
   while (!front_.empty() && front_.back().at == now_) {
@@ -114,6 +120,7 @@ void EventQueue::prefetch_rest(const Entries& entries) const {
 }
 
 void EventQueue::add(Time at, Task& task) {
+  invariant(at >= now_, "no task is added for the past");
   ++size_;
   task.add_entry();
   if (at == now_) {
@@ -136,6 +143,8 @@ void EventQueue::add_to_front(Item item) {
 }
 
 void EventQueue::add_to_levels(Item item) {
+  invariant(ticks(item.at) >= front_end_, "what is due within the front's span is in the front");
+  invariant(ticks(item.at) > base_, "the levels have only what comes after their base");
   const std::uint64_t difference = ticks(item.at) ^ base_;
   const int level = (63 - std::countl_zero(difference)) / kDigit_bits;
   const std::size_t slot = (ticks(item.at) >> (level * kDigit_bits)) % kSlots;
@@ -167,6 +176,7 @@ void EventQueue::split_front() {
 // not.
 void EventQueue::refill() {
   while (front_.empty()) {
+    invariant(levels_occupied_ != 0, "an entry that is counted is in some slot");
     const int level = std::countr_zero(levels_occupied_);
     const Level& lowest = *levels_[static_cast<std::size_t>(level)];
     take_slot(level, static_cast<std::size_t>(std::countr_zero(lowest.occupied)));
@@ -176,6 +186,8 @@ void EventQueue::refill() {
 void EventQueue::take_slot(int level, std::size_t slot) {
   Level& from = *levels_[static_cast<std::size_t>(level)];
   Entries& entries = from.slots[slot];
+  invariant(front_.empty(), "a slot becomes the front only when that is used up");
+  invariant(!entries.empty(), "a slot that is marked has entries");
   from.occupied &= ~(std::uint64_t{1} << slot);
   if (from.occupied == 0) {
     levels_occupied_ &= ~(1U << level);
@@ -280,6 +292,7 @@ void EventQueue::sweep() {
     }
   }
   spent_ = 0;
+  invariant(size_ >= line_.size() - line_next_ + front_.size(), "every entry is counted");
 }
 
 }  // namespace simnet

@@ -11,6 +11,7 @@
 #include <cstring>
 
 #include "simnet/random.h"
+#include "system/probe/invariant.h"
 
 namespace simnet {
 namespace {
@@ -84,6 +85,8 @@ void FileImage::truncate(std::size_t size) {
     }
   }
   live_.resize(size);
+  invariant(implies(truncated_, truncated_to_ <= live_.size()),
+            "a pending truncation is the shortest that the file has been");
 }
 
 std::uint64_t FileImage::sync(bool with_hash) {
@@ -98,6 +101,7 @@ std::uint64_t FileImage::sync(bool with_hash) {
       ++run;
     }
     const std::size_t begin = std::size_t{dirty_[i]} << sector_shift_;
+    invariant(begin < live_.size(), "a dirty sector lies within the file");
     const std::size_t count = std::min(run << sector_shift_, live_.size() - begin);
     put(durable_, begin, std::span(live_).subspan(begin, count));
     if (with_hash) {
@@ -108,6 +112,8 @@ std::uint64_t FileImage::sync(bool with_hash) {
   durable_.resize(live_.size());
   abandoned_ = abandoned_ && live_ != durable_;
   clear_dirty();
+  invariant(has_durable_content() != abandoned_,
+            "after a sync only what a failed one gave up is at risk");
   return with_hash ? hash : 0;
 }
 
@@ -115,6 +121,7 @@ void FileImage::abandon(bool revert) {
   abandoned_ = abandoned_ || (!revert && !dirty_.empty());
   for (const std::uint32_t sector : dirty_) {
     const std::size_t begin = std::size_t{sector} << sector_shift_;
+    invariant(begin < live_.size(), "a sector that is given up lies within the file");
     const std::size_t count = std::min(sector_bytes(), live_.size() - begin);
     // Data beyond a pending truncation no longer belongs to the file.
     const std::size_t medium =
@@ -142,6 +149,7 @@ std::vector<std::uint32_t> FileImage::power_loss(const Draw& draw, std::uint64_t
   live_ = durable_;
   abandoned_ = false;
   clear_dirty();
+  invariant(has_durable_content(), "after a power loss a file is what the medium has");
   return written;
 }
 
@@ -155,6 +163,8 @@ FileImage::Outcome FileImage::resolve_size(const Draw& draw, std::uint64_t key) 
     if (truncated_) {
       durable_.resize(std::min(durable_.size(), truncated_to_));
     }
+    invariant(durable_.size() <= live_.size(),
+              "without a pending truncation a file has only grown");
     const std::size_t grown = live_.size() - durable_.size();
     switch (below(draw("size", key, 0), 4)) {
       case 0:
@@ -206,11 +216,15 @@ bool FileImage::resolve_sector(const Draw& draw, std::uint64_t key, std::uint32_
   } else {
     ++fates.kept;
   }
+  invariant(begin + count <= durable_.size(),
+            "a sector that survives lies within the surviving file");
+  invariant(begin + count <= live_.size(), "only what was written survives");
   std::memcpy(durable_.data() + begin, live_.data() + begin, count);
   return true;
 }
 
 void FileImage::mark_dirty(std::size_t first, std::size_t last) {
+  invariant(last <= UINT32_MAX, "the number of a sector fits into 32 bits");
   if (last / kBitsPerWord >= dirty_bits_.size()) {
     dirty_bits_.resize(last / kBitsPerWord + 1);
   }

@@ -4,6 +4,7 @@
 #include <utility>
 
 #include "simnet/world.h"
+#include "system/probe/invariant.h"
 
 namespace simnet {
 namespace {
@@ -66,6 +67,7 @@ void Host::boot_at(Time at) {
 }
 
 void Host::start_process() {
+  invariant(!up(), "a host runs one process at a time");
   ++incarnation_;
   ++world_.statistics().boots;
   streams_.clear();
@@ -86,6 +88,7 @@ void Host::start_process() {
 }
 
 void Host::post(std::function<void()> work) {
+  invariant(up(), "work is posted only to a process that runs");
   auto task = std::make_unique<FunctionTask<decltype(work)>>(std::move(work));
   task->host = id_;
   context_->post(std::move(task));
@@ -127,6 +130,7 @@ void Host::lose_power() {
 }
 
 void Host::end_process() {
+  invariant(up(), "a process ends once");
   if (world_.tap() != nullptr) {
     world_.tap()->on_process(world_.now(), id_, false);
   }

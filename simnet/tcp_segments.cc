@@ -6,6 +6,7 @@
 #include "simnet/host.h"
 #include "simnet/tcp.h"
 #include "simnet/world.h"
+#include "system/probe/invariant.h"
 
 namespace simnet {
 
@@ -40,6 +41,7 @@ bool TcpEnd::receive(const Packet& segment) {
   while (stack_ != nullptr && !early_.empty() && early_.begin()->first == next_receive_) {
     const Packet next = std::move(early_.begin()->second);
     early_.erase(early_.begin());
+    invariant(early_bytes_ >= next.size(), "segments that came early are counted");
     early_bytes_ -= next.size();
     if (!take_in_order(next)) {
       return false;
@@ -49,6 +51,7 @@ bool TcpEnd::receive(const Packet& segment) {
 }
 
 bool TcpEnd::take_in_order(const Packet& segment) {
+  invariant(segment.sequence == next_receive_, "a connection delivers in order, each segment once");
   ++next_receive_;
   if (segment.type == Packet::Type::data && segment.size() == 0) {
     return true;  // a probe
@@ -123,6 +126,7 @@ void TcpEnd::acknowledged(std::uint64_t sequence) {
   while (!unacknowledged_.empty() && unacknowledged_.front().received) {
     unacknowledged_.drop_front();
   }
+  invariant(freed <= unacknowledged_bytes_, "no more is acknowledged than was sent");
   unacknowledged_bytes_ -= freed;
   continue_write();
   forget_if_done();

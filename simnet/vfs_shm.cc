@@ -1,5 +1,7 @@
 #include "simnet/vfs_shm.h"
 
+#include "system/probe/invariant.h"
+
 namespace simnet {
 
 std::byte* VfsShm::region(std::size_t index, std::size_t bytes, bool create) {
@@ -22,6 +24,8 @@ void VfsShmUser::leave() {
 }
 
 bool VfsShmUser::lock(int first, int count, bool exclusive) {
+  invariant(joined(), "only who has mapped the memory locks it");
+  invariant(first + count <= VfsShm::kLocks, "a lock of the shared memory exists");
   for (int i = first; i < first + count; ++i) {
     const VfsShm::Lock& lock = memory_->locks_[static_cast<std::size_t>(i)];
     const bool mine = (exclusive_ >> i & 1) != 0;
@@ -49,6 +53,7 @@ void VfsShmUser::unlock(int first, int count) {
     VfsShm::Lock& lock = memory_->locks_[static_cast<std::size_t>(i)];
     const std::uint32_t bit = 1U << i;
     lock.shared -= (shared_ & bit) != 0 ? 1 : 0;
+    invariant(lock.shared >= 0, "a shared lock is released once");
     lock.exclusive = lock.exclusive && (exclusive_ & bit) == 0;
     shared_ &= ~bit;
     exclusive_ &= ~bit;

@@ -5,6 +5,7 @@
 #include <utility>
 
 #include "simnet/recycling.h"
+#include "system/probe/invariant.h"
 
 namespace simnet {
 namespace {
@@ -85,6 +86,8 @@ bool World::step_until(Time until) {
     return false;
   }
   Task& task = *item.task;
+  invariant(item.at >= now_, "virtual time never goes back");
+  invariant(item.at <= until, "no task runs beyond the time that was asked for");
   now_ = item.at;
   if (task.spent()) {
     queue_.forget_spent();
