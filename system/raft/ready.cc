@@ -21,8 +21,8 @@ Ready Core::Impl::ready() {
   invariant(applied_ <= handed_, "only what was handed out is applied");
   invariant(hard_.term >= log_.last_term(), "no entry is of a later term than the node");
   invariant(hard_.term >= handed_hard_.term, "the term never falls");
-  invariant(implies(handed_hard_.vote !=
-                    kNobody, implies(hard_.term == handed_hard_.term, hard_.vote == handed_hard_.vote)),
+  invariant(implies(hard_.term == handed_hard_.term,
+                    implies(hard_.vote != handed_hard_.vote, handed_hard_.vote == kNobody)),
             "a node votes once in a term");
   invariant(leads() == (leader_ == options_.id), "only a leader takes itself for the leader");
   invariant(implies(leads(), log_.last_term() == hard_.term),
