@@ -63,7 +63,6 @@ TEST(Corpus, EveryTraceHoldsToday) {
 
 TEST(Corpus, EveryTraceIsDescribed) {
   const Json bugs = faults::read_json_file(DRAWPROOF_SOURCE_DIR "/properties/bugs.json").at("bugs");
-  std::ptrdiff_t planted = 0;
   for (const fs::path& file : corpus()) {
     const Trace trace = read(file);
     const std::string name = file.filename().string();
@@ -72,18 +71,15 @@ TEST(Corpus, EveryTraceIsDescribed) {
     const bool of_a_bug = std::ranges::any_of(bugs, [&](const Json& bug) {
       return name == bug["id"].get<std::string>() + "-" + bug["name"].get<std::string>() + ".json";
     });
-    planted += of_a_bug ? 1 : 0;
-    if (of_a_bug) {
-      EXPECT_TRUE(trace.verdict.outcome == traces::Outcome::safety_violated ||
-                  trace.verdict.outcome == traces::Outcome::liveness_violated)
-          << name;
-    }
+    EXPECT_TRUE(of_a_bug) << name << ": a fixed defect gets a scripted test instead";
+    EXPECT_TRUE(trace.verdict.outcome == traces::Outcome::safety_violated ||
+                trace.verdict.outcome == traces::Outcome::liveness_violated)
+        << name;
   }
   // One for each whose failure is a violation: an abort or two digests leave nothing to shrink.
-  EXPECT_EQ(planted, std::ranges::count_if(bugs, [](const Json& bug) {
+  EXPECT_EQ(std::ssize(corpus()), std::ranges::count_if(bugs, [](const Json& bug) {
               return bug["caught_by"][0] != "abort" && bug["caught_by"][0] != "determinism";
             }));
-  EXPECT_GE(static_cast<std::ptrdiff_t>(corpus().size()), planted + 3);
 }
 
 }  // namespace

@@ -141,7 +141,7 @@ TEST_F(RaftSafetyTest, ACommittedEntryLostInARestart) {
   EXPECT_FALSE(holds());
 }
 
-// Elections, seed 519: a leader of term 3 replaced entries of node 4, whose power went before it
+// A leader of term 3 replaced entries of node 4, whose power went before it
 // could say so; then the leader of term 4 committed what was replaced.
 TEST_F(RaftSafetyTest, AnEntryReplacedBeforeItWasCommittedMayBeMissing) {
   commit_what_node_4_lost();

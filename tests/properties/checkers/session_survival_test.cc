@@ -91,7 +91,7 @@ TEST_F(SessionSurvivalTest, AVersionThatGoesBack) {
   EXPECT_FALSE(holds());
 }
 
-// Power is cut between the commit of the books and the event; seed 1626 of `elections`.
+// Power is cut between the commit of the books and the event.
 TEST_F(SessionSurvivalTest, AWriteThatNoReplicaToldOf) {
   put(1, "x");
   stage.commit({lottery::SessionPut{"ann", "cart", 2, "y"}});

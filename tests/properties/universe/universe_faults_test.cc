@@ -167,6 +167,18 @@ TEST(UniverseFaults, LogTimeGoesOnWhenASilentVoterIsBack) {
   }
 }
 
+// It may vote only when all others have answered, and one of them is down until the faults end.
+TEST(UniverseFaults, TheEndWaitsForAReplicaThatHasLostItsVote) {
+  Scenario scenario = small();
+  scenario.duration_s = 80;
+  for (std::uint64_t seed = 1; seed <= 4; ++seed) {
+    const Report report = run(scenario, seed,
+                              plan_of({on({"ledger-2"}, Kind::crash, 72'000, 8'000),
+                                       on(kOne, Kind::disk_loss, 73'000, 1'000)}));
+    EXPECT_EQ(report.verdict, Verdict::holds) << seed;
+  }
+}
+
 bool harms_some_seed(const std::vector<Fault>& faults) {
   for (std::uint64_t seed = 1; seed <= 60; ++seed) {
     if (run(small(), seed, plan_of(faults)).verdict != Verdict::holds) {

@@ -44,6 +44,8 @@ class RegisterMachine final : public replica::StateMachine {
   void apply(std::uint64_t index, std::uint64_t term, std::string_view payload) override;
   bool write_checkpoint(const env::DatabaseFile& file) override;
   void restore(const env::DatabaseFile& checkpoint) override;
+  bool is_sound(const env::DatabaseFile&) override { return !finds_snapshots_damaged; }
+  bool finds_snapshots_damaged = false;
 
   std::uint64_t hash() const { return hash_; }
   // Errors: store::Error, also when a row is not what was written.

@@ -216,5 +216,26 @@ TEST(SnapshotInstall, AFollowerCatchesUpSoonAfterItsDiskIsRepaired) {
   }
 }
 
+// The sender's disk may have returned wrong bytes, which the hash of the transfer then covers.
+TEST(SnapshotInstall, ADamagedOneIsRefusedAndItsReceiverGoesOn) {
+  Cluster cluster(1, {.clients = 2});
+  ASSERT_TRUE(cluster.run_until([&] { return cluster.leader() != 0; }, seconds(20)));
+  const std::uint64_t id = cluster.leader() % 3 + 1;
+  cluster.host(id).stop(simnet::StopKind::process);
+  const std::uint64_t before = cluster.safety.committed();
+  ASSERT_TRUE(
+      cluster.run_until([&] { return cluster.safety.committed() > before + 60; }, seconds(60)));
+  cluster.host(id).boot();
+  while (cluster.machine(id) == nullptr) {
+    ASSERT_TRUE(cluster.world.step());
+  }
+  cluster.machine(id)->finds_snapshots_damaged = true;
+  cluster.run_for(seconds(10));
+  ASSERT_EQ(cluster.safety.snapshots(), 0u);
+  EXPECT_TRUE(cluster.world.fail_stops().empty());
+  cluster.machine(id)->finds_snapshots_damaged = false;
+  EXPECT_TRUE(cluster.run_until([&] { return cluster.safety.snapshots() > 0; }, seconds(12)));
+}
+
 }  // namespace
 }  // namespace replica_test

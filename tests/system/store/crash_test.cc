@@ -165,5 +165,27 @@ TEST(CrashOfATransaction, ByAnIoError) {
   strike_everywhere(prepare, transact, fail_from);
 }
 
+// A commit that has failed half-way may be whole in the page cache alone.
+TEST(CrashOfATransaction, WhatTheNextProcessReadsOutlastsAPowerLoss) {
+  bool struck = true;
+  for (std::uint64_t call = 1; struck; ++call) {
+    for (std::uint64_t seed = 1; seed <= 4; ++seed) {
+      Machine machine(512);
+      {
+        Database database(machine.file());
+        prepare(database);
+        fail_from(machine.disk(), call);
+        code_of([&] { transact(database); });
+        struck = machine.disk().stats().injected_errors != 0;
+        machine.disk().process_crash();
+      }
+      machine.disk().set_faults({});
+      const std::uint64_t read = hash_of(machine);
+      machine.lose_power(seed);
+      EXPECT_EQ(hash_of(machine), read) << "call " << call;
+    }
+  }
+}
+
 }  // namespace
 }  // namespace store_tests

@@ -21,7 +21,7 @@ std::uint64_t digest_without(std::uint64_t seed) {
 }
 
 TEST(Collector, ChangesNothing) {
-  for (const std::uint64_t seed : {1, 2, 14}) {
+  for (const std::uint64_t seed : {1, 2, 3}) {
     EXPECT_EQ(Watched(seed).report.digest, digest_without(seed)) << seed;
   }
 }

@@ -136,5 +136,14 @@ TEST_F(MaintenanceTest, AGroupThatACrashLeftIncompleteIsCompleted) {
   EXPECT_EQ(ask("add", 1).body, R"({"voters":[1,2,3],"learners":[4]})");
 }
 
+TEST_F(MaintenanceTest, CallersFindALeaderThatBeganAsALearner) {
+  ask("promote", 4);
+  for (const std::int64_t voter : {1, 2, 3}) {
+    ask("remove", voter);
+    ask("add", voter);
+  }
+  EXPECT_EQ(ask("add", 3).body, R"({"voters":[4],"learners":[1,2,3]})");
+}
+
 }  // namespace
 }  // namespace lottery_test

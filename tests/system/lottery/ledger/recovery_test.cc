@@ -85,5 +85,41 @@ TEST(LedgerRecovery, ALeaderNoticesThatItsClockIsTheLastWrongOne) {
   EXPECT_EQ(ahead_s(), 0);
 }
 
+TEST(LedgerRecovery, TwoWrongClocksAmongThreeThatAnswerDoNotMoveLogTime) {
+  const LedgerMembers members{{1, "ledger", false},
+                              {2, "second", false},
+                              {3, "third", false},
+                              {4, "fourth", false},
+                              {5, "fifth", false}};
+  ServicesWorld world;
+  run_busy_ledger(world, members);
+  const std::string leader =
+      rpc::decode<ReplicaView>(world.query({"replica", "", "", "stale", 0, 0}).body).leader;
+  LedgerMembers others = members;
+  std::erase_if(others, [&](const LedgerMember& member) { return member.host == leader; });
+  world.host(others.at(0).host).stop(simnet::StopKind::process);
+  world.host(others.at(1).host).stop(simnet::StopKind::process);
+  world.host(others.at(2).host).clock().jump_wall(std::chrono::hours(1));
+  world.host(leader).clock().jump_wall(std::chrono::hours(1));
+  const std::size_t before = world.committed.size();
+  world.run_for(seconds(20));
+  ASSERT_GT(world.committed.size(), before + 10);
+  EXPECT_LT(decode_entry(world.committed.back().payload).now_us,
+            env::to_unix_us(world.probe().wall_now()) + 1'000'000);
+}
+
+// Otherwise an edge would go on waiting there for news.
+TEST(LedgerRecovery, AReplicaThatHearsNothingFromItsLeaderHasNoNews) {
+  ServicesWorld world;
+  run_busy_ledger(world, {{1, "second", false}, {2, "ledger", true}});
+  const LedgerQuery news{"news", "", "", "stale", 0, INT32_MAX};
+  ASSERT_EQ(world.query(news).status, 200);
+  world.host("second").stop(simnet::StopKind::process);
+  world.run_for(milliseconds(800));
+  const simnet::Time asked = world.world.now();
+  EXPECT_EQ(world.query(news).status, 503);
+  EXPECT_LT(world.world.now() - asked, milliseconds(50));
+}
+
 }  // namespace
 }  // namespace lottery_test

@@ -133,6 +133,16 @@ TEST_F(BankCallsTest, TheAgreedTimeCountsFromTheLaterOfLogTimeAndTheBanksClock) 
   }
 }
 
+// A buyer waits for as long, after the worker that had the call has crashed.
+TEST_F(BankCallsTest, ACallComesBackWithinTwelveSecondsHoweverOftenItWasSent) {
+  charging("h");
+  for (int send = 1; send <= 6; ++send) {
+    const Reply reply = ledger.run(LeaseBankCalls{"w", 100, 0});
+    EXPECT_EQ(rpc::decode<BankCalls>(reply.body).calls.size(), 1U) << send;
+    ledger.now_us += 12'000'000;
+  }
+}
+
 TEST_F(BankCallsTest, ACallIsRepeatedForTheAgreedTimeOnly) {
   charging("h");
   const std::int64_t first_us = ledger.now_us;
