@@ -1,6 +1,9 @@
 // A trial's own words, tables and simpler steps.
 #include <gtest/gtest.h>
 
+#include <boost/asio/post.hpp>
+
+#include "simnet/executor.h"
 #include "system/probe/invariant.h"
 #include "traces/trial/findings.h"
 #include "traces/trial/play.h"
@@ -19,7 +22,8 @@ class Lift : public trial::Scene {
   void act(const trial::Step& step) override {
     const int kilograms = step.with.at("kilograms");
     if (step.what == "jump") {
-      host_.post([kilograms] { invariant(kilograms < 100, "the cable holds"); });
+      boost::asio::post(host_.executor(),
+                        [kilograms] { invariant(kilograms < 100, "the cable holds"); });
       return;
     }
     run_.happened(host_, "lift.loaded", step.with);
