@@ -168,7 +168,8 @@ DiskStatus DiskHandle::lock(LockLevel wanted) {
 }
 
 DiskStatus DiskHandle::unlock(LockLevel wanted) {
-  invariant(wanted <= LockLevel::shared, "a lock is lowered to shared or none");
+  invariant(implies(wanted < held_, wanted <= LockLevel::shared),
+            "a lock is lowered to shared or none");
   if (const DiskStatus status = begin(); status != DiskStatus::ok) {
     return status;
   }

@@ -39,7 +39,7 @@ const Module kModules[] = {
       "system/lottery/backoffice/calendar.h", "system/lottery/machines/machines.h", "system/script",
       "system/store", "system/replica/log.h", "system/input", "system/lottery/rules",
       "system/lottery/bank/bank_books.h", "system/lottery/payments/payment_options.h",
-      "system/lottery/auditor/auditor.h", "system/lottery/accounts"},
+      "system/lottery/auditor/auditor.h", "system/lottery/accounts", kInvariant},
      {"boost", "sodium.h", "sqlite3.h"}},
     {"system/serve/commands",
      {"system/serve", "system/env", "system/real", "system/rpc", "system/input", kInvariant,

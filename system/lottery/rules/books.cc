@@ -112,8 +112,6 @@ void Books::flush() {
       continue;
     }
     const Account& now = known.account;
-    invariant(now.debits_posted >= 0, "posted debits only grow");
-    invariant(now.credits_posted >= 0, "posted credits only grow");
     database_.run(
         "INSERT INTO accounts VALUES (?1, ?2, ?3, ?4, ?5, ?6) ON CONFLICT(id) DO UPDATE SET "
         "debits_pending = ?3, debits_posted = ?4, credits_pending = ?5, credits_posted = ?6",

@@ -1,4 +1,5 @@
 #include "system/serve/backup/remains.h"
+#include "system/probe/invariant.h"
 
 #include <algorithm>
 #include <filesystem>
@@ -51,6 +52,8 @@ class RemainsReader {
     } catch (const store::Error& error) {
       found_.problems.push_back(file + ": " + error.what());
     } catch (const rpc::CodecError& error) {
+      found_.problems.push_back(file + ": " + error.what());
+    } catch (const probe::BrokenInvariant& error) {  // the log may not belong to this database
       found_.problems.push_back(file + ": " + error.what());
     }
   }

@@ -112,6 +112,11 @@ Reconciled go_on_alone(const std::string& folder, lottery::LedgerState& ledger,
   constexpr std::size_t kEntriesPerRecord = 4096;
   replica::Log log(on_disk(folder + "/log"), {});
   const raft::Term term = log.recover(ledger.applied_index()).hard_state.term + 1;
+  if (log.head().last_index < static_cast<raft::Index>(ledger.applied_index())) {
+    throw StartError("the log of this backup ends at entry " +
+                     std::to_string(log.head().last_index) + ", expected " +
+                     std::to_string(ledger.applied_index()) + " or later. Restore another backup");
+  }
   std::vector<raft::Entry> entries;
   const auto add = [&](std::int64_t index, raft::EntryKind kind, std::string data) {
     entries.push_back({static_cast<raft::Index>(index), term, kind, std::move(data)});
