@@ -4,7 +4,7 @@
 //
 // Most properties say what must never happen, and what must be true in the end. They are content
 // with an edge that never uses a server again, or a worker whose dropped work somebody else
-// repairs. The properties of this folder demand that each part does its own work, and in time.
+// repairs. The properties that use this file demand that each part does its own work, and in time.
 //
 // Limits:
 // - S40 and L14 to L17 judge a universe only until its first fault strikes, because a fault excuses

@@ -19,7 +19,7 @@ namespace properties {
 struct Setup {
   std::int64_t admissions = 0;  // into the sale in ten seconds; 0: there is no waiting room
   std::int64_t requests_per_server = 0;  // per second, that the planner must reckon with
-  // Replicas tick or app servers work so slowly that the deadlines of properties/duties do not fit.
+  // Replicas tick or app servers work so slowly that the deadlines of before_faults.h do not fit.
   bool is_slow = false;
   // The workload is smaller than the scenario says, so the planner's past draws mislead it.
   bool lacks_users = false;

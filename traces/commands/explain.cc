@@ -62,7 +62,10 @@ std::optional<std::string> why(const System& system, const ExplainOptions& optio
       json["trace"] = options.file;
       return traces::indented(json);
     }
-    const std::string opening = system.opening(small ? small->sizes : "", options.brief);
+    const std::string opening =
+        system.conventions().opens_with_sizes ? (small ? small->sizes + "\n" : "")
+        : options.brief ? "The smallest run found that fails in the same way:\n\n"
+                        : "";
     return fmt::format("{}{}\nSee it         {} view {}   ({})\n", opening,
                        to_text(explanation, terminal::paper_width(), colour),
                        quoted(system.program), quoted(options.file),

@@ -49,11 +49,10 @@ int conclude(Replayed replayed, bool verify) {
 void add_shown(CLI::App& command, Shown& shown) {
   command.add_option("--from", shown.from,
                      "Print nothing that happens before this virtual second; default: the start");
-  command.add_option(
-      "--until", shown.until,
-      "Print nothing that happens after this virtual second, and perhaps stop the run\n"
-      "at the next whole second; default: the end");
-  command.add_option("--follow", shown.follow, "Print only what concerns this host, user or id");
+  command.add_option("--until", shown.until,
+                     "Print nothing that happens after this virtual second; default: the end");
+  command.add_option("--follow", shown.follow,
+                     "Print only lines with this text, such as the name of a machine");
   command
       .add_option("--color", shown.color,
                   "Colour the output: always, never, or auto, which means on a terminal unless\n"

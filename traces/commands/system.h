@@ -40,6 +40,7 @@ struct Conventions {
   bool names_files_only = false;   // and says nothing else of a file that it has written
   bool shrinks_any_trace = false;  // also one that holds, and with the budget 0
   bool needs_findings = false;     // it is an error if the trace of a failure cannot be kept
+  bool opens_with_sizes = false;   // an explanation begins with System::sizes()
 };
 
 struct System {
@@ -55,7 +56,7 @@ struct System {
   bool is_trial = false;  // chooses the conventions()
 
   Conventions conventions() const {
-    return is_trial ? Conventions{true, true, true, true} : Conventions();
+    return is_trial ? Conventions{true, true, true, true, true} : Conventions();
   }
 
   // `text`: what run_of() has made.
@@ -103,10 +104,6 @@ struct System {
   // Lines about what is left of a recipe. `whole`: nothing more could be left out.
   virtual std::string sizes(const traces::RecipeSize& before, const traces::RecipeSize& after,
                             bool whole) const = 0;
-  // What stands above an explanation. `sizes`: of shrinking; empty: there was none.
-  virtual std::string opening(const std::string& sizes, bool /*brief*/) const {
-    return sizes.empty() ? "" : sizes + "\n";
-  }
   // Runs both, and says where they part; empty: nowhere. Null: the user has interrupted it.
   virtual std::optional<std::string> parting(const terminal::TraceFile& a,
                                              const terminal::TraceFile& b) const = 0;

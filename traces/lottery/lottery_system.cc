@@ -117,9 +117,6 @@ struct Lottery final : commands::System {
     }
     return text;
   }
-  std::string opening(const std::string& /*sizes*/, bool brief) const override {
-    return brief ? "The smallest run found that fails in the same way:\n\n" : "";
-  }
   std::optional<std::string> parting(const terminal::TraceFile& a,
                                      const terminal::TraceFile& b) const override {
     const auto again = [this](const terminal::TraceFile& file, const char* shown_as) {

@@ -193,6 +193,11 @@ void add_replay(CLI::App& program, const commands::System& system, Action& actio
     return replay(system, *options, trace);
   };
   CLI::App* replay = &commands::add_replay(program, system, *options, action, run);
+  replay->get_option("--until")->description(
+      "Print nothing that happens after this virtual second, and stop the run at the\n"
+      "next whole second; default: the end");
+  replay->get_option("--follow")->description(
+      "Print only what concerns this host, purchase, user or key");
   replay->add_option(
       "--break", options->break_at,
       "Stop at one event, given by its number or as HOST:NAME[:N], the N-th event\n"

@@ -2,7 +2,7 @@
 // per theme.
 const colour = {};
 const COLOUR_NAMES = ["ground", "paper", "lane", "lane-other", "ink", "soft", "line", "grid", "accent", "accent-soft", "bad", "bad-soft", "good", "mark",
-  ...EVENT_CATEGORIES, "request", "call", "replication", "vote", "connect", "machine", "network", "clock", "disk",
+  "source-0", "source-1", "source-2", "source-3", "source-4", "request", "call", "replication", "vote", "connect", "machine", "network", "clock", "disk",
   "service", "down", "state-0", "state-1", "state-2", "state-3", "leader"];
 
 function read_colours() {

@@ -40,7 +40,7 @@ function overview_picture(width, height) {
     pen.fillRect(x(span.from), 4, Math.max(2, x(span.until) - x(span.from)), 10);
   }
   const density = event_density(Math.max(1, Math.floor(width / 2))), most = density.reduce((a, b) => Math.max(a, b), 1);
-  pen.fillStyle = colour.raft;
+  pen.fillStyle = colour["source-4"];
   pen.globalAlpha = 0.55;
   density.forEach((count, column) => { const tall = Math.sqrt(count / most) * (height - 22); pen.fillRect(column * 2, height - tall - 2, 1.6, tall); });
   pen.globalAlpha = 1;

@@ -1,5 +1,5 @@
 // Events by which the properties see whether edges and workers do what they promise
-// (properties/duties).
+// (properties/evidence/before_faults.h).
 #pragma once
 
 #include <boost/describe.hpp>

@@ -1,4 +1,4 @@
-# Included into the build of an earlier release (tests/release/earlier). It adds the target `servers`: that release's
+# Included into the build of an earlier release (tests/e2e/release/earlier). It adds the target `servers`: that release's
 # commands `serve` and `cluster`, from its unchanged sources. An upgrade runs no others, and the simulator with its
 # commands would take twice as long to compile.
 function(add_servers)

@@ -6,6 +6,7 @@
 #include "system/lottery/protocol/money.h"
 #include "traces/lottery/witness/narration.h"
 #include "traces/story/in_order.h"
+#include "traces/text.h"
 
 namespace witness {
 namespace {
@@ -13,8 +14,10 @@ namespace {
 using story::Table;
 using Cells = std::vector<std::string>;
 
+constexpr std::size_t kAll = 1000;  // rows
+
 Table draws_table(const story::Story& story) {
-  Table table{"Draws", {"draw", "state", "tickets", "numbers", "prizes paid"}};
+  Table table{"Draws", {"draw", "state", "tickets", "numbers", "prizes paid"}, {}, kAll};
   for (const story::DrawChange& it : story.draws) {
     const std::string paid =
         it.prizes == 0 ? "" : std::to_string(it.paid) + " of " + std::to_string(it.prizes);
@@ -86,21 +89,21 @@ Table purchases_table(const story::Story& story) {
 
 // Also adds the sum of each kind to `money`.
 Table bank_table(const story::Story& story, Table& money) {
-  Table table{.title = "Bank", .columns = {"row", "kind", "key", "amount"}, .most = 6};
+  Table table{.title = "Bank", .columns = {"second", "kind", "key", "amount"}, .most = 6};
   std::map<std::string, std::int64_t> sums;
   for (const story::BankRow& it : story.bank) {
-    table.rows.push_back(
-        {it.at_us,
-         std::to_string(table.rows.size()),
-         {std::to_string(it.sequence), it.kind, it.key, lottery::money(it.amount)}});
+    table.rows.push_back({it.at_us,
+                          std::to_string(table.rows.size()),
+                          {fmt::format("{:.3f}", traces::seconds(it.at_us)), it.kind, it.key,
+                           lottery::money(it.amount)}});
     const std::string sum = "bank: " + it.kind;
     money.rows.push_back({it.at_us, sum, {sum, lottery::money(sums[sum] += it.amount)}});
   }
   return table;
 }
 
-// Accounts are added up by family: those of tickets for each draw, those of money over all users
-// and purchases.
+// Accounts of tickets are added up for each draw, and those of users and purchases over all of
+// them.
 void add_accounts(const story::Story& story, Table& tickets, Table& balances, Table& money) {
   std::map<std::string, story::AccountChange> before;
   std::map<std::string, story::AccountChange> sums;
@@ -110,7 +113,10 @@ void add_accounts(const story::Story& story, Table& tickets, Table& balances, Ta
     const std::string owner = of.substr(0, of.find_first_of(",]"));
     const bool is_stock = family == "STOCK" || family == "SOLD" || family == "MINT";
     const story::AccountChange was = std::exchange(before[it.account], it);
-    story::AccountChange& sum = sums[is_stock ? family + owner : family];
+    const bool is_merged =
+        family == "WALLET" || family == "DEBT" || family == "SUSPENSE" || family == "CLEARING";
+    const std::string& name = is_merged ? family : it.account;
+    story::AccountChange& sum = sums[is_stock ? family + owner : name];
     sum.posted += it.posted - was.posted;
     sum.incoming += it.incoming - was.incoming;
     sum.outgoing += it.outgoing - was.outgoing;
@@ -127,7 +133,7 @@ void add_accounts(const story::Story& story, Table& tickets, Table& balances, Ta
                               false,
                               {sold, held, free}});
     } else if (it.posted != was.posted) {
-      money.rows.push_back({it.at_us, family, {family, lottery::money(sum.posted)}});
+      money.rows.push_back({it.at_us, name, {name, lottery::money(sum.posted)}});
     }
     if (family == "WALLET") {
       balances.rows.push_back(
@@ -143,9 +149,9 @@ void add_accounts(const story::Story& story, Table& tickets, Table& balances, Ta
 }  // namespace
 
 std::vector<Table> tables_of(const story::Story& story) {
-  Table tickets{"Tickets", {"draw", "sold", "held", "free", "minted"}};
+  Table tickets{"Tickets", {"draw", "sold", "held", "free", "minted"}, {}, kAll};
   Table balances{"Balances of users", {"user", "can spend", "being paid out"}};
-  Table money{.title = "Money", .columns = {"accounts", "balance"}, .most = 40};
+  Table money{.title = "Money", .columns = {"accounts", "balance"}, .most = kAll};
   add_accounts(story, tickets, balances, money);
   Table bank = bank_table(story, money);
   story::in_order(money.rows, &Table::Row::at_us);
