@@ -138,7 +138,7 @@ std::span<const PropertyRow> property_rows() {
        "a finished purchase is CONFIRMED, paid its price and has its tickets, or none of the three",
        make_property<SettlementOfPurchases>},
       {"S5", "balanced-ledger", "The ledger's accounts are wrong",
-       "debits equal credits, posted sums only grow, and the books equal the fold of the log",
+       "debits equal credits, posted sums only grow, and the database equals the fold of the log",
        make_property<Conservation>},
       {"S6", "no-overdraft", "An account went below zero",
        "limited accounts never go below zero, pending included", make_property<NoOverdraft>},
@@ -228,7 +228,7 @@ std::span<const PropertyRow> property_rows() {
       {"S28", "admission-stays", "A user who was in the sale was sent to the queue",
        "who has been let into the sale is never sent to the queue", make_property<NeverSentBack>},
       {"S29", "shown-price", "A buyer pays another price than the one that was shown",
-       "a buyer is sold tickets at the price that he was shown, or not at all",
+       "a buyer is sold tickets at the price that was shown, or not at all",
        make_property<ShownPrice>},
       {"S30", "audit-trail", "The auditor's journal is not what the ledger announced",
        "the auditor's records equal the ledger's outbox, and have all that the auditor "

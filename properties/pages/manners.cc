@@ -47,7 +47,7 @@ void Manners::on_event(simnet::Time at, const env::EventRef& event, const Eviden
     Page& page = pages_[left->user];
     page.has_left_the_queue = true;
     expect(page.was_told_to_wait, at,
-           [&] { return left->user + "'s page does not say that he is in the queue"; });
+           [&] { return left->user + "'s page does not say that they are in the queue"; });
   } else if (event.as<traffic::RequestRefused>() != nullptr) {
     was_overloaded_ = true;
   }
@@ -71,9 +71,9 @@ void Manners::on_status(simnet::Time at, const lottery::PageStatus& said, const 
          complain("and has not said that it is under way"));
   if (said.status == "waiting") {
     page.was_told_to_wait = true;
-    expect(queued_.contains(said.user), at, complain("and no edge has put him in the queue"));
+    expect(queued_.contains(said.user), at, complain("and no edge has put them in the queue"));
   } else if (said.status == "given_up") {
-    expect(said.what == "pay" || page.has_left_the_queue, at, complain("and he still wants it"));
+    expect(said.what == "pay" || page.has_left_the_queue, at, complain("and they still want it"));
   } else if (said.status == "error") {
     expect(!outside.is_untouched() || outside.setup().is_slow || was_overloaded_ ||
                at < simnet::Time(kToOpen),
@@ -102,7 +102,7 @@ void Manners::judge_balance(simnet::Time at, const std::string& user, const Refe
   const std::int64_t has = reference.state().books().account(account::wallet(user)).free();
   expect(shown <= has, at, [&] {
     return user + "'s page still shows a balance of " + lottery::money(shown) +
-           " after his order, and he has " + lottery::money(has);
+           " after their order, and they have " + lottery::money(has);
   });
 }
 

@@ -44,7 +44,7 @@ void MessagesShown::judge_account_link(simnet::Time at, const lottery::PlayerRea
              (may_lack_it || past_.was_balance(read.user, balance)),
          at, [&] {
            return page_text::name_of(read) + " has the link \"" + link +
-                  "\", which does not tell his name and his balance";
+                  "\", which does not tell the user's name and balance";
          });
 }
 
@@ -53,7 +53,7 @@ void MessagesShown::judge_payment(simnet::Time at, const lottery::PlayerRead& re
                                   const Reference& reference) {
   const std::string news = page_text::between(read.text, "Status: ");
   expect(!news.empty(), at,
-         [&] { return page_text::name_of(read) + " announces nothing after he has paid"; });
+         [&] { return page_text::name_of(read) + " announces nothing after the payment"; });
   if (!news.starts_with("All tickets are paid")) {
     return;
   }

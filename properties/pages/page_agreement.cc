@@ -82,7 +82,7 @@ void PageAgreement::judge_cart(simnet::Time at, const std::string& user,
   const std::int64_t sent = std::max<std::int64_t>(1, users_[user].cart_version);
   expect(stored >= sent, at, [&] {
     return user + "'s page says that version " + std::to_string(sent) +
-           " of his cart is stored, and the ledger has " +
+           " of their cart is stored, and the ledger has " +
            (stored == 0 ? "none" : "version " + std::to_string(stored));
   });
 }
@@ -96,7 +96,7 @@ void PageAgreement::judge_balance(simnet::Time at, const lottery::PageShowedBala
       showed.amount == 0 || balances_[account::wallet(showed.user)].contains(showed.amount);
   expect(has_had || (showed.open > 0 && may_be_pending), at, [&] {
     return showed.user + "'s page shows a balance of " + lottery::money(showed.amount) +
-           ", which he has never had";
+           ", which they have never had";
   });
 }
 
@@ -109,7 +109,7 @@ void PageAgreement::at_end(const FinalState& final, const Reference& reference) 
   }
   for (const auto& user : users_) {
     expect(user.second.open_orders == 0, final.at, [&] {
-      return user.first + "'s page still marks his balance as pending, although all is at rest";
+      return user.first + "'s page still marks the balance as pending, although all is at rest";
     });
   }
 }

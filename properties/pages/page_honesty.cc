@@ -67,7 +67,7 @@ void PageHonesty::on_event(simnet::Time at, const env::EventRef& event, const Ev
     const Key key(replied->user, replied->key);
     expect(replied->operation != "hold" || announced_.contains(key), at, [&] {
       return replied->user + "'s page asked for tickets under " + replied->key +
-             ", which is no key of anything that he wants";
+             ", which is no key of anything that they want";
     });
     if (replied->status < 300 && replied->status != 202) {
       done_.insert(key);
@@ -83,7 +83,7 @@ void PageHonesty::on_event(simnet::Time at, const env::EventRef& event, const Ev
     const std::int64_t has = evidence.reference.state().books().account(wallet).free();
     expect(showed->amount <= has + unknown_to_page(showed->user, at), at, [&] {
       return showed->user + "'s page shows a balance of " + lottery::money(showed->amount) +
-             ", and he can spend " + lottery::money(has);
+             ", and they can spend " + lottery::money(has);
     });
   }
 }

@@ -37,8 +37,8 @@ void ShownResults::judge_message(simnet::Time at, const lottery::PageShowed& sho
                                   showed.body.find("\"balance\":") != std::string::npos;
   expect(is_right, at, [&] {
     return showed.user + "'s page shows " + showed.body + " as " +
-           (showed.anew == 0 ? "" : "his account after ") + "message " +
-           std::to_string(showed.offset) + " to him, where the ledger says " +
+           (showed.anew == 0 ? "" : "their account after ") + "message " +
+           std::to_string(showed.offset) + " to them, where the ledger says " +
            (row == nullptr ? "nothing" : row->back());
   });
 }

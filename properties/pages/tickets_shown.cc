@@ -99,7 +99,7 @@ void TicketsShown::judge_completeness(simnet::Time at, const lottery::PlayerRead
         (is_account && !page_text::has(read.text, "[/history/") &&
          state == PurchaseState::confirmed)) {
       expect(page_text::has(read.text, kTicketPath + id + "]"), at, [&] {
-        return page_text::name_of(read) + " lacks his purchase " + id + ", which is " +
+        return page_text::name_of(read) + " lacks their purchase " + id + ", which is " +
                std::string(name(state));
       });
     }
@@ -126,7 +126,7 @@ const Past::OfPurchase* TicketsShown::own(simnet::Time at, const lottery::Player
   const bool is_his = found != past_.purchases().end() && found->second.latest.user == read.user &&
                       page_text::has(words, found->second.latest.sku);
   expect(is_his, at, [&] {
-    return page_text::name_of(read) + " does not show " + id + " as a ticket that he has";
+    return page_text::name_of(read) + " does not show " + id + " as one of their tickets";
   });
   if (!is_his) {
     return nullptr;
@@ -139,7 +139,7 @@ void TicketsShown::judge_unpaid(simnet::Time at, const lottery::PlayerRead& read
                                 const Purchase& purchase) {
   expect(!told_[read.user].paid.contains(purchase.text), at, [&] {
     return page_text::name_of(read) + " shows " + purchase.text +
-           " as not paid, and he has been told that it is";
+           " as not paid, and they were told that it is";
   });
 }
 

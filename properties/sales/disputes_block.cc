@@ -19,7 +19,7 @@ void DisputesBlock::on_event(simnet::Time at, const env::EventRef& event,
       const auto* wish = std::get_if<lottery::Withdraw>(&folded.entry.commands[i]);
       if (wish != nullptr && error_word(folded.replies[i].body) == "blocked") {
         expect(told[i].status >= 400, at, [&] {
-          return wish->user + " gets a payout, although staff have not decided on his dispute";
+          return wish->user + " gets a payout, although staff have not decided on their dispute";
         });
       }
     }
@@ -44,7 +44,7 @@ void DisputesBlock::at_end(const FinalState& final, const Reference& reference) 
           known.empty() ? reference.unread_rows().contains(movement) : known.mapped() == hold->user;
       expect(blocks, final.at, [&, &moved = moved] {
         return hold->user + " has disputed the charge for " + moved.reference +
-               ", and the ledger has never blocked his payouts";
+               ", and the ledger has never blocked their payouts";
       });
     }
   }

@@ -18,7 +18,7 @@ std::string wrong_in(const lottery::CuriousGot& got) {
   }
   if (got.attempt == attempt::kPass) {
     if (got.of_ledger != 0 && got.given.empty()) {
-      return "is let in, and gets no pass of his own";
+      return "is let in, and gets no pass of their own";
     }
     return got.given == got.brought ? "is let in with it" : "";
   }
@@ -31,7 +31,7 @@ std::string wrong_in(const lottery::CuriousGot& got) {
     return !got.given.empty() && got.given != got.brought ? "loses it" : "";
   }
   if (got.attempt == attempt::kTag) {
-    return got.status == 304 ? "is told that he has this one" : "";
+    return got.status == 304 ? "is told that they have this one" : "";
   }
   return {};
 }

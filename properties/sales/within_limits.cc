@@ -10,12 +10,13 @@ namespace {
 
 // Null: the word has nothing to do with conduct.
 const char* hindrance_in(const std::string& word) {
-  static const std::map<std::string, const char*> all{{"stopped", "sales are stopped"},
-                                                      {"restored", "a restore is not confirmed"},
-                                                      {"barred", "staff have blocked him"},
-                                                      {"on_a_break", "he is taking a break"},
-                                                      {"unverified", "nobody has checked his age"},
-                                                      {"over_limit", "that goes beyond his limit"}};
+  static const std::map<std::string, const char*> all{
+      {"stopped", "sales are stopped"},
+      {"restored", "a restore is not confirmed"},
+      {"barred", "staff have blocked them"},
+      {"on_a_break", "they are taking a break"},
+      {"unverified", "nobody has checked their age"},
+      {"over_limit", "that goes beyond their limit"}};
   const auto found = all.find(word);
   return found == all.end() ? nullptr : found->second;
 }

@@ -26,7 +26,7 @@ void Service::on_event(simnet::Time at, const env::EventRef& event, const Eviden
   }
   if (const auto* repeated = event.as<lottery::UserRepeated>()) {
     if (repeated->why == "retry") {
-      note(at, "user " + repeated->user + " had to repeat his request with key " + repeated->key);
+      note(at, "user " + repeated->user + " had to repeat the request with key " + repeated->key);
     }
   } else if (const auto* looked = event.as<lottery::ClientLooked>()) {
     looks_.emplace(looked->user, looked->look);

@@ -46,7 +46,7 @@ void Shedding::on_event(simnet::Time at, const env::EventRef& event, const Evide
     });
   } else if (const auto* away = event.as<lottery::UserSentAway>()) {
     expect(!pays(away->method, away->target), at,
-           [&] { return away->user + " is sent away with his request to " + away->target; });
+           [&] { return away->user + " is sent away with a request to " + away->target; });
     expect(has_refused_, at,
            [&] { return away->user + " is sent away, and no edge has reported a refusal"; });
   } else if (const auto* started = event.as<lottery::AppStarted>()) {

@@ -122,7 +122,7 @@ void SpreadsLoad::judge_choice(simnet::Time at, const traffic::ServerAsked& aske
              own.calls > 2 * chosen.calls + kOwnCalls,
          at, [&] {
            return asked.caller + " took a user away from " + asked.own + ", which had " +
-                  std::to_string(own.calls) + " calls to answer, and gave him to " + asked.server +
+                  std::to_string(own.calls) + " calls to answer, and gave them to " + asked.server +
                   ", which had " + std::to_string(chosen.calls);
          });
 }

@@ -60,7 +60,7 @@ void Turns::on_asked(simnet::Time at, const std::string& name, const std::string
   });
   expect(gets_in == ((ahead + 1) * kOneUser <= edge.room), at, [&] {
     return name + (gets_in ? " lets in " : " does not let in ") + user + ", who has " +
-           std::to_string(ahead) + " users before him, and there is room for " +
+           std::to_string(ahead) + " users before them, and there is room for " +
            std::to_string(edge.room / kOneUser);
   });
   if (!gets_in) {

@@ -178,7 +178,7 @@ void add_explain(CLI::App& program, System& system, Action& action) {
   explain->add_option("TRACE", options->file, "A trace that this program has written")->required();
   explain
       ->add_option("--budget,--explain", options->budget,
-                   "How long to make the trace smaller, and how long to try other futures; 0: do\n"
+                   "How long to shrink the trace, and how long to try other futures; 0: do\n"
                    "neither")
       ->capture_default_str();
   explain->add_option("-o,--out,--output", options->out,

@@ -105,8 +105,8 @@ int run(const AuditChoice& choice) {
   const properties::Audit audit = audit_of(choice.folders, choice.record, choice.checkpoints);
   traces::say("drawproof audit  {} ledger replica{}, {} entries{}{}{}\n\n", audit.replicas,
               audit.replicas == 1 ? "" : "s", audit.entries,
-              audit.bank ? ", the bank's journal" : "",
-              audit.provider ? ", the provider's journal" : "",
+              audit.bank ? ", the bank's records" : "",
+              audit.provider ? ", the provider's records" : "",
               audit.auditor ? ", the auditor's journal" : "");
   print_outcome(audit.report);
   print_properties(audit.report, choice.verbose);
@@ -129,7 +129,7 @@ int run(const AuditChoice& choice) {
         serve::counted(corrected.corrections, "correction"));
   }
   if (!audit.bank) {
-    traces::say("There are no books of a bank, so nothing says what users were charged.\n");
+    traces::say("There are no records of a bank, so nothing says what users were charged.\n");
   }
   if (audit.uses_provider && !audit.provider) {
     traces::say(
@@ -151,7 +151,7 @@ int run(const AuditChoice& choice) {
                 saved.c_str());
   }
   traces::say("\nVerdict        {}\n",
-              holds ? "HOLDS. The books are what the log says, and everybody paid once."
+              holds ? "HOLDS. The ledger is what the log says, and everybody paid once."
                     : "VIOLATED. A safety property does not hold.");
   return exit_code(audit.report.verdict);
 }
@@ -176,11 +176,11 @@ void add_audit(CLI::App& program, Action& action) {
                     "Write the public records of the draws to this file, for `verify-draw`");
   audit
       ->add_option("--checkpoint", choice->checkpoints.from,
-                   "Begin from these books instead of the log's first entry: a file of "
+                   "Begin from this checkpoint instead of the log's first entry: a file of "
                    "--save-checkpoint, or books.db in a copy of a ledger's folder")
       ->excludes("--record");
   audit->add_option("--save-checkpoint", choice->checkpoints.save,
-                    "If everything holds, write the books to this file. An audit that begins from "
+                    "If everything holds, write a checkpoint to this file. An audit that begins from "
                     "it needs no older log");
   audit->add_flag("--force", choice->force, "Replace the files to be written if they exist");
   audit->callback([choice, &action] { action = [choice] { return run(*choice); }; });

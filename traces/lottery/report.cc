@@ -247,7 +247,7 @@ void print_properties(const Report& report, bool verbose) {
     traces::say("  STOPPED ITSELF at {:.3f} s on {}: {}\n", seconds(stop.at), stop.host, stop.what);
   }
   if (report.unreadable > 0) {
-    traces::say("  At {} events the books could not be read; they were compared at the next.\n",
+    traces::say("  At {} events the database could not be read; it was compared at the next.\n",
                 report.unreadable);
   }
 }

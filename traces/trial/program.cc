@@ -178,7 +178,7 @@ int run_program(int count, char** arguments, const Trial& trial) {
   run_command->add_option("--findings", options.findings, "The folder for traces of failures")
       ->capture_default_str();
   run_command
-      ->add_option("--explain,--budget", options.budget, "How long to make a failure smaller")
+      ->add_option("--explain,--budget", options.budget, "How long to shrink a failure")
       ->capture_default_str();
   run_command
       ->add_option("--jobs", options.sweep.jobs,

@@ -76,7 +76,7 @@ function sales_card(view, is_manager) {
   var rules = view.own.rules;
   var rule = function (name, set, unset) { return act(view, 'rule', { id: name, value: rules[name] ? 'no' : 'yes' }, rules[name] ? unset : set); };
   return card('Sales', (rules.sales_stopped ? '<p class="message">Stopped by ' + escaped(rules.sales_stopped) + '</p>' : '<p>Staff have not stopped them.</p>') +
-    (rules.restored_us ? '<p class="message">The books were restored from a backup of ' + time(rules.restored_us) +
+    (rules.restored_us ? '<p class="message">The ledger was restored from a backup of ' + time(rules.restored_us) +
       '. Nothing is sold or paid out until an operator runs <code>drawproof payments confirm-restore</code>.</p>' : '') +
     (rules.verified_only ? '<p>Only verified customers may buy, by ' + escaped(rules.verified_only) + '</p>' : '') + (!is_manager ? '' :
       rule('sales_stopped', 'Stop sales', 'Resume sales') + rule('verified_only', 'Sell to verified customers only', 'Sell to everybody') +

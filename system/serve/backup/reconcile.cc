@@ -80,7 +80,7 @@ class Reconciler {
     const std::vector<lottery::Reply> replies = ledger_.apply(entry);
     for (std::size_t i = 0; i < replies.size(); ++i) {
       if (replies[i].status >= 300) {
-        throw StartError("the bank's journal does not fit this backup: " +
+        throw StartError("the bank's records do not fit this backup: " +
                          lottery::command_to_json(entry.commands[i]).dump() + " is refused with " +
                          replies[i].body);
       }

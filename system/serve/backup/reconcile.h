@@ -40,7 +40,7 @@ struct Reconciled {
 std::int64_t last_known_row(store::Database& books, store::Database& bank);
 
 // Applies entries to `ledger`, and calls `store` with each of them first. Errors: store::Error;
-// StartError when the bank's journal does not fit the books.
+// StartError when the bank's records do not fit the books.
 Reconciled reconcile(lottery::LedgerState& ledger, store::Database& books, store::Database& bank,
                      const std::function<void(const lottery::Entry&)>& store,
                      const Remains& remains = {});

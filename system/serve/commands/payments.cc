@@ -100,7 +100,7 @@ void print_strays(const std::vector<lottery::StrayView>& strays, bool are_unfund
 void print_matters(const lottery::MattersView& matters) {
   if (matters.restored_us != 0) {
     input::say(
-        "The books were restored from a backup of {}. Nothing is sold or paid out until `payments "
+        "The ledger was restored from a backup of {}. Nothing is sold or paid out until `payments "
         "confirm-restore`.\n",
         serve::utc_time(matters.restored_us));
   } else if (matters.disputes.empty() && matters.doubts.empty() && matters.strays.empty()) {

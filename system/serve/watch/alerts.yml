@@ -21,7 +21,7 @@ groups:
         expr: sum(rate(drawproof_requests_total{kind="order",status=~"5.."}[5m])) / sum(rate(drawproof_requests_total{kind="order"}[5m])) > 0.05
         for: 5m
         labels: {severity: page}
-        annotations: {summary: "More than 5 of 100 orders get an error. Look at the app servers and the ledger."}
+        annotations: {summary: "More than 5 % of orders get an error. Look at the app servers and the ledger."}
       - alert: PagesAreSlow
         expr: histogram_quantile(0.99, sum by (le) (rate(drawproof_request_seconds_bucket{kind="page"}[5m]))) > 2
         for: 10m

@@ -29,7 +29,7 @@ void judge_ledger(const Overview& overview, std::vector<Problem>& problems) {
   }
   if (overview.restored_us != 0) {
     problems.push_back(
-        {"restored", "The books were restored from a backup, and nobody has confirmed that.",
+        {"restored", "The ledger was restored from a backup, and nobody has confirmed that.",
          "Read what the restore has lost, and run `drawproof payments confirm-restore`.", true});
   }
   for (const ReplicaStatus& replica : overview.ledger) {

@@ -155,7 +155,7 @@ TEST_F(DrawsTest, APageShowsOnlyABalanceThatTheUserHasHad) {
   stage.emit(lottery::PageShowedBalance{"ann", 100, 1});
   EXPECT_FALSE(stage.violates("S35")) << stage.failures();
   stage.emit(lottery::PageShowedBalance{"ann", 100, 0});
-  EXPECT_EQ(stage.failures(), "S35: ann's page shows a balance of 1.00, which he has never had\n");
+  EXPECT_EQ(stage.failures(), "S35: ann's page shows a balance of 1.00, which they have never had\n");
 }
 
 TEST_F(DrawsTest, WhatStaffTakeBackCountsOnceThePageHasReadOfIt) {
@@ -271,7 +271,7 @@ TEST_F(DrawsTest, AMessageThatTheLedgerNeverSentIsNoticed) {
   stage.apply({opening(kSpecial)});
   stage.emit(lottery::PageShowed{"ann", "user:ann", "ledger", 1, 0, "won"});
   EXPECT_EQ(stage.complaint("S16"),
-            "ann's page shows won as message 1 to him, where the ledger says nothing");
+            "ann's page shows won as message 1 to them, where the ledger says nothing");
 }
 
 TEST_F(DrawsTest, AWinnerWhoWaitsIsNoticed) {

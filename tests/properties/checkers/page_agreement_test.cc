@@ -66,12 +66,12 @@ TEST_F(PageAgreementTest, TheCartOfAnEarlierVisitIsNotThisOne) {
   stage.emit(lottery::CartSent{"ann", 2});
   says("cart", "", "ready");
   EXPECT_EQ(untrue(),
-            "ann's page says that version 2 of his cart is stored, and the ledger has version 1");
+            "ann's page says that version 2 of their cart is stored, and the ledger has version 1");
 }
 
 TEST_F(PageAgreementTest, NotEvenAPendingBalanceIsNegative) {
   stage.emit(lottery::PageShowedBalance{"ann", -200, 1});
-  EXPECT_EQ(untrue(), "ann's page shows a balance of -2.00, which he has never had");
+  EXPECT_EQ(untrue(), "ann's page shows a balance of -2.00, which they have never had");
 }
 
 TEST(PageAgreement, AnAuditAcceptsTheFirstReleasesNegativeBalancesAndACartBeforeItsEntry) {
@@ -87,7 +87,7 @@ TEST_F(PageAgreementTest, NothingIsPendingAtRest) {
   stage.buy();
   stage.emit(lottery::PageShowedBalance{"ann", 0, 1});
   stage.finish();
-  EXPECT_EQ(untrue(), "ann's page still marks his balance as pending, although all is at rest");
+  EXPECT_EQ(untrue(), "ann's page still marks the balance as pending, although all is at rest");
 }
 
 }  // namespace

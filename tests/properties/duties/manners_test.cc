@@ -21,21 +21,21 @@ TEST_F(MannersTest, WhoIsInTheQueueIsToldSo) {
   says("pending");
   stage.emit(lottery::UserQueued{"edge", "ann"});
   stage.emit(lottery::UserLeftQueue{"ann"});
-  EXPECT_EQ(stage.complaint("S45"), "ann's page does not say that he is in the queue");
+  EXPECT_EQ(stage.complaint("S45"), "ann's page does not say that they are in the queue");
 }
 
 TEST_F(MannersTest, AndNobodyElse) {
   says("pending");
   says("waiting");
   EXPECT_EQ(stage.complaint("S45"),
-            "ann's page says that hold k is waiting, and no edge has put him in the queue");
+            "ann's page says that hold k is waiting, and no edge has put them in the queue");
 }
 
 TEST_F(MannersTest, OnlyTheUserGivesUp) {
   says("pending");
   says("given_up");
   EXPECT_EQ(stage.complaint("S45"),
-            "ann's page says that hold k is given_up, and he still wants it");
+            "ann's page says that hold k is given_up, and they still want it");
 }
 
 TEST_F(MannersTest, ACartIsTriedFourTimes) {

@@ -44,7 +44,7 @@ TEST_F(SheddingTest, NobodyWhoPaysIsSentAway) {
   stage.emit(lottery::UserSentAway{"ann", "POST", "/v1/holds"});
   EXPECT_EQ(stage.complaint("S43"), "");
   stage.emit(lottery::UserSentAway{"ann", "POST", "/v1/purchases/p1.0/pay"});
-  EXPECT_EQ(stage.complaint("S43"), "ann is sent away with his request to /v1/purchases/p1.0/pay");
+  EXPECT_EQ(stage.complaint("S43"), "ann is sent away with a request to /v1/purchases/p1.0/pay");
 }
 
 TEST_F(SheddingTest, ASlowReadLowersTheLimit) {

@@ -32,14 +32,14 @@ TEST_F(TurnsTest, NobodyTakesTheRoomOfAnother) {
   ann_and_bob_wait();
   gets_in("bob");
   EXPECT_EQ(stage.complaint("S40"),
-            "edge lets in bob, who has 1 users before him, and there is room for 1");
+            "edge lets in bob, who has 1 users before them, and there is room for 1");
 }
 
 TEST_F(TurnsTest, NobodyWaitsWhileThereIsRoom) {
   ann_and_bob_wait();
   waits("ann");
   EXPECT_EQ(stage.complaint("S40"),
-            "edge does not let in ann, who has 0 users before him, and there is room for 1");
+            "edge does not let in ann, who has 0 users before them, and there is room for 1");
 }
 
 TEST_F(TurnsTest, NoPlaceIsGivenTwice) {

@@ -46,7 +46,7 @@ void Answers::add(const lottery::ClientReplied& reply) {
 void Answers::print(double seconds) const {
   traces::say("Requests       {}, {:.0f} per second; {} got no answer, {} an error\n\n", requests_,
               static_cast<double>(requests_) / seconds, unanswered_, failed_);
-  traces::say("               number   half in  99 of 100 in   longest\n");
+  traces::say("               number       p50          p99   longest\n");
   for (const auto& [kind, took] : took_us_) {
     traces::say("{:12} {:8} {:6.1f} ms {:9.1f} ms {:6.1f} ms\n", kind, took.size(),
                 within_ms(took, 50), within_ms(took, 99), within_ms(took, 100));

@@ -155,7 +155,7 @@ void add_load(CLI::App& program, Action& action) {
       load->add_option(
               "--scenario", choice->scenario,
               "Send the users of this scenario (website), and compare what each hears with "
-              "what he hears in a simulated universe. The exit code is 4 if it differs")
+              "what they hear in a simulated universe. The exit code is 4 if it differs")
           ->excludes(users)
           ->excludes(time);
   load->add_option("--seed", choice->seed, "The seed of that universe")

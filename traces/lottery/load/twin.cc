@@ -40,7 +40,7 @@ const std::vector<std::string>& heard_by(const Answers& answers, const std::stri
 
 void print_times(const Answers& simulated, const Answers& real) {
   traces::say("                simulated                         real\n");
-  traces::say("               number  half in  99 of 100 in     number  half in  99 of 100 in\n");
+  traces::say("               number      p50           p99     number      p50           p99\n");
   for (const auto& [kind, took] : simulated.took()) {
     const auto found = real.took().find(kind);
     const Answers::Times there = found == real.took().end() ? Answers::Times() : found->second;

@@ -49,15 +49,15 @@ inline constexpr Trouble kEventForged{
     "a stranger sends a success for what is not paid, with a wrong signature"};
 inline constexpr Trouble kCustomerLate{
     "customer_late", "payments.customer_late_ppm",
-    "the customer has to confirm at his bank, and does that later"};
+    "the customer has to confirm at their bank, and does that later"};
 inline constexpr Trouble kCustomerGone{"customer_never", "payments.customer_gone_ppm",
-                                       "the customer has to confirm at his bank, and walks away"};
+                                       "the customer has to confirm at their bank, and walks away"};
 inline constexpr Trouble kDebit{"processing", "payments.processing_ppm",
                                 "a payment is processing for a while; one in four then fails"};
 inline constexpr Trouble kRefundFails{"refund_fails", "payments.refund_fails_ppm",
                                       "the card is closed, so its refunds fail afterwards"};
 inline constexpr Trouble kDispute{"dispute", "payments.dispute_ppm",
-                                  "the customer disputes a charge; he wins every second dispute"};
+                                  "the customer disputes a charge, and wins every second dispute"};
 inline constexpr Trouble kBalanceLow{
     "balance_low", "payments.balance_low_ppm",
     "a transfer is refused with balance_insufficient, which its key repeats"};
