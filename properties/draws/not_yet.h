@@ -20,7 +20,6 @@ class NotYet final : public Property {
   explicit NotYet(Excuses& excuses) : excuses_(excuses) {}
 
   void on_event(simnet::Time at, const env::EventRef& event, const Evidence& evidence) override;
-  void at_end(const FinalState& /*final*/, const Reference& /*reference*/) override {}
 
  private:
   // By how much the moment `due_us` is still to come, by any clock that the beacon can have.

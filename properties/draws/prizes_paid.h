@@ -13,7 +13,6 @@ namespace properties {
 
 class PrizesPaid final : public Property {
  public:
-  void on_event(simnet::Time, const env::EventRef&, const Evidence&) override {}
   void at_end(const FinalState& final, const Reference& reference) override;
 
  private:

@@ -10,7 +10,6 @@ namespace properties {
 
 class WinnersWait final : public Property {
  public:
-  void on_event(simnet::Time, const env::EventRef&, const Evidence&) override {}
   void at_end(const FinalState& final, const Reference& reference) override;
 };
 

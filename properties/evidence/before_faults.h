@@ -34,7 +34,6 @@ class BeforeFaults : public Property {
  public:
   bool waits_for_its_case() const final { return true; }
   void on_event(simnet::Time at, const env::EventRef& event, const Evidence& evidence) final;
-  void at_end(const FinalState& /*final*/, const Reference& /*reference*/) override {}
 
  protected:
   virtual void judge(simnet::Time at, const env::EventRef& event, const Evidence& evidence) = 0;

@@ -25,7 +25,6 @@ class Excuses final : public Property {
  public:
   bool waits_for_its_case() const override { return true; }
   void on_event(simnet::Time at, const env::EventRef& event, const Evidence& evidence) override;
-  void at_end(const FinalState& /*final*/, const Reference& /*reference*/) override {}
 
   // `outside` is null in an audit.
   void grant(simnet::Time at, Excuse excuse, const Outside* outside);

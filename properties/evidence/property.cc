@@ -5,6 +5,9 @@
 
 namespace properties {
 
+void Property::on_event(simnet::Time, const env::EventRef&, const Evidence&) {}
+void Property::at_end(const FinalState&, const Reference&) {}
+
 void Property::violated(simnet::Time at, std::string what) {
   ++violation_count_;
   if (violations_.size() < kKept) {

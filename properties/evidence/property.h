@@ -84,10 +84,11 @@ class Property {
   virtual bool waits_for_its_case() const { return false; }
   // Before any event, if the reference begins from a checkpoint.
   virtual void begin_from(const Reference&) {}
+  // By default the next two judge nothing.
   // `evidence.reference` has already folded the event. May throw store::Error when the books cannot
   // be read; the property then continues with the next event.
-  virtual void on_event(simnet::Time at, const env::EventRef& event, const Evidence& evidence) = 0;
-  virtual void at_end(const FinalState& final, const Reference& reference) = 0;
+  virtual void on_event(simnet::Time at, const env::EventRef& event, const Evidence& evidence);
+  virtual void at_end(const FinalState& final, const Reference& reference);
 
   bool holds() const { return violation_count_ == 0; }
   std::uint64_t checks() const { return checks_; }

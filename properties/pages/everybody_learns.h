@@ -18,7 +18,6 @@ class EverybodyLearns final : public Property {
   explicit EverybodyLearns(const Audience& audience) : audience_(audience) {}
 
   bool waits_for_its_case() const override { return true; }
-  void on_event(simnet::Time, const env::EventRef&, const Evidence&) override {}
   void at_end(const FinalState& final, const Reference& reference) override;
 
  private:

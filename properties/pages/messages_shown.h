@@ -19,7 +19,6 @@ class MessagesShown final : public Property {
 
   bool waits_for_its_case() const override { return true; }
   void on_event(simnet::Time at, const env::EventRef& event, const Evidence& evidence) override;
-  void at_end(const FinalState& /*final*/, const Reference& /*reference*/) override {}
 
  private:
   void judge_account_link(simnet::Time at, const lottery::PlayerRead& read);

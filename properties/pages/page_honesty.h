@@ -24,7 +24,6 @@ namespace properties {
 class PageHonesty final : public Property {
  public:
   void on_event(simnet::Time at, const env::EventRef& event, const Evidence& evidence) override;
-  void at_end(const FinalState&, const Reference&) override {}
 
  private:
   using Key = std::pair<std::string, std::string>;                   // user and key

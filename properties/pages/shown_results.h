@@ -23,7 +23,6 @@ class ShownResults final : public Property {
  public:
   bool waits_for_its_case() const override { return true; }
   void on_event(simnet::Time at, const env::EventRef& event, const Evidence& evidence) override;
-  void at_end(const FinalState&, const Reference&) override {}
 
  private:
   void judge_message(simnet::Time at, const lottery::PageShowed& showed,
@@ -34,7 +33,6 @@ class InOrder final : public Property {
  public:
   bool waits_for_its_case() const override { return true; }
   void on_event(simnet::Time at, const env::EventRef& event, const Evidence& evidence) override;
-  void at_end(const FinalState&, const Reference&) override {}
 
  private:
   struct Position {
@@ -47,7 +45,6 @@ class InOrder final : public Property {
 class OwnDataOnly final : public Property {
  public:
   void on_event(simnet::Time at, const env::EventRef& event, const Evidence& evidence) override;
-  void at_end(const FinalState&, const Reference&) override {}
 
  private:
   void judge(simnet::Time at, std::string_view user, std::string_view body);

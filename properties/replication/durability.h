@@ -19,7 +19,6 @@ namespace properties {
 class Durability final : public Property {
  public:
   void on_event(simnet::Time at, const env::EventRef& event, const Evidence& evidence) override;
-  void at_end(const FinalState& /*final*/, const Reference& /*reference*/) override {}
 
   // The running process is about to cut or remove this file.
   void on_drop(simnet::Time at, std::string_view file, const Outside& outside);

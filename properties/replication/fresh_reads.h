@@ -19,7 +19,6 @@ namespace properties {
 class FreshReads final : public Property {
  public:
   void on_event(simnet::Time at, const env::EventRef& event, const Evidence& evidence) override;
-  void at_end(const FinalState&, const Reference&) override {}
 
  private:
   struct Look {

@@ -27,7 +27,6 @@ inline std::string describe_event(const MostClocks& event) { return rpc::encode(
 class LogTime final : public Property {
  public:
   void on_event(simnet::Time at, const env::EventRef& event, const Evidence& evidence) override;
-  void at_end(const FinalState&, const Reference&) override {}
 
  private:
   std::int64_t most_us_ = 0;

@@ -26,7 +26,6 @@ class RaftSafety final : public Property {
   explicit RaftSafety(Excuses& excuses) : excuses_(excuses) {}
 
   void on_event(simnet::Time at, const env::EventRef& event, const Evidence& evidence) override;
-  void at_end(const FinalState&, const Reference&) override {}
 
  private:
   struct Entry {

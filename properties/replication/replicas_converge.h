@@ -7,7 +7,6 @@ namespace properties {
 
 class ReplicasConverge final : public Property {
  public:
-  void on_event(simnet::Time, const env::EventRef&, const Evidence&) override {}
   void at_end(const FinalState& final, const Reference& reference) override;
 };
 

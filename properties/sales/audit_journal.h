@@ -13,7 +13,6 @@ namespace properties {
 class AuditJournal final : public Property {
  public:
   void on_event(simnet::Time at, const env::EventRef& event, const Evidence& evidence) override;
-  void at_end(const FinalState&, const Reference&) override {}
 
  private:
   std::int64_t kept_ = 0;  // the last row in the journal

@@ -50,6 +50,4 @@ void DoubleCharge::on_event(simnet::Time at, const env::EventRef& event, const E
   });
 }
 
-void DoubleCharge::at_end(const FinalState&, const Reference&) {}
-
 }  // namespace properties

@@ -25,7 +25,6 @@ namespace properties {
 class DoubleCharge final : public Property {
  public:
   void on_event(simnet::Time at, const env::EventRef& event, const Evidence& evidence) override;
-  void at_end(const FinalState& final, const Reference& reference) override;
 
  private:
   std::map<IntentId, std::set<std::string>> purchases_;  // those that were charged

@@ -100,6 +100,4 @@ void Idempotency::on_event(simnet::Time at, const env::EventRef& event, const Ev
   }
 }
 
-void Idempotency::at_end(const FinalState&, const Reference&) {}
-
 }  // namespace properties

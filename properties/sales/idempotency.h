@@ -20,7 +20,6 @@ bool terminal_reply(std::int64_t status, std::string_view body);
 class Idempotency final : public Property {
  public:
   void on_event(simnet::Time at, const env::EventRef& event, const Evidence& evidence) override;
-  void at_end(const FinalState& final, const Reference& reference) override;
 
  private:
   void remember(simnet::Time at, const UserKey& key, const lottery::Reply& reply,

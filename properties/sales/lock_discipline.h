@@ -17,7 +17,6 @@ class LockDiscipline final : public Property {
  public:
   void begin_from(const Reference& reference) override;
   void on_event(simnet::Time at, const env::EventRef& event, const Evidence& evidence) override;
-  void at_end(const FinalState&, const Reference&) override {}
 
  private:
   struct Lease {

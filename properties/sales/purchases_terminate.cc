@@ -2,8 +2,6 @@
 
 namespace properties {
 
-void PurchasesTerminate::on_event(simnet::Time, const env::EventRef&, const Evidence&) {}
-
 void PurchasesTerminate::at_end(const FinalState& final, const Reference&) {
   if (!final.healed) {
     return;

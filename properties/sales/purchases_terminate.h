@@ -14,7 +14,6 @@ namespace properties {
 
 class PurchasesTerminate final : public Property {
  public:
-  void on_event(simnet::Time at, const env::EventRef& event, const Evidence& evidence) override;
   void at_end(const FinalState& final, const Reference& reference) override;
 };
 

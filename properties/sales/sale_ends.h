@@ -16,7 +16,6 @@ namespace properties {
 class SaleEnds final : public Property {
  public:
   void on_event(simnet::Time at, const env::EventRef& event, const Evidence& evidence) override;
-  void at_end(const FinalState&, const Reference&) override {}
 
  private:
   struct Sale {

@@ -17,7 +17,6 @@ namespace properties {
 class ShownPrice final : public Property {
  public:
   void on_event(simnet::Time at, const env::EventRef& event, const Evidence& evidence) override;
-  void at_end(const FinalState&, const Reference&) override {}
 
  private:
   void judge(simnet::Time at, const env::EventRef& event);

@@ -4,8 +4,6 @@
 
 namespace properties {
 
-void StockReturns::on_event(simnet::Time, const env::EventRef&, const Evidence&) {}
-
 void StockReturns::at_end(const FinalState& final, const Reference&) {
   if (!final.healed) {
     return;

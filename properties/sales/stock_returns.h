@@ -8,7 +8,6 @@ namespace properties {
 
 class StockReturns final : public Property {
  public:
-  void on_event(simnet::Time at, const env::EventRef& event, const Evidence& evidence) override;
   void at_end(const FinalState& final, const Reference& reference) override;
 };
 

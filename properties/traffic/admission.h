@@ -36,7 +36,6 @@ class NeverSentBack final : public Property {
  public:
   bool waits_for_its_case() const override { return true; }
   void on_event(simnet::Time at, const env::EventRef& event, const Evidence& evidence) override;
-  void at_end(const FinalState&, const Reference&) override {}
 
  private:
   std::set<std::string> admitted_;

@@ -22,7 +22,6 @@ class Drains final : public Property {
       });
     }
   }
-  void at_end(const FinalState&, const Reference&) override {}
 };
 
 }  // namespace properties

@@ -16,7 +16,6 @@ class Recovers final : public Property {
   explicit Recovers(const Pulse& pulse) : pulse_(pulse) {}
 
   bool waits_for_its_case() const override { return true; }
-  void on_event(simnet::Time, const env::EventRef&, const Evidence&) override {}
   void at_end(const FinalState& final, const Reference& reference) override;
 
  private:

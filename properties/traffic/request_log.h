@@ -18,7 +18,6 @@ class RequestLog final : public Property {
  public:
   bool waits_for_its_case() const override { return true; }
   void on_event(simnet::Time at, const env::EventRef& event, const Evidence& evidence) override;
-  void at_end(const FinalState& /*final*/, const Reference& /*reference*/) override {}
 
  private:
   // User, key, operation and status.

@@ -17,7 +17,6 @@ class Scaling final : public Property {
  public:
   bool waits_for_its_case() const override { return true; }
   void on_event(simnet::Time at, const env::EventRef& event, const Evidence& evidence) override;
-  void at_end(const FinalState& /*final*/, const Reference& /*reference*/) override {}
 
  private:
   std::map<std::string, simnet::Duration> calm_since_;  // by planner, on its clock

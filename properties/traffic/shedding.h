@@ -24,7 +24,6 @@ class Shedding final : public Property {
  public:
   bool waits_for_its_case() const override { return true; }
   void on_event(simnet::Time at, const env::EventRef& event, const Evidence& evidence) override;
-  void at_end(const FinalState& /*final*/, const Reference& /*reference*/) override {}
 
  private:
   using Clock = simnet::Duration;  // of the edge or worker

@@ -35,7 +35,6 @@ namespace properties {
 class SpreadsLoad final : public Property {
  public:
   void on_event(simnet::Time at, const env::EventRef& event, const Evidence& evidence) override;
-  void at_end(const FinalState&, const Reference&) override {}
 
  private:
   // Some time for which the caller keeps away from a server.
