@@ -48,9 +48,6 @@ class Monitor : public Property {
   };
 
   bool waits_for_its_case() const final { return true; }
-  void on_event(simnet::Time /*at*/, const env::EventRef& /*event*/,
-                const Evidence& /*evidence*/) override {}
-  void at_end(const FinalState& /*final*/, const Reference& /*reference*/) override {}
   virtual void on_tracepoint(const Context& context, const probe::Tracepoint& point) = 0;
 
  protected:

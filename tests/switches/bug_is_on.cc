@@ -11,7 +11,9 @@
 #include <initializer_list>
 #include <string>
 
+#ifdef DRAWPROOF_PAST_INVARIANTS
 #include "system/probe/invariant.h"
+#endif
 
 namespace switches {
 namespace {

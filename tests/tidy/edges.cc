@@ -20,6 +20,11 @@ constexpr std::string_view kThreshold = "system/probe/threshold.h";
 constexpr std::string_view kInvariant = "system/probe/invariant.h";
 constexpr std::string_view kLedgerClient = "system/lottery/ledger/ledger_client.h";
 constexpr std::string_view kQuicknet = "system/lottery/beacon/quicknet.h";
+// The properties of one subject do not use those of another.
+const std::set<std::string_view> kOfProperties = {
+    "properties/evidence", "properties/reference", "system/lottery/protocol", kQuicknet,
+    "system/lottery/web/forms.h", "system/env", "system/probe", "system/raft", "system/store",
+    "system/rpc", "system/replica", "system/traffic/events.h", "simnet", "faults"};
 
 // traces/cli, traces/lottery and tests/ may use everything and are not listed.
 const Module kModules[] = {
@@ -175,13 +180,17 @@ const Module kModules[] = {
       "system/probe", "system/raft", "system/store", "system/rpc", "system/replica",
       "system/traffic/events.h", "simnet", "faults"},
      {"boost", "nlohmann", "sqlite3.h", "xxhash.h"}},
-    // With sales, draws, replication, traffic and pages.
     {"properties",
-     {"properties/evidence", "properties/accounts", "properties/monitors", "properties/reference",
-      "properties/linearizability", "system/lottery/protocol", "system/lottery/web/forms.h",
-      "system/env", "system/probe", "system/raft", "system/store", "system/rpc", "system/replica",
-      "system/traffic/events.h", kQuicknet, "simnet", "faults"},
-     {"boost", "nlohmann", "sqlite3.h", "xxhash.h"}},
+     {"properties/evidence", "properties/sales", "properties/draws", "properties/replication",
+      "properties/traffic", "properties/pages", "properties/accounts", "properties/monitors",
+      "properties/reference", "properties/linearizability", "system/lottery/protocol", "system/env",
+      "system/probe", "system/store", "simnet", "faults"},
+     {}},
+    {"properties/sales", kOfProperties, {"nlohmann"}},
+    {"properties/draws", kOfProperties, {"boost", "nlohmann"}},
+    {"properties/replication", kOfProperties, {"nlohmann", "sqlite3.h", "xxhash.h"}},
+    {"properties/traffic", kOfProperties, {}},
+    {"properties/pages", kOfProperties, {}},
     {"properties/monitors",
      {"properties/evidence/property.h", "properties/evidence/reply_difference.h",
       "system/lottery/protocol",
@@ -197,6 +206,7 @@ const Module kModules[] = {
     {"properties/universe",
      {"properties",
       "properties/evidence",
+      "properties/draws/draw_record.h",
       "properties/reference",
       "system/lottery/protocol",
       kCodec,

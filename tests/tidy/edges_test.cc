@@ -35,7 +35,8 @@ TEST(Edges, EveryLibraryFolderIsRuled) {
     const std::vector<std::string> folders = library.folders();
     for (auto folder = folders.begin() + (folders.size() > 1 ? 1 : 0); folder != folders.end();
          ++folder) {
-      EXPECT_EQ(module_of(*folder + "/a.h"), *folder);
+      const std::string module = module_of(*folder + "/a.h");  // its own row, or its parent's
+      EXPECT_TRUE(module == *folder || module == folder_of(*folder)) << *folder;
     }
   }
 }

@@ -180,8 +180,8 @@ void add_audit(CLI::App& program, Action& action) {
                    "--save-checkpoint, or books.db in a copy of a ledger's folder")
       ->excludes("--record");
   audit->add_option("--save-checkpoint", choice->checkpoints.save,
-                    "If everything holds, write a checkpoint to this file. An audit that begins from "
-                    "it needs no older log");
+                    "If everything holds, write a checkpoint to this file. An audit that begins "
+                    "from it needs no older log");
   audit->add_flag("--force", choice->force, "Replace the files to be written if they exist");
   audit->callback([choice, &action] { action = [choice] { return run(*choice); }; });
 }

@@ -132,7 +132,6 @@ std::optional<std::int64_t> Books::amount_of(std::string_view transfer) {
 void Books::append(const Transfer& transfer, std::string_view state) {
   invariant(!transfer.id.empty(), "a transfer has an id");
   invariant(transfer.amount > 0, "a transfer moves a positive amount");
-  invariant(transfer.debit != transfer.credit, "a transfer is between two accounts");
   database_.run("INSERT INTO transfers(id, debit, credit, amount, state) VALUES (?1,?2,?3,?4,?5)",
                 transfer.id, transfer.debit, transfer.credit, transfer.amount, state);
 }

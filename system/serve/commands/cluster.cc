@@ -137,7 +137,7 @@ env::awaitable<void> insist(Office* office, Wish* wish) {
     }
     const bool copies = reply && wish->problem.find("\"behind\"") != std::string::npos;
     if (copies && patience == kPatience && office->env().now() > begin + kSoon) {
-      input::say(stderr, "It copies the ledger database. If you do not want to wait, ask again later.\n");
+      input::say(stderr, "It copies the database. If you do not want to wait, ask again later.\n");
       patience = kCopying;
     }
     co_await env::sleep_for(office->env(), kAskAgain);

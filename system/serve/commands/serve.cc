@@ -154,9 +154,9 @@ void tell_trouble(const serve::HouseOptions& options, const env::EventRef& event
                 name_of(options, lost->node));
   } else if (const auto* refused = event.as<replica::SnapshotRefused>()) {
     input::say(stderr,
-                "{} has got a damaged snapshot from {}. If that happens again, end the sender and look "
-                "after its disk\n",
-                name_of(options, refused->node), name_of(options, refused->from));
+               "{} has got a damaged snapshot from {}. If that happens again, end the sender and "
+               "look after its disk\n",
+               name_of(options, refused->node), name_of(options, refused->from));
   } else if (const auto* copy = event.as<replica::DiskIsACopy>()) {
     input::say(stderr,
                 "{} has a folder that is a copy, and may be out of date. It votes again when all "

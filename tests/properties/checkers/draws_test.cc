@@ -155,7 +155,8 @@ TEST_F(DrawsTest, APageShowsOnlyABalanceThatTheUserHasHad) {
   stage.emit(lottery::PageShowedBalance{"ann", 100, 1});
   EXPECT_FALSE(stage.violates("S35")) << stage.failures();
   stage.emit(lottery::PageShowedBalance{"ann", 100, 0});
-  EXPECT_EQ(stage.failures(), "S35: ann's page shows a balance of 1.00, which they have never had\n");
+  EXPECT_EQ(stage.failures(),
+            "S35: ann's page shows a balance of 1.00, which they have never had\n");
 }
 
 TEST_F(DrawsTest, WhatStaffTakeBackCountsOnceThePageHasReadOfIt) {
