@@ -18,7 +18,7 @@ boost::asio::ip::tcp::endpoint any_address(const std::string& option, const std:
   const int port = colon == std::string::npos ? 0 : std::atoi(text.c_str() + colon + 1);
   if (error || port < 1 || port > 65'535) {
     throw input::InputError(option + ": \"" + text +
-                             "\" is no address with a port, such as 127.0.0.1:8080 or [::1]:8080");
+                            "\" is no address with a port, such as 127.0.0.1:8080 or [::1]:8080");
   }
   return {address, static_cast<std::uint16_t>(port)};
 }
@@ -28,8 +28,8 @@ boost::asio::ip::tcp::endpoint loopback_address(const std::string& option, const
   const boost::asio::ip::tcp::endpoint address = any_address(option, text);
   if (!address.address().is_loopback()) {
     throw input::InputError(option + ": " + text +
-                             " is not an address of this machine alone, such as 127.0.0.1:8080. " +
-                             why);
+                            " is not an address of this machine alone, such as 127.0.0.1:8080. " +
+                            why);
   }
   return address;
 }

@@ -56,7 +56,7 @@ int make_new(const NewChoice& choice) {
   const fs::path folder = choice.folder;
   if (fs::exists(folder / "deployment.json")) {
     throw input::InputError((folder / "deployment.json").string() +
-                             ": it exists already, and open draws depend on its secrets");
+                            ": it exists already, and open draws depend on its secrets");
   }
   try {
     const serve::Secrets secrets =
@@ -70,7 +70,7 @@ int make_new(const NewChoice& choice) {
   }
   const serve::ClusterFile cluster = describe(choice);
   input::save_text(input::indented(rpc::to_json(cluster)), folder / "deployment.json", false,
-                    "folder");
+                   "folder");
   input::say(
       "{0} describes {1} servers. Next, make their certificates and keys:\n\n"
       "  system/serve/cluster/certificates {2}\n  drawproof cluster keys {2}\n",
@@ -92,7 +92,7 @@ int show(const ClusterFiles& files) {
   for (const serve::ReplicaStatus& replica : overview.ledger) {
     if (replica.answers) {
       input::say("{:12} {:13} {} entries behind\n", replica.name, replica.standing,
-                  replica.behind);
+                 replica.behind);
     } else {
       input::say("{:12} {}\n", replica.name, replica.standing);
     }
@@ -164,7 +164,7 @@ int change(const ClusterFiles& files, const std::string& name,
   }
   const bool added = actions.front() == "add";
   input::say("{} is {} of the ledger{}\n", name, added ? "a member" : "no member",
-              added ? "" : " any more");
+             added ? "" : " any more");
   return kHolds;
 }
 

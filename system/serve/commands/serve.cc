@@ -81,7 +81,7 @@ serve::HouseOptions options_of(const ServeChoice& choice) {
     options.proxies.push_back(asio::ip::make_address(proxy, error));
     if (error) {
       throw input::InputError("--proxy: expected an IP address such as 10.0.0.5, got \"" + proxy +
-                               "\"");
+                              "\"");
     }
   }
   if (choice.certificate.empty()) {
@@ -143,15 +143,15 @@ void tell_trouble(const serve::HouseOptions& options, const env::EventRef& event
       missing += (missing.empty() ? "" : ", ") + name_of(options, replica);
     }
     input::say(stderr,
-                "{} has an empty folder. A new lottery begins when all of its ledgers are there, "
-                "because one of them may have the log of an old one. Missing: {}\n",
-                name_of(options, waits->node), missing);
+               "{} has an empty folder. A new lottery begins when all of its ledgers are there, "
+               "because one of them may have the log of an old one. Missing: {}\n",
+               name_of(options, waits->node), missing);
   } else if (const auto* lost = event.as<replica::DiskWasLost>()) {
     input::say(stderr,
-                "{} has lost its folder: the lottery has begun long ago. It gets a copy from the "
-                "others, and votes again when all of them have answered. If most ledgers have "
-                "lost theirs, end them, and give each a copy of the folder that is left\n",
-                name_of(options, lost->node));
+               "{} has lost its folder: the lottery has begun long ago. It gets a copy from the "
+               "others, and votes again when all of them have answered. If most ledgers have "
+               "lost theirs, end them, and give each a copy of the folder that is left\n",
+               name_of(options, lost->node));
   } else if (const auto* refused = event.as<replica::SnapshotRefused>()) {
     input::say(stderr,
                "{} has got a damaged snapshot from {}. If that happens again, end the sender and "
@@ -159,29 +159,29 @@ void tell_trouble(const serve::HouseOptions& options, const env::EventRef& event
                name_of(options, refused->node), name_of(options, refused->from));
   } else if (const auto* copy = event.as<replica::DiskIsACopy>()) {
     input::say(stderr,
-                "{} has a folder that is a copy, and may be out of date. It votes again when all "
-                "other ledgers have answered\n",
-                name_of(options, copy->node));
+               "{} has a folder that is a copy, and may be out of date. It votes again when all "
+               "other ledgers have answered\n",
+               name_of(options, copy->node));
   } else if (const auto* format = event.as<lottery::FormatWaits>()) {
     input::say(stderr, "No {} until {} runs, with this release\n",
-                format->format == lottery::kProviderFormat
-                    ? "money goes through the payment provider"
-                : format->format == lottery::kConductFormat ? "limit, break or block is taken"
-                : format->format == lottery::kCorrectionFormat
-                    ? "balance is corrected"
-                    : "draw with a public beacon is opened",
-                format->member);
+               format->format == lottery::kProviderFormat
+                   ? "money goes through the payment provider"
+               : format->format == lottery::kConductFormat ? "limit, break or block is taken"
+               : format->format == lottery::kCorrectionFormat
+                   ? "balance is corrected"
+                   : "draw with a public beacon is opened",
+               format->member);
   } else if (const auto* keeper = event.as<lottery::BootstrapWaits>()) {
     input::say(stderr,
-                "The ledger has an empty folder. A new lottery begins when the {} has said that "
-                "it has no records of an earlier one, and it has not answered yet\n",
-                keeper->keeper);
+               "The ledger has an empty folder. A new lottery begins when the {} has said that "
+               "it has no records of an earlier one, and it has not answered yet\n",
+               keeper->keeper);
   } else if (const auto* trouble = event.as<lottery::ProviderTrouble>()) {
     input::say(stderr, "Trouble with the payment provider: {}\n",
-                input::harmless(trouble->what));
+               input::harmless(trouble->what));
   } else if (const auto* failed = event.as<lottery::RelayFailed>()) {
     input::say(stderr, "A draw waits for round {} of drand, and {} does not give it: {}\n",
-                failed->round, options.relay.host, failed->why);
+               failed->round, options.relay.host, failed->why);
   } else if (const auto* doubt = event.as<replica::CopiesInDoubt>()) {
     input::say(
         stderr,
@@ -202,7 +202,7 @@ void tell(const ServeChoice& choice, const serve::HouseOptions& options) {
       });
   if (website) {
     input::say("The lottery is open at {}://{}\n", options.certificate ? "https" : "http",
-                choice.listen);
+               choice.listen);
   } else {
     input::say("Running: {}\n", fmt::join(options.plan->here, ", "));
   }
