@@ -167,15 +167,15 @@ TEST(UniverseFaults, LogTimeGoesOnWhenASilentVoterIsBack) {
   }
 }
 
-// It may vote only when all others have answered, and one of them is down until the faults end.
+// It may vote only when all others have answered, and one of them is cut off until the faults end.
 TEST(UniverseFaults, TheEndWaitsForAReplicaThatHasLostItsVote) {
   Scenario scenario = small();
   scenario.duration_s = 80;
-  for (std::uint64_t seed = 1; seed <= 4; ++seed) {
-    const Report report = run(scenario, seed,
-                              plan_of({on({"ledger-2"}, Kind::crash, 72'000, 8'000),
-                                       on(kOne, Kind::disk_loss, 73'000, 1'000)}));
-    EXPECT_EQ(report.verdict, Verdict::holds) << seed;
+  Fault cut = on(kOne, Kind::partition, 70'000, 10'000);
+  cut.peers = {"ledger-2"};
+  const faults::Plan plan = plan_of({cut, on(kOne, Kind::disk_loss, 73'000, 1'000)});
+  for (std::uint64_t seed = 1; seed <= 6; ++seed) {
+    EXPECT_EQ(run(scenario, seed, plan).verdict, Verdict::holds) << seed;
   }
 }
 
