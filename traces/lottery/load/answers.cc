@@ -38,9 +38,11 @@ void Answers::add(const std::string& target, const rpc::HttpResponse* answer, en
   }
 }
 
-void Answers::add(const lottery::ClientReplied& reply) {
+bool Answers::add(const lottery::ClientReplied& reply) {
   heard_[reply.user].push_back(reply.operation +
                                word_in(reply.body, reply.status < 300 ? "state" : "error"));
+  return heard_[reply.user].back() == "pay CONFIRMED" &&
+         paid_.insert(word_in(reply.body, "purchase")).second;
 }
 
 void Answers::print(double seconds) const {
@@ -59,8 +61,8 @@ void Answers::print(double seconds) const {
   }
   traces::say("\n{}{}", traces::counts_text("Outcomes", outcomes),
               errors_.empty() ? "" : "\n" + traces::counts_text("Errors", errors_));
-  traces::say("\nPaid           {:.1f} purchases per second\n",
-              static_cast<double>(outcomes["pay CONFIRMED"]) / seconds);
+  traces::say("\nPaid           {:.1f} purchases per second, {} in all\n",
+              static_cast<double>(paid_.size()) / seconds, paid_.size());
 }
 
 double within_ms(Answers::Times times, std::size_t percent) {

@@ -4,6 +4,7 @@
 
 #include <cstdint>
 #include <map>
+#include <set>
 #include <string>
 #include <vector>
 
@@ -18,8 +19,9 @@ class Answers {
 
   // A request to `target` was answered; null: it was not.
   void add(const std::string& target, const rpc::HttpResponse* answer, env::Duration took);
-  // A user heard what came of something that he wanted.
-  void add(const lottery::ClientReplied& reply);
+  // A user heard what came of something that he wanted. True: a purchase is paid, and that is news.
+  // Who presses twice hears it twice.
+  bool add(const lottery::ClientReplied& reply);
 
   std::int64_t requests() const { return requests_; }
   std::int64_t unanswered() const { return unanswered_; }
@@ -34,6 +36,7 @@ class Answers {
   std::map<std::string, Times> took_us_;
   std::map<std::string, std::vector<std::string>> heard_;
   std::map<std::string, std::int64_t> errors_;
+  std::set<std::string> paid_;  // purchases
   std::int64_t requests_ = 0;
   std::int64_t unanswered_ = 0;
   std::int64_t failed_ = 0;

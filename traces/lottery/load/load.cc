@@ -99,8 +99,7 @@ int run(const LoadChoice& choice) {
   options.observer = [&](std::string_view host, const env::EventRef& event) {
     record.add(host, event);
     if (const auto* reply = event.as<lottery::ClientReplied>()) {
-      answers.add(*reply);
-      if (reply->operation == "pay" && reply->status == 200) {
+      if (answers.add(*reply)) {
         pace.paid(line.elapsed_s());
       }
     }
