@@ -75,11 +75,13 @@ TEST(Released, ATraceOf9323a4cIsReplayedAndShown) {
   expect_replayed_and_shown(stored_by("9323a4c", "trace.json"));
 }
 
-TEST(Released, ACampaignOf9597489IsShownAndGoesOn) {
+TEST(Released, ACampaignOf9597489IsShownAndNotResumed) {
   expect_shown_and_not_resumed("9597489", "13");
 }
 
-TEST(Released, ACampaignOf9323a4cIsShownAndGoesOn) { expect_shown_and_not_resumed("9323a4c", "4"); }
+TEST(Released, ACampaignOf9323a4cIsShownAndNotResumed) {
+  expect_shown_and_not_resumed("9323a4c", "4");
+}
 
 TEST(Released, EachCommandAndOptionOf9323a4cIsOffered) {
   const std::string prompt = "$ drawproof ";
