@@ -47,7 +47,8 @@ lottery::Reply ReferenceLedger::run(const lottery::CorrectBalance& command) {
   const std::string id = "correct:" + command.customer + ":" + command.id;
   if (books_.transfer(id) == nullptr) {
     book_for(command.customer, id, account::kCapital, command.amount, "");
-  } else if (books_.transfer(id)->amount != std::abs(command.amount)) {
+  } else if (books_.transfer(id)->amount != std::abs(command.amount) ||
+             (books_.transfer(id)->debit == account::kCapital) != (command.amount > 0)) {
     return refusal(409, "conflict");
   }
   return read_of_user({"balance", "", command.customer, "", 0, 0}).value();

@@ -129,6 +129,12 @@ std::optional<std::int64_t> Books::amount_of(std::string_view transfer) {
   return query.integer(0);
 }
 
+std::optional<std::int64_t> Books::taken_by(std::string_view transfer, std::string_view account) {
+  store::Query query = database_.query(
+      "SELECT iif(debit = ?2, amount, -amount) FROM transfers WHERE id = ?1", transfer, account);
+  return query.step() ? std::optional(query.integer(0)) : std::nullopt;
+}
+
 void Books::append(const Transfer& transfer, std::string_view state) {
   invariant(!transfer.id.empty(), "a transfer has an id");
   invariant(transfer.amount > 0, "a transfer moves a positive amount");

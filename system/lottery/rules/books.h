@@ -93,6 +93,8 @@ class Books {
   std::int64_t balance_of(std::string_view user);
   // The amount, when the transfer exists in any state.
   std::optional<std::int64_t> amount_of(std::string_view transfer);
+  // The same, but below 0 if `account` is not the one that it debits.
+  std::optional<std::int64_t> taken_by(std::string_view transfer, std::string_view account);
 
   // Writes a posted transfer; nothing when the amount is 0. Errors: OverLimit; store::Error when
   // the id is used.

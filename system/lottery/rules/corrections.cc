@@ -48,8 +48,8 @@ Reply Corrections::run(const CorrectBalance& command, const LogPoint& at) {
     return refuse(Refusal::bad_request);
   }
   std::string transfer = "correct:" + command.customer + ":" + command.id;
-  const std::optional<std::int64_t> booked = books_.amount_of(transfer);
-  if (booked && *booked != std::abs(command.amount)) {
+  const std::optional<std::int64_t> booked = books_.taken_by(transfer, kCapitalAccount);
+  if (booked && *booked != command.amount) {
     return refuse(Refusal::conflict);
   }
   if (!booked) {

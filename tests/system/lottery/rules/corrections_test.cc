@@ -28,6 +28,9 @@ TEST_F(CorrectionsTest, EachIsBookedOnce) {
   EXPECT_EQ(correct("case-1", 500), 500);
   EXPECT_EQ(correct("case-2", -200), 300);
   EXPECT_EQ(error_of(ledger_.run(CorrectBalance{"ann", "case-1", 5, "sue", "why"})), "conflict");
+  EXPECT_EQ(correct("case-2", -200), 300);
+  EXPECT_EQ(error_of(ledger_.run(CorrectBalance{"ann", "case-1", -500, "sue", "undo"})),
+            "conflict");
   EXPECT_EQ(error_of(ledger_.run(CorrectBalance{"ann", "case-3", 100, "sue", ""})), "bad_request");
 }
 
