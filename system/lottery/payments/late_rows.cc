@@ -80,13 +80,15 @@ env::awaitable<bool> LateRows::search(LookBack step) {
 env::awaitable<bool> LateRows::record(RecordMovement row) {
   constexpr int kCursorHasMoved = 409;
   const env::Result<ProviderView> used = co_await ledger_.provider();
-  if (!used) {
+  // A replica that lags may have no cursor yet.
+  const std::string cursor = used ? used->cursor : "";
+  if (cursor.empty()) {
     co_return false;
   }
   probe::hit<"cashier.row_found_behind_the_cursor">();
-  row.after = used->cursor;
+  row.after = cursor;
   Proposals both(1, row);
-  both.emplace_back(RecordMovement{row.movement, used->cursor, "other"});
+  both.emplace_back(RecordMovement{row.movement, cursor, "other"});
   const std::vector<env::Result<LedgerReply>> replies = co_await ledger_.propose(std::move(both));
   co_return replies.front() && replies.front()->status != kCursorHasMoved;
 }
