@@ -28,6 +28,12 @@ FinalDisk::FinalDisk(std::int64_t node, const std::string& folder, const std::st
       books_({folder + "/books.db", vfs}),
       ledger_(books_) {
   ledger_.only_look();
+  // A snapshot has become the state, and the next start would empty the log (Log::begin_install).
+  const auto& install = log_.head.install;
+  if (install && std::cmp_greater_equal(ledger_.applied_index(), install->index)) {
+    log_.head.mark = *install;
+    entries_.clear();
+  }
 }
 
 std::pair<raft::Term, raft::Index> FinalDisk::last() const {

@@ -34,8 +34,8 @@ class FinalDisk {
   bool was_voter() const;
 
   const std::int64_t node_;
-  replica::StoredLog log_;                  // without its entries
-  const std::vector<raft::Entry> entries_;  // also those that the log has dropped
+  replica::StoredLog log_;            // without its entries
+  std::vector<raft::Entry> entries_;  // also those that the log has dropped
   store::Database books_;
   lottery::LedgerState ledger_;
   std::unique_ptr<store::Database> all_rows_;
