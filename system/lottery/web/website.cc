@@ -333,13 +333,15 @@ Website::Response Website::ready(Visit* visit) {
 
 Website::Response Website::post(Visit* visit) {
   const std::string path(path_of(visit->request));
-  if (path == "/sign-out" && visit->user.empty()) {  // he has signed out already
+  const bool has_signed_out = path == "/sign-out" && visit->user.empty();  // so his token is old
+  visit->fields = parse_form(visit->request.body);
+  if (is_foreign(visit->request) ||
+      (!has_signed_out && field(visit->fields, "token") != token_for(visit->user))) {
+    co_return problem(*visit, 403, "This form is out of date. Please open the page again");
+  }
+  if (has_signed_out) {
     Response signing = sign_out(visit, path.substr(1));
     co_return co_await std::move(signing);
-  }
-  visit->fields = parse_form(visit->request.body);
-  if (is_foreign(visit->request) || field(visit->fields, "token") != token_for(visit->user)) {
-    co_return problem(*visit, 403, "This form is out of date. Please open the page again");
   }
   if (path == "/sign-in" || path == "/sign-up" || path == "/recover") {
     Response signing = sign_in(visit, path.substr(1));

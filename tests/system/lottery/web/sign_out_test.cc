@@ -92,6 +92,17 @@ TEST_F(SignOutTest, HoldsAtEveryEdge) {
   EXPECT_EQ(send("edge-1", "GET", "/v1/balance").status, 401);
 }
 
+// The browser sends no cookie with such a form, but would obey an answer that deletes it.
+TEST_F(SignOutTest, AnotherSiteCannotDeleteTheCookie) {
+  rpc::HttpRequest request;
+  request.method = "POST";
+  request.target = "/sign-out";
+  request.headers.emplace("sec-fetch-site", "cross-site");
+  const rpc::HttpResponse response = world.request("edge-1", std::move(request));
+  EXPECT_EQ(response.status, 403);
+  EXPECT_FALSE(response.headers.contains("set-cookie"));
+}
+
 TEST_F(SignOutTest, NobodyGoesOnListening) {
   sign_in();
   const auto before = std::make_shared<Line>(Line::opening);
