@@ -45,7 +45,8 @@ std::string commit_in_ci() {
 
 std::uint64_t new_seed_base(const std::string& commit) {
   constexpr std::size_t kDigits = 12;  // as many as the short hash of a commit has
-  const std::string hash = commit.substr(0, std::min(kDigits, commit.find('+')));
+  const std::string known = commit.empty() ? commit_in_ci() : commit;
+  const std::string hash = known.substr(0, std::min(kDigits, known.find('+')));
   std::uint64_t base = 0;
   const auto [end, error] = std::from_chars(hash.data(), hash.data() + hash.size(), base, 16);
   if (in_ci() && error == std::errc() && end == hash.data() + hash.size()) {
