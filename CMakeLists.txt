@@ -124,6 +124,8 @@ drawproof_library(linearizability properties/linearizability DEPS input)
 drawproof_library(properties properties
   ROOMS evidence sales draws replication traffic pages accounts monitors monitors/raft reference universe universe/mix
   DEPS lottery sim_env faults linearizability)
+set_source_files_properties(${PROJECT_SOURCE_DIR}/properties/catalogue.cc  # it only declares the classes
+  PROPERTIES SKIP_UNITY_BUILD_INCLUSION ON)
 drawproof_add_library(tools STATIC)
 drawproof_compile_quickly(drawproof_tools)
 drawproof_library(fuzz       traces/fuzz     INTO tools DEPS traces SQLite::SQLite3)

@@ -24,12 +24,17 @@ struct SharedEvidence {
   std::unique_ptr<Property>& excuses_owner;  // is empty once the row of Excuses has been made
 };
 
+using Checker = std::unique_ptr<Property>;
+// Defined in evidence/property.h. The source of a property ends by instantiating it.
+template <class Class>
+Checker make_property(const SharedEvidence& shared);
+
 struct PropertyRow {
   std::string_view id;        // in traces and JSON; S for safety, L for liveness
   std::string_view name;      // for people, beside the id
   std::string_view headline;  // of a violation
   std::string_view statement;
-  std::unique_ptr<Property> (*make)(const SharedEvidence&) = nullptr;
+  Checker (*make)(const SharedEvidence&) = nullptr;
 
   bool is_liveness() const { return id.starts_with('L'); }
 };

@@ -1,11 +1,21 @@
-#include "properties/draws/drawn_numbers.h"
-
+// S12: the numbers of a draw are what seed, tickets and beacon give, and no seed serves twice. No
+// ticket or number is drawn for two places.
+//
+// Oracle: the final books, from which everything is computed again.
+// tests/system/lottery/rules/draw_numbers_test.cc and tests/system/randomness check that all
+// numbers are equally likely.
 #include <map>
 #include <set>
 
 #include "properties/draws/draw_record.h"
+#include "properties/evidence/property.h"
 
 namespace properties {
+
+class DrawnNumbers final : public Property {
+ public:
+  void at_end(const FinalState& final, const Reference& reference) override;
+};
 
 void DrawnNumbers::at_end(const FinalState& final, const Reference&) {
   std::map<std::string, std::string> seeds;
@@ -25,5 +35,7 @@ void DrawnNumbers::at_end(const FinalState& final, const Reference&) {
     }
   }
 }
+
+template Checker make_property<DrawnNumbers>(const SharedEvidence&);
 
 }  // namespace properties

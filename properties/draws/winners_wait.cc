@@ -1,8 +1,16 @@
-#include "properties/draws/winners_wait.h"
-
+// L5: after healing every draw that was closed is settled, so all winners have their money.
+//
+// Oracle: the states of the draws at the end. When one is not settled, the violation names the job
+// that it waits for.
+#include "properties/evidence/property.h"
 #include "system/store/database.h"
 
 namespace properties {
+
+class WinnersWait final : public Property {
+ public:
+  void at_end(const FinalState& final, const Reference& reference) override;
+};
 
 void WinnersWait::at_end(const FinalState& final, const Reference&) {
   if (!final.healed) {
@@ -21,5 +29,7 @@ void WinnersWait::at_end(const FinalState& final, const Reference&) {
     });
   }
 }
+
+template Checker make_property<WinnersWait>(const SharedEvidence&);
 
 }  // namespace properties

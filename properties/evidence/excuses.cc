@@ -57,4 +57,6 @@ void Excuses::add_to(std::map<std::string, std::uint64_t>& probes) const {
   }
 }
 
+template Checker make_property<Excuses>(const SharedEvidence&);
+
 }  // namespace properties

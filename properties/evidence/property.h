@@ -7,6 +7,7 @@
 #include <optional>
 #include <string>
 #include <string_view>
+#include <type_traits>
 #include <vector>
 
 #include "properties/evidence/book_rows.h"
@@ -116,5 +117,22 @@ class Property {
   std::uint64_t violation_count_ = 0;
   std::vector<Violation> violations_;
 };
+
+template <class Class>
+Checker make_property(const SharedEvidence& shared) {
+  if constexpr (std::is_same_v<Class, Excuses>) {
+    return std::move(shared.excuses_owner);
+  } else if constexpr (std::is_constructible_v<Class, Excuses&>) {
+    return std::make_unique<Class>(shared.excuses);
+  } else if constexpr (std::is_constructible_v<Class, Past&>) {
+    return std::make_unique<Class>(shared.past);
+  } else if constexpr (std::is_constructible_v<Class, Audience&>) {
+    return std::make_unique<Class>(shared.audience);
+  } else if constexpr (std::is_constructible_v<Class, Pulse&>) {
+    return std::make_unique<Class>(shared.pulse);
+  } else {
+    return std::make_unique<Class>();
+  }
+}
 
 }  // namespace properties

@@ -215,4 +215,6 @@ void LogFiles::judge_history(const Context& context, std::uint64_t first_in_log,
           "the history has the records that the log has dropped");
 }
 
+template Checker make_property<LogFiles>(const SharedEvidence&);
+
 }  // namespace properties

@@ -1,6 +1,24 @@
-#include "properties/monitors/login_cache.h"
+// S79: a sign-in is cached for two seconds, and longer only while the ledger is silent. S54 cannot
+// tell why a server believes a sign-in, so it always allows the longer time.
+//
+// Oracle: what the ledger has told this process. Blind: whether that was true (S54).
+#include "properties/monitors/monitor.h"
+#include "system/lottery/accounts/tracepoints.h"
 
 namespace properties {
+
+class LoginCache final : public Monitor {
+ public:
+  void on_tracepoint(const Context& context, const probe::Tracepoint& point) override;
+
+ private:
+  // When the ledger was last asked about each sign-in. Null: it has ended.
+  using Cache = std::map<std::string, std::optional<simnet::Duration>>;
+
+  void on_lookup(const Context& context, const lottery::LoginLookedUp& looked);
+
+  PerProcess<Cache> caches_;
+};
 
 void LoginCache::on_tracepoint(const Context& context, const probe::Tracepoint& point) {
   if (const auto* looked = point.as<lottery::LoginLookedUp>()) {
@@ -39,5 +57,7 @@ void LoginCache::on_lookup(const Context& context, const lottery::LoginLookedUp&
   require(context, looked.is_known == (has_ended || is_fresh) && (looked.is_open || !is_fresh),
           "the cache answers what it has been told", user);
 }
+
+template Checker make_property<LoginCache>(const SharedEvidence&);
 
 }  // namespace properties

@@ -128,4 +128,6 @@ void SiteRequests::judge_carried(const Context& context, const SiteVisit& visit)
           visit.path());
 }
 
+template Checker make_property<SiteRequests>(const SharedEvidence&);
+
 }  // namespace properties

@@ -1,6 +1,29 @@
-#include "properties/monitors/worker_retries.h"
+// S82: workers and cashiers retry a few times, with pauses, and only what has failed. The ledger
+// hands out again whatever they drop, so no outcome depends on it.
+//
+// Oracle: the result of each try. Blind: a call that is given up too early.
+#include "properties/monitors/by_address.h"
+#include "properties/monitors/monitor.h"
+#include "system/lottery/worker/tracepoints.h"
 
 namespace properties {
+
+class WorkerRetries final : public Monitor {
+ public:
+  void on_tracepoint(const Context& context, const probe::Tracepoint& point) override;
+
+ private:
+  struct Call {
+    simnet::Duration began_at{};
+    std::int64_t tries = 0;
+    std::optional<simnet::Duration> due = {};  // of the next try
+  };
+  using Calls = ByAddress<Call>;
+
+  static void on_ended(const Context& context, const lottery::TryEnded& ended, Calls& calls);
+
+  PerProcess<Calls> calls_;
+};
 
 void WorkerRetries::on_tracepoint(const Context& context, const probe::Tracepoint& point) {
   if (const auto* began = point.as<lottery::TryBegan>()) {
@@ -32,5 +55,7 @@ void WorkerRetries::on_ended(const Context& context, const lottery::TryEnded& en
     calls.take(ended.call);
   }
 }
+
+template Checker make_property<WorkerRetries>(const SharedEvidence&);
 
 }  // namespace properties

@@ -1,10 +1,28 @@
-#include "properties/pages/live_pages.h"
-
+// L17: until a fault strikes, a page that is open on a phone keeps its connection. Soon after it
+// has connected it shows the state of a draw, and a little later how many pages are connected.
+//
+// Oracle: the connections of the phones, and what they show. Blind: how soon a result is shown,
+// which L4 judges.
+#include <cstdint>
 #include <iterator>
+#include <map>
+#include <string>
 
+#include "properties/evidence/before_faults.h"
+#include "system/lottery/protocol/page_events.h"
 #include "system/lottery/protocol/push.h"
 
 namespace properties {
+
+class LivePages final : public BeforeFaults {
+ private:
+  void judge(simnet::Time at, const env::EventRef& event, const Evidence& evidence) override;
+  void on_count(const lottery::PageShowed& showed);
+
+  std::map<std::string, std::string> counts_;    // that the connected pages show, by user
+  std::map<std::string, std::int64_t> showing_;  // how many pages show each count
+};
+
 namespace {
 
 constexpr auto kToFill = std::chrono::seconds(2);
@@ -43,5 +61,7 @@ void LivePages::on_count(const lottery::PageShowed& showed) {
     done(kCount);
   }
 }
+
+template Checker make_property<LivePages>(const SharedEvidence&);
 
 }  // namespace properties

@@ -114,4 +114,6 @@ void PageAgreement::at_end(const FinalState& final, const Reference& reference) 
   }
 }
 
+template Checker make_property<PageAgreement>(const SharedEvidence&);
+
 }  // namespace properties

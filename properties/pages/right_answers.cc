@@ -1,9 +1,19 @@
-#include "properties/pages/right_answers.h"
-
+// S59: a request that is mistyped, forged or seldom made gets its documented answer, unless the
+// lottery says that it is busy.
+//
+// Oracle: the lists in system/lottery/simulated/player/checklist.cc and universe/inspector.cc.
+// Blind: all other requests; those whose sign-in may have run out.
+#include "properties/evidence/property.h"
 #include "properties/pages/text.h"
 #include "system/lottery/protocol/player_events.h"
 
 namespace properties {
+
+class RightAnswers final : public Property {
+ public:
+  bool waits_for_its_case() const override { return true; }
+  void on_event(simnet::Time at, const env::EventRef& event, const Evidence& evidence) override;
+};
 
 void RightAnswers::on_event(simnet::Time at, const env::EventRef& event, const Evidence& evidence) {
   const auto* got = event.as<lottery::TesterGot>();
@@ -31,5 +41,7 @@ void RightAnswers::on_event(simnet::Time at, const env::EventRef& event, const E
                   std::to_string(got->right_status) + " with \"" + got->right_words + "\"";
          });
 }
+
+template Checker make_property<RightAnswers>(const SharedEvidence&);
 
 }  // namespace properties

@@ -144,4 +144,6 @@ void Durability::on_drop(simnet::Time at, std::string_view file, const Outside& 
   }
 }
 
+template Checker make_property<Durability>(const SharedEvidence&);
+
 }  // namespace properties

@@ -48,4 +48,6 @@ void LogTime::on_event(simnet::Time at, const env::EventRef& event, const Eviden
   }
 }
 
+template Checker make_property<LogTime>(const SharedEvidence&);
+
 }  // namespace properties

@@ -187,4 +187,6 @@ void RaftSafety::snapshot(simnet::Time at, const replica::SnapshotInstalled& eve
   node.last_index = std::max(node.last_index, event.index);
 }
 
+template Checker make_property<RaftSafety>(const SharedEvidence&);
+
 }  // namespace properties

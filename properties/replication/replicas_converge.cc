@@ -1,8 +1,14 @@
-#include "properties/replication/replicas_converge.h"
-
+// L3: after healing, every replica of the ledger reaches the last committed index.
 #include <algorithm>
 
+#include "properties/evidence/property.h"
+
 namespace properties {
+
+class ReplicasConverge final : public Property {
+ public:
+  void at_end(const FinalState& final, const Reference& reference) override;
+};
 
 void ReplicasConverge::at_end(const FinalState& final, const Reference& reference) {
   if (!final.healed) {
@@ -20,5 +26,7 @@ void ReplicasConverge::at_end(const FinalState& final, const Reference& referenc
     });
   }
 }
+
+template Checker make_property<ReplicasConverge>(const SharedEvidence&);
 
 }  // namespace properties

@@ -1,10 +1,23 @@
-#include "properties/sales/audit_journal.h"
-
+// S30: the auditor's journal is the ledger's outbox: every notification, in order and unchanged. He
+// acknowledges only what is in it.
+//
+// Oracle: the rows that the auditor reports, the outbox of the reference, and his acknowledgements
+// in the log. Blind: what his disk changes afterwards. L1 requires that his journal is complete at
+// the end.
 #include <algorithm>
 
+#include "properties/evidence/property.h"
 #include "system/lottery/protocol/events.h"
 
 namespace properties {
+
+class AuditJournal final : public Property {
+ public:
+  void on_event(simnet::Time at, const env::EventRef& event, const Evidence& evidence) override;
+
+ private:
+  std::int64_t kept_ = 0;  // the last row in the journal
+};
 
 void AuditJournal::on_event(simnet::Time at, const env::EventRef& event, const Evidence& evidence) {
   if (const auto* row = event.as<lottery::NotificationKept>()) {
@@ -33,5 +46,7 @@ void AuditJournal::on_event(simnet::Time at, const env::EventRef& event, const E
     }
   }
 }
+
+template Checker make_property<AuditJournal>(const SharedEvidence&);
 
 }  // namespace properties

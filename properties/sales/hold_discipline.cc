@@ -1,8 +1,28 @@
-#include "properties/sales/hold_discipline.h"
-
+// S15: a purchase is confirmed only from a live hold and never expires while it is being charged.
+// The property judges the states that each purchase row goes through, and the state of its hold
+// transfer.
+//
+// Oracle: the states that purchase rows go through, and the state of the hold transfer in each of
+// them. Blind: the steps within one entry, which are taken from the reference.
+#include <map>
 #include <optional>
+#include <string>
+
+#include "properties/evidence/property.h"
 
 namespace properties {
+
+class HoldDiscipline final : public Property {
+ public:
+  void on_event(simnet::Time at, const env::EventRef& event, const Evidence& evidence) override;
+  void at_end(const FinalState& final, const Reference& reference) override;
+
+ private:
+  void row(simnet::Time at, const PurchaseRow& row, const Reference& reference);
+
+  std::map<std::string, PurchaseState, std::less<>> last_;  // states as last read
+};
+
 namespace {
 
 bool step_allowed(PurchaseState from, PurchaseState to) {
@@ -118,5 +138,7 @@ void HoldDiscipline::at_end(const FinalState& final, const Reference&) {
            });
   }
 }
+
+template Checker make_property<HoldDiscipline>(const SharedEvidence&);
 
 }  // namespace properties

@@ -100,4 +100,6 @@ void Idempotency::on_event(simnet::Time at, const env::EventRef& event, const Ev
   }
 }
 
+template Checker make_property<Idempotency>(const SharedEvidence&);
+
 }  // namespace properties

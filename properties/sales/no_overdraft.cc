@@ -1,6 +1,20 @@
-#include "properties/sales/no_overdraft.h"
+// S6: accounts with a limit never go below zero. For STOCK, tickets that are held count as gone.
+// SUSPENSE, POOL and HOUSE never pay out more than they received.
+//
+// Oracle: the rows that each entry concerns, the same accounts of the reference, and all rows at
+// the end.
+#include "properties/evidence/property.h"
 
 namespace properties {
+
+class NoOverdraft final : public Property {
+ public:
+  void on_event(simnet::Time at, const env::EventRef& event, const Evidence& evidence) override;
+  void at_end(const FinalState& final, const Reference& reference) override;
+
+ private:
+  void check(simnet::Time at, std::string_view where, std::string_view id, const Account& account);
+};
 
 void NoOverdraft::check(simnet::Time at, std::string_view where, std::string_view id,
                         const Account& account) {
@@ -34,5 +48,7 @@ void NoOverdraft::at_end(const FinalState& final, const Reference&) {
     check(final.at, "the final books", row.id, row.account);
   }
 }
+
+template Checker make_property<NoOverdraft>(const SharedEvidence&);
 
 }  // namespace properties

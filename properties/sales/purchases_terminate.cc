@@ -1,6 +1,19 @@
-#include "properties/sales/purchases_terminate.h"
+// L1: once faults have ended and the grace period has passed, every purchase is in a terminal state
+// and no money is in transit: SUSPENSE and CLEARING are zero. Every user has received all his
+// answers, and every row of the bank's settlement file has been recorded.
+//
+// It also requires that all users are finished, the bank's rows are settled, and the auditor's
+// journal is complete.
+// Oracle of L1, L2 and L3: all rows of the final books of the replica that has applied the most
+// entries; for L3 the applied index of every replica.
+#include "properties/evidence/property.h"
 
 namespace properties {
+
+class PurchasesTerminate final : public Property {
+ public:
+  void at_end(const FinalState& final, const Reference& reference) override;
+};
 
 void PurchasesTerminate::at_end(const FinalState& final, const Reference&) {
   if (!final.healed) {
@@ -26,5 +39,7 @@ void PurchasesTerminate::at_end(const FinalState& final, const Reference&) {
     });
   }
 }
+
+template Checker make_property<PurchasesTerminate>(const SharedEvidence&);
 
 }  // namespace properties

@@ -1,8 +1,15 @@
-#include "properties/sales/stock_returns.h"
-
+// L2: once faults have ended and the grace period has passed, no ticket is held any more, and the
+// sold and the free tickets add up to the minted ones.
 #include <map>
 
+#include "properties/evidence/property.h"
+
 namespace properties {
+
+class StockReturns final : public Property {
+ public:
+  void at_end(const FinalState& final, const Reference& reference) override;
+};
 
 void StockReturns::at_end(const FinalState& final, const Reference&) {
   if (!final.healed) {
@@ -34,5 +41,7 @@ void StockReturns::at_end(const FinalState& final, const Reference&) {
            });
   }
 }
+
+template Checker make_property<StockReturns>(const SharedEvidence&);
 
 }  // namespace properties

@@ -1,12 +1,27 @@
-#include "properties/sales/taken_again.h"
-
+// S32: a bank that forgets an idempotency key, although it promised to keep it, may charge once
+// more under it. Nobody can prevent that, so S3 does not count such a charge. The money has to be
+// on the user's balance at the end. So has the price of a purchase whose refund has failed at a
+// payment provider, once.
+//
+// Nobody can prevent the second charge when the bank forgets a key that it promised to keep, so S3
+// does not count it. Oracle: the bank knows from its journal when that happened; at the end the
+// ledger must have put exactly these amounts on balances. Blind: when that was done.
 #include <map>
 #include <set>
 
+#include "properties/evidence/property.h"
 #include "system/lottery/protocol/money.h"
 #include "system/store/database.h"
 
 namespace properties {
+
+class TakenAgain final : public Property {
+ public:
+  void at_end(const FinalState& final, const Reference& reference) override;
+
+ private:
+  void check_failed_refunds(const FinalState& final, const Reference& reference);
+};
 
 // Whatever goes from the clearing account of a refund to a balance counts, under any id.
 void TakenAgain::check_failed_refunds(const FinalState& final, const Reference& reference) {
@@ -65,5 +80,7 @@ void TakenAgain::at_end(const FinalState& final, const Reference& reference) {
     });
   }
 }
+
+template Checker make_property<TakenAgain>(const SharedEvidence&);
 
 }  // namespace properties

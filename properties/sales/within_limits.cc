@@ -1,11 +1,22 @@
-#include "properties/sales/within_limits.h"
-
+// S48: nobody reserves, pays or is paid out against a limit or break that he has set, or against
+// what staff have decided. A cut holds from its entry on, also for tickets that are reserved
+// already; a rise holds a day later.
+//
+// Oracle: the reference, which keeps its own count of what each user has paid and won.
 #include <algorithm>
 #include <map>
 
+#include "properties/evidence/property.h"
 #include "properties/reference/replies.h"
 
 namespace properties {
+
+class WithinLimits final : public Property {
+ public:
+  bool waits_for_its_case() const override { return true; }
+  void on_event(simnet::Time at, const env::EventRef& event, const Evidence& evidence) override;
+};
+
 namespace {
 
 // Null: the word has nothing to do with conduct.
@@ -48,5 +59,7 @@ void WithinLimits::on_event(simnet::Time at, const env::EventRef& event, const E
     }
   }
 }
+
+template Checker make_property<WithinLimits>(const SharedEvidence&);
 
 }  // namespace properties

@@ -1,11 +1,37 @@
-#include "properties/traffic/ready_in_time.h"
-
+// L7: when a rush begins, the app servers that it will need are running. The planner must have seen
+// it coming, because a machine takes longer to boot than a rush to begin.
+//
+// Oracle: the requests that reach the edges; the rush begins when they have reached half of their
+// peak. Judged only if no fault struck in the minute before. Blind: how busy the servers are.
 #include <algorithm>
+#include <cstdint>
+#include <map>
+#include <set>
+#include <string>
+#include <vector>
 
+#include "properties/evidence/property.h"
 #include "system/lottery/protocol/events.h"
 #include "system/traffic/events.h"
 
 namespace properties {
+
+class ReadyInTime final : public Property {
+ public:
+  bool waits_for_its_case() const override { return true; }
+  void on_event(simnet::Time at, const env::EventRef& event, const Evidence& evidence) override;
+  void at_end(const FinalState& final, const Reference& reference) override;
+
+ private:
+  std::int64_t rate(std::size_t second) const;  // per second, over the five that begin there
+  std::int64_t servers_at(simnet::Time at) const;
+
+  std::vector<std::int64_t> requests_;  // by second
+  std::set<std::string> running_;
+  std::map<simnet::Time, std::int64_t> servers_;  // how many ran from then on
+  std::int64_t requests_per_server_ = 0;
+};
+
 namespace {
 
 constexpr std::size_t kAverage_s = 5;
@@ -72,5 +98,7 @@ void ReadyInTime::at_end(const FinalState& final, const Reference&) {
            std::to_string(requests_per_server_) + " each are running";
   });
 }
+
+template Checker make_property<ReadyInTime>(const SharedEvidence&);
 
 }  // namespace properties

@@ -40,4 +40,6 @@ void Recovers::judge(const Span& steady) {
   }
 }
 
+template Checker make_property<Recovers>(const SharedEvidence&);
+
 }  // namespace properties

@@ -170,4 +170,6 @@ void SpreadsLoad::on_refused(simnet::Time at, const traffic::RequestRefused& ref
   });
 }
 
+template Checker make_property<SpreadsLoad>(const SharedEvidence&);
+
 }  // namespace properties

@@ -2,8 +2,6 @@
 //
 // Oracle: the reference, in a second pass over the log (universe/garbled_replay.h). Blind: the
 // archive, which a ledger in memory lacks; what services make of the replies.
-#pragma once
-
 #include "properties/evidence/property.h"
 
 namespace properties {
@@ -18,5 +16,7 @@ class GarbledCommands final : public Property {
     }
   }
 };
+
+template Checker make_property<GarbledCommands>(const SharedEvidence&);
 
 }  // namespace properties

@@ -3,8 +3,6 @@
 //
 // Oracle: the server's own count of requests under way when it ends. Blind: requests that wait in
 // its machine and were never read.
-#pragma once
-
 #include "properties/evidence/property.h"
 #include "system/lottery/protocol/events.h"
 
@@ -23,5 +21,7 @@ class Drains final : public Property {
     }
   }
 };
+
+template Checker make_property<Drains>(const SharedEvidence&);
 
 }  // namespace properties
