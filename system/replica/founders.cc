@@ -43,12 +43,9 @@ env::awaitable<std::optional<Founding>> ask(env::Env* env, env::Endpoint member)
   if (!bytes) {
     co_return std::nullopt;
   }
-  try {
-    const Frame frame = decode_frame(*bytes);
-    if (frame.kind == FrameKind::founding_answer) {
-      co_return rpc::unpack<Founding>(frame.body);
-    }
-  } catch (const rpc::CodecError&) {
+  const std::optional<Frame> frame = rpc::try_read(decode_frame, *bytes);
+  if (frame && frame->kind == FrameKind::founding_answer) {
+    co_return rpc::try_unpack<Founding>(frame->body);
   }
   co_return std::nullopt;
 }
@@ -70,12 +67,9 @@ void Founders::open(const Found& found) {
                                    may_bootstrap_ != nullptr});
   file_.save_again();
   std::optional<Founding> stored;
-  try {
-    if (const std::optional<std::string>& text = file_.text()) {
-      stored = rpc::unpack<Founding>(*text);
-    }
-  } catch (const rpc::CodecError&) {
-    probe::hit<"replica.founders_forgotten">();
+  if (const std::optional<std::string>& text = file_.text()) {
+    stored = rpc::try_unpack<Founding>(*text);
+    probe::hit_if<"replica.founders_forgotten">(!stored);
   }
   if (found.is_copy && found.is_new && stored &&
       stored->standing == static_cast<std::uint64_t>(Standing::waiting)) {

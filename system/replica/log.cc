@@ -17,11 +17,7 @@ env::DatabaseFile with_suffix(const env::DatabaseFile& file, const char* suffix)
 }
 
 std::optional<Head> head_in(const std::optional<std::string>& text) {
-  try {
-    return text ? std::optional(decode_head(*text)) : std::nullopt;
-  } catch (const rpc::CodecError&) {
-    return std::nullopt;
-  }
+  return text ? rpc::try_read(decode_head, *text) : std::nullopt;
 }
 
 }  // namespace

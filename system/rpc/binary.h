@@ -10,6 +10,7 @@
 #include <boost/describe.hpp>
 #include <boost/mp11.hpp>
 #include <cstdint>
+#include <optional>
 #include <string>
 #include <string_view>
 #include <type_traits>
@@ -92,6 +93,11 @@ T unpack(std::string_view bytes) {
   unpack_from(reader, value, "body");
   reader.finish();
   return value;
+}
+
+template <class T>
+std::optional<T> try_unpack(std::string_view bytes) {
+  return try_read(unpack<T>, bytes);
 }
 
 }  // namespace rpc

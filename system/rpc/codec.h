@@ -24,6 +24,7 @@
 #include <boost/mp11.hpp>
 #include <cstdint>
 #include <nlohmann/json.hpp>
+#include <optional>
 #include <stdexcept>
 #include <string>
 #include <type_traits>
@@ -223,6 +224,26 @@ T decode(std::string_view text, std::string_view where = "body") {
 template <class T>
 T decode_known(std::string_view text, std::string_view where = "body") {
   return detail::decode_at<T>(text, {nullptr, where, true});
+}
+
+// What `read` makes of the text; null if it throws a CodecError.
+template <class Read>
+auto try_read(Read read, std::string_view text) -> std::optional<decltype(read(text))> {
+  try {
+    return read(text);
+  } catch (const CodecError&) {
+    return std::nullopt;
+  }
+}
+
+template <class T>
+std::optional<T> try_decode(std::string_view text) {
+  return try_read([](std::string_view json) { return decode<T>(json); }, text);
+}
+
+template <class T>
+std::optional<T> try_decode_known(std::string_view text) {
+  return try_read([](std::string_view json) { return decode_known<T>(json); }, text);
 }
 
 // As nlohmann's dump() writes it, quotes included; invalid UTF-8 is replaced.

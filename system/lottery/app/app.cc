@@ -287,19 +287,12 @@ env::awaitable<rpc::HttpResponse> App::session(rpc::HttpRequest request, std::st
 }
 
 env::awaitable<rpc::HttpResponse> App::put_session(rpc::HttpRequest request, std::string id) {
-  SessionRequest body;
-  bool understood = !request.header(kUserHeader).empty();
-  try {
-    body = rpc::decode<SessionRequest>(request.body);
-    understood = understood && body.data.size() <= kMaxSessionBytes;
-  } catch (const rpc::CodecError&) {
-    understood = false;
-  }
-  if (!understood) {
+  auto body = rpc::try_decode<SessionRequest>(request.body);
+  if (request.header(kUserHeader).empty() || !body || body->data.size() > kMaxSessionBytes) {
     co_return bad_request();
   }
   Command command =
-      SessionPut{request.header(kUserHeader), std::move(id), body.version, std::move(body.data)};
+      SessionPut{request.header(kUserHeader), std::move(id), body->version, std::move(body->data)};
   // The reply is not cached: another command of the same entry may have stored a later version, and
   // the index of the entry would not tell. The next read fills the cache.
   env::Result<LedgerReply> reply = co_await ledger_.propose(std::move(command), request.deadline);

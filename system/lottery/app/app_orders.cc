@@ -19,16 +19,11 @@ constexpr int kPaymentIsOpen = 202;  // the status of a payment that the bank ha
 }  // namespace
 
 env::awaitable<rpc::HttpResponse> App::hold(rpc::HttpRequest request) {
-  HoldRequest body;
-  bool understood = true;
-  try {
-    body = rpc::decode<HoldRequest>(request.body);
-  } catch (const rpc::CodecError&) {
-    understood = false;
-  }
-  if (!understood) {
+  const auto decoded = rpc::try_decode<HoldRequest>(request.body);
+  if (!decoded) {
     co_return bad_request();
   }
+  const HoldRequest& body = *decoded;
   Command command =
       Hold{request.header(kUserHeader), request.header(kKeyHeader), body.draw, body.sku, body.count,
            body.seen_available,         body.seen_version};
@@ -37,20 +32,14 @@ env::awaitable<rpc::HttpResponse> App::hold(rpc::HttpRequest request) {
 }
 
 env::awaitable<rpc::HttpResponse> App::pay(rpc::HttpRequest request, std::string purchase) {
-  PayRequest body;
-  bool understood = true;
-  try {
-    body = rpc::decode<PayRequest>(request.body);
-  } catch (const rpc::CodecError&) {
-    understood = false;
-  }
-  if (!understood) {
+  auto body = rpc::try_decode<PayRequest>(request.body);
+  if (!body) {
     co_return bad_request();
   }
   const std::string user = request.header(kUserHeader);
   const std::string key = request.header(kKeyHeader);
-  const bool goes_to_provider = bank_caller_.hear && body.card == kAtProvider;
-  Command command = Pay{user, key, purchase, std::move(body.card)};
+  const bool goes_to_provider = bank_caller_.hear && body->card == kAtProvider;
+  Command command = Pay{user, key, purchase, std::move(body->card)};
   env::Result<LedgerReply> reply = co_await propose_payment(std::move(command), request.deadline);
   if (reply && reply->status == kPaymentIsOpen && bank_caller_.begin_checkout) {
     bank_caller_.begin_checkout(std::move(purchase));
@@ -119,17 +108,15 @@ env::awaitable<rpc::HttpResponse> App::cancel(rpc::HttpRequest request, std::str
 
 // What the bank says is a fact about its key, however often and in whatever order it comes.
 env::awaitable<rpc::HttpResponse> App::note_bank_event(rpc::HttpRequest request) {
-  BankEvent event;
-  try {
-    event = rpc::decode_known<BankEvent>(request.body);
-  } catch (const rpc::CodecError&) {
+  const auto event = rpc::try_decode_known<BankEvent>(request.body);
+  if (!event) {
     co_return bad_request();
   }
-  Command fact = RecordCharge{event.reference, event.key, event.outcome};
-  if (event.kind == "refund") {
-    fact = RecordRefund{event.reference, event.key};
-  } else if (event.kind == "payout") {
-    fact = RecordPayout{event.reference, event.key, event.outcome};
+  Command fact = RecordCharge{event->reference, event->key, event->outcome};
+  if (event->kind == "refund") {
+    fact = RecordRefund{event->reference, event->key};
+  } else if (event->kind == "payout") {
+    fact = RecordPayout{event->reference, event->key, event->outcome};
   }
   probe::hit<"app.bank_told_later">();
   env::Result<LedgerReply> reply = co_await ledger_.propose(std::move(fact), request.deadline);
@@ -166,18 +153,12 @@ env::awaitable<rpc::HttpResponse> App::restrain(rpc::HttpRequest request) {
 
 // Does not wait for the bank: the user sees at once that the money has left his balance.
 env::awaitable<rpc::HttpResponse> App::pay_out(rpc::HttpRequest request) {
-  WithdrawalRequest body;
-  bool understood = true;
-  try {
-    body = rpc::decode<WithdrawalRequest>(request.body);
-  } catch (const rpc::CodecError&) {
-    understood = false;
-  }
-  if (!understood) {
+  auto body = rpc::try_decode<WithdrawalRequest>(request.body);
+  if (!body) {
     co_return bad_request();
   }
-  Command command = Withdraw{request.header(kUserHeader), request.header(kKeyHeader), body.amount,
-                             std::move(body.account)};
+  Command command = Withdraw{request.header(kUserHeader), request.header(kKeyHeader), body->amount,
+                             std::move(body->account)};
   co_return from_ledger(co_await propose_payment(std::move(command), request.deadline));
 }
 

@@ -135,14 +135,8 @@ bool Bank::chance(std::string_view setting) {
 
 env::awaitable<rpc::HttpResponse> Bank::act(std::string kind, rpc::HttpRequest request) {
   const std::string key = request.header(kKeyHeader);
-  BankRequest body;
-  bool understood = !key.empty();
-  try {
-    body = rpc::decode<BankRequest>(request.body);
-  } catch (const rpc::CodecError&) {
-    understood = false;
-  }
-  if (!understood || body.amount < 0) {
+  const auto body = rpc::try_decode<BankRequest>(request.body);
+  if (key.empty() || !body || body->amount < 0) {
     co_return error(400, "bad_request");
   }
   if (!has_rows_up_to(std::atoll(request.header(kSettledHeader).substr(0, 18).c_str()))) {
@@ -171,7 +165,7 @@ env::awaitable<rpc::HttpResponse> Bank::act(std::string kind, rpc::HttpRequest r
     const auto spread = static_cast<std::int64_t>(env_.random("bank.latency") % kSpread_us);
     const std::int64_t wait_us = kFastest_us + spread + env_.setting("bank.latency_ms", 0) * 1000;
     co_await env::sleep_for(env_, std::chrono::microseconds(wait_us));
-    MoneyCall call{kind, key, body};
+    MoneyCall call{kind, key, *body};
     outcome = co_await decide(std::move(call));
     if (!outcome) {
       probe::hit<"bank.disk_failed_at_commit">();
@@ -181,7 +175,7 @@ env::awaitable<rpc::HttpResponse> Bank::act(std::string kind, rpc::HttpRequest r
       co_return error(410, "too_late");
     }
   }
-  BankEvent event{kind, key, body.reference, *outcome};
+  BankEvent event{kind, key, body->reference, *outcome};
   co_return co_await answer_badly_or(definite(*outcome), std::move(event));
 }
 

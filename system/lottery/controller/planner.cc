@@ -138,13 +138,9 @@ env::awaitable<std::optional<Planner::Next>> Planner::next_plan() {
   }
   PlanView last;
   CapacityPlan before;
-  try {
-    if (known->status == 200) {
-      last = rpc::decode_known<PlanView>(known->body);
-      before = rpc::decode_known<CapacityPlan>(last.value);
-    }
-  } catch (const rpc::CodecError&) {
-    before = {};
+  if (known->status == 200) {
+    last = rpc::try_decode_known<PlanView>(known->body).value_or(PlanView());
+    before = rpc::try_decode_known<CapacityPlan>(last.value).value_or(CapacityPlan());
   }
   std::vector<std::string> spares = before.spares;
   if (env_.now() < surely_until_) {

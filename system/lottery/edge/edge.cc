@@ -216,29 +216,27 @@ env::awaitable<rpc::HttpResponse> Edge::serve(rpc::HttpRequest request) {
 }
 
 env::awaitable<std::string> Edge::take_order(std::string frame) {
-  FleetOrder order;
-  try {
-    order = rpc::unpack<FleetOrder>(frame);
-  } catch (const rpc::CodecError&) {
+  const auto order = rpc::try_unpack<FleetOrder>(frame);
+  if (!order) {
     co_return std::string();
   }
-  if (order.generation > generation_) {
-    generation_ = order.generation;
-    const SparesKnown known{std::string(env_.host_name()), order.generation, order.servers};
+  if (order->generation > generation_) {
+    generation_ = order->generation;
+    const SparesKnown known{std::string(env_.host_name()), order->generation, order->servers};
     env_.emit(known);
-    apps_.use_spares(order.servers);
+    apps_.use_spares(order->servers);
   }
-  probe::hit_if<"edge.order_was_old">(order.generation < generation_);
-  if (order.generation == generation_ && room_.exists()) {
-    room_.set_share(order.admissions);
-    const ShareTaken taken{std::string(env_.host_name()), order.admissions};
+  probe::hit_if<"edge.order_was_old">(order->generation < generation_);
+  if (order->generation == generation_ && room_.exists()) {
+    room_.set_share(order->admissions);
+    const ShareTaken taken{std::string(env_.host_name()), order->admissions};
     env_.emit(taken);
   }
-  if (order.generation == generation_) {
-    hub_.set_everybody(order.connected);
+  if (order->generation == generation_) {
+    hub_.set_everybody(order->connected);
   }
   const LoadReport report{
-      requests_, presence_.within(std::chrono::milliseconds(order.seen_within_ms), env_.now()),
+      requests_, presence_.within(std::chrono::milliseconds(order->seen_within_ms), env_.now()),
       room_.waiting(), hub_.connected()};
   co_return rpc::pack(report);
 }

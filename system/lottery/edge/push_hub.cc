@@ -88,26 +88,19 @@ env::awaitable<void> PushHub::read_from(ReaderPtr reader) {
     if (!text) {
       co_return;
     }
-    Subscribe request;
-    bool sound = true;
-    try {
-      request = rpc::decode<Subscribe>(*text);
-      sound = is_sound(request, *reader);
-    } catch (const rpc::CodecError&) {
-      sound = false;
-    }
-    if (!sound) {
+    const auto request = rpc::try_decode<Subscribe>(*text);
+    if (!request || !is_sound(*request, *reader)) {
       probe::hit<"push.message_without_sense">();
       dismiss(*reader, rpc::CloseCode::policy_violation);
       co_return;
     }
-    for (const Wanted& wanted : request.topics) {
+    for (const Wanted& wanted : request->topics) {
       if (concerns(wanted.topic, reader->user)) {
         reader->topics.insert(wanted.topic);
         subscribers_[wanted.topic].emplace(reader->number, reader);
       }
     }
-    for (const Wanted& wanted : request.topics) {
+    for (const Wanted& wanted : request->topics) {
       if (concerns(wanted.topic, reader->user)) {
         Wanted copy = wanted;
         co_await send_missed(reader, std::move(copy));

@@ -24,12 +24,9 @@ env::awaitable<std::optional<View>> ask_replica(env::Env* env, std::string host,
   if (!answer) {
     co_return std::nullopt;
   }
-  try {
-    const auto answers = rpc::unpack<LedgerAnswers>(*answer);
-    if (answers.size() == 1 && answers.front().status == 200) {
-      co_return rpc::decode_known<View>(answers.front().body);
-    }
-  } catch (const rpc::CodecError&) {
+  const auto answers = rpc::try_unpack<LedgerAnswers>(*answer);
+  if (answers && answers->size() == 1 && answers->front().status == 200) {
+    co_return rpc::try_decode_known<View>(answers->front().body).value_or(View());
   }
   co_return View();
 }

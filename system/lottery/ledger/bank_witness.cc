@@ -34,16 +34,14 @@ env::awaitable<std::optional<std::uint64_t>> BankWitness::last_entry() {
     if (!answer.response || answer.response->status != 200) {
       co_return std::nullopt;
     }
-    SettlementFile file;
-    try {
-      file = rpc::decode_known<SettlementFile>(answer.response->body);
-    } catch (const rpc::CodecError&) {
+    const auto file = rpc::try_decode_known<SettlementFile>(answer.response->body);
+    if (!file) {
       co_return std::nullopt;
     }
-    if (file.rows.empty()) {
+    if (file->rows.empty()) {
       co_return last_entry_;
     }
-    for (const SettlementRow& row : file.rows) {
+    for (const SettlementRow& row : file->rows) {
       last_entry_ = std::max(last_entry_, entry_named_by(row.reference));
       last_row_ = row.sequence;
     }

@@ -64,11 +64,7 @@ env::awaitable<LedgerClient::Called> LedgerClient::call(std::size_t node, std::s
   if (!outcome.response) {
     co_return Called{outcome.response.error(), outcome.may_have_acted};
   }
-  LedgerAnswers answers;
-  try {
-    answers = rpc::unpack<LedgerAnswers>(*outcome.response);
-  } catch (const rpc::CodecError&) {
-  }
+  auto answers = rpc::try_unpack<LedgerAnswers>(*outcome.response).value_or(LedgerAnswers());
   if (answers.size() != count) {
     co_return Called{env::error_code(env::asio::error::try_again), true};
   }
@@ -78,11 +74,7 @@ env::awaitable<LedgerClient::Called> LedgerClient::call(std::size_t node, std::s
 // A replica that does not lead names the leader, if it knows it. That may be a learner that votes
 // while a voter is away for maintenance.
 void LedgerClient::follow(const std::string& refusal) {
-  std::string leader;
-  try {
-    leader = rpc::decode_known<ErrorView>(refusal).detail;
-  } catch (const rpc::CodecError&) {
-  }
+  const std::string leader = rpc::try_decode_known<ErrorView>(refusal).value_or(ErrorView()).detail;
   for (std::size_t i = 0; i < nodes_.endpoints().size(); ++i) {
     if (nodes_.endpoints()[i].host == leader && i != leader_) {
       leader_ = i;

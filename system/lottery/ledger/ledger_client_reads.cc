@@ -69,9 +69,8 @@ env::awaitable<env::Result<View>> LedgerClient::look(std::string name, std::stri
   if (!reply) {
     co_return reply.error();
   }
-  try {
-    co_return rpc::decode_known<View>(reply->body);
-  } catch (const rpc::CodecError&) {
+  if (auto view = rpc::try_decode_known<View>(reply->body)) {
+    co_return std::move(*view);
   }
   co_return env::error_code(env::asio::error::try_again);
 }
@@ -169,11 +168,10 @@ env::Result<LedgerClient::News> LedgerClient::news_in(const env::Result<LedgerRe
   if (!reply) {
     return reply.error();
   }
-  try {
-    return News{rpc::decode_known<OutboxRows>(reply->body), reply->index};
-  } catch (const rpc::CodecError&) {
-    return env::error_code(env::asio::error::try_again);
+  if (auto rows = rpc::try_decode_known<OutboxRows>(reply->body)) {
+    return News{std::move(*rows), reply->index};
   }
+  return env::error_code(env::asio::error::try_again);
 }
 
 env::awaitable<env::Result<JobViews>> LedgerClient::parked_jobs(Where where) {

@@ -200,11 +200,8 @@ Reply read_state(LedgerState& state, const LedgerQuery& query, std::int64_t now_
     return view ? Reply{200, rpc::encode(*view)} : refuse(Refusal::not_found);
   }
   if (operation == "unbooked") {
-    try {
-      return {200, rpc::encode(state.unbooked(rpc::decode_known<MovementRows>(id)))};
-    } catch (const rpc::CodecError&) {
-      return refuse(Refusal::bad_request);
-    }
+    const auto rows = rpc::try_decode_known<MovementRows>(id);
+    return rows ? Reply{200, rpc::encode(state.unbooked(*rows))} : refuse(Refusal::bad_request);
   }
   if (operation == "under_way") {
     return {200, rpc::encode(state.under_way_of(query.user))};

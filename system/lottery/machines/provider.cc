@@ -58,20 +58,14 @@ bool Provider::fails(std::string_view setting) {
 }
 
 env::awaitable<rpc::HttpResponse> Provider::handle(rpc::HttpRequest request) {
-  FleetRequest wanted;
-  bool understood = request.method == "PUT" && request.target == "/v1/fleet";
-  try {
-    wanted = rpc::decode_known<FleetRequest>(request.body);
-  } catch (const rpc::CodecError&) {
-    understood = false;
-  }
-  if (!understood) {
+  const auto wanted = rpc::try_decode_known<FleetRequest>(request.body);
+  if (request.method != "PUT" || request.target != "/v1/fleet" || !wanted) {
     co_return rpc::json_response(400, "{}");
   }
   if (fails("provider.refuse_ppm")) {
     co_return rpc::json_response(503, "{}");
   }
-  co_return take(wanted);
+  co_return take(*wanted);
 }
 
 rpc::HttpResponse Provider::take(const FleetRequest& request) {

@@ -10,10 +10,8 @@ namespace {
 constexpr std::size_t kDaysKept = 30;
 
 template <class View>
-View view_in(const std::optional<SessionView>& note) try {
-  return note ? rpc::decode_known<View>(note->data) : View();
-} catch (const rpc::CodecError&) {
-  return {};
+View view_in(const std::optional<SessionView>& note) {
+  return note ? rpc::try_decode_known<View>(note->data).value_or(View()) : View();
 }
 
 std::int64_t amount_at(const Limit& limit, std::int64_t now_us) {

@@ -93,10 +93,7 @@ env::awaitable<std::optional<View>> DrawSteps::ask(traffic::HttpCaller* whom, st
       co_await whom->ask(0, std::move(request), env_.now() + kAnswer);
   std::optional<View> view;
   if (answer.response && answer.response->status == 200) {
-    try {
-      view = rpc::decode_known<View>(answer.response->body);
-    } catch (const rpc::CodecError&) {
-    }
+    view = rpc::try_decode_known<View>(answer.response->body);
   }
   probe::hit_if<"worker.draw_waits_for_somebody">(!view);
   co_return view;

@@ -40,11 +40,7 @@ std::string definite_outcome(const env::Result<rpc::HttpResponse>& response) {
   if (!response || (response->status != 200 && response->status != 402)) {
     return {};
   }
-  try {
-    return rpc::decode_known<BankAnswer>(response->body).outcome;
-  } catch (const rpc::CodecError&) {
-    return {};
-  }
+  return rpc::try_decode_known<BankAnswer>(response->body).value_or(BankAnswer()).outcome;
 }
 
 }  // namespace
@@ -159,12 +155,7 @@ std::int64_t Worker::take_bank_calls(const env::Result<LedgerReply>& reply) {
   if (!reply || reply->status != 200) {
     return 0;
   }
-  BankCalls calls;
-  try {
-    calls = rpc::decode_known<BankCalls>(reply->body);
-  } catch (const rpc::CodecError&) {
-    return 0;
-  }
+  BankCalls calls = rpc::try_decode_known<BankCalls>(reply->body).value_or(BankCalls());
   for (BankCall& call : calls.calls) {
     work_.spawn(resolve(std::move(call)));
   }
@@ -183,18 +174,16 @@ void Worker::take_jobs(const env::Result<LedgerReply>& reply) {
   if (!reply || reply->status != 200) {
     return;
   }
-  JobViews leased;
-  try {
-    leased = rpc::decode_known<JobViews>(reply->body);
-  } catch (const rpc::CodecError&) {
+  auto leased = rpc::try_decode_known<JobViews>(reply->body);
+  if (!leased) {
     return;
   }
-  for (JobView& job : leased.jobs) {
+  for (JobView& job : leased->jobs) {
     work_.spawn(Winners::does(job) ? find_winners(std::move(job), reply->index)
                                    : write_receipt(std::move(job)));
   }
-  probe::tracepoint(LoopFetched{Loop::work, std::ssize(leased.jobs)});
-  if (std::ssize(leased.jobs) == kJobsPerRound) {
+  probe::tracepoint(LoopFetched{Loop::work, std::ssize(leased->jobs)});
+  if (std::ssize(leased->jobs) == kJobsPerRound) {
     wake();  // there are more
   }
 }

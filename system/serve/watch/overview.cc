@@ -28,12 +28,9 @@ env::awaitable<std::optional<std::string>> ask(env::Env* env, std::string host,
   if (!answer) {
     co_return std::nullopt;
   }
-  try {
-    const auto answers = rpc::unpack<lottery::LedgerAnswers>(*answer);
-    if (answers.size() == 1 && answers.front().status == 200) {
-      co_return answers.front().body;
-    }
-  } catch (const rpc::CodecError&) {
+  const auto answers = rpc::try_unpack<lottery::LedgerAnswers>(*answer);
+  if (answers && answers->size() == 1 && answers->front().status == 200) {
+    co_return answers->front().body;
   }
   co_return std::nullopt;
 }
@@ -54,14 +51,10 @@ env::awaitable<EdgeStatus> look_at_edge(env::Env* env, std::string name) {
   const lottery::FleetOrder order{-1, {}, kSeenWithin_ms, 0, 0};
   std::string request = rpc::pack(order);
   const env::Result<std::string> answer = co_await client.request(std::move(request), kAnswer);
-  if (answer) {
-    try {
-      const auto report = rpc::unpack<lottery::LoadReport>(*answer);
-      status.answers = true;
-      status.connected = report.connected;
-      status.waiting = report.waiting;
-    } catch (const rpc::CodecError&) {
-    }
+  if (const auto report = answer ? rpc::try_unpack<lottery::LoadReport>(*answer) : std::nullopt) {
+    status.answers = true;
+    status.connected = report->connected;
+    status.waiting = report->waiting;
   }
   co_return status;
 }
@@ -107,9 +100,8 @@ env::awaitable<int> health_of_provider(env::Env* env, std::string app, Overview*
   const env::Result<rpc::HttpResponse> answer =
       co_await client.request(std::move(request), std::chrono::seconds(3));
   if (answer && (answer->status == 200 || answer->status == 404 || answer->status == 503)) {
-    try {
-      overview->payments.push_back(rpc::decode_known<lottery::PaymentHealth>(answer->body));
-    } catch (const rpc::CodecError&) {
+    if (const auto health = rpc::try_decode_known<lottery::PaymentHealth>(answer->body)) {
+      overview->payments.push_back(*health);
     }
   }
   co_return answer ? answer->status : answer.error() == env::asio::error::timed_out ? 503 : 0;

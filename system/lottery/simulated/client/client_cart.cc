@@ -21,11 +21,8 @@ std::int64_t current_version(const std::string& body) {
   if (!json.is_object() || !json.contains("current")) {
     return 0;
   }
-  try {
-    return rpc::decode<SessionView>(json.at("current").dump()).version;
-  } catch (const rpc::CodecError&) {
-    return 0;
-  }
+  const auto current = rpc::try_decode<SessionView>(json.at("current").dump());
+  return current ? current->version : 0;
 }
 
 }  // namespace
