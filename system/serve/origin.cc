@@ -48,8 +48,7 @@ std::int64_t figure_of(const std::string& file, const char* table, const char* s
   if (!database.query("SELECT 1 FROM sqlite_schema WHERE name = ?1", table).step()) {
     return 0;
   }
-  store::Query query = database.query(sql);
-  return query.step() ? query.integer(0) : 0;
+  return database.integer(sql);
 }
 
 void require_no_less(const std::string& folder, const std::string& what, std::int64_t has,

@@ -65,6 +65,10 @@ std::vector<std::string> Query::texts() const {
   return all;
 }
 
+std::vector<std::string> Query::all_texts() {
+  return all([](const Query& row) { return row.text(0); });
+}
+
 void Query::bind(int position, std::int64_t value, bool) {
   if (sqlite3_bind_int64(statement_, position, value) != SQLITE_OK) {
     fail(sqlite3_db_handle(statement_), sqlite3_sql(statement_));

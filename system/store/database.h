@@ -35,6 +35,7 @@
 #include <cstdint>
 #include <map>
 #include <memory>
+#include <optional>
 #include <span>
 #include <string>
 #include <string_view>
@@ -65,6 +66,22 @@ class Query {
   std::string_view view(int column) const;  // valid until the next step()
   int columns() const;
   std::vector<std::string> texts() const;  // of all columns
+
+  // What `read` makes of the next row; null if there is none.
+  template <class Read>
+  auto first(Read read) {
+    return step() ? std::optional(read(*this)) : std::nullopt;
+  }
+  // What `read` makes of each row.
+  template <class Read>
+  auto all(Read read) {
+    std::vector<decltype(read(*this))> rows;
+    while (step()) {
+      rows.push_back(read(*this));
+    }
+    return rows;
+  }
+  std::vector<std::string> all_texts();  // the first column of each row
 
  private:
   friend class Database;
@@ -97,6 +114,13 @@ class Database {
   template <class... Args>
   Query query(std::string_view sql, const Args&... args) {
     return bound(sql, true, args...);
+  }
+
+  // The first column of the first row; 0 if there is no row.
+  template <class... Args>
+  std::int64_t integer(std::string_view sql, const Args&... args) {
+    Query row = query(sql, args...);
+    return row.step() ? row.integer(0) : 0;
   }
 
   // Runs a statement that returns no rows; returns the number of changed rows.

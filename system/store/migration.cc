@@ -2,11 +2,7 @@
 
 namespace store {
 
-std::int64_t version_of(Database& database) {
-  Query query = database.query("PRAGMA user_version");
-  query.step();
-  return query.integer(0);
-}
+std::int64_t version_of(Database& database) { return database.integer("PRAGMA user_version"); }
 
 void require_known(const Schema& schema, std::int64_t version) {
   if (version < schema.oldest || version > schema.latest()) {

@@ -40,11 +40,9 @@ const store::Schema& bank_schema() {
 BankBooks::BankBooks(env::Env& env, BankTerms terms)
     : env_(env), terms_(terms), books_(env.database_file("bank.db")) {
   store::migrate(books_, bank_schema());
-  store::Query latest = books_.query(
+  now_us_ = books_.integer(
       "SELECT max((SELECT coalesce(max(as_of_us), 0) FROM promise),"
       " coalesce((SELECT at_us FROM journal ORDER BY sequence DESC LIMIT 1), 0))");
-  latest.step();
-  now_us_ = latest.integer(0);
 }
 
 std::int64_t BankBooks::now_us() {
@@ -146,10 +144,7 @@ bool BankBooks::has_records() {
   return books_.query("SELECT 1 FROM outcomes UNION ALL SELECT 1 FROM journal").step();
 }
 
-std::int64_t BankBooks::last_row() {
-  store::Query last = books_.query("SELECT max(sequence) FROM journal");
-  return last.step() ? last.integer(0) : 0;
-}
+std::int64_t BankBooks::last_row() { return books_.integer("SELECT max(sequence) FROM journal"); }
 
 void BankBooks::forget(std::string_view key) {
   books_.run("DELETE FROM outcomes WHERE key = ?1", key);

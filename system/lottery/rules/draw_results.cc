@@ -222,12 +222,7 @@ DrawResultView DrawResults::read(const Draw& draw) {
 
 TicketRows tickets_in(store::Database& books, std::string_view draw, std::int64_t first,
                       std::int64_t last) {
-  store::Query query = books.query(kTickets, draw, first, last);
-  TicketRows found;
-  while (query.step()) {
-    found.rows.push_back(read_ticket(query));
-  }
-  return found;
+  return {books.query(kTickets, draw, first, last).all(read_ticket)};
 }
 
 DrawResults::Manifest DrawResults::manifest_of(std::string_view draw) {

@@ -134,8 +134,7 @@ std::int64_t Draws::take_numbers(std::string_view id, std::int64_t count) {
 }
 
 std::int64_t Draws::sold(std::string_view id) {
-  store::Query query = database_.query("SELECT next_ticket - 1 FROM draws WHERE id = ?1", id);
-  return query.step() ? query.integer(0) : 0;
+  return database_.integer("SELECT next_ticket - 1 FROM draws WHERE id = ?1", id);
 }
 
 // Draws take turns, so that one that waits for somebody does not hold up the others.
@@ -146,10 +145,7 @@ std::string Draws::next_step(std::int64_t now_us) {
       "WHERE (state = 'CLOSED' OR state = 'SEALED' OR state = 'DRAWN') AND game <> '' "
       "AND (state <> 'SEALED' OR numbers_at_us <= ?1) ORDER BY closes_at_us, id",
       now_us);
-  std::vector<std::string> ids;
-  while (query.step()) {
-    ids.push_back(query.text(0));
-  }
+  const std::vector<std::string> ids = query.all_texts();
   const auto turn = static_cast<std::size_t>(now_us / kTurn_us);
   return ids.empty() ? std::string() : ids[turn % ids.size()];
 }
@@ -159,11 +155,7 @@ std::vector<std::string> Draws::due(std::int64_t now_us, std::int64_t limit) {
       "SELECT id FROM draws WHERE state = 'OPEN' AND closes_at_us <= ?1 "
       "ORDER BY closes_at_us, id LIMIT ?2",
       now_us, limit);
-  std::vector<std::string> ids;
-  while (query.step()) {
-    ids.push_back(query.text(0));
-  }
-  return ids;
+  return query.all_texts();
 }
 
 DrawView view_of(const Draw& draw, std::int64_t available) {

@@ -82,13 +82,7 @@ Reply Jobs::run(const LeaseJobs& command, const LogPoint& at) {
 
 // A lease that ends without a result counts as a failed attempt, just as FailJob does.
 void Jobs::park_used_up(std::int64_t now_us) {
-  std::vector<JobView> used_up;
-  {
-    store::Query query = database_.query(kUsedUpHeads, now_us);
-    while (query.step()) {
-      used_up.push_back(read(query));
-    }
-  }
+  std::vector<JobView> used_up = database_.query(kUsedUpHeads, now_us).all(read);
   for (JobView& job : used_up) {
     probe::hit<"jobs.attempts_used_up">();
     invariant(job.attempt >= kMaxJobAttempts, "a job is parked only after its last attempt");
@@ -173,14 +167,7 @@ Reply Jobs::run(const ReleaseJob& command, const LogPoint& at) {
   return reply_with(200, *job);
 }
 
-JobViews Jobs::parked() {
-  store::Query query = database_.query(kParked, kMaxJobsPerLease);
-  JobViews found;
-  while (query.step()) {
-    found.jobs.push_back(read(query));
-  }
-  return found;
-}
+JobViews Jobs::parked() { return {database_.query(kParked, kMaxJobsPerLease).all(read)}; }
 
 Reply Jobs::run(const FailJob& command, const LogPoint& at) {
   if (command.reason.size() > kMaxReasonBytes) {
@@ -204,11 +191,7 @@ Reply Jobs::run(const FailJob& command, const LogPoint& at) {
 }
 
 std::optional<JobView> Jobs::find(std::string_view id) {
-  store::Query query = database_.query(kFind, id);
-  if (!query.step()) {
-    return std::nullopt;
-  }
-  return read(query);
+  return database_.query(kFind, id).first(read);
 }
 
 std::optional<std::string> Jobs::receipt(std::string_view purchase) {

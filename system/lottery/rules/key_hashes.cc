@@ -18,11 +18,8 @@ const probe::Threshold<std::int64_t> kJoined{"ledger.key_hash_rows_joined", 64, 
 }  // namespace
 
 KeyHashes::KeyHashes(store::Database& database, std::int64_t forgotten) : database_(database) {
-  {
-    store::Query last = database_.query("SELECT coalesce(max(last), 0) FROM key_hashes");
-    last.step();
-    rows_.reserve(std::max<std::int64_t>(last.integer(0) - forgotten, 0));
-  }
+  const std::int64_t newest = database_.integer("SELECT coalesce(max(last), 0) FROM key_hashes");
+  rows_.reserve(std::max<std::int64_t>(newest - forgotten, 0));
   std::vector<std::uint64_t> hashes;
   store::Query stored = database_.query("SELECT last, hashes FROM key_hashes ORDER BY last");
   while (stored.step()) {

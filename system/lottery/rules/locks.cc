@@ -108,8 +108,7 @@ std::optional<PlanView> Locks::plan(std::string_view resource) {
 }
 
 std::int64_t Locks::ttl_us(std::string_view resource) {
-  store::Query query = database_.query("SELECT ttl_us FROM locks WHERE resource = ?1", resource);
-  return query.step() ? query.integer(0) : 0;
+  return database_.integer("SELECT ttl_us FROM locks WHERE resource = ?1", resource);
 }
 
 void Locks::set_expiry(LockView& lock, std::int64_t expires_at_us) {

@@ -105,11 +105,7 @@ std::vector<std::string> OldPurchases::ids_in(std::int64_t entry) {
   store::Query query = database_.query(
       "SELECT id FROM purchases WHERE id > ?1 AND id < ?2 AND position > ?3 ORDER BY position",
       prefix + ".", prefix + "/", moved() - entry * kPlacesPerEntry);
-  std::vector<std::string> ids;
-  while (query.step()) {
-    ids.push_back(query.text(0));
-  }
-  return ids;
+  return query.all_texts();
 }
 
 // Leases find what waits for the bank or for a worker without naming it.

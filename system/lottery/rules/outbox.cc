@@ -128,15 +128,11 @@ Outbox::Last Outbox::last_of(std::string_view topic) {
 }
 
 std::int64_t Outbox::acknowledged(std::string_view consumer) {
-  store::Query query =
-      database_.query("SELECT sequence FROM outbox_consumers WHERE consumer = ?1", consumer);
-  return query.step() ? query.integer(0) : 0;
+  return database_.integer("SELECT sequence FROM outbox_consumers WHERE consumer = ?1", consumer);
 }
 
 std::int64_t Outbox::last_sequence() {
-  store::Query query = database_.query("SELECT coalesce(max(sequence), 0) FROM outbox");
-  query.step();
-  return query.integer(0);
+  return database_.integer("SELECT coalesce(max(sequence), 0) FROM outbox");
 }
 
 }  // namespace lottery

@@ -30,14 +30,6 @@ Payout read_payout(const store::Query& row) {
           row.text(6), row.text(7),    row.integer(8), row.integer(9), row.integer(10)};
 }
 
-std::vector<Payout> read_payouts(store::Query query) {
-  std::vector<Payout> payouts;
-  while (query.step()) {
-    payouts.push_back(read_payout(query));
-  }
-  return payouts;
-}
-
 PayoutView view_of(const Payout& payout) {
   return {payout.id, payout.user, payout.amount, payout.state};
 }
@@ -131,12 +123,12 @@ void Payouts::end(Payout& payout, bool paid) {
 }
 
 std::vector<Payout> Payouts::due(std::int64_t now_us, std::int64_t limit) {
-  return read_payouts(database_.query(kDuePayouts, now_us, limit));
+  return database_.query(kDuePayouts, now_us, limit).all(read_payout);
 }
 
 std::vector<std::string> Payouts::end_unanswered(std::int64_t as_of_us) {
   std::vector<std::string> keys;
-  for (Payout& payout : read_payouts(database_.query(kUnansweredPayouts, as_of_us))) {
+  for (Payout& payout : database_.query(kUnansweredPayouts, as_of_us).all(read_payout)) {
     probe::hit<"payouts.never_executed">();
     invariant(payout.not_after_us <= as_of_us,
               "a payout is returned only when the bank can no longer execute it");
@@ -147,11 +139,9 @@ std::vector<std::string> Payouts::end_unanswered(std::int64_t as_of_us) {
 }
 
 std::int64_t Payouts::first_not_after_us() {
-  store::Query query = database_.query(
+  return database_.integer(
       "SELECT coalesce(min(not_after_us), 0) FROM payouts WHERE state = 'PAYING' AND "
       "not_after_us > 0");
-  query.step();
-  return query.integer(0);
 }
 
 BankCall Payouts::hand_out(Payout& payout, const LeaseBankCalls& lease, const LogPoint& at) {
@@ -187,8 +177,7 @@ bool Payouts::settle(const RecordSettlement& row) {
 }
 
 std::optional<Payout> Payouts::read(std::string_view id) {
-  store::Query query = database_.query(kFindPayout, id);
-  return query.step() ? std::optional(read_payout(query)) : std::nullopt;
+  return database_.query(kFindPayout, id).first(read_payout);
 }
 
 Payout Payouts::get(std::string_view id) {

@@ -103,14 +103,6 @@ Purchase read_purchase(const store::Query& row) {
   return purchase;
 }
 
-std::vector<Purchase> read_all(store::Query query) {
-  std::vector<Purchase> purchases;
-  while (query.step()) {
-    purchases.push_back(read_purchase(query));
-  }
-  return purchases;
-}
-
 }  // namespace
 
 std::string_view name_of(PurchaseState state) {
@@ -155,11 +147,7 @@ PurchaseTable::PurchaseTable(store::Database& database) : database_(database) {
 }
 
 std::optional<Purchase> PurchaseTable::find(std::string_view id) {
-  store::Query query = database_.query(kFindPurchase, id);
-  if (!query.step()) {
-    return std::nullopt;
-  }
-  return read_purchase(query);
+  return database_.query(kFindPurchase, id).first(read_purchase);
 }
 
 void PurchaseTable::insert(const Purchase& purchase) {
@@ -212,22 +200,18 @@ void PurchaseTable::insert_tickets(const Purchase& purchase) {
 }
 
 std::vector<Purchase> PurchaseTable::due_holds(std::int64_t now_us, std::int64_t limit) {
-  return read_all(database_.query(kDueHolds, now_us, limit));
+  return database_.query(kDueHolds, now_us, limit).all(read_purchase);
 }
 
 std::vector<Purchase> PurchaseTable::due_calls(std::int64_t now_us, std::int64_t limit) {
-  return read_all(database_.query(kDueCalls, now_us, limit));
+  return database_.query(kDueCalls, now_us, limit).all(read_purchase);
 }
 
 std::vector<Purchase> PurchaseTable::unanswered(std::int64_t as_of_us) {
-  return read_all(database_.query(kUnanswered, as_of_us));
+  return database_.query(kUnanswered, as_of_us).all(read_purchase);
 }
 
-std::int64_t PurchaseTable::first_not_after_us() {
-  store::Query query = database_.query(kFirstNotAfter);
-  query.step();
-  return query.integer(0);
-}
+std::int64_t PurchaseTable::first_not_after_us() { return database_.integer(kFirstNotAfter); }
 
 void PurchaseTable::count(const Purchase& purchase, PurchaseState state, std::int64_t change) {
   counts_[std::string(name_of(state))] += change;
@@ -278,8 +262,8 @@ const std::string& PurchaseTable::counts_as_text() {
 }
 
 std::vector<Purchase> PurchaseTable::live_of(std::string_view draw) {
-  std::vector<Purchase> live = read_all(database_.query(kHeldOf, draw));
-  for (Purchase& charging : read_all(database_.query(kChargingOf, draw))) {
+  std::vector<Purchase> live = database_.query(kHeldOf, draw).all(read_purchase);
+  for (Purchase& charging : database_.query(kChargingOf, draw).all(read_purchase)) {
     live.push_back(std::move(charging));
   }
   std::ranges::sort(live, {}, [](const Purchase& purchase) {

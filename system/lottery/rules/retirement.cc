@@ -29,10 +29,8 @@ Retirement::Retirement(store::Database& database, Shelves shelves, std::int64_t 
 }
 
 void Retirement::find_oldest_mark() {
-  store::Query oldest =
-      database_.query("SELECT coalesce(min(at_us), ?1) FROM archive_marks", INT64_MAX);
-  oldest.step();
-  oldest_mark_us_ = oldest.integer(0);
+  oldest_mark_us_ =
+      database_.integer("SELECT coalesce(min(at_us), ?1) FROM archive_marks", INT64_MAX);
 }
 
 void Retirement::mark(std::int64_t entry, std::int64_t before_us, std::int64_t now_us) {

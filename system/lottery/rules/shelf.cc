@@ -6,8 +6,7 @@ namespace lottery {
 
 Shelf::Shelf(store::Database& database, store::Archive& archive, std::string_view name)
     : database_(database), archive_(archive), name_(name) {
-  store::Query row = database.query("SELECT last FROM archive_shelves WHERE shelf = ?1", name);
-  moved_ = row.step() ? row.integer(0) : 0;
+  moved_ = database.integer("SELECT last FROM archive_shelves WHERE shelf = ?1", name);
 }
 
 bool Shelf::move(std::int64_t last, std::string_view month) {

@@ -115,16 +115,11 @@ class Examiner {
       look_at_ledger(folder);
     }
     look_at_database(folder, lottery::bank_schema(), kFromBackup, [](store::Database& bank) {
-      return counted(figure_of(bank, "SELECT max(sequence) FROM journal"), "payment");
+      return counted(bank.integer("SELECT max(sequence) FROM journal"), "payment");
     });
     look_at_database(folder, lottery::journal_schema(), kNewJournal, [](store::Database& journal) {
-      return counted(figure_of(journal, "SELECT max(sequence) FROM notifications"), "notification");
+      return counted(journal.integer("SELECT max(sequence) FROM notifications"), "notification");
     });
-  }
-
-  static std::int64_t figure_of(store::Database& database, const char* sql) {
-    store::Query query = database.query(sql);
-    return query.step() ? query.integer(0) : 0;
   }
 
   template <class Describe>

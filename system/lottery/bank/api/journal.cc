@@ -145,13 +145,11 @@ JournalRow Journal::row(std::int64_t sequence) {
 }
 
 std::int64_t Journal::last_sequence() {
-  store::Query row = vault_.database().query("SELECT max(sequence) FROM journal");
-  return row.step() ? row.integer(0) : 0;
+  return vault_.database().integer("SELECT max(sequence) FROM journal");
 }
 
 std::int64_t Journal::count(std::string_view kind) {
-  store::Query row = vault_.database().query("SELECT count(*) FROM journal WHERE kind = ?1", kind);
-  return row.step() ? row.integer(0) : 0;
+  return vault_.database().integer("SELECT count(*) FROM journal WHERE kind = ?1", kind);
 }
 
 }  // namespace lottery::api

@@ -41,8 +41,7 @@ std::string text_in(const Json& object, const char* name) {
 Vault::Vault(env::Env& env, const env::DatabaseFile& file, std::uint64_t seed)
     : env_(env), database_(file), seed_(seed), started_(env.now()) {
   store::migrate(database_, vault_schema());
-  store::Query row = database_.query("SELECT ran_us FROM running");
-  ran_before_us_ = row.step() ? row.integer(0) : 0;
+  ran_before_us_ = database_.integer("SELECT ran_us FROM running");
 }
 
 std::int64_t Vault::ran_us() const {
@@ -55,12 +54,7 @@ void Vault::note_time() { database_.run("UPDATE running SET ran_us = ?1", ran_us
 
 Json Vault::add(std::string_view prefix, std::string_view kind, const Json& members,
                 std::string_view parent) {
-  std::int64_t number = 0;
-  {
-    store::Query last = database_.query("SELECT coalesce(max(number), 0) FROM objects");
-    last.step();
-    number = last.integer(0) + 1;
-  }
+  const std::int64_t number = database_.integer("SELECT coalesce(max(number), 0) FROM objects") + 1;
   const std::string id =
       std::string(prefix) + "_" +
       hex_of(sha256(std::to_string(seed_) + " " + std::to_string(number))).substr(0, 24);
@@ -105,8 +99,7 @@ Json Vault::get(const std::string& id, std::string_view kind, std::string_view p
 }
 
 std::int64_t Vault::number_of(std::string_view id) {
-  store::Query row = database_.query("SELECT number FROM objects WHERE id = ?1", id);
-  return row.step() ? row.integer(0) : 0;
+  return database_.integer("SELECT number FROM objects WHERE id = ?1", id);
 }
 
 void Vault::hide(std::string_view id, std::int64_t for_us) {
