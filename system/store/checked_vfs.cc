@@ -29,39 +29,9 @@ int open_file(sqlite3_vfs* vfs, const char* path, sqlite3_file* file, int flags,
 }
 
 // All other calls go to the VFS below.
-int remove(sqlite3_vfs* vfs, const char* path, int sync_directory) noexcept {
-  return base(vfs).xDelete(&base(vfs), path, sync_directory);
-}
-int access(sqlite3_vfs* vfs, const char* path, int flags, int* answer) noexcept {
-  return base(vfs).xAccess(&base(vfs), path, flags, answer);
-}
-int full_pathname(sqlite3_vfs* vfs, const char* path, int size, char* out) noexcept {
-  return base(vfs).xFullPathname(&base(vfs), path, size, out);
-}
-void* dl_open(sqlite3_vfs* vfs, const char* path) noexcept {
-  return base(vfs).xDlOpen(&base(vfs), path);
-}
-void dl_error(sqlite3_vfs* vfs, int size, char* message) noexcept {
-  base(vfs).xDlError(&base(vfs), size, message);
-}
-void (*dl_sym(sqlite3_vfs* vfs, void* library, const char* name) noexcept)(void) {
-  return base(vfs).xDlSym(&base(vfs), library, name);
-}
-void dl_close(sqlite3_vfs* vfs, void* library) noexcept { base(vfs).xDlClose(&base(vfs), library); }
-int randomness(sqlite3_vfs* vfs, int size, char* out) noexcept {
-  return base(vfs).xRandomness(&base(vfs), size, out);
-}
-int sleep(sqlite3_vfs* vfs, int microseconds) noexcept {
-  return base(vfs).xSleep(&base(vfs), microseconds);
-}
-int current_time(sqlite3_vfs* vfs, double* out) noexcept {
-  return base(vfs).xCurrentTime(&base(vfs), out);
-}
-int current_time_ms(sqlite3_vfs* vfs, sqlite3_int64* out) noexcept {
-  return base(vfs).xCurrentTimeInt64(&base(vfs), out);
-}
-int last_error(sqlite3_vfs* vfs, int size, char* message) noexcept {
-  return base(vfs).xGetLastError(&base(vfs), size, message);
+template <auto method, class Result, class... Args>
+Result to_base(sqlite3_vfs* vfs, Args... args) noexcept {
+  return (base(vfs).*method)(&base(vfs), args...);
 }
 
 }  // namespace
@@ -82,18 +52,20 @@ CheckedVfs::CheckedVfs(const std::string& base)
   vfs_.zName = name_.c_str();
   vfs_.pAppData = base_;
   vfs_.xOpen = open_file;
-  vfs_.xDelete = remove;
-  vfs_.xAccess = access;
-  vfs_.xFullPathname = full_pathname;
-  vfs_.xDlOpen = dl_open;
-  vfs_.xDlError = dl_error;
-  vfs_.xDlSym = dl_sym;
-  vfs_.xDlClose = dl_close;
-  vfs_.xRandomness = randomness;
-  vfs_.xSleep = sleep;
-  vfs_.xCurrentTime = current_time;
-  vfs_.xGetLastError = last_error;
-  vfs_.xCurrentTimeInt64 = vfs_.iVersion >= 2 ? current_time_ms : nullptr;
+  vfs_.xDelete = to_base<&sqlite3_vfs::xDelete>;
+  vfs_.xAccess = to_base<&sqlite3_vfs::xAccess>;
+  vfs_.xFullPathname = to_base<&sqlite3_vfs::xFullPathname>;
+  vfs_.xDlOpen = to_base<&sqlite3_vfs::xDlOpen>;
+  vfs_.xDlError = to_base<&sqlite3_vfs::xDlError>;
+  vfs_.xDlSym = to_base<&sqlite3_vfs::xDlSym>;
+  vfs_.xDlClose = to_base<&sqlite3_vfs::xDlClose>;
+  vfs_.xRandomness = to_base<&sqlite3_vfs::xRandomness>;
+  vfs_.xSleep = to_base<&sqlite3_vfs::xSleep>;
+  vfs_.xCurrentTime = to_base<&sqlite3_vfs::xCurrentTime>;
+  vfs_.xGetLastError = to_base<&sqlite3_vfs::xGetLastError>;
+  if (vfs_.iVersion >= 2) {
+    vfs_.xCurrentTimeInt64 = to_base<&sqlite3_vfs::xCurrentTimeInt64>;
+  }
 }
 
 int CheckedVfs::open(const std::string& path, int flags, sqlite3*& handle) {

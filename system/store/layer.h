@@ -24,21 +24,21 @@ struct Layer {
     sqlite3_io_methods made{};
     made.iVersion = version;
     made.xClose = close;
-    made.xRead = read;
-    made.xWrite = write;
-    made.xTruncate = truncate;
-    made.xSync = sync;
-    made.xFileSize = size;
-    made.xLock = lock;
-    made.xUnlock = unlock;
-    made.xCheckReservedLock = check_reserved;
-    made.xFileControl = control;
-    made.xSectorSize = sector_size;
-    made.xDeviceCharacteristics = characteristics;
-    made.xShmMap = shm_map;
-    made.xShmLock = shm_lock;
-    made.xShmBarrier = shm_barrier;
-    made.xShmUnmap = shm_unmap;
+    made.xRead = forward<&sqlite3_io_methods::xRead>;
+    made.xWrite = forward<&sqlite3_io_methods::xWrite>;
+    made.xTruncate = forward<&sqlite3_io_methods::xTruncate>;
+    made.xSync = forward<&sqlite3_io_methods::xSync>;
+    made.xFileSize = forward<&sqlite3_io_methods::xFileSize>;
+    made.xLock = forward<&sqlite3_io_methods::xLock>;
+    made.xUnlock = forward<&sqlite3_io_methods::xUnlock>;
+    made.xCheckReservedLock = forward<&sqlite3_io_methods::xCheckReservedLock>;
+    made.xFileControl = forward<&sqlite3_io_methods::xFileControl>;
+    made.xSectorSize = forward<&sqlite3_io_methods::xSectorSize>;
+    made.xDeviceCharacteristics = forward<&sqlite3_io_methods::xDeviceCharacteristics>;
+    made.xShmMap = forward<&sqlite3_io_methods::xShmMap>;
+    made.xShmLock = forward<&sqlite3_io_methods::xShmLock>;
+    made.xShmBarrier = forward<&sqlite3_io_methods::xShmBarrier>;
+    made.xShmUnmap = forward<&sqlite3_io_methods::xShmUnmap>;
     return made;
   }
 
@@ -48,49 +48,10 @@ struct Layer {
     file->pMethods = nullptr;
     return code;
   }
-  static int read(sqlite3_file* file, void* into, int count, sqlite3_int64 offset) noexcept {
-    return methods(file).xRead(below(file), into, count, offset);
-  }
-  static int write(sqlite3_file* file, const void* from, int count, sqlite3_int64 offset) noexcept {
-    return methods(file).xWrite(below(file), from, count, offset);
-  }
-  static int truncate(sqlite3_file* file, sqlite3_int64 size) noexcept {
-    return methods(file).xTruncate(below(file), size);
-  }
-  static int sync(sqlite3_file* file, int flags) noexcept {
-    return methods(file).xSync(below(file), flags);
-  }
-  static int size(sqlite3_file* file, sqlite3_int64* size) noexcept {
-    return methods(file).xFileSize(below(file), size);
-  }
-  static int lock(sqlite3_file* file, int level) noexcept {
-    return methods(file).xLock(below(file), level);
-  }
-  static int unlock(sqlite3_file* file, int level) noexcept {
-    return methods(file).xUnlock(below(file), level);
-  }
-  static int check_reserved(sqlite3_file* file, int* answer) noexcept {
-    return methods(file).xCheckReservedLock(below(file), answer);
-  }
-  static int control(sqlite3_file* file, int operation, void* argument) noexcept {
-    return methods(file).xFileControl(below(file), operation, argument);
-  }
-  static int sector_size(sqlite3_file* file) noexcept {
-    return methods(file).xSectorSize(below(file));
-  }
-  static int characteristics(sqlite3_file* file) noexcept {
-    return methods(file).xDeviceCharacteristics(below(file));
-  }
-  static int shm_map(sqlite3_file* file, int region, int bytes, int extend,
-                     void volatile** address) noexcept {
-    return methods(file).xShmMap(below(file), region, bytes, extend, address);
-  }
-  static int shm_lock(sqlite3_file* file, int first, int count, int flags) noexcept {
-    return methods(file).xShmLock(below(file), first, count, flags);
-  }
-  static void shm_barrier(sqlite3_file* file) noexcept { methods(file).xShmBarrier(below(file)); }
-  static int shm_unmap(sqlite3_file* file, int remove) noexcept {
-    return methods(file).xShmUnmap(below(file), remove);
+  // The type of the pointer that this is assigned to gives `Result` and `Args`.
+  template <auto method, class Result, class... Args>
+  static Result forward(sqlite3_file* file, Args... args) noexcept {
+    return (methods(file).*method)(below(file), args...);
   }
 };
 
