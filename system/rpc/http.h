@@ -23,8 +23,8 @@ using Headers = std::map<std::string, std::string, std::less<>>;
 struct HttpRequest {
   std::string method;
   std::string target;  // path and query
-  Headers headers;
-  std::string body;
+  Headers headers = {};
+  std::string body = {};
   // Of a request that was received: when its sender gives up. Answers after that reach nobody.
   env::Instant deadline = env::Instant::max();
   std::string peer = {};  // of a request that was received: env::Stream::peer_address()

@@ -17,11 +17,7 @@ constexpr int kDoors = 16;                                     // users who sign
 constexpr std::uint64_t kPause_ms = 4000;                      // at most, between two wishes
 
 rpc::HttpRequest request_for(std::string method, std::string target, std::string body = {}) {
-  rpc::HttpRequest request;
-  request.method = std::move(method);
-  request.target = std::move(target);
-  request.body = std::move(body);
-  return request;
+  return {std::move(method), std::move(target), {}, std::move(body)};
 }
 
 // The text between two marks; empty when they are not there.

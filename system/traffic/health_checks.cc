@@ -24,9 +24,7 @@ env::awaitable<void> HealthChecks::bring_back(std::size_t server) {
       good = 0;  // a spare that was given back; it is checked when it is used again
       continue;
     }
-    rpc::HttpRequest request;
-    request.method = "GET";
-    request.target = kHealthPath;
+    rpc::HttpRequest request{"GET", std::string(kHealthPath)};
     const env::Result<rpc::HttpResponse> response =
         co_await client.request(std::move(request), kPatience);
     good = response && response->status == 200 ? good + 1 : 0;

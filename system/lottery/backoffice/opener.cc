@@ -67,10 +67,8 @@ env::awaitable<bool> Opener::keep_on_sale(std::int64_t first) {
 }
 
 env::awaitable<bool> Opener::learn_known_value(BeaconRound* beacon) {
-  rpc::HttpRequest request;
-  request.method = "GET";
-  request.target =
-      "/v1/rounds/" + std::to_string(beacon->known_round) + "?for=" + std::to_string(beacon->round);
+  rpc::HttpRequest request{"GET", "/v1/rounds/" + std::to_string(beacon->known_round) +
+                                      "?for=" + std::to_string(beacon->round)};
   std::string key;
   const traffic::HttpCaller::Outcome known =
       co_await beacon_.call(std::move(key), std::move(request), env_.now() + kBeaconTimeout, true);

@@ -203,10 +203,7 @@ env::awaitable<void> Bank::tell_later(BankEvent event) {
   for (int i = 0; i < times; ++i) {
     const std::chrono::milliseconds delay(env_.random("bank.event_delay") % kEventDelay_ms);
     co_await env::sleep_for(env_, delay);
-    rpc::HttpRequest request;
-    request.method = "POST";
-    request.target = "/v1/bank-events";
-    request.body = rpc::encode(event);
+    rpc::HttpRequest request{"POST", "/v1/bank-events", {}, rpc::encode(event)};
     co_await merchant_->ask(0, std::move(request), env_.now() + kEventTimeout);
   }
 }

@@ -45,9 +45,8 @@ const BeaconChain& Beacon::chain_of(std::int64_t round) {
 env::awaitable<rpc::HttpResponse> Beacon::ask_relay(std::int64_t round) {
   constexpr env::Duration kRelayTimeout = std::chrono::milliseconds(2500);  // workers wait 3 s
   rpc::HttpClient relay(env_, options_.relay);
-  rpc::HttpRequest request;
-  request.method = "GET";
-  request.target = "/" + std::string(kQuicknetHash) + "/public/" + std::to_string(round);
+  rpc::HttpRequest request{"GET",
+                           "/" + std::string(kQuicknetHash) + "/public/" + std::to_string(round)};
   const env::Result<rpc::HttpResponse> answer =
       co_await relay.request(std::move(request), kRelayTimeout);
   RelayFailed failed{

@@ -178,10 +178,7 @@ env::awaitable<void> Fleet::enact(std::int64_t generation, std::vector<std::stri
     co_return;
   }
   const FleetRequest body{generation, run};
-  rpc::HttpRequest request;
-  request.method = "PUT";
-  request.target = "/v1/fleet";
-  request.body = rpc::encode(body);
+  rpc::HttpRequest request{"PUT", "/v1/fleet", {}, rpc::encode(body)};
   const traffic::HttpCaller::Outcome answer =
       co_await provider_.ask(0, std::move(request), env_.now() + kProviderPatience);
   if (answer.response && answer.response->status == 200) {

@@ -26,9 +26,7 @@ BankWitness::BankWitness(env::Env& env, const env::Endpoint& bank, std::int64_t 
 
 env::awaitable<std::optional<std::uint64_t>> BankWitness::last_entry() {
   for (;;) {
-    rpc::HttpRequest request;
-    request.method = "GET";
-    request.target = "/v1/settlement?after=" + std::to_string(last_row_);
+    rpc::HttpRequest request{"GET", "/v1/settlement?after=" + std::to_string(last_row_)};
     const traffic::HttpCaller::Outcome answer =
         co_await bank_.ask(0, std::move(request), env_.now() + kWitnessTimeout);
     if (!answer.response || answer.response->status != 200) {

@@ -20,7 +20,7 @@ env::awaitable<std::optional<RecordsView>> records_at(env::Env* env,
                                                       std::vector<env::Endpoint> servers) {
   for (const env::Endpoint& server : servers) {
     rpc::HttpClient client(*env, server);
-    rpc::HttpRequest request{"GET", std::string(kRecordsPath), {}, {}};
+    rpc::HttpRequest request{"GET", std::string(kRecordsPath)};
     const env::Result<rpc::HttpResponse> answer =
         co_await client.request(std::move(request), kKeeperTimeout);
     if (answer && answer->status == 200) {

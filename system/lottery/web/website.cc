@@ -231,10 +231,7 @@ env::awaitable<rpc::HttpResponse> Website::ask(Visit* visit, std::string method,
     const ErrorView error{"bad_request", "This key cannot be used."};
     co_return rpc::json_response(400, rpc::encode(error));
   }
-  rpc::HttpRequest request;
-  request.method = std::move(method);
-  request.target = std::move(target);
-  request.body = std::move(body);
+  rpc::HttpRequest request{std::move(method), std::move(target), {}, std::move(body)};
   if (!visit->user.empty()) {
     request.headers.emplace(kUserHeader, visit->user);
     request.headers.emplace(kLoginHeader, visit->login);

@@ -86,9 +86,7 @@ env::awaitable<std::optional<Command>> DrawSteps::next_step(DrawResultView draw,
 
 template <class View>
 env::awaitable<std::optional<View>> DrawSteps::ask(traffic::HttpCaller* whom, std::string target) {
-  rpc::HttpRequest request;
-  request.method = "GET";
-  request.target = std::move(target);
+  rpc::HttpRequest request{"GET", std::move(target)};
   const traffic::HttpCaller::Outcome answer =
       co_await whom->ask(0, std::move(request), env_.now() + kAnswer);
   std::optional<View> view;

@@ -257,9 +257,7 @@ env::awaitable<void> Worker::resolve(BankCall call) {
 env::awaitable<std::string> Worker::ask_bank(BankCall call) {
   std::string outcome;
   if (call.send > 1 && bank_breaker_.allows(env_.now())) {
-    rpc::HttpRequest query;
-    query.method = "GET";
-    query.target = "/v1/outcomes/" + call.key;
+    rpc::HttpRequest query{"GET", "/v1/outcomes/" + call.key};
     outcome = co_await ask_bank_with(std::move(query));
     probe::hit_if<"worker.outcome_looked_up">(!outcome.empty());
   }
@@ -278,9 +276,7 @@ env::awaitable<std::string> Worker::move_money(BankCall call) {
   BankCallSent sent{call.kind, key, call.purchase, std::string(env_.host_name())};
   env_.emit(sent);
   BankRequest body{call.purchase, call.amount, call.card, call.not_after_us};
-  rpc::HttpRequest request;
-  request.method = "POST";
-  request.target = "/v1/" + call.kind + "s";
+  rpc::HttpRequest request{"POST", "/v1/" + call.kind + "s"};
   request.headers.emplace(kKeyHeader, key);
   request.headers.emplace(kSettledHeader, std::to_string(settled_.value_or(0)));
   request.body = rpc::encode(body);
@@ -364,9 +360,8 @@ env::awaitable<void> Worker::settlement_loop() {
     if (!due) {
       continue;
     }
-    rpc::HttpRequest request;
-    request.method = "GET";
-    request.target = "/v1/settlement?after=" + std::to_string(due->settled_sequence);
+    rpc::HttpRequest request{"GET",
+                             "/v1/settlement?after=" + std::to_string(due->settled_sequence)};
     const traffic::HttpCaller::Outcome answer =
         co_await bank_.ask(0, std::move(request), env_.now() + kBankTimeout);
     if (!answer.response || answer.response->status != 200) {

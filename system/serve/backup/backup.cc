@@ -125,7 +125,7 @@ std::vector<std::string> fetch_part(Office& office, lottery::Role role, const st
 
 env::awaitable<void> ask_for_currency(env::Env* env, std::string edge, std::string* currency) {
   rpc::HttpClient client(*env, {std::move(edge), lottery::kHttpPort});
-  rpc::HttpRequest request{"GET", "/v1/calendar", {}, {}};
+  rpc::HttpRequest request{"GET", "/v1/calendar"};
   const env::Result<rpc::HttpResponse> answer =
       co_await client.request(std::move(request), std::chrono::seconds(3));
   const rpc::Json calendar = rpc::try_parse(answer ? answer->body : "");

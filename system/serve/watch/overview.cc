@@ -96,7 +96,7 @@ env::awaitable<bool> is_listening(env::Env* env, std::string host) {
 // The status that an app server gives for it; 0: none.
 env::awaitable<int> health_of_provider(env::Env* env, std::string app, Overview* overview) {
   rpc::HttpClient client(*env, {std::move(app), lottery::kHttpPort});
-  rpc::HttpRequest request{"GET", std::string(lottery::kProviderHealthPath), {}, {}};
+  rpc::HttpRequest request{"GET", std::string(lottery::kProviderHealthPath)};
   const env::Result<rpc::HttpResponse> answer =
       co_await client.request(std::move(request), std::chrono::seconds(3));
   if (answer && (answer->status == 200 || answer->status == 404 || answer->status == 503)) {

@@ -276,9 +276,7 @@ env::awaitable<env::Result<rpc::HttpResponse>> Client::ask(rpc::HttpRequest requ
 
 rpc::HttpRequest Client::make_request(std::string method, std::string target,
                                       std::string body) const {
-  rpc::HttpRequest request;
-  request.method = std::move(method);
-  request.target = std::move(target);
+  rpc::HttpRequest request{std::move(method), std::move(target)};
   request.headers = options_.headers;
   request.headers.emplace(kUserHeader, options_.user);
   request.body = std::move(body);

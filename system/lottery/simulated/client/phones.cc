@@ -171,7 +171,7 @@ env::awaitable<bool> Phones::load(std::size_t phone, env::Endpoint edge) {
     co_return true;
   }
   rpc::HttpClient client(env_, std::move(edge));
-  rpc::HttpRequest request{"GET", page_model_path(), {}, {}};
+  rpc::HttpRequest request{"GET", page_model_path()};
   request.headers.emplace(kUserHeader, phones_[phone].user);
   const env::Result<rpc::HttpResponse> script =
       co_await client.request(std::move(request), kConnectTimeout);

@@ -7,7 +7,7 @@
 namespace lottery {
 
 rpc::HttpRequest request_of(const HeardForm& form) {
-  rpc::HttpRequest request{"POST", form.action, {}, {}};
+  rpc::HttpRequest request{"POST", form.action};
   for (const auto& [name, value] : form.fields) {
     request.body += (request.body.empty() ? "" : "&") + name + "=" + encoded(value);
   }

@@ -91,7 +91,7 @@ env::awaitable<void> Holder::use(Browser browser) {
 env::awaitable<void> Holder::look(Browser* browser) {
   const AccountAsked asked{name_, requests_++, "who", browser->login()};
   env_.emit(asked);
-  rpc::HttpRequest request{"GET", "/security", {}, {}};
+  rpc::HttpRequest request{"GET", "/security"};
   co_await browser->exchange(std::move(request));
   if (browser->status() == 200 || browser->status() == 303) {
     const AccountAnswered answer{name_, asked.request, browser->status() == 200 ? "" : "sign-in"};
@@ -138,7 +138,7 @@ env::awaitable<void> Holder::read_first_codes(Browser* browser) {
   co_await pause(2000);
   const AccountAsked asked{name_, requests_++, "welcome", browser->login()};
   env_.emit(asked);
-  rpc::HttpRequest request{"GET", "/welcome", {}, {}};
+  rpc::HttpRequest request{"GET", "/welcome"};
   co_await browser->exchange(std::move(request));
   const std::optional<AccountAnswered> answer = answer_to(asked, *browser);
   if (answer) {

@@ -111,7 +111,7 @@ env::awaitable<void> Tester::read_result_twice(Browser browser, std::string name
   if (draws.empty()) {
     co_return;
   }
-  rpc::HttpRequest request{"GET", "/v1/results/" + any_of(draws).substr(kDraws.size()), {}, {}};
+  rpc::HttpRequest request{"GET", "/v1/results/" + any_of(draws).substr(kDraws.size())};
   request.headers.emplace("if-none-match", R"("another")");
   co_await browser.exchange(request);
   const std::string tag = browser.response().header("etag");
