@@ -4,7 +4,6 @@
 #include <sys/random.h>
 #include <unistd.h>
 
-#include <array>
 #include <cerrno>
 #include <chrono>
 #include <cstring>
@@ -53,16 +52,11 @@ bool sync_folder(const std::string& path) {
 }
 
 std::string new_secret() {
-  std::array<unsigned char, 32> bytes{};
+  lottery::Digest bytes{};
   if (::getrandom(bytes.data(), bytes.size(), 0) != static_cast<ssize_t>(bytes.size())) {
     throw StartError("the operating system has no random numbers");
   }
-  std::string text;
-  for (const unsigned char byte : bytes) {
-    text += "0123456789abcdef"[byte >> 4];
-    text += "0123456789abcdef"[byte & 15];
-  }
-  return text;
+  return lottery::hex_of(bytes);
 }
 
 Secrets new_secrets(std::int64_t draw_every_s) {

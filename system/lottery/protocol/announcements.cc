@@ -42,17 +42,6 @@ bool run(EVP_CIPHER_CTX* cipher, std::string_view from, std::string& to) {
          EVP_CipherFinal_ex(cipher, bytes_in(to) + count, &rest) == 1;
 }
 
-std::string to_hex(std::string_view bytes) {
-  constexpr std::string_view kDigits = "0123456789abcdef";
-  std::string hex;
-  for (const char c : bytes) {
-    const auto byte = static_cast<unsigned char>(c);
-    hex += kDigits[byte >> 4];
-    hex += kDigits[byte & 15];
-  }
-  return hex;
-}
-
 std::string from_hex(std::string_view hex) {
   const auto value = [](char c) { return c <= '9' ? c - '0' : c - 'a' + 10; };
   std::string bytes;
@@ -94,7 +83,7 @@ std::string seal(std::string_view text, std::string_view key) {
       EVP_CIPHER_CTX_ctrl(cipher.get(), EVP_CTRL_GCM_GET_TAG, kTag_bytes, tag.data()) != 1) {
     throw std::runtime_error("OpenSSL cannot encrypt");
   }
-  return to_hex(sealed + tag);
+  return hex_of_bytes(sealed + tag);
 }
 
 std::string unseal(std::string_view sealed, std::string_view key) {

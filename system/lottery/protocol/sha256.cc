@@ -23,16 +23,19 @@ std::string_view bytes_of(const Digest& digest) {
   return {reinterpret_cast<const char*>(digest.data()), digest.size()};
 }
 
-std::string hex_of(const Digest& digest) {
+std::string hex_of_bytes(std::string_view bytes) {
   constexpr char kDigits[] = "0123456789abcdef";
   std::string hex;
-  hex.reserve(2 * digest.size());
-  for (const std::uint8_t byte : digest) {
+  hex.reserve(2 * bytes.size());
+  for (const char c : bytes) {
+    const auto byte = static_cast<unsigned char>(c);
     hex.push_back(kDigits[byte >> 4]);
     hex.push_back(kDigits[byte & 15]);
   }
   return hex;
 }
+
+std::string hex_of(const Digest& digest) { return hex_of_bytes(bytes_of(digest)); }
 
 bool is_digest(std::string_view hex) {
   return hex.size() == 2 * Digest().size() &&

@@ -12,6 +12,8 @@ using Digest = std::array<std::uint8_t, 32>;
 
 Digest sha256(std::string_view bytes);
 
+std::string hex_of_bytes(std::string_view bytes);  // two lower-case digits for each byte
+
 std::string_view bytes_of(const Digest& digest);  // valid as long as the digest
 std::string hex_of(const Digest& digest);         // 64 lower-case digits
 bool is_digest(std::string_view hex);             // whether hex_of() could have returned it

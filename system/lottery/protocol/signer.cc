@@ -7,6 +7,8 @@
 #include <array>
 #include <stdexcept>
 
+#include "system/lottery/protocol/sha256.h"
+
 namespace lottery {
 namespace {
 
@@ -40,13 +42,7 @@ std::string Signer::sign(std::string_view text) const {
       EVP_MAC_final(mac_.get(), mac.data(), &size, mac.size()) != 1 || size < bytes_) {
     throw std::runtime_error("libcrypto cannot sign");
   }
-  constexpr std::string_view kDigits = "0123456789abcdef";
-  std::string signature;
-  for (std::size_t i = 0; i < bytes_; ++i) {
-    signature += kDigits[mac[i] >> 4];
-    signature += kDigits[mac[i] & 15];
-  }
-  return signature;
+  return hex_of_bytes({reinterpret_cast<const char*>(mac.data()), bytes_});
 }
 
 bool Signer::verify(std::string_view text, std::string_view signature) const {
