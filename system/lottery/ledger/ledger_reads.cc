@@ -20,6 +20,11 @@ constexpr env::Duration kNewsWait = std::chrono::milliseconds(700);
 // taken out of the group, or is cut off.
 constexpr std::uint32_t kSilence_ticks = 7;
 
+template <class View>
+Reply if_found(const std::optional<View>& view) {
+  return view ? Reply{200, rpc::encode(*view)} : refuse(Refusal::not_found);
+}
+
 // Whether the answer can wait a moment for what its caller does not know yet.
 bool waits(const LedgerQuery& query) {
   return query.operation == "news" || query.operation == "outcome";
@@ -145,19 +150,16 @@ Reply read_state(LedgerState& state, const LedgerQuery& query, std::int64_t now_
     return state.reply_to(query.user, id).value_or(refuse(Refusal::not_found));
   }
   if (operation == "draw") {
-    const auto view = state.draw(id);
-    return view ? Reply{200, rpc::encode(*view)} : refuse(Refusal::not_found);
+    return if_found(state.draw(id));
   }
   if (operation == "result") {
-    const auto view = state.draw_result(id);
-    return view ? Reply{200, rpc::encode(*view)} : refuse(Refusal::not_found);
+    return if_found(state.draw_result(id));
   }
   if (operation == "tickets") {
     return {200, rpc::encode(state.tickets(id, query.after, kTicketRowsMax))};
   }
   if (operation == "wins_task") {
-    const auto view = state.wins_task(id);
-    return view ? Reply{200, rpc::encode(*view)} : refuse(Refusal::not_found);
+    return if_found(state.wins_task(id));
   }
   if (operation == "balance") {
     return {200, rpc::encode(state.balance(query.user))};
@@ -182,12 +184,10 @@ Reply read_state(LedgerState& state, const LedgerQuery& query, std::int64_t now_
     return own ? Reply{200, rpc::encode(*view)} : refuse(Refusal::not_found);
   }
   if (operation == "plan") {
-    const auto view = state.plan(id);
-    return view ? Reply{200, rpc::encode(*view)} : refuse(Refusal::not_found);
+    return if_found(state.plan(id));
   }
   if (operation == "lock") {
-    const auto view = state.lock(id);
-    return view ? Reply{200, rpc::encode(*view)} : refuse(Refusal::not_found);
+    return if_found(state.lock(id));
   }
   if (operation == "outbox" || operation == "news") {
     return {200, rpc::encode(state.outbox(query.after, kOutboxRowsMax))};
@@ -196,8 +196,7 @@ Reply read_state(LedgerState& state, const LedgerQuery& query, std::int64_t now_
     return {200, rpc::encode(state.topic(id, query.after))};
   }
   if (operation == "history") {
-    const auto view = state.history(query.user, query.after);
-    return view ? Reply{200, rpc::encode(*view)} : refuse(Refusal::not_found);
+    return if_found(state.history(query.user, query.after));
   }
   if (operation == "unbooked") {
     const auto rows = rpc::try_decode_known<MovementRows>(id);
@@ -216,15 +215,13 @@ Reply read_state(LedgerState& state, const LedgerQuery& query, std::int64_t now_
     return {200, rpc::encode(state.provider(now_us))};
   }
   if (operation == "confirmation") {
-    const auto view = state.confirmation(query.user, id);
-    return view ? Reply{200, rpc::encode(*view)} : refuse(Refusal::not_found);
+    return if_found(state.confirmation(query.user, id));
   }
   if (operation == "matters") {
     return {200, rpc::encode(state.matters(now_us, query.after))};
   }
   if (operation == "money") {
-    const auto view = state.money(id);
-    return view ? Reply{200, rpc::encode(*view)} : refuse(Refusal::not_found);
+    return if_found(state.money(id));
   }
   if (operation == "due") {
     const DueView due{state.bank_calls_due(now_us), state.holds_due(now_us),
