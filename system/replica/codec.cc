@@ -192,30 +192,4 @@ SnapshotChunk decode_snapshot_chunk(std::string_view body) {
   return chunk;
 }
 
-std::string encode_snapshot_here(std::uint64_t bytes) {
-  Writer writer;
-  writer.integer(bytes);
-  return writer.take();
-}
-
-std::uint64_t decode_snapshot_here(std::string_view body) {
-  Reader reader(body);
-  const std::uint64_t bytes = reader.integer("here");
-  reader.finish();
-  return bytes;
-}
-
-std::string encode_snapshot_answer(bool arrived) {
-  Writer writer;
-  writer.byte(arrived ? 1 : 0);
-  return writer.take();
-}
-
-bool decode_snapshot_answer(std::string_view body) {
-  Reader reader(body);
-  const bool arrived = reader.boolean("answer");
-  reader.finish();
-  return arrived;
-}
-
 }  // namespace replica

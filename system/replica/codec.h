@@ -69,12 +69,6 @@ struct SnapshotChunk {
 std::string encode(const SnapshotChunk& chunk);
 SnapshotChunk decode_snapshot_chunk(std::string_view body);
 
-std::string encode_snapshot_here(std::uint64_t bytes);
-std::uint64_t decode_snapshot_here(std::string_view body);
-
-std::string encode_snapshot_answer(bool arrived);
-bool decode_snapshot_answer(std::string_view body);
-
 std::uint64_t hash_of(std::string_view bytes);
 
 }  // namespace replica

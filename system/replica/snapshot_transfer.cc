@@ -5,6 +5,7 @@
 #include <utility>
 
 #include "system/replica/peer.h"
+#include "system/rpc/binary.h"
 #include "system/rpc/frame.h"
 #include "system/store/plain_file.h"
 
@@ -103,12 +104,12 @@ env::awaitable<Sent> send_snapshot(env::Env& env, env::Endpoint to, raft::Messag
     if (!here) {
       co_return sent;
     }
-    sent.there_bytes = std::min(decode_snapshot_here(*here), total);
+    sent.there_bytes = std::min(rpc::unpack<std::uint64_t>(*here), total);
     if (co_await send_from(sender, *checkpoint, sent.there_bytes)) {
       sent.whole = true;
       const std::optional<std::string> answer =
           co_await sender.read(FrameKind::snapshot_answer, time_to_install(*checkpoint));
-      sent.arrived = answer && decode_snapshot_answer(*answer);
+      sent.arrived = answer && rpc::unpack<bool>(*answer);
     }
   } catch (const rpc::CodecError&) {
   }

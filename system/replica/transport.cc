@@ -62,7 +62,8 @@ std::string Transport::take(const std::string& bytes, Arrival::Turn& turn) {
       return {};
     case FrameKind::snapshot_begin:
       turn = arrival_.begin(decode_snapshot_begin(frame.body));
-      return encode_frame(FrameKind::snapshot_here, encode_snapshot_here(arrival_.bytes_here()));
+      return encode_frame(FrameKind::snapshot_here,
+                          rpc::pack<std::uint64_t>(arrival_.bytes_here()));
     case FrameKind::snapshot_chunk: {
       if (!arrival_.add(turn, decode_snapshot_chunk(frame.body))) {
         return {};
@@ -71,7 +72,7 @@ std::string Transport::take(const std::string& bytes, Arrival::Turn& turn) {
       const bool arrived = inbox_.receive_snapshot(std::move(message), arrival_.file());
       arrival_.clear();
       probe::tracepoint(ArrivalAnswered{});
-      return encode_frame(FrameKind::snapshot_answer, encode_snapshot_answer(arrived));
+      return encode_frame(FrameKind::snapshot_answer, rpc::pack(arrived));
     }
     case FrameKind::founding_question:
       return encode_frame(FrameKind::founding_answer, rpc::pack(inbox_.founding()));

@@ -101,8 +101,6 @@ TEST(ReplicaCodec, SnapshotFramesSurviveTheRoundTrip) {
     const SnapshotChunk chunk = decode_snapshot_chunk(chunk_bytes);
     RC_ASSERT(chunk.offset == begin.hash && chunk.bytes == data);
   }));
-  EXPECT_TRUE(decode_snapshot_answer(encode_snapshot_answer(true)));
-  EXPECT_FALSE(decode_snapshot_answer(encode_snapshot_answer(false)));
 }
 
 TEST(ReplicaCodec, TheBytesAreFixed) {

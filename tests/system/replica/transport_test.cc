@@ -8,6 +8,7 @@
 #include <memory>
 
 #include "system/env/async.h"
+#include "system/rpc/binary.h"
 #include "system/rpc/frame.h"
 #include "system/store/plain_file.h"
 #include "tests/support/sim_machines.h"
@@ -224,8 +225,7 @@ TEST_F(TransportTest, NonsenseEndsItsConnectionAndNothingElse) {
   flipped.back() = static_cast<char>(flipped.back() ^ 1);
   const std::string chunk =
       replica::encode_frame(FrameKind::snapshot_chunk, replica::encode({0, "bytes"}));
-  const std::string answer =
-      replica::encode_frame(FrameKind::snapshot_answer, replica::encode_snapshot_answer(true));
+  const std::string answer = replica::encode_frame(FrameKind::snapshot_answer, rpc::pack(true));
   for (const std::string& bytes :
        {std::string("GET / HTTP/1.1\r\n\r\n"), std::string("\xff\xff\xff\xff"), with_length(""),
         with_length("x"), with_length(flipped) + with_length(good),

@@ -9,6 +9,7 @@
 #include "system/lottery/protocol/ledger_call.h"
 #include "system/lottery/protocol/protocol.h"
 #include "system/replica/codec.h"
+#include "system/rpc/binary.h"
 #include "system/rpc/frame.h"
 
 namespace witness {
@@ -121,11 +122,10 @@ void replica_frame(Dissected& out, std::string_view payload) {
     }
     case replica::FrameKind::snapshot_here:
       out.label =
-          number(replica::decode_snapshot_here(frame.body)) + " bytes of the snapshot are here";
+          number(rpc::unpack<std::uint64_t>(frame.body)) + " bytes of the snapshot are here";
       return;
     case replica::FrameKind::snapshot_answer:
-      out.label = replica::decode_snapshot_answer(frame.body) ? "snapshot has arrived"
-                                                              : "snapshot was refused";
+      out.label = rpc::unpack<bool>(frame.body) ? "snapshot has arrived" : "snapshot was refused";
       return;
     case replica::FrameKind::founding_question:
       out.kind = "founding";
