@@ -213,11 +213,7 @@ std::string HttpRequest::header(std::string_view name) const { return value_in(h
 std::string HttpResponse::header(std::string_view name) const { return value_in(headers, name); }
 
 HttpResponse json_response(int status, std::string body) {
-  HttpResponse response;
-  response.status = status;
-  response.headers.emplace("content-type", "application/json");
-  response.body = std::move(body);
-  return response;
+  return {status, {{"content-type", "application/json"}}, std::move(body)};
 }
 
 struct HttpClient::Connection {

@@ -144,9 +144,7 @@ rpc::HttpResponse App::asset(const std::string& path) {
   if (path != page_model_path()) {
     return no_such_route();
   }
-  rpc::HttpResponse response;
-  response.status = 200;
-  response.body = page_model();
+  rpc::HttpResponse response{200, {}, std::string(page_model())};
   response.headers.emplace("content-type", "text/javascript; charset=utf-8");
   response.headers.emplace("etag", '"' + page_model_path() + '"');
   // The path changes with the content.
@@ -273,10 +271,7 @@ env::awaitable<rpc::HttpResponse> App::session(rpc::HttpRequest request, std::st
   const SessionCache::Entry* known = sessions_.find(id, freshness.watermark);
   if (known != nullptr && freshness.level == kSession && known->view.user == user) {
     probe::hit<"app.session_from_the_cache">();
-    LedgerReply reply;
-    reply.status = 200;
-    reply.body = rpc::encode(known->view);
-    reply.index = known->index;
+    LedgerReply reply{{200, rpc::encode(known->view)}, known->index};
     co_return from_ledger(std::move(reply));
   }
   env::Result<LedgerReply> reply = co_await ledger_.session(user, id, std::move(freshness));

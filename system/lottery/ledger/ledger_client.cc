@@ -24,11 +24,7 @@ env::Result<LedgerReply> reply_in(LedgerAnswer answer) {
   if (answer.status < 200 || answer.status >= 500) {
     return env::error_code(env::asio::error::try_again);
   }
-  LedgerReply reply;
-  reply.status = static_cast<int>(answer.status);
-  reply.body = std::move(answer.body);
-  reply.index = answer.index;
-  return reply;
+  return LedgerReply{{static_cast<int>(answer.status), std::move(answer.body)}, answer.index};
 }
 
 // Reads go to learners as long as one of them answers, because learners have no other work. They go

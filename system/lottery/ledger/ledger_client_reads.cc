@@ -117,10 +117,7 @@ env::awaitable<env::Result<LedgerReply>> LedgerClient::history(std::string user,
   if (!news) {
     co_return news.error();
   }
-  LedgerReply reply;
-  reply.status = 200;
-  reply.body = rpc::encode(news->told);
-  reply.index = news->index;
+  LedgerReply reply{{200, rpc::encode(news->told)}, news->index};
   co_return reply;
 }
 

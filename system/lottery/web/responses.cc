@@ -106,10 +106,7 @@ rpc::HttpResponse Website::go_to(std::string path, const std::string& message, N
     path += (path.find('?') == path.npos ? "?" : "&") + word + "=" + encoded(message) +
             "&by=" + signer_.sign(word + " " + message);
   }
-  rpc::HttpResponse response;
-  response.status = 303;
-  response.headers.emplace("location", std::move(path));
-  return response;
+  return {303, {{"location", std::move(path)}}, {}};
 }
 
 rpc::HttpResponse Website::go_to(std::string path, const rpc::HttpResponse& outcome,

@@ -25,9 +25,7 @@ constexpr const char* kOwnHost = "__Host-";
 constexpr std::string_view kCarried[] = {kWatermarkHeader, kPlaceHeader, kPassHeader};
 
 rpc::HttpResponse file(const Asset& asset) {
-  rpc::HttpResponse response;
-  response.status = 200;
-  response.body = asset.text;
+  rpc::HttpResponse response{200, {}, std::string(asset.text)};
   response.headers.emplace("content-type", asset.type);
   response.headers.emplace("cache-control", "public, max-age=31536000, immutable");
   return response;

@@ -13,9 +13,7 @@ namespace serve {
 namespace {
 
 rpc::HttpResponse text(std::string body, const char* type) {
-  rpc::HttpResponse response;
-  response.status = 200;
-  response.body = std::move(body);
+  rpc::HttpResponse response{200, {}, std::move(body)};
   response.headers.emplace("content-type", type);
   response.headers.emplace("cache-control", "no-store");
   return response;
