@@ -1,6 +1,5 @@
 #include "system/replica/transport.h"
 
-#include <optional>
 #include <utility>
 
 #include "system/probe/probe.h"

@@ -1,6 +1,5 @@
 // The recovery codes that a sign-up gives. They follow from a salt in the guard, so the page that
 // shows them can be loaded again, and a sign-up that is sent twice gives the same ones.
-#include <algorithm>
 
 #include "system/lottery/accounts/answers.h"
 #include "system/lottery/accounts/registry.h"

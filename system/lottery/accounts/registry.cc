@@ -10,7 +10,6 @@
 #include "system/lottery/protocol/messages.h"
 #include "system/lottery/protocol/protocol.h"
 #include "system/lottery/protocol/sha256.h"
-#include "system/probe/threshold.h"
 #include "system/rpc/codec.h"
 #include "system/rpc/parse.h"
 

@@ -1,7 +1,5 @@
 #include "system/lottery/protocol/ledger_call.h"
 
-#include <utility>
-
 #include "system/lottery/protocol/entry_codec.h"
 #include "system/rpc/sized.h"
 

@@ -1,7 +1,5 @@
 #include "system/lottery/rules/draw_results.h"
 
-#include <algorithm>
-
 #include "system/lottery/protocol/refusals.h"
 #include "system/lottery/rules/draw_numbers.h"
 #include "system/lottery/rules/merkle_tree.h"

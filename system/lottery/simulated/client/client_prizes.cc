@@ -1,5 +1,4 @@
 // What a user does after the draw: he looks whether he has won, and has his winnings paid out.
-#include <algorithm>
 #include <utility>
 
 #include "system/lottery/simulated/client/client.h"

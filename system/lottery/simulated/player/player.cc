@@ -1,7 +1,5 @@
 #include "system/lottery/simulated/player/player.h"
 
-#include <algorithm>
-
 #include "system/lottery/protocol/events.h"
 #include "system/lottery/protocol/player_events.h"
 #include "system/lottery/simulated/client/provider_page.h"
