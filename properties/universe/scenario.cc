@@ -322,18 +322,14 @@ faults::Json to_json(const Scenario& s) {
   json["balance_percent"] = s.balance_percent;
   json["collect_percent"] = s.collect_percent;
   json["bank_keys_kept_s"] = s.bank_keys_kept_s;
-  if (s.archive_after_s != 0) {
-    json["archive_after_s"] = s.archive_after_s;
-  }
+  put_unless(json, "archive_after_s", s.archive_after_s, 0);
   if (s.size.payments) {
     json["provider"] = true;
     json["provider_keys_kept_s"] = s.provider_keys_kept_s;
     json["confirm_within_s"] = s.confirm_within_s;
     json["provider_from_s"] = s.provider_from_s;
   }
-  if (s.has_limits) {
-    json["limits"] = true;
-  }
+  put_unless(json, "limits", s.has_limits, false);
   json["hold_ttl_s"] = s.hold_ttl_s;
   json["think_max_ms"] = s.think_max_ms;
   json["decline_percent"] = s.decline_percent;
@@ -344,18 +340,11 @@ faults::Json to_json(const Scenario& s) {
   json["grace_s"] = s.grace_s;
   json["faults_per_kind"] = s.faults_per_kind;
   json["kind_off_percent"] = s.kind_off_percent;
-  if (!s.fault_kinds.empty()) {
-    json["fault_kinds"] = faults::Json::array();
-    for (const faults::Kind kind : s.fault_kinds) {
-      json["fault_kinds"].push_back(faults::to_string(kind));
-    }
+  for (const faults::Kind kind : s.fault_kinds) {
+    json["fault_kinds"].push_back(faults::to_string(kind));
   }
-  if (!s.moods.empty()) {
-    json["moods"] = faults::Json::array();
-    for (const Mood& mood : s.moods) {
-      json["moods"].push_back(
-          {{"host", mood.host}, {"setting", mood.setting}, {"value", mood.value}});
-    }
+  for (const auto& [host, setting, value] : s.moods) {
+    json["moods"].push_back({{"host", host}, {"setting", setting}, {"value", value}});
   }
   if (!s.faults.empty()) {
     json["faults"] = to_json(faults::Plan{s.faults}).at("faults");
@@ -366,32 +355,16 @@ faults::Json to_json(const Scenario& s) {
   json["phones"] = s.phones;
   json["curious"] = s.curious;
   json["curious_pause_ms"] = s.curious_pause_ms;
-  if (s.players > 0) {
-    json["players"] = s.players;
-  }
+  put_unless(json, "players", s.players, 0);
   for (const auto& [name, member] : kWebsitePeople) {
-    if (s.*member > 0) {
-      json[name] = s.*member;
-    }
+    put_unless(json, name, s.*member, 0);
   }
-  if (s.has_registry_at_apps) {
-    json["registry_at_apps"] = true;
-  }
-  if (s.has_garbled_input) {
-    json["garbled_input"] = true;
-  }
-  if (s.guards_bootstrap) {
-    json["guards_bootstrap"] = true;
-  }
-  if (s.has_backups) {
-    json["backups"] = true;
-  }
-  if (s.is_mixed) {
-    json["mixed"] = true;
-  }
-  if (s.resend_percent > 0) {
-    json["resend_percent"] = s.resend_percent;
-  }
+  put_unless(json, "registry_at_apps", s.has_registry_at_apps, false);
+  put_unless(json, "garbled_input", s.has_garbled_input, false);
+  put_unless(json, "guards_bootstrap", s.guards_bootstrap, false);
+  put_unless(json, "backups", s.has_backups, false);
+  put_unless(json, "mixed", s.is_mixed, false);
+  put_unless(json, "resend_percent", s.resend_percent, 0);
   json["admissions"] = s.admissions;
   json["regions"] = s.size.regions;
   json["edges"] = s.size.edges;

@@ -5,6 +5,7 @@
 #include <cstdint>
 #include <set>
 #include <string>
+#include <type_traits>
 #include <vector>
 
 #include "faults/input.h"
@@ -119,6 +120,15 @@ struct Scenario {
 
 // Errors: faults::InputError naming file and field.
 Scenario scenario_from_json(const faults::Json& json, const std::string& where);
+
+// For the members of scenarios and workloads that are left out when they have their default.
+template <class Value>
+void put_unless(faults::Json& json, const char* name, const Value& value,
+                const std::type_identity_t<Value>& usual) {
+  if (value != usual) {
+    json[name] = value;
+  }
+}
 
 // With every field, also those that have their default.
 faults::Json to_json(const Scenario& scenario);

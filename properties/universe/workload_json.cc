@@ -126,13 +126,6 @@ User read_user(Fields fields, const std::string& where, const std::set<std::stri
   return user;
 }
 
-// Members that have their default are left out.
-void put(Json& json, const char* name, std::int64_t value, std::int64_t otherwise) {
-  if (value != otherwise) {
-    json[name] = value;
-  }
-}
-
 void put(Json& json, const char* name, const std::optional<std::int64_t>& value) {
   if (value) {
     json[name] = *value;
@@ -141,36 +134,26 @@ void put(Json& json, const char* name, const std::optional<std::int64_t>& value)
 
 Json to_json(const Try& each) {
   Json json = Json::object();
-  put(json, "think_ms", each.think_ms, 0);
+  put_unless(json, "think_ms", each.think_ms, 0);
   if (each.act != Act::pay) {
     json["act"] = kActs[static_cast<std::size_t>(each.act)].second;
   }
-  if (each.from_balance) {
-    json["from_balance"] = true;
-  }
-  if (each.declined) {
-    json["declined"] = true;
-  }
-  put(json, "gives_up_after", each.gives_up_after, 0);
+  put_unless(json, "from_balance", each.from_balance, false);
+  put_unless(json, "declined", each.declined, false);
+  put_unless(json, "gives_up_after", each.gives_up_after, 0);
   put(json, "press_again_ms", each.press_again_ms);
-  if (each.other_tab) {
-    json["other_tab"] = true;
-  }
+  put_unless(json, "other_tab", each.other_tab, false);
   return json;
 }
 
 Json to_json(const lottery::Intent& intent) {
   Json json = {{"intent", intent.number}};
-  put(json, "think_ms", intent.think_ms, 0);
-  put(json, "tickets", intent.tickets, 1);
-  put(json, "draw", intent.draw, 1);
-  if (!intent.choice.empty()) {
-    json["choice"] = intent.choice;
-  }
+  put_unless(json, "think_ms", intent.think_ms, 0);
+  put_unless(json, "tickets", intent.tickets, 1);
+  put_unless(json, "draw", intent.draw, 1);
+  put_unless(json, "choice", intent.choice, "");
   put(json, "press_again_ms", intent.press_again_ms);
-  if (intent.other_cart) {
-    json["other_cart"] = true;
-  }
+  put_unless(json, "other_cart", intent.other_cart, false);
   if (intent.tries != std::vector<Try>{Try{}}) {
     json["tries"] = Json::array();
     for (const Try& each : intent.tries) {
@@ -183,9 +166,7 @@ Json to_json(const lottery::Intent& intent) {
 
 Json to_json(const User& user) {
   Json json = {{"user", user.name}, {"arrives_ms", user.arrives_ms}};
-  if (user.collects) {
-    json["collects"] = true;
-  }
+  put_unless(json, "collects", user.collects, false);
   json["intents"] = Json::array();
   for (const lottery::Intent& intent : user.intents) {
     json["intents"].push_back(to_json(intent));
