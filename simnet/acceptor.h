@@ -65,9 +65,7 @@ class acceptor : public asio::socket_base {
   endpoint_type local_endpoint(error_code& error) const;
   endpoint_type local_endpoint() const {
     error_code error;
-    const endpoint_type local = local_endpoint(error);
-    throw_error(error, "local_endpoint");
-    return local;
+    return detail::or_throw(local_endpoint(error), error, "local_endpoint");
   }
   template <class Option>
   error_code set_option(const Option& option, error_code& error) {
@@ -148,9 +146,7 @@ class acceptor : public asio::socket_base {
   stream_socket accept(error_code& error);
   stream_socket accept() {
     error_code error;
-    stream_socket accepted = accept(error);
-    throw_error(error, "accept");
-    return accepted;
+    return detail::or_throw(accept(error), error, "accept");
   }
   // Accepts into `peer`, which must not be open.
   error_code accept(stream_socket& peer, error_code& error) {

@@ -75,16 +75,12 @@ class datagram_socket : public asio::socket_base {
   endpoint_type local_endpoint(error_code& error) const;
   endpoint_type local_endpoint() const {
     error_code error;
-    const endpoint_type local = local_endpoint(error);
-    throw_error(error, "local_endpoint");
-    return local;
+    return detail::or_throw(local_endpoint(error), error, "local_endpoint");
   }
   endpoint_type remote_endpoint(error_code& error) const;
   endpoint_type remote_endpoint() const {
     error_code error;
-    const endpoint_type remote = remote_endpoint(error);
-    throw_error(error, "remote_endpoint");
-    return remote;
+    return detail::or_throw(remote_endpoint(error), error, "remote_endpoint");
   }
   // The size of the next datagram in bytes.
   std::size_t available(error_code& error) const {
@@ -93,9 +89,7 @@ class datagram_socket : public asio::socket_base {
   }
   std::size_t available() const {
     error_code error;
-    const std::size_t bytes = available(error);
-    throw_error(error, "available");
-    return bytes;
+    return detail::or_throw(available(error), error, "available");
   }
   template <class Option>
   error_code set_option(const Option& option, error_code& error) {
@@ -126,16 +120,12 @@ class datagram_socket : public asio::socket_base {
   template <class ConstBuffers>
   std::size_t send_to(const ConstBuffers& buffers, const endpoint_type& to) {
     error_code error;
-    const std::size_t bytes = send_now(gather(buffers), to, error);
-    throw_error(error, "send_to");
-    return bytes;
+    return detail::or_throw(send_now(gather(buffers), to, error), error, "send_to");
   }
   template <class ConstBuffers>
   std::size_t send(const ConstBuffers& buffers) {
     error_code error;
-    const std::size_t bytes = send_connected(gather(buffers), error);
-    throw_error(error, "send");
-    return bytes;
+    return detail::or_throw(send_connected(gather(buffers), error), error, "send");
   }
   // Never blocks. Error: would_block when no datagram has arrived.
   template <class MutableBuffers>
@@ -149,9 +139,7 @@ class datagram_socket : public asio::socket_base {
   template <class MutableBuffers>
   std::size_t receive_from(const MutableBuffers& buffers, endpoint_type& sender) {
     error_code error;
-    const std::size_t bytes = receive_from(buffers, sender, 0, error);
-    throw_error(error, "receive_from");
-    return bytes;
+    return detail::or_throw(receive_from(buffers, sender, 0, error), error, "receive_from");
   }
 
   // The same as connect(), but reports to a handler. Completion signature: void(error_code).

@@ -66,4 +66,14 @@ inline void throw_error(const boost::system::error_code& error, const char* what
   }
 }
 
+namespace detail {
+
+// The same for a call that has returned `value` and set `error`.
+template <class Value>
+Value or_throw(Value value, const boost::system::error_code& error, const char* what) {
+  throw_error(error, what);
+  return value;
+}
+
+}  // namespace detail
 }  // namespace simnet

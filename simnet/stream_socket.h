@@ -84,16 +84,12 @@ class stream_socket : public asio::socket_base {
   endpoint_type local_endpoint(error_code& error) const;
   endpoint_type local_endpoint() const {
     error_code error;
-    const endpoint_type local = local_endpoint(error);
-    throw_error(error, "local_endpoint");
-    return local;
+    return detail::or_throw(local_endpoint(error), error, "local_endpoint");
   }
   endpoint_type remote_endpoint(error_code& error) const;
   endpoint_type remote_endpoint() const {
     error_code error;
-    const endpoint_type remote = remote_endpoint(error);
-    throw_error(error, "remote_endpoint");
-    return remote;
+    return detail::or_throw(remote_endpoint(error), error, "remote_endpoint");
   }
   // Whether the peer has closed its side or the connection is broken, as far as this host knows.
   bool peer_closed() const { return !end_ || end_->ended(); }
@@ -103,9 +99,7 @@ class stream_socket : public asio::socket_base {
   }
   std::size_t available() const {
     error_code error;
-    const std::size_t bytes = available(error);
-    throw_error(error, "available");
-    return bytes;
+    return detail::or_throw(available(error), error, "available");
   }
 
   template <class Option>
@@ -151,9 +145,7 @@ class stream_socket : public asio::socket_base {
   template <class MutableBuffers>
   std::size_t read_some(const MutableBuffers& buffers) {
     error_code error;
-    const std::size_t bytes = read_some(buffers, error);
-    throw_error(error, "read_some");
-    return bytes;
+    return detail::or_throw(read_some(buffers, error), error, "read_some");
   }
   template <class ConstBuffers>
   std::size_t write_some(const ConstBuffers& buffers, error_code& error) {
@@ -162,9 +154,7 @@ class stream_socket : public asio::socket_base {
   template <class ConstBuffers>
   std::size_t write_some(const ConstBuffers& buffers) {
     error_code error;
-    const std::size_t bytes = write_some(buffers, error);
-    throw_error(error, "write_some");
-    return bytes;
+    return detail::or_throw(write_some(buffers, error), error, "write_some");
   }
 
   // Completion signature: void(error_code). Errors: connection_refused, timed_out,
