@@ -212,23 +212,9 @@ int __isoc99_fscanf(std::FILE* file, const char* format, ...) {
   va_end(arguments);
   return found;
 }
-int __isoc23_vfscanf(std::FILE* file, const char* format, va_list arguments) {
-  return guests::scan(file, format, arguments);
-}
-int __isoc23_scanf(const char* format, ...) {
-  va_list arguments;
-  va_start(arguments, format);
-  const int found = guests::scan(stdin, format, arguments);
-  va_end(arguments);
-  return found;
-}
-int __isoc23_fscanf(std::FILE* file, const char* format, ...) {
-  va_list arguments;
-  va_start(arguments, format);
-  const int found = guests::scan(file, format, arguments);
-  va_end(arguments);
-  return found;
-}
+[[gnu::alias("__isoc99_vfscanf")]] int __isoc23_vfscanf(std::FILE*, const char*, va_list);
+[[gnu::alias("__isoc99_scanf")]] int __isoc23_scanf(const char*, ...);
+[[gnu::alias("__isoc99_fscanf")]] int __isoc23_fscanf(std::FILE*, const char*, ...);
 int ungetc(int character, std::FILE* file) {
   Process* process = guests::reader(file);
   if (process == nullptr) {
