@@ -153,11 +153,4 @@ std::vector<Violation> Oracle::violations() const {
   return all;
 }
 
-std::size_t Oracle::purchases_in(PurchaseState state) const {
-  const auto& purchases = reference_.state().purchases();
-  return static_cast<std::size_t>(
-      std::count_if(purchases.begin(), purchases.end(),
-                    [state](const auto& entry) { return entry.second.state == state; }));
-}
-
 }  // namespace properties

@@ -11,7 +11,6 @@
 //   say when the books are committed, so nobody has to take the ledger's word for it.
 #pragma once
 
-#include <cstddef>
 #include <functional>
 #include <memory>
 #include <string_view>
@@ -64,7 +63,6 @@ class Oracle {
   const Pulse& pulse() const { return pulse_; }
   const Audience& audience() const { return audience_; }
   const Excuses& excuses() const { return *excuses_; }
-  std::size_t purchases_in(PurchaseState state) const;
   // Events whose checks were cut short because the books could not be read.
   std::uint64_t unreadable() const { return unreadable_; }
 

@@ -19,7 +19,6 @@ TEST(Reference, TallyCountsWhatHappened) {
   EXPECT_EQ(tally.tickets_sold, 2);
   EXPECT_EQ(tally.intents, 2);
   EXPECT_EQ(tally.intents_satisfied, 1);
-  EXPECT_EQ(stage.oracle.purchases_in(PurchaseState::confirmed), 1u);
 }
 
 TEST(Reference, FoldsWhenTheBooksGetThere) {
