@@ -49,6 +49,21 @@ bool terms_allowed(const lottery::OpenDraw& command) {
 
 bool price_allowed(std::int64_t price) { return 0 <= price && price <= lottery::kMaxTicketPrice; }
 
+// Without seed, beacon, numbers, tiers and notice.
+lottery::DrawResultView sealed_view(const std::string& id, const Draw& draw) {
+  lottery::DrawResultView view;
+  view.draw = id;
+  view.state = name(draw.state);
+  view.commitment = draw.commitment;
+  view.round = draw.beacon.round;
+  view.count = draw.sealed.count;
+  view.sum = draw.sealed.sum;
+  view.root = draw.sealed.root;
+  view.offset = draw.offset;
+  view.chain = draw.beacon.chain;
+  return view;
+}
+
 }  // namespace
 
 DrawState draw_state_named(std::string_view text) {
@@ -210,20 +225,8 @@ bool ReferenceLedger::steps(const std::string& draw, std::int64_t token) const {
 
 // The reply does not show seed, beacon and numbers before they are published.
 std::string ReferenceLedger::result_text(const std::string& id, const Draw& draw) {
-  lottery::DrawResultView view{id,
-                               std::string(name(draw.state)),
-                               draw.commitment,
-                               draw.beacon.round,
-                               draw.sealed.count,
-                               draw.sealed.sum,
-                               draw.sealed.root,
-                               "",
-                               "",
-                               {},
-                               draw.offset,
-                               {},
-                               draw.notice,
-                               draw.beacon.chain};
+  lottery::DrawResultView view = sealed_view(id, draw);
+  view.notice = draw.notice;
   if (draw.state >= DrawState::settling) {
     view.tiers = draw.tiers;
   }
@@ -317,20 +320,7 @@ Reply ReferenceLedger::run(const lottery::PublishDraw& command) {
   draw.state = DrawState::published;
   draw.offset = index_;
   const lottery::PublishedResult told{key_of_result(command.draw, draw.seed),
-                                      {command.draw,
-                                       "PUBLISHED",
-                                       draw.commitment,
-                                       draw.beacon.round,
-                                       draw.sealed.count,
-                                       draw.sealed.sum,
-                                       draw.sealed.root,
-                                       "",
-                                       "",
-                                       {},
-                                       index_,
-                                       {},
-                                       "",
-                                       draw.beacon.chain}};
+                                      sealed_view(command.draw, draw)};
   announce(command.draw, draw, "published", rpc::encode(told));
   publish(command.draw, draw);
   return {200, result_text(command.draw, draw)};
