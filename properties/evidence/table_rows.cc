@@ -49,10 +49,7 @@ TableRows read_rows(store::Database& books, const PlainTable& table) {
   TableRows rows;
   store::Query query = all_of(books, table);
   while (query.step()) {
-    TableRow& row = rows.emplace_back();
-    for (int column = 0; column < query.columns(); ++column) {
-      row.push_back(query.text(column));
-    }
+    rows.push_back(query.texts());
   }
   std::sort(rows.begin(), rows.end());
   return rows;

@@ -57,9 +57,7 @@ Reply ReferenceLedger::run(const lottery::LeaseBankCalls& command) {
   }
   std::sort(due.begin(), due.end());
   const std::int64_t limit = std::clamp<std::int64_t>(command.limit, 1, 100);
-  if (due.size() > static_cast<std::size_t>(limit)) {
-    due.resize(static_cast<std::size_t>(limit));
-  }
+  due.resize(std::min(due.size(), static_cast<std::size_t>(limit)));
   lottery::BankCalls answer;
   for (const auto& [when, id] : due) {
     if (const auto paying = payouts_.find(id); paying != payouts_.end()) {

@@ -11,14 +11,7 @@ namespace {
 
 using lottery::Reply;
 
-bool plain_id(std::string_view id) {
-  for (const char c : id) {
-    if (c == '[' || c == ']' || c == ',' || c == ':') {
-      return false;
-    }
-  }
-  return true;
-}
+bool plain_id(std::string_view id) { return id.find_first_of("[],:") == id.npos; }
 
 bool beacon_allowed(const lottery::BeaconRound& beacon) {
   if (!beacon.chain.empty()) {
@@ -364,12 +357,8 @@ TableRows ReferenceLedger::result_rows() const {
     if (draw.state == DrawState::open || draw.state == DrawState::closed) {
       continue;
     }
-    std::string numbers;
-    for (const std::int64_t number : draw.numbers) {
-      numbers += (numbers.empty() ? "" : ",") + std::to_string(number);
-    }
     rows.push_back({id, std::to_string(draw.sealed.count), std::to_string(draw.sealed.sum),
-                    draw.sealed.root, draw.seed, draw.beacon_value, numbers,
+                    draw.sealed.root, draw.seed, draw.beacon_value, joined(draw.numbers, ","),
                     std::to_string(draw.offset), std::to_string(draw.checked),
                     std::to_string(draw.wins.size()), std::to_string(draw.credited), draw.notice});
   }

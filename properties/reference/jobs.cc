@@ -78,9 +78,7 @@ Reply ReferenceJobs::run(const lottery::LeaseJobs& command, const Moment& at) {
   }
   std::sort(due.begin(), due.end());
   const auto limit = static_cast<std::size_t>(std::clamp<std::int64_t>(command.limit, 1, 100));
-  if (due.size() > limit) {
-    due.resize(limit);
-  }
+  due.resize(std::min(due.size(), limit));
   lottery::JobViews leased;
   for (const auto& [when, place] : due) {
     Job& job = jobs_.at(place);

@@ -43,13 +43,7 @@ std::string plain_view(const Purchase& p) {
   text(",\"state\":", name(p.state));
   number(",\"attempt\":", p.attempt);
   number(",\"expires_at_us\":", p.state == PurchaseState::held ? p.expires_at_us : 0);
-  out.append(",\"tickets\":[");
-  std::string_view comma;
-  for (const std::int64_t ticket : p.tickets) {
-    out.append(comma).append(std::to_string(ticket));
-    comma = ",";
-  }
-  return out.append("]}");
+  return out.append(",\"tickets\":[").append(joined(p.tickets, ",")).append("]}");
 }
 
 }  // namespace
