@@ -117,14 +117,7 @@ Workload workload_of(const parts::All& all, const Scenario& scenario) {
 }
 
 std::vector<std::string> hosts_of(Role role, const Scenario& scenario) {
-  const Role wanted = role == Role::bank && scenario.size.payments ? Role::payments : role;
-  std::vector<std::string> names;
-  for (const lottery::Site& site : lottery::sites_of(scenario.size)) {
-    if (site.role == wanted) {
-      names.push_back(site.name);
-    }
-  }
-  return names;
+  return scenario.servers(role == Role::bank && scenario.size.payments ? Role::payments : role);
 }
 
 Fault fault_of(const parts::Trouble& trouble, const Scenario& scenario) {

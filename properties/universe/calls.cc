@@ -31,16 +31,6 @@ std::string name_of_ledger_call(const lottery::LedgerCall& call) {
   return names;
 }
 
-std::vector<std::string> hosts_in_role(Role role, const Scenario& scenario) {
-  std::vector<std::string> names;
-  for (const lottery::Site& site : lottery::sites_of(scenario.size)) {
-    if (site.role == role) {
-      names.push_back(site.name);
-    }
-  }
-  return names;
-}
-
 // The calls of a payment and those that record it.
 std::vector<Patterns> money_calls(const Scenario& scenario) {
   if (!scenario.size.payments) {
@@ -85,7 +75,7 @@ std::string name_call(std::uint16_t port, std::string_view bytes) {
 std::vector<faults::CallTarget> money_calls_of(const Scenario& scenario) {
   std::vector<faults::CallTarget> all;
   for (Patterns& calls : money_calls(scenario)) {
-    all.push_back({hosts_in_role(Role::app, scenario), std::move(calls)});
+    all.push_back({scenario.servers(Role::app), std::move(calls)});
   }
   return all;
 }
@@ -97,7 +87,7 @@ std::vector<faults::CallTarget> network_calls_of(const Scenario& scenario) {
       all.push_back({hosts, std::move(calls)});
     }
   };
-  const std::vector<std::string> apps = hosts_in_role(Role::app, scenario);
+  const std::vector<std::string> apps = scenario.servers(Role::app);
   add(apps, {"propose hold", "propose pay", "propose cancel", "propose spend", "propose withdraw",
              "propose session_put", "read outcome", "read purchase", "read session"});
   add(apps, {"propose *_lock", "propose close_draw*", "propose seal_draw", "propose draw_numbers",
@@ -107,12 +97,11 @@ std::vector<faults::CallTarget> network_calls_of(const Scenario& scenario) {
   add(apps, {"propose refund_purchase", "propose return_payout", "propose decide_dispute",
              "propose expire_holds", "propose set_limit", "propose take_break", "read due",
              "read confirmation", "read payout", "read balance"});
-  add(hosts_in_role(scenario.size.payments ? Role::payments : Role::bank, scenario),
-      {"POST *-events"});
+  add(scenario.servers(scenario.size.payments ? Role::payments : Role::bank), {"POST *-events"});
   add(scenario.player_hosts(), {"POST *", "GET *"});
   if (scenario.holders > 0) {
     add(apps, {"propose session_put", "read session"});
-    add(hosts_in_role(Role::edge, scenario),
+    add(scenario.servers(Role::edge),
         {"PUT */account-*", "GET */account-*", "PUT */guard-*", "GET */guard-*", "PUT */ended-*",
          "GET */ended-*", "POST /v1/accounts/*"});
   }
@@ -122,12 +111,12 @@ std::vector<faults::CallTarget> network_calls_of(const Scenario& scenario) {
   }
   add(scenario.phone_hosts(), {"GET /v1/live", "GET /v1/results/*"});
   add(scenario.clients(), request_calls());
-  add(hosts_in_role(Role::edge, scenario), request_calls());
-  add(hosts_in_role(Role::backoffice, scenario),
+  add(scenario.servers(Role::edge), request_calls());
+  add(scenario.servers(Role::backoffice),
       {"propose *_draw", "propose *_lock", "propose correct_result", "propose release_job",
        "read *", "GET *", "POST *"});
-  add(hosts_in_role(Role::auditor, scenario), {"propose ack_outbox", "read *"});
-  add(hosts_in_role(Role::controller, scenario),
+  add(scenario.servers(Role::auditor), {"propose ack_outbox", "read *"});
+  add(scenario.servers(Role::controller),
       {"propose *_lock", "propose put_plan", "read *", "PUT /v1/fleet"});
   return all;
 }
@@ -137,7 +126,7 @@ std::vector<faults::CallTarget> disk_calls_of(const Scenario& scenario) {
                           "sync *-journal",    "write *-journal", "read *-journal",
                           "truncate *-journal"};
   // A process stops at its first error, so calls that are made often must not hide the others.
-  const std::vector<std::string> ledgers = hosts_in_role(Role::ledger, scenario);
+  const std::vector<std::string> ledgers = scenario.servers(Role::ledger);
   std::vector<faults::CallTarget> all{
       {ledgers, database},
       {ledgers,
@@ -148,9 +137,9 @@ std::vector<faults::CallTarget> disk_calls_of(const Scenario& scenario) {
   if (scenario.archive_after_s != 0) {
     all.push_back({ledgers, {"sync archive-*", "write archive-*", "read archive-*"}});
   }
-  all.push_back({hosts_in_role(Role::provider, scenario), {"sync fleet.json", "write fleet.json"}});
+  all.push_back({scenario.servers(Role::provider), {"sync fleet.json", "write fleet.json"}});
   for (const Role role : {Role::bank, Role::payments, Role::auditor}) {
-    all.push_back({hosts_in_role(role, scenario), database});
+    all.push_back({scenario.servers(role), database});
   }
   return all;
 }

@@ -3,6 +3,7 @@
 #pragma once
 
 #include <cstdint>
+#include <optional>
 #include <set>
 #include <string>
 #include <type_traits>
@@ -103,7 +104,7 @@ struct Scenario {
   // several, such as "home-east".
   std::vector<std::string> homes() const;
   // The names of the hosts that a universe of this scenario has.
-  std::vector<std::string> servers() const;
+  std::vector<std::string> servers(std::optional<lottery::Role> role = {}) const;  // null: all
   std::vector<std::string> clients() const;
   std::vector<std::string> player_hosts() const;  // also of the other people on the website
   // Each carries a share of the phones: phones_of() has their users.

@@ -36,10 +36,12 @@ std::string Scenario::draw_name(std::int64_t number) const {
   return std::string(kSeries) + "-" + std::to_string(earlier + number);
 }
 
-std::vector<std::string> Scenario::servers() const {
+std::vector<std::string> Scenario::servers(std::optional<lottery::Role> role) const {
   std::vector<std::string> names;
   for (const lottery::Site& site : lottery::sites_of(size)) {
-    names.push_back(site.name);
+    if (!role || site.role == *role) {
+      names.push_back(site.name);
+    }
   }
   return names;
 }
