@@ -93,10 +93,6 @@ class CountersModel::Sums {
   }
 
   void search() {
-    std::size_t all = 0;
-    for (const std::size_t count : pool_.counts) {
-      all += count;
-    }
     if (!in_reach(0)) {
       return;
     }
@@ -108,7 +104,7 @@ class CountersModel::Sums {
     out_.ways.clear();  // there are too many sets: start again, the smallest ones first
     out_.cut = false;
     out_.effort = effort;
-    for (std::size_t size = 1; size <= all && out_.wants_more(); ++size) {
+    for (std::size_t size = 1; size <= left_.front() && out_.wants_more(); ++size) {
       choose(0, size);
     }
     out_.cut = true;
