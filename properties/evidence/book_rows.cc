@@ -1,7 +1,6 @@
 #include "properties/evidence/book_rows.h"
 
 #include <algorithm>
-#include <set>
 
 #include "system/store/archive.h"
 

@@ -7,8 +7,6 @@
 // use more unknown operations and more tokens, which only excludes more of what follows.
 #include "properties/linearizability/lock_model.h"
 
-#include <algorithm>
-
 #include "properties/linearizability/input_error.h"
 
 namespace linearizability {

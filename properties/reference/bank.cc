@@ -1,6 +1,5 @@
 // What the bank does to purchases in the reference: leases of calls, outcomes, settlement.
 #include <algorithm>
-#include <tuple>
 
 #include "properties/reference/ledger.h"
 #include "system/rpc/codec.h"

@@ -1,7 +1,5 @@
 #include "properties/universe/inspector.h"
 
-#include <algorithm>
-
 #include "system/env/async.h"
 #include "system/lottery/ledger/ledger_client.h"
 #include "system/lottery/protocol/ledger_call.h"

@@ -1,7 +1,5 @@
 #include "properties/universe/scenario.h"
 
-#include <algorithm>
-
 #include "faults/nearest.h"
 #include "properties/universe/game_json.h"
 #include "properties/universe/shipped_scenarios.h"

@@ -1,7 +1,6 @@
 #include "properties/universe/workload.h"
 
 #include <algorithm>
-#include <chrono>
 
 #include "simnet/random.h"
 

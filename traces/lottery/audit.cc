@@ -7,7 +7,6 @@
 #include <fstream>
 #include <list>
 #include <memory>
-#include <optional>
 
 #include "faults/input.h"
 #include "system/rpc/codec.h"

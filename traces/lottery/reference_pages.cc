@@ -1,6 +1,5 @@
 #include "traces/lottery/reference_pages.h"
 
-#include <algorithm>
 #include <vector>
 
 #include "faults/descriptions.h"

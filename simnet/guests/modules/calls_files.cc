@@ -6,7 +6,6 @@
 #include <unistd.h>
 
 #include <array>
-#include <cstdio>
 
 #include "simnet/guests/modules/calls.h"
 #include "simnet/guests/modules/file.h"

@@ -1,6 +1,5 @@
 #include "simnet/guests/modules/channels.h"
 
-#include <algorithm>
 #include <cerrno>
 #include <cstring>
 
