@@ -15,33 +15,6 @@
 #include "system/rpc/parse.h"
 
 namespace properties {
-
-class StaffRights final : public Property {
- public:
-  bool waits_for_its_case() const override { return true; }
-  void on_event(simnet::Time at, const env::EventRef& event, const Evidence& evidence) override;
-
- private:
-  struct Form {
-    lottery::ClerkAsked asked;
-    std::size_t first_role = 0;  // the place in `roles` when it was sent
-    bool is_in_log = false;
-  };
-  struct Staff {
-    std::vector<std::string> roles{"none"};  // in the order of the log
-    std::vector<Form> forms;
-
-    // Whether a role since the form was sent gives this answer to the question "may they?".
-    bool had_role(const Form& form, bool allows) const;
-  };
-
-  void on_command(simnet::Time at, const lottery::Command& command, const Reference& reference);
-  void on_answer(simnet::Time at, const lottery::ClerkAnswered& answer);
-
-  std::map<std::string, Staff> staff_;
-  std::int64_t index_ = 0;  // of the latest entry
-};
-
 namespace {
 
 // The form that stands for a command. It has no user if staff send no such command.
@@ -114,69 +87,89 @@ bool StaffRights::Staff::had_role(const Form& form, bool allows) const {
                      });
 }
 
-void StaffRights::on_event(simnet::Time at, const env::EventRef& event, const Evidence& evidence) {
-  if (const auto* asked = event.as<lottery::ClerkAsked>()) {
-    Staff& staff = staff_[asked->user];
-    staff.forms.push_back({*asked, staff.roles.size() - 1});
-  } else if (const auto* answer = event.as<lottery::ClerkAnswered>()) {
-    on_answer(at, *answer);
-  }
-  for (const Folded& folded : evidence.reference.folded()) {
-    if (!staff_.empty() && folded.entry.index > index_) {
-      index_ = folded.entry.index;
-      for (std::size_t i = 0; i < folded.replies.size(); ++i) {
-        if (folded.replies[i].status == 200) {
-          on_command(at, folded.entry.commands[i], evidence.reference);
+class StaffRights final : public Property {
+ public:
+  bool waits_for_its_case() const override { return true; }
+  void on_event(simnet::Time at, const env::EventRef& event, const Evidence& evidence) override {
+    if (const auto* asked = event.as<lottery::ClerkAsked>()) {
+      Staff& staff = staff_[asked->user];
+      staff.forms.push_back({*asked, staff.roles.size() - 1});
+    } else if (const auto* answer = event.as<lottery::ClerkAnswered>()) {
+      on_answer(at, *answer);
+    }
+    for (const Folded& folded : evidence.reference.folded()) {
+      if (!staff_.empty() && folded.entry.index > index_) {
+        index_ = folded.entry.index;
+        for (std::size_t i = 0; i < folded.replies.size(); ++i) {
+          if (folded.replies[i].status == 200) {
+            on_command(at, folded.entry.commands[i], evidence.reference);
+          }
         }
       }
     }
   }
-}
 
-void StaffRights::on_command(simnet::Time at, const lottery::Command& command,
-                             const Reference& reference) {
-  const auto* mark = std::get_if<lottery::MarkAccount>(&command);
-  if (mark != nullptr && mark->mark == "role" && staff_.contains(mark->customer)) {
-    staff_[mark->customer].roles.push_back(mark->value);
-  }
-  const lottery::ClerkAsked done = staff_form_of(command);
-  if (!staff_.contains(done.user)) {
-    return;
-  }
-  Staff& staff = staff_[done.user];
-  const auto form = std::ranges::find_if(staff.forms, [&](const Form& one) {
-    return one.asked.reason == done.reason && one.asked.deed == done.deed &&
-           (one.asked.id == done.id || is_refund_for(done.id, one.asked.id, reference)) &&
-           (one.asked.value == "yes") == (done.value == "yes");
-  });
-  if (form == staff.forms.end()) {
-    violated(at, "the log has " + staff_form_text(done) + ", who has sent no such form");
-    return;
-  }
-  form->is_in_log = form->is_in_log || form->asked.id == done.id;
-  expect(staff.had_role(*form, true), at, [&] {
-    return "the log has " + staff_form_text(done) + ", whose role is " + staff.roles.back();
-  });
-  // A second decision about a dispute changes nothing.
-  const bool is_void = done.deed == "decide" &&
-                       !reference.state().disputes().at(done.id).decision.starts_with(done.user);
-  expect(is_void || concerned_by(done.id, reference) != done.user, at,
-         [&] { return "the log has " + staff_form_text(done) + ", whom it concerns"; });
-}
+ private:
+  struct Form {
+    lottery::ClerkAsked asked;
+    std::size_t first_role = 0;  // the place in `roles` when it was sent
+    bool is_in_log = false;
+  };
+  struct Staff {
+    std::vector<std::string> roles{"none"};  // in the order of the log
+    std::vector<Form> forms;
 
-void StaffRights::on_answer(simnet::Time at, const lottery::ClerkAnswered& answer) {
-  const Staff& staff = staff_.at(answer.user);
-  const Form& form = staff.forms.back();
-  const bool is_done = answer.message.starts_with("Done");
-  if (is_done || answer.message.starts_with("Your role does not allow")) {
-    expect(staff.had_role(form, is_done), at, [&] {
-      return staff_form_text(form.asked) + (is_done ? " is allowed" : " is refused") +
-             " with the role " + staff.roles.back();
+    // Whether a role since the form was sent gives this answer to the question "may they?".
+    bool had_role(const Form& form, bool allows) const;
+  };
+
+  void on_command(simnet::Time at, const lottery::Command& command, const Reference& reference) {
+    const auto* mark = std::get_if<lottery::MarkAccount>(&command);
+    if (mark != nullptr && mark->mark == "role" && staff_.contains(mark->customer)) {
+      staff_[mark->customer].roles.push_back(mark->value);
+    }
+    const lottery::ClerkAsked done = staff_form_of(command);
+    if (!staff_.contains(done.user)) {
+      return;
+    }
+    Staff& staff = staff_[done.user];
+    const auto form = std::ranges::find_if(staff.forms, [&](const Form& one) {
+      return one.asked.reason == done.reason && one.asked.deed == done.deed &&
+             (one.asked.id == done.id || is_refund_for(done.id, one.asked.id, reference)) &&
+             (one.asked.value == "yes") == (done.value == "yes");
     });
+    if (form == staff.forms.end()) {
+      violated(at, "the log has " + staff_form_text(done) + ", who has sent no such form");
+      return;
+    }
+    form->is_in_log = form->is_in_log || form->asked.id == done.id;
+    expect(staff.had_role(*form, true), at, [&] {
+      return "the log has " + staff_form_text(done) + ", whose role is " + staff.roles.back();
+    });
+    // A second decision about a dispute changes nothing.
+    const bool is_void = done.deed == "decide" &&
+                         !reference.state().disputes().at(done.id).decision.starts_with(done.user);
+    expect(is_void || concerned_by(done.id, reference) != done.user, at,
+           [&] { return "the log has " + staff_form_text(done) + ", whom it concerns"; });
   }
-  expect(!is_done || form.is_in_log || form.asked.deed == "look", at,
-         [&] { return staff_form_text(form.asked) + " is called done, and is not in the log"; });
-}
+
+  void on_answer(simnet::Time at, const lottery::ClerkAnswered& answer) {
+    const Staff& staff = staff_.at(answer.user);
+    const Form& form = staff.forms.back();
+    const bool is_done = answer.message.starts_with("Done");
+    if (is_done || answer.message.starts_with("Your role does not allow")) {
+      expect(staff.had_role(form, is_done), at, [&] {
+        return staff_form_text(form.asked) + (is_done ? " is allowed" : " is refused") +
+               " with the role " + staff.roles.back();
+      });
+    }
+    expect(!is_done || form.is_in_log || form.asked.deed == "look", at,
+           [&] { return staff_form_text(form.asked) + " is called done, and is not in the log"; });
+  }
+
+  std::map<std::string, Staff> staff_;
+  std::int64_t index_ = 0;  // of the latest entry
+};
 
 template Checker make_property<StaffRights>(const SharedEvidence&);
 

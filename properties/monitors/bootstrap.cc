@@ -9,29 +9,6 @@
 #include "system/rpc/binary.h"
 
 namespace properties {
-
-class Bootstrap final : public Monitor {
- public:
-  void on_tracepoint(const Context& context, const probe::Tracepoint& point) override;
-
- private:
-  struct Process {
-    raft::NodeId self = raft::kNobody;
-    std::set<raft::NodeId> voters;
-    replica::Founding known;  // number 0: it has to draw one
-    bool has_file = false;
-    bool has_saved = false;  // since its standing was last known
-    bool is_starting = false;
-    std::map<raft::NodeId, replica::Founding> answers;  // of this survey
-    bool lacks_leave = false;
-  };
-
-  static replica::Founding after_survey(const Process& own);
-  void on_standing(const Context& context, const replica::Founding& told, Process& own);
-
-  PerProcess<Process> processes_;
-};
-
 namespace {
 
 replica::Standing standing_in(const replica::Founding& member) {
@@ -82,68 +59,85 @@ replica::Founding known_at_start(const replica::FoundersOpened& opened) {
 
 }  // namespace
 
-void Bootstrap::on_tracepoint(const Context& context, const probe::Tracepoint& point) {
-  if (const auto* opened = point.as<replica::FoundersOpened>()) {
-    processes_.of(context.host) = {opened->self,
-                                   opened->voters,
-                                   known_at_start(*opened),
-                                   opened->stored.has_value(),
-                                   false,
-                                   true,
-                                   {},
-                                   opened->is_guarded};
-  } else if (const auto* judged = point.as<replica::BootstrapJudged>()) {
-    processes_.of(context.host).lacks_leave = !judged->is_allowed;
-  } else if (const auto* change = point.as<store::FileChange>();
-             change != nullptr && change->name == "log-founders") {
-    processes_.of(context.host).has_saved = change->kind == store::FileChange::Kind::sync;
-  } else if (const auto* answered = point.as<replica::SurveyAnswered>();
-             answered != nullptr && answered->answer) {
-    processes_.of(context.host).answers[answered->by] = *answered->answer;
-  } else if (const auto* standing = point.as<replica::StandingKnown>()) {
-    on_standing(context, standing->own, processes_.of(context.host));
-  }
-}
-
-replica::Founding Bootstrap::after_survey(const Process& own) {
-  using enum replica::Standing;
-  const bool is_founder = own.self == *own.voters.begin();
-  replica::Founding next = own.known;
-  next.founders = {{own.self, own.known.number}};
-  for (const auto& [id, answer] : own.answers) {
-    const bool takes_part = standing_in(answer) == begun || standing_in(answer) == copied;
-    if (takes_part && (own.voters.contains(id) || (is_founder && answer.term != 0))) {
-      next.founders = answer.founders;
-      next.standing =
-          static_cast<std::uint64_t>(disks_in(answer)[own.self] == own.known.number ? begun : lost);
-      return next;
-    }
-    if (own.voters.contains(id) && standing_in(answer) == waiting) {
-      next.founders.push_back({id, answer.number});
+class Bootstrap final : public Monitor {
+ public:
+  void on_tracepoint(const Context& context, const probe::Tracepoint& point) override {
+    if (const auto* opened = point.as<replica::FoundersOpened>()) {
+      processes_.of(context.host) = {opened->self,
+                                     opened->voters,
+                                     known_at_start(*opened),
+                                     opened->stored.has_value(),
+                                     false,
+                                     true,
+                                     {},
+                                     opened->is_guarded};
+    } else if (const auto* judged = point.as<replica::BootstrapJudged>()) {
+      processes_.of(context.host).lacks_leave = !judged->is_allowed;
+    } else if (const auto* change = point.as<store::FileChange>();
+               change != nullptr && change->name == "log-founders") {
+      processes_.of(context.host).has_saved = change->kind == store::FileChange::Kind::sync;
+    } else if (const auto* answered = point.as<replica::SurveyAnswered>();
+               answered != nullptr && answered->answer) {
+      processes_.of(context.host).answers[answered->by] = *answered->answer;
+    } else if (const auto* standing = point.as<replica::StandingKnown>()) {
+      on_standing(context, standing->own, processes_.of(context.host));
     }
   }
-  next.standing = static_cast<std::uint64_t>(begun);
-  return is_founder && !own.lacks_leave && next.founders.size() == own.voters.size() ? next
-                                                                                     : own.known;
-}
 
-void Bootstrap::on_standing(const Context& context, const replica::Founding& told, Process& own) {
-  const replica::Founding right = own.is_starting ? own.known : after_survey(own);
-  const bool waits = standing_in(right) == replica::Standing::waiting;
-  require(context, told.standing == right.standing,
-          own.is_starting ? "a replica's files say whether it is new, lost or a copy"
-                          : "the first voter bootstraps when all are new, and the others join or "
-                            "learn that they were lost");
-  require(context,
-          (waits && right.number == 0 ? told.number != 0 : told.number == right.number) &&
-              disks_in(told) == disks_in(right),
-          "a disk keeps its number, and passes on those of the first disks");
-  require(context, own.has_saved || (own.is_starting ? !own.has_file && !waits : waits),
-          "what a replica knows of the bootstrap is synced before it is told");
-  own.known = told;
-  own.is_starting = own.has_saved = false;
-  own.answers.clear();
-}
+ private:
+  struct Process {
+    raft::NodeId self = raft::kNobody;
+    std::set<raft::NodeId> voters;
+    replica::Founding known;  // number 0: it has to draw one
+    bool has_file = false;
+    bool has_saved = false;  // since its standing was last known
+    bool is_starting = false;
+    std::map<raft::NodeId, replica::Founding> answers;  // of this survey
+    bool lacks_leave = false;
+  };
+
+  static replica::Founding after_survey(const Process& own) {
+    using enum replica::Standing;
+    const bool is_founder = own.self == *own.voters.begin();
+    replica::Founding next = own.known;
+    next.founders = {{own.self, own.known.number}};
+    for (const auto& [id, answer] : own.answers) {
+      const bool takes_part = standing_in(answer) == begun || standing_in(answer) == copied;
+      if (takes_part && (own.voters.contains(id) || (is_founder && answer.term != 0))) {
+        next.founders = answer.founders;
+        next.standing = static_cast<std::uint64_t>(
+            disks_in(answer)[own.self] == own.known.number ? begun : lost);
+        return next;
+      }
+      if (own.voters.contains(id) && standing_in(answer) == waiting) {
+        next.founders.push_back({id, answer.number});
+      }
+    }
+    next.standing = static_cast<std::uint64_t>(begun);
+    return is_founder && !own.lacks_leave && next.founders.size() == own.voters.size() ? next
+                                                                                       : own.known;
+  }
+
+  void on_standing(const Context& context, const replica::Founding& told, Process& own) {
+    const replica::Founding right = own.is_starting ? own.known : after_survey(own);
+    const bool waits = standing_in(right) == replica::Standing::waiting;
+    require(context, told.standing == right.standing,
+            own.is_starting ? "a replica's files say whether it is new, lost or a copy"
+                            : "the first voter bootstraps when all are new, and the others join or "
+                              "learn that they were lost");
+    require(context,
+            (waits && right.number == 0 ? told.number != 0 : told.number == right.number) &&
+                disks_in(told) == disks_in(right),
+            "a disk keeps its number, and passes on those of the first disks");
+    require(context, own.has_saved || (own.is_starting ? !own.has_file && !waits : waits),
+            "what a replica knows of the bootstrap is synced before it is told");
+    own.known = told;
+    own.is_starting = own.has_saved = false;
+    own.answers.clear();
+  }
+
+  PerProcess<Process> processes_;
+};
 
 template Checker make_property<Bootstrap>(const SharedEvidence&);
 

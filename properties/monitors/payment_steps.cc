@@ -12,27 +12,6 @@
 #include "system/rpc/parse.h"
 
 namespace properties {
-
-class PaymentSteps final : public Monitor {
- public:
-  void on_event(simnet::Time at, const env::EventRef& event, const Evidence& evidence) override;
-  void on_tracepoint(const Context& context, const probe::Tracepoint& point) override;
-
- private:
-  struct Process {
-    std::set<std::string_view> allowed;  // as the next step; empty: none is due
-    lottery::PaymentView payment;        // which that step is about
-  };
-
-  void on_step(const Context& context, std::string_view step, const lottery::PaymentView* payment);
-  void allow(const Context& context, std::set<std::string_view> steps,
-             const lottery::PaymentView& payment);
-  void on_webhook(const Context& context, const lottery::WebhookAnswered& answered);
-
-  PerProcess<Process> processes_;
-  std::set<std::string> late_rows_;
-};
-
 namespace {
 
 using AllowedSteps = std::set<std::string_view>;
@@ -79,98 +58,109 @@ AllowedSteps next_of(const lottery::ProviderAnswered& answer) {
 
 }  // namespace
 
-void PaymentSteps::on_tracepoint(const Context& context, const probe::Tracepoint& point) {
-  if (const auto* taken = point.as<lottery::PaymentTaken>()) {
-    const bool is_new = taken->payment.kind == "charge" && taken->payment.object.empty();
-    allow(context, {is_new ? "make" : "look"}, taken->payment);
-  } else if (const auto* answer = point.as<lottery::ProviderAnswered>()) {
-    allow(context, next_of(*answer), answer->payment);
-  } else if (const auto* recorded = point.as<lottery::ObjectRecorded>()) {
-    const lottery::PaymentView stored = recorded->stored.value_or(lottery::PaymentView());
-    allow(context,
-          stored.object == recorded->made.object ? next_of_charge({"look", stored, recorded->made})
-                                                 : AllowedSteps{kNoStep},
-          stored);
-  } else if (const auto* began = point.as<lottery::PaymentStepBegan>()) {
-    on_step(context, began->step, &began->payment);
-  } else if (point.as<lottery::PaymentLeft>() != nullptr) {
-    on_step(context, kNoStep, nullptr);
-  } else if (const auto* answered = point.as<lottery::WebhookAnswered>()) {
-    on_webhook(context, *answered);
-  } else if (const auto* late = point.as<lottery::api::RowListedLate>()) {
-    late_rows_.insert(late->movement);
+class PaymentSteps final : public Monitor {
+ public:
+  // The search behind the cursor would find a skipped row, but only later and only so far back.
+  void on_event(simnet::Time at, const env::EventRef& /*event*/,
+                const Evidence& evidence) override {
+    const Reference& reference = evidence.reference;
+    if (evidence.outside == nullptr || reference.folded().empty()) {
+      return;
+    }
+    const auto cursor = reference.provider_rows().find(reference.state().provider().cursor);
+    if (cursor == reference.provider_rows().end()) {
+      return;
+    }
+    for (const std::string& unread : reference.unread_rows()) {
+      expect(reference.provider_rows().at(unread).sequence > cursor->second.sequence ||
+                 late_rows_.contains(unread),
+             at, [&] {
+               return "the provider's list is read up to " + cursor->first + ", without " + unread;
+             });
+    }
   }
-}
 
-// The search behind the cursor would find a skipped row, but only later and only so far back.
-void PaymentSteps::on_event(simnet::Time at, const env::EventRef& /*event*/,
-                            const Evidence& evidence) {
-  const Reference& reference = evidence.reference;
-  if (evidence.outside == nullptr || reference.folded().empty()) {
-    return;
+  void on_tracepoint(const Context& context, const probe::Tracepoint& point) override {
+    if (const auto* taken = point.as<lottery::PaymentTaken>()) {
+      const bool is_new = taken->payment.kind == "charge" && taken->payment.object.empty();
+      allow(context, {is_new ? "make" : "look"}, taken->payment);
+    } else if (const auto* answer = point.as<lottery::ProviderAnswered>()) {
+      allow(context, next_of(*answer), answer->payment);
+    } else if (const auto* recorded = point.as<lottery::ObjectRecorded>()) {
+      const lottery::PaymentView stored = recorded->stored.value_or(lottery::PaymentView());
+      allow(context,
+            stored.object == recorded->made.object
+                ? next_of_charge({"look", stored, recorded->made})
+                : AllowedSteps{kNoStep},
+            stored);
+    } else if (const auto* began = point.as<lottery::PaymentStepBegan>()) {
+      on_step(context, began->step, &began->payment);
+    } else if (point.as<lottery::PaymentLeft>() != nullptr) {
+      on_step(context, kNoStep, nullptr);
+    } else if (const auto* answered = point.as<lottery::WebhookAnswered>()) {
+      on_webhook(context, *answered);
+    } else if (const auto* late = point.as<lottery::api::RowListedLate>()) {
+      late_rows_.insert(late->movement);
+    }
   }
-  const auto cursor = reference.provider_rows().find(reference.state().provider().cursor);
-  if (cursor == reference.provider_rows().end()) {
-    return;
-  }
-  for (const std::string& unread : reference.unread_rows()) {
-    expect(reference.provider_rows().at(unread).sequence > cursor->second.sequence ||
-               late_rows_.contains(unread),
-           at, [&] {
-             return "the provider's list is read up to " + cursor->first + ", without " + unread;
-           });
-  }
-}
 
-void PaymentSteps::allow(const Context& context, AllowedSteps steps,
-                         const lottery::PaymentView& payment) {
-  Process& own = processes_.of(context.host);
-  require(context, own.allowed.empty(), "no step of a payment is left out", own.payment.payment);
-  own = {std::move(steps), payment};
-}
-
-void PaymentSteps::on_step(const Context& context, std::string_view step,
-                           const lottery::PaymentView* payment) {
-  const Process own = std::exchange(processes_.of(context.host), {});
-  require(context, own.allowed.contains(step),
-          "the next step of a payment follows from the last answer",
-          std::string(step) + " instead of " +
-              std::string(own.allowed.empty() ? kNoStep : *own.allowed.begin()) + " for " +
-              own.payment.payment);
-  require(context,
-          payment == nullptr || (payment->payment == own.payment.payment &&
-                                 (step == "record" || payment->object == own.payment.object)),
-          "each step names the object that the ledger has", own.payment.payment);
-}
-
-// The provider does not send an event again after a 200.
-void PaymentSteps::on_webhook(const Context& context, const lottery::WebhookAnswered& answered) {
-  if (answered.ledger_status != 0) {
-    require(context, answered.status == (answered.ledger_status < 500 ? 200 : 503),
-            "a webhook is acknowledged if the ledger has answered");
-    return;
-  }
-  const rpc::Json body = rpc::try_parse(answered.body);
-  if (!body.is_object()) {
-    return;
-  }
-  const auto member = [&body](const std::string& name) {
-    return body.value(rpc::Json::json_pointer("/data/object/" + name), rpc::Json());
+ private:
+  struct Process {
+    std::set<std::string_view> allowed;  // as the next step; empty: none is due
+    lottery::PaymentView payment;        // which that step is about
   };
-  const bool is_dispute = member("object") == "dispute";
-  require(context, answered.status < 500 || is_dispute,
-          "only a webhook that needs a call can fail");
-  if (answered.status != 200 ||
-      (!is_dispute && member("status") != "succeeded" && member("status") != "canceled")) {
-    return;
-  }
-  const rpc::Json id = member(is_dispute ? "payment_intent" : "id");
-  for (const auto& [key, payment] : context.reference.state().payments()) {
+
+  void on_step(const Context& context, std::string_view step, const lottery::PaymentView* payment) {
+    const Process own = std::exchange(processes_.of(context.host), {});
+    require(context, own.allowed.contains(step),
+            "the next step of a payment follows from the last answer",
+            std::string(step) + " instead of " +
+                std::string(own.allowed.empty() ? kNoStep : *own.allowed.begin()) + " for " +
+                own.payment.payment);
     require(context,
-            payment.kind != "charge" || id != (is_dispute ? payment.intent : payment.object),
-            "a webhook with an outcome or a dispute is acknowledged only once it is recorded", key);
+            payment == nullptr || (payment->payment == own.payment.payment &&
+                                   (step == "record" || payment->object == own.payment.object)),
+            "each step names the object that the ledger has", own.payment.payment);
   }
-}
+
+  void allow(const Context& context, AllowedSteps steps, const lottery::PaymentView& payment) {
+    Process& own = processes_.of(context.host);
+    require(context, own.allowed.empty(), "no step of a payment is left out", own.payment.payment);
+    own = {std::move(steps), payment};
+  }
+
+  // The provider does not send an event again after a 200.
+  void on_webhook(const Context& context, const lottery::WebhookAnswered& answered) {
+    if (answered.ledger_status != 0) {
+      require(context, answered.status == (answered.ledger_status < 500 ? 200 : 503),
+              "a webhook is acknowledged if the ledger has answered");
+      return;
+    }
+    const rpc::Json body = rpc::try_parse(answered.body);
+    if (!body.is_object()) {
+      return;
+    }
+    const auto member = [&body](const std::string& name) {
+      return body.value(rpc::Json::json_pointer("/data/object/" + name), rpc::Json());
+    };
+    const bool is_dispute = member("object") == "dispute";
+    require(context, answered.status < 500 || is_dispute,
+            "only a webhook that needs a call can fail");
+    if (answered.status != 200 ||
+        (!is_dispute && member("status") != "succeeded" && member("status") != "canceled")) {
+      return;
+    }
+    const rpc::Json id = member(is_dispute ? "payment_intent" : "id");
+    for (const auto& [key, payment] : context.reference.state().payments()) {
+      require(
+          context, payment.kind != "charge" || id != (is_dispute ? payment.intent : payment.object),
+          "a webhook with an outcome or a dispute is acknowledged only once it is recorded", key);
+    }
+  }
+
+  PerProcess<Process> processes_;
+  std::set<std::string> late_rows_;
+};
 
 template Checker make_property<PaymentSteps>(const SharedEvidence&);
 

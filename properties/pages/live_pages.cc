@@ -13,16 +13,6 @@
 #include "system/lottery/protocol/push.h"
 
 namespace properties {
-
-class LivePages final : public BeforeFaults {
- private:
-  void judge(simnet::Time at, const env::EventRef& event, const Evidence& evidence) override;
-  void on_count(const lottery::PageShowed& showed);
-
-  std::map<std::string, std::string> counts_;    // that the connected pages show, by user
-  std::map<std::string, std::int64_t> showing_;  // how many pages show each count
-};
-
 namespace {
 
 constexpr auto kToFill = std::chrono::seconds(2);
@@ -33,34 +23,40 @@ std::string to_fill(const std::string& user) { return "show a draw on the page o
 
 }  // namespace
 
-void LivePages::judge(simnet::Time at, const env::EventRef& event, const Evidence& evidence) {
-  if (const auto* connected = event.as<lottery::PageConnected>()) {
-    counts_[connected->user];
-    if (!evidence.reference.state().draws().empty()) {  // else the ledger has no leader yet
-      owe(to_fill(connected->user), at, kToFill);
-    }
-    done(kCount);
-    owe(kCount, at, kToCount);
-  } else if (const auto* lost = event.as<lottery::PageDisconnected>()) {
-    violated(at, lost->user + "'s page loses its connection, although no fault has struck");
-  } else if (const auto* showed = event.as<lottery::PageShowed>()) {
-    if (showed->topic == lottery::kHereTopic) {
-      on_count(*showed);
-    } else if (showed->topic.starts_with("draw:")) {
-      done(to_fill(showed->user));
+class LivePages final : public BeforeFaults {
+ private:
+  void judge(simnet::Time at, const env::EventRef& event, const Evidence& evidence) override {
+    if (const auto* connected = event.as<lottery::PageConnected>()) {
+      counts_[connected->user];
+      if (!evidence.reference.state().draws().empty()) {  // else the ledger has no leader yet
+        owe(to_fill(connected->user), at, kToFill);
+      }
+      done(kCount);
+      owe(kCount, at, kToCount);
+    } else if (const auto* lost = event.as<lottery::PageDisconnected>()) {
+      violated(at, lost->user + "'s page loses its connection, although no fault has struck");
+    } else if (const auto* showed = event.as<lottery::PageShowed>()) {
+      if (showed->topic == lottery::kHereTopic) {
+        on_count(*showed);
+      } else if (showed->topic.starts_with("draw:")) {
+        done(to_fill(showed->user));
+      }
     }
   }
-}
 
-void LivePages::on_count(const lottery::PageShowed& showed) {
-  std::string& count = counts_[showed.user];
-  --showing_[count];
-  count = showed.body;
-  ++showing_[count];
-  if (showing_[std::to_string(counts_.size())] == std::ssize(counts_)) {
-    done(kCount);
+  void on_count(const lottery::PageShowed& showed) {
+    std::string& count = counts_[showed.user];
+    --showing_[count];
+    count = showed.body;
+    ++showing_[count];
+    if (showing_[std::to_string(counts_.size())] == std::ssize(counts_)) {
+      done(kCount);
+    }
   }
-}
+
+  std::map<std::string, std::string> counts_;    // that the connected pages show, by user
+  std::map<std::string, std::int64_t> showing_;  // how many pages show each count
+};
 
 template Checker make_property<LivePages>(const SharedEvidence&);
 

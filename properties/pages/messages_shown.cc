@@ -17,76 +17,70 @@ class MessagesShown final : public Property {
   explicit MessagesShown(const Past& past) : past_(past) {}
 
   bool waits_for_its_case() const override { return true; }
-  void on_event(simnet::Time at, const env::EventRef& event, const Evidence& evidence) override;
+  void on_event(simnet::Time at, const env::EventRef& event, const Evidence& evidence) override {
+    const auto* read = event.as<lottery::PlayerRead>();
+    if (read == nullptr) {
+      return;
+    }
+    judge_account_link(at, *read);
+    const std::string alert = page_text::between(read->text, "Alert: ");
+    for (const char* good : {"Your limit holds", "All tickets are paid", "Your payments are"}) {
+      expect(!alert.starts_with(good), at, [&] {
+        return page_text::name_of(*read) + " raises an alert for the good news \"" + alert + "\"";
+      });
+    }
+    if (page_text::has(read->text, "Too much is going on now") ||
+        alert.starts_with("We have no answer yet")) {
+      return;
+    }
+    const KeyRow* row = evidence.reference.state().key_row(read->user, read->key);
+    if (read->order == "/buy" && row != nullptr && error_word(row->reply.body) == "sold_out") {
+      expect(alert.starts_with("All tickets with this number are taken"), at, [&] {
+        return page_text::name_of(*read) + " says \"" + alert + "\" of a number that is sold out";
+      });
+    }
+    if (read->order == "/basket" && alert.empty()) {
+      judge_payment(at, *read, evidence.reference);
+    }
+  }
 
  private:
-  void judge_account_link(simnet::Time at, const lottery::PlayerRead& read);
-  void judge_payment(simnet::Time at, const lottery::PlayerRead& read, const Reference& reference);
+  // Each page from which he can sign out has it, before any other link to /account.
+  void judge_account_link(simnet::Time at, const lottery::PlayerRead& read) {
+    if (!page_text::has(read.text, "Sign out")) {
+      return;
+    }
+    const std::string link = page_text::between(read.text, "[/account] ");
+    const std::string balance = page_text::between(link, ", balance ");
+    const bool may_lack_it = balance.empty() && (read.status == 503 || read.path == read.order);
+    expect(link.starts_with("Account of " + read.user) &&
+               (may_lack_it || past_.was_balance(read.user, balance)),
+           at, [&] {
+             return page_text::name_of(read) + " has the link \"" + link +
+                    "\", which does not tell the user's name and balance";
+           });
+  }
+
+  // The key of each payment is that of the form and the purchase.
+  void judge_payment(simnet::Time at, const lottery::PlayerRead& read, const Reference& reference) {
+    const std::string news = page_text::between(read.text, "Status: ");
+    expect(!news.empty(), at,
+           [&] { return page_text::name_of(read) + " announces nothing after the payment"; });
+    if (!news.starts_with("All tickets are paid")) {
+      return;
+    }
+    for (const auto& [id, purchase] : past_.purchases()) {
+      if (reference.in_log({read.user, read.key + "-" + id})) {
+        expect(purchase.states.contains(PurchaseState::confirmed), at, [&, &id = id] {
+          return page_text::name_of(read) + " says that all tickets are paid, and " + id +
+                 " is not";
+        });
+      }
+    }
+  }
 
   const Past& past_;
 };
-
-void MessagesShown::on_event(simnet::Time at, const env::EventRef& event,
-                             const Evidence& evidence) {
-  const auto* read = event.as<lottery::PlayerRead>();
-  if (read == nullptr) {
-    return;
-  }
-  judge_account_link(at, *read);
-  const std::string alert = page_text::between(read->text, "Alert: ");
-  for (const char* good : {"Your limit holds", "All tickets are paid", "Your payments are"}) {
-    expect(!alert.starts_with(good), at, [&] {
-      return page_text::name_of(*read) + " raises an alert for the good news \"" + alert + "\"";
-    });
-  }
-  if (page_text::has(read->text, "Too much is going on now") ||
-      alert.starts_with("We have no answer yet")) {
-    return;
-  }
-  const KeyRow* row = evidence.reference.state().key_row(read->user, read->key);
-  if (read->order == "/buy" && row != nullptr && error_word(row->reply.body) == "sold_out") {
-    expect(alert.starts_with("All tickets with this number are taken"), at, [&] {
-      return page_text::name_of(*read) + " says \"" + alert + "\" of a number that is sold out";
-    });
-  }
-  if (read->order == "/basket" && alert.empty()) {
-    judge_payment(at, *read, evidence.reference);
-  }
-}
-
-// Each page from which he can sign out has it, before any other link to /account.
-void MessagesShown::judge_account_link(simnet::Time at, const lottery::PlayerRead& read) {
-  if (!page_text::has(read.text, "Sign out")) {
-    return;
-  }
-  const std::string link = page_text::between(read.text, "[/account] ");
-  const std::string balance = page_text::between(link, ", balance ");
-  const bool may_lack_it = balance.empty() && (read.status == 503 || read.path == read.order);
-  expect(link.starts_with("Account of " + read.user) &&
-             (may_lack_it || past_.was_balance(read.user, balance)),
-         at, [&] {
-           return page_text::name_of(read) + " has the link \"" + link +
-                  "\", which does not tell the user's name and balance";
-         });
-}
-
-// The key of each payment is that of the form and the purchase.
-void MessagesShown::judge_payment(simnet::Time at, const lottery::PlayerRead& read,
-                                  const Reference& reference) {
-  const std::string news = page_text::between(read.text, "Status: ");
-  expect(!news.empty(), at,
-         [&] { return page_text::name_of(read) + " announces nothing after the payment"; });
-  if (!news.starts_with("All tickets are paid")) {
-    return;
-  }
-  for (const auto& [id, purchase] : past_.purchases()) {
-    if (reference.in_log({read.user, read.key + "-" + id})) {
-      expect(purchase.states.contains(PurchaseState::confirmed), at, [&, &id = id] {
-        return page_text::name_of(read) + " says that all tickets are paid, and " + id + " is not";
-      });
-    }
-  }
-}
 
 template Checker make_property<MessagesShown>(const SharedEvidence&);
 

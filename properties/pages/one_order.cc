@@ -18,26 +18,6 @@
 #include "system/lottery/web/forms.h"
 
 namespace properties {
-
-class OneOrder final : public Property {
- public:
-  bool waits_for_its_case() const override { return true; }
-  void on_event(simnet::Time at, const env::EventRef& event, const Evidence& evidence) override;
-
- private:
-  struct Order {
-    std::string action;
-    lottery::Fields fields;
-    std::set<std::string> keys = {};  // of its commands
-  };
-
-  template <class Command>
-  void judge(simnet::Time at, const Command& command);
-
-  std::map<std::string, std::set<std::string>> announced_;  // the keys of each user of the API
-  std::map<std::string, std::vector<Order>> orders_;        // of each player
-};
-
 namespace {
 
 std::string only(std::string text, std::string_view kept) {
@@ -99,65 +79,80 @@ struct OrderForm {
 
 }  // namespace
 
-template <class Command>
-void OneOrder::judge(simnet::Time at, const Command& command) {
-  const auto unasked = [&] {
-    return "the log has a " + std::string(Command::kType) + " that " + command.user +
-           " has not ordered: " + rpc::encode(command);
-  };
-  if constexpr (std::is_same_v<Command, lottery::Hold> ||
-                std::is_same_v<Command, lottery::Withdraw>) {
-    if (const auto keys = announced_.find(command.user); keys != announced_.end()) {
-      expect(keys->second.contains(command.key), at, unasked);
+class OneOrder final : public Property {
+ public:
+  bool waits_for_its_case() const override { return true; }
+  void on_event(simnet::Time at, const env::EventRef& event, const Evidence& evidence) override {
+    if (evidence.is_audit()) {
+      return;
+    }
+    if (const auto* intent = event.as<lottery::UserIntent>()) {
+      announced_[intent->user].insert(intent->key);
+    } else if (const auto* payout = event.as<lottery::WithdrawalAsked>()) {
+      announced_[payout->user].insert(payout->key);
+    } else if (const auto* ordered = event.as<lottery::PlayerOrdered>()) {
+      orders_[ordered->user].push_back({ordered->action, lottery::parse_form(ordered->form)});
+    }
+    for (const Folded& folded : evidence.reference.folded()) {
+      for (const lottery::Command& command : folded.entry.commands) {
+        std::visit(
+            [&](const auto& each) {
+              if constexpr (requires {
+                              each.user;
+                              each.key;
+                            }) {
+                judge(at, each);
+              }
+            },
+            command);
+      }
     }
   }
-  const auto orders = orders_.find(command.user);
-  if (orders == orders_.end()) {
-    return;
-  }
-  const auto order = std::ranges::find_if(orders->second, [&](const Order& one) {
-    return OrderForm{one.action, one.fields}.asks_for(command);
-  });
-  expect(order != orders->second.end(), at, unasked);
-  if (order != orders->second.end() && order->action != "/limits") {
-    order->keys.insert(command.key);
-    // The key of a break does not show its form, so all count towards the first.
-    const std::int64_t most = order->action == "/breaks"
-                                  ? std::ranges::count(orders->second, "/breaks", &Order::action)
-                                  : OrderForm{order->action, order->fields}.commands_max();
-    expect(std::ssize(order->keys) <= most, at, [&] {
-      return "one form " + order->action + " of " + command.user + " has become " +
-             std::to_string(order->keys.size()) + " orders";
-    });
-  }
-}
 
-void OneOrder::on_event(simnet::Time at, const env::EventRef& event, const Evidence& evidence) {
-  if (evidence.is_audit()) {
-    return;
-  }
-  if (const auto* intent = event.as<lottery::UserIntent>()) {
-    announced_[intent->user].insert(intent->key);
-  } else if (const auto* payout = event.as<lottery::WithdrawalAsked>()) {
-    announced_[payout->user].insert(payout->key);
-  } else if (const auto* ordered = event.as<lottery::PlayerOrdered>()) {
-    orders_[ordered->user].push_back({ordered->action, lottery::parse_form(ordered->form)});
-  }
-  for (const Folded& folded : evidence.reference.folded()) {
-    for (const lottery::Command& command : folded.entry.commands) {
-      std::visit(
-          [&](const auto& each) {
-            if constexpr (requires {
-                            each.user;
-                            each.key;
-                          }) {
-              judge(at, each);
-            }
-          },
-          command);
+ private:
+  struct Order {
+    std::string action;
+    lottery::Fields fields;
+    std::set<std::string> keys = {};  // of its commands
+  };
+
+  template <class Command>
+  template <class Command>
+  void judge(simnet::Time at, const Command& command) {
+    const auto unasked = [&] {
+      return "the log has a " + std::string(Command::kType) + " that " + command.user +
+             " has not ordered: " + rpc::encode(command);
+    };
+    if constexpr (std::is_same_v<Command, lottery::Hold> ||
+                  std::is_same_v<Command, lottery::Withdraw>) {
+      if (const auto keys = announced_.find(command.user); keys != announced_.end()) {
+        expect(keys->second.contains(command.key), at, unasked);
+      }
+    }
+    const auto orders = orders_.find(command.user);
+    if (orders == orders_.end()) {
+      return;
+    }
+    const auto order = std::ranges::find_if(orders->second, [&](const Order& one) {
+      return OrderForm{one.action, one.fields}.asks_for(command);
+    });
+    expect(order != orders->second.end(), at, unasked);
+    if (order != orders->second.end() && order->action != "/limits") {
+      order->keys.insert(command.key);
+      // The key of a break does not show its form, so all count towards the first.
+      const std::int64_t most = order->action == "/breaks"
+                                    ? std::ranges::count(orders->second, "/breaks", &Order::action)
+                                    : OrderForm{order->action, order->fields}.commands_max();
+      expect(std::ssize(order->keys) <= most, at, [&] {
+        return "one form " + order->action + " of " + command.user + " has become " +
+               std::to_string(order->keys.size()) + " orders";
+      });
     }
   }
-}
+
+  std::map<std::string, std::set<std::string>> announced_;  // the keys of each user of the API
+  std::map<std::string, std::vector<Order>> orders_;        // of each player
+};
 
 template Checker make_property<OneOrder>(const SharedEvidence&);
 

@@ -12,24 +12,23 @@ namespace properties {
 class PageMemory final : public Property {
  public:
   bool waits_for_its_case() const override { return true; }
-  void on_event(simnet::Time at, const env::EventRef& event, const Evidence& evidence) override;
-};
-
-void PageMemory::on_event(simnet::Time at, const env::EventRef& event, const Evidence&) {
-  const auto* viewed = event.as<lottery::PageViewed>();
-  if (viewed == nullptr) {
-    return;
+  void on_event(simnet::Time at, const env::EventRef& event, const Evidence&) override {
+    const auto* viewed = event.as<lottery::PageViewed>();
+    if (viewed == nullptr) {
+      return;
+    }
+    const std::int64_t status = viewed->status;
+    const bool says_nothing = status == 0 || status == 408 || status == 429 || status >= 500;
+    expect(says_nothing == (viewed->again_ms > 0) && viewed->again_ms <= 5000, at, [&] {
+      return viewed->user + "'s page gets " +
+             (status == 0 ? "no answer" : "a " + std::to_string(status)) + " for " +
+             viewed->target +
+             (viewed->again_ms == 0
+                  ? ", and shows that in the place of what it knew"
+                  : ", keeps what it knew, and waits " + std::to_string(viewed->again_ms) + " ms");
+    });
   }
-  const std::int64_t status = viewed->status;
-  const bool says_nothing = status == 0 || status == 408 || status == 429 || status >= 500;
-  expect(says_nothing == (viewed->again_ms > 0) && viewed->again_ms <= 5000, at, [&] {
-    return viewed->user + "'s page gets " +
-           (status == 0 ? "no answer" : "a " + std::to_string(status)) + " for " + viewed->target +
-           (viewed->again_ms == 0
-                ? ", and shows that in the place of what it knew"
-                : ", keeps what it knew, and waits " + std::to_string(viewed->again_ms) + " ms");
-  });
-}
+};
 
 template Checker make_property<PageMemory>(const SharedEvidence&);
 

@@ -12,35 +12,33 @@ namespace properties {
 class RightAnswers final : public Property {
  public:
   bool waits_for_its_case() const override { return true; }
-  void on_event(simnet::Time at, const env::EventRef& event, const Evidence& evidence) override;
-};
-
-void RightAnswers::on_event(simnet::Time at, const env::EventRef& event, const Evidence& evidence) {
-  const auto* got = event.as<lottery::TesterGot>();
-  if (got == nullptr || got->status > 500 || got->status == 429) {
-    return;
-  }
-  const std::int64_t ahead_s = evidence.outside->clocks_may_be_wrong() ? 7 * 86'400 : 0;
-  if (evidence.outside->true_time_us() / 1'000'000 + ahead_s >= got->signed_in_until_s) {
-    return;
-  }
-  // A WebSocket is refused in the same way when the ledger cannot say who is signed in.
-  if (got->right_words != "no_user" && page_text::has(got->answer, "no_user") &&
-      !evidence.outside->is_untouched()) {
-    return;
-  }
-  for (const char* busy :
-       {"Too much is going on", "We have no answer yet", "Too many", "in line"}) {
-    if (page_text::has(got->answer, busy)) {
+  void on_event(simnet::Time at, const env::EventRef& event, const Evidence& evidence) override {
+    const auto* got = event.as<lottery::TesterGot>();
+    if (got == nullptr || got->status > 500 || got->status == 429) {
       return;
     }
+    const std::int64_t ahead_s = evidence.outside->clocks_may_be_wrong() ? 7 * 86'400 : 0;
+    if (evidence.outside->true_time_us() / 1'000'000 + ahead_s >= got->signed_in_until_s) {
+      return;
+    }
+    // A WebSocket is refused in the same way when the ledger cannot say who is signed in.
+    if (got->right_words != "no_user" && page_text::has(got->answer, "no_user") &&
+        !evidence.outside->is_untouched()) {
+      return;
+    }
+    for (const char* busy :
+         {"Too much is going on", "We have no answer yet", "Too many", "in line"}) {
+      if (page_text::has(got->answer, busy)) {
+        return;
+      }
+    }
+    expect(got->status == got->right_status && page_text::has(got->answer, got->right_words), at,
+           [&] {
+             return got->request + " is answered " + std::to_string(got->status) + "; expected " +
+                    std::to_string(got->right_status) + " with \"" + got->right_words + "\"";
+           });
   }
-  expect(got->status == got->right_status && page_text::has(got->answer, got->right_words), at,
-         [&] {
-           return got->request + " is answered " + std::to_string(got->status) + "; expected " +
-                  std::to_string(got->right_status) + " with \"" + got->right_words + "\"";
-         });
-}
+};
 
 template Checker make_property<RightAnswers>(const SharedEvidence&);
 

@@ -18,41 +18,6 @@
 #include "system/probe/threshold.h"
 
 namespace properties {
-
-class TicketsShown final : public Property {
- public:
-  // Ownership: `past` outlives it, and sees each event first.
-  explicit TicketsShown(const Past& past) : past_(past) {}
-
-  bool waits_for_its_case() const override { return true; }
-  void on_event(simnet::Time at, const env::EventRef& event, const Evidence& evidence) override;
-
- private:
-  struct Told {
-    std::set<std::string> purchases;
-    std::set<std::string> paid;
-    std::set<std::string> drawn;  // draws
-  };
-
-  void judge_ticket_page(simnet::Time at, const lottery::PlayerRead& read);
-  void judge_lists(simnet::Time at, const lottery::PlayerRead& read);
-  void judge_completeness(simnet::Time at, const lottery::PlayerRead& read);
-  void judge_win(simnet::Time at, const lottery::PlayerRead& read, const std::string& line,
-                 const std::string& draw);
-  // `words`: what the page says of the purchase. Null, and a violation, unless it is his and they
-  // have its number.
-  const Past::OfPurchase* own(simnet::Time at, const lottery::PlayerRead& read,
-                              const std::string& id, const std::string& words);
-  void judge_unpaid(simnet::Time at, const lottery::PlayerRead& read, const Purchase& purchase);
-  // `result`: an amount, "no prize", "not drawn yet", or empty.
-  void judge_paid(simnet::Time at, const lottery::PlayerRead& read,
-                  const Past::OfPurchase& purchase, const std::string& result);
-  std::string result_of(const Purchase& purchase) const;
-
-  const Past& past_;
-  std::map<std::string, Told> told_;  // by player
-};
-
 namespace {
 
 constexpr const char* kTicketPath = "/purchases/";
@@ -71,155 +36,175 @@ std::string result_in(const std::string& words) {
 
 }  // namespace
 
-void TicketsShown::on_event(simnet::Time at, const env::EventRef& event, const Evidence& evidence) {
-  if (const auto* started = event.as<lottery::ClientStarted>()) {
-    told_.erase(started->user);
-  }
-  const auto* read = event.as<lottery::PlayerRead>();
-  if (read == nullptr) {
-    return;
-  }
-  if (read->order == "/several" && read->path == "/basket" &&
-      !page_text::has(read->text, "Alert: ")) {  // so all of them are reserved
-    for (const auto& [id, purchase] : past_.purchases()) {
-      const lottery::Hold* hold = evidence.reference.hold_of(id);
-      if (hold != nullptr && hold->user == read->user && hold->key.starts_with(read->key)) {
-        told_[read->user].purchases.insert(id);
+class TicketsShown final : public Property {
+ public:
+  // Ownership: `past` outlives it, and sees each event first.
+  explicit TicketsShown(const Past& past) : past_(past) {}
+
+  bool waits_for_its_case() const override { return true; }
+  void on_event(simnet::Time at, const env::EventRef& event, const Evidence& evidence) override {
+    if (const auto* started = event.as<lottery::ClientStarted>()) {
+      told_.erase(started->user);
+    }
+    const auto* read = event.as<lottery::PlayerRead>();
+    if (read == nullptr) {
+      return;
+    }
+    if (read->order == "/several" && read->path == "/basket" &&
+        !page_text::has(read->text, "Alert: ")) {  // so all of them are reserved
+      for (const auto& [id, purchase] : past_.purchases()) {
+        const lottery::Hold* hold = evidence.reference.hold_of(id);
+        if (hold != nullptr && hold->user == read->user && hold->key.starts_with(read->key)) {
+          told_[read->user].purchases.insert(id);
+        }
       }
     }
-  }
-  if (read->path.starts_with(kTicketPath)) {
-    judge_ticket_page(at, *read);
-  } else {
-    judge_completeness(at, *read);
-    judge_lists(at, *read);
-  }
-}
-
-void TicketsShown::judge_ticket_page(simnet::Time at, const lottery::PlayerRead& read) {
-  if (page_text::has(read.text, "Too much is going on now")) {
-    return;
-  }
-  const Past::OfPurchase* purchase =
-      own(at, read, read.path.substr(std::string_view(kTicketPath).size()), read.text);
-  if (purchase != nullptr && page_text::has(read.text, "It is paid")) {
-    judge_paid(at, read, *purchase, result_in(read.text));
-  } else if (purchase != nullptr) {
-    judge_unpaid(at, read, purchase->latest);
-  }
-}
-
-// In this order, so that a page which contradicts itself is a violation too.
-void TicketsShown::judge_lists(simnet::Time at, const lottery::PlayerRead& read) {
-  std::string draw;  // of the heading
-  for (const std::string& line : page_text::lines_that_begin(read.text, "")) {
-    if (page_text::has(line, "[/draws/")) {
-      draw = page_text::between(line, "[/draws/", "]");
-    } else if (line.starts_with("Won with ")) {
-      judge_win(at, read, line, draw);
+    if (read->path.starts_with(kTicketPath)) {
+      judge_ticket_page(at, *read);
+    } else {
+      judge_completeness(at, *read);
+      judge_lists(at, *read);
     }
   }
-  std::vector<std::string> bought = page_text::lines_that_begin(read.text, "Bought ");
-  const std::int64_t with_result = probe::thresholds().at("web.tickets_with_result").value;
-  bought.resize(std::min(bought.size(), static_cast<std::size_t>(with_result)));
-  for (const std::string& line : bought) {
-    if (const auto* purchase = own(at, read, page_text::between(line, kTicketPath, "]"), line)) {
-      judge_paid(at, read, *purchase, result_in(line));
+
+ private:
+  struct Told {
+    std::set<std::string> purchases;
+    std::set<std::string> paid;
+    std::set<std::string> drawn;  // draws
+  };
+
+  void judge_ticket_page(simnet::Time at, const lottery::PlayerRead& read) {
+    if (page_text::has(read.text, "Too much is going on now")) {
+      return;
     }
-  }
-  for (const std::string& line : page_text::lines_that_begin(read.text, "[/purchases/")) {
-    if (const auto* purchase = own(at, read, page_text::between(line, kTicketPath, "]"), line)) {
+    const Past::OfPurchase* purchase =
+        own(at, read, read.path.substr(std::string_view(kTicketPath).size()), read.text);
+    if (purchase != nullptr && page_text::has(read.text, "It is paid")) {
+      judge_paid(at, read, *purchase, result_in(read.text));
+    } else if (purchase != nullptr) {
       judge_unpaid(at, read, purchase->latest);
     }
   }
-}
 
-// What is under way now has been so ever since he was told of it.
-void TicketsShown::judge_completeness(simnet::Time at, const lottery::PlayerRead& read) {
-  const bool is_account = read.path == "/account";
-  if (read.status != 200 || (read.path != "/" && read.path != "/basket" && !is_account)) {
-    return;
-  }
-  for (const std::string& id : told_[read.user].purchases) {
-    const PurchaseState state = past_.purchases().at(id).latest.state;
-    if (state == PurchaseState::held || state == PurchaseState::charging ||
-        (is_account && !page_text::has(read.text, "[/history/") &&
-         state == PurchaseState::confirmed)) {
-      expect(page_text::has(read.text, kTicketPath + id + "]"), at, [&] {
-        return page_text::name_of(read) + " lacks their purchase " + id + ", which is " +
-               std::string(name(state));
-      });
+  // In this order, so that a page which contradicts itself is a violation too.
+  void judge_lists(simnet::Time at, const lottery::PlayerRead& read) {
+    std::string draw;  // of the heading
+    for (const std::string& line : page_text::lines_that_begin(read.text, "")) {
+      if (page_text::has(line, "[/draws/")) {
+        draw = page_text::between(line, "[/draws/", "]");
+      } else if (line.starts_with("Won with ")) {
+        judge_win(at, read, line, draw);
+      }
+    }
+    std::vector<std::string> bought = page_text::lines_that_begin(read.text, "Bought ");
+    const std::int64_t with_result = probe::thresholds().at("web.tickets_with_result").value;
+    bought.resize(std::min(bought.size(), static_cast<std::size_t>(with_result)));
+    for (const std::string& line : bought) {
+      if (const auto* purchase = own(at, read, page_text::between(line, kTicketPath, "]"), line)) {
+        judge_paid(at, read, *purchase, result_in(line));
+      }
+    }
+    for (const std::string& line : page_text::lines_that_begin(read.text, "[/purchases/")) {
+      if (const auto* purchase = own(at, read, page_text::between(line, kTicketPath, "]"), line)) {
+        judge_unpaid(at, read, purchase->latest);
+      }
     }
   }
-}
 
-void TicketsShown::judge_win(simnet::Time at, const lottery::PlayerRead& read,
-                             const std::string& line, const std::string& draw) {
-  const std::string number = page_text::between(line, "Won with ", " ");
-  const bool has_won = std::ranges::any_of(past_.purchases(), [&](const auto& each) {
-    const Purchase& it = each.second.latest;
-    return it.user == read.user && it.sku == number && it.draw == draw && !it.tickets.empty() &&
-           result_of(it) != kNoPrize && result_of(it) != kNotDrawn;
-  });
-  expect(has_won, at, [&] {
-    return page_text::name_of(read) + " says \"" + line + "\", which names no winning ticket";
-  });
-  told_[read.user].drawn.insert(draw);
-}
-
-const Past::OfPurchase* TicketsShown::own(simnet::Time at, const lottery::PlayerRead& read,
-                                          const std::string& id, const std::string& words) {
-  const auto found = past_.purchases().find(id);
-  const bool is_his = found != past_.purchases().end() && found->second.latest.user == read.user &&
-                      page_text::has(words, found->second.latest.sku);
-  expect(is_his, at, [&] {
-    return page_text::name_of(read) + " does not show " + id + " as one of their tickets";
-  });
-  if (!is_his) {
-    return nullptr;
+  // What is under way now has been so ever since he was told of it.
+  void judge_completeness(simnet::Time at, const lottery::PlayerRead& read) {
+    const bool is_account = read.path == "/account";
+    if (read.status != 200 || (read.path != "/" && read.path != "/basket" && !is_account)) {
+      return;
+    }
+    for (const std::string& id : told_[read.user].purchases) {
+      const PurchaseState state = past_.purchases().at(id).latest.state;
+      if (state == PurchaseState::held || state == PurchaseState::charging ||
+          (is_account && !page_text::has(read.text, "[/history/") &&
+           state == PurchaseState::confirmed)) {
+        expect(page_text::has(read.text, kTicketPath + id + "]"), at, [&] {
+          return page_text::name_of(read) + " lacks their purchase " + id + ", which is " +
+                 std::string(name(state));
+        });
+      }
+    }
   }
-  told_[read.user].purchases.insert(id);
-  return &found->second;
-}
 
-void TicketsShown::judge_unpaid(simnet::Time at, const lottery::PlayerRead& read,
-                                const Purchase& purchase) {
-  expect(!told_[read.user].paid.contains(purchase.text), at, [&] {
-    return page_text::name_of(read) + " shows " + purchase.text +
-           " as not paid, and they were told that it is";
-  });
-}
+  void judge_win(simnet::Time at, const lottery::PlayerRead& read, const std::string& line,
+                 const std::string& draw) {
+    const std::string number = page_text::between(line, "Won with ", " ");
+    const bool has_won = std::ranges::any_of(past_.purchases(), [&](const auto& each) {
+      const Purchase& it = each.second.latest;
+      return it.user == read.user && it.sku == number && it.draw == draw && !it.tickets.empty() &&
+             result_of(it) != kNoPrize && result_of(it) != kNotDrawn;
+    });
+    expect(has_won, at, [&] {
+      return page_text::name_of(read) + " says \"" + line + "\", which names no winning ticket";
+    });
+    told_[read.user].drawn.insert(draw);
+  }
 
-void TicketsShown::judge_paid(simnet::Time at, const lottery::PlayerRead& read,
-                              const Past::OfPurchase& purchase, const std::string& result) {
-  const Purchase& it = purchase.latest;
-  Told& told = told_[read.user];
-  expect(purchase.states.contains(PurchaseState::confirmed), at, [&] {
-    return page_text::name_of(read) + " shows " + it.text + " as paid, which it has never been";
-  });
-  told.paid.insert(it.text);
-  const bool may_be_behind = result == kNotDrawn && !told.drawn.contains(it.draw);
-  const bool is_unread = result.empty() && read.status == 503;
-  expect(result == result_of(it) || may_be_behind || is_unread, at, [&] {
-    return page_text::name_of(read) + " gives \"" + result + "\" as the result of " + it.text +
-           " with the number " + it.sku + "; it is \"" + result_of(it) + "\"";
-  });
-  if (!result.empty() && result != kNotDrawn) {
-    told.drawn.insert(it.draw);
+  // `words`: what the page says of the purchase. Null, and a violation, unless it is his and they
+  // have its number.
+  const Past::OfPurchase* own(simnet::Time at, const lottery::PlayerRead& read,
+                              const std::string& id, const std::string& words) {
+    const auto found = past_.purchases().find(id);
+    const bool is_his = found != past_.purchases().end() &&
+                        found->second.latest.user == read.user &&
+                        page_text::has(words, found->second.latest.sku);
+    expect(is_his, at, [&] {
+      return page_text::name_of(read) + " does not show " + id + " as one of their tickets";
+    });
+    if (!is_his) {
+      return nullptr;
+    }
+    told_[read.user].purchases.insert(id);
+    return &found->second;
   }
-}
 
-std::string TicketsShown::result_of(const Purchase& purchase) const {
-  const Past::OfDraw& draw = past_.draws().at(purchase.draw);
-  if (draw.numbers.empty()) {
-    return kNotDrawn;
+  void judge_unpaid(simnet::Time at, const lottery::PlayerRead& read, const Purchase& purchase) {
+    expect(!told_[read.user].paid.contains(purchase.text), at, [&] {
+      return page_text::name_of(read) + " shows " + purchase.text +
+             " as not paid, and they were told that it is";
+    });
   }
-  std::int64_t prize = 0;
-  for (const std::int64_t tier : tiers_won(draw.game, draw.numbers, 0, purchase.sku)) {
-    prize += purchase.count * draw.game.tiers.at(static_cast<std::size_t>(tier)).amount;
+
+  // `result`: an amount, "no prize", "not drawn yet", or empty.
+  void judge_paid(simnet::Time at, const lottery::PlayerRead& read,
+                  const Past::OfPurchase& purchase, const std::string& result) {
+    const Purchase& it = purchase.latest;
+    Told& told = told_[read.user];
+    expect(purchase.states.contains(PurchaseState::confirmed), at, [&] {
+      return page_text::name_of(read) + " shows " + it.text + " as paid, which it has never been";
+    });
+    told.paid.insert(it.text);
+    const bool may_be_behind = result == kNotDrawn && !told.drawn.contains(it.draw);
+    const bool is_unread = result.empty() && read.status == 503;
+    expect(result == result_of(it) || may_be_behind || is_unread, at, [&] {
+      return page_text::name_of(read) + " gives \"" + result + "\" as the result of " + it.text +
+             " with the number " + it.sku + "; it is \"" + result_of(it) + "\"";
+    });
+    if (!result.empty() && result != kNotDrawn) {
+      told.drawn.insert(it.draw);
+    }
   }
-  return prize == 0 ? kNoPrize : page_text::euros(prize);
-}
+
+  std::string result_of(const Purchase& purchase) const {
+    const Past::OfDraw& draw = past_.draws().at(purchase.draw);
+    if (draw.numbers.empty()) {
+      return kNotDrawn;
+    }
+    std::int64_t prize = 0;
+    for (const std::int64_t tier : tiers_won(draw.game, draw.numbers, 0, purchase.sku)) {
+      prize += purchase.count * draw.game.tiers.at(static_cast<std::size_t>(tier)).amount;
+    }
+    return prize == 0 ? kNoPrize : page_text::euros(prize);
+  }
+
+  const Past& past_;
+  std::map<std::string, Told> told_;  // by player
+};
 
 template Checker make_property<TicketsShown>(const SharedEvidence&);
 

@@ -17,26 +17,6 @@
 #include "system/traffic/events.h"
 
 namespace properties {
-
-class Diligence final : public BeforeFaults {
- private:
-  void judge(simnet::Time at, const env::EventRef& event, const Evidence& evidence) override;
-  void on_command(simnet::Time at, const lottery::Command& command, const lottery::Reply& reply);
-  void watch_calls(simnet::Time at, const Folded& folded, const ReferenceLedger& state);
-  void watch_jobs(simnet::Time at, const ReferenceJobs& jobs);
-  void watch_draws(simnet::Time at, const Evidence& evidence);
-  void watch_journals(simnet::Time at, const ReferenceLedger& state);
-
-  std::set<std::string> sent_;    // keys of bank calls
-  std::size_t payouts_ = 0;       // that are known here
-  simnet::Time calls_wanted_at_;  // when there last was a reason for one
-  JobPlace last_job_;
-  std::set<JobPlace> open_jobs_;
-  std::int64_t settled_ = 0;       // rows of the bank's journal
-  std::int64_t announced_ = 0;     // notifications
-  std::int64_t acknowledged_ = 0;  // of them
-};
-
 namespace {
 
 // Each deadline allows for a few of the rounds in which workers and auditor look for work.
@@ -61,149 +41,160 @@ std::string to_release(const std::string& resource) { return "release the lock "
 
 }  // namespace
 
-void Diligence::judge(simnet::Time at, const env::EventRef& event, const Evidence& evidence) {
-  if (const auto* sent = event.as<lottery::BankCallSent>()) {
-    done(to_call(sent->key));
-    owe(to_hear(sent->worker), at, kToRecord);
-    expect(sent_.insert(sent->key).second, at, [&] {
-      return sent->worker + " calls the bank again under " + sent->key +
-             ", although no fault has struck";
-    });
-  } else if (const auto* over = event.as<lottery::BankCallOver>()) {
-    done(to_hear(over->worker));
-  } else if (const auto* asked = event.as<lottery::ProviderAsked>()) {
-    done(to_call(asked->key));
-  } else if (const auto* moved = event.as<lottery::BankMoved>()) {
-    if (!evidence.reference.lost().contains(moved->reference)) {
-      owe(to_record(moved->key), at, kToRecord);
+class Diligence final : public BeforeFaults {
+ private:
+  void judge(simnet::Time at, const env::EventRef& event, const Evidence& evidence) override {
+    if (const auto* sent = event.as<lottery::BankCallSent>()) {
+      done(to_call(sent->key));
+      owe(to_hear(sent->worker), at, kToRecord);
+      expect(sent_.insert(sent->key).second, at, [&] {
+        return sent->worker + " calls the bank again under " + sent->key +
+               ", although no fault has struck";
+      });
+    } else if (const auto* over = event.as<lottery::BankCallOver>()) {
+      done(to_hear(over->worker));
+    } else if (const auto* asked = event.as<lottery::ProviderAsked>()) {
+      done(to_call(asked->key));
+    } else if (const auto* moved = event.as<lottery::BankMoved>()) {
+      if (!evidence.reference.lost().contains(moved->reference)) {
+        owe(to_record(moved->key), at, kToRecord);
+      }
+      owe(moved->movement.empty() ? to_settle(moved->sequence) : to_read(moved->movement), at,
+          kToSettle);
+    } else if (const auto* declined = event.as<lottery::BankDeclined>()) {
+      if (!evidence.reference.lost().contains(declined->reference)) {
+        owe(to_record(declined->key), at, kToRecord);
+      }
+    } else if (event.as<traffic::RequestRefused>() != nullptr) {
+      stop_judging();
     }
-    owe(moved->movement.empty() ? to_settle(moved->sequence) : to_read(moved->movement), at,
-        kToSettle);
-  } else if (const auto* declined = event.as<lottery::BankDeclined>()) {
-    if (!evidence.reference.lost().contains(declined->reference)) {
-      owe(to_record(declined->key), at, kToRecord);
+    const ReferenceLedger& state = evidence.reference.state();
+    for (const Folded& folded : evidence.reference.folded()) {
+      for (std::size_t i = 0; i < folded.entry.commands.size(); ++i) {
+        on_command(at, folded.entry.commands[i], folded.replies[i]);
+      }
+      watch_calls(at, folded, state);
     }
-  } else if (event.as<traffic::RequestRefused>() != nullptr) {
-    stop_judging();
-  }
-  const ReferenceLedger& state = evidence.reference.state();
-  for (const Folded& folded : evidence.reference.folded()) {
-    for (std::size_t i = 0; i < folded.entry.commands.size(); ++i) {
-      on_command(at, folded.entry.commands[i], folded.replies[i]);
+    if (!evidence.reference.folded().empty()) {
+      watch_jobs(at, state.jobs());
+      watch_draws(at, evidence);
+      watch_journals(at, state);
     }
-    watch_calls(at, folded, state);
   }
-  if (!evidence.reference.folded().empty()) {
-    watch_jobs(at, state.jobs());
-    watch_draws(at, evidence);
-    watch_journals(at, state);
-  }
-}
 
-void Diligence::on_command(simnet::Time at, const lottery::Command& command,
-                           const lottery::Reply& reply) {
-  if (std::holds_alternative<lottery::Pay>(command) ||
-      std::holds_alternative<lottery::Withdraw>(command)) {
-    calls_wanted_at_ = at;
-  } else if (const auto* lease = std::get_if<lottery::LeaseBankCalls>(&command)) {
-    expect(at - calls_wanted_at_ <= 2 * kToCall, at, [&] {
-      return lease->worker + " asks the ledger for bank calls, and there is nothing to pay";
-    });
-  } else if (const auto* charge = std::get_if<lottery::RecordCharge>(&command)) {
-    done(to_record(charge->bank_key));
-  } else if (const auto* refund = std::get_if<lottery::RecordRefund>(&command)) {
-    done(to_record(refund->refund_key));
-  } else if (const auto* payout = std::get_if<lottery::RecordPayout>(&command)) {
-    done(to_record(payout->bank_key));
-  } else if (const auto* fact = std::get_if<lottery::RecordPayment>(&command)) {
-    if (fact->state != "open") {
-      done(to_record(fact->payment));
-    }
-  } else if (const auto* row = std::get_if<lottery::RecordMovement>(&command)) {
-    done(to_read(row->movement));
-  } else if (const auto* acquire = std::get_if<lottery::AcquireLock>(&command)) {
-    if (reply.status == 200 && acquire->resource.starts_with(lottery::draw_lock(""))) {
-      owe(to_release(acquire->resource), at, kForAStep);
-    }
-  } else if (const auto* release = std::get_if<lottery::ReleaseLock>(&command)) {
-    done(to_release(release->resource));
-  }
-}
-
-void Diligence::watch_calls(simnet::Time at, const Folded& folded, const ReferenceLedger& state) {
-  for (const Change& change : folded.changes) {
-    const Purchase& purchase = state.purchases().at(change.purchase);
-    if (change.to == PurchaseState::charging) {
-      owe(to_call(purchase.bank_key), at, kToCall);
-    } else if (change.to == PurchaseState::refunding) {
-      owe(to_call(purchase.refund_key), at, kToCall);
+  void on_command(simnet::Time at, const lottery::Command& command, const lottery::Reply& reply) {
+    if (std::holds_alternative<lottery::Pay>(command) ||
+        std::holds_alternative<lottery::Withdraw>(command)) {
       calls_wanted_at_ = at;
-    } else if (change.to == PurchaseState::cancelled) {
-      done(to_call(purchase.bank_key));  // a provider need not hear of what was given up at once
+    } else if (const auto* lease = std::get_if<lottery::LeaseBankCalls>(&command)) {
+      expect(at - calls_wanted_at_ <= 2 * kToCall, at, [&] {
+        return lease->worker + " asks the ledger for bank calls, and there is nothing to pay";
+      });
+    } else if (const auto* charge = std::get_if<lottery::RecordCharge>(&command)) {
+      done(to_record(charge->bank_key));
+    } else if (const auto* refund = std::get_if<lottery::RecordRefund>(&command)) {
+      done(to_record(refund->refund_key));
+    } else if (const auto* payout = std::get_if<lottery::RecordPayout>(&command)) {
+      done(to_record(payout->bank_key));
+    } else if (const auto* fact = std::get_if<lottery::RecordPayment>(&command)) {
+      if (fact->state != "open") {
+        done(to_record(fact->payment));
+      }
+    } else if (const auto* row = std::get_if<lottery::RecordMovement>(&command)) {
+      done(to_read(row->movement));
+    } else if (const auto* acquire = std::get_if<lottery::AcquireLock>(&command)) {
+      if (reply.status == 200 && acquire->resource.starts_with(lottery::draw_lock(""))) {
+        owe(to_release(acquire->resource), at, kForAStep);
+      }
+    } else if (const auto* release = std::get_if<lottery::ReleaseLock>(&command)) {
+      done(to_release(release->resource));
     }
   }
-  for (auto payout = state.payouts().rbegin(); payouts_ < state.payouts().size(); ++payouts_) {
-    owe(to_call("payout-" + payout++->second.text), at, kToCall);
-  }
-}
 
-void Diligence::watch_jobs(simnet::Time at, const ReferenceJobs& jobs) {
-  for (auto job = jobs.all().upper_bound(last_job_); job != jobs.all().end(); ++job) {
-    last_job_ = job->first;
-    open_jobs_.insert(job->first);
-    owe("do the job " + job->second.id, at, kForAJob);
-  }
-  std::erase_if(open_jobs_, [&](const JobPlace& place) {
-    const Job& job = jobs.all().at(place);
-    if (job.state != JobState::done) {
-      return false;
+  void watch_calls(simnet::Time at, const Folded& folded, const ReferenceLedger& state) {
+    for (const Change& change : folded.changes) {
+      const Purchase& purchase = state.purchases().at(change.purchase);
+      if (change.to == PurchaseState::charging) {
+        owe(to_call(purchase.bank_key), at, kToCall);
+      } else if (change.to == PurchaseState::refunding) {
+        owe(to_call(purchase.refund_key), at, kToCall);
+        calls_wanted_at_ = at;
+      } else if (change.to == PurchaseState::cancelled) {
+        done(to_call(purchase.bank_key));  // a provider need not hear of what was given up at once
+      }
     }
-    done("do the job " + job.id);
-    expect(job.attempt == 1, at, [&] {
-      return "the job " + job.id + " has needed " + std::to_string(job.attempt) +
-             " attempts, although no fault has struck";
+    for (auto payout = state.payouts().rbegin(); payouts_ < state.payouts().size(); ++payouts_) {
+      owe(to_call("payout-" + payout++->second.text), at, kToCall);
+    }
+  }
+
+  void watch_jobs(simnet::Time at, const ReferenceJobs& jobs) {
+    for (auto job = jobs.all().upper_bound(last_job_); job != jobs.all().end(); ++job) {
+      last_job_ = job->first;
+      open_jobs_.insert(job->first);
+      owe("do the job " + job->second.id, at, kForAJob);
+    }
+    std::erase_if(open_jobs_, [&](const JobPlace& place) {
+      const Job& job = jobs.all().at(place);
+      if (job.state != JobState::done) {
+        return false;
+      }
+      done("do the job " + job.id);
+      expect(job.attempt == 1, at, [&] {
+        return "the job " + job.id + " has needed " + std::to_string(job.attempt) +
+               " attempts, although no fault has struck";
+      });
+      return true;
     });
-    return true;
-  });
-}
+  }
 
-void Diligence::watch_draws(simnet::Time at, const Evidence& evidence) {
-  const std::int64_t now_us = evidence.outside->true_time_us();
-  // The draws take turns, and each of their steps may miss a turn or two.
-  const auto within =
-      kForAStep * std::max<std::int64_t>(1, std::ssize(evidence.reference.state().draws()) - 1);
-  const auto step = [&](const std::string& duty, bool is_due, bool is_taken) {
-    if (is_taken) {
-      done(duty);
-    } else if (is_due) {
-      owe(duty, at, within);
-    }
-  };
-  for (const auto& [id, draw] : evidence.reference.state().draws()) {
-    if (draw.state == DrawState::open && now_us < draw.closes_at_us) {
-      continue;
-    }
-    step("close " + id, true, draw.state >= DrawState::closed);
-    if (!draw.commitment.empty()) {
-      step("seal " + id, draw.state == DrawState::closed, draw.state >= DrawState::sealed);
-      step("publish " + id, draw.state >= DrawState::sealed && now_us >= draw.numbers_at_us(),
-           draw.state >= DrawState::published);
+  void watch_draws(simnet::Time at, const Evidence& evidence) {
+    const std::int64_t now_us = evidence.outside->true_time_us();
+    // The draws take turns, and each of their steps may miss a turn or two.
+    const auto within =
+        kForAStep * std::max<std::int64_t>(1, std::ssize(evidence.reference.state().draws()) - 1);
+    const auto step = [&](const std::string& duty, bool is_due, bool is_taken) {
+      if (is_taken) {
+        done(duty);
+      } else if (is_due) {
+        owe(duty, at, within);
+      }
+    };
+    for (const auto& [id, draw] : evidence.reference.state().draws()) {
+      if (draw.state == DrawState::open && now_us < draw.closes_at_us) {
+        continue;
+      }
+      step("close " + id, true, draw.state >= DrawState::closed);
+      if (!draw.commitment.empty()) {
+        step("seal " + id, draw.state == DrawState::closed, draw.state >= DrawState::sealed);
+        step("publish " + id, draw.state >= DrawState::sealed && now_us >= draw.numbers_at_us(),
+             draw.state >= DrawState::published);
+      }
     }
   }
-}
 
-void Diligence::watch_journals(simnet::Time at, const ReferenceLedger& state) {
-  while (settled_ < state.settled_sequence()) {
-    done(to_settle(++settled_));
+  void watch_journals(simnet::Time at, const ReferenceLedger& state) {
+    while (settled_ < state.settled_sequence()) {
+      done(to_settle(++settled_));
+    }
+    while (announced_ < state.outbox().told()) {
+      owe(to_acknowledge(++announced_), at, kToAcknowledge);
+    }
+    const auto auditor = state.outbox().consumers().find("auditor");
+    while (auditor != state.outbox().consumers().end() && acknowledged_ < auditor->second) {
+      done(to_acknowledge(++acknowledged_));
+    }
   }
-  while (announced_ < state.outbox().told()) {
-    owe(to_acknowledge(++announced_), at, kToAcknowledge);
-  }
-  const auto auditor = state.outbox().consumers().find("auditor");
-  while (auditor != state.outbox().consumers().end() && acknowledged_ < auditor->second) {
-    done(to_acknowledge(++acknowledged_));
-  }
-}
+
+  std::set<std::string> sent_;    // keys of bank calls
+  std::size_t payouts_ = 0;       // that are known here
+  simnet::Time calls_wanted_at_;  // when there last was a reason for one
+  JobPlace last_job_;
+  std::set<JobPlace> open_jobs_;
+  std::int64_t settled_ = 0;       // rows of the bank's journal
+  std::int64_t announced_ = 0;     // notifications
+  std::int64_t acknowledged_ = 0;  // of them
+};
 
 template Checker make_property<Diligence>(const SharedEvidence&);
 

@@ -18,11 +18,89 @@ namespace properties {
 class LossesSettled final : public Property {
  public:
   bool waits_for_its_case() const override { return true; }
-  void on_event(simnet::Time at, const env::EventRef& event, const Evidence& evidence) override;
+  void on_event(simnet::Time at, const env::EventRef& event, const Evidence& evidence) override {
+    if (evidence.reference.lost().empty()) {
+      return;
+    }
+    if (const auto* lost = event.as<lottery::PaymentLost>()) {
+      if (lost->kind == "refund") {
+        refunded_.insert(lost->reference);
+      } else if (!lost->user.empty()) {
+        users_[lost->reference] = lost->user;
+      }
+    } else if (const auto* ended = event.as<lottery::RestoreEnded>()) {
+      on_ended(at, *ended);
+    } else if (const auto* asked = event.as<lottery::ClerkAsked>()) {
+      by_clerks_.insert(asked->id);
+    } else if (const auto* moved = event.as<lottery::BankMoved>()) {
+      expect(moved->kind != "refund" || !evidence.reference.is_neighbours(moved->reference), at,
+             [&] { return moved->reference + " is another lottery's, and was refunded"; });
+      if (moved->kind == "refund" && moved->key != "refund-" + moved->reference) {  // by a desk
+        refunded_.insert(moved->reference);
+        expect(!credited_.contains(moved->reference), at, [&] {
+          return "the lost charge for " + moved->reference +
+                 " is on a balance, and is refunded too";
+        });
+      }
+    } else if (const auto* closed = event.as<lottery::BankDeclined>()) {
+      expect(!evidence.reference.is_neighbours(closed->reference), at,
+             [&] { return closed->reference + " is another lottery's, and was canceled"; });
+    }
+    for (const Folded& folded : evidence.reference.folded()) {
+      for (std::size_t i = 0; i < folded.replies.size(); ++i) {
+        const auto* command = std::get_if<lottery::SettleStray>(&folded.entry.commands[i]);
+        if (command != nullptr && folded.replies[i].status == 200) {
+          on_settled(at, *command, evidence.reference);
+        }
+      }
+    }
+  }
 
  private:
-  void on_settled(simnet::Time at, const lottery::SettleStray& command, const Reference& reference);
-  void on_ended(simnet::Time at, const lottery::RestoreEnded& ended);
+  void on_settled(simnet::Time at, const lottery::SettleStray& command,
+                  const Reference& reference) {
+    const auto found = reference.provider_rows().find(command.movement);
+    if (found == reference.provider_rows().end()) {
+      return;
+    }
+    const lottery::BankMoved& row = found->second;
+    const auto total = reference.lost().find(row.reference);
+    // The ledger answers a repeated command, and books nothing.
+    if (total == reference.lost().end() || (row.kind != "charge" && row.kind != "payout") ||
+        !settled_.insert(row.reference).second) {
+      return;
+    }
+    const std::string whose = command.customer.empty() ? "the operator" : command.customer;
+    if (const auto user = users_.find(row.reference); user != users_.end()) {
+      expect(command.customer == user->second || by_clerks_.contains(command.movement), at, [&] {
+        return "the lost payout " + row.reference + " of " + user->second + " is booked to " +
+               whose;
+      });
+    } else if (row.kind == "charge" && command.customer.empty()) {
+      expect(total->second.refunded + total->second.disputed >= row.amount, at, [&] {
+        return "the lost charge for " + row.reference + " is booked to " + whose +
+               ", and was not refunded";
+      });
+    } else if (row.kind == "charge" && total->second.unrefunded == 0) {  // else the card is closed
+      credited_.insert(row.reference);
+      expect(!refunded_.contains(row.reference), at, [&] {
+        return "the lost charge for " + row.reference + " was refunded, and is booked to " + whose +
+               " as well";
+      });
+    }
+  }
+
+  void on_ended(simnet::Time at, const lottery::RestoreEnded& ended) {
+    for (const std::string& payout : ended.payouts) {
+      expect(settled_.contains(payout), at, [&] {
+        return "the restore is confirmed, and the lost payout " + payout + " is still on a balance";
+      });
+    }
+    expect(ended.open_pages == 0, at, [&] {
+      return "the restore is confirmed, and " + std::to_string(ended.open_pages) +
+             " lost checkouts can still be paid";
+    });
+  }
 
   std::map<std::string, std::string> users_;  // by lost payout
   std::set<std::string> by_clerks_;           // movements
@@ -30,88 +108,6 @@ class LossesSettled final : public Property {
   std::set<std::string> credited_;            // purchases
   std::set<std::string> settled_;             // purchases and payouts
 };
-
-void LossesSettled::on_event(simnet::Time at, const env::EventRef& event,
-                             const Evidence& evidence) {
-  if (evidence.reference.lost().empty()) {
-    return;
-  }
-  if (const auto* lost = event.as<lottery::PaymentLost>()) {
-    if (lost->kind == "refund") {
-      refunded_.insert(lost->reference);
-    } else if (!lost->user.empty()) {
-      users_[lost->reference] = lost->user;
-    }
-  } else if (const auto* ended = event.as<lottery::RestoreEnded>()) {
-    on_ended(at, *ended);
-  } else if (const auto* asked = event.as<lottery::ClerkAsked>()) {
-    by_clerks_.insert(asked->id);
-  } else if (const auto* moved = event.as<lottery::BankMoved>()) {
-    expect(moved->kind != "refund" || !evidence.reference.is_neighbours(moved->reference), at,
-           [&] { return moved->reference + " is another lottery's, and was refunded"; });
-    if (moved->kind == "refund" && moved->key != "refund-" + moved->reference) {  // by a desk
-      refunded_.insert(moved->reference);
-      expect(!credited_.contains(moved->reference), at, [&] {
-        return "the lost charge for " + moved->reference + " is on a balance, and is refunded too";
-      });
-    }
-  } else if (const auto* closed = event.as<lottery::BankDeclined>()) {
-    expect(!evidence.reference.is_neighbours(closed->reference), at,
-           [&] { return closed->reference + " is another lottery's, and was canceled"; });
-  }
-  for (const Folded& folded : evidence.reference.folded()) {
-    for (std::size_t i = 0; i < folded.replies.size(); ++i) {
-      const auto* command = std::get_if<lottery::SettleStray>(&folded.entry.commands[i]);
-      if (command != nullptr && folded.replies[i].status == 200) {
-        on_settled(at, *command, evidence.reference);
-      }
-    }
-  }
-}
-
-void LossesSettled::on_settled(simnet::Time at, const lottery::SettleStray& command,
-                               const Reference& reference) {
-  const auto found = reference.provider_rows().find(command.movement);
-  if (found == reference.provider_rows().end()) {
-    return;
-  }
-  const lottery::BankMoved& row = found->second;
-  const auto total = reference.lost().find(row.reference);
-  // The ledger answers a repeated command, and books nothing.
-  if (total == reference.lost().end() || (row.kind != "charge" && row.kind != "payout") ||
-      !settled_.insert(row.reference).second) {
-    return;
-  }
-  const std::string whose = command.customer.empty() ? "the operator" : command.customer;
-  if (const auto user = users_.find(row.reference); user != users_.end()) {
-    expect(command.customer == user->second || by_clerks_.contains(command.movement), at, [&] {
-      return "the lost payout " + row.reference + " of " + user->second + " is booked to " + whose;
-    });
-  } else if (row.kind == "charge" && command.customer.empty()) {
-    expect(total->second.refunded + total->second.disputed >= row.amount, at, [&] {
-      return "the lost charge for " + row.reference + " is booked to " + whose +
-             ", and was not refunded";
-    });
-  } else if (row.kind == "charge" && total->second.unrefunded == 0) {  // else the card is closed
-    credited_.insert(row.reference);
-    expect(!refunded_.contains(row.reference), at, [&] {
-      return "the lost charge for " + row.reference + " was refunded, and is booked to " + whose +
-             " as well";
-    });
-  }
-}
-
-void LossesSettled::on_ended(simnet::Time at, const lottery::RestoreEnded& ended) {
-  for (const std::string& payout : ended.payouts) {
-    expect(settled_.contains(payout), at, [&] {
-      return "the restore is confirmed, and the lost payout " + payout + " is still on a balance";
-    });
-  }
-  expect(ended.open_pages == 0, at, [&] {
-    return "the restore is confirmed, and " + std::to_string(ended.open_pages) +
-           " lost checkouts can still be paid";
-  });
-}
 
 template Checker make_property<LossesSettled>(const SharedEvidence&);
 

@@ -11,13 +11,6 @@
 #include "system/lottery/protocol/curious_events.h"
 
 namespace properties {
-
-class Refusals final : public Property {
- public:
-  bool waits_for_its_case() const override { return true; }
-  void on_event(simnet::Time at, const env::EventRef& event, const Evidence& evidence) override;
-};
-
 namespace {
 
 // Empty if the answer is right.
@@ -53,18 +46,23 @@ std::string wrong_in(const lottery::CuriousGot& got) {
 
 }  // namespace
 
-void Refusals::on_event(simnet::Time at, const env::EventRef& event, const Evidence& /*evidence*/) {
-  const auto* got = event.as<lottery::CuriousGot>();
-  if (got == nullptr || got->attempt == lottery::attempt::kQueue ||
-      got->attempt == lottery::attempt::kSecondBrowser ||
-      got->attempt == lottery::attempt::kRound) {  // two are allowed, and S36 judges the third
-    return;
+class Refusals final : public Property {
+ public:
+  bool waits_for_its_case() const override { return true; }
+  void on_event(simnet::Time at, const env::EventRef& event,
+                const Evidence& /*evidence*/) override {
+    const auto* got = event.as<lottery::CuriousGot>();
+    if (got == nullptr || got->attempt == lottery::attempt::kQueue ||
+        got->attempt == lottery::attempt::kSecondBrowser ||
+        got->attempt == lottery::attempt::kRound) {  // two are allowed, and S36 judges the third
+      return;
+    }
+    const std::string wrong = wrong_in(*got);
+    expect(wrong.empty(), at, [&] {
+      return got->user + " tries " + got->attempt + " (" + got->target + "), and " + wrong;
+    });
   }
-  const std::string wrong = wrong_in(*got);
-  expect(wrong.empty(), at, [&] {
-    return got->user + " tries " + got->attempt + " (" + got->target + "), and " + wrong;
-  });
-}
+};
 
 template Checker make_property<Refusals>(const SharedEvidence&);
 

@@ -10,13 +10,6 @@
 #include "properties/reference/replies.h"
 
 namespace properties {
-
-class WithinLimits final : public Property {
- public:
-  bool waits_for_its_case() const override { return true; }
-  void on_event(simnet::Time at, const env::EventRef& event, const Evidence& evidence) override;
-};
-
 namespace {
 
 // Null: the word has nothing to do with conduct.
@@ -45,20 +38,24 @@ std::string deed_in(const lottery::Command& command) {
 
 }  // namespace
 
-void WithinLimits::on_event(simnet::Time at, const env::EventRef& event, const Evidence& evidence) {
-  for (const Folded& folded : evidence.reference.folded()) {
-    for (std::size_t i = 0; i < folded.replies.size(); ++i) {
-      const lottery::Reply& due = folded.replies[i];
-      const char* const why = due.status == 409 ? hindrance_in(error_word(due.body)) : nullptr;
-      if (why == nullptr) {
-        continue;
+class WithinLimits final : public Property {
+ public:
+  bool waits_for_its_case() const override { return true; }
+  void on_event(simnet::Time at, const env::EventRef& event, const Evidence& evidence) override {
+    for (const Folded& folded : evidence.reference.folded()) {
+      for (std::size_t i = 0; i < folded.replies.size(); ++i) {
+        const lottery::Reply& due = folded.replies[i];
+        const char* const why = due.status == 409 ? hindrance_in(error_word(due.body)) : nullptr;
+        if (why == nullptr) {
+          continue;
+        }
+        const std::vector<lottery::CommandReply> told = replies_told(folded, event);
+        expect(i >= told.size() || told[i].status >= 400, at,
+               [&] { return deed_in(folded.entry.commands[i]) + ", although " + why; });
       }
-      const std::vector<lottery::CommandReply> told = replies_told(folded, event);
-      expect(i >= told.size() || told[i].status >= 400, at,
-             [&] { return deed_in(folded.entry.commands[i]) + ", although " + why; });
     }
   }
-}
+};
 
 template Checker make_property<WithinLimits>(const SharedEvidence&);
 

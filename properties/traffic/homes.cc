@@ -28,8 +28,59 @@ namespace properties {
 class Homes final : public Property {
  public:
   bool waits_for_its_case() const override { return true; }
-  void on_event(simnet::Time at, const env::EventRef& event, const Evidence& evidence) override;
-  void at_end(const FinalState& final, const Reference& reference) override;
+  void on_event(simnet::Time at, const env::EventRef& event, const Evidence& evidence) override {
+    if (evidence.is_audit()) {
+      return;
+    }
+    if (const auto* asked = event.as<traffic::ServerAsked>()) {
+      on_asked(at, *asked, *evidence.outside);
+    } else if (const auto* known = event.as<traffic::ServersKnown>()) {
+      Edge& edge = edges_[known->caller];
+      edge.spares = {known->spares.begin(), known->spares.end()};
+      edge.always = {known->servers.begin(), known->servers.end()};
+      for (const std::string& spare : known->spares) {
+        edge.always.erase(spare);
+      }
+      edge.in_use = edge.always;
+      edge.homes.clear();
+    } else if (const auto* spares = event.as<lottery::SparesKnown>()) {
+      Edge& edge = edges_[spares->edge];
+      edge.in_use = edge.always;
+      std::ranges::copy_if(spares->servers, std::inserter(edge.in_use, edge.in_use.end()),
+                           [&](const std::string& server) { return edge.spares.contains(server); });
+      edge.homes.clear();
+    } else if (const auto* started = event.as<lottery::ClientStarted>()) {
+      users_.insert({started->user, started->user + "-friend"});  // client_queue.cc
+    } else if (const auto* calls = event.as<lottery::PageCalls>()) {
+      users_.insert(calls->user);
+    } else if (const auto* tried = event.as<lottery::CuriousTried>()) {
+      users_.insert(tried->user);
+    } else if (event.as<lottery::PlayerAsked>() != nullptr) {
+      users_.insert("");        // he reads the first page before he signs in
+      users_.insert("nobody");  // whose account staff look for
+    }
+  }
+
+  // Of n users that are spread by chance, a server gets 3 sqrt(n) more than its share with a
+  // probability below e^-18 (Hoeffding's inequality).
+  void at_end(const FinalState& final, const Reference& /*reference*/) override {
+    for (const auto& edge : edges_) {
+      for (const auto& spread : edge.second.residents) {
+        std::int64_t all = 0;
+        for (const auto& server : spread.second) {
+          all += std::ssize(server.second);
+        }
+        for (const auto& server : spread.second) {
+          const std::int64_t more = std::ssize(server.second) - all / std::ssize(spread.first) - 1;
+          expect(more < 0 || more * more <= 9 * all, final.at, [&] {
+            return edge.first + " gives " + std::to_string(server.second.size()) + " of " +
+                   std::to_string(all) + " users a home at " + server.first + ", which is one of " +
+                   std::to_string(spread.first.size()) + " servers of its region";
+          });
+        }
+      }
+    }
+  }
 
  private:
   using Names = std::set<std::string>;
@@ -43,109 +94,51 @@ class Homes final : public Property {
     std::map<Names, std::map<std::string, Names>> residents;
   };
 
-  void on_asked(simnet::Time at, const traffic::ServerAsked& asked, const Outside& outside);
-  void judge_distance(simnet::Time at, const traffic::ServerAsked& asked, const Outside& outside);
+  void on_asked(simnet::Time at, const traffic::ServerAsked& asked, const Outside& outside) {
+    Edge& edge = edges_[asked.caller];
+    if (std::exchange(edge.homes[asked.key], asked.own) == asked.own) {
+      checked();
+      return;
+    }
+    expect(users_.contains(asked.key) || asked.key == lottery::kPaymentEventsPath, at, [&] {
+      return asked.caller + " chooses a server for \"" + asked.key + "\", which is no user";
+    });
+    auto& preferred = edge.preferred[asked.key];
+    for (const std::string& other : edge.in_use) {
+      if (other != asked.own) {
+        preferred.emplace(asked.own, other);
+        expect(!preferred.contains({other, asked.own}), at, [&] {
+          return asked.caller + " moves the home of " + asked.key + " from " + other + " to " +
+                 asked.own + ", although both were there before";
+        });
+      }
+    }
+    judge_distance(at, asked, outside);
+  }
+
+  void judge_distance(simnet::Time at, const traffic::ServerAsked& asked, const Outside& outside) {
+    Edge& edge = edges_[asked.caller];
+    const std::string here = outside.region_of(asked.caller);
+    const std::string there = outside.region_of(asked.own);
+    Names near;
+    std::ranges::copy_if(
+        edge.in_use, std::inserter(near, near.end()),
+        [&](const std::string& server) { return outside.region_of(server) == here; });
+    if (there == here) {
+      edge.residents[near][asked.own].insert(asked.key);
+      return;
+    }
+    const bool has_an_edge = std::ranges::any_of(
+        edges_, [&](const auto& other) { return outside.region_of(other.first) == there; });
+    expect(near.empty() || !has_an_edge, at, [&] {
+      return asked.caller + " in " + here + " gives " + asked.key + " a home at " + asked.own +
+             " in " + there + ", although " + *near.begin() + " is near";
+    });
+  }
 
   Names users_;
   std::map<std::string, Edge> edges_;
 };
-
-void Homes::on_event(simnet::Time at, const env::EventRef& event, const Evidence& evidence) {
-  if (evidence.is_audit()) {
-    return;
-  }
-  if (const auto* asked = event.as<traffic::ServerAsked>()) {
-    on_asked(at, *asked, *evidence.outside);
-  } else if (const auto* known = event.as<traffic::ServersKnown>()) {
-    Edge& edge = edges_[known->caller];
-    edge.spares = {known->spares.begin(), known->spares.end()};
-    edge.always = {known->servers.begin(), known->servers.end()};
-    for (const std::string& spare : known->spares) {
-      edge.always.erase(spare);
-    }
-    edge.in_use = edge.always;
-    edge.homes.clear();
-  } else if (const auto* spares = event.as<lottery::SparesKnown>()) {
-    Edge& edge = edges_[spares->edge];
-    edge.in_use = edge.always;
-    std::ranges::copy_if(spares->servers, std::inserter(edge.in_use, edge.in_use.end()),
-                         [&](const std::string& server) { return edge.spares.contains(server); });
-    edge.homes.clear();
-  } else if (const auto* started = event.as<lottery::ClientStarted>()) {
-    users_.insert({started->user, started->user + "-friend"});  // client_queue.cc
-  } else if (const auto* calls = event.as<lottery::PageCalls>()) {
-    users_.insert(calls->user);
-  } else if (const auto* tried = event.as<lottery::CuriousTried>()) {
-    users_.insert(tried->user);
-  } else if (event.as<lottery::PlayerAsked>() != nullptr) {
-    users_.insert("");        // he reads the first page before he signs in
-    users_.insert("nobody");  // whose account staff look for
-  }
-}
-
-void Homes::on_asked(simnet::Time at, const traffic::ServerAsked& asked, const Outside& outside) {
-  Edge& edge = edges_[asked.caller];
-  if (std::exchange(edge.homes[asked.key], asked.own) == asked.own) {
-    checked();
-    return;
-  }
-  expect(users_.contains(asked.key) || asked.key == lottery::kPaymentEventsPath, at, [&] {
-    return asked.caller + " chooses a server for \"" + asked.key + "\", which is no user";
-  });
-  auto& preferred = edge.preferred[asked.key];
-  for (const std::string& other : edge.in_use) {
-    if (other != asked.own) {
-      preferred.emplace(asked.own, other);
-      expect(!preferred.contains({other, asked.own}), at, [&] {
-        return asked.caller + " moves the home of " + asked.key + " from " + other + " to " +
-               asked.own + ", although both were there before";
-      });
-    }
-  }
-  judge_distance(at, asked, outside);
-}
-
-void Homes::judge_distance(simnet::Time at, const traffic::ServerAsked& asked,
-                           const Outside& outside) {
-  Edge& edge = edges_[asked.caller];
-  const std::string here = outside.region_of(asked.caller);
-  const std::string there = outside.region_of(asked.own);
-  Names near;
-  std::ranges::copy_if(
-      edge.in_use, std::inserter(near, near.end()),
-      [&](const std::string& server) { return outside.region_of(server) == here; });
-  if (there == here) {
-    edge.residents[near][asked.own].insert(asked.key);
-    return;
-  }
-  const bool has_an_edge = std::ranges::any_of(
-      edges_, [&](const auto& other) { return outside.region_of(other.first) == there; });
-  expect(near.empty() || !has_an_edge, at, [&] {
-    return asked.caller + " in " + here + " gives " + asked.key + " a home at " + asked.own +
-           " in " + there + ", although " + *near.begin() + " is near";
-  });
-}
-
-// Of n users that are spread by chance, a server gets 3 sqrt(n) more than its share with a
-// probability below e^-18 (Hoeffding's inequality).
-void Homes::at_end(const FinalState& final, const Reference& /*reference*/) {
-  for (const auto& edge : edges_) {
-    for (const auto& spread : edge.second.residents) {
-      std::int64_t all = 0;
-      for (const auto& server : spread.second) {
-        all += std::ssize(server.second);
-      }
-      for (const auto& server : spread.second) {
-        const std::int64_t more = std::ssize(server.second) - all / std::ssize(spread.first) - 1;
-        expect(more < 0 || more * more <= 9 * all, final.at, [&] {
-          return edge.first + " gives " + std::to_string(server.second.size()) + " of " +
-                 std::to_string(all) + " users a home at " + server.first + ", which is one of " +
-                 std::to_string(spread.first.size()) + " servers of its region";
-        });
-      }
-    }
-  }
-}
 
 template Checker make_property<Homes>(const SharedEvidence&);
 

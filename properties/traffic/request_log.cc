@@ -12,18 +12,6 @@
 #include "system/traffic/events.h"
 
 namespace properties {
-
-class RequestLog final : public Property {
- public:
-  bool waits_for_its_case() const override { return true; }
-  void on_event(simnet::Time at, const env::EventRef& event, const Evidence& evidence) override;
-
- private:
-  // User, key, operation and status.
-  std::set<std::tuple<std::string, std::string, std::string, std::int64_t>> lines_;
-  bool has_edges_ = false;
-};
-
 namespace {
 
 // The operation that a request to this path asks for, as ClientReplied names it.
@@ -37,20 +25,29 @@ std::string operation_at(const std::string& target) {
 
 }  // namespace
 
-void RequestLog::on_event(simnet::Time at, const env::EventRef& event, const Evidence& evidence) {
-  if (event.as<traffic::ServersKnown>() != nullptr) {
-    has_edges_ = !evidence.is_audit();
-  } else if (!has_edges_) {
-    return;
-  } else if (const auto* served = event.as<lottery::RequestServed>()) {
-    lines_.emplace(served->user, served->key, operation_at(served->target), served->status);
-  } else if (const auto* got = event.as<lottery::ClientReplied>()) {
-    expect(lines_.contains({got->user, got->key, got->operation, got->status}), at, [&] {
-      return got->user + " is answered " + std::to_string(got->status) + " to " + got->operation +
-             " " + got->key + ", and no edge has logged that";
-    });
+class RequestLog final : public Property {
+ public:
+  bool waits_for_its_case() const override { return true; }
+  void on_event(simnet::Time at, const env::EventRef& event, const Evidence& evidence) override {
+    if (event.as<traffic::ServersKnown>() != nullptr) {
+      has_edges_ = !evidence.is_audit();
+    } else if (!has_edges_) {
+      return;
+    } else if (const auto* served = event.as<lottery::RequestServed>()) {
+      lines_.emplace(served->user, served->key, operation_at(served->target), served->status);
+    } else if (const auto* got = event.as<lottery::ClientReplied>()) {
+      expect(lines_.contains({got->user, got->key, got->operation, got->status}), at, [&] {
+        return got->user + " is answered " + std::to_string(got->status) + " to " + got->operation +
+               " " + got->key + ", and no edge has logged that";
+      });
+    }
   }
-}
+
+ private:
+  // User, key, operation and status.
+  std::set<std::tuple<std::string, std::string, std::string, std::int64_t>> lines_;
+  bool has_edges_ = false;
+};
 
 template Checker make_property<RequestLog>(const SharedEvidence&);
 

@@ -11,56 +11,53 @@
 #include "properties/evidence/property.h"
 
 namespace properties {
-
-class Scaling final : public Property {
- public:
-  bool waits_for_its_case() const override { return true; }
-  void on_event(simnet::Time at, const env::EventRef& event, const Evidence& evidence) override;
-
- private:
-  std::map<std::string, simnet::Duration> calm_since_;  // by planner, on its clock
-};
-
 namespace {
 
 constexpr auto kCalmEnough = std::chrono::seconds(30);
 
 }  // namespace
 
-// A planner that has just taken over has not heard every edge twice, so its calm begins anew.
-void Scaling::on_event(simnet::Time at, const env::EventRef& event, const Evidence& evidence) {
-  const auto* planned = event.as<lottery::FleetPlanned>();
-  if (planned == nullptr || evidence.is_audit()) {
-    return;
+class Scaling final : public Property {
+ public:
+  bool waits_for_its_case() const override { return true; }
+  // A planner that has just taken over has not heard every edge twice, so its calm begins anew.
+  void on_event(simnet::Time at, const env::EventRef& event, const Evidence& evidence) override {
+    const auto* planned = event.as<lottery::FleetPlanned>();
+    if (planned == nullptr || evidence.is_audit()) {
+      return;
+    }
+    const std::int64_t each = evidence.outside->setup().requests_per_server;
+    if (each == 0) {
+      return;
+    }
+    expect(planned->requests_per_server == each, at, [&] {
+      return planned->planner + " reckons with " + std::to_string(planned->requests_per_server) +
+             " requests per server, and was told " + std::to_string(each);
+    });
+    const simnet::Duration now = evidence.outside->clock_of(planned->planner);
+    simnet::Duration& calm_since = calm_since_.try_emplace(planned->planner, now).first->second;
+    const std::int64_t load = std::max(planned->measured, planned->expected);
+    const std::int64_t before = planned->before;
+    std::int64_t right = before;
+    if (10 * load > 11 * before * each) {
+      right = std::min({(load + each - 1) / each, std::max(2 * before, before + 4), planned->most});
+      calm_since = now;
+    } else if (planned->complete == 0 || 10 * load > 9 * (before - 1) * each) {
+      calm_since = now;
+    } else if (now - calm_since >= kCalmEnough && before > planned->floor) {
+      right = before - 1;
+      calm_since = now;
+    }
+    expect(planned->servers == right, at, [&] {
+      return planned->planner + " goes from " + std::to_string(before) + " to " +
+             std::to_string(planned->servers) + " app servers at " + std::to_string(load) +
+             " requests per second, and the rules say " + std::to_string(right);
+    });
   }
-  const std::int64_t each = evidence.outside->setup().requests_per_server;
-  if (each == 0) {
-    return;
-  }
-  expect(planned->requests_per_server == each, at, [&] {
-    return planned->planner + " reckons with " + std::to_string(planned->requests_per_server) +
-           " requests per server, and was told " + std::to_string(each);
-  });
-  const simnet::Duration now = evidence.outside->clock_of(planned->planner);
-  simnet::Duration& calm_since = calm_since_.try_emplace(planned->planner, now).first->second;
-  const std::int64_t load = std::max(planned->measured, planned->expected);
-  const std::int64_t before = planned->before;
-  std::int64_t right = before;
-  if (10 * load > 11 * before * each) {
-    right = std::min({(load + each - 1) / each, std::max(2 * before, before + 4), planned->most});
-    calm_since = now;
-  } else if (planned->complete == 0 || 10 * load > 9 * (before - 1) * each) {
-    calm_since = now;
-  } else if (now - calm_since >= kCalmEnough && before > planned->floor) {
-    right = before - 1;
-    calm_since = now;
-  }
-  expect(planned->servers == right, at, [&] {
-    return planned->planner + " goes from " + std::to_string(before) + " to " +
-           std::to_string(planned->servers) + " app servers at " + std::to_string(load) +
-           " requests per second, and the rules say " + std::to_string(right);
-  });
-}
+
+ private:
+  std::map<std::string, simnet::Duration> calm_since_;  // by planner, on its clock
+};
 
 template Checker make_property<Scaling>(const SharedEvidence&);
 

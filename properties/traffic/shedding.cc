@@ -20,11 +20,60 @@
 #include "system/traffic/events.h"
 
 namespace properties {
+namespace {
+
+constexpr std::int64_t kLeastLimit = 20;
+constexpr std::int64_t kGreatestLimit = 200;
+constexpr auto kQuickRead = std::chrono::milliseconds(500);
+constexpr auto kSlowRead = std::chrono::seconds(1);
+// A breaker counts the calls of at least nine seconds and at most ten.
+constexpr auto kSurelyCounted = std::chrono::seconds(9);
+constexpr auto kPerhapsCounted = std::chrono::seconds(10);
+constexpr std::int64_t kCallsToOpen = 5;
+
+// Also he who pays on the website is asked whether he is still signed in. Staff must be able to
+// stop sales under any load.
+bool pays(const std::string& method, const std::string& target) {
+  return (method == "POST" && target != lottery::kHoldsPath) ||
+         target.starts_with(lottery::kSignInsEnded) || target.starts_with(lottery::kStaffPath);
+}
+
+}  // namespace
 
 class Shedding final : public Property {
  public:
   bool waits_for_its_case() const override { return true; }
-  void on_event(simnet::Time at, const env::EventRef& event, const Evidence& evidence) override;
+  void on_event(simnet::Time at, const env::EventRef& event, const Evidence& evidence) override {
+    if (evidence.is_audit()) {
+      return;
+    }
+    const Outside& outside = *evidence.outside;
+    if (const auto* known = event.as<traffic::ServersKnown>()) {
+      edges_.erase(known->caller);
+    } else if (const auto* passed = event.as<lottery::RequestPassedOn>()) {
+      on_passed(at, outside.clock_of(passed->edge), *passed);
+    } else if (const auto* over = event.as<lottery::RequestOver>()) {
+      on_over(at, outside.clock_of(over->edge), *over);
+    } else if (const auto* refused = event.as<traffic::RequestRefused>()) {
+      const Edge& edge = edges_[refused->server];
+      has_refused_ = true;
+      expect(refused->calls == std::ssize(edge.requests) && refused->limit == edge.limit, at, [&] {
+        return refused->server + " refuses a request because " + std::to_string(refused->calls) +
+               " are under way, and there are " + std::to_string(edge.requests.size());
+      });
+    } else if (const auto* away = event.as<lottery::UserSentAway>()) {
+      expect(!pays(away->method, away->target), at,
+             [&] { return away->user + " is sent away with a request to " + away->target; });
+      expect(has_refused_, at,
+             [&] { return away->user + " is sent away, and no edge has reported a refusal"; });
+    } else if (const auto* started = event.as<lottery::AppStarted>()) {
+      workers_.erase(started->server);
+    } else if (const auto* call = event.as<lottery::BankCallOver>()) {
+      on_call_over(at, outside.clock_of(call->worker), *call);
+    } else if (const auto* opened = event.as<traffic::BreakerOpened>()) {
+      on_opened(at, outside.clock_of(opened->caller), *opened);
+    }
+  }
 
  private:
   using Clock = simnet::Duration;  // of the edge or worker
@@ -48,138 +97,83 @@ class Shedding final : public Property {
     std::int64_t unheeded = 0;  // failed calls for which its breaker has to open now
   };
 
-  void on_passed(simnet::Time at, Clock now, const lottery::RequestPassedOn& passed);
-  void on_over(simnet::Time at, Clock now, const lottery::RequestOver& over);
-  void on_call_over(simnet::Time at, Clock now, const lottery::BankCallOver& over);
-  void on_opened(simnet::Time at, Clock now, const traffic::BreakerOpened& opened);
+  void on_passed(simnet::Time at, Clock now, const lottery::RequestPassedOn& passed) {
+    if (pays(passed.method, passed.target)) {
+      return;
+    }
+    Edge& edge = edges_[passed.edge];
+    const bool is_read = passed.method != "POST";
+    expect(100 * std::ssize(edge.requests) < (is_read ? 75 : 100) * edge.limit, at, [&] {
+      return passed.edge + " passes on " + passed.method + " " + passed.target + " with " +
+             std::to_string(edge.requests.size()) + " requests under way, and its limit is " +
+             std::to_string(edge.limit);
+    });
+    edge.requests[passed.number] = {is_read, now};
+  }
+
+  void on_over(simnet::Time at, Clock now, const lottery::RequestOver& over) {
+    Edge& edge = edges_[over.edge];
+    const bool is_busy = 2 * std::ssize(edge.requests) >= edge.limit;
+    const auto request = edge.requests.extract(over.number);
+    const bool counts = is_busy && !request.empty() && request.mapped().is_read;
+    const Clock took = counts ? now - request.mapped().since : Clock();
+    bool is_right = over.limit >= kLeastLimit && over.limit <= kGreatestLimit;
+    if (!counts) {
+      is_right = is_right && over.limit == edge.limit;
+    } else if (took <= kQuickRead) {  // it rises by less than one at a time
+      edge.quick_reads = over.limit == edge.limit ? edge.quick_reads + 1 : 0;
+      is_right = is_right && over.limit >= edge.limit &&
+                 (edge.quick_reads < 2 || over.limit == kGreatestLimit);
+    } else {
+      edge.quick_reads = 0;
+      is_right =
+          is_right && (took < kSlowRead || over.limit < edge.limit || over.limit == kLeastLimit);
+    }
+    expect(is_right, at, [&] {
+      return "the limit of " + over.edge + " goes from " + std::to_string(edge.limit) + " to " +
+             std::to_string(over.limit) + " after " +
+             (counts ? "a read of " + in_ms(took) : "a request that says nothing about it");
+    });
+    edge.limit = over.limit;
+  }
+
+  // An open breaker allows one call every five seconds, so five failed calls show that it was
+  // closed. It reports its opening after the end of the call that causes it, and before the next
+  // one.
+  void on_call_over(simnet::Time at, Clock now, const lottery::BankCallOver& over) {
+    Worker& worker = workers_[over.worker];
+    worker.calls.push_back(
+        {now - std::chrono::milliseconds(over.took_ms), now, over.answered != 0});
+    while (now - worker.calls.front().ended > kPerhapsCounted) {
+      worker.calls.pop_front();
+    }
+    const auto begun = std::ranges::count_if(
+        worker.calls, [&](const BankCall& call) { return now - call.began < kSurelyCounted; });
+    const bool all_fail = std::ranges::none_of(worker.calls, &BankCall::was_answered);
+    const bool has_opened = worker.opened_at && now - *worker.opened_at <= kPerhapsCounted;
+    expect(worker.unheeded == 0, at, [&] {
+      return over.worker + " goes on calling the bank, although its last " +
+             std::to_string(worker.unheeded) + " calls have failed";
+    });
+    worker.unheeded = all_fail && begun >= kCallsToOpen && !has_opened ? begun : 0;
+  }
+
+  void on_opened(simnet::Time at, Clock now, const traffic::BreakerOpened& opened) {
+    Worker& worker = workers_[opened.caller];
+    worker.opened_at = now;
+    worker.unheeded = 0;
+    const auto answers = std::ranges::count_if(worker.calls, &BankCall::was_answered);
+    const auto all = std::ssize(worker.calls);
+    expect(all >= kCallsToOpen && 2 * (all - answers) >= kCallsToOpen, at, [&] {
+      return opened.caller + " stops calling the bank, which has answered " +
+             std::to_string(answers) + " of its last " + std::to_string(all) + " calls";
+    });
+  }
 
   std::map<std::string, Edge> edges_;
   std::map<std::string, Worker> workers_;
   bool has_refused_ = false;  // any edge
 };
-
-namespace {
-
-constexpr std::int64_t kLeastLimit = 20;
-constexpr std::int64_t kGreatestLimit = 200;
-constexpr auto kQuickRead = std::chrono::milliseconds(500);
-constexpr auto kSlowRead = std::chrono::seconds(1);
-// A breaker counts the calls of at least nine seconds and at most ten.
-constexpr auto kSurelyCounted = std::chrono::seconds(9);
-constexpr auto kPerhapsCounted = std::chrono::seconds(10);
-constexpr std::int64_t kCallsToOpen = 5;
-
-// Also he who pays on the website is asked whether he is still signed in. Staff must be able to
-// stop sales under any load.
-bool pays(const std::string& method, const std::string& target) {
-  return (method == "POST" && target != lottery::kHoldsPath) ||
-         target.starts_with(lottery::kSignInsEnded) || target.starts_with(lottery::kStaffPath);
-}
-
-}  // namespace
-
-void Shedding::on_event(simnet::Time at, const env::EventRef& event, const Evidence& evidence) {
-  if (evidence.is_audit()) {
-    return;
-  }
-  const Outside& outside = *evidence.outside;
-  if (const auto* known = event.as<traffic::ServersKnown>()) {
-    edges_.erase(known->caller);
-  } else if (const auto* passed = event.as<lottery::RequestPassedOn>()) {
-    on_passed(at, outside.clock_of(passed->edge), *passed);
-  } else if (const auto* over = event.as<lottery::RequestOver>()) {
-    on_over(at, outside.clock_of(over->edge), *over);
-  } else if (const auto* refused = event.as<traffic::RequestRefused>()) {
-    const Edge& edge = edges_[refused->server];
-    has_refused_ = true;
-    expect(refused->calls == std::ssize(edge.requests) && refused->limit == edge.limit, at, [&] {
-      return refused->server + " refuses a request because " + std::to_string(refused->calls) +
-             " are under way, and there are " + std::to_string(edge.requests.size());
-    });
-  } else if (const auto* away = event.as<lottery::UserSentAway>()) {
-    expect(!pays(away->method, away->target), at,
-           [&] { return away->user + " is sent away with a request to " + away->target; });
-    expect(has_refused_, at,
-           [&] { return away->user + " is sent away, and no edge has reported a refusal"; });
-  } else if (const auto* started = event.as<lottery::AppStarted>()) {
-    workers_.erase(started->server);
-  } else if (const auto* call = event.as<lottery::BankCallOver>()) {
-    on_call_over(at, outside.clock_of(call->worker), *call);
-  } else if (const auto* opened = event.as<traffic::BreakerOpened>()) {
-    on_opened(at, outside.clock_of(opened->caller), *opened);
-  }
-}
-
-void Shedding::on_passed(simnet::Time at, Clock now, const lottery::RequestPassedOn& passed) {
-  if (pays(passed.method, passed.target)) {
-    return;
-  }
-  Edge& edge = edges_[passed.edge];
-  const bool is_read = passed.method != "POST";
-  expect(100 * std::ssize(edge.requests) < (is_read ? 75 : 100) * edge.limit, at, [&] {
-    return passed.edge + " passes on " + passed.method + " " + passed.target + " with " +
-           std::to_string(edge.requests.size()) + " requests under way, and its limit is " +
-           std::to_string(edge.limit);
-  });
-  edge.requests[passed.number] = {is_read, now};
-}
-
-void Shedding::on_over(simnet::Time at, Clock now, const lottery::RequestOver& over) {
-  Edge& edge = edges_[over.edge];
-  const bool is_busy = 2 * std::ssize(edge.requests) >= edge.limit;
-  const auto request = edge.requests.extract(over.number);
-  const bool counts = is_busy && !request.empty() && request.mapped().is_read;
-  const Clock took = counts ? now - request.mapped().since : Clock();
-  bool is_right = over.limit >= kLeastLimit && over.limit <= kGreatestLimit;
-  if (!counts) {
-    is_right = is_right && over.limit == edge.limit;
-  } else if (took <= kQuickRead) {  // it rises by less than one at a time
-    edge.quick_reads = over.limit == edge.limit ? edge.quick_reads + 1 : 0;
-    is_right = is_right && over.limit >= edge.limit &&
-               (edge.quick_reads < 2 || over.limit == kGreatestLimit);
-  } else {
-    edge.quick_reads = 0;
-    is_right =
-        is_right && (took < kSlowRead || over.limit < edge.limit || over.limit == kLeastLimit);
-  }
-  expect(is_right, at, [&] {
-    return "the limit of " + over.edge + " goes from " + std::to_string(edge.limit) + " to " +
-           std::to_string(over.limit) + " after " +
-           (counts ? "a read of " + in_ms(took) : "a request that says nothing about it");
-  });
-  edge.limit = over.limit;
-}
-
-// An open breaker allows one call every five seconds, so five failed calls show that it was closed.
-// It reports its opening after the end of the call that causes it, and before the next one.
-void Shedding::on_call_over(simnet::Time at, Clock now, const lottery::BankCallOver& over) {
-  Worker& worker = workers_[over.worker];
-  worker.calls.push_back({now - std::chrono::milliseconds(over.took_ms), now, over.answered != 0});
-  while (now - worker.calls.front().ended > kPerhapsCounted) {
-    worker.calls.pop_front();
-  }
-  const auto begun = std::ranges::count_if(
-      worker.calls, [&](const BankCall& call) { return now - call.began < kSurelyCounted; });
-  const bool all_fail = std::ranges::none_of(worker.calls, &BankCall::was_answered);
-  const bool has_opened = worker.opened_at && now - *worker.opened_at <= kPerhapsCounted;
-  expect(worker.unheeded == 0, at, [&] {
-    return over.worker + " goes on calling the bank, although its last " +
-           std::to_string(worker.unheeded) + " calls have failed";
-  });
-  worker.unheeded = all_fail && begun >= kCallsToOpen && !has_opened ? begun : 0;
-}
-
-void Shedding::on_opened(simnet::Time at, Clock now, const traffic::BreakerOpened& opened) {
-  Worker& worker = workers_[opened.caller];
-  worker.opened_at = now;
-  worker.unheeded = 0;
-  const auto answers = std::ranges::count_if(worker.calls, &BankCall::was_answered);
-  const auto all = std::ssize(worker.calls);
-  expect(all >= kCallsToOpen && 2 * (all - answers) >= kCallsToOpen, at, [&] {
-    return opened.caller + " stops calling the bank, which has answered " +
-           std::to_string(answers) + " of its last " + std::to_string(all) + " calls";
-  });
-}
 
 template Checker make_property<Shedding>(const SharedEvidence&);
 

@@ -11,27 +11,6 @@
 
 namespace properties {
 
-class RaftProtocol final : public Monitor {
- public:
-  void on_tracepoint(const Context& context, const probe::Tracepoint& point) override;
-
- private:
-  struct Node {
-    explicit Node(const raft::Started& started) : options(started.options), following(started) {}
-    void judge(RaftStep& step);
-
-    raft::Options options;
-    RaftElections elections;
-    RaftFollowing following;
-    std::optional<RaftLeading> leading;
-    RaftReads reads;
-  };
-
-  std::map<raft::NodeId, Node> nodes_;
-  Node* called_ = nullptr;
-  RaftStep step_;
-};
-
 void RaftProtocol::Node::judge(RaftStep& step) {
   if (leading && step.after.term == step.before.term) {
     leading->judge(step);
@@ -51,32 +30,51 @@ void RaftProtocol::Node::judge(RaftStep& step) {
   }
 }
 
-void RaftProtocol::on_tracepoint(const Context& context, const probe::Tracepoint& point) {
-  if (const auto* started = point.as<raft::Started>()) {
-    nodes_.insert_or_assign(started->options.id, Node(*started));
-  } else if (const auto* called = point.as<raft::Called>()) {
-    const auto node = nodes_.find(called->core.id());
-    called_ = node == nodes_.end() ? nullptr : &node->second;
-    if (called_ != nullptr) {
-      step_.begin(*called, called_->options);
-    }
-  } else if (called_ == nullptr) {
-    return;
-  } else if (const auto* message = point.as<raft::Message>()) {
-    step_.sent.push_back(*message);
-  } else if (const auto* returned = point.as<raft::Returned>()) {
-    step_.end(*returned);
-    std::exchange(called_, nullptr)->judge(step_);
-    if (step_.broken == nullptr) {
-      checked();
+class RaftProtocol final : public Monitor {
+ public:
+  void on_tracepoint(const Context& context, const probe::Tracepoint& point) override {
+    if (const auto* started = point.as<raft::Started>()) {
+      nodes_.insert_or_assign(started->options.id, Node(*started));
+    } else if (const auto* called = point.as<raft::Called>()) {
+      const auto node = nodes_.find(called->core.id());
+      called_ = node == nodes_.end() ? nullptr : &node->second;
+      if (called_ != nullptr) {
+        step_.begin(*called, called_->options);
+      }
+    } else if (called_ == nullptr) {
       return;
+    } else if (const auto* message = point.as<raft::Message>()) {
+      step_.sent.push_back(*message);
+    } else if (const auto* returned = point.as<raft::Returned>()) {
+      step_.end(*returned);
+      std::exchange(called_, nullptr)->judge(step_);
+      if (step_.broken == nullptr) {
+        checked();
+        return;
+      }
+      require(context, false, step_.broken,
+              "term " + std::to_string(step_.after.term) + ", last entry " +
+                  std::to_string(step_.after.end.index));
+      nodes_.erase(returned->core.id());
     }
-    require(context, false, step_.broken,
-            "term " + std::to_string(step_.after.term) + ", last entry " +
-                std::to_string(step_.after.end.index));
-    nodes_.erase(returned->core.id());
   }
-}
+
+ private:
+  struct Node {
+    explicit Node(const raft::Started& started) : options(started.options), following(started) {}
+    void judge(RaftStep& step);
+
+    raft::Options options;
+    RaftElections elections;
+    RaftFollowing following;
+    std::optional<RaftLeading> leading;
+    RaftReads reads;
+  };
+
+  std::map<raft::NodeId, Node> nodes_;
+  Node* called_ = nullptr;
+  RaftStep step_;
+};
 
 template Checker make_property<RaftProtocol>(const SharedEvidence&);
 
