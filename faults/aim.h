@@ -15,7 +15,6 @@
 // - An aimed fault turns into a fault of another kind. When it strikes, it is replaced by the
 //   corresponding crash, pause or partition, so overlaps, ends and healing need no special
 //   treatment.
-// - The nemesis is told who leads (`Nemesis::leads`), because `simnet` knows nothing about leaders.
 // - Short delays after an election are as likely as long ones. A uniform draw up to 2 s would hit
 //   the few milliseconds in which a leader replicates its first entries only once in a hundred
 //   times.
