@@ -7,9 +7,8 @@
 // repairs. The properties that use this file demand that each part does its own work, and in time.
 //
 // Limits:
-// - S40 and L14 to L17 judge a universe only until its first fault strikes, because a fault excuses
-//   delays and repeated work. The scenarios `calm`, `calm_site` and `calm_payday` have no faults,
-//   so they are judged to the end.
+// - S40 and L14 to L17 judge only scenarios without faults to the end: `calm`, `calm_site` and
+//   `calm_payday`.
 // - Their deadlines assume a `tick_ms` of at most 200 and an `app_step_us` of at most 15,000. With
 //   slower servers they judge nothing. L14 also stops when an edge is overloaded.
 // - Times and limits stand here a second time, on purpose. Who changes one in the system must

@@ -1,20 +1,12 @@
 // Checks a whole history, object by object, and gives a witness if one is not linearizable.
 //
 // An operation that ends with `info`, or does not end, may take effect at any time after its
-// invocation, or never. To keep the search small, it lets such an operation take effect only right
-// before a known operation that needs it, counts operations with the same effect instead of telling
-// them apart, and prefers configurations that have used few of them. `wgl.h` says why this loses no
-// linearisation.
+// invocation, or never. wgl.h describes the search.
 //
 // Decisions:
-// - The search is breadth-first, not depth-first. The set of configurations after a return is all
-//   there is to know about the past. So the search can forget what is over, and the first return
-//   that fails ends the shortest prefix.
 // - A witness is made smaller only by permitting more. Without a write, the reads that returned its
 //   value would look wrong. So the witness keeps such a write but treats its outcome as unknown.
 //   What is shown still proves that the history is wrong.
-// - Several searches share one implementation. A narrow one can prove that a history is
-//   linearizable, a permissive one that it is not; see `wgl.h`.
 // - Values are not JSON values, because EDN's `:a` and `"a"` must differ, and long numbers must
 //   keep all their digits.
 //

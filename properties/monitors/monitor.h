@@ -1,8 +1,7 @@
 // The base class of properties that read tracepoints, and so judge single steps within a process.
 //
 // Raft, retries and leases repair most mistakes, so a property that judges outcomes sees them only
-// after rare faults, or never. A monitor reads tracepoints and reports the first step that breaks a
-// rule.
+// after rare faults, or never. A monitor reports the first step that breaks a rule.
 //
 // Limits:
 // - The rules were written with the implementation at hand, and repeat its times and limits. They
