@@ -1,10 +1,10 @@
 // Implements env::Env for a service on a simulated host. A SimEnv belongs to a Host for the whole
 // run; each incarnation of the host's process gets the same one.
 //
-// The wall clock shows kWallEpoch_s plus virtual time plus the offset of the host's clock.
+// The steady clock is the host's, which follows virtual time. The wall clock shows kWallEpoch_s
+// plus virtual time plus the offset of the host's clock, which faults cause by jumps, drifts and
+// stops.
 //
-// - The steady clock is the host's, which follows virtual time. The wall clock starts at 2026-01-01
-//   UTC and is off by the jumps, drifts and stops that faults cause.
 // - An emitted event is added to the digest and then passed to the observer, inside the task that
 //   emitted it. Events of a process whose power was cut, or that is being destroyed, are dropped.
 // - `tests/system/env/contract.h` tests what every Env promises. `SimEnv` passes it.

@@ -5,8 +5,7 @@
 //   behind its own exported functions, so a table of those can never be complete. With Syscall User
 //   Dispatch (`prctl(2)`) nothing gets past, and Debian's programs run as they are.
 // - They stay in one process and one real thread. A change of thread then costs no more than a
-//   call, and nothing can run at the same time. It is no sandbox: a guest can write to the
-//   simulator's memory.
+//   call, and nothing can run at the same time.
 // - A host's guest always has the same addresses, so that an order by address is the same in every
 //   run.
 #pragma once
