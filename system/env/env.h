@@ -7,7 +7,7 @@
 // completions happen on one thread.
 //
 // Limits:
-// - One read and one write may be pending per stream, one wait per timer.
+// - One read and one write may be pending per stream.
 // - A wall clock may be wrong and may jump; only differences of `Instant`s of one host mean
 //   anything.
 //

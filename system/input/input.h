@@ -2,10 +2,9 @@
 // that nobody asked for is an error. Messages name the file, the field and what was expected.
 //
 // Decisions:
-// - The JSON reader is strict. An unknown name, a duplicate name, a floating-point number in place
-//   of an integer and nesting deeper than 32 are errors that name file and field. If a misspelt
-//   member were ignored, its fault would silently never strike. nlohmann/json alone keeps the last
-//   of two equal names and recurses without limit.
+// - If a misspelt member were ignored, its fault would silently never strike. A duplicate name, a
+//   floating-point number in place of an integer and nesting deeper than 32 are errors, too.
+//   nlohmann/json alone keeps the last of two equal names and recurses without limit.
 // - An error message is one line. Control characters from the input are shown as `\xNN` and values
 //   are cut at 40 bytes, so that a malicious file can neither forge lines nor flood a terminal.
 #pragma once

@@ -9,13 +9,11 @@
 //
 // Concurrency: a Recording and all hits must be on the same thread.
 //
-// A name has the form `area.what_happened`. It occurs in one place of the sources only, so that its
-// count belongs to one branch. `tests/tidy` checks both rules. `hit_if<"...">(condition)` is for a
-// situation that has no branch of its own; its condition is always evaluated.
+// A name occurs in one place of the sources only, so that its count belongs to one branch.
+// `tests/tidy` checks that, and the form of the name.
 //
 // Limits:
-// - All hits must be on one thread. In real mode nothing records them: a hit then only reads one
-//   pointer.
+// - In real mode nothing records hits.
 // - A probe counts how often all hosts together took a branch. It does not say which host or when;
 //   events do.
 // - In a coroutine, a hit is an ordinary call and keeps nothing alive.

@@ -8,9 +8,9 @@
 //
 // Concurrency: while a scope lives, thresholds are read on its thread only.
 //
-// `drawproof sites --thresholds` lists them. Their values are global to the process, like probes,
-// because the ledger's rules have no `Env`. A number that decides the reply to a command stays a
-// constant, because old logs must keep their meaning.
+// Their values are global to the process, like probes, because the ledger's rules have no `Env`. A
+// number that decides the reply to a command stays a constant, because old logs must keep their
+// meaning.
 #pragma once
 
 #include <cstdint>

@@ -24,8 +24,8 @@
 // Limits:
 // - The core keeps all entries after the last compaction in memory, and copies entries into
 //   messages.
-// - A membership change adds or removes one server; there is no joint consensus (paper 6). A voter
-//   cannot become a learner: remove it, then add it again.
+// - There is no joint consensus (paper 6). A voter cannot become a learner: remove it, then add it
+//   again.
 // - There are no lease reads: every read costs a round of heartbeats, which all waiting reads
 //   share.
 // - The core checks that messages are well formed but otherwise trusts them. It does not tolerate

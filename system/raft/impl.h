@@ -4,37 +4,8 @@
 // "Paper": D. Ongaro, J. Ousterhout, "In Search of an Understandable Consensus Algorithm (Extended
 // Version)", 2014. "Thesis": D. Ongaro, "Consensus: Bridging Theory and Practice", 2014.
 //
-// Each rule, its source and its file:
-// - majorities: paper 5.2, 5.3: `quorum.cc`
-// - a node adopts a newer term, and answers leaders and candidates of an older one: paper 5.1:
-//   `step.cc`
-// - elections: randomized time-outs, one durable vote per term: paper 5.2: `election.cc`
-// - only a candidate whose log is up to date gets a vote: paper 5.4.1: `log.cc`
-// - pre-vote: thesis 9.6: `election.cc`
-// - a node that hears from a leader ignores candidates, except during a leadership transfer: thesis
-//   4.2.3, 6.4.1: `step.cc`
-// - a leader that hears from no majority steps down (check-quorum): thesis 6.2: `step.cc`
-// - consistency check of appends; only conflicting entries are removed; a follower acknowledges
-//   only what the message held: paper 5.3, figure 2: `follower.cc`, `log.cc`
-// - after a rejected append the leader goes back by whole terms: paper 5.3, end: `log.cc`,
-//   `leader.cc`
-// - pipeline: probe, then send within a window, or send a snapshot: thesis 10.2.1: `peer.cc`
-// - a leader counts replicas only for entries of its own term: paper 5.4.2, figure 8: `leader.cc`
-// - each term begins with a no-op entry: paper 8: `leader.cc`
-// - the commit index of a heartbeat never exceeds what the receiver is known to match: paper 5.3:
-//   `leader.cc`
-// - snapshots: when to send one, when to ignore one, when the log already covers it: paper 7:
-//   `leader.cc`, `follower.cc`
-// - membership changes by one server; a configuration is in force while its entry is in the log:
-//   thesis 4.1: `membership.cc`, `log.cc`
-// - no membership change before the leader has committed an entry of its own term: Ongaro,
-//   raft-dev, 2015-07-10: `membership.cc`
-// - a leader that removes itself leads without counting itself, and steps down once the change is
-//   committed; until then it may also campaign: thesis 4.2.2: `leader.cc`, `election.cc`
-// - leadership transfer: thesis 3.10: `transfer.cc`
-// - linearizable reads, confirmed by one round of heartbeats: thesis 6.4: `read_index.cc`,
-//   `reads.cc`
-// - damaged logs and lost votes: our own: `follower.cc`, `election.cc`
+// Each rule names its source where it is implemented. The rules for damaged logs and lost votes
+// (`follower.cc`, `election.cc`) are our own.
 //
 // Decisions:
 // - `ready()` creates appends and read rounds, not the call that makes them due. So everything that
@@ -44,8 +15,6 @@
 //   never commits an entry that it has not saved.
 // - A learner votes when asked. Candidates ask the voters of their own configuration, which may be
 //   newer than the learner's. If the learner did not answer, its promotion could block an election.
-// - A leader that appended its own removal may still campaign until the removal is committed
-//   (thesis 4.2.2). Its successor may have an older log.
 // - A rejection may lower a follower's match. A follower that restarted with a damaged log reports
 //   what is left. A leader that insisted on an earlier acknowledgement would never send the lost
 //   entries again.
@@ -54,15 +23,9 @@
 //   heartbeat.
 // - Committed entries are never removed. A follower ignores an append that would do so. No correct
 //   leader sends one, and the committed entries help to find out what went wrong.
-// - A damaged log may follow but not vote. A log that lost entries which it may have acknowledged
-//   can still receive entries. But the node neither votes nor campaigns until its log matches a
-//   leader's up to the last lost entry. Committed entries survive, because every election meanwhile
-//   needs a majority without this node. When the disk lost the vote itself, it may also have lost
-//   the term. The node then only follows, and counts in no majority (`Message::force` of its
-//   replies), until the driver has learned from all others what it can have promised
-//   (`Core::regain_vote`).
-// - The numbers of forwarded reads begin at random, so that a late answer to a read from before a
-//   restart matches no read after it.
+// - A damaged log may follow but not vote (Restored::distrusted_up_to). Committed entries survive,
+//   because every election meanwhile needs a majority without this node. A node that lost its vote
+//   says by `Message::force` of its replies that it counts in no majority.
 #pragma once
 
 #include <map>

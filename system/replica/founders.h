@@ -25,17 +25,9 @@
 // are away. Nothing does if it has got a copy of that time.
 //
 // Decisions:
-// - Distrust. A member that lost entries may have confirmed them, and a leader may have counted
-//   that towards a majority. If the member now voted for a candidate without them, committed
-//   entries would be overwritten (Alagappan et al., "Protocol-Aware Recovery for Consensus-Based
-//   Storage", FAST 2018). It still stores entries. While there is no leader it asks all voters how
-//   far their logs go, and then votes for a log that is as good.
-// - A lost vote also means a lost term, and that is worse: in a lower term the member would confirm
-//   entries to a leader that its own lost vote helped to replace. So it tells leaders not to count
-//   it at all; it would not be enough that it does not vote. It counts again once all others have
-//   told their terms.
-// - Bootstrap needs every initial voter, because an empty folder looks the same before the first
-//   start and after a lost disk.
+// - A member that lost entries or its vote is distrusted (log.h says why). While there is no
+//   leader, one that lost entries asks all voters how far their logs go, and then votes for a log
+//   that is as good.
 // - A member that lost entries reports it in its heartbeat replies (`system/raft`), so that a
 //   leader without new entries sends the missing ones. Otherwise a quiet cluster would continue
 //   with a voter that must not vote.

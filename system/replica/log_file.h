@@ -11,10 +11,8 @@
 //
 // Errors everywhere: store::Error.
 //
-// `log-1` and `log-2` hold records, each of them twice. `log-head` has a second copy of the head
-// (term, vote, and what the log holds). It is written after each record, and synced when a change
-// concerns more than entries. `log-checkpoint` is what this member sends to others, and
-// `log-arriving` what others send to it; both are empty most of the time.
+// These files are `log-1` and `log-2`. `log-head` has a second copy of the head (term, vote, and
+// what the log holds).
 //
 // Decisions:
 // - Checksums form a chain, and a lost write drops the whole log. It leaves the old record, which
@@ -24,8 +22,8 @@
 //   (`compact_every`), and a leader sends it again.
 // - The log is two plain files, not a database. A database writes a dozen pages and syncs four
 //   times for each change. Entries are only ever added, and read once, at start.
-// - Records are written twice, with one sync, at places that no damaged sector has in common. One
-//   copy with a second file would need two syncs, and syncs are what an entry costs.
+// - Both copies of a record are in one file. A second file would need a second sync, and syncs are
+//   what an entry costs.
 // - The head has a copy in a file of its own, because the vote has none on any other node. The copy
 //   is written when the record is on the disk, so it never knows of a record that a crash has torn.
 #pragma once

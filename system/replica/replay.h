@@ -1,23 +1,12 @@
 // Follows the records of a log in their order and says which entries they leave.
 //
-// What a start may find on the disk, and what follows:
-// - everything matches its checksum: the replica continues
-// - one copy of a record does not match its checksum: the other one is used
-// - no copy of the last record matches, and the copy of the head does not know of it: a crash has
-//   torn a write that nobody relies on; it is cut off
-// - no copy of an earlier record matches, where its entries are still needed: the process does not
-//   start, because the disk may return the right bytes later
+// What a start may find on the disk, and what follows, beyond the torn, damaged and lost records
+// and files of log.h and the copies of founders.h:
 // - the copy of the head is unreadable or old: the head in the last record is used
-// - there is nothing where the copy of the head knows of a record: its write was lost: all entries
-//   are dropped. The member is distrusted up to the old last index; this is stored durably until a
-//   leader has filled the gap
-// - the files are gone, but the state machine has applied entries: term and vote are lost, and the
-//   member is distrusted until all others have told their terms and how far their logs go
-//   (`founders.h`)
+// - an earlier record is damaged: that is an error only where its entries are still needed
+// - a write was lost: the member is distrusted up to the old last index
 // - everything is gone: it asks the others whether the service is new. If not, term and vote are
 //   lost
-// - the service says that the disk is a copy: the entries stay, and the member is distrusted until
-//   all voters have told how far they are
 // - the state machine is ahead of every index that the log knows: it is distrusted like a copy
 // - the state machine is behind the log's beginning: the state was lost. It is built again from
 //   `log-past-N`. If these are not whole, the log is dropped too, the member is distrusted up to

@@ -8,18 +8,14 @@
 // (raft::Restored::distrusted_up_to).
 //
 // Guarantees:
-// - A proposal that is `committed` is applied here, durable on a majority, and stays. `not_leader`
-//   means that it will never be committed, and `unknown` that another leader decides.
-// - After `wait_linearizable` the local state has every write that was acknowledged anywhere before
-//   the call, on leaders, followers and learners.
+// - A proposal that is `committed` is durable on a majority, and stays.
+// - `wait_linearizable` works on leaders, followers and learners.
 // - One task handles everything that arrived while the disk was busy, so those messages and
 //   proposals share one transaction of the log and, on the followers, one append.
 //
 // Limits:
-// - A disk that was reset as a whole to an earlier state (a restored backup, an fsync that lied
-//   before a power loss) looks sound, unless the service knows it (`is_copy`), or what the state
-//   machine has made durable is ahead of it. Such a member must come back under another id, because
-//   it may have voted.
+// - A disk that was reset as a whole to an earlier state may look sound (log.h), unless the service
+//   knows it (`is_copy`). Such a member must come back under another id, because it may have voted.
 // - An empty disk of a member that was added later looks like that of a new member, too.
 // - After a power loss, a last record with entries alone looks like one that the crash has torn if
 //   both of its copies are damaged, or if the disk has confirmed it and lost it.
@@ -31,8 +27,6 @@
 //   deletes the files automatically.
 // - While a member installs a checkpoint it does nothing else: for books of a gigabyte that takes
 //   minutes on a slow disk.
-// - Members' endpoints are fixed at start; a configuration may only name members of that list.
-// - A proposal has at most 1 MiB.
 #pragma once
 
 #include <cstdint>

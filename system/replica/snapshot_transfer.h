@@ -3,11 +3,10 @@
 // of bytes that it has already, and the last when it has installed the state (arrival.h).
 //
 // Decisions:
-// - A checkpoint is written a little at a time, and pages that change meanwhile are written to it
-//   as well, so the leader goes on. The log keeps what follows a checkpoint until a minute after
-//   its last use, and longer for a large one. A transfer that broke off is retried within 10
-//   seconds and goes on where it stopped, also after a restart of the receiver. A checkpoint that
-//   was sent whole twice, and not installed, may be damaged; the leader writes another one.
+// - A checkpoint is written a little at a time (store/gradual_copy.h), so the leader goes on. The
+//   log keeps what follows a checkpoint until a minute after its last use, and longer for a large
+//   one. A transfer that broke off is retried within 10 seconds. A checkpoint that was sent whole
+//   twice, and not installed, may be damaged; the leader writes another one.
 // - A snapshot is installed in three durable steps: the mark into the log's head, the state, the
 //   log's reset. The state machine's own transaction is the moment at which the snapshot takes
 //   effect: its applied index tells at the next start whether a crash came before or after it. The

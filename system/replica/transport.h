@@ -8,8 +8,7 @@
 //   persist comes before send for everybody. It costs the leader's own sync per commit, but there
 //   is only one order to reason about.
 // - Frames have a checksum of their own; TCP's misses some damage.
-// - Small appends and a small queue (64 KiB, 512 KiB) so that heartbeats are not late behind data
-//   on a slow link; snapshots have their own connection.
+// - The queue is small (512 KiB), so that heartbeats are not late behind data on a slow link.
 #pragma once
 
 #include <cstdint>

@@ -1,7 +1,7 @@
 // JSON encoding of structs described with Boost.Describe: described once, encoded
 // in member order. Decoding is strict: a missing or unknown member, or a value of
 // another type, is an error that names the member. nlohmann::ordered_json keeps
-// the order, so equal values have equal bytes.
+// the order, so equal values have equal bytes and may enter a digest.
 //
 // A struct that has grown says by `kFirstMembers` how many members its first release had. The later
 // ones are written only if they differ from their default, and may be missing. So what does not use
@@ -12,12 +12,10 @@
 //   point.
 //
 // Decisions:
-// - Structs are described once. Members are encoded in the order in which they are declared, so
-//   equal values have equal bytes and may enter a digest.
 // - There are two encodings. Clients and people get JSON. Log entries, calls between servers and
 //   digests are packed, because the names of the members would cost more than the members.
-// - Unknown and missing members are errors in what users send: it is safer to refuse a message than
-//   to understand half of it. Between servers, whose releases may differ, structs can grow.
+// - Decoding is strict because it is safer to refuse a user's message than to understand half of
+//   it. Between servers, whose releases may differ, structs can grow.
 #pragma once
 
 #include <boost/describe.hpp>

@@ -3,10 +3,8 @@
 // The clients of HTTP and of frames send how long they wait for the answer, and the servers hand
 // that to the handler as a deadline.
 //
-// - After an error of a call nobody knows whether the server acted, unless nothing was sent.
-//   Callers need an idempotency key; `system/traffic` decides whom to ask next.
-// - A server that drains waits for the client to close (`linger`). Otherwise the end of the process
-//   could overtake the last answer on its way.
+// After an error of a call nobody knows whether the server acted, unless nothing was sent. Callers
+// need an idempotency key; `system/traffic` decides whom to ask next.
 #pragma once
 
 #include <cstdint>

@@ -1,9 +1,7 @@
 // A JavaScript file in an engine of its own (Duktape, which knows ECMAScript 5). It is
 // deterministic: the engine has neither a clock nor random numbers.
 //
-// Limits:
-// The engine knows ECMAScript 5. Functions take and return texts, whole numbers below 2^53, lists,
-// and structs described with Boost.Describe (`values.h`). A member that a returned object does not
+// Limits: whole numbers must be below 2^53 (`values.h`). A member that a returned object does not
 // have keeps the value that the struct gives it.
 #pragma once
 

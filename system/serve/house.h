@@ -1,16 +1,13 @@
 // The servers of a lottery that run in this process: each on an Env of its own, with its files in a
 // folder of its own. All of them, or some, with the others in other processes (plan.h). Those that
 // write to a disk for each change (ledger, bank, auditor) have a thread each, so that nobody else
-// waits for that disk. As on machines of their own, a server knows the others by messages only.
+// waits for that disk. As on machines of their own, and as in the simulation, a server knows the
+// others by messages only.
 //
 // Decisions:
 // - A purchase that comes alone costs more than three syncs. The reservation, the intent to pay and
 //   the bank's answer need one each, before the next can begin. Receipt, settlement, books and
 //   auditor come on top.
-// - The ledger, the bank and the auditor have a thread each, because they wait for a disk at every
-//   change. Everybody who only looks, or waits for somebody else, would wait with them. They know
-//   other servers by messages only, as on machines of their own, which is also how the simulation
-//   runs them.
 // - A server that fails ends the process. In the simulation the machine would start it again; here
 //   the init system does, and every server continues from its disk.
 // - Servers end in the order edge, app, ledger, so that everybody gets the answers that they wait

@@ -13,16 +13,14 @@
 // medium lost goes undetected (page_checksum.h). SQLite's first read of the header, before it has a
 // lock, is not checked; SQLite reads the page again, checked, before it relies on it.
 //
-// A read returns only a page that was once written to that place. Otherwise it fails with
-// `SQLITE_IOERR_DATA`, and the message names the page. The last 8 bytes of each page hold XXH3-64
-// of the other 1016 and the page's number.
+// A read returns only a page that was once written to that place. Otherwise the error names the
+// page.
 //
 // Which damage is detected:
 // - flipped bits, at rest or on the way: always, when the page is read
 // - torn write of a page, half a page lost or misdirected: unless an older version of the page
 //   results
 // - a page written to another page's place: where it landed, but not where it is missing
-// - a page that was never written, the older one still there: no
 // - a flipped bit in a journal that is played back: always; flips in its magic and its number of
 //   records are repaired
 // - a free leaf that is damaged: does not matter; overwritten at the next start
@@ -32,17 +30,13 @@
 // (sometimes), the reference of the properties, or another replica's `content_hash`.
 //
 // Decisions:
-// - The VFS fixes the page size, not the file. SQLite's own checksum VFS reads from the file's
-//   header whether to check, so a flipped bit there switches the checks off. Here nothing in the
-//   file can.
-// - The journal has checksums too. SQLite's checksum of a page image samples every 200th byte, and
-//   a mismatch ends the playback quietly, as a torn end would. The journal's header has no checksum
-//   at all. Both are made for journals that a crash tore. A rotten bit would be played back and get
-//   a valid checksum in the database. The checksum of a header is written before the sync that
-//   precedes its magic. So a header with magic and a wrong checksum is damage, never the result of
-//   a power loss.
-// - The VFS is registered only during `sqlite3_open_v2`. If it stayed in SQLite's list, it would
-//   become the default when the VFS of a simulated world is removed, and would outlive that world.
+// - SQLite's own checksum VFS reads from the file's header whether to check, so a flipped bit there
+//   switches the checks off.
+// - The checksum of a journal's header is written before the sync that precedes its magic. So a
+//   header with magic and a wrong checksum is damage, never the result of a power loss. SQLite's
+//   own checksum would not do: a mismatch ends the playback quietly, as a torn end would.
+// - If the VFS stayed in SQLite's list, it would become the default when the VFS of a simulated
+//   world is removed, and would outlive that world.
 // - Gaps are filled with valid pages. SQLite does not write pages that a transaction took and gave
 //   back, so the file would have zeros there. A lost extent also reads as zeros, so a page of zeros
 //   without a checksum must count as damage.

@@ -4,18 +4,13 @@
 // caller cannot mend locally. A service catches it where it decides to stop
 // (env::Env::fail_stop); nothing goes on after a failed commit.
 //
-// A committed transaction survives a power loss if the disk keeps what it synced:
-// `journal_mode=TRUNCATE`, `synchronous=FULL`, `locking_mode=EXCLUSIVE`, 1024-byte pages. The VFS
-// named in `env::DatabaseFile` decides which disk that is.
+// A committed transaction survives a power loss if the disk keeps what it synced. The VFS named in
+// `env::DatabaseFile` decides which disk that is.
 //
 // Limits:
 // - The text of a statement is its cache key; do not build texts from values.
-// - One use of the same text at a time: a nested use would reset the outer one.
-// - Files with another page size or without room for checksums are refused, not converted. No
-//   `VACUUM`, no `ATTACH`, no memory-mapped I/O.
-// - The header is read once before SQLite has a lock, and that read is not checked: the playback of
-//   a journal may be about to repair the page. SQLite reads page 1 again, checked, before it acts
-//   on any of it.
+// - Files with another page size or without room for checksums are refused, not converted.
+//   checked_vfs.h has further limits.
 // - A page that lies in SQLite's cache (2 MB) is not read again: damage on the disk is noticed
 //   later.
 //

@@ -3,12 +3,8 @@
 //
 // Other folders use Database::replace_with, Database::prepare_content and Database::begin_with.
 //
-// `replace_with()` takes over the content of a file in one transaction, after it has verified every
-// checksum and run `PRAGMA integrity_check`: a crash at any call leaves the old or the new content.
-// A file of unknown origin is either refused or a valid database. `begin_with()` gives an empty
-// database the content that `prepare_content()` made once from SQL: new books of the ledger begin
-// like that, because it costs less than running the statements.
-//
+// - `replace_with` first verifies every checksum and runs `PRAGMA integrity_check`, so a file of
+//   unknown origin is either refused or a valid database.
 // - `replace_with` journals what it replaces, so it reads it: a database with a damaged page cannot
 //   be replaced in place. Remove the file and start from an empty one.
 // - Snapshots by `sqlite3_backup`, not `sqlite3_serialize` on the database itself: the latter puts

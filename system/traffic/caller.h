@@ -7,13 +7,11 @@
 // ledger have a time-out of their own.
 //
 // Decisions:
-// - Only a request that is harmless twice is repeated when a server may have executed it. The
-//   caller decides: for the edge that is what reads, and what has an idempotency key.
+// - The caller decides what is `repeatable`: for the edge that is what reads, and what has an
+//   idempotency key.
 // - A connection that the peer has closed is not used again, so the restart of a server is no
 //   unknown outcome for those who had a connection to it.
-// - A caller opens at most 64 connections to one server at a time, because hundreds of TLS
-//   handshakes that begin together all end too late. Further calls wait for up to half of their
-//   time.
+// - A call waits for up to half of its time to open a connection (kOpeningAtOnce).
 #pragma once
 
 #include <algorithm>

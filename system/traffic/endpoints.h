@@ -1,14 +1,10 @@
 // The servers that can do one job, and which to ask first.
 //
 // Decisions:
-// - Rendezvous hashing keeps a user with one server without a table, and moves the fewest users
-//   when a server comes or goes.
 // - Two choices, not the least loaded of all. Callers that all look for the least loaded server
 //   find the same one (Mitzenmacher, "The Power of Two Choices in Randomized Load Balancing",
 //   2001).
-// - A server that does not answer in time is not taken out. Most likely it has too much to do. Its
-//   users would go to the others, which would then have too much to do as well. The scenario
-//   `metastable` tests this.
+// - A server that does not answer in time is not taken out. The scenario `metastable` tests this.
 // - Health is checked only where it is unknown. A server that answers its calls is well.
 #pragma once
 

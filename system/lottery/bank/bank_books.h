@@ -12,8 +12,7 @@
 // that.
 //
 // A bank may also break its promise and forget a key at once. It then charges again when the
-// merchant asks again. The second charge appears in the settlement file, and the ledger puts the
-// money on the user's balance.
+// merchant asks again, and the second charge appears in the settlement file.
 //
 // Limits:
 // No partial captures, no disputes, no cancelling by key. It sends events only for calls that it

@@ -3,8 +3,7 @@
 // A machine boots in eight seconds, and a rush begins within one. So the planner looks ahead: it
 // takes what came at the same distance from the close of earlier draws, and how that grew with the
 // jackpot. The greater of the forecast and the present load counts, and more is added when there
-// never was such a jackpot. Servers go one at a time, after half a minute of calm, and never while
-// an edge is silent: who measures nothing must not conclude that nobody is there.
+// never was such a jackpot.
 #pragma once
 
 #include <cstdint>

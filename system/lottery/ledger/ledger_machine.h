@@ -1,13 +1,12 @@
 // The ledger as a replicated state machine: applies committed entries to the books, keeps their
 // replies for the proposer, and emits events.
 //
-// The log is what is durable; the books are a cache of it. They are committed after each of the
-// first 31 entries, and then after every 32nd. What a crash takes from them, the log has, and it is
-// applied again. So an entry costs a replica the syncs of its log only. The numbers of the entries
-// decide when the books are committed, not time or load: replicas with the same history then write
-// the same pages, which S10 compares. The first entries are committed one by one because only the
-// books show that a replica whose log is gone may have voted. A leader that sends a snapshot and a
-// service that ends in order commit as well.
+// The books are a cache of the log, so an entry costs a replica the syncs of its log only. They are
+// committed after each of the first 31 entries, and then after every 32nd; what a crash takes from
+// them is applied again. The numbers of the entries decide, not time or load: replicas with the
+// same history then write the same pages, which S10 compares. The first entries are committed one
+// by one because only the books show that a replica whose log is gone may have voted. A leader that
+// sends a snapshot and a service that ends in order commit as well.
 #pragma once
 
 #include <cstdint>

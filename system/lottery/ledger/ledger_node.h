@@ -8,16 +8,13 @@
 // the caller finds out by repeating the command with the same key.
 //
 // Decisions:
-// - Two entries may be in flight; a third and later ones must be full. Under load, commands gather
-//   while they wait, so that a commit, a message and a read of the accounts serve more of them. A
-//   single request of a user never waits on an idle ledger. Up to eight full entries (256 commands)
-//   may be in flight, so that a distant quorum does not limit the rate. When more than a thousand
-//   commands come in a second, each waits up to 10 ms for others, because a sync costs more than
-//   the wait.
-// - Some commands wait for the next entry, up to 300 ms: carts, plans, rows of the settlement file,
-//   receipts, the ends of holds and the like. Nobody who buys or has won waits for them. Alone they
-//   would make many entries, and an entry costs each replica as much as several commands. Callers
-//   send them in calls of their own, so that they do not hold up a purchase.
+// - Commands gather under load (kBatchesInFlight, kBusyWait), so that a commit, a message and a
+//   read of the accounts serve more of them. A single request of a user never waits on an idle
+//   ledger. More entries may be in flight if they are full, so that a distant quorum does not limit
+//   the rate.
+// - Commands that can_wait() wait for the next entry, because an entry costs each replica as much
+//   as several commands. Callers send them in calls of their own, so that they do not hold up a
+//   purchase.
 #pragma once
 
 #include <deque>

@@ -15,9 +15,8 @@
 //   SHA-256, computed by libcrypto.
 // - A seed serves one draw. Two draws with one commitment would have related numbers, and the
 //   second draw's would be known when the first one's are published.
-// - A repeated command succeeds again, without effect: a session's same version with the same data,
-//   a plan, a change of a draw, a seal. The caller may have lost the first reply, and should not
-//   have to find out what happened.
+// - A repeated command succeeds again, without effect, because the caller may have lost the first
+//   reply, and should not have to find out what happened.
 #pragma once
 
 #include <optional>

@@ -6,13 +6,12 @@
 // only through the bank. So a purchase that is given up while CHARGING stays ABANDONING until the
 // bank's answer is definite.
 //
-// A purchase keeps the conditions under which it was held. A change of the draw applies only to
-// later holds: it changes neither the price of a purchase nor its right to the tickets. Confirming
-// a purchase only requires that it is still CHARGING: a hold is pending if and only if its purchase
-// is HELD or CHARGING, and CloseDraws and Cancel take a purchase out of CHARGING in the entry that
-// ends the sale. Whether a paid purchase is in the draw follows from the places of two entries in
-// the log, never from a clock. A further check of the draw's state and of the transfer would only
-// hide a broken first check.
+// A change of the draw applies only to later holds: it changes neither the price of a purchase nor
+// its right to the tickets. Confirming a purchase only requires that it is still CHARGING: a hold
+// is pending if and only if its purchase is HELD or CHARGING, and CloseDraws and Cancel take a
+// purchase out of CHARGING in the entry that ends the sale. Whether a paid purchase is in the draw
+// follows from the places of two entries in the log, never from a clock. A further check of the
+// draw's state and of the transfer would only hide a broken first check.
 #pragma once
 
 #include <optional>
