@@ -1,19 +1,9 @@
 // Describes what went wrong in a run, and finds its cause, which is what failures of the same bug
 // have in common. One bug should give one cause, however many seeds meet it.
 //
-// A finding is a set of failures with the same cause. A cause has four parts:
-// - kind: `safety_violated`, `liveness_violated`, `aborted` (a process of the system under test
-//   aborted inside the simulation), `crashed` (the process of the run ended without a result),
-//   `hung` or `non_determinism`;
-// - property: the one that was violated first;
-// - place: the host that aborted, without its number; the program counter of a crash; or the
-//   summary of a sanitizer;
-// - shape: the first 80 bytes of the message, in which words with a digit, quoted texts and JSON
-//   values are replaced by `#`, and several `#` in a row by one.
-//
-// The smallest run represents the finding, and its trace is kept. That is the run with the fewest
-// events, and among equals the first by scenario and seed. So the result does not depend on the
-// order in which runs end, even after a merge.
+// A finding is a set of failures with the same cause (rows.h says which run represents it). The
+// property of a cause is the one that was violated first. Its place is the host that aborted,
+// without its number; the program counter of a crash; or the summary of a sanitizer.
 #pragma once
 
 #include <compare>

@@ -9,7 +9,6 @@
 //
 // Decisions:
 // - A fork for each run costs almost nothing, and no run can affect the next one.
-// - Repeated runs are not forks, because forks of one process have the same addresses.
 //
 // Limits:
 // - Workers end with `_exit`, so memory leaks are not reported. `tests/matrix` reports them.
