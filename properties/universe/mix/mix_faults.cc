@@ -11,10 +11,8 @@ namespace properties {
 // The swarm picks from all calls, for some seconds. Here some fail throughout.
 void Mixer::mix_calls() {
   if (s_.players > 0 && chance("API", 40)) {
-    faults::Fault& fault = add_fault(faults::Kind::setting, 0, s_.duration_s * 1000,
-                                     servers(s_.has_registry_at_apps ? "app-" : "edge-"));
-    fault.name = kApiFails;
-    fault.value = between("API", 20'000, 120'000);
+    add_setting(kApiFails, between("API", 20'000, 120'000), 0, s_.duration_s * 1000,
+                servers(s_.has_registry_at_apps ? "app-" : "edge-"));
   }
   const std::vector<faults::CallTarget> all = money_calls_of(s_);
   for (std::size_t group = 0; group < all.size(); ++group) {
@@ -22,11 +20,9 @@ void Mixer::mix_calls() {
     std::vector<std::string> calls = all[group].calls;
     std::erase_if(calls, [&](const std::string& call) { return chance(name + call, 50); });
     if (!calls.empty() && chance(name, 25)) {
-      faults::Fault& fault = add_fault(faults::Kind::call_error, failures_from_ms(),
-                                       s_.duration_s * 1000 - failures_from_ms(), all[group].hosts);
-      fault.calls = calls;
+      faults::Fault& fault = fail_calls(faults::Kind::call_error, calls, between(name, 200, 700),
+                                        failures_from_ms(), all[group].hosts);
       fault.then = chance(name + " then", 50) ? all[group].calls : std::vector<std::string>();
-      fault.value = between(name, 200, 700);
       fault.variant = between(name + " loses", faults::kLosesAnswer, faults::kLosesRequest);
       fault.stall_ms = chance(name + " stall", 25) ? between(name + " stall", 1, 9000) : 0;
     }
@@ -38,26 +34,18 @@ void Mixer::mix_doubts() {
   // error.
   if (s_.size.payments && chance("shaky gateway", 20)) {
     constexpr std::int64_t kFrom_ms = 30'000;
-    for (const auto& [name, ppm] :
-         {std::pair("payments.gateway_ppm", 400'000), {"payments.again_ppm", 900'000}}) {
-      faults::Fault& fault =
-          add_fault(faults::Kind::setting, kFrom_ms, s_.duration_s * 1000 - kFrom_ms, {"payments"});
-      fault.name = name;
-      fault.value = ppm;
-    }
+    const std::int64_t for_ms = s_.duration_s * 1000 - kFrom_ms;
+    add_setting("payments.gateway_ppm", 400'000, kFrom_ms, for_ms, {"payments"});
+    add_setting("payments.again_ppm", 900'000, kFrom_ms, for_ms, {"payments"});
   }
   // Nothing tells the outcome of a payout until its key is forgotten, and staff step in.
   if (s_.size.payments && s_.duration_s > 100 && chance("payouts in doubt", 60)) {
     constexpr std::int64_t kFrom_ms = 36'000;
-    const std::int64_t for_ms = s_.duration_s * 1000 - kFrom_ms;
     s_.provider_keys_kept_s = 40;
     const auto lose = [&](std::vector<std::string> hosts, const char* call, std::int64_t permille,
                           std::int64_t what) {
-      faults::Fault& fault =
-          add_fault(faults::Kind::call_error, kFrom_ms, for_ms, std::move(hosts));
-      fault.calls = {call};
-      fault.value = permille;
-      fault.variant = what;
+      fail_calls(faults::Kind::call_error, {call}, permille, kFrom_ms, std::move(hosts)).variant =
+          what;
     };
     lose({"payments"}, "POST *-events", 1000, faults::kLosesRequest);
     lose(servers("app-"), "GET /v1/balance_transactions", 1000, faults::kLosesRequest);
@@ -75,35 +63,30 @@ void Mixer::mix_bad_days() {
               {s_.size.payments && chance("late provider", 50) ? "payments" : "bank"});
   }
   if (s_.size.payments && chance("rate limit", 12)) {
-    faults::Fault& fault = add_fault(faults::Kind::setting, between("rate limit", 2000, 25'000),
-                                     between("rate limit lasts", 4000, 12'000), {"payments"});
-    fault.name = "payments.refuse_ppm";
-    fault.value = 950'000;
+    add_setting("payments.refuse_ppm", 950'000, between("rate limit", 2000, 25'000),
+                between("rate limit lasts", 4000, 12'000), {"payments"});
   }
   if ((!s_.has_limits && s_.clerks == 0) || !chance("reconciliation", 60)) {
     return;
   }
-  constexpr std::array kCalls{"read matters",
-                              "read money",
-                              "read provider",
-                              "propose record_stray",
-                              "propose settle_stray",
-                              "propose confirm_restore",
-                              "GET /v1/transfers*",
-                              "GET /v1/checkout/*",
-                              "POST */expire",
-                              "* /v1/refunds*",
-                              "propose record_movement",
-                              "read session",
-                              "read conduct",
-                              "propose session_put"};
-  std::vector<std::string> calls(kCalls.begin(), kCalls.end());
+  std::vector<std::string> calls{"read matters",
+                                 "read money",
+                                 "read provider",
+                                 "propose record_stray",
+                                 "propose settle_stray",
+                                 "propose confirm_restore",
+                                 "GET /v1/transfers*",
+                                 "GET /v1/checkout/*",
+                                 "POST */expire",
+                                 "* /v1/refunds*",
+                                 "propose record_movement",
+                                 "read session",
+                                 "read conduct",
+                                 "propose session_put"};
   std::erase_if(calls, [&](const std::string& call) { return chance("spared " + call, 75); });
   if (!calls.empty()) {
-    faults::Fault& fault =
-        add_fault(faults::Kind::call_error, 0, s_.duration_s * 1000, servers("app-"));
-    fault.calls = calls;
-    fault.value = between("reconciliation", 300, 900);
+    faults::Fault& fault = fail_calls(faults::Kind::call_error, calls,
+                                      between("reconciliation", 300, 900), 0, servers("app-"));
     fault.variant = between("reconciliation loses", faults::kLosesAnswer, faults::kLosesRequest);
   }
 }
@@ -124,10 +107,8 @@ void Mixer::mix_moods() {
                             site.role == lottery::Role::payments || name.starts_with("worker.");
       const std::int64_t from_ms = lets_pass ? 0 : failures_from_ms();
       if (may_last && chance(name, lets_pass ? 50 : from_ms > 0 ? 30 : 15)) {
-        faults::Fault& fault =
-            add_fault(faults::Kind::setting, from_ms, s_.duration_s * 1000 - from_ms, {site.name});
-        fault.name = name;
-        fault.value = between(name, way.low, lets_pass ? way.high : (way.low + way.high) / 2);
+        add_setting(name, between(name, way.low, lets_pass ? way.high : (way.low + way.high) / 2),
+                    from_ms, s_.duration_s * 1000 - from_ms, {site.name});
       }
     }
   }
@@ -164,13 +145,9 @@ void Mixer::mix_folders() {
                                              ? voters()
                                              : std::vector{a_voter("folder of")};
   const std::int64_t at_ms = between("folder at", 0, chance("new folder", 15) ? 1000 : 45'000);
-  faults::Fault& setting = add_fault(faults::Kind::setting, at_ms, 1500, hosts);
-  setting.name = mishap;
-  setting.value = 1;
+  add_setting(mishap, 1, at_ms, 1500, hosts);
   if (hosts.size() == 1 && chance("second mishap", 40)) {
-    faults::Fault second = setting;
-    second.name = mishap == kDatabaseDeleted ? kHistoryDeleted : kFolderMoved;
-    s_.faults.push_back(second);
+    add_setting(mishap == kDatabaseDeleted ? kHistoryDeleted : kFolderMoved, 1, at_ms, 1500, hosts);
   }
   add_fault(faults::Kind::crash, at_ms, 1000, hosts);
   if (mishap != kLogDowngraded && mishap != kLogFileDeleted && hosts.size() == 1 &&
@@ -204,8 +181,7 @@ void Mixer::mix_replica_faults() {
     slow.peers = others;
     slow.value = between("snapshot's speed", 30'000, 200'000);
     constexpr std::array kMeanwhile{disk_full, disk_full, reset, crash_leader, crash, clog};
-    const faults::Kind kind = kMeanwhile[static_cast<std::size_t>(
-        between("during the snapshot", 0, std::ssize(kMeanwhile) - 1))];
+    const faults::Kind kind = one_of("during the snapshot", kMeanwhile);
     const bool is_of_all = kind == crash_leader || (kind == disk_full && chance("all full", 50));
     faults::Fault& fault =
         add_fault(kind, back_ms + between("within the snapshot", -100, 2500),
@@ -219,9 +195,8 @@ void Mixer::mix_replica_faults() {
   for (std::int64_t left = chance("elections", 15) ? 12 : 0; left > 0; --left) {
     const std::string name = "election " + std::to_string(left);
     constexpr std::array kAimed{isolate_leader, isolate_leader, deafen_leader, pause_leader};
-    add_fault(kAimed[static_cast<std::size_t>(between(name, 0, std::ssize(kAimed) - 1))],
-              between("elections", 1000, 25'000), 3000, voters())
-        .after_ms = between(name + " after", 0, 200);
+    add_fault(one_of(name, kAimed), between("elections", 1000, 25'000), 3000, voters()).after_ms =
+        between(name + " after", 0, 200);
   }
 }
 
@@ -232,11 +207,7 @@ void Mixer::mix_snapshot_errors(const std::string& late, std::int64_t back_ms) {
   constexpr std::array kCalls{"truncate log-checkpoint", "write log-checkpoint",
                               "write log-arriving*"};
   const std::int64_t at_ms = back_ms + between("snapshot error at", 0, 4000);
-  faults::Fault& fault =
-      add_fault(faults::Kind::disk_error, at_ms, s_.duration_s * 1000 - at_ms, voters());
-  fault.calls = {
-      kCalls[static_cast<std::size_t>(between("snapshot error", 0, std::ssize(kCalls) - 1))]};
-  fault.value = 700;
+  fail_calls(faults::Kind::disk_error, {one_of("snapshot error", kCalls)}, 700, at_ms, voters());
   if (chance("restart in a snapshot", 40)) {
     add_fault(faults::Kind::crash, at_ms, 300, {late});
   }

@@ -2,6 +2,7 @@
 #pragma once
 
 #include <algorithm>
+#include <array>
 
 #include "properties/universe/scenario.h"
 #include "simnet/random.h"
@@ -46,6 +47,10 @@ class Mixer {
   bool chance(std::string_view name, std::uint64_t percent) const {
     return simnet::Random(key_.child(name).child("on")).ratio(percent, 100);
   }
+  template <class Value, std::size_t kCount>
+  Value one_of(std::string_view name, const std::array<Value, kCount>& values) const {
+    return values[static_cast<std::size_t>(between(name, 0, std::ssize(values) - 1))];
+  }
   // In `percent` of the seeds, the member becomes at least a number from `low` to `high`.
   void raise(std::int64_t& member, std::string_view name, std::uint64_t percent, std::int64_t low,
              std::int64_t high) const {
@@ -58,6 +63,21 @@ class Mixer {
     fault.at_ms = at_ms;
     fault.for_ms = for_ms;
     fault.hosts = std::move(hosts);
+    return fault;
+  }
+  void add_setting(std::string_view name, std::int64_t value, std::int64_t at_ms,
+                   std::int64_t for_ms, std::vector<std::string> hosts) {
+    faults::Fault& fault = add_fault(faults::Kind::setting, at_ms, for_ms, std::move(hosts));
+    fault.name = name;
+    fault.value = value;
+  }
+  // From `at_ms` to the end of the faults.
+  faults::Fault& fail_calls(faults::Kind kind, std::vector<std::string> calls,
+                            std::int64_t permille, std::int64_t at_ms,
+                            std::vector<std::string> hosts) {
+    faults::Fault& fault = add_fault(kind, at_ms, s_.duration_s * 1000 - at_ms, std::move(hosts));
+    fault.calls = std::move(calls);
+    fault.value = permille;
     return fault;
   }
 
