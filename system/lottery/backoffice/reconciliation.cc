@@ -35,7 +35,9 @@ PaymentView refund_of(const StrayView& charge) {
 
 }  // namespace
 
-env::awaitable<Reply> Reconciliation::propose(Command command) {
+template <class Wish>
+env::awaitable<Reply> Reconciliation::propose(Wish wish) {
+  Command command = std::move(wish);
   const env::Result<LedgerReply> reply = co_await ledger_.propose(std::move(command));
   co_return reply ? Reply(*reply) : no_answer();
 }
@@ -58,13 +60,11 @@ env::awaitable<std::optional<MattersView>> all_strays(LedgerClient* ledger) {
 
 env::awaitable<Reply> Reconciliation::record_and_settle(RecordStray row, SettleStray wish) {
   wish.movement = row.movement;
-  Command recording = std::move(row);
-  const Reply recorded = co_await propose(std::move(recording));
+  const Reply recorded = co_await propose(std::move(row));
   if (recorded.status != 200) {
     co_return recorded;
   }
-  Command settling = std::move(wish);
-  co_return co_await propose(std::move(settling));
+  co_return co_await propose(std::move(wish));
 }
 
 env::awaitable<Reply> Reconciliation::settle(SettleStray wish) {
@@ -81,8 +81,7 @@ env::awaitable<Reply> Reconciliation::settle(SettleStray wish) {
                                                        : credit_unless_refunded(*stray, wish);
     co_return co_await std::move(step);
   }
-  Command command = std::move(wish);
-  co_return co_await propose(std::move(command));
+  co_return co_await propose(std::move(wish));
 }
 
 env::awaitable<env::Result<LedgerReply>> Reconciliation::note(std::string id) {
@@ -104,8 +103,7 @@ env::awaitable<Reply> Reconciliation::settle_unlisted(SettleStray wish) {
     co_return found ? Reply(*found) : no_answer();
   }
   if (was_settled) {  // which changes nothing, but puts name and reason into the log
-    Command command = std::move(wish);
-    co_return co_await propose(std::move(command));
+    co_return co_await propose(std::move(wish));
   }
   const std::string data = rpc::decode_known<SessionView>(found->body).data;
   RecordStray row{wish.movement, "payout", "payout-" + wish.movement, "", std::atoll(data.c_str())};
@@ -147,8 +145,7 @@ env::awaitable<Reply> Reconciliation::credit_unless_refunded(StrayView charge, S
       co_return claimed;
     }
   }
-  Command command = std::move(wish);
-  co_return co_await propose(std::move(command));
+  co_return co_await propose(std::move(wish));
 }
 
 // The provider refunds a charge once, so each try may have a key of its own. The refund is booked
@@ -189,8 +186,7 @@ env::awaitable<Reply> Reconciliation::refund_and_settle(StrayView charge, Settle
       }
     }
   }
-  Command command = std::move(wish);
-  co_return co_await propose(std::move(command));
+  co_return co_await propose(std::move(wish));
 }
 
 // Whether a charge of the books has this intent, so that it has bought a ticket or is refunded
@@ -308,8 +304,7 @@ env::awaitable<Reply> Reconciliation::settle_lost(std::vector<StrayView> strays,
        : stray.kind == "charge" ? done.charges_refunded
                                 : done.refunds_booked);
   }
-  Command command = std::move(wish);
-  const Reply reply = co_await propose(std::move(command));
+  const Reply reply = co_await propose(std::move(wish));
   co_return reply.status == 200 ? reply_with(200, done) : reply;
 }
 

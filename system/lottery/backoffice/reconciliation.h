@@ -54,7 +54,8 @@ class Reconciliation {
   env::awaitable<Reply> claim(std::string movement, const char* way);
   env::awaitable<env::Result<LedgerReply>> note(std::string id);
   env::awaitable<Reply> record_and_settle(RecordStray row, SettleStray wish);
-  env::awaitable<Reply> propose(Command command);
+  template <class Wish>
+  env::awaitable<Reply> propose(Wish wish);
 
   env::Env& env_;
   LedgerClient& ledger_;
