@@ -56,8 +56,7 @@ Registry::Response Registry::pay_out(Asked asked, rpc::HttpRequest request) {
   }
   guard.destinations.insert(guard.destinations.begin(), destination);
   guard.destinations.resize(std::min(guard.destinations.size(), kDestinationsKept.get()));
-  const std::string mine = nonce();
-  const Accounts::Outcome kept = co_await Accounts::keep(asked.wish.name, guard, mine, asked.api);
+  const Accounts::Outcome kept = co_await keep(asked, guard);
   if (kept != Accounts::Outcome::done) {
     co_return not_now();
   }

@@ -236,8 +236,7 @@ Registry::Response Registry::prove(Asked asked, Guard* guard, std::int64_t* vers
   // Nobody learns whether a code was right until it is counted, so tries at once gain nothing.
   if (!guard->salt.empty() && !wish.code.empty()) {
     count_code(*guard, is_right);
-    const std::string mine = nonce();
-    const Done kept = co_await Accounts::keep(wish.name, *guard, mine, asked.api);
+    const Done kept = co_await keep(asked, *guard);
     if (kept != Done::done) {
       co_return not_now();
     }
@@ -288,8 +287,7 @@ Registry::Response Registry::recover(Asked asked) {
   Done done = Done::done;
   if (unused != guard->codes.end()) {
     *unused = bound;
-    const std::string mine = nonce();
-    done = co_await Accounts::keep(wish.name, *guard, mine, asked.api);
+    done = co_await keep(asked, *guard);
     ++guard->version;
   }
   if (std::erase(guard->codes, bound) == 0) {
@@ -340,8 +338,7 @@ Registry::Response Registry::shut_out_old_password(Asked asked, std::int64_t ver
       std::erase_if(guard->codes, [&wanted](const std::string& code) {
         return std::ranges::count(wanted.codes, code) == 0;
       });
-      const std::string mine = nonce();
-      stored = co_await Accounts::keep(asked.wish.name, *guard, mine, asked.api);
+      stored = co_await keep(asked, *guard);
     }
   }
   const rpc::HttpResponse outcome = co_await begin_anew(asked, version, !wanted.salt.empty());
@@ -423,8 +420,7 @@ Registry::Response Registry::change(Asked asked) {
           "This is not the code for this key. Please add the key to your app again.");
     }
   }
-  const std::string mine = nonce();
-  const Done stored = co_await Accounts::keep(wish.name, guard, mine, asked.api);
+  const Done stored = co_await keep(asked, guard);
   if (stored == Done::done && asked.deed == "password") {
     const Done changed =
         co_await accounts_.change(wish.name, wish.new_password, version, asked.api);

@@ -110,6 +110,9 @@ class Registry {
   // Whether it is the code of a step near now that is later than all that he has used.
   bool takes_code(const AccountWish& wish, Guard& guard) const;
   void count_code(Guard& guard, bool is_right) const;
+  env::awaitable<Accounts::Outcome> keep(const Asked& asked, const Guard& guard) {
+    return Accounts::keep(asked.wish.name, guard, nonce(), asked.api);
+  }
   // first_codes.cc
   std::vector<std::string> add_first_codes(const std::string& name, Guard& guard) const;
   env::awaitable<void> make_first_codes(Asked asked);
