@@ -26,14 +26,14 @@ bool is_partly_done(const rpc::HttpResponse& response) {
 
 using rpc::Json;
 
-Website::Response Website::ask_registry(Visit* visit, std::string deed) {
+Website::Response Website::ask_registry(Visit* visit, std::string_view deed) {
   const Fields fields = deed == "guard" || deed == "first-codes"
                             ? Fields()
                             : visit->fields;  // which may have been refused
   const AccountWish wish{field(fields, "name"), field(fields, "password"),
                          field(fields, "new_password"), field(fields, "code"),
                          field(fields, "salt")};
-  return ask(visit, "POST", std::string(kAccountsPath) + deed, rpc::encode(wish));
+  return ask(visit, "POST", std::string(kAccountsPath).append(deed), rpc::encode(wish));
 }
 
 bool Website::may_try_a_password(const Visit& visit) {
@@ -72,8 +72,7 @@ Website::Response Website::sign_in(Visit* visit, std::string deed) {
 Website::Response Website::welcome(Visit* visit) {
   const std::string next =
       with_number("/", number_in(field(visit->fields, "number")).substr(0, kDigits));
-  std::string deed = "first-codes";
-  const rpc::HttpResponse first = co_await ask_registry(visit, std::move(deed));
+  const rpc::HttpResponse first = co_await ask_registry(visit, "first-codes");
   if (first.status >= 429) {
     co_return busy(*visit);
   }
@@ -108,8 +107,7 @@ Website::Response Website::sign_out(Visit* visit, std::string deed) {
 }
 
 Website::Response Website::security(Visit* visit, std::string message) {
-  std::string deed = "guard";
-  const rpc::HttpResponse guard = co_await ask_registry(visit, std::move(deed));
+  const rpc::HttpResponse guard = co_await ask_registry(visit, "guard");
   if (guard.status != 200) {  // 401: what the message is about has ended this sign-in
     co_return guard.status == 401 ? go_to("/sign-in", message) : busy(*visit);
   }
@@ -149,8 +147,7 @@ Website::Response Website::secure(Visit* visit, std::string deed) {
 }
 
 Website::Response Website::limits(Visit* visit) {
-  std::string target = "/v1/standing";
-  Json conduct = co_await look(visit, std::move(target));
+  Json conduct = co_await look(visit, "/v1/standing");
   if (!conduct.is_object()) {
     co_return busy(*visit);
   }

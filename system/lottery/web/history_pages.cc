@@ -48,7 +48,7 @@ env::awaitable<void> Website::add_results(Visit* visit, Json* history) {
       break;
     }
     std::string target = "/v1/results/" + draw;
-    const Json result = co_await look(visit, std::move(target));
+    const Json result = co_await look(visit, target);
     for (Json* const ticket : tickets) {
       add_result(*visit, result, *ticket);
     }
@@ -59,9 +59,9 @@ env::awaitable<void> Website::add_results(Visit* visit, Json* history) {
 // else be in neither.
 Website::Response Website::account(Visit* visit) {
   std::string target = "/v1/purchases";
-  Json under_way = co_await look(visit, std::move(target));
+  Json under_way = co_await look(visit, target);
   target = "/v1/history";
-  Json history = co_await look(visit, std::move(target));
+  Json history = co_await look(visit, target);
   if (!visit->balance.is_object() || !history.is_object()) {
     co_return problem(*visit, 503, "Your account cannot be read now. Please try again");
   }
@@ -70,7 +70,7 @@ Website::Response Website::account(Visit* visit) {
   }
   co_await add_results(visit, &history);
   target = "/v1/standing";
-  Json conduct = co_await look(visit, std::move(target));
+  Json conduct = co_await look(visit, target);
   Json view{{"page", "account"},
             {"under_way", std::move(under_way)},
             {"conduct", std::move(conduct)},
@@ -82,7 +82,7 @@ Website::Response Website::account(Visit* visit) {
 
 Website::Response Website::history(Visit* visit, std::string earlier) {
   std::string target = "/v1/history/" + encoded(earlier);
-  Json history = co_await look(visit, std::move(target));
+  Json history = co_await look(visit, target);
   if (!history.is_object()) {
     co_return visit->is_incomplete ? busy(*visit) : problem(*visit, 404, "There is nothing here");
   }

@@ -168,7 +168,7 @@ Website::Response Website::act(Visit* visit, std::string path) {
 
 env::awaitable<std::string> Website::where_to_pay(Visit* visit, std::string purchase) {
   std::string target = "/v1/purchases/" + purchase + "/confirmation";
-  const Json view = co_await look(visit, std::move(target));
+  const Json view = co_await look(visit, target);
   const std::string url = view.is_object() ? view.value("url", "") : "";
   co_return url.starts_with(options_.payment_pages + "/") || url.starts_with("https://") ? url : "";
 }

@@ -33,13 +33,12 @@ Website::Response Website::several(Visit* visit) {
   const std::int64_t next = co_await next_on_sale(visit);
   for (std::int64_t number = next; number <= next + 1; ++number) {
     std::string target = "/v1/draws/" + draw_id(options_.calendar, number);
-    Json seen = co_await look(visit, std::move(target));
+    Json seen = co_await look(visit, target);
     if (seen.is_object() && seen.at("state") == "OPEN") {
       draws.push_back(std::move(seen));
     }
   }
-  std::string target = "/v1/history";
-  const Json rows = co_await look(visit, std::move(target));
+  const Json rows = co_await look(visit, "/v1/history");
   Json view{{"page", "several"},
             {"draws", std::move(draws)},
             {"key", new_key()},
@@ -49,8 +48,7 @@ Website::Response Website::several(Visit* visit) {
 }
 
 Website::Response Website::basket(Visit* visit) {
-  std::string target = "/v1/purchases";
-  Json under_way = co_await look(visit, std::move(target));
+  Json under_way = co_await look(visit, "/v1/purchases");
   if (!under_way.is_object()) {
     co_return busy(*visit);
   }
@@ -62,7 +60,7 @@ env::awaitable<std::int64_t> Website::next_on_sale(Visit* visit) {
   const std::int64_t first = next_draw(options_.calendar, env::to_unix_us(env_.wall_now()));
   for (std::int64_t next = first < closed_from_ ? first : std::max(first, closed_until_);; ++next) {
     std::string target = "/v1/draws/" + draw_id(options_.calendar, next);
-    const Json draw = co_await look(visit, std::move(target));
+    const Json draw = co_await look(visit, target);
     if (!draw.is_object() || draw.at("state") == "OPEN") {
       closed_from_ = first;
       closed_until_ = next;
@@ -72,8 +70,7 @@ env::awaitable<std::int64_t> Website::next_on_sale(Visit* visit) {
 }
 
 env::awaitable<bool> Website::are_sales_stopped(Visit* visit) {
-  std::string target = "/v1/sales";
-  const Json sales = co_await look(visit, std::move(target));
+  const Json sales = co_await look(visit, "/v1/sales");
   co_return sales.is_object() && sales.at("are_stopped") == true;
 }
 
@@ -85,8 +82,7 @@ Website::Response Website::home(Visit* visit) {
             {"number", number_in(field(visit->fields, "number")).substr(0, kDigits)},
             {"is_stopped", is_stopped}};
   if (!visit->user.empty()) {
-    std::string target = "/v1/purchases";
-    Json under_way = co_await look(visit, std::move(target));
+    Json under_way = co_await look(visit, "/v1/purchases");
     view["under_way"] = std::move(under_way);
   }
   Json draws = Json::array();
@@ -96,7 +92,7 @@ Website::Response Website::home(Visit* visit) {
     const std::string id = draw_id(calendar, number);
     const bool on_sale = number >= next;
     std::string target = (on_sale ? "/v1/draws/" : "/v1/results/") + id;
-    Json seen = co_await look(visit, std::move(target));
+    Json seen = co_await look(visit, target);
     if (seen.is_object() && !on_sale) {
       results.push_back(std::move(seen));
     } else if (seen.is_object() && seen.at("state") == "OPEN") {
@@ -128,7 +124,7 @@ Website::Response Website::purchase(Visit* visit, std::string id) {
   const std::string state = purchase.at("state").get<std::string>();
   if (state == "CONFIRMED") {
     std::string target = "/v1/results/" + purchase.at("draw").get<std::string>();
-    const Json result = co_await look(visit, std::move(target));
+    const Json result = co_await look(visit, target);
     add_result(*visit, result, purchase);
   }
   const std::string topic = "draw:" + purchase.at("draw").get<std::string>();
@@ -149,12 +145,12 @@ Website::Response Website::purchase(Visit* visit, std::string id) {
 
 Website::Response Website::draw(Visit* visit, std::string id) {
   std::string target = "/v1/draws/" + id;
-  Json draw = co_await look(visit, std::move(target));
+  Json draw = co_await look(visit, target);
   if (!draw.is_object()) {
     co_return visit->is_incomplete ? busy(*visit) : problem(*visit, 404, "There is no such draw");
   }
   target = "/v1/results/" + id;
-  Json result = co_await look(visit, std::move(target));
+  Json result = co_await look(visit, target);
   Json view{{"page", "draw"},
             {"draw", std::move(draw)},
             {"result", result.is_object() ? std::move(result) : Json::object()},

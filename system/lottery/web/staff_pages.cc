@@ -28,19 +28,18 @@ Website::Response Website::staff(Visit* visit) {
   Json view{{"page", "staff"}, {"matters", rpc::parse(matters.body)}, {"q", wanted}};
   view["matters_at_once"] = kMattersAtOnce.get();
   view["key"] = new_key();
-  std::string target = "/v1/standing";
-  Json own = co_await look(visit, std::move(target));
+  Json own = co_await look(visit, "/v1/standing");
   if (!own.is_object()) {
     co_return busy(*visit);
   }
   view["own"] = std::move(own);
   if (!wanted.empty()) {
     const bool is_money = wanted.find('.') != wanted.npos;
-    target = desk + (is_money ? "money/" : "customers/") + encoded(wanted);
+    std::string target = desk + (is_money ? "money/" : "customers/") + encoded(wanted);
     if (const std::string earlier = field(visit->fields, "earlier"); !earlier.empty()) {
       target += "/" + encoded(earlier.substr(0, 18));
     }
-    Json found = co_await look(visit, std::move(target));
+    Json found = co_await look(visit, target);
     view[is_money ? "trail" : "customer"] = std::move(found);
   }
   co_return page(*visit, std::move(view));

@@ -113,8 +113,7 @@ env::awaitable<bool> Website::recognise(Visit* visit) {
     visit->user.clear();
     co_return true;
   }
-  std::string deed = "who";
-  const rpc::HttpResponse known = co_await ask_registry(visit, std::move(deed));
+  const rpc::HttpResponse known = co_await ask_registry(visit, "who");
   if (known.status != 200) {
     visit->user.clear();
   }
@@ -257,9 +256,9 @@ env::awaitable<rpc::HttpResponse> Website::ask(Visit* visit, std::string method,
   co_return response;
 }
 
-env::awaitable<Json> Website::look(Visit* visit, std::string target) {
-  std::string method = "GET";
-  const rpc::HttpResponse response = co_await ask(visit, std::move(method), std::move(target));
+env::awaitable<Json> Website::look(Visit* visit, std::string_view target) {
+  Response asking = ask(visit, "GET", std::string(target));
+  const rpc::HttpResponse response = co_await std::move(asking);
   visit->is_incomplete = visit->is_incomplete || response.status >= 500 || response.status == 429;
   visit->is_incomplete |= response.status == 401;  // the sign-in has ended since it was recognised
   co_return response.status == 200 ? rpc::try_parse(response.body) : Json();
@@ -276,8 +275,7 @@ Website::Response Website::get(Visit* visit) {
   visit->fields = parse_form(std::string_view(visit->request.target)
                                  .substr(std::min(path.size() + 1, visit->request.target.size())));
   if (!visit->user.empty()) {
-    std::string target = "/v1/balance";
-    visit->balance = co_await look(visit, std::move(target));
+    visit->balance = co_await look(visit, "/v1/balance");
   }
   if (path == "/") {
     co_return co_await home(visit);
@@ -318,7 +316,7 @@ Website::Response Website::get(Visit* visit) {
 Website::Response Website::ready(Visit* visit) {
   const std::int64_t next = co_await next_on_sale(visit);
   std::string target = "/v1/draws/" + draw_id(options_.calendar, next) + "?level=linear";
-  const Json draw = co_await look(visit, std::move(target));
+  const Json draw = co_await look(visit, target);
   // By the ledger's time it may have closed already: that follows a clock that is ahead.
   const bool on_sale = draw.is_object() && draw.value("state", "") == "OPEN";
   const bool is_stopped = co_await are_sales_stopped(visit);

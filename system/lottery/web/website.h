@@ -91,7 +91,7 @@ class Website final : public Front {
   env::awaitable<rpc::HttpResponse> ask(Visit* visit, std::string method, std::string target,
                                         std::string body = {}, std::string key = {});
   // The body of the answer; null when it is not a 200. A failure makes the visit incomplete.
-  env::awaitable<rpc::Json> look(Visit* visit, std::string target);
+  env::awaitable<rpc::Json> look(Visit* visit, std::string_view target);
   // The number of the calendar's next draw, leaving out those that have closed before their time.
   env::awaitable<std::int64_t> next_on_sale(Visit* visit);
   env::awaitable<bool> are_sales_stopped(Visit* visit);
@@ -115,7 +115,7 @@ class Website final : public Front {
   // account_pages.cc
   bool may_try_a_password(const Visit& visit);
   Response welcome(Visit* visit);
-  Response ask_registry(Visit* visit, std::string deed);
+  Response ask_registry(Visit* visit, std::string_view deed);
   Response sign_in(Visit* visit, std::string deed);
   Response sign_out(Visit* visit, std::string deed);
   Response security(Visit* visit, std::string message = {});
