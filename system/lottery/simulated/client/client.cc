@@ -3,6 +3,7 @@
 #include <xxhash.h>
 
 #include <algorithm>
+#include <map>
 #include <utility>
 
 #include "system/lottery/protocol/duty_events.h"
@@ -86,25 +87,12 @@ env::awaitable<void> Client::live() {
 }
 
 env::awaitable<void> Client::step() {
-  if (progress_.stage == "rest") {
-    co_await begin_intent();
-  } else if (progress_.stage == "hold") {
-    co_await hold();
-  } else if (progress_.stage == "choose") {
-    co_await choose();
-  } else if (progress_.stage == "spend") {
-    co_await spend();
-  } else if (progress_.stage == "pay") {
-    co_await pay();
-  } else if (progress_.stage == "cancel") {
-    co_await cancel();
-  } else if (progress_.stage == "find_out") {
-    co_await find_out();
-  } else if (progress_.stage == "collect") {
-    co_await collect();
-  } else {
-    co_await withdraw();
-  }
+  static const std::map<std::string, env::awaitable<void> (Client::*)()> stages{
+      {"rest", &Client::begin_intent}, {"hold", &Client::hold},      {"choose", &Client::choose},
+      {"spend", &Client::spend},       {"pay", &Client::pay},        {"cancel", &Client::cancel},
+      {"find_out", &Client::find_out}, {"collect", &Client::collect}};
+  const auto stage = stages.find(progress_.stage);
+  return stage == stages.end() ? withdraw() : (this->*stage->second)();
 }
 
 env::awaitable<void> Client::begin_intent() {
