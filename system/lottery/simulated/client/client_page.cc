@@ -10,16 +10,10 @@
 #include "system/rpc/codec.h"
 
 namespace lottery {
-namespace {
-
-std::int64_t ms_since_start(env::Instant at) {
-  return std::chrono::duration_cast<std::chrono::milliseconds>(at.time_since_epoch()).count();
-}
-
-}  // namespace
 
 PageEffect Client::happens(std::string type, std::string text) {
-  const PageEvent event{std::move(type), ms_since_start(env_.now()),
+  const PageEvent event{std::move(type),
+                        env_.now().time_since_epoch() / std::chrono::milliseconds(1),
                         static_cast<std::int64_t>(draw("client.page") >> 32), std::move(text)};
   PageStep step = PageScript::shared().step(page_, event);
   PageEffect next;

@@ -25,10 +25,6 @@ std::vector<std::string> topics_of(const std::string& user, const std::vector<st
   return topics;
 }
 
-std::int64_t ms_of(env::Instant at) {
-  return std::chrono::duration_cast<std::chrono::milliseconds>(at.time_since_epoch()).count();
-}
-
 }  // namespace
 
 Phones::Phones(env::Env& env, PhonesOptions options)
@@ -60,7 +56,7 @@ std::shared_ptr<Phones> Phones::start(env::Env& env, PhonesOptions options) {
 }
 
 void Phones::happens(std::size_t phone, std::string type, std::string text) {
-  PageEvent event{std::move(type), ms_of(env_.now()),
+  PageEvent event{std::move(type), env_.now().time_since_epoch() / std::chrono::milliseconds(1),
                   static_cast<std::int64_t>(env_.random("phone") >> 32), std::move(text)};
   const PageStep step = script_.step(phones_[phone].page, event);
   for (const PageEffect& effect : step.effects) {
