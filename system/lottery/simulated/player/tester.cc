@@ -9,15 +9,18 @@
 namespace lottery {
 namespace {
 
-std::string answer_text(const Browser& browser) {
+// `status` and `words`: what is expected.
+TesterGot got_by(const Browser& browser, const std::string& name, const std::string& request,
+                 int status, const std::string& words, std::int64_t signed_in_until_s) {
   constexpr std::size_t kBodyShown_bytes = 300;
   std::string text;
   for (const auto& [name, value] : browser.response().headers) {
     text.append(name).append(": ").append(value).append("\n");
   }
   const std::string& page = browser.page().text;
-  return text + browser.message() +
-         (page.empty() ? browser.response().body.substr(0, kBodyShown_bytes) : page);
+  text += browser.message() +
+          (page.empty() ? browser.response().body.substr(0, kBodyShown_bytes) : page);
+  return {name, request, status, words, browser.status(), text, signed_in_until_s};
 }
 
 }  // namespace
@@ -62,13 +65,8 @@ env::awaitable<void> Tester::work_as(WebCheck::Who who) {
     Browser browser = check.who == who ? own : stranger;
     rpc::HttpRequest request = request_for(check, browser);
     co_await browser.exchange(std::move(request));
-    const TesterGot got{name,
-                        check.request,
-                        check.status,
-                        filled(check.words),
-                        browser.status(),
-                        answer_text(browser),
-                        std::stoll(own.login().substr(name.size() + 1))};
+    const TesterGot got = got_by(browser, name, check.request, check.status, filled(check.words),
+                                 std::stoll(own.login().substr(name.size() + 1)));
     if (got.status != 0) {
       env_.emit(got);
     }
@@ -93,14 +91,8 @@ env::awaitable<void> Tester::name_two_destinations(Browser browser, std::string 
   request.body = R"({"amount":0,"account":"acct_second"})";
   co_await browser.exchange(request);
   if (browser.status() != 0) {
-    const TesterGot got{name,
-                        "POST /v1/payouts to a second destination",
-                        403,
-                        "password_needed",
-                        browser.status(),
-                        answer_text(browser),
-                        std::stoll(browser.login().substr(name.size() + 1))};
-    env_.emit(got);
+    env_.emit(got_by(browser, name, "POST /v1/payouts to a second destination", 403,
+                     "password_needed", std::stoll(browser.login().substr(name.size() + 1))));
   }
 }
 
@@ -118,14 +110,8 @@ env::awaitable<void> Tester::read_result_twice(Browser browser, std::string name
   request.headers["if-none-match"] += ", W/" + tag;
   co_await browser.exchange(request);
   if (!tag.empty() && browser.status() != 0 && browser.response().header("etag") == tag) {
-    const TesterGot got{name,
-                        "GET " + request.target + " with its ETag",
-                        304,
-                        "",
-                        browser.status(),
-                        answer_text(browser),
-                        INT64_MAX};
-    env_.emit(got);
+    env_.emit(
+        got_by(browser, name, "GET " + request.target + " with its ETag", 304, "", INT64_MAX));
   }
 }
 
