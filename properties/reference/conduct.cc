@@ -13,11 +13,9 @@ namespace {
 template <class View>
 View noted(const ReferenceSessions& sessions, const std::string& id) {
   const auto found = sessions.all().find(id);
-  try {
-    return found == sessions.all().end() ? View() : rpc::decode_known<View>(found->second.data);
-  } catch (const rpc::CodecError&) {
-    return View();
-  }
+  return found == sessions.all().end()
+             ? View()
+             : rpc::try_decode_known<View>(found->second.data).value_or(View());
 }
 
 // "<staff>: <reason>"; empty: one of them is missing or too long.

@@ -43,10 +43,9 @@ class Reconciler {
              const Remains& remains)
       : ledger_(ledger), remains_(remains) {
     read_journal(bank, lottery::read_meta(books, "settled_sequence"), last_known_row(books, bank));
-    store::Query asked = bank.query(
+    const std::int64_t asked = bank.integer(
         "SELECT max(CAST(substr(reference, 2) AS INTEGER)) FROM outcomes");  // declines, too
-    asked.step();
-    result_.last_entry = asked.integer(0) > ledger.applied_index() ? asked.integer(0) : 0;
+    result_.last_entry = asked > ledger.applied_index() ? asked : 0;
     if (!lost_.empty()) {
       choose_draw(books);
     }

@@ -77,15 +77,13 @@ class RemainsReader {
       return;
     }
     read_payees(books);
-    std::vector<lottery::SessionView> sessions;
-    store::Query row = books.query(
+    store::Query sessions = books.query(
         "SELECT id, user, version, data FROM sessions WHERE user = ?1 OR (user = ?2 AND id GLOB ?3 "
         "|| '*') ORDER BY id",
         lottery::kRegistrar, lottery::kLedgerItself, lottery::kRulesNote);
-    while (row.step()) {
-      sessions.push_back({row.text(0), row.text(1), row.integer(2), row.text(3)});
-    }
-    found_.sessions = std::move(sessions);
+    found_.sessions = sessions.all([](const store::Query& row) {
+      return lottery::SessionView{row.text(0), row.text(1), row.integer(2), row.text(3)};
+    });
     found_.ledger = folder;
     found_.at_us = ledger.last_now_us();
     latest_ = ledger.applied_index();

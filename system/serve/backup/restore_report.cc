@@ -1,5 +1,6 @@
 #include "system/serve/backup/restore_report.h"
 
+#include "system/input/say.h"
 #include "system/lottery/protocol/money.h"
 #include "system/replica/log.h"
 #include "system/serve/backup/new_folder.h"
@@ -51,10 +52,10 @@ std::string bank_report(const Reconciled& done, bool is_later, bool has_provider
       line_of(done.refunded_before, "payment", "refunded already") +
       line_of(done.payouts_booked, "payout", "debited from the restored balances");
   for (const auto& [id, amount] : done.lost_payouts) {
-    text.append("  payout ").append(id).append(" of ").append(lottery::money(amount));
-    text.append(": nothing says whose it was. `drawproof payments settle ")
-        .append(id)
-        .append(" --customer NAME` debits it\n");
+    text += fmt::format(
+        "  payout {0} of {1}: nothing says whose it was. `drawproof payments settle {0} --customer "
+        "NAME` debits it\n",
+        id, lottery::money(amount));
   }
   text = text.empty() ? "" : "The bank has gone on:\n" + text;
   if (has_provider) {
@@ -69,17 +70,15 @@ std::string bank_report(const Reconciled& done, bool is_later, bool has_provider
 }
 
 std::string draws_report(store::Database& books) {
-  std::string names;
-  store::Query draw = books.query(
+  store::Query draws = books.query(
       "SELECT id FROM draws WHERE (state = 'OPEN' OR state = 'CLOSED') AND game <> '' "
       "ORDER BY closes_at_us");
-  while (draw.step()) {
-    names += (names.empty() ? "" : ", ") + draw.text(0);
-  }
+  const std::vector<std::string> names = draws.all_texts();
   return names.empty() ? ""
-                       : "These draws have the tickets of the backup. If they were drawn since, "
-                         "they may get other numbers now: " +
-                             names + ".\n";
+                       : fmt::format(
+                             "These draws have the tickets of the backup. If they were drawn "
+                             "since, they may get other numbers now: {}.\n",
+                             fmt::join(names, ", "));
 }
 
 std::string log_report(const std::string& ledger) {

@@ -12,14 +12,12 @@ const std::string kJournalRows =
     "SELECT sequence, kind, name, reference, amount, movement, object, key, label, twin, advice "
     "FROM journal ";
 
-std::vector<JournalRow> journal_rows(store::Query row) {
-  std::vector<JournalRow> rows;
-  while (row.step()) {
-    rows.push_back({row.integer(0), row.text(1), row.text(2), row.text(3), row.integer(4),
-                    row.text(5), row.text(6), row.text(7), row.text(8), row.integer(9),
-                    row.text(10)});
-  }
-  return rows;
+std::vector<JournalRow> journal_rows(store::Query query) {
+  return query.all([](const store::Query& row) {
+    return JournalRow{row.integer(0), row.text(1),    row.text(2), row.text(3),
+                      row.integer(4), row.text(5),    row.text(6), row.text(7),
+                      row.text(8),    row.integer(9), row.text(10)};
+  });
 }
 
 // Such as "order_id 17"; empty: the metadata names none.

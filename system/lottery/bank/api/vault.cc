@@ -152,11 +152,9 @@ void Vault::strike(const Task& task) {
 }
 
 std::vector<Task> Vault::tasks() {
-  std::vector<Task> all;
-  for (store::Query row = database_.query("SELECT * FROM tasks ORDER BY number"); row.step();) {
-    all.push_back({row.integer(0), row.integer(1), row.text(2), row.text(3)});
-  }
-  return all;
+  return database_.query("SELECT * FROM tasks ORDER BY number").all([](const store::Query& row) {
+    return Task{row.integer(0), row.integer(1), row.text(2), row.text(3)};
+  });
 }
 
 }  // namespace lottery::api
