@@ -17,9 +17,10 @@ constexpr env::Duration kAnswer = std::chrono::milliseconds(500);
 constexpr std::int64_t kLatest = 4;              // draws that are over
 constexpr std::int64_t kSeenWithin_ms = 30'000;  // what controllers ask for, too
 
-// The body of a replica's answer. Null: it did not answer, or knows nothing.
-env::awaitable<std::optional<std::string>> ask(env::Env* env, std::string host,
-                                               std::string operation, std::string id = {}) {
+// A replica's answer. Null: it did not answer, or knows nothing.
+template <class View>
+env::awaitable<std::optional<View>> ask(env::Env* env, std::string host, std::string operation,
+                                        std::string id = {}) {
   const lottery::LedgerQuery query{
       std::move(operation), std::move(id), {}, std::string(lottery::kStale), 0, 0};
   rpc::FrameClient client(*env, {std::move(host), lottery::kLedgerPort});
@@ -30,7 +31,7 @@ env::awaitable<std::optional<std::string>> ask(env::Env* env, std::string host,
   }
   const auto answers = rpc::try_unpack<lottery::LedgerAnswers>(*answer);
   if (answers && answers->size() == 1 && answers->front().status == 200) {
-    co_return answers->front().body;
+    co_return rpc::decode_known<View>(answers->front().body);
   }
   co_return std::nullopt;
 }
@@ -138,23 +139,17 @@ env::awaitable<void> look_closer(env::Env* env, const std::vector<lottery::Site>
     if (replica.standing == "no answer" || replica.standing == "not a member") {
       continue;
     }
-    auto asking = ask(env, replica.name, "figures");
-    const std::optional<std::string> body = co_await std::move(asking);
-    if (!body) {
-      continue;
+    auto asking = ask<lottery::FiguresView>(env, replica.name, "figures");
+    const std::optional<lottery::FiguresView> figures = co_await std::move(asking);
+    if (figures && figures->all_bytes > 0) {
+      overview->disks.push_back({replica.name, figures->free_bytes, figures->all_bytes});
     }
-    const auto figures = rpc::decode_known<lottery::FiguresView>(*body);
-    if (figures.all_bytes > 0) {
-      overview->disks.push_back({replica.name, figures.free_bytes, figures.all_bytes});
-    }
-    if (replica.behind == 0 && overview->figures.empty()) {
-      overview->figures.push_back(figures);
-      auto reading = ask(env, replica.name, "conduct");
-      const std::optional<std::string> conduct = co_await std::move(reading);
-      const lottery::RulesView rules =
-          conduct ? rpc::decode_known<lottery::ConductView>(*conduct).rules : lottery::RulesView();
-      overview->sales_stopped = rules.sales_stopped;
-      overview->restored_us = rules.restored_us;
+    if (figures && replica.behind == 0 && overview->figures.empty()) {
+      overview->figures.push_back(*figures);
+      auto reading = ask<lottery::ConductView>(env, replica.name, "conduct");
+      const std::optional<lottery::ConductView> conduct = co_await std::move(reading);
+      overview->sales_stopped = conduct ? conduct->rules.sales_stopped : "";
+      overview->restored_us = conduct ? conduct->rules.restored_us : 0;
     }
   }
 }
@@ -167,12 +162,11 @@ env::awaitable<Overview> look_around(env::Env* env, const std::vector<lottery::S
   std::vector<std::int64_t> applied;  // -1: it does not answer
   for (const lottery::Site& site : *sites) {
     if (site.role == lottery::Role::ledger) {
-      auto asking = ask(env, site.name, "replica");
-      const std::optional<std::string> body = co_await std::move(asking);
+      auto asking = ask<lottery::ReplicaView>(env, site.name, "replica");
+      const std::optional<lottery::ReplicaView> view = co_await std::move(asking);
       replicas.push_back(&site);
-      views.push_back(body ? std::optional(rpc::decode_known<lottery::ReplicaView>(*body))
-                           : std::nullopt);
-      applied.push_back(body ? views.back()->applied : -1);
+      views.push_back(view);
+      applied.push_back(view ? view->applied : -1);
     } else if (site.role == lottery::Role::edge) {
       std::string name = site.name;
       EdgeStatus status = co_await look_at_edge(env, std::move(name));
@@ -189,22 +183,22 @@ env::awaitable<Overview> look_around(env::Env* env, const std::vector<lottery::S
   }
   const std::string best =
       overview.ledger[static_cast<std::size_t>(furthest - applied.begin())].name;
-  auto counting = ask(env, best, "states");
-  if (const std::optional<std::string> body = co_await std::move(counting)) {
-    overview.purchases = rpc::decode_known<lottery::StateCounts>(*body);
+  auto counting = ask<lottery::StateCounts>(env, best, "states");
+  if (const std::optional<lottery::StateCounts> counts = co_await std::move(counting)) {
+    overview.purchases = *counts;
   }
   std::int64_t next = lottery::next_draw(*calendar, env::to_unix_us(env->wall_now()));
   for (;; ++next) {  // past those that have closed before their time
-    auto asking = ask(env, best, "draw", lottery::draw_id(*calendar, next));
-    const std::optional<std::string> body = co_await std::move(asking);
-    if (!body || rpc::decode_known<lottery::DrawView>(*body).state == "OPEN") {
+    auto asking = ask<lottery::DrawView>(env, best, "draw", lottery::draw_id(*calendar, next));
+    const std::optional<lottery::DrawView> draw = co_await std::move(asking);
+    if (!draw || draw->state == "OPEN") {
       break;
     }
   }
   for (std::int64_t number = next + 1; number >= next - kLatest; --number) {
-    auto asking = ask(env, best, "draw", lottery::draw_id(*calendar, number));
-    if (const std::optional<std::string> body = co_await std::move(asking)) {
-      overview.draws.push_back(rpc::decode_known<lottery::DrawView>(*body));
+    auto asking = ask<lottery::DrawView>(env, best, "draw", lottery::draw_id(*calendar, number));
+    if (const std::optional<lottery::DrawView> draw = co_await std::move(asking)) {
+      overview.draws.push_back(*draw);
     }
   }
   co_return overview;
