@@ -114,18 +114,11 @@ void judge_payments(const Overview& overview, std::vector<Problem>& problems) {
 }  // namespace
 
 Verdict verdict_on(const Overview& overview, const Verdict& before, std::int64_t now_us) {
-  std::vector<Problem> found;
-  judge_ledger(overview, found);
-  judge_others(overview, found);
-  judge_payments(overview, found);
   Verdict verdict;
-  for (const bool stops_sales : {true, false}) {
-    for (const Problem& problem : found) {
-      if (problem.stops_sales == stops_sales) {
-        verdict.problems.push_back(problem);
-      }
-    }
-  }
+  judge_ledger(overview, verdict.problems);
+  judge_others(overview, verdict.problems);
+  judge_payments(overview, verdict.problems);
+  std::ranges::stable_partition(verdict.problems, &Problem::stops_sales);
   verdict.can_buy = std::ranges::none_of(verdict.problems, &Problem::stops_sales);
   verdict.since_us =
       before.since_us != 0 && before.can_buy == verdict.can_buy ? before.since_us : now_us;
