@@ -7,8 +7,8 @@
 #include "system/serve/backup/downgrade.h"
 #include "system/serve/backup/examination.h"
 #include "system/serve/backup/restore.h"
-#include "system/serve/commands/cluster_files.h"
 #include "system/serve/commands/commands.h"
+#include "system/serve/commands/desk_call.h"
 #include "system/serve/words.h"
 
 namespace cli {
@@ -16,16 +16,13 @@ namespace {
 
 struct CareChoice {
   std::string folder;  // the command's argument
-  std::string data = "lottery-data";
+  DeskPlace place;
   std::string bank;
   std::vector<std::string> remains;
-  ClusterFiles cluster;
 };
 
 int back_up(const CareChoice& choice) {
-  const auto office = choice.cluster.deployment.empty()
-                          ? std::make_unique<serve::Office>(choice.data)
-                          : std::make_unique<serve::Office>(plan_of(choice.cluster, {}));
+  const std::unique_ptr<serve::Office> office = choice.place.open();
   try {
     const serve::Backup backup = serve::take_backup(*office, choice.folder);
     input::say("{} has the lottery as it was at {}, entry {}. It holds its secrets, too.\n",
@@ -38,7 +35,7 @@ int back_up(const CareChoice& choice) {
 }
 
 int restore(const CareChoice& choice) {
-  input::say("{}", serve::restore(choice.folder, choice.data, choice.bank, choice.remains));
+  input::say("{}", serve::restore(choice.folder, choice.place.data, choice.bank, choice.remains));
   return kHolds;
 }
 
@@ -90,14 +87,12 @@ void add_care(CLI::App& program, Action& action) {
                          "Copy a lottery while people buy: its ledger, bank and auditor up to one\n"
                          "moment. The exit code is 3 if a server does not give its part now",
                          "A new folder for the backup");
-  backup->add_option("--data", choice->data, "Folder of a lottery that runs in one process")
-      ->capture_default_str()
-      ->excludes(add_cluster_files(*backup, choice->cluster));
+  choice->place.add_to(*backup);
   CLI::App* restoring =
       add("restore", restore,
           "Make the folder of a lottery in one process from a backup, and say what is lost",
           "The backup");
-  restoring->add_option("--data", choice->data, "A new folder for the lottery")
+  restoring->add_option("--data", choice->place.data, "A new folder for the lottery")
       ->capture_default_str();
   restoring->add_option("--bank", choice->bank,
                         "Folder of the bank, if it is still there: what was paid since the backup\n"
