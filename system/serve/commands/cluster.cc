@@ -38,16 +38,11 @@ serve::ClusterFile describe(const NewChoice& choice) {
   cluster.requests_per_server = choice.requests_per_server;
   int port = choice.first_port;
   for (const lottery::Site& site : lottery::sites_of(size)) {
-    serve::ClusterSite row;
-    row.name = site.name;
-    row.role = lottery::traits_of(site.role).name;
-    row.region = site.region;
-    row.address = choice.host + ":" + std::to_string(port++);
-    row.replica = static_cast<std::int64_t>(site.replica);
-    row.learner = site.learner;
-    row.joins_later = !site.learner && row.replica > choice.size.voters;
-    row.spare = site.spare;
-    cluster.sites.push_back(std::move(row));
+    const auto replica = static_cast<std::int64_t>(site.replica);
+    const bool joins_later = !site.learner && replica > choice.size.voters;
+    cluster.sites.push_back({site.name, std::string(lottery::traits_of(site.role).name),
+                             site.region, choice.host + ":" + std::to_string(port++), replica,
+                             site.learner, joins_later, site.spare});
   }
   return cluster;
 }
@@ -173,30 +168,24 @@ void add_new(CLI::App& cluster, Action& action) {
   CLI::App* made = cluster.add_subcommand(
       "new", "Write a description of a cluster, which you can edit, and its secrets");
   made->add_option("folder", choice->folder, "Where to write them")->required();
-  const auto count = [&](const char* name, std::int64_t& value, int least, const char* help) {
-    made->add_option(name, value, help)->check(CLI::Range(least, 99))->capture_default_str();
+  const auto number = [&](const char* name, auto& value, int least, int most, const char* help) {
+    made->add_option(name, value, help)->check(CLI::Range(least, most))->capture_default_str();
   };
-  count("--edges", choice->size.edges, 1, "Servers that browsers talk to");
-  count("--apps", choice->size.apps, 1, "App servers");
-  count("--spares", choice->size.spares, 0, "App servers that run while the load needs them");
-  count("--voters", choice->size.voters, 1, "Replicas of the ledger; best an odd number");
-  count("--learners", choice->size.learners, 0, "Replicas that only answer readers");
-  count("--later", choice->later, 0, "Places for replicas that `cluster add` makes members");
+  number("--edges", choice->size.edges, 1, 99, "Servers that browsers talk to");
+  number("--apps", choice->size.apps, 1, 99, "App servers");
+  number("--spares", choice->size.spares, 0, 99, "App servers that run while the load needs them");
+  number("--voters", choice->size.voters, 1, 99, "Replicas of the ledger; best an odd number");
+  number("--learners", choice->size.learners, 0, 99, "Replicas that only answer readers");
+  number("--later", choice->later, 0, 99, "Places for replicas that `cluster add` makes members");
   made->add_option("--regions", choice->size.regions, "Regions over which they are spread")
       ->check(CLI::Range(std::int64_t{1}, lottery::kRegionsMax))
       ->capture_default_str();
-  made->add_option("--requests-per-server", choice->requests_per_server,
-                   "Requests per second that an app server is planned for; 0: no spare one is used")
-      ->check(CLI::Range(0, 100'000))
-      ->capture_default_str();
+  number("--requests-per-server", choice->requests_per_server, 0, 100'000,
+         "Requests per second that an app server is planned for; 0: no spare one is used");
   made->add_option("--host", choice->host, "Name or IP address of the servers")
       ->capture_default_str();
-  made->add_option("--first-port", choice->first_port, "Port of the first server")
-      ->check(CLI::Range(1, 65'000))
-      ->capture_default_str();
-  made->add_option("--draw-every", choice->every_s, "Seconds between two draws")
-      ->check(CLI::Range(10, 86'400))
-      ->capture_default_str();
+  number("--first-port", choice->first_port, 1, 65'000, "Port of the first server");
+  number("--draw-every", choice->every_s, 10, 86'400, "Seconds between two draws");
   made->add_option("--secrets-of", choice->secrets_of,
                    "Data folder of a lottery that ran in one process and goes on as this cluster");
   made->callback([choice, &action] { action = [choice] { return make_new(*choice); }; });

@@ -65,6 +65,13 @@ real::Place relay_of(std::string text) {
   return {text.substr(0, colon), static_cast<std::uint16_t>(port)};
 }
 
+// Whether this process runs a server with that role.
+bool runs_role(const serve::HouseOptions& options, lottery::Role role) {
+  return !options.plan || std::ranges::any_of(options.plan->sites, [&](const lottery::Site& site) {
+    return site.role == role && std::ranges::count(options.plan->here, site.name) != 0;
+  });
+}
+
 serve::HouseOptions options_of(const ServeChoice& choice) {
   serve::HouseOptions options;
   options.folder = choice.data;
@@ -100,10 +107,7 @@ serve::HouseOptions options_of(const ServeChoice& choice) {
   if (!choice.payments.url.empty()) {
     // A provider of machines passes the options on to the spare app servers.
     const bool runs_app =
-        !options.plan || std::ranges::any_of(options.plan->sites, [&](const lottery::Site& site) {
-          return (site.role == lottery::Role::app || site.role == lottery::Role::provider) &&
-                 std::ranges::count(options.plan->here, site.name) != 0;
-        });
+        runs_role(options, lottery::Role::app) || runs_role(options, lottery::Role::provider);
     const bool is_reached = !options.plan && !options.certificate;
     options.payments = choice.payments.read(runs_app, is_reached ? "http://" + choice.listen : "");
   }
@@ -195,12 +199,7 @@ void tell_trouble(const serve::HouseOptions& options, const env::EventRef& event
 }
 
 void tell(const ServeChoice& choice, const serve::HouseOptions& options) {
-  const bool website =
-      !options.plan || std::ranges::any_of(options.plan->sites, [&](const lottery::Site& site) {
-        return site.role == lottery::Role::edge &&
-               std::ranges::count(options.plan->here, site.name) != 0;
-      });
-  if (website) {
+  if (runs_role(options, lottery::Role::edge)) {
     input::say("The lottery is open at {}://{}\n", options.certificate ? "https" : "http",
                choice.listen);
   } else {
@@ -319,12 +318,12 @@ void add_serve(CLI::App& program, Action& action) {
       "on\n"
       "real sockets and files. Without --payments it has a bank of its own, and no real money "
       "moves");
-  serve->add_option("--data", choice->data, "Folder for everything that this process stores")
-      ->capture_default_str();
-  serve
-      ->add_option("--listen", choice->listen,
-                   "Address of the website. A socket that systemd has opened is used instead")
-      ->capture_default_str();
+  const auto add_with_default = [&](const char* name, auto& value, const char* about) {
+    return serve->add_option(name, value, about)->capture_default_str();
+  };
+  add_with_default("--data", choice->data, "Folder for everything that this process stores");
+  add_with_default("--listen", choice->listen,
+                   "Address of the website. A socket that systemd has opened is used instead");
   CLI::Option* certificate =
       serve->add_option("--certificate", choice->certificate,
                         "Certificate of the website (PEM), which then speaks TLS");
@@ -333,16 +332,12 @@ void add_serve(CLI::App& program, Action& action) {
   key->needs(certificate);
   serve->add_option("--operators", choice->operators,
                     "Address for operators: a page with figures, and /metrics for Prometheus");
-  serve
-      ->add_option("--draw-every", choice->every_s,
+  add_with_default("--draw-every", choice->every_s,
                    "Seconds between two draws of a new lottery; an existing one keeps its own")
-      ->check(CLI::Range(10, 86'400))
-      ->capture_default_str();
-  serve
-      ->add_option("--password-memory", choice->password_mb,
+      ->check(CLI::Range(10, 86'400));
+  add_with_default("--password-memory", choice->password_mb,
                    "Megabytes that checking a password takes: the more, the harder to guess")
-      ->check(CLI::Range(1, 1024))
-      ->capture_default_str();
+      ->check(CLI::Range(1, 1024));
   serve->add_option("--log", choice->log,
                     "Append what happens to this file, as lines of JSON. SIGHUP opens it "
                     "anew,\nand reads the certificates and --shop again");
@@ -356,14 +351,11 @@ void add_serve(CLI::App& program, Action& action) {
   CLI::Option* deployment = add_cluster_files(*serve, choice->cluster);
   site->needs(deployment);
   deployment->needs(site);
-  serve
-      ->add_option("--beacon", choice->beacon,
+  add_with_default("--beacon", choice->beacon,
                    "Whose values decide the draws that are opened from now on: own, or quicknet,\n"
                    "the public beacon of drand")
-      ->check(CLI::IsMember({"own", "quicknet"}))
-      ->capture_default_str();
-  serve->add_option("--relay", choice->relay, "HOST[:PORT] that has drand's values, by HTTPS")
-      ->capture_default_str();
+      ->check(CLI::IsMember({"own", "quicknet"}));
+  add_with_default("--relay", choice->relay, "HOST[:PORT] that has drand's values, by HTTPS");
   serve->add_flag("--new-lottery", choice->is_new_lottery,
                   "Let ledgers with empty folders begin a lottery although the payment provider\n"
                   "has the payments of another one. Give it for the first start only");
