@@ -29,6 +29,14 @@ std::vector<std::string> numbered_names(const std::string& prefix, std::int64_t 
   return names;
 }
 
+std::vector<std::string> one_list_of(std::initializer_list<std::vector<std::string>> groups) {
+  std::vector<std::string> names;
+  for (const std::vector<std::string>& group : groups) {
+    names.insert(names.end(), group.begin(), group.end());
+  }
+  return names;
+}
+
 }  // namespace
 
 std::string Scenario::draw_name(std::int64_t number) const {
@@ -71,12 +79,8 @@ std::vector<std::string> Scenario::curious_hosts() const {
 }
 
 std::vector<std::string> Scenario::player_hosts() const {
-  std::vector<std::string> names = numbered_names("player-", players);
-  for (const auto& group : {numbered_names("holder-", holders), numbered_names("clerk-", clerks),
-                            numbered_names("tester-", testers)}) {
-    names.insert(names.end(), group.begin(), group.end());
-  }
-  return names;
+  return one_list_of({numbered_names("player-", players), numbered_names("holder-", holders),
+                      numbered_names("clerk-", clerks), numbered_names("tester-", testers)});
 }
 
 std::set<std::string> Scenario::hosts() const {
@@ -157,13 +161,7 @@ faults::SwarmTargets Scenario::swarm_targets() const {
   }
   targets.replicas_damaged_max = static_cast<std::size_t>(size.voters / 2);  // a minority
   targets.as_minority.knows_losses = true;
-  targets.clients = clients();
-  for (std::string& host : phone_hosts()) {
-    targets.clients.push_back(std::move(host));
-  }
-  for (std::string& host : player_hosts()) {
-    targets.clients.push_back(std::move(host));
-  }
+  targets.clients = one_list_of({clients(), phone_hosts(), player_hosts()});
   targets.moments.assign(kMoments.begin(), kMoments.end());
   // Installing a snapshot takes hundreds of disk calls. Only during two of them is the state new
   // and the log still old.
