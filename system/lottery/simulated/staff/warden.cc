@@ -78,11 +78,11 @@ env::awaitable<void> Warden::work() {
       continue;
     }
     if (choice == 6) {
-      env::awaitable<void> checking = mark(user, "verified", true);
+      env::awaitable<Reply> checking = mark(user, "verified", true);
       co_await std::move(checking);
     }
     for (const bool is_set : {true, false}) {
-      env::awaitable<void> act =
+      env::awaitable<Reply> act =
           choice < 5 ? mark(user, "blocked", is_set)
                      : rule(choice == 5 ? "sales_stopped" : "verified_only", is_set ? 1 : 0);
       co_await std::move(act);
@@ -185,23 +185,20 @@ env::awaitable<int> Warden::confirm_restore() {
   co_return reply.status;
 }
 
-env::awaitable<void> Warden::settle(std::string movement, std::string customer) {
+env::awaitable<Reply> Warden::settle(std::string movement, std::string customer) {
   const SettleStray command{std::move(movement), std::move(customer), kWarden, "found out"};
-  env::awaitable<Reply> settling = insist(kWarden, "settle", rpc::encode(command));
-  co_await std::move(settling);
+  return insist(kWarden, "settle", rpc::encode(command));
 }
 
-env::awaitable<void> Warden::mark(std::string user, std::string mark, bool is_set) {
+env::awaitable<Reply> Warden::mark(std::string user, std::string mark, bool is_set) {
   const MarkAccount command{std::move(user), std::move(mark), is_set ? "yes" : "no", kWarden,
                             "a hint"};
-  env::awaitable<Reply> asking = insist(kWarden, "mark", rpc::encode(command));
-  co_await std::move(asking);
+  return insist(kWarden, "mark", rpc::encode(command));
 }
 
-env::awaitable<void> Warden::rule(std::string rule, std::int64_t value) {
+env::awaitable<Reply> Warden::rule(std::string rule, std::int64_t value) {
   const SetRule command{std::move(rule), value, kWarden, "an order"};
-  env::awaitable<Reply> asking = insist(kWarden, "rule", rpc::encode(command));
-  co_await std::move(asking);
+  return insist(kWarden, "rule", rpc::encode(command));
 }
 
 env::awaitable<Reply> Warden::insist(std::string user, std::string deed, std::string body) {

@@ -26,8 +26,8 @@ class Warden {
  private:
   // Until it is answered. An empty `user`: at the port for operators.
   env::awaitable<Reply> insist(std::string user, std::string deed, std::string body);
-  env::awaitable<void> mark(std::string user, std::string mark, bool is_set);
-  env::awaitable<void> rule(std::string rule, std::int64_t value);
+  env::awaitable<Reply> mark(std::string user, std::string mark, bool is_set);
+  env::awaitable<Reply> rule(std::string rule, std::int64_t value);
   env::awaitable<void> correct_balance(std::string user);
   env::awaitable<void> slip();
   env::awaitable<void> begin_rehearsal(std::string user);
@@ -36,7 +36,7 @@ class Warden {
   bool may_lose() const { return lost_ && losses_left_ > 0; }
   env::awaitable<int> confirm_restore();
   // `customer`: may be empty.
-  env::awaitable<void> settle(std::string movement, std::string customer);
+  env::awaitable<Reply> settle(std::string movement, std::string customer);
 
   env::Env& env_;
   LedgerClient ledger_;
