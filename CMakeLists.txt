@@ -79,7 +79,7 @@ find_package(OpenSSL REQUIRED)
 find_package(ZLIB REQUIRED)
 find_package(CLI11 REQUIRED)
 find_package(fmt REQUIRED)
-include_directories(SYSTEM $<TARGET_PROPERTY:fmt::fmt,INTERFACE_INCLUDE_DIRECTORIES>)  # system/input/say.h
+include_directories(SYSTEM $<TARGET_PROPERTY:fmt::fmt,INTERFACE_INCLUDE_DIRECTORIES>)  # system/input/format.h
 find_library(XXHASH_LIBRARY xxhash REQUIRED)
 find_library(DUKTAPE_LIBRARY duktape REQUIRED)
 find_library(SODIUM_LIBRARY sodium REQUIRED)

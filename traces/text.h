@@ -1,4 +1,4 @@
-// Text for reports. Only sources include it, for the reason that system/input/say.h gives.
+// Text for reports. Only sources include it, for the reason that system/input/format.h gives.
 #pragma once
 
 #include <map>

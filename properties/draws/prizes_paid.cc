@@ -97,9 +97,7 @@ void PrizesPaid::check_counts(simnet::Time at, store::Database& books, const Dra
 void PrizesPaid::check_accounts(simnet::Time at, store::Database& books, const DrawRecord& record) {
   for (const std::string& id : {account::pool(record.draw), account::reserve(record.draw)}) {
     const std::int64_t left = read_account(books, id).balance();
-    expect(left == 0, at, [&] {
-      return id + " still holds " + std::to_string(left) + " although the draw is settled";
-    });
+    expect(left == 0, at, "{} still holds {} although the draw is settled", id, left);
   }
 }
 

@@ -77,10 +77,9 @@ void SteadySales::at_end(const FinalState& final, const Reference&) {
   checked(meanwhile_.size());
   const auto before = percentile_99(before_);
   const auto meanwhile = percentile_99(meanwhile_);
-  expect(meanwhile <= 2 * before, final.at, [&] {
-    return "one buyer in a hundred waited " + std::to_string(meanwhile) +
-           " ms or more while prizes were paid, and " + std::to_string(before) + " ms before";
-  });
+  expect(meanwhile <= 2 * before, final.at,
+         "one buyer in a hundred waited {} ms or more while prizes were paid, and {} ms before",
+         meanwhile, before);
 }
 
 template Checker make_property<SteadySales>(const SharedEvidence&);

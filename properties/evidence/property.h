@@ -2,6 +2,7 @@
 // checks and records violations; it never repairs or stops anything.
 #pragma once
 
+#include <concepts>
 #include <cstdint>
 #include <map>
 #include <optional>
@@ -14,6 +15,7 @@
 #include "properties/catalogue.h"
 #include "simnet/time.h"
 #include "system/env/event.h"
+#include "system/input/format.h"
 
 namespace store {
 class Database;
@@ -102,12 +104,17 @@ class Property {
  protected:
   void checked(std::uint64_t count = 1) { checks_ += count; }
   // One check; `describe` returns the sentence and runs only when `good` is false.
-  template <class Describe>
+  template <std::invocable Describe>
   void expect(bool good, simnet::Time at, Describe describe) {
     ++checks_;
     if (!good) {
       violated(at, describe());
     }
+  }
+  template <class... Values>
+  void expect(bool good, simnet::Time at, fmt::format_string<const Values&...> sentence,
+              const Values&... values) {
+    expect(good, at, [&] { return fmt::vformat(sentence, fmt::make_format_args(values...)); });
   }
 
  private:

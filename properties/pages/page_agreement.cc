@@ -81,9 +81,9 @@ void PageAgreement::judge_cart(simnet::Time at, const std::string& user,
   const std::int64_t stored = cart == sessions.end() ? 0 : cart->second.version;
   const std::int64_t sent = std::max<std::int64_t>(1, users_[user].cart_version);
   expect(stored >= sent, at, [&] {
-    return user + "'s page says that version " + std::to_string(sent) +
-           " of their cart is stored, and the ledger has " +
-           (stored == 0 ? "none" : "version " + std::to_string(stored));
+    return fmt::format(
+        "{}'s page says that version {} of their cart is stored, and the ledger has {}", user, sent,
+        stored == 0 ? "none" : "version " + std::to_string(stored));
   });
 }
 
@@ -108,9 +108,8 @@ void PageAgreement::at_end(const FinalState& final, const Reference& reference) 
     return;
   }
   for (const auto& user : users_) {
-    expect(user.second.open_orders == 0, final.at, [&] {
-      return user.first + "'s page still marks the balance as pending, although all is at rest";
-    });
+    expect(user.second.open_orders == 0, final.at,
+           "{}'s page still marks the balance as pending, although all is at rest", user.first);
   }
 }
 

@@ -107,25 +107,21 @@ void PageHonesty::on_event(simnet::Time at, const env::EventRef& event, const Ev
     announced_.emplace(intent->user, intent->key);
     const std::string& first =
         keys_.try_emplace({intent->user, intent->intent}, intent->key).first->second;
-    expect(first == intent->key, at, [&] {
-      return intent->user + "'s page wants the same tickets under " + first + " and under " +
-             intent->key;
-    });
+    expect(first == intent->key, at, "{}'s page wants the same tickets under {} and under {}",
+           intent->user, first, intent->key);
   } else if (const auto* replied = event.as<lottery::ClientReplied>()) {
     const Key key(replied->user, replied->key);
-    expect(replied->operation != "hold" || announced_.contains(key), at, [&] {
-      return replied->user + "'s page asked for tickets under " + replied->key +
-             ", which is no key of anything that they want";
-    });
+    expect(replied->operation != "hold" || announced_.contains(key), at,
+           "{}'s page asked for tickets under {}, which is no key of anything that they want",
+           replied->user, replied->key);
     if (replied->status < 300 && replied->status != 202) {
       done_.insert(key);
     }
   } else if (const auto* status = event.as<lottery::PageStatus>();
              status != nullptr && status->status == "confirmed") {
-    expect(done_.contains({status->user, status->key}), at, [&] {
-      return status->user + "'s page says that " + status->what + " " + status->key +
-             " is done, and the ledger has not said so";
-    });
+    expect(done_.contains({status->user, status->key}), at,
+           "{}'s page says that {} {} is done, and the ledger has not said so", status->user,
+           status->what, status->key);
   } else if (const auto* showed = event.as<lottery::PageShowedBalance>()) {
     const std::string wallet = account::wallet(showed->user);
     const std::int64_t has = evidence.reference.state().books().account(wallet).free();

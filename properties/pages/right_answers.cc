@@ -33,10 +33,8 @@ class RightAnswers final : public Property {
       }
     }
     expect(got->status == got->right_status && page_text::has(got->answer, got->right_words), at,
-           [&] {
-             return got->request + " is answered " + std::to_string(got->status) + "; expected " +
-                    std::to_string(got->right_status) + " with \"" + got->right_words + "\"";
-           });
+           "{} is answered {}; expected {} with \"{}\"", got->request, got->status,
+           got->right_status, got->right_words);
   }
 };
 

@@ -132,10 +132,7 @@ void OwnDataOnly::judge(simnet::Time at, std::string_view user, std::string_view
   }
   const std::string_view rest = body.substr(begin + kMember.size());
   const std::string_view owner = rest.substr(0, rest.find('"'));
-  expect(owner == user, at, [&] {
-    return std::string(user) + " was shown what belongs to " + std::string(owner) + ": " +
-           std::string(body);
-  });
+  expect(owner == user, at, "{} was shown what belongs to {}: {}", user, owner, body);
 }
 
 template Checker make_property<ShownResults>(const SharedEvidence&);

@@ -126,24 +126,22 @@ void FreshReads::judge(simnet::Time at, const lottery::ClientSaw& saw, const Ref
   looks_.erase(look);
   const std::string who =
       "user " + saw.user + " read " + target + " at entry " + std::to_string(saw.index);
-  expect(saw.index >= not_before, at, [&] {
-    return who + ", but entry " + std::to_string(not_before) + " had been acknowledged before";
-  });
-  expect(saw.index <= reference.applied_index(), at,
-         [&] { return who + ", which no replica has applied"; });
+  expect(saw.index >= not_before, at, "{}, but entry {} had been acknowledged before", who,
+         not_before);
+  expect(saw.index <= reference.applied_index(), at, "{}, which no replica has applied", who);
   if (target.starts_with(kBalance)) {
     versions_[target].try_emplace(0, rpc::encode(lottery::BalanceView{saw.user, 0, 0}));
   }
   const auto row = versions_.find(target);
   if (saw.status != 200) {
     const bool there = row != versions_.end() && row->second.begin()->first <= saw.index;
-    expect(!there, at, [&] { return who + " and was told that there is nothing"; });
+    expect(!there, at, "{} and was told that there is nothing", who);
     return;
   }
   const bool known = row != versions_.end() && row->second.begin()->first <= saw.index;
   const std::string& rules = known ? std::prev(row->second.upper_bound(saw.index))->second : target;
-  expect(known && rules == saw.body, at,
-         [&] { return who + " and saw " + saw.body + " where the rules say " + rules; });
+  expect(known && rules == saw.body, at, "{} and saw {} where the rules say {}", who, saw.body,
+         rules);
 }
 
 void FreshReads::on_event(simnet::Time at, const env::EventRef& event, const Evidence& evidence) {

@@ -114,9 +114,8 @@ class Majorities final : public Property {
       Voters different;
       std::ranges::set_symmetric_difference(before, voters, std::back_inserter(different));
       expect(different.size() <= 1, at, [&, index = index] {
-        return "entry " + std::to_string(index) + " of node " + std::to_string(event.node) +
-               " changes the voters from " + list_of(before) + " to " + list_of(voters) +
-               " at once";
+        return fmt::format("entry {} of node {} changes the voters from {} to {} at once", index,
+                           event.node, list_of(before), list_of(voters));
       });
       replica.changes.emplace(index, std::move(voters));
     }
@@ -135,8 +134,8 @@ class Majorities final : public Property {
       return vote != voter.votes.end() ? vote->second == event.node : voter.term > event.term;
     });
     expect(2 * votes > std::ssize(voters), at, [&] {
-      return "node " + std::to_string(event.node) + " leads term " + std::to_string(event.term) +
-             ", although " + share_of(votes, voters) + " have voted for it";
+      return fmt::format("node {} leads term {}, although {} have voted for it", event.node,
+                         event.term, share_of(votes, voters));
     });
   }
 
@@ -160,9 +159,8 @@ class Majorities final : public Property {
       return 2 * holders(change.second) > std::ssize(change.second);
     });
     expect(good, at, [&] {
-      return "node " + std::to_string(event.node) + " commits entry " +
-             std::to_string(event.index) + ", although " +
-             share_of(holders(in_force->second), in_force->second) + " have it";
+      return fmt::format("node {} commits entry {}, although {} have it", event.node, event.index,
+                         share_of(holders(in_force->second), in_force->second));
     });
   }
 

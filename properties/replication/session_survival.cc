@@ -76,10 +76,9 @@ void SessionSurvival::told(simnet::Time at, const std::string& body) {
   const lottery::SessionView view = decoded(body);
   const std::string& first =
       data_.try_emplace({view.session, view.version}, view.data).first->second;
-  expect(first == view.data, at, [&] {
-    return "version " + std::to_string(view.version) + " of session " + view.session + " is \"" +
-           first + "\" in one browser, and \"" + view.data + "\" in another";
-  });
+  expect(first == view.data, at,
+         "version {} of session {} is \"{}\" in one browser, and \"{}\" in another", view.version,
+         view.session, first, view.data);
 }
 
 void SessionSurvival::saw(simnet::Time at, const lottery::ClientSaw& event) {

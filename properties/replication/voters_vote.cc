@@ -53,16 +53,15 @@ void VotersVote::at_end(const FinalState& final, const Reference&) {
     return;
   }
   for (const FinalReplica& replica : final.replicas) {
-    expect(replica.may_vote || replica.excused, final.at, [&] {
-      return "node " + std::to_string(replica.node) +
-             " lost its vote for good, although its disk kept its promises or was lost as a whole";
-    });
+    expect(replica.may_vote || replica.excused, final.at,
+           "node {} lost its vote for good, although its disk kept its promises or was lost as a "
+           "whole",
+           replica.node);
     const auto doubted = doubted_at_.find(replica.node);
     const bool is_doubted = doubted != doubted_at_.end();
-    expect(!is_doubted, is_doubted ? doubted->second : final.at, [&] {
-      return "node " + std::to_string(replica.node) +
-             " started without its vote, although no fault had damaged its disk";
-    });
+    expect(!is_doubted, is_doubted ? doubted->second : final.at,
+           "node {} started without its vote, although no fault had damaged its disk",
+           replica.node);
   }
 }
 

@@ -48,11 +48,9 @@ void Acknowledged::on_event(simnet::Time at, const env::EventRef& event, const E
   if (replied == nullptr || !terminal_reply(replied->status, replied->body)) {
     return;
   }
-  expect(reference.in_log({replied->user, replied->key}), at, [&] {
-    return "user " + replied->user + " was answered " + std::to_string(replied->status) + " to " +
-           replied->operation + " with key " + replied->key +
-           ", but no committed entry holds that command";
-  });
+  expect(reference.in_log({replied->user, replied->key}), at,
+         "user {} was answered {} to {} with key {}, but no committed entry holds that command",
+         replied->user, replied->status, replied->operation, replied->key);
 }
 
 // A read replica is never elected, so what only it still has is lost to the lottery.

@@ -22,10 +22,8 @@ class AuditJournal final : public Property {
 void AuditJournal::on_event(simnet::Time at, const env::EventRef& event, const Evidence& evidence) {
   if (const auto* row = event.as<lottery::NotificationKept>()) {
     // After a restart the auditor tells his last rows again.
-    expect(row->sequence <= kept_ + 1, at, [&] {
-      return "the auditor wrote notification " + std::to_string(row->sequence) + " after " +
-             std::to_string(kept_);
-    });
+    expect(row->sequence <= kept_ + 1, at, "the auditor wrote notification {} after {}",
+           row->sequence, kept_);
     const TableRow* announced = evidence.reference.state().outbox().row(row->sequence);
     const TableRow kept{std::to_string(row->sequence), row->topic, row->kind, row->payload};
     expect(announced != nullptr && *announced == kept, at, [&] {

@@ -47,13 +47,8 @@ class Conservation final : public Property {
 void Conservation::grown(simnet::Time at, std::string_view id, const Account& before,
                          const Account& now) {
   expect(now.debits_posted >= before.debits_posted && now.credits_posted >= before.credits_posted,
-         at, [&] {
-           return "posted sums of " + std::string(id) + " shrank: debits " +
-                  std::to_string(before.debits_posted) + " to " +
-                  std::to_string(now.debits_posted) + ", credits " +
-                  std::to_string(before.credits_posted) + " to " +
-                  std::to_string(now.credits_posted);
-         });
+         at, "posted sums of {} shrank: debits {} to {}, credits {} to {}", id,
+         before.debits_posted, now.debits_posted, before.credits_posted, now.credits_posted);
 }
 
 // Compares the row with the reference and with its earlier values.

@@ -47,10 +47,9 @@ class Diligence final : public BeforeFaults {
     if (const auto* sent = event.as<lottery::BankCallSent>()) {
       done(to_call(sent->key));
       owe(to_hear(sent->worker), at, kToRecord);
-      expect(sent_.insert(sent->key).second, at, [&] {
-        return sent->worker + " calls the bank again under " + sent->key +
-               ", although no fault has struck";
-      });
+      expect(sent_.insert(sent->key).second, at,
+             "{} calls the bank again under {}, although no fault has struck", sent->worker,
+             sent->key);
     } else if (const auto* over = event.as<lottery::BankCallOver>()) {
       done(to_hear(over->worker));
     } else if (const auto* asked = event.as<lottery::ProviderAsked>()) {
@@ -140,10 +139,9 @@ class Diligence final : public BeforeFaults {
         return false;
       }
       done("do the job " + job.id);
-      expect(job.attempt == 1, at, [&] {
-        return "the job " + job.id + " has needed " + std::to_string(job.attempt) +
-               " attempts, although no fault has struck";
-      });
+      expect(job.attempt == 1, at,
+             "the job {} has needed {} attempts, although no fault has struck", job.id,
+             job.attempt);
       return true;
     });
   }

@@ -81,8 +81,7 @@ bool hold_fits(PurchaseState state, std::string_view hold) {
 
 void HoldDiscipline::row(simnet::Time at, const PurchaseRow& row, const Reference& reference) {
   const auto state = state_named(row.state);
-  expect(state.has_value(), at,
-         [&] { return "purchase " + row.id + " is in an unknown state " + row.state; });
+  expect(state.has_value(), at, "purchase {} is in an unknown state {}", row.id, row.state);
   if (!state) {
     return;
   }

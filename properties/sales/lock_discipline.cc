@@ -47,14 +47,11 @@ void LockDiscipline::judge(simnet::Time at, const lottery::AcquireLock& command,
     granted = rpc::decode<lottery::LockView>(body);
   } catch (const rpc::CodecError&) {
   }
-  expect(!live(lease) || lease.owner == command.owner, at, [&] {
-    return "lock " + command.resource + " was granted to " + command.owner + " while " +
-           lease.owner + " holds it until " + std::to_string(lease.expires_at_us) + " us";
-  });
-  expect(granted.token > lease.token, at, [&] {
-    return "lock " + command.resource + " was granted with token " + std::to_string(granted.token) +
-           " after token " + std::to_string(lease.token);
-  });
+  expect(!live(lease) || lease.owner == command.owner, at,
+         "lock {} was granted to {} while {} holds it until {} us", command.resource, command.owner,
+         lease.owner, lease.expires_at_us);
+  expect(granted.token > lease.token, at, "lock {} was granted with token {} after token {}",
+         command.resource, granted.token, lease.token);
   lease.owner = command.owner;
   lease.token = granted.token;
   lease.ttl_us = command.ttl_us;
@@ -74,10 +71,9 @@ void LockDiscipline::judge(simnet::Time at, const lottery::RenewLock& command, c
 void LockDiscipline::judge(simnet::Time at, const lottery::ReleaseLock& command,
                            const std::string&) {
   Lease& lease = leases_[command.resource];
-  expect(lease.owner == command.owner && lease.token == command.token, at, [&] {
-    return command.owner + " released lock " + command.resource + " that " + lease.owner +
-           " holds under token " + std::to_string(lease.token);
-  });
+  expect(lease.owner == command.owner && lease.token == command.token, at,
+         "{} released lock {} that {} holds under token {}", command.owner, command.resource,
+         lease.owner, lease.token);
   lease.expires_at_us = 0;
 }
 
@@ -90,10 +86,9 @@ void LockDiscipline::judge(simnet::Time at, const lottery::PutPlan& command, con
   });
   const bool repeated =
       command.generation == lease.generation && command.token == lease.written_under;
-  expect(command.generation > lease.generation || repeated, at, [&] {
-    return "plan " + std::to_string(command.generation) + " for " + command.resource +
-           " was accepted after plan " + std::to_string(lease.generation);
-  });
+  expect(command.generation > lease.generation || repeated, at,
+         "plan {} for {} was accepted after plan {}", command.generation, command.resource,
+         lease.generation);
   lease.generation = std::max(lease.generation, command.generation);
   lease.written_under = command.token;
 }

@@ -34,17 +34,15 @@ class LossesSettled final : public Property {
       by_clerks_.insert(asked->id);
     } else if (const auto* moved = event.as<lottery::BankMoved>()) {
       expect(moved->kind != "refund" || !evidence.reference.is_neighbours(moved->reference), at,
-             [&] { return moved->reference + " is another lottery's, and was refunded"; });
+             "{} is another lottery's, and was refunded", moved->reference);
       if (moved->kind == "refund" && moved->key != "refund-" + moved->reference) {  // by a desk
         refunded_.insert(moved->reference);
-        expect(!credited_.contains(moved->reference), at, [&] {
-          return "the lost charge for " + moved->reference +
-                 " is on a balance, and is refunded too";
-        });
+        expect(!credited_.contains(moved->reference), at,
+               "the lost charge for {} is on a balance, and is refunded too", moved->reference);
       }
     } else if (const auto* closed = event.as<lottery::BankDeclined>()) {
       expect(!evidence.reference.is_neighbours(closed->reference), at,
-             [&] { return closed->reference + " is another lottery's, and was canceled"; });
+             "{} is another lottery's, and was canceled", closed->reference);
     }
     for (const Folded& folded : evidence.reference.folded()) {
       for (std::size_t i = 0; i < folded.replies.size(); ++i) {
@@ -77,29 +75,23 @@ class LossesSettled final : public Property {
                whose;
       });
     } else if (row.kind == "charge" && command.customer.empty()) {
-      expect(total->second.refunded + total->second.disputed >= row.amount, at, [&] {
-        return "the lost charge for " + row.reference + " is booked to " + whose +
-               ", and was not refunded";
-      });
+      expect(total->second.refunded + total->second.disputed >= row.amount, at,
+             "the lost charge for {} is booked to {}, and was not refunded", row.reference, whose);
     } else if (row.kind == "charge" && total->second.unrefunded == 0) {  // else the card is closed
       credited_.insert(row.reference);
-      expect(!refunded_.contains(row.reference), at, [&] {
-        return "the lost charge for " + row.reference + " was refunded, and is booked to " + whose +
-               " as well";
-      });
+      expect(!refunded_.contains(row.reference), at,
+             "the lost charge for {} was refunded, and is booked to {} as well", row.reference,
+             whose);
     }
   }
 
   void on_ended(simnet::Time at, const lottery::RestoreEnded& ended) {
     for (const std::string& payout : ended.payouts) {
-      expect(settled_.contains(payout), at, [&] {
-        return "the restore is confirmed, and the lost payout " + payout + " is still on a balance";
-      });
+      expect(settled_.contains(payout), at,
+             "the restore is confirmed, and the lost payout {} is still on a balance", payout);
     }
-    expect(ended.open_pages == 0, at, [&] {
-      return "the restore is confirmed, and " + std::to_string(ended.open_pages) +
-             " lost checkouts can still be paid";
-    });
+    expect(ended.open_pages == 0, at,
+           "the restore is confirmed, and {} lost checkouts can still be paid", ended.open_pages);
   }
 
   std::map<std::string, std::string> users_;  // by lost payout

@@ -114,10 +114,8 @@ void OneAtATime::on_lease(simnet::Time at, std::int64_t now_us, const std::strin
   }
   for (const lottery::JobView& job : leased.jobs) {
     Leased& lane = lanes_[job.lane];
-    expect(lane.job == job.job || lane.until_us <= now_us, at, [&] {
-      return "job " + job.job + " is handed out while somebody works on " + lane.job +
-             " of the same lane";
-    });
+    expect(lane.job == job.job || lane.until_us <= now_us, at,
+           "job {} is handed out while somebody works on {} of the same lane", job.job, lane.job);
     lane = {job.job, job.due_us};
   }
 }

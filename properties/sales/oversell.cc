@@ -34,12 +34,9 @@ std::string minted_id(std::string_view sold_id) {
 
 void Oversell::check(simnet::Time at, std::string_view where, std::string_view sold_id,
                      const Account& sold, const Account& minted) {
-  expect(sold.credits_posted + sold.credits_pending <= minted.debits_posted, at, [&] {
-    return std::string(sold_id) + " in " + std::string(where) + ": " +
-           std::to_string(sold.credits_posted) + " sold and " +
-           std::to_string(sold.credits_pending) + " held, but only " +
-           std::to_string(minted.debits_posted) + " minted";
-  });
+  expect(sold.credits_posted + sold.credits_pending <= minted.debits_posted, at,
+         "{} in {}: {} sold and {} held, but only {} minted", sold_id, where, sold.credits_posted,
+         sold.credits_pending, minted.debits_posted);
 }
 
 void Oversell::on_event(simnet::Time at, const env::EventRef&, const Evidence& evidence) {

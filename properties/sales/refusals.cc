@@ -58,9 +58,8 @@ class Refusals final : public Property {
       return;
     }
     const std::string wrong = wrong_in(*got);
-    expect(wrong.empty(), at, [&] {
-      return got->user + " tries " + got->attempt + " (" + got->target + "), and " + wrong;
-    });
+    expect(wrong.empty(), at, "{} tries {} ({}), and {}", got->user, got->attempt, got->target,
+           wrong);
   }
 };
 

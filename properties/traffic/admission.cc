@@ -69,10 +69,8 @@ void AdmitsInTime::on_event(simnet::Time at, const env::EventRef& event, const E
   const auto count = static_cast<std::int64_t>(lately_.size());
   // Each edge may have one admission saved up, however small its share is.
   const auto edges = static_cast<std::int64_t>(edges_.size());
-  expect(100 * (count - edges) <= 120 * admitted->limit, at, [&] {
-    return std::to_string(count) + " users were let in within ten seconds, and " +
-           std::to_string(admitted->limit) + " may be";
-  });
+  expect(100 * (count - edges) <= 120 * admitted->limit, at,
+         "{} users were let in within ten seconds, and {} may be", count, admitted->limit);
 }
 
 void AdmitsInTime::at_end(const FinalState& final, const Reference& reference) {
@@ -81,7 +79,7 @@ void AdmitsInTime::at_end(const FinalState& final, const Reference& reference) {
   }
   for (const auto& [id, purchase] : reference.state().purchases()) {
     expect(admitted_.contains(purchase.user), final.at,
-           [&] { return purchase.user + " got tickets reserved without having been let in"; });
+           "{} got tickets reserved without having been let in", purchase.user);
   }
 }
 
@@ -96,10 +94,9 @@ void NeverSentBack::on_event(simnet::Time at, const env::EventRef& event, const 
   } else if (const auto* started = event.as<lottery::ClientStarted>()) {
     inside_.erase(started->user);  // his browser may have lost the newest that it was told
   } else if (const auto* queued = event.as<lottery::UserQueued>()) {
-    expect(queued->with_pass == 0 || !inside_.contains(queued->user), at, [&] {
-      return queued->edge + " sent " + queued->user +
-             " to the queue, who had been let into the sale and knew it";
-    });
+    expect(queued->with_pass == 0 || !inside_.contains(queued->user), at,
+           "{} sent {} to the queue, who had been let into the sale and knew it", queued->edge,
+           queued->user);
   }
 }
 

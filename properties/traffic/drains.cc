@@ -13,11 +13,10 @@ class Drains final : public Property {
   bool waits_for_its_case() const override { return true; }
   void on_event(simnet::Time at, const env::EventRef& event, const Evidence&) override {
     if (const auto* ended = event.as<lottery::ServerEnded>()) {
-      expect(ended->cut_off == 0 || ended->left_ms <= 0, at, [&] {
-        return ended->server + " ended with " + std::to_string(ended->cut_off) +
-               " requests that it had accepted and not answered, although it had " +
-               std::to_string(ended->left_ms) + " ms left";
-      });
+      expect(ended->cut_off == 0 || ended->left_ms <= 0, at,
+             "{} ended with {} requests that it had accepted and not answered, although it had {} "
+             "ms left",
+             ended->server, ended->cut_off, ended->left_ms);
     }
   }
 };

@@ -41,10 +41,8 @@ void FleetDiscipline::on_event(simnet::Time at, const env::EventRef& event, cons
       judge(at, *planned);
     }
   } else if (const auto* applied = event.as<lottery::FleetApplied>()) {
-    expect(applied->generation >= generation_, at, [&] {
-      return "the provider went back from plan " + std::to_string(generation_) + " to plan " +
-             std::to_string(applied->generation);
-    });
+    expect(applied->generation >= generation_, at, "the provider went back from plan {} to plan {}",
+           generation_, applied->generation);
     generation_ = applied->generation;
   }
 }

@@ -73,9 +73,9 @@ class Homes final : public Property {
         for (const auto& server : spread.second) {
           const std::int64_t more = std::ssize(server.second) - all / std::ssize(spread.first) - 1;
           expect(more < 0 || more * more <= 9 * all, final.at, [&] {
-            return edge.first + " gives " + std::to_string(server.second.size()) + " of " +
-                   std::to_string(all) + " users a home at " + server.first + ", which is one of " +
-                   std::to_string(spread.first.size()) + " servers of its region";
+            return fmt::format(
+                "{} gives {} of {} users a home at {}, which is one of {} servers of its region",
+                edge.first, server.second.size(), all, server.first, spread.first.size());
           });
         }
       }
@@ -100,17 +100,15 @@ class Homes final : public Property {
       checked();
       return;
     }
-    expect(users_.contains(asked.key) || asked.key == lottery::kPaymentEventsPath, at, [&] {
-      return asked.caller + " chooses a server for \"" + asked.key + "\", which is no user";
-    });
+    expect(users_.contains(asked.key) || asked.key == lottery::kPaymentEventsPath, at,
+           "{} chooses a server for \"{}\", which is no user", asked.caller, asked.key);
     auto& preferred = edge.preferred[asked.key];
     for (const std::string& other : edge.in_use) {
       if (other != asked.own) {
         preferred.emplace(asked.own, other);
-        expect(!preferred.contains({other, asked.own}), at, [&] {
-          return asked.caller + " moves the home of " + asked.key + " from " + other + " to " +
-                 asked.own + ", although both were there before";
-        });
+        expect(!preferred.contains({other, asked.own}), at,
+               "{} moves the home of {} from {} to {}, although both were there before",
+               asked.caller, asked.key, other, asked.own);
       }
     }
     judge_distance(at, asked, outside);

@@ -132,7 +132,7 @@ class Planning final : public BeforeFaults {
     owe(kPlan, at, kToPlan);
     rounds_ = planned.planner == planner_ ? rounds_ + 1 : 1;
     expect(!planners_.insert(planned.planner).second || planned.complete == 0, at,
-           [&] { return planned.planner + " claims to know the load after one count"; });
+           "{} claims to know the load after one count", planned.planner);
     if (rounds_ >= kRoundsToKnow && granted_at_) {
       judge_measurement(at, planned);
     }
@@ -163,9 +163,9 @@ class Planning final : public BeforeFaults {
                                   std::max<simnet::Duration>(round - kMoment, kMoment) +
                               std::ssize(spares_);
     expect(planned.complete == 1 && planned.measured >= least && planned.measured <= most, at, [&] {
-      return planned.planner + " has measured " + std::to_string(planned.measured) +
-             " requests per second" + (planned.complete == 1 ? "" : " at some of the edges") +
-             ", and there were " + std::to_string(least) + " to " + std::to_string(most);
+      return fmt::format("{} has measured {} requests per second{}, and there were {} to {}",
+                         planned.planner, planned.measured,
+                         planned.complete == 1 ? "" : " at some of the edges", least, most);
     });
   }
 
@@ -181,10 +181,9 @@ class Planning final : public BeforeFaults {
                                     count_between(held_back_, from, from + kAverage);
         peak = std::max(peak, wishes / kAverage_s);
       }
-      expect(forecast.expected <= 4 * peak + 10, at, [&] {
-        return "a planner has expected " + std::to_string(forecast.expected) +
-               " requests per second, and at most " + std::to_string(peak) + " have come";
-      });
+      expect(forecast.expected <= 4 * peak + 10, at,
+             "a planner has expected {} requests per second, and at most {} have come",
+             forecast.expected, peak);
     }
   }
 

@@ -92,11 +92,10 @@ void ReadyInTime::at_end(const FinalState& final, const Reference&) {
     return;
   }
   const std::int64_t ready = servers_at(at);
-  expect(5 * ready * requests_per_server_ >= 4 * peak, at, [&] {
-    return "a rush begins that reaches " + std::to_string(peak) +
-           " requests per second, and only " + std::to_string(ready) + " app servers for " +
-           std::to_string(requests_per_server_) + " each are running";
-  });
+  expect(5 * ready * requests_per_server_ >= 4 * peak, at,
+         "a rush begins that reaches {} requests per second, and only {} app servers for {} each "
+         "are running",
+         peak, ready, requests_per_server_);
 }
 
 template Checker make_property<ReadyInTime>(const SharedEvidence&);

@@ -32,11 +32,10 @@ void Recovers::judge(const Span& steady) {
     if (asked < kEnoughAsked) {
       continue;
     }
-    expect(sum.answered >= 9 * sum.failed, simnet::Time(std::chrono::seconds(first)), [&] {
-      return "nothing has changed since " + std::to_string(since) + " s, and from " +
-             std::to_string(first) + " s on " + std::to_string(sum.failed) + " of " +
-             std::to_string(asked) + " requests in ten seconds were not answered";
-    });
+    expect(sum.answered >= 9 * sum.failed, simnet::Time(std::chrono::seconds(first)),
+           "nothing has changed since {} s, and from {} s on {} of {} requests in ten seconds were "
+           "not answered",
+           since, first, sum.failed, asked);
   }
 }
 

@@ -36,10 +36,9 @@ class RequestLog final : public Property {
     } else if (const auto* served = event.as<lottery::RequestServed>()) {
       lines_.emplace(served->user, served->key, operation_at(served->target), served->status);
     } else if (const auto* got = event.as<lottery::ClientReplied>()) {
-      expect(lines_.contains({got->user, got->key, got->operation, got->status}), at, [&] {
-        return got->user + " is answered " + std::to_string(got->status) + " to " + got->operation +
-               " " + got->key + ", and no edge has logged that";
-      });
+      expect(lines_.contains({got->user, got->key, got->operation, got->status}), at,
+             "{} is answered {} to {} {}, and no edge has logged that", got->user, got->status,
+             got->operation, got->key);
     }
   }
 

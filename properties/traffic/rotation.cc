@@ -124,11 +124,9 @@ class Rotation final : public Property {
     }
     if (asked.own != asked.server && own.standing(now) == chosen.standing(now) &&
         own.is_warming_up(asked.key, now) == false) {
-      expect(own.calls > 2 * chosen.calls + (own.tier == chosen.tier ? 4 : 12), at, [&] {
-        return asked.caller + " keeps " + asked.key + " away from " + asked.own + ", which has " +
-               std::to_string(own.calls) + " calls to answer, and asks " + asked.server +
-               ", which has " + std::to_string(chosen.calls);
-      });
+      expect(own.calls > 2 * chosen.calls + (own.tier == chosen.tier ? 4 : 12), at,
+             "{} keeps {} away from {}, which has {} calls to answer, and asks {}, which has {}",
+             asked.caller, asked.key, asked.own, own.calls, asked.server, chosen.calls);
     }
   }
 
@@ -160,9 +158,9 @@ class Rotation final : public Property {
     const simnet::Duration right = std::min(kLongestEjection, ++server.ejections * kFirstEjection);
     const simnet::Duration out = std::chrono::milliseconds(ejected.for_ms);
     expect(std::exchange(edge.to_eject, {}) == ejected.server && out == right, at, [&] {
-      return ejected.caller + " leaves out " + ejected.server + " for " + in_ms(out) + " after " +
-             std::to_string(server.failures) + " failures in a row, as ejection number " +
-             std::to_string(server.ejections);
+      return fmt::format(
+          "{} leaves out {} for {} after {} failures in a row, as ejection number {}",
+          ejected.caller, ejected.server, in_ms(out), server.failures, server.ejections);
     });
     server.failures = 0;
     server.ejected_until = now + right;
@@ -174,10 +172,9 @@ class Rotation final : public Property {
     const Clock now = outside.clock_of(returned.caller);
     const Clock least = kTwoHealthChecks / (outside.has_struck(faults::Kind::clock_drift) ? 2 : 1);
     Server& server = edges_[returned.caller].servers[returned.server];
-    expect(server.down_since && now - *server.down_since >= least, at, [&] {
-      return returned.caller + " takes " + returned.server +
-             " back without two health checks since it was down";
-    });
+    expect(server.down_since && now - *server.down_since >= least, at,
+           "{} takes {} back without two health checks since it was down", returned.caller,
+           returned.server);
     server.down_since.reset();
     server.resting_until = {};
     server.returned_at = now;
@@ -194,9 +191,8 @@ class Rotation final : public Property {
 
   void expect_no_ejection_due(simnet::Time at, const std::string& name) {
     const std::string server = std::exchange(edges_[name].to_eject, {});
-    expect(server.empty(), at, [&] {
-      return name + " does not leave out " + server + ", which has failed five times";
-    });
+    expect(server.empty(), at, "{} does not leave out {}, which has failed five times", name,
+           server);
   }
 
   std::map<std::string, Edge> edges_;

@@ -30,10 +30,9 @@ class Scaling final : public Property {
     if (each == 0) {
       return;
     }
-    expect(planned->requests_per_server == each, at, [&] {
-      return planned->planner + " reckons with " + std::to_string(planned->requests_per_server) +
-             " requests per server, and was told " + std::to_string(each);
-    });
+    expect(planned->requests_per_server == each, at,
+           "{} reckons with {} requests per server, and was told {}", planned->planner,
+           planned->requests_per_server, each);
     const simnet::Duration now = evidence.outside->clock_of(planned->planner);
     simnet::Duration& calm_since = calm_since_.try_emplace(planned->planner, now).first->second;
     const std::int64_t load = std::max(planned->measured, planned->expected);
@@ -48,11 +47,9 @@ class Scaling final : public Property {
       right = before - 1;
       calm_since = now;
     }
-    expect(planned->servers == right, at, [&] {
-      return planned->planner + " goes from " + std::to_string(before) + " to " +
-             std::to_string(planned->servers) + " app servers at " + std::to_string(load) +
-             " requests per second, and the rules say " + std::to_string(right);
-    });
+    expect(planned->servers == right, at,
+           "{} goes from {} to {} app servers at {} requests per second, and the rules say {}",
+           planned->planner, before, planned->servers, load, right);
   }
 
  private:

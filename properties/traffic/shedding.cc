@@ -58,14 +58,13 @@ class Shedding final : public Property {
       const Edge& edge = edges_[refused->server];
       has_refused_ = true;
       expect(refused->calls == std::ssize(edge.requests) && refused->limit == edge.limit, at, [&] {
-        return refused->server + " refuses a request because " + std::to_string(refused->calls) +
-               " are under way, and there are " + std::to_string(edge.requests.size());
+        return fmt::format("{} refuses a request because {} are under way, and there are {}",
+                           refused->server, refused->calls, edge.requests.size());
       });
     } else if (const auto* away = event.as<lottery::UserSentAway>()) {
-      expect(!pays(away->method, away->target), at,
-             [&] { return away->user + " is sent away with a request to " + away->target; });
-      expect(has_refused_, at,
-             [&] { return away->user + " is sent away, and no edge has reported a refusal"; });
+      expect(!pays(away->method, away->target), at, "{} is sent away with a request to {}",
+             away->user, away->target);
+      expect(has_refused_, at, "{} is sent away, and no edge has reported a refusal", away->user);
     } else if (const auto* started = event.as<lottery::AppStarted>()) {
       workers_.erase(started->server);
     } else if (const auto* call = event.as<lottery::BankCallOver>()) {
@@ -104,9 +103,9 @@ class Shedding final : public Property {
     Edge& edge = edges_[passed.edge];
     const bool is_read = passed.method != "POST";
     expect(100 * std::ssize(edge.requests) < (is_read ? 75 : 100) * edge.limit, at, [&] {
-      return passed.edge + " passes on " + passed.method + " " + passed.target + " with " +
-             std::to_string(edge.requests.size()) + " requests under way, and its limit is " +
-             std::to_string(edge.limit);
+      return fmt::format("{} passes on {} {} with {} requests under way, and its limit is {}",
+                         passed.edge, passed.method, passed.target, edge.requests.size(),
+                         edge.limit);
     });
     edge.requests[passed.number] = {is_read, now};
   }
@@ -130,9 +129,9 @@ class Shedding final : public Property {
           is_right && (took < kSlowRead || over.limit < edge.limit || over.limit == kLeastLimit);
     }
     expect(is_right, at, [&] {
-      return "the limit of " + over.edge + " goes from " + std::to_string(edge.limit) + " to " +
-             std::to_string(over.limit) + " after " +
-             (counts ? "a read of " + in_ms(took) : "a request that says nothing about it");
+      return fmt::format(
+          "the limit of {} goes from {} to {} after {}", over.edge, edge.limit, over.limit,
+          counts ? "a read of " + in_ms(took) : "a request that says nothing about it");
     });
     edge.limit = over.limit;
   }
@@ -151,10 +150,9 @@ class Shedding final : public Property {
         worker.calls, [&](const BankCall& call) { return now - call.began < kSurelyCounted; });
     const bool all_fail = std::ranges::none_of(worker.calls, &BankCall::was_answered);
     const bool has_opened = worker.opened_at && now - *worker.opened_at <= kPerhapsCounted;
-    expect(worker.unheeded == 0, at, [&] {
-      return over.worker + " goes on calling the bank, although its last " +
-             std::to_string(worker.unheeded) + " calls have failed";
-    });
+    expect(worker.unheeded == 0, at,
+           "{} goes on calling the bank, although its last {} calls have failed", over.worker,
+           worker.unheeded);
     worker.unheeded = all_fail && begun >= kCallsToOpen && !has_opened ? begun : 0;
   }
 
@@ -164,10 +162,9 @@ class Shedding final : public Property {
     worker.unheeded = 0;
     const auto answers = std::ranges::count_if(worker.calls, &BankCall::was_answered);
     const auto all = std::ssize(worker.calls);
-    expect(all >= kCallsToOpen && 2 * (all - answers) >= kCallsToOpen, at, [&] {
-      return opened.caller + " stops calling the bank, which has answered " +
-             std::to_string(answers) + " of its last " + std::to_string(all) + " calls";
-    });
+    expect(all >= kCallsToOpen && 2 * (all - answers) >= kCallsToOpen, at,
+           "{} stops calling the bank, which has answered {} of its last {} calls", opened.caller,
+           answers, all);
   }
 
   std::map<std::string, Edge> edges_;

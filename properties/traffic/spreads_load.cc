@@ -62,10 +62,9 @@ void SpreadsLoad::on_event(simnet::Time at, const env::EventRef& event, const Ev
   } else if (const auto* started = event.as<lottery::AppStarted>()) {
     breakers_.erase(started->server);  // its new process knows nothing of the old one's calls
   } else if (const auto* sent = event.as<lottery::BankCallSent>()) {
-    expect(!breakers_[sent->worker].certain(at), at, [&] {
-      return sent->worker + " called the bank under " + sent->key +
-             " although it had decided to leave it alone";
-    });
+    expect(!breakers_[sent->worker].certain(at), at,
+           "{} called the bank under {} although it had decided to leave it alone", sent->worker,
+           sent->key);
   } else if (const auto* refused = event.as<traffic::RequestRefused>()) {
     on_refused(at, *refused);
   }
@@ -86,9 +85,8 @@ void SpreadsLoad::on_asked(simnet::Time at, const traffic::ServerAsked& asked) {
 void SpreadsLoad::judge_choice(simnet::Time at, const traffic::ServerAsked& asked,
                                const Caller& caller) {
   const Server& chosen = caller.servers.at(asked.server);
-  expect(chosen.in_use, at, [&] {
-    return asked.caller + " asked " + asked.server + ", a spare server that it should not use now";
-  });
+  expect(chosen.in_use, at, "{} asked {}, a spare server that it should not use now", asked.caller,
+         asked.server);
   bool has_choice = false;
   bool settled = false;   // another server is usable and has not returned lately
   bool near = false;      // ... and is as near as the chosen one
@@ -105,26 +103,22 @@ void SpreadsLoad::judge_choice(simnet::Time at, const traffic::ServerAsked& aske
   if (!has_choice) {
     return;
   }
-  expect(!chosen.down && !chosen.ejected.certain(at), at, [&] {
-    return asked.caller + " asked " + asked.server +
-           ", which was down or left out, although others serve";
-  });
-  expect(!settled || chosen.calls <= 2 * most + (near ? kOwnCalls : kOwnCallsOfTier), at, [&] {
-    return asked.caller + " asked " + asked.server + ", which had " + std::to_string(chosen.calls) +
-           " calls to answer, and no other had more than " + std::to_string(most);
-  });
-  expect(!near || asked.place < chosen.keys_back(at), at, [&] {
-    return asked.caller + " gave " + asked.server +
-           ", which had just returned, more users than it should have back by then";
-  });
+  expect(!chosen.down && !chosen.ejected.certain(at), at,
+         "{} asked {}, which was down or left out, although others serve", asked.caller,
+         asked.server);
+  expect(!settled || chosen.calls <= 2 * most + (near ? kOwnCalls : kOwnCallsOfTier), at,
+         "{} asked {}, which had {} calls to answer, and no other had more than {}", asked.caller,
+         asked.server, chosen.calls, most);
+  expect(!near || asked.place < chosen.keys_back(at), at,
+         "{} gave {}, which had just returned, more users than it should have back by then",
+         asked.caller, asked.server);
   const Server& own = caller.servers.at(asked.own);
   expect(asked.own == asked.server || !own.usable(at) || own.warming_up.possible(at) ||
              own.calls > 2 * chosen.calls + kOwnCalls,
-         at, [&] {
-           return asked.caller + " took a user away from " + asked.own + ", which had " +
-                  std::to_string(own.calls) + " calls to answer, and gave them to " + asked.server +
-                  ", which had " + std::to_string(chosen.calls);
-         });
+         at,
+         "{} took a user away from {}, which had {} calls to answer, and gave them to {}, which "
+         "had {}",
+         asked.caller, asked.own, own.calls, asked.server, chosen.calls);
 }
 
 void SpreadsLoad::judge_repetition(simnet::Time at, const std::string& name, Caller& caller) {
@@ -132,10 +126,8 @@ void SpreadsLoad::judge_repetition(simnet::Time at, const std::string& name, Cal
   forget(caller.repetitions, at - kBudget * 2 / 3);
   const auto calls = static_cast<std::int64_t>(caller.calls.size());
   const auto repetitions = static_cast<std::int64_t>(caller.repetitions.size());
-  expect(repetitions <= kRepetitions + calls / 5 + 1, at, [&] {
-    return name + " repeated " + std::to_string(repetitions) + " calls within seconds, and made " +
-           std::to_string(calls);
-  });
+  expect(repetitions <= kRepetitions + calls / 5 + 1, at,
+         "{} repeated {} calls within seconds, and made {}", name, repetitions, calls);
 }
 
 // A spare that is used again has to show first that it is well.
@@ -155,19 +147,16 @@ void SpreadsLoad::on_ejected(simnet::Time at, const traffic::ServerEjected& ejec
   const std::int64_t out = std::ranges::count_if(
       servers, [&](const auto& server) { return server.second.ejected.certain(at); });
   const auto all = static_cast<std::int64_t>(servers.size());
-  expect(out <= std::max<std::int64_t>(1, all / 10) && 2 * out <= all, at, [&] {
-    return ejected.caller + " has left out " + std::to_string(out) + " of " + std::to_string(all) +
-           " servers, the last of them " + ejected.server;
-  });
+  expect(out <= std::max<std::int64_t>(1, all / 10) && 2 * out <= all, at,
+         "{} has left out {} of {} servers, the last of them {}", ejected.caller, out, all,
+         ejected.server);
 }
 
 void SpreadsLoad::on_refused(simnet::Time at, const traffic::RequestRefused& refused) {
   const bool full = 100 * refused.calls >= share(refused.importance) * refused.limit;
-  expect(refused.importance != "pay" && full, at, [&] {
-    return refused.server + " refused somebody who wants to " + refused.importance + " with " +
-           std::to_string(refused.calls) + " requests under way, and can take " +
-           std::to_string(refused.limit);
-  });
+  expect(refused.importance != "pay" && full, at,
+         "{} refused somebody who wants to {} with {} requests under way, and can take {}",
+         refused.server, refused.importance, refused.calls, refused.limit);
 }
 
 template Checker make_property<SpreadsLoad>(const SharedEvidence&);

@@ -71,9 +71,9 @@ class Turns final : public BeforeFaults {
       return std::tie(asked.came, who) < std::tie(came, user) && at - asked.last <= kStillHere;
     });
     expect(gets_in == ((ahead + 1) * kOneUser <= edge.room), at, [&] {
-      return name + (gets_in ? " lets in " : " does not let in ") + user + ", who has " +
-             std::to_string(ahead) + " users before them, and there is room for " +
-             std::to_string(edge.room / kOneUser);
+      return fmt::format("{}{}{}, who has {} users before them, and there is room for {}", name,
+                         gets_in ? " lets in " : " does not let in ", user, ahead,
+                         edge.room / kOneUser);
     });
     if (!gets_in) {
       edge.waiting[user] = {came, at};
@@ -81,7 +81,7 @@ class Turns final : public BeforeFaults {
     }
     const auto [admitted, is_new] = edge.admitted.try_emplace(user, at);
     expect(is_new || at - std::exchange(admitted->second, at) >= kPassLasts, at,
-           [&] { return name + " gives " + user + " a second place in the sale"; });
+           "{} gives {} a second place in the sale", name, user);
     edge.waiting.erase(user);
     came_.erase(user);
     edge.room -= kOneUser;
@@ -96,10 +96,8 @@ class Turns final : public BeforeFaults {
     for (const auto& [name, each] : edges_) {
       sum += share_of(each, at);
     }
-    expect(sum <= limit_, at, [&] {
-      return "the edges may let in " + std::to_string(sum) +
-             " users in ten seconds, and the limit is " + std::to_string(limit_);
-    });
+    expect(sum <= limit_, at, "the edges may let in {} users in ten seconds, and the limit is {}",
+           sum, limit_);
     if (3 * (sum + std::ssize(edges_)) >= 2 * limit_) {  // each share is rounded down
       done(kShareOut);
       owe(kShareOut, at, kToShareOut);

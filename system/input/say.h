@@ -1,13 +1,9 @@
-// What commands print, by fmt. Only its headers are used, and only by sources, so that who links
-// these libraries does not need it.
+// What commands print.
 #pragma once
-
-#define FMT_HEADER_ONLY
-#include <fmt/format.h>
-#include <fmt/ranges.h>
 
 #include <cstdio>
 
+#include "system/input/format.h"
 #include "system/input/input.h"
 
 namespace input {

@@ -178,7 +178,7 @@ const Module kModules[] = {
     {"properties/evidence",
      {"properties/catalogue.h", "properties/reference", "system/lottery/protocol", "system/env",
       "system/probe", "system/raft", "system/store", "system/rpc", "system/replica",
-      "system/traffic/events.h", "simnet", "faults"},
+      "system/traffic/events.h", "system/input/format.h", "simnet", "faults"},
      {"boost", "nlohmann", "sqlite3.h", "xxhash.h"}},
     {"properties",
      {"properties/evidence", "properties/sales", "properties/draws", "properties/replication",

@@ -53,8 +53,7 @@ class RaftProtocol final : public Monitor {
         return;
       }
       require(context, false, step_.broken,
-              "term " + std::to_string(step_.after.term) + ", last entry " +
-                  std::to_string(step_.after.end.index));
+              fmt::format("term {}, last entry {}", step_.after.term, step_.after.end.index));
       nodes_.erase(returned->core.id());
     }
   }
