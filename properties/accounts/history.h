@@ -54,9 +54,8 @@ class AccountCase {
 };
 
 // The base class of the properties that judge each answer about an account.
-class AccountProperty : public Property {
+class AccountProperty : public OccasionalProperty {
  public:
-  bool waits_for_its_case() const final { return true; }
   void on_event(simnet::Time at, const env::EventRef& event, const Evidence& evidence) final;
   void at_end(const FinalState& /*final*/, const Reference& /*reference*/) final {}
 

@@ -87,9 +87,8 @@ bool StaffRights::Staff::had_role(const Form& form, bool allows) const {
                      });
 }
 
-class StaffRights final : public Property {
+class StaffRights final : public OccasionalProperty {
  public:
-  bool waits_for_its_case() const override { return true; }
   void on_event(simnet::Time at, const env::EventRef& event, const Evidence& evidence) override {
     if (const auto* asked = event.as<lottery::ClerkAsked>()) {
       Staff& staff = staff_[asked->user];

@@ -29,9 +29,8 @@ namespace properties {
 // "1500 ms"
 std::string in_ms(simnet::Duration time);
 
-class BeforeFaults : public Property {
+class BeforeFaults : public OccasionalProperty {
  public:
-  bool waits_for_its_case() const final { return true; }
   void on_event(simnet::Time at, const env::EventRef& event, const Evidence& evidence) final;
 
  protected:

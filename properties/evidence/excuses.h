@@ -21,9 +21,8 @@ enum class Excuse : std::uint8_t {
   unreadable_books,  // nothing is compared with them during this event
 };
 
-class Excuses final : public Property {
+class Excuses final : public OccasionalProperty {
  public:
-  bool waits_for_its_case() const override { return true; }
   void on_event(simnet::Time at, const env::EventRef& event, const Evidence& evidence) override;
 
   // `outside` is null in an audit.

@@ -125,6 +125,12 @@ class Property {
   std::vector<Violation> violations_;
 };
 
+// Many universes give it nothing to judge.
+class OccasionalProperty : public Property {
+ public:
+  bool waits_for_its_case() const final { return true; }
+};
+
 template <class Class>
 Checker make_property(const SharedEvidence& shared) {
   if constexpr (std::is_same_v<Class, Excuses>) {

@@ -25,7 +25,7 @@
 
 namespace properties {
 
-class Monitor : public Property {
+class Monitor : public OccasionalProperty {
  public:
   // Where and when a tracepoint was passed.
   struct Context {
@@ -46,7 +46,6 @@ class Monitor : public Property {
     std::uint64_t size_of(std::string_view file) const;
   };
 
-  bool waits_for_its_case() const final { return true; }
   virtual void on_tracepoint(const Context& context, const probe::Tracepoint& point) = 0;
 
  protected:

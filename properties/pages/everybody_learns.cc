@@ -11,11 +11,10 @@
 
 namespace properties {
 
-class EverybodyLearns final : public Property {
+class EverybodyLearns final : public OccasionalProperty {
  public:
   explicit EverybodyLearns(const Audience& audience) : audience_(audience) {}
 
-  bool waits_for_its_case() const override { return true; }
   void at_end(const FinalState& final, const Reference& reference) override;
 
  private:

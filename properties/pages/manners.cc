@@ -31,9 +31,8 @@ constexpr auto kToOpen = std::chrono::seconds(5);  // the first draw, in a ledge
 
 }  // namespace
 
-class Manners final : public Property {
+class Manners final : public OccasionalProperty {
  public:
-  bool waits_for_its_case() const override { return true; }
   void on_event(simnet::Time at, const env::EventRef& event, const Evidence& evidence) override {
     if (evidence.is_audit()) {
       return;

@@ -11,12 +11,11 @@
 
 namespace properties {
 
-class MessagesShown final : public Property {
+class MessagesShown final : public OccasionalProperty {
  public:
   // Ownership: `past` outlives it, and sees each event first.
   explicit MessagesShown(const Past& past) : past_(past) {}
 
-  bool waits_for_its_case() const override { return true; }
   void on_event(simnet::Time at, const env::EventRef& event, const Evidence& evidence) override {
     const auto* read = event.as<lottery::PlayerRead>();
     if (read == nullptr) {

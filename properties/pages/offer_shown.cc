@@ -35,12 +35,11 @@ std::string odds_text(std::int64_t winners) {
 
 }  // namespace
 
-class OfferShown final : public Property {
+class OfferShown final : public OccasionalProperty {
  public:
   // Ownership: `past` outlives it, and sees each event first.
   explicit OfferShown(const Past& past) : past_(past) {}
 
-  bool waits_for_its_case() const override { return true; }
   void on_event(simnet::Time at, const env::EventRef& event, const Evidence& evidence) override {
     if (const auto* started = event.as<lottery::ClientStarted>()) {
       have_seen_a_draw_.erase(started->user);

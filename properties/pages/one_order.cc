@@ -79,9 +79,8 @@ struct OrderForm {
 
 }  // namespace
 
-class OneOrder final : public Property {
+class OneOrder final : public OccasionalProperty {
  public:
-  bool waits_for_its_case() const override { return true; }
   void on_event(simnet::Time at, const env::EventRef& event, const Evidence& evidence) override {
     if (evidence.is_audit()) {
       return;

@@ -9,9 +9,8 @@
 
 namespace properties {
 
-class PageMemory final : public Property {
+class PageMemory final : public OccasionalProperty {
  public:
-  bool waits_for_its_case() const override { return true; }
   void on_event(simnet::Time at, const env::EventRef& event, const Evidence&) override {
     const auto* viewed = event.as<lottery::PageViewed>();
     if (viewed == nullptr) {

@@ -9,9 +9,8 @@
 
 namespace properties {
 
-class RightAnswers final : public Property {
+class RightAnswers final : public OccasionalProperty {
  public:
-  bool waits_for_its_case() const override { return true; }
   void on_event(simnet::Time at, const env::EventRef& event, const Evidence& evidence) override {
     const auto* got = event.as<lottery::TesterGot>();
     if (got == nullptr || got->status > 500 || got->status == 429) {

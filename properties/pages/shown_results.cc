@@ -17,9 +17,8 @@
 
 namespace properties {
 
-class ShownResults final : public Property {
+class ShownResults final : public OccasionalProperty {
  public:
-  bool waits_for_its_case() const override { return true; }
   void on_event(simnet::Time at, const env::EventRef& event, const Evidence& evidence) override;
 
  private:
@@ -27,9 +26,8 @@ class ShownResults final : public Property {
                      const ReferenceOutbox& outbox);
 };
 
-class InOrder final : public Property {
+class InOrder final : public OccasionalProperty {
  public:
-  bool waits_for_its_case() const override { return true; }
   void on_event(simnet::Time at, const env::EventRef& event, const Evidence& evidence) override;
 
  private:

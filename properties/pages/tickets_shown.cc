@@ -36,12 +36,11 @@ std::string result_in(const std::string& words) {
 
 }  // namespace
 
-class TicketsShown final : public Property {
+class TicketsShown final : public OccasionalProperty {
  public:
   // Ownership: `past` outlives it, and sees each event first.
   explicit TicketsShown(const Past& past) : past_(past) {}
 
-  bool waits_for_its_case() const override { return true; }
   void on_event(simnet::Time at, const env::EventRef& event, const Evidence& evidence) override {
     if (const auto* started = event.as<lottery::ClientStarted>()) {
       told_.erase(started->user);

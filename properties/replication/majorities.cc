@@ -41,9 +41,8 @@ std::string share_of(std::int64_t count, const std::vector<std::uint64_t>& voter
 
 }  // namespace
 
-class Majorities final : public Property {
+class Majorities final : public OccasionalProperty {
  public:
-  bool waits_for_its_case() const override { return true; }
   void on_event(simnet::Time at, const env::EventRef& event, const Evidence& evidence) override {
     if (const auto* opened = event.as<replica::Opened>();
         opened != nullptr && !evidence.is_audit()) {

@@ -12,9 +12,8 @@
 
 namespace properties {
 
-class DisputesBlock final : public Property {
+class DisputesBlock final : public OccasionalProperty {
  public:
-  bool waits_for_its_case() const override { return true; }
   void on_event(simnet::Time at, const env::EventRef& event, const Evidence& evidence) override {
     if (evidence.reference.state().disputes().empty()) {
       return;

@@ -6,9 +6,8 @@
 
 namespace properties {
 
-class GarbledCommands final : public Property {
+class GarbledCommands final : public OccasionalProperty {
  public:
-  bool waits_for_its_case() const override { return true; }
   void at_end(const FinalState& final, const Reference& /*reference*/) override {
     checked(final.garbled.commands);
     if (!final.garbled.difference.empty()) {

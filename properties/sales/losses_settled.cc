@@ -15,9 +15,8 @@
 
 namespace properties {
 
-class LossesSettled final : public Property {
+class LossesSettled final : public OccasionalProperty {
  public:
-  bool waits_for_its_case() const override { return true; }
   void on_event(simnet::Time at, const env::EventRef& event, const Evidence& evidence) override {
     if (evidence.reference.lost().empty()) {
       return;

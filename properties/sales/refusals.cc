@@ -46,9 +46,8 @@ std::string wrong_in(const lottery::CuriousGot& got) {
 
 }  // namespace
 
-class Refusals final : public Property {
+class Refusals final : public OccasionalProperty {
  public:
-  bool waits_for_its_case() const override { return true; }
   void on_event(simnet::Time at, const env::EventRef& event,
                 const Evidence& /*evidence*/) override {
     const auto* got = event.as<lottery::CuriousGot>();

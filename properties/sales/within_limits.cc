@@ -38,9 +38,8 @@ std::string deed_in(const lottery::Command& command) {
 
 }  // namespace
 
-class WithinLimits final : public Property {
+class WithinLimits final : public OccasionalProperty {
  public:
-  bool waits_for_its_case() const override { return true; }
   void on_event(simnet::Time at, const env::EventRef& event, const Evidence& evidence) override {
     for (const Folded& folded : evidence.reference.folded()) {
       for (std::size_t i = 0; i < folded.replies.size(); ++i) {

@@ -21,9 +21,8 @@
 
 namespace properties {
 
-class AdmitsInTime final : public Property {
+class AdmitsInTime final : public OccasionalProperty {
  public:
-  bool waits_for_its_case() const override { return true; }
   void on_event(simnet::Time at, const env::EventRef& event, const Evidence& evidence) override;
   void at_end(const FinalState& final, const Reference& reference) override;
 
@@ -33,9 +32,8 @@ class AdmitsInTime final : public Property {
   std::set<std::string> edges_;
 };
 
-class NeverSentBack final : public Property {
+class NeverSentBack final : public OccasionalProperty {
  public:
-  bool waits_for_its_case() const override { return true; }
   void on_event(simnet::Time at, const env::EventRef& event, const Evidence& evidence) override;
 
  private:
@@ -43,9 +41,8 @@ class NeverSentBack final : public Property {
   std::set<std::string> inside_;  // were admitted, and answered after that
 };
 
-class WaitersGetIn final : public Property {
+class WaitersGetIn final : public OccasionalProperty {
  public:
-  bool waits_for_its_case() const override { return true; }
   void on_event(simnet::Time at, const env::EventRef& event, const Evidence& evidence) override;
   void at_end(const FinalState& final, const Reference& reference) override;
 

@@ -8,9 +8,8 @@
 
 namespace properties {
 
-class Drains final : public Property {
+class Drains final : public OccasionalProperty {
  public:
-  bool waits_for_its_case() const override { return true; }
   void on_event(simnet::Time at, const env::EventRef& event, const Evidence&) override {
     if (const auto* ended = event.as<lottery::ServerEnded>()) {
       expect(ended->cut_off == 0 || ended->left_ms <= 0, at,

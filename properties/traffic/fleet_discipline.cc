@@ -11,9 +11,8 @@
 
 namespace properties {
 
-class FleetDiscipline final : public Property {
+class FleetDiscipline final : public OccasionalProperty {
  public:
-  bool waits_for_its_case() const override { return true; }
   void on_event(simnet::Time at, const env::EventRef& event, const Evidence& evidence) override;
 
  private:

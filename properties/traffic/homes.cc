@@ -25,9 +25,8 @@
 
 namespace properties {
 
-class Homes final : public Property {
+class Homes final : public OccasionalProperty {
  public:
-  bool waits_for_its_case() const override { return true; }
   void on_event(simnet::Time at, const env::EventRef& event, const Evidence& evidence) override {
     if (evidence.is_audit()) {
       return;

@@ -11,11 +11,10 @@
 
 namespace properties {
 
-class Recovers final : public Property {
+class Recovers final : public OccasionalProperty {
  public:
   explicit Recovers(const Pulse& pulse) : pulse_(pulse) {}
 
-  bool waits_for_its_case() const override { return true; }
   void at_end(const FinalState& final, const Reference& reference) override;
 
  private:

@@ -25,9 +25,8 @@ std::string operation_at(const std::string& target) {
 
 }  // namespace
 
-class RequestLog final : public Property {
+class RequestLog final : public OccasionalProperty {
  public:
-  bool waits_for_its_case() const override { return true; }
   void on_event(simnet::Time at, const env::EventRef& event, const Evidence& evidence) override {
     if (event.as<traffic::ServersKnown>() != nullptr) {
       has_edges_ = !evidence.is_audit();

@@ -16,9 +16,8 @@
 
 namespace properties {
 
-class ReturnSpread final : public Property {
+class ReturnSpread final : public OccasionalProperty {
  public:
-  bool waits_for_its_case() const override { return true; }
   void on_event(simnet::Time at, const env::EventRef& event, const Evidence& evidence) override;
   void at_end(const FinalState& final, const Reference& reference) override;
 

@@ -42,9 +42,8 @@ std::optional<bool> Rotation::Server::is_warming_up(const std::string& user, Clo
   return place->second >= 100 + 900 * (now - *returned_at) / kRamp;
 }
 
-class Rotation final : public Property {
+class Rotation final : public OccasionalProperty {
  public:
-  bool waits_for_its_case() const override { return true; }
   void on_event(simnet::Time at, const env::EventRef& event, const Evidence& evidence) override {
     if (evidence.is_audit()) {
       return;

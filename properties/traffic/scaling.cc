@@ -17,9 +17,8 @@ constexpr auto kCalmEnough = std::chrono::seconds(30);
 
 }  // namespace
 
-class Scaling final : public Property {
+class Scaling final : public OccasionalProperty {
  public:
-  bool waits_for_its_case() const override { return true; }
   // A planner that has just taken over has not heard every edge twice, so its calm begins anew.
   void on_event(simnet::Time at, const env::EventRef& event, const Evidence& evidence) override {
     const auto* planned = event.as<lottery::FleetPlanned>();

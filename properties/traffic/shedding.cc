@@ -40,9 +40,8 @@ bool pays(const std::string& method, const std::string& target) {
 
 }  // namespace
 
-class Shedding final : public Property {
+class Shedding final : public OccasionalProperty {
  public:
-  bool waits_for_its_case() const override { return true; }
   void on_event(simnet::Time at, const env::EventRef& event, const Evidence& evidence) override {
     if (evidence.is_audit()) {
       return;
