@@ -1,14 +1,13 @@
 // Faults that change a property of which a host has only one: the rate of its clock, the cost of
 // its tasks, the faults of its disk. Several of these faults may overlap. Whenever one begins or
-// ends, the property is therefore computed anew from its original value and all active faults.
+// ends, the property is therefore computed anew from its original value and all active faults. If
+// each fault undid its own change, the result would depend on the order in which they end.
 //
 // Drifts, costs and rates add up. A disk is as slow as the slowest fault makes it, and its stalls
 // are as long as the longest. A wall clock stands still while any fault freezes it.
 //
 // Limits: the original value is read once per host, when its first such fault begins. What somebody
 // else sets later is overwritten.
-//
-// If each fault undid its own change, the result would depend on the order in which they end.
 #pragma once
 
 #include <map>

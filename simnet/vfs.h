@@ -4,9 +4,10 @@
 // random generator per process. Each Vfs restarts the generator, so a run that begins with a new
 // Vfs always draws the same bytes. Two runs that alternate in one process would disturb each other.
 //
-// Limits: no memory-mapped I/O; the shared memory of WAL belongs to the process and makes no "-shm"
-// file; files without a name (temporary ones) are on a disk of the Vfs that no fault reaches; paths
-// are taken literally, also "." and ".."; no file controls; no extension can be loaded.
+// Limits:
+// - No memory-mapped I/O; the shared memory of WAL belongs to the process and makes no "-shm" file;
+//   files without a name (temporary ones) are on a disk of the Vfs that no fault reaches; paths are
+//   taken literally, also "." and ".."; no file controls; no extension can be loaded.
 // - The VFS differs from SQLite's VFS for Unix, as `tests/simnet/vfs` shows: exclusive creation of
 //   an existing file is refused, a failing existence check is an error, the sector size is the
 //   disk's, and safe overwriting at a power loss is not promised.
