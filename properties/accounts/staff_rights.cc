@@ -77,16 +77,6 @@ std::string staff_form_text(const lottery::ClerkAsked& form) {
 
 }  // namespace
 
-bool StaffRights::Staff::had_role(const Form& form, bool allows) const {
-  const std::string& deed = form.asked.deed;
-  const bool is_for_support = deed == "look" || deed == "mark" || deed == "refund";
-  return std::any_of(roles.begin() + static_cast<std::ptrdiff_t>(form.first_role), roles.end(),
-                     [&](const std::string& role) {
-                       return (role == "manager" || (role == "support" && is_for_support)) ==
-                              allows;
-                     });
-}
-
 class StaffRights final : public OccasionalProperty {
  public:
   void on_event(simnet::Time at, const env::EventRef& event, const Evidence& evidence) override {
@@ -119,7 +109,15 @@ class StaffRights final : public OccasionalProperty {
     std::vector<Form> forms;
 
     // Whether a role since the form was sent gives this answer to the question "may they?".
-    bool had_role(const Form& form, bool allows) const;
+    bool had_role(const Form& form, bool allows) const {
+      const std::string& deed = form.asked.deed;
+      const bool is_for_support = deed == "look" || deed == "mark" || deed == "refund";
+      return std::any_of(roles.begin() + static_cast<std::ptrdiff_t>(form.first_role), roles.end(),
+                         [&](const std::string& role) {
+                           return (role == "manager" || (role == "support" && is_for_support)) ==
+                                  allows;
+                         });
+    }
   };
 
   void on_command(simnet::Time at, const lottery::Command& command, const Reference& reference) {

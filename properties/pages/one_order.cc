@@ -116,7 +116,6 @@ class OneOrder final : public OccasionalProperty {
   };
 
   template <class Command>
-  template <class Command>
   void judge(simnet::Time at, const Command& command) {
     const auto unasked = [&] {
       return "the log has a " + std::string(Command::kType) + " that " + command.user +

@@ -27,21 +27,6 @@ constexpr simnet::Duration kRamp = std::chrono::seconds(10);
 
 }  // namespace
 
-int Rotation::Server::standing(Clock now) const {
-  return (down_since || resting_until > now ? 2 : 0) + (ejected_until > now ? 1 : 0);
-}
-
-std::optional<bool> Rotation::Server::is_warming_up(const std::string& user, Clock now) const {
-  if (!returned_at || now - *returned_at >= kRamp) {
-    return false;
-  }
-  const auto place = places.find(user);
-  if (place == places.end()) {
-    return std::nullopt;
-  }
-  return place->second >= 100 + 900 * (now - *returned_at) / kRamp;
-}
-
 class Rotation final : public OccasionalProperty {
  public:
   void on_event(simnet::Time at, const env::EventRef& event, const Evidence& evidence) override {
@@ -86,9 +71,20 @@ class Rotation final : public OccasionalProperty {
     std::map<std::string, std::int64_t> places;  // of users: ServerAsked::place
 
     // The lower, the sooner it is asked.
-    int standing(Clock now) const;
+    int standing(Clock now) const {
+      return (down_since || resting_until > now ? 2 : 0) + (ejected_until > now ? 1 : 0);
+    }
     // Whether the user is still kept away after the server's return. Null: that is not known.
-    std::optional<bool> is_warming_up(const std::string& user, Clock now) const;
+    std::optional<bool> is_warming_up(const std::string& user, Clock now) const {
+      if (!returned_at || now - *returned_at >= kRamp) {
+        return false;
+      }
+      const auto place = places.find(user);
+      if (place == places.end()) {
+        return std::nullopt;
+      }
+      return place->second >= 100 + 900 * (now - *returned_at) / kRamp;
+    }
   };
   struct Edge {
     std::map<std::string, Server> servers;

@@ -11,25 +11,6 @@
 
 namespace properties {
 
-void RaftProtocol::Node::judge(RaftStep& step) {
-  if (leading && step.after.term == step.before.term) {
-    leading->judge(step);
-  }
-  elections.judge(step, leading && leading->must_resign());
-  if (!step.after.leads()) {
-    leading.reset();
-  } else if (!leading) {
-    leading.emplace(step);
-  }
-  following.judge(step);
-  reads.judge(step, leading ? &*leading : nullptr);
-  for (const raft::Message& message : step.sent) {
-    using enum raft::MessageKind;
-    step.require(step.before.leads() || (message.kind != append && message.kind != heartbeat),
-                 "only a leader sends appends and heartbeats");
-  }
-}
-
 class RaftProtocol final : public Monitor {
  public:
   void on_tracepoint(const Context& context, const probe::Tracepoint& point) override {
@@ -61,7 +42,24 @@ class RaftProtocol final : public Monitor {
  private:
   struct Node {
     explicit Node(const raft::Started& started) : options(started.options), following(started) {}
-    void judge(RaftStep& step);
+    void judge(RaftStep& step) {
+      if (leading && step.after.term == step.before.term) {
+        leading->judge(step);
+      }
+      elections.judge(step, leading && leading->must_resign());
+      if (!step.after.leads()) {
+        leading.reset();
+      } else if (!leading) {
+        leading.emplace(step);
+      }
+      following.judge(step);
+      reads.judge(step, leading ? &*leading : nullptr);
+      for (const raft::Message& message : step.sent) {
+        using enum raft::MessageKind;
+        step.require(step.before.leads() || (message.kind != append && message.kind != heartbeat),
+                     "only a leader sends appends and heartbeats");
+      }
+    }
 
     raft::Options options;
     RaftElections elections;
