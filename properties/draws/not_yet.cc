@@ -77,16 +77,14 @@ class NotYet final : public Property {
     if (got.attempt != lottery::attempt::kRound || got.status != 200 || draws.empty()) {
       return;
     }
-    lottery::BeaconValue value;
-    try {
-      value = rpc::decode<lottery::BeaconValue>(got.body);
-    } catch (const rpc::CodecError&) {
+    const auto value = rpc::try_decode<lottery::BeaconValue>(got.body);
+    if (!value) {
       return;  // the network has garbled it
     }
     lottery::BeaconRound told = std::ranges::max_element(draws, {}, [](const auto& draw) {
                                   return draw.second.beacon.round;
                                 })->second.beacon;
-    told.round = round_of(value, told);
+    told.round = round_of(*value, told);
     const std::int64_t early_us = too_early_us(at, moment_of(told), *evidence.outside);
     expect(early_us <= 0, at, [&] {
       return got.user + " is told the value of round " + std::to_string(told.round) + " " +

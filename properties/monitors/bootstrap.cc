@@ -43,12 +43,8 @@ replica::Standing standing_at_start(const replica::FoundersOpened& opened,
 }
 
 replica::Founding known_at_start(const replica::FoundersOpened& opened) {
-  replica::Founding known;
-  try {
-    known = rpc::unpack<replica::Founding>(opened.stored.value_or(""));
-  } catch (const rpc::CodecError&) {
-    known = {};
-  }
+  auto known =
+      rpc::try_unpack<replica::Founding>(opened.stored.value_or("")).value_or(replica::Founding());
   if (opened.found.is_copy && opened.found.is_new &&
       standing_in(known) == replica::Standing::waiting) {
     known = {};

@@ -38,10 +38,9 @@ void BuyersLearn::told(const std::string& body) {
       body.find("\"state\":\"CONFIRMED\"") == std::string::npos) {
     return;
   }
-  try {
-    known_.insert(rpc::decode<lottery::PurchaseView>(body).purchase);
-  } catch (const rpc::CodecError&) {
-    // A body that is no view is S7's and S8's business.
+  // A body that is no view is S7's and S8's business.
+  if (const auto view = rpc::try_decode<lottery::PurchaseView>(body)) {
+    known_.insert(view->purchase);
   }
 }
 

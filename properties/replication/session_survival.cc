@@ -44,11 +44,7 @@ class SessionSurvival final : public Property {
 namespace {
 
 lottery::SessionView decoded(const std::string& body) {
-  try {
-    return rpc::decode<lottery::SessionView>(body);
-  } catch (const rpc::CodecError&) {
-    return {};
-  }
+  return rpc::try_decode<lottery::SessionView>(body).value_or(lottery::SessionView());
 }
 
 }  // namespace

@@ -42,11 +42,7 @@ class LockDiscipline final : public Property {
 void LockDiscipline::judge(simnet::Time at, const lottery::AcquireLock& command,
                            const std::string& body) {
   Lease& lease = leases_[command.resource];
-  lottery::LockView granted;
-  try {
-    granted = rpc::decode<lottery::LockView>(body);
-  } catch (const rpc::CodecError&) {
-  }
+  const auto granted = rpc::try_decode<lottery::LockView>(body).value_or(lottery::LockView());
   expect(!live(lease) || lease.owner == command.owner, at,
          "lock {} was granted to {} while {} holds it until {} us", command.resource, command.owner,
          lease.owner, lease.expires_at_us);

@@ -106,13 +106,11 @@ void OneAtATime::at_end(const FinalState& final, const Reference&) {
 }
 
 void OneAtATime::on_lease(simnet::Time at, std::int64_t now_us, const std::string& body) {
-  lottery::JobViews leased;
-  try {
-    leased = rpc::decode<lottery::JobViews>(body);
-  } catch (const rpc::CodecError&) {
+  const auto leased = rpc::try_decode<lottery::JobViews>(body);
+  if (!leased) {
     return;  // S7 compares the reply
   }
-  for (const lottery::JobView& job : leased.jobs) {
+  for (const lottery::JobView& job : leased->jobs) {
     Leased& lane = lanes_[job.lane];
     expect(lane.job == job.job || lane.until_us <= now_us, at,
            "job {} is handed out while somebody works on {} of the same lane", job.job, lane.job);
