@@ -106,27 +106,17 @@ std::vector<lottery::TicketRow> tickets_of(store::Database& books, const std::st
       "SELECT t.number, t.purchase, t.owner, p.price / p.count, p.sku FROM tickets AS t "
       "JOIN purchases AS p ON p.id = t.purchase WHERE t.draw = ?1 ORDER BY t.number",
       draw);
-  std::vector<lottery::TicketRow> tickets;
-  while (query.step()) {
-    tickets.push_back(
-        {query.integer(0), query.text(1), query.text(2), query.integer(3), query.text(4)});
-  }
-  return tickets;
-}
-
-std::int64_t jackpot_of(store::Database& books, const std::string& draw) {
-  store::Query query = books.query("SELECT amount FROM transfers WHERE id = ?1", "jackpot:" + draw);
-  return query.step() ? query.integer(0) : 0;
+  return query.all([](const store::Query& row) {
+    return lottery::TicketRow{row.integer(0), row.text(1), row.text(2), row.integer(3),
+                              row.text(4)};
+  });
 }
 
 std::vector<lottery::TierResult> tiers_of(store::Database& books, const std::string& draw) {
   store::Query query =
       books.query("SELECT winners, amount FROM prizes WHERE draw = ?1 ORDER BY tier", draw);
-  std::vector<lottery::TierResult> tiers;
-  while (query.step()) {
-    tiers.push_back({query.integer(0), query.integer(1)});
-  }
-  return tiers;
+  return query.all(
+      [](const store::Query& row) { return lottery::TierResult{row.integer(0), row.integer(1)}; });
 }
 
 }  // namespace
@@ -159,7 +149,8 @@ std::vector<DrawRecord> read_draw_records(store::Database& books) {
     record.beacon_value = query.text(7);
     record.numbers = numbers_in(query.text(8));
     record.tickets = tickets_of(books, record.draw);
-    record.jackpot = jackpot_of(books, record.draw);
+    record.jackpot =
+        books.integer("SELECT amount FROM transfers WHERE id = ?1", "jackpot:" + record.draw);
     record.tiers = tiers_of(books, record.draw);
     records.push_back(std::move(record));
   }

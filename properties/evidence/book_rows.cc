@@ -8,18 +8,16 @@ namespace properties {
 namespace {
 
 PurchaseRow purchase_row(const store::Query& query) {
-  PurchaseRow row;
-  row.id = query.text(0);
-  row.user = query.text(1);
-  row.draw = query.text(2);
-  row.sku = query.text(3);
-  row.count = query.integer(4);
-  row.price = query.integer(5);
-  row.state = query.text(6);
-  row.attempt = query.integer(7);
-  row.draw_version = query.integer(8);
-  row.hold_state = query.text(9);
-  return row;
+  return {.id = query.text(0),
+          .user = query.text(1),
+          .draw = query.text(2),
+          .sku = query.text(3),
+          .count = query.integer(4),
+          .price = query.integer(5),
+          .draw_version = query.integer(8),
+          .state = query.text(6),
+          .attempt = query.integer(7),
+          .hold_state = query.text(9)};
 }
 
 // "p7." of "p7.12": what the purchases of one entry share.
@@ -152,45 +150,32 @@ class Concerned {
 }  // namespace
 
 std::vector<AccountRow> read_accounts(store::Database& books) {
-  std::vector<AccountRow> rows;
   store::Query query = books.query(
       "SELECT id,ledger,debits_pending,debits_posted,credits_pending,credits_posted "
       "FROM accounts");
-  while (query.step()) {
-    rows.push_back(
-        {query.text(0),
-         {query.text(1), query.integer(2), query.integer(3), query.integer(4), query.integer(5)}});
-  }
-  return rows;
+  return query.all([](const store::Query& row) {
+    return AccountRow{
+        row.text(0), {row.text(1), row.integer(2), row.integer(3), row.integer(4), row.integer(5)}};
+  });
 }
 
 std::vector<TransferRow> read_transfers(store::Database& books) {
-  std::vector<TransferRow> rows;
   store::Query query = books.query("SELECT id,debit,credit,amount,state FROM transfers");
-  while (query.step()) {
-    rows.push_back(
-        {query.text(0), {query.text(1), query.text(2), query.integer(3), query.text(4)}});
-  }
-  return rows;
+  return query.all([](const store::Query& row) {
+    return TransferRow{row.text(0), {row.text(1), row.text(2), row.integer(3), row.text(4)}};
+  });
 }
 
 std::vector<PurchaseRow> read_purchases(store::Database& books) {
-  std::vector<PurchaseRow> rows;
   store::Query query = books.query(
       "SELECT id,user,draw,sku,count,price,state,attempt,draw_version,'' FROM purchases");
-  while (query.step()) {
-    rows.push_back(purchase_row(query));
-  }
-  return rows;
+  return query.all(purchase_row);
 }
 
 std::vector<TicketRow> read_tickets(store::Database& books) {
-  std::vector<TicketRow> rows;
   store::Query query = books.query("SELECT draw,number,purchase FROM tickets");
-  while (query.step()) {
-    rows.push_back({query.text(0), query.integer(1), query.text(2)});
-  }
-  return rows;
+  return query.all(
+      [](const store::Query& row) { return TicketRow{row.text(0), row.integer(1), row.text(2)}; });
 }
 
 Account read_account(store::Database& books, std::string_view id) {
@@ -209,10 +194,7 @@ std::optional<PurchaseRow> read_purchase(store::Database& books, std::string_vie
       "SELECT id,user,draw,sku,count,price,state,attempt,draw_version,"
       "(SELECT state FROM transfers WHERE transfers.id=?2) FROM purchases WHERE id=?1",
       id, "hold:" + std::string(id));
-  if (!query.step()) {
-    return std::nullopt;
-  }
-  return purchase_row(query);
+  return query.first(purchase_row);
 }
 
 std::vector<PurchaseRow> read_purchases(store::Database& books, Ids ids) {

@@ -46,11 +46,7 @@ store::Query all_of(store::Database& books, const PlainTable& table) {
 std::span<const PlainTable> plain_tables() { return kTables; }
 
 TableRows read_rows(store::Database& books, const PlainTable& table) {
-  TableRows rows;
-  store::Query query = all_of(books, table);
-  while (query.step()) {
-    rows.push_back(query.texts());
-  }
+  TableRows rows = all_of(books, table).all([](const store::Query& row) { return row.texts(); });
   std::sort(rows.begin(), rows.end());
   return rows;
 }

@@ -40,14 +40,12 @@ std::string row_left_of(const Purchase& purchase, const Draw& draw, store::Datab
       return key;
     }
   }
-  const bool has_ticket = !purchase.tickets.empty() &&
-                          books
-                              .query("SELECT 1 FROM tickets WHERE draw = ?1 AND number = ?2",
-                                     purchase.draw, purchase.tickets.back())
-                              .step();
-  return has_ticket                                                        ? "a ticket"
-         : books.query("SELECT 1 FROM purchases WHERE id = ?1", id).step() ? id
-                                                                           : "";
+  if (!purchase.tickets.empty() &&
+      books.integer("SELECT 1 FROM tickets WHERE draw = ?1 AND number = ?2", purchase.draw,
+                    purchase.tickets.back()) == 1) {
+    return "a ticket";
+  }
+  return books.integer("SELECT 1 FROM purchases WHERE id = ?1", id) == 1 ? id : "";
 }
 
 }  // namespace

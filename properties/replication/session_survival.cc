@@ -122,9 +122,8 @@ void SessionSurvival::on_event(simnet::Time at, const env::EventRef& event,
 void SessionSurvival::at_end(const FinalState& final, const Reference&) {
   for (const auto& [target, stored] : acknowledged_) {
     const std::string session = target.substr(target.rfind('/') + 1);
-    store::Query query =
-        final.furthest().books->query("SELECT version FROM sessions WHERE id = ?1", session);
-    const std::int64_t version = query.step() ? query.integer(0) : 0;
+    const std::int64_t version =
+        final.furthest().books->integer("SELECT version FROM sessions WHERE id = ?1", session);
     expect(version >= stored.version, final.at, [&, &stored = stored] {
       return "session " + session + " ended at version " + std::to_string(version) +
              " after version " + std::to_string(stored.version) + " was acknowledged";
