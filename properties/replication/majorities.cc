@@ -27,16 +27,8 @@ std::vector<std::uint64_t> voters_in(const std::string& configuration) {
   return voters;
 }
 
-std::string list_of(const std::vector<std::uint64_t>& voters) {
-  std::string list;
-  for (const std::uint64_t voter : voters) {
-    list += (list.empty() ? "" : ", ") + std::to_string(voter);
-  }
-  return list;
-}
-
 std::string share_of(std::int64_t count, const std::vector<std::uint64_t>& voters) {
-  return "only " + std::to_string(count) + " of the voters " + list_of(voters);
+  return fmt::format("only {} of the voters {}", count, fmt::join(voters, ", "));
 }
 
 }  // namespace
@@ -114,7 +106,7 @@ class Majorities final : public OccasionalProperty {
       std::ranges::set_symmetric_difference(before, voters, std::back_inserter(different));
       expect(different.size() <= 1, at, [&, index = index] {
         return fmt::format("entry {} of node {} changes the voters from {} to {} at once", index,
-                           event.node, list_of(before), list_of(voters));
+                           event.node, fmt::join(before, ", "), fmt::join(voters, ", "));
       });
       replica.changes.emplace(index, std::move(voters));
     }

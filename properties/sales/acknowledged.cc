@@ -63,10 +63,7 @@ void Acknowledged::judge_voters(const FinalState& final, const Reference& refere
   expect(kept >= reference.committed_index(), final.at, [&] {
     const auto purchases =
         std::ranges::count_if(confirmed_in_, [&](std::int64_t index) { return index > kept; });
-    std::string faults;
-    for (const std::string& fault : final.excusing_faults) {
-      faults += (faults.empty() ? "" : "; ") + fault;
-    }
+    const std::string faults = fmt::to_string(fmt::join(final.excusing_faults, "; "));
     return "the voters have lost the committed entries " + std::to_string(kept + 1) + " to " +
            std::to_string(reference.committed_index()) + ", and with them " +
            std::to_string(purchases) +

@@ -50,7 +50,6 @@ void DoubleCharge::on_event(simnet::Time at, const env::EventRef& event, const E
   std::set<std::string>& purchases = purchases_[id];
   purchases.insert(moved->reference);
   BankTotal total;
-  std::string listed;
   std::optional<std::int64_t> price_per_ticket;
   for (const std::string& purchase : purchases) {
     if (const Purchase* const known = reference.state().purchase(purchase)) {
@@ -59,7 +58,6 @@ void DoubleCharge::on_event(simnet::Time at, const env::EventRef& event, const E
     const BankTotal part = reference.bank_of(purchase);
     total.charges += part.charges;
     total.captured += part.captured;
-    listed += (listed.empty() ? "" : ", ") + purchase;
   }
   const Intent* const intent = reference.intent(id);
   const std::int64_t count = intent != nullptr ? intent->count : hold->count;
@@ -67,10 +65,11 @@ void DoubleCharge::on_event(simnet::Time at, const env::EventRef& event, const E
   const Draw* const draw = reference.state().draw(hold->draw);
   const std::int64_t price = count * price_per_ticket.value_or(draw != nullptr ? draw->price : 0);
   expect(total.captured <= price, at, [&] {
-    return id.first + " paid " + lottery::money(total.captured) + " for " +
-           (count == 1 ? "a ticket that costs " : std::to_string(count) + " tickets that cost ") +
-           lottery::money(price) + " (" + std::to_string(total.charges) + " charges for " + listed +
-           ", the last one under " + moved->key + ")";
+    return fmt::format(
+        "{} paid {} for {} {} ({} charges for {}, the last one under {})", id.first,
+        lottery::money(total.captured),
+        count == 1 ? "a ticket that costs" : std::to_string(count) + " tickets that cost",
+        lottery::money(price), total.charges, fmt::join(purchases, ", "), moved->key);
   });
 }
 

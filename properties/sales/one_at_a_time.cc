@@ -52,12 +52,9 @@ void OneAtATime::on_call(const lottery::BankCallSent& call) {
   keys.insert(call.key);
   checked();
   if (keys.size() > 1 && second_key_.empty()) {
-    std::string listed;
-    for (const std::string& key : keys) {
-      listed += (listed.empty() ? "" : ", ") + key;
-    }
-    second_key_ = "the bank is asked for the " + call.kind + " of " + call.purchase +
-                  " under several keys that it has not declined: " + listed;
+    second_key_ = fmt::format(
+        "the bank is asked for the {} of {} under several keys that it has not declined: {}",
+        call.kind, call.purchase, fmt::join(keys, ", "));
   }
 }
 
