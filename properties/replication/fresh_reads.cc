@@ -133,12 +133,11 @@ void FreshReads::judge(simnet::Time at, const lottery::ClientSaw& saw, const Ref
     versions_[target].try_emplace(0, rpc::encode(lottery::BalanceView{saw.user, 0, 0}));
   }
   const auto row = versions_.find(target);
+  const bool known = row != versions_.end() && row->second.begin()->first <= saw.index;
   if (saw.status != 200) {
-    const bool there = row != versions_.end() && row->second.begin()->first <= saw.index;
-    expect(!there, at, "{} and was told that there is nothing", who);
+    expect(!known, at, "{} and was told that there is nothing", who);
     return;
   }
-  const bool known = row != versions_.end() && row->second.begin()->first <= saw.index;
   const std::string& rules = known ? std::prev(row->second.upper_bound(saw.index))->second : target;
   expect(known && rules == saw.body, at, "{} and saw {} where the rules say {}", who, saw.body,
          rules);

@@ -89,13 +89,8 @@ void HoldDiscipline::row(simnet::Time at, const PurchaseRow& row, const Referenc
     return "purchase " + row.id + " is " + row.state + " while its hold is " +
            (row.hold_state.empty() ? "missing" : row.hold_state);
   });
-  const auto known = last_.find(row.id);
-  if (known == last_.end()) {
-    last_.emplace(row.id, *state);
-    return;
-  }
-  const PurchaseState before = known->second;
-  known->second = *state;
+  const PurchaseState before =
+      std::exchange(last_.try_emplace(row.id, *state).first->second, *state);
   if (before != *state) {
     // A free purchase moves no money, however it is paid.
     const bool from_balance =

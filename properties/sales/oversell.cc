@@ -55,8 +55,7 @@ void Oversell::on_event(simnet::Time at, const env::EventRef&, const Evidence& e
     if (fresh) {
       known->second = read_account(*evidence.books, minted);
     }
-    const Account& row_minted = known->second;
-    check(at, "the books", row.id, row.account, row_minted);
+    check(at, "the books", row.id, row.account, known->second);
     const ReferenceBooks& reference = evidence.reference.state().books();
     check(at, "the reference", row.id, reference.account(row.id), reference.account(minted));
   }

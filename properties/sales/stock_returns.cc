@@ -24,10 +24,8 @@ void StockReturns::at_end(const FinalState& final, const Reference&) {
       continue;
     }
     const std::string sku = id.substr(id.find('['));
-    const auto sold_row = rows.find("SOLD" + sku);
-    const auto mint_row = rows.find("MINT" + sku);
-    const Account sold = sold_row == rows.end() ? Account{} : sold_row->second;
-    const Account minted = mint_row == rows.end() ? Account{} : mint_row->second;
+    const Account& sold = rows["SOLD" + sku];
+    const Account& minted = rows["MINT" + sku];
     expect(stock.debits_pending == 0 && sold.credits_pending == 0, final.at,
            [&, &id = id, &stock = stock] {
              return id + " still has " + std::to_string(stock.debits_pending) +
