@@ -58,8 +58,7 @@ class ReplicaAgreement final : public Property {
     std::int64_t node = 0;
     std::uint64_t replies = 0;
     std::optional<std::uint64_t> pages;  // a hash of what the entry made an equal replica write
-    bool has_rows = false;
-    std::uint64_t rows = 0;
+    std::optional<std::uint64_t> rows;   // null: its event had no books
     std::vector<std::string> accounts;
     std::vector<std::string> purchases;
     bool compares_whole = false;
@@ -153,7 +152,6 @@ void ReplicaAgreement::first(const lottery::EntryApplied& applied, const Evidenc
   print.pages = pages_of(applied);
   print.node = applied.node;
   print.replies = hash_of(applied.replies);
-  print.has_rows = evidence.books != nullptr;
   print.compares_whole = comparisons_.due(applied.index, evidence.reference.commands()) ||
                          std::exchange(is_suspicious_, false);
   std::string text;
@@ -165,7 +163,7 @@ void ReplicaAgreement::first(const lottery::EntryApplied& applied, const Evidenc
     print.purchases.push_back(row.id);
     add(text, row);
   }
-  print.rows = hash_of(text);
+  print.rows = evidence.books != nullptr ? std::optional(hash_of(text)) : std::nullopt;
 }
 
 void ReplicaAgreement::again(simnet::Time at, const lottery::EntryApplied& applied,
@@ -185,7 +183,7 @@ void ReplicaAgreement::again(simnet::Time at, const lottery::EntryApplied& appli
   } else if (pages && !equal) {
     known.pages = pages;  // for the replicas that come later
   }
-  if (!known.has_rows || applied.books == nullptr) {
+  if (!known.rows || applied.books == nullptr) {
     return;
   }
   std::string text;

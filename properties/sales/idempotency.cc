@@ -12,18 +12,18 @@ std::string text(const lottery::Reply& reply) {
   return std::to_string(reply.status) + " " + reply.body;
 }
 
-const UserKey* key_of(const lottery::Command& command, UserKey& storage) {
+std::optional<UserKey> key_of(const lottery::Command& command) {
   return std::visit(
-      [&](const auto& value) -> const UserKey* {
+      [](const auto& value) -> std::optional<UserKey> {
         if constexpr (requires {
                         value.user;
                         value.key;
                       }) {
-          storage = {value.user, value.key};
-          return value.user.empty() || value.key.empty() ? nullptr : &storage;
-        } else {
-          return nullptr;
+          if (!value.user.empty() && !value.key.empty()) {
+            return UserKey{value.user, value.key};
+          }
         }
+        return std::nullopt;
       },
       command);
 }
@@ -57,7 +57,6 @@ void Idempotency::entry(simnet::Time at, const lottery::EntryApplied& applied,
            std::to_string(applied.replies.size()) + " replies";
   });
   const std::size_t count = std::min(applied.replies.size(), folded.replies.size());
-  UserKey storage;
   for (std::size_t i = 0; i < count; ++i) {
     const lottery::Reply reply{static_cast<int>(applied.replies[i].status),
                                applied.replies[i].body};
@@ -65,7 +64,7 @@ void Idempotency::entry(simnet::Time at, const lottery::EntryApplied& applied,
       return "entry " + std::to_string(applied.index) + ", command " + std::to_string(i) +
              ": the ledger answered " + reply_difference(reply, folded.replies[i]);
     });
-    if (const UserKey* const key = key_of(folded.entry.commands[i], storage)) {
+    if (const auto key = key_of(folded.entry.commands[i])) {
       remember(at, *key, reply, "the ledger answered");
     }
   }
