@@ -57,7 +57,6 @@ class AccountCase {
 class AccountProperty : public OccasionalProperty {
  public:
   void on_event(simnet::Time at, const env::EventRef& event, const Evidence& evidence) final;
-  void at_end(const FinalState& /*final*/, const Reference& /*reference*/) final {}
 
  protected:
   virtual void judge(const AccountCase& it, const Outside& outside) = 0;

@@ -47,11 +47,6 @@ class FreshReads final : public Property {
 
 namespace {
 
-std::string purchase_target(std::string_view id) { return "/v1/purchases/" + std::string(id); }
-std::string session_target(std::string_view id) { return "/v1/sessions/" + std::string(id); }
-std::string draw_target(std::string_view id) { return "/v1/draws/" + std::string(id); }
-std::string result_target(std::string_view id) { return "/v1/results/" + std::string(id); }
-
 // All users ask for their balance at the same path.
 constexpr std::string_view kBalance = "/v1/balance";
 std::string balance_target(std::string_view user) {
@@ -69,7 +64,8 @@ void FreshReads::remember_results(std::int64_t index, const ReferenceLedger& sta
     const auto [known, fresh] = results_.try_emplace(id, now);
     if (fresh || known->second != now) {
       known->second = now;
-      versions_[result_target(id)].insert_or_assign(index, ReferenceLedger::result_text(id, draw));
+      versions_["/v1/results/" + id].insert_or_assign(index,
+                                                      ReferenceLedger::result_text(id, draw));
     }
   }
 }
@@ -96,20 +92,20 @@ void FreshReads::remember(const Evidence& evidence) {
     for (const Change& change : folded.changes) {
       const std::string id = change.purchase.text();
       if (const Purchase* purchase = state.purchase(id)) {
-        versions_[purchase_target(id)].insert_or_assign(index, view_reply(200, *purchase).body);
+        versions_["/v1/purchases/" + id].insert_or_assign(index, view_reply(200, *purchase).body);
       }
     }
     for (std::size_t i = 0; i < folded.replies.size(); ++i) {
       const auto* put = std::get_if<lottery::SessionPut>(&folded.entry.commands[i]);
       if (put != nullptr && folded.replies[i].status == 200) {
-        versions_[session_target(put->session)].insert_or_assign(index, folded.replies[i].body);
+        versions_["/v1/sessions/" + put->session].insert_or_assign(index, folded.replies[i].body);
       }
     }
     remember_results(index, state);
     remember_balances(folded, state);
     for (const auto& [id, draw] : state.draws()) {
       std::string view = state.draw_text(id, draw);
-      Versions& versions = versions_[draw_target(id)];
+      Versions& versions = versions_["/v1/draws/" + id];
       if (versions.empty() || versions.rbegin()->second != view) {
         versions.insert_or_assign(index, std::move(view));
       }

@@ -35,7 +35,6 @@ class Conservation final : public Property {
   void grown(simnet::Time at, std::string_view id, const Account& before, const Account& now);
   void row(simnet::Time at, const AccountRow& row, const Reference& reference);
   void balances(simnet::Time at, const Reference& reference);
-  void purchases(simnet::Time at, const Evidence& evidence);
   void whole(simnet::Time at, store::Database& books, const Reference& reference);
 
   std::map<std::string, Account, std::less<>> last_;  // rows as last read
@@ -73,15 +72,6 @@ void Conservation::balances(simnet::Time at, const Reference& reference) {
       return "after entry " + std::to_string(reference.applied_index()) + " the " + ledger +
              " ledger is out of balance by " + std::to_string(sums.posted) + " posted and " +
              std::to_string(sums.pending) + " pending";
-    });
-  }
-}
-
-void Conservation::purchases(simnet::Time at, const Evidence& evidence) {
-  for (const PurchaseRow& row : evidence.purchases) {
-    const std::string wrong = difference(row, evidence.reference.state().purchase(row.id));
-    expect(wrong.empty(), at, [&] {
-      return "after entry " + std::to_string(evidence.reference.applied_index()) + " " + wrong;
     });
   }
 }
@@ -135,7 +125,10 @@ void Conservation::on_event(simnet::Time at, const env::EventRef& event, const E
     row(at, account, reference);
   }
   balances(at, reference);
-  purchases(at, evidence);
+  for (const PurchaseRow& purchase : evidence.purchases) {
+    const std::string wrong = difference(purchase, reference.state().purchase(purchase.id));
+    expect(wrong.empty(), at, "after entry {} {}", reference.applied_index(), wrong);
+  }
   if (!reference.folded().empty() &&
       comparisons_.due(reference.applied_index(), reference.commands())) {
     whole(at, *evidence.books, reference);

@@ -71,9 +71,15 @@ class Planning final : public BeforeFaults {
     } else if (const auto* entries = event.as<replica::LogAppended>()) {
       old_news_until_ = entries->configurations.empty() ? old_news_until_ : at + kOutOfService;
     } else if (const auto* known = event.as<lottery::SparesKnown>()) {
-      on_spares(*known);
+      spares_[known->edge] = known->servers;
+      if (known->servers.size() == wanted_) {
+        done(to_tell(known->edge));
+      }
     } else if (const auto* applied = event.as<lottery::FleetApplied>()) {
-      on_applied(*applied);
+      running_ = applied->servers.size();
+      if (running_ == wanted_) {
+        done(kEnact);
+      }
     } else if (const auto* started = event.as<lottery::AppStarted>()) {
       for (const auto& [name, spares] : spares_) {
         if (std::ranges::count(spares, started->server) != 0) {
@@ -187,25 +193,11 @@ class Planning final : public BeforeFaults {
     }
   }
 
-  void on_applied(const lottery::FleetApplied& applied) {
-    running_ = applied.servers.size();
-    if (running_ == wanted_) {
-      done(kEnact);
-    }
-  }
-
   // Nobody need carry out the last plan any more.
   void drop_the_plan() {
     done(kEnact);
     for (const auto& [edge, spares] : spares_) {
       done(to_tell(edge));
-    }
-  }
-
-  void on_spares(const lottery::SparesKnown& known) {
-    spares_[known.edge] = known.servers;
-    if (known.servers.size() == wanted_) {
-      done(to_tell(known.edge));
     }
   }
 
