@@ -29,9 +29,7 @@ void DrawnNumbers::at_end(const FinalState& final, const Reference&) {
            final.at, [&] { return "draw " + record.draw + " gives two places to one number"; });
     if (!record.seed.empty()) {
       const auto [first, fresh] = seeds.emplace(record.seed, record.draw);
-      expect(fresh, final.at, [&, &first = first] {
-        return "draws " + first->second + " and " + record.draw + " have the same seed";
-      });
+      expect(fresh, final.at, "draws {} and {} have the same seed", first->second, record.draw);
     }
   }
 }

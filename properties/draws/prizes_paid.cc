@@ -87,11 +87,9 @@ void PrizesPaid::check_counts(simnet::Time at, store::Database& books, const Dra
   const bool has_row = query.step();
   const std::int64_t looked_at = has_row ? query.integer(0) : 0;
   const std::int64_t found = has_row ? query.integer(1) : 0;
-  expect(looked_at == std::ssize(record.tickets) && found == wins, at, [&] {
-    return record.draw + " has " + std::to_string(record.tickets.size()) + " tickets with " +
-           std::to_string(wins) + " wins, and " + std::to_string(looked_at) +
-           " were checked, with " + std::to_string(found) + " wins";
-  });
+  expect(looked_at == std::ssize(record.tickets) && found == wins, at,
+         "{} has {} tickets with {} wins, and {} were checked, with {} wins", record.draw,
+         record.tickets.size(), wins, looked_at, found);
 }
 
 void PrizesPaid::check_accounts(simnet::Time at, store::Database& books, const DrawRecord& record) {

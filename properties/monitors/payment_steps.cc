@@ -74,9 +74,7 @@ class PaymentSteps final : public Monitor {
     for (const std::string& unread : reference.unread_rows()) {
       expect(reference.provider_rows().at(unread).sequence > cursor->second.sequence ||
                  late_rows_.contains(unread),
-             at, [&] {
-               return "the provider's list is read up to " + cursor->first + ", without " + unread;
-             });
+             at, "the provider's list is read up to {}, without {}", cursor->first, unread);
     }
   }
 

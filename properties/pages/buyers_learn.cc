@@ -79,10 +79,9 @@ void BuyersLearn::at_end(const FinalState& final, const Reference& reference) {
   }
   for (const auto& [id, purchase] : reference.state().purchases()) {
     if (purchase.state == PurchaseState::confirmed && !visitors_.contains(purchase.user)) {
-      expect(known_.contains(purchase.text), final.at, [&, &purchase = purchase] {
-        return "user " + purchase.user + " paid for purchase " + purchase.text +
-               " and was never told that it is confirmed";
-      });
+      expect(known_.contains(purchase.text), final.at,
+             "user {} paid for purchase {} and was never told that it is confirmed", purchase.user,
+             purchase.text);
     }
   }
   for (const auto& player : of_players_) {
@@ -91,10 +90,8 @@ void BuyersLearn::at_end(const FinalState& final, const Reference& reference) {
   }
   for (const auto& [id, payout] : reference.state().payouts()) {
     if (payout.state != "PAYING" && !of_players_.contains(payout.user)) {
-      expect(withdrawals_.contains({payout.user, payout.pay_key}), final.at, [&, &payout = payout] {
-        return "user " + payout.user + " was never told that payout " + payout.text + " is " +
-               payout.state;
-      });
+      expect(withdrawals_.contains({payout.user, payout.pay_key}), final.at,
+             "user {} was never told that payout {} is {}", payout.user, payout.text, payout.state);
     }
   }
 }

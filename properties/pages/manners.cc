@@ -116,10 +116,9 @@ class Manners final : public OccasionalProperty {
     }
     const int before = pages_[repeated.user].retries[repeated.key]++;
     const std::int64_t most = std::min(kLongestPause_ms, kFirstPause_ms << std::min(before, 8));
-    expect(repeated.paused_ms <= most, at, [&] {
-      return repeated.user + "'s page waits " + std::to_string(repeated.paused_ms) +
-             " ms before repetition number " + std::to_string(before + 1) + " of " + repeated.key;
-    });
+    expect(repeated.paused_ms <= most, at,
+           "{}'s page waits {} ms before repetition number {} of {}", repeated.user,
+           repeated.paused_ms, before + 1, repeated.key);
     // Each doubling halves the chance of a pause that is as short as a first one.
     haste_bits_ = repeated.paused_ms <= kFirstPause_ms ? haste_bits_ + std::min(before, 4) : 0;
     expect(haste_bits_ < kUnlikely_bits, at,

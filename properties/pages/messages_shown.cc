@@ -24,9 +24,8 @@ class MessagesShown final : public OccasionalProperty {
     judge_account_link(at, *read);
     const std::string alert = page_text::between(read->text, "Alert: ");
     for (const char* good : {"Your limit holds", "All tickets are paid", "Your payments are"}) {
-      expect(!alert.starts_with(good), at, [&] {
-        return page_text::name_of(*read) + " raises an alert for the good news \"" + alert + "\"";
-      });
+      expect(!alert.starts_with(good), at, "{} raises an alert for the good news \"{}\"",
+             page_text::name_of(*read), alert);
     }
     if (page_text::has(read->text, "Too much is going on now") ||
         alert.starts_with("We have no answer yet")) {
@@ -34,9 +33,8 @@ class MessagesShown final : public OccasionalProperty {
     }
     const KeyRow* row = evidence.reference.state().key_row(read->user, read->key);
     if (read->order == "/buy" && row != nullptr && error_word(row->reply.body) == "sold_out") {
-      expect(alert.starts_with("All tickets with this number are taken"), at, [&] {
-        return page_text::name_of(*read) + " says \"" + alert + "\" of a number that is sold out";
-      });
+      expect(alert.starts_with("All tickets with this number are taken"), at,
+             "{} says \"{}\" of a number that is sold out", page_text::name_of(*read), alert);
     }
     if (read->order == "/basket" && alert.empty()) {
       judge_payment(at, *read, evidence.reference);
@@ -54,26 +52,21 @@ class MessagesShown final : public OccasionalProperty {
     const bool may_lack_it = balance.empty() && (read.status == 503 || read.path == read.order);
     expect(link.starts_with("Account of " + read.user) &&
                (may_lack_it || past_.was_balance(read.user, balance)),
-           at, [&] {
-             return page_text::name_of(read) + " has the link \"" + link +
-                    "\", which does not tell the user's name and balance";
-           });
+           at, "{} has the link \"{}\", which does not tell the user's name and balance",
+           page_text::name_of(read), link);
   }
 
   // The key of each payment is that of the form and the purchase.
   void judge_payment(simnet::Time at, const lottery::PlayerRead& read, const Reference& reference) {
     const std::string news = page_text::between(read.text, "Status: ");
-    expect(!news.empty(), at,
-           [&] { return page_text::name_of(read) + " announces nothing after the payment"; });
+    expect(!news.empty(), at, "{} announces nothing after the payment", page_text::name_of(read));
     if (!news.starts_with("All tickets are paid")) {
       return;
     }
     for (const auto& [id, purchase] : past_.purchases()) {
       if (reference.in_log({read.user, read.key + "-" + id})) {
-        expect(purchase.states.contains(PurchaseState::confirmed), at, [&, &id = id] {
-          return page_text::name_of(read) + " says that all tickets are paid, and " + id +
-                 " is not";
-        });
+        expect(purchase.states.contains(PurchaseState::confirmed), at,
+               "{} says that all tickets are paid, and {} is not", page_text::name_of(read), id);
       }
     }
   }

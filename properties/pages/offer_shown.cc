@@ -59,10 +59,8 @@ class OfferShown final : public OccasionalProperty {
     } else if (have_seen_a_draw_.contains(read->user) &&
                page_text::has(read->text, "opens in a moment")) {
       const std::string draw = draw_on_sale(*evidence.outside);
-      expect(draw.empty(), at, [&] {
-        return page_text::name_of(*read) + " says that the next draw opens in a moment, while " +
-               draw + " is on sale";
-      });
+      expect(draw.empty(), at, "{} says that the next draw opens in a moment, while {} is on sale",
+             page_text::name_of(*read), draw);
     }
   }
 
@@ -96,19 +94,16 @@ class OfferShown final : public OccasionalProperty {
       std::string words = page_text::euros(tier.amount);
       words.resize(words.size() - (words.ends_with(".00") ? 3 : 0));
       words += " " + odds_text(winners_of(tier));
-      expect(page_text::has(read.text, words + "\n"), at, [&] {
-        return page_text::name_of(read) + " lacks the prize and odds \"" + words + "\"";
-      });
+      expect(page_text::has(read.text, words + "\n"), at, "{} lacks the prize and odds \"{}\"",
+             page_text::name_of(read), words);
     }
     if (draw.opening_price > 0) {
       const std::int64_t permille = 1000 * prizes / (lottery::kNumbers * draw.opening_price);
       const std::string share = std::to_string(permille / 10) +
                                 (permille % 10 == 0 ? "" : "." + std::to_string(permille % 10));
       const std::string said = page_text::between(read.text, "On average ", " %");
-      expect(said == share, at, [&] {
-        return page_text::name_of(read) + " says that \"" + said + "\" % are paid out; it is " +
-               share;
-      });
+      expect(said == share, at, "{} says that \"{}\" % are paid out; it is {}",
+             page_text::name_of(read), said, share);
     }
   }
 

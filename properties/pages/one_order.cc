@@ -141,10 +141,8 @@ class OneOrder final : public OccasionalProperty {
       const std::int64_t most = order->action == "/breaks"
                                     ? std::ranges::count(orders->second, "/breaks", &Order::action)
                                     : OrderForm{order->action, order->fields}.commands_max();
-      expect(std::ssize(order->keys) <= most, at, [&] {
-        return "one form " + order->action + " of " + command.user + " has become " +
-               std::to_string(order->keys.size()) + " orders";
-      });
+      expect(std::ssize(order->keys) <= most, at, "one form {} of {} has become {} orders",
+             order->action, command.user, order->keys.size());
     }
   }
 

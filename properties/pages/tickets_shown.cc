@@ -122,10 +122,9 @@ class TicketsShown final : public OccasionalProperty {
       if (state == PurchaseState::held || state == PurchaseState::charging ||
           (is_account && !page_text::has(read.text, "[/history/") &&
            state == PurchaseState::confirmed)) {
-        expect(page_text::has(read.text, kTicketPath + id + "]"), at, [&] {
-          return page_text::name_of(read) + " lacks their purchase " + id + ", which is " +
-                 std::string(name(state));
-        });
+        expect(page_text::has(read.text, kTicketPath + id + "]"), at,
+               "{} lacks their purchase {}, which is {}", page_text::name_of(read), id,
+               name(state));
       }
     }
   }
@@ -138,9 +137,8 @@ class TicketsShown final : public OccasionalProperty {
       return it.user == read.user && it.sku == number && it.draw == draw && !it.tickets.empty() &&
              result_of(it) != kNoPrize && result_of(it) != kNotDrawn;
     });
-    expect(has_won, at, [&] {
-      return page_text::name_of(read) + " says \"" + line + "\", which names no winning ticket";
-    });
+    expect(has_won, at, "{} says \"{}\", which names no winning ticket", page_text::name_of(read),
+           line);
     told_[read.user].drawn.insert(draw);
   }
 
@@ -152,9 +150,7 @@ class TicketsShown final : public OccasionalProperty {
     const bool is_his = found != past_.purchases().end() &&
                         found->second.latest.user == read.user &&
                         page_text::has(words, found->second.latest.sku);
-    expect(is_his, at, [&] {
-      return page_text::name_of(read) + " does not show " + id + " as one of their tickets";
-    });
+    expect(is_his, at, "{} does not show {} as one of their tickets", page_text::name_of(read), id);
     if (!is_his) {
       return nullptr;
     }
@@ -163,10 +159,9 @@ class TicketsShown final : public OccasionalProperty {
   }
 
   void judge_unpaid(simnet::Time at, const lottery::PlayerRead& read, const Purchase& purchase) {
-    expect(!told_[read.user].paid.contains(purchase.text), at, [&] {
-      return page_text::name_of(read) + " shows " + purchase.text +
-             " as not paid, and they were told that it is";
-    });
+    expect(!told_[read.user].paid.contains(purchase.text), at,
+           "{} shows {} as not paid, and they were told that it is", page_text::name_of(read),
+           purchase.text);
   }
 
   // `result`: an amount, "no prize", "not drawn yet", or empty.
@@ -174,9 +169,8 @@ class TicketsShown final : public OccasionalProperty {
                   const Past::OfPurchase& purchase, const std::string& result) {
     const Purchase& it = purchase.latest;
     Told& told = told_[read.user];
-    expect(purchase.states.contains(PurchaseState::confirmed), at, [&] {
-      return page_text::name_of(read) + " shows " + it.text + " as paid, which it has never been";
-    });
+    expect(purchase.states.contains(PurchaseState::confirmed), at,
+           "{} shows {} as paid, which it has never been", page_text::name_of(read), it.text);
     told.paid.insert(it.text);
     const bool may_be_behind = result == kNotDrawn && !told.drawn.contains(it.draw);
     const bool is_unread = result.empty() && read.status == 503;

@@ -36,10 +36,8 @@ bool is_any_of(const env::EventRef& event) {
 }  // namespace
 
 void Durability::judge(const Claim& claim, std::string_view file, bool is_safe) {
-  expect(is_safe, claim.at, [&] {
-    return claim.host.name() + " " + std::string(claim.deed) + " " + std::string(claim.what) +
-           ", but a power loss now could take a part of its " + std::string(file);
-  });
+  expect(is_safe, claim.at, "{} {} {}, but a power loss now could take a part of its {}",
+         claim.host.name(), claim.deed, claim.what, file);
 }
 
 // Also what an earlier process has left in the system's memory, for this one relies on it. But a

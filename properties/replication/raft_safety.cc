@@ -4,11 +4,6 @@
 #include <string>
 
 namespace properties {
-namespace {
-
-std::string number(std::uint64_t value) { return std::to_string(value); }
-
-}  // namespace
 
 void RaftSafety::on_event(simnet::Time at, const env::EventRef& event, const Evidence& evidence) {
   if (const auto* appended = event.as<replica::LogAppended>()) {
@@ -37,10 +32,8 @@ void RaftSafety::kept(simnet::Time at, std::uint64_t id, std::uint64_t term, std
   const Node& node = nodes_[id];
   const bool same_term = term == node.term;
   const bool good = term > node.term || (same_term && (node.vote == 0 || vote == node.vote));
-  expect(good, at, [&] {
-    return "node " + number(id) + " has term " + number(term) + " and vote " + number(vote) +
-           " on its disk after term " + number(node.term) + " and vote " + number(node.vote);
-  });
+  expect(good, at, "node {} has term {} and vote {} on its disk after term {} and vote {}", id,
+         term, vote, node.term, node.vote);
 }
 
 // Power may be cut between a write and its event, so the disk may be ahead of the events. When a
@@ -63,10 +56,8 @@ void RaftSafety::opened(simnet::Time at, const replica::Opened& event, bool lost
         node.missing = node.missing.value_or(it->first);
         continue;
       }
-      expect(!was_committed, at, [&] {
-        return "node " + number(event.node) + " lost entry " + number(it->first) +
-               ", which is committed, in a restart";
-      });
+      expect(!was_committed, at, "node {} lost entry {}, which is committed, in a restart",
+             event.node, it->first);
     }
   }
   node.term = event.term;
@@ -92,10 +83,8 @@ void RaftSafety::explain_missing(simnet::Time at, const replica::LogAppended& ev
     const auto said = node.log.find(event.first_index + i);
     replaced |= said != node.log.end() && !(said->second == Entry{event.terms[i], event.hashes[i]});
   }
-  expect(replaced, at, [&] {
-    return "node " + number(event.node) + " lost entry " + number(*node.missing) +
-           ", which is committed, in a restart";
-  });
+  expect(replaced, at, "node {} lost entry {}, which is committed, in a restart", event.node,
+         *node.missing);
   node.missing.reset();
 }
 
@@ -108,17 +97,15 @@ void RaftSafety::appended(simnet::Time at, const replica::LogAppended& event) {
   for (std::size_t i = 0; i < event.terms.size(); ++i, ++index) {
     const Entry entry{event.terms[i], event.hashes[i]};
     const auto [known, fresh] = hashes_.emplace(std::pair{index, entry.term}, entry.hash);
-    expect(fresh || known->second == entry.hash, at, [&] {
-      return "node " + number(event.node) + " holds another entry " + number(index) + " of term " +
-             number(entry.term) + " than others do";
-    });
+    expect(fresh || known->second == entry.hash, at,
+           "node {} holds another entry {} of term {} than others do", event.node, index,
+           entry.term);
     const auto done = committed_.find(index);
     const bool contradicts = done != committed_.end() && !(done->second.entry == entry) &&
                              entry.term >= done->second.in_term;
     expect(!contradicts, at, [&] {
-      return "node " + number(event.node) + " took entry " + number(index) + " of term " +
-             number(entry.term) + " although that of term " + number(done->second.entry.term) +
-             " is committed";
+      return fmt::format("node {} took entry {} of term {} although that of term {} is committed",
+                         event.node, index, entry.term, done->second.entry.term);
     });
     node.log.insert_or_assign(index, entry);
   }
@@ -127,10 +114,8 @@ void RaftSafety::appended(simnet::Time at, const replica::LogAppended& event) {
 
 void RaftSafety::elected(simnet::Time at, const replica::Elected& event) {
   const auto [leader, fresh] = leaders_.emplace(event.term, event.node);
-  expect(fresh || leader->second == event.node, at, [&] {
-    return "term " + number(event.term) + " has two leaders: node " + number(leader->second) +
-           " and node " + number(event.node);
-  });
+  expect(fresh || leader->second == event.node, at, "term {} has two leaders: node {} and node {}",
+         event.term, leader->second, event.node);
   const Node& node = nodes_[event.node];
   for (auto it = committed_.rbegin(); it != committed_.rend(); ++it) {
     const auto held = node.log.find(it->first);
@@ -140,11 +125,9 @@ void RaftSafety::elected(simnet::Time at, const replica::Elected& event) {
     if (it->second.in_term >= event.term) {
       continue;
     }
-    expect(held != node.log.end() && held->second == it->second.entry, at, [&, it = it] {
-      return "node " + number(event.node) + " leads term " + number(event.term) +
-             " without entry " + number(it->first) + ", committed in term " +
-             number(it->second.in_term);
-    });
+    expect(held != node.log.end() && held->second == it->second.entry, at,
+           "node {} leads term {} without entry {}, committed in term {}", event.node, event.term,
+           it->first, it->second.in_term);
     if (held != node.log.end()) {
       break;  // log matching covers the entries before
     }
@@ -161,11 +144,9 @@ void RaftSafety::commit(simnet::Time at, const replica::CommitAdvanced& event) {
       break;
     }
     const auto [known, fresh] = committed_.emplace(index, Committed{it->second, event.term});
-    expect(fresh || known->second.entry == it->second, at, [&, it = it] {
-      return "entry " + number(it->first) + " is committed as of term " +
-             number(known->second.entry.term) + " and, by node " + number(event.node) +
-             ", as of term " + number(it->second.term);
-    });
+    expect(fresh || known->second.entry == it->second, at,
+           "entry {} is committed as of term {} and, by node {}, as of term {}", it->first,
+           known->second.entry.term, event.node, it->second.term);
     if (!fresh) {
       known->second.in_term = std::min(known->second.in_term, event.term);
       break;
@@ -177,9 +158,10 @@ void RaftSafety::snapshot(simnet::Time at, const replica::SnapshotInstalled& eve
   Node& node = nodes_[event.node];
   const auto done = committed_.find(event.index);
   expect(done == committed_.end() || done->second.entry.term == event.term, at, [&] {
-    return "node " + number(event.node) + " took a snapshot that ends with entry " +
-           number(event.index) + " of term " + number(event.term) + ", but that of term " +
-           number(done->second.entry.term) + " is committed";
+    return fmt::format(
+        "node {} took a snapshot that ends with entry {} of term {}, but that of term {} is "
+        "committed",
+        event.node, event.index, event.term, done->second.entry.term);
   });
   // The event does not say whether entries after the snapshot were kept, so they stay known here
   // until an append replaces them.

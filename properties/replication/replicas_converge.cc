@@ -20,10 +20,8 @@ void ReplicasConverge::at_end(const FinalState& final, const Reference& referenc
     const std::int64_t applied = found == reference.replicas().end()
                                      ? replica.applied_index
                                      : std::min(found->second, replica.applied_index);
-    expect(applied >= reference.committed_index(), final.at, [&] {
-      return "node " + std::to_string(replica.node) + " ended at entry " + std::to_string(applied) +
-             " of " + std::to_string(reference.committed_index());
-    });
+    expect(applied >= reference.committed_index(), final.at, "node {} ended at entry {} of {}",
+           replica.node, applied, reference.committed_index());
   }
 }
 

@@ -60,10 +60,9 @@ void SessionSurvival::applied(simnet::Time at, const Folded& folded,
     }
     const std::int64_t stored = decoded(replies[i].body).version;
     std::int64_t& before = versions_[put->session];
-    expect(stored == before || stored == before + 1, at, [&] {
-      return "session " + put->session + " went from version " + std::to_string(before) + " to " +
-             std::to_string(stored) + " in entry " + std::to_string(folded.entry.index);
-    });
+    expect(stored == before || stored == before + 1, at,
+           "session {} went from version {} to {} in entry {}", put->session, before, stored,
+           folded.entry.index);
     before = stored;
   }
 }
@@ -87,10 +86,8 @@ void SessionSurvival::saw(simnet::Time at, const lottery::ClientSaw& event) {
   const lottery::SessionView seen = decoded(event.body);
   const bool same = seen.version == stored.version && event.body == stored.body;
   expect(event.status == 200 && (seen.version > stored.version || same), at,
-         [&, &target = target, &stored = stored] {
-           return "user " + event.user + " had stored " + stored.body + " and then found " +
-                  std::to_string(event.status) + " " + event.body + " at " + target;
-         });
+         "user {} had stored {} and then found {} {} at {}", event.user, stored.body, event.status,
+         event.body, target);
 }
 
 void SessionSurvival::on_event(simnet::Time at, const env::EventRef& event,
@@ -124,10 +121,9 @@ void SessionSurvival::at_end(const FinalState& final, const Reference&) {
     const std::string session = target.substr(target.rfind('/') + 1);
     const std::int64_t version =
         final.furthest().books->integer("SELECT version FROM sessions WHERE id = ?1", session);
-    expect(version >= stored.version, final.at, [&, &stored = stored] {
-      return "session " + session + " ended at version " + std::to_string(version) +
-             " after version " + std::to_string(stored.version) + " was acknowledged";
-    });
+    expect(version >= stored.version, final.at,
+           "session {} ended at version {} after version {} was acknowledged", session, version,
+           stored.version);
   }
 }
 

@@ -80,9 +80,7 @@ void Acknowledged::at_end(const FinalState& final, const Reference& reference) {
     const auto found = replica.log.find(index);
     if (found == replica.log.end()) {
       const bool in_books = index < replica.log_first && index <= replica.applied_index;
-      expect(in_books, final.at, [&, &index = index] {
-        return "entry " + std::to_string(index) + " was committed but is not in the final log";
-      });
+      expect(in_books, final.at, "entry {} was committed but is not in the final log", index);
       continue;
     }
     expect(found->second == payload, final.at, [&, &index = index, &payload = payload] {

@@ -36,10 +36,9 @@ void AuditJournal::on_event(simnet::Time at, const env::EventRef& event, const E
     for (const lottery::Command& command : folded.entry.commands) {
       const auto* done = std::get_if<lottery::AckOutbox>(&command);
       if (done != nullptr && done->consumer == "auditor") {
-        expect(done->sequence <= kept_, at, [&] {
-          return "the auditor acknowledged notification " + std::to_string(done->sequence) +
-                 " and had written only " + std::to_string(kept_);
-        });
+        expect(done->sequence <= kept_, at,
+               "the auditor acknowledged notification {} and had written only {}", done->sequence,
+               kept_);
       }
     }
   }

@@ -54,8 +54,7 @@ void Conservation::grown(simnet::Time at, std::string_view id, const Account& be
 void Conservation::row(simnet::Time at, const AccountRow& row, const Reference& reference) {
   const Account& now = row.account;
   const std::string wrong = difference(row.id, now, reference.state().books().account(row.id));
-  expect(wrong.empty(), at,
-         [&] { return "after entry " + std::to_string(reference.applied_index()) + " " + wrong; });
+  expect(wrong.empty(), at, "after entry {} {}", reference.applied_index(), wrong);
   Account& before = last_[row.id];
   grown(at, row.id, before, now);
   Sums& sums = sums_[now.ledger.empty() ? before.ledger : now.ledger];
@@ -68,11 +67,9 @@ void Conservation::row(simnet::Time at, const AccountRow& row, const Reference& 
 
 void Conservation::balances(simnet::Time at, const Reference& reference) {
   for (const auto& [ledger, sums] : sums_) {
-    expect(sums.pending == 0 && sums.posted == 0, at, [&, &ledger = ledger, &sums = sums] {
-      return "after entry " + std::to_string(reference.applied_index()) + " the " + ledger +
-             " ledger is out of balance by " + std::to_string(sums.posted) + " posted and " +
-             std::to_string(sums.pending) + " pending";
-    });
+    expect(sums.pending == 0 && sums.posted == 0, at,
+           "after entry {} the {} ledger is out of balance by {} posted and {} pending",
+           reference.applied_index(), ledger, sums.posted, sums.pending);
   }
 }
 
@@ -141,11 +138,9 @@ void Conservation::at_end(const FinalState& final, const Reference& reference) {
   for (const FinalReplica& replica : final.replicas) {
     const auto applied = reference.replicas().find(replica.node);
     if (replica.durable_index && !replica.excused && applied != reference.replicas().end()) {
-      expect(*replica.durable_index >= Reference::kept_after_crash(applied->second), final.at, [&] {
-        return "node " + std::to_string(replica.node) + " had applied " +
-               std::to_string(applied->second) + " entries, and committed its books after " +
-               std::to_string(*replica.durable_index);
-      });
+      expect(*replica.durable_index >= Reference::kept_after_crash(applied->second), final.at,
+             "node {} had applied {} entries, and committed its books after {}", replica.node,
+             applied->second, *replica.durable_index);
     }
   }
   const std::vector<AccountRow> rows = read_accounts(*final.furthest().books);

@@ -86,9 +86,8 @@ class Diligence final : public BeforeFaults {
         std::holds_alternative<lottery::Withdraw>(command)) {
       calls_wanted_at_ = at;
     } else if (const auto* lease = std::get_if<lottery::LeaseBankCalls>(&command)) {
-      expect(at - calls_wanted_at_ <= 2 * kToCall, at, [&] {
-        return lease->worker + " asks the ledger for bank calls, and there is nothing to pay";
-      });
+      expect(at - calls_wanted_at_ <= 2 * kToCall, at,
+             "{} asks the ledger for bank calls, and there is nothing to pay", lease->worker);
     } else if (const auto* charge = std::get_if<lottery::RecordCharge>(&command)) {
       done(to_record(charge->bank_key));
     } else if (const auto* refund = std::get_if<lottery::RecordRefund>(&command)) {

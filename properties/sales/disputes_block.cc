@@ -23,9 +23,8 @@ class DisputesBlock final : public OccasionalProperty {
       for (std::size_t i = 0; i < std::min(told.size(), folded.replies.size()); ++i) {
         const auto* wish = std::get_if<lottery::Withdraw>(&folded.entry.commands[i]);
         if (wish != nullptr && error_word(folded.replies[i].body) == "blocked") {
-          expect(told[i].status >= 400, at, [&] {
-            return wish->user + " gets a payout, although staff have not decided on their dispute";
-          });
+          expect(told[i].status >= 400, at,
+                 "{} gets a payout, although staff have not decided on their dispute", wish->user);
         }
       }
     }
@@ -47,10 +46,9 @@ class DisputesBlock final : public OccasionalProperty {
         // That a row is still unread, L1 reports.
         const bool blocks = known.empty() ? reference.unread_rows().contains(movement)
                                           : known.mapped() == hold->user;
-        expect(blocks, final.at, [&, &moved = moved] {
-          return hold->user + " has disputed the charge for " + moved.reference +
-                 ", and the ledger has never blocked their payouts";
-        });
+        expect(blocks, final.at,
+               "{} has disputed the charge for {}, and the ledger has never blocked their payouts",
+               hold->user, moved.reference);
       }
     }
     for (const auto& [dispute, user] : users) {

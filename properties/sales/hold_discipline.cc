@@ -98,10 +98,8 @@ void HoldDiscipline::row(simnet::Time at, const PurchaseRow& row, const Referenc
         (row.price == 0 || reference.state().books().transfer("balance:" + row.id) != nullptr);
     expect(from_balance || step_allowed(before, *state) ||
                path_allowed(row.id, before, *state, reference),
-           at, [&] {
-             return "purchase " + row.id + " went from " + std::string(name(before)) + " to " +
-                    row.state + " in entry " + std::to_string(reference.applied_index());
-           });
+           at, "purchase {} went from {} to {} in entry {}", row.id, name(before), row.state,
+           reference.applied_index());
   }
 }
 

@@ -51,11 +51,9 @@ void Idempotency::remember(simnet::Time at, const UserKey& key, const lottery::R
 
 void Idempotency::entry(simnet::Time at, const lottery::EntryApplied& applied,
                         const Folded& folded) {
-  expect(applied.replies.size() == folded.replies.size(), at, [&] {
-    return "entry " + std::to_string(applied.index) + " has " +
-           std::to_string(folded.replies.size()) + " commands but got " +
-           std::to_string(applied.replies.size()) + " replies";
-  });
+  expect(applied.replies.size() == folded.replies.size(), at,
+         "entry {} has {} commands but got {} replies", applied.index, folded.replies.size(),
+         applied.replies.size());
   const std::size_t count = std::min(applied.replies.size(), folded.replies.size());
   for (std::size_t i = 0; i < count; ++i) {
     const lottery::Reply reply{static_cast<int>(applied.replies[i].status),

@@ -69,10 +69,8 @@ class LossesSettled final : public OccasionalProperty {
     }
     const std::string whose = command.customer.empty() ? "the operator" : command.customer;
     if (const auto user = users_.find(row.reference); user != users_.end()) {
-      expect(command.customer == user->second || by_clerks_.contains(command.movement), at, [&] {
-        return "the lost payout " + row.reference + " of " + user->second + " is booked to " +
-               whose;
-      });
+      expect(command.customer == user->second || by_clerks_.contains(command.movement), at,
+             "the lost payout {} of {} is booked to {}", row.reference, user->second, whose);
     } else if (row.kind == "charge" && command.customer.empty()) {
       expect(total->second.refunded + total->second.disputed >= row.amount, at,
              "the lost charge for {} is booked to {}, and was not refunded", row.reference, whose);

@@ -28,12 +28,8 @@ void NoOverdraft::check(simnet::Time at, std::string_view where, std::string_vie
   } else {
     return;
   }
-  expect(left >= 0, at, [&] {
-    return std::string(id) + " in " + std::string(where) + " is overdrawn by " +
-           std::to_string(-left) + ": debits " + std::to_string(account.debits_posted) + " + " +
-           std::to_string(account.debits_pending) + " pending, credits " +
-           std::to_string(account.credits_posted);
-  });
+  expect(left >= 0, at, "{} in {} is overdrawn by {}: debits {} + {} pending, credits {}", id,
+         where, -left, account.debits_posted, account.debits_pending, account.credits_posted);
 }
 
 void NoOverdraft::on_event(simnet::Time at, const env::EventRef&, const Evidence& evidence) {

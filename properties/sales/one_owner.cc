@@ -38,10 +38,9 @@ void OneOwner::check(simnet::Time at, const std::string& draw, const std::string
     copies += count;
     listed += (listed.empty() ? "" : ", ") + purchase;
   }
-  expect(copies <= known->capacity, at, [&] {
-    return "number " + number + " of " + draw + " has " + std::to_string(known->capacity) +
-           " copies, and " + std::to_string(copies) + " are sold (purchases " + listed + ")";
-  });
+  expect(copies <= known->capacity, at,
+         "number {} of {} has {} copies, and {} are sold (purchases {})", number, draw,
+         known->capacity, copies, listed);
 }
 
 void OneOwner::on_event(simnet::Time at, const env::EventRef&, const Evidence& evidence) {

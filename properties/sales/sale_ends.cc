@@ -68,10 +68,8 @@ void SaleEnds::check_purchase(simnet::Time at, const PurchaseRow& row, const Evi
   const bool is_paid = before == "HELD" && (row.state == "CHARGING" || row.state == "CONFIRMED");
   if ((is_new || is_paid) && index == index_ + 1) {
     const std::int64_t late_us = evidence.reference.state().now_us() - draw->second.closes_at_us;
-    expect(late_us < 0, at, [&] {
-      return "purchase " + row.id + " became " + row.state + " " + std::to_string(late_us / 1000) +
-             " ms after the closing time of " + row.draw;
-    });
+    expect(late_us < 0, at, "purchase {} became {} {} ms after the closing time of {}", row.id,
+           row.state, late_us / 1000, row.draw);
   }
 }
 
@@ -94,10 +92,8 @@ void SaleEnds::check_draws(simnet::Time at, const Evidence& evidence) {
     expect(before.state == DrawState::open && (!is_next || rules.now_us() < before.closes_at_us),
            at, [&] { return "the closing time of " + id + " was moved after its sale had ended"; });
     const std::int64_t left_us = draw->numbers_at_us() - now.closes_at_us;
-    expect(draw->commitment.empty() || left_us >= 2 * draw->beacon.period_us, at, [&] {
-      return "the sale of " + id + " now ends " + std::to_string(left_us / 1000) +
-             " ms before its numbers can be known";
-    });
+    expect(draw->commitment.empty() || left_us >= 2 * draw->beacon.period_us, at,
+           "the sale of {} now ends {} ms before its numbers can be known", id, left_us / 1000);
   }
 }
 

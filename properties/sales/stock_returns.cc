@@ -27,16 +27,10 @@ void StockReturns::at_end(const FinalState& final, const Reference&) {
     const Account& sold = rows["SOLD" + sku];
     const Account& minted = rows["MINT" + sku];
     expect(stock.debits_pending == 0 && sold.credits_pending == 0, final.at,
-           [&, &id = id, &stock = stock] {
-             return id + " still has " + std::to_string(stock.debits_pending) +
-                    " tickets held, SOLD " + std::to_string(sold.credits_pending);
-           });
+           "{} still has {} tickets held, SOLD {}", id, stock.debits_pending, sold.credits_pending);
     expect(sold.credits_posted + stock.balance() == minted.debits_posted, final.at,
-           [&, &id = id, &stock = stock] {
-             return id + ": " + std::to_string(sold.credits_posted) + " sold and " +
-                    std::to_string(stock.balance()) + " free of " +
-                    std::to_string(minted.debits_posted) + " minted";
-           });
+           "{}: {} sold and {} free of {} minted", id, sold.credits_posted, stock.balance(),
+           minted.debits_posted);
   }
 }
 

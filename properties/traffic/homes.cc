@@ -71,11 +71,9 @@ class Homes final : public OccasionalProperty {
         }
         for (const auto& server : spread.second) {
           const std::int64_t more = std::ssize(server.second) - all / std::ssize(spread.first) - 1;
-          expect(more < 0 || more * more <= 9 * all, final.at, [&] {
-            return fmt::format(
-                "{} gives {} of {} users a home at {}, which is one of {} servers of its region",
-                edge.first, server.second.size(), all, server.first, spread.first.size());
-          });
+          expect(more < 0 || more * more <= 9 * all, final.at,
+                 "{} gives {} of {} users a home at {}, which is one of {} servers of its region",
+                 edge.first, server.second.size(), all, server.first, spread.first.size());
         }
       }
     }

@@ -90,9 +90,8 @@ class Planning final : public BeforeFaults {
       done(to_use(returned->caller, returned->server));
     } else if (const auto* ended = event.as<lottery::ServerEnded>()) {
       for (const auto& [name, spares] : spares_) {
-        expect(std::ranges::count(spares, ended->server) == 0, at, [&, &name = name] {
-          return ended->server + " is stopped while " + name + " still sends users to it";
-        });
+        expect(std::ranges::count(spares, ended->server) == 0, at,
+               "{} is stopped while {} still sends users to it", ended->server, name);
       }
     }
     for (const Folded& folded : evidence.reference.folded()) {
@@ -108,9 +107,7 @@ class Planning final : public BeforeFaults {
       if (acquire->resource == kPlannersLock) {
         expect(
             !granted_at_ || (!is_accepted && (at - *granted_at_ < kRace || at < old_news_until_)),
-            at, [&] {
-              return acquire->owner + " asks for the planners' lock, which nobody has released";
-            });
+            at, "{} asks for the planners' lock, which nobody has released", acquire->owner);
         granted_at_ = granted_at_.value_or(at);
         rounds_ = is_accepted ? 0 : rounds_;
       }

@@ -89,10 +89,9 @@ void ReturnSpread::on_event(simnet::Time at, const env::EventRef& event, const E
   forget_before(calls_, at - kWindow);
   forget_before(left_, at - kAway);
   if (left_.size() >= kEnoughPhones) {
-    expect(calls_.size() <= left_.size() / kShare, at, [&] {
-      return std::to_string(calls_.size()) + " of " + std::to_string(left_.size()) +
-             " phones that had lost their edge called within a quarter of a second";
-    });
+    expect(calls_.size() <= left_.size() / kShare, at,
+           "{} of {} phones that had lost their edge called within a quarter of a second",
+           calls_.size(), left_.size());
   }
 }
 

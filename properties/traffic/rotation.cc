@@ -112,10 +112,9 @@ class Rotation final : public OccasionalProperty {
                               other.is_warming_up(asked.key, now) == false;
       const bool is_better =
           other.standing(now) < chosen.standing(now) || (is_as_good && is_warming_up);
-      expect(!other.is_in_use || !is_better, at, [&, &name = name] {
-        return asked.caller + " asks " + asked.server +
-               ", which has just failed or returned, and " + name + " has not";
-      });
+      expect(!other.is_in_use || !is_better, at,
+             "{} asks {}, which has just failed or returned, and {} has not", asked.caller,
+             asked.server, name);
     }
     if (asked.own != asked.server && own.standing(now) == chosen.standing(now) &&
         own.is_warming_up(asked.key, now) == false) {

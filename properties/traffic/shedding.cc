@@ -56,10 +56,9 @@ class Shedding final : public OccasionalProperty {
     } else if (const auto* refused = event.as<traffic::RequestRefused>()) {
       const Edge& edge = edges_[refused->server];
       has_refused_ = true;
-      expect(refused->calls == std::ssize(edge.requests) && refused->limit == edge.limit, at, [&] {
-        return fmt::format("{} refuses a request because {} are under way, and there are {}",
-                           refused->server, refused->calls, edge.requests.size());
-      });
+      expect(refused->calls == std::ssize(edge.requests) && refused->limit == edge.limit, at,
+             "{} refuses a request because {} are under way, and there are {}", refused->server,
+             refused->calls, edge.requests.size());
     } else if (const auto* away = event.as<lottery::UserSentAway>()) {
       expect(!pays(away->method, away->target), at, "{} is sent away with a request to {}",
              away->user, away->target);
@@ -101,11 +100,9 @@ class Shedding final : public OccasionalProperty {
     }
     Edge& edge = edges_[passed.edge];
     const bool is_read = passed.method != "POST";
-    expect(100 * std::ssize(edge.requests) < (is_read ? 75 : 100) * edge.limit, at, [&] {
-      return fmt::format("{} passes on {} {} with {} requests under way, and its limit is {}",
-                         passed.edge, passed.method, passed.target, edge.requests.size(),
-                         edge.limit);
-    });
+    expect(100 * std::ssize(edge.requests) < (is_read ? 75 : 100) * edge.limit, at,
+           "{} passes on {} {} with {} requests under way, and its limit is {}", passed.edge,
+           passed.method, passed.target, edge.requests.size(), edge.limit);
     edge.requests[passed.number] = {is_read, now};
   }
 
