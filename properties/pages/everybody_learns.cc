@@ -7,7 +7,7 @@
 // Oracle: what the phones show at the end, and when the first and the last phone showed an
 // announcement.
 #include "properties/evidence/audience.h"
-#include "properties/evidence/property.h"
+#include "properties/evidence/before_faults.h"
 
 namespace properties {
 
@@ -33,24 +33,21 @@ void EverybodyLearns::at_end(const FinalState& final, const Reference& reference
     return;
   }
   const std::size_t behind = audience_.behind(reference.state());
-  expect(behind == 0, final.at, [&] {
-    return std::to_string(behind) + " of " + std::to_string(audience_.phones()) +
-           " phones do not show the latest result, or the latest message to their owner";
-  });
+  expect(behind == 0, final.at,
+         "{} of {} phones do not show the latest result, or the latest message to their owner",
+         behind, audience_.phones());
   if (!final.faultless) {
     return;
   }
-  const auto ms = [](simnet::Duration time) {
-    return std::to_string(std::chrono::duration_cast<std::chrono::milliseconds>(time).count());
-  };
   for (const Audience::Spread& spread : audience_.spreads()) {
     const bool in_time =
         spread.last - spread.first <= kTogether && spread.last - spread.made <= kSoon;
     expect(in_time, spread.last, [&] {
-      return "announcement " + std::to_string(spread.offset) + " of " + spread.draw + " reached " +
-             std::to_string(spread.phones) + " phones, the first " +
-             ms(spread.first - spread.made) + " ms after it was made and the last " +
-             ms(spread.last - spread.first) + " ms later";
+      return fmt::format(
+          "announcement {} of {} reached {} phones, the first {} after it was made and the last {} "
+          "later",
+          spread.offset, spread.draw, spread.phones, in_ms(spread.first - spread.made),
+          in_ms(spread.last - spread.first));
     });
   }
 }

@@ -11,7 +11,7 @@
 #include <map>
 #include <string>
 
-#include "properties/evidence/property.h"
+#include "properties/evidence/before_faults.h"
 #include "system/lottery/protocol/page_events.h"
 
 namespace properties {
@@ -52,9 +52,8 @@ void forget_before(std::deque<simnet::Time>& times, simnet::Time begin) {
 void ReturnSpread::judge_absence(simnet::Time at, const std::string& user, simnet::Time since) {
   if (keeps_time_) {
     expect(at - since <= kBackWithin, at, [&] {
-      return user + "'s page has been without an edge for " +
-             std::to_string((at - since) / std::chrono::milliseconds(1)) +
-             " ms before it looks for one";
+      return user + "'s page has been without an edge for " + in_ms(at - since) +
+             " before it looks for one";
     });
   }
 }
