@@ -16,11 +16,6 @@ namespace {
 // section 4.2.1). A ledger with a single voter would come to a halt.
 const probe::Threshold<std::uint64_t> kNearlyThere{"ledger.learner_lag_entries", 32, {1, 3}};
 
-LedgerAnswer refusal(std::string_view word, std::string_view detail) {
-  const ErrorView view{std::string(word), std::string(detail)};
-  return {409, rpc::encode(view), 0};
-}
-
 LedgerAnswer answer_with(const raft::Configuration& members) {
   MembersView view;
   view.voters.assign(members.voters.begin(), members.voters.end());
@@ -102,8 +97,7 @@ ReplicaView LedgerNode::own_view() const {
 
 env::awaitable<LedgerAnswer> LedgerNode::change(MemberChange wanted, env::Instant deadline) {
   if (env_.now() > deadline) {  // its caller may have asked for the opposite since
-    const ErrorView view{"too_late", "Nobody waits for this."};
-    co_return LedgerAnswer{503, rpc::encode(view), 0};
+    co_return error_answer(503, "too_late", "Nobody waits for this.");
   }
   if (!replica_->leads()) {
     co_return not_leader();
@@ -118,19 +112,20 @@ env::awaitable<LedgerAnswer> LedgerNode::change(MemberChange wanted, env::Instan
     co_return LedgerAnswer{reply.status, std::move(reply.body), 0};
   }
   if (!core.configuration_committed()) {
-    co_return refusal("busy", "Another change is under way.");
+    co_return error_answer(409, "busy", "Another change is under way.");
   }
   if (*next == now) {
     co_return answer_with(now);
   }
   if (wanted.action == "promote" && lags(core, static_cast<raft::NodeId>(wanted.member))) {
     probe::hit<"ledger.learner_may_not_vote_yet">();
-    co_return refusal("behind", "This replica has not caught up yet.");
+    co_return error_answer(409, "behind", "This replica has not caught up yet.");
   }
   if (wanted.action == "remove" && now.is_voter(static_cast<raft::NodeId>(wanted.member)) &&
       !can_commit(core, next->voters, options_.id)) {
     probe::hit<"ledger.voter_may_not_leave_now">();
-    co_return refusal("needed", "Without this replica, too few voters would be left that answer.");
+    co_return error_answer(409, "needed",
+                           "Without this replica, too few voters would be left that answer.");
   }
   if (!next->is_voter(options_.id)) {  // this leader itself leaves: without it, an election is due
     co_await hand_over(deadline);
@@ -143,10 +138,10 @@ env::awaitable<LedgerAnswer> LedgerNode::change(MemberChange wanted, env::Instan
     co_return answer_with(*next);
   }
   if (outcome.result == replica::ProposeResult::unknown) {
-    const ErrorView view{"unknown", "Another leader decides."};
-    co_return LedgerAnswer{503, rpc::encode(view), 0};
+    co_return error_answer(503, "unknown", "Another leader decides.");
   }
-  co_return replica_->leads() ? refusal("busy", "Another change is under way.") : not_leader();
+  co_return replica_->leads() ? error_answer(409, "busy", "Another change is under way.")
+                              : not_leader();
 }
 
 }  // namespace lottery
