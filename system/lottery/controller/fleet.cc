@@ -109,9 +109,7 @@ std::int64_t Fleet::expected() const {
   if (history.past.empty()) {
     return 0;
   }
-  const std::int64_t now_us =
-      std::chrono::duration_cast<std::chrono::microseconds>(env_.wall_now().time_since_epoch())
-          .count();
+  const std::int64_t now_us = env::to_unix_us(env_.wall_now());
   const std::int64_t left_s = (history.closes_at_us - now_us) / 1'000'000;
   const auto ahead = std::chrono::duration_cast<std::chrono::seconds>(options_.boot_time + kBuffer);
   const auto slices = static_cast<std::int64_t>(history.past.front().requests.size());

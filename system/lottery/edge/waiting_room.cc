@@ -39,10 +39,7 @@ void WaitingRoom::refill() {
   credit_ = std::min(most, credit_ + share * ms.count());
 }
 
-std::int64_t WaitingRoom::now_us() const {
-  return std::chrono::duration_cast<std::chrono::microseconds>(env_.wall_now().time_since_epoch())
-      .count();
-}
+std::int64_t WaitingRoom::now_us() const { return env::to_unix_us(env_.wall_now()); }
 
 std::string WaitingRoom::token(std::string_view kind, const std::string& user,
                                std::int64_t at_us) const {

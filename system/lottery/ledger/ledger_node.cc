@@ -389,13 +389,9 @@ env::awaitable<void> LedgerNode::open_draws() {
 
 env::awaitable<std::string> LedgerNode::handle(std::string request, env::Instant deadline,
                                                std::string caller) {
-  LedgerCall call;
-  bool understood = true;
-  try {
-    call = decode_call(request);
-  } catch (const rpc::CodecError&) {
-    understood = false;
-  }
+  std::optional<LedgerCall> decoded = rpc::try_read(decode_call, request);
+  const bool understood = decoded.has_value();
+  LedgerCall call = std::move(decoded).value_or(LedgerCall());
   probe::tracepoint(CallBegan{call, deadline, replica_->core(), options_.members});
   LedgerAnswers answers;
   if (!understood) {
