@@ -122,11 +122,8 @@ void Books::flush() {
 }
 
 std::optional<std::int64_t> Books::amount_of(std::string_view transfer) {
-  store::Query query = database_.query("SELECT amount FROM transfers WHERE id = ?1", transfer);
-  if (!query.step()) {
-    return std::nullopt;
-  }
-  return query.integer(0);
+  return database_.query("SELECT amount FROM transfers WHERE id = ?1", transfer)
+      .first([](const store::Query& row) { return row.integer(0); });
 }
 
 std::optional<std::int64_t> Books::taken_by(std::string_view transfer, std::string_view account) {

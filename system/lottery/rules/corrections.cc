@@ -126,13 +126,11 @@ Reply Corrections::run(const ConfirmRestore& command) {
 }
 
 std::vector<StrayView> Corrections::strays(std::int64_t limit, std::int64_t skip) {
-  std::vector<StrayView> found;
-  store::Query row = database_.query(
+  store::Query query = database_.query(
       "SELECT * FROM strays ORDER BY at_us DESC, movement LIMIT ?1 OFFSET ?2", limit, skip);
-  while (row.step()) {
-    found.push_back({row.text(0), row.text(1), row.text(2), row.text(3), row.integer(4)});
-  }
-  return found;
+  return query.all([](const store::Query& row) {
+    return StrayView{row.text(0), row.text(1), row.text(2), row.text(3), row.integer(4)};
+  });
 }
 
 }  // namespace lottery

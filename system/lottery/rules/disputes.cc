@@ -10,13 +10,11 @@
 namespace lottery {
 namespace {
 
-std::vector<DisputeView> disputes_in(store::Query row) {
-  std::vector<DisputeView> disputes;
-  while (row.step()) {
-    disputes.push_back(
-        {row.text(0), row.text(1), row.text(2), row.integer(3), row.text(4), row.text(5)});
-  }
-  return disputes;
+std::vector<DisputeView> disputes_in(store::Query query) {
+  return query.all([](const store::Query& row) {
+    return DisputeView{row.text(0),    row.text(1), row.text(2),
+                       row.integer(3), row.text(4), row.text(5)};
+  });
 }
 
 }  // namespace

@@ -195,11 +195,8 @@ std::optional<JobView> Jobs::find(std::string_view id) {
 }
 
 std::optional<std::string> Jobs::receipt(std::string_view purchase) {
-  store::Query query = database_.query("SELECT text FROM receipts WHERE purchase = ?1", purchase);
-  if (!query.step()) {
-    return std::nullopt;
-  }
-  return query.text(0);
+  return database_.query("SELECT text FROM receipts WHERE purchase = ?1", purchase)
+      .first([](const store::Query& row) { return row.text(0); });
 }
 
 bool Jobs::due(std::int64_t now_us) { return !due_heads(now_us, 1, {}).empty(); }

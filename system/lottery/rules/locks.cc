@@ -90,21 +90,18 @@ bool Locks::is_held(std::string_view resource, std::int64_t token, const LogPoin
 }
 
 std::optional<LockView> Locks::lock(std::string_view resource) {
-  store::Query query = database_.query(
-      "SELECT owner, token, expires_at_us FROM locks WHERE resource = ?1", resource);
-  if (!query.step()) {
-    return std::nullopt;
-  }
-  return LockView{std::string(resource), query.text(0), query.integer(1), query.integer(2)};
+  return database_
+      .query("SELECT owner, token, expires_at_us FROM locks WHERE resource = ?1", resource)
+      .first([&](const store::Query& row) {
+        return LockView{std::string(resource), row.text(0), row.integer(1), row.integer(2)};
+      });
 }
 
 std::optional<PlanView> Locks::plan(std::string_view resource) {
-  store::Query query =
-      database_.query("SELECT generation, token, value FROM plans WHERE resource = ?1", resource);
-  if (!query.step()) {
-    return std::nullopt;
-  }
-  return PlanView{std::string(resource), query.integer(0), query.integer(1), query.text(2)};
+  return database_.query("SELECT generation, token, value FROM plans WHERE resource = ?1", resource)
+      .first([&](const store::Query& row) {
+        return PlanView{std::string(resource), row.integer(0), row.integer(1), row.text(2)};
+      });
 }
 
 std::int64_t Locks::ttl_us(std::string_view resource) {

@@ -7,13 +7,11 @@
 namespace lottery {
 namespace {
 
-std::vector<Payment> payments_in(store::Query row) {
-  std::vector<Payment> payments;
-  while (row.step()) {
-    payments.push_back({row.text(0), row.integer(1), row.text(2), row.text(3), row.text(4),
-                        row.text(5), row.text(6), row.integer(7), row.integer(8), row.integer(9)});
-  }
-  return payments;
+std::vector<Payment> payments_in(store::Query query) {
+  return query.all([](const store::Query& row) {
+    return Payment{row.text(0), row.integer(1), row.text(2),    row.text(3),    row.text(4),
+                   row.text(5), row.text(6),    row.integer(7), row.integer(8), row.integer(9)};
+  });
 }
 
 }  // namespace

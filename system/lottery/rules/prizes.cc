@@ -203,13 +203,8 @@ void Prizes::announce_prizes(const Draw& draw, std::string_view kind) {
 }
 
 std::vector<TierResult> Prizes::tiers(std::string_view draw) {
-  store::Query query =
-      database_.query("SELECT winners, amount FROM prizes WHERE draw = ?1 ORDER BY tier", draw);
-  std::vector<TierResult> tiers;
-  while (query.step()) {
-    tiers.push_back({query.integer(0), query.integer(1)});
-  }
-  return tiers;
+  return database_.query("SELECT winners, amount FROM prizes WHERE draw = ?1 ORDER BY tier", draw)
+      .all([](const store::Query& row) { return TierResult{row.integer(0), row.integer(1)}; });
 }
 
 std::optional<WinsTask> Prizes::wins_task(std::string_view draw) {

@@ -31,12 +31,10 @@ Reply Sessions::run(const SessionPut& command) {
 }
 
 std::optional<SessionView> Sessions::find(std::string_view session) {
-  store::Query query =
-      database_.query("SELECT user, version, data FROM sessions WHERE id = ?1", session);
-  if (!query.step()) {
-    return std::nullopt;
-  }
-  return SessionView{std::string(session), query.text(0), query.integer(1), query.text(2)};
+  return database_.query("SELECT user, version, data FROM sessions WHERE id = ?1", session)
+      .first([&](const store::Query& row) {
+        return SessionView{std::string(session), row.text(0), row.integer(1), row.text(2)};
+      });
 }
 
 void Sessions::note(std::string session, std::string data) {
