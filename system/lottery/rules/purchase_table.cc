@@ -136,13 +136,10 @@ PurchaseTable::PurchaseTable(store::Database& database) : database_(database) {
   for (std::int64_t purchases = 0; words >> state >> purchases;) {
     counts_[state] = purchases;
   }
-  store::Query held = database_.query(kHeldByUser);
-  while (held.step()) {
-    users_[held.text(0)].insert(held.text(1));
-  }
-  store::Query charging = database_.query(kChargingByUser);
-  while (charging.step()) {
-    users_[charging.text(0)].insert(charging.text(1));
+  for (const std::string& sql : {kHeldByUser, kChargingByUser}) {
+    for (store::Query row = database_.query(sql); row.step();) {
+      users_[row.text(0)].insert(row.text(1));
+    }
   }
 }
 
