@@ -42,15 +42,6 @@ bool run(EVP_CIPHER_CTX* cipher, std::string_view from, std::string& to) {
          EVP_CipherFinal_ex(cipher, bytes_in(to) + count, &rest) == 1;
 }
 
-std::string from_hex(std::string_view hex) {
-  const auto value = [](char c) { return c <= '9' ? c - '0' : c - 'a' + 10; };
-  std::string bytes;
-  for (std::size_t i = 0; i + 1 < hex.size(); i += 2) {
-    bytes += static_cast<char>(16 * value(hex[i]) + value(hex[i + 1]));
-  }
-  return bytes;
-}
-
 DrawResultView opened(const PublishedResult& published, std::string_view sealed) {
   const auto secret = rpc::decode_known<DrawnNumbers>(unseal(sealed, published.key));
   DrawResultView view = published.result;
@@ -87,7 +78,7 @@ std::string seal(std::string_view text, std::string_view key) {
 }
 
 std::string unseal(std::string_view sealed, std::string_view key) {
-  const std::string bytes = from_hex(sealed);
+  const std::string bytes = bytes_of_hex(sealed);
   if (bytes.size() < kTag_bytes || !is_digest(key)) {
     return {};
   }

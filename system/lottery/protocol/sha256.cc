@@ -2,6 +2,7 @@
 
 #include <openssl/evp.h>
 
+#include <algorithm>
 #include <memory>
 #include <stdexcept>
 
@@ -35,6 +36,15 @@ std::string hex_of_bytes(std::string_view bytes) {
   return hex;
 }
 
+std::string bytes_of_hex(std::string_view hex) {
+  const auto value = [](char c) { return c <= '9' ? c - '0' : c - 'a' + 10; };
+  std::string bytes;
+  for (std::size_t i = 0; i + 1 < hex.size(); i += 2) {
+    bytes += static_cast<char>(16 * value(hex[i]) + value(hex[i + 1]));
+  }
+  return bytes;
+}
+
 std::string hex_of(const Digest& digest) { return hex_of_bytes(bytes_of(digest)); }
 
 bool is_digest(std::string_view hex) {
@@ -43,11 +53,8 @@ bool is_digest(std::string_view hex) {
 }
 
 Digest digest_of_hex(std::string_view hex) {
-  const auto value = [](char c) { return c <= '9' ? c - '0' : c - 'a' + 10; };
-  Digest digest;
-  for (std::size_t i = 0; i < digest.size(); ++i) {
-    digest[i] = static_cast<std::uint8_t>(16 * value(hex[2 * i]) + value(hex[2 * i + 1]));
-  }
+  Digest digest{};
+  std::ranges::copy(bytes_of_hex(hex.substr(0, 2 * digest.size())), digest.begin());
   return digest;
 }
 
@@ -55,10 +62,6 @@ bool is_signature(std::string_view hex) {
   return hex.size() == 96 && is_digest(hex.substr(0, 64)) && is_digest(hex.substr(32));
 }
 
-Digest digest_of_signature(std::string_view hex) {
-  const Digest front = digest_of_hex(hex.substr(0, 64));
-  const Digest back = digest_of_hex(hex.substr(32));
-  return sha256(std::string(bytes_of(front)).append(bytes_of(back).substr(16)));
-}
+Digest digest_of_signature(std::string_view hex) { return sha256(bytes_of_hex(hex)); }
 
 }  // namespace lottery

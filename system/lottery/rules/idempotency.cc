@@ -6,6 +6,7 @@
 #include <string>
 #include <tuple>
 
+#include "system/lottery/protocol/sha256.h"
 #include "system/probe/invariant.h"
 #include "system/probe/probe.h"
 #include "system/probe/threshold.h"
@@ -14,13 +15,6 @@ namespace lottery {
 namespace {
 
 const probe::Threshold<std::int64_t> kKeysPerBlock{"archive.keys_per_block", 96, {1, 8}};
-
-void append_hex(std::string& text, std::uint64_t value) {
-  constexpr char kDigits[] = "0123456789abcdef";
-  for (int shift = 60; shift >= 0; shift -= 4) {
-    text.push_back(kDigits[(value >> shift) & 15U]);
-  }
-}
 
 // Two users may use the same key, so the user is part of the full key. The length in front makes
 // sure that no two pairs have the same full key.
@@ -182,11 +176,9 @@ std::string request_hash(const Command& command) {
       },
       command);
   const std::string bytes = writer.take();
-  const XXH128_hash_t hash = XXH3_128bits(bytes.data(), bytes.size());
-  std::string hex;
-  append_hex(hex, hash.high64);
-  append_hex(hex, hash.low64);
-  return hex;
+  XXH128_canonical_t hash;  // the highest byte first
+  XXH128_canonicalFromHash(&hash, XXH3_128bits(bytes.data(), bytes.size()));
+  return hex_of_bytes({reinterpret_cast<const char*>(hash.digest), sizeof hash.digest});
 }
 
 }  // namespace lottery
