@@ -16,11 +16,6 @@ bool is_among(const Value& value, std::initializer_list<std::type_identity_t<Val
   return std::ranges::find(values, value) != values.end();
 }
 
-template <class... Kinds>
-bool is_any_of(const Command& command) {
-  return (std::holds_alternative<Kinds>(command) || ...);
-}
-
 // Controllers also look for the operators' page.
 bool may_read(Role role, const LedgerQuery& query) {
   const std::string_view operation = query.operation;
@@ -57,12 +52,12 @@ bool may_give(Role role, const Command& command) {
     case Role::controller:
       return is_for_planners(command);
     case Role::backoffice:
-      return is_any_of<OpenDraw>(command);
+      return is_one_of<OpenDraw>(command);
     case Role::auditor:
-      return is_any_of<AckOutbox>(command);
+      return is_one_of<AckOutbox>(command);
     default:
       return role == Role::app && !is_for_planners(command) &&
-             !is_any_of<OpenDraw, AmendDraw, CloseDraw, ReleaseJob, AckOutbox, MarkRestored>(
+             !is_one_of<OpenDraw, AmendDraw, CloseDraw, ReleaseJob, AckOutbox, MarkRestored>(
                  command);
   }
 }

@@ -25,11 +25,6 @@ void read_call(rpc::Reader& reader, bool sized, Call& call, const char* what) {
   sized ? rpc::unpack_sized(reader, call, what) : rpc::unpack_from(reader, call, what);
 }
 
-template <class... Kinds>
-bool is_one_of(const Command& command) {
-  return (std::holds_alternative<Kinds>(command) || ...);
-}
-
 }  // namespace
 
 bool can_wait(const Command& command) {

@@ -104,6 +104,11 @@ using LedgerCall = std::variant<Proposals, LedgerQuery, MemberChange>;
 // One answer per command, in the same order; a single answer for any other or a malformed call.
 using LedgerAnswers = std::vector<LedgerAnswer>;
 
+template <class... Kinds>
+bool is_one_of(const Command& command) {
+  return (std::holds_alternative<Kinds>(command) || ...);
+}
+
 // Whether the command may wait a moment for company in the log, because nobody who buys or has won
 // waits for its reply. Alone, such commands would make many entries.
 bool can_wait(const Command& command);
