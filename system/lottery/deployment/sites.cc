@@ -58,16 +58,19 @@ constexpr std::array kAppMisbehaviours{
     Misbehaviour{"worker.job_fails_ppm", 500'000, 1'000'000},
 };
 
-constexpr RoleTraits kEdge{"edge"};
-constexpr RoleTraits kApp{"app", Disk::nothing, kAppMisbehaviours};
-constexpr RoleTraits kController{"controller"};
-constexpr RoleTraits kBackoffice{"backoffice"};
-constexpr RoleTraits kAuditor{"auditor", Disk::only_copy};
-constexpr RoleTraits kBank{"bank", Disk::only_copy, kBankMisbehaviours};
-constexpr RoleTraits kBeacon{"beacon", Disk::nothing, kBeaconMisbehaviours};
-constexpr RoleTraits kProvider{"provider", Disk::only_copy, kProviderMisbehaviours};
-constexpr RoleTraits kPayments{"payments", Disk::only_copy, kPaymentsMisbehaviours};
-constexpr RoleTraits kLedger{"ledger", Disk::replica};
+// In the order of Role.
+constexpr std::array kRoles{
+    RoleTraits{"edge"},
+    RoleTraits{"app", Disk::nothing, kAppMisbehaviours},
+    RoleTraits{"controller"},
+    RoleTraits{"backoffice"},
+    RoleTraits{"auditor", Disk::only_copy},
+    RoleTraits{"bank", Disk::only_copy, kBankMisbehaviours},
+    RoleTraits{"beacon", Disk::nothing, kBeaconMisbehaviours},
+    RoleTraits{"provider", Disk::only_copy, kProviderMisbehaviours},
+    RoleTraits{"ledger", Disk::replica},
+    RoleTraits{"payments", Disk::only_copy, kPaymentsMisbehaviours},
+};
 
 // "app-1", "app-2", ... over the regions in turn.
 class Builder {
@@ -97,31 +100,7 @@ class Builder {
 
 }  // namespace
 
-const RoleTraits& traits_of(Role role) {
-  switch (role) {
-    case Role::edge:
-      return kEdge;
-    case Role::app:
-      return kApp;
-    case Role::controller:
-      return kController;
-    case Role::backoffice:
-      return kBackoffice;
-    case Role::auditor:
-      return kAuditor;
-    case Role::bank:
-      return kBank;
-    case Role::beacon:
-      return kBeacon;
-    case Role::provider:
-      return kProvider;
-    case Role::payments:
-      return kPayments;
-    case Role::ledger:
-      break;
-  }
-  return kLedger;
-}
+const RoleTraits& traits_of(Role role) { return kRoles.at(static_cast<std::size_t>(role)); }
 
 std::vector<Site> sites_of(const DeploymentSize& size) {
   Builder builder(size.regions);
