@@ -72,59 +72,45 @@ constexpr std::array kRoles{
     RoleTraits{"payments", Disk::only_copy, kPaymentsMisbehaviours},
 };
 
-// "app-1", "app-2", ... over the regions in turn.
-class Builder {
- public:
-  explicit Builder(std::int64_t regions) : regions_(static_cast<std::size_t>(regions)) {}
-
-  void add(Role role, std::string_view prefix, std::int64_t count) {
-    for (std::int64_t i = 0; i < count; ++i) {
-      Site site;
-      site.name = std::string(prefix) + "-" + std::to_string(i + 1);
-      site.role = role;
-      site.region = kRegions.at(static_cast<std::size_t>(i) % regions_);
-      if (role == Role::ledger) {
-        site.replica = ++replicas_;
-        site.learner = prefix == "reader";
-      }
-      sites.push_back(std::move(site));
-    }
-  }
-
-  std::vector<Site> sites;
-
- private:
-  const std::size_t regions_;
-  std::uint64_t replicas_ = 0;
-};
-
 }  // namespace
 
 const RoleTraits& traits_of(Role role) { return kRoles.at(static_cast<std::size_t>(role)); }
 
 std::vector<Site> sites_of(const DeploymentSize& size) {
-  Builder builder(size.regions);
-  builder.add(Role::edge, "edge", size.edges);
-  builder.add(Role::app, "app", size.apps + size.spares);
+  std::vector<Site> sites;
+  std::uint64_t replicas = 0;
+  // "app-1", "app-2", ... over the regions in turn.
+  const auto add = [&](Role role, const std::string& prefix, std::int64_t count) {
+    for (std::int64_t i = 0; i < count; ++i) {
+      const std::string_view region = kRegions.at(static_cast<std::size_t>(i % size.regions));
+      sites.push_back({.name = prefix + "-" + std::to_string(i + 1),
+                       .role = role,
+                       .region = std::string(region),
+                       .replica = role == Role::ledger ? ++replicas : 0,
+                       .learner = prefix == "reader"});
+    }
+  };
+  add(Role::edge, "edge", size.edges);
+  add(Role::app, "app", size.apps + size.spares);
   for (std::int64_t i = 0; i < size.spares; ++i) {
-    builder.sites.rbegin()[i].spare = true;
+    sites.rbegin()[i].spare = true;
   }
-  builder.add(Role::controller, "controller", size.controllers);
-  builder.sites.push_back(
+  add(Role::controller, "controller", size.controllers);
+  sites.push_back(
       {.name = "backoffice", .role = Role::backoffice, .region = std::string(kRegions.front())});
-  builder.sites.push_back(
+  sites.push_back(
       {.name = "auditor", .role = Role::auditor, .region = std::string(kRegions.front())});
-  builder.sites.push_back({.name = "bank", .role = Role::bank, .region = "bank"});
+  sites.push_back({.name = "bank", .role = Role::bank, .region = "bank"});
   if (size.payments) {
-    builder.sites.push_back({.name = "payments", .role = Role::payments, .region = "bank"});
+    sites.push_back({.name = "payments", .role = Role::payments, .region = "bank"});
   }
-  builder.sites.push_back({.name = "beacon", .role = Role::beacon, .region = "abroad"});
+  sites.push_back({.name = "beacon", .role = Role::beacon, .region = "abroad"});
   if (size.spares > 0) {
-    builder.sites.push_back({.name = "provider", .role = Role::provider, .region = "abroad"});
+    sites.push_back({.name = "provider", .role = Role::provider, .region = "abroad"});
   }
-  builder.add(Role::ledger, "ledger", size.voters);
-  builder.add(Role::ledger, "reader", size.learners);
-  return std::move(builder.sites);
+  add(Role::ledger, "ledger", size.voters);
+  add(Role::ledger, "reader", size.learners);
+  return sites;
 }
 
 LedgerMembers ledger_members(const std::vector<Site>& sites) {
