@@ -88,7 +88,6 @@ env::awaitable<env::error_code> write_frame(env::Stream& stream, const std::stri
   const std::string bytes = frame_of(payload);
   const auto [error, written] =
       co_await asio::async_write(stream, asio::buffer(bytes), env::use_tuple);
-  (void)written;
   co_return error;
 }
 

@@ -84,7 +84,6 @@ env::awaitable<bool> write_response(env::Stream& stream, HttpResponse response, 
   const std::string text = text_of(response, keep_alive, asker);
   const auto [error, written] =
       co_await asio::async_write(stream, asio::buffer(text), env::use_tuple);
-  (void)written;
   co_return !error && keep_alive;
 }
 
@@ -97,7 +96,6 @@ env::awaitable<env::error_code> read_request(Server& server, env::Stream& stream
   if (is_stranger) {  // he may wait before he sends his body (RFC 9110, 10.1.1)
     const auto [failed, head] =
         co_await http::async_read_header(stream, buffer, parser, env::use_tuple);
-    (void)head;
     if (failed || parser.is_done()) {
       co_return failed;
     }
@@ -108,7 +106,6 @@ env::awaitable<env::error_code> read_request(Server& server, env::Stream& stream
     }
   }
   const auto [error, read] = co_await http::async_read(stream, buffer, parser, env::use_tuple);
-  (void)read;
   co_return error;
 }
 
@@ -254,7 +251,6 @@ env::awaitable<env::Result<HttpResponse>> HttpClient::request(HttpRequest reques
   sent_ = true;
   const auto [write_error, written] =
       co_await asio::async_write(connection_->stream, asio::buffer(text), env::use_tuple);
-  (void)written;
   if (write_error) {
     probe::hit<"rpc.request_could_not_be_sent">();
     connection_.reset();
@@ -264,7 +260,6 @@ env::awaitable<env::Result<HttpResponse>> HttpClient::request(HttpRequest reques
   parser.body_limit(kBodyLimit_bytes);
   const auto [read_error, read] =
       co_await http::async_read(connection_->stream, connection_->buffer, parser, env::use_tuple);
-  (void)read;
   if (read_error) {
     probe::hit<"rpc.request_unanswered">();
     connection_.reset();

@@ -73,7 +73,6 @@ env::awaitable<void> linger(env::Env& env, env::Stream& stream) {
   for (bool open = true; open;) {
     const auto [error, count] =
         co_await stream.async_read_some(env::asio::buffer(rest), env::use_tuple);
-    (void)count;
     open = !error;
   }
 }

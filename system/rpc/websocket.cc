@@ -81,7 +81,6 @@ env::awaitable<env::Result<std::string>> WebSocket::read() {
 env::awaitable<env::error_code> WebSocket::write(std::string_view text) {
   const auto [error, count] = co_await connection_->socket.async_write(
       asio::buffer(text.data(), text.size()), env::use_tuple);
-  (void)count;
   co_return error;
 }
 
