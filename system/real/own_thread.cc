@@ -5,21 +5,19 @@
 namespace real {
 
 void OwnThread::start() {
-  thread_ = std::thread([this] { run(); });
+  thread_ = std::thread([this] {
+    try {
+      loop_.run();
+    } catch (const std::exception& error) {
+      failed_(error.what());
+    }
+  });
 }
 
 void OwnThread::stop() {
   loop_.stop();
   if (thread_.joinable()) {
     thread_.join();
-  }
-}
-
-void OwnThread::run() {
-  try {
-    loop_.run();
-  } catch (const std::exception& error) {
-    failed_(error.what());
   }
 }
 

@@ -27,8 +27,6 @@ class OwnThread {
   void stop();
 
  private:
-  void run();
-
   const std::function<void(const std::string& why)> failed_;
   Loop loop_;
   env::asio::executor_work_guard<Loop::executor_type> work_{loop_.get_executor()};
