@@ -45,13 +45,15 @@ struct Renewal {
   TlsContext latest;  // null: the first certificate holds
 };
 
-void forget_renewal(void* /*parent*/, void* renewal, CRYPTO_EX_DATA* /*data*/, int /*index*/,
-                    long /*argument*/, void* /*pointer*/) {
-  delete static_cast<Renewal*>(renewal);
+// OpenSSL calls it for what a context owns.
+template <class Owned>
+void forget(void* /*parent*/, void* owned, CRYPTO_EX_DATA* /*data*/, int /*index*/,
+            long /*argument*/, void* /*pointer*/) {
+  delete static_cast<Owned*>(owned);
 }
 
 int place_of_renewal() {
-  static const int place = SSL_CTX_get_ex_new_index(0, nullptr, nullptr, nullptr, forget_renewal);
+  static const int place = SSL_CTX_get_ex_new_index(0, nullptr, nullptr, nullptr, forget<Renewal>);
   return place;
 }
 
@@ -103,11 +105,6 @@ int choose(SSL* /*connection*/, const unsigned char** chosen, unsigned char* cho
   *chosen = wanted + 1;
   *chosen_size = wanted[0];
   return SSL_TLSEXT_ERR_OK;
-}
-
-void forget_test(void* /*parent*/, void* test, CRYPTO_EX_DATA* /*data*/, int /*index*/,
-                 long /*argument*/, void* /*pointer*/) {
-  delete static_cast<PortTest*>(test);
 }
 
 }  // namespace
@@ -173,7 +170,7 @@ std::string name_shown(TlsSocket& socket) {
 }
 
 void let_callers_choose(const TlsContext& tls, PortTest is_open) {
-  static const int place = SSL_CTX_get_ex_new_index(0, nullptr, nullptr, nullptr, forget_test);
+  static const int place = SSL_CTX_get_ex_new_index(0, nullptr, nullptr, nullptr, forget<PortTest>);
   auto* test = new PortTest(std::move(is_open));  // the context owns it
   ::SSL_CTX_set_ex_data(tls->native_handle(), place, test);
   ::SSL_CTX_set_alpn_select_cb(tls->native_handle(), choose, test);
