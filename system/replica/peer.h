@@ -7,7 +7,6 @@
 // behind one.
 #pragma once
 
-#include <cstdint>
 #include <deque>
 
 #include "system/env/async.h"
