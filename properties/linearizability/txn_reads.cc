@@ -13,7 +13,8 @@ namespace {
 
 struct Append {
   OpId by = 0;
-  bool last = false;  // no later one of the same transaction to the same list
+  bool last = false;                // no later one of the same transaction to the same list
+  const Value* previous = nullptr;  // what that transaction appended to the list just before
 };
 
 struct Read {
@@ -109,7 +110,7 @@ class ReadChecker {
   }
 
   void add_appends(OpId op) {
-    std::map<Value, Append*> latest;
+    std::map<Value, std::map<Value, Append>::iterator> latest;
     for (const Value& step : steps_of(operations_[op])) {
       if (!is_append(operations_[op], step)) {
         continue;
@@ -121,9 +122,10 @@ class ReadChecker {
                "a value that nobody appends to the same list a second time");
       }
       if (latest.contains(key)) {
-        latest[key]->last = false;
+        latest[key]->second.last = false;
+        append->second.previous = &latest[key]->first;
       }
-      latest[key] = &append->second;
+      latest[key] = append;
     }
     check_result(operations_[op]);
   }
@@ -195,6 +197,16 @@ class ReadChecker {
         wrong(op,
               "It sees the transaction of " + line_of(operations_[append->second.by]) +
                   " in the middle: " + value + ", but not what that appended next.",
+              append->second.by);
+        return false;
+      }
+      // No edge tells the order within a transaction.
+      if (const Value* previous = append->second.previous;
+          previous != nullptr && !seen.contains(*previous)) {
+        wrong(op,
+              "It has " + value + " without " + to_short_string(*previous) +
+                  " before it, which the transaction of " +
+                  line_of(operations_[append->second.by]) + " appended first.",
               append->second.by);
         return false;
       }

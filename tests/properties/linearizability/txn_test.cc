@@ -191,6 +191,22 @@ TEST(Transactions, ReadsThatNoOrderExplains) {
             "It does not see its own appends to 1.");
 }
 
+TEST(Transactions, TheAppendsOfOneAreReadWholeAndInTheirOrder) {
+  const std::string appends = "[:append 1 1] [:append 1 2] [:append 1 3]";
+  for (const char* outcome : {"ok", "info"}) {
+    const auto after = [&](const std::string& read) {
+      return why(event(0, "invoke", appends) + event(0, outcome, appends) +
+                 call(1, "[:r 1 nil]", "[:r 1 [" + read + "]]"));
+    };
+    EXPECT_EQ(after("1 2 3"), "linearizable");
+    EXPECT_EQ(after("2 1 3"),
+              "It has 2 without 1 before it, which the transaction of line 1 appended first.");
+    for (const char* read : {"1 3 2", "2 3 1", "3 1 2", "3 2 1", "1 3", "2 3", "3"}) {
+      EXPECT_NE(after(read), "linearizable") << read;
+    }
+  }
+}
+
 TEST(Transactions, WhatIsNoneIsRefused) {
   const auto refusal = [](const std::string& text) {
     try {
