@@ -6,7 +6,12 @@
 #include <filesystem>
 #include <sstream>
 
+#include "system/lottery/protocol/entry_codec.h"
+#include "system/lottery/rules/ledger_state.h"
+#include "system/lottery/rules/schema.h"
+#include "system/replica/log.h"
 #include "system/serve/backup/new_folder.h"
+#include "system/serve/backup/read_only_disk.h"
 #include "system/store/database.h"
 
 namespace serve {
@@ -37,6 +42,62 @@ bool has_rows(const std::string& ledger, const std::string& table) try {
   store::Database books(on_disk(ledger + "/books.db"));
   return books.query("SELECT 1 FROM sqlite_schema WHERE name = ?1", table).step() &&
          books.query("SELECT 1 FROM " + table).step();
+} catch (const store::Error&) {
+  return false;
+}
+
+// Whether `is_it` holds for an entry that the log has and the books lack, as after a crash. A
+// ledger that is alone applies them all when it starts. Errors: store::Error.
+template <class Predicate>
+bool any_entry_after(raft::Index applied, const env::DatabaseFile& file, const Predicate& is_it) {
+  replica::Log log(file, {});
+  std::vector<raft::Entry> entries = log.missed_by(applied);
+  std::ranges::move(log.read().entries, std::back_inserter(entries));
+  return std::ranges::any_of(entries, [&](const raft::Entry& stored) {
+    if (stored.index <= applied) {
+      return false;
+    }
+    lottery::Entry entry;
+    if (stored.kind == raft::EntryKind::command && !stored.data.empty()) {
+      try {
+        entry = lottery::decode_entry(stored.data);
+      } catch (const rpc::CodecError& error) {
+        throw store::Error(SQLITE_CORRUPT, error.what());
+      }
+    }
+    entry.index = static_cast<std::int64_t>(stored.index);
+    return is_it(entry);
+  });
+}
+
+bool log_adds_provider(const std::string& ledger) try {
+  ReadOnlyDisk disk;
+  store::Database books(disk.file(ledger + "/books.db"));
+  const std::int64_t applied =
+      store::version_of(books) == 0 ? 0 : lottery::read_meta(books, "applied_index");
+  const auto uses_provider = [](const lottery::Entry& entry) {
+    return std::ranges::any_of(entry.commands, [](const lottery::Command& command) {
+      return std::holds_alternative<lottery::UseProvider>(command);
+    });
+  };
+  return any_entry_after(static_cast<raft::Index>(applied), disk.file(ledger + "/log"),
+                         uses_provider);
+} catch (const store::Error&) {
+  return false;
+}
+
+// Only the rules know which commands leave a notification.
+bool log_adds_to_outbox(const std::string& ledger) try {
+  ReadOnlyDisk disk;
+  store::Database books(disk.file(ledger + "/books.db"));
+  lottery::LedgerState state(books);
+  state.only_look();
+  const auto notifies = [&](const lottery::Entry& entry) {
+    state.apply(entry);
+    return state.outbox(0, 1).last != 0;
+  };
+  return any_entry_after(static_cast<raft::Index>(state.applied_index()),
+                         disk.file(ledger + "/log"), notifies);
 } catch (const store::Error&) {
   return false;
 }
@@ -132,7 +193,7 @@ void read_payment_keys(const std::string& file, lottery::PaymentOptions& options
 }
 
 void require_no_provider(const std::string& ledger) {
-  if (has_rows(ledger, "provider")) {
+  if (has_rows(ledger, "provider") || log_adds_provider(ledger)) {
     throw StartError(ledger +
                      ": this lottery takes its money through a payment provider, and cannot go "
                      "back to the built-in bank. Start it with --payments");
@@ -145,7 +206,7 @@ void require_no_play_money(const std::string& data, const std::string& ledger,
       std::filesystem::exists(data + "/" + kLiveMark)) {
     return;
   }
-  if (!payments.keeps_play_money && has_rows(ledger, "outbox")) {
+  if (!payments.keeps_play_money && (has_rows(ledger, "outbox") || log_adds_to_outbox(ledger))) {
     throw StartError(data +
                      ": this lottery may have run without a live key, and would pay out for real "
                      "what was won with play money. Use a new folder, or say --keep-play-money");

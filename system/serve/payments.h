@@ -37,7 +37,7 @@ struct Payments {
 // StartError, which never repeats a key.
 void read_payment_keys(const std::string& file, lottery::PaymentOptions& options);
 
-// Errors: StartError when the books in this folder of a ledger use a provider.
+// Errors: StartError when the books or the log in this folder of a ledger use a provider.
 void require_no_provider(const std::string& ledger);
 
 // The file in a data folder which says that its lottery has had a live key.

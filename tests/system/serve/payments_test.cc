@@ -2,8 +2,13 @@
 
 #include <gtest/gtest.h>
 
+#include <filesystem>
 #include <fstream>
 
+#include "system/lottery/protocol/entry_codec.h"
+#include "system/lottery/rules/ledger_state.h"
+#include "system/replica/log.h"
+#include "system/serve/backup/new_folder.h"
 #include "system/store/database.h"
 #include "tests/support/folder.h"
 
@@ -56,6 +61,44 @@ TEST(PaymentKeys, ALiveOneIsRefusedWhereThereIsPlayMoney) {
     payments.keeps_play_money = keeps;
     EXPECT_NO_THROW(require_no_play_money(data, data, payments));
   }
+}
+
+// The log has a draw that opens, an entry of Raft's own, and `last`. The books have only the first.
+void crash_after(const lottery::Command& last, const std::string& ledger) {
+  const lottery::Entry opening{1, 1, {lottery::OpenDraw{"d", "s", 10, 100, 1000, 100}}};
+  store::Database books(on_disk(ledger + "/books.db"));
+  ASSERT_EQ(lottery::LedgerState(books).apply(opening).at(0).status, 201);
+  replica::Log log(on_disk(ledger + "/log"), {{1}, {}});
+  log.recover(0);
+  log.save(raft::HardState{1, raft::kNobody},
+           {{1, 1, raft::EntryKind::command, lottery::encode_entry(opening)},
+            {2, 1, raft::EntryKind::command, ""},
+            {3, 1, raft::EntryKind::command, lottery::encode_entry({3, 2000, {last}})}});
+}
+
+TEST(PaymentKeys, ALiveOneIsRefusedWhereOnlyTheLogHasPlayMoney) {
+  const support::Folder folder;
+  const std::string data = folder.file("");
+  Payments payments;
+  payments.options.api_key = "sk_live_1";
+  crash_after(lottery::CloseDraws{}, data);
+  const std::string books = read_file(data + "/books.db");
+  EXPECT_THROW(require_no_play_money(data, data, payments), StartError);
+  EXPECT_NO_THROW(require_no_provider(data));
+  EXPECT_EQ(read_file(data + "/books.db"), books);
+  std::filesystem::remove(data + "/books.db");
+  EXPECT_THROW(require_no_play_money(data, data, payments), StartError);
+}
+
+TEST(PaymentKeys, AreNeededWhereOnlyTheLogHasAProvider) {
+  const support::Folder folder;
+  const std::string data = folder.file("");
+  Payments payments;
+  payments.options.api_key = "sk_live_1";
+  EXPECT_NO_THROW(require_no_provider(data));
+  crash_after(lottery::UseProvider{1000, 1000}, data);
+  EXPECT_THROW(require_no_provider(data), StartError);
+  EXPECT_NO_THROW(require_no_play_money(data, data, payments));
 }
 
 TEST(PaymentUrl, HasAHostAndMayHaveAPortAndAPath) {
