@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <set>
 #include <sstream>
+#include <utility>
 
 #include "system/lottery/accounts/unicode.h"
 
@@ -30,6 +31,24 @@ bool is_pattern(const std::string& word) {
          (word + word).find(word, 1) <= std::min<std::size_t>(4, word.size() / 2);
 }
 
+// Their blocks, and their letters and marks in other blocks (Unicode 15).
+bool is_greek_or_cyrillic(char32_t point) {
+  constexpr std::pair<char32_t, char32_t> kRanges[] = {
+      {0x370, 0x52f},     {0x1c80, 0x1c8f},   {0x1d26, 0x1d2b},  {0x1f00, 0x1fff},
+      {0x2de0, 0x2dff},   {0xa640, 0xa69f},   {0xab65, 0xab65},  {0xfe2e, 0xfe2f},
+      {0x10140, 0x1018f}, {0x1d200, 0x1d24f}, {0x1e030, 0x1e08f}};
+  return std::ranges::any_of(
+      kRanges, [&](const auto& range) { return point >= range.first && point <= range.second; });
+}
+
+// Some of these letters look the same, so one name could pass for another.
+std::string complaint_about_mix(const std::u32string& points, bool (*is_other)(char32_t)) {
+  const bool is_mixed =
+      std::ranges::any_of(points, [](char32_t c) { return c >= 'a' && c <= 'z'; }) &&
+      std::ranges::any_of(points, is_other);
+  return is_mixed ? "A name cannot mix Latin letters with Greek or Cyrillic ones." : "";
+}
+
 }  // namespace
 
 std::string plain_name(std::string_view typed) {
@@ -49,11 +68,12 @@ std::string complaint_about_name(std::string_view name) {
       !std::ranges::all_of(points, is_allowed)) {
     return "A name has 3 to 24 letters, digits, hyphens and underscores; in Asian scripts 2 to 16.";
   }
-  // Some of these letters look the same, so one name could pass for another.
-  const bool is_mixed =
-      std::ranges::any_of(points, [](char32_t c) { return c >= 'a' && c <= 'z'; }) &&
-      std::ranges::any_of(points, [](char32_t c) { return c >= 0x370 && c < 0x530; });
-  return is_mixed ? "A name cannot mix Latin letters with Greek or Cyrillic ones." : "";
+  return complaint_about_mix(points, [](char32_t c) { return c >= 0x370 && c < 0x530; });
+}
+
+std::string complaint_about_new_name(std::string_view name) {
+  const std::string wrong = complaint_about_name(name);
+  return wrong.empty() ? complaint_about_mix(code_points(name), is_greek_or_cyrillic) : wrong;
 }
 
 std::string complaint_about_password(std::string_view password, std::string_view name) {

@@ -135,7 +135,9 @@ env::awaitable<rpc::HttpResponse> Registry::answer(rpc::HttpRequest request, rpc
     }
     asked.wish.name = plain_name(asked.wish.name);
     if (asked.deed == "sign-up" || asked.deed == "sign-in" || asked.deed == "recover") {
-      if (std::string wrong = complaint_about_name(asked.wish.name); !wrong.empty()) {
+      std::string wrong = asked.deed == "sign-up" ? complaint_about_new_name(asked.wish.name)
+                                                  : complaint_about_name(asked.wish.name);
+      if (!wrong.empty()) {
         co_return refused_because(std::move(wrong));
       }
       Response next = asked.deed == "sign-up"   ? sign_up(asked)
