@@ -472,6 +472,20 @@ TEST(ExitCode, OneForEachVerdict) {
   EXPECT_EQ(cli::exit_code(Verdict::interrupted), 130);
 }
 
+TEST(ScenarioList, IsJsonIfAskedFor) {
+  const Ended ended = run_drawproof({"run", "--list", "--json"});
+  EXPECT_EQ(ended.code, 0);
+  const Json json = json_of(ended);
+  EXPECT_EQ(json.at("version"), 1);
+  std::string text;
+  for (const Json& scenario : json.at("scenarios")) {
+    std::string name = scenario.at("name").get<std::string>();
+    name.resize(std::max<std::size_t>(name.size(), 20), ' ');
+    text += name + " " + scenario.at("about").get<std::string>() + "\n";
+  }
+  EXPECT_EQ(text, run_drawproof({"run", "--list"}).out);
+}
+
 TEST(ExitCode, ASweepEndsWithItsWorstRun) {
   const std::vector<int> from_best{cli::kHolds, cli::kLivenessViolated, cli::kNonDeterminism,
                                    cli::kAborted, cli::kSafetyViolated};

@@ -132,11 +132,24 @@ int run_single(const RunOptions& options) {
   return code == kHolds && !not_saved.empty() ? static_cast<int>(kUsage) : code;
 }
 
+void list_scenarios(bool as_json) {
+  faults::Json list = faults::Json::array();
+  for (const auto& [name, json] : properties::shipped_scenarios()) {
+    const std::string about = properties::load_scenario(name).about;
+    if (as_json) {
+      list.push_back({{"name", name}, {"about", about}});
+    } else {
+      traces::say("{:20} {}\n", name, about);
+    }
+  }
+  if (as_json) {
+    traces::say("{}", traces::indented(faults::Json{{"version", 1}, {"scenarios", list}}));
+  }
+}
+
 int run_or_print(RunOptions& options) {
   if (options.list) {
-    for (const auto& [name, json] : properties::shipped_scenarios()) {
-      traces::say("{:20} {}\n", name, properties::load_scenario(name).about);
-    }
+    list_scenarios(options.json);
     return kHolds;
   }
   options.check();
