@@ -2,10 +2,12 @@
 //
 // usage: offender WHAT
 #include <sys/select.h>
+#include <sys/socket.h>
 #include <unistd.h>
 
 #undef NDEBUG
 #include <cassert>
+#include <cerrno>
 #include <chrono>
 #include <cstdlib>
 #include <iostream>
@@ -39,6 +41,10 @@ int main(int, char** arguments) {
     ::fork();
   } else if (what == "select") {
     ::select(1, nullptr, nullptr, nullptr, nullptr);
+  } else if (what == "peek") {
+    char byte = 0;
+    const int udp = ::socket(AF_INET, SOCK_DGRAM, 0);
+    return ::recv(udp, &byte, 1, MSG_PEEK | MSG_DONTWAIT) < 0 ? errno : 0;
   } else if (what == "compute") {
     count_for_ever();
   } else if (what == "system") {

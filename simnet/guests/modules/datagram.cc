@@ -39,6 +39,9 @@ void Datagram::watch(short events) {
 }
 
 ssize_t Datagram::receive_from(std::span<const iovec> into, Address& sender, int flags) {
+  if ((flags & MSG_PEEK) != 0) {
+    return -EOPNOTSUPP;
+  }
   for (;;) {
     error_code error;
     Endpoint from;

@@ -1,6 +1,7 @@
 // Programs that know nothing of the simulation run in it.
 #include <gtest/gtest.h>
 
+#include <cerrno>
 #include <map>
 
 #include "simnet/guests/program.h"
@@ -115,6 +116,12 @@ TEST_P(Guests, ThatCallExitHaveACode) {
   add("host", "offender", {"exit"});
   run_for(1s);
   EXPECT_EQ(ended["host"], 7);
+}
+
+TEST_P(Guests, PeekAtDatagramsOrAreToldThatTheyCannot) {
+  add("host", "offender", {"peek"});
+  run_for(1s);
+  EXPECT_EQ(ended["host"], GetParam().empty() ? EAGAIN : EOPNOTSUPP);
 }
 
 TEST_P(Guests, DrawRandomNumbersFromTheSeed) {
