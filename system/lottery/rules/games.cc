@@ -70,7 +70,7 @@ bool is_valid(const Game& game, std::int64_t capacity) {
     return false;
   }
   if (game.kind == kNumbered) {
-    return capacity <= kCopiesMax && has_fixed_prizes(game) &&
+    return is_within(capacity, 1, kCopiesMax) && has_fixed_prizes(game) &&
            reserve_of(game, capacity) <= kReserveMax;
   }
   return game.kind == kSpecial && has_shares(game, "place", kPlacesMax);

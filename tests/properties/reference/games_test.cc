@@ -122,6 +122,15 @@ RC_GTEST_PROP(Games, BothAllowTheSameGamesAndChoices, ()) {
   }
 }
 
+// The reserve of the last one would overflow.
+TEST(Games, ANumberedOneHasAtLeastOneCopy) {
+  const Game game{"numbered", 0, 0, {{"last", 1, 1000, 0}}};
+  EXPECT_TRUE(lottery::is_valid(game, 1));
+  for (const std::int64_t capacity : {std::int64_t{0}, std::int64_t{-1}, INT64_MIN}) {
+    EXPECT_FALSE(lottery::is_valid(game, capacity)) << capacity;
+  }
+}
+
 // Numbers that were worked out by hand.
 TEST(Games, ANumberWinsByItsDigits) {
   const Game game{
