@@ -104,7 +104,8 @@ Failure crash(const Ending& ending) {
       what += ": " + line;
       failure.cause.shape += ": " + shape_of(line);
     } else if (!failure.cause.place.empty()) {
-      what += " at " + failure.cause.place;
+      const std::string& place = failure.cause.place;
+      what += " at " + place.substr(place.starts_with("+0x") ? 1 : 0);  // as addr2line takes it
     }
   }
   failure.message = what + (ending.task.second ? " (in the second of two runs)" : "");
