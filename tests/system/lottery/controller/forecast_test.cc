@@ -46,7 +46,7 @@ TEST(Forecast, WithTooFewDrawsTheNewestCounts) {
   EXPECT_EQ(lottery::forecast_demand({{5, 70}, {5, 90}, {5, 80}, {5, 60}, {5, 75}}, 3, 100), 75);
 }
 
-// On the last 30 of 61 draws: the draw before errs by 5.1 %, the same weekday of the week before by
+// On the last 30 of 61 draws: the draw before errs by 5.2 %, the same weekday of the week before by
 // 1.3 %.
 TEST(Forecast, BeatsTheSimpleOnesOnRealDraws) {
   const std::vector<RealDraw> draws = real_draws();
