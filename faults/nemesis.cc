@@ -29,21 +29,33 @@ void Nemesis::start() {
   for (std::size_t i = 0; i < plan_.faults.size(); ++i) {
     const Fault& fault = plan_.faults[i];
     if (shape_of(fault.kind).aimed) {
-      world_.at(to_time(fault.at_ms), [this, i] { aim(aim_.due(i, plan_.faults[i])); });
+      schedule(i, fault.at_ms, [this, i] { aim(aim_.due(i, plan_.faults[i])); });
     } else if (fault.kind == Kind::power_cut_when) {
-      world_.at(to_time(fault.at_ms), [this, i] { watching_.insert(i); });
+      schedule(i, fault.at_ms, [this, i] { watching_.insert(i); });
       schedule_end(i);
     } else {
-      world_.at(to_time(fault.at_ms), [this, i] { strike(i); });
+      schedule(i, fault.at_ms, [this, i] { strike(i); });
       schedule_end(i);
     }
+  }
+}
+
+void Nemesis::schedule(std::size_t index, std::int64_t at_ms, std::function<void()> action) {
+  auto task = std::make_unique<simnet::FunctionTask<std::function<void()>>>(std::move(action));
+  scheduled_[index].push_back(task.get());
+  world_.schedule(to_time(at_ms), std::move(task));
+}
+
+void Nemesis::withdraw(std::size_t index) {
+  for (simnet::Task* const task : std::exchange(scheduled_[index], {})) {
+    world_.cancel(*task);
   }
 }
 
 void Nemesis::schedule_end(std::size_t index) {
   const Fault& fault = plan_.faults[index];
   if (shape_of(fault.kind).lasts) {
-    world_.at(to_time(fault.at_ms + fault.for_ms), [this, index] { end(index); });
+    schedule(index, fault.at_ms + fault.for_ms, [this, index] { end(index); });
   }
 }
 

@@ -35,6 +35,9 @@ class Nemesis {
 
   // Schedules the whole plan. Call once, at time zero.
   void start();
+  // The run goes on exactly as if the plan lacked this fault. REQUIRES: after start(), and no event
+  // of the fault's time or later has run.
+  void withdraw(std::size_t index);
   // Ends all active faults. No fault strikes afterwards.
   void release();
   // Does the same and boots every host that is down.
@@ -78,6 +81,7 @@ class Nemesis {
     simnet::Time until = simnet::Time::max();
   };
 
+  void schedule(std::size_t index, std::int64_t at_ms, std::function<void()> action);
   void schedule_end(std::size_t index);
   void aim(const Aim::Targets& targets);
   void strike_leader(const Aim::Target& target);
@@ -97,6 +101,7 @@ class Nemesis {
   simnet::World& world_;
   const Plan plan_;
   std::vector<Fault> acts_;  // the plan's faults; an aimed one is replaced when it strikes
+  std::map<std::size_t, std::vector<simnet::Task*>> scheduled_;  // valid until a fault's time
   Aim aim_;
   std::vector<std::size_t> aimed_;                    // the aimed faults that the next one will end
   std::set<std::size_t> watching_;                    // faults that wait for their probe

@@ -49,6 +49,9 @@ class HostContext : public boost::asio::io_context {
     task.join_ring(ended_);
   }
 
+  // Those that are queued or wait for something, in no particular order.
+  const std::vector<Task*>& tasks() const { return tasks_; }
+
   // Ends the incarnation. Idempotent.
   void shut_down();
 

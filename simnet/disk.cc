@@ -28,6 +28,7 @@ DiskStatus Disk::open(std::string_view file, OpenMode mode, DiskHandle& into) {
     }
     found->second.live = std::make_shared<detail::StoredFile>(file, options_.sector_bytes);
     directory_changed_ = true;
+    tell_change(file);
     if (options_.ordered_names) {
       renames_.push_back({{}, found->first, found->second.live});
     }
@@ -54,6 +55,7 @@ DiskStatus Disk::remove(std::string_view file, bool sync_directory) {
     return DiskStatus::not_found;
   }
   tell_drop(file);
+  tell_change(file);
   unlink(found);
   return sync_directory ? write_names(file) : DiskStatus::ok;
 }
@@ -90,6 +92,8 @@ DiskStatus Disk::rename(std::string_view from, std::string_view to) {
   if (image(to) != nullptr) {
     tell_drop(to);
   }
+  tell_change(from);
+  tell_change(to);
   const FilePtr file = std::exchange(found->second.live, nullptr);
   file->name = to;
   entries_[std::string(to)].live = file;

@@ -129,6 +129,11 @@ class Disk {
   bool read_medium(const detail::StoredFile& file, std::uint64_t offset, std::span<std::byte> into);
   void spend(Duration cost, std::string_view file);
   void tell_drop(std::string_view file) const;
+  void tell_change(std::string_view file) const {
+    if (hooks_.on_change) {
+      hooks_.on_change(file);
+    }
+  }
   void unlink(Entries::iterator entry);
   DiskStatus write_names(std::string_view file);  // the sync of the directory, as a call
   void sync_directory();

@@ -80,6 +80,7 @@ DiskStatus DiskHandle::write(std::uint64_t offset, std::span<const std::byte> fr
   took = from.size();
   file_->image.write(offset, from);
   file_->written_in = epoch_;
+  disk_->tell_change(file_->name);
   ++disk_->stats_.writes;
   disk_->stats_.bytes_written += from.size();
   disk_->spend(disk_->options_.write_cost, file_->name);
@@ -93,6 +94,7 @@ DiskStatus DiskHandle::truncate(std::uint64_t size) {
   if (size < file_->image.size()) {
     disk_->tell_drop(file_->name);
   }
+  disk_->tell_change(file_->name);
   file_->image.truncate(size);
   if (!file_->damage.empty()) {
     file_->damage.truncate(size, file_->image.sector_bytes());

@@ -53,6 +53,8 @@ struct DiskHooks {
   std::function<void(std::string_view file, std::uint64_t hash)> on_sync;
   // Called once per power cut. The owner must stop the host when the current task returns.
   std::function<void()> on_power_cut;
+  // The file is created, written, cut, renamed or removed.
+  std::function<void(std::string_view file)> on_change = {};
 };
 
 struct DiskStats {

@@ -49,6 +49,11 @@ std::unique_ptr<Disk> Host::make_disk() {
     power_cut_ = true;
     tcp_.set_powered(false);
   };
+  hooks.on_change = [this](std::string_view file) {
+    if (world_.tap() != nullptr) {
+      world_.tap()->on_file(world_.now(), id_, file);
+    }
+  };
   return std::make_unique<Disk>(DiskOptions{}, std::move(hooks));
 }
 
@@ -124,9 +129,16 @@ void Host::lose_power() {
   if (disk_ == nullptr) {
     return;
   }
+  const auto tell = [this](bool over) {
+    if (world_.tap() != nullptr) {
+      world_.tap()->on_power_loss(world_.now(), id_, *disk_, over);
+    }
+  };
+  tell(false);
   disk_->power_loss([this](std::string_view purpose, std::uint64_t a, std::uint64_t b) {
     return world_.tape().draw({Purpose(purpose), place_of(label_, incarnation_), a, b});
   });
+  tell(true);
 }
 
 void Host::end_process() {

@@ -3,11 +3,14 @@
 #pragma once
 
 #include <cstdint>
+#include <string_view>
 
 #include "simnet/packet.h"
 #include "simnet/time.h"
 
 namespace simnet {
+
+class Disk;
 
 // What happened to a packet at its time of arrival. A packet that a clogged link holds back is
 // reported only when the link lets it through.
@@ -30,6 +33,10 @@ class Tap {
                           Fate fate) = 0;
   // The host's process begins (true) or ends.
   virtual void on_process(Time at, std::uint32_t host, bool runs) = 0;
+  // The host creates, writes, cuts, renames or removes a file.
+  virtual void on_file(Time /*at*/, std::uint32_t /*host*/, std::string_view /*file*/) {}
+  // Called before a power loss decides what becomes of unsynced data, and again when it is `over`.
+  virtual void on_power_loss(Time /*at*/, std::uint32_t /*host*/, const Disk&, bool /*over*/) {}
 };
 
 }  // namespace simnet

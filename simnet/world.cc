@@ -81,6 +81,9 @@ Host* World::find(std::string_view name) {
 bool World::step() { return step_until(Time::max() - Duration(1)); }
 
 bool World::step_until(Time until) {
+  if (between_ && !queue_.empty() && queue_.next_time() <= until) [[unlikely]] {
+    between_(queue_.next_time());
+  }
   EventQueue::Item item{};
   if (!queue_.pop_until(until, item)) {
     return false;

@@ -113,6 +113,8 @@ class World {
   // the world.
   void set_tap(Tap* tap) { tap_ = tap; }
   Tap* tap() const { return tap_; }
+  // Calls `between` before each event, with its time. It may look at the world, cancel() and fork.
+  void set_between(std::function<void(Time next)> between) { between_ = std::move(between); }
   // A random stream for code that uses the world. Each name has its own.
   Random stream(std::string_view name) const { return Random(root_.child(name)); }
   StreamKey root_key() const { return root_; }
@@ -139,6 +141,11 @@ class World {
   }
   void schedule(Time when, std::unique_ptr<Task> task) {
     queue_.push(std::max(when, now_), std::move(task));
+  }
+  // The run goes on as if this action had never been scheduled. REQUIRES: it has not run.
+  void cancel(Task& action) {
+    action.spend();
+    queue_.count_spent();
   }
 
   // Called by Host: runs a task that is due. REQUIRES: it has a context.
@@ -179,6 +186,7 @@ class World {
   Digest digest_;
   Journal* journal_ = nullptr;
   Tap* tap_ = nullptr;
+  std::function<void(Time)> between_;
   const Host* running_ = nullptr;
   bool in_own_task_ = false;
   std::vector<Task*> following_;  // each with an entry of the task

@@ -50,7 +50,7 @@ class Outside {
   }
   // What the steady clock of this machine shows now. Faults make it run fast or slow.
   virtual simnet::Duration clock_of(std::string_view host) const = 0;
-  // Whether the plan makes the bank forget keys, and settings have begun to change.
+  // Whether a fault has struck that makes the bank forget keys.
   virtual bool bank_may_forget() const = 0;
   // Whether an operator has moved the folder of a replica, or deleted its log or database.
   virtual bool folder_had_mishap() const { return false; }

@@ -36,8 +36,11 @@ bool StruckWorld::folder_had_mishap() const {
 }
 
 bool StruckWorld::bank_may_forget() const {
-  return has_struck(faults::Kind::setting) &&
-         std::ranges::count(nemesis_.plan().faults, "bank.forget_ppm", &faults::Fault::name) != 0;
+  bool found = false;
+  nemesis_.for_each_spell([&](const faults::Fault& fault, simnet::Time, simnet::Time) {
+    found = found || fault.name == "bank.forget_ppm";
+  });
+  return found;
 }
 
 std::int64_t StruckWorld::true_time_us() const { return sim_env::unix_us(world_.now()); }

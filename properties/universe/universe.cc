@@ -235,6 +235,7 @@ Report Universe::run(const std::function<bool(const Progress&)>& keep_going) {
   while (going && world_.now() < end_of_grace && !(settled_ = unfinished().empty())) {
     going = advance(world_.now() + std::chrono::seconds(1), keep_going);
   }
+  before_the_end_();
   // These are taken before the final check, which stops the hosts and opens the disks.
   const simnet::WorldStatistics hosts = world_.statistics();
   const Cost spent = cost();

@@ -125,6 +125,11 @@ class Universe {
   std::vector<PendingWait> waits() const { return pending_waits(envs_); }
 
   std::vector<std::string> host_names() const;
+  // For tools that pause the run (World::set_between).
+  simnet::World& world() { return world_; }
+  faults::Nemesis& nemesis() { return nemesis_; }
+  // `last` is called after the last event, before the final check stops the hosts.
+  void before_the_end(std::function<void()> last) { before_the_end_ = std::move(last); }
 
  private:
   // These are in universe_hosts.cc.
@@ -162,6 +167,7 @@ class Universe {
   lottery::Deployment with_copies_ = deployment_;  // see kFolderMoved
   probe::Counts probes_;
   Watcher* watcher_ = nullptr;
+  std::function<void()> before_the_end_ = [] {};
   simnet::Journal journal_;
   simnet::World world_;
   SimulatedMachines machines_;
