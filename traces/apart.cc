@@ -102,6 +102,18 @@ std::optional<std::string> output_of(std::vector<std::string> command, int limit
   return late ? std::nullopt : std::optional(std::move(output));
 }
 
+double processor_spent_s() {
+  double spent_s = 0;
+  for (const int who : {RUSAGE_SELF, RUSAGE_CHILDREN}) {
+    rusage usage{};
+    getrusage(who, &usage);
+    for (const timeval& time : {usage.ru_utime, usage.ru_stime}) {
+      spent_s += static_cast<double>(time.tv_sec) + static_cast<double>(time.tv_usec) / 1e6;
+    }
+  }
+  return spent_s;
+}
+
 Apart::Apart(const std::function<std::string()>& work, unsigned limit_s)
     : child_(start_child([&](int answer) {
         const itimerval limit{{}, {limit_s, 0}};

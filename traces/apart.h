@@ -30,6 +30,9 @@ void send_answer(int answer, std::string_view bytes);
 // of wall time; 0: no limit. Errors: faults::InputError when there is no such program.
 std::optional<std::string> output_of(std::vector<std::string> command, int limit_s = 0);
 
+// The processor time of this process and of the children that it has waited for.
+double processor_spent_s();
+
 class Apart {
  public:
   // `work` returns a text. `limit_s`: the process is killed after this processor time; 0: no limit.

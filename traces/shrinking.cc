@@ -58,9 +58,11 @@ std::optional<Trace> Shrinking::end(Apart& run) const {
 
 bool Shrinking::reproduces() {
   const Json recipe = recipe_of(original_);
+  const double before_s = processor_spent_s();
   const std::optional<Trace> first =
       end(*begin(recipe, {.stop_when_unsafe = safety()}, kFirstRun_s));
-  limit_s_ = static_cast<unsigned>(std::max(kPatienceLeast_s, kPatience * elapsed_s()));
+  limit_s_ = static_cast<unsigned>(
+      std::max(kPatienceLeast_s, kPatience * (processor_spent_s() - before_s)));
   if (!first || !same_failure(first->verdict, original_.verdict)) {
     return false;
   }

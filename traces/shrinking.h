@@ -11,6 +11,7 @@
 #include <vector>
 
 #include "traces/apart.h"
+#include "traces/live_run.h"
 #include "traces/reader.h"
 #include "traces/shrink.h"
 #include "traces/trace.h"
@@ -25,6 +26,7 @@ struct RunHow {
   // From this virtual second on, the run makes other random choices (simnet::Tape::turn).
   std::int64_t turn_at_s = 0;
   std::uint64_t future = 0;  // 0: it does not
+  Between between = {};
 };
 
 struct ShrinkingOptions {
@@ -42,7 +44,7 @@ struct ShrinkingOptions {
   // Whether the time after the faults may become shorter, if a safety property is violated. It must
   // stay for what is only judged when everything should have come to rest.
   bool grace_may_go = true;
-  double budget_s = 60;  // of wall time
+  double budget_s = 60;  // on `clock`
   std::size_t runs_max = SIZE_MAX;
   std::size_t jobs = 1;  // processes at the same time
   Simplifier simplifier = {};

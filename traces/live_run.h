@@ -1,0 +1,30 @@
+// A run between two of its events, for tools that pause it.
+#pragma once
+
+#include <cstddef>
+#include <functional>
+#include <set>
+#include <string>
+
+#include "simnet/time.h"
+
+namespace simnet {
+class World;
+}
+namespace faults {
+class Nemesis;
+}
+
+namespace traces {
+
+struct LiveRun {
+  simnet::World& world;
+  faults::Nemesis& nemesis;
+  // What the tasks of these hosts (none: of all) wait for, in at most so many lines. May be empty.
+  std::function<std::string(const std::set<std::string>& hosts, std::size_t most)> waits = {};
+};
+
+// Called before each event with its time, and with Time::max() after the last one.
+using Between = std::function<void(const LiveRun&, simnet::Time next)>;
+
+}  // namespace traces

@@ -1,0 +1,82 @@
+// One recipe, run in processes that pause between two events. A moment is reached from the latest
+// paused process before it. Replaying from the start defines the result; fork() only saves time.
+//
+// Limits: guests cannot be forked, because their system calls would no longer be intercepted. Such
+// a run has one process, and going back starts it again.
+#pragma once
+
+#include <sys/types.h>
+
+#include <cstdint>
+#include <functional>
+#include <list>
+#include <optional>
+#include <string>
+#include <vector>
+
+#include "traces/channel.h"
+#include "traces/shrinking.h"
+
+namespace traces {
+
+// A run pauses at the first of these, or else after its last event.
+struct Stop {
+  std::uint64_t events = UINT64_MAX;          // as soon as the digest has counted so many
+  simnet::Time before = simnet::Time::max();  // before the first event of this time or later
+};
+
+struct Position {
+  std::uint64_t events = 0;
+  simnet::Time now;
+  simnet::Time next;  // of the next event; Time::max(): there is none
+};
+
+class Replays {
+ public:
+  struct Options {
+    std::function<std::function<std::string()>(const RunHow&)> run;  // as System::run_of()
+    RunHow how = {};
+    bool forks = false;
+    unsigned limit_s = 600;  // of processor time, for one move
+    // Called in the paused process, for ask() and finish().
+    std::function<std::string(const LiveRun&, const Json& question)> answer;
+  };
+
+  explicit Replays(Options options) : options_(std::move(options)) {}
+  ~Replays();  // ends the processes
+  Replays(const Replays&) = delete;
+  Replays& operator=(const Replays&) = delete;
+
+  // False or null, here and below: the run died. Errors: std::runtime_error if no process starts.
+  bool go(const Stop& stop);
+  // REQUIRES, from here on: go() has succeeded.
+  // Goes on until a file of the host whose name begins with `prefix` changes, or to the end.
+  bool go_to_change(const std::string& host, const std::string& prefix);
+  const Position& position() const { return paused_.front().position; }
+  std::optional<std::string> ask(const Json& question);
+  // Asks, and lets the run go on to its end. Returns the text of its work. With forks, the paused
+  // process stays as it was.
+  std::optional<std::string> finish(const Json& question);
+
+  // The processor time that the processes have reported.
+  double spent_s() const { return spent_s_; }
+
+ private:
+  struct Process {
+    Channel channel;
+    Position position = {};
+  };
+
+  void start();
+  void copy_first();
+  // Gives an order to the first process, and forgets the process if it has died.
+  std::optional<std::string> order(const Json& what);
+  void drop(std::list<Process>::iterator process);
+
+  const Options options_;
+  std::list<Process> paused_;  // the one that was used last comes first
+  std::vector<pid_t> children_;
+  double spent_s_ = 0;
+};
+
+}  // namespace traces
