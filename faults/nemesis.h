@@ -55,6 +55,11 @@ class Nemesis {
   using Observer = std::function<void(const Fault&, bool strikes)>;
   void set_observer(Observer observer) { observer_ = std::move(observer); }
 
+  // The index in the plan of a fault that the observer is given.
+  std::size_t index_of(const Fault& observed) const {
+    return static_cast<std::size_t>(&observed - acts_.data());
+  }
+
   const Plan& plan() const { return plan_; }
   // How many faults of each kind have struck.
   const std::map<Kind, std::uint64_t>& struck() const { return struck_; }

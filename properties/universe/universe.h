@@ -118,8 +118,6 @@ class Universe {
   std::size_t unmatched() const { return world_.tape().unmatched(); }
   // `watcher` outlives the universe. REQUIRES: before run().
   void watch(Watcher& watcher);
-  // Likewise, for packets and for starts and ends of processes.
-  void tap(simnet::Tap& tap) { world_.set_tap(&tap); }
   const std::vector<std::unique_ptr<simnet::Host>>& hosts() const { return world_.hosts(); }
   const std::vector<lottery::Site>& sites() const { return deployment_.sites; }
   std::vector<PendingWait> waits() const { return pending_waits(envs_); }

@@ -11,8 +11,8 @@
 namespace story {
 namespace {
 
-constexpr std::size_t kAimed = 4;      // a fault that strikes more hosts was aimed at none of them
-constexpr std::size_t kFaultsMax = 3;  // of them in the gist, the latest
+constexpr std::size_t kDownMax = 3;    // hosts that are down in the gist, the latest
+constexpr std::size_t kLossesMax = 4;  // spans of disks: two for each file
 
 struct Candidate {
   int rank = 0;  // the highest come in first
@@ -84,25 +84,18 @@ class Chooser {
     return matters && seen_["message " + message.label]++ == 0 ? kFailed : 0;
   }
 
-  // Of few faults, each is needed. Of many, those count that explain why a message failed; what
-  // struck after the last event caused nothing.
+  // That a host is down counts if it explains why a message failed.
   int rank_of_span(const Span& span) {
-    if (span.family == "fault" && story_.recipe.faults <= kFewFaults) {
-      return kFault;
-    }
-    const bool counts = seen_any_ && span.hosts.size() <= kAimed && explains(span);
-    return counts && faults_++ < kFaultsMax ? kFault : 0;
+    const bool counts = span.family == "fault"  ? story_.recipe.faults <= kFewFaults
+                        : span.family == "disk" ? losses_++ < kLossesMax
+                                                : seen_any_ && explains(span) && down_++ < kDownMax;
+    return counts ? kFault : 0;
   }
 
   bool explains(const Span& span) const {
-    const auto strikes = [&](HostIndex host) {
-      return std::ranges::find(span.hosts, host) != span.hosts.end();
-    };
     return std::ranges::any_of(failed_, [&](const Message* message) {
-      const bool then = message->sent_us <= span.until_us + kSoon_us &&
-                        message->sent_us + kSoon_us >= span.from_us;
-      const bool both = strikes(message->from) && strikes(message->to);
-      return then && (both || (span.hosts.size() == 1 && strikes(message->to)));
+      return message->sent_us <= span.until_us + kSoon_us &&
+             message->sent_us + kSoon_us >= span.from_us && span.hosts.front() == message->to;
     });
   }
 
@@ -114,7 +107,8 @@ class Chooser {
   const Answers answers_;
   std::vector<const Message*> failed_;
   std::map<std::string, int> seen_;  // from the violation backwards
-  std::size_t faults_ = 0;
+  std::size_t down_ = 0;
+  std::size_t losses_ = 0;
   bool seen_any_ = false;
 };
 

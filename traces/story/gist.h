@@ -9,8 +9,8 @@
 namespace story {
 
 // At most `most` of the violation's steps, in the order of time: the latest event of each kind, and
-// more of those that matter most, such as money that moves; faults that strike few hosts; messages
-// that nobody answered.
+// more of those that matter most, such as money that moves; a few needed faults and what they took
+// from disks; messages that nobody answered.
 std::vector<Step> gist_of(const Story& story, const Violation& violation, std::size_t most);
 
 }  // namespace story

@@ -16,24 +16,43 @@ void Recorder::add_host(Host host) {
 }
 
 void Recorder::add_event(simnet::Time at, HostIndex host, std::string name, std::string fields) {
-  story_.events.push_back({traces::microseconds(at), host, std::move(name), std::move(fields)});
+  story_.events.push_back(
+      {traces::microseconds(at), host, std::move(name), std::move(fields), place()});
 }
 
-std::vector<HostIndex> Recorder::struck(const faults::Fault& fault) const {
-  std::vector<HostIndex> hosts;
-  for (const auto* names : {&fault.hosts, &fault.peers, &fault.bridges}) {
-    for (const std::string& name : *names) {
-      hosts.push_back(host_of(name));
+void Recorder::watch(simnet::World& world, const faults::Nemesis& nemesis) {
+  nemesis_ = &nemesis;
+  world_ = &world;
+  world.set_tap(&wire_);
+}
+
+void Recorder::WireAndDisks::on_file(simnet::Time at, std::uint32_t host, std::string_view file) {
+  recorder.losses_.note_change({traces::microseconds(at), recorder.place()}, host - 1, file);
+}
+
+void Recorder::WireAndDisks::on_power_loss(simnet::Time at, std::uint32_t host,
+                                           const simnet::Disk& disk, bool over) {
+  if (!over) {
+    recorder.losses_.before_power_loss(disk);
+    return;
+  }
+  recorder.losses_.after_power_loss({traces::microseconds(at), recorder.place()}, host - 1, disk,
+                                    recorder.story_.spans);
+}
+
+Span span_of(const faults::Fault& fault, const std::vector<Host>& hosts) {
+  faults::Json detail = faults::to_json(fault);
+  detail.erase("at_ms");
+  Span span{fault.at_ms * 1000, (fault.at_ms + fault.for_ms) * 1000, "fault",
+            std::string(faults::to_string(fault.kind)), {}, dumped(detail)};
+  for (HostIndex i = 0; i < hosts.size(); ++i) {
+    const auto has = [&](const auto& names) { return std::ranges::count(names, hosts[i].name) > 0; };
+    if (has(fault.hosts) || has(fault.peers) || has(fault.bridges) ||
+        std::ranges::count(fault.regions, hosts[i].region) > 0) {
+      span.hosts.push_back(i);
     }
   }
-  for (std::size_t i = 0; i < story_.hosts.size(); ++i) {
-    if (std::ranges::find(fault.regions, story_.hosts[i].region) != fault.regions.end()) {
-      hosts.push_back(static_cast<HostIndex>(i));
-    }
-  }
-  std::ranges::sort(hosts);
-  hosts.erase(std::unique(hosts.begin(), hosts.end()), hosts.end());
-  return hosts;
+  return span;
 }
 
 void Recorder::add_fault(simnet::Time time, const faults::Fault& fault, bool strikes) {
@@ -47,14 +66,15 @@ void Recorder::add_fault(simnet::Time time, const faults::Fault& fault, bool str
     }
     return;
   }
-  const faults::Shape& shape = faults::shape_of(fault.kind);
-  if (shape.lasts) {
+  const bool lasts = faults::shape_of(fault.kind).lasts;
+  if (lasts) {
     under_way_.emplace_back(fault, story_.spans.size());
   }
-  faults::Json detail = faults::to_json(fault);
-  detail.erase("at_ms");
-  story_.spans.push_back({at, shape.lasts ? kNever : at, "fault", std::string(shape.name),
-                          struck(fault), dumped(detail)});
+  Span& span = story_.spans.emplace_back(span_of(fault, story_.hosts));
+  span.from_us = at;
+  span.until_us = lasts ? kNever : at;
+  span.place = place();
+  span.number = nemesis_ == nullptr ? 0 : nemesis_->index_of(fault) + 1;
 }
 
 // Adds the times in which hosts had no process. Ignores that all processes stop at the end of the

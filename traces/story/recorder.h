@@ -7,18 +7,24 @@
 #include <utility>
 #include <vector>
 
-#include "faults/fault.h"
+#include "faults/nemesis.h"
+#include "traces/story/losses.h"
 #include "traces/story/story.h"
 #include "traces/story/wire.h"
 
 namespace story {
 
+// The span of a fault that strikes as it was planned.
+Span span_of(const faults::Fault& fault, const std::vector<Host>& hosts);
+
 class Recorder {
  public:
-  explicit Recorder(Dissect dissect) : wire_(std::move(dissect)) {}
+  explicit Recorder(Dissect dissect) : wire_(std::move(dissect), *this) {}
 
   // For World::set_tap(). It is valid as long as the recorder.
   simnet::Tap& tap() { return wire_; }
+  // Sets that tap, and gives events and spans their places in this world, and faults their numbers.
+  void watch(simnet::World& world, const faults::Nemesis& nemesis);
   // REQUIRES: called for the hosts of the world in their order.
   void add_host(Host host);
   // REQUIRES: there is a host of this name.
@@ -36,10 +42,22 @@ class Recorder {
   Story finish(Recipe recipe, simnet::Time end);
 
  private:
-  std::vector<HostIndex> struck(const faults::Fault& fault) const;
+  struct WireAndDisks final : Wire {
+    WireAndDisks(Dissect dissect, Recorder& owner) : Wire(std::move(dissect)), recorder(owner) {}
+    void on_file(simnet::Time at, std::uint32_t host, std::string_view file) override;
+    void on_power_loss(simnet::Time at, std::uint32_t host, const simnet::Disk& disk,
+                       bool over) override;
+
+    Recorder& recorder;
+  };
+
+  Place place() const { return world_ == nullptr ? kNoPlace : world_->digest().events(); }
   void add_down();
 
-  Wire wire_;
+  WireAndDisks wire_;
+  Losses losses_;
+  const simnet::World* world_ = nullptr;
+  const faults::Nemesis* nemesis_ = nullptr;
   Story story_;
   std::map<std::string, HostIndex, std::less<>> hosts_;
   std::vector<std::pair<faults::Fault, std::size_t>> under_way_;  // faults and their spans

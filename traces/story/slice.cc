@@ -4,19 +4,19 @@
 #include <map>
 #include <set>
 #include <string>
-#include <tuple>
 #include <utility>
 
+#include "traces/story/steps.h"
 #include "traces/story/subject.h"
 
 namespace story {
 namespace {
 
 // How long before a violation something may have happened and still count: events and messages of a
-// host, if the violation names only hosts; and faults.
+// host, if the violation names only hosts; and a host that is down.
 constexpr int kDecisionsShown = 2;  // of each kind
 constexpr Time_us kLately_us = 3'000'000;
-constexpr Time_us kFaults_us = 60'000'000;
+constexpr Time_us kDown_us = 60'000'000;
 
 std::int64_t member(const Event& event, std::string_view name) {
   return number_after(event.fields, "\"" + std::string(name) + "\":").value_or(-1);
@@ -207,35 +207,22 @@ class Slicer {
     return at + kLately_us >= violation.at_us;
   }
 
-  // Adds the faults that struck hosts of the other steps between the first step and the violation.
-  // What a disk has lost matters ever after. Of few faults, each is needed wherever it struck.
+  // Adds when hosts of the other steps were down between the first step and the violation.
   void add_spans(Violation& violation) {
-    const Time_us begin = std::max(begin_us_, violation.at_us - kFaults_us);
+    const Time_us begin = std::max(begin_us_, violation.at_us - kDown_us);
     for (std::size_t i = 0; i < story_.spans.size(); ++i) {
       const Span& span = story_.spans[i];
-      const bool fault = span.family == "fault";
-      const bool here = std::ranges::any_of(
-          span.hosts, [&](HostIndex host) { return took_part_.contains(host); });
-      const bool counts = here && (span.until_us >= begin || span.kind == "disk_loss");
-      if (span.from_us <= violation.at_us && ((fault && story_.recipe.faults <= kFewFaults) ||
-                                              (counts && (fault || span.family == "down")))) {
+      if (span.family == "down" && took_part_.contains(span.hosts.front()) &&
+          span.until_us >= begin && span.from_us <= violation.at_us) {
         violation.steps.push_back({Step::Of::span, i});
       }
     }
   }
 
-  Time_us time_of(const Step& step) const {
-    return step.of == Step::Of::event     ? story_.events[step.index].at_us
-           : step.of == Step::Of::message ? story_.messages[step.index].sent_us
-                                          : story_.spans[step.index].from_us;
-  }
-
   // Sorts the steps by time. If there are too many, removes messages of Raft first, because the
   // events of Raft say the same.
   void in_order(std::vector<Step>& steps) const {
-    std::ranges::sort(steps, {}, [this](const Step& step) {
-      return std::tuple(time_of(step), step.of != Step::Of::span, step.of, step.index);
-    });
+    sort_steps(story_, steps);
     std::size_t surplus = steps.size() > kStepsMax ? steps.size() - kStepsMax : 0;
     std::erase_if(steps, [&](const Step& step) {
       const bool rafts =
@@ -265,6 +252,30 @@ void slice(Story& story) {
   for (Violation& violation : story.violations) {
     slicer.fill(violation);
   }
+}
+
+void blame(Story& story, Violation& violation, std::vector<Cause> causes) {
+  story.causes = std::move(causes);
+  std::vector<const Span*> power_faults;
+  for (const Span& span : story.spans) {
+    if (span.family == "fault" && span.kind.starts_with("power_")) {
+      power_faults.push_back(&span);
+    }
+  }
+  const auto is_loss = [&](const Span& span) {
+    return span.family == "disk" && span.until_us <= violation.at_us &&
+           std::ranges::any_of(power_faults, [&](const Span* fault) {
+             return fault->from_us <= span.until_us && span.until_us <= fault->until_us &&
+                    std::ranges::count(fault->hosts, span.hosts.front()) > 0;
+           });
+  };
+  for (std::size_t i = 0; i < story.spans.size(); ++i) {
+    const Span& span = story.spans[i];
+    if ((span.family == "fault" && span.from_us <= violation.at_us) || is_loss(span)) {
+      violation.steps.push_back({Step::Of::span, i});
+    }
+  }
+  sort_steps(story, violation.steps);
 }
 
 }  // namespace story

@@ -3,13 +3,7 @@
 // anything, because they come from the run and from the trace's author: code that prints them must
 // escape them.
 //
-// Limits:
-// - Datagrams are not shown. A connection attempt is shown only if its first packet did not get
-//   through. A segment at which a fault reset the connection counts as arrived.
-// - A message counts as arrived when it reaches the machine, even if the process never reads it.
-// - The steps that led to a violation are selected by what they mention, not by what they caused.
-//   For a violation that mentions nothing, they are the latest decisions: who leads, how many
-//   servers there are, who is left out.
+// wire.h has the limits of its messages, and slice.h those of the steps to a violation.
 //
 // Decisions:
 // - All formats are made from one model, so that they cannot contradict each other.
@@ -21,6 +15,7 @@
 
 #include <cstddef>
 #include <cstdint>
+#include <optional>
 #include <string>
 #include <string_view>
 #include <vector>
@@ -32,6 +27,9 @@ namespace story {
 using Time_us = std::int64_t;
 using HostIndex = std::uint32_t;  // into Story::hosts
 inline constexpr Time_us kNever = -1;
+// How many events the digest had counted when something happened. It orders things of one time.
+using Place = std::uint64_t;
+inline constexpr Place kNoPlace = UINT64_MAX;
 
 struct Host {
   std::string name;
@@ -45,6 +43,7 @@ struct Event {
   HostIndex host = 0;
   std::string name;    // such as "raft.elected"
   std::string fields;  // a JSON object
+  Place place = kNoPlace;
 };
 
 inline constexpr std::size_t kNobody = SIZE_MAX;
@@ -77,10 +76,18 @@ struct Message {
 struct Span {
   Time_us from_us = 0;
   Time_us until_us = 0;
-  std::string family;            // fault, down, leader, or what has a state
+  std::string family;            // fault, down, disk, leader, or what has a state
   std::string kind;              // for instance, by family: partition; no process; term 3; HELD
   std::vector<HostIndex> hosts;  // the hosts that it concerns
   std::string detail;            // a JSON object, or text
+  Place place = kNoPlace;        // of its beginning
+  std::size_t number = 0;        // of a fault in the plan, from 1; 0: not known
+};
+
+// A fault without which the run does not have its failure, as another run has shown.
+struct Cause {
+  Span fault;           // as it was planned
+  std::string without;  // what that run did: "holds", or "fails differently (S9)"
 };
 
 // The next four are released, and so are their lines in exports. For
@@ -197,6 +204,8 @@ struct Story {
   std::int64_t slice_s = 1;     // virtual seconds
   std::vector<Future> futures;  // in the order of time; empty: nobody asked
   Narration narration = {};
+  // One for each fault of the run, in their order. Null: it is not known which are needed.
+  std::optional<std::vector<Cause>> causes = {};
 };
 
 }  // namespace story

@@ -5,6 +5,7 @@
 #include <string>
 #include <string_view>
 
+#include "faults/input.h"
 #include "system/script/script.h"
 #include "traces/story/answers.h"
 #include "traces/story/story.h"
@@ -29,8 +30,11 @@ class Words {
   // What it means when the property is violated, as a sentence without its full stop.
   std::string headline(std::string_view property);
   Line line(const Step& step);
+  Line line_of(const Span& span);  // which need not be one of the story
 
  private:
+  Line told(Time_us at_us, faults::Json step, const std::vector<HostIndex>& hosts);
+
   const Story& story_;
   script::Script script_;
   const Answers answers_;

@@ -49,6 +49,7 @@ function calls_text(kind, f, all) {
 function span_text(family, kind, detail, all, setting) {
   var f = parsed(detail), words = kind.replace(/_/g, " ");
   if (family === "down") return "no process";
+  if (family === "disk") return detail;
   if (family === "leader") return "leads " + kind;
   if (family !== "fault") return detail + " is " + kind;
   if (!f) return words;
@@ -74,7 +75,7 @@ function tell(text) {
     line.who = step.family === "fault" ? "FAULT" : line.who;
     line.what = span_text(step.family, step.kind, step.detail, step.all, step.words);
     var armed = step.kind.indexOf("power_cut") === 0;  // it strikes a disk call in this time
-    line.more = step.took_us > 0 && step.kind !== "restart" ? (armed ? "within " : "for ") + lasting(step.took_us) : "";
+    line.more = step.took_us > 0 && step.kind !== "restart" && step.family !== "disk" ? (armed ? "within " : "for ") + lasting(step.took_us) : "";
   }
   return JSON.stringify(line);
 }

@@ -72,6 +72,10 @@ class Player {
   }
 
   Played go() {
+    const traces::LiveRun live{world_, *nemesis_};
+    if (how_.between) {
+      world_.set_between([this, live](simnet::Time next) { how_.between(live, next); });
+    }
     nemesis_->start();
     for (const Step& step : steps_from(trace_.workload, "workload")) {
       world_.at(simnet::Time(std::chrono::milliseconds(step.at_ms)),
@@ -86,6 +90,9 @@ class Player {
     }
     if (whole && !is_stuck()) {
       scene_->end();
+    }
+    if (how_.between) {
+      how_.between(live, simnet::Time::max());
     }
     return result(whole);
   }
@@ -134,17 +141,21 @@ class Player {
       const bool client = machine != run_.machines().end() && machine->second.client;
       recorder_.add_host({host->name(), client ? "user" : "server", host->region()});
     }
-    world_.set_tap(&recorder_.tap());
+    recorder_.watch(world_, *nemesis_);
     story::Narration& narration = recorder_.story().narration = trial_.narration;
     if (!narration.kind) {  // a scene reports only what matters
       narration.kind = [](std::string_view) {
         return story::EventKind{.weight = 7, .decides = true};
       };
     }
+    run_.on_violated(how_.on_violation);
     run_.on_told([this](Told told) {
       const bool is_named = !told.fields.is_null();
       recorder_.add_event(told.at, told.host - 1, is_named ? told.what : "trial.told",
                           story::dumped(is_named ? told.fields : Json{{"text", told.what}}));
+      if (how_.on_event) {
+        how_.on_event(told.at, world_.host(told.host).name(), recorder_.story().events.back().name);
+      }
       if (how_.on_told) {
         told.what = words_of(recorder_.story(), recorder_.story().events.back());
         how_.on_told(world_.hosts()[told.host - 1]->name(), told);
@@ -215,7 +226,9 @@ class Player {
     verdict.digest = world_.digest().value();
     verdict.at_us = traces::microseconds(world_.now());
     for (const simnet::Abort& abort : world_.aborts()) {
-      verdict.aborts.push_back({traces::microseconds(abort.at), abort.host, abort.what});
+      if (verdict.aborts.size() < traces::kAbortsMax) {
+        verdict.aborts.push_back({traces::microseconds(abort.at), abort.host, abort.what});
+      }
     }
     const std::vector<Violation> found = violations();
     if (found.empty()) {

@@ -6,6 +6,7 @@
 
 #include "simnet/journal.h"
 #include "traces/compare.h"
+#include "traces/live_run.h"
 #include "traces/story/story.h"
 #include "traces/trace.h"
 #include "traces/trial/trial.h"
@@ -25,6 +26,10 @@ struct Play {
   std::uint64_t future = 0;  // 0: it does not
   // With `tells`: called for each Run::tell(), while the run goes on.
   std::function<void(const std::string& host, const Told&)> on_told = {};
+  traces::Between between = {};
+  // With `tells`: called with the name of each event, and for each Run::violated().
+  std::function<void(simnet::Time, const std::string& host, std::string_view name)> on_event = {};
+  std::function<void(simnet::Time)> on_violation = {};
 };
 
 struct Played {

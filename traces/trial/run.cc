@@ -31,6 +31,9 @@ void Run::happened(const simnet::Host& host, std::string name, const faults::Jso
 
 void Run::violated(std::string property, std::string what, std::vector<std::string> names) {
   violations_.push_back({world_.now(), std::move(property), std::move(what), std::move(names)});
+  if (violated_) {
+    violated_(world_.now());
+  }
 }
 
 void Run::leads(const simnet::Host& host) {

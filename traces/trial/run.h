@@ -71,6 +71,7 @@ class Run {
   const std::map<std::string, std::uint64_t>& situations() const { return situations_; }
   void on_told(std::function<void(const Told&)> observer) { observer_ = std::move(observer); }
   void on_leads(std::function<void(const std::string&)> observer) { leads_ = std::move(observer); }
+  void on_violated(std::function<void(simnet::Time)> observer) { violated_ = std::move(observer); }
 
  private:
   simnet::World& world_;
@@ -79,6 +80,7 @@ class Run {
   std::map<std::string, std::uint64_t> situations_;
   std::function<void(const Told&)> observer_;
   std::function<void(const std::string&)> leads_;
+  std::function<void(simnet::Time)> violated_;
 };
 
 }  // namespace trial

@@ -68,6 +68,9 @@ struct Trial {
   std::function<std::vector<Step>(const Step&)> simpler = {};
   // The words for its events (Run::happened) and properties, and the tables beside its timeline.
   story::Narration narration = {};
+  // True: a run may be resumed in a fork() of its process, which makes explanations and the
+  // debugger faster. Not for a scene with guests, threads or real files.
+  bool may_fork = false;
 };
 
 }  // namespace trial

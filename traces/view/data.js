@@ -55,8 +55,8 @@ for (let i = 0; i < messages.count; ++i) {
 }
 
 const fault_families = raw.fault_families;  // of each kind of fault
-const spans = raw.spans.map(([from, until, family, kind, on, detail, setting]) => (
-  { from, until, family, kind, hosts: on, detail: texts[detail], setting }));
+const span_from = ([from, until, family, kind, on, detail, setting]) => ({ from, until, family, kind, hosts: on, detail: texts[detail], setting });
+const spans = raw.spans.map(span_from);
 raw.events = raw.messages = raw.spans = null;
 
 // The first index whose value is at least `value`, or `count` if there is none.

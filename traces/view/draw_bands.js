@@ -52,6 +52,9 @@ function draw_span(pen, span, index, y) {
     const [x, width] = bar(pen, span, y - half + 2, lanes.lane - 4);
     pen.globalAlpha = 1;
     if (width > 60) words_in(pen, "no process", x + 5, y, width - 8, colour.ink);
+  } else if (span.family === "disk") {
+    pen.fillStyle = colour.disk;
+    bar(pen, span, y + half - 10, 8, 4);
   } else if (span.family === "leader") {
     pen.fillStyle = colour.leader;
     const [x, width] = bar(pen, span, y - half + 2, 4);

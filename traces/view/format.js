@@ -26,8 +26,8 @@ function told([of, i]) {
   const span = spans[i];
   return {
     at: span.from, who: span.family === "fault" ? "FAULT" : host_list(span.hosts, 2), what: span_words(span),
-    more: span.until > span.from ? "for " + lasting(span.until - span.from) : "", bad: span.family === "down",
-    tone: span.family === "down" ? "--down" : "--" + family_of(span.kind),
+    more: span.until > span.from && span.family !== "disk" ? "for " + lasting(span.until - span.from) : "", bad: span.family === "down" || span.kind === "lost",
+    tone: span.family === "down" ? "--down" : span.family === "disk" ? "--disk" : "--" + family_of(span.kind),
   };
 }
 

@@ -118,11 +118,16 @@ Json messages_of(const Story& story, Texts& texts) {
   return columns;
 }
 
-Json spans_of(const Story& story, Texts& texts) {
-  return json_list(story.spans, [&](const story::Span& span) -> Json {
-    return {span.from_us, span.until_us, span.family, span.kind, span.hosts,
-            texts(with_short_lists(span.detail)), setting_of(story, span.detail)};
-  });
+Json row_of(const Story& story, const story::Span& span, Texts& texts) {
+  return {span.from_us, span.until_us, span.family, span.kind, span.hosts,
+          texts(with_short_lists(span.detail)), setting_of(story, span.detail)};
+}
+
+Json causes_of(const Story& story, Texts& texts) {
+  const auto row = [&](const story::Cause& it) {
+    return Json::array({row_of(story, it.fault, texts), it.without});
+  };
+  return story.causes ? json_list(*story.causes, row) : Json();
 }
 
 Json families_of_faults() {
@@ -189,7 +194,8 @@ std::string page_data(const Story& story) {
                {"fault_families", families_of_faults()}};
   data["events"] = events_of(story, texts);
   data["messages"] = messages_of(story, texts);
-  data["spans"] = spans_of(story, texts);
+  data["spans"] = json_list(story.spans, [&](const auto& it) { return row_of(story, it, texts); });
+  data["causes"] = causes_of(story, texts);
   data["tables"] = tables_of(story, texts);
   data["sources"] = story.narration.sources;
   data["states"] = story.narration.states;

@@ -68,7 +68,13 @@ function decided() {
   return [element("h2", { text: "When it was decided" }), element("p", { text: words + " The red curve at the bottom shows this for the whole run." })];
 }
 
-const AIMED_MAX = 4;  // a fault that strikes more hosts is not among the steps but in a list of its own
+// Says which faults the run's first failure needs, if other runs have shown that.
+function needed() {
+  const note = !raw.causes ? "Not known: some of its " + counted(run.faults, "fault") + " may not be needed. The command explain finds those that are, and writes a trace with only them."
+    : raw.causes.length === 0 ? "None." : "The run has no others, and was made again without each.";
+  const item = ([row, without]) => element("li", {}, element("p", { text: seconds(row[0]) + ": " + span_words(span_from(row)) + ". Without it: " + without + "." }));
+  return [element("h2", { text: "Faults that the run needs to fail" }), element("p", { class: "quiet", text: note }), element("ol", { class: "steps", id: "causes" }, ...(raw.causes || []).map(item))];
+}
 
 function step_line(thing, before) {
   const line = told(thing);
@@ -97,11 +103,9 @@ function fill_story() {
     return;
   }
   const violation = violations[state.violation], steps = violation.steps;
-  const broad = ([of, i]) => of === OF_SPAN && spans[i].hosts.length > AIMED_MAX;
-  const faults = steps.filter(broad), rest = steps.filter((step) => !broad(step));
   const chips = violation.named.map((name) => element("button", { class: "chip", type: "button", text: name, title: "Search for " + name, onclick: () => search_for(name) }));
   let before = -1;
-  const list = element("ol", { class: "steps" }, ...rest.map((thing) => {
+  const list = element("ol", { class: "steps" }, ...steps.map((thing) => {
     const item = step_line(thing, before);
     before = time_of(thing);
     return item;
@@ -112,8 +116,7 @@ function fill_story() {
   pane.replaceChildren(
     element("div", { class: "chips", "aria-label": "Named by the violation" }, ...chips),
     element("h2", { text: "In short" }), element("ol", { class: "steps" }, ...violation.short.map((thing) => step_line(thing, -1)), element("li", {}, end.cloneNode(true))),
-    ...decided(), all_steps(rest.length, list),
-    element("h2", { text: "Faults that struck many hosts, including these" }), faults.length === 0 ? element("p", { class: "quiet", text: "None." }) : element("ol", { class: "steps" }, ...faults.map((thing) => step_line(thing, -1))));
+    ...needed(), ...decided(), all_steps(steps.length, list));
   pane.querySelector("button.end").addEventListener("click", () => end.click());
   pane.scrollTop = 0;
 }

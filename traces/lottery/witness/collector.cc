@@ -72,7 +72,7 @@ Collector::Collector(properties::Universe& universe)
     hosts_.insert(host->name());
   }
   universe.watch(*this);
-  universe.tap(recorder_.tap());
+  recorder_.watch(universe.world(), universe.nemesis());
 }
 
 void Collector::on_event(simnet::Time time, const std::string& name, const env::EventRef& event) {
