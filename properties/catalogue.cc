@@ -255,7 +255,7 @@ constexpr PropertyRow kRows[]{
     {"S82", "worker-retries", "A worker retried wrongly",
      "workers and cashiers retry a few times, with pauses, and only what has failed",
      make_property<class WorkerRetries>},
-    {"L1", "purchases-finish", "A purchase never came to an end",
+    {"L1", "purchases-finish", "A user, a purchase or a payment never came to an end",
      "after healing every purchase is terminal, SUSPENSE = CLEARING = 0, every user has answers",
      make_property<class PurchasesTerminate>},
     {"L2", "stock-returns", "Stock never came back",

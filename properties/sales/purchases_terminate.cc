@@ -19,12 +19,12 @@ void PurchasesTerminate::at_end(const FinalState& final, const Reference&) {
   if (!final.healed) {
     return;
   }
-  expect(final.unfinished.empty(), final.at, [&] { return final.unfinished; });
   for (const PurchaseRow& row : read_purchases(*final.furthest().books)) {
     const auto state = state_named(row.state);
     expect(state && terminal(*state), final.at, "purchase {} of {} is still {} in attempt {}",
            row.id, row.user, row.state, row.attempt);
   }
+  expect(final.unfinished.empty(), final.at, [&] { return final.unfinished; });
   for (const AccountRow& row : read_accounts(*final.furthest().books)) {
     const std::string_view kind = account::kind(row.id);
     if (kind != "SUSPENSE" && kind != "CLEARING") {

@@ -172,8 +172,11 @@ std::string Universe::unfinished() const {
       text += (text.empty() ? "" : ", ") + std::to_string(left) + " " + what;
     }
   };
+  const auto waiting = std::ranges::find_if(
+      workload_.users, [this](const User& user) { return !done_.contains(user.name); });
   add(static_cast<std::int64_t>(users) - static_cast<std::int64_t>(done_.size()),
-      "of " + std::to_string(users) + " users are not finished");
+      "of " + std::to_string(users) + " users are not finished" +
+          (waiting == workload_.users.end() ? "" : " (" + waiting->name + " first)"));
   add(static_cast<std::int64_t>(state.open_purchases().size()), "purchases are open");
   add(unsettled, "rows of the bank are not settled");
   add(std::ssize(state.open_payments()), "payments are open at the provider");
