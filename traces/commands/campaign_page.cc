@@ -57,7 +57,16 @@ std::string steps_of(const Json& told) {
         "tr", element("td class=n", at) + cell(step.at("who")) +
                   cell(step.at("what").get<std::string>() + (more.empty() ? "" : ", " + more)));
   }
-  return element("div class=wide", element("table", rows));
+  for (const Json& cause : told.at("causes")) {
+    const std::string at = fmt::format("{:.1f} s", cause.at("at_us").get<double>() / 1e6);
+    rows += element("tr", element("td class=n", at) + cell("Needed") +
+                              cell(cause.at("what").get<std::string>() +
+                                   "; without it: " + cause.at("without").get<std::string>()));
+  }
+  const char* const note = told.at("causes").is_null() ? "Which faults it needs is not known."
+                           : told.at("causes").empty() ? "It needs no fault."
+                                                       : "Its trace has no other faults.";
+  return element("div class=wide", element("table", rows)) + element("p class=soft", note);
 }
 
 std::string companions_of(const FindingView& finding) {

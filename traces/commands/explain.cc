@@ -1,9 +1,8 @@
 #include "traces/commands/explain.h"
 
-#include <unistd.h>
-
 #include <filesystem>
 
+#include "traces/commands/experiments.h"
 #include "traces/commands/explanation.h"
 #include "traces/commands/words.h"
 #include "traces/terminal/colour.h"
@@ -25,33 +24,57 @@ struct ExplainOptions {
   std::string file;
   bool json = false;
   bool brief = false;
-  std::string budget = "20s";  // for shrinking, and as much again for other futures
+  std::string budget = "0";  // for shrinking, and as much again for other futures
   std::string out = {};
   std::string color = "auto";
   std::size_t jobs = 0;
 };
 
-std::string faults_left(std::size_t count, bool whole) {
-  return count == 0   ? "no fault is needed"
-         : count == 1 ? "one fault is enough"
-         : !whole ? fmt::format("{} faults are left; with more time, fewer may be enough", count)
-                  : fmt::format("{} faults struck", count);
+// What is known about the faults, and the command that goes further.
+std::string closing(const System& system, const ExplainOptions& options,
+                    const Explanation& explanation, bool was_searched) {
+  const std::size_t count = explanation.faults;
+  const auto command = [&](const char* name) {
+    return fmt::format("{} {} {}", quoted(system.program), name, quoted(options.file));
+  };
+  if (explanation.causes) {
+    const std::string faults = count == 0   ? "no fault is needed"
+                               : count == 1 ? "one fault is enough"
+                                            : fmt::format("{} faults are needed", count);
+    return options.file.empty()
+               ? ""
+               : fmt::format("\nSee it         {}   ({})\n", command("view"), faults);
+  }
+  const std::string unknown =
+      was_searched
+          ? fmt::format("\nCause          not known: the budget ended with {} faults left\n", count)
+          : fmt::format("\nCause          not known: some of its {} faults may not be needed\n",
+                        count);
+  return options.file.empty()
+             ? unknown
+             : fmt::format("{}Find it        {}{}\nSee it         {}\n", unknown,
+                           command("explain"), was_searched ? " --budget 2000runs" : "",
+                           command("view"));
 }
 
 // `small`: what shrinking has made of the trace, if anything. Empty: the run holds. Null: see
 // System::retold().
-std::optional<std::string> why(const System& system, const ExplainOptions& options,
-                               const std::optional<Small>& small) {
+std::optional<std::string> why(const System& system, const traces::Trace& trace,
+                               const ExplainOptions& options, const std::optional<Small>& small) {
   const bool colour = terminal::wants_colour(options.color);
-  const traces::Trace trace = system.read(options.file);
+  const bool fails = trace.verdict.outcome != traces::Outcome::holds &&
+                     trace.verdict.outcome != traces::Outcome::interrupted;
+  const auto without = small ? small->without : fails ? check_causes(system, trace) : std::nullopt;
   const std::vector<Moment> moments =
-      futures_of(system, trace, kMoments, options.brief ? 0 : budget_s(options.budget, "--budget"));
-  return system.retold(trace, options.file, [&](const Retold& retold) -> std::string {
+      futures_of(system, trace, kMoments,
+                 search_of(options.brief ? "0" : options.budget, "--budget", options.jobs));
+  return system.retold(trace, options.file, [&](Retold& retold) -> std::string {
     if (retold.story.violations.empty()) {
       return options.json ? "{\"holds\": true, \"steps\": []}\n" : "";
     }
-    Explanation explanation =
-        explanation_of(retold.story, trace.verdict.property, options.brief ? kBriefly : kAtLength);
+    blame(system, retold, trace, without);
+    Explanation explanation = explanation_of(retold.story, retold.trace.verdict.property,
+                                             options.brief ? kBriefly : kAtLength);
     explanation.moments = moments;
     if (!options.brief && retold.waits) {
       explanation.waits = retold.waits(explanation.hosts,
@@ -62,14 +85,13 @@ std::optional<std::string> why(const System& system, const ExplainOptions& optio
       json["trace"] = options.file;
       return traces::indented(json);
     }
-    const std::string opening =
-        system.conventions().opens_with_sizes ? (small ? small->sizes + "\n" : "")
-        : options.brief ? "The smallest run found that fails in the same way:\n\n"
-                        : "";
-    return fmt::format("{}{}\nSee it         {} view {}   ({})\n", opening,
-                       to_text(explanation, terminal::paper_width(), colour),
-                       quoted(system.program), quoted(options.file),
-                       faults_left(explanation.faults, !small || small->whole));
+    const std::string opening = !small                                  ? ""
+                                : system.conventions().opens_with_sizes ? small->sizes + "\n"
+                                : options.brief
+                                    ? "The smallest run found that fails in the same way:\n\n"
+                                    : "";
+    return opening + to_text(explanation, terminal::paper_width(), colour) +
+           closing(system, options, explanation, small.has_value());
   });
 }
 
@@ -77,23 +99,22 @@ std::string excuse(const std::string& reason, bool json) {
   return json ? "" : "Not explained  " + reason + "\n";
 }
 
-// An explanation is an extra, which must neither end nor hold up the command. Shrinking looks at
-// its budget only between two runs, and a run with thousands of users takes seconds.
-std::string as_an_extra(const System& system, const std::string& file, double budget_s, bool json,
+// An explanation is an extra, which must not end the command, even if its own run dies or hangs.
+std::string as_an_extra(const System& system, const std::string& file, bool json,
                         const std::function<std::optional<std::string>()>& work) {
-  constexpr unsigned kForRuns_s = 60;
+  constexpr unsigned kOwnRun_s = 600;  // of processor time
   const auto guarded = [&] {
-    alarm(kForRuns_s + static_cast<unsigned>(budget_s));
     try {
       return work().value_or("");
     } catch (const faults::InputError& error) {
       return excuse(error.what(), json);
     }
   };
-  return traces::Apart(guarded).wait().value_or(
-      excuse("Its runs die or take too long. Without a limit: " + quoted(system.program) +
-                 " explain " + quoted(file),
-             json));
+  return traces::Apart(guarded, kOwnRun_s)
+      .wait()
+      .value_or(excuse("Its runs die or take too long. Without a limit: " + quoted(system.program) +
+                           " explain " + quoted(file),
+                       json));
 }
 
 std::string keep(const System& system, const traces::Trace& trace, const std::string& folder) {
@@ -110,15 +131,16 @@ std::string keep(const System& system, const traces::Trace& trace, const std::st
 
 int run_explain(const System& system, ExplainOptions options) {
   std::optional<Small> small;
-  if (const double budget = budget_s(options.budget, "--budget"); budget > 0) {
+  const Search search = search_of(options.budget, "--budget", options.jobs);
+  const bool holds = system.read(options.file).verdict.outcome == traces::Outcome::holds;
+  if (search.budget_s > 0 && !(holds && options.json)) {
     const std::string out = options.out.empty() ? small_file(options.file) : options.out;
-    small =
-        shrink_file(system, std::exchange(options.file, out), out, true, {budget, options.jobs});
+    small = shrink_file(system, std::exchange(options.file, out), out, true, search);
     if (!small) {
       return terminal::interrupted() ? kInterrupted : kNonDeterminism;
     }
   }
-  const std::optional<std::string> text = why(system, options, small);
+  const std::optional<std::string> text = why(system, system.read(options.file), options, small);
   if (!text) {
     return not_retold(system, options.file);
   }
@@ -133,7 +155,13 @@ int run_explain(const System& system, ExplainOptions options) {
 }  // namespace
 
 std::string explained(const System& system, const std::string& file, bool json) {
-  return as_an_extra(system, file, 0, json, [&] { return why(system, {file, json, true}, {}); });
+  return as_an_extra(system, file, json,
+                     [&] { return why(system, system.read(file), {file, json, true}, {}); });
+}
+
+std::string explained(const System& system, const traces::Trace& trace, const std::string& file) {
+  return as_an_extra(system, file, false,
+                     [&] { return why(system, trace, {file, false, true}, {}); });
 }
 
 std::string keep_and_explain(const System& system, const std::vector<std::string>& texts,
@@ -153,33 +181,39 @@ std::string keep_and_explain(const System& system, const std::vector<std::string
     return excuse(error.what(), json);
   }
   std::string best = files.front();
-  return as_an_extra(system, best, search.budget_s, json, [&] {
-    search.budget_s /= static_cast<double>(texts.size());
+  return as_an_extra(system, best, json, [&] {
+    search = share_of(search, texts.size());
+    const auto size_of = [](const Small& it) { return std::pair(!it.without, parts_of(it.trace)); };
     std::optional<Small> smallest;
     for (const std::string& file : files) {
       const auto small =
           search.budget_s > 0 ? make_small(system, system.read(file), search) : std::nullopt;
-      if (small && (!smallest || parts_of(small->trace) < parts_of(smallest->trace))) {
+      if (small && (!smallest || size_of(*small) < size_of(*smallest))) {
         smallest = small;
         best = small_file(file);
         traces::save(small->trace, best, true, "--findings");
       }
     }
-    return why(system, {best, json, true}, smallest);
+    return why(system, system.read(best), {best, json, true}, smallest);
   });
 }
 
 void add_explain(CLI::App& program, System& system, Action& action) {
   auto options = std::make_shared<ExplainOptions>();
+  options->budget = system.conventions().opens_with_sizes ? "auto" : "faults";
   CLI::App* explain = program.add_subcommand(
       "explain",
-      "Say why the run of a trace fails: what is wrong, the steps that led to it, and when it was\n"
-      "decided. The trace is shrunk first, and written beside the original one");
+      "Say why the run of a trace fails: what is wrong, the steps that led to it, the faults that "
+      "it\n"
+      "needs, and when it was decided. The shrunk trace is written beside the original one");
   explain->add_option("TRACE", options->file, "A trace that this program has written")->required();
   explain
-      ->add_option("--budget,--explain", options->budget,
-                   "How long to shrink the trace, and how long to try other futures; 0: do\n"
-                   "neither")
+      ->add_option(
+          "--budget,--explain", options->budget,
+          std::string(
+              "How much to shrink the trace, and as much again to try other futures; 0: do\n"
+              "neither.") +
+              kBudgetForms)
       ->capture_default_str();
   explain->add_option("-o,--out,--output", options->out,
                       "The file for the small trace; default: NAME.small.json for NAME.json");

@@ -1,5 +1,5 @@
 // What commands do about a failure: they keep its trace, make it small, and say briefly why it
-// fails. Both functions return a text that ends with a line break, or the JSON of `explain`. It is
+// fails. All functions return a text that ends with a line break, or the JSON of `explain`. It is
 // empty if there is nothing to explain.
 #pragma once
 
@@ -7,11 +7,13 @@
 
 namespace commands {
 
-// Of the trace as it is.
+// Of the trace as it is. Faults are named only if runs show that each of them is needed.
 std::string explained(const System& system, const std::string& file, bool json = false);
+// `file`: where the trace is saved; empty: nowhere.
+std::string explained(const System& system, const traces::Trace& trace, const std::string& file);
 
 // Writes the traces of one failure to files such as FOLDER/quick/S3-seed-17.json, in place of older
-// ones. They share the budget, and the smallest result is explained.
+// ones. They share the budget, and the smallest result is explained; one with known causes first.
 std::string keep_and_explain(const System& system, const std::vector<std::string>& texts,
                              const std::string& folder, Search search, bool json = false);
 

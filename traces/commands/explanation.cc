@@ -3,6 +3,9 @@
 #include <algorithm>
 
 #include "traces/story/gist.h"
+#include "traces/story/recorder.h"
+#include "traces/story/slice.h"
+#include "traces/story/steps.h"
 #include "traces/terminal/paper.h"
 #include "traces/terminal/telling.h"
 #include "traces/text.h"
@@ -29,12 +32,6 @@ std::vector<std::string> hosts_of(const story::Story& story, const story::Step& 
   return {};
 }
 
-// Of an event or a fault.
-story::Time_us start_of(const story::Story& story, const story::Step& step) {
-  return step.of == story::Step::Of::event ? story.events[step.index].at_us
-                                           : story.spans[step.index].from_us;
-}
-
 bool decides(const story::Line& line, const std::optional<Turn>& turn) {
   return turn && line.at_us >= turn->after_s * 1'000'000 && line.at_us < turn->by_s * 1'000'000;
 }
@@ -59,29 +56,57 @@ std::string moments_text(const std::vector<Moment>& moments, const std::optional
   return "\n" + terminal::wrapped(line, width, 15, 0) + "\n";
 }
 
-// The first violation of the property, unless its text names nothing that could be followed.
-const story::Violation& most_telling(const story::Story& story, const std::string& property) {
-  const auto found = std::ranges::find_if(story.violations, [&](const story::Violation& violation) {
-    return violation.property == property && !violation.steps.empty();
+// The first violation of the property. Of those that the final check finds, the first one that
+// names something to follow.
+std::size_t most_telling(const story::Story& story, const std::string& property) {
+  const auto best = std::ranges::max_element(story.violations, {}, [&](const auto& violation) {
+    return std::tuple(violation.property == (property.empty() ? "abort" : property),
+                      -violation.at_us, !violation.named.empty());
   });
-  const auto other = std::ranges::find_if(
-      story.violations, [](const story::Violation& violation) { return !violation.steps.empty(); });
-  return found != story.violations.end()   ? *found
-         : other != story.violations.end() ? *other
-                                           : story.violations.front();
+  return static_cast<std::size_t>(best - story.violations.begin());
 }
 
-// A run with few events and faults is told as a whole.
+// A run with few events is told as a whole. Spans of disks come on top of `most`.
 std::vector<story::Step> steps_to(const story::Violation& violation, const story::Story& story,
                                   std::size_t most) {
   constexpr std::size_t kFew = 40;
+  const auto is_of = [&](const story::Step& step, const char* family) {
+    return step.of == story::Step::Of::span && story.spans[step.index].family == family;
+  };
   if (story.events.size() + story.spans.size() > kFew) {
-    return gist_of(story, violation, most);
+    const auto of_disks = std::ranges::count_if(
+        gist_of(story, violation, most), [&](const auto& step) { return is_of(step, "disk"); });
+    return gist_of(story, violation, most + static_cast<std::size_t>(of_disks));
   }
   std::vector<story::Step> steps = all_steps(story);
-  std::erase_if(steps,
-                [&](const story::Step& step) { return start_of(story, step) > violation.at_us; });
+  std::erase_if(steps, [&](const story::Step& step) {
+    return time_of(story, step) > violation.at_us || (!story.causes && is_of(step, "fault"));
+  });
   return steps;
+}
+
+std::string without_text(const System& system, const traces::Verdict& verdict) {
+  using enum traces::Outcome;
+  return verdict.outcome == holds         ? "holds"
+         : verdict.outcome == interrupted ? "fails differently (the run dies or hangs)"
+         : verdict.outcome == aborted
+             ? "fails differently (a process aborts)"
+             : "fails differently (" + system.label_of(verdict.property) + ")";
+}
+
+void tell_causes(terminal::Telling& telling, const Explanation& explanation) {
+  if (!explanation.causes || explanation.causes->empty()) {
+    return;
+  }
+  telling.add("\nNeeded         The run has no other faults, and was made again without each:\n");
+  std::size_t number = 0;
+  for (const auto& [fault, without] : *explanation.causes) {
+    story::Line line = fault.line;
+    line.who = fmt::format("fault {}", ++number);
+    line.what += (line.more.empty() ? "" : ", ") + line.more;
+    line.more = "without it: " + without;
+    telling.step(line);
+  }
 }
 
 }  // namespace
@@ -94,15 +119,28 @@ std::vector<story::Step> all_steps(const story::Story& story) {
   for (std::size_t i = 0; i < story.spans.size(); ++i) {
     steps.push_back({story::Step::Of::span, i});
   }
-  std::ranges::sort(steps, {}, [&](const story::Step& step) {
-    return std::tuple(start_of(story, step), step.of != story::Step::Of::event, step.index);
-  });
+  sort_steps(story, steps);
   return steps;
+}
+
+void blame(const System& system, Retold& retold, const traces::Trace& trace,
+           const std::optional<std::vector<traces::Verdict>>& without) {
+  story::Story& story = retold.story;
+  if (!without || story.violations.empty() || !same_failure(retold.trace.verdict, trace.verdict)) {
+    return;
+  }
+  std::vector<story::Cause> causes;
+  for (std::size_t i = 0; i < without->size(); ++i) {
+    causes.push_back(
+        {story::span_of(trace.plan.faults[i], story.hosts), without_text(system, (*without)[i])});
+  }
+  story::blame(story, story.violations[most_telling(story, trace.verdict.property)],
+               std::move(causes));
 }
 
 Explanation explanation_of(const story::Story& story, const std::string& property,
                            std::size_t most) {
-  const story::Violation& violation = most_telling(story, property);
+  const story::Violation& violation = story.violations[most_telling(story, property)];
   story::Words words(story);
   Explanation explanation;
   explanation.property = violation.property;
@@ -117,6 +155,12 @@ Explanation explanation_of(const story::Story& story, const std::string& propert
     explanation.steps.push_back({words.line(step), event_of(story, step)});
     for (std::string& host : hosts_of(story, step)) {
       explanation.hosts.insert(std::move(host));
+    }
+  }
+  if (story.causes) {
+    explanation.causes.emplace();
+    for (const auto& [fault, without] : *story.causes) {
+      explanation.causes->push_back({{words.line_of(fault), fault.kind}, without});
     }
   }
   return explanation;
@@ -134,19 +178,28 @@ std::string to_text(const Explanation& explanation, std::size_t width, bool colo
   for (const ExplainedStep& step : explanation.steps) {
     telling.step(step.line, decides(step.line, turn));
   }
+  tell_causes(telling, explanation);
   telling.add(moments_text(explanation.moments, turn, width));
   telling.add(explanation.waits.empty() ? "" : "\nWaiting then\n" + explanation.waits);
   return telling.take();
 }
 
 faults::Json to_json(const Explanation& explanation) {
-  faults::Json steps = faults::Json::array();
-  for (const ExplainedStep& step : explanation.steps) {
-    steps.push_back({{"at_us", step.line.at_us},
-                     {"event", step.event},
-                     {"who", step.line.who},
-                     {"what", step.line.what},
-                     {"more", step.line.more}});
+  const auto json_of = [](const ExplainedStep& step) -> faults::Json {
+    return {{"at_us", step.line.at_us},
+            {"event", step.event},
+            {"who", step.line.who},
+            {"what", step.line.what},
+            {"more", step.line.more}};
+  };
+  faults::Json steps = traces::json_list(explanation.steps, json_of);
+  faults::Json causes;
+  if (explanation.causes) {
+    causes = traces::json_list(*explanation.causes, [&](const ExplainedCause& cause) {
+      faults::Json json = json_of(cause.fault);
+      json["without"] = cause.without;
+      return json;
+    });
   }
   faults::Json moments = faults::Json::array();
   for (const Moment& moment : explanation.moments) {
@@ -156,7 +209,8 @@ faults::Json to_json(const Explanation& explanation) {
           {"what", explanation.what},         {"scenario", explanation.scenario},
           {"seed", explanation.seed},         {"faults", explanation.faults},
           {"at_us", explanation.at_us},       {"steps", std::move(steps)},
-          {"futures", std::move(moments)},    {"waits", explanation.waits}};
+          {"futures", std::move(moments)},    {"waits", explanation.waits},
+          {"causes", std::move(causes)}};
 }
 
 }  // namespace commands

@@ -3,6 +3,7 @@
 
 #include <cstddef>
 #include <cstdint>
+#include <optional>
 #include <set>
 #include <string>
 #include <vector>
@@ -19,6 +20,11 @@ struct ExplainedStep {
   std::string event;  // its name, such as "raft.elected"; of a fault or a message: its kind
 };
 
+struct ExplainedCause {
+  ExplainedStep fault;
+  std::string without;  // story::Cause::without
+};
+
 struct Explanation {
   std::string property;  // "S3", or "abort"
   std::string headline;  // what that means
@@ -32,10 +38,17 @@ struct Explanation {
   std::set<std::string> hosts;       // of the steps
   std::string waits;                 // what they waited for then, as lines; empty: not asked
   std::string label = {};            // of the property, for people; empty: `property`
+  // The faults of the run, in the order of its plan. Null: it is not known which are needed.
+  std::optional<std::vector<ExplainedCause>> causes = {};
 };
 
 // All events and faults, in the order of time.
 std::vector<story::Step> all_steps(const story::Story& story);
+
+// Records in the story what the runs without each fault of the trace have shown. Does nothing if the
+// run that is told lacks the failure of the trace.
+void blame(const System& system, Retold& retold, const traces::Trace& trace,
+           const std::optional<std::vector<traces::Verdict>>& without);
 
 // Explains the first violation of `property`, in at most `most` steps. REQUIRES: the story has one.
 Explanation explanation_of(const story::Story& story, const std::string& property,

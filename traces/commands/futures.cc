@@ -4,16 +4,14 @@
 #include <deque>
 #include <memory>
 
-#include "traces/terminal/interrupt.h"
-#include "traces/terminal/machine.h"
 #include "traces/terminal/progress.h"
 
 namespace commands {
 
 std::vector<Moment> futures_of(const System& system, const traces::Trace& trace, std::int64_t count,
-                               double budget_s) {
-  constexpr unsigned kFutures = 8;   // of one moment
-  constexpr unsigned kLimit_s = 30;  // of processor time, for one future
+                               const Search& search) {
+  constexpr unsigned kFutures = 8;    // of one moment
+  constexpr unsigned kLimit_s = 600;  // of processor time, for one future
   const std::int64_t last_s = trace.verdict.at_us / 1'000'000;
   std::vector<Moment> moments(1);
   for (std::int64_t step = 1, steps = std::min(count - 1, last_s); step <= steps; ++step) {
@@ -32,10 +30,11 @@ std::vector<Moment> futures_of(const System& system, const traces::Trace& trace,
   terminal::ProgressLine line(false);
   // All moments get their first future, then their second one, so that a stop leaves no gap.
   const std::size_t runs = kFutures * moments.size();
-  for (std::size_t i = 0; i < runs && !terminal::interrupted() && line.elapsed_s() < budget_s;
-       ++i) {
+  Budget budget(search, trace);
+  for (std::size_t i = 0; i < runs && !budget.is_over(); ++i) {
+    budget.count(1);
     line.show(i, runs, "other futures");
-    finish_until(terminal::processors() - 1);
+    finish_until(budget.jobs() - 1);
     Moment& moment = moments[i % moments.size()];
     const traces::RunHow how{
         .stop_when_unsafe = trace.verdict.outcome == traces::Outcome::safety_violated,

@@ -8,6 +8,7 @@
 #include <string>
 #include <vector>
 
+#include "traces/commands/budget.h"
 #include "traces/commands/system.h"
 
 namespace commands {
@@ -21,7 +22,11 @@ struct Moment {
 // Tries futures from at most `count` moments up to the failure of the trace. Moments from which
 // none was tried within the budget are left out.
 std::vector<Moment> futures_of(const System& system, const traces::Trace& trace, std::int64_t count,
-                               double budget_s);
+                               const Search& search);
+inline std::vector<Moment> futures_of(const System& system, const traces::Trace& trace,
+                                      std::int64_t count, double budget_s) {
+  return futures_of(system, trace, count, Search{budget_s});
+}
 
 // The moment before and the moment after the greatest rise; null: it nowhere rises by half or more.
 struct Turn {

@@ -162,7 +162,7 @@ void shrink_findings(const FuzzOptions& options, const fuzz::Overview& overview)
     std::FILE* const out = options.out();
     traces::say(out, "\nShrinking      {}\n", finding.trace);
     try {
-      const Search search{budget_s(options.shrink, "--shrink"), options.fuzzer.pool.jobs};
+      const Search search = search_of(options.shrink, "--shrink", options.fuzzer.pool.jobs);
       const auto small =
           shrink_file(options.system, finding.trace, small_file(finding.trace), false, search);
       traces::say(out, "{}", small ? small->report : "");
@@ -278,7 +278,8 @@ void add_options(CLI::App& fuzz, FuzzOptions& options) {
                   "digests must match")
       ->capture_default_str();
   fuzz.add_option("--shrink", options.shrink,
-                  "How long to shrink the trace of each finding at the end; 0: do not shrink")
+                  std::string("How much to shrink the trace of each finding at the end; 0: not at all.") +
+                      kBudgetForms)
       ->capture_default_str();
   fuzz.add_option("--hang-after", options.hang_after,
                   "A run that takes longer than this is ended and reported as hung")

@@ -32,7 +32,7 @@ void FuzzOptions::check() {
   if (runs.empty() || !time.empty()) {
     fuzzer.time_us = fuzz::parse_duration(time.empty() ? kTimeDefault : time, "--time");
   }
-  budget_s(shrink, "--shrink");
+  search_of(shrink, "--shrink");
   fuzzer.pool.hang_after_us = fuzz::parse_duration(hang_after, "--hang-after");
   fuzzer.pool.processor_us = terminal::processor_us;
   fuzzer.pool.jobs = jobs.empty() ? terminal::processors() : natural(jobs, "--jobs", 1, 1024);

@@ -5,6 +5,7 @@
 #include <string>
 #include <vector>
 
+#include "traces/commands/budget.h"
 #include "traces/commands/system.h"
 #include "traces/fuzz/fuzzer.h"
 
@@ -26,7 +27,7 @@ struct FuzzOptions {
   std::string sarif;
   std::string hang_after = "60s";
   std::string repeat = "5";    // percent
-  std::string shrink = "60s";  // for each finding; "0": do not shrink
+  std::string shrink = "auto";  // for each finding; "0": do not shrink
   bool annotations = false;
   bool json = false;
   bool resume = false;

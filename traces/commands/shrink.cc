@@ -1,10 +1,9 @@
 #include "traces/commands/shrink.h"
 
+#include "traces/commands/experiments.h"
 #include "traces/commands/explain.h"
 #include "traces/commands/words.h"
-#include "traces/fuzz/duration.h"
 #include "traces/terminal/interrupt.h"
-#include "traces/terminal/machine.h"
 #include "traces/terminal/paper.h"
 #include "traces/terminal/progress.h"
 #include "traces/text.h"
@@ -28,35 +27,110 @@ std::string failure_of(const traces::Verdict& verdict) {
                   static_cast<double>(verdict.at_us) / 1e6, verdict.message));
 }
 
-traces::ShrinkingOptions options_for(const System& system, const Search& search,
-                                     terminal::ProgressLine& line) {
+struct Shrunk {
+  traces::Trace trace;
+  std::optional<std::vector<traces::Verdict>> without = {};
+  std::size_t runs = 0;
+  std::size_t known = 0;  // recipes that came up again
+  bool whole = true;
+};
+
+// REQUIRES: the trace fails as it says. `spent_s`: as for Experiments.
+void remove_faults(const System& system, const Search& search, double spent_s, Shrunk& shrunk) {
+  const traces::Trace trace = shrunk.trace;
+  Budget budget(search, trace);
+  terminal::ProgressLine line(false);
+  Experiments experiments(system, trace, budget, spent_s);
+  const traces::Needed needed = traces::find_needed(trace, [&](const traces::Kept& faults) {
+    line.show(budget.spent_permille(), 1000, fmt::format("{} runs", budget.runs()));
+    return experiments(faults);
+  });
+  shrunk.runs += budget.runs();
+  shrunk.without.reset();
+  const auto whole =
+      needed.faults.size() == trace.plan.faults.size() && trace.verdict.whole
+          ? trace
+          : run_again(system, with_only(trace, needed.faults), {.heeds_interrupts = false});
+  if (whole && same_failure(whole->verdict, trace.verdict)) {
+    shrunk.trace = *whole;
+    shrunk.without = needed.without;
+  }
+}
+
+// The workload, the time, and the members of faults.
+void remove_the_rest(const System& system, const Search& search, Shrunk& shrunk) {
+  Budget budget(search, shrunk.trace);
+  terminal::ProgressLine line(false);
   traces::ShrinkingOptions options;
   options.scenario = system.reader;
   options.run = std::bind_front(&System::run_of, &system);
-  options.interrupted = search.interrupted ? search.interrupted : terminal::interrupted;
-  options.clock = terminal::monotonic_us;
+  options.interrupted = search.interrupted;
+  options.clock = [&] {
+    return static_cast<std::int64_t>(1e6 * traces::processor_spent_s() / search.jobs);
+  };
   options.budget_s = search.budget_s;
-  options.runs_max = search.runs_max == 0 ? SIZE_MAX : search.runs_max;
-  options.jobs = search.jobs == 0 ? terminal::processors() : search.jobs;
+  options.runs_max = search.runs_max;
+  options.jobs = search.jobs;
   options.progress = [&](const traces::RecipeSize& size, std::size_t runs) {
-    line.show(static_cast<std::uint64_t>(line.elapsed_s() * 1000),
-              static_cast<std::uint64_t>(search.budget_s * 1000),
+    budget.count(1);
+    line.show(budget.spent_permille(), 1000,
               fmt::format("{} runs: {} faults, {} intents", runs, size.faults, size.intents));
   };
-  return options;
+  system.prepare_shrinking(shrunk.trace, options);
+  traces::Shrinking shrinking(std::move(options), shrunk.trace);
+  shrunk.whole = false;
+  if (!shrinking.reproduces()) {
+    return;
+  }
+  const traces::Shrunk found = shrinking.shrink();
+  shrunk.runs += found.runs;
+  shrunk.known = found.known;
+  if (const std::optional<traces::Trace> small = shrinking.whole_run()) {
+    shrunk.trace = *small;
+    shrunk.whole = found.whole;
+  }
 }
 
-// Where a failure is hard to make small, another run of it may be easy, so they share the time.
+// The faults get half of a budget that is not only for them. The rest of the search makes another
+// run, whose faults have to be tried again; that has a budget of its own.
+Shrunk shrunk_from(const System& system, const traces::Trace& trace, const Search& search,
+                   double spent_s) {
+  Budget budget(search, trace);
+  Shrunk shrunk{trace};
+  remove_faults(system, share_of(search, search.is_for_faults ? 1 : 2), spent_s, shrunk);
+  budget.count(shrunk.runs);
+  const std::optional<Search> rest = budget.rest();
+  shrunk.whole = search.is_for_faults && shrunk.without;
+  if (search.is_for_faults || !rest) {
+    return shrunk;
+  }
+  const std::uint64_t digest = shrunk.trace.verdict.digest;
+  remove_the_rest(system, *rest, shrunk);
+  if (shrunk.trace.verdict.digest != digest) {
+    Search again = search_of("faults", "", search.jobs);
+    again.interrupted = search.interrupted;
+    remove_faults(system, again, spent_s, shrunk);
+  }
+  return shrunk;
+}
+
+// Where a failure is hard to make small, another run of it may be easy, so they share the budget.
 int run_shrink(const System& system, ShrinkCommand command) {
   if (command.files.size() > 1 && !command.out.empty()) {
     throw faults::InputError(
         fmt::format("--out: expected one trace, got {}", command.files.size()));
   }
-  if (!system.conventions().shrinks_any_trace) {
-    fuzz::parse_duration(command.budget, "--budget");  // which refuses 0
+  Search search = search_of(command.budget, "--budget", command.search.jobs);
+  if (search.budget_s == 0 && !system.conventions().shrinks_any_trace) {
+    throw faults::InputError("--budget: expected more than nothing, got \"" + command.budget +
+                             "\"");
   }
-  command.search.budget_s =
-      budget_s(command.budget, "--budget") / static_cast<double>(command.files.size());
+  search = share_of(search, command.files.size());
+  if (const std::uint64_t runs = command.search.runs_max; runs > 0) {
+    const bool is_open = std::exchange(search.is_scaled, false) || search.runs_max == 0;
+    search.runs_max = is_open ? runs : std::min(runs, search.runs_max);
+  }
+  command.search = search;
   std::map<std::size_t, std::string> by_size;
   for (const std::string& file : command.files) {
     const std::string out = command.out.empty() ? small_file(file) : command.out;
@@ -82,30 +156,32 @@ std::size_t parts_of(const traces::Trace& trace) {
 }
 
 std::optional<Small> make_small(const System& system, traces::Trace trace, const Search& search) {
-  terminal::ProgressLine line(false);
-  traces::ShrinkingOptions options = options_for(system, search, line);
-  system.prepare_shrinking(trace, options);
-  traces::Shrinking shrinking(std::move(options), trace);
-  if (!shrinking.reproduces()) {
+  const terminal::ProgressLine clock(true);
+  const double before_s = traces::processor_spent_s();
+  const std::optional<traces::Trace> again = run_again(system, trace);
+  if (!again || !again->verdict.whole || !same_failure(again->verdict, trace.verdict)) {
     return std::nullopt;
   }
-  const traces::Shrunk shrunk = shrinking.shrink();
-  const std::optional<traces::Trace> small = shrinking.whole_run();
-  if (!small) {
-    return std::nullopt;
-  }
+  const Shrunk shrunk = shrunk_from(system, *again, search, traces::processor_spent_s() - before_s);
+  const traces::Trace& small = shrunk.trace;
   const std::string sizes =
-      system.sizes(traces::size_of(to_json(trace)), traces::size_of(to_json(*small)), shrunk.whole);
-  const std::string seed = small->seed == trace.seed ? ""
-                                                     : fmt::format("Seed           {}, was {}\n",
-                                                                   small->seed, trace.seed);
+      system.sizes(traces::size_of(to_json(*again)), traces::size_of(to_json(small)), shrunk.whole);
+  const std::string seed = small.seed == trace.seed
+                               ? ""
+                               : fmt::format("Seed           {}, was {}\n", small.seed, trace.seed);
+  const char* const end = !shrunk.whole          ? "stopped"
+                          : search.is_for_faults ? "no more faults can go"
+                                                 : "nothing more can go";
   return Small{
-      *small, shrunk.runs, shrunk.whole, sizes,
+      small,
+      shrunk.runs,
+      shrunk.whole,
+      sizes,
       fmt::format("Failure        {}\n{}{}Runs           {} in {:.1f} s, {} recipes came up again; "
                   "{}\nFailure        {}\n",
-                  failure_of(shrinking.original().verdict), sizes, seed, shrunk.runs,
-                  shrinking.elapsed_s(), shrunk.known,
-                  shrunk.whole ? "nothing more can go" : "stopped", failure_of(small->verdict))};
+                  failure_of(again->verdict), sizes, seed, shrunk.runs, clock.elapsed_s(),
+                  shrunk.known, end, failure_of(small.verdict)),
+      shrunk.without};
 }
 
 std::optional<Small> shrink_file(const System& system, const std::string& file,
@@ -146,12 +222,14 @@ void add_shrink(CLI::App& program, const System& system, Action& action) {
   shrink->add_option("-o,--out,--output", command->out,
                      "The file for the small trace; default: NAME.small.json for NAME.json");
   shrink
-      ->add_option("--budget,--explain", command->budget,
-                   "How long to search, for instance 60s or 5m. The smallest trace so far is then\n"
-                   "written, also after Ctrl-C")
+      ->add_option(
+          "--budget,--explain", command->budget,
+          std::string("How much to search. The smallest trace so far is then written, also after\n"
+                      "Ctrl-C.") +
+              kBudgetForms)
       ->capture_default_str();
   shrink->add_option("--runs", command->search.runs_max,
-                     "Stop the search after this many runs; default: no limit");
+                     "Stop the search for each trace after this many runs");
   shrink
       ->add_option("--jobs", command->search.jobs,
                    "How many runs to make at the same time; default: one per processor")

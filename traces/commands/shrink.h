@@ -1,26 +1,22 @@
 // Makes the recipe of a failing trace small, for the command `shrink` and for others.
 #pragma once
 
+#include "traces/commands/budget.h"
 #include "traces/commands/system.h"
 
 namespace commands {
 
-struct Search {
-  double budget_s = 0;                     // of wall time
-  std::size_t jobs = 0;                    // processes at the same time; 0: one per processor
-  std::uint64_t runs_max = 0;              // 0: no limit
-  std::function<bool()> interrupted = {};  // empty: by Ctrl-C
-};
-
 struct Small {
   traces::Trace trace;
   std::size_t runs = 0;
-  bool whole = true;   // false: the time was over before everything was tried
+  bool whole = true;   // false: the budget ended before everything was tried
   std::string sizes;   // System::sizes()
   std::string report;  // those, the failure and what the search has cost
+  // The verdict without each of its faults. Null: it was not shown that all are needed.
+  std::optional<std::vector<traces::Verdict>> without = {};
 };
 
-// Null: the trace does not fail as it says.
+// Removes faults first, and then the rest. Null: the trace does not fail as it says.
 std::optional<Small> make_small(const System& system, traces::Trace trace, const Search& search);
 
 // The same from one file to another. Says why if it returns null.

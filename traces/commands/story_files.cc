@@ -1,6 +1,8 @@
 // `view` and `export` run a trace again, and write its story to a file.
 #include <filesystem>
 
+#include "traces/commands/experiments.h"
+#include "traces/commands/explanation.h"
 #include "traces/commands/futures.h"
 #include "traces/commands/words.h"
 #include "traces/exports/formats.h"
@@ -35,13 +37,13 @@ void choose_output(const System& system, StoryOptions& options, const std::strin
 }
 
 int deliver(const System& system, const StoryOptions& options, const traces::Trace& trace,
-            const std::function<std::string(story::Story&)>& write) {
+            const Retelling& write) {
   const auto both = system.retold(trace, options.file, [&](Retold& retold) {
     if (!retold.warning.empty()) {
       traces::say(stderr, "{}: this is not the run of the trace: {}\n", system.name,
                   retold.warning);
     }
-    const std::string text = write(retold.story);
+    const std::string text = write(retold);
     return fmt::format(": {} events, {} messages, {} violations, {} bytes\n{}",
                        retold.story.events.size(), retold.story.messages.size(),
                        retold.story.violations.size(), text.size(), text);
@@ -59,14 +61,18 @@ int deliver(const System& system, const StoryOptions& options, const traces::Tra
 int run_view(const System& system, StoryOptions options) {
   constexpr std::int64_t kPoints = 24;  // of the curve
   choose_output(system, options, ".html");
-  const double budget = budget_s(options.futures, "--futures");
+  const Search search = search_of(options.futures, "--futures");
   const traces::Trace trace = system.read(options.file);
-  if (budget > 0 && trace.verdict.outcome == traces::Outcome::holds) {
+  const bool holds = trace.verdict.outcome == traces::Outcome::holds;
+  if (search.budget_s > 0 && holds) {
     throw faults::InputError("--futures: expected the trace of a failure, and the run of " +
                              options.file + " holds");
   }
-  const std::vector<Moment> moments = futures_of(system, trace, kPoints, budget);
-  return deliver(system, options, trace, [&](story::Story& story) {
+  const std::vector<Moment> moments = futures_of(system, trace, kPoints, search);
+  const auto without = holds ? std::nullopt : check_causes(system, trace);
+  return deliver(system, options, trace, [&](Retold& retold) {
+    blame(system, retold, trace, without);
+    story::Story& story = retold.story;
     for (const Moment& moment : moments) {
       story.futures.push_back({moment.at_s * 1'000'000, moment.failed, moment.tried});
     }
@@ -78,7 +84,8 @@ int run_export(const System& system, StoryOptions options) {
   const exports::Format& format = exports::format_named(options.format);
   const Period period(options.from, options.until);
   choose_output(system, options, "." + options.format);
-  return deliver(system, options, system.read(options.file), [&](story::Story& story) {
+  return deliver(system, options, system.read(options.file), [&](Retold& retold) {
+    story::Story& story = retold.story;
     story = story::within(std::move(story), traces::microseconds(period.from),
                           traces::microseconds(period.until));
     return format.write(story);
@@ -107,7 +114,7 @@ void add_view(CLI::App& program, const System& system, Action& action) {
       *options);
   view->add_option(
       "--futures", options->futures,
-      "How long to try other futures of a run that fails, for instance 20s. The page then\n"
+      "The budget for other futures of a run that fails, such as auto or 20s. The page then\n"
       "shows as a curve when the failure was decided (see explain)");
   when_chosen(*view, action, [&system, options] { return run_view(system, *options); });
 }

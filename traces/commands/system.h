@@ -31,6 +31,7 @@ struct Retold {
   std::string warning;  // how the run differs from the trace; empty: it does not
   // What these hosts waited for at the violation, in at most so many lines. May be empty.
   std::function<std::string(const std::set<std::string>& hosts, std::size_t most)> waits = {};
+  traces::Trace trace = {};  // the recipe with the result of this run
 };
 using Retelling = std::function<std::string(Retold&)>;
 
@@ -52,8 +53,9 @@ struct System {
   std::string commit;
   std::vector<std::string> scenarios;  // that a campaign runs unless it is told others
   traces::ScenarioReader reader;
-  std::string shrink_budget = "60s";
-  bool is_trial = false;  // chooses the conventions()
+  std::string shrink_budget = "auto";  // see search_of()
+  bool is_trial = false;               // chooses the conventions()
+  bool may_fork = false;  // a run lives in one process and shares no memory or file with its forks
 
   Conventions conventions() const {
     return is_trial ? Conventions{true, true, true, true, true} : Conventions();
@@ -84,6 +86,7 @@ struct System {
   // the run died or was interrupted.
   virtual std::optional<std::string> retold(const traces::Trace& trace, const std::string& file,
                                             const Retelling& write) const = 0;
+  virtual story::Narration narration() const { return {}; }
   // What people read for the id of a property.
   virtual std::string label_of(const std::string& property) const { return property; }
   // Who made the trace, as a clause that begins with "; ". Empty: this very program.
@@ -119,6 +122,7 @@ void add_campaign(CLI::App& program, const System& system, Action& action);
 void add_diff(CLI::App& program, const System& system, Action& action);
 void add_shrink(CLI::App& program, const System& system, Action& action);
 void add_explain(CLI::App& program, System& system, Action& action);
+void add_debug(CLI::App& program, const System& system, Action& action);
 void add_view(CLI::App& program, const System& system, Action& action);
 void add_export(CLI::App& program, const System& system, Action& action);
 // For them: when `command` is chosen, `action` catches Ctrl-C and does the work.

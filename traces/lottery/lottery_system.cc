@@ -7,6 +7,8 @@
 #include "traces/lottery/story_of.h"
 #include "traces/lottery/trace_of.h"
 #include "traces/lottery/universe_subject.h"
+#include "traces/lottery/waits.h"
+#include "traces/lottery/witness/narration.h"
 #include "traces/lottery/witness/simplifier.h"
 #include "traces/story/json.h"
 #include "traces/terminal/interrupt.h"
@@ -23,6 +25,14 @@ std::string trace_of_run(const Recipe& recipe, const traces::RunHow& run) {
   how.heeds_interrupts = run.heeds_interrupts;
   how.before = [&](properties::Universe& universe) {
     universe.turn(run.turn_at_s == 0 ? run.future : 0);
+    if (run.between) {
+      const traces::LiveRun live{universe.world(), universe.nemesis(),
+                                 [&universe](const std::set<std::string>& hosts, std::size_t most) {
+                                   return waits_text(universe.waits(), hosts, most);
+                                 }};
+      universe.world().set_between([&run, live](simnet::Time next) { run.between(live, next); });
+      universe.before_the_end([&run, live] { run.between(live, simnet::Time::max()); });
+    }
   };
   how.go_on = [&](properties::Universe& universe, const properties::Progress& progress) {
     universe.turn(progress.now >= turn_at ? run.future : 0);
@@ -64,6 +74,7 @@ struct Lottery final : commands::System {
     std::optional<commands::Retold> run = story_of(trace, file, program);
     return run ? std::optional(write(*run)) : std::nullopt;
   }
+  story::Narration narration() const override { return witness::narration(); }
   std::string origin_of(const traces::Trace& trace) const override { return cli::origin_of(trace); }
   std::string label_of(const std::string& property) const override {
     return properties::label_of(property);
@@ -139,6 +150,7 @@ std::unique_ptr<commands::System> lottery_system(const std::string& called_as) {
   system->commit = commit();
   system->reader = read_scenario;
   system->scenarios = {"mixed"};
+  system->may_fork = true;
   return system;
 }
 

@@ -95,7 +95,7 @@ std::string explanation_of(const RunOptions& options, const Report& report) {
   }
   return keep_and_explain(
       *lottery_system(options.program), {to_text(trace_of(options.recipe(options.seed), report))},
-      options.findings, {commands::budget_s(options.explain, "--explain")}, options.json);
+      options.findings, commands::search_of(options.explain, "--explain"), options.json);
 }
 
 int run_single(const RunOptions& options) {
@@ -241,8 +241,9 @@ void add_run(CLI::App& program, const std::string& called_as, Action& action) {
   run->add_flag("--verbose", options->verbose,
                 "Print every property that holds, and every coverage probe that never fired");
   run->add_option("--explain", options->explain,
-                  "How long to look for the smallest run with the same failure, before the report\n"
-                  "says why a run failed; 0: do not explain failures")
+                  std::string("How much to shrink a run that fails, before the report says why; 0: do not\n"
+                              "explain failures.") +
+                      commands::kBudgetForms)
       ->capture_default_str();
   run->add_option("--findings", options->findings,
                   "The folder for the traces of the failures that are explained")

@@ -3,6 +3,7 @@
 #include "properties/oracle.h"
 #include "properties/universe/mix/mix.h"
 #include "properties/universe/universe.h"
+#include "traces/commands/budget.h"
 #include "traces/fuzz/duration.h"
 #include "traces/text.h"
 #include "traces/writer.h"
@@ -52,7 +53,7 @@ void RunOptions::check() {
   }
   check_property_ids(stop_on);
   fuzz::parse_duration(hang_after, "--hang-after");
-  commands::budget_s(explain, "--explain");
+  commands::search_of(explain, "--explain");
   if (!quota_file.empty()) {
     quota = properties::probe_quota(faults::read_json_file(quota_file), quota_file, scenario.name);
   }
@@ -88,7 +89,7 @@ Recipe RunOptions::recipe(std::uint64_t run_seed) const {
 
 std::string RunOptions::reproduce(std::uint64_t run_seed) const {
   if (!trace_file.empty()) {
-    return quoted(program) + " replay " + quoted(trace_file);
+    return quoted(program) + " replay " + quoted(trace_file) + trace_changes;
   }
   return fmt::format("{} run --scenario {} --seed {}{}{}{}", quoted(program), quoted(scenario_name),
                      run_seed, no_faults ? " --no-faults" : "",

@@ -45,11 +45,12 @@ struct RunOptions {
   std::string save_traces;            // a folder, for the failing seeds of a sweep; empty: none
   bool force = false;                 // traces may replace files
   bool verbose = false;               // the whole report
-  std::string explain = "10s";        // for finding out why a run failed; "0": not asked
+  std::string explain = "faults";     // for finding out why a run failed; "0": not asked
   std::string findings = "findings";  // the folder for the traces of failures that are explained
 
   // Only for the run of a trace.
   std::string trace_file;
+  std::string trace_changes;  // commands::Shown::changes
   std::vector<simnet::Tape::Entry> tape;
 
   // Set by check().

@@ -41,7 +41,8 @@ std::optional<commands::Retold> story_of(const traces::Trace& trace, const std::
   const traces::Comparison compared = compare(trace, report);
   commands::Retold retold{collector->finish(report, told(run, trace, report)),
                           compared.same ? "" : compared.text,
-                          std::bind_front(waits_text, report.waits)};
+                          std::bind_front(waits_text, report.waits),
+                          trace_of(run.recipe(run.seed), report)};
   Curves curves = curves_of(report);
   retold.story.curves = std::move(curves.curves);
   retold.story.slice_s = curves.slice_s;

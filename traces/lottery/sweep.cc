@@ -168,7 +168,7 @@ int run_sweep(const RunOptions& options) {
     for (const auto& [kind, text] : sweep.to_explain()) {
       traces::say("\n{}",
                   keep_and_explain(*lottery_system(options.program), {text}, options.findings,
-                                   {commands::budget_s(options.explain, "--explain")}));
+                                   commands::search_of(options.explain, "--explain")));
     }
   }
   if (summary.worst != kHolds) {

@@ -1,11 +1,29 @@
 #include "traces/trial/findings.h"
 
+#include "traces/commands/experiments.h"
 #include "traces/commands/explanation.h"
 #include "traces/commands/shrink.h"
 #include "traces/trial/trial_system.h"
 #include "traces/view/page.h"
 
 namespace trial {
+namespace {
+
+// System::retold(), with the causes of the failure if the run has no other faults.
+std::string retold_with_causes(const Trial& trial, const traces::Trace& trace,
+                               const commands::Retelling& write) {
+  const auto system = system_of(trial, "");
+  const auto without = trace.verdict.outcome == traces::Outcome::holds
+                           ? std::nullopt
+                           : commands::check_causes(*system, trace);
+  const auto tell = [&](commands::Retold& run) {
+    commands::blame(*system, run, trace, without);
+    return write(run);
+  };
+  return system->retold(trace, "", tell).value_or("");
+}
+
+}  // namespace
 
 std::vector<story::Line> all_lines(const story::Story& story, story::Words& words) {
   std::vector<story::Line> lines;
@@ -24,6 +42,12 @@ std::optional<Smaller> make_small(const Trial& trial, const traces::Trace& trace
   return small ? std::optional(Smaller{small->trace, small->runs, small->whole}) : std::nullopt;
 }
 
+traces::Trace with_needed_faults(const Trial& trial, const traces::Trace& trace) {
+  const auto small =
+      commands::make_small(*system_of(trial, ""), trace, commands::search_of("faults", ""));
+  return small ? small->trace : trace;
+}
+
 std::string explain(const Trial& trial, const traces::Trace& trace, std::size_t width,
                     bool colour) {
   constexpr std::size_t kSteps = 12;
@@ -33,7 +57,7 @@ std::string explain(const Trial& trial, const traces::Trace& trace, std::size_t 
                : to_text(commands::explanation_of(run.story, trace.verdict.property, kSteps), width,
                          colour);
   };
-  return system_of(trial, "")->retold(trace, "", tell).value_or("");
+  return retold_with_causes(trial, trace, tell);
 }
 
 std::string page(const Trial& trial, const traces::Trace& trace, const std::string& reproduce) {
@@ -41,7 +65,7 @@ std::string page(const Trial& trial, const traces::Trace& trace, const std::stri
     run.story.recipe.reproduce = reproduce;
     return view::page(run.story);
   };
-  return system_of(trial, "")->retold(trace, "", draw).value_or("");
+  return retold_with_causes(trial, trace, draw);
 }
 
 }  // namespace trial

@@ -26,7 +26,8 @@ inline testing::AssertionResult holds(const Trial& trial, std::uint64_t first, s
     if (!finding.traces.empty()) {
       const traces::Trace trace = traces::trace_from_json(
           faults::parse_json(finding.traces.front(), "trace"), "trace", scenario_reader(trial));
-      failure << "\n" << explain(trial, trace, terminal::paper_width(), false);
+      failure << "\n"
+              << explain(trial, with_needed_faults(trial, trace), terminal::paper_width(), false);
     }
   }
   for (const std::string& missed : swept.missed) {

@@ -36,7 +36,8 @@ struct TrialSystem final : commands::System {
                          .stop_when_violated = how.stop_when_unsafe,
                          .interrupted = how.heeds_interrupts ? terminal::interrupted : nullptr,
                          .turn_at_s = how.turn_at_s,
-                         .future = how.future};
+                         .future = how.future,
+                         .between = how.between};
         return traces::to_text(play(trial, again).trace);
       } catch (const faults::InputError&) {  // it is a trace of other machines
         return std::string();
@@ -55,12 +56,15 @@ struct TrialSystem final : commands::System {
     const auto tell = [&] {
       Played played = play(trial, {.recipe = &trace, .tells = true});
       commands::Retold run{std::move(*played.story),
-                           played.compared.same ? "" : played.compared.text};
+                           played.compared.same ? "" : played.compared.text,
+                           {},
+                           played.trace};
       run.story.recipe.reproduce = commands::quoted(program) + " replay " + commands::quoted(file);
       return write(run);
     };
     return traces::Apart(tell).wait();
   }
+  story::Narration narration() const override { return trial.narration; }
   // Only a run tells which machines there are.
   std::string trace_of_dead(const std::string&, std::uint64_t, const std::string&) const override {
     return {};
@@ -102,7 +106,7 @@ struct TrialSystem final : commands::System {
                        whole ? "enough"
                        : terminal::interrupted()
                            ? "left; it was interrupted before all could be tried"
-                           : "left; the time was over before all could be tried (--explain)");
+                           : "left; the budget ended before all could be tried (--explain)");
   }
   std::optional<std::string> parting(const terminal::TraceFile& a,
                                      const terminal::TraceFile& b) const override {
@@ -121,7 +125,7 @@ std::unique_ptr<commands::System> system_of(const Trial& trial, const std::strin
   system->program = called_as;
   system->scenarios = {trial.name};
   system->reader = scenario_reader(trial);
-  system->shrink_budget = "10s";
+  system->may_fork = trial.may_fork;
   system->is_trial = true;
   return system;
 }
