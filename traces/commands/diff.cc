@@ -1,5 +1,6 @@
 // `diff` compares two traces and finds the first event at which their runs differ.
-#include "traces/commands/system.h"
+#include "traces/commands/rerun.h"
+#include "traces/terminal/interrupt.h"
 #include "traces/text.h"
 
 namespace commands {
@@ -15,14 +16,37 @@ int run_diff(const System& system, const DiffOptions& options) {
   const traces::Trace a = system.read(options.first);
   const traces::Trace b = system.read(options.second);
   const terminal::Difference found = terminal::difference({options.first, a}, {options.second, b});
-  traces::say("{}", found.text);
-  if (!options.no_run) {
-    const auto parted = system.parting({options.first, a}, {options.second, b});
-    if (!parted) {
-      return kInterrupted;
+  if (options.no_run) {
+    traces::say("{}{}", found.text,
+                terminal::row("Not run", "the verdicts are those in the files"));
+    return found.two_runs ? kNonDeterminism : kHolds;
+  }
+  const std::optional<Rerun> new_a = rerun(system, a);
+  const std::optional<Rerun> new_b = rerun(system, b);
+  const auto parted = system.parting({options.first, a}, {options.second, b});
+  if (!parted || terminal::interrupted()) {
+    return kInterrupted;
+  }
+  const auto shown = [](const std::optional<Rerun>& run, traces::Trace trace) {
+    trace.verdict =
+        run ? run->trace.verdict
+            : traces::Verdict{traces::Outcome::aborted, "", "the run died", 0, false, 0, {}};
+    return trace;
+  };
+  traces::say("{}", terminal::verdicts({options.first, shown(new_a, a)},
+                                       {options.second, shown(new_b, b)}));
+  for (const auto& [name, file, run] : {std::tie("A", a, new_a), std::tie("B", b, new_b)}) {
+    if (run && file.verdict.whole && run->trace.verdict != file.verdict) {
+      traces::say(
+          "{}", terminal::row("Out of date", fmt::format("the file {} has another result: {}", name,
+                                                         to_string(file.verdict.outcome))));
     }
-    const std::string text = parted->empty() ? "both are the same, event by event" : *parted;
-    traces::say("{}", terminal::row("Run again", text));
+  }
+  traces::say(
+      "{}{}", found.of_recipes,
+      terminal::row("Run again", parted->empty() ? "both are the same, event by event" : *parted));
+  if (new_a && new_b && !parted->empty()) {
+    traces::say("{}", first_difference(new_a->story, "A", new_b->story, "B"));
   }
   return found.two_runs ? kNonDeterminism : kHolds;
 }
@@ -33,8 +57,8 @@ void add_diff(CLI::App& program, const System& system, Action& action) {
   auto options = std::make_shared<DiffOptions>();
   CLI::App* diff = program.add_subcommand(
       "diff",
-      "Compare the recipes, verdicts and checkpoints of two traces. Then run both again and\n"
-      "print the first event at which they differ. The exit code is 4 if both traces have the\n"
+      "Run two traces again, and print their verdicts, how their recipes and checkpoints differ,\n"
+      "and the first event at which the runs do. The exit code is 4 if both files have the\n"
       "same recipe but different results, otherwise 0");
   diff->add_option("A", options->first, "A trace that this program has written")->required();
   diff->add_option("B", options->second, "The other trace")->required();

@@ -2,21 +2,105 @@
 
 #include <memory>
 
-#include "traces/commands/system.h"
+#include "traces/commands/break_at.h"
+#include "traces/commands/disks.h"
+#include "traces/commands/fault_words.h"
+#include "traces/commands/rerun.h"
 #include "traces/commands/words.h"
+#include "traces/story/json.h"
 #include "traces/terminal/paper.h"
 #include "traces/text.h"
+#include "traces/writer.h"
 
 namespace commands {
 namespace {
 
-std::string recorded(const traces::Verdict& verdict) {
-  std::string text(traces::to_string(verdict.outcome));
-  if (!verdict.message.empty()) {
-    const std::string at = fmt::format(" at {:.3f} s: ", traces::seconds(verdict.at_us));
-    text += (verdict.property.empty() ? "" : " " + verdict.property) + at + verdict.message;
+struct WhatIf {
+  std::string file;
+  std::vector<std::string> without;
+  std::vector<std::string> with;
+  std::string save_as;
+  bool force = false;
+
+  bool changes() const { return !without.empty() || !with.empty(); }
+};
+
+std::string words_of(const WhatIf& what_if) {
+  std::string words;
+  for (const std::string& fault : what_if.without) {
+    words += " --without " + quoted(fault);
   }
-  return text;
+  for (const std::string& fault : what_if.with) {
+    words += " --with " + quoted(fault);
+  }
+  return words;
+}
+
+// Makes `trace` that of the changed run. Returns lines about the change. Null: a run died.
+std::optional<std::string> change(const System& system, const WhatIf& what_if, bool json,
+                                  traces::Trace& trace) {
+  traces::Trace changed = trace;
+  const std::size_t removed = remove_faults(changed, what_if.without, "--without");
+  for (const std::string& fault : what_if.with) {
+    add_fault(system, changed, fault, "--with");
+  }
+  const std::optional<Rerun> before = rerun(system, trace);
+  const std::optional<Rerun> after = what_if.changes() ? rerun(system, changed) : before;
+  if (!after) {
+    return std::nullopt;
+  }
+  trace = after->trace;
+  if (!what_if.changes()) {
+    return "";
+  }
+  const std::string events =
+      before ? first_difference(before->story, "before", after->story, "now") : "";
+  if (json) {
+    const faults::Json line{{"type", "change"},
+                            {"removed", removed},
+                            {"added", what_if.with.size()},
+                            {"before", before ? to_json(before->trace.verdict) : faults::Json()},
+                            {"events", events}};
+    traces::say("{}\n", story::dumped(line));
+  }
+  return note_line("Changed",
+                   fmt::format("faults removed: {}, added: {}", removed, what_if.with.size())) +
+         "\n" + note_line("Before", before ? verdict_text(before->trace.verdict) : "the run died") +
+         "\n" + events + note_line("Now", verdict_text(trace.verdict));
+}
+
+void add_changes(CLI::App& replay, WhatIf& what_if) {
+  replay
+      .add_option(
+          "--without", what_if.without,
+          "Remove a fault: its number in the plan, KIND[:HOST][@SECONDS] for all that\n"
+          "match, or all. Print the verdicts before and now, and the first event that differs")
+      ->allow_extra_args(false)
+      ->excludes("--verify");
+  replay
+      .add_option("--with", what_if.with,
+                  "Add a fault: KIND:HOSTS@SECONDS[+SECONDS][:MEMBER=VALUE]..., such as\n"
+                  "crash:app-1@12.5+3 or partition:app-1@10:peers=bank, or one in JSON")
+      ->allow_extra_args(false)
+      ->excludes("--verify");
+  replay
+      .add_option("--save-trace", what_if.save_as,
+                  "Write the trace of the whole new run to this file")
+      ->excludes("--verify");
+  replay.add_flag("--force", what_if.force, "Replace that file if it exists");
+}
+
+void add_stops(CLI::App& replay, Shown& shown) {
+  replay.add_option("--break", shown.break_at,
+                    "Stop at one event, given by its number or as HOST:NAME[:N], the N-th event\n"
+                    "with this name on HOST (* for any host), or at the first \"violation\" of a\n"
+                    "safety property. Under a debugger, raise SIGTRAP at this event and continue");
+  replay.add_option(
+      "--disks", shown.disks,
+      "Write the disks of all hosts into this new folder, as they are at the event of\n"
+      "--break or else at the end, for instance for sqlite3");
+  replay.add_flag("--json", shown.json,
+                  "Print JSON lines: one per event and per fault, and one at the end");
 }
 
 std::string tape_note(std::size_t given, std::size_t unmatched) {
@@ -46,6 +130,38 @@ int conclude(Replayed replayed, bool verify) {
   return code == kInterrupted && replayed.stopped ? int{kHolds} : code;
 }
 
+std::vector<std::string> stop_notes(const std::string& program, const std::string& file,
+                                    const Shown& shown, const std::string& met, std::size_t disks) {
+  std::vector<std::string> notes;
+  if (!shown.break_at.empty()) {
+    notes.push_back(
+        note_line("Break", met.empty() ? shown.break_at + " never came"
+                                       : fmt::format("{}; under a debugger the program stops "
+                                                     "there: gdb --args {} replay {}{} --break {}",
+                                                     met, quoted(program), quoted(file),
+                                                     shown.changes, quoted(shown.break_at))));
+  }
+  if (!shown.disks.empty()) {
+    notes.push_back(note_line(
+        "Disks", fmt::format("{} host{} in {}", disks, disks == 1 ? "" : "s", shown.disks)));
+  }
+  return notes;
+}
+
+faults::Json end_json(std::int64_t at_us, const traces::Verdict& verdict, std::size_t tape,
+                      std::size_t unmatched, const traces::Comparison* compared) {
+  faults::Json json = {{"type", "end"},
+                       {"at_us", at_us},
+                       {"verdict", traces::to_json(verdict)},
+                       {"tape", tape},
+                       {"tape_unmatched", unmatched}};
+  if (compared != nullptr) {
+    json["same"] = compared->same;
+    json["comparison"] = compared->text;
+  }
+  return json;
+}
+
 void add_shown(CLI::App& command, Shown& shown) {
   command.add_option("--from", shown.from,
                      "Print nothing that happens before this virtual second; default: the start");
@@ -63,20 +179,45 @@ void add_shown(CLI::App& command, Shown& shown) {
 
 CLI::App& add_replay(CLI::App& program, const System& system, Shown& shown, Action& action,
                      std::function<Replayed(const traces::Trace&, const std::string& file)> run) {
-  const auto file = std::make_shared<std::string>();
+  const auto what_if = std::make_shared<WhatIf>();
   CLI::App& replay = *program.add_subcommand(
       "replay",
       "Run a trace again. Print one line per event and per fault, then the report.\n"
       "The exit code is that of the run; with --verify it is 4 if the run differs from the trace");
-  replay.add_option("TRACE", *file, "A trace that this program has written")->required();
+  replay.add_option("TRACE", what_if->file, "A trace that this program has written")->required();
   replay.add_flag("--verify", shown.verify,
                   "Compare the run with the checkpoints and the verdict of the trace, and print\n"
                   "where they begin to differ");
   add_shown(replay, shown);
-  when_chosen(replay, action, [&system, &shown, file, run = std::move(run)] {
-    const traces::Trace trace = system.read(*file);
-    Replayed replayed = run(trace, *file);
-    std::vector<std::string> notes{note_line("Recorded", recorded(trace.verdict))};
+  add_stops(replay, shown);
+  add_changes(replay, *what_if);
+  when_chosen(replay, action, [&system, &shown, what_if, run = std::move(run)] {
+    traces::Trace trace = system.read(what_if->file);
+    const std::string& save_as = what_if->save_as;
+    const Period checked(shown.from, shown.until);
+    if (!shown.break_at.empty()) {
+      parse_break(shown.break_at, "--break");
+    }
+    if (!save_as.empty()) {
+      traces::check_can_save(save_as, what_if->force, "--save-trace");
+    }
+    if (!shown.disks.empty()) {
+      check_folder_for_disks(shown.disks);
+    }
+    std::vector<std::string> notes{note_line("Recorded", verdict_text(trace.verdict))};
+    if (what_if->changes() || !save_as.empty()) {
+      const std::optional<std::string> changed = change(system, *what_if, shown.json, trace);
+      if (!changed) {
+        return not_retold(system, what_if->file);
+      }
+      notes.front() = changed->empty() ? notes.front() : *changed;
+      shown.changes = save_as.empty() ? words_of(*what_if) : "";
+    }
+    if (!save_as.empty()) {
+      traces::save(trace, save_as, what_if->force, "--save-trace");
+      notes.push_back(note_line("Trace", save_as));
+    }
+    Replayed replayed = run(trace, save_as.empty() ? what_if->file : save_as);
     if (!trace.note.empty()) {
       notes.insert(notes.begin(), note_line("Note", trace.note));
     }

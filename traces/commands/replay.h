@@ -22,9 +22,14 @@ struct Shown {
   std::string until = {};
   std::string follow = {};  // only lines with this text; empty: all
   std::string color = "auto";
-  bool quiet = false;   // no lines at all
-  bool live = false;    // what machines tell also goes to standard error at once
-  bool verify = false;  // a run that differs from its trace has the exit code 4
+  bool quiet = false;         // no lines at all
+  bool live = false;          // what machines tell also goes to standard error at once
+  bool verify = false;        // a run that differs from its trace has the exit code 4
+  std::string break_at = {};  // see break_at.h; empty: nowhere
+  std::string disks = {};     // the folder for the hosts' files; empty: none
+  bool json = false;
+  // The options that have changed the trace, for a command line. Empty: a file has this very run.
+  std::string changes = {};
 };
 
 // A run whose events have been printed.
@@ -44,7 +49,15 @@ std::string note_line(const char* label, const std::string& text);
 // Prints the report, and returns the exit code.
 int conclude(Replayed replayed, bool verify);
 
-// The options for all of `shown` but `live` and `verify`.
+// The notes for --break and --disks. `met`: Break::met(). `disks`: how many were written.
+std::vector<std::string> stop_notes(const std::string& program, const std::string& file,
+                                    const Shown& shown, const std::string& met, std::size_t disks);
+
+// The last line of --json. `compared` may be null.
+faults::Json end_json(std::int64_t at_us, const traces::Verdict& verdict, std::size_t tape,
+                      std::size_t unmatched, const traces::Comparison* compared);
+
+// The options for `from`, `until`, `follow`, `color` and `quiet`.
 void add_shown(CLI::App& command, Shown& shown);
 
 // Returns the command, for the system's further options. Ownership: `system` and `shown` outlive

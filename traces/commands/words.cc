@@ -12,6 +12,8 @@ namespace {
 
 using input::parse_number;
 
+}  // namespace
+
 simnet::Time virtual_time(const std::string& text, const std::string& option) {
   constexpr double kMost_s = 1e6;
   double seconds = -1;
@@ -25,8 +27,6 @@ simnet::Time virtual_time(const std::string& text, const std::string& option) {
   return simnet::Time(
       std::chrono::duration_cast<simnet::Duration>(std::chrono::duration<double>(seconds)));
 }
-
-}  // namespace
 
 double budget_s(const std::string& text, const std::string& option) {
   return text == "0" ? 0 : static_cast<double>(fuzz::parse_duration(text, option)) / 1e6;

@@ -35,6 +35,9 @@ using input::natural;
 // `option`.
 double budget_s(const std::string& text, const std::string& option);
 
+// A decimal number of seconds. Errors: faults::InputError naming `option`.
+simnet::Time virtual_time(const std::string& text, const std::string& option);
+
 // The virtual time between --from and --until.
 struct Period {
   // An empty text is the start, or the end. Errors: faults::InputError.

@@ -7,7 +7,7 @@
 #include "faults/nearest.h"
 #include "traces/lottery/breakpoint.h"
 #include "traces/cli/command.h"
-#include "traces/lottery/disks.h"
+#include "traces/commands/disks.h"
 #include "traces/lottery/event_log.h"
 #include "traces/lottery/exit_code.h"
 #include "traces/lottery/bugs/planted.h"
@@ -29,9 +29,6 @@ namespace {
 
 struct ReplayOptions : commands::Shown {
   std::string file;
-  std::string break_at;
-  std::string disks;
-  bool json = false;
 };
 
 struct Replayed : Played {
@@ -55,14 +52,15 @@ EventLogOptions log_options(const ReplayOptions& options) {
 }
 
 Replayed run_recipe(const RunOptions& run, const EventLogOptions& what,
-                    const ReplayOptions& options, const std::optional<BreakAt>& break_at) {
+                    const ReplayOptions& options,
+                    const std::optional<commands::BreakAt>& break_at) {
   EventLog log(what);
   properties::Watcher* const listener = options.quiet ? nullptr : &log;
   Replayed result;
   std::optional<Breakpoint> breakpoint;
   const auto keep_disks = [&](properties::Universe& universe) {
     if (result.disks == 0 && !options.disks.empty()) {
-      result.disks = write_disks(universe.hosts(), options.disks);
+      result.disks = commands::write_disks(universe.hosts(), options.disks);
     }
   };
   Playing how;
@@ -92,15 +90,6 @@ Replayed run_recipe(const RunOptions& run, const EventLogOptions& what,
   return result;
 }
 
-std::string break_note(const std::string& program, const ReplayOptions& options,
-                       const Replayed& replayed) {
-  if (replayed.met.empty()) {
-    return options.break_at + " never came";
-  }
-  return replayed.met + "; under a debugger the program stops there: gdb --args " +
-         program + " replay " + options.file + " --break " + options.break_at;
-}
-
 // What the followed host waits for at the event of --break, or else all hosts.
 std::string waits_note(const ReplayOptions& options, const Replayed& replayed) {
   constexpr std::size_t kMost = 40;
@@ -111,32 +100,16 @@ std::string waits_note(const ReplayOptions& options, const Replayed& replayed) {
                     follows_host ? std::set{options.follow} : std::set<std::string>(), kMost);
 }
 
-void print_end_json(const RunOptions& run, const Replayed& replayed,
-                    const traces::Comparison* compared) {
-  faults::Json json = {{"type", "end"},
-                       {"at_us", traces::microseconds(replayed.report.end)},
-                       {"verdict", traces::to_json(verdict_of(replayed.report))},
-                       {"tape", run.tape.size()},
-                       {"tape_unmatched", replayed.unmatched}};
-  if (compared != nullptr) {
-    json["same"] = compared->same;
-    json["comparison"] = compared->text;
-  }
-  print_line(json);
-}
-
 commands::Replayed replay(const commands::System& system, const ReplayOptions& options,
                           const traces::Trace& trace) {
   const EventLogOptions what = log_options(options);
-  std::optional<BreakAt> break_at;
+  std::optional<commands::BreakAt> break_at;
   if (!options.break_at.empty()) {
-    break_at = parse_break(options.break_at);
-  }
-  if (!options.disks.empty()) {
-    check_folder_for_disks(options.disks);
+    break_at = commands::parse_break(options.break_at, "--break");
   }
   RunOptions run = recipe_of(trace, options.file, system.program);
   run.json = options.json;
+  run.trace_changes = options.changes;
   if (!options.json) {
     print_header(run);
   }
@@ -148,24 +121,23 @@ commands::Replayed replay(const commands::System& system, const ReplayOptions& o
   }
   commands::Replayed result{outcome_of(replayed.report.verdict), compare(trace, replayed.report),
                             {}, {}, replayed.stopped, replayed.unmatched};
-  const auto note = [&](const char* label, const std::string& text) {
-    result.notes.push_back(commands::note_line(label, text));
-  };
-  if (const std::string command = demo_of(trace); !command.empty()) {
-    note("See it fail", command + "   (in a checkout; this program is without the bug)");
-  }
-  if (!options.break_at.empty()) {
-    note("Break", break_note(system.program, options, replayed));
-  }
+  result.notes = commands::stop_notes(system.program, options.file, options, replayed.met,
+                                      replayed.disks);
   if (!options.disks.empty()) {
-    note("Disks", std::to_string(replayed.disks) + " hosts in " + options.disks +
-                      ", for instance: sqlite3 " + options.disks + "/ledger-1/books.db");
+    result.notes.back() +=
+        input::harmless(", for instance: sqlite3 " + options.disks + "/ledger-1/books.db");
+  }
+  if (const std::string command = demo_of(trace); !command.empty()) {
+    const std::string text = command + "   (in a checkout; this program is without the bug)";
+    result.notes.insert(result.notes.begin(), commands::note_line("See it fail", text));
   }
   traces::Comparison compared = result.compared;
   compared.text += compared.same ? "" : origin_of(trace);
   result.report = [=, &system, wall_s = clock.elapsed_s()](const std::vector<std::string>& notes) {
     if (options.json) {
-      print_end_json(run, replayed, options.verify ? &compared : nullptr);
+      print_line(commands::end_json(traces::microseconds(replayed.report.end),
+                                    verdict_of(replayed.report), run.tape.size(),
+                                    replayed.unmatched, options.verify ? &compared : nullptr));
       return;
     }
     RunFigures figures;
@@ -178,7 +150,8 @@ commands::Replayed replay(const commands::System& system, const ReplayOptions& o
     }
     if (!replayed.stopped && replayed.report.whole &&
         replayed.report.verdict != properties::Verdict::holds) {
-      traces::say("\n{}", explained(system, options.file));
+      const traces::Trace made = trace_of(run.recipe(run.seed), replayed.report);
+      traces::say("\n{}", explained(system, made, options.changes.empty() ? options.file : ""));
     }
   };
   return result;
@@ -198,18 +171,6 @@ void add_replay(CLI::App& program, const commands::System& system, Action& actio
       "next whole second; default: the end");
   replay->get_option("--follow")->description(
       "Print only what concerns this host, purchase, user or key");
-  replay->add_option(
-      "--break", options->break_at,
-      "Stop at one event, given by its number or as HOST:NAME[:N], the N-th event\n"
-      "with this name on HOST (* for any host), or at the first \"violation\" of a\n"
-      "safety property. Print what every coroutine waits for. Under a debugger, raise\n"
-      "SIGTRAP at this event and continue");
-  replay->add_option(
-      "--disks", options->disks,
-      "Write the disks of all hosts into this new folder, as they are at the event of\n"
-      "--break or else at the end, for instance for sqlite3");
-  replay->add_flag("--json", options->json,
-                   "Print JSON lines: one per event and per fault, and one at the end");
 }
 
 }  // namespace cli

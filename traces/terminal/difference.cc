@@ -28,19 +28,24 @@ std::string row(const char* name, std::string text) {
   return fmt::format("{:15}{}\n", name, text);
 }
 
+std::string verdicts(const TraceFile& a, const TraceFile& b) {
+  return row("A", described(a)) + row("B", described(b));
+}
+
 Difference difference(const TraceFile& a, const TraceFile& b) {
   const traces::Verdict& verdict = b.trace.verdict;
   const std::vector<std::string> recipes = traces::recipe_difference(a.trace, b.trace);
   Difference found;
-  found.text = row("A", described(a)) + row("B", described(b)) +
-               row("Recipe", recipes.empty() ? "the same" : "- only in A, + only in B, A | B");
+  found.of_recipes =
+      row("Recipe", recipes.empty() ? "the same" : "- only in A, + only in B, A | B");
   for (const std::string& line : recipes) {
-    found.text += row("", line);
+    found.of_recipes += row("", line);
   }
   const auto compared = traces::compare(
       a.trace, {verdict, b.trace.checkpoints,
                 simnet::Time(std::chrono::microseconds(verdict.at_us)), verdict.whole});
-  found.text += row("Checkpoints", compared.text);
+  found.of_recipes += row("Checkpoints", compared.text);
+  found.text = verdicts(a, b) + found.of_recipes;
   found.two_runs =
       recipes.empty() && a.trace.verdict.whole && verdict.whole && a.trace.verdict != verdict;
   return found;

@@ -16,9 +16,13 @@ struct TraceFile {
 };
 
 struct Difference {
-  std::string text;       // both traces, and where recipes and checkpoints differ
-  bool two_runs = false;  // one recipe had two results, so a run is not deterministic
+  std::string text;             // both traces, and where recipes and checkpoints differ
+  bool two_runs = false;        // one recipe had two results, so a run is not deterministic
+  std::string of_recipes = {};  // the end of `text`, without verdicts()
 };
+
+// Who made the traces, and their verdicts.
+std::string verdicts(const TraceFile& a, const TraceFile& b);
 
 Difference difference(const TraceFile& a, const TraceFile& b);
 

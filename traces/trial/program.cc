@@ -8,17 +8,14 @@
 
 #include "traces/commands/explain.h"
 #include "traces/commands/words.h"
-#include "traces/story/in_order.h"
-#include "traces/story/words.h"
-#include "traces/terminal/colour.h"
 #include "traces/terminal/exit_code.h"
 #include "traces/terminal/interrupt.h"
 #include "traces/terminal/paper.h"
 #include "traces/terminal/progress.h"
-#include "traces/terminal/telling.h"
 #include "traces/text.h"
 #include "traces/trial/findings.h"
 #include "traces/trial/play.h"
+#include "traces/trial/print_run.h"
 #include "traces/trial/sweep.h"
 #include "traces/trial/trial_system.h"
 #include "traces/writer.h"
@@ -35,7 +32,7 @@ struct Options {
   std::string seeds;
   Shown shown;
   std::string findings = "findings";  // the folder for traces
-  std::string budget = "10s";         // for making a failure smaller; "0": it stays as it is
+  std::string budget = "auto";        // for making a failure smaller; "0": it stays as it is
   SweepOptions sweep;
 };
 
@@ -59,8 +56,8 @@ void check_findings(const std::string& folder) {
 
 int sweep(const Trial& trial, const commands::System& system, const Options& options) {
   const commands::SeedRange seeds = commands::parse_range(options.seeds, "--seeds");
-  const commands::Search search{commands::budget_s(options.budget, "--explain"),
-                                options.sweep.jobs};
+  const commands::Search search =
+      commands::search_of(options.budget, "--explain", options.sweep.jobs);
   check_findings(options.findings);
   terminal::ProgressLine line(false);
   SweepOptions how = options.sweep;
@@ -110,46 +107,10 @@ int run(const Trial& trial, const commands::System& system, const Options& optio
              : sweep(trial, system, options);
 }
 
-commands::Replayed play_and_print(const Trial& trial, Play how, const Shown& shown) {
-  const commands::Period period(shown.from, shown.until);
-  terminal::Telling telling(terminal::paper_width(), terminal::wants_colour(shown.color));
-  how.tells = true;
-  if (shown.live) {
-    how.on_told = [](const std::string& host, const Told& told) {
-      traces::say(stderr, "{:9.3f} s  {}  {}\n", traces::seconds(told.at), host,
-                  terminal::harmless(told.what));
-    };
-  }
-  how.interrupted = terminal::interrupted;
-  const Played played = play(trial, how);
-  const story::Story& story = *played.story;
-  story::Words words(story);
-  std::vector<story::Line> lines = all_lines(story, words);
-  for (const story::Violation& violation : story.violations) {
-    lines.push_back({violation.at_us, "VIOLATED", violation.property + ": " + violation.what, ""});
-  }
-  story::in_order(lines, &story::Line::at_us);
-  for (const story::Line& line : lines) {
-    const simnet::Time at{std::chrono::microseconds(line.at_us)};
-    if (!shown.quiet && at >= period.from && at <= period.until &&
-        (line.who + " " + line.what).find(shown.follow) != std::string::npos) {
-      telling.step(line);
-    }
-  }
-  traces::say("{}", telling.take());
-  const traces::Verdict& verdict = played.trace.verdict;
-  return {verdict.outcome, played.compared, [verdict](const std::vector<std::string>& notes) {
-            traces::say("\nDigest         {}\nVerdict        {}\n{}{}", traces::hex(verdict.digest),
-                        verdict.outcome == traces::Outcome::holds ? "HOLDS" : "DOES NOT HOLD",
-                        fmt::join(notes, "\n"), notes.empty() ? "" : "\n");
-          },
-          {}, false, played.unmatched};
-}
-
 }  // namespace
 
 int show(const Trial& trial, Play how, const Shown& shown) {
-  return commands::conclude(play_and_print(trial, std::move(how), shown), shown.verify);
+  return commands::conclude(play_and_print(trial, std::move(how), shown, "", ""), shown.verify);
 }
 
 int run_program(int count, char** arguments, const Trial& trial) {
@@ -178,7 +139,9 @@ int run_program(int count, char** arguments, const Trial& trial) {
   run_command->add_option("--findings", options.findings, "The folder for traces of failures")
       ->capture_default_str();
   run_command
-      ->add_option("--explain,--budget", options.budget, "How long to shrink a failure")
+      ->add_option("--explain,--budget", options.budget,
+                   std::string("How much to shrink a failure; 0: not at all.") +
+                       commands::kBudgetForms)
       ->capture_default_str();
   run_command
       ->add_option("--jobs", options.sweep.jobs,
@@ -187,7 +150,7 @@ int run_program(int count, char** arguments, const Trial& trial) {
   commands::add_shown(*run_command, options.shown);
   const auto replay = [&](const traces::Trace& trace, const std::string& file) {
     try {
-      return play_and_print(trial, {.recipe = &trace}, options.shown);
+      return play_and_print(trial, {.recipe = &trace}, options.shown, system->program, file);
     } catch (const faults::InputError& error) {
       throw faults::InputError(file + ": " + error.what());
     }
@@ -199,8 +162,8 @@ int run_program(int count, char** arguments, const Trial& trial) {
   }
   commands::add_explain(program, *system, action);
   for (const auto add :
-       {commands::add_shrink, commands::add_view, commands::add_export, commands::add_diff,
-        commands::add_fuzz, commands::add_report, commands::add_campaign}) {
+       {commands::add_shrink, commands::add_debug, commands::add_view, commands::add_export,
+        commands::add_diff, commands::add_fuzz, commands::add_report, commands::add_campaign}) {
     add(program, *system, action);
   }
   return commands::run_chosen(program, *system, action, count, arguments);

@@ -17,7 +17,7 @@
 #include "traces/lottery/exit_code.h"
 #include "traces/lottery/bugs/generated_bug.h"
 #include "traces/lottery/run_options.h"
-#include "traces/cli/temporary_folder.h"
+#include "traces/commands/temporary_folder.h"
 #include "traces/terminal/interrupt.h"
 #include "traces/terminal/progress.h"
 #include "traces/terminal/this_program.h"
@@ -98,7 +98,7 @@ faults::Json sweep(const BugsOptions& options, const Bug& bug, SeedRange seeds) 
 // Runs every seed twice, for bugs that no property sees. Adds the members to the summary that the
 // summary of a sweep has.
 faults::Json campaign(const BugsOptions& options, const Bug& bug, SeedRange seeds) {
-  const TemporaryFolder<> folder;
+  const commands::TemporaryFolder<> folder;
   faults::Json summary =
       report_of(words(options, bug, "fuzz",
                       {"--seed-base", std::to_string(seeds.first), "--runs",
@@ -171,7 +171,7 @@ bool is_explained(const BugsOptions& options, const Bug& bug, std::uint64_t seed
   if (code_of(bug)) {
     return false;
   }
-  const TemporaryFolder<> folder;
+  const commands::TemporaryFolder<> folder;
   const std::string trace = folder.path() + "/trace.json";
   traces::output_of(
       words(options, bug, "run",

@@ -10,7 +10,7 @@
 #include "faults/input.h"
 #include "system/rpc/parse.h"
 #include "traces/apart.h"
-#include "traces/cli/temporary_folder.h"
+#include "traces/commands/temporary_folder.h"
 #include "traces/terminal/interrupt.h"
 #include "traces/terminal/progress.h"
 
@@ -23,7 +23,7 @@ constexpr int kGeneratedLimit_s = 45;
 
 // The digests of all seeds of a sweep; empty when something failed.
 std::string digests_of(const std::string& program, const BugsOptions& options, const Bug& bug,
-                       const TemporaryFolder<>& folder, int limit_s,
+                       const commands::TemporaryFolder<>& folder, int limit_s,
                        std::optional<std::string>& output) {
   const std::string file = folder.path() + "/digests";
   output =
@@ -45,7 +45,7 @@ const OriginalSweep& original_sweep(const BugsOptions& options, const Bug& bug) 
   OriginalSweep& sweep = known[scenario_of(options, bug) + " " + seeds_of(options, bug)];
   if (sweep.digests.empty()) {
     const terminal::ProgressLine clock(true);
-    const TemporaryFolder<> folder;
+    const commands::TemporaryFolder<> folder;
     std::optional<std::string> output;
     sweep.digests = digests_of("/proc/self/exe", options, bug, folder, 0, output);
     sweep.took_s = static_cast<int>(clock.elapsed_s());
@@ -81,7 +81,7 @@ std::optional<TriedBug> try_generated(const BugsOptions& options, const Bug& bug
   }
   const OriginalSweep& original = original_sweep(options, bug);
   const terminal::ProgressLine clock(true);
-  const TemporaryFolder<> folder;
+  const commands::TemporaryFolder<> folder;
   std::optional<std::string> output;
   const std::string digests = digests_of(program, options, bug, folder,
                                          std::max(kGeneratedLimit_s, 5 * original.took_s), output);

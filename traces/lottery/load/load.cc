@@ -14,7 +14,7 @@
 #include "traces/lottery/exit_code.h"
 #include "traces/lottery/load/answers.h"
 #include "traces/lottery/load/twin.h"
-#include "traces/cli/temporary_folder.h"
+#include "traces/commands/temporary_folder.h"
 #include "traces/fuzz/duration.h"
 #include "traces/terminal/progress.h"
 #include "traces/text.h"
@@ -77,7 +77,7 @@ int run(const LoadChoice& choice) {
   const double lasts_s = std::chrono::duration<double>(lasts).count();
   EventRecord record("--record", choice.record, true);
   // What the browsers store stays in memory if possible, because real users bring their own disks.
-  const TemporaryFolder<faults::InputError> folder(
+  const commands::TemporaryFolder<faults::InputError> folder(
       fs::exists("/dev/shm") ? "/dev/shm" : fs::temp_directory_path());
   Answers answers;
   Pace pace;

@@ -6,7 +6,7 @@
 #include <stdexcept>
 #include <string>
 
-namespace cli {
+namespace commands {
 
 // `Error` is thrown if the folder cannot be made, and so decides the exit code.
 template <class Error = std::runtime_error>
@@ -31,4 +31,4 @@ class TemporaryFolder {
   std::string path_;
 };
 
-}  // namespace cli
+}  // namespace commands

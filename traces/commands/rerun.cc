@@ -1,0 +1,109 @@
+#include "traces/commands/rerun.h"
+
+#include <algorithm>
+#include <tuple>
+
+#include "traces/story/json.h"
+#include "traces/story/words.h"
+#include "traces/terminal/difference.h"
+#include "traces/text.h"
+#include "traces/writer.h"
+
+namespace commands {
+namespace {
+
+// The members that cross from one process to the other.
+auto members(story::Host& it) { return std::tie(it.name, it.role, it.region); }
+auto members(story::Event& it) { return std::tie(it.at_us, it.host, it.name, it.fields, it.place); }
+auto members(story::Message& it) {
+  return std::tie(it.from, it.to, it.sent_us, it.arrived_us, it.fate, it.resent, it.kind, it.label,
+                  it.answers);
+}
+auto members(story::Span& it) {
+  return std::tie(it.from_us, it.until_us, it.family, it.kind, it.hosts, it.detail, it.place,
+                  it.number);
+}
+auto members(story::Violation& it) { return std::tie(it.at_us, it.property, it.what, it.label); }
+
+auto lists_of(story::Story& it) {
+  return std::tie(it.hosts, it.events, it.messages, it.spans, it.violations);
+}
+
+std::string packed(Retold& retold) {
+  faults::Json json =
+      faults::Json::array({traces::to_json(retold.trace), retold.warning, retold.story.end_us});
+  const auto add = [&](auto& things) {
+    faults::Json& list = json.emplace_back(faults::Json::array());
+    for (auto& thing : things) {
+      list.emplace_back(members(thing));
+    }
+  };
+  std::apply([&](auto&... lists) { (add(lists), ...); }, lists_of(retold.story));
+  return story::dumped(json);
+}
+
+Rerun unpacked(const System& system, const faults::Json& json) {
+  Rerun run{traces::trace_from_json(json.at(0), "trace", system.reader), {}, json.at(1)};
+  run.story.end_us = json.at(2);
+  std::size_t next = 3;
+  const auto take = [&](auto& things) {
+    for (const faults::Json& row : json.at(next++)) {
+      std::size_t column = 0;
+      std::apply([&](auto&... each) { (row.at(column++).get_to(each), ...); },
+                 members(things.emplace_back()));
+    }
+  };
+  std::apply([&](auto&... lists) { (take(lists), ...); }, lists_of(run.story));
+  run.story.narration = system.narration();
+  return run;
+}
+
+}  // namespace
+
+std::optional<Rerun> rerun(const System& system, const traces::Trace& trace) {
+  const std::string text =
+      traces::Apart([&] { return system.retold(trace, "trace", packed).value_or(""); })
+          .wait()
+          .value_or("");
+  if (text.empty()) {
+    return std::nullopt;
+  }
+  Rerun run = unpacked(system, faults::Json::parse(text));
+  run.trace.note = trace.note;
+  return run;
+}
+
+std::string verdict_text(const traces::Verdict& verdict) {
+  std::string text(traces::to_string(verdict.outcome));
+  if (!verdict.message.empty()) {
+    const std::string at = fmt::format(" at {:.3f} s: ", traces::seconds(verdict.at_us));
+    text += (verdict.property.empty() ? "" : " " + verdict.property) + at + verdict.message;
+  }
+  return text;
+}
+
+std::string first_difference(const story::Story& a, const char* name_of_a, const story::Story& b,
+                             const char* name_of_b) {
+  const auto same = [&](const story::Event& x, const story::Event& y) {
+    return x.at_us == y.at_us && a.hosts[x.host].name == b.hosts[y.host].name && x.name == y.name &&
+           x.fields == y.fields;
+  };
+  const auto [in_a, in_b] = std::ranges::mismatch(a.events, b.events, same);
+  if (in_a == a.events.end() && in_b == b.events.end()) {
+    return terminal::row("Events", fmt::format("all {} are the same", a.events.size()));
+  }
+  const auto index = static_cast<std::size_t>(in_a - a.events.begin());
+  const auto told = [&](const story::Story& story, const char* name) {
+    if (index == story.events.size()) {
+      return terminal::row("", fmt::format("{}: the run has no more", name));
+    }
+    const story::Line line = story::Words(story).line({story::Step::Of::event, index});
+    return terminal::row(
+        "", input::harmless(fmt::format("{}: {:.6f} s  {} {}", name, traces::seconds(line.at_us),
+                                        line.who, story::shortened(line.what, 200))));
+  };
+  return terminal::row("Events", fmt::format("the first that differs is number {}", index + 1)) +
+         told(a, name_of_a) + told(b, name_of_b);
+}
+
+}  // namespace commands

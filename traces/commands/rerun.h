@@ -1,0 +1,28 @@
+// A new run of a trace, made in another process, and how two such runs differ.
+#pragma once
+
+#include <optional>
+#include <string>
+
+#include "traces/commands/system.h"
+
+namespace commands {
+
+struct Rerun {
+  traces::Trace trace;  // with the verdict of this run
+  story::Story story;   // only hosts, events, messages, spans, violations and the narration
+  std::string warning;  // Retold::warning
+};
+
+// Null: the run died or was interrupted, or the trace is not for this program.
+std::optional<Rerun> rerun(const System& system, const traces::Trace& trace);
+
+// Such as "holds" or "safety_violated S3 at 12.346 s: ...".
+std::string verdict_text(const traces::Verdict& verdict);
+
+// Three lines: the first event that the two runs do not share, and what it is in each. One line if
+// there is none.
+std::string first_difference(const story::Story& a, const char* name_of_a, const story::Story& b,
+                             const char* name_of_b);
+
+}  // namespace commands

@@ -1,0 +1,160 @@
+#include "traces/trial/print_run.h"
+
+#include "traces/commands/break_at.h"
+#include "traces/commands/disks.h"
+#include "traces/commands/explanation.h"
+#include "traces/commands/words.h"
+#include "traces/story/in_order.h"
+#include "traces/story/json.h"
+#include "traces/story/steps.h"
+#include "traces/terminal/colour.h"
+#include "traces/terminal/interrupt.h"
+#include "traces/terminal/paper.h"
+#include "traces/terminal/telling.h"
+#include "traces/text.h"
+
+namespace trial {
+namespace {
+
+// Carries out --break and --disks.
+class Stopper {
+ public:
+  explicit Stopper(const commands::Shown& shown) : shown_(shown) {
+    if (!shown.break_at.empty()) {
+      break_.emplace(commands::parse_break(shown.break_at, "--break"));
+    }
+  }
+
+  void on_event(simnet::Time at, const std::string& host, std::string_view name) {
+    if (break_ && break_->is_event(at, host, name)) {
+      meet(at);
+    }
+  }
+  void on_violation(simnet::Time at) {
+    if (break_ && break_->is_violation(at)) {
+      meet(at);
+    }
+  }
+  void between(const traces::LiveRun& run, simnet::Time next) {
+    if (!shown_.disks.empty() && !disks_ && (!met().empty() || next == simnet::Time::max())) {
+      disks_ = commands::write_disks(run.world.hosts(), shown_.disks);
+    }
+  }
+
+  std::string met() const { return break_ ? break_->met() : ""; }
+  const std::optional<simnet::Time>& stopped_at() const { return stopped_at_; }
+  std::size_t disks() const { return disks_.value_or(0); }
+
+ private:
+  void meet(simnet::Time at) { stopped_at_ = break_->trap() ? std::optional(at) : std::nullopt; }
+
+  const commands::Shown& shown_;
+  std::optional<commands::Break> break_;
+  std::optional<simnet::Time> stopped_at_;
+  std::optional<std::size_t> disks_;
+};
+
+struct Printed {
+  story::Time_us at_us = 0;
+  story::Line line;
+  faults::Json json;  // null: --json has no such line
+  bool has_text = true;
+};
+
+std::vector<Printed> lines_of(const story::Story& story) {
+  story::Words words(story);
+  std::vector<Printed> lines;
+  for (const story::Step& step : commands::all_steps(story)) {
+    const story::Line line = words.line(step);
+    lines.push_back({line.at_us, line, {}});
+    if (step.of == story::Step::Of::event) {
+      const story::Event& event = story.events[step.index];
+      lines.back().json = {{"type", "event"},
+                           {"at_us", event.at_us},
+                           {"host", line.who},
+                           {"name", event.name},
+                           {"fields", faults::Json::parse(event.fields)}};
+    } else if (const story::Span& span = story.spans[step.index]; span.family == "fault") {
+      faults::Json json{{"type", "fault"},
+                        {"at_us", span.from_us},
+                        {"strikes", true},
+                        {"fault", faults::Json::parse(span.detail)}};
+      json["fault"]["at_ms"] = span.from_us / 1000;
+      lines.back().json = json;
+      if (json["fault"].contains("for_ms")) {
+        json.update({{"at_us", span.until_us}, {"strikes", false}});
+        lines.push_back({span.until_us, line, json, false});
+      }
+    }
+  }
+  for (const story::Violation& it : story.violations) {
+    lines.push_back({it.at_us, {it.at_us, "VIOLATED", it.property + ": " + it.what, ""}, {}});
+  }
+  story::in_order(lines, &Printed::at_us);
+  return lines;
+}
+
+void print_lines(const story::Story& story, const commands::Shown& shown, commands::Period period) {
+  terminal::Telling telling(terminal::paper_width(), terminal::wants_colour(shown.color));
+  for (const Printed& it : lines_of(story)) {
+    const simnet::Time at{std::chrono::microseconds(it.at_us)};
+    if (at < period.from || at > period.until ||
+        (it.line.who + " " + it.line.what).find(shown.follow) == std::string::npos) {
+      continue;
+    }
+    if (shown.json) {
+      telling.add(it.json.is_null() ? "" : story::dumped(it.json) + "\n");
+    } else if (it.has_text) {
+      telling.step(it.line);
+    }
+  }
+  traces::say("{}", telling.take());
+}
+
+}  // namespace
+
+commands::Replayed play_and_print(const Trial& trial, Play how, const commands::Shown& shown,
+                                  const std::string& program, const std::string& file) {
+  commands::Period period(shown.from, shown.until);
+  terminal::wants_colour(shown.color);  // refuses a wrong word before the run
+  Stopper stopper(shown);
+  how.tells = true;
+  if (shown.live) {
+    how.on_told = [](const std::string& host, const Told& told) {
+      traces::say(stderr, "{:9.3f} s  {}  {}\n", traces::seconds(told.at), host,
+                  terminal::harmless(told.what));
+    };
+  }
+  how.on_event = std::bind_front(&Stopper::on_event, &stopper);
+  how.on_violation = std::bind_front(&Stopper::on_violation, &stopper);
+  how.between = std::bind_front(&Stopper::between, &stopper);
+  how.interrupted = [&] { return terminal::interrupted() || stopper.stopped_at(); };
+  const Played played = play(trial, how);
+  period.until = std::min(period.until, stopper.stopped_at().value_or(period.until));
+  if (!shown.quiet) {
+    print_lines(*played.story, shown, period);
+  }
+  const traces::Verdict& verdict = played.trace.verdict;
+  const faults::Json end =
+      commands::end_json(played.story->end_us, verdict, played.trace.tape.size(), played.unmatched,
+                         shown.verify ? &played.compared : nullptr);
+  const bool is_stopped = stopper.stopped_at().has_value();
+  const auto report = [=, json = shown.json](const std::vector<std::string>& notes) {
+    if (json) {
+      traces::say("{}\n", story::dumped(end));
+      return;
+    }
+    const bool is_open = is_stopped && verdict.outcome == traces::Outcome::interrupted;
+    traces::say("\nDigest         {}\nVerdict        {}\n{}{}", traces::hex(verdict.digest),
+                verdict.outcome == traces::Outcome::holds ? "HOLDS"
+                : is_open                                 ? "STOPPED, and it held so far"
+                                                          : "DOES NOT HOLD",
+                fmt::join(notes, "\n"), notes.empty() ? "" : "\n");
+  };
+  return {
+      verdict.outcome, played.compared,
+      report,          commands::stop_notes(program, file, shown, stopper.met(), stopper.disks()),
+      is_stopped,      played.unmatched};
+}
+
+}  // namespace trial
