@@ -133,7 +133,8 @@ drawproof_library(story      traces/story    INTO tools DEPS traces script)
 drawproof_library(terminal   traces/terminal INTO tools DEPS story fuzz)
 drawproof_library(exports    traces/exports  INTO tools DEPS story)
 drawproof_library(view       traces/view     INTO tools DEPS story ZLIB::ZLIB OpenSSL::Crypto)
-drawproof_library(commands   traces/commands INTO tools DEPS fuzz terminal view exports CLI11::CLI11)
+drawproof_library(commands   traces/commands INTO tools ROOMS debug
+  DEPS fuzz terminal view exports CLI11::CLI11 ${CMAKE_DL_LIBS})
 drawproof_add_library(cli STATIC)  # traces/cli/cli.cmake has the rest
 drawproof_library(serve_commands system/serve/commands INTO cli DEPS serve CLI11::CLI11)
 drawproof_library(witness    traces/lottery/witness  INTO cli DEPS story properties)

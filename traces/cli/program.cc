@@ -55,6 +55,7 @@ int cli::run_program(int argc, char** argv) {
   cli::add_replay(program, *lottery, action);
   commands::add_explain(program, *lottery, action);
   commands::add_shrink(program, *lottery, action);
+  commands::add_debug(program, *lottery, action);
   commands::add_view(program, *lottery, action);
   commands::add_export(program, *lottery, action);
   commands::add_diff(program, *lottery, action);
