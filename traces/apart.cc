@@ -1,6 +1,7 @@
 #include "traces/apart.h"
 
 #include <fcntl.h>
+#include <poll.h>
 #include <sys/prctl.h>
 #include <sys/resource.h>
 #include <sys/time.h>
@@ -9,6 +10,7 @@
 
 #include <algorithm>
 #include <cerrno>
+#include <chrono>
 #include <csignal>
 #include <cstdio>
 #include <cstdlib>
@@ -16,21 +18,59 @@
 #include <utility>
 
 #include "faults/input.h"
+#include "traces/hang_watch.h"
 
 namespace traces {
 namespace {
 
-std::string read_all(int from) {
+constexpr int kWatchEvery_ms = 50;
+
+std::int64_t watch_clock_us() {
+  return std::chrono::steady_clock::now().time_since_epoch() / std::chrono::microseconds(1);
+}
+
+// Leaves the status for end_of().
+bool has_exited(const Child& child) {
+  siginfo_t info{};
+  return waitid(P_PID, static_cast<id_t>(child.pid), &info, WEXITED | WNOHANG | WNOWAIT) != 0 ||
+         info.si_pid != 0;
+}
+
+// All that the child writes. Null: it hung, and was killed. `limit_s`: 0 is no limit.
+std::optional<std::string> read_all(const Child& child, unsigned limit_s) {
+  HangWatch watch(child.pid, std::int64_t{limit_s} * 1'000'000, watch_clock_us());
+  const auto killed = [&] {
+    const bool hangs = limit_s != 0 && watch.hangs(watch_clock_us());
+    if (hangs) {
+      kill_family(child.pid);
+    }
+    return hangs;
+  };
   std::string text;
   char buffer[1 << 16];
   for (;;) {
-    const ssize_t got = read(from, buffer, sizeof buffer);
-    if (got > 0) {
-      text.append(buffer, static_cast<std::size_t>(got));
-    } else if (got == 0 || errno != EINTR) {
-      return text;
+    pollfd file{child.answer, POLLIN, 0};
+    if (limit_s == 0 || poll(&file, 1, kWatchEvery_ms) > 0) {
+      const ssize_t got = read(child.answer, buffer, sizeof buffer);
+      if (got > 0) {
+        text.append(buffer, static_cast<std::size_t>(got));
+      } else if (got == 0 || errno != EINTR) {
+        break;
+      }
+    }
+    if (killed()) {
+      return std::nullopt;
     }
   }
+  // Nearly always the pipe has closed because the child is ending, but it may hang afterwards.
+  for (useconds_t pause_us = 50; limit_s != 0 && !has_exited(child);) {
+    if (killed()) {
+      return std::nullopt;
+    }
+    usleep(pause_us);
+    pause_us = std::min<useconds_t>(2 * pause_us, kWatchEvery_ms * 1000);
+  }
+  return text;
 }
 
 // Returns the status from waitpid().
@@ -93,13 +133,11 @@ std::optional<std::string> output_of(std::vector<std::string> command, int limit
     std::ranges::transform(command, words.begin(), [](std::string& word) { return word.data(); });
     dup2(answer, STDOUT_FILENO);
     dup2(open("/dev/null", O_WRONLY | O_CLOEXEC), STDERR_FILENO);
-    alarm(static_cast<unsigned>(limit_s));
     execv(words.front(), words.data());
   });
-  std::string output = read_all(child.answer);
-  const int status = end_of(child);
-  const bool late = WIFSIGNALED(status) && WTERMSIG(status) == SIGALRM;
-  return late ? std::nullopt : std::optional(std::move(output));
+  std::optional<std::string> output = read_all(child, static_cast<unsigned>(limit_s));
+  end_of(child);
+  return output;
 }
 
 double processor_spent_s() {
@@ -118,9 +156,9 @@ Apart::Apart(const std::function<std::string()>& work, unsigned limit_s)
     : child_(start_child([&](int answer) {
         const itimerval limit{{}, {limit_s, 0}};
         setitimer(ITIMER_PROF, &limit, nullptr);
-        alarm(kWaitsPerLimit * limit_s);
         send_answer(answer, work());
-      })) {}
+      })),
+      limit_s_(limit_s) {}
 
 Apart::~Apart() {
   if (child_.pid > 0) {
@@ -130,8 +168,8 @@ Apart::~Apart() {
 }
 
 std::optional<std::string> Apart::wait() {
-  std::string text = read_all(child_.answer);
-  return end_of(std::exchange(child_, {})) == 0 ? std::optional(std::move(text)) : std::nullopt;
+  std::optional<std::string> text = read_all(child_, limit_s_);
+  return end_of(std::exchange(child_, {})) == 0 ? std::move(text) : std::nullopt;
 }
 
 }  // namespace traces

@@ -12,7 +12,7 @@
 namespace traces {
 
 // A process hangs when it has used up its processor time, so that a busy machine makes nobody hang.
-// One that mostly waits gets so many times as much on the clock.
+// One that is blocked hangs after so many times as much on the clock (traces/hang_watch.h).
 inline constexpr unsigned kWaitsPerLimit = 4;
 
 // The one way in which runs get a process. It is a fork of this one, dies with it, and writes no
@@ -26,8 +26,9 @@ Child start_child(const std::function<void(int answer)>& body);
 // In such a process. Ends it when the parent is gone.
 void send_answer(int answer, std::string_view bytes);
 
-// Runs another program and returns its standard output. Null: it was killed after `limit_s` seconds
-// of wall time; 0: no limit. Errors: faults::InputError when there is no such program.
+// Runs another program and returns its standard output. Null: it was killed because it hung, with
+// `limit_s` seconds of processor time; 0: no limit. Errors: faults::InputError when there is no
+// such program.
 std::optional<std::string> output_of(std::vector<std::string> command, int limit_s = 0);
 
 // The processor time of this process and of the children that it has waited for.
@@ -36,6 +37,7 @@ double processor_spent_s();
 class Apart {
  public:
   // `work` returns a text. `limit_s`: the process is killed after this processor time; 0: no limit.
+  // With a limit, wait() also kills a process that is blocked.
   // Errors: std::runtime_error if the system cannot start a process.
   explicit Apart(const std::function<std::string()>& work, unsigned limit_s = 0);
   ~Apart();  // kills the process if it still runs
@@ -47,6 +49,7 @@ class Apart {
 
  private:
   Child child_;  // without a pid: it has ended
+  unsigned limit_s_ = 0;
 };
 
 }  // namespace traces

@@ -9,8 +9,6 @@
 #include <csignal>
 #include <cstring>
 
-#include "traces/apart.h"
-
 namespace fuzz {
 namespace {
 
@@ -39,6 +37,8 @@ void Pool::start(const Task& task) {
   running.task = task;
   running.started_us = clock_();
   running.worker = start_worker(subject_, task);
+  running.watch.emplace(running.worker.pid, options_.hang_after_us, running.started_us,
+                        options_.processor_us);
   running_.push_back(std::move(running));
 }
 
@@ -76,15 +76,6 @@ void Pool::listen(int timeout_ms) {
   poll(files.data(), files.size(), timeout_ms);
 }
 
-bool Pool::hangs(const Running& running) const {
-  const std::int64_t wall_us = clock_() - running.started_us;
-  if (wall_us < options_.hang_after_us) {
-    return false;
-  }
-  return !options_.processor_us || wall_us >= traces::kWaitsPerLimit * options_.hang_after_us ||
-         options_.processor_us(running.worker.pid) >= options_.hang_after_us;
-}
-
 bool Pool::over(Running& running, int& status) {
   read_answer(running);
   read_output(running);
@@ -96,11 +87,11 @@ bool Pool::over(Running& running, int& status) {
   if (running.silent && waitpid(running.worker.pid, &status, WNOHANG) == running.worker.pid) {
     return true;
   }
-  if (!hangs(running)) {
+  if (!running.watch->hangs(clock_())) {
     return false;
   }
   running.killed = true;
-  kill(running.worker.pid, SIGKILL);
+  traces::kill_family(running.worker.pid);
   return waitpid(running.worker.pid, &status, 0) == running.worker.pid;
 }
 

@@ -16,11 +16,13 @@
 
 #include <functional>
 #include <list>
+#include <optional>
 #include <vector>
 
 #include "traces/fuzz/ending.h"
 #include "traces/fuzz/output.h"
 #include "traces/fuzz/worker.h"
+#include "traces/hang_watch.h"
 
 namespace fuzz {
 
@@ -29,9 +31,8 @@ using Clock = std::function<std::int64_t()>;
 
 struct PoolOptions {
   std::size_t jobs = 1;
-  std::int64_t hang_after_us = 60'000'000;  // a worker that runs for longer is killed
-  // The processor time that a process has taken. If given, it decides instead of the clock
-  // (traces/apart.h).
+  std::int64_t hang_after_us = 60'000'000;  // of processor time (traces/hang_watch.h)
+  // The processor time that a worker has taken. Empty: the system is asked.
   std::function<std::int64_t(pid_t)> processor_us = {};
 };
 
@@ -58,6 +59,7 @@ class Pool {
     Task task;
     Worker worker;
     std::int64_t started_us = 0;
+    std::optional<traces::HangWatch> watch;
     std::string answer;  // the part of the length and the text that has arrived
     Output output;
     bool silent = false;  // the worker has closed the pipe for its answer
@@ -69,7 +71,6 @@ class Pool {
   static void read_output(Running& running);
   // The text of the answer. Null: it has not arrived completely.
   static std::optional<std::string> answer_of(const Running& running);
-  bool hangs(const Running& running) const;
   bool over(Running& running, int& status);
   Ending ending(Running& running, int status);
 

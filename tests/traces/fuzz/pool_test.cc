@@ -4,6 +4,7 @@
 #include <fcntl.h>
 #include <gtest/gtest.h>
 #include <sys/resource.h>
+#include <sys/wait.h>
 #include <unistd.h>
 
 #include <csignal>
@@ -180,6 +181,42 @@ TEST(Pool, AHangIsEnded) {
   EXPECT_EQ(failure_of(ending)->cause.kind, Kind::hung);
   EXPECT_GE(ending.wall_us, 300'000);
   EXPECT_LT(now_us() - before, 30'000'000);
+}
+
+Ending ending_within(std::int64_t hang_after_us, const std::function<void()>& work) {
+  const auto run = [&](const Task& task) {
+    work();
+    return holding(task.seed);
+  };
+  fuzz::Pool pool({run, {}, {}}, {1, hang_after_us}, now_us);
+  pool.start({});
+  std::vector<Ending> endings;
+  while (endings.empty()) {
+    endings = pool.wait(10);
+  }
+  return endings[0];
+}
+
+TEST(Pool, AWorkerThatSpinsHangs) {
+  const auto spin = [] {
+    for (volatile bool stop = false; !stop;) {
+    }
+  };
+  EXPECT_EQ(ending_within(200'000, spin).how, How::hung);
+}
+
+TEST(Pool, AWorkerThatIsStoppedForLongDoesNotHang) {
+  const auto stopped = [] {
+    const pid_t worker = getpid();
+    if (fork() == 0) {
+      kill(worker, SIGSTOP);
+      usleep(1'500'000);
+      kill(worker, SIGCONT);
+      _exit(0);
+    }
+    wait(nullptr);
+  };
+  EXPECT_EQ(ending_within(200'000, stopped).how, How::answered);
 }
 
 TEST(Pool, MuchOutputNeitherBlocksNorStays) {

@@ -17,8 +17,8 @@
 namespace cli {
 namespace {
 
-// A generated bug may make a program spin for ever. It gets at least this time for a sweep, and
-// five times what the original took.
+// A generated bug may make a program spin for ever. It gets at least this processor time for a
+// sweep, and five times what the original took.
 constexpr int kGeneratedLimit_s = 45;
 
 // The digests of all seeds of a sweep; empty when something failed.
@@ -44,11 +44,11 @@ const OriginalSweep& original_sweep(const BugsOptions& options, const Bug& bug) 
   static std::map<std::string, OriginalSweep> known;
   OriginalSweep& sweep = known[scenario_of(options, bug) + " " + seeds_of(options, bug)];
   if (sweep.digests.empty()) {
-    const terminal::ProgressLine clock(true);
+    const double before_s = traces::processor_spent_s();
     const commands::TemporaryFolder<> folder;
     std::optional<std::string> output;
     sweep.digests = digests_of("/proc/self/exe", options, bug, folder, 0, output);
-    sweep.took_s = static_cast<int>(clock.elapsed_s());
+    sweep.took_s = static_cast<int>(traces::processor_spent_s() - before_s);
   }
   return sweep;
 }
