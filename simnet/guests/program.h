@@ -24,7 +24,7 @@ struct Program {
   std::function<void(simnet::Host&, std::string_view text)> on_output = {};
   // Called when main() returns, or calls exit(). May be empty.
   std::function<void(simnet::Host&, int code)> on_exit = {};
-  // How long it may compute without calling the system, in seconds of real time. Then it dies.
+  // How long it may compute without calling the system, in seconds of processor time. Then it dies.
   int patience_s = 20;
   // Null: never, but on_failure in a trial.
   std::optional<Restart> restart = {};

@@ -73,7 +73,7 @@ void died(int signal, siginfo_t*, void* context) {
     }
     process->die(signal == Thread::kTooLong
                      ? "it computes for ever: it has called nothing for " +
-                           std::to_string(process->program().patience_s) + " s of real time"
+                           std::to_string(process->program().patience_s) + " s of processor time"
                      : std::string("killed by a signal: ") + ::strsignal(signal));
   }
   REAL(sigaction)(signal, &others[static_cast<std::size_t>(signal)], nullptr);

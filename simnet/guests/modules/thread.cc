@@ -8,6 +8,7 @@
 #include <climits>
 #include <cstdio>
 #include <cstdlib>
+#include <ctime>
 #include <utility>
 
 #include "simnet/guests/modules/process.h"
@@ -95,6 +96,7 @@ pthread_key_t Thread::last_words() {
 
 void* Thread::start(void* self) {
   auto* thread = static_cast<Thread*>(self);
+  thread->real_id_ = ::gettid();
   take(thread->go_);
   if (thread->abandoned_) {
     return nullptr;
@@ -111,14 +113,37 @@ void* Thread::start(void* self) {
   return nullptr;
 }
 
+// Patience is the thread's processor time, so a busy machine kills no guest. Nearly every turn is
+// over at once and needs no timer. The guest dies of the signal in a moment when that is possible.
+void Thread::await_return() {
+  do {
+    if (take_in_time(back_, kAgain_ms)) {
+      return;
+    }
+  } while (real_id_ == 0);
+  sigevent event{};
+  event.sigev_notify = SIGEV_THREAD_ID;
+  event.sigev_signo = kTooLong;
+  event._sigev_un._tid = real_id_;
+  clockid_t clock{};
+  timer_t timer{};
+  const bool timed =
+      ::pthread_getcpuclockid(handle_, &clock) == 0 && ::timer_create(clock, &event, &timer) == 0;
+  if (timed) {
+    const itimerspec patience{{0, kAgain_ms * 1'000'000L}, {process_.program().patience_s, 1}};
+    ::timer_settime(timer, 0, &patience, nullptr);
+  }
+  take(back_);
+  if (timed) {
+    ::timer_delete(timer);
+  }
+}
+
 void Thread::run() {
   waiting_ = false;
   process_.enter();
   ::sem_post(&go_);
-  for (int patience_ms = process_.program().patience_s * 1000; !take_in_time(back_, patience_ms);) {
-    ::pthread_kill(handle_, kTooLong);  // it dies of that in a moment when that is possible
-    patience_ms = kAgain_ms;
-  }
+  await_return();
   process_.leave();
   if (ended_) {
     process_.thread_ended(*this);

@@ -7,6 +7,7 @@
 #include <semaphore.h>
 #include <signal.h>
 
+#include <atomic>
 #include <cstdint>
 #include <functional>
 
@@ -63,6 +64,7 @@ class Thread {
  private:
   static pthread_key_t last_words();
   static void* start(void* self);
+  void await_return();
   void end();
   void hand_back();
   void resume(std::uint64_t wait, bool woken);
@@ -79,6 +81,7 @@ class Thread {
   bool woken_ = false;
   bool ended_ = false;
   bool abandoned_ = false;
+  std::atomic<pid_t> real_id_ = 0;  // 0: the thread has not begun
 };
 
 }  // namespace guests

@@ -1,11 +1,16 @@
 // Programs that know nothing of the simulation run in it.
 #include <gtest/gtest.h>
+#include <sys/wait.h>
+#include <unistd.h>
 
 #include <cerrno>
+#include <csignal>
+#include <ctime>
 #include <map>
 
 #include "simnet/guests/program.h"
 #include "simnet/world.h"
+#include "traces/apart.h"
 
 namespace guests {
 namespace {
@@ -110,6 +115,29 @@ TEST_P(Guests, ThatComputeForEverDieWithTheirStack) {
   const std::string& what = world.aborts().front().what;
   EXPECT_TRUE(what.ends_with("count_for_ever < main")) << what;
   EXPECT_TRUE(what.starts_with("it computes for ever")) << what;
+}
+
+TEST(GuestModules, LoseNoPatienceWhileTheProcessIsStopped) {
+  const auto work = [] {
+    const pid_t stopped = ::getpid();
+    if (::fork() == 0) {
+      ::usleep(200'000);
+      ::kill(stopped, SIGSTOP);
+      ::usleep(1'200'000);
+      ::kill(stopped, SIGCONT);
+      ::_exit(0);
+    }
+    simnet::World world{1};
+    simnet::Host& host = world.add_host({"host", "here"});
+    host.set_program(run({.file = DRAWPROOF_BINARY_DIR "/offender-module.guest",
+                          .arguments = {"compute"},
+                          .patience_s = 1}));
+    host.boot();
+    world.run_until(world.now() + 500ms);
+    ::wait(nullptr);
+    return std::to_string(world.aborts().size()) + (std::clock() < CLOCKS_PER_SEC ? " early" : "");
+  };
+  EXPECT_EQ(traces::Apart(work, 60).wait(), "1");
 }
 
 TEST_P(Guests, ThatCallExitHaveACode) {
