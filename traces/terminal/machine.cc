@@ -1,13 +1,25 @@
 #include "traces/terminal/machine.h"
 
+#include <sched.h>
+
 #include <algorithm>
 #include <chrono>
-#include <ctime>
 #include <thread>
+#include <vector>
+
+#include "traces/hang_watch.h"
+#include "traces/terminal/cgroup.h"
 
 namespace terminal {
 
-std::size_t processors() { return std::max(1U, std::thread::hardware_concurrency()); }
+std::size_t processors() {
+  std::vector<cpu_set_t> mask(64);  // a single set is too small for more than 1,024 processors
+  const std::size_t bytes = mask.size() * sizeof(cpu_set_t);
+  const std::size_t allowed = sched_getaffinity(0, bytes, mask.data()) == 0
+                                  ? static_cast<std::size_t>(CPU_COUNT_S(bytes, mask.data()))
+                                  : std::thread::hardware_concurrency();
+  return std::max<std::size_t>(1, std::min(allowed, cgroup_processors().value_or(allowed)));
+}
 
 std::int64_t monotonic_us() {
   return std::chrono::duration_cast<std::chrono::microseconds>(
@@ -20,13 +32,6 @@ std::int64_t unix_s() {
   return std::chrono::duration_cast<std::chrono::seconds>(now).count();
 }
 
-std::int64_t processor_us(pid_t process) {
-  clockid_t clock{};
-  timespec taken{};
-  if (clock_getcpuclockid(process, &clock) != 0 || clock_gettime(clock, &taken) != 0) {
-    return 0;
-  }
-  return std::int64_t{taken.tv_sec} * 1'000'000 + taken.tv_nsec / 1000;
-}
+std::int64_t processor_us(pid_t process) { return traces::processor_us_of(process); }
 
 }  // namespace terminal

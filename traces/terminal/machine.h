@@ -8,7 +8,8 @@
 
 namespace terminal {
 
-// How many runs to make at the same time; at least 1.
+// How many runs to make at the same time: the processors that the affinity mask and the quota of
+// the control group allow; at least 1.
 std::size_t processors();
 
 // Microseconds of a clock that never goes back.
