@@ -9,6 +9,17 @@
 
 namespace terminal {
 
+std::string progress_text(std::uint64_t done, std::uint64_t total, const std::string& detail,
+                          double elapsed_s) {
+  if (total != 0 && done >= total) {
+    return " 99 %  " + detail + "  finishing";
+  }
+  const double share = total == 0 ? 0 : static_cast<double>(done) / static_cast<double>(total);
+  const std::string eta =
+      share > 0 ? fmt::format("{:.0f} s", elapsed_s * (1 - share) / share) : "unknown";
+  return fmt::format("{:3.0f} %  {}  ETA {}", std::min(99.0, share * 100), detail, eta);
+}
+
 ProgressLine::ProgressLine(bool quiet)
     : quiet_(quiet), terminal_(isatty(STDERR_FILENO) == 1), start_(Clock::now()), last_(start_) {}
 
@@ -24,11 +35,8 @@ void ProgressLine::show(std::uint64_t done, std::uint64_t total, const std::stri
   }
   last_ = now;
   shown_ = true;
-  const double share =
-      total == 0 ? 0 : std::min(1.0, static_cast<double>(done) / static_cast<double>(total));
-  const double eta_s = share > 0 ? elapsed_s() * (1 - share) / share : 0;
-  traces::say(stderr, "{}{:3.0f} %  {}  ETA {:.0f} s{}", terminal_ ? "\r\x1b[K" : "", share * 100,
-              detail, eta_s, terminal_ ? "" : "\n");
+  traces::say(stderr, "{}{}{}", terminal_ ? "\r\x1b[K" : "",
+              progress_text(done, total, detail, elapsed_s()), terminal_ ? "" : "\n");
   std::fflush(stderr);
 }
 
