@@ -8,6 +8,7 @@ on:
   schedule:
     - cron: "0 3 * * *"
 permissions:
+  actions: read  # upload-sarif needs it in a private repository
   contents: read
   security-events: write
 env:
@@ -43,8 +44,10 @@ jobs:
           cmake -B build -G Ninja -DCMAKE_PREFIX_PATH=/opt/simnet
           cmake --build build --target "$TRIAL"
       - name: Try new seeds
-        run: build/"$TRIAL" fuzz --time 10m --junit drawproof.xml --sarif drawproof.sarif --annotations
-      - uses: github/codeql-action/upload-sarif@v3
+        run: >-
+          build/"$TRIAL" fuzz --time 10m --junit drawproof.xml --sarif drawproof.sarif
+          --annotations --summary "$GITHUB_STEP_SUMMARY"
+      - uses: github/codeql-action/upload-sarif@v4
         if: always() && hashFiles('drawproof.sarif') != ''
         with:
           sarif_file: drawproof.sarif
