@@ -6,11 +6,21 @@
 #include "faults/input.h"
 #include "simnet/time.h"
 #include "system/input/say.h"
+#include "traces/inert.h"
 
 namespace traces {
 
 using input::indented;
-using input::say;
+
+// As input::say(), but no text can give commands to a CI job. Commands print only through these.
+template <class... Values>
+void say(std::FILE* out, fmt::format_string<Values...> format, Values&&... values) {
+  input::say(out, "{}", inert(fmt::vformat(format, fmt::make_format_args(values...))));
+}
+template <class... Values>
+void say(fmt::format_string<Values...> format, Values&&... values) {
+  traces::say(stdout, format, std::forward<Values>(values)...);
+}
 
 inline double seconds(std::int64_t us) { return static_cast<double>(us) / 1e6; }
 inline double seconds(simnet::Time time) {

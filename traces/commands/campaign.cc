@@ -60,7 +60,7 @@ int merge(const CampaignOptions& options) {
   if (error) {
     throw faults::InputError(options.db + ": cannot be written: " + error.message());
   }
-  std::fputs(text.c_str(), stdout);
+  traces::say("{}", text);
   return different == 0 ? kHolds : kNonDeterminism;
 }
 

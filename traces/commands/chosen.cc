@@ -1,5 +1,6 @@
 // From the words of a command line to an exit code.
 #include <algorithm>
+#include <sstream>
 
 #include "faults/nearest.h"
 #include "traces/commands/system.h"
@@ -73,7 +74,9 @@ int run_chosen(CLI::App& program, const System& system, const Action& action, in
     program.parse(argc, argv);
   } catch (const CLI::ParseError& error) {
     if (error.get_exit_code() == 0) {
-      program.exit(error);  // --help, --version
+      std::ostringstream text;
+      program.exit(error, text);  // --help, --version
+      traces::say("{}", text.str());
       return kHolds;
     }
     const std::string mistake = mistyped(program, argc, argv);

@@ -7,7 +7,7 @@ namespace fuzz {
 // and commas are escaped too, because they would end it.
 std::string annotations(const Overview& overview, const ReportContext& context) {
   const auto escaped = [](const std::string& text) {
-    return traces::escaped(text, {{'%', "%25"}, {'\r', "%0D"}, {'\n', "%0A"}});
+    return traces::inert(traces::escaped(text, {{'%', "%25"}, {'\r', "%0D"}, {'\n', "%0A"}}));
   };
   std::string lines;
   for (const FindingView& finding : overview.findings) {
