@@ -6,10 +6,11 @@
 
 #include "faults/input.h"
 #include "traces/commands/campaign_report.h"
-#include "traces/commands/explain.h"
+#include "traces/commands/review.h"
 #include "traces/commands/words.h"
 #include "traces/fuzz/campaign_file.h"
-#include "traces/terminal/progress.h"
+#include "traces/fuzz/notes.h"
+#include "traces/terminal/machine.h"
 #include "traces/text.h"
 #include "traces/view/page.h"
 #include "traces/writer.h"
@@ -79,15 +80,37 @@ std::string companions_of(const FindingView& finding) {
   return text;
 }
 
-std::string article_of(const System& system, const FindingView& finding) {
-  std::string trace = finding.trace;
-  if (!trace.empty() && std::filesystem::exists(small_file(trace))) {
-    trace = small_file(trace);
+std::string merged_of(const FindingView& finding) {
+  std::string text;
+  for (const FindingView& other : finding.merged) {
+    const std::string what =
+        fmt::format("Same cause: {}, in {} runs, such as seed {}: {} ", other.name, other.count,
+                    other.smallest.seed, other.message);
+    text += element("p", html_text(what) + element("code", html_text(best_trace(other))));
   }
+  return text;
+}
+
+std::string statuses_of(const fuzz::Overview& overview) {
+  std::string rows;
+  for (const FindingView* finding : by_status(overview)) {
+    const char* const tag = finding->status == fuzz::Status::fixed     ? "td class=good"
+                            : finding->status == fuzz::Status::unknown ? "td class=soft"
+                                                                       : "td class=bad";
+    rows += element("tr", element(tag, title_of(finding->status)) + cell(finding->name) +
+                              element("td", element("code", html_text(best_trace(*finding)))));
+  }
+  return element("p", tally_of(overview)) + element("div class=wide", element("table", rows));
+}
+
+std::string article_of(const System& system, const FindingView& finding,
+                       const Explanations& explanations) {
+  const std::string& trace = best_trace(finding);
   const bool kept = !trace.empty() && std::filesystem::exists(trace);
-  const Json told = kept ? Json::parse(explained(system, trace, true), nullptr, false) : Json();
-  const bool holds = told.is_object() && told.value("holds", false);
-  const bool fails = told.is_object() && !holds;
+  const Json told = explanations.contains(trace) ? explanations.at(trace) : Json();
+  const bool fixed = finding.status == fuzz::Status::fixed;
+  const bool holds = fixed || told.contains("holds");
+  const bool fails = !holds && told.contains("headline");
   std::string text = element("h3", html_text(fails ? told.at("headline").get<std::string>()
                                                    : finding.message.substr(0, 200)));
   text += element("p", html_text(fails ? told.at("what").get<std::string>() : finding.message));
@@ -97,7 +120,7 @@ std::string article_of(const System& system, const FindingView& finding) {
                   : element("p class=soft", "There is no trace to run again.");
   const std::string where = fmt::format("In {} runs, with program {}, {}", finding.count,
                                         finding.build, fmt::join(finding.scenarios, ", "));
-  text += element("p class=soft", html_text(where));
+  text += element("p class=soft", html_text(where)) + merged_of(finding);
   if (!finding.companions.empty()) {
     text += element("p", html_text(companions_of(finding)));
   }
@@ -105,7 +128,9 @@ std::string article_of(const System& system, const FindingView& finding) {
   if (kept) {
     text += element("p", element("code", html_text(system.name + " view " + trace)));
   }
-  return element(holds ? "article class=fixed" : "article", text);
+  const std::string status = element("strong", title_of(finding.status));
+  return element(fixed ? "article class=fixed" : "article",
+                 element("p", status + ": " + html_text(finding.name)) + text);
 }
 
 std::string scenarios_of(const fuzz::Overview& overview) {
@@ -152,16 +177,16 @@ std::string campaigns_of(const fuzz::Overview& overview) {
   return element("div class=wide", element("table", rows));
 }
 
-std::string page_of(const System& system, const fuzz::Overview& overview) {
+std::string page_of(const System& system, const fuzz::Overview& overview,
+                    const Explanations& explanations) {
+  const std::vector<const FindingView*> all = by_status(overview);
   const std::string title =
-      fmt::format("{} findings in {} runs", overview.findings.size(), sum_of(overview).runs);
+      fmt::format("{} findings in {} runs", all.size(), sum_of(overview).runs);
   std::string body = element("h1", title);
   body += element("p class=soft", html_text("Run again by " + system.title()));
-  terminal::ProgressLine line(false);
-  std::size_t done = 0;
-  for (const FindingView& finding : overview.findings) {
-    line.show(done++, overview.findings.size(), "findings");
-    body += article_of(system, finding);
+  body += statuses_of(overview);
+  for (const FindingView* finding : all) {
+    body += article_of(system, *finding, explanations);
   }
   body += element("h2", "Scenarios") + scenarios_of(overview);
   body += element("h2", "From program to program") + builds_of(overview);
@@ -175,7 +200,40 @@ struct PageOptions {
   std::string db;
   std::string out;
   bool force = false;
+  std::string findings;  // empty: the folder of the last campaign
+  std::string summary;
 };
+
+int write_page(const System& system, const PageOptions& options) {
+  traces::check_can_save(options.out, options.force, "--output");
+  if (!options.summary.empty()) {
+    traces::check_can_save(options.summary, true, "--summary");
+  }
+  if (std::error_code error;
+      !options.findings.empty() && !std::filesystem::is_directory(options.findings, error)) {
+    throw faults::InputError("--findings: " + options.findings + " is no folder");
+  }
+  fuzz::CampaignFile file(options.db, fuzz::Access::read);
+  fuzz::Overview overview = fuzz::overview(file.database());
+  const fuzz::LastCampaign last = fuzz::last_campaign(file.database());
+  KnownChoice choice;
+  for (const auto& [name, totals] : overview.scenarios) {
+    choice.scenarios.push_back(name);
+  }
+  for (const FindingView& finding : overview.findings) {
+    choice.except.insert(finding.trace);  // its explanation runs it
+  }
+  const KnownFindings known =
+      try_known_findings(system, options.findings.empty() ? last.folder : options.findings,
+                         terminal::processors(), nullptr, choice);
+  const Explanations explanations = review_database(system, known, last.known, overview);
+  traces::save_text(page_of(system, overview, explanations), options.out, options.force,
+                    "--output");
+  traces::say("{}: {} findings\n", options.out, by_status(overview).size());
+  print_statuses(stdout, overview);
+  write_reports(overview, report_context(system, overview), {"", "", nullptr, options.summary});
+  return kHolds;
+}
 
 }  // namespace
 
@@ -189,16 +247,12 @@ void add_report(CLI::App& program, const System& system, Action& action) {
       ->required();
   report->add_option("-o,--output", options->out, "The file for the page")->required();
   report->add_flag("--force", options->force, "Replace the file if it exists");
-  report->callback([&, options] {
-    action = [&, options] {
-      traces::check_can_save(options->out, options->force, "--output");
-      fuzz::CampaignFile file(options->db, fuzz::Access::read);
-      const fuzz::Overview overview = fuzz::overview(file.database());
-      traces::save_text(page_of(system, overview), options->out, options->force, "--output");
-      traces::say("{}: {} findings\n", options->out, overview.findings.size());
-      return static_cast<int>(kHolds);
-    };
-  });
+  report->add_option("--findings", options->findings,
+                     "The folder with the traces of earlier findings; default: that of the last\n"
+                     "campaign in the database");
+  report->add_option("--summary", options->summary, kSummaryHelp);
+  report->callback(
+      [&, options] { action = [&, options] { return write_page(system, *options); }; });
 }
 
 }  // namespace commands

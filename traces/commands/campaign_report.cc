@@ -1,7 +1,10 @@
 #include "traces/commands/campaign_report.h"
 
+#include <filesystem>
+
 #include "traces/commands/fuzz_options.h"
 #include "traces/commands/words.h"
+#include "traces/fuzz/kinship.h"
 #include "traces/text.h"
 
 namespace commands {
@@ -70,10 +73,28 @@ Json json_of(const System& system, const FindingView& finding) {
   json["first"] = json_list(finding.first, [](const fuzz::SeedOf& seed) -> Json {
     return {{"scenario", seed.scenario}, {"seed", seed.seed}};
   });
+  json["name"] = name_of(system, finding);
+  json["status"] = finding.status == fuzz::Status::is_new          ? Json("new")
+                   : finding.status == fuzz::Status::still_failing ? Json("still_failing")
+                   : finding.status == fuzz::Status::fixed         ? Json("fixed")
+                                                                   : Json();
+  json["small_trace"] = finding.small;
+  json["properties"] = properties_of(finding);
+  json["merged"] = json_list(finding.merged, [&](const FindingView& other) -> Json {
+    return json_of(system, other);
+  });
   return json;
 }
 
 }  // namespace
+
+std::string name_of(const System& system, const FindingView& finding) {
+  const std::string& scenario = finding.smallest.scenario;
+  return (finding.cause.property.empty() ? rule_of(finding)
+                                         : system.label_of(finding.cause.property)) +
+         " in " +
+         (scenario.ends_with(".json") ? std::filesystem::path(scenario).stem().string() : scenario);
+}
 
 fuzz::ScenarioTotals sum_of(const fuzz::Overview& overview) {
   fuzz::ScenarioTotals sum;
@@ -117,6 +138,21 @@ void print_findings(std::FILE* out, const System& system,
   }
 }
 
+void print_statuses(std::FILE* out, const fuzz::Overview& overview) {
+  const auto print = [out](const char* title, const FindingView& finding) {
+    traces::say(out, "{:14} {}{}{}\n", title, one_line(finding.name, 300),
+                finding.trace.empty() ? "" : ": ", input::harmless(best_trace(finding)));
+  };
+  const std::vector<const FindingView*> all = by_status(overview);
+  traces::say(out, "{}", all.empty() ? "" : "\n");
+  for (const FindingView* finding : all) {
+    print(title_of(finding->status), *finding);
+    for (const FindingView& other : finding->merged) {
+      print("  same cause", other);
+    }
+  }
+}
+
 void print_overview(const System& system, const fuzz::Overview& overview) {
   double wall_s = 0;
   for (const fuzz::CampaignRow& campaign : overview.campaigns) {
@@ -156,6 +192,7 @@ Json overview_json(const System& system, const fuzz::Overview& overview) {
   json["probes"] = overview.probes;
   json["findings"] =
       json_list(overview.findings, [&](const auto& it) { return json_of(system, it); });
+  json["fixed"] = json_list(overview.fixed, [&](const auto& it) { return json_of(system, it); });
   return json;
 }
 

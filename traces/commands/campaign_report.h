@@ -8,6 +8,12 @@
 
 namespace commands {
 
+inline constexpr const char* kSummaryHelp =
+    "Append the new, still failing and fixed findings to this file as Markdown, for\n"
+    "instance to the job summary of GitHub Actions";
+
+// Such as "S3 no-double-charge in quick".
+std::string name_of(const System& system, const fuzz::FindingView& finding);
 fuzz::ScenarioTotals sum_of(const fuzz::Overview& overview);
 // The command line that reproduces the finding.
 std::string reproduce(const System& system, const fuzz::FindingView& finding);
@@ -16,6 +22,8 @@ fuzz::ReportContext report_context(const System& system, const fuzz::Overview& o
 
 void print_findings(std::FILE* out, const System& system,
                     const std::vector<fuzz::FindingView>& findings);
+// A line for each finding, with its status, name and trace.
+void print_statuses(std::FILE* out, const fuzz::Overview& overview);
 void print_overview(const System& system, const fuzz::Overview& overview);
 
 // docs/reference/file-formats.md documents the members.

@@ -28,6 +28,7 @@ struct ExplainOptions {
   std::string out = {};
   std::string color = "auto";
   std::size_t jobs = 0;
+  bool with_text = false;  // see explained_with_text()
 };
 
 // What is known about the faults, and the command that goes further.
@@ -83,6 +84,16 @@ std::optional<std::string> why(const System& system, const traces::Trace& trace,
     if (options.json) {
       faults::Json json = to_json(explanation);
       json["trace"] = options.file;
+      if (options.with_text) {
+        json["text"] = to_text(explanation, terminal::paper_width(), colour) +
+                       closing(system, options, explanation, small.has_value());
+        std::set<std::string> violated;
+        for (const story::Violation& violation : retold.story.violations) {
+          violated.insert(violation.property);
+        }
+        violated.erase("abort");
+        json["violated"] = violated;
+      }
       return traces::indented(json);
     }
     const std::string opening = !small                                  ? ""
@@ -157,6 +168,14 @@ int run_explain(const System& system, ExplainOptions options) {
 std::string explained(const System& system, const std::string& file, bool json) {
   return as_an_extra(system, file, json,
                      [&] { return why(system, system.read(file), {file, json, true}, {}); });
+}
+
+faults::Json explained_with_text(const System& system, const std::string& file) {
+  const ExplainOptions options{.file = file, .json = true, .brief = true, .with_text = true};
+  const std::string text =
+      as_an_extra(system, file, false, [&] { return why(system, system.read(file), options, {}); });
+  const faults::Json json = faults::Json::parse(text, nullptr, false);
+  return json.is_object() ? json : faults::Json{{"text", text}};
 }
 
 std::string explained(const System& system, const traces::Trace& trace, const std::string& file) {

@@ -9,6 +9,9 @@ namespace commands {
 
 // Of the trace as it is. Faults are named only if runs show that each of them is needed.
 std::string explained(const System& system, const std::string& file, bool json = false);
+// Both from one explanation: its JSON, with the members `text` and `violated` (all properties).
+// Only `text`: the trace could not be run.
+faults::Json explained_with_text(const System& system, const std::string& file);
 // `file`: where the trace is saved; empty: nowhere.
 std::string explained(const System& system, const traces::Trace& trace, const std::string& file);
 

@@ -6,10 +6,12 @@
 #include <memory>
 
 #include "traces/commands/campaign_report.h"
-#include "traces/commands/explain.h"
 #include "traces/commands/fuzz_options.h"
 #include "traces/commands/known_findings.h"
+#include "traces/commands/review.h"
+#include "traces/commands/shrink.h"
 #include "traces/commands/words.h"
+#include "traces/fuzz/notes.h"
 #include "traces/terminal/interrupt.h"
 #include "traces/terminal/machine.h"
 #include "traces/terminal/progress.h"
@@ -35,6 +37,8 @@ class Teller {
                 options_.fuzzer.pool.jobs, options_.db);
     std::fflush(out_);
   }
+
+  void outdate(std::set<std::string> traces) { outdated_ = std::move(traces); }
 
   void failed(const FailedRun& run) {
     if (run.recorded.nth > kToldPerFinding) {
@@ -68,9 +72,7 @@ class Teller {
     if (trace.empty()) {
       return {};
     }
-    // If the scenario is a file, the folder has its name without path and ending.
-    const auto folder =
-        std::filesystem::path(options_.findings) / std::filesystem::path(scenario_name(run)).stem();
+    const std::filesystem::path folder = folder_of(options_.findings, scenario_name(run));
     const std::string file = (folder / options_.system.trace_name(what, run.task.seed)).string();
     try {
       std::error_code error;
@@ -78,6 +80,9 @@ class Teller {
       traces::save_text(trace, file, true, "--findings");
       if (!replaced.empty() && replaced != file) {
         std::filesystem::remove(replaced, error);
+      }
+      if (outdated_.contains(small_file(file))) {  // it would stand for the new trace
+        std::filesystem::remove(small_file(file), error);
       }
     } catch (const faults::InputError& error) {
       line_.clear();
@@ -106,8 +111,7 @@ class Teller {
     }
   }
 
-  void summary(const Totals& totals, const fuzz::Overview& overview, std::int64_t elapsed_us,
-               bool cut_short) {
+  void summary(const Totals& totals, std::int64_t elapsed_us, bool cut_short) {
     line_.clear();
     const double took_s = traces::seconds(elapsed_us + 1);
     traces::say(out_, "\nRuns           {} in {:.1f} s, {:.1f} runs/s, {:.0f} events/s{}\n",
@@ -116,11 +120,8 @@ class Teller {
     if (totals.skipped > 0) {
       traces::say(out_, "Skipped        {} runs that the database had already\n", totals.skipped);
     }
-    traces::say(out_,
-                "Repeated       {}\nFaults         {}\nFailures       {}\nFindings       {}\n",
-                totals.repeated, totals.faults, totals.failed, overview.findings.size());
-    print_findings(out_, options_.system, overview.findings);
-    traces::say(out_, "Details        {} campaign show {}\n", options_.system.name, options_.db);
+    traces::say(out_, "Repeated       {}\nFaults         {}\nFailures       {}\n", totals.repeated,
+                totals.faults, totals.failed);
     std::fflush(out_);
   }
 
@@ -135,6 +136,7 @@ class Teller {
   const FuzzOptions& options_;
   std::FILE* const out_;
   terminal::ProgressLine line_;
+  std::set<std::string> outdated_;  // traces that no longer fail
 };
 
 int worst_of(const std::map<std::int64_t, fuzz::Kind>& findings) {
@@ -155,7 +157,7 @@ void shrink_findings(const FuzzOptions& options, const fuzz::Overview& overview)
     const fuzz::Kind kind = finding.cause.kind;
     const bool fit = kind == fuzz::Kind::safety_violated || kind == fuzz::Kind::liveness_violated ||
                      kind == fuzz::Kind::aborted;
-    if (terminal::interrupted() || !fit || finding.trace.empty() || finding.earlier ||
+    if (terminal::interrupted() || !fit || finding.trace.empty() ||
         std::filesystem::exists(small_file(finding.trace))) {
       continue;
     }
@@ -165,25 +167,43 @@ void shrink_findings(const FuzzOptions& options, const fuzz::Overview& overview)
       const Search search = search_of(options.shrink, "--shrink", options.fuzzer.pool.jobs);
       const auto small =
           shrink_file(options.system, finding.trace, small_file(finding.trace), false, search);
-      traces::say(out, "{}", small ? small->report : "");
+      traces::say(out, "{}\n", small ? small->report : "");
     } catch (const std::exception& error) {
       traces::say(stderr, "{}: {}: {}\n", options.system.name, finding.trace, error.what());
     }
   }
 }
 
-// Says why each finding fails, from its smallest trace.
-void explain_findings(const FuzzOptions& options, fuzz::Overview& overview) {
-  for (fuzz::FindingView& finding : overview.findings) {
-    if (terminal::interrupted() || finding.trace.empty()) {
-      continue;
+// Records for `report` which findings of the database are not new: all of `before` but those that
+// have come back, and those that the folder knew.
+void note_known(fuzz::Sqlite& database, const std::string& folder, std::set<std::int64_t> before,
+                const std::vector<fuzz::FindingView>& findings) {
+  for (const fuzz::FindingView& finding : findings) {
+    std::vector<fuzz::FindingView> parts = finding.merged;
+    parts.push_back(finding);
+    for (const fuzz::FindingView& part : parts) {
+      if (finding.status == fuzz::Status::is_new) {
+        before.erase(part.id);
+      } else if (!part.earlier) {
+        before.insert(part.id);
+      }
     }
-    const std::string small = small_file(finding.trace);
-    finding.explanation =
-        explained(options.system, std::filesystem::exists(small) ? small : finding.trace);
-    traces::say(options.out(), "{}{}", finding.explanation.empty() ? "" : "\n",
-                finding.explanation);
   }
+  fuzz::SqliteTransaction transaction(database);
+  fuzz::note_last_campaign(database, {folder, before});
+  transaction.commit();
+}
+
+void tell_findings(const FuzzOptions& options, const fuzz::Overview& overview) {
+  std::FILE* const out = options.out();
+  traces::say(out, "Findings       {}\n", overview.findings.size());
+  print_findings(out, options.system, overview.findings);
+  for (const fuzz::FindingView& finding : overview.findings) {
+    traces::say(out, "{}{}", finding.explanation.empty() ? "" : "\n", finding.explanation);
+  }
+  print_statuses(out, overview);
+  traces::say(out, "Details        {} campaign show {}\n", options.system.name, options.db);
+  std::fflush(out);
 }
 
 int run_fuzz(FuzzOptions& options) {
@@ -205,8 +225,13 @@ int run_fuzz(FuzzOptions& options) {
   Teller teller(options);
   teller.header();
   terminal::catch_interrupts();
+  const std::set<std::int64_t> before = campaign.findings();
+  note_known(file->database(), options.findings, before, {});
   const KnownFindings known =
-      try_known_findings(options.system, options.findings, options.fuzzer.pool.jobs, options.out());
+      try_known_findings(options.system, options.findings, options.fuzzer.pool.jobs, options.out(),
+                         {options.scenario_names});
+  campaign.outdate(known.outdated());
+  teller.outdate(known.outdated());
   const fuzz::Surroundings around{
       terminal::monotonic_us, terminal::interrupted, std::bind_front(&Teller::failed, &teller),
       std::bind_front(&Teller::keep_trace, &teller), std::bind_front(&Teller::progress, &teller)};
@@ -230,20 +255,22 @@ int run_fuzz(FuzzOptions& options) {
     ids.insert(id);
   }
   fuzz::Overview overview = fuzz::overview(file->database(), &ids);
-  for (const fuzz::FindingView& earlier : known.failing) {
-    if (std::ranges::count(overview.findings, earlier.cause, &fuzz::FindingView::cause) == 0) {
-      overview.scenarios.try_emplace(earlier.smallest.scenario);
-      overview.findings.push_back(earlier);
-    }
-  }
-  teller.summary(totals, overview, terminal::monotonic_us() - started_us, terminal::interrupted());
+  teller.summary(totals, terminal::monotonic_us() - started_us, terminal::interrupted());
   shrink_findings(options, overview);
-  explain_findings(options, overview);
+  review_campaign(options.system, known, before, overview);
+  tell_findings(options, overview);
+  remember_fixes(options.system, known, overview);
+  try {
+    note_known(file->database(), options.findings, before, overview.findings);
+  } catch (const faults::InputError& error) {  // the reports are worth more
+    traces::say(stderr, "{}: {}\n", options.system.name, error.what());
+  }
   if (options.json) {
     traces::say("{}", traces::indented(overview_json(options.system, overview)));
   }
   write_reports(overview, report_context(options.system, overview),
-                {options.junit, options.sarif, options.annotations ? options.out() : nullptr});
+                {options.junit, options.sarif, options.annotations ? options.out() : nullptr,
+                 options.summary});
   return code == kHolds && terminal::interrupted() ? static_cast<int>(kInterrupted) : code;
 }
 
@@ -286,6 +313,7 @@ void add_options(CLI::App& fuzz, FuzzOptions& options) {
       ->capture_default_str();
   fuzz.add_option("--junit", options.junit, "Write the result to this file as JUnit XML");
   fuzz.add_option("--sarif", options.sarif, "Write the findings to this file as SARIF 2.1.0");
+  fuzz.add_option("--summary", options.summary, kSummaryHelp);
   fuzz.add_flag("--annotations", options.annotations,
                 "Print the findings as annotations for GitHub Actions");
   fuzz.add_flag("--json", options.json,
@@ -301,7 +329,7 @@ void add_fuzz(CLI::App& program, const System& system, Action& action) {
       "fuzz",
       "Run new seeds until the time is up, each in a process of its own, and keep a trace of what\n"
       "goes wrong: violated properties, aborts, crashes, hangs and non-deterministic runs. Traces\n"
-      "that another version of this program has left in the folder of findings are run first");
+      "in the folder of findings are run first; each finding is new, still failing or fixed");
   add_options(*fuzz, *options);
   fuzz->callback([options, &action] { action = [options] { return run_fuzz(*options); }; });
 }

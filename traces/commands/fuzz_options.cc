@@ -54,7 +54,8 @@ void FuzzOptions::check() {
     system.content_of(name);  // which refuses a wrong one before any file is made
   }
   schedule.scenarios = scenario_names.size();
-  for (const auto& [option, file] : {std::pair{"--junit", &junit}, std::pair{"--sarif", &sarif}}) {
+  for (const auto& [option, file] : {std::pair{"--junit", &junit}, std::pair{"--sarif", &sarif},
+                                     std::pair{"--summary", &summary}}) {
     if (!file->empty()) {
       traces::check_can_save(*file, true, option);
     }

@@ -35,6 +35,8 @@ struct FuzzOptions {
   // Set by check().
   fuzz::FuzzerOptions fuzzer;
 
+  std::string summary = {};  // a file to append to
+
   static constexpr const char* kTimeDefault = "10m";
 
   // For --resume: takes from the campaign all options that the user did not give. Errors:

@@ -3,14 +3,17 @@
 #include <algorithm>
 #include <deque>
 #include <filesystem>
+#include <fstream>
 #include <memory>
 #include <set>
 
 #include "traces/apart.h"
+#include "traces/commands/sweep.h"
 #include "traces/commands/words.h"
 #include "traces/fuzz/reports.h"
 #include "traces/reader.h"
 #include "traces/terminal/interrupt.h"
+#include "traces/terminal/this_program.h"
 #include "traces/text.h"
 
 namespace commands {
@@ -32,56 +35,149 @@ std::set<std::string> traces_in(const std::string& folder) {
   return files;
 }
 
+// "DIR/NAME.json" for that and for "DIR/NAME.small.json".
+std::string whole_file(const std::string& file) {
+  constexpr std::string_view kSmall = ".small.json";
+  return file.ends_with(kSmall) ? file.substr(0, file.size() - kSmall.size()) + ".json" : file;
+}
+
+std::filesystem::path fixed_mark(const std::string& file) {
+  return std::filesystem::path(whole_file(file)).replace_extension(".fixed");
+}
+
+void set_failure(fuzz::FindingView& view, const fuzz::Cause& cause, const std::string& message) {
+  view.cause = cause;
+  view.message = message;
+}
+
+// What the trace says of itself. Null: it is of no failure.
+std::optional<KnownFinding> recorded_in(const System& system, const std::string& file,
+                                        const traces::Trace& trace) {
+  KnownFinding known;
+  fuzz::FindingView& view = known.examined.finding;
+  view.earlier = true;
+  view.trace = file;
+  view.build = trace.made_by.version + " " + trace.made_by.commit;
+  view.smallest = {trace.scenario.value("name", std::string()), trace.seed};
+  view.first = {view.smallest};
+  view.scenarios = {view.smallest.scenario};
+  view.count = 1;
+  std::ifstream mark(fixed_mark(file));
+  std::getline(mark, known.fixed_by);
+  const std::string differs(to_string(fuzz::Kind::non_determinism));
+  if (const std::optional<fuzz::Cause> cause = cause_of(trace.verdict)) {
+    set_failure(view, *cause, trace.verdict.message);
+    known.examined.causes.push_back(*cause);
+  } else if (std::filesystem::path(file).filename() == system.trace_name(differs, trace.seed)) {
+    view.cause.kind = fuzz::Kind::non_determinism;
+  } else {
+    return std::nullopt;
+  }
+  if (whole_file(file) != file) {
+    try {
+      const traces::Trace whole = traces::read_trace_file(whole_file(file), system.reader);
+      if (const std::optional<fuzz::Cause> cause = cause_of(whole.verdict)) {
+        known.examined.causes.push_back(*cause);
+      }
+    } catch (const faults::InputError&) {
+      // Only the small one was kept.
+    }
+  }
+  return known;
+}
+
 struct KnownTrace {
-  std::string file;
+  KnownFinding finding;
   traces::Trace trace;
   std::unique_ptr<traces::Apart> run;
 };
 
 // `result`: null if the run crashed or took too long.
-fuzz::FindingView view_of(const KnownTrace& known, const std::optional<traces::Trace>& result) {
-  fuzz::FindingView view;
-  view.earlier = true;
-  view.trace = known.file;
-  view.build = known.trace.made_by.version + " " + known.trace.made_by.commit;
-  view.smallest = {known.trace.scenario.value("name", std::string()), known.trace.seed};
-  view.first = {view.smallest};
-  view.scenarios = {view.smallest.scenario};
-  view.count = 1;
-  if (!result) {
-    view.cause.kind = fuzz::Kind::crashed;
-    view.message = "it crashed or took too long";
-  } else {
-    view.cause.kind = fuzz::kind_of(result->verdict.outcome).value_or(fuzz::Kind::aborted);
-    view.cause.property = result->verdict.property;
-    view.message = result->verdict.message;
+void judge_known(KnownTrace& known, const std::optional<traces::Trace>& result) {
+  fuzz::Examined& examined = known.finding.examined;
+  const std::optional<fuzz::Cause> cause = result ? cause_of(result->verdict) : std::nullopt;
+  const fuzz::Kind before = examined.finding.cause.kind;
+  known.finding.now = result && !cause ? KnownFinding::Now::holds : KnownFinding::Now::fails;
+  if (cause) {
+    set_failure(examined.finding, *cause, result->verdict.message);
+  } else if (!result && before != fuzz::Kind::crashed && before != fuzz::Kind::hung) {
+    const std::string message = "it crashed or took too long";
+    set_failure(examined.finding, {fuzz::Kind::crashed, "", "", message}, message);
+  } else if (result && whole_file(examined.finding.trace) != examined.finding.trace) {
+    // No run can show any more what it needed. Shrinking has left these.
+    examined.needed = fuzz::kinds_and_roles(known.trace.plan);
   }
-  view.cause.shape = fuzz::shape_of(view.message);
-  return view;
+}
+
+// Whether a campaign with these scenarios could make the run. `run` keeps its traces in the same
+// folder, also those with a plan that nothing has to survive.
+bool is_of_scenarios(const System& system, const std::string& file, const std::string& folder,
+                     const std::vector<std::string>& scenarios) {
+  return std::ranges::any_of(scenarios, [&](const std::string& scenario) {
+    if (std::filesystem::path(file).parent_path() != folder_of(folder, scenario)) {
+      return false;
+    }
+    try {
+      const traces::Trace whole = traces::read_trace_file(whole_file(file), system.reader);
+      const traces::Trace drawn = system.parse(system.trace_of_dead(scenario, whole.seed, "dead"));
+      return whole.scenario == drawn.scenario && whole.plan.faults == drawn.plan.faults;
+    } catch (const faults::InputError&) {
+      return false;
+    }
+  });
 }
 
 }  // namespace
 
+std::string folder_of(const std::string& findings, const std::string& scenario) {
+  // If the scenario is a file, the folder has its name without path and ending.
+  return std::filesystem::path(findings) / std::filesystem::path(scenario).stem();
+}
+
+std::optional<fuzz::Cause> cause_of(const traces::Verdict& verdict) {
+  if (verdict.outcome == traces::Outcome::aborted && !verdict.whole && verdict.digest == 0) {
+    // Its process died (System::trace_of_dead).
+    return fuzz::Cause{verdict.message.starts_with("hung") ? fuzz::Kind::hung : fuzz::Kind::crashed,
+                       "", "", fuzz::shape_of(verdict.message)};
+  }
+  fuzz::Ending ending;
+  ending.result = result_of(verdict, {}, false, nullptr);
+  const std::optional<fuzz::Failure> failure = failure_of(ending);
+  return failure ? std::optional(failure->cause) : std::nullopt;
+}
+
+std::set<std::string> KnownFindings::outdated() const {
+  std::set<std::string> files;
+  for (const KnownFinding& each : all) {
+    if (each.now == KnownFinding::Now::holds) {
+      files.insert({each.examined.finding.trace, whole_file(each.examined.finding.trace)});
+    }
+  }
+  return files;
+}
+
 KnownFindings try_known_findings(const System& system, const std::string& folder, std::size_t jobs,
-                                 std::FILE* out) {
+                                 std::FILE* out, const KnownChoice& choice) {
   KnownFindings known;
   std::deque<KnownTrace> running;
   const auto finish_one = [&] {
-    const KnownTrace first = std::move(running.front());
+    KnownTrace first = std::move(running.front());
     running.pop_front();
     const std::optional<std::string> text = first.run->wait();
     if (terminal::interrupted() || text == "") {
       return;
     }
-    const auto result = text ? std::optional(system.parse(*text)) : std::nullopt;
+    judge_known(first, text ? std::optional(system.parse(*text)) : std::nullopt);
     ++known.tried;
-    if (result && result->verdict.outcome == traces::Outcome::holds) {
+    if (known.all.emplace_back(first.finding).now == KnownFinding::Now::holds) {
       return;
     }
-    const fuzz::FindingView& failing = known.failing.emplace_back(view_of(first, result));
+    const fuzz::FindingView& failing = known.failing.emplace_back(first.finding.examined.finding);
     known.code = terminal::worse(terminal::exit_code(failing.cause.kind), known.code);
-    traces::say(out, "Still fails    {}: {}\n", first.file,
-                result ? fuzz::rule_of(failing).c_str() : failing.message.c_str());
+    if (out != nullptr) {
+      traces::say(out, "Still fails    {}: {}\n", failing.trace,
+                  text ? fuzz::rule_of(failing) : failing.message);
+    }
   };
   for (const std::string& file : traces_in(folder)) {
     if (terminal::interrupted()) {
@@ -89,15 +185,23 @@ KnownFindings try_known_findings(const System& system, const std::string& folder
     }
     try {
       traces::Trace trace = traces::read_trace_file(file, system.reader);
-      if ((!system.commit.empty() && trace.made_by.commit == system.commit) ||
-          trace.verdict.outcome == traces::Outcome::holds) {
+      const bool is_own = !system.commit.empty() && trace.made_by.commit == system.commit;
+      const std::optional<KnownFinding> finding = recorded_in(system, file, trace);
+      if (!finding || choice.except.contains(whole_file(file))) {
+        continue;
+      }
+      // One run cannot show that two differ, and this commit would only hang again.
+      if (trace.verdict.outcome == traces::Outcome::holds ||
+          (is_own && (finding->examined.finding.cause.kind == fuzz::Kind::hung ||
+                      !is_of_scenarios(system, file, folder, choice.scenarios)))) {
+        known.all.push_back(*finding);
         continue;
       }
       if (running.size() >= jobs) {
         finish_one();
       }
       auto run = std::make_unique<traces::Apart>(system.run_of(trace, {}), kOneTrace_s);
-      running.push_back({file, std::move(trace), std::move(run)});
+      running.push_back({*finding, std::move(trace), std::move(run)});
     } catch (const faults::InputError&) {
       // Another JSON file, or a trace of an older format.
     }
@@ -105,12 +209,42 @@ KnownFindings try_known_findings(const System& system, const std::string& folder
   while (!running.empty()) {
     finish_one();
   }
-  if (known.tried > 0) {
+  if (known.tried > 0 && out != nullptr) {
     traces::say(out, "Known findings {} tried again, {} still fail\n", known.tried,
                 known.failing.size());
+    std::fflush(out);
   }
-  std::fflush(out);
   return known;
+}
+
+std::string fixer_of(const System& system) {
+  return input::harmless(system.build() + " " + terminal::commit_in_ci());
+}
+
+// A mark that cannot be written only makes the next campaign report the fix again.
+void remember_fixes(const System& system, const KnownFindings& known,
+                    const fuzz::Overview& overview) {
+  std::error_code error;
+  for (const fuzz::FindingView& failing : known.failing) {
+    std::filesystem::remove(fixed_mark(failing.trace), error);
+  }
+  const auto for_traces = [](const std::vector<fuzz::FindingView>& findings, const auto& visit) {
+    for (const fuzz::FindingView& finding : findings) {
+      if (!finding.trace.empty()) {
+        visit(finding.trace);
+      }
+      for (const fuzz::FindingView& other : finding.merged) {
+        if (!other.trace.empty()) {
+          visit(other.trace);
+        }
+      }
+    }
+  };
+  const std::string build = fixer_of(system);
+  for_traces(overview.fixed,
+             [&](const std::string& file) { std::ofstream(fixed_mark(file)) << build << "\n"; });
+  for_traces(overview.findings,
+             [&](const std::string& file) { std::filesystem::remove(fixed_mark(file), error); });
 }
 
 }  // namespace commands

@@ -38,6 +38,7 @@ fuzz::Result result_of(const traces::Verdict& verdict, Counted counted, bool com
   result.outcome = verdict.outcome;
   result.property = verdict.property;
   result.violated = std::move(counted.violated);
+  result.idle = std::move(counted.idle);
   result.message = verdict.message;
   result.digest = verdict.digest;
   result.events = counted.events;
@@ -53,7 +54,7 @@ fuzz::Result result_of(const traces::Verdict& verdict, Counted counted, bool com
   if (compared) {
     result.checkpoints = std::move(counted.checkpoints);
   }
-  if (compared || verdict.outcome != traces::Outcome::holds) {
+  if (trace && (compared || verdict.outcome != traces::Outcome::holds)) {
     result.trace = traces::to_text(trace());
   }
   return result;

@@ -4,6 +4,7 @@
 #include <cstdint>
 #include <functional>
 #include <map>
+#include <set>
 #include <string>
 #include <vector>
 
@@ -21,10 +22,11 @@ struct Counted {
   fuzz::Counts probes;
   std::vector<std::string> violated;  // properties
   std::vector<traces::Checkpoint> checkpoints;
+  std::set<std::string> idle = {};  // properties that had nothing to judge
 };
 
 // What the process of a run hands to its sweep or campaign. `trace` is called only if the run has
-// failed or is `compared` with a second one.
+// failed or is `compared` with a second one; it may be null.
 fuzz::Result result_of(const traces::Verdict& verdict, Counted counted, bool compared,
                        const std::function<traces::Trace()>& trace);
 

@@ -15,6 +15,7 @@ std::string annotations(const Overview& overview, const ReportContext& context) 
                               std::to_string(finding.smallest.seed);
     const std::string message = finding.message + "\nin " + std::to_string(finding.count) +
                                 " runs; to reproduce: " + context.reproduce(finding) +
+                                merged_text(finding) +
                                 (finding.explanation.empty() ? "" : "\n\n" + finding.explanation);
     lines += "::error title=" + traces::escaped(escaped(title), {{':', "%3A"}, {',', "%2C"}}) +
              "::" + escaped(message) + "\n";

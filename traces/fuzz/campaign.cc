@@ -1,5 +1,6 @@
 #include "traces/fuzz/campaign.h"
 
+#include "traces/fuzz/notes.h"
 #include "traces/fuzz/rows.h"
 
 namespace fuzz {
@@ -24,6 +25,7 @@ std::string text_of(const std::optional<std::uint64_t>& digest) {
 Campaign::Campaign(CampaignFile& file, const Identity& identity, std::int64_t now_s)
     : database_(file.database()) {
   SqliteTransaction transaction(database_);
+  add_note_tables(database_);
   build_ = build_id(database_, identity.build);
   for (const NamedScenario& scenario : identity.scenarios) {
     scenarios_.push_back(scenario_id(database_, scenario.name, scenario.definition));
@@ -74,12 +76,16 @@ void Campaign::add(const RunRow& run) {
       build_, scenarios_[run.task.scenario], run.task.seed, run.verdict, text_of(run.digest),
       text_of(run.repeat_digest), run.events, run.virtual_us, run.wall_us, text_of(run.faults),
       text_of(run.probes));
+  if (run.digest) {
+    note_idle(database_, build_, scenarios_[run.task.scenario], run.idle);
+  }
 }
 
 Recorded Campaign::add_failure(const RunRow& run, const Failure& failure) {
   add(run);
   const FailingRun failing{build_, scenarios_[run.task.scenario], run.task.seed, run.events};
-  const FindingRow row = record_failure(database_, failing, failure, "");
+  const FindingRow row = record_failure(database_, failing, failure, "", outdated_);
+  outdated_.erase(row.old_trace);
   const auto nth = database_.integer("SELECT count(*) FROM failures WHERE finding = ?1", row.id);
   commit();
   return {row.id, static_cast<std::uint64_t>(nth), row.smallest, row.old_trace};
@@ -96,6 +102,15 @@ void Campaign::flush(std::int64_t wall_ms) {
   database_.run("UPDATE campaigns SET wall_ms = ?2 WHERE id = ?1", campaign_,
                 wall_before_ms_ + wall_ms);
   commit();
+}
+
+std::set<std::int64_t> Campaign::findings() {
+  std::set<std::int64_t> ids;
+  Rows rows = database_.query("SELECT id FROM findings");
+  while (rows.next()) {
+    ids.insert(rows.integer(0));
+  }
+  return ids;
 }
 
 std::map<std::int64_t, Kind> Campaign::findings_of(const Task& task) {

@@ -8,6 +8,7 @@
 #include <cstdint>
 #include <map>
 #include <optional>
+#include <set>
 #include <string>
 #include <vector>
 
@@ -40,6 +41,7 @@ struct RunRow {
   std::int64_t wall_us = 0;
   Counts faults;
   Counts probes;
+  std::set<std::string> idle = {};  // properties that had nothing to judge
 };
 
 // What a recorded failure means for its finding.
@@ -61,10 +63,14 @@ class Campaign {
   void add(const RunRow& run);
   // Records a run and its failure, and commits them.
   Recorded add_failure(const RunRow& run, const Failure& failure);
+  // These traces no longer fail, so the next failure of their findings takes their place.
+  void outdate(std::set<std::string> traces) { outdated_ = std::move(traces); }
   void set_trace(std::int64_t finding, const std::string& file);
   // Commits all runs so far. `wall_ms` is how long this process has worked on the campaign.
   void flush(std::int64_t wall_ms);
 
+  // The ids of all findings in the database.
+  std::set<std::int64_t> findings();
   // The findings to which a recorded run belongs.
   std::map<std::int64_t, Kind> findings_of(const Task& task);
 
@@ -78,6 +84,7 @@ class Campaign {
   std::int64_t campaign_ = 0;
   std::int64_t wall_before_ms_ = 0;  // of earlier processes, if the campaign was resumed
   std::optional<SqliteTransaction> pending_;
+  std::set<std::string> outdated_;
 };
 
 // The newest campaign in the database, which --resume continues.

@@ -1,7 +1,8 @@
 #include "traces/fuzz/campaign_view.h"
 
 #include <algorithm>
-#include <sstream>
+
+#include "traces/fuzz/notes.h"
 
 namespace fuzz {
 namespace {
@@ -47,6 +48,10 @@ std::map<std::string, ScenarioTotals> scenarios(Sqlite& database) {
     totals.virtual_us += rows.integer(5);
     totals.wall_us += rows.integer(6);
   }
+  auto idle = idle_properties(database);
+  for (auto& [name, totals] : result) {
+    totals.idle = std::move(idle[name]);
+  }
   return result;
 }
 
@@ -69,8 +74,7 @@ void add_runs(Sqlite& database, FindingView& finding) {
       finding.first.push_back({rows.text(0), rows.natural(1)});
     }
     finding.scenarios.insert(rows.text(0));
-    std::istringstream ids(rows.text(2));
-    for (std::string id; ids >> id;) {
+    for (const std::string& id : violated_ids(rows.text(2), finding.cause.property)) {
       finding.violated.emplace(rows.text(0), id);
     }
   }
@@ -139,6 +143,22 @@ std::vector<FindingView> findings(Sqlite& database, const std::set<std::int64_t>
 }
 
 }  // namespace
+
+const char* title_of(Status status) {
+  constexpr const char* kTitles[] = {"New", "Still failing", "Not tried", "Fixed"};
+  return kTitles[static_cast<std::size_t>(status)];
+}
+
+std::vector<const FindingView*> by_status(const Overview& overview) {
+  std::vector<const FindingView*> all;
+  for (const auto* list : {&overview.findings, &overview.fixed}) {
+    for (const FindingView& finding : *list) {
+      all.push_back(&finding);
+    }
+  }
+  std::ranges::stable_sort(all, {}, [](const FindingView* finding) { return finding->status; });
+  return all;
+}
 
 Overview overview(Sqlite& database, const std::set<std::int64_t>* only) {
   return {campaigns(database),

@@ -27,6 +27,11 @@ struct Companion {
   double usual = 0;        // the share of all runs of the same scenarios that it struck
 };
 
+enum class Status { is_new, still_failing, unknown, fixed };
+
+// For people, such as "Still failing".
+const char* title_of(Status status);
+
 struct FindingView {
   std::int64_t id = 0;
   Cause cause;
@@ -44,7 +49,18 @@ struct FindingView {
   std::set<std::pair<std::string, std::string>> violated;
   std::vector<Companion> companions;  // the most telling first; at most kCompanions
   bool earlier = false;               // of an earlier program; its trace still fails with this one
+  // The rest is set by whoever has run its trace.
+  std::string name = {};   // for people, such as "S3 no-double-charge in quick"
+  std::string small = {};  // the file of its shrunk trace; may be empty
+  Status status = Status::unknown;
+  // Others with the same cause (kinship.h). `count`, `first`, `scenarios` and `violated` include
+  // theirs.
+  std::vector<FindingView> merged = {};
 };
+
+inline const std::string& best_trace(const FindingView& finding) {
+  return finding.small.empty() ? finding.trace : finding.small;
+}
 
 inline constexpr std::size_t kCompanions = 4;
 
@@ -67,6 +83,7 @@ struct ScenarioTotals {
   std::int64_t virtual_us = 0;
   std::int64_t wall_us = 0;  // sum over all runs
   Counts verdicts;
+  std::set<std::string> idle = {};  // properties to which no run gave anything to judge
 };
 
 // All runs of one program.
@@ -87,7 +104,11 @@ struct Overview {
   Counts faults;
   Counts probes;  // how often each was reached
   std::vector<FindingView> findings;
+  std::vector<FindingView> fixed = {};  // set by whoever has run their traces
 };
+
+// All findings, the fixed ones too, in the order of Status.
+std::vector<const FindingView*> by_status(const Overview& overview);
 
 // `only` selects findings by id; null: all of them.
 Overview overview(Sqlite& database, const std::set<std::int64_t>* only = nullptr);

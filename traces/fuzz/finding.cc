@@ -49,12 +49,14 @@ void add_number(std::string& shape) {
   shape += '#';
 }
 
-// Replaces the number of a host, because "server-2" is one of several hosts with the same role.
-std::string role_of(std::string host) {
-  while (!host.empty() && host.back() >= '0' && host.back() <= '9') {
-    host.pop_back();
-  }
-  return host.ends_with('-') ? host + "#" : host;
+// See Failure::violated.
+std::string violated_text(const Result& result) {
+  const bool are_words = std::ranges::all_of(result.violated, [](const std::string& id) {
+    return std::ranges::all_of(id, of_a_word);
+  });
+  return are_words || result.violated == std::vector{result.property}
+             ? fmt::format("{}", fmt::join(result.violated, " "))
+             : Json(result.violated).dump(-1, ' ', false, Json::error_handler_t::replace);
 }
 
 std::string signal_text(int signal) {
@@ -152,6 +154,29 @@ std::optional<Kind> kind_from(std::string_view word) {
 
 std::optional<Kind> kind_of(traces::Outcome outcome) { return kind_from(to_string(outcome)); }
 
+std::string role_of(std::string host) {
+  while (!host.empty() && host.back() >= '0' && host.back() <= '9') {
+    host.pop_back();
+  }
+  return host.ends_with('-') ? host + "#" : host;
+}
+
+std::vector<std::string> violated_ids(const std::string& text, const std::string& first) {
+  if (!text.empty() && text == first) {
+    return {first};
+  }
+  const Json list = Json::parse(text, nullptr, false);
+  if (list.is_array() && std::ranges::all_of(list, [](const Json& id) { return id.is_string(); })) {
+    return list.get<std::vector<std::string>>();
+  }
+  std::vector<std::string> ids;
+  std::istringstream words(text);
+  for (std::string id; words >> id;) {
+    ids.push_back(id);
+  }
+  return ids;
+}
+
 std::string shape_of(std::string_view text) {
   std::string shape;
   while (!text.empty() && shape.size() < kShapeMax_bytes) {
@@ -193,7 +218,7 @@ std::optional<Failure> failure_of(const Ending& ending) {
   failure.cause.shape = shape_of(result.message);
   failure.message = result.message;
   failure.diagnostics = ending.diagnostics;
-  failure.violated = fmt::format("{}", fmt::join(result.violated, " "));
+  failure.violated = violated_text(result);
   return failure;
 }
 

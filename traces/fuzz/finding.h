@@ -11,6 +11,7 @@
 #include <optional>
 #include <string>
 #include <string_view>
+#include <vector>
 
 #include "traces/fuzz/ending.h"
 
@@ -47,8 +48,16 @@ struct Failure {
   Cause cause;
   std::string message;
   std::string diagnostics;  // what the process of the run printed
-  std::string violated;     // the ids of all violated properties, separated by spaces
+  // The ids of all violated properties, separated by spaces. A JSON list where that would be
+  // ambiguous, because the ids of a trial are sentences.
+  std::string violated;
 };
+
+// The ids in Failure::violated. `first`: the property of its cause.
+std::vector<std::string> violated_ids(const std::string& text, const std::string& first);
+
+// Replaces the number of a host, because "server-2" is one of several hosts with the same role.
+std::string role_of(std::string host);
 
 // Removes from a message what differs from seed to seed. Each word with a digit (numbers,
 // addresses, hosts, ids), each quoted text and each JSON value becomes '#', and several '#' in a

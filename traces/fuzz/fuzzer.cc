@@ -23,6 +23,7 @@ RunRow row_of(const Done& done, const std::vector<Failure>& failures) {
   row.virtual_us = result.virtual_us;
   row.faults = result.faults;
   row.probes = result.probes;
+  row.idle = result.idle;
   if (done.second && done.second->result) {
     row.repeat_digest = done.second->result->digest;
   }

@@ -12,12 +12,23 @@ std::string attribute(const char* name, const std::string& value) {
 // A finding is named after the property that was violated first, but its runs may violate others.
 bool fails(const FindingView& finding, const Rule& rule, const std::string& scenario) {
   return finding.violated.contains({scenario, rule.id}) ||
-         (rule_of(finding) == rule.id && finding.scenarios.contains(scenario));
+         (finding.merged.empty() && rule_of(finding) == rule.id &&
+          finding.scenarios.contains(scenario));
+}
+
+// A run that dies judges no property.
+bool is_skipped(const Rule& rule, const ScenarioTotals& totals) {
+  std::uint64_t died = 0;
+  for (const auto& [verdict, runs] : totals.verdicts) {
+    died += verdict == to_string(Kind::crashed) || verdict == to_string(Kind::hung) ? runs : 0;
+  }
+  return totals.idle.contains(rule.id) || totals.runs == (kind_from(rule.id) ? 0 : died);
 }
 
 std::string body_of(const FindingView& finding, const ReportContext& context) {
   std::string text = finding.message + "\nin " + std::to_string(finding.count) +
-                     " runs; to reproduce: " + context.reproduce(finding) + "\n";
+                     " runs; to reproduce: " + context.reproduce(finding) +
+                     merged_text(finding) + "\n";
   if (!finding.trace.empty()) {
     text += "trace: " + finding.trace + "\n";
   }
@@ -38,6 +49,7 @@ struct Suite {
   std::string cases;
   std::size_t tests = 0;
   std::size_t failures = 0;
+  std::size_t skipped = 0;
 };
 
 void add_case(Suite& suite, const Overview& overview, const ReportContext& context,
@@ -51,6 +63,12 @@ void add_case(Suite& suite, const Overview& overview, const ReportContext& conte
   ++suite.tests;
   suite.cases += "    <testcase" + attribute("classname", "drawproof." + scenario) +
                  attribute("name", rule.id + " " + rule.statement) + attribute("time", "0");
+  if (findings.empty() && is_skipped(rule, overview.scenarios.at(scenario))) {
+    ++suite.skipped;
+    suite.cases +=
+        ">\n      <skipped>no run gave it anything to judge</skipped>\n    </testcase>\n";
+    return;
+  }
   if (findings.empty()) {
     suite.cases += "/>\n";
     return;
@@ -70,6 +88,15 @@ std::string counts_of(std::size_t tests, std::size_t failures, std::int64_t wall
 std::string rule_of(const FindingView& finding) {
   return finding.cause.property.empty() ? std::string(to_string(finding.cause.kind))
                                         : finding.cause.property;
+}
+
+std::string merged_text(const FindingView& finding) {
+  std::string text;
+  for (const FindingView& other : finding.merged) {
+    text += fmt::format("\nsame cause: {}, seed {}: {}{}{}", other.name, other.smallest.seed,
+                        other.message, other.trace.empty() ? "" : "; trace: ", best_trace(other));
+  }
+  return text;
 }
 
 std::string xml_text(const std::string& text) {
@@ -97,8 +124,9 @@ std::string junit(const Overview& overview, const ReportContext& context) {
       add_case(suite, overview, context, rule, scenario);
     }
     suites += "  <testsuite" + attribute("name", "drawproof." + scenario) +
-              counts_of(suite.tests, suite.failures, totals.wall_us) + attribute("skipped", "0") +
-              ">\n" + suite.cases + "  </testsuite>\n";
+              counts_of(suite.tests, suite.failures, totals.wall_us) +
+              attribute("skipped", std::to_string(suite.skipped)) + ">\n" + suite.cases +
+              "  </testsuite>\n";
     tests += suite.tests;
     failures += suite.failures;
     wall_us += totals.wall_us;

@@ -2,6 +2,7 @@
 
 #include <map>
 
+#include "traces/fuzz/notes.h"
 #include "traces/fuzz/rows.h"
 
 namespace fuzz {
@@ -110,7 +111,8 @@ std::string violated_in(Sqlite& other, std::int64_t finding, const Rows& run) {
 }
 
 // Adds each finding with the run that represents it, and then its other failures.
-void add_findings(Sqlite& into, Sqlite& other, const Translation& ids) {
+Ids add_findings(Sqlite& into, Sqlite& other, const Translation& ids) {
+  Ids findings;
   Rows rows = other.query(
       "SELECT id, kind, property, place, shape, build, scenario, seed, events, message, "
       "diagnostics, trace FROM findings ORDER BY id");
@@ -127,6 +129,7 @@ void add_findings(Sqlite& into, Sqlite& other, const Translation& ids) {
     const FailingRun run{ids.builds.at(rows.integer(5)), ids.scenarios.at(rows.integer(6)),
                          rows.natural(7), rows.natural(8)};
     const FindingRow row = record_failure(into, run, failure, rows.text(11));
+    findings[id] = row.id;
     Rows failures =
         other.query("SELECT build, scenario, seed, violated FROM failures WHERE finding = ?1", id);
     while (failures.next()) {
@@ -135,6 +138,7 @@ void add_findings(Sqlite& into, Sqlite& other, const Translation& ids) {
                failures.integer(2), failures.text(3));
     }
   }
+  return findings;
 }
 
 }  // namespace
@@ -145,7 +149,8 @@ Merged merge(Sqlite& into, Sqlite& other) {
     const Translation ids = translate(into, other);
     add_campaigns(into, other, ids);
     const Merged merged = add_runs(into, other, ids);
-    add_findings(into, other, ids);
+    const Ids findings = add_findings(into, other, ids);
+    merge_notes(into, other, ids.builds, ids.scenarios, findings);
     transaction.commit();
     return merged;
   } catch (const std::out_of_range&) {

@@ -1,3 +1,5 @@
+#include <fstream>
+
 #include "traces/fuzz/reports.h"
 #include "traces/text.h"
 #include "traces/writer.h"
@@ -14,6 +16,15 @@ void write_reports(const Overview& overview, const ReportContext& context,
   }
   if (files.annotations != nullptr) {
     std::fputs(annotations(overview, context).c_str(), files.annotations);
+  }
+  if (!files.summary.empty()) {
+    std::fflush(nullptr);  // the file may be standard output
+    std::ofstream file(files.summary, std::ios::binary | std::ios::app);
+    file << summary(overview, context);
+    file.close();
+    if (!file) {
+      throw faults::InputError("--summary: " + files.summary + " cannot be written");
+    }
   }
 }
 

@@ -23,6 +23,10 @@ struct ReportContext {
   // Where scenarios that have a name only are files: FOLDER/NAME.json. Empty: the name is the
   // place.
   std::string folder = "properties/scenarios";
+  // Without a folder: the file that defines what is tried, and the line in it. Empty: the trace is
+  // the place, if there is one.
+  std::string source = {};
+  std::uint32_t line = 1;
 };
 
 // The id of the rule that a finding breaks: the violated property, or else the name of its kind.
@@ -31,7 +35,17 @@ std::string rule_of(const FindingView& finding);
 // All properties, and a rule for each kind of failure that is not a violated property.
 std::vector<Rule> all_rules(const ReportContext& context);
 
+// A line for each finding that was merged into this one, after a line break; empty: there is none.
+std::string merged_text(const FindingView& finding);
+
+// Such as "1 new, 2 still failing, 0 fixed".
+std::string tally_of(const Overview& overview);
+
+// The findings by status, in Markdown, for the summary of a job.
+std::string summary(const Overview& overview, const ReportContext& context);
+
 // JUnit's XML as Jenkins and GitLab read it: a test suite per scenario, with a test case per rule.
+// A property that had nothing to judge is skipped.
 std::string junit(const Overview& overview, const ReportContext& context);
 
 // SARIF 2.1.0 (OASIS): one result per finding. Its location is the file of the scenario.
@@ -49,9 +63,10 @@ struct ReportFiles {
   std::string junit;                 // empty: none
   std::string sarif;                 // empty: none
   std::FILE* annotations = nullptr;  // null: none
+  std::string summary = {};          // empty: none
 };
 
-// Replaces the files. Errors: faults::InputError that names the option.
+// Replaces the files, but appends the summary. Errors: faults::InputError that names the option.
 void write_reports(const Overview& overview, const ReportContext& context,
                    const ReportFiles& files);
 

@@ -59,7 +59,7 @@ std::int64_t scenario_id(Sqlite& database, const std::string& name, const std::s
 }
 
 FindingRow record_failure(Sqlite& database, const FailingRun& run, const Failure& failure,
-                          const std::string& trace) {
+                          const std::string& trace, const std::set<std::string>& outdated) {
   const Cause& cause = failure.cause;
   const std::optional<Standing> standing = find(database, cause);
   if (!standing) {
@@ -72,7 +72,7 @@ FindingRow record_failure(Sqlite& database, const FailingRun& run, const Failure
     add_failing_run(database, id, run, failure.violated);
     return {id, true, {}};
   }
-  const bool smallest = smaller(database, run, *standing);
+  const bool smallest = outdated.contains(standing->trace) || smaller(database, run, *standing);
   if (smallest) {
     database.run(
         "UPDATE findings SET build = ?2, scenario = ?3, seed = ?4, events = ?5, message = ?6, "

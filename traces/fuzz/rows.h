@@ -1,6 +1,7 @@
 // Writes those rows of the database that both a running campaign and a merge need.
 #pragma once
 
+#include <set>
 #include <string>
 
 #include "traces/fuzz/finding.h"
@@ -28,8 +29,8 @@ struct FindingRow {
 
 // Records the failure under the finding with the same cause. The smallest run represents a finding:
 // the one with the fewest events, and among equals the first by scenario and seed. So the order in
-// which runs end does not matter.
+// which runs end does not matter. A run whose trace is `outdated` gives way to any other.
 FindingRow record_failure(Sqlite& database, const FailingRun& run, const Failure& failure,
-                          const std::string& trace);
+                          const std::string& trace, const std::set<std::string>& outdated = {});
 
 }  // namespace fuzz

@@ -26,13 +26,18 @@ std::string uri_of(const std::string& path) {
 
 // Viewers expect a file as the location, and take a finding in another file for another one. So it
 // is the scenario, and not the trace, whose name has the seed.
-Json location_of(const FindingView& finding, const std::string& folder) {
+Json location_of(const FindingView& finding, const ReportContext& context) {
   const std::string& name = finding.smallest.scenario;
-  const std::string path =
-      folder.empty() || name.ends_with(".json") ? name : folder + "/" + name + ".json";
+  const std::string& folder = context.folder;
+  const std::string& file = context.source.empty() ? finding.trace : context.source;
   Json physical;
-  physical["artifactLocation"]["uri"] = uri_of(path);
-  physical["region"]["startLine"] = 1;
+  if (folder.empty() && !file.empty()) {
+    physical["artifactLocation"]["uri"] = (file.starts_with('/') ? "file://" : "") + uri_of(file);
+  } else {
+    physical["artifactLocation"]["uri"] =
+        uri_of(folder.empty() || name.ends_with(".json") ? name : folder + "/" + name + ".json");
+  }
+  physical["region"]["startLine"] = context.line;
   return {{"physicalLocation", std::move(physical)}};
 }
 
@@ -49,8 +54,9 @@ Json result_of(const FindingView& finding, const ReportContext& context,
   json["level"] = "error";
   json["message"]["text"] = finding.message + "\nIn " + std::to_string(finding.count) +
                             " runs. To reproduce: " + context.reproduce(finding) +
+                            merged_text(finding) +
                             (finding.explanation.empty() ? "" : "\n\n" + finding.explanation);
-  json["locations"] = Json::array({location_of(finding, context.folder)});
+  json["locations"] = Json::array({location_of(finding, context)});
   json["partialFingerprints"] = {{"drawproofCause/v1", fingerprint(finding.cause)},
                                  // By which GitHub knows an alert again.
                                  {"primaryLocationLineHash", fingerprint(finding.cause) + ":1"}};
@@ -65,8 +71,10 @@ Json result_of(const FindingView& finding, const ReportContext& context,
 
 Json driver_of(const ReportContext& context, const std::vector<Rule>& rules) {
   const auto entry = [](const Rule& rule) -> Json {
+    const std::string& statement = rule.statement.empty() ? rule.id : rule.statement;
     return {{"id", rule.id},
-            {"shortDescription", {{"text", rule.statement}}},
+            {"shortDescription", {{"text", statement}}},
+            {"fullDescription", {{"text", rule.id + ": " + statement}}},
             {"defaultConfiguration", {{"level", "error"}}}};
   };
   return {{"name", "drawproof"},

@@ -18,6 +18,7 @@ void for_plain_members(auto& result, const auto& visit) {
   visit("probes", result.probes);
   visit("trace", result.trace);
   visit("more", result.more);
+  visit("idle", result.idle);
 }
 
 }  // namespace

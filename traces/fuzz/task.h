@@ -5,6 +5,7 @@
 #include <cstdint>
 #include <map>
 #include <optional>
+#include <set>
 #include <string>
 #include <vector>
 
@@ -37,6 +38,7 @@ struct Result {
   std::vector<traces::Checkpoint> checkpoints;  // only if `compared`; the last one is the end
   std::string trace;                            // only if the run failed or is `compared`
   std::string more;                             // what else the maker of the run has to say of it
+  std::set<std::string> idle = {};              // properties that had nothing to judge
 };
 
 // Invalid UTF-8 in the result is replaced.

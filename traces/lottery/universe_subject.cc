@@ -21,6 +21,8 @@ fuzz::Result result_of(const Recipe& recipe, const Report& report, bool compared
   for (const properties::PropertyResult& each : report.properties) {
     if (!each.violations.empty()) {
       counted.violated.push_back(each.id);
+    } else if (!each.applies || each.checks == 0) {
+      counted.idle.insert(each.id);
     }
   }
   return commands::result_of(verdict_of(report), std::move(counted), compared,

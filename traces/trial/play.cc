@@ -246,6 +246,9 @@ class Player {
 
   Played result(bool whole) {
     Played played;
+    for (const Violation& violation : run_.violations()) {
+      played.violated.insert(violation.property);
+    }
     trace_.made_by = {trial_.name, ""};
     trace_.verdict = verdict(whole);
     const simnet::Digest& digest = world_.digest();

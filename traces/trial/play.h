@@ -3,6 +3,7 @@
 
 #include <functional>
 #include <optional>
+#include <set>
 
 #include "simnet/journal.h"
 #include "traces/compare.h"
@@ -40,6 +41,7 @@ struct Played {
   traces::Comparison compared = {};   // with the trace that was its recipe
   std::map<std::string, std::uint64_t> situations = {};  // how often each was reached
   std::size_t unmatched = 0;  // choices of the recipe's tape that it never came to
+  std::set<std::string> violated = {};  // the properties that the scene has reported
 };
 
 // Runs in this process. A scene that keeps something in static variables needs a process for each

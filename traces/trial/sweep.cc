@@ -14,9 +14,7 @@ fuzz::Result run(const Trial& trial, const fuzz::Task& task) {
   const traces::Verdict& verdict = played.trace.verdict;
   commands::Counted counted{played.events, verdict.at_us, played.struck, played.situations,
                             {}, played.trace.checkpoints};
-  if (!verdict.property.empty()) {
-    counted.violated = {verdict.property};
-  }
+  counted.violated.assign(played.violated.begin(), played.violated.end());
   return commands::result_of(verdict, counted, task.compared, [&] { return played.trace; });
 }
 

@@ -15,6 +15,7 @@
 #include <functional>
 #include <memory>
 #include <optional>
+#include <source_location>
 #include <string>
 #include <vector>
 
@@ -71,6 +72,8 @@ struct Trial {
   // True: a run may be resumed in a fork() of its process, which makes explanations and the
   // debugger faster. Not for a scene with guests, threads or real files.
   bool may_fork = false;
+  // Where SARIF reports place its findings: by default, where its braces stand.
+  std::source_location defined_at = std::source_location::current();
 };
 
 }  // namespace trial

@@ -1,6 +1,9 @@
 #include "traces/trial/trial_system.h"
 
+#include <filesystem>
+
 #include "traces/commands/words.h"
+#include "traces/fuzz/kinship.h"
 #include "traces/terminal/interrupt.h"
 #include "traces/terminal/this_program.h"
 #include "traces/text.h"
@@ -12,6 +15,19 @@
 
 namespace trial {
 namespace {
+
+// The file that defines the trial, relative to the working folder if it is below it. Empty: it is
+// not on this machine, or the trial was made without braces.
+std::string source_of(const Trial& trial) {
+  namespace fs = std::filesystem;
+  std::error_code error;
+  const fs::path file = fs::canonical(trial.defined_at.file_name(), error);
+  if (error || file.string().ends_with("traces/trial/trial.h")) {
+    return {};
+  }
+  const fs::path relative = file.lexically_relative(fs::current_path(error));
+  return relative.empty() || *relative.begin() == ".." ? file.string() : relative.string();
+}
 
 struct TrialSystem final : commands::System {
   explicit TrialSystem(const Trial& tried) : trial(tried) {}
@@ -78,12 +94,16 @@ struct TrialSystem final : commands::System {
   // What must hold stands in the scene, so only the violated properties are known by name.
   fuzz::ReportContext context(const fuzz::Overview& overview) const override {
     fuzz::ReportContext context{terminal::commit_in_ci(), {}, {}, ""};
+    const std::string about = trial.about.empty() ? "must hold in the trial " + name : trial.about;
     for (const fuzz::FindingView& finding : overview.findings) {
-      const std::string& id = finding.cause.property;
-      if (!id.empty() && std::ranges::count(context.properties, id, &fuzz::Rule::id) == 0) {
-        context.properties.push_back({id, trial.about});
+      for (const std::string& id : properties_of(finding)) {
+        if (std::ranges::count(context.properties, id, &fuzz::Rule::id) == 0) {
+          context.properties.push_back({id, about});
+        }
       }
     }
+    context.source = source_of(trial);
+    context.line = context.source.empty() ? 1 : trial.defined_at.line();
     return context;
   }
   void prepare_shrinking(traces::Trace& trace, traces::ShrinkingOptions& options) const override {

@@ -80,6 +80,37 @@ TEST(JUnit, APropertyViolatedBesideAnotherOneFailsToo) {
   EXPECT_NE(xml.find("name=\"L1 all ends\" time=\"0\">\n      <failure"), std::string::npos) << xml;
 }
 
+TEST(JUnit, APropertyWithNothingToJudgeIsSkipped) {
+  fuzz::Overview overview = sample();
+  overview.scenarios["quick"].idle = {"S1", "S3"};
+  const std::string xml = junit(overview, context());
+  EXPECT_EQ(count(xml, "<skipped>"), 1u) << "a failure is never skipped";
+  EXPECT_EQ(count(xml, "skipped=\"1\""), 1u);
+  EXPECT_EQ(count(xml, "name=\"S1 never oversell\" time=\"0\">\n      <skipped>"), 1u) << xml;
+}
+
+TEST(Summary, HasEachFindingByStatusAndKeepsTextAsText) {
+  fuzz::Overview overview = sample();
+  overview.findings[0].name = "S3 in `a`\n# b";
+  overview.findings[0].status = fuzz::Status::still_failing;
+  overview.findings[0].explanation = "\x1b[1m```\x1b[0m\n";
+  overview.findings[1].name = "crashed in storm";
+  overview.findings[1].status = fuzz::Status::is_new;
+  const std::string text = summary(overview, context());
+  EXPECT_EQ(count(text, "1 new, 1 still failing, 0 fixed"), 1u) << text;
+  EXPECT_EQ(count(text, "- **New**: `crashed in storm`, no trace\n"), 1u) << text;
+  EXPECT_EQ(count(text, "- **Still failing**: `` S3 in `a` # b ``, trace `findings/"), 1u) << text;
+  EXPECT_LT(text.find("**New**"), text.find("**Still failing**"));
+  EXPECT_EQ(count(text, "\n````\n```\n````\n"), 1u) << text;
+}
+
+TEST(Annotations, HaveNoCommandOfTheOlderForm) {
+  fuzz::Overview overview = sample();
+  overview.findings[0].message = "##[error]x";
+  overview.findings[0].smallest.scenario = "##[error]y";
+  EXPECT_EQ(count(annotations(overview, context()), "##["), 0u);
+}
+
 // Every '<' begins a tag of ours, tags nest, quotes of attributes close.
 TEST(JUnit, IsWellFormed) {
   const std::string xml = junit(sample(), context());

@@ -1,0 +1,103 @@
+#include "traces/fuzz/notes.h"
+
+#include <sstream>
+
+#include "traces/text.h"
+
+namespace fuzz {
+namespace {
+
+constexpr const char* kNoteTables = R"sql(
+CREATE TABLE IF NOT EXISTS idle (
+  build INTEGER NOT NULL REFERENCES builds, scenario INTEGER NOT NULL REFERENCES scenarios,
+  properties TEXT NOT NULL, UNIQUE (build, scenario));
+CREATE TABLE IF NOT EXISTS known (finding INTEGER PRIMARY KEY REFERENCES findings);
+CREATE TABLE IF NOT EXISTS folder (path TEXT NOT NULL);
+)sql";
+
+bool has_notes(Sqlite& database) {
+  return database.integer("SELECT count(*) FROM sqlite_schema WHERE name = 'idle'") > 0;
+}
+
+std::set<std::string> noted_ids(const std::string& text) {
+  std::set<std::string> ids;
+  std::istringstream words(text);
+  for (std::string id; words >> id;) {
+    ids.insert(id);
+  }
+  return ids;
+}
+
+}  // namespace
+
+void add_note_tables(Sqlite& database) { database.execute(kNoteTables); }
+
+void note_idle(Sqlite& database, std::int64_t build, std::int64_t scenario,
+               std::set<std::string> properties) {
+  {
+    Rows rows = database.query("SELECT properties FROM idle WHERE build = ?1 AND scenario = ?2",
+                               build, scenario);
+    if (rows.next()) {
+      const std::set<std::string> before = noted_ids(rows.text(0));
+      std::erase_if(properties, [&](const std::string& id) { return !before.contains(id); });
+    }
+  }
+  database.run("INSERT OR REPLACE INTO idle VALUES (?1, ?2, ?3)", build, scenario,
+               fmt::format("{}", fmt::join(properties, " ")));
+}
+
+std::map<std::string, std::set<std::string>> idle_properties(Sqlite& database) {
+  std::map<std::string, std::set<std::string>> idle;
+  if (has_notes(database)) {
+    Rows rows = database.query(
+        "SELECT s.name, properties FROM idle i JOIN scenarios s ON s.id = i.scenario "
+        "ORDER BY i.rowid");
+    while (rows.next()) {
+      idle[rows.text(0)] = noted_ids(rows.text(1));
+    }
+  }
+  return idle;
+}
+
+void note_last_campaign(Sqlite& database, const LastCampaign& last) {
+  database.execute("DELETE FROM folder; DELETE FROM known");
+  database.run("INSERT INTO folder VALUES (?1)", last.folder);
+  for (const std::int64_t finding : last.known) {
+    database.run("INSERT INTO known VALUES (?1)", finding);
+  }
+}
+
+LastCampaign last_campaign(Sqlite& database) {
+  LastCampaign last;
+  if (has_notes(database)) {
+    Rows folder = database.query("SELECT path FROM folder");
+    last.folder = folder.next() ? folder.text(0) : "";
+    Rows known = database.query("SELECT finding FROM known");
+    while (known.next()) {
+      last.known.insert(known.integer(0));
+    }
+  }
+  return last;
+}
+
+void merge_notes(Sqlite& into, Sqlite& other, const IdMap& builds, const IdMap& scenarios,
+                 const IdMap& findings) {
+  if (!has_notes(other)) {
+    return;
+  }
+  add_note_tables(into);
+  Rows rows = other.query("SELECT build, scenario, properties FROM idle ORDER BY rowid");
+  while (rows.next()) {
+    note_idle(into, builds.at(rows.integer(0)), scenarios.at(rows.integer(1)),
+              noted_ids(rows.text(2)));
+  }
+  const LastCampaign theirs = last_campaign(other);
+  LastCampaign last = last_campaign(into);
+  last.folder = last.folder.empty() ? theirs.folder : last.folder;
+  for (const std::int64_t finding : theirs.known) {
+    last.known.insert(findings.at(finding));
+  }
+  note_last_campaign(into, last);
+}
+
+}  // namespace fuzz
