@@ -44,10 +44,13 @@ void Replays::start() {
   const Child child = start_child([&](int) { serve_paused_run(options_, std::move(ends.second)); });
   close(child.answer);
   children_.push_back(child.pid);
-  paused_.push_front({std::move(ends.first)});
+  paused_.push_front({std::move(ends.first), {}, true});
 }
 
-void Replays::copy_first() {
+void Replays::leave_kept() {
+  if (!options_.forks || !paused_.front().is_kept) {
+    return;
+  }
   std::pair<Channel, Channel> ends = Channel::make();
   paused_.front().channel.send(Json{{"fork", true}}.dump(), &ends.second);
   paused_.push_front({std::move(ends.first), position()});
@@ -75,7 +78,8 @@ std::optional<std::string> Replays::order(const Json& what) {
   return reply->substr(end + 1);
 }
 
-bool Replays::go(const Stop& stop) {
+// A process cannot end before its copies, so only those that are kept are copied.
+bool Replays::go(const Stop& stop, bool keeps) {
   const auto best = std::ranges::max_element(paused_, {}, [&](const Process& process) {
     return std::pair(!may_have_passed(process.position, stop), process.position.events);
   });
@@ -90,26 +94,25 @@ bool Replays::go(const Stop& stop) {
       return false;
     }
   }
-  if (has_reached(position(), stop)) {
-    return true;
+  if (!has_reached(position(), stop)) {
+    leave_kept();
+    if (!order({{"go", stop.events}, {"before", stop.before.time_since_epoch().count()}})) {
+      return false;
+    }
   }
-  if (options_.forks) {
-    copy_first();
-  }
-  return order({{"go", stop.events}, {"before", stop.before.time_since_epoch().count()}})
-      .has_value();
+  paused_.front().is_kept |= keeps;
+  return true;
 }
 
 bool Replays::go_to_change(const std::string& host, const std::string& prefix) {
+  leave_kept();
   return order({{"change", host}, {"prefix", prefix}}).has_value();
 }
 
 std::optional<std::string> Replays::ask(const Json& question) { return order({{"ask", question}}); }
 
 std::optional<std::string> Replays::finish(const Json& question) {
-  if (options_.forks) {
-    copy_first();
-  }
+  leave_kept();
   std::optional<std::string> text = order({{"finish", question}});
   if (text) {
     drop(paused_.begin());

@@ -48,14 +48,15 @@ class Replays {
   Replays& operator=(const Replays&) = delete;
 
   // False or null, here and below: the run died. Errors: std::runtime_error if no process starts.
-  bool go(const Stop& stop);
+  // `keeps`: with forks, a process stays there, and later moves begin from copies of it.
+  bool go(const Stop& stop, bool keeps = false);
   // REQUIRES, from here on: go() has succeeded.
   // Goes on until a file of the host whose name begins with `prefix` changes, or to the end.
   bool go_to_change(const std::string& host, const std::string& prefix);
   const Position& position() const { return paused_.front().position; }
   std::optional<std::string> ask(const Json& question);
-  // Asks, and lets the run go on to its end. Returns the text of its work. With forks, the paused
-  // process stays as it was.
+  // Asks, and lets the run go on to its end. Returns the text of its work. A process that is kept
+  // stays as it was.
   std::optional<std::string> finish(const Json& question);
 
   // The processor time that the processes have reported.
@@ -65,10 +66,12 @@ class Replays {
   struct Process {
     Channel channel;
     Position position = {};
+    bool is_kept = false;
   };
 
   void start();
-  void copy_first();
+  // Puts a copy before the first process if that one is kept.
+  void leave_kept();
   // Gives an order to the first process, and forgets the process if it has died.
   std::optional<std::string> order(const Json& what);
   void drop(std::list<Process>::iterator process);

@@ -61,10 +61,9 @@ Rerun unpacked(const System& system, const faults::Json& json) {
 }  // namespace
 
 std::optional<Rerun> rerun(const System& system, const traces::Trace& trace) {
-  const std::string text =
-      traces::Apart([&] { return system.retold(trace, "trace", packed).value_or(""); })
-          .wait()
-          .value_or("");
+  constexpr unsigned kLimit_s = 600;  // of processor time
+  const auto work = [&] { return system.retold(trace, "trace", packed).value_or(""); };
+  const std::string text = traces::Apart(work, kLimit_s).wait().value_or("");
   if (text.empty()) {
     return std::nullopt;
   }

@@ -14,7 +14,7 @@ struct Rerun {
   std::string warning;  // Retold::warning
 };
 
-// Null: the run died or was interrupted, or the trace is not for this program.
+// Null: the run died, hung or was interrupted, or the trace is not for this program.
 std::optional<Rerun> rerun(const System& system, const traces::Trace& trace);
 
 // Such as "holds" or "safety_violated S3 at 12.346 s: ...".

@@ -19,6 +19,11 @@ void catch_interrupts() {
   std::signal(SIGTERM, on_signal);
 }
 
+void catch_next_ctrl_c() {
+  caught = 0;
+  std::signal(SIGINT, on_signal);
+}
+
 bool interrupted() { return caught != 0; }
 
 }  // namespace terminal

@@ -7,5 +7,7 @@ namespace terminal {
 
 void catch_interrupts();
 bool interrupted();
+// For a program that goes on after Ctrl-C. SIGTERM ends it.
+void catch_next_ctrl_c();
 
 }  // namespace terminal

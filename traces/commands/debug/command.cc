@@ -7,6 +7,7 @@
 #include <sstream>
 
 #include "traces/commands/debug/debugger.h"
+#include "traces/terminal/interrupt.h"
 #include "traces/text.h"
 
 namespace commands {
@@ -73,8 +74,15 @@ class Console {
 
   void converse() {
     traces::say("Type help for the commands.\n");
-    for (std::optional<std::string> line; !debugger_.is_over() && (line = typed_line());) {
-      attempt("", [&] { debugger_.execute(*line); });
+    while (!debugger_.is_over()) {
+      terminal::catch_next_ctrl_c();
+      const std::optional<std::string> line = typed_line();
+      if (!line && !terminal::interrupted()) {
+        return;
+      }
+      terminal::catch_next_ctrl_c();
+      traces::say("{}", line ? "" : "\n");
+      attempt("", [&] { debugger_.execute(line.value_or("")); });
     }
   }
 

@@ -38,7 +38,8 @@ const std::vector<Debugger::Command>& Debugger::commands() {
       {"back", "[N] [TEXT]", "the same backwards", &Debugger::back},
       {"list", "[N]", "the N lines on each side of the cursor", &Debugger::list},
       {"hosts", "", "which hosts run, and their clocks", &Debugger::hosts},
-      {"messages", "[HOST]", "the messages in flight", &Debugger::messages},
+      {"messages", "[HOST]", "the messages in flight; one that never arrives, for a second",
+       &Debugger::messages},
       {"tasks", "[HOST]", "what tasks wait for", &Debugger::tasks},
       {"files", "HOST", "the files on its disk, and what is not synced", &Debugger::files},
       {"sql", "HOST[:FILE] QUERY", "ask an SQLite database as it is on the disk now",
@@ -154,7 +155,7 @@ void Debugger::shrink(const std::string& budget) {
   search.is_for_faults = true;
   const std::optional<Small> small = make_small(system_, trace, search);
   if (!small) {
-    throw faults::InputError("the run did not fail again");
+    throw faults::InputError("the run was interrupted, or did not fail again");
   }
   traces::say("{}",
               terminal::row("Faults",

@@ -6,19 +6,23 @@
 #include "traces/commands/debug/state.h"
 #include "traces/commands/disks.h"
 #include "traces/commands/temporary_folder.h"
+#include "traces/terminal/interrupt.h"
 #include "traces/text.h"
 
 namespace commands::debug {
 namespace {
 
 // A process is kept at each multiple of so many events before a moment that is shown, so that a
-// step back replays no more than that.
+// step back replays no more than that. A long run has wider gaps, and no more than kKeptMax.
 constexpr std::uint64_t kKeptEvery = 8192;
+constexpr std::uint64_t kKeptMax = 16;
 
 template <class Result>
 Result unless_dead(std::optional<Result> result) {
   if (!result) {
-    throw faults::InputError("the run has died or hung, or the trace is not for this program");
+    throw faults::InputError(
+        terminal::interrupted() ? "interrupted"
+                                : "the run has died or hung, or the trace is not for this program");
   }
   return std::move(*result);
 }
@@ -49,7 +53,8 @@ void Session::go_to_time(story::Time_us at_us) {
 
 void Session::reach() {
   if (forks_ && stop_.events != UINT64_MAX) {
-    unless_dead(replays_.go({.events = stop_.events / kKeptEvery * kKeptEvery}));
+    const std::uint64_t gap = std::max(kKeptEvery, run_.trace.checkpoints.back().events / kKeptMax);
+    unless_dead(replays_.go({.events = stop_.events / gap * gap}, true));
   }
   unless_dead(replays_.go(stop_));
 }
@@ -118,7 +123,7 @@ std::optional<Answer> Session::go_to_change(const std::string& host, const std::
                                             const std::string& sql) {
   const Answer first = query_at_cursor(host, file, sql);
   while (replays_.position().next != simnet::Time::max()) {
-    unless_dead(replays_.go_to_change(host, file));
+    unless_dead(!terminal::interrupted() && replays_.go_to_change(host, file));
     if (Answer now = query_now(host, file, sql); now != first) {
       now_us_ = traces::microseconds(replays_.position().now);
       stop_ = {replays_.position().events, simnet::Time(std::chrono::microseconds(now_us_ + 1))};
