@@ -56,7 +56,12 @@ class FaultSearch {
     return needed;
   }
 
-  const Kept& failing() const { return failing_; }
+  // Whether the whole plan has the failure, and all of it lies before that.
+  bool may_need_all() {
+    const std::size_t count = trace_.plan.faults.size();
+    return failing_.size() == count && (count == 0 || fails(Kept(failing_))) &&
+           failing_.size() == count;
+  }
 
  private:
   bool has(std::size_t fault) const { return std::ranges::binary_search(failing_, fault); }
@@ -80,7 +85,7 @@ class FaultSearch {
       tried_.emplace(candidate, *verdict);
     }
     const Verdict& verdict = tried_.at(candidate);
-    const bool same = same_failure(verdict, trace_.verdict);
+    const bool same = alike(verdict, trace_.verdict);
     if (same) {
       keep(candidate, verdict);
     }
@@ -105,6 +110,14 @@ class FaultSearch {
 
 }  // namespace
 
+bool alike(const Verdict& a, const Verdict& b) {
+  const auto without_numbers = [](Verdict verdict) {
+    std::erase_if(verdict.message, [](char c) { return c >= '0' && c <= '9'; });
+    return verdict;
+  };
+  return same_failure(without_numbers(a), without_numbers(b));
+}
+
 Needed find_needed(const Trace& trace, const Experiment& experiment) {
   FaultSearch search(trace, experiment);
   search.reduce();
@@ -115,8 +128,7 @@ Needed find_needed(const Trace& trace, const Experiment& experiment) {
 
 Needed check_needed(const Trace& trace, const Experiment& experiment) {
   FaultSearch search(trace, experiment);
-  const bool has_all = search.failing().size() == trace.plan.faults.size();
-  return search.result(has_all && search.needs_each());
+  return search.result(search.may_need_all() && search.needs_each());
 }
 
 }  // namespace traces

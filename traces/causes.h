@@ -7,7 +7,8 @@
 // that with the earlier ones. Each of these runs shares its beginning with the original run.
 //
 // Limits: the result is 1-minimal, so two faults might still go together, and another set may have
-// the failure too. A fault may be needed only because it shifts the timing of later events.
+// the failure too. A failure is known by its first violation, which another one may precede. A
+// fault may be needed only because it shifts the timing of later events.
 #pragma once
 
 #include <cstddef>
@@ -21,6 +22,9 @@
 
 namespace traces {
 
+// As same_failure(), but the numbers in the message of an abort may differ.
+bool alike(const Verdict& a, const Verdict& b);
+
 // Runs the recipe with only these faults of its plan. Null: the budget has ended. The verdict of a
 // run that died is `interrupted`.
 using Experiment = std::function<std::optional<Verdict>(const Kept& faults)>;
@@ -31,9 +35,9 @@ struct Needed {
   std::optional<std::vector<Verdict>> without;
 };
 
-// REQUIRES, for both: the run of the trace has its verdict, which is a failure.
+// REQUIRES: the run of the trace has its verdict, which is a failure.
 Needed find_needed(const Trace& trace, const Experiment& experiment);
-// Only tests whether all its faults are needed, and stops at the first that is not.
+// Only tests whether the run has that failure and needs all its faults, until one is not needed.
 Needed check_needed(const Trace& trace, const Experiment& experiment);
 
 }  // namespace traces

@@ -33,7 +33,8 @@ void PurchasesTerminate::at_end(const FinalState& final, const Reference&) {
     expect(row.account.balance() == 0, final.at, [&] {
       return row.id + " still holds " + std::to_string(row.account.balance()) + ": debits " +
              std::to_string(row.account.debits_posted) + ", credits " +
-             std::to_string(row.account.credits_posted);
+             std::to_string(row.account.credits_posted) +
+             (kind == "CLEARING" ? "; the ledger has not settled this payment with the bank" : "");
     });
   }
 }

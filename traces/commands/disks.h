@@ -12,7 +12,7 @@ namespace commands {
 // Errors: faults::InputError when `folder` exists and is not empty, or cannot be made.
 void check_folder_for_disks(const std::string& folder);
 
-// Where a file of a disk lies in a folder. A guest's file keeps its path, and no name leads outside.
+// Where a file of a disk lies in a folder. A guest's file keeps its path; no name leads outside.
 std::string path_below(const std::string& folder, const std::string& file);
 
 // Writes the files whose names begin with `prefix` into the folder. Errors: faults::InputError.

@@ -58,13 +58,19 @@ Experiments::Experiments(const System& system, const traces::Trace& trace, Budge
 
 std::optional<std::string> Experiments::run_without(const traces::Kept& removed,
                                                     const traces::Kept& faults) {
+  std::optional<std::string> text;
   // A fork is not worth its cost before the first fault.
-  if (!system_.may_fork || removed.empty() || removed.front() == 0) {
-    return traces::Apart(system_.run_of(with_only(trace_, faults), how_), limit_s_).wait();
+  if (system_.may_fork && !removed.empty() && removed.front() > 0) {
+    const std::chrono::milliseconds first_change(trace_.plan.faults[removed.front()].at_ms);
+    if (replays_.go({.before = simnet::Time(first_change)}, true)) {
+      text = replays_.finish(removed);
+    }
   }
-  const std::chrono::milliseconds first_change(trace_.plan.faults[removed.front()].at_ms);
-  return replays_.go({.before = simnet::Time(first_change)}) ? replays_.finish(removed)
-                                                             : std::nullopt;
+  // The machine may have killed a process, so a run counts as dead only when it has died twice.
+  for (int tries = 0; !text && tries < 2; ++tries) {
+    text = traces::Apart(system_.run_of(with_only(trace_, faults), how_), limit_s_).wait();
+  }
+  return text;
 }
 
 std::optional<traces::Verdict> Experiments::operator()(const traces::Kept& faults) {
@@ -86,6 +92,10 @@ std::optional<traces::Verdict> Experiments::operator()(const traces::Kept& fault
 
 std::optional<std::vector<traces::Verdict>> check_causes(const System& system,
                                                          const traces::Trace& trace) {
+  if (trace.verdict.outcome == traces::Outcome::holds ||
+      trace.verdict.outcome == traces::Outcome::interrupted) {
+    return std::nullopt;
+  }
   Budget budget(search_of("faults", ""), trace);
   Experiments experiments(system, trace, budget);
   return traces::check_needed(trace, std::ref(experiments)).without;

@@ -38,7 +38,7 @@ class Experiments {
   traces::Replays replays_;  // of the whole trace
 };
 
-// The verdict without each fault of a trace that fails. Null: they are not all needed.
+// The verdict without each fault of a trace. Null: it does not fail, or not all are needed.
 std::optional<std::vector<traces::Verdict>> check_causes(const System& system,
                                                          const traces::Trace& trace);
 

@@ -63,9 +63,7 @@ std::string closing(const System& system, const ExplainOptions& options,
 std::optional<std::string> why(const System& system, const traces::Trace& trace,
                                const ExplainOptions& options, const std::optional<Small>& small) {
   const bool colour = terminal::wants_colour(options.color);
-  const bool fails = trace.verdict.outcome != traces::Outcome::holds &&
-                     trace.verdict.outcome != traces::Outcome::interrupted;
-  const auto without = small ? small->without : fails ? check_causes(system, trace) : std::nullopt;
+  const auto without = small ? small->without : check_causes(system, trace);
   const std::vector<Moment> moments =
       futures_of(system, trace, kMoments,
                  search_of(options.brief ? "0" : options.budget, "--budget", options.jobs));

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "traces/causes.h"
 #include "traces/story/gist.h"
 #include "traces/story/recorder.h"
 #include "traces/story/slice.h"
@@ -91,7 +92,7 @@ std::string without_text(const System& system, const traces::Verdict& verdict) {
          : verdict.outcome == interrupted ? "fails differently (the run dies or hangs)"
          : verdict.outcome == aborted
              ? "fails differently (a process aborts)"
-             : "fails differently (" + system.label_of(verdict.property) + ")";
+             : "fails differently (" + system.label_of(verdict.property) + " first)";
 }
 
 void tell_causes(terminal::Telling& telling, const Explanation& explanation) {
@@ -126,7 +127,7 @@ std::vector<story::Step> all_steps(const story::Story& story) {
 void blame(const System& system, Retold& retold, const traces::Trace& trace,
            const std::optional<std::vector<traces::Verdict>>& without) {
   story::Story& story = retold.story;
-  if (!without || story.violations.empty() || !same_failure(retold.trace.verdict, trace.verdict)) {
+  if (!without || story.violations.empty() || !alike(retold.trace.verdict, trace.verdict)) {
     return;
   }
   std::vector<story::Cause> causes;
@@ -151,6 +152,7 @@ Explanation explanation_of(const story::Story& story, const std::string& propert
   explanation.seed = story.recipe.seed;
   explanation.faults = story.recipe.faults;
   explanation.at_us = violation.at_us;
+  explanation.at_end = violation.at_end;
   for (const story::Step& step : steps_to(violation, story, most)) {
     explanation.steps.push_back({words.line(step), event_of(story, step)});
     for (std::string& host : hosts_of(story, step)) {
@@ -177,6 +179,9 @@ std::string to_text(const Explanation& explanation, std::size_t width, bool colo
                explanation.what);
   for (const ExplainedStep& step : explanation.steps) {
     telling.step(step.line, decides(step.line, turn));
+  }
+  if (explanation.at_end) {
+    telling.step({explanation.at_us, "END", "the run is over, and the final check finds this", ""});
   }
   tell_causes(telling, explanation);
   telling.add(moments_text(explanation.moments, turn, width));

@@ -40,13 +40,14 @@ struct Explanation {
   std::string label = {};            // of the property, for people; empty: `property`
   // The faults of the run, in the order of its plan. Null: it is not known which are needed.
   std::optional<std::vector<ExplainedCause>> causes = {};
+  bool at_end = false;  // story::Violation::at_end
 };
 
 // All events and faults, in the order of time.
 std::vector<story::Step> all_steps(const story::Story& story);
 
-// Records in the story what the runs without each fault of the trace have shown. Does nothing if the
-// run that is told lacks the failure of the trace.
+// Records in the story what the runs without each fault of the trace have shown. Does nothing if
+// the run that is told lacks the failure of the trace.
 void blame(const System& system, Retold& retold, const traces::Trace& trace,
            const std::optional<std::vector<traces::Verdict>>& without);
 

@@ -305,11 +305,12 @@ void add_options(CLI::App& fuzz, FuzzOptions& options) {
                   "digests must match")
       ->capture_default_str();
   fuzz.add_option("--shrink", options.shrink,
-                  std::string("How much to shrink the trace of each finding at the end; 0: not at all.") +
+                  std::string("How much to shrink each finding at the end; 0: not at all.") +
                       kBudgetForms)
       ->capture_default_str();
   fuzz.add_option("--hang-after", options.hang_after,
-                  "A run that takes longer than this is ended and reported as hung")
+                  "A run that takes more processor time than this, or is blocked for four times\n"
+                  "as long, is ended and reported as hung")
       ->capture_default_str();
   fuzz.add_option("--junit", options.junit, "Write the result to this file as JUnit XML");
   fuzz.add_option("--sarif", options.sarif, "Write the findings to this file as SARIF 2.1.0");

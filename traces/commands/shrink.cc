@@ -42,7 +42,7 @@ void remove_faults(const System& system, const Search& search, double spent_s, S
   terminal::ProgressLine line(false);
   Experiments experiments(system, trace, budget, spent_s);
   const traces::Needed needed = traces::find_needed(trace, [&](const traces::Kept& faults) {
-    line.show(budget.spent_permille(), 1000, fmt::format("{} runs", budget.runs()));
+    line.show(budget.spent_permille(), 1000, fmt::format("of the budget, {} runs", budget.runs()));
     return experiments(faults);
   });
   shrunk.runs += budget.runs();
@@ -51,7 +51,7 @@ void remove_faults(const System& system, const Search& search, double spent_s, S
       needed.faults.size() == trace.plan.faults.size() && trace.verdict.whole
           ? trace
           : run_again(system, with_only(trace, needed.faults), {.heeds_interrupts = false});
-  if (whole && same_failure(whole->verdict, trace.verdict)) {
+  if (whole && alike(whole->verdict, trace.verdict)) {
     shrunk.trace = *whole;
     shrunk.without = needed.without;
   }

@@ -69,7 +69,7 @@ int run_view(const System& system, StoryOptions options) {
                              options.file + " holds");
   }
   const std::vector<Moment> moments = futures_of(system, trace, kPoints, search);
-  const auto without = holds ? std::nullopt : check_causes(system, trace);
+  const auto without = check_causes(system, trace);
   return deliver(system, options, trace, [&](Retold& retold) {
     blame(system, retold, trace, without);
     story::Story& story = retold.story;

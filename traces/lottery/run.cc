@@ -241,8 +241,8 @@ void add_run(CLI::App& program, const std::string& called_as, Action& action) {
   run->add_flag("--verbose", options->verbose,
                 "Print every property that holds, and every coverage probe that never fired");
   run->add_option("--explain", options->explain,
-                  std::string("How much to shrink a run that fails, before the report says why; 0: do not\n"
-                              "explain failures.") +
+                  std::string("How much to shrink a run that fails, before the report says why;\n"
+                              "0: do not explain failures.") +
                       commands::kBudgetForms)
       ->capture_default_str();
   run->add_option("--findings", options->findings,

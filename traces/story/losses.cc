@@ -62,7 +62,8 @@ void Losses::after_power_loss(When when, HostIndex host, const simnet::Disk& dis
                    lost_bytes(was.live, was.durable, after->live(), was.is_name_at_risk)) {
       add(fmt::format("writes {}, and no sync of {} follows", file,
                       was.live == was.durable ? "its name" : "it"),
-          fmt::format("LOSES POWER, and {} unsynced bytes of {} with it", lost, file));
+          fmt::format("LOSES POWER, and {} unsynced byte{} of {} with it", lost,
+                      lost == 1 ? "" : "s", file));
     } else if (was.live.size() < was.durable.size() && after->size() > was.live.size()) {
       add("cuts " + file + ", and no sync of it follows",
           "LOSES POWER, and the end of " + file + " is back");

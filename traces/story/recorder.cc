@@ -46,7 +46,7 @@ Span span_of(const faults::Fault& fault, const std::vector<Host>& hosts) {
   Span span{fault.at_ms * 1000, (fault.at_ms + fault.for_ms) * 1000, "fault",
             std::string(faults::to_string(fault.kind)), {}, dumped(detail)};
   for (HostIndex i = 0; i < hosts.size(); ++i) {
-    const auto has = [&](const auto& names) { return std::ranges::count(names, hosts[i].name) > 0; };
+    const auto has = [&](const auto& list) { return std::ranges::count(list, hosts[i].name) > 0; };
     if (has(fault.hosts) || has(fault.peers) || has(fault.bridges) ||
         std::ranges::count(fault.regions, hosts[i].region) > 0) {
       span.hosts.push_back(i);

@@ -87,7 +87,7 @@ struct Span {
 // A fault without which the run does not have its failure, as another run has shown.
 struct Cause {
   Span fault;           // as it was planned
-  std::string without;  // what that run did: "holds", or "fails differently (S9)"
+  std::string without;  // what that run did: "holds", or "fails differently (S9 first)"
 };
 
 // The next four are released, and so are their lines in exports. For

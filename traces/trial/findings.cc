@@ -13,9 +13,7 @@ namespace {
 std::string retold_with_causes(const Trial& trial, const traces::Trace& trace,
                                const commands::Retelling& write) {
   const auto system = system_of(trial, "");
-  const auto without = trace.verdict.outcome == traces::Outcome::holds
-                           ? std::nullopt
-                           : commands::check_causes(*system, trace);
+  const auto without = commands::check_causes(*system, trace);
   const auto tell = [&](commands::Retold& run) {
     commands::blame(*system, run, trace, without);
     return write(run);

@@ -58,7 +58,7 @@ struct Trial {
   std::function<std::unique_ptr<Scene>(Run&)> begin;
   // Draws the steps of a universe, in any order. Empty: there are none.
   std::function<std::vector<Step>(simnet::Random&)> steps = {};
-  std::chrono::seconds lasts{60};  // steps happen and faults strike until then
+  std::chrono::seconds lasts{60};  // faults strike until then, and steps should
   std::chrono::seconds calm{60};   // afterwards everything works for so long
   // The kinds of faults that a seed may draw. Null: all that the machines must survive
   // (docs/reference/fault-plans.md).
