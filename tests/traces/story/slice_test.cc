@@ -101,14 +101,16 @@ TEST(Slice, TellsReadsOnlyWhereTheyAreTheMatter) {
   EXPECT_EQ(std::ranges::count(of(story, Step::Of::message), 4u), 1);
 }
 
-TEST(Slice, TellsFaultsOfThoseWhoTookPart) {
-  const Story story = told("the bank captured 1000 for purchase p5.0");
-  EXPECT_EQ(of(story, Step::Of::span), Indices{0});  // the user did not, nor did ledger-2
+TEST(Slice, BlamesNoFaultWithoutEvidence) {
+  for (const std::size_t faults : {std::size_t{2}, kMany}) {
+    EXPECT_EQ(of(told("the bank captured 1000 for purchase p5.0", "S3", faults), Step::Of::span),
+              Indices{});
+  }
 }
 
-// A run with few faults was made small: whatever is left is the cause, wherever it struck.
-TEST(Slice, TellsEachOfFewFaults) {
-  const Story story = told("the bank captured 1000 for purchase p5.0", "S3", 2);
+TEST(Slice, TellsEachNeededFaultWhereverItStruck) {
+  Story story = told("the bank captured 1000 for purchase p5.0", "S3", 2);
+  blame(story, story.violations[0], {{story.spans[0], "holds"}, {story.spans[1], "holds"}});
   EXPECT_EQ(of(story, Step::Of::span), (Indices{0, 1}));
 }
 

@@ -51,6 +51,15 @@ TEST(Findings, AFewFaultsAndOneStepAreEnough) {
   EXPECT_NE(text.find("sells 1 to customer-"), std::string::npos) << text;
 }
 
+TEST(Findings, ForksFindTheSameFaults) {
+  trial::Trial trial = shop(Bug::sells_again);
+  const traces::Trace whole = first_failure(trial);
+  const traces::Trace replayed = trial::with_needed_faults(trial, whole);
+  EXPECT_LT(replayed.plan.faults.size(), whole.plan.faults.size());
+  trial.may_fork = true;
+  EXPECT_EQ(trial::with_needed_faults(trial, whole), replayed);
+}
+
 TEST(Findings, WhatNeedsNoFaultKeepsNone) {
   const trial::Trial trial = shop(Bug::spoils);
   const auto small = trial::make_small(trial, trial::play(trial, {.seed = 1}).trace, 60, 2, never);

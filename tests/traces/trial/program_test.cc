@@ -10,6 +10,7 @@
 #include <iterator>
 #include <utility>
 #include <regex>
+#include <sstream>
 
 #include "tests/traces/trial/shop.h"
 
@@ -142,6 +143,23 @@ TEST_F(Program, ACampaignKeepsAndReportsWhatItFinds) {
   elsewhere[4] = "100";
   EXPECT_EQ(run(Bug::none, elsewhere), 1) << "the trace of the earlier finding still fails";
   EXPECT_TRUE(printed("shop replay " + findings_)) << out_;
+}
+
+TEST_F(Program, AReplayBreaksAndPrintsJson) {
+  ASSERT_EQ(run(Bug::spoils, {"run", "--seeds", "3..3", "--findings", findings_}), 1) << out_;
+  const std::string trace = findings_ + "/shop/seed-3.json";
+  EXPECT_EQ(run(Bug::spoils, {"replay", trace, "--break", "shop:trial.told:2"}), 0) << out_;
+  EXPECT_TRUE(printed("STOPPED") && printed("event 2 of all") && !printed("VIOLATED")) << out_;
+  EXPECT_EQ(run(Bug::spoils, {"replay", trace, "--break", "violation", "--json"}), 1) << out_;
+  std::istringstream lines(out_);
+  std::map<std::string, faults::Json> last;
+  for (std::string line; std::getline(lines, line);) {
+    const faults::Json json = faults::Json::parse(line);
+    last[json.at("type")] = json;
+  }
+  EXPECT_EQ(last.at("event").at("host"), "shop");
+  EXPECT_LE(last.at("event").at("at_us"), 30'000'000);
+  EXPECT_EQ(last.at("end").at("verdict").at("property"), "goods stay fresh");
 }
 
 TEST_F(Program, OnlyWhatSomebodyFollows) {
