@@ -5,6 +5,7 @@
 #include "traces/commands/experiments.h"
 #include "traces/commands/explanation.h"
 #include "traces/commands/words.h"
+#include "traces/story/slice.h"
 #include "traces/terminal/colour.h"
 #include "traces/terminal/interrupt.h"
 #include "traces/terminal/paper.h"
@@ -42,9 +43,14 @@ std::string closing(const System& system, const ExplainOptions& options,
     const std::string faults = count == 0   ? "no fault is needed"
                                : count == 1 ? "one fault is enough"
                                             : fmt::format("{} faults are needed", count);
+    const std::string fewer =
+        count <= story::kFewFaults
+            ? ""
+            : fmt::format("Try fewer      {}   (some may only set the timing)\n",
+                          command("shrink"));
     return options.file.empty()
                ? ""
-               : fmt::format("\nSee it         {}   ({})\n", command("view"), faults);
+               : fmt::format("\n{}See it         {}   ({})\n", fewer, command("view"), faults);
   }
   const std::string unknown =
       was_searched
