@@ -39,7 +39,8 @@ bool has_rows(const std::string& ledger, const std::string& table) try {
   if (!std::filesystem::exists(ledger + "/books.db")) {
     return false;
   }
-  store::Database books(on_disk(ledger + "/books.db"));
+  ReadOnlyDisk disk;
+  store::Database books(disk.file(ledger + "/books.db"));
   return books.query("SELECT 1 FROM sqlite_schema WHERE name = ?1", table).step() &&
          books.query("SELECT 1 FROM " + table).step();
 } catch (const store::Error&) {
