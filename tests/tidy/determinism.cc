@@ -96,7 +96,8 @@ bool applies(Where where, std::string_view path) {
              (starts_with_folder(path, "traces") && !starts_with_folder(path, "traces/cli") &&
               !starts_with_folder(path, "traces/lottery") &&
               !starts_with_folder(path, "traces/commands") &&
-              !starts_with_folder(path, "traces/terminal"));
+              !starts_with_folder(path, "traces/terminal") &&
+              path != "traces/apart.cc" && path != "traces/hang_watch.cc");  // they watch processes
   }
   return false;
 }

@@ -51,7 +51,7 @@ BreakAt parse_break(const std::string& text, const std::string& option) {
   throw faults::InputError(
       option +
       ": expected \"violation\", the number of an event, HOST:NAME or HOST:NAME:N, for "
-      "instance ledger-2:raft.elected, got \"" +
+      "instance db-2:raft.elected, got \"" +
       text + "\"");
 }
 

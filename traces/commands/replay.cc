@@ -80,7 +80,7 @@ void add_changes(CLI::App& replay, WhatIf& what_if) {
   replay
       .add_option("--with", what_if.with,
                   "Add a fault: KIND:HOSTS@SECONDS[+SECONDS][:MEMBER=VALUE]..., such as\n"
-                  "crash:app-1@12.5+3 or partition:app-1@10:peers=bank, or one in JSON")
+                  "crash:app-1@12.5+3 or partition:app-1@10:peers=db-1, or one in JSON")
       ->allow_extra_args(false)
       ->excludes("--verify");
   replay

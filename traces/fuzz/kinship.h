@@ -24,7 +24,7 @@ struct Examined {
   std::optional<std::set<std::string>> needed = {};
 };
 
-// Each kind of fault with the roles of its hosts, such as "crash ledger-#".
+// Each kind of fault with the roles of its hosts, such as "crash db-#".
 std::set<std::string> kinds_and_roles(const faults::Plan& plan);
 
 // Whether the findings, or any of their traces, have the same cause.
