@@ -3,6 +3,7 @@
 #include "traces/commands/experiments.h"
 #include "traces/commands/explain.h"
 #include "traces/commands/words.h"
+#include "traces/story/slice.h"
 #include "traces/terminal/interrupt.h"
 #include "traces/terminal/paper.h"
 #include "traces/terminal/progress.h"
@@ -93,8 +94,9 @@ void remove_the_rest(const System& system, const Search& search, Shrunk& shrunk)
 
 // The faults get half of a budget that is not only for them. The rest of the search makes another
 // run, whose faults have to be tried again; that has a budget of its own.
-Shrunk shrunk_from(const System& system, const traces::Trace& trace, const Search& search,
+Shrunk shrunk_from(const System& system, const traces::Trace& trace, Search search,
                    double spent_s) {
+  search.budget_s -= spent_s / static_cast<double>(Budget(search, trace).jobs());
   Budget budget(search, trace);
   Shrunk shrunk{trace};
   remove_faults(system, share_of(search, search.is_for_faults ? 1 : 2), spent_s, shrunk);
@@ -104,14 +106,19 @@ Shrunk shrunk_from(const System& system, const traces::Trace& trace, const Searc
   if (search.is_for_faults || !rest) {
     return shrunk;
   }
-  const std::uint64_t digest = shrunk.trace.verdict.digest;
-  remove_the_rest(system, *rest, shrunk);
-  if (shrunk.trace.verdict.digest != digest) {
+  // Many needed faults tie the failure to an exact moment. With all of them, and other seeds, the
+  // rest of the search may find a simpler way to it.
+  Shrunk other = shrunk;
+  other.trace = shrunk.trace.plan.faults.size() > story::kFewFaults ? trace : shrunk.trace;
+  remove_the_rest(system, *rest, other);
+  if (other.trace.verdict.digest != shrunk.trace.verdict.digest) {
     Search again = search_of("faults", "", search.jobs);
     again.interrupted = search.interrupted;
-    remove_faults(system, again, spent_s, shrunk);
+    remove_faults(system, again, spent_s, other);
   }
-  return shrunk;
+  const auto size_of = [](const Shrunk& it) { return std::pair(!it.without, parts_of(it.trace)); };
+  shrunk.runs = other.runs;
+  return size_of(other) <= size_of(shrunk) ? other : shrunk;
 }
 
 // Where a failure is hard to make small, another run of it may be easy, so they share the budget.
