@@ -53,7 +53,7 @@ TEST(Debugger, GoesFromADoubleChargeBackToItsCause) {
        {"go violation", "VIOLATED"},
        {"why", "disk loss on bank, for 1.00 s, without it: "},
        {"back disk loss on bank", "FAULT"},
-       {"remove", "the first that differs is number [^]*\nVerdict +holds\n$"},
+       {"remove", "the first that differs is #[^]*\nVerdict +holds\n$"},
        {"files bank", "bank.db"},
        {"save mended.json", "mended.json"},
        {"add disk_loss:bank@30", "Verdict +safety_violated S3"}});
@@ -113,7 +113,7 @@ TEST(Debugger, AMomentIsTheSameFromEitherSide) {
                          {"go start", "the start"},
                          {"back", "the start"},
                          {"step 99999999", "That is the last line"},
-                         {"go *:raft.elected", "elected|leads"},
+                         {"go *:raft.elected", "LEADS term 1  .raft.elected."},
                          {"list 2", "^  .*\n  .*\n> .*\n  .*\n  .*\n$"}});
   for (std::size_t i = 0; i < 4; ++i) {
     EXPECT_EQ(answers.at(i), answers.at(9 + i));
@@ -170,8 +170,8 @@ TEST(Debugger, OpensGdbAtTheEvent) {
     GTEST_SKIP() << "gdb is not installed";
   }
   const Folder folder;
-  const Ended ended = run_in(
-      folder, {"debug", quick_trace(folder), "-c", "go #100", "-c", "gdb -batch -ex backtrace"});
+  const Ended ended =
+      run_in(folder, {"debug", quick_trace(folder), "-c", "go #100", "-c", "gdb -batch"});
   if (has(ended.err, "ptrace")) {
     GTEST_SKIP() << "this machine does not allow debuggers";
   }

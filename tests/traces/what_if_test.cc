@@ -3,6 +3,7 @@
 
 #include "faults/input.h"
 #include "tests/traces/lossy.h"
+#include "traces/commands/rerun.h"
 
 namespace cli_test {
 namespace {
@@ -73,8 +74,7 @@ TEST(WhatIf, AFaultIsRemovedAndPutBack) {
   EXPECT_EQ(without.code, 0) << without.out << without.err;
   EXPECT_TRUE(after(without.out, "Before         ").starts_with("safety_violated S3"));
   EXPECT_EQ(after(without.out, "Now            "), "holds");
-  EXPECT_TRUE(
-      after(without.out, "Events         ").starts_with("the first that differs is number "));
+  EXPECT_TRUE(after(without.out, "Events         ").starts_with("the first that differs is #"));
   EXPECT_EQ(run_in(folder, {"replay", "without.json", "--quiet", "--verify"}).code, 0);
 
   const Ended with =
@@ -85,6 +85,19 @@ TEST(WhatIf, AFaultIsRemovedAndPutBack) {
       after(with.out, "Run it again   ").ends_with("without.json --with disk_loss:bank@30+1") ||
       after(with.out, "Run it again   ").ends_with("without.json --with 'disk_loss:bank@30+1'"))
       << with.out;
+}
+
+TEST(WhatIf, EventsWithTheSameWordsShowTheMemberThatDiffers) {
+  story::Story a;
+  a.hosts = {{"db-1", "server", "here"}};
+  a.narration.describe = [](const story::Event&) { return "appends"; };
+  story::Story b = a;
+  a.events = {{1, 0, "appended", R"({"index":3,"hash":"aa"})"}};
+  b.events = {{1, 0, "appended", R"({"index":3,"hash":"ab"})"}};
+  const std::string text = commands::first_difference(a, "A", b, "B");
+  EXPECT_TRUE(has(text, R"(db-1 appends, "hash":"aa")") &&
+              has(text, R"(db-1 appends, "hash":"ab")"))
+      << text;
 }
 
 TEST(WhatIf, DiffGivesTheVerdictOfAnEditedTrace) {

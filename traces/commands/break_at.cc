@@ -34,7 +34,7 @@ BreakAt parse_break(const std::string& text, const std::string& option) {
   }
   const std::size_t colon = text.find(':');
   if (colon == std::string::npos) {
-    if (parse_count(text, at.number)) {
+    if (parse_count(std::string_view(text).substr(text.starts_with('#') ? 1 : 0), at.number)) {
       return at;
     }
   } else {
@@ -75,7 +75,7 @@ bool Break::trap() const {
   if (!is_traced()) {
     return true;
   }
-  traces::say(stderr, "drawproof: {}\n", met_);
+  traces::say(stderr, "\ndrawproof: {}\n", met_);
   std::raise(SIGTRAP);  // what emits the event is on the stack
   return false;
 }

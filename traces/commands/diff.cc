@@ -42,12 +42,11 @@ int run_diff(const System& system, const DiffOptions& options) {
                                                          to_string(file.verdict.outcome))));
     }
   }
+  const bool differ = new_a && new_b && !parted->empty();
   traces::say(
-      "{}{}", found.of_recipes,
+      "{}{}{}", found.of_recipes,
+      differ ? first_difference(new_a->story, "A", new_b->story, "B") : "",
       terminal::row("Run again", parted->empty() ? "both are the same, event by event" : *parted));
-  if (new_a && new_b && !parted->empty()) {
-    traces::say("{}", first_difference(new_a->story, "A", new_b->story, "B"));
-  }
   return found.two_runs ? kNonDeterminism : kHolds;
 }
 

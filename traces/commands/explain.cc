@@ -20,6 +20,7 @@ constexpr std::size_t kAtLength = 25;
 constexpr std::size_t kWaits = 8;     // places in the source, when something did not happen in time
 constexpr std::size_t kFewWaits = 3;  // otherwise
 constexpr std::int64_t kMoments = 12;
+constexpr const char* kSmallest = "The smallest run found that fails in the same way:\n\n";
 
 struct ExplainOptions {
   std::string file;
@@ -89,7 +90,8 @@ std::optional<std::string> why(const System& system, const traces::Trace& trace,
       faults::Json json = to_json(explanation);
       json["trace"] = options.file;
       if (options.with_text) {
-        json["text"] = to_text(explanation, terminal::paper_width(), colour) +
+        json["text"] = (options.file.ends_with(".small.json") ? kSmallest : "") +
+                       to_text(explanation, terminal::paper_width(), colour) +
                        closing(system, options, explanation, small.has_value());
         std::set<std::string> violated;
         for (const story::Violation& violation : retold.story.violations) {
@@ -102,9 +104,8 @@ std::optional<std::string> why(const System& system, const traces::Trace& trace,
     }
     const std::string opening = !small                                  ? ""
                                 : system.conventions().opens_with_sizes ? small->sizes + "\n"
-                                : options.brief
-                                    ? "The smallest run found that fails in the same way:\n\n"
-                                    : "";
+                                : options.brief                         ? kSmallest
+                                                                        : "";
     return opening + to_text(explanation, terminal::paper_width(), colour) +
            closing(system, options, explanation, small.has_value());
   });

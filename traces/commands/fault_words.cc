@@ -116,8 +116,10 @@ std::size_t remove_faults(traces::Trace& trace, const std::vector<std::string>& 
       }
     }
     if (!is_found) {
-      throw faults::InputError(fmt::format(
-          "{}: expected one of the {} faults of the trace, got \"{}\"", option, all.size(), text));
+      throw faults::InputError(
+          fmt::format("{}: expected one of the {} faults of the trace, got \"{}\"; "
+                      "the debugger's command `faults` lists them",
+                      option, all.size(), text));
     }
   }
   for (const std::size_t i : named) {

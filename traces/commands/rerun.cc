@@ -12,6 +12,8 @@
 namespace commands {
 namespace {
 
+constexpr std::size_t kShown_bytes = 200;  // of the words for an event
+
 // The members that cross from one process to the other.
 auto members(story::Host& it) { return std::tie(it.name, it.role, it.region); }
 auto members(story::Event& it) { return std::tie(it.at_us, it.host, it.name, it.fields, it.place); }
@@ -92,17 +94,30 @@ std::string first_difference(const story::Story& a, const char* name_of_a, const
     return terminal::row("Events", fmt::format("all {} are the same", a.events.size()));
   }
   const auto index = static_cast<std::size_t>(in_a - a.events.begin());
-  const auto told = [&](const story::Story& story, const char* name) {
+  const auto words_in = [&](const story::Story& story) -> std::string {
     if (index == story.events.size()) {
-      return terminal::row("", fmt::format("{}: the run has no more", name));
+      return "the run has no more";
     }
     const story::Line line = story::Words(story).line({story::Step::Of::event, index});
-    return terminal::row(
-        "", input::harmless(fmt::format("{}: {:.6f} s  {} {}", name, traces::seconds(line.at_us),
-                                        line.who, story::shortened(line.what, 200))));
+    return fmt::format("{:.6f} s  {} {}", traces::seconds(line.at_us), line.who,
+                       story::shortened(line.what, kShown_bytes));
   };
-  return terminal::row("Events", fmt::format("the first that differs is number {}", index + 1)) +
-         told(a, name_of_a) + told(b, name_of_b);
+  std::string of_a = words_in(a);
+  std::string of_b = words_in(b);
+  if (of_a == of_b) {  // the words leave out the member that differs
+    const std::string& fields = in_a->fields;
+    const auto same_bytes = std::ranges::mismatch(fields, in_b->fields).in1 - fields.begin();
+    const std::size_t name_end = fields.rfind("\":", static_cast<std::size_t>(same_bytes));
+    const std::size_t from = name_end == std::string::npos ? 0 : fields.rfind('"', name_end - 1);
+    const auto member = [&](const std::string& all) {
+      return ", " + story::shortened(all.substr(std::min(from, all.size())), kShown_bytes);
+    };
+    of_a += member(fields);
+    of_b += member(in_b->fields);
+  }
+  return terminal::row("Events", fmt::format("the first that differs is #{}", index + 1)) +
+         terminal::row("", input::harmless(name_of_a + (": " + of_a))) +
+         terminal::row("", input::harmless(name_of_b + (": " + of_b)));
 }
 
 }  // namespace commands

@@ -32,7 +32,9 @@ std::pair<std::string, std::string> first_word(const std::string& text) {
 
 const std::vector<Debugger::Command>& Debugger::commands() {
   static const std::vector<Command> kCommands{
-      {"go", "WHERE", "to SECONDS, #EVENT, HOST:NAME[:N], violation, start or end", &Debugger::go},
+      {"go", "WHERE",
+       "to SECONDS, #EVENT, HOST:NAME[:N] (a line's [NAME]), violation, start or end",
+       &Debugger::go},
       {"step", "[N] [TEXT]", "forwards by N lines, or by N that contain TEXT, such as fault",
        &Debugger::step},
       {"back", "[N] [TEXT]", "the same backwards", &Debugger::back},
@@ -56,7 +58,7 @@ const std::vector<Debugger::Command>& Debugger::commands() {
       {"gdb", "[OPTION...]", "open gdb at the last event up to the cursor", &Debugger::gdb},
       {"save", "FILE", "write the trace of this run to a new file", &Debugger::save},
       {"load", "FILE", "debug another trace", &Debugger::load},
-      {"help", "", "this list; a command may be shortened", &Debugger::help},
+      {"help", "[COMMAND]", "this list; a command may be shortened", &Debugger::help},
       {"quit", "", "end the debugger", &Debugger::quit},
   };
   return kCommands;
@@ -157,11 +159,10 @@ void Debugger::shrink(const std::string& budget) {
   if (!small) {
     throw faults::InputError("the run was interrupted, or did not fail again");
   }
-  traces::say("{}",
-              terminal::row("Faults",
-                            fmt::format("{} of {} {}", small->trace.plan.faults.size(),
-                                        trace.plan.faults.size(),
-                                        small->without ? "needed" : "left when the budget ended")));
+  traces::say("{}", terminal::row("Faults",
+                                  fmt::format("{} of {} {}", small->trace.plan.faults.size(),
+                                              trace.plan.faults.size(),
+                                              small->without ? "needed" : "left when it stopped")));
   change_to(small->trace);
 }
 
@@ -179,8 +180,12 @@ void Debugger::save(const std::string& file) {
   traces::say("{}", terminal::row("Trace", file));
 }
 
-void Debugger::help(const std::string&) {
+void Debugger::help(const std::string& name) {
+  const bool is_known = std::ranges::count(commands(), name, &Command::name) > 0;
   for (const Command& command : commands()) {
+    if (is_known && name != command.name) {
+      continue;
+    }
     traces::say("  {:24} {}\n", fmt::format("{} {}", command.name, command.arguments),
                 command.help);
   }

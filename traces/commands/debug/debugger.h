@@ -49,7 +49,7 @@ class Debugger {
   void remove(const std::string& fault);
   void add(const std::string& fault);
   void save(const std::string& file);
-  void help(const std::string&);
+  void help(const std::string& name);
   void quit(const std::string&) { is_over_ = true; }
   // Goes on at the same time in the run of another recipe.
   void change_to(const traces::Trace& recipe);

@@ -84,12 +84,13 @@ bool Lines::has(std::size_t line, const std::string& text) {
 std::string Lines::text_of(std::size_t line, bool is_marked) {
   constexpr std::size_t kWords_bytes = 400;
   const story::Line& words = words_of(line);
-  const std::string number = event_of(line) == nullptr ? "" : fmt::format("#{}", last_event(line));
-  return input::harmless(fmt::format("{} {:11.6f} s {:>7}  {:10} {}{}{}", is_marked ? '>' : ' ',
-                                     traces::seconds(words.at_us), number, words.who,
-                                     story::shortened(words.what, kWords_bytes),
-                                     words.more.empty() ? "" : ", ", words.more)) +
-         "\n";
+  const story::Event* const event = event_of(line);
+  const std::string number = event == nullptr ? "" : fmt::format("#{}", last_event(line));
+  const std::string text = fmt::format(
+      "{} {:11.6f} s {:>7}  {:10} {}{}{}{}", is_marked ? '>' : ' ', traces::seconds(words.at_us),
+      number, words.who, story::shortened(words.what, kWords_bytes), words.more.empty() ? "" : ", ",
+      words.more, event == nullptr || event->name == "trial.told" ? "" : "  [" + event->name + "]");
+  return input::harmless(text) + "\n";
 }
 
 }  // namespace commands::debug

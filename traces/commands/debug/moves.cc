@@ -52,7 +52,7 @@ void Debugger::go(const std::string& target) {
     run.go_to_time(run.run().story.end_us);
   } else if (target == "violation" || target.starts_with('#') ||
              target.find(':') != std::string::npos) {
-    const BreakAt wanted = parse_break(target.substr(target.starts_with('#') ? 1 : 0), "go");
+    const BreakAt wanted = parse_break(target, "go");
     run.go_to_line(line_of(run, wanted, target) + 1);
   } else if (target.find_first_not_of("0123456789.s ") == std::string::npos) {
     const simnet::Time at = virtual_time(target.substr(0, target.find_last_not_of("s ") + 1), "go");

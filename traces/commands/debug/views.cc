@@ -42,7 +42,10 @@ void say_rows(const Answer& answer) {
 // The database and the query. Errors: input::InputError.
 std::pair<std::string, std::string> with_query(const std::string& arguments) {
   auto words = first_word(arguments);
-  if (words.second.empty()) {
+  if (words.second.size() > 1 && words.second.starts_with('"') && words.second.ends_with('"')) {
+    words.second = words.second.substr(1, words.second.size() - 2);
+  }
+  if (words.second.empty() || words.second.starts_with('.')) {
     throw input::InputError("expected HOST[:FILE] QUERY, such as: " + words.first +
                             " SELECT name FROM sqlite_schema");
   }
@@ -152,8 +155,8 @@ void Debugger::gdb(const std::string& arguments) {
   const TemporaryFolder<input::InputError> folder;
   const std::string file = folder.path() + "/trace.json";
   traces::save(run.run().trace, file, true, "gdb");
-  std::vector<std::string> command{"gdb", "-q", "-ex", "handle SIGSYS nostop noprint pass",
-                                   "-ex", "run"};
+  std::vector<std::string> command{"gdb", "-q",  "-ex", "handle SIGSYS nostop noprint pass",
+                                   "-ex", "run", "-ex", "backtrace 12"};
   for (auto words = first_word(arguments); !words.first.empty(); words = first_word(words.second)) {
     command.push_back(words.first);
   }
