@@ -36,6 +36,15 @@ TEST(ReportPage, SaysWhyAFindingFailsAndWhetherItStillDoes) {
   EXPECT_EQ(run_drawproof({"report", db, "-o", now}).code, 2);  // it exists
 }
 
+TEST(ReportPage, NoReportReplacesTheDatabaseOrAnotherReport) {
+  const Folder folder;
+  const std::string db = folder.write("c.db", "");
+  expect_refused({"report", db, "-o", folder.path() + "/./c.db", "--force"},
+                 "--output: expected another file than the database");
+  expect_refused({"fuzz", "--runs", "1", "--db", db, "--junit", db + "2", "--sarif", db + "2"},
+                 "--sarif: expected another file than --junit");
+}
+
 TEST(KnownFindings, AreTriedFirstByAnotherProgram) {
   const std::string buggy = DRAWPROOF_BINARY_DIR "/bugs/drawproof-M25";
   if (!std::filesystem::exists(buggy)) {

@@ -205,6 +205,8 @@ struct PageOptions {
 };
 
 int write_page(const System& system, const PageOptions& options) {
+  check_distinct(
+      {{"the database", options.db}, {"--output", options.out}, {"--summary", options.summary}});
   traces::check_can_save(options.out, options.force, "--output");
   if (!options.summary.empty()) {
     traces::check_can_save(options.summary, true, "--summary");

@@ -54,6 +54,7 @@ void FuzzOptions::check() {
     system.content_of(name);  // which refuses a wrong one before any file is made
   }
   schedule.scenarios = scenario_names.size();
+  check_distinct({{"--db", db}, {"--junit", junit}, {"--sarif", sarif}, {"--summary", summary}});
   for (const auto& [option, file] : {std::pair{"--junit", &junit}, std::pair{"--sarif", &sarif},
                                      std::pair{"--summary", &summary}}) {
     if (!file->empty()) {

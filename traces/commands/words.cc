@@ -2,6 +2,7 @@
 
 #include <charconv>
 #include <filesystem>
+#include <map>
 
 #include "faults/input.h"
 #include "traces/fuzz/duration.h"
@@ -38,6 +39,21 @@ Period::Period(const std::string& from_text, const std::string& until_text)
   if (until < from) {
     throw faults::InputError(fmt::format("--until: expected no less than --from ({}), got \"{}\"",
                                          from_text, until_text));
+  }
+}
+
+void check_distinct(const std::vector<std::pair<std::string, std::string>>& files) {
+  std::map<std::filesystem::path, std::string> options;
+  for (const auto& [option, file] : files) {
+    std::error_code error;
+    if (file.empty() || std::filesystem::is_other(file, error)) {
+      continue;
+    }
+    const auto path = std::filesystem::weakly_canonical(std::filesystem::absolute(file), error);
+    if (const auto [first, is_new] = options.emplace(path, option); !is_new && !error) {
+      throw faults::InputError(
+          fmt::format("{}: expected another file than {}, got {}", option, first->second, file));
+    }
   }
 }
 

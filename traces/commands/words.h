@@ -3,6 +3,8 @@
 
 #include <cstdint>
 #include <string>
+#include <utility>
+#include <vector>
 
 #include "simnet/time.h"
 #include "system/input/options.h"
@@ -46,6 +48,10 @@ struct Period {
   simnet::Time from;
   simnet::Time until;
 };
+
+// Each pair is an option and its file, which may be empty. Errors: faults::InputError if two name
+// one file, unless that is a device or a pipe.
+void check_distinct(const std::vector<std::pair<std::string, std::string>>& files);
 
 // Makes the folder if there is none. Errors: faults::InputError naming `option`.
 void make_folder(const std::string& folder, const std::string& option);
