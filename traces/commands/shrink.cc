@@ -92,8 +92,8 @@ void remove_the_rest(const System& system, const Search& search, Shrunk& shrunk)
   }
 }
 
-// The faults get half of a budget that is not only for them. The rest of the search makes another
-// run, whose faults have to be tried again; that has a budget of its own.
+// The faults get up to half of a budget that is not only for them. The rest of the search makes
+// another run, whose faults have to be tried again, so it leaves a quarter of what is left.
 Shrunk shrunk_from(const System& system, const traces::Trace& trace, Search search,
                    double spent_s) {
   search.budget_s -= spent_s / static_cast<double>(Budget(search, trace).jobs());
@@ -101,7 +101,7 @@ Shrunk shrunk_from(const System& system, const traces::Trace& trace, Search sear
   Shrunk shrunk{trace};
   remove_faults(system, share_of(search, search.is_for_faults ? 1 : 2), spent_s, shrunk);
   budget.count(shrunk.runs);
-  const std::optional<Search> rest = budget.rest();
+  std::optional<Search> rest = budget.rest();
   shrunk.whole = search.is_for_faults && shrunk.without;
   if (search.is_for_faults || !rest) {
     return shrunk;
@@ -110,11 +110,15 @@ Shrunk shrunk_from(const System& system, const traces::Trace& trace, Search sear
   // rest of the search may find a simpler way to it.
   Shrunk other = shrunk;
   other.trace = shrunk.trace.plan.faults.size() > story::kFewFaults ? trace : shrunk.trace;
+  rest->budget_s *= 0.75;
+  rest->runs_max -= rest->runs_max / 4;
   remove_the_rest(system, *rest, other);
+  budget.count(other.runs - shrunk.runs);
   if (other.trace.verdict.digest != shrunk.trace.verdict.digest) {
-    Search again = search_of("faults", "", search.jobs);
-    again.interrupted = search.interrupted;
-    remove_faults(system, again, spent_s, other);
+    other.without.reset();
+    if ((rest = budget.rest())) {
+      remove_faults(system, *rest, spent_s, other);
+    }
   }
   const auto size_of = [](const Shrunk& it) { return std::pair(!it.without, parts_of(it.trace)); };
   shrunk.runs = other.runs;
