@@ -34,7 +34,7 @@ class Break {
   // Call this then. True: no debugger is attached, so the run should stop.
   bool trap() const;
 
-  // Such as "raft.elected on ledger-2 at 3.141593 s, event 215 of all". Empty: it has not come.
+  // Such as "raft.elected on db-2 at 3.141593 s, event 215 of all". Empty: it has not come.
   const std::string& met() const { return met_; }
 
  private:
