@@ -20,6 +20,7 @@
 #include <vector>
 
 #include "system/lottery/protocol/messages.h"
+#include "system/lottery/protocol/protocol.h"
 #include "system/rpc/http.h"
 
 namespace lottery {
