@@ -72,8 +72,8 @@ function decided() {
 function needed() {
   const note = !raw.causes ? "Not known: some of its " + counted(run.faults, "fault") + " may not be needed. The command explain finds those that are, and writes a trace with only them."
     : raw.causes.length === 0 ? "None." : "The run has no others, and was made again without each.";
-  const item = ([row, without]) => element("li", {}, element("p", { text: seconds(row[0]) + ": " + span_words(span_from(row)) + ". Without it: " + without + "." }));
-  return [element("h2", { text: "Faults that the run needs to fail" }), element("p", { class: "quiet", text: note }), element("ol", { class: "steps", id: "causes" }, ...(raw.causes || []).map(item))];
+  const item = ([row, without]) => element("li", { text: seconds(row[0]) + ": " + span_words(span_from(row)) + ". Without it: " + without + "." });
+  return [element("h2", { text: "Faults that the run needs to fail" }), element("p", { class: "quiet", text: note }), element("ol", { id: "causes" }, ...(raw.causes || []).map(item))];
 }
 
 function step_line(thing, before) {
