@@ -133,6 +133,12 @@ static_assert(in_order());
 
 const Shape& shape_of(Kind kind) { return kShapes.at(static_cast<std::size_t>(kind)).second; }
 
+bool may_wait_for_a_message(Kind kind) { return shape_of(kind).peers; }
+
+bool may_wait_for_a_task(Kind kind) {
+  return kind == Kind::crash || kind == Kind::power_loss || kind == Kind::pause;
+}
+
 std::string_view to_string(Family family) {
   switch (family) {
     case Family::machine:

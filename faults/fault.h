@@ -103,6 +103,9 @@ struct Fault {
   std::vector<std::string> calls = {};
   std::vector<std::string> then = {};
   std::int64_t variant = 0;  // which of the words of Shape::variants
+  // Above 0, the fault waits from at_ms on for its trigger, and for_ms counts from there.
+  std::int64_t at_message = 0;  // the n-th that `hosts` send to `peers`, before it leaves
+  std::int64_t after_task = 0;  // the n-th that one of `hosts` runs
 
   bool operator==(const Fault&) const = default;
 };
@@ -146,6 +149,9 @@ struct Shape {
 inline constexpr std::int64_t kDay_ms = 86'400'000;
 
 const Shape& shape_of(Kind kind);
+// Whether a fault of this kind may have `at_message`, or `after_task`.
+bool may_wait_for_a_message(Kind kind);
+bool may_wait_for_a_task(Kind kind);
 std::string_view to_string(Kind kind);
 // In the order of the enumeration.
 const std::vector<Kind>& all_kinds();

@@ -30,6 +30,8 @@ void Nemesis::start() {
     const Fault& fault = plan_.faults[i];
     if (shape_of(fault.kind).aimed) {
       schedule(i, fault.at_ms, [this, i] { aim(aim_.due(i, plan_.faults[i])); });
+    } else if (Triggers::waits(fault)) {
+      wait_for_trigger(i);
     } else if (fault.kind == Kind::power_cut_when) {
       schedule(i, fault.at_ms, [this, i] { watching_.insert(i); });
       schedule_end(i);
@@ -56,6 +58,26 @@ void Nemesis::schedule_end(std::size_t index) {
   const Fault& fault = plan_.faults[index];
   if (shape_of(fault.kind).lasts) {
     schedule(index, fault.at_ms + fault.for_ms, [this, index] { end(index); });
+  }
+}
+
+void Nemesis::wait_for_trigger(std::size_t index) {
+  if (triggers_ == nullptr) {
+    triggers_ = std::make_shared<Triggers>(world_, [this](std::size_t i) { strike_at_trigger(i); });
+  }
+  schedule(index, plan_.faults[index].at_ms,
+           [this, index] { triggers_->arm(index, plan_.faults[index]); });
+}
+
+// Connections are broken by a later event, because the sender is in the middle of using one.
+void Nemesis::strike_at_trigger(std::size_t index) {
+  Fault& act = acts_[index];
+  act.at_ms = to_ms(world_.now());
+  if (shape_of(act.kind).lasts) {
+    strike(index);
+    world_.at(to_time(act.at_ms + act.for_ms), [this, index] { end(index); });
+  } else {
+    world_.at(world_.now(), [this, index] { strike(index); });
   }
 }
 

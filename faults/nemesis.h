@@ -14,6 +14,7 @@
 #include <cstdint>
 #include <functional>
 #include <map>
+#include <memory>
 #include <set>
 #include <string_view>
 #include <utility>
@@ -23,6 +24,7 @@
 #include "faults/calls.h"
 #include "faults/knobs.h"
 #include "faults/plan.h"
+#include "faults/triggers.h"
 #include "simnet/world.h"
 
 namespace faults {
@@ -88,6 +90,8 @@ class Nemesis {
 
   void schedule(std::size_t index, std::int64_t at_ms, std::function<void()> action);
   void schedule_end(std::size_t index);
+  void wait_for_trigger(std::size_t index);
+  void strike_at_trigger(std::size_t index);
   void aim(const Aim::Targets& targets);
   void strike_leader(const Aim::Target& target);
   void strike(std::size_t index);
@@ -119,6 +123,7 @@ class Nemesis {
   std::set<std::size_t> active_;
   std::map<std::size_t, std::vector<simnet::Network::RuleId>> rules_;
   std::map<std::size_t, FailingCalls> calls_;
+  std::shared_ptr<Triggers> triggers_;  // null: no fault has one
 };
 
 }  // namespace faults

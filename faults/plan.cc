@@ -6,6 +6,8 @@
 namespace faults {
 namespace {
 
+constexpr std::int64_t kTriggerMax = 1'000'000'000;
+
 std::vector<std::string> read_names(Fields& fields, const char* name, std::string_view of_what,
                                     const std::set<std::string>* known) {
   std::vector<std::string> names = fields.texts(name);
@@ -115,6 +117,12 @@ Fault read_fault(Fields fields, const PlanNames& names) {
     read_calls(fields, fault);
   }
   fault.variant = read_variant(fields, shape.variants);
+  if (may_wait_for_a_message(fault.kind)) {
+    fault.at_message = fields.integer_or("at_message", 0, 1, kTriggerMax);
+  }
+  if (may_wait_for_a_task(fault.kind)) {
+    fault.after_task = fields.integer_or("after_task", 0, 1, kTriggerMax);
+  }
   fields.finish();
   return fault;
 }
@@ -162,6 +170,12 @@ Json to_json(const Fault& fault) {
   }
   if (!fault.then.empty()) {
     json["then"] = fault.then;
+  }
+  if (fault.at_message != 0) {
+    json["at_message"] = fault.at_message;
+  }
+  if (fault.after_task != 0) {
+    json["after_task"] = fault.after_task;
   }
   if (fault.variant != 0) {
     json[std::string(shape.variants.name)] =

@@ -35,6 +35,11 @@ std::uint64_t packet_hash(const Packet& packet) {
   return hash;
 }
 
+bool is_message(const Packet& packet) {
+  return packet.type == Packet::Type::data || packet.type == Packet::Type::datagram ||
+         packet.type == Packet::Type::syn;
+}
+
 std::uint32_t add_ppm(std::uint32_t a, std::uint32_t b) {
   return static_cast<std::uint32_t>(std::min<std::uint64_t>(std::uint64_t{a} + b, kMillion));
 }
@@ -190,6 +195,11 @@ void Network::send(Link& link, Packet&& packet) {
   ++statistics_.sent;
   if (world_.tap() != nullptr) {
     world_.tap()->on_sent(world_.now(), link.from, link.to, packet);
+  }
+  for (const Watcher& watcher : watchers_) {
+    if (is_message(packet)) {
+      watcher(link, packet);
+    }
   }
   Tape& tape = world_.tape();
   const std::uint64_t number = link.packets++;

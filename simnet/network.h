@@ -8,6 +8,7 @@
 #pragma once
 
 #include <cstdint>
+#include <functional>
 #include <map>
 #include <memory>
 #include <set>
@@ -66,6 +67,11 @@ class Network {
   // For Host::network_calls(). By default, only requests of HTTP have names.
   void set_call_namer(CallNamer namer) { call_namer_ = std::move(namer); }
   const CallNamer& call_namer() const { return call_namer_; }
+
+  // From now on `watcher` is called before each message leaves: a datagram, a request to connect,
+  // or a segment with data, also when it is sent again. A rule that it adds applies to that message.
+  using Watcher = std::function<void(const Link&, const Packet&)>;
+  void before_messages(Watcher watcher) { watchers_.push_back(std::move(watcher)); }
 
   Link& link(std::uint32_t from, std::uint32_t to);
   void send(Link& link, Packet&& packet);
@@ -128,6 +134,7 @@ class Network {
   CallNamer call_namer_ = name_http_call;
   NetworkStatistics statistics_;
   TailDelays tail_delays_;
+  std::vector<Watcher> watchers_;
 };
 
 }  // namespace simnet

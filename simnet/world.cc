@@ -176,6 +176,9 @@ void World::run_now(Task& task) {
   context.set_running(false);
   in_own_task_ = inside_own;
   host.after_task();
+  for (const auto& watcher : after_tasks_) {
+    watcher(host);
+  }
 }
 
 void World::run_until(Time until) {

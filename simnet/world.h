@@ -115,6 +115,10 @@ class World {
   Tap* tap() const { return tap_; }
   // Calls `between` before each event, with its time. It may look at the world, cancel() and fork.
   void set_between(std::function<void(Time next)> between) { between_ = std::move(between); }
+  // From now on `watcher` is called after each task of a host. It may stop that host.
+  void after_tasks(std::function<void(Host&)> watcher) {
+    after_tasks_.push_back(std::move(watcher));
+  }
   // A random stream for code that uses the world. Each name has its own.
   Random stream(std::string_view name) const { return Random(root_.child(name)); }
   StreamKey root_key() const { return root_; }
@@ -187,6 +191,7 @@ class World {
   Journal* journal_ = nullptr;
   Tap* tap_ = nullptr;
   std::function<void(Time)> between_;
+  std::vector<std::function<void(Host&)>> after_tasks_;
   const Host* running_ = nullptr;
   bool in_own_task_ = false;
   std::vector<Task*> following_;  // each with an entry of the task
