@@ -4,6 +4,7 @@
 #include <utility>
 
 #include "system/lottery/app/app.h"
+#include "system/lottery/protocol/bank_facts.h"
 #include "system/probe/probe.h"
 #include "system/rpc/codec.h"
 
@@ -112,12 +113,7 @@ env::awaitable<rpc::HttpResponse> App::note_bank_event(rpc::HttpRequest request)
   if (!event) {
     co_return bad_request();
   }
-  Command fact = RecordCharge{event->reference, event->key, event->outcome};
-  if (event->kind == "refund") {
-    fact = RecordRefund{event->reference, event->key};
-  } else if (event->kind == "payout") {
-    fact = RecordPayout{event->reference, event->key, event->outcome};
-  }
+  Command fact = fact_of(*event);
   probe::hit<"app.bank_told_later">();
   env::Result<LedgerReply> reply = co_await ledger_.propose(std::move(fact), request.deadline);
   co_return from_ledger(std::move(reply));

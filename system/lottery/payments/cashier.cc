@@ -14,9 +14,6 @@ namespace {
 
 constexpr env::Duration kCashierRound = std::chrono::milliseconds(800);
 const probe::Threshold<int> kFactTries{"cashier.record_tries", 3, {1, 2}};
-// A payout is sent only so soon after it was handed out. A process that has stood still must not
-// send it under a key that is forgotten by now.
-constexpr env::Duration kPayoutIsFresh = std::chrono::seconds(10);
 
 using Is = Standing::Is;
 
@@ -174,9 +171,7 @@ std::size_t Cashier::take(const env::Result<LedgerReply>& reply) {
 
 env::awaitable<void> Cashier::resolve(PaymentView payment) {
   probe::tracepoint(PaymentTaken{payment});
-  env::awaitable<Standing> step =
-      payment.kind == "charge" ? charge(payment) : pay_back_or_out(payment);
-  Standing standing = co_await std::move(step);
+  Standing standing = co_await advance(payment);
   const bool is_answered = standing.is != Is::unknown;
   probe::hit_if<"cashier.outcome_unknown">(!is_answered);
   calls_.end(is_answered);
@@ -226,7 +221,7 @@ env::awaitable<void> Cashier::check_out(std::string purchase) {
   if (begins) {
     probe::hit<"cashier.checkout_without_a_lease">();
     probe::tracepoint(PaymentTaken{*payment});
-    standing = co_await charge(*payment);
+    standing = co_await advance(*payment);
     checkout_breaker_.ended(standing.is != Is::unknown, env_.now());
   }
   checkouts_.end(standing.is != Is::unknown);
@@ -239,67 +234,37 @@ env::awaitable<void> Cashier::check_out(std::string purchase) {
 
 env::awaitable<void> Cashier::report(PaymentView payment, Standing standing) {
   list_pace_.saw_activity(env_.now());
-  const bool is_news = fact_of("", 0, standing).state != "open" || standing.url != payment.url ||
-                       (payment.kind == "refund" && payment.object.empty());
-  if (standing.is != Is::unknown && standing.is != Is::absent && is_news) {
+  if (is_news(payment, standing)) {
     co_await record(std::move(payment), std::move(standing));
   } else {
     probe::tracepoint(PaymentLeft{});
   }
 }
 
-env::awaitable<Standing> Cashier::charge(PaymentView payment) {
-  invariant(payment.kind == "charge", "only a charge is confirmed or cancelled");
-  Standing standing;
-  if (payment.object.empty()) {
-    standing = co_await ask(kMake, payment);
-    if (standing.object.empty()) {
-      co_return standing;
-    }
-    const std::optional<PaymentView> stored = co_await record(payment, standing);
-    probe::tracepoint(ObjectRecorded{standing, stored});
-    if (!stored || stored->object != standing.object) {
-      probe::hit<"cashier.id_was_not_stored">();
-      co_return Standing{Is::absent};
-    }
-    payment = *stored;
-    if (standing.is == Is::waiting && payment.is_wanted) {
-      co_return Standing{Is::absent};  // the ledger has all that is known
-    }
-  } else {
-    standing = co_await ask(kLook, payment);
-  }
-  if (standing.is == Is::unconfirmed && payment.is_wanted) {
-    standing = co_await ask(kConfirm, payment);
-  }
-  // A decline is no outcome yet: a confirmation that is still on its way might succeed.
-  const bool can_be_paid = standing.is == Is::unconfirmed || standing.is == Is::waiting;
-  if (standing.is == Is::declined || (can_be_paid && !payment.is_wanted)) {
-    standing = co_await ask(kCancel, payment);
-  }
-  co_return standing;
-}
-
-// It looks also the first time: a ledger that was restored does not know what it has sent.
-env::awaitable<Standing> Cashier::pay_back_or_out(PaymentView payment) {
-  invariant(payment.kind != "charge", "a charge is never sent as a refund or payout");
+env::awaitable<Standing> Cashier::advance(PaymentView payment) {
   const env::Instant handed_out = env_.now();
-  Standing found = co_await ask(kLook, payment);
-  const bool is_fresh = payment.kind == "refund" || env_.now() - handed_out < kPayoutIsFresh;
-  probe::hit_if<"cashier.payout_is_sent_no_more">(found.is == Is::absent && !payment.is_wanted);
-  if (found.is != Is::absent || !payment.is_wanted || !is_fresh) {
-    co_return found;
+  PaymentStep step = first_step(std::move(payment));
+  while (step.what != PaymentStep::Do::end) {
+    if (step.what == PaymentStep::Do::store) {
+      const std::optional<PaymentView> stored = co_await record(step.payment, step.standing);
+      probe::tracepoint(ObjectRecorded{step.standing, stored});
+      probe::hit_if<"cashier.id_was_not_stored">(!stored || stored->object != step.standing.object);
+      step = after_store(std::move(step), stored);
+    } else {
+      const Standing answer = co_await ask(step);
+      probe::hit_if<"cashier.payout_is_sent_no_more">(answer.is == Is::absent &&
+                                                      !step.payment.is_wanted);
+      step = after_answer(std::move(step), answer, env_.now() - handed_out);
+    }
   }
-  co_return co_await ask(kMake, payment);
+  co_return std::move(step.standing);
 }
 
 env::awaitable<std::optional<PaymentView>> Cashier::record(PaymentView payment, Standing standing) {
   probe::tracepoint(PaymentStepBegan{"record", payment});
-  if (standing
-          .is_unfunded) {  // staff are told first: afterwards the payout is not handed out again
+  if (std::optional<RecordStray> stray = matter_of(payment, standing)) {
     probe::hit<"cashier.payout_was_unfunded">();
-    Command matter = RecordStray{unfunded_id(payment.reference), std::string(kUnfundedPayout),
-                                 payment.payment, "", payment.amount};
+    Command matter = std::move(*stray);
     if (!co_await ledger_.propose(std::move(matter))) {
       co_return std::nullopt;
     }
@@ -317,29 +282,17 @@ env::awaitable<std::optional<PaymentView>> Cashier::record(PaymentView payment, 
   co_return std::nullopt;
 }
 
-env::awaitable<Standing> Cashier::ask(Step step, PaymentView payment) {
-  invariant(!payment.payment.empty(), "the provider is asked under an idempotency key");
-  invariant(implies(step.name == kConfirm.name, !payment.object.empty()),
-            "a payment's id is stored before it is confirmed");
-  invariant(implies(step.name == kConfirm.name, payment.is_wanted),
-            "a charge that was given up is not confirmed");
-  invariant(implies(step.name == kCancel.name, !payment.object.empty()),
-            "only a charge that exists is cancelled");
-  invariant(
-      implies(step.name == kMake.name, implies(payment.kind == "charge", payment.object.empty())),
-      "a charge that has its id is not made again");
-  invariant(implies(step.name == kMake.name, implies(payment.kind != "charge", payment.is_wanted)),
-            "a refund or payout that has ended is not sent");
-  if (step.name != kLook.name) {
-    const ProviderAsked asked{std::string(step.name), payment.payment, payment.reference,
-                              payment.object};
-    env_.emit(asked);
+env::awaitable<Standing> Cashier::ask(PaymentStep step) {
+  const PaymentView& payment = step.payment;
+  const std::string_view name = name_of(step.what);
+  if (step.what != PaymentStep::Do::look) {
+    env_.emit(ProviderAsked{std::string(name), payment.payment, payment.reference, payment.object});
   }
-  probe::tracepoint(PaymentStepBegan{step.name, payment});
+  probe::tracepoint(PaymentStepBegan{name, payment});
   const env::Instant begin = env_.now();
-  env::awaitable<Standing> asking = (provider_.*step.call)(payment);
+  env::awaitable<Standing> asking = lottery::ask(provider_, step);
   Standing standing = co_await std::move(asking);
-  probe::tracepoint(ProviderAnswered{step.name, payment, standing, env_.now() - begin});
+  probe::tracepoint(ProviderAnswered{name, payment, standing, env_.now() - begin});
   co_return standing;
 }
 

@@ -1,7 +1,7 @@
 // The worker for payments that go through a provider. It gets the open payments from the ledger,
 // takes each a step further, and reports what the provider says. It holds nothing that a crash
-// could lose, and two cashiers with the same payment do no harm. docs/explanation/architecture.md
-// has the steps.
+// could lose, and two cashiers with the same payment do no harm. payment_steps.h has its
+// decisions.
 #pragma once
 
 #include <deque>
@@ -12,7 +12,7 @@
 #include "system/lottery/ledger/ledger_client.h"
 #include "system/lottery/payments/late_rows.h"
 #include "system/lottery/payments/payment_options.h"
-#include "system/lottery/payments/payment_provider.h"
+#include "system/lottery/payments/payment_steps.h"
 #include "system/lottery/worker/call_limit.h"
 #include "system/lottery/worker/tracepoints.h"
 #include "system/traffic/breaker.h"
@@ -40,15 +40,6 @@ class Cashier {
   env::awaitable<rpc::HttpResponse> hear(rpc::HttpRequest event);
 
  private:
-  struct Step {
-    std::string_view name;
-    env::awaitable<Standing> (PaymentProvider::*call)(PaymentView);
-  };
-  static constexpr Step kMake{"make", &PaymentProvider::make};
-  static constexpr Step kLook{"look", &PaymentProvider::look};
-  static constexpr Step kConfirm{"confirm", &PaymentProvider::confirm};
-  static constexpr Step kCancel{"cancel", &PaymentProvider::cancel};
-
   env::awaitable<void> lease_loop();
   env::awaitable<void> list_loop();
   std::int64_t free_calls() const;
@@ -58,12 +49,10 @@ class Cashier {
   void start_checkouts();
   env::awaitable<void> check_out(std::string purchase);
   env::awaitable<void> report(PaymentView payment, Standing standing);  // if it is news
-  // Both return what the provider has said last.
-  env::awaitable<Standing> charge(PaymentView payment);
-  env::awaitable<Standing> pay_back_or_out(PaymentView payment);
+  env::awaitable<Standing> advance(PaymentView payment);  // returns what the provider has said last
   // The payment as the ledger has it afterwards; null: that is not known.
   env::awaitable<std::optional<PaymentView>> record(PaymentView payment, Standing standing);
-  env::awaitable<Standing> ask(Step step, PaymentView payment);
+  env::awaitable<Standing> ask(PaymentStep step);
 
   env::Env& env_;
   LedgerClient ledger_;

@@ -122,15 +122,20 @@ env::awaitable<Stripe::Said> Stripe::send(rpc::HttpRequest request) {
   request.headers.emplace("stripe-version", kApiVersion);
   const std::string asked =
       request.method + " " + request.target.substr(0, request.target.find('?'));
-  const traffic::HttpCaller::Outcome outcome =
-      co_await provider_.ask(0, std::move(request), env_.now() + kProviderTimeout);
+  const env::Result<rpc::HttpResponse> response = co_await exchange(std::move(request));
   Said said;
-  if (outcome.response) {
-    said.status = outcome.response->status;
-    said.body = rpc::try_parse(outcome.response->body);
+  if (response) {
+    said.status = response->status;
+    said.body = rpc::try_parse(response->body);
   }
-  judge(asked, said, outcome.response ? env::error_code() : outcome.response.error());
+  judge(asked, said, response ? env::error_code() : response.error());
   co_return said;
+}
+
+env::awaitable<env::Result<rpc::HttpResponse>> Stripe::exchange(rpc::HttpRequest request) {
+  traffic::HttpCaller::Outcome outcome =
+      co_await provider_.ask(0, std::move(request), env_.now() + kProviderTimeout);
+  co_return std::move(outcome.response);
 }
 
 void Stripe::judge(const std::string& asked, const Said& said, const env::error_code& error) {

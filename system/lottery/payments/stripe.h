@@ -18,7 +18,7 @@
 
 namespace lottery {
 
-class Stripe final : public PaymentProvider {
+class Stripe : public PaymentProvider {
  public:
   Stripe(env::Env& env, PaymentOptions options);
 
@@ -36,6 +36,10 @@ class Stripe final : public PaymentProvider {
       std::int64_t unix_us) override;
   env::awaitable<bool> close_pages() override;
   env::awaitable<std::vector<std::string>> trail(PaymentView payment) override;
+
+ protected:
+  // One request to the provider. All else in this class is computed from the answers.
+  virtual env::awaitable<env::Result<rpc::HttpResponse>> exchange(rpc::HttpRequest request);
 
  private:
   struct Said {

@@ -35,14 +35,6 @@ env::Duration jittered(env::Env& env, env::Duration round) {
   return round / 2 + env::Duration(jitter);
 }
 
-// The bank's definite outcome, or empty when it is unknown.
-std::string definite_outcome(const env::Result<rpc::HttpResponse>& response) {
-  if (!response || (response->status != 200 && response->status != 402)) {
-    return {};
-  }
-  return rpc::try_decode_known<BankAnswer>(response->body).value_or(BankAnswer()).outcome;
-}
-
 }  // namespace
 
 Worker::Worker(env::Env& env, WorkerOptions options)
@@ -126,7 +118,7 @@ std::int64_t Worker::free_calls() const {
 }
 
 LeaseBankCalls Worker::lease_of(std::int64_t calls) const {
-  return {std::string(env_.host_name()), calls, options_.terms.repeat_for_us(), bank_time_us_};
+  return lottery::lease_of(std::string(env_.host_name()), calls, options_.terms, bank_time_us_);
 }
 
 SlotStep Worker::slots(SlotStep::Kind kind, std::int64_t unused) const {
@@ -237,53 +229,34 @@ env::awaitable<void> Worker::resolve(BankCall call) {
     }
     settled_ = due->settled_sequence;
   }
-  const std::string outcome = co_await ask_bank(call);
-  if (call.kind == "charge" && (outcome == "captured" || outcome == "declined")) {
-    Command fact = RecordCharge{call.purchase, call.key, outcome};
-    co_await record(std::move(fact));
-  } else if (call.kind == "refund" && outcome == "refunded") {
-    Command fact = RecordRefund{call.purchase, call.key};
-    co_await record(std::move(fact));
-  } else if (call.kind == "payout" && (outcome == "paid" || outcome == "rejected")) {
-    Command fact = RecordPayout{call.purchase, call.key, outcome};
-    co_await record(std::move(fact));
+  BankStep step = first_step(call);
+  while (step.what != BankStep::Do::end) {
+    const bool looks_up = step.what == BankStep::Do::look_up;
+    const BankReply reply = co_await ask_bank(call, step);
+    step = next_step(call, step, reply);
+    probe::hit_if<"worker.outcome_looked_up">(looks_up && step.what == BankStep::Do::end);
   }
-  // Otherwise the outcome is unknown: the ledger hands the call out again.
-  probe::hit_if<"worker.outcome_unknown">(outcome.empty());
+  if (std::optional<Command> fact = fact_of(call, step.outcome)) {
+    co_await record(std::move(*fact));
+  }
+  probe::hit_if<"worker.outcome_unknown">(step.outcome.empty());
 }
 
-// A call that is repeated may have been executed, so the worker first asks what became of its key.
-// When the bank does not know, that says nothing: the outcome may be on its way.
-env::awaitable<std::string> Worker::ask_bank(BankCall call) {
-  std::string outcome;
-  if (call.send > 1 && bank_breaker_.allows(env_.now())) {
-    rpc::HttpRequest query{"GET", "/v1/outcomes/" + call.key};
-    outcome = co_await ask_bank_with(std::move(query));
-    probe::hit_if<"worker.outcome_looked_up">(!outcome.empty());
-  }
-  if (outcome.empty()) {
-    outcome = co_await move_money(std::move(call));
-  }
-  co_return outcome;
-}
-
-env::awaitable<std::string> Worker::move_money(BankCall call) {
-  const std::string key = call.key;
+env::awaitable<BankReply> Worker::ask_bank(BankCall call, BankStep step) {
+  const bool sends = step.what == BankStep::Do::send;
   if (!bank_breaker_.allows(env_.now())) {
-    probe::hit<"worker.bank_left_alone">();
-    co_return std::string();  // not called: unknown like any other call without an answer
+    probe::hit_if<"worker.bank_left_alone">(sends);
+    co_return BankReply();
   }
-  BankCallSent sent{call.kind, key, call.purchase, std::string(env_.host_name())};
-  env_.emit(sent);
-  BankRequest body{call.purchase, call.amount, call.card, call.not_after_us};
-  rpc::HttpRequest request{"POST", "/v1/" + call.kind + "s"};
-  request.headers.emplace(kKeyHeader, key);
-  request.headers.emplace(kSettledHeader, std::to_string(settled_.value_or(0)));
-  request.body = rpc::encode(body);
+  rpc::HttpRequest request = request_of(call, step, settled_.value_or(0));
+  if (sends) {
+    env_.emit(BankCallSent{call.kind, request.header(kKeyHeader), call.purchase,
+                           std::string(env_.host_name())});
+  }
   co_return co_await ask_bank_with(std::move(request));
 }
 
-env::awaitable<std::string> Worker::ask_bank_with(rpc::HttpRequest request) {
+env::awaitable<BankReply> Worker::ask_bank_with(rpc::HttpRequest request) {
   const env::Instant begin = env_.now();
   bank_calls_.begin();
   probe::tracepoint(slots(SlotStep::Kind::began));
@@ -304,7 +277,8 @@ env::awaitable<std::string> Worker::ask_bank_with(rpc::HttpRequest request) {
         std::chrono::duration_cast<std::chrono::milliseconds>(traffic::Breaker::kPause).count()};
     env_.emit(opened);
   }
-  co_return definite_outcome(answer.response);
+  co_return answer.response ? BankReply{true, answer.response->status, answer.response->body}
+                            : BankReply{true};
 }
 
 // A bank that restarts refuses connections for about two seconds. The ledger would hand the call
@@ -379,18 +353,9 @@ env::awaitable<void> Worker::settlement_loop() {
   }
 }
 
-// The rows are taken in order, and a row that was taken before does nothing.
 env::awaitable<void> Worker::take_settlement(SettlementFile file, DueView due) {
   bank_time_us_ = std::max(bank_time_us_, file.as_of_us);
-  Proposals facts;
-  for (SettlementRow& row : file.rows) {
-    facts.push_back(RecordSettlement{row.sequence, std::move(row.kind), std::move(row.key),
-                                     std::move(row.reference), row.amount});
-  }
-  if (due.first_not_after_us != 0 && file.as_of_us >= due.first_not_after_us) {
-    const std::int64_t last = file.rows.empty() ? due.settled_sequence : file.rows.back().sequence;
-    facts.push_back(EndBankCalls{last, file.as_of_us});
-  }
+  Proposals facts = facts_of(std::move(file), due);
   if (!facts.empty()) {
     const std::vector<env::Result<LedgerReply>> replies =
         co_await ledger_.propose(std::move(facts));

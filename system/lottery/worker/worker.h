@@ -6,7 +6,7 @@
 // Payments are resolved forward: the same bank key is sent again until the bank gives a definite
 // answer, or until it may no longer execute the call; then the settlement file decides
 // (docs/reference/ledger-rules.md, Purchase). A time-out, a 5xx or a
-// conflict says nothing about the money.
+// conflict says nothing about the money. bank_steps.h has these decisions.
 //
 // When the bank mostly fails, the worker stops calling it for some seconds (system/traffic,
 // breaker.h). The payments wait; a call that was not made says nothing about the money either.
@@ -28,6 +28,7 @@
 
 #include "system/env/task_group.h"
 #include "system/lottery/ledger/ledger_client.h"
+#include "system/lottery/worker/bank_steps.h"
 #include "system/lottery/worker/call_limit.h"
 #include "system/lottery/worker/draw_steps.h"
 #include "system/lottery/worker/failure_streak.h"
@@ -79,10 +80,8 @@ class Worker {
   // Spends the time that the job takes. False: it could not be done.
   env::awaitable<bool> work_on(JobView job);
   env::awaitable<void> resolve(BankCall call);
-  // The three return the definite outcome, or nothing when it is unknown.
-  env::awaitable<std::string> ask_bank(BankCall call);
-  env::awaitable<std::string> move_money(BankCall call);
-  env::awaitable<std::string> ask_bank_with(rpc::HttpRequest request);
+  env::awaitable<BankReply> ask_bank(BankCall call, BankStep step);
+  env::awaitable<BankReply> ask_bank_with(rpc::HttpRequest request);
   env::awaitable<traffic::HttpCaller::Outcome> reach_bank(rpc::HttpRequest request);
   env::awaitable<void> record(Command fact);
 
