@@ -133,6 +133,7 @@ drawproof_library(story      traces/story    INTO tools DEPS traces script)
 drawproof_library(terminal   traces/terminal INTO tools DEPS story fuzz)
 drawproof_library(exports    traces/exports  INTO tools DEPS story)
 drawproof_library(view       traces/view     INTO tools DEPS story ZLIB::ZLIB OpenSSL::Crypto)
+drawproof_library(exhaustive traces/exhaustive INTO tools DEPS traces)
 drawproof_library(commands   traces/commands INTO tools ROOMS debug
   DEPS fuzz terminal view exports CLI11::CLI11 ${CMAKE_DL_LIBS})
 drawproof_add_library(cli STATIC)  # traces/cli/cli.cmake has the rest

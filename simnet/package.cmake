@@ -25,7 +25,8 @@ install(CODE [[
   endif()]] ALL_COMPONENTS)
 
 # What `trial` needs, and with it every part that is of use by itself.
-set(drawproof_installed simnet guests probe input faults traces tools fuzz script story terminal view exports commands trial)
+set(drawproof_installed simnet guests probe input faults traces tools fuzz script story terminal view exports
+  exhaustive commands trial)
 
 # XXHASH_LIBRARY and DUKTAPE_LIBRARY are paths of the machine that builds. The installed package uses
 # targets from drawproofConfig.cmake instead.
