@@ -136,6 +136,7 @@ drawproof_library(view       traces/view     INTO tools DEPS story ZLIB::ZLIB Op
 drawproof_library(exhaustive traces/exhaustive INTO tools DEPS traces)
 drawproof_library(commands   traces/commands INTO tools ROOMS debug
   DEPS fuzz terminal view exports CLI11::CLI11 ${CMAKE_DL_LIBS})
+drawproof_library(purchases  traces/lottery/purchases DEPS exhaustive lottery sim_env)
 drawproof_add_library(cli STATIC)  # traces/cli/cli.cmake has the rest
 drawproof_library(serve_commands system/serve/commands INTO cli DEPS serve CLI11::CLI11)
 drawproof_library(witness    traces/lottery/witness  INTO cli DEPS story properties)
