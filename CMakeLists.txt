@@ -134,7 +134,7 @@ drawproof_library(terminal   traces/terminal INTO tools DEPS story fuzz)
 drawproof_library(exports    traces/exports  INTO tools DEPS story)
 drawproof_library(view       traces/view     INTO tools DEPS story ZLIB::ZLIB OpenSSL::Crypto)
 drawproof_library(exhaustive traces/exhaustive INTO tools DEPS traces)
-drawproof_library(commands   traces/commands INTO tools ROOMS debug
+drawproof_library(commands   traces/commands INTO tools ROOMS debug prove
   DEPS fuzz terminal view exports CLI11::CLI11 ${CMAKE_DL_LIBS})
 drawproof_library(purchases  traces/lottery/purchases DEPS exhaustive lottery sim_env)
 drawproof_add_library(cli STATIC)  # traces/cli/cli.cmake has the rest

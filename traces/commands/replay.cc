@@ -191,7 +191,10 @@ CLI::App& add_replay(CLI::App& program, const System& system, Shown& shown, Acti
   add_shown(replay, shown);
   add_stops(replay, shown);
   add_changes(replay, *what_if);
-  when_chosen(replay, action, [&system, &shown, what_if, run = std::move(run)] {
+  when_chosen(replay, action, [&system, &shown, &replay, what_if, run = std::move(run)] {
+    if (const std::optional<int> code = system.replay_other(what_if->file, replay)) {
+      return *code;
+    }
     traces::Trace trace = system.read(what_if->file);
     const std::string& save_as = what_if->save_as;
     const Period checked(shown.from, shown.until);

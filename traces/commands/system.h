@@ -110,6 +110,12 @@ struct System {
   // Runs both, and says where they part; empty: nowhere. Null: the user has interrupted it.
   virtual std::optional<std::string> parting(const terminal::TraceFile& a,
                                              const terminal::TraceFile& b) const = 0;
+  // Replays a counterexample that is no trace, and returns the exit code. Null: the file is none.
+  // `command`: `replay`, with its options.
+  virtual std::optional<int> replay_other(const std::string& /*file*/,
+                                          const CLI::App& /*command*/) const {
+    return std::nullopt;
+  }
 };
 
 // Carries out the command that the user chose, and returns the exit code.

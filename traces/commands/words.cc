@@ -1,5 +1,7 @@
 #include "traces/commands/words.h"
 
+#include <unistd.h>
+
 #include <charconv>
 #include <filesystem>
 #include <map>
@@ -54,6 +56,16 @@ void check_distinct(const std::vector<std::pair<std::string, std::string>>& file
       throw faults::InputError(
           fmt::format("{}: expected another file than {}, got {}", option, first->second, file));
     }
+  }
+}
+
+void check_folder_can_be_made(const std::string& folder, const std::string& option) {
+  std::filesystem::path place = std::filesystem::absolute(folder);
+  while (!std::filesystem::exists(place)) {
+    place = place.parent_path();
+  }
+  if (!std::filesystem::is_directory(place) || ::access(place.c_str(), W_OK) != 0) {
+    throw faults::InputError(option + ": expected a folder that can be written, got " + folder);
   }
 }
 

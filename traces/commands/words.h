@@ -53,6 +53,9 @@ struct Period {
 // one file, unless that is a device or a pipe.
 void check_distinct(const std::vector<std::pair<std::string, std::string>>& files);
 
+// Errors: faults::InputError naming `option` if the folder cannot be written, or made.
+void check_folder_can_be_made(const std::string& folder, const std::string& option);
+
 // Makes the folder if there is none. Errors: faults::InputError naming `option`.
 void make_folder(const std::string& folder, const std::string& option);
 

@@ -1,10 +1,7 @@
 #include "traces/trial/program.h"
 
-#include <unistd.h>
-
 #include <CLI/CLI.hpp>
 #include <algorithm>
-#include <filesystem>
 
 #include "traces/commands/explain.h"
 #include "traces/commands/words.h"
@@ -16,6 +13,7 @@
 #include "traces/trial/findings.h"
 #include "traces/trial/play.h"
 #include "traces/trial/print_run.h"
+#include "traces/trial/prover.h"
 #include "traces/trial/sweep.h"
 #include "traces/trial/trial_system.h"
 #include "traces/writer.h"
@@ -44,21 +42,11 @@ int worst(const std::vector<Finding>& findings) {
   return code;
 }
 
-void check_findings(const std::string& folder) {
-  std::filesystem::path place = std::filesystem::absolute(folder);
-  while (!std::filesystem::exists(place)) {
-    place = place.parent_path();
-  }
-  if (!std::filesystem::is_directory(place) || ::access(place.c_str(), W_OK) != 0) {
-    throw faults::InputError("--findings: expected a folder that can be written, got " + folder);
-  }
-}
-
 int sweep(const Trial& trial, const commands::System& system, const Options& options) {
   const commands::SeedRange seeds = commands::parse_range(options.seeds, "--seeds");
   const commands::Search search =
       commands::search_of(options.budget, "--explain", options.sweep.jobs);
-  check_findings(options.findings);
+  commands::check_folder_can_be_made(options.findings, "--findings");
   terminal::ProgressLine line(false);
   SweepOptions how = options.sweep;
   how.first = seeds.first;
@@ -166,6 +154,7 @@ int run_program(int count, char** arguments, const Trial& trial) {
         commands::add_diff, commands::add_fuzz, commands::add_report, commands::add_campaign}) {
     add(program, *system, action);
   }
+  commands::add_prove(program, *system, prover_of(trial, *system), action);
   return commands::run_chosen(program, *system, action, count, arguments);
 }
 

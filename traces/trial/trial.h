@@ -74,6 +74,9 @@ struct Trial {
   bool may_fork = false;
   // Where SARIF reports place its findings: by default, where its braces stand.
   std::source_location defined_at = std::source_location::current();
+  // Whether a user might do this step twice, a millisecond apart, so that `prove` tries that.
+  // Empty: no step is repeated.
+  std::function<bool(const Step&)> may_repeat = {};
 };
 
 }  // namespace trial

@@ -1,0 +1,19 @@
+// Runs a recipe once for each of some disturbances.
+#pragma once
+
+#include <cstddef>
+#include <optional>
+#include <span>
+
+#include "traces/commands/prove/moments.h"
+
+namespace commands {
+
+traces::Trace disturbed(traces::Trace recipe, const Disturbance& by);
+
+// The place of the first one with which the run does not hold. Null: it holds with each.
+// REQUIRES: the faults are in the order of time, and none is earlier than those of the recipe.
+std::optional<std::size_t> first_to_fail(const System& system, const traces::Trace& recipe,
+                                         std::span<const Disturbance* const> all, unsigned limit_s);
+
+}  // namespace commands

@@ -1,0 +1,246 @@
+#include "traces/commands/prove/every_fault.h"
+
+#include <algorithm>
+#include <filesystem>
+#include <stdexcept>
+
+#include "traces/commands/experiments.h"
+#include "traces/commands/explain.h"
+#include "traces/commands/prove/disturbed.h"
+#include "traces/fuzz/pool.h"
+#include "traces/terminal/machine.h"
+#include "traces/terminal/progress.h"
+#include "traces/text.h"
+#include "traces/writer.h"
+
+namespace commands {
+namespace {
+
+constexpr std::size_t kRunsPerBatch = 32;
+// A run hangs when it takes so many times the processor time of the one without faults.
+constexpr double kSlowestRun = 100;
+constexpr double kSlowestRunLeast_s = 30;
+constexpr std::int64_t kForEver_us = INT64_MAX / 1024;  // each run has its own limit
+
+// What a batch of runs has found.
+struct Batch {
+  fuzz::Counts runs;  // by the kind of their last fault
+  std::string words;  // of what has failed; empty: nothing
+  std::string recipe;
+};
+
+class FaultSearch {
+ public:
+  FaultSearch(const System& system, const FaultSpace& space, const Proving& how, bool has_pairs)
+      : system_(system), space_(space), how_(how), has_pairs_(has_pairs), line_(how.is_quiet) {
+    describe();
+  }
+
+  Proof run() {
+    if (how_.stops(proof_)) {
+      return proof_;
+    }
+    const double before_s = traces::processor_spent_s();
+    std::optional<Census> census = take_census(system_, space_, space_.recipe, how_, has_pairs_);
+    limit_s_ = static_cast<unsigned>(
+        std::max(kSlowestRunLeast_s, kSlowestRun * (traces::processor_spent_s() - before_s)));
+    if (!census || census->trace.verdict.outcome != traces::Outcome::holds) {
+      fail("without any fault", space_.recipe);
+      return proof_;
+    }
+    all_ = std::move(census->faults);
+    for (const auto& [words, workload] : space_.repeats) {
+      all_.push_back({"repeated submissions", words, {}, &workload});
+    }
+    if (all_.empty()) {
+      throw faults::InputError(
+          "prove: the run has no message, task or disk call that a fault may strike");
+    }
+    batches_ = has_pairs_ ? all_.size() : (all_.size() + kRunsPerBatch - 1) / kRunsPerBatch;
+    const std::optional<Batch> failed = run_batches();
+    line_.clear();
+    proof_.wall_s = line_.elapsed_s();
+    proof_.counts.emplace_back("runs", total());
+    proof_.counts.insert(proof_.counts.end(), runs_.begin(), runs_.end());
+    if (failed) {
+      fail("when " + failed->words, system_.parse(failed->recipe));
+    } else if (proof_.code != kHolds) {
+      proof_.message += fmt::format(" after {} of {} batches of runs", done_, own_batches());
+    }
+    return proof_;
+  }
+
+ private:
+  void describe() {
+    proof_.title = has_pairs_ ? "every pair of faults on the causal paths" : "every single fault";
+    const bool has_window = how_.from_ms > 0 || how_.until_ms < INT64_MAX;
+    const std::int64_t until_ms =
+        std::min(how_.until_ms, space_.recipe.scenario.at("duration_s").get<std::int64_t>() * 1000);
+    proof_.bounds =
+        fmt::format("{}, seed {}, faults {} {} s that last {} s", space_.bounds, how_.seed,
+                    has_window ? fmt::format("from {} s to", traces::seconds(how_.from_ms * 1000))
+                               : "in the first",
+                    traces::seconds(until_ms * 1000), traces::seconds(how_.lasts_ms * 1000));
+    proof_.bounds_json = space_.bounds_json;
+    proof_.bounds_json.update({{"seed", how_.seed},
+                               {"faults", has_pairs_ ? 2 : 1},
+                               {"from_ms", how_.from_ms},
+                               {"until_ms", until_ms},
+                               {"lasts_ms", how_.lasts_ms}});
+    proof_.scope = space_.scope;
+    proof_.scope.modelled.emplace_back(
+        "Network, clocks and disks. A message of TCP is lost with the connections between its two "
+        "hosts, and is never doubled. A partition cuts off the sender. A host crashes after each "
+        "task that sends, stores or reports something, and is back 1 s after a power cut.");
+    proof_.scope.assumed.emplace_back(
+        "The seed decides all else: latencies, timeouts, and which unsynced sectors a power cut "
+        "keeps.");
+    if (has_pairs_) {
+      proof_.scope.left_out.emplace_back("All disk calls of a task but the last.");
+    }
+  }
+
+  std::uint64_t total() const {
+    std::uint64_t runs = 0;
+    for (const auto& [kind, count] : runs_) {
+      runs += count;
+    }
+    return runs;
+  }
+
+  std::uint64_t own_batches() const {
+    return (batches_ + how_.shard.count - 1 - how_.shard.index) / how_.shard.count;
+  }
+
+  Batch try_each(const traces::Trace& recipe, const std::vector<const Disturbance*>& some) const {
+    Batch batch;
+    for (std::size_t from = 0; from < some.size() && batch.words.empty(); from += kRunsPerBatch) {
+      const auto part = std::span(some).subspan(from, std::min(kRunsPerBatch, some.size() - from));
+      const std::optional<std::size_t> failed = first_to_fail(system_, recipe, part, limit_s_);
+      for (const Disturbance* const each : part.first(failed ? *failed + 1 : part.size())) {
+        ++batch.runs[each->kind];
+      }
+      if (failed) {
+        batch.words = part[*failed]->words;
+        batch.recipe = traces::to_text(disturbed(recipe, *part[*failed]));
+      }
+    }
+    return batch;
+  }
+
+  // A batch is spread over the whole run, so that the first few already meet all parts of it.
+  Batch try_singles(std::size_t number) const {
+    std::vector<const Disturbance*> some;
+    for (std::size_t i = number; i < all_.size(); i += batches_) {
+      some.push_back(&all_[i]);
+    }
+    return try_each(space_.recipe, some);
+  }
+
+  Batch try_pairs(const Disturbance& first) const {
+    const traces::Trace recipe = disturbed(space_.recipe, first);
+    Proving later = how_;
+    later.from_ms = first.fault ? first.fault->at_ms : how_.from_ms;
+    const std::optional<Census> census = take_census(system_, space_, recipe, later, true);
+    if (!census || census->trace.verdict.outcome != traces::Outcome::holds) {
+      return {{{first.kind, 1}}, first.words, traces::to_text(recipe)};
+    }
+    std::vector<const Disturbance*> some;
+    some.reserve(census->faults.size());
+    for (const Disturbance& second : census->faults) {
+      some.push_back(&second);
+    }
+    Batch batch = try_each(recipe, some);
+    batch.words = batch.words.empty() ? "" : first.words + ", and " + batch.words;
+    return batch;
+  }
+
+  // Batches count in their order, and only up to the first that has failed.
+  std::optional<Batch> run_batches() {
+    fuzz::Subject subject;
+    subject.run = [this](const fuzz::Task& task) {
+      Batch batch = has_pairs_ ? try_pairs(all_[task.seed]) : try_singles(task.seed);
+      fuzz::Result result;
+      result.faults = std::move(batch.runs);
+      result.message = std::move(batch.words);
+      result.trace = std::move(batch.recipe);
+      return result;
+    };
+    fuzz::Pool pool(subject, {how_.jobs, kForEver_us}, terminal::monotonic_us);
+    std::map<std::uint64_t, fuzz::Result> ended;
+    for (std::uint64_t next = how_.shard.index; done_ < own_batches() && !how_.stops(proof_);) {
+      for (; next < batches_ && !pool.full(); next += how_.shard.count) {
+        pool.start({.seed = next});
+      }
+      for (fuzz::Ending& ending : pool.wait(100)) {
+        if (ending.result) {
+          ended[ending.task.seed / how_.shard.count] = std::move(*ending.result);
+        } else if (!how_.stops(proof_)) {
+          throw std::runtime_error("a process of the search has died: " + ending.diagnostics);
+        }
+      }
+      for (; ended.contains(done_); ended.erase(done_++)) {
+        const fuzz::Result& result = ended.at(done_);
+        for (const auto& [kind, count] : result.faults) {
+          runs_[kind] += count;
+        }
+        if (!result.message.empty()) {
+          return Batch{{}, result.message, result.trace};
+        }
+      }
+      line_.show(done_, own_batches(), fmt::format("{} runs", total()));
+    }
+    return std::nullopt;
+  }
+
+  // The run is made again from its start, as `replay` will make it.
+  void fail(const std::string& when, const traces::Trace& recipe) {
+    const std::optional<traces::Trace> trace = run_again(system_, recipe, {});
+    if (how_.stops(proof_) && proof_.code == kInterrupted) {
+      return;
+    }
+    const traces::Verdict verdict = trace.value_or(recipe).verdict;
+    const bool repeats = !trace || verdict.outcome != traces::Outcome::holds;
+    proof_.code = !trace    ? int{kAborted}
+                  : repeats ? terminal::exit_code(verdict.outcome)
+                            : int{kNonDeterminism};
+    proof_.property = trace ? verdict.property : "";
+    proof_.message = when + ": " +
+                     (!trace    ? "the run dies"
+                      : repeats ? verdict.message
+                                : "the run has failed once, and holds when it is made again");
+    const std::string folder = how_.findings + "/prove";
+    make_folder(folder, "--findings");
+    proof_.file = fmt::format("{}/{}-{}.json", folder, has_pairs_ ? "pair" : "fault",
+                              traces::hex(simnet::hash_bytes(proof_.bounds + when)).substr(0, 8));
+    traces::save(trace.value_or(recipe), proof_.file, true, "--findings");
+    proof_.explanation = trace && repeats ? explained(system_, *trace, proof_.file) : "";
+    proof_.explanation +=
+        fmt::format("Replay         {} replay {}\n", commands::quoted(system_.program),
+                    commands::quoted(proof_.file));
+  }
+
+  const System& system_;
+  const FaultSpace& space_;
+  const Proving& how_;
+  const bool has_pairs_;
+  terminal::ProgressLine line_;
+  Proof proof_;
+  unsigned limit_s_ = 0;
+  std::vector<Disturbance> all_;
+  std::uint64_t batches_ = 0;
+  std::uint64_t done_ = 0;  // of those of this shard
+  fuzz::Counts runs_;
+};
+
+}  // namespace
+
+Proof try_every_fault(const System& system, const FaultSpace& space, const Proving& how) {
+  return FaultSearch(system, space, how, false).run();
+}
+
+Proof try_every_pair(const System& system, const FaultSpace& space, const Proving& how) {
+  return FaultSearch(system, space, how, true).run();
+}
+
+}  // namespace commands

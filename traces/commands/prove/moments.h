@@ -1,0 +1,33 @@
+// The messages, tasks and disk calls of one run, and a fault for each of them.
+#pragma once
+
+#include <cstdint>
+#include <optional>
+#include <string>
+#include <vector>
+
+#include "traces/commands/prove/prover.h"
+
+namespace commands {
+
+// One way to disturb a run.
+struct Disturbance {
+  const char* kind = "";  // by which they are counted, such as "lost messages"
+  std::string words;
+  std::optional<faults::Fault> fault = {};
+  const faults::Json* workload = nullptr;  // in place of a fault
+};
+
+struct Census {
+  traces::Trace trace;              // the recipe with its result
+  std::vector<Disturbance> faults;  // by time
+};
+
+// Runs the recipe in another process. Null: that died.
+// `is_for_pairs`: only causal messages, the tasks that send or follow one, and of such a task only
+// the last disk call.
+std::optional<Census> take_census(const System& system, const FaultSpace& space,
+                                  const traces::Trace& recipe, const Proving& how,
+                                  bool is_for_pairs);
+
+}  // namespace commands

@@ -1,0 +1,171 @@
+#include "traces/commands/prove/proof.h"
+
+#include <algorithm>
+#include <array>
+
+#include "traces/fuzz/reports.h"
+#include "traces/terminal/paper.h"
+#include "traces/text.h"
+
+namespace commands {
+namespace {
+
+struct ScopePart {
+  const char* label;
+  const char* member;
+  std::vector<std::string> Scope::* lines;
+};
+constexpr std::array kScopeParts{ScopePart{"Checked", "checked", &Scope::checked},
+                                 ScopePart{"Real code", "real", &Scope::real},
+                                 ScopePart{"Modelled", "modelled", &Scope::modelled},
+                                 ScopePart{"Assumed", "assumed", &Scope::assumed},
+                                 ScopePart{"Left out", "left_out", &Scope::left_out}};
+
+bool is_incomplete(int code) {
+  return code == terminal::kInternalError || code == terminal::kInterrupted;
+}
+
+const char* verdict_word(int code) {
+  return code == terminal::kHolds ? "holds" : is_incomplete(code) ? "incomplete" : "does not hold";
+}
+
+std::string with_commas(std::uint64_t number) {
+  std::string digits = std::to_string(number);
+  for (std::size_t end = digits.size(); end > 3; end -= 3) {
+    digits.insert(end - 3, ",");
+  }
+  return digits;
+}
+
+std::string labelled(const char* label, const std::string& text) {
+  constexpr std::size_t kIndent = 15;
+  return fmt::format(
+      "{:{}}{}\n", label, kIndent,
+      terminal::wrapped(terminal::harmless(text), terminal::paper_width(), kIndent, kIndent));
+}
+
+std::string scope_text(const Scope& scope) {
+  std::string text;
+  for (const ScopePart& part : kScopeParts) {
+    const char* label = part.label;
+    for (const std::string& line : scope.*part.lines) {
+      text += labelled(std::exchange(label, ""), line);
+    }
+  }
+  return text;
+}
+
+std::string counts_of(const Proof& proof) {
+  std::string text;
+  for (const auto& [name, count] : proof.counts) {
+    text += fmt::format("{}{} {}", text.empty() ? "" : ", ", name, with_commas(count));
+  }
+  return text;
+}
+
+const Scope& scope_of(const Proofs& proofs, const std::string& title) {
+  return std::ranges::find(proofs.all.rbegin(), proofs.all.rend(), title, &Proof::title)->scope;
+}
+
+}  // namespace
+
+int Proofs::exit_code() const {
+  int code = terminal::kHolds;
+  for (const Proof& proof : all) {
+    code = code == terminal::kHolds ? proof.code : terminal::worse(code, proof.code);
+  }
+  return code;
+}
+
+std::string line_of(const Proof& proof, bool is_first) {
+  const std::string memory =
+      proof.memory_bytes == 0 ? ""
+                              : fmt::format(", {} MB", with_commas(proof.memory_bytes / 1'000'000));
+  return (is_first ? "\nSearch: " + proof.title + "\n" : "") +
+         labelled(verdict_word(proof.code), proof.bounds) +
+         (proof.counts.empty() ? ""
+                               : labelled("", fmt::format("{}; {:.1f} s{}", counts_of(proof),
+                                                          proof.wall_s, memory))) +
+         (proof.message.empty() ? "" : labelled("", proof.message));
+}
+
+std::string conclusion_of(const Proofs& proofs) {
+  std::string text;
+  for (const Proof& proof : proofs.all) {
+    if (&proof.scope == &scope_of(proofs, proof.title)) {
+      text += "\nScope: " + proof.title + "\n" + scope_text(proof.scope);
+    }
+  }
+  for (const Proof& proof : proofs.all) {
+    text += proof.explanation.empty() ? "" : "\n" + proof.explanation;
+  }
+  const int code = proofs.exit_code();
+  return text + "\n" +
+         labelled("Verdict", is_incomplete(code)        ? "INCOMPLETE, and nothing failed so far"
+                             : code != terminal::kHolds ? "DOES NOT HOLD"
+                             : proofs.shard.empty()
+                                 ? "PROVED within the bounds and the scope above"
+                                 : "HOLDS in shard " + proofs.shard + "; a proof needs all shards");
+}
+
+faults::Json to_json(const Proofs& proofs) {
+  const auto search = [&](const Proof& proof) {
+    faults::Json json{{"search", proof.title},
+                      {"bounds", proof.bounds_json},
+                      {"verdict", verdict_word(proof.code)},
+                      {"counts", faults::Json::object()},
+                      {"wall_s", proof.wall_s}};
+    for (const auto& [name, count] : proof.counts) {
+      json["counts"][name] = count;
+    }
+    if (proof.memory_bytes != 0) {
+      json["memory_bytes"] = proof.memory_bytes;
+    }
+    for (const auto& [name, text] : {std::pair("property", &proof.property),
+                                     {"message", &proof.message},
+                                     {"explanation", &proof.explanation},
+                                     {"file", &proof.file}}) {
+      if (!text->empty()) {
+        json[name] = *text;
+      }
+    }
+    for (const ScopePart& part : kScopeParts) {
+      json[part.member] = proof.scope.*part.lines;
+    }
+    return json;
+  };
+  return {{"verdict", verdict_word(proofs.exit_code())},
+          {"shard", proofs.shard.empty() ? "0/1" : proofs.shard},
+          {"searches", traces::json_list(proofs.all, search)}};
+}
+
+std::string junit_of(const Proofs& proofs, const std::string& program) {
+  using fuzz::xml_text;
+  std::string cases;
+  std::size_t failures = 0;
+  std::size_t errors = 0;
+  for (const Proof& proof : proofs.all) {
+    cases += fmt::format("    <testcase classname=\"{}\" name=\"{}\" time=\"{:.3f}\">\n",
+                         xml_text(program + ".prove." + proof.title), xml_text(proof.bounds),
+                         proof.wall_s);
+    if (proof.code != terminal::kHolds) {
+      ++(is_incomplete(proof.code) ? errors : failures);
+      cases +=
+          fmt::format("      <{0} type=\"{1}\" message=\"{2}\">{3}</{0}>\n",
+                      is_incomplete(proof.code) ? "error" : "failure",
+                      xml_text(proof.property.empty() ? verdict_word(proof.code) : proof.property),
+                      xml_text(proof.message), xml_text(proof.explanation));
+    }
+    cases += fmt::format("      <system-out>{}</system-out>\n    </testcase>\n",
+                         xml_text(counts_of(proof) + "\n" + scope_text(proof.scope)));
+  }
+  return fmt::format(
+      "<?xml version=\"1.0\" encoding=\"UTF-8\"?>\n<testsuites {0}>\n  <testsuite {0}>\n{1}"
+      "  </testsuite>\n</testsuites>\n",
+      fmt::format(R"(name="{}" tests="{}" failures="{}" errors="{}")",
+                  xml_text(program + " prove" + (proofs.shard.empty() ? "" : " " + proofs.shard)),
+                  proofs.all.size(), failures, errors),
+      cases);
+}
+
+}  // namespace commands

@@ -1,0 +1,54 @@
+// The result of one exhaustive search, and the reports of `prove`.
+#pragma once
+
+#include <cstdint>
+#include <string>
+#include <utility>
+#include <vector>
+
+#include "faults/input.h"
+#include "traces/terminal/exit_code.h"
+
+namespace commands {
+
+// What a result rests on. No report has a result without it.
+struct Scope {
+  std::vector<std::string> checked;
+  std::vector<std::string> real;
+  std::vector<std::string> modelled;
+  std::vector<std::string> assumed;
+  std::vector<std::string> left_out;
+};
+
+struct Proof {
+  std::string title;  // such as "every single fault"; searches with one title share the last scope
+  std::string bounds;
+  faults::Json bounds_json = {};
+  Scope scope = {};
+  std::vector<std::pair<std::string, std::uint64_t>> counts = {};
+  // kHolds, that of a failure, kInterrupted, or kInternalError if it is incomplete.
+  int code = terminal::kHolds;
+  std::string property = {};     // that is violated
+  std::string message = {};      // of the failure, or why it is incomplete
+  std::string explanation = {};  // of the failure, with line breaks
+  std::string file = {};         // that `replay` opens
+  double wall_s = 0;
+  std::uint64_t memory_bytes = 0;  // 0: not measured
+};
+
+struct Proofs {
+  std::vector<Proof> all;
+  std::string shard = {};  // "i/n" if the work is divided; else empty
+
+  int exit_code() const;
+};
+
+// As soon as the search has ended. `is_first`: of its title.
+std::string line_of(const Proof& proof, bool is_first);
+// After those lines: the scopes, the failures and the verdict.
+std::string conclusion_of(const Proofs& proofs);
+faults::Json to_json(const Proofs& proofs);
+// A test case for each search. One that is incomplete is an error.
+std::string junit_of(const Proofs& proofs, const std::string& program);
+
+}  // namespace commands

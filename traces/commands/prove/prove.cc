@@ -1,0 +1,144 @@
+// The command `prove`: its options, and the order of its searches.
+#include <algorithm>
+
+#include "traces/commands/prove/every_fault.h"
+#include "traces/fuzz/duration.h"
+#include "traces/story/json.h"
+#include "traces/terminal/interrupt.h"
+#include "traces/terminal/machine.h"
+#include "traces/text.h"
+#include "traces/writer.h"
+
+namespace commands {
+namespace {
+
+struct ProveOptions {
+  std::string only;
+  std::string faults = "1";
+  std::string seed = "1";
+  std::string lasts = "4s";
+  std::string from;
+  std::string until;
+  std::string time;
+  std::string memory = "4000";
+  std::string jobs;
+  std::string shard;
+  std::string findings = "findings";
+  std::string junit;
+  bool json = false;
+};
+
+Proving proving_of(const ProveOptions& options) {
+  Proving how;
+  how.jobs =
+      options.jobs.empty() ? terminal::processors() : natural(options.jobs, "--jobs", 1, 1024);
+  how.shard = options.shard.empty() ? Shard() : parse_shard(options.shard, "--shard");
+  if (!options.time.empty()) {
+    how.deadline_us = terminal::monotonic_us() + fuzz::parse_duration(options.time, "--time");
+  }
+  how.memory_bytes = natural(options.memory, "--memory", 1, 100'000'000) * 1'000'000;
+  how.findings = options.findings;
+  how.is_quiet = options.json;
+  how.faults = static_cast<unsigned>(natural(options.faults, "--faults", 0, 2));
+  how.seed = natural(options.seed, "--seed");
+  how.lasts_ms = fuzz::parse_duration(options.lasts, "--lasts") / 1000;
+  if (how.lasts_ms > faults::kDay_ms) {
+    throw faults::InputError("--lasts: expected at most 24h, got \"" + options.lasts + "\"");
+  }
+  const Period period(options.from, options.until);
+  how.from_ms = traces::microseconds(period.from) / 1000;
+  how.until_ms = options.until.empty() ? INT64_MAX : traces::microseconds(period.until) / 1000;
+  check_folder_can_be_made(options.findings, "--findings");
+  if (!options.junit.empty()) {
+    traces::check_can_save(options.junit, true, "--junit");
+  }
+  return how;
+}
+
+int prove(const System& system, Prover& prover, const ProveOptions& options) {
+  const Proving how = proving_of(options);
+  const bool has_faults = how.faults > 0 && options.only != "orders";
+  const std::vector<FaultSpace> spaces =
+      has_faults ? prover.universes(how) : std::vector<FaultSpace>();
+  std::vector<std::function<Proof()>> searches;
+  if (options.only != "faults") {
+    searches = prover.orders(how);
+  }
+  for (unsigned faults = 1; faults <= how.faults; ++faults) {
+    for (const FaultSpace& space : spaces) {
+      searches.emplace_back([&, faults] {
+        return (faults == 1 ? try_every_fault : try_every_pair)(system, space, how);
+      });
+    }
+  }
+  if (searches.empty() && how.shard.count == 1) {
+    throw faults::InputError("prove: these options leave nothing to search");
+  }
+  Proofs proofs{{},
+                how.shard.count == 1 ? "" : fmt::format("{}/{}", how.shard.index, how.shard.count)};
+  for (const std::function<Proof()>& search : searches) {
+    const std::string title = proofs.all.empty() ? "" : proofs.all.back().title;
+    const Proof& proof = proofs.all.emplace_back(search());
+    if (!options.json) {
+      traces::say("{}", line_of(proof, proof.title != title).substr(title.empty() ? 1 : 0));
+      (void)std::fflush(stdout);
+    }
+    if (proof.code != kHolds && proof.code != kInternalError) {
+      break;
+    }
+  }
+  traces::say("{}", options.json ? story::dumped(to_json(proofs)) + "\n" : conclusion_of(proofs));
+  if (!options.junit.empty()) {
+    traces::save_text(junit_of(proofs, system.name), options.junit, true, "--junit");
+  }
+  return proofs.exit_code();
+}
+
+}  // namespace
+
+bool Proving::stops(Proof& proof) const {
+  if (!terminal::interrupted() && terminal::monotonic_us() < deadline_us) {
+    return false;
+  }
+  proof.code = terminal::interrupted() ? kInterrupted : kInternalError;
+  proof.message = terminal::interrupted() ? "interrupted" : "the time (--time) ended";
+  return true;
+}
+
+void add_prove(CLI::App& program, const System& system, std::shared_ptr<Prover> prover,
+               Action& action) {
+  const auto options = std::make_shared<ProveOptions>();
+  CLI::App& command = *program.add_subcommand(
+      "prove",
+      prover->about() +
+          "\nIt ends at the first failure. The exit code is 6 if time or memory ends first");
+  prover->add_options(command);
+  const auto add = [&](const char* name, std::string& value, const char* help) {
+    return command.add_option(name, value, help)->capture_default_str();
+  };
+  if (!system.is_trial) {
+    add("--only", options->only, "Search only the orders of events, or only the faults")
+        ->check(CLI::IsMember({"orders", "faults"}));
+  }
+  add("--faults", options->faults,
+      "1: every single fault. 2: then every pair along the causal paths. 0: none");
+  add("--seed", options->seed, "Of the run that the faults strike");
+  add("--lasts", options->lasts, "How long a delay, a partition or an outage lasts");
+  add("--from", options->from, "No fault begins before this virtual second; default: the start");
+  add("--until", options->until, "No fault begins after this virtual second; default: the end");
+  add("--time", options->time, "Give up after this time, such as 10m; default: never");
+  if (!system.is_trial) {
+    add("--memory", options->memory, "Give up when the states take so many MB");
+  }
+  add("--jobs", options->jobs,
+      "How many processes work at the same time; default: one per processor");
+  add("--shard", options->shard, "Do part i of n, written i/n and counted from 0");
+  add("--findings", options->findings, "The folder for counterexamples");
+  add("--junit", options->junit, "Write a JUnit report to this file");
+  command.add_flag("--json", options->json, "Print the report as one JSON object");
+  when_chosen(command, action, [&system, options, prover = std::move(prover)] {
+    return prove(system, *prover, *options);
+  });
+}
+
+}  // namespace commands

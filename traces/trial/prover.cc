@@ -1,0 +1,102 @@
+#include "traces/trial/prover.h"
+
+#include <algorithm>
+#include <stdexcept>
+
+#include "traces/story/json.h"
+#include "traces/text.h"
+#include "traces/trial/recipe.h"
+
+namespace trial {
+namespace {
+
+class TrialProver final : public commands::Prover {
+ public:
+  TrialProver(const Trial& trial, const commands::System& system)
+      : trial_(trial), system_(system) {}
+
+  std::string about() const override {
+    return "Take the steps of one seed, and run them once for each single fault: each message is\n"
+           "lost, doubled or delayed, or begins a partition, each machine crashes after each\n"
+           "task, and the power fails in each disk call.";
+  }
+
+  std::vector<commands::FaultSpace> universes(const commands::Proving& how) override {
+    const Json machines = look_at_machines(how.seed);
+    simnet::Random random = simnet::World(how.seed).stream("steps");
+    const std::vector<Step> steps = trial_.steps ? trial_.steps(random) : std::vector<Step>();
+    commands::FaultSpace space;
+    space.recipe.made_by = {system_.name, ""};
+    space.recipe.seed = how.seed;
+    space.recipe.scenario = machines.at("scenario");
+    space.recipe.workload = workload_of(steps);
+    space.bounds =
+        fmt::format("{}, {} step{}", trial_.name, steps.size(), steps.size() == 1 ? "" : "s");
+    space.bounds_json = {{"trial", trial_.name}, {"steps", steps.size()}};
+    space.scope.checked = {"What the scene reports, and that no process ends by itself."};
+    space.scope.real = {"The programs of the trial's machines."};
+    space.allows = [this, struck = machines.at("struck")](const faults::Fault& fault) {
+      return (!trial_.kinds || std::ranges::count(*trial_.kinds, fault.kind) != 0) &&
+             (faults::shape_of(fault.kind).family == faults::Family::network ||
+              std::find(struck.begin(), struck.end(), fault.hosts.front()) != struck.end());
+    };
+    add_repeats(steps, space);
+    space.scope.left_out.emplace_back(
+        "Crashes and power cuts of machines that are spared or boot later.");
+    if (trial_.kinds) {
+      space.scope.left_out.emplace_back(
+          "Those of crash, power_loss, power_cut, reset (a lost message), degrade (a delay, a lost "
+          "or doubled datagram) and partition that Trial::kinds lacks.");
+    }
+    return {std::move(space)};
+  }
+
+ private:
+  // In a process of its own, because a scene may keep something in static variables.
+  Json look_at_machines(std::uint64_t seed) const {
+    const auto look = [&] {
+      simnet::World world(seed);
+      Run run(world);
+      const std::unique_ptr<Scene> scene = trial_.begin(run);
+      Json struck = Json::array();
+      for (const auto& [name, machine] : run.machines()) {
+        if (machine.boots && !machine.spared) {
+          struck.push_back(name);
+        }
+      }
+      return story::dumped({{"scenario", scenario_of(trial_, world)}, {"struck", struck}});
+    };
+    const std::optional<std::string> text = traces::Apart(look).wait();
+    if (!text) {
+      throw std::runtime_error("Trial::begin has failed; `run --seed` shows why");
+    }
+    return Json::parse(*text);
+  }
+
+  void add_repeats(const std::vector<Step>& steps, commands::FaultSpace& space) const {
+    if (!trial_.may_repeat) {
+      space.scope.left_out.emplace_back("Repeated steps, because there is no Trial::may_repeat.");
+      return;
+    }
+    for (const Step& step : steps) {
+      if (trial_.may_repeat(step)) {
+        std::vector<Step> twice = steps;
+        twice.push_back({step.at_ms + 1, step.what, step.with});
+        space.repeats.emplace_back(fmt::format("the step {} at {:.3f} s is repeated", step.what,
+                                               traces::seconds(step.at_ms * 1000)),
+                                   workload_of(twice));
+      }
+    }
+  }
+
+  const Trial& trial_;
+  const commands::System& system_;
+};
+
+}  // namespace
+
+std::shared_ptr<commands::Prover> prover_of(const Trial& trial, const commands::System& system) {
+  return std::make_shared<TrialProver>(trial, system);
+}
+
+}  // namespace trial
