@@ -4,6 +4,7 @@ file(GLOB cli_sources CONFIGURE_DEPENDS ${PROJECT_SOURCE_DIR}/traces/cli/*.cc)
 file(GLOB lottery_sources CONFIGURE_DEPENDS ${PROJECT_SOURCE_DIR}/traces/lottery/*.cc)
 file(GLOB bugs_sources CONFIGURE_DEPENDS ${PROJECT_SOURCE_DIR}/traces/lottery/bugs/*.cc)
 file(GLOB load_sources CONFIGURE_DEPENDS ${PROJECT_SOURCE_DIR}/traces/lottery/load/*.cc)
+file(GLOB prove_sources CONFIGURE_DEPENDS ${PROJECT_SOURCE_DIR}/traces/lottery/prove/*.cc)
 set(version_source ${PROJECT_BINARY_DIR}/generated/version.cc)
 add_custom_target(drawproof_commit BYPRODUCTS ${version_source}
   COMMAND ${CMAKE_COMMAND} -DSOURCE=${PROJECT_SOURCE_DIR} -DOUT=${version_source}
@@ -16,9 +17,10 @@ set_source_files_properties(${version_source} PROPERTIES
 file(GLOB main_sources CONFIGURE_DEPENDS ${PROJECT_SOURCE_DIR}/traces/cli/main/*.cc)
 add_library(drawproof_main OBJECT ${main_sources})
 
-target_sources(drawproof_cli PRIVATE ${cli_sources} ${lottery_sources} ${bugs_sources} ${load_sources} ${version_source})
+target_sources(drawproof_cli PRIVATE ${cli_sources} ${lottery_sources} ${bugs_sources} ${load_sources}
+  ${prove_sources} ${version_source})
 add_dependencies(drawproof_cli drawproof_commit)
-drawproof_link(drawproof_cli PUBLIC commands)
+drawproof_link(drawproof_cli PUBLIC commands purchases)
 drawproof_compile_quickly(drawproof_cli)
 if(NOT DRAWPROOF_SANITIZE)
   # Universes allocate all the time, and calls into a shared library are dearer: 2 % less time.

@@ -14,6 +14,7 @@ std::unique_ptr<commands::System> lottery_system(const std::string& called_as);
 // `called_as` is argv[0], which reports use in command lines that people can copy.
 void add_run(CLI::App& program, const std::string& called_as, Action& action);
 void add_replay(CLI::App& program, const commands::System& system, Action& action);
+void add_prove(CLI::App& program, const commands::System& system, Action& action);
 void add_bugs(CLI::App& program, Action& action);
 void add_sites(CLI::App& program, Action& action);
 void add_properties(CLI::App& program, Action& action);

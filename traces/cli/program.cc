@@ -27,7 +27,7 @@ int cli::run_program(int argc, char** argv) {
       "  3    a liveness property was violated\n"
       "  4    two runs that should be the same differ\n"
       "  5    a process of the system under test aborted\n"
-      "  6    internal error; for `check`: undecided\n"
+      "  6    internal error; for `check`: undecided; for `prove`: incomplete\n"
       "  7    a coverage probe fired less often than --quota demands\n"
       "  130  interrupted");
   program.name("drawproof");
@@ -44,6 +44,7 @@ int cli::run_program(int argc, char** argv) {
     }
   };
   cli::add_run(program, called_as, action);
+  cli::add_prove(program, *lottery, action);
   commands::add_fuzz(program, *lottery, action);
   commands::add_campaign(program, *lottery, action);
   commands::add_report(program, *lottery, action);

@@ -3,6 +3,7 @@
 #include "properties/oracle.h"
 #include "traces/cli/command.h"
 #include "traces/cli/version.h"
+#include "traces/lottery/prove/paths.h"
 #include "traces/lottery/report.h"
 #include "traces/lottery/story_of.h"
 #include "traces/lottery/trace_of.h"
@@ -46,6 +47,21 @@ struct Lottery final : commands::System {
     RunOptions options;
     options.scenario = properties::load_scenario(scenario);
     return options;
+  }
+
+  traces::Trace read(const std::string& file) const override {
+    try {
+      return System::read(file);
+    } catch (const faults::InputError&) {
+      if (is_path_file(file)) {
+        throw faults::InputError(file +
+                                 ": expected a trace, got a path of `prove`; `replay` explains it");
+      }
+      throw;
+    }
+  }
+  std::optional<int> replay_other(const std::string& file, const CLI::App& command) const override {
+    return is_path_file(file) ? std::optional(replay_path(file, command)) : std::nullopt;
   }
 
   // The commit does not describe a program with local changes or with a planted bug.

@@ -1,0 +1,153 @@
+// The lottery, for the command `prove`: its bounds, and which searches they make.
+#include <algorithm>
+
+#include "system/lottery/protocol/messages.h"
+#include "traces/cli/command.h"
+#include "traces/lottery/prove/orders.h"
+#include "traces/lottery/prove/tiny_universe.h"
+#include "traces/text.h"
+
+namespace cli {
+namespace {
+
+using purchases::Bounds;
+
+// The small ones first, because they find a bug sooner and tell it better.
+std::vector<Bounds> default_bounds() {
+  using namespace purchases;  // NOLINT(google-build-using-namespace)
+  std::vector<Bounds> all;
+  const auto add = [&](Bounds bounds) {
+    for (const std::string_view path : kPaths) {
+      bounds.path = path;
+      if (objection_to(bounds).empty()) {
+        all.push_back(bounds);
+      }
+    }
+  };
+  add({1, 1, lottery::kMaxPayAttempts});
+  for (const std::string_view extra : kExtras) {
+    add({extra == kNumbers ? 2 : 1, 1, 1, "", {std::string(extra)}});
+  }
+  add({2, 1, 2});
+  add({2, 2, 2});
+  return all;
+}
+
+class LotteryProver final : public commands::Prover {
+ public:
+  explicit LotteryProver(const commands::System& system) : system_(system) {}
+
+  std::string about() const override {
+    return "Check within small bounds that nothing is oversold and nobody is charged twice: in "
+           "every\n"
+           "order of events, and under every single fault. Without bounds it searches up to 2\n"
+           "buyers and 2 tickets, and 1 buyer with each of --also.";
+  }
+
+  void add_options(CLI::App& command) override {
+    command.add_option("--buyers", buyers_, "Each wants one ticket; default: 2");
+    command.add_option("--tickets", tickets_, "For sale; default: 1");
+    command.add_option(
+        "--keys", keys_,
+        "How many payments each buyer may begin, at most 3; default: 2, and 1 under faults");
+    command
+        .add_option(
+            "--path", paths_,
+            "How they pay: bank (the built-in one), provider (with a card's token) or page (the\n"
+            "provider's); default: each, and bank under faults")
+        ->delimiter(',');
+    command
+        .add_option(
+            "--also", also_,
+            fmt::format("Rarer events for the orders:\n{}", fmt::join(purchases::kExtras, ", ")))
+        ->delimiter(',');
+    command.add_option("--scenario", universe_.scenario, "The universe that the faults strike")
+        ->capture_default_str();
+  }
+
+  std::vector<std::function<commands::Proof()>> orders(const commands::Proving& how) override {
+    const std::vector<Bounds> chosen = chosen_bounds();
+    const std::vector<Bounds> all = chosen.empty() ? default_bounds() : chosen;
+    const auto kinds = std::make_shared<std::set<std::string>>();
+    std::vector<std::function<commands::Proof()>> searches;
+    for (std::size_t i = how.shard.index; i < all.size(); i += how.shard.count) {
+      searches.push_back(
+          search_of_orders(all[i], system_, how, kinds, all[i].buyers > 1 && !chosen.empty()));
+    }
+    return searches;
+  }
+
+  std::vector<commands::FaultSpace> universes(const commands::Proving& how) override {
+    std::vector<commands::FaultSpace> spaces;
+    UniverseBounds bounds = universe_;
+    if (const std::vector<Bounds> chosen = chosen_bounds(); !chosen.empty()) {
+      const Bounds& any = chosen.front();
+      bounds.buyers = buyers_.empty() ? std::nullopt : std::optional(any.buyers);
+      bounds.tickets = tickets_.empty() ? std::nullopt : std::optional(any.tickets);
+      bounds.keys = keys_.empty() ? std::nullopt : std::optional(any.keys);
+    }
+    // The browser of a universe draws whether it pays on the provider's page.
+    std::set<std::optional<bool>> providers;
+    for (const std::string& path : paths_) {
+      providers.insert(path != purchases::kBank);
+    }
+    for (const std::optional<bool>& has_provider :
+         paths_.empty() ? decltype(providers){std::nullopt} : providers) {
+      bounds.has_provider = has_provider;
+      spaces.push_back(fault_space_of(bounds, how.seed));
+    }
+    return spaces;
+  }
+
+ private:
+  // Empty: the user has given none.
+  std::vector<Bounds> chosen_bounds() const {
+    if (buyers_.empty() && tickets_.empty() && keys_.empty() && paths_.empty() && also_.empty()) {
+      return {};
+    }
+    const auto number = [](const std::string& text, const char* option, std::int64_t usual,
+                           std::int64_t most) {
+      return text.empty() ? usual
+                          : static_cast<std::int64_t>(commands::natural(
+                                text, option, 1, static_cast<std::uint64_t>(most)));
+    };
+    Bounds bounds{number(buyers_, "--buyers", 2, purchases::kBuyersMax),
+                  number(tickets_, "--tickets", 1, purchases::kBuyersMax),
+                  number(keys_, "--keys", 2, lottery::kMaxPayAttempts),
+                  "",
+                  {also_.begin(), also_.end()}};
+    std::vector<Bounds> all;
+    std::string objection;
+    for (const std::string& path :
+         paths_.empty()
+             ? std::vector<std::string>(purchases::kPaths.begin(), purchases::kPaths.end())
+             : paths_) {
+      bounds.path = path;
+      const std::string own = objection_to(bounds);
+      objection = objection.empty() ? own : objection;
+      if (own.empty()) {
+        all.push_back(bounds);
+      }
+    }
+    if (all.empty() || (!paths_.empty() && !objection.empty())) {
+      throw faults::InputError("--" + objection);
+    }
+    return all;
+  }
+
+  const commands::System& system_;
+  std::string buyers_;
+  std::string tickets_;
+  std::string keys_;
+  std::vector<std::string> paths_;
+  std::vector<std::string> also_;
+  UniverseBounds universe_;
+};
+
+}  // namespace
+
+void add_prove(CLI::App& program, const commands::System& system, Action& action) {
+  commands::add_prove(program, system, std::make_shared<LotteryProver>(system), action);
+}
+
+}  // namespace cli

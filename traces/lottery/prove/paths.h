@@ -1,0 +1,28 @@
+// A counterexample of the search through all orders of events: as a text, and as a file.
+// docs/reference/file-formats.md documents that.
+#pragma once
+
+#include <optional>
+#include <string>
+
+#include "traces/commands/system.h"
+#include "traces/exhaustive/search.h"
+#include "traces/lottery/purchases/bounds.h"
+
+namespace cli {
+
+std::vector<std::string> names_in(const exhaustive::Path& path);
+int exit_code(const exhaustive::Failure& failure);
+
+// REQUIRES: the result has a failure, and is one of this model.
+std::string path_explanation(exhaustive::Model& model, const purchases::Bounds& bounds,
+                             const exhaustive::Result& result);
+// Returns the name of the file. Errors: faults::InputError.
+std::string save_path(const purchases::Bounds& bounds, const exhaustive::Result& result,
+                      const std::string& findings);
+
+bool is_path_file(const std::string& file);
+// `command`: `replay`, with its options. Returns the exit code. Errors: faults::InputError.
+int replay_path(const std::string& file, const CLI::App& command);
+
+}  // namespace cli
