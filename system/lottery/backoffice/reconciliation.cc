@@ -148,8 +148,7 @@ env::awaitable<Reply> Reconciliation::credit_unless_refunded(StrayView charge, S
   co_return co_await propose(std::move(wish));
 }
 
-// The provider refunds a charge once, so each try may have a key of its own. The refund is booked
-// before its row can turn up as another stray.
+// The refund is booked before its row can turn up as another stray.
 env::awaitable<Reply> Reconciliation::refund_and_settle(StrayView charge, SettleStray wish) {
   using enum Standing::Is;
   const std::optional<bool> is_known = co_await has_payment(charge.payment, charge.object);
@@ -157,8 +156,7 @@ env::awaitable<Reply> Reconciliation::refund_and_settle(StrayView charge, Settle
     co_return no_answer();
   }
   if (!*is_known) {
-    PaymentView refund = refund_of(charge);
-    refund.sends = static_cast<std::int64_t>(env_.random("desk.refund") % INT64_MAX);
+    const PaymentView refund = refund_of(charge);
     Standing standing = co_await provider_->look(refund);
     if (standing.is == absent) {
       const Reply claimed = co_await claim(charge.movement, "card");

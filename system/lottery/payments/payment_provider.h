@@ -84,8 +84,8 @@ class PaymentProvider {
   virtual ~PaymentProvider() = default;
 
   // For a charge: makes an object that moves no money yet, and may make another one each time. For
-  // a refund: refunds the charge, which the provider does once at most. For a payout: pays, under a
-  // key that is the same each time.
+  // a refund: refunds the charge once at most, also if that refund fails. For a payout: pays, under
+  // a key that is the same each time.
   virtual env::awaitable<Standing> make(PaymentView payment) = 0;
   // Finds a charge by its stored id; a refund or payout also without one.
   virtual env::awaitable<Standing> look(PaymentView payment) = 0;

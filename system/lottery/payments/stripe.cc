@@ -19,6 +19,8 @@ constexpr const char* kApiVersion = "2026-02-25.clover";
 constexpr env::Duration kHealthIsFresh = std::chrono::seconds(5);
 constexpr int kRateLimited = 429;
 constexpr int kCheckoutTries = 5;
+// A lease uses up at most one, and in the day for which keys last there are some 200 leases.
+constexpr int kRefundKeysMax = 1000;
 constexpr std::uint64_t kCheckoutPause_ms = 150;  // at most, after the first try; then doubled
 
 std::string parameter(std::string_view name, std::string_view value) {
@@ -127,6 +129,7 @@ env::awaitable<Stripe::Said> Stripe::send(rpc::HttpRequest request) {
   if (response) {
     said.status = response->status;
     said.body = rpc::try_parse(response->body);
+    said.is_repeated = response->header("idempotent-replayed") == "true";
   }
   judge(asked, said, response ? env::error_code() : response.error());
   co_return said;
@@ -310,27 +313,53 @@ env::awaitable<Standing> Stripe::cancel(PaymentView payment) {
   co_return standing_of(said.body);
 }
 
-// While a dispute is open, the refund waits: the lottery may win it, and then owes the money.
+// The provider refunds a charge again once a refund has failed, and by then the buyer has the money
+// on their balance. So a request that is late must meet the key of the refund that was made: all
+// cashiers take the same keys, and the next one only when the provider repeats an error for this
+// one and has made nothing under it.
 env::awaitable<Standing> Stripe::refund(PaymentView payment) {
-  std::string path = "/v1/refunds";
-  std::string form =
+  const std::string path = "/v1/refunds";
+  const std::string form =
       parameter("payment_intent", payment.intent) + metadata_for(payment, "metadata");
-  std::string key = key_for(payment, "make");
-  const Said said = co_await post(std::move(path), std::move(form), std::move(key));
-  if (const std::string code = text(said.body, "error.code");
-      code != "charge_disputed" && code != "refund_disputed_payment") {
-    co_return said.is_refusal() ? Standing{Standing::Is::absent} : standing_of(said.body);
+  for (int turn = 1; turn <= kRefundKeysMax; ++turn) {
+    const std::string key = name_of(payment) + "-make-" + std::to_string(turn);
+    const Said said = co_await post(path, form, key);
+    const std::string code = text(said.body, "error.code");
+    if (code == "charge_disputed" || code == "refund_disputed_payment") {
+      const std::optional<Standing> standing = co_await refund_in_dispute(payment);
+      if (standing || !said.is_repeated) {
+        co_return standing.value_or(Standing{Standing::Is::absent});
+      }
+    } else if (said.status == 200 || !said.is_repeated) {
+      co_return said.is_refusal() ? Standing{Standing::Is::absent} : standing_of(said.body);
+    } else if (!said.is_refusal()) {
+      Standing found = co_await look(payment);
+      if (found.is != Standing::Is::absent) {
+        co_return found;
+      }
+    }
   }
+  co_return Standing();
+}
+
+// While a dispute is open, the refund waits: the lottery may win it, and then owes the money.
+env::awaitable<std::optional<Standing>> Stripe::refund_in_dispute(PaymentView payment) {
   probe::hit<"stripe.refund_waits_for_a_dispute">();
   std::string target = "/v1/disputes?" + parameter("payment_intent", payment.intent);
   const Said disputes = co_await get(std::move(target));
   const rpc::Json& all = disputes.rows();
-  const bool is_lost = std::any_of(
-      all.begin(), all.end(), [](const rpc::Json& each) { return text(each, "status") == "lost"; });
+  const auto is_any = [&](std::string_view state) {
+    return std::any_of(all.begin(), all.end(), [&](const rpc::Json& each) {
+      return state_of_dispute(text(each, "status")) == state;
+    });
+  };
+  const bool is_lost = is_any("lost");
   Standing standing{Standing::Is::absent};
   if (is_lost) {  // no refund can be made any more, so the list is final
     standing = co_await look(std::move(payment));
     standing.is = standing.is == Standing::Is::absent ? Standing::Is::disputed : standing.is;
+  } else if (is_any("won") && !is_any("open")) {
+    co_return std::nullopt;
   }
   co_return standing;
 }

@@ -45,6 +45,7 @@ class Stripe : public PaymentProvider {
   struct Said {
     int status = 0;  // 0: no answer
     rpc::Json body;
+    bool is_repeated = false;  // it was stored under the idempotency key
     // It has understood the request and does not want it.
     bool is_refusal() const;
     bool is_list() const;
@@ -64,6 +65,7 @@ class Stripe : public PaymentProvider {
   static std::string text(const rpc::Json& object, std::string_view path);
   static std::int64_t number(const rpc::Json& object, std::string_view path);
   static Standing standing_of(const rpc::Json& object);
+  static std::string state_of_dispute(const std::string& status);  // open, won or lost
 
   env::awaitable<Said> get(std::string target);
   env::awaitable<Said> post(std::string path, std::string form, std::string key);
@@ -81,6 +83,8 @@ class Stripe : public PaymentProvider {
   // Also asks for its intent, if it has no metadata of ours. Null: there was no answer.
   env::awaitable<std::optional<Owner>> trace_owner(rpc::Json object);
   env::awaitable<Standing> refund(PaymentView payment);
+  // Null: the lottery has won it, so a refund can be made.
+  env::awaitable<std::optional<Standing>> refund_in_dispute(PaymentView payment);
   env::awaitable<Standing> transfer(PaymentView payment);
   env::awaitable<Said> oldest_movements(std::int64_t since_us);
   // Of one page of the list, the oldest first. `after`: the row before them.

@@ -29,13 +29,13 @@ std::string kind_of_movement(const std::string& source, bool is_income) {
                                 : source;
 }
 
-std::string state_of_dispute(const std::string& status) {
+}  // namespace
+
+std::string Stripe::state_of_dispute(const std::string& status) {
   const bool keeps_the_money =
       status == "won" || status == "warning_closed" || status == "prevented";
   return keeps_the_money ? "won" : status == "lost" ? "lost" : "open";
 }
-
-}  // namespace
 
 env::awaitable<std::optional<Stripe::Owner>> Stripe::trace_owner(rpc::Json object) {
   const std::string kind = text(object, "object");

@@ -1,0 +1,133 @@
+// The keys under which a refund is asked for, against a provider that answers by a script.
+#include <gtest/gtest.h>
+
+#include <deque>
+#include <map>
+
+#include "system/lottery/payments/stripe.h"
+#include "tests/system/lottery/services_world.h"
+
+namespace lottery_test {
+namespace {
+
+// As Stripe does, it stores the first answer under each key, and refunds a charge again after a
+// refund has failed.
+struct RefundingProvider {
+  std::deque<rpc::HttpResponse> errors;  // for the next new keys
+  bool acts_despite_errors = false;
+  std::string dispute;  // its status; empty: there is none
+  std::map<std::string, rpc::HttpResponse> stored;
+  rpc::Json refunds = rpc::Json::array();
+  int posts = 0;
+
+  rpc::HttpResponse answer(const rpc::HttpRequest& request) {
+    if (request.method == "GET") {
+      rpc::Json list;
+      list["data"] = request.target.starts_with("/v1/disputes")
+                         ? rpc::Json::array({rpc::Json{{"status", dispute}}})
+                         : refunds;
+      return rpc::json_response(200, list.dump());
+    }
+    ++posts;
+    const auto [kept, is_new] = stored.try_emplace(request.header(kKeyHeader));
+    if (is_new) {
+      kept->second = execute();
+      return kept->second;
+    }
+    rpc::HttpResponse repeated = kept->second;
+    repeated.headers.emplace("idempotent-replayed", "true");
+    return repeated;
+  }
+
+  rpc::HttpResponse execute() {
+    const rpc::Json refund{{"id", "re_" + std::to_string(refunds.size() + 1)},
+                           {"object", "refund"},
+                           {"status", "succeeded"},
+                           {"amount", 500}};
+    if (errors.empty() || acts_despite_errors) {
+      refunds.push_back(refund);
+    }
+    if (errors.empty()) {
+      return rpc::json_response(200, refund.dump());
+    }
+    rpc::HttpResponse error = errors.front();
+    errors.pop_front();
+    return error;
+  }
+};
+
+class ScriptedStripe final : public Stripe {
+ public:
+  ScriptedStripe(env::Env& env, RefundingProvider& provider) : Stripe(env, {}), script_(provider) {}
+
+ private:
+  env::awaitable<env::Result<rpc::HttpResponse>> exchange(rpc::HttpRequest request) override {
+    co_return script_.answer(request);
+  }
+
+  RefundingProvider& script_;
+};
+
+env::awaitable<void> make_refund(Stripe* stripe, PaymentView refund, Standing* standing) {
+  *standing = co_await stripe->make(std::move(refund));
+}
+
+// By a cashier that got the refund with the `lease`-th lease, and has found none.
+Standing::Is refund_at(RefundingProvider& provider, std::int64_t lease) {
+  PaymentView refund{"refund-p1.0", 1, "refund", "p1.0", 500};
+  refund.intent = "pi_1";
+  refund.sends = lease;
+  Standing standing;
+  ServicesWorld world;
+  world.add("cashier", [&](env::Env& env) {
+    auto stripe = std::make_shared<ScriptedStripe>(env, provider);
+    env::spawn(env, make_refund(stripe.get(), refund, &standing));
+    return stripe;
+  });
+  world.run_for(seconds(1));
+  return standing.is;
+}
+
+TEST(RefundKeys, ALateRequestMakesNoSecondRefundAfterTheFirstHasFailed) {
+  RefundingProvider provider;
+  EXPECT_EQ(refund_at(provider, 2), Standing::Is::succeeded);
+  provider.refunds.at(0)["status"] = "failed";
+  refund_at(provider, 1);
+  EXPECT_EQ(provider.refunds.size(), 1U);
+}
+
+TEST(RefundKeys, AStoredErrorIsFollowedByTheNextKey) {
+  RefundingProvider provider;
+  provider.errors = {rpc::json_response(500, "{}"),
+                     rpc::json_response(400, R"({"error": {"type": "invalid_request_error"}})")};
+  EXPECT_EQ(refund_at(provider, 1), Standing::Is::unknown);
+  EXPECT_EQ(refund_at(provider, 2), Standing::Is::absent);
+  EXPECT_EQ(refund_at(provider, 3), Standing::Is::succeeded);
+  EXPECT_EQ(provider.stored.size(), 3U);
+  EXPECT_EQ(provider.refunds.size(), 1U);
+}
+
+TEST(RefundKeys, AnErrorThatMadeTheRefundIsNotFollowedByAnotherKey) {
+  RefundingProvider provider;
+  provider.errors = {rpc::json_response(500, "{}")};
+  provider.acts_despite_errors = true;
+  EXPECT_EQ(refund_at(provider, 1), Standing::Is::unknown);
+  EXPECT_EQ(refund_at(provider, 2), Standing::Is::succeeded);
+  EXPECT_EQ(provider.stored.size(), 1U);
+}
+
+TEST(RefundKeys, AnOpenDisputeUsesUpOneKeyAndOneThatIsWonIsFollowedByTheNext) {
+  RefundingProvider provider;
+  provider.errors = {rpc::json_response(400, R"({"error": {"code": "charge_disputed"}})")};
+  provider.dispute = "under_review";
+  for (std::int64_t lease = 1; lease <= 3; ++lease) {
+    EXPECT_EQ(refund_at(provider, lease), Standing::Is::absent);
+  }
+  EXPECT_EQ(provider.posts, 3);
+  provider.dispute = "won";
+  EXPECT_EQ(refund_at(provider, 4), Standing::Is::succeeded);
+  EXPECT_EQ(provider.stored.size(), 2U);
+}
+
+}  // namespace
+}  // namespace lottery_test
