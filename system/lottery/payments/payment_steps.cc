@@ -8,9 +8,9 @@
 namespace lottery {
 namespace {
 
-// A payout is sent only so soon after it was handed out. A process that has stood still must not
-// send it under a key that is forgotten by now.
-constexpr env::Duration kPayoutIsFresh = std::chrono::seconds(10);
+// A refund or payout is sent only so soon after it was handed out. A process that has stood still
+// must not send it under a key that is forgotten by now.
+constexpr env::Duration kLeaseIsFresh = std::chrono::seconds(10);
 
 using Do = PaymentStep::Do;
 using Is = Standing::Is;
@@ -70,7 +70,7 @@ PaymentStep first_step(PaymentView payment) {
 PaymentStep after_answer(PaymentStep step, const Standing& answer, env::Duration taken) {
   PaymentView& payment = step.payment;
   if (payment.kind != "charge") {
-    const bool is_fresh = payment.kind == "refund" || taken < kPayoutIsFresh;
+    const bool is_fresh = taken < kLeaseIsFresh;
     if (step.what == Do::look && answer.is == Is::absent && payment.is_wanted && is_fresh) {
       return {Do::make, std::move(payment)};
     }

@@ -4,6 +4,7 @@
 #include <deque>
 #include <map>
 
+#include "system/lottery/payments/payment_steps.h"
 #include "system/lottery/payments/stripe.h"
 #include "tests/system/lottery/services_world.h"
 
@@ -74,7 +75,10 @@ env::awaitable<void> make_refund(Stripe* stripe, PaymentView refund, Standing* s
 
 // By a cashier that got the refund with the `lease`-th lease, and has found none.
 Standing::Is refund_at(RefundingProvider& provider, std::int64_t lease) {
-  PaymentView refund{"refund-p1.0", 1, "refund", "p1.0", 500};
+  PaymentView refund;
+  refund.payment = "refund-p1.0";
+  refund.kind = "refund";
+  refund.amount = 500;
   refund.intent = "pi_1";
   refund.sends = lease;
   Standing standing;
@@ -94,6 +98,16 @@ TEST(RefundKeys, ALateRequestMakesNoSecondRefundAfterTheFirstHasFailed) {
   provider.refunds.at(0)["status"] = "failed";
   refund_at(provider, 1);
   EXPECT_EQ(provider.refunds.size(), 1U);
+}
+
+TEST(RefundKeys, ACashierThatHasStoodStillSendsNoRefundUnderAKeyThatMayBeForgotten) {
+  PaymentView refund;
+  refund.kind = "refund";
+  refund.is_wanted = true;
+  const Standing none{Standing::Is::absent};
+  EXPECT_EQ(after_answer(first_step(refund), none, seconds(1)).what, PaymentStep::Do::make);
+  EXPECT_EQ(after_answer(first_step(refund), none, std::chrono::hours(24)).what,
+            PaymentStep::Do::end);
 }
 
 TEST(RefundKeys, AStoredErrorIsFollowedByTheNextKey) {
