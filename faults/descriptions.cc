@@ -15,7 +15,9 @@ std::span<const Description> descriptions() {
        "and exits; it is killed if it still runs after `for_ms`, and starts again then",
        "a rolling update, an operator", "2–12 s; servers"},
       {Kind::power_loss,
-       "the machine loses power; each unsynced sector is kept, lost or torn; peers hear nothing",
+       "the machine loses power; each unsynced sector is kept, lost or torn, or with "
+       "`\"unsynced\": "
+       "\"lost\"` (also of `power_cut`) nothing unsynced is kept; peers hear nothing",
        "power failure, kernel panic, lost VM",
        "100–4000 ms down; a client in 1 of 5, else a durable server in 2 of 3"},
       {Kind::power_cut,

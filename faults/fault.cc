@@ -31,6 +31,7 @@ constexpr Number kCallErrors[] = {{"error_permille", &Fault::value, 1, 1000},
                                   {"stall_ms", &Fault::stall_ms, 0, kDay_ms, 0}};
 constexpr std::string_view kFailedSyncs[] = {"stays_dirty", "clean", "reverted"};
 constexpr std::string_view kLosses[] = {"answer", "request"};
+constexpr std::string_view kUnsynced[] = {"drawn", "lost"};
 constexpr Number kAim[] = {{"after_ms", &Fault::after_ms, 0, kDay_ms, 0},
                            {"joins", &Fault::joins, 0, 1, 0}};
 constexpr Number kIsolation[] = {{"after_ms", &Fault::after_ms, 0, kDay_ms, 0},
@@ -62,10 +63,15 @@ constexpr Shape of_calls(Shape shape, Variants variants) {
   return shape;
 }
 
+constexpr Shape of_power(Shape shape) {
+  shape.variants = {"unsynced", kUnsynced};
+  return shape;
+}
+
 constexpr std::array kShapes{
     std::pair{Kind::crash, of(Family::machine, "crash")},
-    std::pair{Kind::power_loss, of(Family::machine, "power_loss")},
-    std::pair{Kind::power_cut, of(Family::machine, "power_cut", kCalls)},
+    std::pair{Kind::power_loss, of_power(of(Family::machine, "power_loss"))},
+    std::pair{Kind::power_cut, of_power(of(Family::machine, "power_cut", kCalls))},
     std::pair{
         Kind::power_cut_when,
         Shape{

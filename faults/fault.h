@@ -128,6 +128,8 @@ struct Variants {
 // The variants of call_error. Those of disk_error are the values of simnet::FailedSync.
 inline constexpr std::int64_t kLosesAnswer = 0;
 inline constexpr std::int64_t kLosesRequest = 1;
+// Of power_loss and power_cut: nothing that was not synced is kept. With 0 the seed decides.
+inline constexpr std::int64_t kLosesUnsynced = 1;
 
 // The fields that a kind of fault has.
 struct Shape {

@@ -16,6 +16,11 @@ std::int64_t to_ms(simnet::Time time) {
 
 bool cuts_power(Kind kind) { return kind == Kind::power_cut || kind == Kind::power_cut_when; }
 
+bool loses_unsynced(const Fault& fault) {
+  return (fault.kind == Kind::power_loss || fault.kind == Kind::power_cut) &&
+         fault.variant == kLosesUnsynced;
+}
+
 bool on(const Fault& fault, const std::string& host) {
   return std::find(fault.hosts.begin(), fault.hosts.end(), host) != fault.hosts.end();
 }
@@ -155,6 +160,9 @@ void Nemesis::strike(std::size_t index) {
 
 void Nemesis::strike(const Fault& fault, simnet::Host& host) {
   const simnet::Time back = to_time(fault.at_ms + fault.for_ms);
+  if (loses_unsynced(fault)) {
+    host.set_loses_unsynced(true);
+  }
   switch (fault.kind) {
     case Kind::crash:
       host.stop_until(simnet::StopKind::process, back);
@@ -212,6 +220,10 @@ void Nemesis::end(std::size_t index) {
 }
 
 void Nemesis::end(const Fault& fault, simnet::Host& host) {
+  if (loses_unsynced(fault)) {
+    host.set_loses_unsynced(std::ranges::any_of(
+        under_way_on(host.name()), [](const Fault* other) { return loses_unsynced(*other); }));
+  }
   if (fault.kind == Kind::pause) {
     host.resume();
   } else if (Knobs::turns(fault.kind)) {

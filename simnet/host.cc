@@ -11,6 +11,12 @@ namespace {
 
 constexpr std::uint64_t kDiskLost = 3;  // in the digest; StopKind has the values below
 
+// For the choices of Disk::power_loss().
+std::uint64_t draw_that_keeps_nothing(std::string_view purpose) {
+  constexpr std::uint64_t kSecondOfFour = std::uint64_t{1} << 62;
+  return purpose == "mood" ? kSecondOfFour : purpose == "cut_write" ? UINT64_MAX : 0;
+}
+
 }  // namespace
 
 Host::Host(World& world, HostId id, HostOptions options)
@@ -136,7 +142,9 @@ void Host::lose_power() {
   };
   tell(false);
   disk_->power_loss([this](std::string_view purpose, std::uint64_t a, std::uint64_t b) {
-    return world_.tape().draw({Purpose(purpose), place_of(label_, incarnation_), a, b});
+    return loses_unsynced_
+               ? draw_that_keeps_nothing(purpose)
+               : world_.tape().draw({Purpose(purpose), place_of(label_, incarnation_), a, b});
   });
   tell(true);
 }

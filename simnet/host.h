@@ -101,6 +101,8 @@ class Host {
   void exit();
   // A power loss after which the disk is empty. REQUIRES: not called from a task of this host.
   void lose_disk();
+  // While this is on, a power loss keeps nothing that was not synced. Else the seed decides.
+  void set_loses_unsynced(bool on) { loses_unsynced_ = on; }
   // Stops the process when the current task returns. It starts again after the restart delay.
   void request_stop(std::string reason);
 
@@ -181,6 +183,7 @@ class Host {
   Duration task_cost_{};
   std::unique_ptr<HostContext> context_;
   bool power_cut_ = false;
+  bool loses_unsynced_ = false;
   bool wake_up_scheduled_ = false;
   bool exiting_ = false;
   Fifo<Task*> waiting_;  // each holds an entry of the task

@@ -197,7 +197,8 @@ TEST(TraceSchema, FaultsHaveTheMembersOfTheirTable) {
       schema()["properties"]["plan"]["properties"]["faults"]["items"]["properties"];
   std::set<std::string> kinds;
   std::set<std::string> names = {"kind",    "at_ms", "for_ms",   "hosts", "peers", "bridges",
-                                 "regions", "name",  "checksum", "calls", "then"};
+                                 "regions", "name",  "checksum", "calls", "then",
+                                 "at_message", "after_task"};
   std::map<std::string, std::pair<std::int64_t, std::int64_t>> limits;
   for (const faults::Kind kind : faults::all_kinds()) {
     kinds.emplace(faults::to_string(kind));
