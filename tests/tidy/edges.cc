@@ -148,6 +148,12 @@ const Module kModules[] = {
     {"faults", {"simnet", "system/input"}, {"boost", "nlohmann"}},
     {"traces", {"simnet", "faults", "system/input"}, {"nlohmann"}},
     {"traces/fuzz", {"simnet", "faults", "traces"}, {"nlohmann", "sqlite3.h"}},
+    {"traces/exhaustive", {"simnet", "traces"}, {}},
+    {"traces/lottery/purchases",
+     {"traces", "traces/exhaustive", "faults", "simnet", "simnet/env", "system/env", "system/rpc",
+      "system/store", "system/lottery/protocol", "system/lottery/rules", "system/lottery/payments",
+      "system/lottery/worker/bank_steps.h", "system/lottery/web/forms.h"},
+     {"boost"}},
     {"traces/story", {"simnet", "faults", "traces", "system/script"}, {"nlohmann"}},
     {"traces/lottery/witness",
      {"traces", "traces/story", "simnet", "faults", "system/script", "system/env", "system/raft",
@@ -285,7 +291,8 @@ void check_include(const File& file, const Module& module, const Include& includ
 std::string module_of(std::string_view path) {
   const bool is_free = starts_with_folder(path, "traces/cli") ||
                        (starts_with_folder(path, "traces/lottery") &&
-                        !starts_with_folder(path, "traces/lottery/witness"));
+                        !starts_with_folder(path, "traces/lottery/witness") &&
+                        !starts_with_folder(path, "traces/lottery/purchases"));
   if (is_free) {
     return "";
   }

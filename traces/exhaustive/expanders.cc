@@ -83,13 +83,13 @@ void serve_expansions(Model& model, const traces::Channel& channel) {
   }
 }
 
+}  // namespace
+
 std::uint64_t resident_bytes(pid_t process) {
   std::uint64_t pages = 0;
   std::ifstream("/proc/" + std::to_string(process) + "/statm") >> pages >> pages;
   return pages * static_cast<std::uint64_t>(sysconf(_SC_PAGESIZE));
 }
-
-}  // namespace
 
 Expansions::Is Expansions::take(std::vector<Transition>& transitions) {
   std::string_view& rest = rests_[homes_[next_++]];

@@ -14,6 +14,9 @@
 
 namespace exhaustive {
 
+// 0: not known.
+std::uint64_t resident_bytes(pid_t process);
+
 // What became of some states.
 class Expansions {
  public:

@@ -40,11 +40,22 @@ Path path_along(Model& model, const std::vector<std::uint64_t>& hashes) {
   return path;
 }
 
-std::optional<Failure> as_stuck(std::optional<Failure> unfinished) {
-  if (unfinished) {
-    unfinished->kind = Failure::Kind::liveness;
+// What is unfinished when dependable events have done all that they can. REQUIRES: they lead to no
+// goal.
+std::optional<Failure> why_stuck(Model& model, std::string state) {
+  for (std::set<std::string> seen{state};;) {
+    std::vector<Successors::Next> all = successors_of(model, state, false);
+    const auto next = std::ranges::find_if(all, [&](const Successors::Next& each) {
+      return each.is_dependable && !seen.contains(each.state) && !model.check(each.state);
+    });
+    if (next == all.end()) {
+      break;
+    }
+    state = *seen.insert(std::move(next->state)).first;
   }
-  return unfinished;
+  Failure failure = model.unfinished(state).value_or(Failure());
+  failure.kind = Failure::Kind::liveness;
+  return failure;
 }
 
 bool can_finish(Model& model, const std::string& from) {
@@ -86,7 +97,7 @@ class BreadthFirst {
       result_.is_complete = false;
       result_.path = path_along(model_, graph_.path_to(*wrong));
       const std::string last = result_.path.empty() ? model_.first() : result_.path.back().state;
-      result_.failure = failed_ ? model_.check(last) : as_stuck(model_.unfinished(last));
+      result_.failure = failed_ ? model_.check(last) : why_stuck(model_, last);
     }
     return std::move(result_);
   }
@@ -167,7 +178,7 @@ Result follow(Model& model, const std::vector<std::string>& names) {
     const std::string state = taken == 0 ? model.first() : result.path.back().state;
     result.failure = model.check(state);
     if (!result.failure && taken == names.size() && !can_finish(model, state)) {
-      result.failure = as_stuck(model.unfinished(state));
+      result.failure = why_stuck(model, state);
     }
     if (!result.failure && taken < names.size()) {
       for (Successors::Next& next : successors_of(model, state, true)) {

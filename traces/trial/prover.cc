@@ -41,12 +41,18 @@ class TrialProver final : public commands::Prover {
               std::find(struck.begin(), struck.end(), fault.hosts.front()) != struck.end());
     };
     add_repeats(steps, space);
-    space.scope.left_out.emplace_back(
-        "Crashes and power cuts of machines that are spared or boot later.");
-    if (trial_.kinds) {
-      space.scope.left_out.emplace_back(
-          "Those of crash, power_loss, power_cut, reset (a lost message), degrade (a delay, a lost "
-          "or doubled datagram) and partition that Trial::kinds lacks.");
+    space.scope.left_out.emplace_back("crashes of machines that are spared or boot later");
+    using enum faults::Kind;
+    for (const auto& [kind, what] : {std::pair(crash, "crashes"),
+                                     {power_loss, "power losses after a task"},
+                                     {power_cut, "power cuts in a disk call"},
+                                     {reset, "lost messages of TCP"},
+                                     {degrade, "delays and faults of datagrams"},
+                                     {partition, "partitions"}}) {
+      if (trial_.kinds && std::ranges::count(*trial_.kinds, kind) == 0) {
+        space.scope.left_out.push_back(
+            fmt::format("{} (no {} in Trial::kinds)", what, to_string(kind)));
+      }
     }
     return {std::move(space)};
   }
@@ -75,7 +81,7 @@ class TrialProver final : public commands::Prover {
 
   void add_repeats(const std::vector<Step>& steps, commands::FaultSpace& space) const {
     if (!trial_.may_repeat) {
-      space.scope.left_out.emplace_back("Repeated steps, because there is no Trial::may_repeat.");
+      space.scope.left_out.emplace_back("repeated steps (no Trial::may_repeat)");
       return;
     }
     for (const Step& step : steps) {

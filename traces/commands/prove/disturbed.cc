@@ -1,5 +1,8 @@
 #include "traces/commands/prove/disturbed.h"
 
+#include <algorithm>
+#include <stdexcept>
+
 #include "faults/nemesis.h"
 #include "traces/replays.h"
 
@@ -12,6 +15,31 @@ std::string withdraw_range(const traces::LiveRun& run, const faults::Json& range
     run.nemesis.withdraw(fault);
   }
   return {};
+}
+
+constexpr char kIdle = '-';
+
+// The work of a run. Its text begins with kIdle if no fault after the first `known` has struck.
+std::function<std::string()> run_noting_strikes(const System& system, const traces::Trace& recipe,
+                                                std::size_t known, traces::RunHow how) {
+  const auto has_struck = std::make_shared<bool>(false);
+  how.between = [has_struck, known, inner = how.between](const traces::LiveRun& run,
+                                                         simnet::Time next) {
+    if (inner) {
+      inner(run, next);
+    }
+    if (next == simnet::Time::max()) {
+      const std::vector<faults::Fault>& all = run.nemesis.plan().faults;
+      const std::vector<faults::Fault> idle = run.nemesis.idle();
+      *has_struck = std::any_of(
+          all.begin() + static_cast<std::ptrdiff_t>(known), all.end(),
+          [&](const faults::Fault& fault) { return std::ranges::count(idle, fault) == 0; });
+    }
+  };
+  return [has_struck, work = system.run_of(recipe, how)] {
+    const std::string trace = work();
+    return (*has_struck ? ' ' : kIdle) + trace;
+  };
 }
 
 }  // namespace
@@ -37,13 +65,14 @@ std::optional<std::size_t> first_to_fail(const System& system, const traces::Tra
       with_all.plan.faults.push_back(*each->fault);
     }
   }
-  traces::Replays replays({.run = std::bind_front(&System::run_of, &system, std::cref(with_all)),
-                           .how = how,
-                           .forks = true,
-                           .limit_s = limit_s,
-                           .answer = withdraw_range});
+  const std::size_t known = recipe.plan.faults.size();
+  const auto run_all = [&](const traces::RunHow& own) {
+    return run_noting_strikes(system, with_all, known, own);
+  };
+  traces::Replays replays(
+      {.run = run_all, .how = how, .forks = true, .limit_s = limit_s, .answer = withdraw_range});
   bool forks = system.may_fork;
-  std::size_t place = recipe.plan.faults.size();
+  std::size_t place = known;
   for (std::size_t i = 0; i < all.size(); ++i) {
     std::optional<std::string> text;
     if (const std::optional<faults::Fault>& fault = all[i]->fault; forks && fault) {
@@ -55,10 +84,15 @@ std::optional<std::size_t> first_to_fail(const System& system, const traces::Tra
       ++place;
     }
     if (!text) {
-      text = traces::Apart(system.run_of(disturbed(recipe, *all[i]), how), limit_s).wait();
+      text =
+          traces::Apart(run_noting_strikes(system, disturbed(recipe, *all[i]), known, how), limit_s)
+              .wait();
     }
-    if (!text || system.parse(*text).verdict.outcome != traces::Outcome::holds) {
+    if (!text || system.parse(text->substr(1)).verdict.outcome != traces::Outcome::holds) {
       return i;
+    }
+    if (all[i]->fault && text->front() == kIdle) {
+      throw std::runtime_error("two runs differ, for this never came to pass: " + all[i]->words);
     }
   }
   return std::nullopt;

@@ -49,12 +49,12 @@ class FaultSearch {
       return proof_;
     }
     all_ = std::move(census->faults);
-    for (const auto& [words, workload] : space_.repeats) {
-      all_.push_back({"repeated submissions", words, {}, &workload});
-    }
     if (all_.empty()) {
       throw faults::InputError(
-          "prove: the run has no message, task or disk call that a fault may strike");
+          "prove: the run has no message, task or disk call that a fault may strike in this time");
+    }
+    for (const auto& [words, workload] : space_.repeats) {
+      all_.push_back({"repeated submissions", words, {}, &workload});
     }
     batches_ = has_pairs_ ? all_.size() : (all_.size() + kRunsPerBatch - 1) / kRunsPerBatch;
     const std::optional<Batch> failed = run_batches();
@@ -93,10 +93,16 @@ class FaultSearch {
         "hosts, and is never doubled. A partition cuts off the sender. A host crashes after each "
         "task that sends, stores or reports something, and is back 1 s after a power cut.");
     proof_.scope.assumed.emplace_back(
-        "The seed decides all else: latencies, timeouts, and which unsynced sectors a power cut "
-        "keeps.");
+        "A power cut keeps nothing that was not synced, or one choice of it. The seed makes that "
+        "choice, and all others: latencies and timeouts.");
     if (has_pairs_) {
-      proof_.scope.left_out.emplace_back("All disk calls of a task but the last.");
+      proof_.scope.left_out.emplace_back(
+          "all disk calls of a task but the last, power cuts that keep something unsynced");
+      proof_.scope.modelled.emplace_back(
+          space_.is_causal ? "A message is on a causal path if it names a user or a payment, or is "
+                             "the next that "
+                             "the receiver of such a message sends. So are the tasks in between."
+                           : "All messages and tasks count as causal.");
     }
   }
 
@@ -159,11 +165,15 @@ class FaultSearch {
   std::optional<Batch> run_batches() {
     fuzz::Subject subject;
     subject.run = [this](const fuzz::Task& task) {
-      Batch batch = has_pairs_ ? try_pairs(all_[task.seed]) : try_singles(task.seed);
       fuzz::Result result;
-      result.faults = std::move(batch.runs);
-      result.message = std::move(batch.words);
-      result.trace = std::move(batch.recipe);
+      try {
+        Batch batch = has_pairs_ ? try_pairs(all_[task.seed]) : try_singles(task.seed);
+        result.faults = std::move(batch.runs);
+        result.message = std::move(batch.words);
+        result.trace = std::move(batch.recipe);
+      } catch (const std::exception& error) {
+        result.more = error.what();
+      }
       return result;
     };
     fuzz::Pool pool(subject, {how_.jobs, kForEver_us}, terminal::monotonic_us);
@@ -173,10 +183,12 @@ class FaultSearch {
         pool.start({.seed = next});
       }
       for (fuzz::Ending& ending : pool.wait(100)) {
-        if (ending.result) {
+        if (ending.result && ending.result->more.empty()) {
           ended[ending.task.seed / how_.shard.count] = std::move(*ending.result);
         } else if (!how_.stops(proof_)) {
-          throw std::runtime_error("a process of the search has died: " + ending.diagnostics);
+          throw std::runtime_error(ending.result
+                                       ? ending.result->more
+                                       : "a process of the search has died: " + ending.diagnostics);
         }
       }
       for (; ended.contains(done_); ended.erase(done_++)) {

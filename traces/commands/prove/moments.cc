@@ -64,7 +64,7 @@ class Counter {
     std::int64_t calls = 0;
     std::uint64_t all_calls = 0;
     bool has_sent = false;      // in its present task
-    bool is_concerned = false;  // by a causal message, since it last sent one
+    bool is_concerned = false;  // by a message about users, since its last task that sent any
     bool has_sent_causal = false;
   };
 
@@ -84,10 +84,11 @@ class Counter {
     if (link.from == link.to) {
       return;
     }
-    const bool is_causal =
+    const bool is_about_users =
         !space_.is_causal || (packet.bytes && space_.is_causal(packet.bytes->view()));
+    const bool is_causal = is_about_users || own.is_concerned;
     own.has_sent_causal |= is_causal;
-    of(link.to).is_concerned |= is_causal;
+    of(link.to).is_concerned |= is_about_users;
     const bool is_datagram = packet.type == simnet::Packet::Type::datagram;
     occasions.push_back(listed({is_datagram ? Occasion::datagram : Occasion::segment, own.ms,
                                 world_.host(link.from).name(), world_.host(link.to).name(),
@@ -145,23 +146,22 @@ class Disturber {
     add("partitions", at.host + " is cut off, beginning with " + message, cut);
   }
 
-  void add_for_task(const Occasion& at, bool only_last_call) {
+  void add_for_task(const Occasion& at, bool is_for_pairs) {
     using faults::Kind;
-    for (std::int64_t call = only_last_call ? at.calls : 1; call > 0 && call <= at.calls; ++call) {
+    for (std::int64_t call = is_for_pairs ? at.calls : 1; call > 0 && call <= at.calls; ++call) {
       faults::Fault cut = fault_at(at, Kind::power_cut, 1);
       cut.value = at.calls_before + call;
-      add("power cuts",
-          fmt::format("the power of {} fails in its disk call {} {}", at.host, cut.value,
-                      time_of(at)),
-          cut);
+      add_power(fmt::format("the power of {} fails in its disk call {} {}", at.host, cut.value,
+                            time_of(at)),
+                cut, is_for_pairs);
     }
     const std::string task = fmt::format("after its task {} {}", at.number, time_of(at));
     faults::Fault stop = fault_at(at, Kind::crash, how_.lasts_ms);
     stop.after_task = at.number;
     const bool crashes = add("crashes", at.host + " crashes " + task, stop);
-    if (!crashes || (at.calls > 0 && !only_last_call)) {
+    if (!crashes || (at.calls > 0 && !is_for_pairs)) {
       stop.kind = Kind::power_loss;
-      add("power cuts", at.host + " loses power " + task, stop);
+      add_power(at.host + " loses power " + task, stop, is_for_pairs);
     }
   }
 
@@ -179,6 +179,15 @@ class Disturber {
     fault.for_ms = for_ms;
     fault.hosts = {at.host};
     return fault;
+  }
+
+  // The seed's choice of what survives is the same in all runs, so it is not enough.
+  void add_power(const std::string& words, faults::Fault fault, bool is_for_pairs) {
+    if (!is_for_pairs) {
+      add("power cuts", words, fault);
+    }
+    fault.variant = faults::kLosesUnsynced;
+    add("power cuts", words + ", and nothing unsynced is kept", fault);
   }
 
   bool add(const char* kind, std::string words, const faults::Fault& fault) {

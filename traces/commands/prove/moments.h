@@ -24,8 +24,8 @@ struct Census {
 };
 
 // Runs the recipe in another process. Null: that died.
-// `is_for_pairs`: only causal messages, the tasks that send or follow one, and of such a task only
-// the last disk call.
+// `is_for_pairs`: only messages about users, the answers to them, their tasks, and of such a task
+// only the last disk call.
 std::optional<Census> take_census(const System& system, const FaultSpace& space,
                                   const traces::Trace& recipe, const Proving& how,
                                   bool is_for_pairs);

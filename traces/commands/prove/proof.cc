@@ -48,7 +48,12 @@ std::string scope_text(const Scope& scope) {
   std::string text;
   for (const ScopePart& part : kScopeParts) {
     const char* label = part.label;
-    for (const std::string& line : scope.*part.lines) {
+    const std::vector<std::string>& lines = scope.*part.lines;
+    if (part.lines == &Scope::left_out) {
+      text += lines.empty() ? "" : labelled(label, fmt::format("{}", fmt::join(lines, ", ")));
+      continue;
+    }
+    for (const std::string& line : lines) {
       text += labelled(std::exchange(label, ""), line);
     }
   }
@@ -63,8 +68,29 @@ std::string counts_of(const Proof& proof) {
   return text;
 }
 
-const Scope& scope_of(const Proofs& proofs, const std::string& title) {
-  return std::ranges::find(proofs.all.rbegin(), proofs.all.rend(), title, &Proof::title)->scope;
+std::string joint_scope_text(const Proofs& proofs, const std::string& title) {
+  std::vector<Proof> own = proofs.all;
+  std::erase_if(own, [&](const Proof& proof) { return proof.title != title; });
+  Scope joint;
+  for (const Proof& proof : own) {
+    for (const ScopePart& part : kScopeParts) {
+      for (const std::string& line : proof.scope.*part.lines) {
+        if (std::ranges::count(joint.*part.lines, line) == 0) {
+          (joint.*part.lines).push_back(line);
+        }
+      }
+    }
+  }
+  std::vector<std::string> in_some;
+  for (const std::string& name : std::exchange(joint.left_out, {})) {
+    const bool is_in_none = std::ranges::all_of(own, [&](const Proof& proof) {
+      return std::ranges::count(proof.scope.left_out, name) != 0;
+    });
+    (is_in_none ? joint.left_out : in_some).push_back(name);
+  }
+  return scope_text(joint) +
+         (in_some.empty() ? ""
+                          : labelled("Only in some", fmt::format("{}", fmt::join(in_some, ", "))));
 }
 
 }  // namespace
@@ -91,13 +117,17 @@ std::string line_of(const Proof& proof, bool is_first) {
 
 std::string conclusion_of(const Proofs& proofs) {
   std::string text;
+  std::string title;
   for (const Proof& proof : proofs.all) {
-    if (&proof.scope == &scope_of(proofs, proof.title)) {
-      text += "\nScope: " + proof.title + "\n" + scope_text(proof.scope);
+    if (std::exchange(title, proof.title) != proof.title) {
+      text += "\nScope: " + title + "\n" + joint_scope_text(proofs, title);
     }
   }
   for (const Proof& proof : proofs.all) {
     text += proof.explanation.empty() ? "" : "\n" + proof.explanation;
+  }
+  if (proofs.all.empty()) {
+    return "Shard " + proofs.shard + " has nothing to search: a search of orders is not divided\n";
   }
   const int code = proofs.exit_code();
   return text + "\n" +
@@ -134,7 +164,8 @@ faults::Json to_json(const Proofs& proofs) {
     }
     return json;
   };
-  return {{"verdict", verdict_word(proofs.exit_code())},
+  return {{"version", 1},
+          {"verdict", verdict_word(proofs.exit_code())},
           {"shard", proofs.shard.empty() ? "0/1" : proofs.shard},
           {"searches", traces::json_list(proofs.all, search)}};
 }

@@ -17,11 +17,11 @@ struct Scope {
   std::vector<std::string> real;
   std::vector<std::string> modelled;
   std::vector<std::string> assumed;
-  std::vector<std::string> left_out;
+  std::vector<std::string> left_out;  // names or phrases; the others are sentences
 };
 
 struct Proof {
-  std::string title;  // such as "every single fault"; searches with one title share the last scope
+  std::string title;  // such as "every single fault"; the text joins the scopes of one title
   std::string bounds;
   faults::Json bounds_json = {};
   Scope scope = {};

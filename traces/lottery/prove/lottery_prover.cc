@@ -12,27 +12,6 @@ namespace {
 
 using purchases::Bounds;
 
-// The small ones first, because they find a bug sooner and tell it better.
-std::vector<Bounds> default_bounds() {
-  using namespace purchases;  // NOLINT(google-build-using-namespace)
-  std::vector<Bounds> all;
-  const auto add = [&](Bounds bounds) {
-    for (const std::string_view path : kPaths) {
-      bounds.path = path;
-      if (objection_to(bounds).empty()) {
-        all.push_back(bounds);
-      }
-    }
-  };
-  add({1, 1, lottery::kMaxPayAttempts});
-  for (const std::string_view extra : kExtras) {
-    add({extra == kNumbers ? 2 : 1, 1, 1, "", {std::string(extra)}});
-  }
-  add({2, 1, 2});
-  add({2, 2, 2});
-  return all;
-}
-
 class LotteryProver final : public commands::Prover {
  public:
   explicit LotteryProver(const commands::System& system) : system_(system) {}
@@ -45,6 +24,7 @@ class LotteryProver final : public commands::Prover {
   }
 
   void add_options(CLI::App& command) override {
+    command_ = &command;
     command.add_option("--buyers", buyers_, "Each wants one ticket; default: 2");
     command.add_option("--tickets", tickets_, "For sale; default: 1");
     command.add_option(
@@ -68,16 +48,19 @@ class LotteryProver final : public commands::Prover {
   std::vector<std::function<commands::Proof()>> orders(const commands::Proving& how) override {
     const std::vector<Bounds> chosen = chosen_bounds();
     const std::vector<Bounds> all = chosen.empty() ? default_bounds() : chosen;
-    const auto kinds = std::make_shared<std::set<std::string>>();
     std::vector<std::function<commands::Proof()>> searches;
     for (std::size_t i = how.shard.index; i < all.size(); i += how.shard.count) {
       searches.push_back(
-          search_of_orders(all[i], system_, how, kinds, all[i].buyers > 1 && !chosen.empty()));
+          search_of_orders(all[i], system_, how, all[i].buyers > 1 && !chosen.empty()));
     }
     return searches;
   }
 
   std::vector<commands::FaultSpace> universes(const commands::Proving& how) override {
+    if (!also_.empty() && command_->count("--only") != 0) {
+      throw faults::InputError(
+          "--also: it adds events to the orders, which --only faults leaves out");
+    }
     std::vector<commands::FaultSpace> spaces;
     UniverseBounds bounds = universe_;
     if (const std::vector<Bounds> chosen = chosen_bounds(); !chosen.empty()) {
@@ -136,6 +119,7 @@ class LotteryProver final : public commands::Prover {
   }
 
   const commands::System& system_;
+  const CLI::App* command_ = nullptr;
   std::string buyers_;
   std::string tickets_;
   std::string keys_;

@@ -1,8 +1,11 @@
 #include "traces/lottery/prove/orders.h"
 
+#include <unistd.h>
+
 #include <boost/mp11.hpp>
 
 #include "system/lottery/protocol/messages.h"
+#include "traces/exhaustive/expanders.h"
 #include "traces/exhaustive/graph.h"
 #include "traces/lottery/prove/paths.h"
 #include "traces/lottery/purchases/model.h"
@@ -14,35 +17,69 @@ namespace {
 
 using purchases::Purchases;
 
-commands::Scope scope_of_orders(const std::set<std::string>& kinds) {
-  return {
+// `kinds`: of the events that the search has had.
+commands::Scope scope_of_orders(const purchases::Bounds& bounds,
+                                const std::set<std::string>& kinds) {
+  commands::Scope scope{
       {"In every state: S1 and S2 (no overselling), S3 (no double charge), S4 (money against "
-       "tickets), S31 and S6 (payouts), S7 (a repeated request changes nothing) and S11 (no sale "
-       "after the close). From every state, also after a crash of all workers: each purchase and "
-       "payout can end with the right sums (L1, L2)."},
-      {"The ledger's rules on SQLite, the decisions of the worker and the cashier, and the client "
-       "for Stripe."},
-      {"Buyers, staff, the bank and the provider. A message arrives at any later time, any number "
-       "of times or never, so workers may crash, pause and go on at any step. Each deadline may "
-       "pass "
+       "tickets), S7 (a repeated request changes nothing) and S11 (no sale after the close).",
+       "From every state, also after a crash of all workers: everything can end, with the right "
+       "sums (L1, L2)."},
+      {"The ledger's rules on SQLite. They read their caches from the rows after each change."},
+      {"Buyers, staff, and the bank or provider. A message arrives at any later time, any number "
+       "of "
+       "times or never, so workers may crash, pause and go on at any step. Each deadline may pass "
        "at any step, for one purchase at a time."},
-      {"The replicas agree on one log, which has the rows of a settlement file in their order.",
-       "The bank executes no call after its deadline. Bank and provider keep idempotency keys as "
-       "long as agreed. No request to the provider is under way for half of that time, and the "
-       "keys "
-       "of a refund last until it has ended.",
-       "No two states share a hash of 64 bits."},
-      {fmt::format("The commands {}.", fmt::join(commands_left_out(kinds), ", ")),
-       "The archive, restores, fees, purchases of several tickets, a second purchase of a buyer, "
-       "and "
-       "refunds that somebody makes by hand."}};
+      {"The replicas agree on one log.", "No two states share a hash of 64 bits."},
+      {"the archive", "restores", "fees", "purchases of several tickets",
+       "a second purchase of a buyer", "refunds by hand"}};
+  if (bounds.path == purchases::kBank) {
+    scope.real.emplace_back("The worker's decisions.");
+    scope.assumed.emplace_back(
+        "The bank executes no call after its deadline, and keeps keys as long as agreed. The rows "
+        "of a settlement file enter the log in their order.");
+  } else {
+    scope.real.emplace_back("The cashier's decisions, and the client for Stripe.");
+    scope.modelled.emplace_back(
+        "For one payment the provider makes up to two objects, and stores up to two errors.");
+    scope.assumed.emplace_back(
+        "The provider keeps keys as long as agreed, and forgets none while a request with it is "
+        "under "
+        "way. No request is under way for half of that time. Its effect shows once it has an "
+        "answer.");
+  }
+  if (bounds.has(purchases::kPayouts)) {
+    scope.checked.emplace_back("With payouts: S31 (each is paid once) and S6 (no overdraft).");
+  }
+  if (bounds.has(purchases::kPayouts) && bounds.path != purchases::kBank) {
+    scope.assumed.emplace_back(
+        "Staff return a payout in doubt if, and only if, the provider lacks it.");
+  }
+  for (const std::string_view extra : purchases::kExtras) {
+    if (!bounds.has(extra)) {
+      scope.left_out.push_back("--also " + std::string(extra));
+    }
+  }
+  if (!kinds.empty()) {
+    std::ranges::move(events_left_out(kinds), std::back_inserter(scope.left_out));
+  }
+  return scope;
 }
 
 std::unique_ptr<Purchases> merged_model(const purchases::Bounds& bounds,
                                         const commands::Proving& how) {
-  commands::Proof ignored;
-  return std::make_unique<Purchases>(bounds, purchases::Reductions(),
-                                     [&] { return !how.stops(ignored); });
+  constexpr std::uint64_t kLooksEvery = 64;
+  terminal::ProgressLine line(how.is_quiet);
+  std::uint64_t done = 0;
+  const auto go_on = [&] {
+    if (++done % kLooksEvery != 0) {
+      return true;
+    }
+    line.show(0, 1, fmt::format("one buyer alone, {} states", done));
+    commands::Proof ignored;
+    return !how.stops(ignored) && exhaustive::resident_bytes(getpid()) <= how.memory_bytes;
+  };
+  return std::make_unique<Purchases>(bounds, purchases::Reductions(), go_on);
 }
 
 void refuse_if_too_large(const Purchases& model, const purchases::Bounds& bounds,
@@ -77,24 +114,22 @@ exhaustive::Result search_within_limits(Purchases& model, const commands::Provin
 }
 
 commands::Proof prove_orders(std::unique_ptr<Purchases> model, const purchases::Bounds& bounds,
-                             const commands::System& system, const commands::Proving& how,
-                             std::set<std::string>& kinds) {
+                             const commands::System& system, const commands::Proving& how) {
   commands::Proof proof{"every order of events", to_string(bounds), to_json(bounds),
-                        scope_of_orders(kinds)};
+                        scope_of_orders(bounds, {})};
   if (how.stops(proof)) {
     return proof;
   }
   terminal::ProgressLine line(how.is_quiet);
   model = model ? std::move(model) : merged_model(bounds, how);
   exhaustive::Result result = search_within_limits(*model, how, line, proof);
+  proof.scope = scope_of_orders(bounds, {model->notes.all().begin(), model->notes.all().end()});
   if (result.failure) {  // perhaps only with the messages of two histories
     model = std::make_unique<Purchases>(bounds, purchases::Reductions{.merged = false}, nullptr);
     exhaustive::Result again = exhaustive::follow(*model, names_in(result.path));
     again.counts = result.counts;
     result = again.failure ? std::move(again) : search_within_limits(*model, how, line, proof);
   }
-  kinds.insert(model->notes.all().begin(), model->notes.all().end());
-  proof.scope = scope_of_orders(kinds);
   const exhaustive::Counts& counts = result.counts;
   proof.counts = {
       {"states", counts.states}, {"transitions", counts.transitions}, {"depth", counts.depth}};
@@ -115,7 +150,28 @@ commands::Proof prove_orders(std::unique_ptr<Purchases> model, const purchases::
 
 }  // namespace
 
-std::vector<std::string> commands_left_out(const std::set<std::string>& kinds) {
+// The small ones first, because they find a bug sooner and tell it better.
+std::vector<purchases::Bounds> default_bounds() {
+  using namespace purchases;  // NOLINT(google-build-using-namespace)
+  std::vector<Bounds> all;
+  const auto add = [&](Bounds bounds) {
+    for (const std::string_view path : kPaths) {
+      bounds.path = path;
+      if (objection_to(bounds).empty()) {
+        all.push_back(bounds);
+      }
+    }
+  };
+  add({1, 1, lottery::kMaxPayAttempts});
+  for (const std::string_view extra : kExtras) {
+    add({extra == kNumbers ? 2 : 1, 1, 1, "", {std::string(extra)}});
+  }
+  add({2, 1, 2});
+  add({2, 2, 2});
+  return all;
+}
+
+std::vector<std::string> events_left_out(const std::set<std::string>& kinds) {
   std::vector<std::string> types;
   boost::mp11::mp_for_each<lottery::Command>([&](const auto& command) {
     const std::string type(command.kType);
@@ -125,21 +181,22 @@ std::vector<std::string> commands_left_out(const std::set<std::string>& kinds) {
       types.push_back(type);
     }
   });
+  // Of payments that are not the lottery's, or that a restore has lost.
+  types.insert(types.end(),
+               {"record_movement other", "record_stray charge", "record_stray payout"});
   return types;
 }
 
 std::function<commands::Proof()> search_of_orders(const purchases::Bounds& bounds,
                                                   const commands::System& system,
-                                                  const commands::Proving& how,
-                                                  std::shared_ptr<std::set<std::string>> kinds,
-                                                  bool checks_size) {
+                                                  const commands::Proving& how, bool checks_size) {
   const auto model = std::make_shared<std::unique_ptr<Purchases>>();
   if (checks_size) {
     *model = merged_model(bounds, how);
     refuse_if_too_large(**model, bounds, how);
   }
-  return [model, bounds, &system, &how, kinds = std::move(kinds)] {
-    return prove_orders(std::move(*model), bounds, system, how, *kinds);
+  return [model, bounds, &system, &how] {
+    return prove_orders(std::move(*model), bounds, system, how);
   };
 }
 

@@ -2,7 +2,6 @@
 #pragma once
 
 #include <functional>
-#include <memory>
 #include <set>
 #include <string>
 
@@ -11,16 +10,17 @@
 
 namespace cli {
 
-// The types of the ledger's commands that are not among these kinds of events.
-std::vector<std::string> commands_left_out(const std::set<std::string>& kinds);
+// What `prove` searches when it is given no bounds.
+std::vector<purchases::Bounds> default_bounds();
 
-// `kinds`: those of the events of earlier searches, to which this one adds its own. `checks_size`:
+// The commands of the ledger that are not among these kinds of events (purchases::kind_of()).
+std::vector<std::string> events_left_out(const std::set<std::string>& kinds);
+
+// `checks_size`:
 // first find out whether it can fit, which takes some seconds. Ownership: `how` and `system`
 // outlive the result. Errors: faults::InputError if it cannot.
 std::function<commands::Proof()> search_of_orders(const purchases::Bounds& bounds,
                                                   const commands::System& system,
-                                                  const commands::Proving& how,
-                                                  std::shared_ptr<std::set<std::string>> kinds,
-                                                  bool checks_size);
+                                                  const commands::Proving& how, bool checks_size);
 
 }  // namespace cli

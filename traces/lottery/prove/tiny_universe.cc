@@ -89,7 +89,12 @@ commands::FaultSpace fault_space_of(const UniverseBounds& bounds, std::uint64_t 
       fmt::format("All {} properties, as in `run`.", properties::property_rows().size())};
   space.scope.real = {"All servers: edge, app, worker, Raft, ledger, SQLite, bank and auditor."};
   space.scope.modelled = {"The buyers' browsers."};
-  space.scope.left_out = {"Faults of clocks, damaged and lost disks, and those of the scenario."};
+  space.scope.left_out = {"faults of clocks", "damaged and lost disks",
+                          "the scenario's own faults"};
+  if (scenario.size.payments) {
+    space.scope.assumed = {
+        "The seed decides whether a buyer pays with a token or on the provider's page."};
+  }
   // Requests, commands and log entries name their user, and calls of the bank their key.
   space.is_causal = [users = scenario.clients()](std::string_view bytes) {
     const auto has = [&](std::string_view name) {

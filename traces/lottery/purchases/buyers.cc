@@ -48,22 +48,24 @@ const Books& Buyers::books_of(const Rows* rows) {
 }
 
 const Sent& Buyers::kept(const std::vector<Message>& messages) {
-  Sent& sent = sent_.emplace_back();
+  Sent sent;
   for (const Message& message : messages) {
     sent.push_back(messages_.of(message));
   }
-  return sent;
+  return *sent_.insert(std::move(sent)).first;
 }
 
 const std::vector<Move>& Buyers::offered(const Situation& situation) {
   const auto compute = [&] {
     const Books& books = books_of(situation.rows);
+    std::vector<Offer> all = offers_of_people(books, bounds_);
+    std::ranges::move(payer_->offers(books, situation.outside->value), std::back_inserter(all));
     Offers offers;
-    std::ranges::move(offers_of_people(books, bounds_), std::back_inserter(offers.all));
-    std::ranges::move(payer_->offers(books, situation.outside->value),
-                      std::back_inserter(offers.all));
-    for (Offer& offer : offers.all) {
-      Move move{messages_.of(offer.message), &offer};
+    offers.all.reserve(all.size());
+    offers.moves.reserve(all.size());
+    for (const Offer& offer : all) {
+      offers.all.push_back({offer.keeps, offer.is_repeat, offer.is_for_all});
+      Move move{messages_.of(offer.message), &offers.all.back()};
       if (!offer.message.entry.commands.empty()) {
         move.entry = entries_.of(offer.message.entry);
         move.number = ledger_.number_of(situation.rows, move.entry);
@@ -72,7 +74,6 @@ const std::vector<Move>& Buyers::offered(const Situation& situation) {
       move.sent = offer.sent.empty() ? nullptr : &kept(offer.sent);
       move.is_dependable = offer.is_dependable;
       offers.moves.push_back(move);
-      offer = {{}, offer.is_dependable, {}, {}, offer.keeps, offer.is_repeat, offer.is_for_all};
     }
     return offers;
   };
@@ -80,8 +81,8 @@ const std::vector<Move>& Buyers::offered(const Situation& situation) {
 }
 
 const Sent& Buyers::resumed(const Known<Message>* message, const Known<Answer>* answer) {
-  return resumed_.of(message->id, answer->id,
-                     [&] { return kept(payer_->resume(message->value, answer->value)); });
+  return *resumed_.of(message->id, answer->id,
+                      [&] { return &kept(payer_->resume(message->value, answer->value)); });
 }
 
 void Buyers::add_entry_moves(const Situation& situation, const Known<Message>* message,

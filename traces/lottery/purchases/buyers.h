@@ -5,6 +5,7 @@
 #include <map>
 #include <memory>
 #include <optional>
+#include <set>
 #include <unordered_map>
 #include <vector>
 
@@ -23,10 +24,17 @@ struct Situation {
 
 struct Buyer;
 
+// What is left of an Offer when its values are stored.
+struct Offered {
+  decltype(Offer::keeps) keeps;
+  bool is_repeat = false;
+  bool is_for_all = false;
+};
+
 // An event that can happen in a Situation.
 struct Move {
   const Known<Message>* message = nullptr;  // that arrives, or that of the offer
-  const Offer* offer = nullptr;
+  const Offered* offer = nullptr;
   const std::string* words = nullptr;   // of the answer; may be null
   const Known<Entry>* entry = nullptr;  // null: the ledger has no part in it
   std::size_t number = 0;               // Ledger::number_of()
@@ -87,7 +95,7 @@ class Buyers {
 
  private:
   struct Offers {
-    std::deque<Offer> all;
+    std::vector<Offered> all;
     std::vector<Move> moves;
   };
   struct Answered {
@@ -124,10 +132,10 @@ class Buyers {
   std::map<const Rows*, Books> books_;
   Memo<Offers> offers_;
   Memo<std::vector<Answered>> effects_;
-  Memo<Sent> resumed_;
+  Memo<const Sent*> resumed_;
   Memo<Id> requests_;
   Memo<const Known<Entry>*> entries_of_;
-  std::deque<Sent> sent_;
+  std::set<Sent> sent_;
   std::map<Place, Sent> merged_;
   std::unordered_map<Id, Buyer> buyers_;
 };

@@ -16,6 +16,11 @@ store::Database& with_tables(store::Database& database) {
   return database;
 }
 
+bool has_key(const lottery::Command& command) {
+  return std::visit([](const auto& known) { return requires { known.user == known.key; }; },
+                    command);
+}
+
 Id mixed(Id hash, Id with) {
   hash = (hash ^ with) * 0x9e3779b97f4a7c15ULL;
   return hash ^ (hash >> 32U);
@@ -73,7 +78,8 @@ const Applied& Ledger::apply_anew(State& state, std::size_t buyer, const Known<E
                                   std::size_t number) {
   Applied applied = carry_out(state.slots, buyer, entry);
   const Id id = mixed(mixed(id_of(applied.changed), applied.reply->id),
-                      exhaustive::hash_of(applied.error) + static_cast<Id>(applied.read));
+                      exhaustive::hash_of(applied.error) + (2 * static_cast<Id>(applied.read)) +
+                          (applied.acts_again ? 1 : 0));
   std::vector<const Applied*>& known = state.results[buyer - 1];
   if (known.size() <= number) {
     known.reserve(numbers_[state.slots[buyer]].size());
@@ -158,6 +164,12 @@ Applied Ledger::carry_out(const Slots& slots, std::size_t buyer, const Known<Ent
     for (std::size_t slot = 0; slot < slots.size() && after.slots != slots; ++slot) {
       applied.changed.push_back(after.slots[slot] == slots[slot] ? nullptr : after.slots[slot]);
     }
+    // Only this repeat meets the keys that the rules have in memory, and have not read from rows.
+    if (!applied.changed.empty() && has_key(own.commands.back())) {
+      store_.record();
+      run(own.commands);
+      applied.acts_again = !store_.recorded().is_untouched;
+    }
     if (!after.is_untouched) {
       rules_.reset();
     }
@@ -165,7 +177,7 @@ Applied Ledger::carry_out(const Slots& slots, std::size_t buyer, const Known<Ent
     store_.record();
     store_.recorded();
     rules_.reset();
-    applied = {{}, answers_.of({}), -1, error.what()};
+    applied = {{}, answers_.of({}), -1, false, error.what()};
   }
   return applied;
 }

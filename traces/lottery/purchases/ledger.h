@@ -21,6 +21,7 @@ struct Applied {
   Slots changed;                         // null where nothing has changed; empty: nowhere
   const Known<Answer>* reply = nullptr;  // to the last command
   std::int64_t read = -1;                // as in Entry, afterwards
+  bool acts_again = false;               // when the request is repeated at once, under its key
   std::string error = {};                // the rules have thrown it
 };
 

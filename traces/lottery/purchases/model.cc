@@ -142,7 +142,7 @@ void Purchases::expand(std::string_view state, exhaustive::Successors& next) {
     if (applied != nullptr && !applied->error.empty()) {
       return failed({"", "the ledger stops: " + renamed(applied->error, buyer, 1)});
     }
-    if (changes && move.offer != nullptr && move.offer->is_repeat) {
+    if (changes && (applied->acts_again || (move.offer != nullptr && move.offer->is_repeat))) {
       return failed({"S7", "a request that was repeated under its key has changed the ledger"});
     }
     auto known = std::ranges::find(move.next, applied, &decltype(move.next)::value_type::first);

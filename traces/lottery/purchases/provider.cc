@@ -60,20 +60,36 @@ Message fact_message(const lottery::Command& command) {
   return message;
 }
 
-// A request is not under way for half a day. A cashier may stand still for so long, but not between
-// its look at the clock and its request.
-std::optional<Message> after_a_day(const Message& message) {
-  if (message.request.method.empty()) {
-    return message;
-  }
-  auto task = rpc::unpack<CashierTask>(message.task);
-  if (step_of(task).payment.kind != "payout") {
-    return message;
-  }
-  task.is_old = true;
-  Message old = message;
-  old.task = rpc::pack(task);
-  return static_cast<Do>(task.what) == Do::look ? std::optional(old) : std::nullopt;
+// A day passes for this payment, and the provider forgets its keys. No request is under way for so
+// long, but a cashier may stand still: during its look, or when it has just found nothing.
+Offer day_of(const std::string& payment, Outside outside) {
+  std::erase_if(outside.kept,
+                [&](const Kept& kept) { return kept.key.find(payment) != std::string::npos; });
+  const auto keeps = [payment](const Message& message) -> std::optional<Message> {
+    if (message.request.method.empty()) {
+      return message;
+    }
+    auto task = rpc::unpack<CashierTask>(message.task);
+    const lottery::PaymentStep step = step_of(task);
+    if (step.payment.payment != payment) {
+      return message;
+    }
+    const lottery::PaymentStep woken =
+        lottery::after_answer({Do::look, step.payment}, {lottery::Standing::Is::absent},
+                              std::chrono::microseconds(kKeysKept_us));
+    if (step.what != Do::look && (woken.what != step.what || !task.answers.empty())) {
+      return std::nullopt;
+    }
+    task.is_old = true;
+    Message old = message;
+    old.task = rpc::pack(task);
+    return old;
+  };
+  return {{"a day passes, and the provider forgets the keys of " + payment},
+          true,
+          std::move(outside),
+          {},
+          keeps};
 }
 
 Offer lease_of(const Payment& payment, std::int64_t late_by_us) {
@@ -104,13 +120,7 @@ void add_offers_of_payout(const Payment& payout, const Outside& outside,
   if (!outside.is_day_over) {
     Outside later = outside;
     later.is_day_over = true;
-    std::erase_if(later.kept,
-                  [&](const Kept& kept) { return kept.key.find(payout.key) != std::string::npos; });
-    offers.push_back({{"a day passes, and the provider forgets the key of " + payout.key},
-                      true,
-                      std::move(later),
-                      {},
-                      after_a_day});
+    offers.push_back(day_of(payout.key, std::move(later)));
   }
 }
 
@@ -124,6 +134,10 @@ class Provider final : public Payer {
       const bool is_payout = payment.key.starts_with("payout");
       if (payment.is_open && !(is_payout && outside.is_day_over)) {
         offers.push_back(lease_of(payment, 0));
+      }
+      if (payment.key.starts_with("refund") && bounds_.has(kFailedRefunds)) {
+        offers.push_back(day_of(payment.key, outside));
+        offers.back().is_dependable = false;
       }
       if (payment.is_open && payment.until_us > 0 && is_payout) {
         add_offers_of_payout(payment, outside, offers);

@@ -1,7 +1,6 @@
 #include "traces/lottery/purchases/stripe_api.h"
 
 #include <algorithm>
-#include <stdexcept>
 
 #include "system/lottery/web/forms.h"
 #include "traces/lottery/purchases/terms.h"
@@ -13,6 +12,7 @@ namespace {
 using rpc::Json;
 
 constexpr std::int64_t kObjectsMax = 2;  // refunds, or transfers
+constexpr std::int64_t kErrorsMax = 2;   // that are stored under the keys of one payment
 constexpr std::string_view kIntentOfPage = "pi_cs_";
 
 std::string payment_in(const std::string& id) { return id.substr(id.rfind('_') + 1); }
@@ -237,21 +237,22 @@ std::vector<Effect> make_refund(const Outside& outside, const std::string& key,
   const std::vector<Object> refunds = children(outside, "re_", intent);
   const std::vector<Object> disputes = children(outside, "dp_", intent);
   const std::int64_t errors = stored_errors(outside, payment);
+  const bool stores = errors < kErrorsMax && (bounds.has(kFailedRefunds) || bounds.has(kDisputes));
+  const auto refused = [&](const char* code, const char* words) {
+    return std::vector{stores ? stored_error(outside, key, 400, code, words)
+                              : Effect{words, error_of(400, code)}};
+  };
   if (charge_in(outside, intent).status != "succeeded" || std::ssize(refunds) == kObjectsMax ||
       std::ranges::count(refunds, "failed", &Object::status) < std::ssize(refunds)) {
-    return {{"nothing is left to refund", error_of(400, "charge_already_refunded")}};
+    return refused("charge_already_refunded", "nothing is left to refund");
   }
   if (!disputes.empty() && disputes.front().status != "won") {
-    Effect refused = stored_error(outside, key, 400, "charge_disputed", "the charge is disputed");
-    if (errors > 0) {
-      refused.outside.reset();
-    }
-    return {refused};
+    return refused("charge_disputed", "the charge is disputed");
   }
   const Object refund{fmt::format("re_{}_{}_{}", refunds.size() + 1, amount_in(intent), payment),
                       "pending", intent};
   return create(outside, key, refund, "refund",
-                bounds.has(kFailedRefunds) && errors == 0 ? "" : nullptr);
+                stores && bounds.has(kFailedRefunds) ? "" : nullptr);
 }
 
 std::vector<Effect> make_transfer(const Outside& outside, const std::string& key,
@@ -262,7 +263,7 @@ std::vector<Effect> make_transfer(const Outside& outside, const std::string& key
                                     lottery::field(form, "amount"), payment),
                         "paid", group};
   return create(outside, key, transfer, "payout",
-                stored_errors(outside, payment) == 0 ? "balance_insufficient" : nullptr);
+                stored_errors(outside, payment) < kErrorsMax ? "balance_insufficient" : nullptr);
 }
 
 void add_change(std::vector<Offer>& offers, const Outside& outside, const Object& object,
