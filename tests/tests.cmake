@@ -20,7 +20,7 @@ include(GoogleTest)
 string(JOIN ":" slow_tests Audit.* Backups.* Campaigns.FindingsAreMadeSmall Corpus.EveryTraceHoldsToday Examination.*
   Examples.* ExcusesOfUniverses.* ExitCode.ASafetyViolation* House.* Interrupt.* KnownFindings.* PlantedBugs.The*
   PowerCuts.TruncateWithFull* Released.*Lottery* Shrink.* ShrinkCommand.* Storm.* TraceMutations.*
-  TraceOfAPlantedBug.Each* WhatIf.* Debugger.GoesFrom* Resumed.Runs*)
+  TraceOfAPlantedBug.Each* WhatIf.* Debugger.GoesFrom* Resumed.Runs* Reductions.* SampledEvents.*)
 
 # These measure a real sleep, so no other test may compete with them for the processor.
 set(timed_tests Real*.SleepTakesTheTimeAsked)
@@ -116,7 +116,10 @@ add_test(NAME forget_generated_outcomes COMMAND ${CMAKE_COMMAND} -E rm -f ${outc
 set_tests_properties(forget_generated_outcomes PROPERTIES LABELS unit FIXTURES_SETUP outcomes COST 2000)
 drawproof_discover(tests_properties "GeneratedUniverse.*" LABELS unit FIXTURES_REQUIRED outcomes
   RESOURCE_LOCK outcomes COST 1000 ENVIRONMENT DRAWPROOF_OUTCOMES=${outcomes})
-drawproof_tests(traces DEPS cli witness terminal)
+drawproof_tests(traces ROOMS prove DEPS cli witness terminal)
+add_executable(seat EXCLUDE_FROM_ALL ${PROJECT_SOURCE_DIR}/traces/exhaustive/examples/seat.cc)
+target_link_libraries(seat PRIVATE drawproof::exhaustive)
+add_dependencies(tests_traces seat)
 drawproof_tests(traces/story DEPS witness)
 drawproof_tests(traces/witness DEPS witness)
 drawproof_tests(traces/exports DEPS exports witness)

@@ -1,0 +1,92 @@
+// A result is only as good as its list of events. So every command of the ledger and every answer
+// of the provider that sampled universes have must be an event of the search, or be printed as left
+// out.
+#include <gtest/gtest.h>
+
+#include "system/lottery/payments/tracepoints.h"
+#include "system/lottery/protocol/entry_codec.h"
+#include "system/lottery/protocol/events.h"
+#include "system/probe/tracepoint.h"
+#include "traces/lottery/prove/orders.h"
+#include "traces/lottery/purchases/messages.h"
+#include "traces/lottery/purchases/model.h"
+#include "traces/lottery/purchases/provider_notes.h"
+#include "traces/lottery/run_options.h"
+
+namespace purchases {
+namespace {
+
+struct KindCollector final : properties::Watcher {
+  void on_event(simnet::Time /*at*/, const std::string& /*host*/,
+                const env::EventRef& event) override {
+    if (const auto* const committed = event.as<lottery::EntryCommitted>();
+        committed != nullptr && !committed->payload.empty()) {
+      for (const lottery::Command& command : lottery::decode_entry(committed->payload).commands) {
+        kinds.insert(kind_of(command));
+      }
+    }
+  }
+  void on_fault(simnet::Time /*at*/, const faults::Fault& /*fault*/, bool /*strikes*/) override {}
+
+  void run(const char* scenario, std::uint64_t seed) {
+    cli::RunOptions options;
+    options.scenario = properties::load_scenario(scenario);
+    std::optional<probe::TracepointScope> listening;
+    cli::Playing how;
+    how.before = [&](properties::Universe& universe) {
+      universe.watch(*this);
+      universe.before_the_end([&] { listening.reset(); });
+    };
+    how.go_on = [&](properties::Universe&, const properties::Progress&) {
+      if (!listening) {
+        listening.emplace(
+            [this, monitors = probe::TracepointScope::innermost()](const probe::Tracepoint& point) {
+              if (const auto* const said = point.as<lottery::ProviderAnswered>()) {
+                kinds.insert(kind_of(said->payment.kind, said->step, said->standing));
+              }
+              (*monitors)(point);
+            });
+      }
+      return true;
+    };
+    cli::play(options.recipe(seed), how);
+  }
+
+  std::set<std::string> kinds;
+};
+
+std::set<std::string> kinds_of_the_default_searches() {
+  std::set<std::string> kinds;
+  for (const Bounds& bounds : cli::default_bounds()) {
+    const Purchases model(bounds, {}, [] { return true; });
+    kinds.insert(model.notes.all().begin(), model.notes.all().end());
+  }
+  return kinds;
+}
+
+TEST(SampledEvents, AreEventsOfTheSearchOrPrintedAsLeftOut) {
+  KindCollector sampled;
+  for (const char* const scenario : {"quick", "weak_bank", "checkout", "hard_provider",
+                                     "second_day", "new_provider", "limits"}) {
+    for (std::uint64_t seed = 1; seed <= 4; ++seed) {
+      sampled.run(scenario, seed);
+    }
+  }
+  const std::set<std::string> searched = kinds_of_the_default_searches();
+  const std::vector<std::string> left_out = cli::events_left_out(searched);
+  for (const std::string& kind : sampled.kinds) {
+    const auto covers = [&](const std::string& printed) {
+      return (kind + " ").starts_with(printed + " ");
+    };
+    EXPECT_TRUE(searched.contains(kind) || std::ranges::any_of(left_out, covers)) << kind;
+  }
+  for (const char* const kind :
+       {"end_bank_calls", "record_charge declined", "provider charge confirm waiting",
+        "record_movement refund_failure", "provider payout make succeeded"}) {
+    EXPECT_TRUE(sampled.kinds.contains(kind)) << "the sample is too small for " << kind;
+    EXPECT_TRUE(searched.contains(kind)) << kind;
+  }
+}
+
+}  // namespace
+}  // namespace purchases
