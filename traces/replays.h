@@ -51,6 +51,8 @@ class Replays {
   // `keeps`: with forks, a process stays there, and later moves begin from copies of it.
   bool go(const Stop& stop, bool keeps = false);
   // REQUIRES, from here on: go() has succeeded.
+  // The process that stays here is no longer kept, so the next move takes it along without a fork.
+  void release() { paused_.front().is_kept = false; }
   // Goes on until a file of the host whose name begins with `prefix` changes, or to the end.
   bool go_to_change(const std::string& host, const std::string& prefix);
   const Position& position() const { return paused_.front().position; }

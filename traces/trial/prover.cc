@@ -18,7 +18,7 @@ class TrialProver final : public commands::Prover {
   std::string about() const override {
     return "Take the steps of one seed, and run them once for each single fault: each message is\n"
            "lost, doubled or delayed, or begins a partition, each machine crashes after each\n"
-           "task, and the power fails in each disk call.";
+           "task, and the power fails in each disk call, as far as the trial has these kinds.";
   }
 
   std::vector<commands::FaultSpace> universes(const commands::Proving& how) override {

@@ -69,15 +69,21 @@ TEST_F(Prove, IsIncompleteWhenTimeOrMemoryEnds) {
   const Ended late =
       prove({"--buyers", "3", "--keys", "3", "--path", "bank", "--time", "1s", "--junit", junit});
   EXPECT_EQ(late.code, 6);
-  EXPECT_TRUE(says(late.out, "the time (--time) ended")) << late.out;
+  EXPECT_TRUE(says(late.out, "the time is over (--time)")) << late.out;
   EXPECT_FALSE(says(late.out, "PROVED"));
   std::ifstream file(junit);
   EXPECT_TRUE(
       says({std::istreambuf_iterator<char>(file), {}}, R"(tests="2" failures="0" errors="2")"));
   const Ended full = prove({"--path", "bank", "--faults", "0", "--memory", "10"});
   EXPECT_EQ(full.code, 6);
-  EXPECT_TRUE(says(full.out, "the memory (--memory) ended; nothing fails within 0 steps"))
+  EXPECT_TRUE(says(full.out, "it needs more memory (--memory); nothing fails within 0 steps"))
       << full.out;
+}
+
+TEST_F(Prove, NoFaultAtAllProvesNothing) {
+  const Ended ended = prove({"--only", "faults", "--from", "7.99", "--until", "7.995"});
+  EXPECT_EQ(ended.code, 6);
+  EXPECT_TRUE(says(ended.out, "nothing that a fault may strike")) << ended.out;
 }
 
 TEST_F(Prove, ReportsWhatItHasWhenInterrupted) {
@@ -98,8 +104,9 @@ TEST_F(Prove, RefusesWhatCannotFitOrMakesNoSense) {
   expect_refused({"prove", "--path", "bank", "--also", "disputes"},
                  "need the path provider or page");
   expect_refused({"prove", "--only", "faults", "--faults", "0"}, "nothing to search");
-  expect_refused({"prove", "--only", "faults", "--from", "100"}, "no message, task or disk call");
+  expect_refused({"prove", "--only", "faults", "--from", "100"}, "--from: expected less than 8 s");
   expect_refused({"prove", "--only", "faults", "--also", "payouts"}, "--also");
+  expect_refused({"prove", "--only", "orders", "--seed", "2"}, "--seed: it is about faults");
   expect_refused({"prove", "--junit", folder_.file("no/such.xml")}, "--junit");
 }
 
@@ -172,7 +179,7 @@ TEST_F(Prove, ADamagedPathIsRefusedWithItsPlace) {
   const Ended other =
       run_drawproof({"replay", path(bounds, R"(["buyer-1 holds a ticket", "it rains"])")});
   EXPECT_EQ(other.code, 0);
-  EXPECT_TRUE(says(other.out, "step 2 cannot happen in this program: it rains")) << other.out;
+  EXPECT_TRUE(says(other.out, "step 2 of 2 cannot happen in this program: it rains")) << other.out;
   expect_refused({"replay", path(bounds, "[1]")}, "events");
   expect_refused({"replay", path(R"({"buyers": 10})", R"(["x"])")}, "bounds.buyers");
 }

@@ -81,6 +81,9 @@ std::optional<std::size_t> first_to_fail(const System& system, const traces::Tra
         text = replays.finish(faults::Json::array({place + 1, with_all.plan.faults.size()}));
       }
       forks = text && replays.ask(faults::Json::array({place, place + 1}));
+      if (forks) {
+        replays.release();
+      }
       ++place;
     }
     if (!text) {

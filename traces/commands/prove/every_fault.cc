@@ -50,8 +50,10 @@ class FaultSearch {
     }
     all_ = std::move(census->faults);
     if (all_.empty()) {
-      throw faults::InputError(
-          "prove: the run has no message, task or disk call that a fault may strike in this time");
+      proof_.code = has_pairs_ ? kHolds : kInternalError;
+      proof_.message = fmt::format("in this time the run has nothing {}",
+                                   has_pairs_ ? "on a causal path" : "that a fault may strike");
+      return proof_;
     }
     for (const auto& [words, workload] : space_.repeats) {
       all_.push_back({"repeated submissions", words, {}, &workload});
@@ -66,6 +68,8 @@ class FaultSearch {
       fail("when " + failed->words, system_.parse(failed->recipe));
     } else if (proof_.code != kHolds) {
       proof_.message += fmt::format(" after {} of {} batches of runs", done_, own_batches());
+    } else if (own_batches() == 0) {
+      proof_.message = "this shard has no runs";
     }
     return proof_;
   }

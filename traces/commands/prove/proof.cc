@@ -90,7 +90,8 @@ std::string joint_scope_text(const Proofs& proofs, const std::string& title) {
   }
   return scope_text(joint) +
          (in_some.empty() ? ""
-                          : labelled("Only in some", fmt::format("{}", fmt::join(in_some, ", "))));
+                          : labelled("Only in some", fmt::format("of these searches: {}",
+                                                                 fmt::join(in_some, ", "))));
 }
 
 }  // namespace

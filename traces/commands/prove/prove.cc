@@ -57,9 +57,20 @@ Proving proving_of(const ProveOptions& options) {
 
 int prove(const System& system, Prover& prover, const ProveOptions& options) {
   const Proving how = proving_of(options);
+  if (how.faults == 2 && options.only == "orders") {
+    throw faults::InputError("--faults: it is about faults, and these options try none");
+  }
   const bool has_faults = how.faults > 0 && options.only != "orders";
   const std::vector<FaultSpace> spaces =
       has_faults ? prover.universes(how) : std::vector<FaultSpace>();
+  for (const FaultSpace& space : spaces) {
+    if (const std::int64_t end_s = space.recipe.scenario.at("duration_s");
+        how.from_ms >= end_s * 1000) {
+      throw faults::InputError(
+          fmt::format("--from: expected less than {} s, after which no fault strikes, got {}",
+                      end_s, options.from));
+    }
+  }
   std::vector<std::function<Proof()>> searches;
   if (options.only != "faults") {
     searches = prover.orders(how);
@@ -101,7 +112,7 @@ bool Proving::stops(Proof& proof) const {
     return false;
   }
   proof.code = terminal::interrupted() ? kInterrupted : kInternalError;
-  proof.message = terminal::interrupted() ? "interrupted" : "the time (--time) ended";
+  proof.message = terminal::interrupted() ? "interrupted" : "the time is over (--time)";
   return true;
 }
 
@@ -121,14 +132,19 @@ void add_prove(CLI::App& program, const System& system, std::shared_ptr<Prover> 
         ->check(CLI::IsMember({"orders", "faults"}));
   }
   add("--faults", options->faults,
-      "1: every single fault. 2: then every pair along the causal paths. 0: none");
-  add("--seed", options->seed, "Of the run that the faults strike");
-  add("--lasts", options->lasts, "How long a delay, a partition or an outage lasts");
-  add("--from", options->from, "No fault begins before this virtual second; default: the start");
-  add("--until", options->until, "No fault begins after this virtual second; default: the end");
+      "1: every single fault. 2: then every pair of faults along the paths of the users'\n"
+      "requests. 0: leave this search out");
+  add("--seed", options->seed, "Of the run that the faults strike")->group(kOfFaults);
+  add("--lasts", options->lasts, "How long a delay, a partition or an outage lasts")
+      ->group(kOfFaults);
+  add("--from", options->from, "No fault begins before this virtual second; default: the start")
+      ->group(kOfFaults);
+  add("--until", options->until, "No fault begins after this virtual second; default: the end")
+      ->group(kOfFaults);
   add("--time", options->time, "Give up after this time, such as 10m; default: never");
   if (!system.is_trial) {
-    add("--memory", options->memory, "Give up when the states take so many MB");
+    add("--memory", options->memory,
+        "Give up when the processes of a search of orders take so many MB");
   }
   add("--jobs", options->jobs,
       "How many processes work at the same time; default: one per processor");
@@ -136,7 +152,14 @@ void add_prove(CLI::App& program, const System& system, std::shared_ptr<Prover> 
   add("--findings", options->findings, "The folder for counterexamples");
   add("--junit", options->junit, "Write a JUnit report to this file");
   command.add_flag("--json", options->json, "Print the report as one JSON object");
-  when_chosen(command, action, [&system, options, prover = std::move(prover)] {
+  when_chosen(command, action, [&system, &command, options, prover = std::move(prover)] {
+    for (const CLI::Option* const given : command.parse_order()) {
+      if (given->get_group() == kOfFaults &&
+          (options->only == "orders" || options->faults == "0")) {
+        throw faults::InputError(given->get_name() +
+                                 ": it is about faults, and these options try none");
+      }
+    }
     return prove(system, *prover, *options);
   });
 }

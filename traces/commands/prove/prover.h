@@ -14,6 +14,9 @@
 
 namespace commands {
 
+// The group in --help of the options that only the search of faults has.
+inline constexpr const char* kOfFaults = "Faults";
+
 // The options of the command.
 struct Proving {
   std::size_t jobs = 1;

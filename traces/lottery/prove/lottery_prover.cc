@@ -5,7 +5,6 @@
 #include "traces/cli/command.h"
 #include "traces/lottery/prove/orders.h"
 #include "traces/lottery/prove/tiny_universe.h"
-#include "traces/text.h"
 
 namespace cli {
 namespace {
@@ -19,8 +18,11 @@ class LotteryProver final : public commands::Prover {
   std::string about() const override {
     return "Check within small bounds that nothing is oversold and nobody is charged twice: in "
            "every\n"
-           "order of events, and under every single fault. Without bounds it searches up to 2\n"
-           "buyers and 2 tickets, and 1 buyer with each of --also.";
+           "order of events, and under every single fault. By default it makes several searches "
+           "of\n"
+           "orders, with up to 2 buyers and each rarer event. With any of --buyers, --tickets, "
+           "--keys,\n"
+           "--path and --also, it makes one for each path.";
   }
 
   void add_options(CLI::App& command) override {
@@ -34,14 +36,18 @@ class LotteryProver final : public commands::Prover {
         .add_option(
             "--path", paths_,
             "How they pay: bank (the built-in one), provider (with a card's token) or page (the\n"
-            "provider's); default: each, and bank under faults")
+            "provider's); default: each. Faults strike only bank by default, and the seed\n"
+            "chooses between the other two")
         ->delimiter(',');
     command
         .add_option(
             "--also", also_,
-            fmt::format("Rarer events for the orders:\n{}", fmt::join(purchases::kExtras, ", ")))
+            "Rarer events for the orders: payouts (and payments from the balance), staff-refunds,\n"
+            "failed-refunds, disputes, forgetful-bank (it forgets a key too soon), numbers (the\n"
+            "tickets are copies of one number)")
         ->delimiter(',');
     command.add_option("--scenario", universe_.scenario, "The universe that the faults strike")
+        ->group(commands::kOfFaults)
         ->capture_default_str();
   }
 

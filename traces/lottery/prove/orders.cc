@@ -32,7 +32,7 @@ commands::Scope scope_of_orders(const purchases::Bounds& bounds,
        "at any step, for one purchase at a time."},
       {"The replicas agree on one log.", "No two states share a hash of 64 bits."},
       {"the archive", "restores", "fees", "purchases of several tickets",
-       "a second purchase of a buyer", "refunds by hand"}};
+       "a second purchase of a buyer", "refunds that bypass the lottery"}};
   if (bounds.path == purchases::kBank) {
     scope.real.emplace_back("The worker's decisions.");
     scope.assumed.emplace_back(
@@ -106,9 +106,10 @@ exhaustive::Result search_within_limits(Purchases& model, const commands::Provin
   line.clear();
   if (!result.is_complete && !result.failure) {
     proof.code = proof.code == terminal::kHolds ? terminal::kInternalError : proof.code;
-    proof.message = fmt::format(
-        "{}; nothing fails within {} steps",
-        proof.message.empty() ? "the memory (--memory) ended" : proof.message, result.counts.depth);
+    proof.message =
+        fmt::format("{}; nothing fails within {} steps",
+                    proof.message.empty() ? "it needs more memory (--memory)" : proof.message,
+                    result.counts.depth);
   }
   return result;
 }

@@ -160,11 +160,12 @@ int replay_path(const std::string& file, const CLI::App& command) {
       note("Note", recorded.note);
     }
     note("Recorded", properties::label_of(recorded.property) + " " + recorded.message);
-    if (!is_whole && !result.failure) {
-      note("Another run", fmt::format("step {} cannot happen in this program: {}",
-                                      result.path.size() + 1, recorded.events[result.path.size()]));
-    }
-    note("Verdict", result.failure ? "DOES NOT HOLD: " + failure.message : "HOLDS on this path");
+    const std::size_t taken = result.path.size();
+    note("Verdict",
+         result.failure ? "DOES NOT HOLD: " + failure.message
+         : is_whole     ? "HOLDS on this path"
+                    : fmt::format("ANOTHER RUN: step {} of {} cannot happen in this program: {}",
+                                  taken + 1, recorded.events.size(), recorded.events[taken]));
   }
   if (command.count("--verify") != 0 && !is_same) {
     return terminal::kNonDeterminism;

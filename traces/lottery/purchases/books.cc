@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "system/lottery/protocol/money.h"
 #include "traces/lottery/purchases/terms.h"
 #include "traces/text.h"
 
@@ -9,6 +10,7 @@ namespace purchases {
 namespace {
 
 using exhaustive::Failure;
+using lottery::money;
 
 bool awaits_bank(const std::string& state) {
   return state == "CHARGING" || state == "ABANDONING" || state == "REFUNDING" || state == "PAYING";
@@ -59,11 +61,12 @@ std::optional<Failure> check_payouts(const Books& books, const Outside& outside)
   const std::int64_t paid = outside.sum("payout");
   if (paid > debited || paid < count("PAID")) {
     return Failure{"S31", fmt::format("{} was paid out {}, and the balance was debited {}", kBuyer,
-                                      paid, debited)};
+                                      money(paid), money(debited))};
   }
   if (debited + books.spent > books.granted + books.credited) {
-    return Failure{"S6", fmt::format("{} has used {} of a balance of {}", kBuyer,
-                                     debited + books.spent, books.granted + books.credited)};
+    return Failure{
+        "S6", fmt::format("{} has used {} of a balance of {}", kBuyer, money(debited + books.spent),
+                          money(books.granted + books.credited))};
   }
   return std::nullopt;
 }
@@ -108,8 +111,8 @@ std::optional<Failure> check(const Books& books, const Outside& outside) {
   const bool is_confirmed = books.state == "CONFIRMED";
   const bool is_refunded = books.state == "REFUNDED";
   if (sums.paid > kPrice) {
-    return Failure{"S3",
-                   fmt::format("{} was charged {} for a price of {}", kBuyer, sums.paid, kPrice)};
+    return Failure{"S3", fmt::format("{} was charged {} for a price of {}", kBuyer,
+                                     money(sums.paid), money(kPrice))};
   }
   const bool fits = is_confirmed  ? sums.paid == kPrice
                     : is_refunded ? outside.sum("refund") + sums.disputed >= sums.paid
@@ -117,11 +120,11 @@ std::optional<Failure> check(const Books& books, const Outside& outside) {
   if (!fits || books.tickets != (is_confirmed ? 1 : 0)) {
     return Failure{
         "S4", fmt::format("{} is {} with {} tickets, and {} has paid {} and got {} back", kPurchase,
-                          books.state, books.tickets, kBuyer, sums.paid, sums.back)};
+                          books.state, books.tickets, kBuyer, money(sums.paid), money(sums.back))};
   }
   if (sums.back > sums.owed) {
-    return Failure{
-        "S4", fmt::format("{} has got {} back, and was owed {}", kBuyer, sums.back, sums.owed)};
+    return Failure{"S4", fmt::format("{} has got {} back, and was owed {}", kBuyer,
+                                     money(sums.back), money(sums.owed))};
   }
   return check_payouts(books, outside);
 }

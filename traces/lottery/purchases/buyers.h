@@ -45,6 +45,10 @@ struct Move {
   mutable std::vector<std::pair<const Applied*, const Buyer*>> next = {};
 
   std::string name() const;
+  // Null: it has no entry.
+  const Applied* apply(Ledger& ledger, Ledger::State& state, std::size_t buyer) const {
+    return entry == nullptr ? nullptr : &ledger.apply(state, buyer, entry, number);
+  }
 };
 
 struct Buyer {
@@ -94,6 +98,7 @@ class Buyers {
   Size merge(const std::function<bool()>& go_on);
 
  private:
+  class Merging;
   struct Offers {
     std::vector<Offered> all;
     std::vector<Move> moves;

@@ -25,6 +25,12 @@ struct Applied {
   std::string error = {};                // the rules have thrown it
 };
 
+// `applied` may be null.
+inline const Rows* rows_after(const Slots& before, const Applied* applied, std::size_t slot) {
+  const bool changes = applied != nullptr && !applied->changed.empty();
+  return changes && applied->changed[slot] != nullptr ? applied->changed[slot] : before[slot];
+}
+
 class Ledger {
  public:
   // One state of the ledger, with the results that are known for it.

@@ -8,72 +8,92 @@
 
 namespace purchases {
 
-Buyers::Size Buyers::merge(const std::function<bool()>& go_on) {
-  std::map<Place, std::vector<const Rows*>> shared_of;  // with which each place occurs
-  std::deque<Place> queue;
-  std::set<Place> queued;
-  const auto reach = [&](const Rows* shared, const Situation& situation) {
+class Buyers::Merging {
+ public:
+  explicit Merging(Buyers& buyers) : buyers_(buyers), ledger_(buyers.ledger_) {}
+
+  // False: it has met a failure, or was ended.
+  bool run(const std::function<bool()>& go_on) {
+    reach(ledger_.first()[0], {ledger_.first()[1], buyers_.outsides_.of({}), {}});
+    for (; !queue_.empty(); queue_.pop_front()) {
+      queued_.erase(queue_.front());
+      if (!go_on() || !expand(queue_.front())) {
+        return false;
+      }
+    }
+    return true;
+  }
+
+  Size size() const {
+    Size size;
+    std::set<const Rows*> rows;
+    for (const auto& [place, shared] : shared_of_) {
+      if (buyers_.books_of(place.first).claims() == 0) {
+        ++size.states;
+        rows.insert(place.first);
+      }
+    }
+    size.rows = rows.size();
+    return size;
+  }
+
+ private:
+  void reach(const Rows* shared, const Situation& situation) {
     const Place place{situation.rows, situation.outside};
-    std::vector<const Rows*>& known = shared_of[place];
+    std::vector<const Rows*>& known = shared_of_[place];
     const bool is_new = std::ranges::count(known, shared) == 0;
     if (is_new) {
       known.push_back(shared);
     }
-    if ((add_to(merged_[place], situation.messages) || is_new) && queued.insert(place).second) {
-      queue.push_back(place);
+    if ((add_to(buyers_.merged_[place], situation.messages) || is_new) &&
+        queued_.insert(place).second) {
+      queue_.push_back(place);
     }
-  };
-  // False: a failure.
-  const auto expand = [&](const Place& place) {
-    if (check(books_of(place.first), place.second->value)) {
+  }
+
+  bool expand(const Place& place) {
+    if (check(buyers_.books_of(place.first), place.second->value)) {
       return false;
     }
-    Situation now{place.first, place.second, merged_[place]};
-    saturate(now, false);
-    merged_[place] = now.messages;
-    const std::vector<Move> moves = all_moves(now);
-    for (const Rows* const shared : std::vector(shared_of[place])) {
+    Situation now{place.first, place.second, buyers_.merged_[place]};
+    buyers_.saturate(now, false);
+    buyers_.merged_[place] = now.messages;
+    const std::vector<Move> moves = buyers_.all_moves(now);
+    for (const Rows* const shared : std::vector(shared_of_[place])) {
       Slots slots = ledger_.first();
       slots[0] = shared;
       slots[1] = now.rows;
       Ledger::State& state = ledger_.state_of(slots);
       for (const Move& move : moves) {
-        const Applied* const applied =
-            move.entry == nullptr ? nullptr : &ledger_.apply(state, 1, move.entry, move.number);
-        const auto after = [&](std::size_t slot) {
-          const bool changes = applied != nullptr && !applied->changed.empty();
-          return changes && applied->changed[slot] != nullptr ? applied->changed[slot]
-                                                              : slots[slot];
-        };
-        if (after(1) != now.rows && move.offer != nullptr && move.offer->is_repeat) {
+        const Applied* const applied = move.apply(ledger_, state, 1);
+        const Rows* const own = rows_after(slots, applied, 1);
+        if (own != now.rows && move.offer != nullptr && move.offer->is_repeat) {
           return false;
         }
-        if (after(0) != shared || after(1) != now.rows || move.outside != now.outside ||
-            (applied != nullptr && applied->read > now.outside->value.read)) {
-          reach(after(0), moved(now, move, applied, after(1)));
+        if (move.outside != now.outside ||
+            (applied != nullptr &&
+             (!applied->changed.empty() || applied->read > now.outside->value.read))) {
+          reach(rows_after(slots, applied, 0), buyers_.moved(now, move, applied, own));
         }
       }
     }
     return true;
-  };
-  reach(ledger_.first()[0], {ledger_.first()[1], outsides_.of({}), {}});
-  for (; !queue.empty(); queue.pop_front()) {
-    queued.erase(queue.front());
-    if (!go_on() || !expand(queue.front())) {
-      merged_.clear();
-      return {};
-    }
   }
-  Size size;
-  std::set<const Rows*> rows;
-  for (const auto& [place, shared] : shared_of) {
-    if (books_of(place.first).claims() == 0) {
-      ++size.states;
-      rows.insert(place.first);
-    }
+
+  Buyers& buyers_;
+  Ledger& ledger_;
+  std::map<Place, std::vector<const Rows*>> shared_of_;  // with which each place occurs
+  std::deque<Place> queue_;
+  std::set<Place> queued_;
+};
+
+Buyers::Size Buyers::merge(const std::function<bool()>& go_on) {
+  Merging merging(*this);
+  if (!merging.run(go_on)) {
+    merged_.clear();
+    return {};
   }
-  size.rows = rows.size();
-  return size;
+  return merging.size();
 }
 
 }  // namespace purchases

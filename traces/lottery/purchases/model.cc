@@ -78,15 +78,6 @@ std::optional<Failure> of_buyer(std::optional<Failure> failure, std::size_t buye
 struct Purchases::Whole {
   Slots slots;
   std::vector<const Buyer*> buyers{nullptr};
-
-  const Applied* apply(Ledger& ledger, Ledger::State& state, std::size_t buyer,
-                       const Move& move) const {
-    return move.entry == nullptr ? nullptr : &ledger.apply(state, buyer, move.entry, move.number);
-  }
-  const Rows* rows_after(const Applied* applied, std::size_t slot) const {
-    const bool changes = applied != nullptr && !applied->changed.empty();
-    return changes && applied->changed[slot] != nullptr ? applied->changed[slot] : slots[slot];
-  }
 };
 
 Purchases::Purchases(Bounds bounds, Reductions reductions, const std::function<bool()>& go_on)
@@ -132,39 +123,41 @@ std::string Purchases::failed(const Failure& failure) {
   return state;
 }
 
+std::string Purchases::successor(std::string_view state, const Whole& whole, std::size_t buyer,
+                                 const Move& move, const Applied* applied) {
+  const bool changes = applied != nullptr && !applied->changed.empty();
+  // Both texts are the same for every buyer, so that symmetric failures are one state.
+  if (applied != nullptr && !applied->error.empty()) {
+    return failed({"", "the ledger stops: " + renamed(applied->error, buyer, 1)});
+  }
+  if (changes && (applied->acts_again || (move.offer != nullptr && move.offer->is_repeat))) {
+    return failed({"S7", "a request that was repeated under its key has changed the ledger"});
+  }
+  auto known = std::ranges::find(move.next, applied, &decltype(move.next)::value_type::first);
+  if (known == move.next.end()) {
+    const Buyer& own = buyers_->after(*whole.buyers[buyer], move, applied,
+                                      rows_after(whole.slots, applied, buyer));
+    known = move.next.emplace(known, applied, &own);
+  }
+  if (!changes && known->second == whole.buyers[buyer]) {
+    return {};
+  }
+  std::string after(state);
+  set_id(after, 0, rows_after(whole.slots, applied, 0)->id);
+  set_id(after, buyer, known->second->id);
+  for (std::size_t other = 1; other < whole.slots.size(); ++other) {
+    if (const Rows* rows = rows_after(whole.slots, applied, other);
+        other != buyer && rows != whole.slots[other]) {
+      set_id(after, other, buyers_->with_rows(*whole.buyers[other], rows).id);
+    }
+  }
+  return after;
+}
+
 void Purchases::expand(std::string_view state, exhaustive::Successors& next) {
   const Whole whole = whole_of(state);
   Ledger& ledger = buyers_->ledger();
   Ledger::State& of_ledger = ledger.state_of(whole.slots);
-  const auto successor = [&](std::size_t buyer, const Move& move, const Applied* applied) {
-    const bool changes = applied != nullptr && !applied->changed.empty();
-    // Both texts are the same for every buyer, so that symmetric failures are one state.
-    if (applied != nullptr && !applied->error.empty()) {
-      return failed({"", "the ledger stops: " + renamed(applied->error, buyer, 1)});
-    }
-    if (changes && (applied->acts_again || (move.offer != nullptr && move.offer->is_repeat))) {
-      return failed({"S7", "a request that was repeated under its key has changed the ledger"});
-    }
-    auto known = std::ranges::find(move.next, applied, &decltype(move.next)::value_type::first);
-    if (known == move.next.end()) {
-      const Buyer& own =
-          buyers_->after(*whole.buyers[buyer], move, applied, whole.rows_after(applied, buyer));
-      known = move.next.emplace(known, applied, &own);
-    }
-    if (!changes && known->second == whole.buyers[buyer] && !next.describes()) {
-      return std::string();
-    }
-    std::string after(state);
-    set_id(after, 0, whole.rows_after(applied, 0)->id);
-    set_id(after, buyer, known->second->id);
-    for (std::size_t other = 1; other < whole.slots.size(); ++other) {
-      if (const Rows* rows = whole.rows_after(applied, other);
-          other != buyer && rows != whole.slots[other]) {
-        set_id(after, other, buyers_->with_rows(*whole.buyers[other], rows).id);
-      }
-    }
-    return after;
-  };
   for (std::size_t buyer = 1; buyer < whole.slots.size(); ++buyer) {
     const Buyer& own = *whole.buyers[buyer];
     if (&own == whole.buyers[buyer - 1] && reductions_.symmetry && !next.describes()) {
@@ -178,11 +171,12 @@ void Purchases::expand(std::string_view state, exhaustive::Successors& next) {
       if (buyer > 1 && move.offer != nullptr && move.offer->is_for_all) {
         continue;
       }
-      const Applied* const applied = whole.apply(ledger, of_ledger, buyer, move);
-      std::string after = successor(buyer, move, applied);
+      const Applied* const applied = move.apply(ledger, of_ledger, buyer);
+      std::string after = successor(state, whole, buyer, move, applied);
       if (next.describes()) {
-        next.add(
-            {std::move(after), false, {renamed(move.name(), 1, buyer), result_of(applied), tag}});
+        next.add({after.empty() ? std::string(state) : after,
+                  false,
+                  {renamed(move.name(), 1, buyer), result_of(applied), tag}});
       } else if (!after.empty()) {
         next.add({std::move(after), move.is_dependable});
       }
@@ -283,10 +277,10 @@ std::vector<exhaustive::Line> Purchases::tell(const exhaustive::Path& path) {
       }
     }
     Ledger& ledger = buyers_->ledger();
-    const Applied* const applied = whole.apply(ledger, ledger.state_of(whole.slots), buyer, move);
+    const Applied* const applied = move.apply(ledger, ledger.state_of(whole.slots), buyer);
     for (std::size_t slot = 1; slot < whole.slots.size(); ++slot) {
       std::vector<Origin> origins;
-      const Rows* const rows = whole.rows_after(applied, slot);
+      const Rows* const rows = rows_after(whole.slots, applied, slot);
       slot == buyer ? buyers_->after(*whole.buyers[slot], move, applied, rows, &origins)
                     : buyers_->with_rows(*whole.buyers[slot], rows, &origins);
       for (Origin& origin : origins) {
@@ -299,7 +293,9 @@ std::vector<exhaustive::Line> Purchases::tell(const exhaustive::Path& path) {
     lines.push_back(line);
     for (const Along& each : along) {
       if (each.step == line.step && each.is_needed) {
-        lines.push_back({0, renamed(each.origin.words, 1, each.buyer)});
+        const std::string words = renamed(each.origin.words, 1, each.buyer);
+        const bool is_again = std::ranges::count(lines, words, &exhaustive::Line::text) != 0;
+        lines.push_back({0, words + (is_again ? " (once more)" : "")});
       }
     }
   }

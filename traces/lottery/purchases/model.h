@@ -15,8 +15,10 @@
 namespace purchases {
 
 class Buyers;
+struct Applied;
 struct Buyer;
 struct Entry;
+struct Move;
 
 class Purchases final : public exhaustive::Model {
  public:
@@ -50,6 +52,9 @@ class Purchases final : public exhaustive::Model {
   struct Whole;
 
   Whole whole_of(std::string_view state);
+  // Empty: the state stays as it is.
+  std::string successor(std::string_view state, const Whole& whole, std::size_t buyer,
+                        const Move& move, const Applied* applied);
   std::string failed(const exhaustive::Failure& failure);
 
   const Bounds bounds_;
