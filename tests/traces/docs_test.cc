@@ -82,7 +82,7 @@ TEST(Docs, TheirCommandsAndOptionsExist) {
 TEST(Docs, AWrongCommandOrOptionIsNoticed) {
   EXPECT_EQ(mistake_in_command("drawproof cluster add x --deployment d.json"), "");
   EXPECT_EQ(mistake_in_command("drawproof cluster add x --deploy d.json"), "the option --deploy");
-  EXPECT_EQ(mistake_in_command("drawproof prove --seed 1"), "the command prove");
+  EXPECT_EQ(mistake_in_command("drawproof refute --seed 1"), "the command refute");
 }
 
 TEST(PropertyList, EachHasAnIdAndANameOfItsOwn) {
