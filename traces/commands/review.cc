@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <filesystem>
+#include <list>
 
 #include "traces/commands/campaign_report.h"
 #include "traces/commands/explain.h"
@@ -64,11 +65,13 @@ class Review {
 
   Explanations finish(fuzz::Overview& overview) {
     add_known_failures(overview);
-    std::ranges::stable_sort(failing_, [](const fuzz::Examined& a, const fuzz::Examined& b) {
+    std::list<fuzz::Examined> worst_first(failing_.begin(), failing_.end());
+    worst_first.sort([](const fuzz::Examined& a, const fuzz::Examined& b) {
       const int ours = terminal::exit_code(a.finding.cause.kind);
       return terminal::worse(terminal::exit_code(b.finding.cause.kind), ours) !=
              terminal::exit_code(b.finding.cause.kind);
     });
+    failing_.assign(worst_first.begin(), worst_first.end());
     overview.findings = merge_kin(failing_);
     overview.fixed = merge_kin(fixed());
     return std::move(explanations_);

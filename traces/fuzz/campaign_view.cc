@@ -1,6 +1,7 @@
 #include "traces/fuzz/campaign_view.h"
 
 #include <algorithm>
+#include <list>
 
 #include "traces/fuzz/notes.h"
 
@@ -150,14 +151,14 @@ const char* title_of(Status status) {
 }
 
 std::vector<const FindingView*> by_status(const Overview& overview) {
-  std::vector<const FindingView*> all;
+  std::list<const FindingView*> all;  // clang warns about libstdc++ 12's std::stable_sort
   for (const auto* list : {&overview.findings, &overview.fixed}) {
     for (const FindingView& finding : *list) {
       all.push_back(&finding);
     }
   }
-  std::ranges::stable_sort(all, {}, [](const FindingView* finding) { return finding->status; });
-  return all;
+  all.sort([](const FindingView* a, const FindingView* b) { return a->status < b->status; });
+  return {all.begin(), all.end()};
 }
 
 Overview overview(Sqlite& database, const std::set<std::int64_t>* only) {
