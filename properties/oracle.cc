@@ -5,7 +5,6 @@
 #include <stdexcept>
 
 #include "properties/replication/durability.h"
-#include "properties/monitors/monitor.h"
 
 namespace properties {
 namespace {
@@ -42,7 +41,7 @@ Oracle::Oracle() {
     Property& property = *properties_.emplace_back(row.make(shared));
     property.set_row(row);
     if (auto* const monitor = dynamic_cast<Monitor*>(&property)) {
-      monitors_.push_back(monitor);
+      monitors_.add(*monitor);
     } else if (auto* const durability = dynamic_cast<Durability*>(&property)) {
       durability_ = durability;
     }
@@ -92,9 +91,7 @@ void Oracle::observe(simnet::Time at, const env::EventRef& event) {
 
 void Oracle::observe(simnet::Time at, const probe::Tracepoint& point) {
   if (const auto context = Monitor::Context::of(at, outside_, reference_)) {
-    for (Monitor* const monitor : monitors_) {
-      monitor->on_tracepoint(*context, point);
-    }
+    monitors_.deliver(*context, point);
   }
 }
 

@@ -19,6 +19,7 @@
 
 #include "properties/evidence/audience.h"
 #include "properties/evidence/excuses.h"
+#include "properties/monitors/subscriptions.h"
 #include "properties/pages/past.h"
 #include "properties/evidence/property.h"
 #include "properties/evidence/pulse.h"
@@ -27,7 +28,6 @@
 namespace properties {
 
 class Durability;
-class Monitor;
 
 class Oracle {
  public:
@@ -74,7 +74,7 @@ class Oracle {
   std::vector<std::unique_ptr<Property>> properties_;
   Excuses* excuses_ = nullptr;  // one of them, like the next
   Durability* durability_ = nullptr;
-  std::vector<Monitor*> monitors_;
+  Subscriptions monitors_;
   std::uint64_t unreadable_ = 0;
   Reader reader_;
   const Outside* outside_ = nullptr;

@@ -46,6 +46,7 @@ class Monitor : public OccasionalProperty {
     std::uint64_t size_of(std::string_view file) const;
   };
 
+  // Gets only the types that it asks for (subscriptions.h).
   virtual void on_tracepoint(const Context& context, const probe::Tracepoint& point) = 0;
 
  protected:

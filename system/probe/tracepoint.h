@@ -23,8 +23,17 @@ class Tracepoint {
   // Null if the value has another type.
   template <class Value>
   const Value* as() const {
-    return type_ == &kType<Value> ? static_cast<const Value*>(value_) : nullptr;
+    if (type_ != &kType<Value>) {
+      return nullptr;
+    }
+    was_read_ = true;
+    return static_cast<const Value*>(value_);
   }
+
+  // Equal for values of the same type.
+  const void* type() const { return type_; }
+  // Whether as() has returned the value since the last call.
+  bool was_read() const { return std::exchange(was_read_, false); }
 
  private:
   template <class Value>
@@ -32,6 +41,7 @@ class Tracepoint {
 
   const void* value_;
   const char* type_;
+  mutable bool was_read_ = false;
 };
 
 // While it lives, `listener` receives every tracepoint, and must not change what it is shown.

@@ -22,11 +22,11 @@ class RaftProtocol final : public Monitor {
       if (called_ != nullptr) {
         step_.begin(*called, called_->options);
       }
-    } else if (called_ == nullptr) {
-      return;
-    } else if (const auto* message = point.as<raft::Message>()) {
+    } else if (const auto* message = point.as<raft::Message>();
+               message != nullptr && called_ != nullptr) {
       step_.sent.push_back(*message);
-    } else if (const auto* returned = point.as<raft::Returned>()) {
+    } else if (const auto* returned = point.as<raft::Returned>();
+               returned != nullptr && called_ != nullptr) {
       step_.end(*returned);
       std::exchange(called_, nullptr)->judge(step_);
       if (step_.broken == nullptr) {
