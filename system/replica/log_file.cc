@@ -47,6 +47,12 @@ class Scan {
   Scan(const store::PlainFile& file, Copies copies, std::uint64_t from = 0)
       : file_(file), copies_(copies), size_(file.size()), at_(from) {}
 
+  // For a caller that wants a single record.
+  Scan& in_small_pieces() {
+    piece_bytes_ = std::min<std::size_t>(piece_bytes_, kPlace_bytes);
+    return *this;
+  }
+
   // The next sound copy of a record: where the last one ends, or where a second copy may begin.
   bool next(Record& record) {
     std::uint64_t at = at_;
@@ -93,7 +99,7 @@ class Scan {
   // `count` bytes; fewer where the file ends.
   std::string_view bytes(std::uint64_t at, std::size_t count) {
     if (at < piece_at_ || at + count > piece_at_ + piece_.size()) {
-      piece_ = file_.read(at, std::max(count, kPiece_bytes.get()));
+      piece_ = file_.read(at, std::max(count, piece_bytes_));
       piece_at_ = at;
     }
     return std::string_view(piece_).substr(at - piece_at_, count);
@@ -106,6 +112,7 @@ class Scan {
   std::uint64_t last_ = 0;
   bool passed_damage_ = false;
   std::string piece_;
+  std::size_t piece_bytes_ = kPiece_bytes.get();
   std::uint64_t piece_at_ = 0;
 };
 
@@ -113,7 +120,7 @@ class Scan {
 
 std::uint64_t LogFile::first_sequence() const {
   Record first;
-  return Scan(file_, copies_).next(first) ? first.head.sequence : 0;
+  return Scan(file_, copies_).in_small_pieces().next(first) ? first.head.sequence : 0;
 }
 
 void LogFile::read(const std::function<void(Record)>& take) {
