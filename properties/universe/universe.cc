@@ -104,7 +104,7 @@ env::Env& Universe::make_env(simnet::Host& host) {
     if (watcher_ != nullptr) {
       watcher_->on_event(world_.now(), emitter.name(), event);
     }
-    ++emitted_[std::string(event.name())];
+    ++emitted_[event.name()];
     if (event.as<replica::Elected>() != nullptr) {
       nemesis_.leads(emitter.name());
     }
@@ -394,7 +394,7 @@ Report Universe::report(bool interrupted) {
   report.faults = nemesis_.struck();
   report.idle = nemesis_.idle();
   report.network = world_.network().statistics();
-  report.emitted = emitted_;
+  report.emitted = {emitted_.begin(), emitted_.end()};
   report.served = served_;
   report.pulse = oracle_.pulse();
   report.phones = oracle_.audience().phones();

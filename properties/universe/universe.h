@@ -175,7 +175,7 @@ class Universe {
   std::set<std::string> voteless_;     // replicas that may not vote until their logs are whole
   std::set<std::string> done_;
   lottery::Overheard overheard_;
-  std::map<std::string, std::uint64_t> emitted_;
+  std::map<std::string_view, std::uint64_t> emitted_;
   std::map<std::string, std::uint64_t> served_;
   std::map<std::int64_t, std::uint64_t> disk_losses_;  // by replica
   std::int64_t audited_ = 0;  // notifications in the auditor's journal

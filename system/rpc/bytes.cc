@@ -36,19 +36,6 @@ void Reader::fail(const char* what, const char* why) {
   throw CodecError(std::string(what) + ": " + why);
 }
 
-std::string_view Reader::take(std::size_t size, const char* what) {
-  if (size > bytes_.size()) {
-    fail(what, "ends early");
-  }
-  const std::string_view taken = bytes_.substr(0, size);
-  bytes_.remove_prefix(size);
-  return taken;
-}
-
-std::uint8_t Reader::byte(const char* what) {
-  return static_cast<std::uint8_t>(take(1, what).front());
-}
-
 std::uint64_t Reader::integer(const char* what) {
   std::uint64_t value = 0;
   for (unsigned shift = 0; shift < 64; shift += kGroup_bits) {

@@ -33,7 +33,7 @@ class Reader {
  public:
   explicit Reader(std::string_view bytes) : bytes_(bytes) {}
 
-  std::uint8_t byte(const char* what);
+  std::uint8_t byte(const char* what) { return static_cast<std::uint8_t>(take(1, what).front()); }
   std::uint64_t integer(const char* what);
   std::uint64_t fixed(const char* what);
   std::string_view text(const char* what);
@@ -48,7 +48,14 @@ class Reader {
   [[noreturn]] static void fail(const char* what, const char* why);
 
  private:
-  std::string_view take(std::size_t size, const char* what);
+  std::string_view take(std::size_t size, const char* what) {
+    if (size > bytes_.size()) {
+      fail(what, "ends early");
+    }
+    const std::string_view taken(bytes_.data(), size);
+    bytes_.remove_prefix(size);
+    return taken;
+  }
 
   std::string_view bytes_;
 };

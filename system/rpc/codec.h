@@ -255,7 +255,11 @@ void append_json(std::string& text, const T& value) {
     char separator = '{';
     detail::for_each_written(value, [&](auto member) {
       text += separator;
-      text.append("\"").append(member.name).append("\":");
+      constexpr std::string_view kName = decltype(member)::name;
+      text += '"';
+      text += kName;
+      text += '"';
+      text += ':';
       append_json(text, value.*member.pointer);
       separator = ',';
     });
