@@ -370,6 +370,10 @@ Plan draw_plan(simnet::StreamKey randomness, const SwarmTargets& targets,
             std::max<std::int64_t>(1, std::min(random.between(span.low, span.high), left));
       }
       draw_details(random, victims, fault);
+      if (kind == Kind::power_cut_when) {  // its moment is rare, so it waits from early to the end
+        fault.at_ms = earliest + (fault.at_ms - earliest) / 4;
+        fault.for_ms = options.duration_ms - fault.at_ms;
+      }
       if (kind == Kind::disk_error && !fault.calls.empty()) {  // some calls are made seldom
         fault.for_ms = std::min(4 * fault.for_ms, options.duration_ms - fault.at_ms);
       }

@@ -10,9 +10,8 @@ Span duration_of(Kind kind) {
     case Kind::disk_loss:
       return {100, 4000};
     case Kind::power_cut:
-      return {2000, 8000};  // how long it stays armed
-    case Kind::power_cut_when:
-      return {10'000, 60'000};  // likewise, and its moment is rare
+    case Kind::power_cut_when:  // see draw_plan()
+      return {2000, 8000};      // how long it stays armed
     case Kind::pause:
       return {200, 6000};
     case Kind::isolate_leader:

@@ -217,6 +217,18 @@ TEST(Swarm, PowerCutsWaitForRareMomentsOfAnyReplica) {
   EXPECT_EQ(moments, (std::set<std::string>{"raft.one", "raft.other"}));
 }
 
+TEST(Swarm, APowerCutWaitsForItsMomentFromEarlyOnToTheEnd) {
+  SwarmTargets whom = replicated();
+  whom.moments = {"raft.rare"};
+  const Plan plan = draw_plan(simnet::StreamKey(1), whom,
+                              {60'000, 50, 0, std::vector{Kind::power_cut_when}});
+  ASSERT_FALSE(plan.faults.empty());
+  for (const Fault& fault : plan.faults) {
+    EXPECT_LT(fault.at_ms, 20'000);
+    EXPECT_EQ(fault.at_ms + fault.for_ms, 60'000);
+  }
+}
+
 TEST(Swarm, PowerCutsFollowABriefMomentAtOnce) {
   SwarmTargets whom = replicated();
   whom.moments = {"raft.long"};
