@@ -13,11 +13,26 @@ void Tape::record() {
 
 void Tape::replay(const std::vector<Entry>& entries) {
   for (const Entry& entry : entries) {
+    if (entry.purpose == kReseed) {
+      constexpr std::uint64_t kLatest_ms = INT64_MAX / 1'000'000;
+      const std::chrono::milliseconds at(std::min(entry.occurrence, kLatest_ms));
+      reseeds_[Time(at)] = entry.number;
+      next_reseed_ = reseeds_.begin()->first;
+      continue;
+    }
     const Purpose purpose(entry.purpose);
     overrides_.insert_or_assign(Key{purpose.hash(), entry.place, entry.thing, entry.occurrence},
                                 Override{entry.number});
+    plain_ = false;
   }
-  plain_ = false;
+}
+
+void Tape::reseed(Time now) {
+  while (!reseeds_.empty() && reseeds_.begin()->first <= now) {
+    branch_ = reseeds_.extract(reseeds_.begin()).mapped();
+  }
+  next_reseed_ = reseeds_.empty() ? Time::max() : reseeds_.begin()->first;
+  turn(future_);
 }
 
 void Tape::drive(std::vector<std::uint8_t> bytes) {

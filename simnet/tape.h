@@ -20,6 +20,7 @@
 #include <vector>
 
 #include "simnet/random.h"
+#include "simnet/time.h"
 
 namespace simnet {
 
@@ -95,12 +96,28 @@ class Tape {
   // From now on, the choices with these labels get these numbers.
   void replay(const std::vector<Entry>& entries);
   // How many of the entries to replay no choice has asked for yet.
-  std::size_t unmatched() const { return overrides_.size() - matched_; }
+  std::size_t unmatched() const { return overrides_.size() - matched_ + reseeds_.size(); }
   // From now on, choices without an entry to replay are made from these bytes, two bytes each.
   void drive(std::vector<std::uint8_t> bytes);
   // From now on, choices are made as if the world had another seed: the same past gets another
   // future. Each `future` gives another one; 0 is the world's own.
-  void turn(std::uint64_t future) { seed_ = first_seed_ + future * 0x9e3779b97f4a7c15ULL; }
+  void turn(std::uint64_t future) {
+    future_ = future;
+    seed_ = first_seed_ + future_ * 0x9e3779b97f4a7c15ULL + branch_;
+  }
+  // An entry to replay that is no single choice: from this virtual time on, all choices come from
+  // another seed.
+  static Entry reseed_at(std::uint64_t at_ms, std::uint64_t number) {
+    return {std::string(kReseed), 0, 0, at_ms, number};
+  }
+  // The world calls it before each event.
+  void advance_to(Time now) {
+    if (now >= next_reseed_) [[unlikely]] {
+      reseed(now);
+    }
+  }
+
+  static constexpr std::string_view kReseed = "reseed";  // the purpose of such entries
 
  private:
   using Key = std::tuple<std::uint64_t, std::uint64_t, std::uint64_t, std::uint64_t>;
@@ -116,6 +133,7 @@ class Tape {
   }
   std::uint64_t special(const Label& label);
   std::uint64_t choose(const Label& label);
+  void reseed(Time now);
 
   const std::uint64_t first_seed_;
   std::uint64_t seed_;
@@ -128,6 +146,10 @@ class Tape {
   std::size_t matched_ = 0;
   std::vector<std::uint8_t> bytes_;
   std::size_t next_byte_ = 0;
+  std::uint64_t future_ = 0;
+  std::uint64_t branch_ = 0;               // the number of the last reseed that has come
+  std::map<Time, std::uint64_t> reseeds_;  // those still to come
+  Time next_reseed_ = Time::max();
 };
 
 // For reports: "net jitter app-1>db-1 #17 = " and the number in hexadecimal. A host whose name is

@@ -92,6 +92,7 @@ bool World::step_until(Time until) {
   invariant(item.at >= now_, "virtual time never goes back");
   invariant(item.at <= until, "no task runs beyond the time that was asked for");
   now_ = item.at;
+  tape_.advance_to(now_);
   if (task.spent()) {
     queue_.forget_spent();
   } else if (task.context() != nullptr) {
