@@ -350,6 +350,9 @@ Plan draw_plan(simnet::StreamKey randomness, const SwarmTargets& targets,
   }
   const Victims victims(targets, Random(randomness.child("minority")));
   const std::int64_t earliest = options.duration_ms / 20;
+  if (options.future != 0) {
+    randomness = randomness.child(options.future);
+  }
   for (const Kind kind : all_kinds()) {
     if (!may_be_in(kind, options)) {
       continue;

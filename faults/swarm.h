@@ -64,9 +64,19 @@ struct SwarmOptions {
   std::int64_t kind_off_percent = 50;  // how often a run leaves a kind out
   // The kinds that may be drawn. Empty: all.
   std::vector<Kind> kinds = {};
+  // Each number gives other faults. The replicas whose data may be damaged stay the same, so faults
+  // of several futures may meet in one plan.
+  std::uint64_t future = 0;
 };
 
 Plan draw_plan(simnet::StreamKey randomness, const SwarmTargets& targets,
                const SwarmOptions& options);
+
+// The arguments of draw_plan().
+struct Swarm {
+  simnet::StreamKey randomness;
+  SwarmTargets targets;
+  SwarmOptions options;
+};
 
 }  // namespace faults
