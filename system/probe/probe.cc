@@ -46,6 +46,9 @@ void Counts::watch(std::string_view name, std::function<void()> on_hit) {
 }
 
 void Counts::tell(std::size_t number) {
+  if (on_any_) {
+    on_any_(registered()[number]);
+  }
   if (const auto watched = watched_.find(number); watched != watched_.end()) {
     watched->second();
   }

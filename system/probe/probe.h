@@ -38,6 +38,7 @@
 #include <map>
 #include <string>
 #include <string_view>
+#include <utility>
 #include <vector>
 
 namespace probe {
@@ -80,9 +81,11 @@ class Counts {
   // Calls `on_hit` at each hit of the probe from now on, from within the code that hits it. There
   // is one `on_hit` per probe. Does nothing if the program has no such probe.
   void watch(std::string_view name, std::function<void()> on_hit);
+  // The same for all probes, with the name of the one that was hit.
+  void watch_all(std::function<void(std::string_view)> on_hit) { on_any_ = std::move(on_hit); }
   void hit(std::size_t number) {
     ++counts_[number];
-    if (!watched_.empty()) {
+    if (!watched_.empty() || on_any_) {
       tell(number);
     }
   }
@@ -92,6 +95,7 @@ class Counts {
 
   std::vector<std::uint64_t> counts_;
   std::map<std::size_t, std::function<void()>> watched_;  // by the number of the probe
+  std::function<void(std::string_view)> on_any_;
 };
 
 // Counts hits in `counts` while it lives. `counts` must outlive it. Recordings nest: only the

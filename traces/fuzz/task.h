@@ -9,6 +9,8 @@
 #include <string>
 #include <vector>
 
+#include "traces/fuzz/search/branch.h"
+#include "traces/fuzz/search/coverage.h"
 #include "traces/trace.h"
 
 namespace fuzz {
@@ -21,6 +23,13 @@ struct Task {
   std::uint64_t seed = 0;
   bool compared = false;  // the run is made twice, so its result must have checkpoints and a trace
   bool second = false;    // this is the second of the two runs
+  Branch branch = {};
+  // The result has the features that are reached from this time on. Null: it has none.
+  std::optional<std::int64_t> coverage_from_ms = std::nullopt;
+  // Not empty: the run pauses at the time of these points, and continues from each of them in a
+  // fork (search/forks.h). Its result then has only `events` and `forks`.
+  std::vector<Point> forks = {};
+  std::int64_t forks_end_ms = 0;  // 0: they run to their end
   bool operator==(const Task&) const = default;
 };
 
@@ -39,6 +48,8 @@ struct Result {
   std::string trace;                            // only if the run failed or is `compared`
   std::string more;                             // what else the maker of the run has to say of it
   std::set<std::string> idle = {};              // properties that had nothing to judge
+  std::vector<Feature> features = {};
+  std::vector<Result> forks = {};  // one for each of Task::forks; none if the run ended before
 };
 
 // Invalid UTF-8 in the result is replaced.
