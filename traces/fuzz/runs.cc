@@ -24,6 +24,7 @@ std::vector<Failure> failures_of(const Done& done) {
 
 void Runs::make(const std::function<std::optional<Task>()>& next,
                 const std::function<void(Done)>& take, const std::function<bool()>& go_on) {
+  more_ = true;
   while (go_on()) {
     start(next);
     if (pool_.running() == 0) {
@@ -85,7 +86,7 @@ void Runs::start(const std::function<std::optional<Task>()>& next) {
 }
 
 void Runs::end(Ending ending, const std::function<void(Done)>& take) {
-  const std::pair key(ending.task.scenario, ending.task.seed);
+  const std::tuple key(ending.task.scenario, ending.task.seed, branch_text(ending.task.branch));
   if (ending.task.second) {
     Ending first = std::move(firsts_.extract(key).mapped());
     take({std::move(first), std::move(ending)});

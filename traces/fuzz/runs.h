@@ -4,6 +4,8 @@
 #include <functional>
 #include <map>
 #include <optional>
+#include <string>
+#include <tuple>
 #include <utility>
 #include <vector>
 
@@ -44,9 +46,10 @@ class Runs {
   void end(Ending ending, const std::function<void(Done)>& take);
 
   Pool pool_;
-  bool more_ = true;                                                // `next` has not returned null
-  std::vector<Task> seconds_;                                       // they start before any new run
-  std::map<std::pair<std::size_t, std::uint64_t>, Ending> firsts_;  // by scenario and seed
+  bool more_ = true;           // `next` has not returned null
+  std::vector<Task> seconds_;  // they start before any new run
+  // By scenario, seed and branch.
+  std::multimap<std::tuple<std::size_t, std::uint64_t, std::string>, Ending> firsts_;
 };
 
 }  // namespace fuzz

@@ -100,6 +100,10 @@ void serve(const std::function<Result(const std::string& request)>& run) {
   answer([&] { return run(request); });
 }
 
+void answer_now(const Result& result) {
+  answer([&] { return result; });
+}
+
 Worker start_worker(const Subject& subject, const Task& task) {
   const bool anew = task.second && !subject.program.empty();
   const int input =

@@ -24,11 +24,20 @@ struct Subject {
   std::vector<std::string> program;
   // Returns what that process reads from its standard input.
   std::function<std::string(const Task&)> request;
+  // The rest is for the search (search/guide.h), and may be empty. `run` honours Task::forks.
+  bool forks = false;
+  // What sets the seed apart from others before it runs, such as the features that it switches on.
+  std::function<Json(std::size_t scenario, std::uint64_t seed)> configuration = {};
+  // The trace of a branch whose process died; empty: there can be none.
+  std::function<std::string(const Task&, const std::string& message)> trace_of_dead = {};
 };
 
 // The body of a process that was started with Subject::program. Changes the memory layout, calls
 // `run` with the text from standard input, sends the result to the parent and ends the process.
 [[noreturn]] void serve(const std::function<Result(const std::string& request)>& run);
+
+// In a worker: sends the result and ends the process, without returning from Subject::run.
+[[noreturn]] void answer_now(const Result& result);
 
 // A worker as its parent sees it: the process, and the reading ends of the pipes for its answer and
 // its output. Both are non-blocking.
