@@ -139,6 +139,7 @@ std::vector<FindingView> findings(Sqlite& database, const std::set<std::int64_t>
   for (FindingView& finding : result) {
     add_runs(database, finding);
     add_companions(database, finding);
+    finding.is_branch = is_branched(database, finding.id);
   }
   return result;
 }
@@ -162,12 +163,17 @@ std::vector<const FindingView*> by_status(const Overview& overview) {
 }
 
 Overview overview(Sqlite& database, const std::set<std::int64_t>* only) {
-  return {campaigns(database),
-          builds(database),
-          scenarios(database),
-          counts(database, "SELECT kind, sum(count) FROM faults GROUP BY 1"),
-          counts(database, "SELECT name, sum(hits) FROM probes GROUP BY 1"),
-          findings(database, only)};
+  Overview all{campaigns(database),
+               builds(database),
+               scenarios(database),
+               counts(database, "SELECT kind, sum(count) FROM faults GROUP BY 1"),
+               counts(database, "SELECT name, sum(hits) FROM probes GROUP BY 1"),
+               findings(database, only)};
+  all.search = search_totals(database);
+  for (const std::string& probe : all.search.probes) {
+    all.probes.emplace(probe, 1);  // if only branches have reached it
+  }
+  return all;
 }
 
 }  // namespace fuzz

@@ -10,6 +10,7 @@
 #include <vector>
 
 #include "traces/fuzz/finding.h"
+#include "traces/fuzz/search/corpus_tables.h"
 #include "traces/fuzz/sqlite.h"
 
 namespace fuzz {
@@ -56,6 +57,7 @@ struct FindingView {
   // Others with the same cause (kinship.h). `count`, `first`, `scenarios` and `violated` include
   // theirs.
   std::vector<FindingView> merged = {};
+  bool is_branch = false;  // of the seed `smallest`; only its trace reproduces it
 };
 
 inline const std::string& best_trace(const FindingView& finding) {
@@ -105,6 +107,7 @@ struct Overview {
   Counts probes;  // how often each was reached
   std::vector<FindingView> findings;
   std::vector<FindingView> fixed = {};  // set by whoever has run their traces
+  SearchTotals search = {};
 };
 
 // All findings, the fixed ones too, in the order of Status.

@@ -4,6 +4,7 @@
 
 #include "traces/fuzz/notes.h"
 #include "traces/fuzz/rows.h"
+#include "traces/fuzz/search/corpus_tables.h"
 
 namespace fuzz {
 namespace {
@@ -130,6 +131,9 @@ Ids add_findings(Sqlite& into, Sqlite& other, const Translation& ids) {
                          rows.natural(7), rows.natural(8)};
     const FindingRow row = record_failure(into, run, failure, rows.text(11));
     findings[id] = row.id;
+    if (row.smallest) {
+      note_branched(into, row.id, is_branched(other, id));
+    }
     Rows failures =
         other.query("SELECT build, scenario, seed, violated FROM failures WHERE finding = ?1", id);
     while (failures.next()) {
@@ -147,10 +151,12 @@ Merged merge(Sqlite& into, Sqlite& other) {
   SqliteTransaction transaction(into);
   try {
     const Translation ids = translate(into, other);
+    add_corpus_tables(into);
     add_campaigns(into, other, ids);
     const Merged merged = add_runs(into, other, ids);
     const Ids findings = add_findings(into, other, ids);
     merge_notes(into, other, ids.builds, ids.scenarios, findings);
+    merge_corpora(into, other, ids.builds, ids.scenarios);
     transaction.commit();
     return merged;
   } catch (const std::out_of_range&) {
