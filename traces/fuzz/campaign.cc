@@ -26,7 +26,9 @@ Campaign::Campaign(CampaignFile& file, const Identity& identity, std::int64_t no
     : database_(file.database()) {
   SqliteTransaction transaction(database_);
   add_note_tables(database_);
+  add_corpus_tables(database_);
   build_ = build_id(database_, identity.build);
+  search_ = {build_, identity.seed_base, identity.shard};
   for (const NamedScenario& scenario : identity.scenarios) {
     scenarios_.push_back(scenario_id(database_, scenario.name, scenario.definition));
   }
@@ -70,6 +72,9 @@ void Campaign::commit() {
 
 void Campaign::add(const RunRow& run) {
   begin();
+  if (!run.task.branch.empty()) {
+    return;
+  }
   database_.run(
       "INSERT OR REPLACE INTO runs VALUES (?1, ?2, ?3, ?4, nullif(?5, ''), nullif(?6, ''), ?7, ?8, "
       "?9, ?10, ?11)",
@@ -86,6 +91,9 @@ Recorded Campaign::add_failure(const RunRow& run, const Failure& failure) {
   const FailingRun failing{build_, scenarios_[run.task.scenario], run.task.seed, run.events};
   const FindingRow row = record_failure(database_, failing, failure, "", outdated_);
   outdated_.erase(row.old_trace);
+  if (row.smallest) {
+    note_branched(database_, row.id, !run.task.branch.empty());
+  }
   const auto nth = database_.integer("SELECT count(*) FROM failures WHERE finding = ?1", row.id);
   commit();
   return {row.id, static_cast<std::uint64_t>(nth), row.smallest, row.old_trace};
@@ -102,6 +110,37 @@ void Campaign::flush(std::int64_t wall_ms) {
   database_.run("UPDATE campaigns SET wall_ms = ?2 WHERE id = ?1", campaign_,
                 wall_before_ms_ + wall_ms);
   commit();
+}
+
+Campaign::Searched Campaign::begin_search() {
+  begin();
+  drop_old_corpora(database_, build_);
+  commit();
+  Searched searched{{}, {}, time_searched_us(database_, build_)};
+  std::multimap<std::size_t, Task, std::greater<>> by_rank;  // so that the scenarios take turns
+  for (std::size_t scenario = 0; scenario < scenarios_.size(); ++scenario) {
+    searched.corpora.push_back(load_corpus(database_, build_, scenarios_[scenario]));
+    if (!searched.corpora.back().empty()) {
+      continue;
+    }
+    const std::vector<Origin> origins = earlier_origins(database_, build_, scenarios_[scenario]);
+    for (std::size_t rank = origins.size(); const Origin& origin : origins) {
+      by_rank.emplace(rank--, Task{scenario, origin.seed, false, false, origin.branch});
+    }
+  }
+  for (auto& [rank, task] : by_rank) {
+    searched.earlier.push_back(std::move(task));
+  }
+  return searched;
+}
+
+void Campaign::save_search(const std::string& mode, std::vector<Corpus>& corpora,
+                           std::uint64_t branches, std::int64_t spent_us) {
+  begin();
+  note_search(database_, search_, mode, branches, spent_us);
+  for (std::size_t scenario = 0; scenario < scenarios_.size(); ++scenario) {
+    save_corpus(database_, build_, scenarios_[scenario], corpora[scenario]);
+  }
 }
 
 std::set<std::int64_t> Campaign::findings() {
@@ -129,12 +168,13 @@ std::map<std::int64_t, Kind> Campaign::findings_of(const Task& task) {
 
 std::optional<Resumable> newest_campaign(Sqlite& database) {
   Rows rows = database.query(
-      "SELECT b.name, seed_base, scenarios, shard, shards FROM campaigns c JOIN builds b ON b.id = "
-      "c.build ORDER BY started_s DESC, c.id DESC LIMIT 1");
+      "SELECT b.name, seed_base, scenarios, shard, shards, b.id FROM campaigns c JOIN builds b ON "
+      "b.id = c.build ORDER BY started_s DESC, c.id DESC LIMIT 1");
   if (!rows.next()) {
     return std::nullopt;
   }
   Resumable found{rows.text(0), rows.natural(1), {}, rows.natural(3), rows.natural(4)};
+  found.search = mode_of_search(database, {rows.integer(5), found.seed_base, found.shard});
   try {
     found.scenarios = Json::parse(rows.text(2)).get<std::vector<std::string>>();
   } catch (const Json::exception&) {

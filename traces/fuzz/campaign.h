@@ -14,6 +14,7 @@
 
 #include "traces/fuzz/campaign_file.h"
 #include "traces/fuzz/finding.h"
+#include "traces/fuzz/search/corpus_tables.h"
 
 namespace fuzz {
 
@@ -59,7 +60,7 @@ class Campaign {
 
   // Whether the run is recorded, including its second run if it must have one.
   bool done(const Task& task);
-  // Records a run. Replaces an earlier record of it.
+  // Records a run, unless it is a branch. Replaces an earlier record of it.
   void add(const RunRow& run);
   // Records a run and its failure, and commits them.
   Recorded add_failure(const RunRow& run, const Failure& failure);
@@ -68,6 +69,17 @@ class Campaign {
   void set_trace(std::int64_t finding, const std::string& file);
   // Commits all runs so far. `wall_ms` is how long this process has worked on the campaign.
   void flush(std::int64_t wall_ms);
+
+  // What earlier searches have left (search/corpus_tables.h).
+  struct Searched {
+    std::vector<Corpus> corpora;  // of this build, by scenario
+    std::vector<Task> earlier;    // of another build, for the scenarios that have no corpus yet
+    std::int64_t spent_us = 0;
+  };
+  Searched begin_search();
+  // Adds the branches and the time to those recorded. The next flush() commits it.
+  void save_search(const std::string& mode, std::vector<Corpus>& corpora, std::uint64_t branches,
+                   std::int64_t spent_us);
 
   // The ids of all findings in the database.
   std::set<std::int64_t> findings();
@@ -85,6 +97,7 @@ class Campaign {
   std::int64_t wall_before_ms_ = 0;  // of earlier processes, if the campaign was resumed
   std::optional<SqliteTransaction> pending_;
   std::set<std::string> outdated_;
+  SearchKey search_;
 };
 
 // The newest campaign in the database, which --resume continues.
@@ -94,6 +107,7 @@ struct Resumable {
   std::vector<std::string> scenarios;
   std::uint64_t shard = 0;
   std::uint64_t shards = 1;
+  std::string search = {};  // its mode; empty: plain seeds
 };
 std::optional<Resumable> newest_campaign(Sqlite& database);
 

@@ -6,6 +6,15 @@ namespace fuzz {
 namespace {
 
 constexpr std::int64_t kFlushEvery_us = 1'000'000;
+constexpr std::int64_t kSaveCorpusEvery_us = 20'000'000;
+
+// A search skips seeds, and counts its runs itself.
+ScheduleOptions seeds_of(FuzzerOptions options) {
+  if (options.search != SearchMode::seeds) {
+    options.schedule.runs.reset();
+  }
+  return options.schedule;
+}
 
 RunRow row_of(const Done& done, const std::vector<Failure>& failures) {
   const Ending& first = done.first;
@@ -35,19 +44,30 @@ RunRow row_of(const Done& done, const std::vector<Failure>& failures) {
 Fuzzer::Fuzzer(const FuzzerOptions& options, Subject subject, Campaign& campaign,
                Surroundings around)
     : options_(options),
-      schedule_(options.schedule),
+      schedule_(seeds_of(options)),
       campaign_(campaign),
       around_(std::move(around)),
       started_us_(around_.clock()),
-      runs_(std::move(subject), options.pool, around_.clock) {}
+      runs_(subject, options.pool, around_.clock) {
+  if (options.search != SearchMode::seeds) {
+    Campaign::Searched before = campaign_.begin_search();
+    const ScheduleOptions& schedule = options.schedule;
+    const std::uint64_t seed = simnet::StreamKey(schedule.seed_base).at(schedule.shard);
+    guide_.emplace(Guide::Options{options.search, seed, schedule.repeat_percent, before.spent_us},
+                   std::move(subject), std::move(before.corpora), std::move(before.earlier));
+  }
+}
 
+// A fork may fail after the last run has started. Its branch is still run.
 void Fuzzer::run() {
-  runs_.make([this] { return next(); }, [this](const Done& done) { take(done); },
-             [this] {
-               flush(false);
-               around_.progress(totals_, elapsed_us());
-               return !around_.interrupted();
-             });
+  do {
+    runs_.make([this] { return next(); }, [this](const Done& done) { take(done); },
+               [this] {
+                 flush(false);
+                 around_.progress(totals_, elapsed_us());
+                 return !is_stopped();
+               });
+  } while (guide_ && guide_->has_suspects() && !is_stopped());
   flush(true);
 }
 
@@ -55,7 +75,26 @@ bool Fuzzer::time_is_over() const {
   return options_.time_us > 0 && elapsed_us() >= options_.time_us;
 }
 
+bool Fuzzer::is_stopped() const {
+  return around_.interrupted() || (options_.stops_at_first && totals_.failed > 0);
+}
+
 std::optional<Task> Fuzzer::next() {
+  if (!guide_) {
+    return next_seed();
+  }
+  if (std::optional<Task> suspect = guide_->next_suspect()) {
+    return suspect;
+  }
+  const std::optional<std::uint64_t> most = Schedule(options_.schedule).count();
+  if (time_is_over() || (most && totals_.started >= *most)) {
+    return std::nullopt;
+  }
+  ++totals_.started;
+  return guide_->next([this] { return next_seed(); });
+}
+
+std::optional<Task> Fuzzer::next_seed() {
   while (!time_is_over() && !around_.interrupted()) {
     const std::optional<Task> task = schedule_.next();
     if (!task || !campaign_.done(*task)) {
@@ -68,13 +107,20 @@ std::optional<Task> Fuzzer::next() {
 }
 
 void Fuzzer::take(const Done& done) {
+  if (guide_) {
+    guide_->take(done);
+    totals_.branches = guide_->branches();
+  }
+  if (!done.first.task.forks.empty()) {
+    return;
+  }
   const std::vector<Failure> failures = failures_of(done);
   const RunRow row = row_of(done, failures);
   for (const Failure& failure : failures) {
     fail(row, failure, done.first.result ? done.first.result->trace : "");
   }
   totals_.repeated += done.second ? 1 : 0;
-  if (done.complete()) {
+  if (done.complete() && row.task.branch.empty()) {
     complete(row);
   }
 }
@@ -108,6 +154,12 @@ void Fuzzer::fail(const RunRow& row, const Failure& failure, const std::string& 
 
 void Fuzzer::flush(bool now) {
   const std::int64_t elapsed = elapsed_us();
+  if (guide_ && (now || elapsed - saved_.at_us >= kSaveCorpusEvery_us)) {
+    campaign_.save_search(std::string(to_string(options_.search)), guide_->corpora(),
+                          guide_->branches() - saved_.branches,
+                          guide_->spent_us() - saved_.spent_us);
+    saved_ = {elapsed, guide_->branches(), guide_->spent_us()};
+  }
   if (now || elapsed - flushed_us_ >= kFlushEvery_us) {
     campaign_.flush(elapsed / 1000);
     flushed_us_ = elapsed;

@@ -5,12 +5,14 @@
 #include <cstdint>
 #include <functional>
 #include <map>
+#include <optional>
 #include <string>
 #include <vector>
 
 #include "traces/fuzz/campaign.h"
 #include "traces/fuzz/runs.h"
 #include "traces/fuzz/schedule.h"
+#include "traces/fuzz/search/guide.h"
 
 namespace fuzz {
 
@@ -23,6 +25,8 @@ struct Totals {
   std::uint64_t faults = 0;
   Counts probes;                          // how often each was reached, by name
   std::map<std::int64_t, Kind> findings;  // by id; including those of skipped runs
+  std::uint64_t branches = 0;             // `runs` does not count them
+  std::uint64_t started = 0;              // processes for seeds or branches
 };
 
 // A failing run that is already in the database.
@@ -53,6 +57,8 @@ struct FuzzerOptions {
   ScheduleOptions schedule;
   PoolOptions pool;
   std::int64_t time_us = 0;  // no new run starts after this time; 0: no limit
+  SearchMode search = SearchMode::seeds;
+  bool stops_at_first = false;  // failure
 };
 
 class Fuzzer {
@@ -67,7 +73,9 @@ class Fuzzer {
 
  private:
   bool time_is_over() const;
+  bool is_stopped() const;
   std::optional<Task> next();
+  std::optional<Task> next_seed();
   void take(const Done& done);
   void complete(const RunRow& row);
   void fail(const RunRow& row, const Failure& failure, const std::string& trace);
@@ -82,6 +90,12 @@ class Fuzzer {
   Runs runs_;
   Totals totals_;
   std::int64_t flushed_us_ = 0;
+  std::optional<Guide> guide_;  // null: plain seeds
+  struct Saved {
+    std::int64_t at_us = 0;
+    std::uint64_t branches = 0;
+    std::int64_t spent_us = 0;
+  } saved_;  // of the guide
 };
 
 }  // namespace fuzz

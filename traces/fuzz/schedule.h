@@ -1,8 +1,5 @@
 // The runs of a campaign and their order. With S scenarios, run number k runs scenario k mod S with
-// the seed base + k / S.
-//
-// Seeds are drawn evenly. Weighting each kind of fault by the probes that go with it finds only
-// 1.03 times as many failures of slow planted bugs; a search worth its complexity would need 2.
+// the seed base + k / S. A search (search/guide.h) takes its seeds from this sequence.
 #pragma once
 
 #include <cstdint>

@@ -1,0 +1,82 @@
+// Decides what a campaign runs next when it does not run plain seeds: a new seed, or branches of an
+// earlier run. docs/explanation/search.md has the method and its measurements.
+//
+// Work is counted in simulated events, so with one job the same seed base gives the same search.
+#pragma once
+
+#include <cstdint>
+#include <deque>
+#include <functional>
+#include <optional>
+#include <string_view>
+#include <vector>
+
+#include "traces/fuzz/runs.h"
+#include "traces/fuzz/search/corpus.h"
+#include "traces/fuzz/search/variety.h"
+
+namespace fuzz {
+
+enum class SearchMode : std::uint8_t {
+  seeds,     // one after the other, without a Guide
+  branches,  // from any time of any seed that has run
+  guided,    // from rare features, and seeds with rare traits
+};
+std::string_view to_string(SearchMode mode);
+std::optional<SearchMode> search_mode_from(std::string_view word);
+
+class Guide {
+ public:
+  struct Options {
+    SearchMode mode = SearchMode::guided;
+    std::uint64_t seed = 0;  // of its own choices
+    unsigned repeat_percent = 0;
+    std::int64_t spent_us = 0;  // by earlier campaigns with the same corpus
+  };
+  // The next plain run that is still to be made.
+  using NextSeed = std::function<std::optional<Task>()>;
+
+  // `corpora`: one for each scenario. `earlier`: runs that were valuable with another build, the
+  // best last; they are run again to learn what they reach now.
+  Guide(const Options& options, Subject subject, std::vector<Corpus> corpora,
+        std::vector<Task> earlier);
+
+  std::optional<Task> next(const NextSeed& next_seed);
+  // A branch whose fork has failed, to be run from its start.
+  std::optional<Task> next_suspect();
+  void take(const Done& done);
+
+  bool has_suspects() const { return !suspects_.empty(); }
+  std::vector<Corpus>& corpora() { return corpora_; }
+  std::uint64_t branches() const { return branches_; }
+  std::int64_t spent_us() const { return spent_us_; }  // by this process
+
+ private:
+  struct Root {
+    std::size_t scenario = 0;
+    std::uint64_t seed = 0;
+    std::int64_t lasted_ms = 0;
+  };
+
+  std::optional<Task> choose_seed(const NextSeed& next_seed);
+  std::optional<Task> blind_branches();
+  std::optional<Task> guided_branches();
+  Task with_points(Task task, const std::function<Point()>& draw_point, std::size_t count);
+  void take_forks(const Ending& ending);
+
+  const Options options_;
+  const Subject subject_;
+  std::vector<Corpus> corpora_;
+  std::vector<Task> earlier_;
+  simnet::Random random_;
+  Variety variety_;
+  std::vector<Root> roots_;  // only for blind branches
+  std::deque<Task> suspects_;
+  std::uint64_t seeds_ = 0;
+  std::uint64_t branches_ = 0;
+  std::uint64_t events_of_seeds_ = 0;
+  std::uint64_t events_of_branches_ = 0;
+  std::int64_t spent_us_ = 0;
+};
+
+}  // namespace fuzz
