@@ -40,14 +40,21 @@ CommandCounts::CommandCounts() {
       [&](auto refusal) { counts_[std::string(kRefusal) + refusal.name] = 0; });
 }
 
-void CommandCounts::add(const Reference& reference) {
+void CommandCounts::add(const Reference& reference,
+                        const std::function<void(std::string_view)>& on_count) {
+  const auto count = [&](const std::string& name) {
+    ++counts_[name];
+    if (on_count) {
+      on_count(name);
+    }
+  };
   for (const Folded& folded : reference.folded()) {
     for (const lottery::Command& command : folded.entry.commands) {
-      ++counts_[name_of(command)];
+      count(name_of(command));
     }
     for (const lottery::Reply& reply : folded.replies) {
       if (const std::string_view word = word_of(reply.body); !word.empty()) {
-        ++counts_[std::string(kRefusal) + std::string(word)];
+        count(std::string(kRefusal) + std::string(word));
       }
     }
   }

@@ -2,6 +2,9 @@
 // each refusal. The names have the form of probes: command.hold, refusal.sold_out.
 #pragma once
 
+#include <functional>
+#include <string_view>
+
 #include <cstdint>
 #include <string>
 
@@ -16,7 +19,7 @@ class CommandCounts {
   CommandCounts();  // all names, each with 0
 
   // Counts the entries that were folded because of the latest event.
-  void add(const Reference& reference);
+  void add(const Reference& reference, const std::function<void(std::string_view)>& on_count = {});
   void add_to(ProbeCounts& counts) const;
 
  private:

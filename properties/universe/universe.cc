@@ -34,10 +34,19 @@ lottery::Deployment with(lottery::Machines& machines, lottery::Deployment deploy
 }  // namespace
 
 faults::Plan draw_plan(const Scenario& scenario, std::uint64_t seed) {
-  const simnet::StreamKey randomness = simnet::StreamKey(0).child(seed).child("swarm");
-  faults::Plan plan = faults::draw_plan(randomness, scenario.swarm_targets(),
-                                        {scenario.duration_s * 1000, scenario.faults_per_kind,
-                                         scenario.kind_off_percent, scenario.fault_kinds});
+  const faults::Swarm swarm = swarm_of(scenario, seed);
+  return with_own_faults(scenario,
+                         faults::draw_plan(swarm.randomness, swarm.targets, swarm.options));
+}
+
+faults::Swarm swarm_of(const Scenario& scenario, std::uint64_t seed) {
+  return {simnet::StreamKey(0).child(seed).child("swarm"),
+          scenario.swarm_targets(),
+          {scenario.duration_s * 1000, scenario.faults_per_kind, scenario.kind_off_percent,
+           scenario.fault_kinds}};
+}
+
+faults::Plan with_own_faults(const Scenario& scenario, faults::Plan plan) {
   for (const faults::Fault& fault : scenario.faults) {
     faults::insert(plan, fault);
   }
@@ -144,7 +153,10 @@ env::Env& Universe::make_env(simnet::Host& host) {
       oracle_.observe(world_.now(), env::EventRef::of(clocks));
     }
     oracle_.observe(world_.now(), event);
-    commands_.add(oracle_.reference());
+    commands_.add(oracle_.reference(), on_probe_);
+    if (states_) {
+      states_->observe(event, oracle_.reference());
+    }
     if (watcher_ != nullptr && !violated_ && unsafe()) {
       notice_violation();
     }
@@ -276,6 +288,17 @@ void Universe::watch(Watcher& watcher) {
   });
   oracle_.set_reader(
       [this](simnet::Time at, const Evidence& evidence) { watcher_->on_books(at, evidence); });
+}
+
+void Universe::cover(std::function<void(std::string_view)> on_probe,
+                     std::function<void(std::uint64_t)> on_state) {
+  on_probe_ = std::move(on_probe);
+  probes_.watch_all([this](std::string_view name) {
+    if (world_.running_host() != nullptr) {  // the final check hits probes too
+      on_probe_(name);
+    }
+  });
+  states_.emplace(std::move(on_state));
 }
 
 void Universe::record() {

@@ -6,13 +6,16 @@
 #include <functional>
 #include <map>
 #include <memory>
+#include <optional>
 #include <string>
 #include <vector>
 
 #include "faults/nemesis.h"
 #include "faults/plan.h"
+#include "faults/swarm.h"
 #include "properties/draws/draw_record.h"
 #include "properties/oracle.h"
+#include "properties/universe/abstract_states.h"
 #include "properties/universe/command_counts.h"
 #include "properties/universe/cost.h"
 #include "properties/universe/machines.h"
@@ -93,6 +96,9 @@ struct Report {
 
 // The plan that the seed draws for the scenario.
 faults::Plan draw_plan(const Scenario& scenario, std::uint64_t seed);
+// Its two steps: what the swarm draws from, and adding the faults that the scenario names.
+faults::Swarm swarm_of(const Scenario& scenario, std::uint64_t seed);
+faults::Plan with_own_faults(const Scenario& scenario, faults::Plan plan);
 
 class Universe {
  public:
@@ -118,6 +124,9 @@ class Universe {
   std::size_t unmatched() const { return world_.tape().unmatched(); }
   // `watcher` outlives the universe. REQUIRES: before run().
   void watch(Watcher& watcher);
+  // Reports each probe that a host hits, and each abstract state. REQUIRES: before run().
+  void cover(std::function<void(std::string_view)> on_probe,
+             std::function<void(std::uint64_t)> on_state);
   const std::vector<std::unique_ptr<simnet::Host>>& hosts() const { return world_.hosts(); }
   const std::vector<lottery::Site>& sites() const { return deployment_.sites; }
   std::vector<PendingWait> waits() const { return pending_waits(envs_); }
@@ -180,6 +189,8 @@ class Universe {
   std::map<std::int64_t, std::uint64_t> disk_losses_;  // by replica
   std::int64_t audited_ = 0;  // notifications in the auditor's journal
   CommandCounts commands_;
+  std::function<void(std::string_view)> on_probe_;
+  std::optional<AbstractStates> states_;
   std::uint64_t double_presses_ = 0;
   std::uint64_t retries_ = 0;
   std::uint64_t sqlite_steps_before_ = 0;  // of this process

@@ -40,10 +40,9 @@ class Sweep {
   }
 
   const Summary& run() {
+    prepare_workers();
     fuzz::Subject subject;
-    subject.run = [this](const fuzz::Task& task) {
-      return run_universe(options_, task.seed, task.compared);
-    };
+    subject.run = [this](const fuzz::Task& task) { return run_universe(options_, task); };
     const commands::SweepOptions how{
         .first = options_.range->first,
         .last = options_.range->last,

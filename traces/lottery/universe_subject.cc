@@ -1,8 +1,12 @@
 #include "traces/lottery/universe_subject.h"
 
 #include "properties/universe/universe.h"
+#include "system/lottery/protocol/sha256.h"
+#include "system/lottery/rules/schema.h"
+#include "system/lottery/simulated/client/page.h"
 #include "system/rpc/codec.h"
 #include "traces/commands/sweep.h"
+#include "traces/fuzz/search/forks.h"
 #include "traces/lottery/run_tally.h"
 #include "traces/lottery/trace_of.h"
 #include "traces/cli/version.h"
@@ -29,12 +33,83 @@ fuzz::Result result_of(const Recipe& recipe, const Report& report, bool compared
                              [&] { return trace_of(recipe, report); });
 }
 
+faults::Plan plan_of_branch(const properties::Scenario& scenario, std::uint64_t seed,
+                            const fuzz::Branch& branch) {
+  return with_own_faults(scenario, fuzz::branch_plan(swarm_of(scenario, seed), branch));
+}
+
+Recipe recipe_of_task(const RunOptions& options, const fuzz::Task& task) {
+  Recipe recipe = options.recipe(task.seed);
+  if (!task.branch.empty()) {
+    recipe.plan = plan_of_branch(recipe.scenario, task.seed, task.branch);
+    recipe.tape = fuzz::branch_tape(task.branch);
+  }
+  return recipe;
+}
+
+void cover(properties::Universe& universe, fuzz::Coverage& coverage) {
+  universe.cover([&](std::string_view probe) { coverage.reached(universe.world(), probe); },
+                 [&](std::uint64_t state) { coverage.in_state(universe.world(), state); });
+}
+
+fuzz::Result run_forks(Recipe recipe, const fuzz::Task& task) {
+  fuzz::Coverage coverage(task.coverage_from_ms.value_or(INT64_MAX));
+  fuzz::Forks forks(task, std::bind_front(plan_of_branch, recipe.scenario, task.seed), coverage);
+  recipe.plan = forks.plan();
+  Playing how{.heeds_interrupts = false};
+  how.before = [&](properties::Universe& universe) {
+    cover(universe, coverage);
+    const traces::LiveRun live{universe.world(), universe.nemesis()};
+    universe.world().set_between(
+        [&forks, live](simnet::Time next) { forks.before_event(live, next); });
+  };
+  how.go_on = [&](properties::Universe& universe, const properties::Progress& progress) {
+    forks.check({universe.world(), universe.nemesis()}, progress.unsafe);
+    return true;
+  };
+  const Report report = play(recipe, how).report;
+  fuzz::Result result;
+  result.outcome = verdict_of(report).outcome;
+  result.digest = report.digest;
+  result.events = report.events;
+  return forks.finish(std::move(result));
+}
+
+std::string dead_trace(const Recipe& recipe, const std::string& message) {
+  traces::Trace trace;
+  trace.made_by = {version(), commit()};
+  trace.scenario = properties::to_json(recipe.scenario);
+  trace.seed = recipe.seed;
+  trace.plan = recipe.plan;
+  trace.tape = recipe.tape;
+  trace.verdict.outcome = traces::Outcome::aborted;
+  trace.verdict.message = traces::legible(message);
+  trace.verdict.whole = false;
+  return traces::to_text(trace);
+}
+
 }  // namespace
 
-fuzz::Result run_universe(const RunOptions& options, std::uint64_t seed, bool compared) {
-  const Recipe recipe = options.recipe(seed);
-  const Report report = play(recipe, {.heeds_interrupts = false}).report;  // this is a worker
-  fuzz::Result result = result_of(recipe, report, compared);
+void prepare_workers() {
+  lottery::PageScript::shared();
+  lottery::sha256("");
+  store::Database books({":memory:", ""});
+  lottery::create_schema(books);
+}
+
+fuzz::Result run_universe(const RunOptions& options, const fuzz::Task& task) {
+  const Recipe recipe = recipe_of_task(options, task);
+  if (!task.forks.empty()) {
+    return run_forks(recipe, task);
+  }
+  fuzz::Coverage coverage(task.coverage_from_ms.value_or(0));
+  Playing how{.heeds_interrupts = false};  // this is a worker
+  if (task.coverage_from_ms) {
+    how.before = [&](properties::Universe& universe) { cover(universe, coverage); };
+  }
+  const Report report = play(recipe, how).report;
+  fuzz::Result result = result_of(recipe, report, task.compared);
+  result.features = coverage.features();
   RunTally tally = tally_of(report);
   if (options.plan_file.empty()) {
     tally.idle.clear();  // each seed draws its own faults
@@ -45,14 +120,24 @@ fuzz::Result run_universe(const RunOptions& options, std::uint64_t seed, bool co
 
 fuzz::Subject universe_subject(const std::vector<RunOptions>& scenarios,
                                const std::string& program) {
+  prepare_workers();
   fuzz::Subject subject;
   subject.run = [scenarios](const fuzz::Task& task) {
-    return run_universe(scenarios[task.scenario], task.seed, task.compared);
+    return run_universe(scenarios[task.scenario], task);
   };
   subject.program = {program, kWorkerCommand};
   subject.request = [scenarios](const fuzz::Task& task) {
-    return story::dumped(
-        {{"scenario", to_json(scenarios[task.scenario].scenario)}, {"seed", task.seed}});
+    return story::dumped({{"scenario", to_json(scenarios[task.scenario].scenario)},
+                          {"seed", task.seed},
+                          {"branch", fuzz::branch_text(task.branch)}});
+  };
+  subject.forks = true;
+  subject.configuration = [scenarios](std::size_t scenario, std::uint64_t seed) {
+    const RunOptions& options = scenarios[scenario];
+    return options.scenario.is_mixed ? to_json(options.scenario_for(seed)) : faults::Json();
+  };
+  subject.trace_of_dead = [scenarios](const fuzz::Task& task, const std::string& message) {
+    return dead_trace(recipe_of_task(scenarios[task.scenario], task), message);
   };
   return subject;
 }
@@ -63,23 +148,21 @@ void serve_universe() {
     faults::Fields fields(request, "request");
     RunOptions options;
     options.scenario = properties::scenario_from_json(fields.object("scenario"), "request");
-    const std::uint64_t seed = fields.natural("seed");
+    fuzz::Task task{0, fields.natural("seed"), true};
+    const std::optional<fuzz::Branch> branch =
+        fields.has("branch") ? fuzz::branch_from_text(fields.text("branch")) : fuzz::Branch();
+    if (!branch) {
+      fields.fail("branch", "a list of points");
+    }
+    task.branch = branch.value_or(fuzz::Branch());
     fields.finish();
-    return run_universe(options, seed, true);
+    return run_universe(options, task);
   });
 }
 
 std::string trace_of_dead(const RunOptions& options, std::uint64_t seed,
                           const std::string& message) {
-  traces::Trace trace;
-  trace.made_by = {version(), commit()};
-  trace.scenario = properties::to_json(options.scenario_for(seed));
-  trace.seed = seed;
-  trace.plan = options.plan_for(seed);
-  trace.verdict.outcome = traces::Outcome::aborted;
-  trace.verdict.message = traces::legible(message);
-  trace.verdict.whole = false;
-  return traces::to_text(trace);
+  return dead_trace({options.scenario_for(seed), seed, options.plan_for(seed), {}}, message);
 }
 
 }  // namespace cli

@@ -9,8 +9,11 @@
 
 namespace cli {
 
+// Does what every universe would do once for its process, so that workers inherit it.
+void prepare_workers();
+
 // A run as a worker makes it, with its RunTally.
-fuzz::Result run_universe(const RunOptions& options, std::uint64_t seed, bool compared);
+fuzz::Result run_universe(const RunOptions& options, const fuzz::Task& task);
 
 // `scenarios` are the ones to which Task::scenario refers. For
 // repeated runs, this program is started again with the command kWorkerCommand.
