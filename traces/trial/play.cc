@@ -10,6 +10,7 @@
 #include "traces/story/json.h"
 #include "traces/story/plain.h"
 #include "traces/story/recorder.h"
+#include "traces/trial/branch_steps.h"
 #include "traces/trial/recipe.h"
 #include "traces/writer.h"
 
@@ -65,6 +66,9 @@ class Player {
         run_(world_),
         recorder_(story::dissect_plain) {
     world_.set_journal(how.journal);
+    if (how.coverage != nullptr) {
+      cover(*how.coverage);
+    }
     scene_ = trial.begin(run_);
     set_recipe();
     nemesis_.emplace(world_, trace_.plan);
@@ -99,6 +103,7 @@ class Player {
 
   // Processes may report until they end.
   ~Player() {
+    probes_.watch_all({});  // they outlive the world
     for (const auto& host : world_.hosts()) {
       host->stop(simnet::StopKind::process);
     }
@@ -121,14 +126,24 @@ class Player {
     trace_.seed = how_.seed;
     trace_.scenario = scenario_of(trial_, world_);
     if (!trial_.kinds || !trial_.kinds->empty()) {
-      const faults::Plan plan =
-          faults::draw_plan(world_.root_key().child("faults"), targets_of(run_),
-                            {.duration_ms = std::chrono::milliseconds(trial_.lasts).count(),
-                             .kinds = trial_.kinds.value_or(std::vector<faults::Kind>())});
-      trace_.plan = sparing(plan, run_);
+      const faults::Swarm swarm{world_.root_key().child("faults"),
+                                targets_of(run_),
+                                {.duration_ms = std::chrono::milliseconds(trial_.lasts).count(),
+                                 .kinds = trial_.kinds.value_or(std::vector<faults::Kind>())}};
+      trace_.plan = sparing(fuzz::branch_plan(swarm, how_.branch), run_);
     }
     simnet::Random random = world_.stream("steps");
-    trace_.workload = workload_of(trial_.steps ? trial_.steps(random) : std::vector<Step>());
+    trace_.workload = workload_of(branch_steps(
+        trial_, trial_.steps ? trial_.steps(random) : std::vector<Step>(), how_.branch));
+    trace_.tape = fuzz::branch_tape(how_.branch);
+    world_.tape().replay(trace_.tape);
+  }
+
+  void cover(fuzz::Coverage& coverage) {
+    const auto reached = [&](std::string_view name) { coverage.reached(world_, name); };
+    probes_.watch_all(reached);
+    run_.on_reached(reached);
+    run_.on_state([&](std::uint64_t state) { coverage.in_state(world_, state); });
   }
 
   void observe() {

@@ -7,6 +7,8 @@
 
 #include "simnet/journal.h"
 #include "traces/compare.h"
+#include "traces/fuzz/search/branch.h"
+#include "traces/fuzz/search/coverage.h"
 #include "traces/live_run.h"
 #include "traces/story/story.h"
 #include "traces/trace.h"
@@ -31,6 +33,8 @@ struct Play {
   // With `tells`: called with the name of each event, and for each Run::violated().
   std::function<void(simnet::Time, const std::string& host, std::string_view name)> on_event = {};
   std::function<void(simnet::Time)> on_violation = {};
+  fuzz::Branch branch = {};            // of the seed, without `recipe`
+  fuzz::Coverage* coverage = nullptr;  // is told what the run reaches
 };
 
 struct Played {

@@ -36,6 +36,24 @@ void Run::violated(std::string property, std::string what, std::vector<std::stri
   }
 }
 
+void Run::reached(const std::string& situation) {
+  ++situations_[situation];
+  if (reached_) {
+    reached_(situation);
+  }
+}
+
+void Run::in_state(std::initializer_list<std::int64_t> state) {
+  if (!on_state_) {
+    return;
+  }
+  std::uint64_t hash = 0;
+  for (const std::int64_t part : state) {
+    hash = simnet::StreamKey(hash).at(static_cast<std::uint64_t>(part));
+  }
+  on_state_(hash);
+}
+
 void Run::leads(const simnet::Host& host) {
   if (leads_) {
     leads_(host.name());

@@ -3,8 +3,10 @@
 #pragma once
 
 #include <functional>
+#include <initializer_list>
 #include <map>
 #include <string>
+#include <string_view>
 #include <vector>
 
 #include "faults/atlas.h"
@@ -60,7 +62,12 @@ class Run {
   // messages in which one of `names` occurs, and those of hosts that `what` names.
   void violated(std::string property, std::string what, std::vector<std::string> names = {});
   // Counts a situation for Trial::sometimes. probe::hit() of system/probe does the same.
-  void reached(const std::string& situation) { ++situations_[situation]; }
+  void reached(const std::string& situation);
+  // Reports an abstract state, such as the roles of the servers and who is behind. `fuzz` continues
+  // from rare ones. Leave out names and exact counts, or every state is new.
+  void in_state(std::initializer_list<std::int64_t> state);
+  // False: in_state() does nothing in this run, so the state need not be computed.
+  bool wants_states() const { return static_cast<bool>(on_state_); }
   // Call this when `host` becomes the leader of a group. Without it, faults that are aimed at
   // leaders never strike.
   void leads(const simnet::Host& host);
@@ -72,6 +79,8 @@ class Run {
   void on_told(std::function<void(const Told&)> observer) { observer_ = std::move(observer); }
   void on_leads(std::function<void(const std::string&)> observer) { leads_ = std::move(observer); }
   void on_violated(std::function<void(simnet::Time)> observer) { violated_ = std::move(observer); }
+  void on_reached(std::function<void(std::string_view)> tell) { reached_ = std::move(tell); }
+  void on_state(std::function<void(std::uint64_t)> observer) { on_state_ = std::move(observer); }
 
  private:
   simnet::World& world_;
@@ -81,6 +90,8 @@ class Run {
   std::function<void(const Told&)> observer_;
   std::function<void(const std::string&)> leads_;
   std::function<void(simnet::Time)> violated_;
+  std::function<void(std::string_view)> reached_;
+  std::function<void(std::uint64_t)> on_state_;
 };
 
 }  // namespace trial

@@ -2,20 +2,44 @@
 
 #include <algorithm>
 
+#include "traces/apart.h"
 #include "traces/text.h"
 #include "traces/trial/parting.h"
 #include "traces/trial/play.h"
+#include "traces/writer.h"
 
 namespace trial {
 namespace {
 
 fuzz::Result run(const Trial& trial, const fuzz::Task& task) {
-  const Played played = play(trial, {.seed = task.seed});
+  fuzz::Coverage coverage(task.coverage_from_ms.value_or(0));
+  const Played played = play(trial, {.seed = task.seed,
+                                     .branch = task.branch,
+                                     .coverage = task.coverage_from_ms ? &coverage : nullptr});
   const traces::Verdict& verdict = played.trace.verdict;
   commands::Counted counted{played.events, verdict.at_us, played.struck, played.situations,
                             {}, played.trace.checkpoints};
   counted.violated.assign(played.violated.begin(), played.violated.end());
-  return commands::result_of(verdict, counted, task.compared, [&] { return played.trace; });
+  fuzz::Result result =
+      commands::result_of(verdict, counted, task.compared, [&] { return played.trace; });
+  result.features = coverage.features();
+  return result;
+}
+
+// Only a run tells which machines there are, so this makes the first second of it.
+std::string dead_trace(const Trial& trial, const fuzz::Task& task, const std::string& message) {
+  constexpr unsigned kLimit_s = 60;
+  const auto begin = [&] {
+    const Play how{.seed = task.seed, .interrupted = [] { return true; }, .branch = task.branch};
+    traces::Trace trace = play(trial, how).trace;
+    trace.checkpoints.clear();
+    trace.verdict = {};
+    trace.verdict.outcome = traces::Outcome::aborted;
+    trace.verdict.message = traces::legible(message);
+    trace.verdict.whole = false;
+    return traces::to_text(trace);
+  };
+  return traces::Apart(begin, kLimit_s).wait().value_or("");
 }
 
 }  // namespace
@@ -23,7 +47,8 @@ fuzz::Result run(const Trial& trial, const fuzz::Task& task) {
 fuzz::Subject subject_of(const Trial& trial) {
   return {.run = [&trial](const fuzz::Task& task) { return run(trial, task); },
           .program = {},
-          .request = {}};
+          .request = {},
+          .trace_of_dead = std::bind_front(dead_trace, std::cref(trial))};
 }
 
 Swept sweep(const Trial& trial, const SweepOptions& options) {

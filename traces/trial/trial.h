@@ -77,6 +77,9 @@ struct Trial {
   // Whether a user might do this step twice, a millisecond apart, so that `prove` tries that.
   // Empty: no step is repeated.
   std::function<bool(const Step&)> may_repeat = {};
+  // True: no step depends on another, or on its time, so `fuzz` may combine and move the steps that
+  // several seeds draw. Not for steps that carry unique ids.
+  bool may_mix_steps = false;
 };
 
 }  // namespace trial
