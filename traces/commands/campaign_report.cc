@@ -79,6 +79,7 @@ Json json_of(const System& system, const FindingView& finding) {
                    : finding.status == fuzz::Status::fixed         ? Json("fixed")
                                                                    : Json();
   json["small_trace"] = finding.small;
+  json["branch"] = finding.is_branch;
   json["properties"] = properties_of(finding);
   json["merged"] = json_list(finding.merged, [&](const FindingView& other) -> Json {
     return json_of(system, other);
@@ -112,7 +113,7 @@ fuzz::ScenarioTotals sum_of(const fuzz::Overview& overview) {
 }
 
 std::string reproduce(const System& system, const FindingView& finding) {
-  if (finding.earlier) {
+  if (finding.earlier || (finding.is_branch && !finding.trace.empty())) {
     return quoted(system.program) + " replay " + quoted(finding.trace);
   }
   return system.reproduce(finding.smallest, finding.cause.kind);
@@ -169,6 +170,10 @@ void print_overview(const System& system, const fuzz::Overview& overview) {
                 seconds(totals.wall_us) / static_cast<double>(totals.runs),
                 seconds(totals.virtual_us) / static_cast<double>(totals.runs));
   }
+  if (const fuzz::SearchTotals& search = overview.search; search.branches > 0) {
+    traces::say("Branches       {}; the corpus has {} probes, {} pairs of probes and {} states\n",
+                search.branches, search.features[0], search.features[1], search.features[2]);
+  }
   print_totals("Verdicts", sum.verdicts);
   print_totals("Faults", overview.faults);
   system.print_probes(overview.probes);
@@ -190,6 +195,10 @@ Json overview_json(const System& system, const fuzz::Overview& overview) {
   }
   json["faults"] = overview.faults;
   json["probes"] = overview.probes;
+  json["search"] = {{"branches", overview.search.branches},
+                    {"probes", overview.search.features[0]},
+                    {"pairs", overview.search.features[1]},
+                    {"states", overview.search.features[2]}};
   json["findings"] =
       json_list(overview.findings, [&](const auto& it) { return json_of(system, it); });
   json["fixed"] = json_list(overview.fixed, [&](const auto& it) { return json_of(system, it); });

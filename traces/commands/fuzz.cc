@@ -28,8 +28,8 @@ constexpr std::uint64_t kToldPerFinding = 5;  // runs; later ones are only count
 
 class Teller {
  public:
-  explicit Teller(const FuzzOptions& options)
-      : options_(options), out_(options.out()), line_(options.json) {}
+  Teller(const FuzzOptions& options, const fuzz::Subject& subject)
+      : options_(options), subject_(subject), out_(options.out()), line_(options.json) {}
 
   void header() const {
     traces::say(out_, "{}  fuzz  {}  seed base {}  {} jobs  {}\n", options_.system.title(),
@@ -49,9 +49,11 @@ class Teller {
     std::string message = run.failure.message.substr(0, 300);
     std::ranges::replace(message, '\n', ' ');
     const std::string kind(to_string(run.failure.cause.kind));
-    traces::say(out_, "{} seed {}: {}{}{}: {}\n  {}\n", scenario_name(run), run.task.seed, kind,
-                property.empty() ? "" : " ", options_.system.label_of(property), message,
-                reproduce_line(run));
+    const bool is_branch = !run.task.branch.empty();
+    traces::say(out_, "{} {}seed {}: {}{}{}: {}\n{}", scenario_name(run),
+                is_branch ? "branch of " : "", run.task.seed, kind, property.empty() ? "" : " ",
+                options_.system.label_of(property), message,
+                is_branch ? "" : "  " + reproduce_line(run) + "\n");
     if (run.recorded.nth == kToldPerFinding) {
       traces::say(out_, "  further runs like this one are counted but not printed\n");
     }
@@ -62,18 +64,12 @@ class Teller {
   // is the earlier trace of the finding, which is removed.
   std::string keep_trace(const FailedRun& run, const std::string& text,
                          const std::string& replaced) {
-    const fuzz::Cause& cause = run.failure.cause;
-    const std::string what =
-        cause.property.empty() ? std::string(to_string(cause.kind)) : cause.property;
-    const std::string trace =
-        text.empty()
-            ? options_.system.trace_of_dead(scenario_name(run), run.task.seed, run.failure.message)
-            : text;
+    const std::string trace = text.empty() ? trace_of_dead(run) : text;
     if (trace.empty()) {
       return {};
     }
     const std::filesystem::path folder = folder_of(options_.findings, scenario_name(run));
-    const std::string file = (folder / options_.system.trace_name(what, run.task.seed)).string();
+    const std::string file = (folder / trace_name(run)).string();
     try {
       std::error_code error;
       std::filesystem::create_directories(folder, error);
@@ -98,13 +94,16 @@ class Teller {
 
   void progress(const Totals& totals, std::int64_t elapsed_us) {
     const double rate = static_cast<double>(totals.runs) / traces::seconds(elapsed_us + 1);
-    const std::string text = fmt::format("{} runs  {:.1f} runs/s  {} faults  {} findings",
-                                         totals.runs, rate, totals.faults, totals.findings.size());
+    const std::string text =
+        fmt::format("{} runs  {:.1f} runs/s  {}{} faults  {} findings", totals.runs, rate,
+                    totals.branches == 0 ? "" : std::to_string(totals.branches) + " branches  ",
+                    totals.faults, totals.findings.size());
     const std::string probes =
         totals.probes.empty() ? "" : "  " + std::to_string(totals.probes.size()) + " probes";
     const auto runs = fuzz::Schedule(options_.fuzzer.schedule).count();
     if (runs) {
-      line_.show(totals.runs + totals.skipped, *runs, text + probes);
+      line_.show(totals.started != 0 ? totals.started : totals.runs + totals.skipped, *runs,
+                 text + probes);
     } else {
       line_.show(static_cast<std::uint64_t>(elapsed_us),
                  static_cast<std::uint64_t>(options_.fuzzer.time_us), text + probes);
@@ -117,6 +116,9 @@ class Teller {
     traces::say(out_, "\nRuns           {} in {:.1f} s, {:.1f} runs/s, {:.0f} events/s{}\n",
                 totals.runs, took_s, static_cast<double>(totals.runs) / took_s,
                 static_cast<double>(totals.events) / took_s, cut_short ? "; interrupted" : "");
+    if (totals.branches > 0) {
+      traces::say(out_, "Branches       {}, beside these runs\n", totals.branches);
+    }
     if (totals.skipped > 0) {
       traces::say(out_, "Skipped        {} runs that the database had already\n", totals.skipped);
     }
@@ -129,11 +131,30 @@ class Teller {
   const std::string& scenario_name(const FailedRun& run) const {
     return options_.scenario_names[run.task.scenario];
   }
+  std::string trace_of_dead(const FailedRun& run) const {
+    if (run.task.branch.empty()) {
+      return options_.system.trace_of_dead(scenario_name(run), run.task.seed, run.failure.message);
+    }
+    return subject_.trace_of_dead ? subject_.trace_of_dead(run.task, run.failure.message) : "";
+  }
+  // Branches of one seed may fail in several ways. A non-deterministic run is known by its name.
+  std::string trace_name(const FailedRun& run) const {
+    const fuzz::Cause& cause = run.failure.cause;
+    const std::string what =
+        cause.property.empty() ? std::string(to_string(cause.kind)) : cause.property;
+    const std::filesystem::path name = options_.system.trace_name(what, run.task.seed);
+    if (run.task.branch.empty() || cause.kind == fuzz::Kind::non_determinism) {
+      return name.string();
+    }
+    return fmt::format("{}-branch-{:06x}{}", name.stem().string(),
+                       run.task.branch.back().future >> 40, name.extension().string());
+  }
   std::string reproduce_line(const FailedRun& run) const {
     return options_.system.reproduce({scenario_name(run), run.task.seed}, run.failure.cause.kind);
   }
 
   const FuzzOptions& options_;
+  const fuzz::Subject& subject_;
   std::FILE* const out_;
   terminal::ProgressLine line_;
   std::set<std::string> outdated_;  // traces that no longer fail
@@ -222,7 +243,8 @@ int run_fuzz(FuzzOptions& options) {
   }
   make_folder(options.findings, "--findings");
   fuzz::Campaign campaign(*file, options.identity(), terminal::unix_s());
-  Teller teller(options);
+  const fuzz::Subject subject = options.system.subject(options.scenario_names);
+  Teller teller(options, subject);
   teller.header();
   terminal::catch_interrupts();
   const std::set<std::int64_t> before = campaign.findings();
@@ -236,14 +258,15 @@ int run_fuzz(FuzzOptions& options) {
       terminal::monotonic_us, terminal::interrupted, std::bind_front(&Teller::failed, &teller),
       std::bind_front(&Teller::keep_trace, &teller), std::bind_front(&Teller::progress, &teller)};
   const std::int64_t started_us = terminal::monotonic_us();
-  fuzz::Fuzzer fuzzer(options.fuzzer, options.system.subject(options.scenario_names), campaign,
-                      around);
+  const double spent_before_s = traces::processor_spent_s();
+  fuzz::Fuzzer fuzzer(options.fuzzer, subject, campaign, around);
   std::string trouble;
   try {
     fuzzer.run();
   } catch (const faults::InputError& error) {
     trouble = error.what();  // the database failed: the exit code must still show earlier findings
   }
+  const double spent_s = traces::processor_spent_s() - spent_before_s;
   const Totals& totals = fuzzer.totals();
   const int code = terminal::worse(known.code, worst_of(totals.findings));
   if (!trouble.empty()) {
@@ -266,7 +289,9 @@ int run_fuzz(FuzzOptions& options) {
     traces::say(stderr, "{}: {}\n", options.system.name, error.what());
   }
   if (options.json) {
-    traces::say("{}", traces::indented(overview_json(options.system, overview)));
+    faults::Json json = overview_json(options.system, overview);
+    json["processor_s"] = spent_s;
+    traces::say("{}", traces::indented(json));
   }
   write_reports(overview, report_context(options.system, overview),
                 {options.junit, options.sarif, options.annotations ? options.out() : nullptr,
@@ -288,6 +313,12 @@ void add_options(CLI::App& fuzz, FuzzOptions& options) {
   fuzz.add_option("--seed-base", options.seed_base,
                   "The first seed. Default: in CI it follows from the commit, elsewhere it is new\n"
                   "each time");
+  fuzz.add_option("--search", options.search,
+                  "guided: prefer seeds with rare features, and continue runs from their rare\n"
+                  "moments with other faults. branches: continue runs from any moment. seeds:\n"
+                  "one seed after the other. Default: seeds with --runs or --seed-base, else\n"
+                  "guided");
+  fuzz.add_flag("--stop-at-first", options.stops_at_first, "End the campaign at its first failure");
   fuzz.add_option("--findings", options.findings, "The folder for the traces of findings")
       ->capture_default_str();
   fuzz.add_option("--db", options.db,
@@ -328,8 +359,8 @@ void add_fuzz(CLI::App& program, const System& system, Action& action) {
   auto options = std::make_shared<FuzzOptions>(system);
   CLI::App* fuzz = program.add_subcommand(
       "fuzz",
-      "Run new seeds until the time is up, each in a process of its own, and keep a trace of what\n"
-      "goes wrong: violated properties, aborts, crashes, hangs and non-deterministic runs. Traces\n"
+      "Search for failures until the time is up, each run in its own process, and keep a trace of\n"
+      "each: violated properties, aborts, crashes, hangs and non-deterministic runs. Traces\n"
       "in the folder of findings are run first; each finding is new, still failing or fixed");
   add_options(*fuzz, *options);
   fuzz->callback([options, &action] { action = [options] { return run_fuzz(*options); }; });

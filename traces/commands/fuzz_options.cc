@@ -16,6 +16,9 @@ void FuzzOptions::continue_with(const fuzz::Resumable& campaign) {
   if (scenario_names.empty()) {
     scenario_names = campaign.scenarios;
   }
+  if (search.empty() && runs.empty() && seed_base.empty()) {
+    search = campaign.search;
+  }
   if (seed_base.empty()) {
     seed_base = std::to_string(campaign.seed_base);
   }
@@ -32,6 +35,16 @@ void FuzzOptions::check() {
   if (runs.empty() || !time.empty()) {
     fuzzer.time_us = fuzz::parse_duration(time.empty() ? kTimeDefault : time, "--time");
   }
+  const bool names_seeds = !runs.empty() || !seed_base.empty();
+  const std::optional<fuzz::SearchMode> mode = fuzz::search_mode_from(!search.empty() ? search
+                                                                      : names_seeds   ? "seeds"
+                                                                                      : "guided");
+  if (!mode) {
+    throw faults::InputError("--search: expected guided, branches or seeds, got \"" + search +
+                             "\"");
+  }
+  fuzzer.search = *mode;
+  fuzzer.stops_at_first = stops_at_first;
   search_of(shrink, "--shrink");
   fuzzer.pool.hang_after_us = fuzz::parse_duration(hang_after, "--hang-after");
   fuzzer.pool.processor_us = terminal::processor_us;

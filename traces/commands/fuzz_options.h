@@ -36,6 +36,8 @@ struct FuzzOptions {
   fuzz::FuzzerOptions fuzzer;
 
   std::string summary = {};  // a file to append to
+  std::string search = {};   // empty: see --help
+  bool stops_at_first = false;
 
   static constexpr const char* kTimeDefault = "10m";
 

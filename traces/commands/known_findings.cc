@@ -120,7 +120,10 @@ bool is_of_scenarios(const System& system, const std::string& file, const std::s
     try {
       const traces::Trace whole = traces::read_trace_file(whole_file(file), system.reader);
       const traces::Trace drawn = system.parse(system.trace_of_dead(scenario, whole.seed, "dead"));
-      return whole.scenario == drawn.scenario && whole.plan.faults == drawn.plan.faults;
+      const bool is_branch =
+          std::ranges::count(whole.tape, simnet::Tape::kReseed, &simnet::Tape::Entry::purpose) != 0;
+      return whole.scenario == drawn.scenario &&
+             (is_branch || whole.plan.faults == drawn.plan.faults);
     } catch (const faults::InputError&) {
       return false;
     }
