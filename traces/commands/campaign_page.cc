@@ -6,6 +6,7 @@
 
 #include "faults/input.h"
 #include "traces/commands/campaign_report.h"
+#include "traces/commands/coverage_chart.h"
 #include "traces/commands/review.h"
 #include "traces/commands/words.h"
 #include "traces/fuzz/campaign_file.h"
@@ -32,6 +33,8 @@ article { border: 1px solid var(--line); border-left: 4px solid var(--bad); bord
 article.fixed { border-left-color: var(--good); }
 table { border-collapse: collapse; width: 100%; } td, th { text-align: left; vertical-align: top; padding: .2rem .8rem .2rem 0; border-top: 1px solid var(--line); overflow-wrap: anywhere; }
 td + td { overflow-wrap: normal; } td + td + td { overflow-wrap: anywhere; } td.n, th.n { text-align: right; white-space: nowrap; } code { font-size: .9em; overflow-wrap: anywhere; } .wide { overflow-x: auto; }
+.charts { display: flex; flex-wrap: wrap; gap: 1rem 2rem; margin: .6rem 0; } figure { margin: 0; flex: 0 1 19rem; }
+svg path { fill: none; stroke: var(--good); stroke-width: 2; } svg .axes { stroke: var(--line); stroke-width: 1; } svg text { fill: var(--soft); font-size: 12px; }
 )";
 
 std::string element(const std::string& tag, const std::string& content) {
@@ -177,6 +180,24 @@ std::string campaigns_of(const fuzz::Overview& overview) {
   return element("div class=wide", element("table", rows));
 }
 
+std::string coverage_of(const System& system, const fuzz::Overview& overview) {
+  const std::vector<std::string> known = system.probes();
+  std::string missed;
+  std::size_t count = 0;
+  for (const std::string& name : known) {
+    if (!overview.probes.contains(name)) {
+      missed += (count++ == 0 ? "" : ", ") + element("code", html_text(name));
+    }
+  }
+  std::string text = coverage_charts(overview.search);
+  if (!known.empty()) {
+    text += element("p", count == 0 ? fmt::format("All {} probes were reached.", known.size())
+                                    : fmt::format("Never reached, {} of {} probes: {}", count,
+                                                  known.size(), missed));
+  }
+  return text.empty() ? "" : element("h2", "Coverage") + text;
+}
+
 std::string page_of(const System& system, const fuzz::Overview& overview,
                     const Explanations& explanations) {
   const std::vector<const FindingView*> all = by_status(overview);
@@ -188,6 +209,7 @@ std::string page_of(const System& system, const fuzz::Overview& overview,
   for (const FindingView* finding : all) {
     body += article_of(system, *finding, explanations);
   }
+  body += coverage_of(system, overview);
   body += element("h2", "Scenarios") + scenarios_of(overview);
   body += element("h2", "From program to program") + builds_of(overview);
   body += element("h2", "Campaigns") + campaigns_of(overview);

@@ -100,6 +100,8 @@ struct System {
   virtual std::string reproduce(const fuzz::SeedOf& run, fuzz::Kind kind) const = 0;
   // All but the member `reproduce`.
   virtual fuzz::ReportContext context(const fuzz::Overview& overview) const = 0;
+  // The names of all rare situations that this program knows.
+  virtual std::vector<std::string> probes() const { return {}; }
   // Prints which rare situations were reached.
   virtual void print_probes(const fuzz::Counts& /*reached*/) const {}
   // Gives the trace a workload, and the search what the system knows about its failures.

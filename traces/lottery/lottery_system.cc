@@ -118,6 +118,9 @@ struct Lottery final : commands::System {
     }
     return context;
   }
+  std::vector<std::string> probes() const override {
+    return properties::never_reached(properties::no_probes());
+  }
   void print_probes(const fuzz::Counts& reached) const override {
     properties::ProbeCounts all = properties::no_probes();
     properties::add(all, reached);

@@ -2,6 +2,7 @@
 
 #include <filesystem>
 
+#include "system/probe/probe.h"
 #include "traces/commands/words.h"
 #include "traces/fuzz/kinship.h"
 #include "traces/terminal/interrupt.h"
@@ -105,6 +106,14 @@ struct TrialSystem final : commands::System {
     context.source = source_of(trial);
     context.line = context.source.empty() ? 1 : trial.defined_at.line();
     return context;
+  }
+  std::vector<std::string> probes() const override {
+    const std::vector<std::string_view> linked = probe::names();
+    std::set<std::string> names(linked.begin(), linked.end());
+    for (const Sometimes& each : trial.sometimes) {
+      names.insert(each.situation);
+    }
+    return {names.begin(), names.end()};
   }
   void prepare_shrinking(traces::Trace& trace, traces::ShrinkingOptions& options) const override {
     const auto end = lasts(trace.scenario) + calm(trace.scenario);
