@@ -87,6 +87,32 @@ void Cluster::propose(const std::string& command) {
   }
 }
 
+// For each server: its role, whether its log is committed, and how its term and log differ from the
+// latest ones.
+void Cluster::report_state() {
+  const auto last_of = [](const auto& server) {
+    const std::vector<Entry>& log = server->entries();
+    return std::pair(log.empty() ? 0 : log.back().term, log.size());
+  };
+  const std::vector<Entry>& latest = (*std::ranges::max_element(servers_, {}, last_of))->entries();
+  const raft_term term = (*std::ranges::max_element(servers_, {}, &Server::term))->term();
+  std::array<std::int64_t, kServers> states{};
+  for (std::size_t i = 0; i < states.size(); ++i) {
+    const Server& server = *servers_[i];
+    const std::vector<Entry>& log = server.entries();
+    std::size_t shared = std::min(log.size(), latest.size());
+    while (shared > 0 && log[shared - 1].term != latest[shared - 1].term) {
+      --shared;
+    }
+    for (const bool bit : {server.leads(), server.term() < term, server.committed() < log.size(),
+                           shared < latest.size(), shared < log.size()}) {
+      states.at(i) = 2 * states.at(i) + (bit ? 1 : 0);
+    }
+  }
+  std::ranges::sort(states);
+  run_.in_state({states[0], states[1], states[2]});
+}
+
 void Cluster::watch_leaders() {
   for (int i = 0; i < kServers; ++i) {
     if (const Server& server = *servers_[static_cast<std::size_t>(i)];
@@ -94,6 +120,9 @@ void Cluster::watch_leaders() {
       leader_ = i;
       tell(server, "leads term " + std::to_string(server.term()) + " and has" + server.log());
     }
+  }
+  if (run_.wants_states()) {
+    report_state();
   }
   world_.at(world_.now() + std::chrono::milliseconds(10), [this] { watch_leaders(); });
 }

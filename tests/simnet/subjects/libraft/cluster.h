@@ -32,6 +32,7 @@ class Cluster : public trial::Scene {
 
   void propose(const std::string& command);
   void watch_leaders();
+  void report_state();
   void tell(const class Server& server, const std::string& what);
 
   // A choice depends on who makes it and when, not on the choices before. So what is left of a

@@ -13,6 +13,7 @@ int main(int count, char** arguments) {
       .calm = std::chrono::seconds(20),
       // Crashes and cuts are steps, because the servers do not use simnet's network.
       .kinds = std::vector<faults::Kind>(),
+      .may_mix_steps = true,
   };
   return trial::run_program(count, arguments, raft);
 }

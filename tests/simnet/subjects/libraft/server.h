@@ -20,6 +20,8 @@ class Server {
   bool up() const { return life_ != nullptr; }
   bool leads() const { return life_ != nullptr && raft_state(&life_->raft) == RAFT_LEADER; }
   raft_term term() const { return disk_.term; }
+  raft_index committed() const { return life_ != nullptr ? life_->raft.commit_index : 0; }
+  const std::vector<Entry>& entries() const { return disk_.log; }
   // REQUIRES: leads().
   void propose(const std::string& command);
   // The commands on its disk, with their terms, such as "c1 (2)".
