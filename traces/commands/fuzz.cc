@@ -314,10 +314,9 @@ void add_options(CLI::App& fuzz, FuzzOptions& options) {
                   "The first seed. Default: in CI it follows from the commit, elsewhere it is new\n"
                   "each time");
   fuzz.add_option("--search", options.search,
-                  "guided: prefer seeds with rare features, and continue runs from their rare\n"
-                  "moments with other faults. branches: continue runs from any moment. seeds:\n"
-                  "one seed after the other. Default: seeds with --runs or --seed-base, else\n"
-                  "guided");
+                  "seeds: one seed after the other. branches: also continue runs from any moment\n"
+                  "with other faults. guided: continue them from their rare moments. Default:\n"
+                  "seeds with --runs or --seed-base, else guided");
   fuzz.add_flag("--stop-at-first", options.stops_at_first, "End the campaign at its first failure");
   fuzz.add_option("--findings", options.findings, "The folder for the traces of findings")
       ->capture_default_str();

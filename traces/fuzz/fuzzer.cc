@@ -53,8 +53,9 @@ Fuzzer::Fuzzer(const FuzzerOptions& options, Subject subject, Campaign& campaign
     Campaign::Searched before = campaign_.begin_search();
     const ScheduleOptions& schedule = options.schedule;
     const std::uint64_t seed = simnet::StreamKey(schedule.seed_base).at(schedule.shard);
-    guide_.emplace(Guide::Options{options.search, seed, schedule.repeat_percent, before.spent_us},
-                   std::move(subject), std::move(before.corpora), std::move(before.earlier));
+    guide_.emplace(Guide::Options{options.search, seed, schedule.repeat_percent, before.spent_us,
+                                  subject.forks},
+                   std::move(before.corpora), std::move(before.earlier));
   }
 }
 

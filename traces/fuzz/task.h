@@ -26,10 +26,11 @@ struct Task {
   Branch branch = {};
   // The result has the features that are reached from this time on. Null: it has none.
   std::optional<std::int64_t> coverage_from_ms = std::nullopt;
-  // Not empty: the run pauses at the time of these points, and continues from each of them in a
-  // fork (search/forks.h). Its result then has only `events` and `forks`.
+  // Not empty: the run only leads to these points, and continues from each in a fork
+  // (search/forks.h). Its result then has only `events` and `forks`. They are in the order of time,
+  // and later than those of `branch`.
   std::vector<Point> forks = {};
-  std::int64_t forks_end_ms = 0;  // 0: they run to their end
+  std::int64_t forks_last_ms = 0;  // 0: they run to their end
   bool operator==(const Task&) const = default;
 };
 
@@ -49,7 +50,7 @@ struct Result {
   std::string more;                             // what else the maker of the run has to say of it
   std::set<std::string> idle = {};              // properties that had nothing to judge
   std::vector<Feature> features = {};
-  std::vector<Result> forks = {};  // one for each of Task::forks; none if the run ended before
+  std::vector<Result> forks = {};  // one for each of Task::forks that the run has come to
 };
 
 // Invalid UTF-8 in the result is replaced.

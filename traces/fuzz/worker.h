@@ -24,10 +24,8 @@ struct Subject {
   std::vector<std::string> program;
   // Returns what that process reads from its standard input.
   std::function<std::string(const Task&)> request;
-  // The rest is for the search (search/guide.h), and may be empty. `run` honours Task::forks.
-  bool forks = false;
-  // What sets the seed apart from others before it runs, such as the features that it switches on.
-  std::function<Json(std::size_t scenario, std::uint64_t seed)> configuration = {};
+  // The rest is for the search (search/guide.h).
+  bool forks = false;  // `run` honours Task::forks
   // The trace of a branch whose process died; empty: there can be none.
   std::function<std::string(const Task&, const std::string& message)> trace_of_dead = {};
 };

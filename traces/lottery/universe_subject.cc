@@ -53,12 +53,14 @@ void cover(properties::Universe& universe, fuzz::Coverage& coverage) {
 }
 
 fuzz::Result run_forks(Recipe recipe, const fuzz::Task& task) {
-  fuzz::Coverage coverage(task.coverage_from_ms.value_or(INT64_MAX));
+  fuzz::Coverage coverage;
   fuzz::Forks forks(task, std::bind_front(plan_of_branch, recipe.scenario, task.seed), coverage);
   recipe.plan = forks.plan();
   Playing how{.heeds_interrupts = false};
   how.before = [&](properties::Universe& universe) {
-    cover(universe, coverage);
+    if (task.coverage_from_ms) {
+      cover(universe, coverage);
+    }
     const traces::LiveRun live{universe.world(), universe.nemesis()};
     universe.world().set_between(
         [&forks, live](simnet::Time next) { forks.before_event(live, next); });
@@ -72,7 +74,7 @@ fuzz::Result run_forks(Recipe recipe, const fuzz::Task& task) {
   result.outcome = verdict_of(report).outcome;
   result.digest = report.digest;
   result.events = report.events;
-  return forks.finish(std::move(result));
+  return forks.finish(result);
 }
 
 std::string dead_trace(const Recipe& recipe, const std::string& message) {
@@ -132,10 +134,6 @@ fuzz::Subject universe_subject(const std::vector<RunOptions>& scenarios,
                           {"branch", fuzz::branch_text(task.branch)}});
   };
   subject.forks = true;
-  subject.configuration = [scenarios](std::size_t scenario, std::uint64_t seed) {
-    const RunOptions& options = scenarios[scenario];
-    return options.scenario.is_mixed ? to_json(options.scenario_for(seed)) : faults::Json();
-  };
   subject.trace_of_dead = [scenarios](const fuzz::Task& task, const std::string& message) {
     return dead_trace(recipe_of_task(scenarios[task.scenario], task), message);
   };

@@ -1,5 +1,6 @@
 #include "traces/fuzz/search/corpus.h"
 
+#include <algorithm>
 #include <map>
 #include <utility>
 
@@ -41,23 +42,39 @@ void Corpus::restore(CorpusEntry entry) {
 
 // The kind is drawn first, because states and pairs far outnumber probes. Then the rarest of a
 // sample wins.
-const CorpusEntry& Corpus::choose(std::uint64_t branches, simnet::Random& random) {
+std::vector<CorpusEntry> Corpus::choose(std::size_t most, std::uint64_t branches,
+                                        simnet::Random& random) {
   static const std::int64_t kSample = tune("SAMPLE", 32);
-  static const std::uint64_t kTriesPerRun = tune("TRIES", 1);
+  static const std::uint64_t kTriesPerRun = tune("TRIES", 2);
+  static const std::uint64_t kProbes = tune("PROBES", 2);
+  const auto wear = [&](std::size_t i) {
+    return entries_[i].runs * kTriesPerRun + entries_[i].tries;
+  };
   const std::vector<std::size_t>* of_kind = nullptr;
   while (of_kind == nullptr || of_kind->empty()) {
-    of_kind = &by_kind_.at(random.below(Feature::kKinds + 1) % Feature::kKinds);  // probes twice
+    const std::uint64_t kind = random.below(Feature::kKinds + kProbes - 1);
+    of_kind = &by_kind_.at(kind < Feature::kKinds ? kind : 0);
   }
-  CorpusEntry* best = &entries_[(*of_kind)[random.below(of_kind->size())]];
+  std::vector<std::size_t> chosen{(*of_kind)[random.below(of_kind->size())]};
   for (int i = 1; i < kSample; ++i) {
-    CorpusEntry& other = entries_[(*of_kind)[random.below(of_kind->size())]];
-    if (other.runs * kTriesPerRun + other.tries < best->runs * kTriesPerRun + best->tries) {
-      best = &other;
+    chosen[0] = std::min({chosen[0], (*of_kind)[random.below(of_kind->size())]},
+                         [&](std::size_t a, std::size_t b) { return wear(a) < wear(b); });
+  }
+  const std::size_t start = random.below(of_kind->size());
+  for (std::size_t i = 0; i < of_kind->size() && chosen.size() < most; ++i) {
+    const std::size_t other = (*of_kind)[(start + i) % of_kind->size()];
+    if (other != chosen[0] && entries_[other].origin == entries_[chosen[0]].origin &&
+        wear(other) <= 2 * wear(chosen[0])) {
+      chosen.push_back(other);
     }
   }
-  best->tries += branches;
-  best->is_saved = false;
-  return *best;
+  std::vector<CorpusEntry> entries;
+  for (const std::size_t i : chosen) {
+    entries_[i].tries += branches;
+    entries_[i].is_saved = false;
+    entries.push_back(entries_[i]);
+  }
+  return entries;
 }
 
 }  // namespace fuzz

@@ -38,8 +38,10 @@ class Corpus {
   void add(const Origin& origin, const Result& result, std::int64_t spent_us,
            simnet::Random& random);
   void restore(CorpusEntry entry);
-  // A feature that few runs have reached and few branches have left. REQUIRES: !empty().
-  const CorpusEntry& choose(std::uint64_t branches, simnet::Random& random);
+  // A feature that few runs have reached and few branches have left, and then others about as rare
+  // with the same origin: at most `most` in all. Each counts `branches` more tries. REQUIRES:
+  // !empty().
+  std::vector<CorpusEntry> choose(std::size_t most, std::uint64_t branches, simnet::Random& random);
 
   bool empty() const { return entries_.empty(); }
   std::size_t count(Feature::Kind kind) const {

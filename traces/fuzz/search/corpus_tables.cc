@@ -1,6 +1,8 @@
 #include "traces/fuzz/search/corpus_tables.h"
 
 #include <algorithm>
+#include <map>
+#include <memory>
 
 namespace fuzz {
 namespace {
@@ -80,6 +82,7 @@ void save_corpus(Sqlite& database, std::int64_t build, std::int64_t scenario, Co
 
 Corpus load_corpus(Sqlite& database, std::int64_t build, std::int64_t scenario) {
   Corpus corpus;
+  std::map<std::pair<std::uint64_t, std::string>, std::shared_ptr<const Origin>> origins;
   Rows rows = database.query(
       "SELECT feature, kind, at_ms, host, seed, points, name, runs, tries, first_us FROM corpus "
       "WHERE build = ?1 AND scenario = ?2",
@@ -88,8 +91,12 @@ Corpus load_corpus(Sqlite& database, std::int64_t build, std::int64_t scenario) 
     const Feature feature{rows.natural(0),
                           static_cast<Feature::Kind>(rows.natural(1) % Feature::kKinds),
                           rows.integer(2), static_cast<std::uint32_t>(rows.natural(3))};
-    corpus.restore({feature, std::make_shared<const Origin>(origin_in(database, rows, 4)),
-                    rows.text(6), rows.natural(7), rows.natural(8), rows.integer(9), true});
+    std::shared_ptr<const Origin>& origin = origins[{rows.natural(4), rows.text(5)}];
+    if (origin == nullptr) {
+      origin = std::make_shared<const Origin>(origin_in(database, rows, 4));
+    }
+    corpus.restore(
+        {feature, origin, rows.text(6), rows.natural(7), rows.natural(8), rows.integer(9), true});
   }
   return corpus;
 }

@@ -32,7 +32,8 @@ struct Feature {
 class Coverage {
  public:
   // What is reached before `from_ms` does not count.
-  explicit Coverage(std::int64_t from_ms) : from_ms_(from_ms) {}
+  explicit Coverage(std::int64_t from_ms = INT64_MAX) : from_ms_(from_ms) {}
+  void begin_at(std::int64_t from_ms) { from_ms_ = from_ms; }
 
   void reached(const simnet::World& world, std::string_view probe);
   void in_state(const simnet::World& world, std::uint64_t state);

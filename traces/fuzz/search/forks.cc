@@ -25,18 +25,19 @@ bool has_a_process_died(const traces::LiveRun& run) {
 
 }  // namespace
 
-Forks::Forks(const Task& task, const PlanOf& plan_of, const Coverage& coverage)
+Forks::Forks(const Task& task, const PlanOf& plan_of, Coverage& coverage)
     : task_(task), coverage_(coverage) {
   // It keeps the order of faults of the same time.
   std::multimap<std::int64_t, std::pair<faults::Fault, std::optional<std::size_t>>> all;
+  for (const faults::Fault& fault : plan_of(task.branch).faults) {
+    all.insert({fault.at_ms, {fault, std::nullopt}});
+  }
   for (std::size_t fork = 0; fork < task.forks.size(); ++fork) {
     Branch branch = task.branch;
     branch.push_back(task.forks[fork]);
     for (const faults::Fault& fault : plan_of(branch).faults) {
       if (fault.at_ms >= branch.back().at_ms) {
         all.insert({fault.at_ms, {fault, fork}});
-      } else if (fork == 0) {
-        all.insert({fault.at_ms, {fault, std::nullopt}});
       }
     }
   }
@@ -47,45 +48,51 @@ Forks::Forks(const Task& task, const PlanOf& plan_of, const Coverage& coverage)
 }
 
 void Forks::before_event(const traces::LiveRun& run, simnet::Time next) {
-  if (parent_ || next.time_since_epoch() < std::chrono::milliseconds(task_.forks.front().at_ms)) {
-    return;
-  }
-  Result all;
-  all.events = events_before_ = run.world.digest().events();
-  for (std::size_t fork = 0; fork < task_.forks.size(); ++fork) {
-    std::optional<Result> result = run_fork(run, fork);
-    if (!result) {
-      return;
+  while (!parent_ &&
+         next.time_since_epoch() >= std::chrono::milliseconds(task_.forks[number()].at_ms)) {
+    fork(run);
+    if (number() == task_.forks.size()) {
+      answer_now(all_);
     }
-    all.forks.push_back(std::move(*result));
   }
-  answer_now(all);
 }
 
 // A fork that cannot start, or dies, counts as aborted, so its branch is run again.
-std::optional<Result> Forks::run_fork(const traces::LiveRun& run, std::size_t fork) {
+void Forks::fork(const traces::LiveRun& run) {
+  all_.events = run.world.digest().events();
   auto [ours, theirs] = traces::Channel::make();
   const pid_t child = ::fork();
   if (child == 0) {
-    prctl(PR_SET_PDEATHSIG, SIGKILL);
-    parent_ = std::move(theirs);
-    for (std::size_t i = 0; i < owners_.size(); ++i) {
-      if (owners_[i].value_or(fork) != fork) {
-        run.nemesis.withdraw(i);
-      }
-    }
-    run.world.tape().replay(branch_tape({task_.forks[fork]}));
-    return std::nullopt;
+    become_fork(run, std::move(theirs));
+    return;
   }
   {
     const traces::Channel closed = std::move(theirs);
   }
-  const std::optional<Result> result = result_from_text(ours.receive().value_or(""));
+  std::optional<Result> result = result_from_text(ours.receive().value_or(""));
   while (child > 0 && waitpid(child, nullptr, 0) < 0 && errno == EINTR) {
+  }
+  for (std::size_t i = 0; i < owners_.size(); ++i) {
+    if (owners_[i] == number()) {
+      run.nemesis.withdraw(i);
+    }
   }
   Result died;
   died.outcome = traces::Outcome::aborted;
-  return result.value_or(died);
+  all_.forks.push_back(std::move(result).value_or(died));
+}
+
+void Forks::become_fork(const traces::LiveRun& run, traces::Channel parent) {
+  prctl(PR_SET_PDEATHSIG, SIGKILL);
+  parent_ = std::move(parent);
+  const Point& point = task_.forks[number()];
+  for (std::size_t i = 0; i < owners_.size(); ++i) {
+    if (owners_[i] != number() && plan_.faults[i].at_ms >= point.at_ms) {
+      run.nemesis.withdraw(i);
+    }
+  }
+  run.world.tape().replay(branch_tape({point}));
+  coverage_.begin_at(point.at_ms);
 }
 
 void Forks::check(const traces::LiveRun& run, bool has_failed) {
@@ -93,8 +100,8 @@ void Forks::check(const traces::LiveRun& run, bool has_failed) {
     return;
   }
   has_failed = has_failed || has_a_process_died(run);
-  const bool is_over = task_.forks_end_ms != 0 && run.world.now().time_since_epoch() >=
-                                                      std::chrono::milliseconds(task_.forks_end_ms);
+  const std::chrono::milliseconds end(task_.forks[number()].at_ms + task_.forks_last_ms);
+  const bool is_over = task_.forks_last_ms != 0 && run.world.now().time_since_epoch() >= end;
   if (has_failed || is_over) {
     Result result;
     result.outcome = has_failed ? traces::Outcome::aborted : traces::Outcome::interrupted;
@@ -103,19 +110,16 @@ void Forks::check(const traces::LiveRun& run, bool has_failed) {
   }
 }
 
-Result Forks::finish(Result result) {
-  Result brief;
-  brief.events = result.events;
+Result Forks::finish(const Result& result) {
   if (parent_) {
-    brief.outcome = result.outcome;
-    brief.digest = result.digest;
-    send(std::move(brief));
+    send(result);
   }
-  return brief;
+  all_.events = result.events;
+  return all_;
 }
 
 void Forks::send(Result result) {
-  result.events -= events_before_;
+  result.events -= all_.events;
   result.features = coverage_.features();
   result.probes = coverage_.probes();
   if (parent_) {

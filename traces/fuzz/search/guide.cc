@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <array>
+#include <iterator>
 #include <utility>
 
 #include "traces/fuzz/search/tune.h"
@@ -13,10 +14,10 @@ constexpr std::array<std::string_view, 3> kModeNames{"seeds", "branches", "guide
 
 const std::uint64_t kSeedsPercent = tune("SEEDS", 50);  // of all work
 const std::uint64_t kFirstSeeds = tune("FIRST", 4);     // before any branch
-const int kCandidates = tune("CANDIDATES", 32);         // from which a seed is chosen
-const std::size_t kForksPerPrefix = tune("FORKS", 6);
-const std::uint64_t kShortPercent = tune("SHORT", 75);  // of the forks
-const std::int64_t kShort_ms = tune("SHORT_MS", 8000);
+const std::size_t kPlacesPerRun = tune("PLACES", 6);
+const std::size_t kForksPerPlace = tune("FORKS", 2);
+const std::uint64_t kShortPercent = tune("SHORT", 85);  // of the runs with forks
+const std::int64_t kShort_ms = tune("SHORT_MS", 4000);
 const std::int64_t kLeadMagnitudes =
     tune("LEAD", 12);  // a point lies up to 2^12 ms before its feature
 const std::uint64_t kStrikePercent = tune("STRIKE", 50);
@@ -28,7 +29,10 @@ constexpr std::uint64_t kFork_events = 1000;  // what a fork costs
 Task task_of_fork(Task task, std::size_t fork) {
   task.branch.push_back(task.forks[fork]);
   task.forks.clear();
-  task.forks_end_ms = 0;
+  task.forks_last_ms = 0;
+  if (task.coverage_from_ms) {
+    task.coverage_from_ms = task.branch.back().at_ms;
+  }
   return task;
 }
 
@@ -45,10 +49,8 @@ std::optional<SearchMode> search_mode_from(std::string_view word) {
              : std::optional(static_cast<SearchMode>(found - kModeNames.begin()));
 }
 
-Guide::Guide(const Options& options, Subject subject, std::vector<Corpus> corpora,
-             std::vector<Task> earlier)
+Guide::Guide(const Options& options, std::vector<Corpus> corpora, std::vector<Task> earlier)
     : options_(options),
-      subject_(std::move(subject)),
       corpora_(std::move(corpora)),
       earlier_(std::move(earlier)),
       random_(simnet::StreamKey(options.seed).child(static_cast<std::uint64_t>(options.spent_us))) {
@@ -71,7 +73,7 @@ std::optional<Task> Guide::next(const NextSeed& next_seed) {
     task = std::move(earlier_.back());
     earlier_.pop_back();
   } else {
-    task = choose_seed(next_seed);
+    task = next_seed();
   }
   if (task) {
     task->coverage_from_ms = 0;
@@ -88,82 +90,69 @@ std::optional<Task> Guide::next_suspect() {
   return task;
 }
 
-// Seeds of scenarios without a configuration are taken as they come.
-std::optional<Task> Guide::choose_seed(const NextSeed& next_seed) {
-  std::optional<Task> best;
-  std::vector<std::uint64_t> best_traits;
-  std::uint64_t best_score = 0;
-  for (int i = 0; i < kCandidates; ++i) {
-    std::optional<Task> task = next_seed();
-    if (!task) {
-      break;
-    }
-    std::vector<std::uint64_t> traits = traits_of(
-        subject_.configuration ? subject_.configuration(task->scenario, task->seed) : Json());
-    if (traits.empty()) {
-      return task;
-    }
-    if (const std::uint64_t score = variety_.score(traits); !best || score > best_score) {
-      best = std::move(task);
-      best_traits = std::move(traits);
-      best_score = score;
-    }
-  }
-  variety_.add(best_traits);
-  return best;
-}
-
 std::optional<Task> Guide::blind_branches() {
   if (roots_.empty()) {
     return std::nullopt;
   }
   const Root root = roots_[random_.below(roots_.size())];
-  const std::int64_t at_ms = random_.between(1, std::max<std::int64_t>(1, root.lasted_ms));
-  return with_points(
-      {root.scenario, root.seed}, [&] { return Point{at_ms, random_.next() | 1}; },
-      subject_.forks ? kForksPerPrefix : 1);
+  std::vector<Point> points(options_.forks ? kPlacesPerRun * kForksPerPlace : 1);
+  for (Point& point : points) {
+    point = {random_.between(1, std::max<std::int64_t>(1, root.lasted_ms)), random_.next() | 1};
+  }
+  return with_points({root.scenario, root.seed}, std::move(points));
 }
 
-// Either a fault strikes where the feature was reached, or the way to it is tried again.
 std::optional<Task> Guide::guided_branches() {
   const std::size_t scenario = random_.below(corpora_.size());
   if (corpora_[scenario].empty()) {
     return std::nullopt;
   }
-  const std::size_t count = subject_.forks ? kForksPerPrefix : 1;
-  const CorpusEntry& entry = corpora_[scenario].choose(count, random_);
-  const bool strikes = random_.ratio(kStrikePercent, 100);
-  const std::int64_t lead_ms =
-      strikes ? 0 : random_.between(0, std::int64_t{1} << random_.between(0, kLeadMagnitudes));
-  const std::int64_t at_ms = std::max<std::int64_t>(1, entry.feature.at_ms - lead_ms);
-  Task task{scenario, entry.origin->seed};
-  task.branch = entry.origin->branch;
-  std::erase_if(task.branch, [&](const Point& point) { return point.at_ms >= at_ms; });
-  if (task.branch.size() >= kPointsMax) {
-    return std::nullopt;
+  const std::size_t each = options_.forks ? kForksPerPlace : 1;
+  const std::vector<CorpusEntry> entries =
+      corpora_[scenario].choose(options_.forks ? kPlacesPerRun : 1, each, random_);
+  std::vector<Point> points;
+  for (const CorpusEntry& entry : entries) {
+    std::generate_n(std::back_inserter(points), each, [&] { return point_for(entry.feature); });
   }
-  task.coverage_from_ms = at_ms;
-  const auto draw_point = [&] {
-    return Point{at_ms, random_.next() | 1, !strikes || random_.ratio(kRedrawPercent, 100), strikes,
-                 entry.feature.host};
-  };
-  return with_points(std::move(task), draw_point, count);
+  // A point that lies before one of the origin's replaces it.
+  Task task{scenario, entries.front().origin->seed, false, false, entries.front().origin->branch};
+  const std::int64_t first_ms = std::ranges::min(points, {}, &Point::at_ms).at_ms;
+  if (options_.forks && !task.branch.empty()) {
+    for (Point& point : points) {
+      point.at_ms = std::max(point.at_ms, task.branch.back().at_ms + 1);
+    }
+  } else {
+    std::erase_if(task.branch, [&](const Point& point) { return point.at_ms >= first_ms; });
+  }
+  task.coverage_from_ms = first_ms;
+  return task.branch.size() < kPointsMax
+             ? std::optional(with_points(std::move(task), std::move(points)))
+             : std::nullopt;
 }
 
-Task Guide::with_points(Task task, const std::function<Point()>& draw_point, std::size_t count) {
-  if (!subject_.forks) {
-    task.branch.push_back(draw_point());
+// Either a fault strikes where the feature was reached, or the way to it is tried again.
+Point Guide::point_for(const Feature& feature) {
+  const bool strikes = random_.ratio(kStrikePercent, 100);
+  const std::int64_t lead_ms =
+      strikes ? 0 : random_.between(0, std::int64_t{1} << random_.between(4, kLeadMagnitudes));
+  return {std::max<std::int64_t>(1, feature.at_ms - lead_ms), random_.next() | 1,
+          !strikes || random_.ratio(kRedrawPercent, 100), strikes, feature.host};
+}
+
+Task Guide::with_points(Task task, std::vector<Point> points) {
+  if (!options_.forks) {
+    task.branch.push_back(points.front());
     task.compared = random_.ratio(options_.repeat_percent, 100);
     return task;
   }
-  while (task.forks.size() < count) {
-    task.forks.push_back(draw_point());
-  }
   if (random_.ratio(kShortPercent, 100)) {
-    task.forks_end_ms = task.forks.front().at_ms + kShort_ms;
+    task.forks_last_ms = kShort_ms;
   } else {
-    task.forks.resize((count + 1) / 2);
+    points.resize(std::min(points.size(), kForksPerPlace));
   }
+  std::ranges::sort(points, {},
+                    [](const Point& point) { return std::pair(point.at_ms, point.future); });
+  task.forks = std::move(points);
   return task;
 }
 

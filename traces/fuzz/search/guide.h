@@ -13,14 +13,13 @@
 
 #include "traces/fuzz/runs.h"
 #include "traces/fuzz/search/corpus.h"
-#include "traces/fuzz/search/variety.h"
 
 namespace fuzz {
 
 enum class SearchMode : std::uint8_t {
   seeds,     // one after the other, without a Guide
   branches,  // from any time of any seed that has run
-  guided,    // from rare features, and seeds with rare traits
+  guided,    // from rare features
 };
 std::string_view to_string(SearchMode mode);
 std::optional<SearchMode> search_mode_from(std::string_view word);
@@ -32,14 +31,14 @@ class Guide {
     std::uint64_t seed = 0;  // of its own choices
     unsigned repeat_percent = 0;
     std::int64_t spent_us = 0;  // by earlier campaigns with the same corpus
+    bool forks = false;         // as Subject::forks
   };
   // The next plain run that is still to be made.
   using NextSeed = std::function<std::optional<Task>()>;
 
   // `corpora`: one for each scenario. `earlier`: runs that were valuable with another build, the
   // best last; they are run again to learn what they reach now.
-  Guide(const Options& options, Subject subject, std::vector<Corpus> corpora,
-        std::vector<Task> earlier);
+  Guide(const Options& options, std::vector<Corpus> corpora, std::vector<Task> earlier);
 
   std::optional<Task> next(const NextSeed& next_seed);
   // A branch whose fork has failed, to be run from its start.
@@ -58,18 +57,16 @@ class Guide {
     std::int64_t lasted_ms = 0;
   };
 
-  std::optional<Task> choose_seed(const NextSeed& next_seed);
   std::optional<Task> blind_branches();
   std::optional<Task> guided_branches();
-  Task with_points(Task task, const std::function<Point()>& draw_point, std::size_t count);
+  Point point_for(const Feature& feature);
+  Task with_points(Task task, std::vector<Point> points);
   void take_forks(const Ending& ending);
 
   const Options options_;
-  const Subject subject_;
   std::vector<Corpus> corpora_;
   std::vector<Task> earlier_;
   simnet::Random random_;
-  Variety variety_;
   std::vector<Root> roots_;  // only for blind branches
   std::deque<Task> suspects_;
   std::uint64_t seeds_ = 0;
