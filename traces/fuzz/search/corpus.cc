@@ -8,10 +8,12 @@
 
 namespace fuzz {
 
-void Corpus::add(const Origin& origin, const Result& result, std::int64_t spent_us,
+bool Corpus::add(const Origin& origin, const Result& result, std::int64_t spent_us,
                  simnet::Random& random) {
   constexpr std::size_t kEntriesMax = 100'000;
   const auto shared = std::make_shared<const Origin>(origin);
+  const std::size_t before = entries_.size();
+  ++runs_;
   std::map<std::uint64_t, std::string> names;
   for (const auto& [name, hits] : result.probes) {
     names.emplace(simnet::hash_bytes(name), name);
@@ -31,9 +33,11 @@ void Corpus::add(const Origin& origin, const Result& result, std::int64_t spent_
       restore({feature, shared, "", 1, 0, spent_us});
     }
   }
+  return entries_.size() > before;
 }
 
 void Corpus::restore(CorpusEntry entry) {
+  runs_ = std::max(runs_, entry.runs);
   if (by_id_.emplace(entry.feature.id, entries_.size()).second) {
     by_kind_.at(static_cast<std::size_t>(entry.feature.kind)).push_back(entries_.size());
     entries_.push_back(std::move(entry));
@@ -47,9 +51,13 @@ std::vector<CorpusEntry> Corpus::choose(std::size_t most, std::uint64_t branches
   static const std::int64_t kSample = tune("SAMPLE", 32);
   static const std::uint64_t kTriesPerRun = tune("TRIES", 2);
   static const std::uint64_t kProbes = tune("PROBES", 2);
+  constexpr std::uint64_t kRareOneIn = 10;
   const auto wear = [&](std::size_t i) {
     return entries_[i].runs * kTriesPerRun + entries_[i].tries;
   };
+  if (entries_.empty()) {
+    return {};
+  }
   const std::vector<std::size_t>* of_kind = nullptr;
   while (of_kind == nullptr || of_kind->empty()) {
     const std::uint64_t kind = random.below(Feature::kKinds + kProbes - 1);
@@ -59,6 +67,9 @@ std::vector<CorpusEntry> Corpus::choose(std::size_t most, std::uint64_t branches
   for (int i = 1; i < kSample; ++i) {
     chosen[0] = std::min({chosen[0], (*of_kind)[random.below(of_kind->size())]},
                          [&](std::size_t a, std::size_t b) { return wear(a) < wear(b); });
+  }
+  if (entries_[chosen[0]].runs * kRareOneIn > runs_) {
+    return {};
   }
   const std::size_t start = random.below(of_kind->size());
   for (std::size_t i = 0; i < of_kind->size() && chosen.size() < most; ++i) {

@@ -34,13 +34,13 @@ struct CorpusEntry {
 class Corpus {
  public:
   // Counts the features of a run. Of the runs that reach a feature, each is equally likely to be
-  // the one that is kept.
-  void add(const Origin& origin, const Result& result, std::int64_t spent_us,
+  // the one that is kept. Returns whether any was new.
+  bool add(const Origin& origin, const Result& result, std::int64_t spent_us,
            simnet::Random& random);
   void restore(CorpusEntry entry);
   // A feature that few runs have reached and few branches have left, and then others about as rare
-  // with the same origin: at most `most` in all. Each counts `branches` more tries. REQUIRES:
-  // !empty().
+  // with the same origin: at most `most` in all. Each counts `branches` more tries. Empty: the one
+  // that was drawn is not rare.
   std::vector<CorpusEntry> choose(std::size_t most, std::uint64_t branches, simnet::Random& random);
 
   bool empty() const { return entries_.empty(); }
@@ -51,6 +51,7 @@ class Corpus {
 
  private:
   std::vector<CorpusEntry> entries_;
+  std::uint64_t runs_ = 0;  // after restore(), those of the most common feature
   std::unordered_map<std::uint64_t, std::size_t> by_id_;
   std::array<std::vector<std::size_t>, Feature::kKinds> by_kind_;
 };

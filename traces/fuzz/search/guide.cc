@@ -12,8 +12,6 @@ namespace {
 
 constexpr std::array<std::string_view, 3> kModeNames{"seeds", "branches", "guided"};
 
-const std::uint64_t kSeedsPercent = tune("SEEDS", 50);  // of all work
-const std::uint64_t kFirstSeeds = tune("FIRST", 4);     // before any branch
 const std::size_t kPlacesPerRun = tune("PLACES", 6);
 const std::size_t kForksPerPlace = tune("FORKS", 2);
 const std::uint64_t kShortPercent = tune("SHORT", 85);  // of the runs with forks
@@ -24,7 +22,12 @@ const std::uint64_t kStrikePercent = tune("STRIKE", 50);
 const std::uint64_t kRedrawPercent = tune("REDRAW", 50);
 constexpr std::size_t kPointsMax = 16;
 constexpr std::size_t kRootsMax = 100'000;
-constexpr std::uint64_t kFork_events = 1000;  // what a fork costs
+
+// With what its process costs.
+std::int64_t work_of(const Result* result) {
+  constexpr std::int64_t kProcess_events = 1000;
+  return kProcess_events + (result != nullptr ? static_cast<std::int64_t>(result->events) : 0);
+}
 
 Task task_of_fork(Task task, std::size_t fork) {
   task.branch.push_back(task.forks[fork]);
@@ -58,24 +61,20 @@ Guide::Guide(const Options& options, std::vector<Corpus> corpora, std::vector<Ta
 
 std::optional<Task> Guide::next(const NextSeed& next_seed) {
   const bool is_guided = options_.mode == SearchMode::guided;
-  const std::uint64_t events = events_of_seeds_ + events_of_branches_;
-  if (seeds_ >= kFirstSeeds && events_of_seeds_ * 100 > events * kSeedsPercent) {
+  if (credit_events_ > 0) {
     if (std::optional<Task> task = is_guided ? guided_branches() : blind_branches()) {
       return task;
     }
-  }
-  ++seeds_;
-  if (!is_guided) {
-    return next_seed();
+    credit_events_ = 0;
   }
   std::optional<Task> task;
-  if (!earlier_.empty() && seeds_ % 2 == 1) {
+  if (is_guided && !earlier_.empty() && random_.ratio(1, 2)) {
     task = std::move(earlier_.back());
     earlier_.pop_back();
   } else {
     task = next_seed();
   }
-  if (task) {
+  if (task && is_guided) {
     task->coverage_from_ms = 0;
   }
   return task;
@@ -104,12 +103,12 @@ std::optional<Task> Guide::blind_branches() {
 
 std::optional<Task> Guide::guided_branches() {
   const std::size_t scenario = random_.below(corpora_.size());
-  if (corpora_[scenario].empty()) {
-    return std::nullopt;
-  }
   const std::size_t each = options_.forks ? kForksPerPlace : 1;
   const std::vector<CorpusEntry> entries =
       corpora_[scenario].choose(options_.forks ? kPlacesPerRun : 1, each, random_);
+  if (entries.empty()) {
+    return std::nullopt;
+  }
   std::vector<Point> points;
   for (const CorpusEntry& entry : entries) {
     std::generate_n(std::back_inserter(points), each, [&] { return point_for(entry.feature); });
@@ -165,24 +164,34 @@ void Guide::take(const Done& done) {
     take_forks(ending);
     return;
   }
-  const bool is_seed = task.branch.empty() || task.coverage_from_ms == 0;
   branches_ += task.branch.empty() ? 0 : 1;
-  (is_seed ? events_of_seeds_ : events_of_branches_) +=
-      kFork_events + (ending.result ? ending.result->events : 0);
-  if (!ending.result || kind_of(ending.result->outcome)) {
-    return;
+  const Result* const result = ending.result ? &*ending.result : nullptr;
+  const bool was_new = result != nullptr && !kind_of(result->outcome) &&
+                       corpora_[task.scenario].add({task.seed, task.branch}, *result,
+                                                   options_.spent_us + spent_us_, random_);
+  if (task.branch.empty() || task.coverage_from_ms == 0) {
+    take_seed(ending, was_new);
+  } else {
+    credit_events_ -= work_of(result);
   }
-  corpora_[task.scenario].add({task.seed, task.branch}, *ending.result,
-                              options_.spent_us + spent_us_, random_);
-  if (options_.mode == SearchMode::branches && is_seed && roots_.size() < kRootsMax) {
-    roots_.push_back({task.scenario, task.seed, ending.result->virtual_us / 1000});
+}
+
+// A new seed finds a common failure sooner than a branch does. So branches get work only as far as
+// seeds reach nothing new, and never more than the seeds.
+void Guide::take_seed(const Ending& ending, bool was_new) {
+  constexpr std::int64_t kMemory = 16;  // seeds
+  stale_permille_ += ((was_new ? 0 : 1000) - stale_permille_) / kMemory;
+  credit_events_ += work_of(ending.result ? &*ending.result : nullptr) * stale_permille_ / 1000;
+  if (options_.mode == SearchMode::branches && ending.result && !kind_of(ending.result->outcome) &&
+      roots_.size() < kRootsMax) {
+    roots_.push_back({ending.task.scenario, ending.task.seed, ending.result->virtual_us / 1000});
   }
 }
 
 // If the worker has died or hung, any of its forks may be the reason.
 void Guide::take_forks(const Ending& ending) {
   const Task& task = ending.task;
-  events_of_branches_ += kFork_events + (ending.result ? ending.result->events : 0);
+  credit_events_ -= work_of(ending.result ? &*ending.result : nullptr);
   const std::size_t count = ending.result ? ending.result->forks.size() : task.forks.size();
   for (std::size_t fork = 0; fork < count; ++fork) {
     Task whole = task_of_fork(task, fork);
@@ -192,7 +201,7 @@ void Guide::take_forks(const Ending& ending) {
       continue;
     }
     ++branches_;
-    events_of_branches_ += kFork_events + result->events;
+    credit_events_ -= work_of(result);
     corpora_[task.scenario].add({task.seed, whole.branch}, *result, options_.spent_us + spent_us_,
                                 random_);
   }

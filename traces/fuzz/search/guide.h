@@ -62,6 +62,7 @@ class Guide {
   Point point_for(const Feature& feature);
   Task with_points(Task task, std::vector<Point> points);
   void take_forks(const Ending& ending);
+  void take_seed(const Ending& ending, bool was_new);
 
   const Options options_;
   std::vector<Corpus> corpora_;
@@ -69,10 +70,9 @@ class Guide {
   simnet::Random random_;
   std::vector<Root> roots_;  // only for blind branches
   std::deque<Task> suspects_;
-  std::uint64_t seeds_ = 0;
   std::uint64_t branches_ = 0;
-  std::uint64_t events_of_seeds_ = 0;
-  std::uint64_t events_of_branches_ = 0;
+  std::int64_t stale_permille_ = 0;  // of the latest seeds, those that reached nothing new
+  std::int64_t credit_events_ = 0;   // that branches may use
   std::int64_t spent_us_ = 0;
 };
 
