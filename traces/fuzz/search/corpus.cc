@@ -4,8 +4,6 @@
 #include <map>
 #include <utility>
 
-#include "traces/fuzz/search/tune.h"
-
 namespace fuzz {
 
 bool Corpus::add(const Origin& origin, const Result& result, std::int64_t spent_us,
@@ -48,20 +46,15 @@ void Corpus::restore(CorpusEntry entry) {
 // sample wins.
 std::vector<CorpusEntry> Corpus::choose(std::size_t most, std::uint64_t branches,
                                         simnet::Random& random) {
-  static const std::int64_t kSample = tune("SAMPLE", 32);
-  static const std::uint64_t kTriesPerRun = tune("TRIES", 2);
-  static const std::uint64_t kProbes = tune("PROBES", 2);
+  constexpr int kSample = 32;
   constexpr std::uint64_t kRareOneIn = 10;
-  const auto wear = [&](std::size_t i) {
-    return entries_[i].runs * kTriesPerRun + entries_[i].tries;
-  };
+  const auto wear = [&](std::size_t i) { return 2 * entries_[i].runs + entries_[i].tries; };
   if (entries_.empty()) {
     return {};
   }
   const std::vector<std::size_t>* of_kind = nullptr;
   while (of_kind == nullptr || of_kind->empty()) {
-    const std::uint64_t kind = random.below(Feature::kKinds + kProbes - 1);
-    of_kind = &by_kind_.at(kind < Feature::kKinds ? kind : 0);
+    of_kind = &by_kind_.at(random.below(Feature::kKinds + 1) % Feature::kKinds);  // probes twice
   }
   std::vector<std::size_t> chosen{(*of_kind)[random.below(of_kind->size())]};
   for (int i = 1; i < kSample; ++i) {

@@ -5,21 +5,15 @@
 #include <iterator>
 #include <utility>
 
-#include "traces/fuzz/search/tune.h"
-
 namespace fuzz {
 namespace {
 
 constexpr std::array<std::string_view, 3> kModeNames{"seeds", "branches", "guided"};
 
-const std::size_t kPlacesPerRun = tune("PLACES", 6);
-const std::size_t kForksPerPlace = tune("FORKS", 2);
-const std::uint64_t kShortPercent = tune("SHORT", 85);  // of the runs with forks
-const std::int64_t kShort_ms = tune("SHORT_MS", 4000);
-const std::int64_t kLeadMagnitudes =
-    tune("LEAD", 12);  // a point lies up to 2^12 ms before its feature
-const std::uint64_t kStrikePercent = tune("STRIKE", 50);
-const std::uint64_t kRedrawPercent = tune("REDRAW", 50);
+constexpr std::size_t kPlacesPerRun = 6;  // at which a run forks
+constexpr std::size_t kForksPerPlace = 2;
+constexpr std::uint64_t kShortPercent = 85;  // of the runs with forks: these end early
+constexpr std::int64_t kShort_ms = 4000;
 constexpr std::size_t kPointsMax = 16;
 constexpr std::size_t kRootsMax = 100'000;
 
@@ -129,13 +123,14 @@ std::optional<Task> Guide::guided_branches() {
              : std::nullopt;
 }
 
-// Either a fault strikes where the feature was reached, or the way to it is tried again.
+// Either a fault strikes where the feature was reached, or the last seconds before it are tried
+// again with other choices.
 Point Guide::point_for(const Feature& feature) {
-  const bool strikes = random_.ratio(kStrikePercent, 100);
+  const bool strikes = random_.ratio(1, 2);
   const std::int64_t lead_ms =
-      strikes ? 0 : random_.between(0, std::int64_t{1} << random_.between(4, kLeadMagnitudes));
+      strikes ? 0 : random_.between(0, std::int64_t{1} << random_.between(4, 12));
   return {std::max<std::int64_t>(1, feature.at_ms - lead_ms), random_.next() | 1,
-          !strikes || random_.ratio(kRedrawPercent, 100), strikes, feature.host};
+          !strikes || random_.ratio(1, 2), strikes, feature.host};
 }
 
 Task Guide::with_points(Task task, std::vector<Point> points) {
