@@ -22,9 +22,21 @@ option(DRAWPROOF_TESTS "Build the tests" ${PROJECT_IS_TOP_LEVEL})
 option(DRAWPROOF_UNITY "Compile several sources at once, and common headers once: for whole builds" OFF)
 option(DRAWPROOF_DEBUG_INFO "Lines of sources in stacks and profiles: an eighth of the time for a build" ON)
 option(DRAWPROOF_BUGS "Define the target `bugs`: the program with the planted bugs of properties/bugs.json" OFF)
+set(DRAWPROOF_PROFILE "" CACHE STRING "generate or use: the two steps of traces/ci/build-fast, with g++")
 
 if(PROJECT_IS_TOP_LEVEL AND NOT DRAWPROOF_DEBUG_INFO)
   set(CMAKE_CXX_FLAGS_RELEASE "-O1 -g0")
+endif()
+if(DRAWPROOF_PROFILE)
+  set(CMAKE_CXX_FLAGS_RELEASE "-O2 -g0")
+  # Code that the training does not run is optimised for size, which also suits the instruction cache.
+  add_compile_options(-fprofile-${DRAWPROOF_PROFILE} -Wno-missing-profile)
+  add_link_options(-fprofile-${DRAWPROOF_PROFILE})
+  if(DRAWPROOF_PROFILE STREQUAL use)
+    add_compile_options(-flto=auto)
+    # False alarms of g++ 12: on the frames of inline coroutines, and on short strings.
+    add_link_options(-flto=auto -Wno-odr -Wno-stringop-overflow)
+  endif()
 endif()
 
 find_program(CCACHE ccache)

@@ -53,6 +53,9 @@ set(drawproof_without_common_headers probe bls raft script linearizability guest
 function(drawproof_compile_quickly target)
   if(PROJECT_IS_TOP_LEVEL AND NOT DRAWPROOF_SANITIZE)
     target_compile_options(${target} PRIVATE $<$<CONFIG:Release>:-Og>)
+    if(DRAWPROOF_PROFILE)
+      target_compile_options(${target} PRIVATE -fno-profile-${DRAWPROOF_PROFILE} -fno-lto)
+    endif()
   endif()
 endfunction()
 
