@@ -14,7 +14,6 @@ namespace {
 const env::Endpoint kSite{"site", lottery::kHttpPort};
 constexpr env::Duration kPatience = std::chrono::seconds(30);  // of one who signs up
 constexpr int kDoors = 16;                                     // users who sign up at a time
-constexpr std::uint64_t kPause_ms = 4000;                      // at most, between two wishes
 
 rpc::HttpRequest request_for(std::string method, std::string target, std::string body = {}) {
   return {std::move(method), std::move(target), {}, std::move(body)};
@@ -161,10 +160,11 @@ std::vector<lottery::Intent> Crowd::wishes(env::Env& env) const {
   std::vector<lottery::Intent> intents;
   const auto chance = [&env](std::uint64_t percent) { return env.random("load") % 100 < percent; };
   const auto lasts = std::chrono::duration_cast<std::chrono::milliseconds>(options_.lasts);
+  const auto longest_ms = static_cast<std::uint64_t>(2 * options_.pause_ms);
   for (std::int64_t begins_ms = 0; begins_ms < lasts.count();) {
     lottery::Intent intent;
     intent.number = static_cast<std::int64_t>(intents.size()) + 1;
-    intent.think_ms = static_cast<std::int64_t>(env.random("load") % kPause_ms);
+    intent.think_ms = static_cast<std::int64_t>(env.random("load") % longest_ms);
     begins_ms += intent.think_ms;
     if (chance(10)) {
       intent.press_again_ms = 50;

@@ -26,7 +26,7 @@ struct Person {
 struct CrowdOptions {
   env::asio::ip::tcp::endpoint address;  // of the website
   std::int64_t users = 1;
-  env::Duration lasts{};  // for so long each user begins to want tickets, every two seconds or so
+  env::Duration lasts{};  // for so long each user begins to want tickets
   std::string folder;     // exists; for what their browsers store
   // Called with each event of each user. May be empty.
   std::function<void(std::string_view host, const env::EventRef&)> observer;
@@ -36,6 +36,7 @@ struct CrowdOptions {
       on_answer;
   // One for each user. Empty: the crowd makes up what they want.
   std::vector<Person> people = {};
+  std::int64_t pause_ms = 2000;  // the mean time from one purchase of a user to his next; above 0
 };
 
 class Crowd {

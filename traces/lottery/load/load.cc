@@ -24,10 +24,13 @@ namespace {
 
 namespace fs = std::filesystem;
 
+constexpr std::int64_t kPauseLeast_ms = 100;  // all purchases are planned in advance
+
 struct LoadChoice {
   std::string url = "http://127.0.0.1:8080";
   std::int64_t users = 50;
   std::string time = "30s";
+  std::string pause = "2s";
   std::string record;
   std::string scenario;
   std::uint64_t seed = 1;
@@ -68,6 +71,11 @@ int run(const LoadChoice& choice) {
   constexpr std::string_view kScheme = "http://";
   const std::string place =
       choice.url.starts_with(kScheme) ? choice.url.substr(kScheme.size()) : choice.url;
+  const std::int64_t pause_ms = fuzz::parse_duration(choice.pause, "--pause") / 1000;
+  if (pause_ms < kPauseLeast_ms) {
+    throw faults::InputError(
+        fmt::format("--pause: expected at least {}ms, got \"{}\"", kPauseLeast_ms, choice.pause));
+  }
   std::optional<Twin> twin;
   auto lasts = std::chrono::microseconds(fuzz::parse_duration(choice.time, "--time"));
   if (!choice.scenario.empty()) {
@@ -91,6 +99,7 @@ int run(const LoadChoice& choice) {
                               {},
                               {},
                               {}};
+  options.pause_ms = pause_ms;
   if (twin) {
     options.people = people_of(twin->workload());
     options.users = static_cast<std::int64_t>(options.people.size());
@@ -145,18 +154,23 @@ void add_load(CLI::App& program, Action& action) {
                              "and see what the machine carries. Each signs up, so accounts remain");
   load->add_option("url", choice->url, "Address of the website")->capture_default_str();
   CLI::Option* users =
-      load->add_option("--users", choice->users, "How many; each wants a ticket every two seconds")
+      load->add_option("--users", choice->users, "How many")
           ->check(CLI::Range(1, 10'000))
           ->capture_default_str();
   CLI::Option* time = load->add_option("--time", choice->time, "For how long, such as 30s or 5m")
                           ->capture_default_str();
+  CLI::Option* pause =
+      load->add_option("--pause", choice->pause,
+                       "How long each waits between two purchases, on average; at least 100ms")
+          ->capture_default_str();
   CLI::Option* scenario =
       load->add_option(
               "--scenario", choice->scenario,
               "Send the users of this scenario (website), and compare what each hears with "
               "what they hear in a simulated universe. The exit code is 4 if it differs")
           ->excludes(users)
-          ->excludes(time);
+          ->excludes(time)
+          ->excludes(pause);
   load->add_option("--seed", choice->seed, "The seed of that universe")
       ->needs(scenario)
       ->capture_default_str();
