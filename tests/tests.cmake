@@ -20,7 +20,8 @@ include(GoogleTest)
 string(JOIN ":" slow_tests Audit.* Backups.* Campaigns.FindingsAreMadeSmall Corpus.EveryTraceHoldsToday Examination.*
   Examples.* ExcusesOfUniverses.* ExitCode.ASafetyViolation* House.* Interrupt.* KnownFindings.* PlantedBugs.The*
   PowerCuts.TruncateWithFull* Released.*Lottery* Shrink.* ShrinkCommand.* Storm.* TraceMutations.*
-  TraceOfAPlantedBug.Each* WhatIf.* Debugger.GoesFrom* Resumed.Runs* Reductions.* SampledEvents.*)
+  TraceOfAPlantedBug.Each* WhatIf.* Debugger.GoesFrom* Resumed.Runs* Reductions.* SampledEvents.*
+  LotterySearch.AFork* TrialSearch.*)
 
 # These measure a real sleep, so no other test may compete with them for the processor.
 set(timed_tests Real*.SleepTakesTheTimeAsked)

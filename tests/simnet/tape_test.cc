@@ -14,6 +14,23 @@ namespace {
 
 using namespace support;
 
+TEST(Tape, AReseedChangesAllChoicesFromItsTimeOn) {
+  const Label label{"purpose", 1, 2, 3};
+  const std::uint64_t own = Tape(7).draw(label);
+  Tape tape(7);
+  tape.replay({Tape::reseed_at(10, 111), Tape::reseed_at(20, 222), Tape::reseed_at(UINT64_MAX, 1)});
+  tape.advance_to(Time(std::chrono::microseconds(9999)));
+  EXPECT_EQ(tape.draw(label), own);
+  tape.advance_to(Time(std::chrono::milliseconds(10)));
+  const std::uint64_t first = tape.draw(label);
+  EXPECT_NE(first, own);
+  tape.turn(0);
+  EXPECT_EQ(tape.draw(label), first);
+  tape.advance_to(Time(std::chrono::hours(1)));
+  EXPECT_NE(tape.draw(label), first);
+  EXPECT_EQ(tape.unmatched(), 1u);
+}
+
 TEST(Tape, TheSameSeedAndLabelGiveTheSameNumber) {
   Tape a(7);
   Tape b(7);
