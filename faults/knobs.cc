@@ -46,7 +46,7 @@ void slow_down(simnet::DiskFaults& faults, const UnderWay& under_way) {
 simnet::Draw draw_of(simnet::Host& host) {
   return [&world = host.world(), id = host.id()](std::string_view purpose, std::uint64_t a,
                                                  std::uint64_t b) {
-    return world.tape().draw({simnet::Purpose(purpose), simnet::place_of(id, 0), a, b});
+    return world.tape().draw_lasting({simnet::Purpose(purpose), simnet::place_of(id, 0), a, b});
   };
 }
 

@@ -13,7 +13,7 @@ void Tape::record() {
 
 void Tape::replay(const std::vector<Entry>& entries) {
   for (const Entry& entry : entries) {
-    if (entry.purpose == kReseed) {
+    if (is_reseed(entry)) {
       constexpr std::uint64_t kLatest_ms = INT64_MAX / 1'000'000;
       const std::chrono::milliseconds at(std::min(entry.occurrence, kLatest_ms));
       reseeds_[Time(at)] = entry.number;
@@ -25,6 +25,13 @@ void Tape::replay(const std::vector<Entry>& entries) {
                                 Override{entry.number});
     plain_ = false;
   }
+}
+
+std::uint64_t Tape::draw_lasting(const Label& label) {
+  seed_ -= branch_;
+  const std::uint64_t number = draw(label);
+  seed_ += branch_;
+  return number;
 }
 
 void Tape::reseed(Time now) {

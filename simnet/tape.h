@@ -80,6 +80,8 @@ class Tape {
     ++draws_;
     return plain_ ? from_seed(label) : special(label);
   }
+  // The same for a label that is drawn again and again, and must keep its number after a reseed.
+  std::uint64_t draw_lasting(const Label& label);
   // Uniform in [0, bound); 0 for bound 0.
   std::uint64_t below(const Label& label, std::uint64_t bound) {
     return simnet::below(draw(label), bound);
@@ -110,6 +112,9 @@ class Tape {
   static Entry reseed_at(std::uint64_t at_ms, std::uint64_t number) {
     return {std::string(kReseed), 0, 0, at_ms, number};
   }
+  static bool is_reseed(const Entry& entry) {
+    return entry.purpose == kReseed && entry.place == 0 && entry.thing == 0;
+  }
   // The world calls it before each event.
   void advance_to(Time now) {
     if (now >= next_reseed_) [[unlikely]] {
@@ -117,9 +122,9 @@ class Tape {
     }
   }
 
-  static constexpr std::string_view kReseed = "reseed";  // the purpose of such entries
-
  private:
+  static constexpr std::string_view kReseed = "reseed";
+
   using Key = std::tuple<std::uint64_t, std::uint64_t, std::uint64_t, std::uint64_t>;
   struct Override {
     std::uint64_t number;

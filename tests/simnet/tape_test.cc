@@ -24,6 +24,7 @@ TEST(Tape, AReseedChangesAllChoicesFromItsTimeOn) {
   tape.advance_to(Time(std::chrono::milliseconds(10)));
   const std::uint64_t first = tape.draw(label);
   EXPECT_NE(first, own);
+  EXPECT_EQ(tape.draw_lasting(label), own);
   tape.turn(0);
   EXPECT_EQ(tape.draw(label), first);
   tape.advance_to(Time(std::chrono::hours(1)));

@@ -120,8 +120,7 @@ bool is_of_scenarios(const System& system, const std::string& file, const std::s
     try {
       const traces::Trace whole = traces::read_trace_file(whole_file(file), system.reader);
       const traces::Trace drawn = system.parse(system.trace_of_dead(scenario, whole.seed, "dead"));
-      const bool is_branch =
-          std::ranges::count(whole.tape, simnet::Tape::kReseed, &simnet::Tape::Entry::purpose) != 0;
+      const bool is_branch = std::ranges::any_of(whole.tape, simnet::Tape::is_reseed);
       return whole.scenario == drawn.scenario &&
              (is_branch || whole.plan.faults == drawn.plan.faults);
     } catch (const faults::InputError&) {
