@@ -349,7 +349,7 @@ Plan draw_plan(simnet::StreamKey randomness, const SwarmTargets& targets,
     return others.servers.empty() ? plan : draw_plan(randomness, others, options);
   }
   const Victims victims(targets, Random(randomness.child("minority")));
-  const std::int64_t earliest = options.duration_ms / 20;
+  const std::int64_t earliest = earliest_ms(options);
   if (options.future != 0) {
     randomness = randomness.child(options.future);
   }

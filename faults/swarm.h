@@ -69,6 +69,9 @@ struct SwarmOptions {
   std::uint64_t future = 0;
 };
 
+// No fault begins before, so that a system can set itself up.
+inline std::int64_t earliest_ms(const SwarmOptions& options) { return options.duration_ms / 20; }
+
 Plan draw_plan(simnet::StreamKey randomness, const SwarmTargets& targets,
                const SwarmOptions& options);
 

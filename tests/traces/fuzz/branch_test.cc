@@ -9,7 +9,6 @@ namespace fuzz_test {
 namespace {
 
 using faults::Fault;
-using faults::Kind;
 
 faults::Swarm three_replicas(std::uint64_t seed) {
   faults::SwarmTargets targets;
@@ -39,7 +38,7 @@ TEST(Branch, KeepsTheFaultsBeforeItsPointAndDrawsTheOthersAnew) {
 TEST(Branch, StrikesTheHostOfItsPointAtOnce) {
   const faults::Swarm swarm = three_replicas(1);
   const faults::Plan own = fuzz::branch_plan(swarm, {});
-  std::set<Kind> on_the_host;
+  std::set<faults::Kind> on_the_host;
   for (std::uint64_t future = 1; future <= 60; ++future) {
     std::vector<Fault> added =
         fuzz::branch_plan(swarm, {{30'000, future, false, true, simnet::host_label("b")}}).faults;
@@ -47,12 +46,16 @@ TEST(Branch, StrikesTheHostOfItsPointAtOnce) {
     for (const Fault& fault : added) {
       EXPECT_GE(fault.at_ms, 30'000);
       EXPECT_LE(fault.at_ms, 30'128);
+      if (fault.kind == faults::Kind::crash || fault.kind == faults::Kind::power_cut) {
+        EXPECT_EQ(fault.hosts, std::vector<std::string>{"b"});
+      }
       if (fault.hosts == std::vector<std::string>{"b"}) {
         on_the_host.insert(fault.kind);
       }
     }
   }
-  for (const Kind kind : {Kind::crash, Kind::power_cut, Kind::partition}) {
+  for (const faults::Kind kind :
+       {faults::Kind::crash, faults::Kind::power_cut, faults::Kind::partition}) {
     EXPECT_TRUE(on_the_host.contains(kind)) << to_string(kind);
   }
 }
@@ -60,15 +63,16 @@ TEST(Branch, StrikesTheHostOfItsPointAtOnce) {
 TEST(Branch, HasOnlyFaultsThatTheSystemMustSurvive) {
   for (std::uint64_t seed = 0; seed < 50; ++seed) {
     const faults::Swarm swarm = three_replicas(seed);
-    fuzz::Branch branch;
+    fuzz::Branch branch{{1, 1, true, true}};
     for (std::int64_t at_ms = 4000; at_ms <= 64'000; at_ms += 4000) {
       branch.push_back({at_ms - 1, seed * 100 + branch.size() + 1, true, true});
     }
     std::set<std::string> damaged;
     std::int64_t jumps = 0;
     for (const Fault& fault : fuzz::branch_plan(swarm, branch).faults) {
+      EXPECT_GE(fault.at_ms, 3000);
       EXPECT_LE(fault.at_ms + fault.for_ms, 60'000);
-      jumps += fault.kind == Kind::clock_jump ? 1 : 0;
+      jumps += fault.kind == faults::Kind::clock_jump ? 1 : 0;
       if (!faults::excuse(fault, swarm.targets.as_replica).empty()) {
         damaged.insert(fault.hosts.begin(), fault.hosts.end());
       }
@@ -80,10 +84,10 @@ TEST(Branch, HasOnlyFaultsThatTheSystemMustSurvive) {
 
 TEST(Branch, HasNoKindOfFaultThatTheScenarioLeavesOut) {
   faults::Swarm swarm = three_replicas(1);
-  swarm.options.kinds = {Kind::pause};
+  swarm.options.kinds = {faults::Kind::pause};
   for (std::uint64_t future = 1; future <= 20; ++future) {
     for (const Fault& fault : fuzz::branch_plan(swarm, {{1000, future, true, true}}).faults) {
-      EXPECT_EQ(fault.kind, Kind::pause);
+      EXPECT_EQ(fault.kind, faults::Kind::pause);
     }
   }
   swarm.options.kind_off_percent = 100;

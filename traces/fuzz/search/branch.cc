@@ -15,12 +15,19 @@ faults::Plan future_plan(const faults::Swarm& swarm, faults::SwarmOptions option
   return faults::draw_plan(swarm.randomness, swarm.targets, options);
 }
 
-// Faults of clocks add up and are never undone, so each kind comes from one draw only.
+// Faults of clocks add up and are never undone, and a power cut that waits for a probe stays armed
+// to the end. So each of these kinds comes from one draw only.
 void redraw_faults(const faults::Swarm& swarm, const Point& point, faults::Plan& plan) {
   std::erase_if(plan.faults, [&](const Fault& fault) { return fault.at_ms >= point.at_ms; });
   const std::vector<Fault> earlier = plan.faults;
   for (Fault& fault : future_plan(swarm, swarm.options, point.future).faults) {
-    const bool adds_up = faults::shape_of(fault.kind).family == faults::Family::clock &&
+    const bool waits = fault.kind == faults::Kind::power_cut_when;
+    if (const std::int64_t late_ms = point.at_ms - fault.at_ms;
+        waits && late_ms > 0 && late_ms < fault.for_ms) {
+      fault.at_ms += late_ms;
+      fault.for_ms -= late_ms;
+    }
+    const bool adds_up = (waits || faults::shape_of(fault.kind).family == faults::Family::clock) &&
                          std::ranges::count(earlier, fault.kind, &Fault::kind) != 0;
     if (fault.at_ms >= point.at_ms && !adds_up) {
       faults::insert(plan, std::move(fault));
@@ -81,7 +88,8 @@ void add_strike(const faults::Swarm& swarm, const Point& point, faults::Plan& pl
     fault->at_ms = point.at_ms;
     fault->value = random.between(1, std::int64_t{1} << random.between(0, kCallMagnitudes));
   }
-  if (fault->at_ms < swarm.options.duration_ms) {
+  if (fault->at_ms >= faults::earliest_ms(swarm.options) &&
+      fault->at_ms < swarm.options.duration_ms) {
     fault->for_ms = std::min(fault->for_ms, swarm.options.duration_ms - fault->at_ms);
     faults::insert(plan, std::move(*fault));
   }
