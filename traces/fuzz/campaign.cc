@@ -91,12 +91,16 @@ Recorded Campaign::add_failure(const RunRow& run, const Failure& failure) {
   const FailingRun failing{build_, scenarios_[run.task.scenario], run.task.seed, run.events};
   const FindingRow row = record_failure(database_, failing, failure, "", outdated_);
   outdated_.erase(row.old_trace);
+  if (!run.task.branch.empty()) {
+    note_failed_branch(database_, row.id, failing, run.task.branch);
+  }
   if (row.smallest) {
     note_branched(database_, row.id, !run.task.branch.empty());
   }
   const auto nth = database_.integer("SELECT count(*) FROM failures WHERE finding = ?1", row.id);
+  const std::uint64_t further = further_failed_branches(database_, row.id);
   commit();
-  return {row.id, static_cast<std::uint64_t>(nth), row.smallest, row.old_trace};
+  return {row.id, static_cast<std::uint64_t>(nth) + further, row.smallest, row.old_trace};
 }
 
 void Campaign::set_trace(std::int64_t finding, const std::string& file) {
@@ -112,13 +116,17 @@ void Campaign::flush(std::int64_t wall_ms) {
   commit();
 }
 
-Campaign::Searched Campaign::begin_search() {
+Campaign::Searched Campaign::begin_search(const std::string& mode) {
   begin();
+  note_search(database_, search_, mode, 0, 0);
   drop_old_corpora(database_, build_);
   commit();
   Searched searched{{}, {}, time_searched_us(database_, build_)};
   std::multimap<std::size_t, Task, std::greater<>> by_rank;  // so that the scenarios take turns
   for (std::size_t scenario = 0; scenario < scenarios_.size(); ++scenario) {
+    for (const Origin& origin : suspects_of(database_, scenarios_[scenario])) {
+      searched.suspects.push_back({scenario, origin.seed, false, false, origin.branch});
+    }
     searched.corpora.push_back(load_corpus(database_, build_, scenarios_[scenario]));
     if (!searched.corpora.back().empty()) {
       continue;
@@ -132,6 +140,14 @@ Campaign::Searched Campaign::begin_search() {
     searched.earlier.push_back(std::move(task));
   }
   return searched;
+}
+
+void Campaign::set_suspect(const Task& task, bool is_open) {
+  begin();
+  note_suspect(database_, scenarios_[task.scenario], {task.seed, task.branch}, is_open);
+  if (is_open) {
+    commit();
+  }
 }
 
 void Campaign::save_search(const std::string& mode, std::vector<Corpus>& corpora,

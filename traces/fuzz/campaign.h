@@ -75,8 +75,11 @@ class Campaign {
     std::vector<Corpus> corpora;  // of this build, by scenario
     std::vector<Task> earlier;    // of another build, for the scenarios that have no corpus yet
     std::int64_t spent_us = 0;
+    std::vector<Task> suspects = {};
   };
-  Searched begin_search();
+  Searched begin_search(const std::string& mode);
+  // An open one is committed at once, the end of one with the next flush().
+  void set_suspect(const Task& task, bool is_open);
   // Adds the branches and the time to those recorded. The next flush() commits it.
   void save_search(const std::string& mode, std::vector<Corpus>& corpora, std::uint64_t branches,
                    std::int64_t spent_us);

@@ -138,8 +138,11 @@ std::vector<FindingView> findings(Sqlite& database, const std::set<std::int64_t>
   }
   for (FindingView& finding : result) {
     add_runs(database, finding);
-    add_companions(database, finding);
     finding.is_branch = is_branched(database, finding.id);
+    if (!finding.is_branch) {  // the faults of branches are not recorded
+      add_companions(database, finding);
+    }
+    finding.count += further_failed_branches(database, finding.id);
   }
   return result;
 }

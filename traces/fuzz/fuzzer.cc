@@ -50,7 +50,8 @@ Fuzzer::Fuzzer(const FuzzerOptions& options, Subject subject, Campaign& campaign
       started_us_(around_.clock()),
       runs_(subject, options.pool, around_.clock) {
   if (options.search != SearchMode::seeds) {
-    Campaign::Searched before = campaign_.begin_search();
+    Campaign::Searched before = campaign_.begin_search(std::string(to_string(options.search)));
+    suspects_.assign(before.suspects.begin(), before.suspects.end());
     const ScheduleOptions& schedule = options.schedule;
     const std::uint64_t seed = simnet::StreamKey(schedule.seed_base).at(schedule.shard);
     guide_.emplace(Guide::Options{options.search, seed, schedule.repeat_percent, before.spent_us,
@@ -59,7 +60,8 @@ Fuzzer::Fuzzer(const FuzzerOptions& options, Subject subject, Campaign& campaign
   }
 }
 
-// A fork may fail after the last run has started. Its branch is still run.
+// A fork may fail after the last run has started. Suspects are still run then, until one fails; the
+// others wait for the next campaign.
 void Fuzzer::run() {
   do {
     runs_.make([this] { return next(); }, [this](const Done& done) { take(done); },
@@ -68,7 +70,7 @@ void Fuzzer::run() {
                  around_.progress(totals_, elapsed_us());
                  return !is_stopped();
                });
-  } while (guide_ && guide_->has_suspects() && !is_stopped());
+  } while (has_suspects() && !is_stopped());
   flush(true);
 }
 
@@ -84,7 +86,9 @@ std::optional<Task> Fuzzer::next() {
   if (!guide_) {
     return next_seed();
   }
-  if (std::optional<Task> suspect = guide_->next_suspect()) {
+  if (has_suspects()) {
+    Task suspect = std::move(suspects_.front());
+    suspects_.pop_front();
     return suspect;
   }
   const std::optional<std::uint64_t> most = Schedule(options_.schedule).count();
@@ -109,7 +113,10 @@ std::optional<Task> Fuzzer::next_seed() {
 
 void Fuzzer::take(const Done& done) {
   if (guide_) {
-    guide_->take(done);
+    for (Task& suspect : guide_->take(done)) {
+      campaign_.set_suspect(suspect, true);
+      suspects_.push_back(std::move(suspect));
+    }
     totals_.branches = guide_->branches();
   }
   if (!done.first.task.forks.empty()) {
@@ -117,11 +124,19 @@ void Fuzzer::take(const Done& done) {
   }
   const std::vector<Failure> failures = failures_of(done);
   const RunRow row = row_of(done, failures);
+  const bool is_branch = !row.task.branch.empty();
+  if (is_branch && !failures.empty()) {
+    campaign_.set_suspect(row.task, true);  // until its trace is written
+  }
   for (const Failure& failure : failures) {
     fail(row, failure, done.first.result ? done.first.result->trace : "");
+    has_failed_late_ = time_is_over();
+  }
+  if (is_branch) {
+    campaign_.set_suspect(row.task, false);
   }
   totals_.repeated += done.second ? 1 : 0;
-  if (done.complete() && row.task.branch.empty()) {
+  if (done.complete() && !is_branch) {
     complete(row);
   }
 }

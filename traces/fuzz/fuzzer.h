@@ -3,6 +3,7 @@
 #pragma once
 
 #include <cstdint>
+#include <deque>
 #include <functional>
 #include <map>
 #include <optional>
@@ -74,6 +75,7 @@ class Fuzzer {
  private:
   bool time_is_over() const;
   bool is_stopped() const;
+  bool has_suspects() const { return !suspects_.empty() && !has_failed_late_; }
   std::optional<Task> next();
   std::optional<Task> next_seed();
   void take(const Done& done);
@@ -91,6 +93,8 @@ class Fuzzer {
   Totals totals_;
   std::int64_t flushed_us_ = 0;
   std::optional<Guide> guide_;  // null: plain seeds
+  std::deque<Task> suspects_;   // branches whose forks have failed
+  bool has_failed_late_ = false;  // after the time was over
   struct Saved {
     std::int64_t at_us = 0;
     std::uint64_t branches = 0;

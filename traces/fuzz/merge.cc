@@ -156,7 +156,7 @@ Merged merge(Sqlite& into, Sqlite& other) {
     const Merged merged = add_runs(into, other, ids);
     const Ids findings = add_findings(into, other, ids);
     merge_notes(into, other, ids.builds, ids.scenarios, findings);
-    merge_corpora(into, other, ids.builds, ids.scenarios);
+    merge_corpora(into, other, ids.builds, ids.scenarios, findings);
     transaction.commit();
     return merged;
   } catch (const std::out_of_range&) {

@@ -82,6 +82,7 @@ TEST_F(Search, BranchesOnlyFromRareFeatures) {
   ASSERT_EQ(all.findings.size(), 1U);
   EXPECT_TRUE(all.findings[0].is_branch);
   EXPECT_EQ(all.scenarios.at("quick").verdicts, (fuzz::Counts{{"holds", totals.runs}}));
+  EXPECT_EQ(all.findings[0].count, totals.failed);
 }
 
 TEST_F(Search, RunsOnlySeedsWhileEachReachesSomethingNew) {
@@ -133,6 +134,24 @@ TEST_F(Search, TheBranchesOfAWorkerThatDiesAreRunOneByOne) {
     EXPECT_EQ(task.branch.size(), 1U);
     EXPECT_TRUE(task.forks.empty());
   }
+}
+
+TEST_F(Search, TheNextCampaignRunsTheSuspectsThatWereLeft) {
+  subject.forks = true;
+  subject.run = [](const fuzz::Task& task) {
+    fuzz::Result result = task.branch.empty() ? reaching(task) : violating(task.seed, "twice");
+    for (fuzz::Result& fork : result.forks) {
+      fork.outcome = traces::Outcome::aborted;
+    }
+    return result;
+  };
+  options.stops_at_first = true;
+  ASSERT_EQ(search("c.db").failed, 1U);
+  options.stops_at_first = false;
+  options.schedule.runs = 1;
+  EXPECT_GT(search("c.db").failed, 0U);
+  EXPECT_EQ(search("c.db").failed, 0U);
+  EXPECT_EQ(std::ranges::count(failed, failed[0].branch, &fuzz::Task::branch), 1);
 }
 
 TEST_F(Search, GoesOnWithTheCorpusOfTheSameBuild) {

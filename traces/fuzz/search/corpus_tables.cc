@@ -18,6 +18,13 @@ CREATE TABLE IF NOT EXISTS corpus (
   tries INTEGER NOT NULL, first_us INTEGER NOT NULL, seed INTEGER NOT NULL, points TEXT NOT NULL,
   at_ms INTEGER NOT NULL, host INTEGER NOT NULL,
   PRIMARY KEY (build, scenario, feature)) WITHOUT ROWID;
+CREATE TABLE IF NOT EXISTS suspects (
+  scenario INTEGER NOT NULL REFERENCES scenarios, seed INTEGER NOT NULL, points TEXT NOT NULL,
+  UNIQUE (scenario, seed, points));
+CREATE TABLE IF NOT EXISTS failed_branches (
+  finding INTEGER NOT NULL REFERENCES findings, build INTEGER NOT NULL REFERENCES builds,
+  scenario INTEGER NOT NULL REFERENCES scenarios, seed INTEGER NOT NULL, points TEXT NOT NULL,
+  UNIQUE (finding, build, scenario, seed, points));
 CREATE TABLE IF NOT EXISTS branched (finding INTEGER PRIMARY KEY REFERENCES findings);
 )sql";
 
@@ -36,7 +43,7 @@ std::int64_t last_build_but(Sqlite& database, std::int64_t build) {
 Origin origin_in(const Sqlite& database, const Rows& rows, int column) {
   std::optional<Branch> branch = branch_from_text(rows.text(column + 1));
   if (!branch) {
-    throw faults::InputError(database.path() + ": this database is damaged (corpus.points)");
+    throw faults::InputError(database.path() + ": this database is damaged (points of a branch)");
   }
   return {rows.natural(column), std::move(*branch)};
 }
@@ -121,6 +128,36 @@ void drop_old_corpora(Sqlite& database, std::int64_t build) {
   database.run("DELETE FROM corpus WHERE build NOT IN (?1, ?2)", build, earlier);
 }
 
+void note_suspect(Sqlite& database, std::int64_t scenario, const Origin& origin, bool is_open) {
+  database.run(is_open ? "INSERT OR IGNORE INTO suspects VALUES (?1, ?2, ?3)"
+                       : "DELETE FROM suspects WHERE scenario = ?1 AND seed = ?2 AND points = ?3",
+               scenario, origin.seed, branch_text(origin.branch));
+}
+
+std::vector<Origin> suspects_of(Sqlite& database, std::int64_t scenario) {
+  std::vector<Origin> origins;
+  Rows rows = database.query("SELECT seed, points FROM suspects WHERE scenario = ?1", scenario);
+  while (rows.next()) {
+    origins.push_back(origin_in(database, rows, 0));
+  }
+  return origins;
+}
+
+void note_failed_branch(Sqlite& database, std::int64_t finding, const FailingRun& run,
+                        const Branch& branch) {
+  database.run("INSERT OR IGNORE INTO failed_branches VALUES (?1, ?2, ?3, ?4, ?5)", finding,
+               run.build, run.scenario, run.seed, branch_text(branch));
+}
+
+std::uint64_t further_failed_branches(Sqlite& database, std::int64_t finding) {
+  return !has_corpus(database)
+             ? 0
+             : static_cast<std::uint64_t>(database.integer(
+                   "SELECT sum(n - 1) FROM (SELECT count(*) n FROM failed_branches WHERE finding = "
+                   "?1 GROUP BY build, scenario, seed)",
+                   finding));
+}
+
 void note_branched(Sqlite& database, std::int64_t finding, bool is_branch) {
   database.run(is_branch ? "INSERT OR IGNORE INTO branched VALUES (?1)"
                          : "DELETE FROM branched WHERE finding = ?1",
@@ -159,7 +196,8 @@ SearchTotals search_totals(Sqlite& database) {
   return totals;
 }
 
-void merge_corpora(Sqlite& into, Sqlite& other, const IdMap& builds, const IdMap& scenarios) {
+void merge_corpora(Sqlite& into, Sqlite& other, const IdMap& builds, const IdMap& scenarios,
+                   const IdMap& findings) {
   if (!has_corpus(other)) {
     return;
   }
@@ -170,6 +208,17 @@ void merge_corpora(Sqlite& into, Sqlite& other, const IdMap& builds, const IdMap
         "branches = max(branches, ?5), spent_us = max(spent_us, ?6)",
         builds.at(searches.integer(0)), searches.integer(1), searches.integer(2), searches.text(3),
         searches.integer(4), searches.integer(5));
+  }
+  Rows suspects = other.query("SELECT * FROM suspects");
+  while (suspects.next()) {
+    note_suspect(into, scenarios.at(suspects.integer(0)), origin_in(other, suspects, 1), true);
+  }
+  Rows failed = other.query("SELECT * FROM failed_branches");
+  while (failed.next()) {
+    const Origin origin = origin_in(other, failed, 3);
+    note_failed_branch(into, findings.at(failed.integer(0)),
+                       {builds.at(failed.integer(1)), scenarios.at(failed.integer(2)), origin.seed},
+                       origin.branch);
   }
   Rows rows = other.query("SELECT * FROM corpus");
   while (rows.next()) {

@@ -9,6 +9,7 @@
 #include <vector>
 
 #include "traces/fuzz/notes.h"
+#include "traces/fuzz/rows.h"
 #include "traces/fuzz/search/corpus.h"
 
 namespace fuzz {
@@ -38,6 +39,15 @@ std::vector<Origin> earlier_origins(Sqlite& database, std::int64_t build, std::i
 // Deletes the corpora of all builds but this and the last other one.
 void drop_old_corpora(Sqlite& database, std::int64_t build);
 
+// A suspect is a branch that has failed and has no trace yet. The next campaign runs those that a
+// kill has left open.
+void note_suspect(Sqlite& database, std::int64_t scenario, const Origin& origin, bool is_open);
+std::vector<Origin> suspects_of(Sqlite& database, std::int64_t scenario);
+
+void note_failed_branch(Sqlite& database, std::int64_t finding, const FailingRun& run,
+                        const Branch& branch);
+// Beyond the one of each seed that the table `failures` counts.
+std::uint64_t further_failed_branches(Sqlite& database, std::int64_t finding);
 // Whether the run that represents the finding is a branch, which its seed does not reproduce.
 void note_branched(Sqlite& database, std::int64_t finding, bool is_branch);
 bool is_branched(Sqlite& database, std::int64_t finding);
@@ -54,6 +64,7 @@ SearchTotals search_totals(Sqlite& database);
 
 // Counts nothing twice if both have the same search. Errors: std::out_of_range if a row has an id
 // that its map lacks.
-void merge_corpora(Sqlite& into, Sqlite& other, const IdMap& builds, const IdMap& scenarios);
+void merge_corpora(Sqlite& into, Sqlite& other, const IdMap& builds, const IdMap& scenarios,
+                   const IdMap& findings);
 
 }  // namespace fuzz

@@ -74,15 +74,6 @@ std::optional<Task> Guide::next(const NextSeed& next_seed) {
   return task;
 }
 
-std::optional<Task> Guide::next_suspect() {
-  if (suspects_.empty()) {
-    return std::nullopt;
-  }
-  Task task = std::move(suspects_.front());
-  suspects_.pop_front();
-  return task;
-}
-
 std::optional<Task> Guide::blind_branches() {
   if (roots_.empty()) {
     return std::nullopt;
@@ -134,9 +125,12 @@ Point Guide::point_for(const Feature& feature) {
 }
 
 Task Guide::with_points(Task task, std::vector<Point> points) {
-  if (!options_.forks) {
+  task.compared = random_.ratio(options_.repeat_percent, 100);
+  if (!options_.forks || task.compared) {
     task.branch.push_back(points.front());
-    task.compared = random_.ratio(options_.repeat_percent, 100);
+    if (task.coverage_from_ms) {
+      task.coverage_from_ms = points.front().at_ms;
+    }
     return task;
   }
   if (random_.ratio(kShortPercent, 100)) {
@@ -151,13 +145,12 @@ Task Guide::with_points(Task task, std::vector<Point> points) {
 }
 
 // The features of a failing run are not kept, or the search would dwell on a known failure.
-void Guide::take(const Done& done) {
+std::vector<Task> Guide::take(const Done& done) {
   const Ending& ending = done.first;
   const Task& task = ending.task;
   spent_us_ += ending.wall_us;
   if (!task.forks.empty()) {
-    take_forks(ending);
-    return;
+    return take_forks(ending);
   }
   branches_ += task.branch.empty() ? 0 : 1;
   const Result* const result = ending.result ? &*ending.result : nullptr;
@@ -169,6 +162,7 @@ void Guide::take(const Done& done) {
   } else {
     credit_events_ -= work_of(result);
   }
+  return {};
 }
 
 // A new seed finds a common failure sooner than a branch does. So branches get work only as far as
@@ -184,7 +178,8 @@ void Guide::take_seed(const Ending& ending, bool was_new) {
 }
 
 // If the worker has died or hung, any of its forks may be the reason.
-void Guide::take_forks(const Ending& ending) {
+std::vector<Task> Guide::take_forks(const Ending& ending) {
+  std::vector<Task> suspects;
   const Task& task = ending.task;
   credit_events_ -= work_of(ending.result ? &*ending.result : nullptr);
   const std::size_t count = ending.result ? ending.result->forks.size() : task.forks.size();
@@ -192,7 +187,7 @@ void Guide::take_forks(const Ending& ending) {
     Task whole = task_of_fork(task, fork);
     const Result* const result = ending.result ? &ending.result->forks[fork] : nullptr;
     if (result == nullptr || kind_of(result->outcome)) {
-      suspects_.push_back(std::move(whole));
+      suspects.push_back(std::move(whole));
       continue;
     }
     ++branches_;
@@ -200,6 +195,7 @@ void Guide::take_forks(const Ending& ending) {
     corpora_[task.scenario].add({task.seed, whole.branch}, *result, options_.spent_us + spent_us_,
                                 random_);
   }
+  return suspects;
 }
 
 }  // namespace fuzz

@@ -5,7 +5,6 @@
 #pragma once
 
 #include <cstdint>
-#include <deque>
 #include <functional>
 #include <optional>
 #include <string_view>
@@ -41,11 +40,9 @@ class Guide {
   Guide(const Options& options, std::vector<Corpus> corpora, std::vector<Task> earlier);
 
   std::optional<Task> next(const NextSeed& next_seed);
-  // A branch whose fork has failed, to be run from its start.
-  std::optional<Task> next_suspect();
-  void take(const Done& done);
+  // Returns the branches whose forks have failed. They are to be run from their start.
+  std::vector<Task> take(const Done& done);
 
-  bool has_suspects() const { return !suspects_.empty(); }
   std::vector<Corpus>& corpora() { return corpora_; }
   std::uint64_t branches() const { return branches_; }
   std::int64_t spent_us() const { return spent_us_; }  // by this process
@@ -61,7 +58,7 @@ class Guide {
   std::optional<Task> guided_branches();
   Point point_for(const Feature& feature);
   Task with_points(Task task, std::vector<Point> points);
-  void take_forks(const Ending& ending);
+  std::vector<Task> take_forks(const Ending& ending);
   void take_seed(const Ending& ending, bool was_new);
 
   const Options options_;
@@ -69,7 +66,6 @@ class Guide {
   std::vector<Task> earlier_;
   simnet::Random random_;
   std::vector<Root> roots_;  // only for blind branches
-  std::deque<Task> suspects_;
   std::uint64_t branches_ = 0;
   std::int64_t stale_permille_ = 0;  // of the latest seeds, those that reached nothing new
   std::int64_t credit_events_ = 0;   // that branches may use
