@@ -39,7 +39,6 @@ TEST(LotterySearch, AForkIsTheRunOfItsBranchFromTheStart) {
     for (std::size_t i = 0; i < task.forks.size(); ++i) {
       const fuzz::Result whole =
           result_in_worker(scenario, {.seed = 1,
-                                      .compared = i == 0,  // with a run in another program
                                       .branch = {task.branch[0], task.forks[i]},
                                       .coverage_from_ms = task.forks[i].at_ms});
       EXPECT_EQ(forked.forks[i].digest, whole.digest) << scenario << " " << i;
@@ -80,13 +79,26 @@ TEST(LotterySearch, IsTheDefaultUnlessSeedsAreNamedAndTheReportShowsItsCoverage)
   EXPECT_EQ(states_after("base.db", {"--time", "500ms", "--seed-base", "1"}), 0);
   EXPECT_EQ(states_after("base.db", {"--time", "500ms", "--resume"}), 0);
   EXPECT_GT(states_after("time.db", {"--time", "1s"}), 0);
+  const Ended resumed = run_drawproof({"fuzz", "--resume", "--time", "1ms", "--db",
+                                       folder.file("time.db"), "--findings", folder.file("f")});
+  EXPECT_NE(resumed.out.find("time.db  --search guided\n"), std::string::npos) << resumed.out;
   run_drawproof({"report", folder.file("time.db"), "-o", folder.file("page.html")});
   std::ostringstream page;
   page << std::ifstream(folder.file("page.html")).rdbuf();
   EXPECT_NE(page.str().find(" abstract states</figcaption><svg"), std::string::npos);
   const std::size_t missed = page.str().find("Never reached");
-  EXPECT_NE(page.str().find("<code>command.correct_result</code>", missed), std::string::npos);
+  EXPECT_NE(page.str().find("<code>bank_api.gateway_failed</code>", missed), std::string::npos);
   EXPECT_EQ(page.str().find("<code>command.hold</code>", missed), std::string::npos);
+}
+
+TEST(LotterySearch, ABranchIsRepeatedInAnotherProgram) {
+  const Folder folder;
+  const Ended ended = run_drawproof({"fuzz", "--scenario", "tiny", "--search", "branches", "--runs",
+                                     "8", "--seed-base", "1", "--repeat", "100", "--jobs", "1",
+                                     "--db", folder.file("c.db"), "--findings", folder.file("f")});
+  EXPECT_EQ(ended.code, 0) << ended.out;
+  EXPECT_NE(ended.out.find("\nBranches "), std::string::npos) << ended.out;
+  EXPECT_EQ(after(ended.out, "Repeated       "), "8");
 }
 
 TEST(LotterySearch, BadOptionsAreRefused) {

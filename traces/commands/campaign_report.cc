@@ -32,7 +32,8 @@ std::string seeds_text(const FindingView& finding) {
   for (const fuzz::SeedOf& seed : finding.first) {
     text += (text.empty() ? "" : ", ") + seed.scenario + " " + std::to_string(seed.seed);
   }
-  return text + (finding.count > finding.first.size() ? ", ..." : "");
+  return (finding.is_branch ? "branches of " : "") + text +
+         (finding.count > finding.first.size() ? ", ..." : "");
 }
 
 Json json_of(const fuzz::CampaignRow& campaign) {
@@ -113,7 +114,11 @@ fuzz::ScenarioTotals sum_of(const fuzz::Overview& overview) {
 }
 
 std::string reproduce(const System& system, const FindingView& finding) {
-  if (finding.earlier || (finding.is_branch && !finding.trace.empty())) {
+  if (finding.is_branch && finding.trace.empty()) {
+    return fmt::format("# no command: this branch of seed {} has left no trace",
+                       finding.smallest.seed);
+  }
+  if (finding.earlier || finding.is_branch) {
     return quoted(system.program) + " replay " + quoted(finding.trace);
   }
   return system.reproduce(finding.smallest, finding.cause.kind);

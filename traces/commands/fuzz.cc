@@ -32,9 +32,11 @@ class Teller {
       : options_(options), subject_(subject), out_(options.out()), line_(options.json) {}
 
   void header() const {
-    traces::say(out_, "{}  fuzz  {}  seed base {}  {} jobs  {}\n", options_.system.title(),
+    const std::string search(to_string(options_.fuzzer.search));
+    traces::say(out_, "{}  fuzz  {}  seed base {}  {} jobs  {}{}\n", options_.system.title(),
                 fmt::join(options_.scenario_names, ", "), options_.fuzzer.schedule.seed_base,
-                options_.fuzzer.pool.jobs, options_.db);
+                options_.fuzzer.pool.jobs, options_.db,
+                search == "seeds" ? "" : "  --search " + search);
     std::fflush(out_);
   }
 
@@ -110,12 +112,13 @@ class Teller {
     }
   }
 
-  void summary(const Totals& totals, std::int64_t elapsed_us, bool cut_short) {
+  void summary(const Totals& totals, std::int64_t elapsed_us, double spent_s, bool cut_short) {
     line_.clear();
     const double took_s = traces::seconds(elapsed_us + 1);
     traces::say(out_, "\nRuns           {} in {:.1f} s, {:.1f} runs/s, {:.0f} events/s{}\n",
                 totals.runs, took_s, static_cast<double>(totals.runs) / took_s,
                 static_cast<double>(totals.events) / took_s, cut_short ? "; interrupted" : "");
+    traces::say(out_, "Processor time {:.2f} s\n", spent_s);
     if (totals.branches > 0) {
       traces::say(out_, "Branches       {}, beside these runs\n", totals.branches);
     }
@@ -278,7 +281,7 @@ int run_fuzz(FuzzOptions& options) {
     ids.insert(id);
   }
   fuzz::Overview overview = fuzz::overview(file->database(), &ids);
-  teller.summary(totals, terminal::monotonic_us() - started_us, terminal::interrupted());
+  teller.summary(totals, terminal::monotonic_us() - started_us, spent_s, terminal::interrupted());
   shrink_findings(options, overview);
   review_campaign(options.system, known, before, overview);
   tell_findings(options, overview);
@@ -289,9 +292,7 @@ int run_fuzz(FuzzOptions& options) {
     traces::say(stderr, "{}: {}\n", options.system.name, error.what());
   }
   if (options.json) {
-    faults::Json json = overview_json(options.system, overview);
-    json["processor_s"] = spent_s;
-    traces::say("{}", traces::indented(json));
+    traces::say("{}", traces::indented(overview_json(options.system, overview)));
   }
   write_reports(overview, report_context(options.system, overview),
                 {options.junit, options.sarif, options.annotations ? options.out() : nullptr,

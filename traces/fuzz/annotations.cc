@@ -11,7 +11,8 @@ std::string annotations(const Overview& overview, const ReportContext& context) 
   };
   std::string lines;
   for (const FindingView& finding : overview.findings) {
-    const std::string title = rule_of(finding) + " in " + finding.smallest.scenario + ", seed " +
+    const std::string title = rule_of(finding) + " in " + finding.smallest.scenario +
+                              (finding.is_branch ? ", branch of seed " : ", seed ") +
                               std::to_string(finding.smallest.seed);
     const std::string message = finding.message + "\nin " + std::to_string(finding.count) +
                                 " runs; to reproduce: " + context.reproduce(finding) +
