@@ -110,4 +110,14 @@ void use_free_lists_for_sqlite() {
   sqlite3_config(SQLITE_CONFIG_MALLOC, &methods);
 }
 
+bool set_up_sqlite() {
+  static const bool done = [] {
+    sqlite3_config(SQLITE_CONFIG_SINGLETHREAD);
+    sqlite3_config(SQLITE_CONFIG_MEMSTATUS, 0);
+    use_free_lists_for_sqlite();
+    return sqlite3_initialize() == SQLITE_OK;
+  }();
+  return done;
+}
+
 }  // namespace simnet

@@ -10,4 +10,8 @@ namespace simnet {
 // Call this before SQLite is used.
 void use_free_lists_for_sqlite();
 
+// Configures SQLite for simulations, with these lists, and initialises it. False: that failed. If
+// it is initialised already, it keeps its allocator, locks and statistics, which only cost time.
+bool set_up_sqlite();
+
 }  // namespace simnet

@@ -16,15 +16,7 @@ constexpr int kMaxPath = 512;
 constexpr sqlite3_int64 kUnixEpochJulianMs = 210'866'760'000'000;
 
 void configure_sqlite_once() {
-  static const bool done = [] {
-    // SQLite refuses this if it is initialised already. It then keeps its locks and memory
-    // statistics, which cost time but change nothing else.
-    sqlite3_config(SQLITE_CONFIG_SINGLETHREAD);
-    sqlite3_config(SQLITE_CONFIG_MEMSTATUS, 0);
-    use_free_lists_for_sqlite();
-    return sqlite3_initialize() == SQLITE_OK;
-  }();
-  if (!done) {
+  if (!set_up_sqlite()) {
     throw std::runtime_error("cannot initialise SQLite");
   }
 }

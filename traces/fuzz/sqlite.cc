@@ -1,6 +1,7 @@
 #include "traces/fuzz/sqlite.h"
 
 #include "faults/input.h"
+#include "simnet/sqlite_memory.h"
 
 namespace fuzz {
 namespace {
@@ -22,14 +23,6 @@ constexpr int kWait_ms = 5000;
     default:
       throw faults::InputError(path + ": the database cannot be used (" + message + ")");
   }
-}
-
-// Sets up SQLite in the same way as simnet does. Workers are forks of this process and inherit this
-// set-up, so it must suit their simulations too.
-bool set_up_library() {
-  sqlite3_config(SQLITE_CONFIG_SINGLETHREAD);
-  sqlite3_config(SQLITE_CONFIG_MEMSTATUS, 0);
-  return sqlite3_initialize() == SQLITE_OK;
 }
 
 }  // namespace
@@ -62,7 +55,7 @@ std::string Rows::text(int column) const {
 }
 
 Sqlite::Sqlite(const std::string& path, Access access) : path_(path) {
-  static const bool ready = set_up_library();
+  const bool ready = simnet::set_up_sqlite();  // workers are forks, and inherit it
   // Opens the file for writing even if the caller only reads, because SQLite must first roll back
   // what a killed writer left incomplete. SQLite falls back to read-only if the file is
   // write-protected.

@@ -1,6 +1,7 @@
 #include "traces/lottery/universe_subject.h"
 
 #include "properties/universe/universe.h"
+#include "simnet/sqlite_memory.h"
 #include "system/lottery/protocol/sha256.h"
 #include "system/lottery/rules/schema.h"
 #include "system/lottery/simulated/client/page.h"
@@ -93,6 +94,7 @@ std::string dead_trace(const Recipe& recipe, const std::string& message) {
 }  // namespace
 
 void prepare_workers() {
+  simnet::set_up_sqlite();
   lottery::PageScript::shared();
   lottery::sha256("");
   store::Database books({":memory:", ""});
