@@ -190,10 +190,11 @@ std::string coverage_of(const System& system, const fuzz::Overview& overview) {
     }
   }
   std::string text = coverage_charts(overview.search);
-  if (!known.empty()) {
-    text += element("p", count == 0 ? fmt::format("All {} probes were reached.", known.size())
-                                    : fmt::format("Never reached, {} of {} probes: {}", count,
-                                                  known.size(), missed));
+  if (count > 0) {
+    const std::string title = fmt::format("Never reached: {} of {} probes", count, known.size());
+    text += element("details", element("summary", title) + element("p", missed));
+  } else if (!known.empty()) {
+    text += element("p", fmt::format("All {} probes were reached.", known.size()));
   }
   return text.empty() ? "" : element("h2", "Coverage") + text;
 }
@@ -211,6 +212,10 @@ std::string page_of(const System& system, const fuzz::Overview& overview,
   }
   body += coverage_of(system, overview);
   body += element("h2", "Scenarios") + scenarios_of(overview);
+  if (overview.search.branches > 0) {
+    body += element("p", fmt::format("The tables count seeds. Of {} further branches, {} failed.",
+                                     overview.search.branches, overview.search.failed));
+  }
   body += element("h2", "From program to program") + builds_of(overview);
   body += element("h2", "Campaigns") + campaigns_of(overview);
   return "<!doctype html>\n<html lang=en><meta charset=utf-8>"

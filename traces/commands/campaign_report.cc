@@ -175,9 +175,11 @@ void print_overview(const System& system, const fuzz::Overview& overview) {
                 seconds(totals.wall_us) / static_cast<double>(totals.runs),
                 seconds(totals.virtual_us) / static_cast<double>(totals.runs));
   }
-  if (const fuzz::SearchTotals& search = overview.search; search.branches > 0) {
-    traces::say("Branches       {}; the corpus has {} probes, {} pairs of probes and {} states\n",
-                search.branches, search.features[0], search.features[1], search.features[2]);
+  if (const fuzz::SearchTotals& search = overview.search;
+      search.spent_us > 0 || search.branches > 0) {
+    traces::say("Branches       {} more, of which {} failed\n", search.branches, search.failed);
+    traces::say("Corpus         {} probes, {} pairs of probes, {} states\n", search.features[0],
+                search.features[1], search.features[2]);
   }
   print_totals("Verdicts", sum.verdicts);
   print_totals("Faults", overview.faults);

@@ -42,8 +42,9 @@ std::string coverage_charts(const fuzz::SearchTotals& search) {
   }
   return charts.empty()
              ? ""
-             : "<p class=soft>What the latest program has reached, by the time that its runs have "
-               "taken together.</p><div class=charts>" +
+             : "<p class=soft>What the latest program has reached, over the summed time of its "
+               "runs. "
+               "The search does not see the probes that count faults.</p><div class=charts>" +
                    charts + "</div>";
 }
 

@@ -119,8 +119,10 @@ class Teller {
                 totals.runs, took_s, static_cast<double>(totals.runs) / took_s,
                 static_cast<double>(totals.events) / took_s, cut_short ? "; interrupted" : "");
     traces::say(out_, "Processor time {:.2f} s\n", spent_s);
-    if (totals.branches > 0) {
-      traces::say(out_, "Branches       {}, beside these runs\n", totals.branches);
+    if (options_.fuzzer.search != fuzz::SearchMode::seeds) {
+      traces::say(out_, "Branches       {}\n",
+                  totals.branches > 0 ? std::to_string(totals.branches) + ", beside these runs"
+                                      : "none; they begin when seeds reach nothing new");
     }
     if (totals.skipped > 0) {
       traces::say(out_, "Skipped        {} runs that the database had already\n", totals.skipped);

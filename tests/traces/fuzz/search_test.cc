@@ -83,6 +83,7 @@ TEST_F(Search, BranchesOnlyFromRareFeatures) {
   EXPECT_TRUE(all.findings[0].is_branch);
   EXPECT_EQ(all.scenarios.at("quick").verdicts, (fuzz::Counts{{"holds", totals.runs}}));
   EXPECT_EQ(all.findings[0].count, totals.failed);
+  EXPECT_EQ(all.search.failed, totals.failed);
 }
 
 TEST_F(Search, RunsOnlySeedsWhileEachReachesSomethingNew) {

@@ -177,6 +177,9 @@ SearchTotals search_totals(Sqlite& database) {
   const std::int64_t build = last_build_but(database, 0);
   totals.branches =
       static_cast<std::uint64_t>(database.integer("SELECT sum(branches) FROM searches"));
+  totals.failed =
+      static_cast<std::uint64_t>(database.integer("SELECT count(*) FROM failed_branches"));
+  totals.branches = std::max(totals.branches, totals.failed);  // a kill loses the latest counts
   totals.spent_us = time_searched_us(database, build);
   Rows rows = database.query(
       "SELECT kind, min(first_us), max(name) FROM corpus WHERE build = ?1 GROUP BY feature "

@@ -53,7 +53,8 @@ void note_branched(Sqlite& database, std::int64_t finding, bool is_branch);
 bool is_branched(Sqlite& database, std::int64_t finding);
 
 struct SearchTotals {
-  std::uint64_t branches = 0;  // of all builds; the rest is of the build that searched last
+  std::uint64_t branches = 0;
+  std::uint64_t failed = 0;  // of these. The rest is of the build that searched last
   std::array<std::uint64_t, Feature::kKinds> features{};
   std::vector<std::string> probes;
   // For each kind, when its features were first reached: the time and how many there were then.
