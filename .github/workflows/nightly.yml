@@ -32,7 +32,7 @@ jobs:
         with:
           fetch-depth: 0  # earlier releases are built from their commits
       - uses: mamba-org/setup-micromamba@v2  # for other versions of Boost
-        if: matrix.name == 'subjects' || matrix.name == 'other_boost'
+        if: matrix.name == 'subjects' || matrix.name == 'search' || matrix.name == 'other_boost'
       - run: tests/nightly "$STAGE"
         env:
           STAGE: ${{ matrix.name }}

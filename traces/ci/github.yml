@@ -1,7 +1,7 @@
 # Copy this to .github/workflows/drawproof.yml of your project, and put the target of your trial (traces/trial) in place of TRIAL.
 #
-# Each push tries new seeds for ten minutes. Builds and findings are kept between runs: what has failed once is known, and a campaign that was cut
-# off goes on. Findings appear as alerts under "Security" and beside the commit.
+# Each push searches for ten minutes. Builds, findings and the corpus are kept between runs: what has failed once is known, and the search
+# goes on. Findings appear as alerts under "Security" and beside the commit.
 name: drawproof
 on:
   push:
@@ -43,7 +43,7 @@ jobs:
           cd -
           cmake -B build -G Ninja -DCMAKE_PREFIX_PATH=/opt/simnet
           cmake --build build --target "$TRIAL"
-      - name: Try new seeds
+      - name: Search
         run: >-
           build/"$TRIAL" fuzz --time 10m --junit drawproof.xml --sarif drawproof.sarif
           --annotations --summary "$GITHUB_STEP_SUMMARY"

@@ -1,7 +1,7 @@
 # Copy this into .gitlab-ci.yml of your project, and put the target of your trial (traces/trial) in place of TRIAL.
 #
-# Each push tries new seeds for ten minutes. Builds and findings are kept between runs: what has failed once is known, and a campaign that was cut
-# off goes on. Failures appear in the tests of the pipeline.
+# Each push searches for ten minutes. Builds, findings and the corpus are kept between runs: what has failed once is known, and the search
+# goes on. Failures appear in the tests of the pipeline.
 drawproof:
   image: debian:12
   timeout: 1h
