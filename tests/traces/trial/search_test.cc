@@ -3,7 +3,7 @@
 #include <unistd.h>
 
 #include "tests/support/folder.h"
-#include "traces/trial/program.h"
+#include "tests/traces/trial/captured.h"
 
 namespace trial_test {
 namespace {
@@ -33,18 +33,8 @@ class Lock : public trial::Scene {
 class TrialSearch : public testing::Test {
  protected:
   int command(std::vector<std::string> words) {
-    words.insert(words.begin(), "lock");
-    std::vector<char*> arguments;
-    arguments.reserve(words.size());
-    for (std::string& word : words) {
-      arguments.push_back(word.data());
-    }
-    testing::internal::CaptureStdout();
-    testing::internal::CaptureStderr();
-    const int code = trial::run_program(static_cast<int>(arguments.size()), arguments.data(), lock);
-    out = testing::internal::GetCapturedStdout();
-    testing::internal::GetCapturedStderr();
-    return code;
+    std::string err;
+    return run_captured(lock, std::move(words), out, err);
   }
   faults::Json findings(const char* mode, const char* runs) {
     command({"fuzz", "--search", mode, "--runs", runs, "--seed-base", "1", "--jobs", "1",

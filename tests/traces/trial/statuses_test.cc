@@ -5,7 +5,7 @@
 #include <fstream>
 
 #include "tests/support/folder.h"
-#include "traces/trial/program.h"
+#include "tests/traces/trial/captured.h"
 
 namespace trial_test {
 namespace {
@@ -39,19 +39,7 @@ trial::Trial till(bool is_broken) {
 class Statuses : public testing::Test {
  protected:
   int command(bool is_broken, std::vector<std::string> words) {
-    words.insert(words.begin(), "till");
-    std::vector<char*> arguments;
-    arguments.reserve(words.size());
-    for (std::string& word : words) {
-      arguments.push_back(word.data());
-    }
-    testing::internal::CaptureStdout();
-    testing::internal::CaptureStderr();
-    const int code =
-        trial::run_program(static_cast<int>(arguments.size()), arguments.data(), till(is_broken));
-    out_ = testing::internal::GetCapturedStdout();
-    err_ = testing::internal::GetCapturedStderr();
-    return code;
+    return run_captured(till(is_broken), std::move(words), out_, err_);
   }
   faults::Json job(bool is_broken) {
     std::filesystem::remove(folder_.file("c.db"));
