@@ -107,8 +107,7 @@ class Tape {
     future_ = future;
     seed_ = first_seed_ + future_ * 0x9e3779b97f4a7c15ULL + branch_;
   }
-  // An entry to replay that is no single choice: from this virtual time on, all choices come from
-  // another seed.
+  // A tape entry that changes the seed of all choices from this virtual time on.
   static Entry reseed_at(std::uint64_t at_ms, std::uint64_t number) {
     return {std::string(kReseed), 0, 0, at_ms, number};
   }

@@ -78,7 +78,8 @@ class Campaign {
     std::vector<Task> suspects = {};
   };
   Searched begin_search(const std::string& mode);
-  // An open one is committed at once, the end of one with the next flush().
+  // Marks a failed branch as lacking its trace, and commits that; or removes the mark, which the
+  // next flush() commits.
   void set_suspect(const Task& task, bool is_open);
   // Adds the branches and the time to those recorded. The next flush() commits it.
   void save_search(const std::string& mode, std::vector<Corpus>& corpora, std::uint64_t branches,

@@ -8,7 +8,7 @@ namespace {
 constexpr std::int64_t kFlushEvery_us = 1'000'000;
 constexpr std::int64_t kSaveCorpusEvery_us = 20'000'000;
 
-// A search skips seeds, and counts its runs itself.
+// In a search, --runs counts branches too, so Fuzzer::next() applies that limit.
 ScheduleOptions seeds_of(FuzzerOptions options) {
   if (options.search != SearchMode::seeds) {
     options.schedule.runs.reset();

@@ -103,7 +103,7 @@ class Player {
 
   // Processes may report until they end.
   ~Player() {
-    probes_.watch_all({});  // they outlive the world
+    probes_.watch_all({});  // a hit after the world has ended must not read it
     for (const auto& host : world_.hosts()) {
       host->stop(simnet::StopKind::process);
     }

@@ -54,7 +54,7 @@ std::vector<CorpusEntry> Corpus::choose(std::size_t most, std::uint64_t branches
   }
   const std::vector<std::size_t>* of_kind = nullptr;
   while (of_kind == nullptr || of_kind->empty()) {
-    of_kind = &by_kind_.at(random.below(Feature::kKinds + 1) % Feature::kKinds);  // probes twice
+    of_kind = &by_kind_.at(random.below(Feature::kKinds + 1) % Feature::kKinds);  // probes: 50 %
   }
   std::vector<std::size_t> chosen{(*of_kind)[random.below(of_kind->size())]};
   for (int i = 1; i < kSample; ++i) {

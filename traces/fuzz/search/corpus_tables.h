@@ -46,7 +46,7 @@ std::vector<Origin> suspects_of(Sqlite& database, std::int64_t scenario);
 
 void note_failed_branch(Sqlite& database, std::int64_t finding, const FailingRun& run,
                         const Branch& branch);
-// Beyond the one of each seed that the table `failures` counts.
+// The failed branches that the table `failures` misses, because it has one row for each seed.
 std::uint64_t further_failed_branches(Sqlite& database, std::int64_t finding);
 // Whether the run that represents the finding is a branch, which its seed does not reproduce.
 void note_branched(Sqlite& database, std::int64_t finding, bool is_branch);
@@ -54,7 +54,7 @@ bool is_branched(Sqlite& database, std::int64_t finding);
 
 struct SearchTotals {
   std::uint64_t branches = 0;
-  std::uint64_t failed = 0;  // of these. The rest is of the build that searched last
+  std::uint64_t failed = 0;  // branches; the members below are of the build that searched last
   std::array<std::uint64_t, Feature::kKinds> features{};
   std::vector<std::string> probes;
   // For each kind, when its features were first reached: the time and how many there were then.

@@ -17,7 +17,7 @@ constexpr std::int64_t kShort_ms = 4000;
 constexpr std::size_t kPointsMax = 16;
 constexpr std::size_t kRootsMax = 100'000;
 
-// With what its process costs.
+// The events of a run, plus a fixed amount for starting its process.
 std::int64_t work_of(const Result* result) {
   constexpr std::int64_t kProcess_events = 1000;
   return kProcess_events + (result != nullptr ? static_cast<std::int64_t>(result->events) : 0);
