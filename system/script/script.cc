@@ -1,36 +1,55 @@
 #include "system/script/script.h"
 
+#include <cstring>
 #include <stdexcept>
 
 namespace script {
 
-struct Script::Engine {
-  Engine() : heap(duk_create_heap_default()) {
-    if (heap == nullptr) {
-      throw std::runtime_error("there is no memory for a JavaScript engine");
-    }
-  }
-  ~Engine() { duk_destroy_heap(heap); }
-  Engine(const Engine&) = delete;
-  Engine& operator=(const Engine&) = delete;
+namespace {
 
-  duk_context* const heap;
+using Heap = std::unique_ptr<duk_context, decltype(&duk_destroy_heap)>;
+
+Heap new_heap() {
+  Heap heap(duk_create_heap_default(), &duk_destroy_heap);
+  if (heap == nullptr) {
+    throw std::runtime_error("there is no memory for a JavaScript engine");
+  }
+  return heap;
+}
+
+}  // namespace
+
+struct Script::Engine {
+  const Heap heap = new_heap();
 };
 
-Script::Script(std::string name, std::string_view text)
-    : name_(std::move(name)), engine_(std::make_unique<Engine>()) {
-  duk_eval_string_noresult(engine(), "delete Date; delete Math.random;");
-  push(engine(), name_);
-  if (duk_pcompile_lstring_filename(engine(), 0, text.data(), text.size()) != 0) {
-    fail(duk_safe_to_stacktrace(engine(), -1));
+Program::Program(std::string name, std::string_view text) : name_(std::move(name)) {
+  const Heap heap = new_heap();
+  push(heap.get(), name_);
+  if (duk_pcompile_lstring_filename(heap.get(), 0, text.data(), text.size()) != 0) {
+    throw std::runtime_error(name_ + ": " + duk_safe_to_stacktrace(heap.get(), -1));
   }
+  duk_dump_function(heap.get());
+  duk_size_t size = 0;
+  const void* const bytes = duk_get_buffer(heap.get(), -1, &size);
+  bytecode_.assign(static_cast<const char*>(bytes), size);
+}
+
+Script::Script(std::string name, std::string_view text) : Script(Program(std::move(name), text)) {}
+
+Script::Script(const Program& program)
+    : name_(program.name()), engine_(std::make_unique<Engine>()) {
+  duk_eval_string_noresult(engine(), "delete Date; delete Math.random;");
+  const std::string& bytecode = program.bytecode();
+  std::memcpy(duk_push_fixed_buffer(engine(), bytecode.size()), bytecode.data(), bytecode.size());
+  duk_load_function(engine());
   run(0);
   duk_pop(engine());
 }
 
 Script::~Script() = default;
 
-duk_context* Script::engine() const { return engine_->heap; }
+duk_context* Script::engine() const { return engine_->heap.get(); }
 
 void Script::run(std::size_t count) {
   if (duk_pcall(engine(), static_cast<duk_idx_t>(count)) != DUK_EXEC_SUCCESS) {

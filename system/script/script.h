@@ -13,11 +13,27 @@
 
 namespace script {
 
+// A compiled file. Engines start from it several times faster than from the text.
+class Program {
+ public:
+  // `name` is for error messages. Errors: std::runtime_error with the name, the line and what is
+  // wrong there.
+  Program(std::string name, std::string_view text);
+
+  const std::string& name() const { return name_; }
+  const std::string& bytecode() const { return bytecode_; }
+
+ private:
+  std::string name_;
+  std::string bytecode_;
+};
+
 class Script {
  public:
   // Runs the text, which defines the functions that can be called. `name` is for error messages.
-  // Errors of both: std::runtime_error with the name, the line and what is wrong there.
+  // Errors of all: std::runtime_error with the name, the line and what is wrong there.
   Script(std::string name, std::string_view text);
+  explicit Script(const Program& program);
   // Calls a function. Arguments and result are texts, numbers, vectors, and structs described with
   // Boost.Describe. A result of another type is an error, too.
   template <class Result, class... Arguments>

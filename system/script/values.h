@@ -47,7 +47,8 @@ void push(duk_context* engine, const T& value) {
   const duk_idx_t object = duk_push_object(engine);
   boost::mp11::mp_for_each<Members<T>>([&](auto member) {
     push(engine, value.*member.pointer);
-    duk_put_prop_string(engine, object, member.name);
+    constexpr std::string_view kName = decltype(member)::name;
+    duk_put_prop_literal_raw(engine, object, kName.data(), kName.size());
   });
 }
 
@@ -95,7 +96,8 @@ void read(duk_context* engine, T& value) {
     throw ValueError("expected an object");
   }
   boost::mp11::mp_for_each<Members<T>>([&](auto member) {
-    duk_get_prop_string(engine, -1, member.name);
+    constexpr std::string_view kName = decltype(member)::name;
+    duk_get_prop_literal_raw(engine, -1, kName.data(), kName.size());
     if (duk_is_undefined(engine, -1) == 0) {
       try {
         read(engine, value.*member.pointer);

@@ -115,7 +115,7 @@ const Module kModules[] = {
       "system/lottery/accounts/guard.h", kLedgerClient, "system/env", "system/probe", "system/rpc",
       "system/traffic"},
      {}},
-    {"system/lottery/page", {"system/lottery/protocol/sha256.h"}, {}},
+    {"system/lottery/page", {"system/lottery/protocol/sha256.h", "system/script"}, {}},
     {"system/lottery/accounts",
      {"system/lottery/protocol", "system/env", "system/rpc", "system/probe"},
      {"boost", "openssl", "utf8proc.h"}},

@@ -2,7 +2,8 @@
 
 #include "properties/universe/universe.h"
 #include "simnet/sqlite_memory.h"
-#include "system/lottery/protocol/sha256.h"
+#include "system/lottery/page/assets.h"
+#include "system/lottery/protocol/signer.h"
 #include "system/lottery/rules/schema.h"
 #include "system/lottery/simulated/client/page.h"
 #include "system/rpc/codec.h"
@@ -96,7 +97,9 @@ std::string dead_trace(const Recipe& recipe, const std::string& message) {
 void prepare_workers() {
   simnet::set_up_sqlite();
   lottery::PageScript::shared();
-  lottery::sha256("");
+  lottery::compiled_page_views();
+  lottery::page_model_path();
+  const lottery::Signer signer("loads the algorithm");
   store::Database books({":memory:", ""});
   lottery::create_schema(books);
 }

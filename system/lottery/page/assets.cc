@@ -5,6 +5,7 @@
 #include <vector>
 
 #include "system/lottery/protocol/sha256.h"
+#include "system/script/script.h"
 
 namespace lottery {
 namespace {
@@ -29,6 +30,16 @@ const std::vector<Asset>& assets() {
 }
 
 }  // namespace
+
+const script::Program& compiled_page_model() {
+  static const script::Program program("page_model.js", page_model());
+  return program;
+}
+
+const script::Program& compiled_page_views() {
+  static const script::Program program("views.js", page_views());
+  return program;
+}
 
 const Asset* find_asset(std::string_view path) {
   const auto found = std::ranges::find(assets(), path, &Asset::path);

@@ -4,6 +4,10 @@
 #include <string>
 #include <string_view>
 
+namespace script {
+class Program;
+}
+
 namespace lottery {
 
 inline constexpr std::string_view kAssets = "/assets/";
@@ -13,6 +17,10 @@ std::string_view page_views();  // ... of all views*.js, which only servers run
 std::string_view site_script();
 std::string_view site_style();
 std::string_view check_script();
+
+// Compiled at the first call.
+const script::Program& compiled_page_model();
+const script::Program& compiled_page_views();
 
 // What browsers may load. The path changes with the content, so they may keep it for ever.
 struct Asset {

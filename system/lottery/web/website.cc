@@ -54,7 +54,7 @@ Website::Website(env::Env& env, WebsiteOptions options, std::shared_ptr<Registry
       session_cookie_("session-" + signer_.sign("cookies").substr(0, 8)),
       visit_cookie_("visit-" + signer_.sign("cookies").substr(0, 8)),
       registry_(std::move(registry)),
-      views_("views.js", page_views()) {}
+      views_(compiled_page_views()) {}
 
 std::string Website::cookie(const Visit& visit, const std::string& name, const std::string& value,
                             std::int64_t seconds) {

@@ -30,7 +30,7 @@ Operators::Operators(env::Env& env, const std::vector<lottery::Site>& sites,
       metrics_(metrics),
       restored_(std::move(restored)),
       sees_others_(sees_others),
-      views_("views.js", lottery::page_views()),
+      views_(lottery::compiled_page_views()),
       server_(rpc::serve_http(env, lottery::kHttpPort, [this](rpc::HttpRequest request) {
         return answer(std::move(request));
       })) {

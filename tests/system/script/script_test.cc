@@ -28,6 +28,15 @@ TEST(Script, TakesAndReturnsTextsAndNumbers) {
   EXPECT_EQ(script.call<std::string>("sum", "caf\xC3\xA9 ", 7.0), "caf\xC3\xA9 7");
 }
 
+TEST(Script, EnginesOfOneProgramShareNothing) {
+  const Program program("count.js", "var n = 0; function count() { return ++n; }");
+  Script first(program);
+  Script second(program);
+  EXPECT_EQ(first.call<std::int64_t>("count"), 1);
+  EXPECT_EQ(first.call<std::int64_t>("count"), 2);
+  EXPECT_EQ(second.call<std::int64_t>("count"), 1);
+}
+
 TEST(Script, TakesAndReturnsStructs) {
   Script script("add.js",
                 "function add(order) {"

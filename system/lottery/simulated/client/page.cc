@@ -12,7 +12,7 @@ BOOST_DESCRIBE_STRUCT(PageOptions, (), (topics))
 
 }  // namespace
 
-PageScript::PageScript() : script_("page_model.js", page_model()) {}
+PageScript::PageScript() : script_(compiled_page_model()) {}
 
 std::int64_t PageScript::open(const std::vector<std::string>& topics) {
   return script_.call<std::int64_t>("open_page", PageOptions{topics});
