@@ -15,9 +15,15 @@ var sign = '';     // in front of amounts
 var every_us = 0;  // between two draws
 var now_us = 0;
 
+var ENTITIES = { '&': '&amp;', '<': '&lt;', '>': '&gt;', '"': '&quot;', '\'': '&#39;' };
+var MARKUP = /[&<>"']/g;  // up here, because Duktape builds a new object wherever it meets a literal
+
+function entity(character) {
+  return ENTITIES[character];
+}
+
 function escaped(text) {
-  return String(text).replace(/&/g, '&amp;').replace(/</g, '&lt;').replace(/>/g, '&gt;')
-    .replace(/"/g, '&quot;').replace(/'/g, '&#39;');
+  return String(text).replace(MARKUP, entity);
 }
 
 function grouped(number) {
@@ -49,8 +55,8 @@ function two(number) {
 function date(days) {
   for (var year = 1970; ; year++) {
     var is_leap = year % 4 === 0 && (year % 100 !== 0 || year % 400 === 0);
-    var months = [31, is_leap ? 29 : 28, 31, 30, 31, 30, 31, 31, 30, 31, 30, 31];
     if (days < (is_leap ? 366 : 365)) {
+      var months = [31, is_leap ? 29 : 28, 31, 30, 31, 30, 31, 31, 30, 31, 30, 31];
       for (var month = 0; days >= months[month]; month++) days -= months[month];
       return year + '-' + two(month + 1) + '-' + two(days + 1);
     }

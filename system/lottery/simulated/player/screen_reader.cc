@@ -22,24 +22,30 @@ std::string without_entities(std::string_view html) {
                                                                                {"&#39;", '\''},
                                                                                {"\u00a0", ' '}}};
   std::string text;
-  while (!html.empty()) {
+  for (;;) {
+    const auto plain = std::ranges::find_if(html, [](char c) { return c == '&' || c == '\xC2'; });
+    text.append(html.begin(), plain);
+    html = {plain, html.end()};
+    if (html.empty()) {
+      return text;
+    }
     const auto* entity = std::ranges::find_if(
         kEntities, [html](const auto& known) { return html.starts_with(known.first); });
     text += entity == kEntities.end() ? html.front() : entity->second;
     html.remove_prefix(entity == kEntities.end() ? 1 : entity->first.size());
   }
-  return text;
 }
 
 // `tag`, everywhere: what stands between the angle brackets.
-std::string attribute_in(std::string_view tag, const std::string& name) {
-  const std::string begin = " " + name + "=\"";
-  const std::size_t at = tag.find(begin);
-  if (at == std::string_view::npos) {
-    return {};
+std::string attribute_in(std::string_view tag, std::string_view name) {
+  for (std::size_t at = tag.find("=\""); at != std::string_view::npos;
+       at = tag.find("=\"", at + 1)) {
+    if (at > name.size() && tag[at - name.size() - 1] == ' ' && tag.substr(0, at).ends_with(name)) {
+      tag.remove_prefix(at + 2);
+      return without_entities(tag.substr(0, tag.find('"')));
+    }
   }
-  tag.remove_prefix(at + begin.size());
-  return without_entities(tag.substr(0, tag.find('"')));
+  return {};
 }
 
 std::string_view element_of(std::string_view tag) {
