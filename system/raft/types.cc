@@ -10,7 +10,10 @@ namespace {
 void append_list(std::string& text, char tag, const std::vector<NodeId>& ids) {
   text.push_back(tag);
   for (std::size_t i = 0; i < ids.size(); ++i) {
-    text += (i == 0 ? "" : ",") + std::to_string(ids[i]);
+    if (i != 0) {
+      text.push_back(',');
+    }
+    text += std::to_string(ids[i]);
   }
 }
 
@@ -23,6 +26,7 @@ std::vector<NodeId> parse_list(std::string_view text, char tag) {
     fail(text);
   }
   std::vector<NodeId> ids;
+  ids.reserve(text.size() / 2);
   const char* at = text.data() + 1;
   const char* end = text.data() + text.size();
   while (at != end) {

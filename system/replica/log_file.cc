@@ -79,6 +79,9 @@ class Scan {
   bool read(std::uint64_t at, Record& record) {
     try {
       Reader prefix(bytes(at, kPrefix_bytes));
+      if (prefix.at_end()) {
+        return false;
+      }
       const std::uint64_t size = prefix.fixed("record.size");
       const std::uint64_t checksum = prefix.fixed("record.checksum");
       if (size == 0 || size > std::min(size_ - at - kPrefix_bytes, kLongest_bytes)) {

@@ -1,5 +1,7 @@
 #include "system/rpc/bytes.h"
 
+#include <array>
+#include <boost/endian/conversion.hpp>
 #include <utility>
 
 #include "system/rpc/codec.h"
@@ -22,9 +24,9 @@ void Writer::integer(std::uint64_t value) {
 }
 
 void Writer::fixed(std::uint64_t value) {
-  for (std::size_t i = 0; i < kFixed_bytes; ++i) {
-    byte(static_cast<std::uint8_t>(value >> (8 * i)));
-  }
+  std::array<char, kFixed_bytes> bytes;
+  boost::endian::store_little_u64(reinterpret_cast<unsigned char*>(bytes.data()), value);
+  raw({bytes.data(), bytes.size()});
 }
 
 void Writer::text(std::string_view value) {
@@ -37,6 +39,9 @@ void Reader::fail(const char* what, const char* why) {
 }
 
 std::uint64_t Reader::integer(const char* what) {
+  if (!bytes_.empty() && static_cast<std::uint8_t>(bytes_.front()) < kMore) {  // most are small
+    return byte(what);
+  }
   std::uint64_t value = 0;
   for (unsigned shift = 0; shift < 64; shift += kGroup_bits) {
     const std::uint8_t group = byte(what);
@@ -54,11 +59,7 @@ std::uint64_t Reader::integer(const char* what) {
 
 std::uint64_t Reader::fixed(const char* what) {
   const std::string_view bytes = take(kFixed_bytes, what);
-  std::uint64_t value = 0;
-  for (std::size_t i = 0; i < kFixed_bytes; ++i) {
-    value |= static_cast<std::uint64_t>(static_cast<std::uint8_t>(bytes[i])) << (8 * i);
-  }
-  return value;
+  return boost::endian::load_little_u64(reinterpret_cast<const unsigned char*>(bytes.data()));
 }
 
 std::string_view Reader::text(const char* what) { return take(count(what), what); }

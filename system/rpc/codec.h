@@ -208,6 +208,11 @@ T decode_at(std::string_view text, const Place& place) {
   return std::move(target.value);
 }
 
+// The separator, the name in quotes, and a colon.
+void append_name(std::string& text, char separator, std::string_view name);
+void append_integer(std::string& text, std::int64_t value);
+void append_integer(std::string& text, std::uint64_t value);
+
 }  // namespace detail
 
 // Errors: CodecError when the text is no JSON or does not fit T. `where`: what the error calls the
@@ -254,12 +259,8 @@ void append_json(std::string& text, const T& value) {
   if constexpr (boost::describe::has_describe_members<T>::value) {
     char separator = '{';
     detail::for_each_written(value, [&](auto member) {
-      text += separator;
       constexpr std::string_view kName = decltype(member)::name;
-      text += '"';
-      text += kName;
-      text += '"';
-      text += ':';
+      detail::append_name(text, separator, kName);
       append_json(text, value.*member.pointer);
       separator = ',';
     });
@@ -278,7 +279,8 @@ void append_json(std::string& text, const T& value) {
     text += value ? "true" : "false";
   } else {
     static_assert(std::is_integral_v<T>);
-    text += std::to_string(value);
+    using Widest = std::conditional_t<std::is_signed_v<T>, std::int64_t, std::uint64_t>;
+    detail::append_integer(text, Widest{value});
   }
 }
 
