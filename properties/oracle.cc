@@ -40,6 +40,7 @@ Oracle::Oracle() {
   for (const PropertyRow& row : property_rows()) {
     Property& property = *properties_.emplace_back(row.make(shared));
     property.set_row(row);
+    event_readers_.push_back(&property);
     if (auto* const monitor = dynamic_cast<Monitor*>(&property)) {
       monitors_.add(*monitor);
     } else if (auto* const durability = dynamic_cast<Durability*>(&property)) {
@@ -76,12 +77,15 @@ void Oracle::observe(simnet::Time at, const env::EventRef& event) {
   if (reader_ && evidence.books != nullptr && !reference_.folded().empty()) {
     reader_(at, evidence);
   }
-  for (const auto& property : properties_) {
+  for (Property* const property : event_readers_) {
     try {
       property->on_event(at, event, evidence);
     } catch (const store::Error&) {
       readable = false;
     }
+  }
+  if (!std::exchange(has_observed_, true)) {
+    std::erase_if(event_readers_, [](const Property* each) { return !each->reads_events(); });
   }
   if (!readable) {
     ++unreadable_;

@@ -72,6 +72,8 @@ class Oracle {
   Audience audience_;
   Past past_;
   std::vector<std::unique_ptr<Property>> properties_;
+  std::vector<Property*> event_readers_;
+  bool has_observed_ = false;
   Excuses* excuses_ = nullptr;  // one of them, like the next
   Durability* durability_ = nullptr;
   Subscriptions monitors_;

@@ -3,7 +3,6 @@
 #include <fnmatch.h>
 
 #include <algorithm>
-#include <sstream>
 #include <utility>
 
 #include "simnet/host.h"
@@ -13,8 +12,9 @@ namespace simnet {
 namespace {
 
 bool is_among(const std::string& call, const std::vector<std::string>& patterns) {
-  std::istringstream lines(call);
-  for (std::string name; std::getline(lines, name);) {
+  for (std::size_t at = 0; at < call.size();) {
+    const std::string name = call.substr(at, call.find('\n', at) - at);
+    at += name.size() + 1;
     if (std::ranges::any_of(patterns, [&](const std::string& pattern) {
           return ::fnmatch(pattern.c_str(), name.c_str(), 0) == 0;
         })) {

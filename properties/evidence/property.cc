@@ -5,7 +5,9 @@
 
 namespace properties {
 
-void Property::on_event(simnet::Time, const env::EventRef&, const Evidence&) {}
+void Property::on_event(simnet::Time, const env::EventRef&, const Evidence&) {
+  reads_events_ = false;
+}
 void Property::at_end(const FinalState&, const Reference&) {}
 
 void Property::violated(simnet::Time at, std::string what) {

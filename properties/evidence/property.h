@@ -93,6 +93,8 @@ class Property {
   virtual void on_event(simnet::Time at, const env::EventRef& event, const Evidence& evidence);
   virtual void at_end(const FinalState& final, const Reference& reference);
 
+  // False once an event has shown that on_event() is not overridden.
+  bool reads_events() const { return reads_events_; }
   bool holds() const { return violation_count_ == 0; }
   std::uint64_t checks() const { return checks_; }
   const std::vector<Violation>& violations() const { return violations_; }  // the first ones
@@ -120,6 +122,7 @@ class Property {
  private:
   static constexpr std::size_t kKept = 8;
   const PropertyRow* row_ = nullptr;
+  bool reads_events_ = true;
   std::uint64_t checks_ = 0;
   std::uint64_t violation_count_ = 0;
   std::vector<Violation> violations_;
