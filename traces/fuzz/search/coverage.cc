@@ -19,7 +19,9 @@ void Coverage::reached(const simnet::World& world, std::string_view probe) {
 }
 
 void Coverage::in_state(const simnet::World& world, std::uint64_t state) {
-  add(world, Feature::Kind::state, simnet::StreamKey(0).at(state));
+  if (std::exchange(last_state_, state) != state) {
+    add(world, Feature::Kind::state, simnet::StreamKey(0).at(state));
+  }
 }
 
 bool Coverage::add(const simnet::World& world, Feature::Kind kind, std::uint64_t id) {

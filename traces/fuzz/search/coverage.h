@@ -3,6 +3,7 @@
 
 #include <cstdint>
 #include <map>
+#include <optional>
 #include <string>
 #include <string_view>
 #include <unordered_set>
@@ -50,6 +51,7 @@ class Coverage {
   std::unordered_set<std::uint64_t> known_;
   std::map<std::string, std::uint64_t> probes_;
   std::map<std::uint32_t, std::uint64_t> last_probes_;  // by the id of the host
+  std::optional<std::uint64_t> last_state_;             // most reports repeat it
 };
 
 }  // namespace fuzz

@@ -165,12 +165,15 @@ std::vector<Task> Guide::take(const Done& done) {
   return {};
 }
 
-// A new seed finds a common failure sooner than a branch does. So branches get work only as far as
-// seeds reach nothing new, and never more than the seeds.
+// A new seed finds a common failure sooner than a branch does. So the branches' share of all work
+// is that of the seeds that reach nothing new, up to three quarters. Blind ones get half.
 void Guide::take_seed(const Ending& ending, bool was_new) {
   constexpr std::int64_t kMemory = 16;  // seeds
   stale_permille_ += ((was_new ? 0 : 1000) - stale_permille_) / kMemory;
-  credit_events_ += work_of(ending.result ? &*ending.result : nullptr) * stale_permille_ / 1000;
+  const std::int64_t share_permille =
+      std::min<std::int64_t>(stale_permille_, options_.mode == SearchMode::guided ? 750 : 500);
+  credit_events_ += work_of(ending.result ? &*ending.result : nullptr) * share_permille /
+                    (1000 - share_permille);
   if (options_.mode == SearchMode::branches && ending.result && !kind_of(ending.result->outcome) &&
       roots_.size() < kRootsMax) {
     roots_.push_back({ending.task.scenario, ending.task.seed, ending.result->virtual_us / 1000});
