@@ -150,6 +150,7 @@ Explanation explanation_of(const story::Story& story, const std::string& propert
   explanation.what = violation.what;
   explanation.scenario = story.recipe.scenario;
   explanation.seed = story.recipe.seed;
+  explanation.is_branch = story.recipe.is_branch;
   explanation.faults = story.recipe.faults;
   explanation.at_us = violation.at_us;
   explanation.at_end = violation.at_end;
@@ -174,8 +175,8 @@ std::string to_text(const Explanation& explanation, std::size_t width, bool colo
   const bool named = explanation.headline.ends_with(explanation.property);
   const std::string& label = explanation.label.empty() ? explanation.property : explanation.label;
   telling.head(explanation.headline,
-               fmt::format("{}{}, seed {}", named ? "" : label + " in ", explanation.scenario,
-                           explanation.seed),
+               fmt::format("{}{}, {}seed {}", named ? "" : label + " in ", explanation.scenario,
+                           explanation.is_branch ? "branch of " : "", explanation.seed),
                explanation.what);
   for (const ExplainedStep& step : explanation.steps) {
     telling.step(step.line, decides(step.line, turn));

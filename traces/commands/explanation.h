@@ -41,6 +41,7 @@ struct Explanation {
   // The faults of the run, in the order of its plan. Null: it is not known which are needed.
   std::optional<std::vector<ExplainedCause>> causes = {};
   bool at_end = false;  // story::Violation::at_end
+  bool is_branch = false;  // story::Recipe::is_branch
 };
 
 // All events and faults, in the order of time.

@@ -24,6 +24,7 @@ story::Recipe told(const RunOptions& run, const traces::Trace& trace,
   recipe.note = trace.note;
   recipe.reproduce = run.reproduce(run.seed);
   recipe.faults = trace.plan.faults.size();
+  recipe.is_branch = std::ranges::any_of(trace.tape, simnet::Tape::is_reseed);
   return recipe;
 }
 

@@ -173,6 +173,7 @@ struct Recipe {
   std::string note;
   std::string reproduce;  // the command line that runs it again
   std::size_t faults = 0;
+  bool is_branch = false;  // of `seed`, which alone gives another run (fuzz/search/branch.h)
 };
 
 // Something that was counted over time, such as the tickets that users wanted.

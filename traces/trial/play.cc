@@ -306,6 +306,7 @@ class Player {
     recipe.outcome = to_string(trace_.verdict.outcome);
     recipe.note = trace_.note;
     recipe.faults = trace_.plan.faults.size();
+    recipe.is_branch = std::ranges::any_of(trace_.tape, simnet::Tape::is_reseed);
     return recorder_.finish(std::move(recipe), world_.now());
   }
 

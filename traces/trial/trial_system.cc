@@ -130,12 +130,13 @@ struct TrialSystem final : commands::System {
   }
   std::string sizes(const traces::RecipeSize&, const traces::RecipeSize& after,
                     bool whole) const override {
-    return fmt::format("{} fault{} and {} step{} are {}:\n", after.faults,
-                       after.faults == 1 ? "" : "s", after.intents, after.intents == 1 ? "" : "s",
-                       whole ? "enough"
-                       : terminal::interrupted()
-                           ? "left; it was interrupted before all could be tried"
-                           : "left; the budget ended before all could be tried (--explain)");
+    return fmt::format(
+        "{} fault{} and {} step{} are {}:\n", after.faults, after.faults == 1 ? "" : "s",
+        after.intents, after.intents == 1 ? "" : "s",
+        whole ? "enough"
+        : terminal::interrupted()
+            ? "left; it was interrupted before all could be tried"
+            : "left; the budget ended before all could be tried (--budget; in fuzz, --shrink)");
   }
   std::optional<std::string> parting(const terminal::TraceFile& a,
                                      const terminal::TraceFile& b) const override {

@@ -15,7 +15,9 @@ void fill(std::string& page, std::string_view name, std::string_view text) {
 }
 
 std::string title(const story::Story& story) {
-  const std::string run = story.recipe.scenario + ", seed " + std::to_string(story.recipe.seed);
+  const std::string run = story.recipe.scenario +
+                          (story.recipe.is_branch ? ", branch of seed " : ", seed ") +
+                          std::to_string(story.recipe.seed);
   return story.violations.empty() ? run : story.violations.front().property + " in " + run;
 }
 

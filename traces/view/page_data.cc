@@ -63,6 +63,7 @@ Json run_of(const Story& story) {
   return {{"scenario", recipe.scenario},
           {"about", recipe.about},
           {"seed", std::to_string(recipe.seed)},  // JavaScript's numbers cannot hold 64 bits
+          {"branch_of", recipe.is_branch ? "branch of " : ""},
           {"version", recipe.version},
           {"commit", recipe.commit},
           {"trace_commit", recipe.trace_commit},

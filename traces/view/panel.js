@@ -32,14 +32,14 @@ function fill_run() {
   const note = run.note ? [element("h2", { text: "Note" }), element("pre", { text: run.note })] : [];
   by_id("pane-run").replaceChildren(
     ...curve_charts(), element("h2", { text: "The recipe" }),
-    facts([["Scenario", run.scenario], ["", run.about], ["Seed", run.seed], ["Faults", run.faults + " in the plan"], ["Outcome", run.outcome.replace(/_/g, " ")],
+    facts([["Scenario", run.scenario], ["", run.about], ["Seed", run.branch_of + run.seed], ["Faults", run.faults + " in the plan"], ["Outcome", run.outcome.replace(/_/g, " ")],
       ["Digest", run.digest], ["Ended at", seconds(end_us)], ["Program", run.version ? "drawproof " + run.version : ""], ["Commit", run.commit],
       ["Trace written by", run.trace_commit === run.commit ? "" : run.trace_commit]]),
     element("h2", { text: "Run it again" }), element("pre", { text: run.reproduce }), ...note,
     element("h2", { text: "On this page" }),
     facts([["Events", grouped(events.count)], ["Messages", grouped(messages.count)], ["Hosts", hosts.length], ["Violations", violations.length]]),
     element("h2", { text: "Violations" }), violations.length === 0 ? element("p", { text: "None." }) : violation_list());
-  by_id("print").textContent = (run.version ? "drawproof " + run.version + " (" + run.commit + ")  ·  " : "") + "scenario " + run.scenario + ", seed " + run.seed + "  ·  digest " + run.digest + "  ·  " + run.reproduce;
+  by_id("print").textContent = (run.version ? "drawproof " + run.version + " (" + run.commit + ")  ·  " : "") + "scenario " + run.scenario + ", " + run.branch_of + "seed " + run.seed + "  ·  digest " + run.digest + "  ·  " + run.reproduce;
 }
 function violation_list() {
   return element("ol", { class: "steps" }, ...violations.map((violation, index) => element("li", {},

@@ -27,7 +27,7 @@ function fill_headline() {
   if (!bad) {
     by_id("badge").textContent = "✓";
     by_id("title").textContent = run.outcome === "holds" ? "Every property held" : "The run ended: " + run.outcome.replace(/_/g, " ");
-    by_id("what").textContent = "Scenario " + run.scenario + ", seed " + run.seed + ": " + grouped(events.count) + " events and " + grouped(messages.count) + " messages in " + seconds(end_us, 1) + " of virtual time, under " + counted(run.faults, "fault") + ".";
+    by_id("what").textContent = "Scenario " + run.scenario + ", " + run.branch_of + "seed " + run.seed + ": " + grouped(events.count) + " events and " + grouped(messages.count) + " messages in " + seconds(end_us, 1) + " of virtual time, under " + counted(run.faults, "fault") + ".";
     by_id("rule").textContent = run.about;
     return;
   }

@@ -68,6 +68,9 @@ TEST_F(TrialSearch, FollowsAbstractStatesToAFailureWhoseTraceReplays) {
   const std::string trace = found[0].at("trace");
   EXPECT_NE(found[0].at("reproduce").get<std::string>().find(" replay "), std::string::npos);
   EXPECT_EQ(command({"replay", trace}), 1) << out;
+  command({"explain", trace});
+  EXPECT_NE(out.find("lock, branch of seed " + found[0].at("seed").dump()), std::string::npos)
+      << out;
   EXPECT_EQ(command({"shrink", trace, "-o", folder.file("small.json")}), 0) << out;
   EXPECT_EQ(faults::read_json_file(folder.file("small.json")).at("workload").at("steps").size(),
             10U);

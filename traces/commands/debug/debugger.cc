@@ -107,7 +107,8 @@ void Debugger::load(const std::string& file) {
   const Rerun& run = session_->run();
   traces::say("{}",
               terminal::row("Trace", input::harmless(fmt::format(
-                                         "{}: seed {}; faults: {}, events: {}", file, trace.seed,
+                                         "{}: {}seed {}; faults: {}, events: {}", file,
+                                         run.story.recipe.is_branch ? "branch of " : "", trace.seed,
                                          trace.plan.faults.size(), run.story.events.size()))));
   if (!run.warning.empty()) {
     traces::say("{}",
