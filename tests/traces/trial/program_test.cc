@@ -12,6 +12,7 @@
 #include <regex>
 #include <sstream>
 
+#include "tests/traces/trial/captured.h"
 #include "tests/traces/trial/shop.h"
 
 namespace trial_test {
@@ -26,18 +27,7 @@ class Program : public testing::Test {
   }
 
   int run(Bug bug, std::vector<std::string> words) {
-    words.insert(words.begin(), "shop");
-    std::vector<char*> arguments;
-    for (std::string& word : words) {
-      arguments.push_back(word.data());
-    }
-    testing::internal::CaptureStdout();
-    testing::internal::CaptureStderr();
-    const int code =
-        trial::run_program(static_cast<int>(arguments.size()), arguments.data(), shop(bug));
-    out_ = testing::internal::GetCapturedStdout();
-    err_ = testing::internal::GetCapturedStderr();
-    return code;
+    return run_captured(shop(bug), std::move(words), out_, err_);
   }
   bool printed(const std::string& text) const { return out_.find(text) != std::string::npos; }
 

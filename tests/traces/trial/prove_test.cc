@@ -4,6 +4,7 @@
 #include <cstdio>
 
 #include "tests/support/folder.h"
+#include "tests/traces/trial/captured.h"
 #include "tests/traces/trial/shop.h"
 #include "traces/trial/program.h"
 
@@ -63,17 +64,8 @@ trial::Trial tally(std::vector<faults::Kind> kinds, std::uint64_t crashes_max = 
 class TrialProve : public testing::Test {
  protected:
   int run(const trial::Trial& trial, std::vector<std::string> words) {
-    words.insert(words.begin(), trial.name);
-    std::vector<char*> arguments;
-    arguments.reserve(words.size());
-    for (std::string& word : words) {
-      arguments.push_back(word.data());
-    }
-    testing::internal::CaptureStdout();
-    const int code =
-        trial::run_program(static_cast<int>(arguments.size()), arguments.data(), trial);
-    out_ = testing::internal::GetCapturedStdout();
-    return code;
+    std::string err;
+    return run_captured(trial, std::move(words), out_, err);
   }
   int prove(const trial::Trial& trial, std::vector<std::string> words = {}) {
     words.insert(words.begin(), {"prove", "--json", "--findings", folder_.path()});
