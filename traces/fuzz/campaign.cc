@@ -89,7 +89,11 @@ void Campaign::add(const RunRow& run) {
 Recorded Campaign::add_failure(const RunRow& run, const Failure& failure) {
   add(run);
   const FailingRun failing{build_, scenarios_[run.task.scenario], run.task.seed, run.events};
-  const FindingRow row = record_failure(database_, failing, failure, "", outdated_);
+  std::set<std::string> outdated = outdated_;
+  if (lacks_trace_of_branch(database_, failing)) {
+    outdated.insert("");  // so this run takes its place, and its trace is kept
+  }
+  const FindingRow row = record_failure(database_, failing, failure, "", outdated);
   outdated_.erase(row.old_trace);
   if (!run.task.branch.empty()) {
     note_failed_branch(database_, row.id, failing, run.task.branch);

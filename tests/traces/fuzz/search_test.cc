@@ -3,6 +3,7 @@
 #include <unistd.h>
 
 #include <algorithm>
+#include <stdexcept>
 
 #include "tests/traces/fuzz/support.h"
 #include "traces/fuzz/merge.h"
@@ -44,7 +45,9 @@ class Search : public testing::Test {
     const fuzz::Surroundings around{
         now_us, [] { return false; },
         [this](const fuzz::FailedRun& run) { failed.push_back(run.task); },
-        [](const fuzz::FailedRun&, const std::string&, const std::string&) { return "t.json"; },
+        [this](const fuzz::FailedRun&, const std::string&, const std::string&) {
+          return is_killed ? throw std::runtime_error("killed") : "t.json";
+        },
         [](const fuzz::Totals&, std::int64_t) {}};
     fuzz::Fuzzer fuzzer(options, subject, campaign, around);
     fuzzer.run();
@@ -67,6 +70,7 @@ class Search : public testing::Test {
   fuzz::Identity who = identity();
   fuzz::Subject subject;
   std::vector<fuzz::Task> failed;
+  bool is_killed = false;  // after a failure is reported, and before its trace is written
 };
 
 TEST_F(Search, BranchesOnlyFromRareFeatures) {
@@ -153,6 +157,18 @@ TEST_F(Search, TheNextCampaignRunsTheSuspectsThatWereLeft) {
   EXPECT_GT(search("c.db").failed, 0U);
   EXPECT_EQ(search("c.db").failed, 0U);
   EXPECT_EQ(std::ranges::count(failed, failed[0].branch, &fuzz::Task::branch), 1);
+}
+
+TEST_F(Search, TheNextCampaignWritesTheTraceThatAKillHasPrevented) {
+  fail_in_branches();
+  is_killed = true;
+  EXPECT_THROW(search("c.db"), std::runtime_error);
+  ASSERT_EQ(shown("c.db").findings.at(0).trace, "");
+  is_killed = false;
+  options.stops_at_first = true;
+  EXPECT_EQ(search("c.db").failed, 1U);
+  EXPECT_EQ(failed.at(1).branch, failed.at(0).branch);
+  EXPECT_EQ(shown("c.db").findings.at(0).trace, "t.json");
 }
 
 TEST_F(Search, GoesOnWithTheCorpusOfTheSameBuild) {

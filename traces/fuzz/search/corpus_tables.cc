@@ -169,6 +169,13 @@ bool is_branched(Sqlite& database, std::int64_t finding) {
          database.integer("SELECT count(*) FROM branched WHERE finding = ?1", finding) > 0;
 }
 
+bool lacks_trace_of_branch(Sqlite& database, const FailingRun& run) {
+  return database.integer(
+             "SELECT count(*) FROM findings JOIN branched ON finding = id WHERE trace = '' AND "
+             "scenario = ?1 AND seed = ?2",
+             run.scenario, run.seed) > 0;
+}
+
 SearchTotals search_totals(Sqlite& database) {
   SearchTotals totals;
   if (!has_corpus(database)) {

@@ -51,6 +51,8 @@ std::uint64_t further_failed_branches(Sqlite& database, std::int64_t finding);
 // Whether the run that represents the finding is a branch, which its seed does not reproduce.
 void note_branched(Sqlite& database, std::int64_t finding, bool is_branch);
 bool is_branched(Sqlite& database, std::int64_t finding);
+// Whether a branch of the run's seed represents a finding, and a kill has left it without a trace.
+bool lacks_trace_of_branch(Sqlite& database, const FailingRun& run);
 
 struct SearchTotals {
   std::uint64_t branches = 0;
