@@ -48,7 +48,10 @@ std::vector<CorpusEntry> Corpus::choose(std::size_t most, std::uint64_t branches
                                         simnet::Random& random) {
   constexpr int kSample = 32;
   constexpr std::uint64_t kRareOneIn = 10;
-  const auto wear = [&](std::size_t i) { return 2 * entries_[i].runs + entries_[i].tries; };
+  constexpr std::uint64_t kTriesPerRun = 32;  // so the rarest features are tried many times
+  const auto wear = [&](std::size_t i) {
+    return kTriesPerRun * entries_[i].runs + entries_[i].tries;
+  };
   if (entries_.empty()) {
     return {};
   }
