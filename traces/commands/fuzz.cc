@@ -122,7 +122,7 @@ class Teller {
     if (options_.fuzzer.search != fuzz::SearchMode::seeds) {
       traces::say(out_, "Branches       {}\n",
                   totals.branches > 0 ? std::to_string(totals.branches) + ", beside these runs"
-                                      : "none; they begin when seeds reach nothing new");
+                                      : "none; they begin when seeds reach little that is new");
     }
     if (totals.skipped > 0) {
       traces::say(out_, "Skipped        {} runs that the database had already\n", totals.skipped);

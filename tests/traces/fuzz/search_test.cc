@@ -99,6 +99,17 @@ TEST_F(Search, RunsOnlySeedsWhileEachReachesSomethingNew) {
   EXPECT_EQ(search("c.db").branches, 0U);
 }
 
+TEST_F(Search, NewPairsAloneLeaveBranchesHalfOfTheWork) {
+  subject.run = [](const fuzz::Task& task) {
+    fuzz::Result result = holding(0);
+    result.features = {{task.seed, Feature::Kind::pair, 1000, 0}};
+    return result;
+  };
+  const fuzz::Totals totals = search("c.db");
+  EXPECT_GT(totals.branches, 45U);
+  EXPECT_LE(totals.branches, 75U);
+}
+
 TEST_F(Search, BlindBranchesBeginAnywhereAndGetHalfOfTheWork) {
   options.search = fuzz::SearchMode::branches;
   fail_in_branches();

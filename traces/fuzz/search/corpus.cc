@@ -6,11 +6,12 @@
 
 namespace fuzz {
 
-bool Corpus::add(const Origin& origin, const Result& result, std::int64_t spent_us,
-                 simnet::Random& random) {
+Novelty Corpus::add(const Origin& origin, const Result& result, std::int64_t spent_us,
+                    simnet::Random& random) {
   constexpr std::size_t kEntriesMax = 100'000;
   const auto shared = std::make_shared<const Origin>(origin);
   const std::size_t before = entries_.size();
+  const std::size_t pairs_before = count(Feature::Kind::pair);
   ++runs_;
   std::map<std::uint64_t, std::string> names;
   for (const auto& [name, hits] : result.probes) {
@@ -31,7 +32,11 @@ bool Corpus::add(const Origin& origin, const Result& result, std::int64_t spent_
       restore({feature, shared, "", 1, 0, spent_us});
     }
   }
-  return entries_.size() > before;
+  const std::size_t new_pairs = count(Feature::Kind::pair) - pairs_before;
+  if (entries_.size() > before + new_pairs) {
+    return Novelty::probe_or_state;
+  }
+  return new_pairs > 0 ? Novelty::only_pairs : Novelty::nothing;
 }
 
 void Corpus::restore(CorpusEntry entry) {

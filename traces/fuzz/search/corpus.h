@@ -31,12 +31,15 @@ struct CorpusEntry {
   bool is_saved = false;
 };
 
+// What a run has reached that none had before. Pairs are so many that new ones come for hours.
+enum class Novelty : std::uint8_t { nothing, only_pairs, probe_or_state };
+
 class Corpus {
  public:
   // Counts the features of a run. Of the runs that reach a feature, each is equally likely to be
-  // the one that is kept. Returns whether any was new.
-  bool add(const Origin& origin, const Result& result, std::int64_t spent_us,
-           simnet::Random& random);
+  // the one that is kept.
+  Novelty add(const Origin& origin, const Result& result, std::int64_t spent_us,
+              simnet::Random& random);
   void restore(CorpusEntry entry);
   // A feature that few runs have reached and few branches have left, and then others about as rare
   // with the same origin: at most `most` in all. Each counts `branches` more tries. Empty: the one

@@ -51,7 +51,7 @@ class Coverage {
   std::unordered_set<std::uint64_t> known_;
   std::map<std::string, std::uint64_t> probes_;
   std::map<std::uint32_t, std::uint64_t> last_probes_;  // by the id of the host
-  std::optional<std::uint64_t> last_state_;             // most reports repeat it
+  std::optional<std::uint64_t> last_state_;             // a state counts when it is entered
 };
 
 }  // namespace fuzz

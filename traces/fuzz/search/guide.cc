@@ -154,11 +154,12 @@ std::vector<Task> Guide::take(const Done& done) {
   }
   branches_ += task.branch.empty() ? 0 : 1;
   const Result* const result = ending.result ? &*ending.result : nullptr;
-  const bool was_new = result != nullptr && !kind_of(result->outcome) &&
-                       corpora_[task.scenario].add({task.seed, task.branch}, *result,
-                                                   options_.spent_us + spent_us_, random_);
+  const Novelty novelty = result == nullptr || kind_of(result->outcome)
+                              ? Novelty::nothing
+                              : corpora_[task.scenario].add({task.seed, task.branch}, *result,
+                                                            options_.spent_us + spent_us_, random_);
   if (task.branch.empty() || task.coverage_from_ms == 0) {
-    take_seed(ending, was_new);
+    take_seed(ending, novelty);
   } else {
     credit_events_ -= work_of(result);
   }
@@ -166,16 +167,20 @@ std::vector<Task> Guide::take(const Done& done) {
 }
 
 // A new seed finds a common failure sooner than a branch does. So the branches' share of all work
-// is that of the seeds that reach nothing new, up to three quarters. Blind ones get half.
-void Guide::take_seed(const Ending& ending, bool was_new) {
-  constexpr std::int64_t kMemory = 16;  // seeds
-  stale_permille_ += ((was_new ? 0 : 1000) - stale_permille_) / kMemory;
+// is that of the stale seeds, up to three quarters. Blind ones get half. A seed is stale if it
+// holds and reaches nothing new, and half so if only pairs are new.
+void Guide::take_seed(const Ending& ending, Novelty novelty) {
+  constexpr std::int64_t kMemory_seeds = 16;
+  constexpr std::array<std::int64_t, 3> kStale_permille{1000, 500, 0};  // by Novelty
+  const bool holds = ending.result && !kind_of(ending.result->outcome);
+  const std::int64_t stale_permille =
+      holds ? kStale_permille.at(static_cast<std::size_t>(novelty)) : 0;
+  stale_permille_ += (stale_permille - stale_permille_) / kMemory_seeds;
   const std::int64_t share_permille =
       std::min<std::int64_t>(stale_permille_, options_.mode == SearchMode::guided ? 750 : 500);
-  credit_events_ += work_of(ending.result ? &*ending.result : nullptr) * share_permille /
-                    (1000 - share_permille);
-  if (options_.mode == SearchMode::branches && ending.result && !kind_of(ending.result->outcome) &&
-      roots_.size() < kRootsMax) {
+  credit_events_ +=
+      work_of(ending.result ? &*ending.result : nullptr) * share_permille / (1000 - share_permille);
+  if (options_.mode == SearchMode::branches && holds && roots_.size() < kRootsMax) {
     roots_.push_back({ending.task.scenario, ending.task.seed, ending.result->virtual_us / 1000});
   }
 }

@@ -59,7 +59,7 @@ class Guide {
   Point point_for(const Feature& feature);
   Task with_points(Task task, std::vector<Point> points);
   std::vector<Task> take_forks(const Ending& ending);
-  void take_seed(const Ending& ending, bool was_new);
+  void take_seed(const Ending& ending, Novelty novelty);
 
   const Options options_;
   std::vector<Corpus> corpora_;
@@ -67,7 +67,7 @@ class Guide {
   simnet::Random random_;
   std::vector<Root> roots_;  // only for blind branches
   std::uint64_t branches_ = 0;
-  std::int64_t stale_permille_ = 0;  // of the latest seeds, those that reached nothing new
+  std::int64_t stale_permille_ = 0;  // of the latest seeds; see take_seed()
   std::int64_t credit_events_ = 0;   // that branches may use
   std::int64_t spent_us_ = 0;
 };
