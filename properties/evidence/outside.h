@@ -23,6 +23,8 @@ struct Setup {
   bool is_slow = false;
   // The workload is smaller than the scenario says, so the planner's past draws mislead it.
   bool lacks_users = false;
+  // App servers start without the payment provider, and get it later (Scenario::provider_from_s).
+  bool adopts_provider = false;
 };
 
 class Outside {

@@ -58,8 +58,12 @@ class Diligence final : public BeforeFaults {
       if (!evidence.reference.lost().contains(moved->reference)) {
         owe(to_record(moved->key), at, kToRecord);
       }
-      owe(moved->movement.empty() ? to_settle(moved->sequence) : to_read(moved->movement), at,
-          kToSettle);
+      if (moved->movement.empty()) {
+        owe(to_settle(moved->sequence), at, kToSettle);
+      } else if (!evidence.outside->setup().adopts_provider ||
+                 evidence.reference.state().provider().since_us > 0) {  // else no server knows it
+        owe(to_read(moved->movement), at, kToSettle);
+      }
     } else if (const auto* declined = event.as<lottery::BankDeclined>()) {
       if (!evidence.reference.lost().contains(declined->reference)) {
         owe(to_record(declined->key), at, kToRecord);

@@ -1,4 +1,5 @@
 // L14 on paper: ann has asked to pay by card.
+#include "system/lottery/protocol/restore_events.h"
 #include "tests/properties/duties/duty_test.h"
 
 namespace properties {
@@ -14,6 +15,10 @@ class DiligenceTest : public DutyTest {
   void calls_the_bank() {
     stage.emit(lottery::BankCallSent{"charge", "charge-p2.0-1", "p2.0", "app"});
     stage.emit(lottery::BankCallOver{"app", 1, 10});
+  }
+  void provider_has_a_lost_charge() {
+    stage.emit(lottery::PaymentLost{"charge", "p0.7", ""});
+    stage.emit(lottery::BankMoved{1, "charge", "charge-p0.7-1", "p0.7", 175, 0, "txn_1", "pi_1"});
   }
 };
 
@@ -50,6 +55,33 @@ TEST_F(DiligenceTest, NobodyAsksForCallsThatAreNotThere) {
   stage.apply({lottery::LeaseBankCalls{"app", 1, 0}});
   EXPECT_EQ(stage.complaint("L14"),
             "app asks the ledger for bank calls, and there is nothing to pay");
+}
+
+const std::string kUnread =
+    "it takes more than 6000 ms to read txn_1 in the provider's list, although no fault has struck";
+
+TEST_F(DiligenceTest, TheProvidersListIsRead) {
+  calls_the_bank();
+  provider_has_a_lost_charge();
+  pass(7);
+  EXPECT_EQ(stage.complaint("L14"), kUnread);
+}
+
+TEST_F(DiligenceTest, ButNotBeforeAServerHasTheProvider) {
+  stage.world.set_up.adopts_provider = true;
+  calls_the_bank();
+  provider_has_a_lost_charge();
+  pass(7);
+  EXPECT_EQ(stage.complaint("L14"), "");
+}
+
+TEST_F(DiligenceTest, FromThenOnItIs) {
+  stage.world.set_up.adopts_provider = true;
+  calls_the_bank();
+  stage.apply({lottery::UseProvider{60'000'000, 120'000'000}});
+  provider_has_a_lost_charge();
+  pass(7);
+  EXPECT_EQ(stage.complaint("L14"), kUnread);
 }
 
 TEST_F(DiligenceTest, SlowServersHaveNoDeadlines) {
