@@ -10,6 +10,7 @@
 #include <iterator>
 #include <set>
 #include <string>
+#include <utility>
 
 #include "properties/evidence/before_faults.h"
 #include "system/lottery/protocol/draw_messages.h"
@@ -45,7 +46,7 @@ class Diligence final : public BeforeFaults {
  private:
   void judge(simnet::Time at, const env::EventRef& event, const Evidence& evidence) override {
     if (const auto* sent = event.as<lottery::BankCallSent>()) {
-      done(to_call(sent->key));
+      end_call(sent->key);
       owe(to_hear(sent->worker), at, kToRecord);
       expect(sent_.insert(sent->key).second, at,
              "{} calls the bank again under {}, although no fault has struck", sent->worker,
@@ -53,7 +54,7 @@ class Diligence final : public BeforeFaults {
     } else if (const auto* over = event.as<lottery::BankCallOver>()) {
       done(to_hear(over->worker));
     } else if (const auto* asked = event.as<lottery::ProviderAsked>()) {
-      done(to_call(asked->key));
+      end_call(asked->key);
     } else if (const auto* moved = event.as<lottery::BankMoved>()) {
       if (!evidence.reference.lost().contains(moved->reference)) {
         owe(to_record(moved->key), at, kToRecord);
@@ -79,6 +80,7 @@ class Diligence final : public BeforeFaults {
       watch_calls(at, folded, state);
     }
     if (!evidence.reference.folded().empty()) {
+      watch_restore(at, state);
       watch_jobs(at, state.jobs());
       watch_draws(at, evidence);
       watch_journals(at, state);
@@ -104,6 +106,10 @@ class Diligence final : public BeforeFaults {
       }
     } else if (const auto* row = std::get_if<lottery::RecordMovement>(&command)) {
       done(to_read(row->movement));
+    } else if (std::holds_alternative<lottery::MarkRestored>(command)) {
+      is_restored_ = true;
+    } else if (std::holds_alternative<lottery::ConfirmRestore>(command)) {
+      is_restored_ = is_restored_ && reply.status != 200;
     } else if (const auto* acquire = std::get_if<lottery::AcquireLock>(&command)) {
       if (reply.status == 200 && acquire->resource.starts_with(lottery::draw_lock(""))) {
         owe(to_release(acquire->resource), at, kForAStep);
@@ -117,16 +123,37 @@ class Diligence final : public BeforeFaults {
     for (const Change& change : folded.changes) {
       const Purchase& purchase = state.purchases().at(change.purchase);
       if (change.to == PurchaseState::charging) {
-        owe(to_call(purchase.bank_key), at, kToCall);
+        owe_call(purchase.bank_key, at);
       } else if (change.to == PurchaseState::refunding) {
-        owe(to_call(purchase.refund_key), at, kToCall);
+        owe_call(purchase.refund_key, at);
         calls_wanted_at_ = at;
       } else if (change.to == PurchaseState::cancelled) {
-        done(to_call(purchase.bank_key));  // a provider need not hear of what was given up at once
+        end_call(purchase.bank_key);  // a provider need not hear of what was given up at once
       }
     }
     for (auto payout = state.payouts().rbegin(); payouts_ < state.payouts().size(); ++payouts_) {
-      owe(to_call("payout-" + payout++->second.text), at, kToCall);
+      owe_call("payout-" + payout++->second.text, at);
+    }
+  }
+
+  void owe_call(const std::string& key, simnet::Time at) {
+    calls_.insert(key);
+    if (!are_calls_held_) {
+      owe(to_call(key), at, kToCall);
+    }
+  }
+  void end_call(const std::string& key) {
+    calls_.erase(key);
+    done(to_call(key));
+  }
+
+  // The ledger hands out no payment to a provider until staff have confirmed a restore.
+  void watch_restore(simnet::Time at, const ReferenceLedger& state) {
+    const bool holds = state.provider().since_us > 0 && is_restored_;
+    if (std::exchange(are_calls_held_, holds) != holds) {
+      for (const std::string& key : calls_) {
+        holds ? done(to_call(key)) : owe(to_call(key), at, kToCall);
+      }
     }
   }
 
@@ -187,7 +214,10 @@ class Diligence final : public BeforeFaults {
     }
   }
 
-  std::set<std::string> sent_;    // keys of bank calls
+  std::set<std::string> sent_;   // keys of bank calls
+  std::set<std::string> calls_;  // ... that are still to be made
+  bool are_calls_held_ = false;
+  bool is_restored_ = false;      // and not confirmed yet
   std::size_t payouts_ = 0;       // that are known here
   simnet::Time calls_wanted_at_;  // when there last was a reason for one
   JobPlace last_job_;

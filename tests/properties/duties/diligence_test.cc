@@ -84,6 +84,16 @@ TEST_F(DiligenceTest, FromThenOnItIs) {
   EXPECT_EQ(stage.complaint("L14"), kUnread);
 }
 
+TEST_F(DiligenceTest, ACallToAProviderWaitsUntilARestoreIsConfirmed) {
+  stage.apply({lottery::UseProvider{60'000'000, 120'000'000}, lottery::MarkRestored{}});
+  pass(5);
+  stage.apply({lottery::ConfirmRestore{"warden", "all is settled"}});
+  pass(3);
+  EXPECT_EQ(stage.complaint("L14"), "");
+  pass(1);
+  EXPECT_TRUE(stage.complaint("L14").starts_with("it takes more than 3000 ms to call the bank"));
+}
+
 TEST_F(DiligenceTest, SlowServersHaveNoDeadlines) {
   stage.world.set_up.is_slow = true;
   pass(60);
