@@ -7,6 +7,27 @@ namespace script {
 
 namespace {
 
+// Duktape's sort draws its pivots from an address, so equal elements would come in any order. This
+// one is stable, as in browsers.
+constexpr const char* kPrelude = R"js(
+delete Date;
+delete Math.random;
+Array.prototype.sort = (function (sort) {
+  function as_texts(a, b) { return String(a) < String(b) ? -1 : String(a) > String(b) ? 1 : 0; }
+  return function (compare) {
+    var order = compare || as_texts;
+    var pairs = [];
+    for (var i = 0; i < this.length; i++) pairs.push([this[i], i]);
+    sort.call(pairs, function (a, b) {
+      var missing = (a[0] === undefined) - (b[0] === undefined);
+      return missing || (a[0] !== undefined && order(a[0], b[0])) || a[1] - b[1];
+    });
+    for (i = 0; i < pairs.length; i++) this[i] = pairs[i][0];
+    return this;
+  };
+})(Array.prototype.sort);
+)js";
+
 using Heap = std::unique_ptr<duk_context, decltype(&duk_destroy_heap)>;
 
 Heap new_heap() {
@@ -39,7 +60,7 @@ Script::Script(std::string name, std::string_view text) : Script(Program(std::mo
 
 Script::Script(const Program& program)
     : name_(program.name()), engine_(std::make_unique<Engine>()) {
-  duk_eval_string_noresult(engine(), "delete Date; delete Math.random;");
+  duk_eval_string_noresult(engine(), kPrelude);
   const std::string& bytecode = program.bytecode();
   std::memcpy(duk_push_fixed_buffer(engine(), bytecode.size()), bytecode.data(), bytecode.size());
   duk_load_function(engine());

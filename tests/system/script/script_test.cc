@@ -37,6 +37,18 @@ TEST(Script, EnginesOfOneProgramShareNothing) {
   EXPECT_EQ(second.call<std::int64_t>("count"), 1);
 }
 
+TEST(Script, SortKeepsTheOrderOfEqualElements) {
+  Script script("sort.js",
+                "function by_length(text) {"
+                "  return text.split(' ').sort(function (a, b) { return a.length - b.length; })"
+                "    .join(' ');"
+                "}"
+                "function plain() { return [9, undefined, 10, 'a'].sort().join(' '); }");
+  EXPECT_EQ(script.call<std::string>("by_length", "zz j i yy h g xx f e d c b a"),
+            "j i h g f e d c b a zz yy xx");
+  EXPECT_EQ(script.call<std::string>("plain"), "10 9 a ");
+}
+
 TEST(Script, TakesAndReturnsStructs) {
   Script script("add.js",
                 "function add(order) {"
