@@ -1,5 +1,6 @@
 # Adds the simulated kernel to the library `guests`, with the functions of generated.h.
-file(GLOB kernel_sources CONFIGURE_DEPENDS ${PROJECT_SOURCE_DIR}/simnet/guests/kernel/*.cc)
+file(GLOB_RECURSE kernel_sources CONFIGURE_DEPENDS ${CMAKE_CURRENT_LIST_DIR}/*.cc)
+list(FILTER kernel_sources EXCLUDE REGEX "/kernel/preload/[^/]*$")
 add_library(drawproof_guests_preload MODULE ${PROJECT_SOURCE_DIR}/simnet/guests/kernel/preload/preload.cc)
 target_compile_options(drawproof_guests_preload PRIVATE -O2 -g0 -fno-exceptions -fno-sanitize=all -fno-lto)
 target_link_options(drawproof_guests_preload PRIVATE -fno-sanitize=all -Wl,--as-needed -Wl,-z,now)

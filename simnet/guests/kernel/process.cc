@@ -3,8 +3,8 @@
 #include <filesystem>
 
 #include "simnet/guests/disk_names.h"
-#include "simnet/guests/kernel/frames.h"
-#include "simnet/guests/kernel/loader.h"
+#include "simnet/guests/kernel/memory/frames.h"
+#include "simnet/guests/kernel/memory/loader.h"
 #include "simnet/guests/program.h"
 
 namespace guests::kernel {

@@ -14,8 +14,8 @@
 
 #include <list>
 
-#include "simnet/guests/kernel/file_system.h"
-#include "simnet/guests/kernel/memory.h"
+#include "simnet/guests/kernel/files/file_system.h"
+#include "simnet/guests/kernel/memory/memory.h"
 #include "simnet/guests/kernel/scheduler.h"
 
 namespace guests {

@@ -1,6 +1,6 @@
 #include "simnet/guests/kernel/scheduler.h"
 
-#include "simnet/guests/kernel/calls.h"
+#include "simnet/guests/kernel/calls/calls.h"
 #include "simnet/guests/times.h"
 #include "simnet/host.h"
 

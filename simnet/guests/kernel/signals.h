@@ -8,7 +8,7 @@
 #include <optional>
 #include <utility>
 
-#include "simnet/guests/kernel/open_file.h"
+#include "simnet/guests/kernel/files/open_file.h"
 
 namespace guests::kernel {
 

@@ -1,7 +1,7 @@
 #include "simnet/guests/kernel/thread.h"
 
-#include "simnet/guests/kernel/calls.h"
-#include "simnet/guests/kernel/frames.h"
+#include "simnet/guests/kernel/calls/calls.h"
+#include "simnet/guests/kernel/memory/frames.h"
 
 namespace guests::kernel {
 

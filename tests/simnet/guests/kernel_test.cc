@@ -6,7 +6,7 @@
 #include <set>
 #include <sstream>
 
-#include "simnet/guests/kernel/calls.h"
+#include "simnet/guests/kernel/calls/calls.h"
 #include "traces/apart.h"
 #include "traces/trial/guest.h"
 #include "traces/trial/holds.h"

@@ -1,0 +1,63 @@
+#include "simnet/guests/kernel/files/open_file.h"
+
+#include "simnet/guests/times.h"
+
+namespace guests::kernel {
+
+Watch::Watch(OpenFile& file, std::function<void(Events)> changed)
+    : file_(&file), changed_(std::move(changed)) {
+  file.watches_.push_back(this);
+}
+
+Watch::~Watch() {
+  if (file_ != nullptr) {
+    std::erase(file_->watches_, this);
+  }
+}
+
+OpenFile::~OpenFile() {
+  for (Watch* watch : watches_) {
+    watch->file_ = nullptr;
+  }
+}
+
+struct stat OpenFile::status_of(mode_t mode, std::size_t size) {
+  struct stat status{};
+  status.st_mode = mode;
+  status.st_nlink = 1;
+  status.st_uid = status.st_gid = kUser;
+  status.st_size = static_cast<off_t>(size);
+  status.st_blksize = 4096;
+  status.st_blocks = (status.st_size + 511) / 512;
+  status.st_atim = status.st_mtim = status.st_ctim = timespec_of(kWallEpoch);
+  return status;
+}
+
+void OpenFile::announce(Events events) {
+  for (Watch* watch : watches_) {
+    watch->changed_(events);
+  }
+}
+
+int Descriptors::first_free(int from) const {
+  while (has(from)) {
+    ++from;
+  }
+  require(from < limit, EMFILE);
+  return from;
+}
+
+int Descriptors::add(std::shared_ptr<OpenFile> file, int flags, int number) {
+  number = number < 0 ? first_free() : number;
+  entries_.resize(static_cast<std::size_t>(std::max(end(), number + 1)));
+  file->flags |= flags & O_NONBLOCK;
+  entries_[static_cast<std::size_t>(number)] = {std::move(file), (flags & O_CLOEXEC) != 0};
+  return number;
+}
+
+Descriptors::Entry& Descriptors::at(int number) {
+  require(has(number), EBADF);
+  return entries_[static_cast<std::size_t>(number)];
+}
+
+}  // namespace guests::kernel

@@ -1,0 +1,12 @@
+// Where a thread of a guest stands in its program.
+#pragma once
+
+#include "simnet/guests/kernel/memory/memory.h"
+#include "simnet/guests/kernel/processor.h"
+
+namespace guests::kernel {
+
+// Its functions, the innermost first, such as "parse < serve < main". Empty: none has a name.
+std::string frames_of(const Memory& memory, const Registers& registers);
+
+}  // namespace guests::kernel

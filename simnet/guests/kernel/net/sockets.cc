@@ -1,0 +1,168 @@
+#include "simnet/guests/kernel/net/sockets.h"
+
+#include <netinet/in.h>
+#include <netinet/tcp.h>
+
+#include <algorithm>
+#include <array>
+
+#include "simnet/guests/kernel/process.h"
+
+namespace guests::kernel {
+namespace {
+
+// Whether Linux 6.1 has an option of this number. Those of IP are not told apart.
+bool is_known_option(int level, int name) {
+  constexpr int kLastOfSockets = 75;
+  constexpr int kLastOfTcp = 37;
+  constexpr int kNoneOfTcp = 15;
+  switch (level) {
+    case SOL_SOCKET:
+      return name > 0 && name <= kLastOfSockets;
+    case IPPROTO_TCP:
+      return name > 0 && name <= kLastOfTcp && name != kNoneOfTcp;
+    case IPPROTO_IP:
+    case IPPROTO_IPV6:
+    case IPPROTO_UDP:
+      return name > 0 && name < 128;
+    default:
+      return false;
+  }
+}
+
+bool is_read_only_option(int level, int name) {
+  constexpr std::array kOfSockets{SO_TYPE,       SO_ERROR,    SO_PROTOCOL, SO_DOMAIN,
+                                  SO_ACCEPTCONN, SO_SNDLOWAT, SO_PEERCRED};
+  return level == SOL_SOCKET ? std::ranges::count(kOfSockets, name) != 0
+                             : level == IPPROTO_TCP && name == TCP_INFO;
+}
+
+}  // namespace
+
+void Inbox::add(std::span<const char> bytes, std::string sender) {
+  messages_.push_back({{bytes.data(), bytes.size()}, std::move(sender)});
+  bytes_ += bytes.size();
+}
+
+long Inbox::read(Transfer& into, bool as_stream) {
+  if (empty()) {
+    return -EAGAIN;
+  }
+  while (as_stream && messages_.size() > 1 && first_bytes() < into.bytes.size()) {
+    messages_[1].bytes = std::move(messages_[0].bytes) + messages_[1].bytes;
+    messages_.pop_front();
+  }
+  Message& first = messages_.front();
+  const std::size_t got = first.bytes.copy(into.bytes.data(), into.bytes.size());
+  into.address = first.sender;
+  into.cut_off = as_stream ? 0 : first.bytes.size() - got;
+  if ((into.flags & MSG_PEEK) == 0) {
+    bytes_ -= got + into.cut_off;
+    if (first.bytes.erase(0, got + into.cut_off).empty()) {
+      messages_.pop_front();
+    }
+  }
+  return static_cast<long>(got);
+}
+
+Socket::Socket(Process& process, int family, int type)
+    : process_(process), family_(family), type_(type), number_(++process.sockets_made) {
+  process.sockets.push_back(this);
+}
+
+Socket::~Socket() { std::erase(process_.sockets, this); }
+
+void Socket::set_option(int level, int name, const std::string& value) {
+  const auto is = [&](int its_level, int its_name) {
+    return level == its_level && name == its_name;
+  };
+  require(level != IPPROTO_TCP || (family_ != AF_UNIX && type_ == SOCK_STREAM),
+          family_ == AF_UNIX ? EOPNOTSUPP : ENOPROTOOPT);
+  require(level != IPPROTO_IPV6 || family_ == AF_INET6, ENOPROTOOPT);
+  require(level == IPPROTO_IP || value.size() >= sizeof(int), EINVAL);
+  // As on a machine whose network has no multicast.
+  require(!is(IPPROTO_IP, IP_ADD_MEMBERSHIP) && !is(IPPROTO_IPV6, IPV6_ADD_MEMBERSHIP), ENODEV);
+  require(!is(IPPROTO_TCP, TCP_ULP), ENOENT);
+  require(is_known_option(level, name) && !is_read_only_option(level, name), ENOPROTOOPT);
+  if (is(SOL_SOCKET, SO_RCVTIMEO) || is(SOL_SOCKET, SO_SNDTIMEO)) {
+    require(value.size() >= sizeof(timeval), EINVAL);
+    require(static_cast<unsigned long>(unpacked<timeval>(value).tv_usec) < 1'000'000, EDOM);
+  }
+  const int number = unpacked<int>(value);
+  require(number > 0 || level != IPPROTO_TCP || name < TCP_KEEPIDLE || name > TCP_KEEPCNT, EINVAL);
+  if ((is(SOL_SOCKET, SO_RCVLOWAT) && number > 1) ||
+      (number != 0 && (is(SOL_SOCKET, SO_TIMESTAMP) || is(IPPROTO_IP, IP_PKTINFO) ||
+                       is(IPPROTO_IPV6, IPV6_RECVPKTINFO)))) {
+    throw Refusal{"with SO_RCVLOWAT, SO_TIMESTAMP or IP_PKTINFO"};
+  }
+  const bool is_buffer = is(SOL_SOCKET, SO_SNDBUF) || is(SOL_SOCKET, SO_RCVBUF);
+  options_[{level, name}] = is_buffer ? packed(2 * std::clamp(number, 2304, kSocketBuffer)) : value;
+  options_changed();
+}
+
+std::string Socket::get_option(int level, int name) {
+  if (const auto found = options_.find({level, name}); found != options_.end()) {
+    return found->second;
+  }
+  switch (level == SOL_SOCKET ? name : 0) {
+    case SO_ERROR:
+      return packed(take_error());
+    case SO_TYPE:
+      return packed(type_);
+    case SO_PROTOCOL:
+      return packed<int>(family_ == AF_UNIX     ? IPPROTO_IP
+                         : type_ == SOCK_STREAM ? IPPROTO_TCP
+                                                : IPPROTO_UDP);
+    case SO_DOMAIN:
+      return packed(family_);
+    case SO_ACCEPTCONN:
+      return packed(listens_ ? 1 : 0);
+    case SO_SNDBUF:
+    case SO_RCVBUF:
+      return packed(kSocketBuffer);
+    case SO_LINGER:
+      return packed(linger{});
+    case SO_RCVTIMEO:
+    case SO_SNDTIMEO:
+      return packed(timeval{});
+    case SO_PEERCRED:
+      return packed(ucred{process_.id, kUser, kUser});
+    default:
+      require(is_known_option(level, name), is_known_option(level, 1) ? ENOPROTOOPT : EOPNOTSUPP);
+      require(level != IPPROTO_TCP || name != TCP_INFO, ENOPROTOOPT);
+      return level == IPPROTO_IP && name == IP_OPTIONS ? "" : packed(0);
+  }
+}
+
+struct stat Socket::status() {
+  struct stat status = status_of(type_ == kPipeType ? S_IFIFO | 0600 : S_IFSOCK | 0777);
+  status.st_ino = number_;
+  return status;
+}
+
+Duration Socket::timeout(Events event) const {
+  return length_of(option<timeval>(SOL_SOCKET, event == POLLIN ? SO_RCVTIMEO : SO_SNDTIMEO));
+}
+
+std::shared_ptr<Socket> socket_at(Process& process, int number) {
+  const std::shared_ptr<OpenFile>& file = process.descriptors.at(number).file;
+  require(S_ISSOCK(file->status().st_mode), ENOTSOCK);
+  return std::static_pointer_cast<Socket>(file);
+}
+
+std::string copy_in(Process& process, const void* from, socklen_t size) {
+  const auto bytes =
+      process.memory.checked(static_cast<const char*>(from), from == nullptr ? 0 : size);
+  return {bytes.begin(), bytes.end()};
+}
+
+void copy_out(Process& process, const std::string& bytes, void* into, socklen_t* size) {
+  if (into != nullptr && size != nullptr) {
+    const auto room = process.memory.checked(static_cast<char*>(into),
+                                             std::min<std::size_t>(*size, bytes.size()));
+    bytes.copy(room.data(), room.size());
+    *size = static_cast<socklen_t>(bytes.size());
+  }
+}
+
+}  // namespace guests::kernel

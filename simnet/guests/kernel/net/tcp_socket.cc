@@ -1,0 +1,262 @@
+// A socket of tcp(7) on the TCP of its host.
+#include <netinet/tcp.h>
+
+#include "simnet/guests/kernel/net/internet_socket.h"
+
+namespace guests::kernel {
+namespace {
+
+using boost::asio::ip::tcp;
+using std::chrono::seconds;
+
+// Linux's defaults: tcp_syn_retries, tcp_retries2 and TIME_WAIT.
+constexpr seconds kGivesUpCalling(127);
+constexpr seconds kGivesUpSending(924);
+constexpr seconds kTimeWait(60);
+
+class TcpSocket final : public InternetSocket {
+ public:
+  TcpSocket(Process& process, int family)
+      : InternetSocket(process, family, SOCK_STREAM),
+        silence_(process.machine, [this] { keep_alive(); }) {
+    for (const auto& [name, usual] : {std::pair(TCP_KEEPIDLE, 7200),
+                                      {TCP_KEEPINTVL, 75},
+                                      {TCP_KEEPCNT, 9},
+                                      {TCP_MAXSEG, 1460}}) {
+      options_[{IPPROTO_TCP, name}] = packed(usual);
+    }
+  }
+  ~TcpSocket() override {
+    if (end_) {
+      const auto lingers = option<linger>(SOL_SOCKET, SO_LINGER);
+      const bool resets = (lingers.l_onoff != 0 && lingers.l_linger == 0) || end_->available() > 0;
+      if (!resets) {
+        note_time_wait();
+      }
+      end_->watch(nullptr);
+      end_->close(resets);
+    }
+  }
+
+  Events ready() override {
+    if (!end_) {
+      return !listens_                                                        ? POLLOUT | POLLHUP
+             : !earlier_callers_.empty() || (listener_ && listener_->ready()) ? POLLIN
+                                                                              : 0;
+    }
+    const bool ended = end_->ended() || reading_shut_;
+    const bool has_room = end_->writable();
+    waits_for_room_ = waits_for_room_ || !has_room;
+    return (ended ? POLLIN | POLLRDHUP : 0) | (end_->available() > 0 ? POLLIN : 0) |
+           (has_room ? POLLOUT : 0) | (end_->failed() || (ended && writing_shut_) ? POLLHUP : 0) |
+           (end_->has_untold_error() ? POLLERR : 0);
+  }
+
+  // Takes all that has arrived, although simnet can shorten reads. Programs conclude from a short
+  // read that nothing is left, as epoll(7) allows.
+  long read(Transfer& into) override {
+    require(end_ != nullptr, ENOTCONN);
+    const boost::asio::mutable_buffer all(into.bytes.data(), into.bytes.size());
+    if ((into.flags & MSG_PEEK) != 0 && end_->available() > 0) {
+      return static_cast<long>(end_->peek(all));
+    }
+    std::size_t done = 0;
+    simnet::error_code error;
+    do {
+      simnet::ReadBuffers rest;
+      rest.assign(all + done);
+      done += end_->read_now(rest, error);
+    } while (done < all.size() && end_->available() > 0);
+    const bool at_end =
+        error == boost::asio::error::eof || (reading_shut_ && error.value() == EAGAIN);
+    return !error || at_end ? static_cast<long>(done) : -number_of(error);
+  }
+
+  long write(Transfer& from) override {
+    if (!end_) {
+      return -EPIPE;
+    }
+    if (!end_->writable() && !from.bytes.empty()) {
+      waits_for_room_ = true;
+      return -EAGAIN;
+    }
+    const std::string_view part(from.bytes.data(),
+                                std::min(from.bytes.size(), simnet::kWrite_bytes));
+    simnet::error_code error;
+    const std::size_t sent = end_->write_now({simnet::Payload::copy_of(part)}, error);
+    return error ? -number_of(error) : static_cast<long>(sent);
+  }
+
+  std::size_t available() override { return end_ ? end_->available() : 0; }
+  bool is_stream() const override { return true; }
+
+  long connect(const std::string& address) override {
+    if (calling_) {
+      return outcome_of_call();
+    }
+    require(!end_ && !listens_, EISCONN);
+    const Place to = target_in(address);
+    const simnet::HostId target = host_at(host(), endpoint<tcp>(to).address());
+    require(target != 0, EHOSTUNREACH);
+    choose_address(to);
+    choose_port();
+    take(host().tcp().make_end(target, endpoint<tcp>(local_), endpoint<tcp>(to)));
+    calling_ = true;
+    end_->start_connect();
+    return -EINPROGRESS;
+  }
+
+  void listen(std::size_t backlog) override {
+    require(!end_, EINVAL);
+    choose_port();
+    require(listens_ || !is_taken(local_), EADDRINUSE);
+    listens_ = true;
+    while (listener_ && listener_->ready()) {  // they outlast the change of the backlog
+      earlier_callers_.push_back(take_caller());
+    }
+    listener_ = nullptr;
+    if (!hears_nobody()) {
+      listener_ = host().tcp().listen(endpoint<tcp>(local_), backlog);
+      if (!listener_) {
+        throw Refusal{"for a second socket on one port"};
+      }
+      listener_->watch(this);
+    }
+  }
+
+  std::shared_ptr<Socket> accept(std::string& caller) override {
+    require(listens_, EINVAL);
+    if (ready() == 0) {
+      return nullptr;
+    }
+    const auto accepted = earlier_callers_.empty() ? take_caller() : earlier_callers_.pop_front();
+    caller = written(Place::of(accepted->end_->remote));
+    return accepted;
+  }
+
+  void shut_down(bool reading, bool writing) override {
+    if (listens_) {
+      listens_ = !reading;
+      listener_ = reading ? nullptr : listener_;
+    } else if (end_ && !end_->connected() && !end_->failed()) {
+      end_->drop(boost::asio::error::connection_aborted);
+    } else {
+      require(end_ && !(writing_shut_ && end_->ended()) && !end_->shutdown(false, writing),
+              ENOTCONN);
+      if (writing) {
+        note_time_wait();
+      }
+      reading_shut_ = reading_shut_ || reading;
+      writing_shut_ = writing_shut_ || writing;
+    }
+    announce(kAnyEvent);
+  }
+
+  std::string remote() override {
+    require(end_ && end_->connected() && !end_->failed(), ENOTCONN);
+    return written(Place::of(end_->remote));
+  }
+
+ private:
+  std::shared_ptr<TcpSocket> take_caller() {
+    auto accepted = std::make_shared<TcpSocket>(process_, family_);
+    accepted->options_ = options_;
+    accepted->take(listener_->take());
+    return accepted;
+  }
+
+  void take(simnet::TcpEndPtr end) {
+    end_ = std::move(end);
+    end_->watch(this);
+    local_ = Place::of(end_->local);
+    options_changed();
+  }
+
+  long outcome_of_call() {
+    if (!end_->connected() && !end_->failed()) {
+      return -EALREADY;
+    }
+    calling_ = false;
+    if (!end_->failed()) {
+      return 0;
+    }
+    const int error = take_error();
+    std::exchange(end_, nullptr)->watch(nullptr);
+    return error != 0 ? -error : -ECONNABORTED;
+  }
+
+  int number_of(simnet::error_code error) const {
+    return error.value() == ECONNRESET && !end_->connected() ? ECONNREFUSED : error.value();
+  }
+  int take_error() override { return end_ ? number_of(end_->take_error()) : 0; }
+
+  void port_changed(bool only_room) override {
+    if (only_room) {
+      if (waits_for_room_ && end_->writable()) {
+        waits_for_room_ = false;
+        announce(POLLOUT);
+      }
+      return;
+    }
+    const bool new_state = end_ && (end_->ended() || end_->available() == 0);
+    options_changed();
+    announce(new_state ? kAnyEvent : POLLIN);
+  }
+
+  // Also when the peer has been heard.
+  void options_changed() override {
+    if (!end_) {
+      return;
+    }
+    const std::chrono::milliseconds timeout(option(IPPROTO_TCP, TCP_USER_TIMEOUT));
+    end_->set_user_timeout(timeout.count() > 0 ? timeout
+                           : end_->connected() ? kGivesUpSending
+                                               : kGivesUpCalling);
+    end_->set_send_limit(static_cast<std::size_t>(option(SOL_SOCKET, SO_SNDBUF, kSocketBuffer)));
+    probed_ = false;
+    silence_.set(option(SOL_SOCKET, SO_KEEPALIVE) == 0 || end_->failed()
+                     ? kNever
+                     : process_.machine.after(seconds(option(IPPROTO_TCP, TCP_KEEPIDLE))));
+  }
+
+  void keep_alive() {
+    if (!end_) {
+      return;
+    }
+    if (end_->all_acknowledged() && !probed_) {
+      probed_ = true;
+      end_->probe();
+      silence_.set(process_.machine.after(seconds(option(IPPROTO_TCP, TCP_KEEPINTVL)) *
+                                          option(IPPROTO_TCP, TCP_KEEPCNT)));
+    } else if (probed_ && !end_->all_acknowledged()) {
+      end_->drop(boost::asio::error::timed_out);
+    } else {
+      options_changed();
+    }
+  }
+
+  // The side that ends a connection first keeps its port.
+  void note_time_wait() {
+    if (end_->connected() && !end_->ended() && host().tcp().powered()) {
+      auto& closed = host().tcp().lingering()[local_.port];
+      closed.until = process_.machine.now() + kTimeWait;
+      closed.exclusive_until = reuses() ? closed.exclusive_until : closed.until;
+    }
+  }
+
+  simnet::TcpEndPtr end_;
+  std::shared_ptr<simnet::TcpListener> listener_;
+  simnet::Fifo<std::shared_ptr<TcpSocket>> earlier_callers_;
+  Timer silence_;
+  bool calling_ = false;  // connect() has not told the outcome yet
+  bool waits_for_room_ = false;
+  bool probed_ = false;
+};
+
+}  // namespace
+
+std::shared_ptr<Socket> make_tcp_socket(Process& process, int family) {
+  return std::make_shared<TcpSocket>(process, family);
+}
+
+}  // namespace guests::kernel
