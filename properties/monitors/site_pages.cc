@@ -125,9 +125,10 @@ void SiteRequests::judge_reads(const Context& context, const SiteVisit& visit) {
     const bool is_stopped = std::ranges::any_of(
         visit.calls_to("/v1/sales"),
         [](const SiteVisit::Call* call) { return mentions(call->response.body, "true"); });
+    // By the heading: the notice about an earlier refusal has the same words.
     require(context,
             path != "/" || (visit.calls_to("/v1/sales").size() == 1 &&
-                            visit.says("Sales are stopped") == is_stopped),
+                            visit.says("<h2>Sales are stopped</h2>") == is_stopped),
             "the first page says whether sales are stopped");
     require(context, path != "/" || visit.says("data-reload=\"0\"") == (open == 2 && !is_stopped),
             "the first page reloads while it lacks a draw, or sales are stopped");
