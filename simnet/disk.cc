@@ -23,9 +23,8 @@ DiskStatus Disk::open(std::string_view file, OpenMode mode, DiskHandle& into) {
     if (!mode.create) {
       return DiskStatus::not_found;
     }
-    if (found == entries_.end()) {
-      found = entries_.emplace(std::string(file), Entry{}).first;
-    }
+    keep_order_at(file);
+    found = entries_.try_emplace(std::string(file)).first;
     found->second.live = std::make_shared<detail::StoredFile>(file, options_.sector_bytes);
     directory_changed_ = true;
     tell_change(file);
@@ -54,6 +53,7 @@ DiskStatus Disk::remove(std::string_view file, bool sync_directory) {
   if (found == entries_.end() || found->second.live == nullptr) {
     return DiskStatus::not_found;
   }
+  keep_order_at(file);
   tell_drop(file);
   tell_change(file);
   unlink(found);
@@ -89,16 +89,9 @@ DiskStatus Disk::rename(std::string_view from, std::string_view to) {
   if (from == to) {
     return DiskStatus::ok;
   }
-  if (image(to) != nullptr) {
-    tell_drop(to);
-  }
-  tell_change(from);
-  tell_change(to);
-  const FilePtr file = std::exchange(found->second.live, nullptr);
-  file->name = to;
-  entries_[std::string(to)].live = file;
-  renames_.push_back({std::string(from), std::string(to), file});
-  directory_changed_ = true;
+  keep_order_at(from);
+  keep_order_at(to);
+  move(found, to);
   return DiskStatus::ok;
 }
 
@@ -178,11 +171,12 @@ const FileImage* Disk::image(std::string_view file) const {
                                                                   : &found->second.live->image;
 }
 
-std::vector<std::string> Disk::files() const {
+std::vector<std::string> Disk::files_from(std::string_view beginning) const {
   std::vector<std::string> names;
-  for (const auto& [name, entry] : entries_) {
-    if (entry.live != nullptr) {
-      names.push_back(name);
+  for (auto it = entries_.lower_bound(beginning);
+       it != entries_.end() && it->first.starts_with(beginning); ++it) {
+    if (it->second.live != nullptr) {
+      names.push_back(it->first);
     }
   }
   return names;

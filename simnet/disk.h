@@ -47,6 +47,11 @@ class Disk {
   // As rename(2): `to` is replaced at once, if it exists. A power loss before the next sync of the
   // directory leaves both names as they were, or renamed; but it may still take unsynced data.
   DiskStatus rename(std::string_view from, std::string_view to);
+  // Renames every file whose name begins with `from`, so that it begins with `to`. A power loss
+  // undoes all of that or none. REQUIRES: a file has the name `from`, and `to` is not below it.
+  DiskStatus rename_all(std::string_view from, std::string_view to);
+  // As link(2): the file gets a second name.
+  DiskStatus link(std::string_view from, std::string_view to);
   // As fsync(2) of a directory: makes all pending creations, removals and renames durable.
   DiskStatus sync_names();
 
@@ -82,11 +87,13 @@ class Disk {
   // Set while an observer reads through the process's own handles. Its calls then take no time, are
   // not counted, and are not struck by a power cut or a fault: the observer reads the true bytes.
   void set_observed(bool observed) { observed_ = observed; }
+  bool observed() const { return observed_; }
 
   // For checkers; these do not count as calls of the process. Null if the process would not find
   // the file.
   const FileImage* image(std::string_view file) const;
-  std::vector<std::string> files() const;
+  std::vector<std::string> files() const { return files_from(""); }
+  std::vector<std::string> files_from(std::string_view beginning) const;  // of their names
   std::uint64_t bytes_used() const;
   bool is_full() const;                         // no write can extend a file
   AtRisk at_risk(std::string_view file) const;  // nothing, if there is no such file
@@ -110,6 +117,8 @@ class Disk {
     std::string from;
     std::string to;
     FilePtr file;
+    bool is_first_of_all = false;  // of rename_all()
+    bool joins_previous = false;
   };
   struct CutWrite {
     FilePtr file;
@@ -135,6 +144,10 @@ class Disk {
     }
   }
   void unlink(Entries::iterator entry);
+  void move(Entries::iterator entry, std::string_view to);
+  void keep_order_at(std::string_view file);
+  std::vector<std::string> names_of(const detail::StoredFile& file) const;
+  std::size_t draw_renames_done(const Draw& draw) const;
   DiskStatus write_names(std::string_view file);  // the sync of the directory, as a call
   void sync_directory();
   void sync_entry_of(const detail::StoredFile& file);  // no effect unless the file is new

@@ -185,6 +185,20 @@ DiskStatus DiskHandle::reserved(bool& answer) {
   return status;
 }
 
+std::size_t DiskHandle::names() const {
+  return file_->was_linked ? disk_->names_of(*file_).size()
+                           : disk_->image(file_->name) == &file_->image ? 1 : 0;
+}
+
+DiskHandle DiskHandle::duplicate() const {
+  DiskHandle other;
+  other.disk_ = disk_;
+  other.file_ = file_;
+  other.epoch_ = epoch_;
+  other.id_ = disk_->next_handle_++;
+  return other;
+}
+
 std::shared_ptr<VfsShm> DiskHandle::shared_memory() {
   if (file_ == nullptr || stale()) {
     return nullptr;

@@ -22,6 +22,8 @@ struct FileNotes {
   std::uint64_t number = 0;
   std::uint32_t mode = 0;
   Duration changed{};  // since 1970
+  std::uint32_t user = 0;
+  std::uint32_t group = 0;
 };
 
 namespace detail {
@@ -34,6 +36,7 @@ struct StoredFile {
   DiskDamage damage;
   FileLock lock;
   FileNotes notes;
+  bool was_linked = false;       // it may have several names
   std::uint64_t written_in = 0;  // the epoch of the last write
   std::weak_ptr<VfsShm> shm;  // lives as long as a handle uses it
 };
@@ -71,6 +74,8 @@ class DiskHandle {
   const FileImage& image() const { return file_->image; }
   FileNotes& notes() const { return file_->notes; }
   const std::string& name() const { return file_->name; }  // the latest that it had
+  std::size_t names() const;  // how many it has
+  DiskHandle duplicate() const;
   // The memory that handles of the same file share until a crash; null if this handle is stale.
   std::shared_ptr<VfsShm> shared_memory();
 

@@ -1,4 +1,7 @@
 // The directory of a disk: when names become durable, and what a power loss makes of the others.
+#include <algorithm>
+#include <utility>
+
 #include "simnet/disk.h"
 #include "simnet/random.h"
 #include "system/probe/invariant.h"
@@ -10,12 +13,91 @@ void Disk::unlink(Entries::iterator entry) {
   if (options_.ordered_names) {
     renames_.push_back({entry->first, {}, nullptr});
   }
-  entry->second.live = nullptr;
+  const FilePtr file = std::exchange(entry->second.live, nullptr);
+  if (file->was_linked && !names_of(*file).empty()) {
+    file->name = names_of(*file).front();
+  }
   if (entry->second.durable == nullptr) {
     entries_.erase(entry);
   } else {
     directory_changed_ = true;
   }
+}
+
+void Disk::move(Entries::iterator entry, std::string_view to) {
+  if (image(to) != nullptr) {
+    tell_drop(to);
+  }
+  tell_change(entry->first);
+  tell_change(to);
+  const FilePtr file = std::exchange(entry->second.live, nullptr);
+  file->name = to;
+  entries_[std::string(to)].live = file;
+  renames_.push_back({entry->first, std::string(to), file});
+  directory_changed_ = true;
+}
+
+DiskStatus Disk::rename_all(std::string_view from, std::string_view to) {
+  invariant(image(from) != nullptr && !to.starts_with(from), "a folder is renamed to another one");
+  if (const DiskStatus status = begin_io("rename", from); status != DiskStatus::ok) {
+    return status;
+  }
+  keep_order_at(from);
+  keep_order_at(to);
+  std::vector<Renaming> removals;  // which must not come back in a folder that has moved
+  for (const auto& [name, entry] : entries_) {
+    const bool is_left_free =
+        name.starts_with(to) && image(std::string(from) + name.substr(to.size())) == nullptr;
+    if (entry.live == nullptr && (name.starts_with(from) || is_left_free)) {
+      removals.push_back({name, {}, nullptr});
+    }
+  }
+  const std::size_t first = renames_.size();
+  for (const std::string& name : files_from(from)) {
+    move(entries_.find(name), std::string(to) + name.substr(from.size()));
+  }
+  renames_.insert(renames_.end(), removals.begin(), removals.end());
+  for (std::size_t i = first; i < renames_.size(); ++i) {
+    (i == first ? renames_[i].is_first_of_all : renames_[i].joins_previous) = true;
+  }
+  return DiskStatus::ok;
+}
+
+DiskStatus Disk::link(std::string_view from, std::string_view to) {
+  if (const DiskStatus status = begin_io("rename", from); status != DiskStatus::ok) {
+    return status;
+  }
+  if (image(from) == nullptr || image(to) != nullptr) {
+    return image(from) == nullptr ? DiskStatus::not_found : DiskStatus::exists;
+  }
+  keep_order_at(to);
+  const FilePtr file = entries_[std::string(to)].live = entries_.find(from)->second.live;
+  file->name = to;
+  file->was_linked = directory_changed_ = true;
+  tell_change(to);
+  if (options_.ordered_names) {
+    renames_.push_back({{}, std::string(to), file});
+  }
+  return DiskStatus::ok;
+}
+
+// A name in a folder means nothing if the folder's own name may still be taken back.
+void Disk::keep_order_at(std::string_view file) {
+  if (!options_.ordered_names && std::ranges::any_of(renames_, [file](const Renaming& step) {
+        return step.is_first_of_all && (file.starts_with(step.from) || file.starts_with(step.to));
+      })) {
+    sync_directory();
+  }
+}
+
+std::vector<std::string> Disk::names_of(const detail::StoredFile& file) const {
+  std::vector<std::string> names;
+  for (const auto& [name, entry] : entries_) {
+    if (entry.live.get() == &file) {
+      names.push_back(name);
+    }
+  }
+  return names;
 }
 
 void Disk::sync_directory() {
@@ -39,9 +121,18 @@ void Disk::sync_entry_of(const detail::StoredFile& file) {
 }
 
 // A journal keeps the order of renames: those up to some point have happened.
+std::size_t Disk::draw_renames_done(const Draw& draw) const {
+  std::vector<std::size_t> points;
+  for (std::size_t i = 0; i <= renames_.size(); ++i) {
+    if (i == renames_.size() || !renames_[i].joins_previous) {
+      points.push_back(i);
+    }
+  }
+  return points[below(draw("renames", points.size() - 1, 0), points.size())];
+}
+
 void Disk::resolve_renames(const Draw& draw) {
-  const std::uint64_t done =
-      renames_.empty() ? 0 : below(draw("renames", renames_.size(), 0), renames_.size() + 1);
+  const std::size_t done = renames_.empty() ? 0 : draw_renames_done(draw);
   for (std::size_t i = 0; i < renames_.size(); ++i) {
     Entry& from = entries_[renames_[i].from];
     Entry& to = entries_[renames_[i].to];
@@ -57,7 +148,7 @@ void Disk::resolve_renames(const Draw& draw) {
 }
 
 void Disk::resolve_ordered_names(const Draw& draw) {
-  renames_.resize(below(draw("renames", renames_.size(), 0), renames_.size() + 1));
+  renames_.resize(draw_renames_done(draw));
   for (const Renaming& step : renames_) {
     if (!step.from.empty()) {
       entries_[step.from].durable = nullptr;

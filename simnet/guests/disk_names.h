@@ -23,8 +23,9 @@ inline std::string parent_of(const std::string& path) {
 // While it lives, calls of the disk take no time, and no fault strikes them.
 struct Observed {
   explicit Observed(simnet::Disk& used) : disk(used) { disk.set_observed(true); }
-  ~Observed() { disk.set_observed(false); }
+  ~Observed() { disk.set_observed(was_observed); }
   simnet::Disk& disk;
+  const bool was_observed = disk.observed();
 };
 
 }  // namespace guests
