@@ -297,6 +297,9 @@ class TcpStack {
   bool port_taken(std::uint16_t port) const { return listeners_.contains(port); }
   // Null when the port is taken.
   std::shared_ptr<TcpListener> listen(asio::ip::tcp::endpoint local, std::size_t backlog);
+  // For a simulated kernel, which decides who may share a port. A connection goes to one of the
+  // listeners whose address fits it best.
+  std::shared_ptr<TcpListener> listen_beside(asio::ip::tcp::endpoint local, std::size_t backlog);
 
   // What a simulated kernel remembers of connections that it has closed first (TIME_WAIT), by port.
   // A power loss empties it.
@@ -332,7 +335,7 @@ class TcpStack {
   bool powered_ = true;
   std::uint16_t next_port_ = 0;
   std::map<EndId, TcpEndPtr> ends_;
-  std::map<std::uint16_t, TcpListener*> listeners_;
+  std::multimap<std::uint16_t, TcpListener*> listeners_;
   std::map<std::uint16_t, Lingering> lingering_;
 };
 

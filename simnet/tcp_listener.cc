@@ -7,7 +7,7 @@ namespace simnet {
 TcpListener::~TcpListener() {
   cancel();
   if (stack_ != nullptr) {
-    stack_->listeners_.erase(local_.port());
+    std::erase_if(stack_->listeners_, [this](const auto& each) { return each.second == this; });
     for (const TcpEndPtr& end : backlog_) {
       end->abort(asio::error::connection_reset);
     }

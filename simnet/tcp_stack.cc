@@ -43,9 +43,11 @@ TcpEndPtr TcpStack::make_end(std::uint32_t peer_host, asio::ip::tcp::endpoint lo
 }
 
 std::shared_ptr<TcpListener> TcpStack::listen(asio::ip::tcp::endpoint local, std::size_t backlog) {
-  if (listeners_.contains(local.port())) {
-    return nullptr;
-  }
+  return listeners_.contains(local.port()) ? nullptr : listen_beside(std::move(local), backlog);
+}
+
+std::shared_ptr<TcpListener> TcpStack::listen_beside(asio::ip::tcp::endpoint local,
+                                                     std::size_t backlog) {
   auto listener = std::make_shared<TcpListener>(*this, local, backlog);
   listeners_.emplace(local.port(), listener.get());
   return listener;
@@ -60,13 +62,19 @@ bool TcpStack::receive(std::uint32_t from, const Packet& segment) {
 }
 
 TcpListener* TcpStack::listener_for(const Packet& syn) const {
-  const auto found = listeners_.find(syn.port);
-  if (found == listeners_.end()) {
-    return nullptr;
+  TcpListener* best = nullptr;
+  std::pair<bool, std::uint64_t> best_rank;
+  std::uint64_t position = 0;
+  for (auto [each, end] = listeners_.equal_range(syn.port); each != end; ++each) {
+    const auto address = each->second->local().address();
+    const std::pair rank(!address.is_unspecified(), StreamKey(syn.source).at(position++));
+    if ((address.is_unspecified() || address.is_loopback() == syn.loopback) &&
+        (best == nullptr || rank > best_rank)) {
+      best = each->second;
+      best_rank = rank;
+    }
   }
-  const auto address = found->second->local().address();
-  const bool fits = address.is_unspecified() || address.is_loopback() == syn.loopback;
-  return fits ? found->second : nullptr;
+  return best;
 }
 
 bool TcpStack::receive_syn(std::uint32_t from, const Packet& syn) {
