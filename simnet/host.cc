@@ -71,7 +71,7 @@ void Host::boot() {
 void Host::boot_at(Time at) {
   down_until_ = std::max(down_until_, at);
   world_.at(at, EventKind::world, id_, 0, [this] {
-    if (!up() && world_.now() >= down_until_) {
+    if (!up() && world_.now() >= down_until_ && !is_unsupported_) {
       start_process();
     }
   });
@@ -157,6 +157,7 @@ void Host::end_process() {
   context_->shut_down();
   on_terminate_ = nullptr;
   on_resume_ = nullptr;
+  on_process_fault_ = nullptr;
   root_.reset();
   context_.reset();
   drop_waiting();
@@ -224,6 +225,18 @@ void Host::aborted(std::string what) {
   request_stop("");  // aborts() has the reason already
 }
 
+void Host::unsupported(std::string what) {
+  world_.aborts().push_back({world_.now(), name(), std::move(what), true});
+  is_unsupported_ = true;
+  exit();
+}
+
+void Host::strike_process(ProcessFault fault, std::uint64_t choice) {
+  if (on_process_fault_) {
+    post([this, fault, choice] { on_process_fault_(fault, choice); });
+  }
+}
+
 void Host::resume() {
   if (paused_ == 0 || --paused_ > 0) {
     return;
@@ -274,6 +287,13 @@ void Host::drop_waiting() {
 }
 
 void Host::spend(Duration cost) { busy_until_ = std::max(busy_until_, world_.now()) + cost; }
+
+Duration Host::cost_of(const std::function<void()>& work) {
+  const Time before = std::max(busy_until_, world_.now());
+  busy_until_ = before;
+  work();
+  return std::exchange(busy_until_, before) - before;
+}
 
 std::uint64_t Host::random(std::string_view purpose) {
   auto found = streams_.find(purpose);

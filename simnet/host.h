@@ -1,8 +1,8 @@
 // A simulated machine: a disk, a network stack, clocks and at most one process. The process
 // consists of the coroutines that its Program starts. In a crash it loses everything but the disk.
 //
-// Limits: one process per host. It is busy while a disk call lasts and, if tasks have a cost, for a
-// fixed time per task.
+// Limits: one process per host, which stands for all those of a guest. It is busy while a disk call
+// lasts and, if tasks have a cost, for a fixed time per task.
 #pragma once
 
 #include <functional>
@@ -41,6 +41,9 @@ enum class StopKind {
   power,    // the machine loses power; unsynced sectors may be lost, peers hear nothing
   exit,     // the process ended by itself, as it was asked to; otherwise like `process`
 };
+
+// What happens to one of the processes of a guest.
+enum class ProcessFault { kill, pause, resume };
 
 class Host {
  public:
@@ -113,6 +116,12 @@ class Host {
   // `then` is a task of the process each time that it is resumed.
   void on_resume(std::function<void()> then) { on_resume_ = std::move(then); }
   bool paused() const { return paused_ > 0; }
+  // No effect unless the program has given a function. `choice` picks the process, and pairs a
+  // resume with its pause.
+  void strike_process(ProcessFault fault, std::uint64_t choice);
+  void on_process_fault(std::function<void(ProcessFault, std::uint64_t choice)> then) {
+    on_process_fault_ = std::move(then);
+  }
   // Whether a task that is due has to wait: the process is paused or busy, or earlier tasks are
   // waiting.
   bool must_wait(Time now) const { return paused_ > 0 || busy_until_ > now || !waiting_.empty(); }
@@ -122,6 +131,8 @@ class Host {
   // The process is busy until then, and its events wait.
   Time busy_until() const { return busy_until_; }
   void spend(Duration cost);
+  // Returns the time that `work` spends, which then does not make the process busy.
+  Duration cost_of(const std::function<void()>& work);
 
   // Every task of the process takes that long; 0: no time.
   void set_task_cost(Duration cost) { task_cost_ = cost; }
@@ -157,6 +168,8 @@ class Host {
     }
   }
   void aborted(std::string what);
+  // The program needs what is not simulated. It ends, and never starts again.
+  void unsupported(std::string what);
   // True if the power was cut during the current task, or if the process is being destroyed. What
   // still runs then has no effect outside the process.
   bool dying() const { return power_cut_ || !up() || !context_->alive(); }
@@ -199,6 +212,8 @@ class Host {
   Program program_;
   std::function<void()> on_kill_;
   std::function<void()> on_resume_;
+  std::function<void(ProcessFault, std::uint64_t)> on_process_fault_;
+  bool is_unsupported_ = false;
   CallFaults network_calls_{*this};
   CallFaults disk_calls_{*this};
   std::shared_ptr<void> root_;

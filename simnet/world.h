@@ -65,6 +65,7 @@ struct Abort {
   Time at;
   std::string host;
   std::string what;
+  bool is_unsupported = false;  // no fault of the process: it needs what is not simulated
 };
 
 struct WorldStatistics {
