@@ -34,6 +34,12 @@ std::span<const Description> descriptions() {
        "the process is suspended; its kernel still accepts connections and data. A guest then gets "
        "SIGCONT, and EINTR where `signal(7)` says so",
        "stop-the-world garbage collection, live migration, swapping", "200–6000 ms; servers"},
+      {Kind::kill_process,
+       "one of the processes that a guest has started gets SIGKILL: number `process`, counted "
+       "round in the order of their starts",
+       "OOM killer, an operator", "servers of a trial that names this kind"},
+      {Kind::pause_process, "one process of a guest gets no processor; it may be the first",
+       "swapping, a CPU quota", "200–6000 ms; servers of a trial that names this kind"},
       {Kind::slow_cpu, "every task of the process takes `task_cost_us` longer",
        "a noisy neighbour, throttling, a failing part [G]", "50–5000 µs, 1–15 s; servers"},
       {Kind::disk_loss, "the machine loses power, and its disk is empty when it is back",

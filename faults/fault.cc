@@ -39,6 +39,7 @@ constexpr Number kIsolation[] = {{"after_ms", &Fault::after_ms, 0, kDay_ms, 0},
                                  {"reaches", &Fault::reaches, 0, 1000, 0},
                                  {"company", &Fault::company, 0, 1000, 0}};
 constexpr Number kSectors[] = {{"sector_ppm", &Fault::value, 1, simnet::kMillion}};
+constexpr Number kProcess[] = {{"process", &Fault::value, 0, simnet::kMillion}};
 
 constexpr Shape between(std::string_view name, std::span<const Number> numbers = {}) {
   return {.name = name, .family = Family::network, .peers = true, .numbers = numbers};
@@ -66,6 +67,10 @@ constexpr Shape of_calls(Shape shape, Variants variants) {
 constexpr Shape of_power(Shape shape) {
   shape.variants = {"unsynced", kUnsynced};
   return shape;
+}
+
+constexpr Shape of_a_process(std::string_view name) {
+  return {.name = name, .numbers = kProcess, .needs_guests = true};
 }
 
 constexpr std::array kShapes{
@@ -123,6 +128,8 @@ constexpr std::array kShapes{
     std::pair{Kind::crash_leader, aimed("crash_leader", Family::machine, kAim)},
     std::pair{Kind::call_error,
               of_calls(of(Family::network, "call_error", kCallErrors), {"loses", kLosses})},
+    std::pair{Kind::kill_process, at_once(of_a_process("kill_process"))},
+    std::pair{Kind::pause_process, of_a_process("pause_process")},
 };
 
 constexpr bool in_order() {
@@ -169,6 +176,15 @@ const std::vector<Kind>& all_kinds() {
     for (const auto& [kind, shape] : kShapes) {
       result.push_back(kind);
     }
+    return result;
+  }();
+  return kinds;
+}
+
+const std::vector<Kind>& usual_kinds() {
+  static const std::vector<Kind> kinds = [] {
+    std::vector<Kind> result = all_kinds();
+    std::erase_if(result, [](Kind kind) { return shape_of(kind).needs_guests; });
     return result;
   }();
   return kinds;

@@ -70,6 +70,9 @@ enum class Kind : std::uint8_t {
   pause_leader,
   crash_leader,
   call_error,  // of the `calls` that `hosts` make, the request or the answer is lost
+  // Of a guest with several processes; `value` picks one.
+  kill_process,   // SIGKILL; never for the first one
+  pause_process,  // it gets no processor
 };
 
 enum class Family : std::uint8_t { machine, network, clock, disk, service };
@@ -146,6 +149,7 @@ struct Shape {
   std::span<const Number> numbers{};
   bool calls = false;  // may have `calls` and `then`
   Variants variants{};
+  bool needs_guests = false;  // so it is drawn only where it is asked for by name
 };
 
 inline constexpr std::int64_t kDay_ms = 86'400'000;
@@ -157,5 +161,7 @@ bool may_wait_for_a_task(Kind kind);
 std::string_view to_string(Kind kind);
 // In the order of the enumeration.
 const std::vector<Kind>& all_kinds();
+// Without those that need guests.
+const std::vector<Kind>& usual_kinds();
 
 }  // namespace faults

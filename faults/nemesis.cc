@@ -183,6 +183,12 @@ void Nemesis::strike(const Fault& fault, simnet::Host& host) {
     case Kind::pause:
       host.pause();
       break;
+    case Kind::kill_process:
+      host.strike_process(simnet::ProcessFault::kill, static_cast<std::uint64_t>(fault.value));
+      break;
+    case Kind::pause_process:
+      host.strike_process(simnet::ProcessFault::pause, static_cast<std::uint64_t>(fault.value));
+      break;
     case Kind::clock_jump:
       host.clock().jump_wall(std::chrono::milliseconds(fault.value));
       break;
@@ -226,6 +232,8 @@ void Nemesis::end(const Fault& fault, simnet::Host& host) {
   }
   if (fault.kind == Kind::pause) {
     host.resume();
+  } else if (fault.kind == Kind::pause_process) {
+    host.strike_process(simnet::ProcessFault::resume, static_cast<std::uint64_t>(fault.value));
   } else if (Knobs::turns(fault.kind)) {
     knobs_.turn(host, fault.kind, under_way_on(host.name()));
   } else if (cuts_power(fault.kind) && !any_cut_on(host.name())) {

@@ -334,8 +334,7 @@ bool strikes_somebody(const Fault& fault) {
 }
 
 bool may_be_in(Kind kind, const SwarmOptions& options) {
-  return options.kinds.empty() ||
-         std::find(options.kinds.begin(), options.kinds.end(), kind) != options.kinds.end();
+  return std::ranges::count(options.kinds.empty() ? usual_kinds() : options.kinds, kind) != 0;
 }
 
 }  // namespace

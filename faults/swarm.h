@@ -62,7 +62,7 @@ struct SwarmOptions {
   std::int64_t duration_ms = 0;        // every fault has ended by then
   std::int64_t faults_per_kind = 4;    // at most, of each kind that is not left out
   std::int64_t kind_off_percent = 50;  // how often a run leaves a kind out
-  // The kinds that may be drawn. Empty: all.
+  // The kinds that may be drawn. Empty: usual_kinds().
   std::vector<Kind> kinds = {};
   // Each number gives other faults. The replicas whose data may be damaged stay the same, so faults
   // of several futures may meet in one plan.

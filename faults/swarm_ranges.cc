@@ -13,6 +13,7 @@ Span duration_of(Kind kind) {
     case Kind::power_cut_when:  // see draw_plan()
       return {2000, 8000};      // how long it stays armed
     case Kind::pause:
+    case Kind::pause_process:
       return {200, 6000};
     case Kind::isolate_leader:
     case Kind::deafen_leader:
@@ -54,6 +55,7 @@ Span duration_of(Kind kind) {
     case Kind::clock_jump:
     case Kind::reset:
     case Kind::half_open:
+    case Kind::kill_process:
       break;  // they strike once
   }
   return {};
@@ -83,6 +85,9 @@ Span value_of(Kind kind) {
       return {1, 300};
     case Kind::call_error:
       return {100, 900};
+    case Kind::kill_process:
+    case Kind::pause_process:
+      return {0, 999};
     case Kind::bit_rot:
     case Kind::latent_error:
     case Kind::lost_write:

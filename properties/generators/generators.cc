@@ -202,7 +202,7 @@ rc::Gen<parts::Strike> any_duplication() { return any_strike({Kind::reset, Kind:
 
 rc::Gen<parts::SwarmFault> any_swarm_fault() {
   return rc::gen::exec([] {
-    const std::vector<Kind>& kinds = faults::all_kinds();
+    const std::vector<Kind>& kinds = faults::usual_kinds();
     const auto kind = static_cast<std::size_t>(*pick::any(0, std::ssize(kinds) - 1));
     return parts::SwarmFault{kinds[kind], any_index()};
   });

@@ -65,7 +65,7 @@ void add_disk(ProbeCounts& counts, const simnet::DiskStats& stats) {
 }
 
 void add_faults(ProbeCounts& counts, const std::map<faults::Kind, std::uint64_t>& struck) {
-  for (const faults::Kind kind : faults::all_kinds()) {
+  for (const faults::Kind kind : faults::usual_kinds()) {
     const auto found = struck.find(kind);
     counts["fault." + std::string(faults::to_string(kind))] +=
         found == struck.end() ? 0 : found->second;

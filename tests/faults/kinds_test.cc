@@ -25,6 +25,8 @@ const std::map<std::string, std::string>& members() {
       {"power_cut", R"("for_ms":2,"hosts":["a"],"value":3)"},
       {"power_cut_when", R"("for_ms":2,"hosts":["a"],"name":"x.y","value":3)"},
       {"pause", R"("for_ms":2,"hosts":["a"])"},
+      {"kill_process", R"("hosts":["a"],"process":3)"},
+      {"pause_process", R"("for_ms":2,"hosts":["a"],"process":3)"},
       {"partition", R"("for_ms":2,"hosts":["a"],"peers":["b"])"},
       {"one_way", R"("for_ms":2,"hosts":["a"],"peers":["b"])"},
       {"degrade", R"("for_ms":2,"hosts":["a"],"peers":["b"],"extra_latency_ms":4,"loss_ppm":5,)"

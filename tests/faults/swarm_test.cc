@@ -61,13 +61,20 @@ bool never_drawn(Kind kind) {
 TEST(Swarm, EveryKindIsSometimesInAndSometimesOut) {
   std::map<Kind, std::uint64_t> runs_with;
   for (std::uint64_t seed = 0; seed < kSeeds; ++seed) {
-    for (const Kind kind : all_kinds()) {
+    for (const Kind kind : usual_kinds()) {
       runs_with[kind] += of_kind(plan_of(seed), kind).empty() ? 0 : 1;
     }
   }
-  for (const Kind kind : all_kinds()) {
+  for (const Kind kind : usual_kinds()) {
     EXPECT_GE(runs_with[kind] * 4, never_drawn(kind) ? 0 : kSeeds) << to_string(kind);
     EXPECT_LE(runs_with[kind] * 4, never_drawn(kind) ? 0 : kSeeds * 3) << to_string(kind);
+  }
+}
+
+TEST(Swarm, DrawsFaultsOfSingleProcessesOnlyWhenAskedTo) {
+  for (const Kind kind : {Kind::kill_process, Kind::pause_process}) {
+    EXPECT_TRUE(of_kind(plan_of(1, targets(), {kDuration_ms, 4, 0}), kind).empty());
+    EXPECT_FALSE(plan_of(1, targets(), {kDuration_ms, 4, 0, {kind}}).faults.empty());
   }
 }
 
@@ -146,7 +153,7 @@ TEST(Swarm, AReplicatedSystemWithChecksumsIsSparedNothing) {
       unnoticed += fault.checksum ? 0 : 1;
     }
   }
-  for (const Kind kind : all_kinds()) {
+  for (const Kind kind : usual_kinds()) {
     EXPECT_EQ(drawn.contains(kind), !needs_a_group(kind)) << to_string(kind);
   }
   EXPECT_GT(unnoticed, kSeeds / 2);
@@ -283,7 +290,7 @@ TEST(Swarm, EveryFaultIsInTimeAndWithinTheBudget) {
       EXPECT_LE(fault.at_ms + fault.for_ms, kDuration_ms);
       EXPECT_EQ(fault.for_ms == 0, !shape_of(fault.kind).lasts);
     }
-    for (const Kind kind : all_kinds()) {
+    for (const Kind kind : usual_kinds()) {
       EXPECT_LE(of_kind(plan, kind).size(), 4u);
     }
   }

@@ -57,7 +57,8 @@ TEST(Case, WhatIsDrawnIsValidAndItsOwn) {
   }
   EXPECT_EQ(different.size(), 200U);
   EXPECT_GT(faults, 2000U);
-  EXPECT_EQ(kinds.size(), faults::all_kinds().size() - 4) << "all but those that need no surviving";
+  EXPECT_EQ(kinds.size(), faults::usual_kinds().size() - 4)
+      << "all but those that need no surviving";
   EXPECT_NEAR(with_provider, 100, 25);
 }
 

@@ -135,7 +135,7 @@ void Mixer::mix_folders() {
   if (!chance("folder", 25) || !s_.fault_kinds.empty() || s_.size.voters == 1) {
     return;
   }
-  s_.fault_kinds = faults::all_kinds();
+  s_.fault_kinds = faults::usual_kinds();
   std::erase(s_.fault_kinds, faults::Kind::disk_loss);
   std::erase(s_.fault_kinds, faults::Kind::bit_rot);
   const auto choice =

@@ -62,7 +62,7 @@ TEST(ProbesOfAUniverse, NamesOfTheWorldHaveTheFormAndMeetNoOther) {
     const std::string_view area = name.substr(0, name.find('.'));
     EXPECT_TRUE(area != "network" && area != "host" && area != "disk" && area != "fault") << name;
   }
-  EXPECT_GE(all.size(), probe::names().size() + faults::all_kinds().size());
+  EXPECT_GE(all.size(), probe::names().size() + faults::usual_kinds().size());
 }
 
 TEST(ProbesOfAUniverse, ASeedHasItsOwnWhateverRanBefore) {

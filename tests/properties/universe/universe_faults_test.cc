@@ -83,7 +83,7 @@ TEST_P(EachKind, AloneIsSurvivedOrNotDrawn) {
   }
 }
 
-INSTANTIATE_TEST_SUITE_P(Kinds, EachKind, testing::ValuesIn(faults::all_kinds()),
+INSTANTIATE_TEST_SUITE_P(Kinds, EachKind, testing::ValuesIn(faults::usual_kinds()),
                          [](const auto& info) { return std::string(to_string(info.param)); });
 
 TEST(UniverseFaults, AProcessWhoseDiskFailsStopsAndComesBack) {

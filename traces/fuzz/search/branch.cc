@@ -39,7 +39,7 @@ void redraw_faults(const faults::Swarm& swarm, const Point& point, faults::Plan&
 std::optional<faults::Kind> kind_to_strike(const faults::SwarmOptions& options,
                                            simnet::Random& random) {
   using enum faults::Kind;
-  std::vector<faults::Kind> kinds = options.kinds.empty() ? faults::all_kinds() : options.kinds;
+  std::vector<faults::Kind> kinds = options.kinds.empty() ? faults::usual_kinds() : options.kinds;
   std::erase_if(kinds, [](faults::Kind kind) {
     return faults::shape_of(kind).family == faults::Family::clock;
   });
