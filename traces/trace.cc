@@ -12,7 +12,7 @@ std::string to_string(const MadeBy& made_by) {
 
 std::string_view to_string(Outcome outcome) {
   constexpr const char* kWords[] = {"holds", "safety_violated", "liveness_violated", "aborted",
-                                    "interrupted"};
+                                    "interrupted", "unsupported"};
   static_assert(std::size(kWords) == std::size(kOutcomes));
   return kWords[static_cast<std::size_t>(outcome)];
 }
@@ -35,8 +35,9 @@ std::int64_t microseconds(simnet::Time time) {
 }
 
 bool same_failure(const Verdict& a, const Verdict& b) {
+  const bool has_property = a.outcome != Outcome::aborted && a.outcome != Outcome::unsupported;
   return a.outcome == b.outcome &&
-         (a.outcome == Outcome::aborted ? a.message == b.message : a.property == b.property);
+         (has_property ? a.property == b.property : a.message == b.message);
 }
 
 std::vector<Checkpoint> with_end(std::vector<Checkpoint> checkpoints, const Checkpoint& end,

@@ -34,11 +34,12 @@ inline constexpr std::size_t kCheckpointsMax = 64;
 inline constexpr std::size_t kTapeEntriesMax = 1'000'000;
 inline constexpr std::size_t kAbortsMax = 1000;
 
-enum class Outcome { holds, safety_violated, liveness_violated, aborted, interrupted };
+// `unsupported`: a guest needs what is not simulated, so the run says nothing about it.
+enum class Outcome { holds, safety_violated, liveness_violated, aborted, interrupted, unsupported };
 
 inline constexpr Outcome kOutcomes[] = {Outcome::holds, Outcome::safety_violated,
                                         Outcome::liveness_violated, Outcome::aborted,
-                                        Outcome::interrupted};
+                                        Outcome::interrupted, Outcome::unsupported};
 
 std::string_view to_string(Outcome outcome);
 

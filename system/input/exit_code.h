@@ -13,6 +13,7 @@ enum ExitCode : int {
   kAborted = 5,
   kInternalError = 6,
   kQuotaMissed = 7,    // everything holds, but a sweep reached some probe less often than required
+  kUnsupported = 8,    // a guest needs what is not simulated
   kInterrupted = 130,  // as shells report SIGINT
 };
 

@@ -29,6 +29,7 @@ int cli::run_program(int argc, char** argv) {
       "  5    a process of the system under test aborted\n"
       "  6    internal error; for `check`: undecided; for `prove`: incomplete\n"
       "  7    a coverage probe fired less often than --quota demands\n"
+      "  8    a guest needs what is not simulated\n"
       "  130  interrupted");
   program.name("drawproof");
   program.set_version_flag("--version", std::string("drawproof ") + cli::version());

@@ -141,7 +141,8 @@ std::string parting(const Result& first, const Result& second) {
 
 std::string_view to_string(Kind kind) {
   constexpr const char* kWords[] = {
-      "safety_violated", "liveness_violated", "aborted", "crashed", "hung", "non_determinism"};
+      "safety_violated", "liveness_violated", "aborted", "crashed", "hung", "non_determinism",
+      "unsupported"};
   static_assert(std::size(kWords) == std::size(kKinds));
   return kWords[static_cast<std::size_t>(kind)];
 }

@@ -25,11 +25,12 @@ enum class Kind {
   crashed,          // the process that ran the simulation ended without a result
   hung,             // the process that ran the simulation did not end in time
   non_determinism,  // two runs of one seed differ
+  unsupported,      // a guest needs what is not simulated
 };
 
 inline constexpr Kind kKinds[] = {
     Kind::safety_violated, Kind::liveness_violated, Kind::aborted, Kind::crashed, Kind::hung,
-    Kind::non_determinism};
+    Kind::non_determinism, Kind::unsupported};
 
 std::string_view to_string(Kind kind);
 std::optional<Kind> kind_from(std::string_view word);

@@ -120,7 +120,7 @@ std::string junit(const Overview& overview, const ReportContext& context) {
   std::int64_t wall_us = 0;
   for (const auto& [scenario, totals] : overview.scenarios) {
     Suite suite;
-    for (const Rule& rule : all_rules(context)) {
+    for (const Rule& rule : all_rules(overview, context)) {
       add_case(suite, overview, context, rule, scenario);
     }
     suites += "  <testsuite" + attribute("name", "drawproof." + scenario) +

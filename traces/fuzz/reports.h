@@ -34,6 +34,8 @@ std::string rule_of(const FindingView& finding);
 
 // All properties, and a rule for each kind of failure that is not a violated property.
 std::vector<Rule> all_rules(const ReportContext& context);
+// The same, and the rule for what is not simulated if a finding needs it.
+std::vector<Rule> all_rules(const Overview& overview, const ReportContext& context);
 
 // A line for each finding that was merged into this one, after a line break; empty: there is none.
 std::string merged_text(const FindingView& finding);

@@ -93,8 +93,18 @@ std::vector<Rule> all_rules(const ReportContext& context) {
   return rules;
 }
 
+std::vector<Rule> all_rules(const Overview& overview, const ReportContext& context) {
+  std::vector<Rule> rules = all_rules(context);
+  if (std::ranges::any_of(overview.findings, [](const FindingView& finding) {
+        return finding.cause.kind == Kind::unsupported;
+      })) {
+    rules.push_back({"unsupported", "the simulation has what its guests need"});
+  }
+  return rules;
+}
+
 Json sarif(const Overview& overview, const ReportContext& context) {
-  const std::vector<Rule> rules = all_rules(context);
+  const std::vector<Rule> rules = all_rules(overview, context);
   Json run;
   run["tool"]["driver"] = driver_of(context, rules);
   run["results"] = traces::json_list(overview.findings, [&](const FindingView& finding) {

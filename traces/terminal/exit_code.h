@@ -21,6 +21,8 @@ inline int exit_code(fuzz::Kind kind) {
       return kAborted;
     case fuzz::Kind::non_determinism:
       return kNonDeterminism;
+    case fuzz::Kind::unsupported:
+      return kUnsupported;
   }
   return kInternalError;
 }
@@ -30,13 +32,20 @@ inline int exit_code(traces::Outcome outcome) {
   return kind ? exit_code(*kind) : outcome == traces::Outcome::holds ? kHolds : kInterrupted;
 }
 
-// The more important of two exit codes: 1 comes first, then 5, 4, 3, then all others.
+// For the line "Verdict" after runs of which not all hold.
+inline const char* verdict_of_failure(int code) {
+  return code == kUnsupported ? "NOT SUPPORTED: the simulation lacks what a guest needs"
+                              : "DOES NOT HOLD";
+}
+
+// The more important of two exit codes: 1 comes first, then 5, 4, 3, 8, then all others.
 inline int worse(int a, int b) {
   const auto rank = [](int code) {
-    return code == kSafetyViolated     ? 4
-           : code == kAborted          ? 3
-           : code == kNonDeterminism   ? 2
-           : code == kLivenessViolated ? 1
+    return code == kSafetyViolated     ? 5
+           : code == kAborted          ? 4
+           : code == kNonDeterminism   ? 3
+           : code == kLivenessViolated ? 2
+           : code == kUnsupported      ? 1
                                        : 0;
   };
   return rank(a) >= rank(b) ? a : b;

@@ -202,8 +202,15 @@ class Player {
   // Each further start of such a guest would take as long again.
   bool is_stuck() {
     return std::ranges::any_of(world_.aborts(), [this](const simnet::Abort& death) {
-      return guests::never_waits(death.what) && !nemesis_->excuses_stop(death.host, death.at);
+      return death.is_unsupported ||
+             (guests::never_waits(death.what) && !nemesis_->excuses_stop(death.host, death.at));
     });
+  }
+
+  // The first guest that has needed what is not simulated. Null: none.
+  const simnet::Abort* unsupported() {
+    const auto found = std::ranges::find_if(world_.aborts(), &simnet::Abort::is_unsupported);
+    return found == world_.aborts().end() ? nullptr : &*found;
   }
 
   // False: somebody has ended the run.
@@ -222,7 +229,7 @@ class Player {
   }
 
   // What the scene has reported, and processes that ended by themselves without a fault of their
-  // disk.
+  // disk. What happens after a guest has met a limit of the simulation does not count.
   std::vector<Violation> violations() {
     std::vector<Violation> all = run_.violations();
     for (const auto* deaths : {&world_.aborts(), &world_.fail_stops()}) {
@@ -231,6 +238,9 @@ class Player {
           all.push_back({death.at, kAbort, death.host + " ended by itself: " + death.what, {}});
         }
       }
+    }
+    if (const simnet::Abort* const limit = unsupported()) {
+      std::erase_if(all, [&](const Violation& each) { return each.at >= limit->at; });
     }
     return all;
   }
@@ -246,6 +256,12 @@ class Player {
       }
     }
     const std::vector<Violation> found = violations();
+    if (const simnet::Abort* const limit = unsupported(); found.empty() && limit != nullptr) {
+      verdict.outcome = traces::Outcome::unsupported;
+      verdict.message = limit->host + " cannot go on: " + limit->what;
+      verdict.at_us = traces::microseconds(limit->at);
+      return verdict;
+    }
     if (found.empty()) {
       verdict.outcome = whole ? traces::Outcome::holds : traces::Outcome::interrupted;
       return verdict;
@@ -262,7 +278,9 @@ class Player {
   Played result(bool whole) {
     Played played;
     for (const Violation& violation : run_.violations()) {
-      played.violated.insert(violation.property);
+      if (unsupported() == nullptr || violation.at < unsupported()->at) {
+        played.violated.insert(violation.property);
+      }
     }
     trace_.made_by = {trial_.name, ""};
     trace_.verdict = verdict(whole);

@@ -8,6 +8,7 @@
 #include "traces/story/json.h"
 #include "traces/story/steps.h"
 #include "traces/terminal/colour.h"
+#include "traces/terminal/exit_code.h"
 #include "traces/terminal/interrupt.h"
 #include "traces/terminal/paper.h"
 #include "traces/terminal/telling.h"
@@ -145,10 +146,13 @@ commands::Replayed play_and_print(const Trial& trial, Play how, const commands::
       return;
     }
     const bool is_open = is_stopped && verdict.outcome == traces::Outcome::interrupted;
+    if (verdict.outcome == traces::Outcome::unsupported) {
+      traces::say("\n{}\n", terminal::harmless(verdict.message));
+    }
     traces::say("\nDigest         {}\nVerdict        {}\n{}{}", traces::hex(verdict.digest),
                 verdict.outcome == traces::Outcome::holds ? "HOLDS"
                 : is_open                                 ? "STOPPED, and it held so far"
-                                                          : "DOES NOT HOLD",
+                          : terminal::verdict_of_failure(terminal::exit_code(verdict.outcome)),
                 fmt::join(notes, "\n"), notes.empty() ? "" : "\n");
   };
   return {

@@ -64,7 +64,7 @@ int sweep(const Trial& trial, const commands::System& system, const Options& opt
         finding.cause.property.empty() ? "" : finding.cause.property + ": ";
     traces::say("{} of {} seeds, the first is {}: {}{}\n\n", finding.seeds, swept.seeds,
                 finding.first, property, terminal::harmless(finding.message));
-    if (i < kExplained) {
+    if (i < kExplained && finding.cause.kind != fuzz::Kind::unsupported) {
       const std::string why = keep_and_explain(system, finding.traces, options.findings, search);
       traces::say("{}{}", why, why.empty() ? "" : "\n");
     }
@@ -82,7 +82,7 @@ int sweep(const Trial& trial, const commands::System& system, const Options& opt
               cut_short                ? "INTERRUPTED, and no seed failed so far"
               : missed                 ? "QUOTA MISSED, and no seed failed"
               : swept.findings.empty() ? "HOLDS"
-                                       : "DOES NOT HOLD");
+                                       : terminal::verdict_of_failure(worst(swept.findings)));
   return cut_short ? int{kInterrupted} : missed ? int{kQuotaMissed} : worst(swept.findings);
 }
 

@@ -61,7 +61,7 @@ struct Trial {
   std::chrono::seconds lasts{60};  // faults strike until then, and steps should
   std::chrono::seconds calm{60};   // afterwards everything works for so long
   // The kinds of faults that a seed may draw. Null: all that the machines must survive
-  // (docs/reference/fault-plans.md).
+  // (docs/reference/fault-plans.md), but kill_process and pause_process.
   std::optional<std::vector<faults::Kind>> kinds = std::nullopt;
   std::vector<Sometimes> sometimes = {};
   // Simpler forms of a step, the simplest first, which shrinking tries in its place. Empty: steps

@@ -68,7 +68,7 @@ simnet::Time when(Process& process, clockid_t clock, const timespec& time);
 
 // What cannot be simulated must not happen for real without anybody noticing.
 [[noreturn]] inline void refuse(Process& process, const std::string& call) {
-  process.die("it calls " + call + ", which is not simulated");
+  process.die("it calls " + call + ", which is not simulated", &simnet::Host::unsupported);
 }
 
 }  // namespace guests

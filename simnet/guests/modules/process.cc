@@ -146,12 +146,12 @@ void Process::exit_at_once(int code) {
   Thread::current()->wait_for_ever();
 }
 
-void Process::die(const std::string& why) {
+void Process::die(const std::string& why, void (simnet::Host::*tell)(std::string)) {
   if (host_.dying()) {  // because the power was cut, which explains everything
     Thread::current()->wait_for_ever();
   }
   const std::string place = stack();
-  host_.aborted(place.empty() ? why : why + ", in " + place);
+  (host_.*tell)(place.empty() ? why : why + ", in " + place);
   Thread::current()->wait_for_ever();
 }
 

@@ -91,7 +91,8 @@ class Process {
   [[noreturn]] void exit_at_once(int code);
   void at_exit(std::function<void()> function) { at_exit_.push_back(std::move(function)); }
   // As a signal that kills: the host counts it among World::aborts() and starts the program again.
-  [[noreturn]] void die(const std::string& why);
+  [[noreturn]] void die(const std::string& why,
+                        void (simnet::Host::*tell)(std::string) = &simnet::Host::aborted);
 
   // ---- Signals: what sigaction(2) has set
   std::map<int, struct sigaction>& handlers() { return handlers_; }

@@ -101,7 +101,9 @@ TEST_P(Guests, ThatDieAreReportedAndStartAgain) {
     EXPECT_EQ(world.aborts().front().what, reason);
     EXPECT_FALSE(host.up());
     run_for(600ms);
-    EXPECT_EQ(host.incarnation(), 2u);
+    EXPECT_EQ(host.incarnation(), world.aborts().front().is_unsupported ? 1u : 2u);
+    EXPECT_EQ(world.aborts().front().is_unsupported,
+              !GetParam().empty() && reason.starts_with("it calls"));
     host.stop_until(simnet::StopKind::process, simnet::Time(24h));
   }
 }

@@ -133,7 +133,7 @@ std::string conclusion_of(const Proofs& proofs) {
   const int code = proofs.exit_code();
   return text + "\n" +
          labelled("Verdict", is_incomplete(code)        ? "INCOMPLETE, and nothing failed so far"
-                             : code != terminal::kHolds ? "DOES NOT HOLD"
+                             : code != terminal::kHolds ? terminal::verdict_of_failure(code)
                              : proofs.shard.empty()
                                  ? "PROVED within the bounds and the scope above"
                                  : "HOLDS in shard " + proofs.shard + "; a proof needs all shards");
