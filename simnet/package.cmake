@@ -28,11 +28,11 @@ install(CODE [[
 set(drawproof_installed simnet guests probe input faults traces tools fuzz script story terminal view exports
   exhaustive commands trial)
 
-# XXHASH_LIBRARY and DUKTAPE_LIBRARY are paths of the machine that builds. The installed package uses
+# XXHASH_LIBRARY and the like are paths of the machine that builds. The installed package uses
 # targets from drawproofConfig.cmake instead.
 foreach(library ${drawproof_installed})
   get_property(interface TARGET drawproof_${library} PROPERTY INTERFACE_LINK_LIBRARIES)
-  foreach(name xxhash duktape)
+  foreach(name xxhash duktape dw)
     string(TOUPPER ${name}_LIBRARY path)
     list(TRANSFORM interface
       REPLACE "^${${path}}$"

@@ -7,6 +7,7 @@
 #include "simnet/guests/elf_file.h"
 #include "simnet/guests/modules/process.h"
 #ifdef DRAWPROOF_KERNEL
+#include "simnet/guests/kernel/memory/loader.h"
 #include "simnet/guests/kernel/process.h"
 #endif
 
@@ -36,6 +37,10 @@ std::shared_ptr<void> start(simnet::Host& host, const Program& program) {
 #ifdef DRAWPROOF_KERNEL
   try {
     return std::make_shared<kernel::Process>(host, program);
+  } catch (const kernel::BadProgram& bad) {
+    throw std::runtime_error(bad.why);
+  } catch (const kernel::Refusal& refusal) {
+    throw std::runtime_error("it cannot be started " + refusal.how);
   } catch (const kernel::Failure& failure) {
     throw std::system_error(failure.error, std::generic_category());
   }

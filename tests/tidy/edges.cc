@@ -143,7 +143,7 @@ const Module kModules[] = {
       "system/store/backup_source.h"},
      {}},
     {"simnet", {kInvariant}, {"boost", "sqlite3.h", "xxhash.h"}},
-    {"simnet/guests", {"simnet"}, {"boost", "sqlite3.h"}},
+    {"simnet/guests", {"simnet", kInvariant}, {"boost", "sqlite3.h", "elfutils"}},
     {"simnet/env", {"simnet", "system/env"}, {"boost", "sqlite3.h"}},
     {"faults", {"simnet", "system/input"}, {"boost", "nlohmann"}},
     {"traces", {"simnet", "faults", "system/input"}, {"nlohmann"}},
@@ -256,7 +256,7 @@ const Module kModules[] = {
 const std::set<std::string_view> kExternals = {
     "boost",        "nlohmann", "openssl", "sqlite3.h", "xxhash.h", "rapidcheck",
     "rapidcheck.h", "CLI",      "gtest",   "duktape.h", "zlib.h",   "sodium.h",
-    "utf8proc.h"};
+    "utf8proc.h",   "elfutils"};
 
 const Module* find(std::string_view folder) {
   const auto it = std::ranges::find(kModules, folder, &Module::folder);

@@ -1,33 +1,59 @@
-# Adds the simulated kernel to the library `guests`, with the functions of generated.h.
-file(GLOB_RECURSE kernel_sources CONFIGURE_DEPENDS ${CMAKE_CURRENT_LIST_DIR}/*.cc)
-list(FILTER kernel_sources EXCLUDE REGEX "/kernel/preload/[^/]*$")
-add_library(drawproof_guests_preload MODULE ${PROJECT_SOURCE_DIR}/simnet/guests/kernel/preload/preload.cc)
-target_compile_options(drawproof_guests_preload PRIVATE -O2 -g0 -fno-exceptions -fno-sanitize=all -fno-lto)
-target_link_options(drawproof_guests_preload PRIVATE -fno-sanitize=all -Wl,--as-needed -Wl,-z,now)
+# Adds the simulated kernel to the library `guests`, with the images of stub/ and the names of system calls.
+file(GLOB core_sources CONFIGURE_DEPENDS ${PROJECT_SOURCE_DIR}/simnet/guests/kernel/*.cc)
+file(GLOB calls_sources CONFIGURE_DEPENDS ${PROJECT_SOURCE_DIR}/simnet/guests/kernel/calls/*.cc)
+file(GLOB files_sources CONFIGURE_DEPENDS ${PROJECT_SOURCE_DIR}/simnet/guests/kernel/files/*.cc)
+file(GLOB memory_sources CONFIGURE_DEPENDS ${PROJECT_SOURCE_DIR}/simnet/guests/kernel/memory/*.cc)
+file(GLOB net_sources CONFIGURE_DEPENDS ${PROJECT_SOURCE_DIR}/simnet/guests/kernel/net/*.cc)
+
+# They run in stubs, so they take none of the project's options, such as sanitizers and profiling.
+add_executable(drawproof_guests_stub ${PROJECT_SOURCE_DIR}/simnet/guests/kernel/stub/stub.cc)
+add_library(drawproof_guests_vdso MODULE ${PROJECT_SOURCE_DIR}/simnet/guests/kernel/stub/vdso.cc)
+add_library(drawproof_guests_preload MODULE ${PROJECT_SOURCE_DIR}/simnet/guests/kernel/stub/preload.cc)
+set(vdso_script ${PROJECT_SOURCE_DIR}/simnet/guests/kernel/stub/vdso.ld)
+set(images "")
+set(cases "")
+foreach(image stub vdso preload)
+  set_target_properties(drawproof_guests_${image} PROPERTIES UNITY_BUILD OFF LINK_OPTIONS "-fno-sanitize=all;-fuse-ld=bfd"
+    COMPILE_OPTIONS "-Wall;-Wextra;-O2;-g0;-fPIC;-fno-exceptions;-fno-stack-protector;-fno-sanitize=all;-fno-lto")
+  string(APPEND images "guests_${image}_begin: .incbin \"$<TARGET_FILE:drawproof_guests_${image}>\"\nguests_${image}_end:\n")
+  string(APPEND cases "\n    case Image::${image}:\n      extern const char guests_${image}_begin[] asm(\"guests_${image}_begin\"), "
+    "guests_${image}_end[] asm(\"guests_${image}_end\");\n      return {guests_${image}_begin, guests_${image}_end};")
+endforeach()
+target_link_options(drawproof_guests_stub PRIVATE -nostdlib -static -no-pie -Wl,-Ttext-segment=0x700000000000,-z,noexecstack)
+target_link_options(drawproof_guests_vdso PRIVATE -nostdlib
+  -Wl,-T,${vdso_script},-soname=linux-vdso.so.1,--hash-style=both,--no-undefined,--eh-frame-hdr,--build-id=none)
+set_target_properties(drawproof_guests_vdso PROPERTIES LINK_DEPENDS ${vdso_script})
+target_link_options(drawproof_guests_preload PRIVATE -Wl,--as-needed -Wl,-z,now)
 
 find_file(DRAWPROOF_SYSTEM_CALLS asm/unistd_64.h HINTS ${CMAKE_CXX_IMPLICIT_INCLUDE_DIRECTORIES} REQUIRED)
-file(STRINGS ${DRAWPROOF_SYSTEM_CALLS} cases REGEX "^#define __NR_")
-string(REGEX REPLACE "#define __NR_([a-z0-9_]+) ([0-9]+)" "\n    case \\2: return \"\\1\"" cases "${cases}")
+file(STRINGS ${DRAWPROOF_SYSTEM_CALLS} names REGEX "^#define __NR_")
+string(REGEX REPLACE "#define __NR_([a-z0-9_]+) ([0-9]+)" "\n    case \\2: return \"\\1\"" names "${names}")
 set(generated ${PROJECT_BINARY_DIR}/generated/guests_kernel.cc)
-file(GENERATE OUTPUT ${generated}.in CONTENT "#include \"simnet/guests/kernel/generated.h\"
+file(GENERATE OUTPUT ${generated}.in CONTENT "#include \"simnet/guests/kernel/calls/names.h\"
+#include \"simnet/guests/kernel/memory/images.h\"
 asm(R\"(
-  .pushsection .rodata
-guests_preload_begin: .incbin \"$<TARGET_FILE:drawproof_guests_preload>\"
-guests_preload_end: .popsection
+.pushsection .rodata
+${images}.popsection
 )\");
-extern \"C\" const char guests_preload_begin[], guests_preload_end[];
-std::string_view guests::kernel::preload_library() { return {guests_preload_begin, guests_preload_end}; }
+std::string_view guests::kernel::content_of(Image image) {
+  switch (image) {${cases}
+  }
+  return {};
+}
 const char* guests::kernel::system_call_name(long number) {
-  switch (number) {${cases};
+  switch (number) {${names};
   }
   return nullptr;
 }
 ")
-# The copy is newer whenever the library is.
-add_custom_command(OUTPUT ${generated} DEPENDS drawproof_guests_preload ${generated}.in
-  COMMAND ${CMAKE_COMMAND} -E copy ${generated}.in ${generated})
+# The copy is newer whenever an image is.
+add_custom_command(OUTPUT ${generated} COMMAND ${CMAKE_COMMAND} -E copy ${generated}.in ${generated}
+  DEPENDS drawproof_guests_stub drawproof_guests_vdso drawproof_guests_preload ${generated}.in)
 set_source_files_properties(${generated} PROPERTIES SKIP_UNITY_BUILD_INCLUSION ON)
-add_library(drawproof_guests_kernel OBJECT ${kernel_sources} ${generated})
+add_library(drawproof_guests_kernel OBJECT ${core_sources} ${calls_sources} ${files_sources} ${memory_sources} ${net_sources}
+  ${generated})
 target_link_libraries(drawproof_guests_kernel PRIVATE drawproof::simnet)
 target_sources(drawproof_guests PRIVATE $<TARGET_OBJECTS:drawproof_guests_kernel>)
 target_compile_definitions(drawproof_guests PRIVATE DRAWPROOF_KERNEL)
+find_library(DW_LIBRARY dw REQUIRED)
+target_link_libraries(drawproof_guests PUBLIC ${DW_LIBRARY})

@@ -3,6 +3,7 @@
 #include <filesystem>
 
 #include "simnet/guests/disk_names.h"
+#include "simnet/guests/kernel/calls/calls.h"
 #include "simnet/guests/kernel/memory/frames.h"
 #include "simnet/guests/kernel/memory/loader.h"
 #include "simnet/guests/program.h"
@@ -37,11 +38,9 @@ std::string reason_for_abort(std::string_view printed) {
 Process::Process(simnet::Host& host, const Program& program)
     : machine(host),
       id(1000 + static_cast<int>(host.incarnation())),
-      memory(host.id()),
       files(machine, program.files, program.sync_keeps_name),
       program_(std::make_unique<Program>(program)),
       next_thread_(id) {
-  prepare_processor();
   open_console();
   start();
   host.on_terminate([this] { terminate(); });
@@ -80,17 +79,24 @@ void Process::open_console() {
 }
 
 void Process::start() {
-  const std::filesystem::path file = program_->file;
-  std::vector<std::string> arguments = program_->arguments;
-  arguments.insert(arguments.begin(), file.filename());
-  const Loaded loaded = load(machine, memory, file, arguments,
-                             program_->environment ? *program_->environment : real_environment());
-  files.describe_process(std::filesystem::canonical(file), {loaded.stack, kMainStack_bytes});
+  const std::string file = std::filesystem::absolute(program_->file);
+  Texts arguments = program_->arguments;
+  arguments.insert(arguments.begin(), file);
+  const Observed unhindered(machine.disk());
+  const Executable executable(
+      [this](const std::string& path) {
+        return files.open(FileSystem::joined("/", path), O_RDONLY, 0);
+      },
+      file, arguments, program_->environment ? *program_->environment : real_environment());
+  memory = std::make_shared<Memory>(Calls::all().hints());
+  const Registers registers = executable.load(*memory, machine, kUser, kUser);
+  const auto& [bottom, stack] = *memory->areas().rbegin();
+  files.describe_process(std::filesystem::weakly_canonical(executable.path()), bottom, stack.end);
   limits = {{RLIMIT_STACK, {kMainStack_bytes, RLIM_INFINITY}},
             {RLIMIT_NOFILE, {static_cast<rlim_t>(descriptors.limit), 524'288}},
             {RLIMIT_CORE, {0, RLIM_INFINITY}}};
-  scheduler.start(*loaded.page);
-  add_thread(loaded.registers).name = arguments.front().substr(0, 15);
+  scheduler.start();
+  add_thread(registers).name = file.substr(file.rfind('/') + 1, 15);
 }
 
 Thread& Process::add_thread(const Registers& registers) {
@@ -157,7 +163,7 @@ void Process::killed(Thread& thread, int signal) {
 void Process::die(Thread& thread, const std::string& why) {
   scheduler.stop();
   if (!machine.host().dying()) {  // because the power was cut, which explains everything
-    const std::string place = frames_of(memory, thread.registers);
+    const std::string place = frames_of(*memory, thread.registers);
     machine.host().aborted(place.empty() ? why : why + ", in " + place);
   }
   thread.end();
@@ -177,11 +183,11 @@ std::string Process::whereabouts(const Thread* but) const {
   return text;
 }
 
-void Process::computes(Thread& thread, int seconds) {
-  if (seconds > program_->patience_s) {
-    die(thread, "it computes for ever" +
-                    (threads.size() > 1 ? " (other threads: " + whereabouts(&thread) + ")" : ""));
-  }
+int Process::patience_s() const { return program_->patience_s; }
+
+void Process::computes_for_ever(Thread& thread) {
+  die(thread, "it computes for ever" +
+                  (threads.size() > 1 ? " (other threads: " + whereabouts(&thread) + ")" : ""));
 }
 
 void Process::rests() {
@@ -199,8 +205,7 @@ void Process::clear() {
   timers.clear();
   threads.clear();
   descriptors.close_all();
-  const Observed in_the_cache(machine.disk());
-  files.shared.forget_all();
+  memory = nullptr;
 }
 
 }  // namespace guests::kernel

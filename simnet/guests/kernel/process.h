@@ -2,12 +2,11 @@
 //
 // Decisions:
 // - Guests meet the simulation at system calls, not at the C library. That library calls the kernel
-//   behind its own exported functions, so a table of those can never be complete. With Syscall User
-//   Dispatch (`prctl(2)`) nothing gets past, and Debian's programs run as they are.
-// - They stay in one process and one real thread. A change of thread then costs no more than a
-//   call, and nothing can run at the same time.
-// - A host's guest always has the same addresses, so that an order by address is the same in every
-//   run.
+//   behind its own exported functions, so a table of those can never be complete. With seccomp
+//   nothing gets past, and Debian's programs run as they are.
+// - An address space is a real process (memory/stub.h), so a program may be linked at any address,
+//   and cannot damage the simulator. Only one thread of one guest runs at any time.
+// - Addresses are not randomised, so that an order by address is the same in every run.
 #pragma once
 
 #include <sys/resource.h>
@@ -41,22 +40,23 @@ class Process {
   [[noreturn]] void killed(Thread& thread, int signal);
   // The host counts it among World::aborts(), and starts the program again.
   [[noreturn]] void die(Thread& thread, const std::string& why);
-  void computes(Thread& thread, int seconds);  // without a system call
+  [[noreturn]] void computes_for_ever(Thread& thread);
+  int patience_s() const;
 
   // Called by the scheduler: no thread can run, or the process has ended.
   void rests();
   void clear();
 
   struct Sleeper {
-    const int* futex;
+    Address futex;
     std::uint32_t bits;
     Thread* thread;
   };
 
   const Machine machine;
   const int id;
-  Memory memory;
   FileSystem files;
+  std::shared_ptr<Memory> memory;
   Signals signals{*this};
   Scheduler scheduler{*this};
   std::vector<Socket*> sockets;

@@ -21,10 +21,14 @@ std::int64_t Scheduler::draw(std::int64_t bound) const {
   return static_cast<std::int64_t>(process_.machine.random("guest.threads") >> 1) % bound;
 }
 
-void Scheduler::start(SharedPage& page) {
-  page_ = &page;
+void Scheduler::start() {
+  runs_ = true;
   longest_gap_ = std::int64_t{16} << draw(8);
-  page.calls_until_pause = kCallsPerPause;
+  counters_.calls_until_pause = kCallsPerPause;
+}
+
+Duration Scheduler::time_stamp() {
+  return latest_stamp_ = std::max(latest_stamp_ + Duration(1), duration_of(counters_.steady));
 }
 
 void Scheduler::can_run(Thread& thread) {
@@ -39,7 +43,7 @@ void Scheduler::put_last(Thread& thread) {
 }
 
 void Scheduler::run_soon() {
-  if (page_ != nullptr && !std::exchange(planned_, true)) {
+  if (runs_ && !std::exchange(planned_, true)) {
     process_.machine.at(process_.machine.now(), [this] { run(); });
   }
 }
@@ -61,16 +65,16 @@ bool Scheduler::must_pause() const {
 
 void Scheduler::run() {
   const Machine& machine = process_.machine;
-  if (page_ == nullptr) {
+  if (!runs_) {
     return;
   }
-  page_->wall = timespec_of(machine.read(CLOCK_REALTIME));
-  page_->steady = timespec_of(machine.read(CLOCK_MONOTONIC));
+  counters_.wall = timespec_of(machine.read(CLOCK_REALTIME));
+  counters_.steady = timespec_of(machine.read(CLOCK_MONOTONIC));
   if (machine.now() > std::exchange(idle_since_, kNever)) {
     calls_without_rest_ = 0;
-    page_->calls_until_pause = kCallsPerPause;
+    counters_.calls_until_pause = kCallsPerPause;
   }
-  while (page_ != nullptr && !must_pause() && (running_ = next()) != nullptr) {
+  while (runs_ && !must_pause() && (running_ = next()) != nullptr) {
     rivalled_ = false;
     running_->run();
     if (std::exchange(running_, nullptr)->has_ended()) {
@@ -78,7 +82,7 @@ void Scheduler::run() {
     }
   }
   planned_ = false;
-  if (page_ == nullptr) {
+  if (!runs_) {
     process_.clear();
   } else if (next() != nullptr) {
     run_soon();
@@ -102,8 +106,8 @@ void Scheduler::change(Thread& thread) {
 
 void Scheduler::after_call(Thread& thread) {
   processor_time_ += kPauseAfterCalls / kCallsPerPause;
-  if (--page_->calls_until_pause <= 0) {
-    page_->calls_until_pause = kCallsPerPause;
+  if (--counters_.calls_until_pause <= 0) {
+    counters_.calls_until_pause = kCallsPerPause;
     process_.machine.host().spend(kPauseAfterCalls);
     put_last(thread);
     if ((calls_without_rest_ += kCallsPerPause) >= kCallsWithoutRest) {
@@ -113,9 +117,9 @@ void Scheduler::after_call(Thread& thread) {
     }
   }
   if (process_.threads.size() == 1) {
-    page_->points_until_change = INT32_MAX;
-  } else if (const long left = --page_->points_until_change; left <= 0 || left > longest_gap_) {
-    page_->points_until_change = 1 + draw(longest_gap_);
+    counters_.points_until_change = INT32_MAX;
+  } else if (const long left = --counters_.points_until_change; left <= 0 || left > longest_gap_) {
+    counters_.points_until_change = 1 + draw(longest_gap_);
     if (left <= 0) {
       change(thread);
     }

@@ -4,7 +4,6 @@
 // operation on a lock is a point.
 #pragma once
 
-#include "simnet/guests/kernel/shared_page.h"
 #include "simnet/guests/kernel/thread.h"
 
 namespace guests::kernel {
@@ -13,13 +12,16 @@ class Scheduler {
  public:
   explicit Scheduler(Process& process) : process_(process) {}
 
-  void start(SharedPage& page);
-  void stop() { page_ = nullptr; }
+  void start();
+  void stop() { runs_ = false; }
   void can_run(Thread& thread);
   void put_last(Thread& thread);
   // Returns when it is the thread's turn again.
   void after_call(Thread& thread);
   Thread* running() const { return running_; }
+  Counters& counters() { return counters_; }
+  // For RDTSC: the steady clock, but never the same twice.
+  Duration time_stamp();
   Duration processor_time() const { return processor_time_; }  // a microsecond for each call
 
  private:
@@ -31,7 +33,9 @@ class Scheduler {
   std::int64_t draw(std::int64_t bound) const;
 
   Process& process_;
-  SharedPage* page_ = nullptr;  // null: the process does not run
+  bool runs_ = false;
+  Counters counters_{};
+  Duration latest_stamp_{};
   Thread* running_ = nullptr;
   bool planned_ = false;   // run() is under way, or will be
   bool rivalled_ = false;  // another thread may come before the running one

@@ -14,8 +14,10 @@ namespace {
 struct SignalFrame {
   ucontext_t context;
   siginfo_t signal;
+  std::array<char, 56> padding;  // so that nothing of the simulator reaches the guest
   Vectors vectors;
 };
+static_assert(offsetof(SignalFrame, padding) + 56 == offsetof(SignalFrame, vectors));
 
 }  // namespace
 
@@ -142,25 +144,26 @@ void Signals::act(Thread& thread, const siginfo_t& signal) {
       !own.is_on_stack(registers[REG_RSP])) {
     top = other + own.stack.ss_size;
   }
-  auto* const frame =
-      reinterpret_cast<SignalFrame*>((top - sizeof(SignalFrame)) & -alignof(SignalFrame));
-  void** const return_to = reinterpret_cast<void**>(frame) - 1;
-  if (!process_.memory.allows(return_to, sizeof *return_to + sizeof *frame, true)) {
+  const Address at = (top - sizeof(SignalFrame)) & -alignof(SignalFrame);
+  const Address return_to = at - sizeof how.restorer;
+  if (!process_.memory->allows(return_to, sizeof how.restorer + sizeof(SignalFrame), PROT_WRITE)) {
     process_.killed(thread, SIGSEGV);
   }
-  *frame = {{}, signal, registers.vectors};
-  *return_to = how.restorer;
-  std::ranges::copy(registers.general, frame->context.uc_mcontext.gregs);
-  frame->context.uc_mcontext.fpregs = reinterpret_cast<fpregset_t>(&frame->vectors);
-  frame->context.uc_stack = own.stack;
-  frame->context.uc_sigmask.__val[0] =
+  SignalFrame frame{{}, signal, {}, registers.vectors};
+  std::ranges::copy(registers.general, frame.context.uc_mcontext.gregs);
+  frame.context.uc_mcontext.fpregs =
+      reinterpret_cast<fpregset_t>(at + offsetof(SignalFrame, vectors));
+  frame.context.uc_stack = own.stack;
+  frame.context.uc_sigmask.__val[0] =
       std::exchange(own.blocked_afterwards, {}).value_or(own.blocked);
+  process_.memory->write(return_to, bytes_of(how.restorer));
+  process_.memory->write(at, bytes_of(frame));
   own.block(own.blocked | how.mask | ((how.flags & SA_NODEFER) != 0 ? 0 : set_of(signal.si_signo)));
-  registers[REG_RSP] = reinterpret_cast<greg_t>(return_to);
+  registers[REG_RSP] = static_cast<greg_t>(return_to);
   registers[REG_RIP] = reinterpret_cast<greg_t>(how.handler);
   registers[REG_RDI] = signal.si_signo;
-  registers[REG_RSI] = reinterpret_cast<greg_t>(&frame->signal);
-  registers[REG_RDX] = reinterpret_cast<greg_t>(&frame->context);
+  registers[REG_RSI] = static_cast<greg_t>(at + offsetof(SignalFrame, signal));
+  registers[REG_RDX] = static_cast<greg_t>(at);
   registers[REG_EFL] &= ~kDirectionFlag;
   registers.vectors = {};
   if ((how.flags & SA_RESETHAND) != 0) {
@@ -169,8 +172,8 @@ void Signals::act(Thread& thread, const siginfo_t& signal) {
 }
 
 long Signals::resume(Thread& thread) {
-  const SignalFrame& frame =
-      process_.memory.checked(reinterpret_cast<SignalFrame*>(thread.registers[REG_RSP]), 1)[0];
+  const auto frame =
+      process_.memory->read<SignalFrame>(static_cast<Address>(thread.registers[REG_RSP]));
   std::ranges::copy(frame.context.uc_mcontext.gregs, thread.registers.general.begin());
   thread.registers.vectors = frame.vectors;
   thread.signals.block(frame.context.uc_sigmask.__val[0]);

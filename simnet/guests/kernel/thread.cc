@@ -1,7 +1,10 @@
 #include "simnet/guests/kernel/thread.h"
 
+#include <linux/audit.h>
+
 #include "simnet/guests/kernel/calls/calls.h"
 #include "simnet/guests/kernel/memory/frames.h"
+#include "simnet/guests/kernel/memory/instructions.h"
 
 namespace guests::kernel {
 
@@ -13,23 +16,42 @@ Thread::Thread(Process& owner, int number, const Registers& first)
       fiber_([this] { live(); }) {}
 
 void Thread::live() {
-  for (int seconds = 0;;) {
+  for (;;) {
     process.signals.deliver(*this);
-    const Trap trap = run_guest(registers);
+    const Trap trap =
+        process.memory->stub().run(registers, process.scheduler.counters(), process.patience_s());
     if (trap.kind == Trap::call) {
-      seconds = 0;
-      carry_out_call();
+      carry_out_call(trap.signal);
       process.scheduler.after_call(*this);
     } else if (trap.kind == Trap::fault) {
-      process.signals.act(*this, trap.signal);
+      handle_fault(trap.signal);
+    } else if (trap.kind == Trap::impatience) {
+      process.computes_for_ever(*this);
     } else {
-      process.computes(*this, ++seconds);
+      process.killed(*this, SIGKILL);
     }
   }
 }
 
-void Thread::carry_out_call() {
-  call = registers[REG_RAX];
+// CPUID does not count as a call, because it faults only on some machines.
+void Thread::handle_fault(const siginfo_t& fault) {
+  const auto instruction = instruction_of(fault, *process.memory, registers);
+  if (!instruction) {
+    process.signals.act(*this, fault);
+  } else if (instruction == Instruction::cpuid) {
+    emulate(*instruction, registers, 0);
+  } else {
+    emulate(*instruction, registers,
+            static_cast<std::uint64_t>(process.scheduler.time_stamp().count()));
+    process.scheduler.after_call(*this);
+  }
+}
+
+void Thread::carry_out_call(const siginfo_t& trap) {
+  if (trap.si_arch != AUDIT_ARCH_X86_64) {
+    process.die(*this, "it makes a system call of i386, which is not simulated");
+  }
+  call = trap.si_syscall;
   std::optional<std::string> refused;
   long result = 0;
   try {
@@ -98,6 +120,11 @@ bool Thread::wait(Time until) {
   return true;
 }
 
+void Thread::yield() {
+  process.memory->stub().forget_reads();
+  fiber_.suspend();
+}
+
 void Thread::wake() {
   if (waits_) {
     waits_ = false;
@@ -108,12 +135,12 @@ void Thread::wake() {
 void Thread::end() {
   ended_ = true;
   for (;;) {
-    yield();
+    fiber_.suspend();
   }
 }
 
 std::string Thread::whereabouts() const {
-  const std::string frames = frames_of(process.memory, registers);
+  const std::string frames = frames_of(*process.memory, registers);
   return Calls::name_of(call) + "()" + (frames.empty() ? "" : " < " + frames);
 }
 

@@ -3,7 +3,7 @@
 #pragma once
 
 #include "simnet/guests/kernel/fiber.h"
-#include "simnet/guests/kernel/processor.h"
+#include "simnet/guests/kernel/memory/stub.h"
 #include "simnet/guests/kernel/signals.h"
 
 namespace guests::kernel {
@@ -38,7 +38,7 @@ class Thread {
   bool wait(Time until);
   void wake();
   // Lets the process choose who runs.
-  void yield() { fiber_.suspend(); }
+  void yield();
   [[noreturn]] void end();
 
   // For the process.
@@ -55,15 +55,16 @@ class Thread {
   Registers registers;
   ThreadSignals signals;
   std::string name;
-  int* cleared_at_end = nullptr;
-  const void* robust_locks = nullptr;
+  Address cleared_at_end = 0;
+  Address robust_locks = 0;
   std::int64_t priority = 0;
   long call = -1;                 // the latest
   bool waits_for_thread = false;  // without a time-out
 
  private:
   void live();
-  void carry_out_call();
+  void carry_out_call(const siginfo_t& trap);
+  void handle_fault(const siginfo_t& fault);
   bool has_signal() const;
 
   bool waits_ = false;

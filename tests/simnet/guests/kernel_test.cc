@@ -151,8 +151,11 @@ TEST(Kernel, RunsTheProgramsOfTheMachineWithTheirFilesAndNames) {
 TEST(Kernel, SaysWhyAFileCannotRun) {
   EXPECT_EXIT(Hosts({guests::Program{"/etc/passwd"}}), testing::ExitedWithCode(2),
               "/etc/passwd is no program");
-  EXPECT_EXIT(Hosts({guests::Program{DRAWPROOF_BINARY_DIR "/fixed_addresses"}}),
-              testing::ExitedWithCode(2), "with -fPIE or -fPIC");
+}
+
+TEST(Kernel, RunsAProgramThatIsLinkedAtFixedAddresses) {
+  EXPECT_EQ(Hosts({guests::Program{DRAWPROOF_BINARY_DIR "/fixed_addresses", {"mapping"}}}).printed,
+            "1\n");
 }
 
 TEST(Kernel, ChangesThreadsAtLocksAndAlwaysAlike) {

@@ -1,6 +1,8 @@
 #include "simnet/guests/kernel/calls/calls.h"
 
-#include "simnet/guests/kernel/generated.h"
+#include <cstring>
+
+#include "simnet/guests/kernel/calls/names.h"
 
 namespace guests::kernel {
 
@@ -32,10 +34,15 @@ std::vector<std::string> Calls::names(Kind kind) const {
   return found;
 }
 
+void Calls::add_row(long number, const Row& row) {
+  rows_.at(static_cast<std::size_t>(number)) = row;
+  std::ranges::transform(row.parameters, hints_.at(static_cast<std::size_t>(number)).begin(),
+                         &Parameter::hint);
+}
+
 void Calls::add_constant(long result, std::initializer_list<long> numbers) {
   for (const long number : numbers) {
-    rows_.at(static_cast<std::size_t>(number)) = {result == -ENOSYS ? Kind::absent : Kind::harmless,
-                                                  result};
+    add_row(number, {result == -ENOSYS ? Kind::absent : Kind::harmless, result});
   }
 }
 
@@ -45,7 +52,42 @@ long Calls::carry_out(Thread& thread) const {
     throw Refusal();
   }
   const Row& row = rows_[number];
-  return row.call != nullptr ? row.call(row.handler, thread) : row.result;
+  struct Copy {
+    Address from = 0;  // of what may have to be written back
+    std::string text;
+    alignas(16) char now[kLargestObject_bytes];
+    char before[kLargestObject_bytes];
+  } copies[kArgumentRegisters.size()];
+  Values values{};
+  for (std::size_t i = 0; i < values.size(); ++i) {
+    const Parameter& parameter = row.parameters[i];
+    values[i] = static_cast<Address>(thread.registers[kArgumentRegisters[i]]);
+    if (parameter.copied == Parameter::no || (values[i] == 0 && parameter.may_be_null)) {
+      continue;
+    }
+    Memory& memory = *thread.process.memory;
+    Copy& copy = copies[i];
+    if (parameter.copied == Parameter::text) {
+      copy.text = memory.read_text(values[i], PATH_MAX);
+      require(copy.text.size() < PATH_MAX, ENAMETOOLONG);
+      values[i] = reinterpret_cast<std::uintptr_t>(copy.text.c_str());
+      continue;
+    }
+    memory.read(values[i], {copy.now, parameter.hint.bytes});
+    if (parameter.is_written) {
+      memory.require_writable(copy.from = values[i], parameter.hint.bytes);
+      std::memcpy(copy.before, copy.now, parameter.hint.bytes);
+    }
+    values[i] = reinterpret_cast<std::uintptr_t>(copy.now);
+  }
+  const long result = row.call != nullptr ? row.call(row.handler, thread, values) : row.result;
+  for (std::size_t i = 0; i < values.size(); ++i) {
+    const std::size_t bytes = row.parameters[i].hint.bytes;
+    if (copies[i].from != 0 && std::memcmp(copies[i].before, copies[i].now, bytes) != 0) {
+      thread.process.memory->write(copies[i].from, {copies[i].now, bytes});
+    }
+  }
+  return result;
 }
 
 }  // namespace guests::kernel

@@ -82,9 +82,8 @@ long lock_file(Thread& thread, int number, int operation) {
 }
 
 // A read lock needs a descriptor that can read, and a write lock one that can write.
-const struct flock& wanted_lock(Process& process, const OpenFile& file, long raw) {
-  const struct flock& wanted =
-      process.memory.checked(reinterpret_cast<const struct flock*>(raw), 1)[0];
+struct flock wanted_lock(Process& process, const OpenFile& file, Address raw) {
+  const auto wanted = process.memory->read<struct flock>(raw);
   require(wanted.l_type == F_RDLCK || wanted.l_type == F_WRLCK || wanted.l_type == F_UNLCK, EINVAL);
   require(wanted.l_whence >= SEEK_SET && wanted.l_whence <= SEEK_END, EINVAL);
   require(wanted.l_whence != SEEK_SET || wanted.l_start + std::min<off_t>(wanted.l_len, 0) >= 0,
@@ -106,7 +105,7 @@ long lock_records(Thread& thread, int number, const struct flock& wanted, bool w
 }
 
 // F_SETLK meets no other lock, because a host has one process.
-long control_descriptor(Thread& thread, int number, int command, long raw) {
+long control_descriptor(Thread& thread, int number, int command, Address raw) {
   Process& process = thread.process;
   constexpr int kChangeable = O_NONBLOCK | O_APPEND | O_DIRECT;
   Descriptors::Entry& entry = process.descriptors.at(number);
@@ -128,7 +127,7 @@ long control_descriptor(Thread& thread, int number, int command, long raw) {
       entry.file->flags = (entry.file->flags & ~kChangeable) | (value & kChangeable);
       return 0;
     case F_GETLK:
-      process.memory.checked(reinterpret_cast<struct flock*>(raw), 1)[0].l_type = F_UNLCK;
+      process.memory->write(raw, bytes_of<short>(F_UNLCK));
       return 0;
     case F_SETLK:
     case F_SETLKW:
@@ -147,21 +146,19 @@ long control_descriptor(Thread& thread, int number, int command, long raw) {
 }
 
 // The standard output is a terminal, so that the C library writes each line at once.
-void control_device(Process& process, int number, unsigned request, char* raw) {
+void control_device(Process& process, int number, unsigned request, Address raw) {
   constexpr std::size_t kTermios_bytes = 36;
   Descriptors::Entry& entry = process.descriptors.at(number);
-  const auto value = [&]() -> int& {
-    return process.memory.checked(reinterpret_cast<int*>(raw), 1, request == FIONREAD)[0];
-  };
   if (request == FIONBIO) {
-    entry.file->flags = (entry.file->flags & ~O_NONBLOCK) | (value() != 0 ? O_NONBLOCK : 0);
+    entry.file->flags =
+        (entry.file->flags & ~O_NONBLOCK) | (process.memory->read<int>(raw) != 0 ? O_NONBLOCK : 0);
   } else if (request == FIONREAD) {
-    value() = static_cast<int>(entry.file->available());
+    process.memory->write(raw, bytes_of(static_cast<int>(entry.file->available())));
   } else if (request == FIOCLEX || request == FIONCLEX) {
     entry.closes_on_exec = request == FIOCLEX;
   } else if (request == TCGETS) {
     require(process.descriptors.as<Device>(number, ENOTTY)->behaviour.is_terminal, ENOTTY);
-    std::ranges::fill(process.memory.checked(raw, kTermios_bytes), 0);
+    process.memory->write(raw, std::string(kTermios_bytes, '\0'));
   } else if (S_ISSOCK(entry.file->status().st_mode)) {
     throw Refusal{"with the request " + std::to_string(request)};
   } else {
@@ -204,8 +201,12 @@ void add_descriptors(Calls& calls) {
     return from == to && process.descriptors.at(from).file ? to : duplicate(process, from, to, 0);
   });
   calls.add(SYS_dup3, duplicate);
-  calls.add(SYS_fcntl, control_descriptor);
-  calls.add(SYS_ioctl, control_device);
+  calls.add(SYS_fcntl, [](Thread& thread, int number, int command, Pointer<struct flock> raw) {
+    return control_descriptor(thread, number, command, raw.at);
+  });
+  calls.add(SYS_ioctl, [](Process& process, int number, unsigned request, Pointer<int> raw) {
+    control_device(process, number, request, raw.at);
+  });
   calls.add(SYS_pipe,
             [](Process& process, Pair& ends) { ends = open_pair(process, kPipeType, 0); });
   calls.add(SYS_pipe2, [](Process& process, Pair& ends, int flags) {

@@ -4,82 +4,81 @@
 namespace guests::kernel {
 namespace {
 
-char* map_disk_file(Process& process, char* at, std::size_t bytes, int protection, bool shared,
-                    const std::shared_ptr<DiskFile>& file, off_t offset) {
+Address map_memory(Process& process, Address at, std::size_t bytes, int protection, int flags,
+                   int number, off_t offset) {
+  constexpr Address kLow_begin = 0x4000'0000;  // of MAP_32BIT, which has a gigabyte
+  Memory& memory = *process.memory;
+  require(bytes > 0 && offset % kPage == 0 && (flags & MAP_TYPE) != 0, EINVAL);
+  require((flags & MAP_HUGETLB) == 0, ENOMEM);  // no huge pages are reserved
+  require(at != 0 || (flags & (MAP_FIXED | MAP_FIXED_NOREPLACE)) == 0, EPERM);
+  if ((flags & MAP_FIXED) == 0 && (at % kPage != 0 || !memory.is_free(at, bytes))) {
+    require((flags & MAP_FIXED_NOREPLACE) == 0, EEXIST);
+    for (at = (flags & MAP_32BIT) != 0 ? kLow_begin : 0; at != 0 && !memory.is_free(at, bytes);) {
+      require((at += kPage) < 2 * kLow_begin, ENOMEM);
+    }
+  }
+  const bool is_shared = (flags & MAP_SHARED) != 0;
+  if ((flags & MAP_ANONYMOUS) != 0) {
+    return memory.map(at, bytes, protection, {}, is_shared);
+  }
+  const std::shared_ptr<OpenFile> file = process.descriptors.at(number).file;
+  Backing backing = file->backing();
   const int access = file->flags & O_ACCMODE;
-  require(access == O_RDWR || (access == O_RDONLY && !(shared && (protection & PROT_WRITE) != 0)),
-          EACCES);
-  return process.files.shared.add(file, [&](int copy) {
-    return std::span(
-        process.memory.map(at, bytes, protection, copy, offset, shared ? MAP_SHARED : MAP_PRIVATE),
-        whole_pages(bytes));
-  });
+  require(
+      access == O_RDWR || (access == O_RDONLY && !(is_shared && (protection & PROT_WRITE) != 0)),
+      EACCES);
+  backing.offset = offset;
+  // Nothing changes a real file, so a private mapping of it is as good.
+  return memory.map(at, bytes, protection, std::move(backing),
+                    is_shared && !std::dynamic_pointer_cast<RealFile>(file));
 }
 
-char* map_memory(Process& process, char* at, std::size_t bytes, int protection, int flags,
-                 int number, off_t offset) {
-  require(bytes > 0 && offset % kPage == 0 && (flags & MAP_TYPE) != 0, EINVAL);
-  if ((flags & MAP_32BIT) != 0) {
-    throw Refusal{"with MAP_32BIT"};
-  }
-  if ((flags & MAP_FIXED) != 0) {
-    process.files.shared.forget({at, whole_pages(bytes)});
-  } else if (reinterpret_cast<std::uintptr_t>(at) % kPage != 0 ||
-             !process.memory.is_free(at, bytes)) {
-    require((flags & MAP_FIXED_NOREPLACE) == 0, EEXIST);
-    at = nullptr;
-  }
-  const auto file = (flags & MAP_ANONYMOUS) != 0 ? nullptr : process.descriptors.at(number).file;
-  if (!file || std::dynamic_pointer_cast<Device>(file)) {
-    return process.memory.map(at, bytes, protection);
-  }
-  if (const auto real = std::dynamic_pointer_cast<RealFile>(file)) {
-    require((flags & MAP_SHARED) == 0 || (protection & PROT_WRITE) == 0, EACCES);
-    at = process.memory.map(at, bytes, protection, real->descriptor, offset);
-    if (offset == 0) {
-      process.memory.images[at] = real->path;
-    }
-    return at;
-  }
-  return map_disk_file(process, at, bytes, protection, (flags & MAP_SHARED) != 0,
-                       process.descriptors.as<DiskFile>(number, ENODEV), offset);
+long advise(Process& process, Address at, std::size_t bytes, unsigned advice) {
+  require(advice <= MADV_PAGEOUT && at % kPage == 0, EINVAL);
+  require(process.memory->has(at, bytes), ENOMEM);
+  const bool changes_content =
+      advice == MADV_DONTNEED || advice == MADV_WIPEONFORK || advice == MADV_KEEPONFORK;
+  return changes_content ? process.memory->stub().call(SYS_madvise, {at, bytes, advice}) : 0;
+}
+
+long sync_mapping(Process& process, Address at, std::size_t bytes, int flags) {
+  require(at % kPage == 0, EINVAL);
+  require((flags & ~(MS_SYNC | MS_ASYNC | MS_INVALIDATE)) == 0 &&
+              (flags & (MS_SYNC | MS_ASYNC)) != (MS_SYNC | MS_ASYNC),
+          EINVAL);
+  require(process.memory->has(at, bytes), ENOMEM);
+  const Memory::Area* const area = process.memory->area_at(at);
+  const auto mapped = std::dynamic_pointer_cast<MappedFile>(area ? area->object : nullptr);
+  return mapped && (flags & MS_SYNC) != 0 ? mapped->file->sync() : 0;
 }
 
 }  // namespace
 
 void add_memory(Calls& calls) {
   calls.add(SYS_mmap, map_memory);
-  calls.add(SYS_munmap, [](Process& process, char* at, std::size_t bytes) {
-    process.files.shared.forget({at, whole_pages(bytes)});
-    process.memory.unmap(at, bytes);
+  calls.add(SYS_munmap, [](Process& process, Address at, std::size_t bytes) {
+    process.memory->unmap(at, bytes);
   });
-  calls.add(SYS_mremap,
-            [](Process& process, char* at, std::size_t bytes, std::size_t new_bytes, int flags) {
-              if ((flags & ~MREMAP_MAYMOVE) != 0 || process.files.shared.file_at(at) != nullptr) {
-                throw Refusal{"for a file of its disk or a fixed place"};
-              }
-              return process.memory.resize(at, bytes, new_bytes, flags != 0);
-            });
-  calls.add(SYS_mprotect, [](Process& process, char* at, std::size_t bytes, int protection) {
-    process.memory.protect(at, bytes, protection);
+  calls.add(SYS_mremap, [](Process& process, Address at, std::size_t bytes, std::size_t new_bytes,
+                           int flags, Address to) {
+    const bool is_fixed = flags == (MREMAP_MAYMOVE | MREMAP_FIXED);
+    require(is_fixed || (flags & ~MREMAP_MAYMOVE) == 0, EINVAL);
+    return process.memory->resize(at, bytes, new_bytes, flags != 0, is_fixed ? to : 0);
   });
-  calls.add(SYS_madvise, [](Process& process, char* at, std::size_t bytes, int advice) {
-    require(advice >= 0 && advice <= MADV_PAGEOUT, EINVAL);
-    require(reinterpret_cast<std::uintptr_t>(at) % kPage == 0, EINVAL);
-    require(process.memory.has(at, bytes), ENOMEM);
-    return advice == MADV_DONTNEED && ::madvise(at, bytes, advice) != 0 ? -errno : 0;
+  calls.add(SYS_mprotect, [](Process& process, Address at, std::size_t bytes, int protection) {
+    process.memory->protect(at, bytes, protection);
   });
-  calls.add(SYS_msync, [](Process& process, char* at, std::size_t bytes, int flags) {
-    require(reinterpret_cast<std::uintptr_t>(at) % kPage == 0, EINVAL);
-    require((flags & ~(MS_SYNC | MS_ASYNC | MS_INVALIDATE)) == 0 &&
-                (flags & (MS_SYNC | MS_ASYNC)) != (MS_SYNC | MS_ASYNC),
-            EINVAL);
-    require(process.memory.has(at, bytes), ENOMEM);
-    DiskFile* const file = process.files.shared.file_at(at);
-    return file != nullptr && (flags & MS_SYNC) != 0 ? file->sync() : 0;
+  calls.add(SYS_brk,
+            [](Process& process, Address to) { return process.memory->move_heap_end(to); });
+  calls.add(SYS_madvise, advise);
+  calls.add(SYS_msync, sync_mapping);
+  calls.add(SYS_mincore, [](Process& process, Address at, std::size_t bytes, Address resident) {
+    require(at % kPage == 0, EINVAL);
+    require(process.memory->has(at, bytes), ENOMEM);
+    process.memory->require_writable(resident, whole_pages(bytes) / kPage);
+    process.memory->write(resident, std::string(whole_pages(bytes) / kPage, '\1'));
   });
   calls.add_constant(0, {SYS_mlock, SYS_mlock2, SYS_munlock, SYS_mlockall, SYS_munlockall});
-  calls.add_constant(kPage, {SYS_brk});  // it never grows, so allocators map their memory
   calls.add_constant(
       -ENOSYS, {SYS_membarrier, SYS_get_mempolicy, SYS_set_mempolicy, SYS_mbind, SYS_pkey_alloc});
 }

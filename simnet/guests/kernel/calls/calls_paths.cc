@@ -13,8 +13,6 @@
 namespace guests::kernel {
 namespace {
 
-using Path = std::string_view;
-
 std::string resolve(Process& process, Path path, int at = AT_FDCWD) {
   const std::string& from = at == AT_FDCWD || path.starts_with('/')
                                 ? process.files.working_folder
@@ -53,12 +51,14 @@ void access_at(Process& process, int at, Path path, int wanted) {
 }
 
 // Links of the real machine look like what they point to.
-std::size_t read_link_at(Process& process, int at, Path path, char* into, std::size_t size) {
+std::size_t read_link_at(Process& process, int at, Path path, Address into, std::size_t size) {
   if (path != "/proc/self/exe") {
     process.files.status(resolve(process, path, at));
     throw Failure{EINVAL};
   }
-  return process.files.program.copy(process.memory.checked(into, size).data(), size);
+  const std::string target = process.files.program.substr(0, size);
+  process.memory->write(into, target);
+  return target.size();
 }
 
 void rename_at(Process& process, int from_at, Path from, int to_at, Path to, unsigned flags) {
@@ -71,21 +71,21 @@ void make_folder_at(Process& process, int at, Path path, mode_t mode) {
   process.files.make(resolve(process, path, at), S_IFDIR | (mode & ALLPERMS));
 }
 
-std::size_t list(Process& process, int number, char* into, unsigned size) {
+std::size_t list(Process& process, int number, Address into, unsigned size) {
   const auto folder = process.descriptors.as<Folder>(number, ENOTDIR);
-  process.memory.checked(into, size);
+  process.memory->require_writable(into, size);
   if (folder->position == 0) {
     folder->names = process.files.names_in(folder->path);
     folder->names.insert(folder->names.begin(), {".", ".."});
     shuffle_names(process.machine.host(), folder->names);
   }
-  std::size_t used = 0;
+  std::string entries;
   for (; static_cast<std::size_t>(folder->position) < folder->names.size(); ++folder->position) {
     const std::string& name = folder->names[static_cast<std::size_t>(folder->position)];
     const auto length =
         static_cast<unsigned short>((offsetof(dirent64, d_name) + name.size() + 8) / 8 * 8);
-    if (used + length > size) {
-      require(used > 0, EINVAL);
+    if (entries.size() + length > size) {
+      require(!entries.empty(), EINVAL);
       break;
     }
     if (const auto status = process.files.find(FileSystem::joined(folder->path, name))) {
@@ -95,10 +95,11 @@ std::size_t list(Process& process, int number, char* into, unsigned size) {
                      static_cast<unsigned char>(IFTODT(status->st_mode)),
                      {}};
       name.copy(entry.d_name, NAME_MAX);
-      std::memcpy(into + std::exchange(used, used + length), &entry, length);
+      entries += bytes_of(entry).substr(0, length);
     }
   }
-  return used;
+  process.memory->write(into, entries);
+  return entries.size();
 }
 
 // Without a path: of the descriptor.
@@ -149,10 +150,11 @@ void add_folders(Calls& calls) {
   calls.add(SYS_fchdir, [](Process& process, int at) {
     process.files.working_folder = resolve(process, ".", at);
   });
-  calls.add(SYS_getcwd, [](Process& process, char* into, std::size_t size) {
+  calls.add(SYS_getcwd, [](Process& process, Address into, std::size_t size) {
     const std::string folder = process.files.working_folder + '\0';
     require(folder.size() <= size, ERANGE);
-    return folder.copy(process.memory.checked(into, size).data(), size);
+    process.memory->write(into, folder);
+    return folder.size();
   });
 }
 
@@ -172,7 +174,7 @@ void add_attributes(Calls& calls) {
     access_at(process, AT_FDCWD, path, wanted);
   });
   calls.add(SYS_readlinkat, read_link_at);
-  calls.add(SYS_readlink, [](Process& process, Path path, char* into, std::size_t size) {
+  calls.add(SYS_readlink, [](Process& process, Path path, Address into, std::size_t size) {
     return read_link_at(process, AT_FDCWD, path, into, size);
   });
   calls.add(SYS_fchmodat, set_mode_at);

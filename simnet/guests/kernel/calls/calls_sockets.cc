@@ -27,9 +27,9 @@ int open_socket(Process& process, int family, int flags, int protocol) {
   return process.descriptors.add((tcp ? make_tcp_socket : make_udp_socket)(process, family), flags);
 }
 
-long connect_to(Thread& thread, int number, char* to, socklen_t size) {
+long connect_to(Thread& thread, int number, Array<char> to, socklen_t size) {
   const auto socket = socket_at(thread.process, number);
-  const std::string address = copy_in(thread.process, to, size);
+  const std::string address = copy_in(thread.process, to.at, size);
   long first = 0;
   const long result = thread.retry_on(*socket, POLLOUT, true, [&] {
     const long outcome = socket->connect(address);
@@ -39,7 +39,7 @@ long connect_to(Thread& thread, int number, char* to, socklen_t size) {
   return result == -EAGAIN ? first : result;
 }
 
-long accept_caller(Thread& thread, int number, char* told, socklen_t* size, int flags) {
+long accept_caller(Thread& thread, int number, Address told, socklen_t* size, int flags) {
   Process& process = thread.process;
   require((flags & ~(SOCK_NONBLOCK | SOCK_CLOEXEC)) == 0, EINVAL);
   const auto listener = socket_at(process, number);
@@ -47,7 +47,7 @@ long accept_caller(Thread& thread, int number, char* told, socklen_t* size, int 
     const int free = process.descriptors.first_free();  // without one, the caller goes on waiting
     std::string caller;
     const auto accepted = listener->accept(caller);
-    copy_out(process, caller, accepted ? told : nullptr, size);
+    copy_out(process, caller, accepted ? told : 0, size);
     return accepted ? process.descriptors.add(accepted, flags, free) : -EAGAIN;
   });
 }
@@ -60,33 +60,33 @@ void add_sockets(Calls& calls) {
     require(family == AF_UNIX, EOPNOTSUPP);
     ends = open_pair(process, type_in(flags), flags);
   });
-  calls.add(SYS_bind, [](Process& process, int number, char* to, socklen_t size) {
-    socket_at(process, number)->bind(copy_in(process, to, size));
+  calls.add(SYS_bind, [](Process& process, int number, Array<char> to, socklen_t size) {
+    socket_at(process, number)->bind(copy_in(process, to.at, size));
   });
   calls.add(SYS_listen, [](Process& process, int number, unsigned backlog) {
     socket_at(process, number)->listen(std::min<unsigned>(backlog, SOMAXCONN) + 1);
   });
   calls.add(SYS_connect, connect_to);
   calls.add(SYS_accept4, accept_caller);
-  calls.add(SYS_accept, [](Thread& thread, int number, char* told, socklen_t* size) {
+  calls.add(SYS_accept, [](Thread& thread, int number, Address told, socklen_t* size) {
     return accept_caller(thread, number, told, size, 0);
   });
   calls.add(SYS_shutdown, [](Process& process, int number, unsigned how) {
     require(how <= SHUT_RDWR, EINVAL);
     socket_at(process, number)->shut_down(how != SHUT_WR, how != SHUT_RD);
   });
-  calls.add(SYS_getsockname, [](Process& process, int number, char* into, socklen_t* size) {
+  calls.add(SYS_getsockname, [](Process& process, int number, Address into, socklen_t* size) {
     copy_out(process, socket_at(process, number)->local(), into, size);
   });
-  calls.add(SYS_getpeername, [](Process& process, int number, char* into, socklen_t* size) {
+  calls.add(SYS_getpeername, [](Process& process, int number, Address into, socklen_t* size) {
     copy_out(process, socket_at(process, number)->remote(), into, size);
   });
-  calls.add(SYS_setsockopt,
-            [](Process& process, int number, int level, int name, char* value, socklen_t size) {
-              socket_at(process, number)->set_option(level, name, copy_in(process, value, size));
-            });
+  calls.add(SYS_setsockopt, [](Process& process, int number, int level, int name, Array<char> value,
+                               socklen_t size) {
+    socket_at(process, number)->set_option(level, name, copy_in(process, value.at, size));
+  });
   calls.add(SYS_getsockopt,
-            [](Process& process, int number, int level, int name, char* into, socklen_t& size) {
+            [](Process& process, int number, int level, int name, Address into, socklen_t& size) {
               copy_out(process, socket_at(process, number)->get_option(level, name).substr(0, size),
                        into, &size);
             });

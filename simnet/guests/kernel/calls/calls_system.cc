@@ -4,8 +4,6 @@
 #include <sys/times.h>
 #include <sys/utsname.h>
 
-#include <cstring>
-
 #include "simnet/guests/kernel/calls/calls.h"
 
 namespace guests::kernel {
@@ -24,14 +22,12 @@ void set_limit(Process& process, int, int what, const rlimit* wanted, rlimit* to
   tell(told, before);
 }
 
-void control_process(Thread& thread, int what, char* name) {
+void control_process(Thread& thread, int what, Address name) {
   constexpr std::size_t kLongest = 15;
   if (what == PR_SET_NAME) {
-    thread.name.assign(name,
-                       ::strnlen(thread.process.memory.checked(name, 1, false).data(), kLongest));
+    thread.name = thread.process.memory->read_text(name, kLongest);
   } else if (what == PR_GET_NAME) {
-    name[thread.name.copy(thread.process.memory.checked(name, kLongest + 1).data(), kLongest)] =
-        '\0';
+    thread.process.memory->write(name, thread.name.substr(0, kLongest) + '\0');
   } else {
     require(what == PR_SET_DUMPABLE || what == PR_SET_PDEATHSIG || what == PR_SET_THP_DISABLE ||
                 what == PR_SET_NO_NEW_PRIVS || what == PR_SET_TIMERSLACK,
@@ -67,9 +63,12 @@ void add_system(Calls& calls) {
     set_limit(process, 0, what, nullptr, told);
   });
   calls.add(SYS_prctl, control_process);
-  calls.add(SYS_getrandom, [](Process& process, char* into, std::size_t bytes) {
-    process.machine.fill_random(process.memory.checked(into, bytes));
-    return bytes;
+  calls.add(SYS_getrandom, [](Process& process, Address into, std::size_t bytes) {
+    constexpr std::size_t kMost_bytes = (32 << 20) - 1;
+    std::string random(std::min(bytes, kMost_bytes), '\0');
+    process.machine.fill_random(random);
+    process.memory->write(into, random);
+    return random.size();
   });
   calls.add(SYS_uname, [](Process& process, utsname& into) {
     into = {"Linux", "", "6.1.0", "#1 drawproof", "x86_64", "(none)"};

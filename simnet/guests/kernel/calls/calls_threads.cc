@@ -8,16 +8,12 @@
 namespace guests::kernel {
 namespace {
 
-int start_thread(Thread& parent, unsigned long flags, greg_t stack, char* told, char* cleared,
-                 std::uintptr_t thread_pointer) {
+int start_thread(Thread& parent, unsigned long flags, greg_t stack, Address told, Address cleared,
+                 Address thread_pointer) {
   if ((flags & CLONE_THREAD) == 0) {
     throw Refusal{"for a new process, as fork() and system() do"};
   }
   Process& process = parent.process;
-  const auto place = [&](unsigned long flag, char* raw) {
-    return (flags & flag) == 0 ? nullptr
-                               : process.memory.checked(reinterpret_cast<int*>(raw), 1).data();
-  };
   require(process.threads.size() < 4096, EAGAIN);
   Thread& child = process.add_thread(parent.registers);
   child.registers[REG_RAX] = 0;
@@ -27,13 +23,17 @@ int start_thread(Thread& parent, unsigned long flags, greg_t stack, char* told, 
   }
   child.signals.block(parent.signals.blocked);
   child.name = parent.name;
-  child.cleared_at_end = place(CLONE_CHILD_CLEARTID, cleared);
-  tell(place(CLONE_PARENT_SETTID, told), child.id);
-  tell(place(CLONE_CHILD_SETTID, cleared), child.id);
+  child.cleared_at_end = (flags & CLONE_CHILD_CLEARTID) != 0 ? cleared : 0;
+  for (const auto& [flag, at] :
+       {std::pair(CLONE_PARENT_SETTID, told), {CLONE_CHILD_SETTID, cleared}}) {
+    if ((flags & flag) != 0 && process.memory->allows(at, sizeof child.id, PROT_WRITE)) {
+      process.memory->write(at, bytes_of(child.id));
+    }
+  }
   return child.id;
 }
 
-long wake_sleepers(Process& process, const int* futex, std::uint32_t bits, int most) {
+long wake_sleepers(Process& process, Address futex, std::uint32_t bits, int most) {
   long woken = 0;
   std::erase_if(process.sleepers, [&](const Process::Sleeper& sleeper) {
     const bool wakes = woken < most && sleeper.futex == futex && (sleeper.bits & bits) != 0;
@@ -46,7 +46,7 @@ long wake_sleepers(Process& process, const int* futex, std::uint32_t bits, int m
   return woken;
 }
 
-long sleep_at(Thread& thread, const int* futex, std::uint32_t bits, Time until) {
+long sleep_at(Thread& thread, Address futex, std::uint32_t bits, Time until) {
   std::vector<Process::Sleeper>& sleepers = thread.process.sleepers;
   const auto is_own = [&](const Process::Sleeper& sleeper) { return sleeper.thread == &thread; };
   sleepers.push_back({futex, bits, &thread});
@@ -59,45 +59,39 @@ long sleep_at(Thread& thread, const int* futex, std::uint32_t bits, Time until) 
   return result;
 }
 
-long futex(Thread& thread, char* place, int operation, int value, char* timeout, long,
-           std::uint32_t bits) {
+long futex(Thread& thread, Pointer<int> word, int operation, int value, Pointer<timespec> timeout,
+           long, std::uint32_t bits) {
   Process& process = thread.process;
-  const auto* const word = reinterpret_cast<const int*>(place);
   const int command = operation & FUTEX_CMD_MASK;
   bits = command == FUTEX_WAIT || command == FUTEX_WAKE ? FUTEX_BITSET_MATCH_ANY : bits;
   if (command == FUTEX_WAKE || command == FUTEX_WAKE_BITSET) {
-    return wake_sleepers(process, word, bits, value);
+    return wake_sleepers(process, word.at, bits, value);
   }
   if (command != FUTEX_WAIT && command != FUTEX_WAIT_BITSET) {
     throw Refusal{"with the operation " + std::to_string(command)};
   }
   Time until = kNever;
-  if (timeout != nullptr) {
-    const Duration time =
-        length_of(process.memory.checked(reinterpret_cast<const timespec*>(timeout), 1)[0]);
+  if (timeout.at != 0) {
+    const Duration time = length_of(process.memory->read<timespec>(timeout.at));
     const clockid_t clock =
         (operation & FUTEX_CLOCK_REALTIME) != 0 ? CLOCK_REALTIME : CLOCK_MONOTONIC;
     until = command == FUTEX_WAIT ? process.machine.after(time) : process.machine.when(clock, time);
   }
-  return process.memory.checked(word, 1)[0] == value ? sleep_at(thread, word, bits, until)
+  return process.memory->read<int>(word.at) == value ? sleep_at(thread, word.at, bits, until)
                                                      : -EAGAIN;
 }
 
 // Those that wait for a robust mutex learn that its owner has died.
 void abandon_locks(Thread& thread) {
-  const Memory& memory = thread.process.memory;
-  const auto* head = static_cast<const robust_list_head*>(thread.robust_locks);
-  if (!memory.allows(head, sizeof *head, false)) {
-    return;
-  }
-  robust_list* lock = head->list.next;
-  for (int i = 0;
-       i < ROBUST_LIST_LIMIT && lock != &head->list && memory.allows(lock, sizeof *lock, false);
-       ++i, lock = lock->next) {
-    auto* const word = reinterpret_cast<int*>(reinterpret_cast<char*>(lock) + head->futex_offset);
-    if (memory.allows(word, sizeof *word, true) && (*word & FUTEX_TID_MASK) == thread.id) {
-      *word = (*word & ~FUTEX_TID_MASK) | FUTEX_OWNER_DIED;
-      wake_sleepers(thread.process, word, FUTEX_BITSET_MATCH_ANY, 1);
+  Memory& memory = *thread.process.memory;
+  const auto head = memory.read<robust_list_head>(thread.robust_locks);
+  auto lock = reinterpret_cast<Address>(head.list.next);
+  for (int i = 0; i < ROBUST_LIST_LIMIT && lock != thread.robust_locks; ++i) {
+    const Address at = lock + static_cast<Address>(head.futex_offset);
+    lock = memory.read<Address>(lock);
+    if (const int word = memory.read<int>(at); (word & FUTEX_TID_MASK) == thread.id) {
+      memory.write(at, bytes_of<int>((word & ~FUTEX_TID_MASK) | FUTEX_OWNER_DIED));
+      wake_sleepers(thread.process, at, FUTEX_BITSET_MATCH_ANY, 1);
     }
   }
 }
@@ -107,10 +101,13 @@ void end_thread(Thread& thread, int code) {
   if (process.threads.size() == 1) {
     process.exit(thread, code);
   }
-  abandon_locks(thread);
+  try {
+    abandon_locks(thread);
+  } catch (const Failure&) {  // it has no list, or a damaged one
+  }
   process.files.devices.erase(thread.name_file());
-  if (process.memory.allows(thread.cleared_at_end, sizeof(int), true)) {
-    *thread.cleared_at_end = 0;
+  if (process.memory->allows(thread.cleared_at_end, sizeof(int), PROT_WRITE)) {
+    process.memory->write(thread.cleared_at_end, bytes_of(0));
     wake_sleepers(process, thread.cleared_at_end, FUTEX_BITSET_MATCH_ANY, 1);
   }
   thread.end();
@@ -124,13 +121,13 @@ void add_threads(Calls& calls) {
   calls.add(SYS_exit, end_thread);
   calls.add(SYS_exit_group, [](Thread& thread, int code) { thread.process.exit(thread, code); });
   calls.add(SYS_gettid, [](Thread& thread) { return thread.id; });
-  calls.add(SYS_set_tid_address, [](Thread& thread, int* cleared) {
+  calls.add(SYS_set_tid_address, [](Thread& thread, Address cleared) {
     thread.cleared_at_end = cleared;
     return thread.id;
   });
-  calls.add(SYS_set_robust_list, [](Thread& thread, char* head) { thread.robust_locks = head; });
+  calls.add(SYS_set_robust_list, [](Thread& thread, Address head) { thread.robust_locks = head; });
   calls.add(SYS_arch_prctl, [](Thread& thread, int what, std::uintptr_t pointer) {
-    require(what == ARCH_SET_FS && pointer < kGuestsEnd, EINVAL);
+    require(what == ARCH_SET_FS && pointer < Memory::kEnd, EINVAL);
     thread.registers.thread_pointer = pointer;
   });
   calls.add(SYS_sched_yield, [](Thread& thread) { thread.process.scheduler.put_last(thread); });

@@ -7,42 +7,63 @@
 namespace guests::kernel {
 namespace {
 
-// A guest's buffer for a call on the descriptor `number`.
-std::span<char> buffer_for(Process& process, int number, char* bytes, std::size_t size,
-                           bool writing = true) {
-  process.descriptors.at(number).file->require_aligned(reinterpret_cast<std::uintptr_t>(bytes) |
-                                                       size);
-  return process.memory.checked(bytes, size, writing);
-}
+Address address_in(const void* guests_pointer) { return reinterpret_cast<Address>(guests_pointer); }
 
-// Several of them as one.
+// The buffers of a guest for a call on one descriptor, as one in the simulator.
 class Buffer {
  public:
-  Buffer(Process& process, int number, const iovec* parts, std::size_t count, bool writing = true) {
+  Buffer(Process& process, int number, Address at, std::size_t size)
+      : Buffer(process, number, {{reinterpret_cast<void*>(at), size}}) {}
+  static Buffer of_vectors(Process& process, int number, Address at, std::size_t count) {
     require(count <= IOV_MAX, EINVAL);
-    parts_ = process.memory.checked(parts, count);
-    for (const iovec& part : parts_) {
-      bytes = buffer_for(process, number, static_cast<char*>(part.iov_base), part.iov_len, writing);
-      if (count > 1) {
-        bytes = joined_.append(bytes.data(), bytes.size());
-      }
-    }
+    return {process, number,
+            process.memory->read_array<iovec>(at, static_cast<std::uint32_t>(count))};
   }
-  // Call this with the result of a read, which it returns.
-  long spread(long result) const {
-    std::string_view left =
-        std::string_view(joined_).substr(0, static_cast<std::size_t>(std::max(result, 0L)));
+
+  // For a write: what they have.
+  std::span<char> content() {
+    const std::span<char> all = allocate(PROT_READ | PROT_WRITE);
+    std::span<char> left = all;
     for (const iovec& part : parts_) {
-      left.remove_prefix(left.copy(static_cast<char*>(part.iov_base), part.iov_len));
+      memory_.read(address_in(part.iov_base), left.first(part.iov_len));
+      left = left.subspan(part.iov_len);
+    }
+    return all;
+  }
+  // For a read. Then call spread() with its result, which it returns.
+  std::span<char> room() { return allocate(PROT_WRITE); }
+  long spread(long result) const {
+    std::string_view left(bytes_.get(), static_cast<std::size_t>(std::max(result, 0L)));
+    for (const iovec& part : parts_) {
+      const std::string_view piece = left.substr(0, part.iov_len);
+      memory_.write(address_in(part.iov_base), piece);
+      left.remove_prefix(piece.size());
     }
     return result;
   }
 
-  std::span<char> bytes;
-
  private:
-  std::span<const iovec> parts_;
-  std::string joined_;
+  Buffer(Process& process, int number, std::vector<iovec> parts)
+      : memory_(*process.memory), parts_(std::move(parts)) {
+    const OpenFile& file = *process.descriptors.at(number).file;
+    for (const iovec& part : parts_) {
+      file.require_aligned(address_in(part.iov_base) | part.iov_len);
+    }
+  }
+  std::span<char> allocate(int access) {
+    constexpr std::size_t kMost_bytes = 0x7fff'f000;  // that Linux moves at once
+    std::size_t size = 0;
+    for (iovec& part : parts_) {
+      require(memory_.allows(address_in(part.iov_base), part.iov_len, access), EFAULT);
+      size += part.iov_len = std::min(part.iov_len, kMost_bytes - size);
+    }
+    bytes_ = std::make_unique_for_overwrite<char[]>(size);
+    return {bytes_.get(), size};
+  }
+
+  Memory& memory_;
+  std::vector<iovec> parts_;
+  std::unique_ptr<char[]> bytes_;
 };
 
 // `whole`: a call that may wait goes on until all bytes are moved.
@@ -95,11 +116,12 @@ long transmit(Thread& thread, int number, Transfer from) {
 
 long receive_message(Thread& thread, int number, msghdr& message, int flags) {
   socket_at(thread.process, number);
-  const Buffer buffer(thread.process, number, message.msg_iov, message.msg_iovlen);
-  Transfer into{buffer.bytes, flags};
+  auto buffer =
+      Buffer::of_vectors(thread.process, number, address_in(message.msg_iov), message.msg_iovlen);
+  Transfer into{buffer.room(), flags};
   const long got = buffer.spread(receive(thread, number, into));
   if (got >= 0) {
-    copy_out(thread.process, into.address, message.msg_name, &message.msg_namelen);
+    copy_out(thread.process, into.address, address_in(message.msg_name), &message.msg_namelen);
     message.msg_controllen = 0;
     message.msg_flags = into.cut_off > 0 ? MSG_TRUNC : 0;
   }
@@ -111,21 +133,25 @@ long send_message(Thread& thread, int number, const msghdr& message, int flags) 
   if (message.msg_controllen != 0) {
     throw Refusal{"with control messages"};
   }
-  const Buffer buffer(thread.process, number, message.msg_iov, message.msg_iovlen, false);
-  return transmit(
-      thread, number,
-      {buffer.bytes, flags, copy_in(thread.process, message.msg_name, message.msg_namelen)});
+  auto buffer =
+      Buffer::of_vectors(thread.process, number, address_in(message.msg_iov), message.msg_iovlen);
+  return transmit(thread, number,
+                  {buffer.content(), flags,
+                   copy_in(thread.process, address_in(message.msg_name), message.msg_namelen)});
 }
 
 template <auto one>
-long each_message(Thread& thread, int number, mmsghdr* messages, unsigned count, int flags) {
+long each_message(Thread& thread, int number, Array<mmsghdr> messages, unsigned count, int flags) {
+  Memory& memory = *thread.process.memory;
   long done = 0;
-  for (mmsghdr& message : thread.process.memory.checked(messages, count)) {
+  for (mmsghdr& message :
+       memory.read_array<mmsghdr>(messages.at, std::min<unsigned>(count, IOV_MAX))) {
     const long result = one(thread, number, message.msg_hdr, flags);
     if (result < 0) {
       return done > 0 ? done : result;
     }
     message.msg_len = static_cast<unsigned>(result);
+    memory.write(std::exchange(messages.at, messages.at + sizeof message), bytes_of(message));
     flags |= (flags & MSG_WAITFORONE) != 0 ? MSG_DONTWAIT : 0;
     ++done;
   }
@@ -152,20 +178,21 @@ long send_file(Thread& thread, int to, int from, off_t* offset, std::size_t coun
 }
 
 void add_messages(Calls& calls) {
-  calls.add(SYS_recvfrom, [](Thread& thread, int number, char* bytes, std::size_t size, int flags,
-                             char* sender, socklen_t* length) {
+  calls.add(SYS_recvfrom, [](Thread& thread, int number, Address bytes, std::size_t size, int flags,
+                             Address sender, socklen_t* length) {
     socket_at(thread.process, number);
-    Transfer into{thread.process.memory.checked(bytes, size), flags};
-    const long got = receive(thread, number, into);
-    copy_out(thread.process, into.address, got >= 0 ? sender : nullptr, length);
+    Buffer buffer(thread.process, number, bytes, size);
+    Transfer into{buffer.room(), flags};
+    const long got = buffer.spread(receive(thread, number, into));
+    copy_out(thread.process, into.address, got >= 0 ? sender : 0, length);
     return got;
   });
-  calls.add(SYS_sendto, [](Thread& thread, int number, char* bytes, std::size_t size, int flags,
-                           char* to, socklen_t length) {
+  calls.add(SYS_sendto, [](Thread& thread, int number, Array<char> bytes, std::size_t size,
+                           int flags, Array<char> to, socklen_t length) {
     socket_at(thread.process, number);
     return transmit(thread, number,
-                    {thread.process.memory.checked(bytes, size, false), flags,
-                     copy_in(thread.process, to, length)});
+                    {Buffer(thread.process, number, bytes.at, size).content(), flags,
+                     copy_in(thread.process, to.at, length)});
   });
   calls.add(SYS_recvmsg, receive_message);
   calls.add(SYS_sendmsg, send_message);
@@ -177,37 +204,42 @@ void add_messages(Calls& calls) {
 
 void add_transfers(Calls& calls) {
   add_messages(calls);
-  calls.add(SYS_read, [](Thread& thread, int number, char* bytes, std::size_t size) {
-    Transfer into{buffer_for(thread.process, number, bytes, size)};
-    return receive(thread, number, into);
-  });
-  calls.add(SYS_write, [](Thread& thread, int number, char* bytes, std::size_t size) {
-    return transmit(thread, number, {buffer_for(thread.process, number, bytes, size, false)});
-  });
-  calls.add(SYS_readv, [](Thread& thread, int number, const iovec* parts, unsigned count) {
-    const Buffer buffer(thread.process, number, parts, count);
-    Transfer into{buffer.bytes};
+  calls.add(SYS_read, [](Thread& thread, int number, Address bytes, std::size_t size) {
+    Buffer buffer(thread.process, number, bytes, size);
+    Transfer into{buffer.room()};
     return buffer.spread(receive(thread, number, into));
   });
-  calls.add(SYS_writev, [](Thread& thread, int number, const iovec* parts, unsigned count) {
-    return transmit(thread, number, {Buffer(thread.process, number, parts, count, false).bytes});
+  calls.add(SYS_write, [](Thread& thread, int number, Array<char> bytes, std::size_t size) {
+    return transmit(thread, number, {Buffer(thread.process, number, bytes.at, size).content()});
   });
-  calls.add(SYS_pread64, [](Process& process, int number, char* bytes, std::size_t size, off_t at) {
-    return seekable(process, number)->read_at(buffer_for(process, number, bytes, size), at);
+  calls.add(SYS_readv, [](Thread& thread, int number, Array<iovec> parts, unsigned count) {
+    auto buffer = Buffer::of_vectors(thread.process, number, parts.at, count);
+    Transfer into{buffer.room()};
+    return buffer.spread(receive(thread, number, into));
   });
-  calls.add(SYS_pwrite64, [](Process& process, int number, char* bytes, std::size_t size,
-                             off_t at) {
-    return seekable(process, number)->write_at(buffer_for(process, number, bytes, size, false), at);
+  calls.add(SYS_writev, [](Thread& thread, int number, Gathered parts, unsigned count) {
+    return transmit(thread, number,
+                    {Buffer::of_vectors(thread.process, number, parts.at, count).content()});
   });
+  calls.add(SYS_pread64,
+            [](Process& process, int number, Address bytes, std::size_t size, off_t at) {
+              Buffer buffer(process, number, bytes, size);
+              return buffer.spread(seekable(process, number)->read_at(buffer.room(), at));
+            });
+  calls.add(SYS_pwrite64,
+            [](Process& process, int number, Array<char> bytes, std::size_t size, off_t at) {
+              return seekable(process, number)
+                  ->write_at(Buffer(process, number, bytes.at, size).content(), at);
+            });
   calls.add(SYS_preadv,
-            [](Process& process, int number, const iovec* parts, unsigned count, off_t at) {
-              const Buffer buffer(process, number, parts, count);
-              return buffer.spread(seekable(process, number)->read_at(buffer.bytes, at));
+            [](Process& process, int number, Array<iovec> parts, unsigned count, off_t at) {
+              auto buffer = Buffer::of_vectors(process, number, parts.at, count);
+              return buffer.spread(seekable(process, number)->read_at(buffer.room(), at));
             });
   calls.add(SYS_pwritev,
-            [](Process& process, int number, const iovec* parts, unsigned count, off_t at) {
+            [](Process& process, int number, Gathered parts, unsigned count, off_t at) {
               return seekable(process, number)
-                  ->write_at(Buffer(process, number, parts, count, false).bytes, at);
+                  ->write_at(Buffer::of_vectors(process, number, parts.at, count).content(), at);
             });
   calls.add(SYS_sendfile, send_file);
   calls.add_constant(

@@ -9,8 +9,7 @@
 
 #include "simnet/disk.h"
 #include "simnet/guests/disk_names.h"
-#include "simnet/guests/kernel/generated.h"
-#include "simnet/guests/kernel/shared_page.h"
+#include "simnet/guests/kernel/memory/images.h"
 
 namespace guests::kernel {
 namespace {
@@ -31,7 +30,8 @@ FileSystem::FileSystem(Machine machine, const std::map<std::string, std::string>
   machine.disk().set_options(options);
   const std::string processors = "0-" + std::to_string(kProcessors - 1) + "\n";
   made_up_ = {
-      {kPreloadPath, std::string(preload_library())},
+      {kPreloadPath, std::string(content_of(Image::preload))},
+      {"/etc/ld.so.preload", kPreloadPath + std::string("\n")},
       {"/etc/hostname", machine.name() + "\n"},
       {"/etc/hosts", "127.0.0.1 localhost\n"},
       {"/etc/nsswitch.conf", "passwd: files\ngroup: files\nservices: files\nhosts: files dns\n"},
@@ -57,11 +57,10 @@ FileSystem::FileSystem(Machine machine, const std::map<std::string, std::string>
   }
 }
 
-void FileSystem::describe_process(const std::string& file, std::span<char> stack) {
+void FileSystem::describe_process(const std::string& file, Address bottom, Address top) {
   program = file;
-  const auto bottom = reinterpret_cast<std::uintptr_t>(stack.data());
   std::ostringstream line;  // which pthread_getattr_np(3) looks for
-  line << std::hex << bottom << '-' << bottom + stack.size() << " rw-p 00000000 00:00 0 [stack]\n";
+  line << std::hex << bottom << '-' << top << " rw-p 00000000 00:00 0 [stack]\n";
   made_up_["/proc/self/maps"] = line.str();
 }
 
@@ -109,14 +108,13 @@ std::optional<struct stat> FileSystem::find_below(const std::string& path) {
 std::shared_ptr<RealFile> FileSystem::open_below(const std::string& path) {
   const struct stat shown = status(path);
   const auto made = made_up_.find(path);
-  const int real = made == made_up_.end() ? ::open(path.c_str(), O_RDONLY | O_CLOEXEC)
-                                          : ::memfd_create("guest", MFD_CLOEXEC);
-  auto file = std::make_shared<RealFile>(opened(real), path, shown);
+  const auto object = made == made_up_.end()
+                          ? std::make_shared<MemoryObject>(path, path)
+                          : std::make_shared<MemoryFile>(path, sealed_file(made->second));
+  auto file = std::make_shared<RealFile>(
+      RealDescriptor(::open(object->real_path.c_str(), O_RDONLY | O_CLOEXEC)), object, shown);
   std::erase_if(readers_, [](const auto& reader) { return reader.expired(); });
   readers_.push_back(file);
-  require(made == made_up_.end() ||
-              ::write(real, made->second.data(), made->second.size()) == shown.st_size,
-          ENOMEM);
   return file;
 }
 
@@ -206,7 +204,7 @@ std::shared_ptr<OpenFile> FileSystem::open(const std::string& path, int flags, m
     return open_below(path);
   }
   for (const auto& each : readers_) {
-    if (const auto reader = each.lock(); reader && reader->path == path && !on_disk(path)) {
+    if (const auto reader = each.lock(); reader && reader->path() == path && !on_disk(path)) {
       reader->is_outdated = true;
     }
   }

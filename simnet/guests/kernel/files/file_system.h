@@ -15,7 +15,7 @@ class FileSystem {
   // The last two: as in guests::Program.
   FileSystem(Machine machine, const std::map<std::string, std::string>& installed,
              bool sync_keeps_name);
-  void describe_process(const std::string& file, std::span<char> stack);
+  void describe_process(const std::string& file, Address bottom, Address top);
 
   static std::string joined(const std::string& folder, std::string_view path);
   std::optional<struct stat> find(const std::string& path);

@@ -16,14 +16,6 @@ void succeed(simnet::DiskStatus status) {
   require(status == simnet::DiskStatus::ok, -error_of(status));
 }
 
-int opened(int real) {
-  if (real < 0 && (errno == EMFILE || errno == ENFILE)) {
-    throw Refusal{"for more real files than `ulimit -n` allows all guests together"};
-  }
-  require(real >= 0, errno);
-  return real;
-}
-
 long RegularFile::read(Transfer& into) {
   const long done = read_at(into.bytes, position_);
   position_ += std::max(done, 0L);
@@ -52,13 +44,11 @@ long RegularFile::seek(off_t offset, int whence) {
   return position_ = to;
 }
 
-RealFile::~RealFile() { ::close(descriptor); }
-
 long RealFile::read_at(std::span<char> into, off_t offset) {
   if (is_outdated) {
     throw Refusal{"for a real file that it has opened again to write"};
   }
-  const long done = ::pread(descriptor, into.data(), into.size(), offset);
+  const long done = ::pread(descriptor_.number(), into.data(), into.size(), offset);
   return done < 0 ? -errno : done;
 }
 
@@ -68,10 +58,21 @@ long DiskFile::read_at(std::span<char> into, off_t offset) {
   if (std::cmp_less(offset, handle.image().size())) {  // the last read may end anywhere
     require_aligned(static_cast<std::uint64_t>(offset) | into.size());
   }
-  shared_.store(*this, static_cast<std::size_t>(offset), into.size());
+  store_mapped(static_cast<std::size_t>(offset), into.size());
   std::size_t got = 0;
   succeed(handle.read(static_cast<std::uint64_t>(offset), std::as_writable_bytes(into), got));
   return static_cast<long>(got);
+}
+
+Backing DiskFile::backing() {
+  const std::shared_ptr<MappedFile> mapped = shared_.add(shared_from_this());
+  return {mapped, mapped->descriptor.number()};
+}
+
+void DiskFile::store_mapped(std::size_t from, std::size_t bytes) const {
+  if (const auto mapped = shared_.find(*this)) {
+    succeed(mapped->store(from, bytes));
+  }
 }
 
 void DiskFile::change(std::uint64_t from, std::uint64_t end,
@@ -79,9 +80,11 @@ void DiskFile::change(std::uint64_t from, std::uint64_t end,
   if (end > kLargestFile) {
     throw Refusal{"for a file of more than 1 GiB"};
   }
-  shared_.store(*this, from, end - from);
+  store_mapped(from, end - from);
   const simnet::DiskStatus status = call();
-  shared_.load(*this, from, end - from);
+  if (const auto mapped = shared_.find(*this)) {
+    mapped->load(from, end - from);
+  }
   succeed(status);
   handle.notes().changed = machine_.read(CLOCK_REALTIME);
 }
@@ -135,7 +138,7 @@ struct stat DiskFile::status() {
 }
 
 long DiskFile::sync() {
-  shared_.store(*this, 0, kLargestFile);
+  store_mapped(0, kLargestFile);
   succeed(sync_keeps_name_ ? handle.sync() : handle.sync_content());
   return 0;
 }

@@ -4,6 +4,7 @@
 
 #include "simnet/disk_handle.h"
 #include "simnet/guests/kernel/files/open_file.h"
+#include "simnet/guests/kernel/real_descriptor.h"
 
 namespace guests::kernel {
 
@@ -12,9 +13,6 @@ inline constexpr std::size_t kLargestFile = 1 << 30;
 
 // Errors: the Failure for what a disk call has returned.
 void succeed(simnet::DiskStatus status);
-
-// Returns the descriptor that a real call has returned. Errors: it is none.
-int opened(int real);
 
 class RegularFile : public OpenFile {
  public:
@@ -33,24 +31,25 @@ class RegularFile : public OpenFile {
 
 class RealFile final : public RegularFile {
  public:
-  // Ownership: it closes the descriptor.
-  RealFile(int real, std::string name, const struct stat& status)
-      : descriptor(real), path(std::move(name)), status_(status) {}
-  ~RealFile() override;
+  // `object`: its name for the guest, and its real path.
+  RealFile(RealDescriptor real, std::shared_ptr<MemoryObject> object, const struct stat& status)
+      : descriptor_(std::move(real)), object_(std::move(object)), status_(status) {}
   long read_at(std::span<char> into, off_t offset) override;
   struct stat status() override { return status_; }
+  Backing backing() override { return {object_, descriptor_.number()}; }
+  const std::string& path() const { return object_->name; }
 
-  const int descriptor;
-  const std::string path;
   bool is_outdated = false;  // the guest has opened its copy on the disk to write
 
  private:
+  const RealDescriptor descriptor_;
+  const std::shared_ptr<MemoryObject> object_;
   const struct stat status_;
 };
 
 class SharedMappings;
 
-class DiskFile final : public RegularFile {
+class DiskFile final : public RegularFile, public std::enable_shared_from_this<DiskFile> {
  public:
   DiskFile(Machine machine, SharedMappings& shared, bool sync_keeps_name)
       : machine_(machine), shared_(shared), sync_keeps_name_(sync_keeps_name) {}
@@ -58,13 +57,16 @@ class DiskFile final : public RegularFile {
   long write_at(std::span<const char> from, off_t offset) override;
   struct stat status() override;
   long sync() override;
+  Backing backing() override;
   void require_aligned(std::uint64_t number) const override;
+  simnet::Disk& disk() const { return machine_.disk(); }
   void truncate(off_t size);
   void allocate(off_t size);
 
   simnet::DiskHandle handle;
 
  private:
+  void store_mapped(std::size_t from, std::size_t bytes) const;
   void change(std::uint64_t from, std::uint64_t end,
               const std::function<simnet::DiskStatus()>& call);
 
@@ -108,6 +110,7 @@ class Device final : public RegularFile {
   long write_at(std::span<const char> from, off_t) override;
   long seek(off_t, int) override { return behaviour.is_console ? -ESPIPE : 0; }
   bool can_be_watched() override { return behaviour.is_console; }
+  Backing backing() override { return {}; }
   struct stat status() override { return status_of(S_IFCHR | 0666); }
 
   const Behaviour behaviour;

@@ -10,6 +10,7 @@
 
 #include "simnet/guests/kernel/failure.h"
 #include "simnet/guests/kernel/machine.h"
+#include "simnet/guests/kernel/memory/memory.h"
 
 namespace guests::kernel {
 
@@ -57,6 +58,8 @@ class OpenFile {
   virtual struct stat status() { return status_of(0600); }
   virtual long seek(off_t /*offset*/, int /*whence*/) { return -ESPIPE; }
   virtual long sync() { return -EINVAL; }
+  // For mmap(2). Its descriptor is valid while this file and the object live.
+  virtual Backing backing() { throw Failure{ENODEV}; }
   // For O_DIRECT, of an offset, a length or an address. Errors: EINVAL.
   virtual void require_aligned(std::uint64_t /*number*/) const {}
   // Returns its capacity. Negative `bytes` change nothing.

@@ -52,9 +52,9 @@ void Poller::control(int operation, int number, OpenFile& file, const epoll_even
   }
 }
 
-long Poller::collect(std::span<epoll_event> into) {
-  std::size_t count = 0;
-  for (std::size_t left = queue_.size(); left > 0 && count < into.size(); --left) {
+std::vector<epoll_event> Poller::collect(std::size_t most) {
+  std::vector<epoll_event> ready;
+  for (std::size_t left = queue_.size(); left > 0 && ready.size() < most; --left) {
     Item& item = *queue_.front();
     queue_.pop_front();
     const Events events = item.ready();
@@ -63,11 +63,11 @@ long Poller::collect(std::span<epoll_event> into) {
       queue_.push_back(&item);
     }
     if (events != 0) {
-      into[count++] = {events, item.event.data};
+      ready.push_back({events, item.event.data});
       item.event.events = (item.event.events & EPOLLONESHOT) != 0 ? 0 : item.event.events;
     }
   }
-  return count == 0 ? -EAGAIN : static_cast<long>(count);
+  return ready;
 }
 
 }  // namespace guests::kernel

@@ -21,8 +21,7 @@ class Poller final : public OpenFile {
  public:
   Events ready() override;
   void control(int operation, int number, OpenFile& file, const epoll_event* event);
-  // Returns how many are ready, or -EAGAIN.
-  long collect(std::span<epoll_event> into);
+  std::vector<epoll_event> collect(std::size_t most);
 
  private:
   struct Item {

@@ -1,93 +1,103 @@
-// The unwinder of the real process does the work. It is given the guest's tables for a moment, and
-// a frame that claims to have been called from where the guest stands.
+// The unwinder of elfutils does the work, with the guest's registers, memory and mapped files.
 #include "simnet/guests/kernel/memory/frames.h"
 
-#include <unwind.h>
+#include <elfutils/libdwfl.h>
 
-#include <algorithm>
-#include <cstring>
+#include <set>
 
 #include "simnet/guests/elf_file.h"
-#include "simnet/guests/kernel/generated.h"
-#include "simnet/guests/kernel/shared_page.h"
-
-asm(R"(
-  .pushsection .text
-  .globl guests_backtrace
-guests_backtrace:
-  .cfi_startproc
-  .cfi_signal_frame
-  push 128(%rdx); push 120(%rdx); push 88(%rdx); push 80(%rdx)
-  push 56(%rdx); push 48(%rdx); push 40(%rdx); push 32(%rdx); push %rax
-  .cfi_def_cfa_offset 80
-  .cfi_offset rip, -16; .cfi_offset rsp, -24; .cfi_offset rbx, -32; .cfi_offset rbp, -40
-  .cfi_offset r15, -48; .cfi_offset r14, -56; .cfi_offset r13, -64; .cfi_offset r12, -72
-  call _Unwind_Backtrace@PLT
-  add $72, %rsp
-  ret
-  .cfi_endproc
-  .popsection
-)");
-extern "C" {
-void guests_backtrace(_Unwind_Trace_Fn each, void* data, const greg_t* registers);
-void __register_frame(const void* table);
-void __deregister_frame(const void* table);
-}
+#include "simnet/guests/kernel/memory/images.h"
 
 namespace guests::kernel {
 namespace {
 
-// The unwinder reads a table up to an entry of length 0, which that of the dynamic linker lacks.
-bool has_last_entry(std::string_view table) {
-  std::uint32_t length = 1;
-  for (std::size_t at = 0; length != 0 && at + sizeof length <= table.size();
-       at += sizeof length + length) {
-    std::memcpy(&length, &table[at], sizeof length);
+constexpr pid_t kUnwoundThread = 1;
+
+struct Unwinding {
+  Memory& memory;
+  const Registers& registers;
+  Dwfl* session;
+  std::vector<std::string> symbols = {};
+};
+
+bool is_plumbing(std::string_view name) {
+  return name == kPreloadPath || name == "[vdso]" || name.ends_with("/libc.so.6");
+}
+
+bool read_word(Dwfl*, Dwarf_Addr at, Dwarf_Word* into, void* unwinding) {
+  Memory& memory = static_cast<Unwinding*>(unwinding)->memory;
+  return memory.has(at, sizeof *into) &&
+         memory.stub().read(at, {reinterpret_cast<char*>(into), sizeof *into});
+}
+
+bool set_registers(Dwfl_Thread* thread, void* unwinding) {
+  std::vector<Dwarf_Word> values;
+  for (const int which :
+       {REG_RAX, REG_RDX, REG_RCX, REG_RBX, REG_RSI, REG_RDI, REG_RBP, REG_RSP, REG_R8, REG_R9,
+        REG_R10, REG_R11, REG_R12, REG_R13, REG_R14, REG_R15, REG_RIP}) {  // as DWARF numbers them
+    values.push_back(static_cast<Dwarf_Word>(static_cast<Unwinding*>(unwinding)->registers[which]));
   }
-  return length == 0;
+  return dwfl_thread_state_registers(thread, 0, static_cast<unsigned>(values.size()),
+                                     values.data());
 }
 
-bool is_plumbing(std::string_view path) {
-  return path == kPreloadPath || path.ends_with("/libc.so.6");
+std::string symbol_at(const Unwinding& unwinding, Address place) {
+  const Memory::Area* const area = unwinding.memory.area_at(place);
+  if (area == nullptr || !area->object || is_plumbing(area->object->name)) {
+    return {};
+  }
+  GElf_Off offset = 0;
+  GElf_Sym symbol{};
+  const char* const name = dwfl_module_addrinfo(dwfl_addrmodule(unwinding.session, place), place,
+                                                &offset, &symbol, nullptr, nullptr, nullptr);
+  return name != nullptr && offset < symbol.st_size ? name : "";
 }
 
-_Unwind_Reason_Code note_frame(_Unwind_Context* frame, void* data) {
+int note_frame(Dwfl_Frame* frame, void* data) {
   constexpr std::size_t kDeepest = 64;
-  auto& places = *static_cast<std::vector<const char*>*>(data);
-  int is_exact = 0;
-  const std::uintptr_t place = _Unwind_GetIPInfo(frame, &is_exact);
-  places.push_back(reinterpret_cast<const char*>(place - (is_exact != 0 ? 0 : 1)));
-  return places.size() < kDeepest ? _URC_NO_REASON : _URC_END_OF_STACK;
+  auto& unwinding = *static_cast<Unwinding*>(data);
+  Dwarf_Addr place = 0;
+  bool is_exact = false;
+  if (unwinding.symbols.size() == kDeepest || !dwfl_frame_pc(frame, &place, &is_exact)) {
+    return DWARF_CB_ABORT;
+  }
+  unwinding.symbols.push_back(symbol_at(unwinding, place - (is_exact ? 0 : 1)));
+  return DWARF_CB_OK;
+}
+
+void report_files(Dwfl* session, const Memory& memory) {
+  std::set<std::string> reported;
+  for (const auto& [at, area] : memory.areas()) {
+    if (area.object && area.origin == at && !area.is_shared &&
+        reported.insert(area.object->real_path).second) {
+      dwfl_report_elf(session, area.object->name.c_str(), area.object->real_path.c_str(), -1, at,
+                      false);
+    }
+  }
+  dwfl_report_end(session, nullptr, nullptr);
 }
 
 }  // namespace
 
-std::string frames_of(const Memory& memory, const Registers& registers) {
-  std::map<const char*, ElfFile, std::greater<>> files;
-  std::vector<const char*> tables;
-  for (const auto& [base, path] : memory.images) {
-    const ElfFile& file =
-        (path == kPreloadPath ? files.try_emplace(base, std::in_place, preload_library())
-                              : files.try_emplace(base, path))
-            .first->second;
-    const Elf64_Shdr* const table = file.section(".eh_frame");
-    if (table != nullptr && memory.has(base + table->sh_addr, table->sh_size) &&
-        has_last_entry(file.bytes(table->sh_offset, table->sh_size))) {
-      __register_frame(tables.emplace_back(base + table->sh_addr));
-    }
+std::string frames_of(Memory& memory, const Registers& registers) {
+  // Separate debug files are not looked for: that might ask a server, and differs between machines.
+  static constexpr Dwfl_Callbacks kFiles{nullptr, [](auto...) { return -1; }, nullptr, nullptr};
+  static constexpr Dwfl_Thread_Callbacks kThreads{[](Dwfl*, void* unwinding, void** of_thread) {
+                                                    *of_thread = unwinding;
+                                                    return kUnwoundThread;
+                                                  },
+                                                  nullptr,
+                                                  read_word,
+                                                  set_registers,
+                                                  nullptr,
+                                                  nullptr};
+  const std::unique_ptr<Dwfl, void (*)(Dwfl*)> session(dwfl_begin(&kFiles), dwfl_end);
+  Unwinding unwinding{memory, registers, session.get()};
+  report_files(session.get(), memory);
+  if (dwfl_attach_state(session.get(), nullptr, kUnwoundThread, &kThreads, &unwinding)) {
+    dwfl_getthread_frames(session.get(), kUnwoundThread, note_frame, &unwinding);
   }
-  std::vector<const char*> places;
-  despite_faults([&] { guests_backtrace(note_frame, &places, registers.general.data()); });
-  std::ranges::for_each(tables, __deregister_frame);
-  std::vector<std::string> symbols;
-  for (const char* place : places) {
-    const auto file = files.lower_bound(place);
-    if (file != files.end() && memory.has(place, 1) &&
-        !is_plumbing(memory.images.at(file->first))) {
-      symbols.push_back(file->second.function_at(static_cast<std::uint64_t>(place - file->first)));
-    }
-  }
-  return chain_of(symbols);
+  return chain_of(unwinding.symbols);
 }
 
 }  // namespace guests::kernel

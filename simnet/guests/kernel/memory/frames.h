@@ -2,11 +2,10 @@
 #pragma once
 
 #include "simnet/guests/kernel/memory/memory.h"
-#include "simnet/guests/kernel/processor.h"
 
 namespace guests::kernel {
 
 // Its functions, the innermost first, such as "parse < serve < main". Empty: none has a name.
-std::string frames_of(const Memory& memory, const Registers& registers);
+std::string frames_of(Memory& memory, const Registers& registers);
 
 }  // namespace guests::kernel

@@ -1,123 +1,213 @@
 #include "simnet/guests/kernel/memory/memory.h"
 
-#include <stdexcept>
+#include <sys/syscall.h>
 
-#include "simnet/guests/kernel/processor.h"
+#include <algorithm>
 
 namespace guests::kernel {
+namespace {
 
-Memory::Memory(std::uint32_t host) {
-  constexpr std::size_t kPlaces = (kGuestsEnd - kGuestsBegin) / kSize;
-  for (std::size_t i = 0; i < kPlaces; ++i) {  // a guest of another world may have its place
-    begin_ = reinterpret_cast<char*>(kGuestsBegin + (host + i) % kPlaces * kSize);
-    if (::mmap(begin_, kSize, PROT_NONE,
-               MAP_PRIVATE | MAP_NORESERVE | MAP_ANONYMOUS | MAP_FIXED_NOREPLACE, -1,
-               0) == begin_) {
-      free_.add(range(begin_, kSize));
-      return;
+constexpr int kAnyAccess = PROT_READ | PROT_WRITE | PROT_EXEC;
+
+void require_done(long result) { require(result >= 0, static_cast<int>(-result)); }
+
+}  // namespace
+
+Memory::Memory(Memory& parent)
+    : areas_(parent.areas_),
+      stub_(parent.stub_),
+      heap_begin_(parent.heap_begin_),
+      heap_end_(parent.heap_end_) {}
+
+const Memory::Area* Memory::area_at(Address at) const {
+  auto found = areas_.upper_bound(at);
+  return found != areas_.begin() && at < (--found)->second.end ? &found->second : nullptr;
+}
+
+bool Memory::allows(Address at, std::size_t bytes, int access) const {
+  for (Address next = at; next - at < bytes;) {
+    const Area* const area = area_at(next);
+    if (area == nullptr || (access != PROT_NONE && (area->protection & access) == 0)) {
+      return false;
     }
+    next = area->end;
   }
-  throw std::runtime_error(
-      "there are no addresses for it: 2,048 guests run, or `ulimit -v` is low");
+  return true;
 }
 
-Memory::~Memory() { ::munmap(begin_, kSize); }
-
-Memory::Ranges::interval_type Memory::range(const void* at, std::size_t bytes) const {
-  const std::size_t from =
-      reinterpret_cast<std::size_t>(at) - reinterpret_cast<std::size_t>(begin_);
-  return {from, from + bytes};
+bool Memory::is_free(Address at, std::size_t bytes) const {
+  const auto next = areas_.lower_bound(at);
+  return is_inside(at, bytes) && area_at(at) == nullptr &&
+         (next == areas_.end() || next->first - at >= bytes);
 }
 
-bool Memory::is_inside(const void* at, std::size_t bytes) const {
-  return bytes <= kSize && range(at, 0).lower() <= kSize - bytes;
+// The highest, as on Linux.
+Address Memory::free_place(std::size_t bytes) const {
+  Address end = kEnd;
+  for (auto area = areas_.rbegin(); area != areas_.rend() && end - area->second.end < bytes;
+       ++area) {
+    end = area->first;
+  }
+  require(end - kLowest >= bytes, ENOMEM);
+  return end - bytes;
 }
 
-bool Memory::has(const void* at, std::size_t bytes) const {
-  return bytes == 0 || (is_inside(at, bytes) && !intersects(free_, range(at, bytes)));
+// Returns the first area from there on.
+Memory::Areas::iterator Memory::split_at(Address at) {
+  const auto next = areas_.lower_bound(at);
+  if (next == areas_.begin() || std::prev(next)->second.end <= at) {
+    return next;
+  }
+  Area& cut = std::prev(next)->second;
+  const auto second = areas_.emplace_hint(next, at, cut);
+  cut.end = at;
+  return second;
 }
 
-bool Memory::is_free(const void* at, std::size_t bytes) const {
-  return is_inside(at, bytes) && contains(free_, range(at, bytes));
+void Memory::forget(Address at, std::size_t bytes) {
+  const auto first = split_at(at);
+  areas_.erase(first, split_at(at + bytes));
 }
 
-char* Memory::map(char* at, std::size_t bytes, int protection, int real_file, off_t offset,
-                  int sharing) {
-  require(bytes > 0, EINVAL);
+void Memory::join_at(Address at) {
+  const auto second = areas_.find(at);
+  if (second == areas_.end() || second == areas_.begin()) {
+    return;
+  }
+  Area& first = std::prev(second)->second;
+  const Area& other = second->second;
+  if (first.end == at && first.protection == other.protection && first.object == other.object &&
+      first.is_shared == other.is_shared && (!first.object || first.origin == other.origin)) {
+    first.end = other.end;
+    areas_.erase(second);
+  }
+}
+
+void Memory::note(Address at, Area area) {
+  const Address end = area.end;
+  forget(at, end - at);
+  areas_.emplace(at, std::move(area));
+  join_at(end);
+  join_at(at);
+}
+
+Address Memory::map(Address at, std::size_t bytes, int protection, Backing backing,
+                    bool is_shared) {
+  require(bytes > 0 && at % kPage == 0, EINVAL);
+  require(bytes < kEnd, ENOMEM);
   bytes = whole_pages(bytes);
-  for (auto gap = free_.rbegin(); at == nullptr && gap != free_.rend(); ++gap) {
-    if (gap->upper() - gap->lower() >= bytes) {
-      at = begin_ + gap->upper() - bytes;
-    }
+  at = at == 0 ? free_place(bytes) : at;
+  require(is_inside(at, bytes), at < kLowest ? EPERM : ENOMEM);
+  protection &= kAnyAccess;
+  const bool has_file = backing.real_descriptor >= 0;
+  const unsigned flags = (is_shared ? MAP_SHARED : MAP_PRIVATE) | MAP_NORESERVE | MAP_FIXED |
+                         (has_file ? 0 : MAP_ANONYMOUS);
+  const auto offset = static_cast<Address>(backing.offset);
+  const Stub::Arguments arguments{at, bytes, static_cast<unsigned>(protection), flags, 0, offset};
+  require_done(has_file ? stub_.map_file(backing.real_descriptor, arguments)
+                        : stub_.call(SYS_mmap, arguments));
+  if (is_shared && !backing.object) {
+    backing.object = std::make_shared<MemoryObject>("/dev/zero (deleted)");
   }
-  require(is_inside(at, bytes), ENOMEM);
-  if (::mmap(at, bytes, protection,
-             sharing | MAP_NORESERVE | MAP_FIXED | (real_file < 0 ? MAP_ANONYMOUS : 0), real_file,
-             offset) != at) {
-    throw Failure{errno};
-  }
-  free_.subtract(range(at, bytes));
-  note(at, bytes, protection);
+  note(at, {at + bytes, protection, is_shared, std::move(backing.object), at - offset});
   return at;
 }
 
-void Memory::protect(char* at, std::size_t bytes, int protection) {
-  require(reinterpret_cast<std::uintptr_t>(at) % kPage == 0, EINVAL);
-  if (bytes == 0) {
-    return;
-  }
+void Memory::protect(Address at, std::size_t bytes, int protection) {
+  require(at % kPage == 0, EINVAL);
   require(has(at, bytes), ENOMEM);
-  if (::mprotect(at, bytes, protection & ~PROT_GROWSDOWN) != 0) {
-    throw Failure{errno};
+  protection &= kAnyAccess;
+  require_done(stub_.call(SYS_mprotect, {at, bytes, static_cast<unsigned>(protection)}));
+  const auto end = split_at(at + whole_pages(bytes));
+  for (auto area = split_at(at); area != end; ++area) {
+    area->second.protection = protection;
   }
-  note(at, whole_pages(bytes), protection);
+  join_at(at + whole_pages(bytes));
+  join_at(at);
 }
 
-void Memory::note(const char* at, std::size_t bytes, int protection) {
-  const auto pages = range(at, bytes);
-  (protection & (PROT_READ | PROT_WRITE)) != 0 ? readable_.add(pages) : readable_.subtract(pages);
-  (protection & PROT_WRITE) != 0 ? writable_.add(pages) : writable_.subtract(pages);
-}
-
-bool Memory::allows(const void* at, std::size_t bytes, bool writing) const {
-  return is_inside(at, bytes) && contains(writing ? writable_ : readable_, range(at, bytes));
-}
-
-void Memory::unmap(char* at, std::size_t bytes) {
-  require(bytes > 0 && reinterpret_cast<std::uintptr_t>(at) % kPage == 0, EINVAL);
-  if (is_inside(at, bytes)) {
-    map(at, bytes, PROT_NONE);
-    free_.add(range(at, whole_pages(bytes)));
-    images.erase(images.lower_bound(at), images.lower_bound(at + bytes));
+void Memory::unmap(Address at, std::size_t bytes) {
+  require(bytes > 0 && at % kPage == 0 && bytes <= SIZE_MAX / 2, EINVAL);
+  if (at < kEnd) {
+    bytes = std::min(whole_pages(bytes), kEnd - at);
+    require_done(stub_.call(SYS_munmap, {at, bytes}));
+    forget(at, bytes);
   }
 }
 
-char* Memory::resize(char* at, std::size_t bytes, std::size_t new_bytes, bool may_move) {
+Address Memory::resize(Address at, std::size_t bytes, std::size_t new_bytes, bool may_move,
+                       Address to) {
   bytes = whole_pages(bytes);
   new_bytes = whole_pages(new_bytes);
-  require(bytes > 0 && new_bytes > 0, EINVAL);
+  require(bytes > 0 && new_bytes > 0 && at % kPage == 0, EINVAL);
   require(has(at, bytes), EFAULT);
-  if (new_bytes < bytes) {
-    unmap(at + new_bytes, bytes - new_bytes);
-  }
-  if (new_bytes <= bytes) {
+  if (to == 0 && new_bytes <= bytes) {
+    if (new_bytes < bytes) {
+      unmap(at + new_bytes, bytes - new_bytes);
+    }
     return at;
   }
-  const int protection =
-      (allows(at, 1, false) ? PROT_READ : 0) | (allows(at, 1, true) ? PROT_WRITE : 0);
-  if (is_free(at + bytes, new_bytes - bytes)) {
-    ::munmap(map(at + bytes, new_bytes - bytes, protection), new_bytes - bytes);
-    if (::mremap(at, bytes, new_bytes, 0) == at) {
-      return at;
-    }
-    unmap(at + bytes, new_bytes - bytes);
+  Area area = *area_at(at);
+  require(at + bytes <= area.end, EFAULT);
+  const bool stays = to == 0 && is_free(at + bytes, new_bytes - bytes);
+  require(stays || may_move, ENOMEM);
+  to = stays ? at : to == 0 ? free_place(new_bytes) : to;
+  require(is_inside(to, new_bytes), EINVAL);
+  require_done(stub_.call(
+      SYS_mremap,
+      {at, bytes, new_bytes, stays ? 0U : MREMAP_MAYMOVE | MREMAP_FIXED, stays ? 0 : to}));
+  forget(at, bytes);
+  area.end = to + new_bytes;
+  area.origin += to - at;
+  note(to, std::move(area));
+  return to;
+}
+
+Address Memory::move_heap_end(Address to) {
+  const Address before = whole_pages(heap_end_);
+  const Address after = whole_pages(to);
+  if (to < heap_begin_ || to > kEnd || (after > before && !is_free(before, after - before))) {
+    return heap_end_;
   }
-  require(may_move, ENOMEM);
-  char* const place = map(nullptr, new_bytes, protection);
-  const bool moved = ::mremap(at, bytes, new_bytes, MREMAP_MAYMOVE | MREMAP_FIXED, place) == place;
-  moved ? unmap(at, bytes) : unmap(place, new_bytes);
-  require(moved, EFAULT);
-  return place;
+  if (after > before) {
+    map(before, after - before, PROT_READ | PROT_WRITE);
+  } else if (after < before) {
+    unmap(after, before - after);
+  }
+  return heap_end_ = to;
+}
+
+void Memory::read(Address at, std::span<char> into) {
+  require(allows(at, into.size(), PROT_READ | PROT_WRITE) && stub_.read(at, into), EFAULT);
+}
+
+std::string Memory::read(Address at, std::size_t bytes) {
+  require(allows(at, bytes, PROT_READ | PROT_WRITE), EFAULT);
+  std::string copy(bytes, '\0');
+  require(stub_.read(at, copy), EFAULT);
+  return copy;
+}
+
+std::string Memory::read_text(Address at, std::size_t most) {
+  std::string text;
+  while (text.size() < most) {
+    const Address next = at + text.size();
+    const std::string part =
+        read(next, std::min({most - text.size(), kPage - next % kPage, kTextPart_bytes}));
+    text += part.substr(0, part.find('\0'));
+    if (part.find('\0') != part.npos) {
+      break;
+    }
+  }
+  return text;
+}
+
+void Memory::write(Address at, std::string_view bytes) {
+  require_writable(at, bytes.size());
+  stub_.write(at, bytes);
+  if (!bytes.empty() && area_at(at)->is_shared) {
+    stub_.flush();
+  }
 }
 
 }  // namespace guests::kernel

@@ -1,64 +1,130 @@
-// The addresses of one guest: a part of the real process, at the same place in every run, which is
-// given back as a whole. Errors everywhere: Failure.
+// One address space of a guest. The stub has its pages; this decides where they lie, so addresses
+// are the same in every run. Errors everywhere: Failure, and the Refusal of a Stub.
 #pragma once
 
 #include <sys/mman.h>
 
-#include <boost/icl/interval_set.hpp>
-#include <cstdint>
 #include <map>
-#include <span>
 #include <string>
+#include <vector>
 
 #include "simnet/guests/kernel/failure.h"
+#include "simnet/guests/kernel/memory/stub.h"
+#include "simnet/guests/kernel/real_descriptor.h"
 
 namespace guests::kernel {
 
-inline constexpr std::size_t kPage = 4096;
 constexpr std::size_t whole_pages(std::size_t bytes) { return (bytes + kPage - 1) & ~(kPage - 1); }
+
+template <class Thing>
+std::string_view bytes_of(const Thing& thing) {
+  return {reinterpret_cast<const char*>(&thing), sizeof thing};
+}
+
+// A file or shared memory. It lives as long as some of it is mapped.
+struct MemoryObject {
+  MemoryObject(std::string shown, std::string real = {})
+      : name(std::move(shown)), real_path(std::move(real)) {}
+  virtual ~MemoryObject() = default;
+
+  const std::string name;
+  const std::string real_path;  // where the simulator can read it; may be empty
+};
+
+// One that only the simulator's memory has.
+struct MemoryFile : MemoryObject {
+  MemoryFile(std::string shown, RealDescriptor file)
+      : MemoryObject(std::move(shown), file.path()), descriptor(std::move(file)) {}
+
+  const RealDescriptor descriptor;
+};
+
+// What a mapping has at first. Without a descriptor: zeros.
+struct Backing {
+  std::shared_ptr<MemoryObject> object = nullptr;
+  int real_descriptor = -1;
+  off_t offset = 0;
+};
 
 class Memory {
  public:
-  explicit Memory(std::uint32_t host);
-  ~Memory();
-  Memory(const Memory&) = delete;
-  Memory& operator=(const Memory&) = delete;
+  static constexpr Address kLowest = kLowestAddress;
+  static constexpr Address kEnd = kStubAddress;
+  static constexpr std::size_t kTextPart_bytes = 256;  // read_text() reads so many at a time
 
-  // `at`: null for any place. `real_file`: a descriptor of the real process.
-  char* map(char* at, std::size_t bytes, int protection, int real_file = -1, off_t offset = 0,
-            int sharing = MAP_PRIVATE);
-  void protect(char* at, std::size_t bytes, int protection);
-  void unmap(char* at, std::size_t bytes);
-  char* resize(char* at, std::size_t bytes, std::size_t new_bytes, bool may_move);
+  struct Area {
+    Address end = 0;
+    int protection = PROT_NONE;
+    bool is_shared = false;
+    std::shared_ptr<MemoryObject> object;  // null: private zeros
+    Address origin = 0;                    // where the first byte of the object would be
+  };
+  using Areas = std::map<Address, Area>;  // by their first address
 
-  bool has(const void* at, std::size_t bytes) const;
-  bool is_free(const void* at, std::size_t bytes) const;
-  bool allows(const void* at, std::size_t bytes, bool writing) const;
-  // Errors: EFAULT.
+  explicit Memory(const Hints& hints) : stub_(hints) {}
+  // As fork(2).
+  explicit Memory(Memory& parent);
+
+  // `at`: 0 for any place. What is there is replaced.
+  Address map(Address at, std::size_t bytes, int protection, Backing backing = {},
+              bool is_shared = false);
+  void protect(Address at, std::size_t bytes, int protection);
+  void unmap(Address at, std::size_t bytes);
+  // `to`: 0 for any place.
+  Address resize(Address at, std::size_t bytes, std::size_t new_bytes, bool may_move, Address to);
+  void start_heap(Address at) { heap_begin_ = heap_end_ = at; }
+  Address move_heap_end(Address to);  // brk(2)
+
+  const Areas& areas() const { return areas_; }
+  const Area* area_at(Address at) const;  // null: none
+  bool has(Address at, std::size_t bytes) const { return allows(at, bytes, PROT_NONE); }
+  bool is_free(Address at, std::size_t bytes) const;
+  // Whether all of it is mapped, with one of the bits of `access` unless that is PROT_NONE.
+  bool allows(Address at, std::size_t bytes, int access) const;
+
+  // Errors of all that follow: EFAULT.
+  void require_writable(Address at, std::size_t bytes) const {
+    require(allows(at, bytes, PROT_WRITE), EFAULT);
+  }
+  void read(Address at, std::span<char> into);
+  std::string read(Address at, std::size_t bytes);
   template <class Thing>
-  std::span<Thing> checked(Thing* first, std::size_t count,
-                           bool writing = !std::is_const_v<Thing>) const {
-    require(count == 0 || (count <= kSize && allows(first, count * sizeof(Thing), writing)),
-            EFAULT);
-    return {first, count};
+  Thing read(Address at) {
+    Thing thing;
+    read(at, {reinterpret_cast<char*>(&thing), sizeof thing});
+    return thing;
+  }
+  template <class Thing>
+  std::vector<Thing> read_array(Address at, std::uint32_t count) {
+    require(has(at, count * sizeof(Thing)), EFAULT);
+    std::vector<Thing> things(count);
+    read(at, {reinterpret_cast<char*>(things.data()), count * sizeof(Thing)});
+    return things;
+  }
+  // Up to its zero, or `most` bytes.
+  std::string read_text(Address at, std::size_t most);
+  void write(Address at, std::string_view bytes);
+  template <class Thing>
+  void write_array(Address at, std::span<Thing> things) {
+    write(at, {reinterpret_cast<const char*>(things.data()), things.size_bytes()});
   }
 
-  // The real files that were mapped from their first byte, by address: programs and libraries.
-  std::map<const char*, std::string> images;
+  Stub& stub() { return stub_; }
 
  private:
-  static constexpr std::size_t kSize = std::size_t{32} << 30;
-  using Ranges = boost::icl::interval_set<std::size_t, std::less,
-                                          boost::icl::right_open_interval<std::size_t>>;
+  static bool is_inside(Address at, std::size_t bytes) {
+    return at >= kLowest && at <= kEnd && bytes <= kEnd - at;
+  }
+  Address free_place(std::size_t bytes) const;
+  Areas::iterator split_at(Address at);
+  void forget(Address at, std::size_t bytes);
+  void note(Address at, Area area);
+  void join_at(Address at);
 
-  void note(const char* at, std::size_t bytes, int protection);
-  bool is_inside(const void* at, std::size_t bytes) const;
-  Ranges::interval_type range(const void* at, std::size_t bytes) const;
-
-  char* begin_ = nullptr;
-  Ranges free_;  // counted from begin_, like the following
-  Ranges readable_;
-  Ranges writable_;
+  Areas areas_;
+  Stub stub_;  // which ends first, so that nothing changes an object after its last mapping
+  Address heap_begin_ = 0;
+  Address heap_end_ = 0;
 };
 
 }  // namespace guests::kernel

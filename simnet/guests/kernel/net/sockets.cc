@@ -150,17 +150,13 @@ std::shared_ptr<Socket> socket_at(Process& process, int number) {
   return std::static_pointer_cast<Socket>(file);
 }
 
-std::string copy_in(Process& process, const void* from, socklen_t size) {
-  const auto bytes =
-      process.memory.checked(static_cast<const char*>(from), from == nullptr ? 0 : size);
-  return {bytes.begin(), bytes.end()};
+std::string copy_in(Process& process, Address from, socklen_t size) {
+  return process.memory->read(from, from == 0 ? 0 : size);
 }
 
-void copy_out(Process& process, const std::string& bytes, void* into, socklen_t* size) {
-  if (into != nullptr && size != nullptr) {
-    const auto room = process.memory.checked(static_cast<char*>(into),
-                                             std::min<std::size_t>(*size, bytes.size()));
-    bytes.copy(room.data(), room.size());
+void copy_out(Process& process, const std::string& bytes, Address into, socklen_t* size) {
+  if (into != 0 && size != nullptr) {
+    process.memory->write(into, bytes.substr(0, *size));
     *size = static_cast<socklen_t>(bytes.size());
   }
 }

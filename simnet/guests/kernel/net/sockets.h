@@ -17,7 +17,7 @@ class Process;
 
 template <class Thing>
 std::string packed(const Thing& thing) {
-  return {reinterpret_cast<const char*>(&thing), sizeof thing};
+  return std::string(bytes_of(thing));
 }
 
 // What is missing is 0.
@@ -98,8 +98,8 @@ Pair open_pair(Process& process, int type, int flags);
 
 // Errors: EBADF, ENOTSOCK.
 std::shared_ptr<Socket> socket_at(Process& process, int number);
-// The pointers may be null. `size` becomes that of all `bytes`.
-std::string copy_in(Process& process, const void* from, socklen_t size);
-void copy_out(Process& process, const std::string& bytes, void* into, socklen_t* size);
+// The addresses and the pointer may be null. `size` becomes that of all `bytes`.
+std::string copy_in(Process& process, Address from, socklen_t size);
+void copy_out(Process& process, const std::string& bytes, Address into, socklen_t* size);
 
 }  // namespace guests::kernel

@@ -1,25 +1,15 @@
-// Is loaded into each guest, for what needs no system call on Linux: reading a clock, taking a free
+// Is loaded into each guest that uses glibc, for what needs no system call on Linux: taking a free
 // lock, and the random numbers of the processor.
 #include <pthread.h>
-#include <sys/auxv.h>
 #include <sys/syscall.h>
-#include <sys/time.h>
 #include <unistd.h>
 
-#include "simnet/guests/kernel/shared_page.h"
+#include "simnet/guests/kernel/stub/channel.h"
 
 namespace {
 
-guests::kernel::SharedPage& page() {
-  static unsigned long address = 0;
-  if (address == 0) {  // other libraries call before a constructor of this one would run
-    address = getauxval(guests::kernel::kSharedPageEntry);
-  }
-  return *reinterpret_cast<guests::kernel::SharedPage*>(address);
-}
-
 void let_others_run() {
-  if (--page().points_until_change <= 0) {
+  if (--guests::kernel::own_channel().counters.points_until_change <= 0) {
     syscall(SYS_gettid);
   }
 }
@@ -51,24 +41,6 @@ int pthread_spin_lock(pthread_spinlock_t* lock) noexcept {
   while (pthread_spin_trylock(lock) != 0) {
     sched_yield();
   }
-  return 0;
-}
-
-int clock_gettime(clockid_t clock, timespec* time) noexcept {
-  const bool wall = clock == CLOCK_REALTIME || clock == CLOCK_REALTIME_COARSE;
-  const bool steady = clock == CLOCK_MONOTONIC || clock == CLOCK_MONOTONIC_COARSE;
-  if ((!wall && !steady) || --page().calls_until_pause <= 0) {
-    return static_cast<int>(syscall(SYS_clock_gettime, clock, time));
-  }
-  *time = wall ? page().wall : page().steady;
-  return 0;
-}
-
-int gettimeofday(timeval* time, void* zone) noexcept {
-  if (zone != nullptr || --page().calls_until_pause <= 0) {
-    return static_cast<int>(syscall(SYS_gettimeofday, time, zone));
-  }
-  *time = {page().wall.tv_sec, page().wall.tv_nsec / 1000};
   return 0;
 }
 

@@ -1,0 +1,47 @@
+#include "simnet/guests/kernel/memory/processor_claim.h"
+
+#include <sys/socket.h>
+#include <sys/un.h>
+#include <unistd.h>
+
+#include <algorithm>
+#include <string>
+
+namespace guests::kernel {
+
+ProcessorClaim::ProcessorClaim() : socket_(::socket(AF_UNIX, SOCK_STREAM | SOCK_CLOEXEC, 0)) {
+  if (::sched_getaffinity(0, sizeof allowed_, &allowed_) == 0) {
+    cpu_set_t one{};
+    CPU_SET(choose(), &one);
+    ::sched_setaffinity(0, sizeof one, &one);
+  }
+}
+
+ProcessorClaim::~ProcessorClaim() {
+  ::sched_setaffinity(0, sizeof allowed_, &allowed_);
+  ::close(socket_);
+}
+
+int ProcessorClaim::choose() const {
+  constexpr int kMostOnOne = 16;
+  const int present = std::max(::sched_getcpu(), 0);
+  for (int rank = 0; rank < kMostOnOne; ++rank) {
+    for (int step = 0; step < CPU_SETSIZE; ++step) {
+      if (const int processor = (present + step) % CPU_SETSIZE;
+          CPU_ISSET(processor, &allowed_) && take(processor, rank)) {
+        return processor;
+      }
+    }
+  }
+  return present;
+}
+
+bool ProcessorClaim::take(int processor, int rank) const {
+  const std::string name =
+      "drawproof-processor-" + std::to_string(processor) + "-" + std::to_string(rank);
+  sockaddr_un address{AF_UNIX, {}};
+  name.copy(address.sun_path + 1, name.size());
+  return ::bind(socket_, reinterpret_cast<const sockaddr*>(&address), sizeof address) == 0;
+}
+
+}  // namespace guests::kernel

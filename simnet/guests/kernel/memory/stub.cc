@@ -1,0 +1,266 @@
+#include "simnet/guests/kernel/memory/stub.h"
+
+#include <asm/hwcap2.h>
+#include <linux/futex.h>
+#include <pthread.h>
+#include <spawn.h>
+#include <sys/auxv.h>
+#include <sys/mman.h>
+#include <sys/socket.h>
+#include <sys/wait.h>
+#include <unistd.h>
+
+#include <algorithm>
+#include <cstring>
+#include <optional>
+#include <utility>
+
+#include "simnet/guests/kernel/failure.h"
+#include "simnet/guests/kernel/memory/images.h"
+#include "simnet/guests/kernel/memory/processor_claim.h"
+#include "simnet/guests/kernel/real_descriptor.h"
+#include "simnet/guests/kernel/stub/system_call.h"
+#include "simnet/guests/times.h"
+#include "system/probe/invariant.h"
+
+namespace guests::kernel {
+namespace {
+
+constexpr timespec kBetweenLooks{0, 100'000'000};  // at a stub that does not answer
+
+unsigned forks_of_simulator = 0;
+
+void require_process(long result) {
+  if (result < 0) {
+    throw Refusal{"for one more process than the real machine allows (" +
+                  std::string(::strerror(static_cast<int>(-result))) + ")"};
+  }
+}
+
+std::chrono::nanoseconds processor_time_of(pid_t process) {
+  clockid_t clock{};
+  timespec time{};
+  if (::clock_getcpuclockid(process, &clock) == 0) {
+    ::clock_gettime(clock, &time);
+  }
+  return duration_of(time);
+}
+
+}  // namespace
+
+// Of all stubs of one real thread. Only one of them runs at a time, so one socket is enough.
+struct Stub::Shared {
+  static std::shared_ptr<Shared> of_this_thread() {
+    [[maybe_unused]] static const int counts =
+        ::pthread_atfork(nullptr, nullptr, [] { ++forks_of_simulator; });
+    thread_local std::weak_ptr<Shared> latest;
+    std::shared_ptr<Shared> shared = latest.lock();
+    if (!shared || shared->is_inherited()) {
+      std::array<int, 2> ends{-1, -1};
+      ::socketpair(AF_UNIX, SOCK_DGRAM | SOCK_CLOEXEC, 0, ends.data());
+      latest = shared = std::make_shared<Shared>(ends);
+    }
+    return shared;
+  }
+  explicit Shared(std::array<int, 2> ends) : own_end(ends[0]), end_of_stubs(ends[1]) {}
+  bool is_inherited() const { return forks != forks_of_simulator; }
+
+  const unsigned forks = forks_of_simulator;
+  const RealDescriptor own_end;
+  const RealDescriptor end_of_stubs;
+  const ProcessorClaim processor;
+};
+
+Stub::Stub(const Hints& hints) : shared_(Shared::of_this_thread()) {
+  const RealDescriptor memory = memory_file(sizeof(Channel));
+  open_channel(memory.number(), hints);
+  const RealDescriptor program = sealed_file(content_of(Image::stub));
+  posix_spawn_file_actions_t actions;
+  ::posix_spawn_file_actions_init(&actions);
+  ::posix_spawn_file_actions_adddup2(&actions, shared_->end_of_stubs.number(), kStubSocket);
+  ::posix_spawn_file_actions_adddup2(&actions, memory.number(), kFirstChannel);
+  std::string name = "drawproof-stub";
+  const std::array<char*, 2> words{name.data(), nullptr};
+  const int error = ::posix_spawn(&process_, program.path().c_str(), &actions, nullptr,
+                                  words.data(), &words.back());
+  ::posix_spawn_file_actions_destroy(&actions);
+  require_process(-error);
+  if ((::getauxval(AT_HWCAP2) & HWCAP2_FSGSBASE) == 0) {
+    ::kill(process_, SIGKILL);
+  }
+  if (call(SYS_getppid, {}) < 0) {
+    throw Refusal{
+        "on a machine without Linux 5.9, seccomp or FSGSBASE, where only modules run "
+        "(drawproof_guest(... MODULE))"};
+  }
+}
+
+Stub::Stub(Stub& parent) : shared_(parent.shared_) {
+  const RealDescriptor memory = memory_file(sizeof(Channel));
+  open_channel(memory.number(), parent.channel().hints);
+  parent.send(memory.number());
+  const long child = parent.order(Channel::Order::fork) ? parent.channel().result : -ESRCH;
+  siginfo_t ignored{};
+  require_process(child);
+  if (::waitid(P_PID, static_cast<id_t>(child), &ignored, WEXITED | WNOHANG | WNOWAIT) == 0) {
+    process_ = static_cast<pid_t>(child);  // else the guest has made the number up
+  }
+}
+
+Stub::~Stub() {
+  if (process_ != 0 && !shared_->is_inherited()) {
+    ::kill(process_, SIGKILL);
+    while (::waitpid(process_, nullptr, 0) < 0 && errno == EINTR) {
+    }
+  }
+}
+
+void Stub::Unmap::operator()(Channel* channel) const { ::munmap(channel, sizeof *channel); }
+
+void Stub::open_channel(int descriptor, const Hints& hints) {
+  void* const place =
+      ::mmap(nullptr, sizeof(Channel), PROT_READ | PROT_WRITE, MAP_SHARED, descriptor, 0);
+  require_process(place == MAP_FAILED ? -errno : 0);
+  channel_.reset(static_cast<Channel*>(place));
+  channel_->simulator = ::getpid();
+  channel_->hints = hints;
+}
+
+Channel& Stub::channel() const {
+  invariant(!shared_->is_inherited(), "a guest does not go on in a fork of its simulator");
+  return *channel_;
+}
+
+void Stub::send(int descriptor) const {
+  PassedDescriptor control{.number = descriptor};
+  msghdr message{nullptr, 0, nullptr, 0, &control, sizeof control, 0};
+  if (process_ != 0) {
+    require_process(system_call(SYS_sendmsg, {static_cast<unsigned>(shared_->own_end.number()),
+                                              address_of(&message), MSG_DONTWAIT}));
+  }
+}
+
+bool Stub::order(Channel::Order order, int patience_s) {
+  Channel& both = channel();
+  both.order = order;
+  both.written.count = std::exchange(writes_, 0);
+  written_bytes_ = 0;
+  if (both.give_turn(Channel::kStub)) {
+    system_call(SYS_futex, {address_of(&both.turn), FUTEX_WAKE, 1});
+  }
+  await_turn(patience_s);
+  return has_reads_ = process_ != 0;
+}
+
+void Stub::await_turn(int patience_s) {
+  const std::chrono::seconds patience(patience_s);
+  std::optional<std::chrono::nanoseconds> begin;
+  while (process_ != 0 && channel_->must_sleep(Channel::kStub)) {
+    if (system_call(SYS_futex, {address_of(&channel_->turn), FUTEX_WAIT,
+                                Channel::kStub | Channel::kSleeps, address_of(&kBetweenLooks)}) !=
+            -ETIMEDOUT &&
+        (channel_->turn & Channel::kStub) == 0) {
+      continue;
+    }
+    if (::waitpid(process_, nullptr, WNOHANG) != 0) {
+      process_ = 0;
+      // The next stub must not get a descriptor that was meant for this one.
+      ::recv(shared_->end_of_stubs.number(), nullptr, 0, MSG_DONTWAIT);
+    } else if (patience_s > 0) {
+      const std::chrono::nanoseconds used = processor_time_of(process_);
+      begin = begin.value_or(used);
+      if (used - *begin > patience) {
+        ::kill(process_, used - *begin > 2 * patience ? SIGKILL : kInterruptSignal);
+      }
+    }
+  }
+}
+
+Trap Stub::run(Registers& registers, Counters& counters, int patience_s) {
+  Channel& both = channel();
+  both.registers = registers;
+  both.counters = counters;
+  if (!order(Channel::Order::run, std::max(patience_s, 1))) {
+    return {Trap::loss};
+  }
+  registers = both.registers;
+  counters.calls_until_pause = both.counters.calls_until_pause;
+  counters.points_until_change = both.counters.points_until_change;
+  const siginfo_t signal = both.signal;
+  const bool is_fault = signal.si_signo == SIGSEGV || signal.si_signo == SIGBUS ||
+                        signal.si_signo == SIGILL || signal.si_signo == SIGFPE ||
+                        signal.si_signo == SIGTRAP;
+  return {signal.si_signo == SIGSYS ? Trap::call
+          : is_fault                ? Trap::fault
+                                    : Trap::impatience,
+          signal};
+}
+
+long Stub::call(long number, const Arguments& arguments) {
+  channel().call = number;
+  channel_->arguments = arguments;
+  return order(Channel::Order::call) ? channel_->result : -ENOMEM;
+}
+
+long Stub::map_file(int real_descriptor, const Arguments& arguments) {
+  channel().arguments = arguments;
+  send(real_descriptor);
+  return order(Channel::Order::map_file) ? channel_->result : -ENOMEM;
+}
+
+// What the stub has copied from there on.
+std::string_view Stub::copy_at(Address at) const {
+  const Copies& copies = channel().read;
+  std::string_view left(copies.bytes.data(), copies.bytes.size());
+  for (std::size_t i = 0; has_reads_ && i < std::min(copies.count, copies.pieces.size()); ++i) {
+    const Copies::Piece piece = copies.pieces[i];
+    const std::string_view bytes = left.substr(0, piece.bytes);
+    if (at - piece.at < bytes.size()) {
+      return bytes.substr(at - piece.at);
+    }
+    left.remove_prefix(bytes.size());
+  }
+  return {};
+}
+
+bool Stub::read(Address at, std::span<char> into) {
+  for (std::size_t done = 0; done < into.size();) {
+    std::string_view copy = copy_at(at + done);
+    if (copy.empty()) {  // whole pages, because what lies near is often read next
+      const Address first = (at + done) / kPage * kPage;
+      channel_->wanted = {first, (at + into.size() + kPage - 1) / kPage * kPage - first};
+      order(Channel::Order::read);
+      copy = copy_at(at + done);
+    }
+    if (copy.empty()) {
+      return false;
+    }
+    done += copy.copy(&into[done], into.size() - done);
+  }
+  return true;
+}
+
+void Stub::write(Address at, std::string_view bytes) {
+  Copies& copies = channel().written;
+  while (!bytes.empty()) {
+    if (writes_ == copies.pieces.size() || written_bytes_ == copies.bytes.size()) {
+      flush();
+    }
+    const std::size_t taken =
+        bytes.copy(&copies.bytes[written_bytes_], copies.bytes.size() - written_bytes_);
+    copies.pieces[writes_++] = {at, taken};
+    written_bytes_ += taken;
+    at += taken;
+    bytes.remove_prefix(taken);
+  }
+  has_reads_ = false;
+}
+
+void Stub::flush() {
+  if (writes_ > 0) {
+    channel_->wanted = {};
+    order(Channel::Order::read);
+  }
+}
+
+}  // namespace guests::kernel

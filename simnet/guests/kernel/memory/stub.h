@@ -1,0 +1,77 @@
+// The simulator's side of a stub: the real process that holds one address space (stub/stub.cc).
+//
+// Decisions:
+// - The stub copies from and to the guest's memory. process_vm_readv(2) would need the right to
+//   trace, which some containers deny, and a system call for each argument.
+// - Every stub is a child of the thread that runs the world, and Linux kills it when that ends.
+#pragma once
+
+#include <memory>
+#include <span>
+#include <string_view>
+
+#include "simnet/guests/kernel/stub/channel.h"
+
+namespace guests::kernel {
+
+struct Trap {
+  enum Kind {
+    call,
+    fault,
+    impatience,  // the guest has computed for too long
+    loss,        // the real process is dead
+  };
+  Kind kind = call;
+  siginfo_t signal{};
+};
+
+// After a loss, calls and reads fail.
+class Stub {
+ public:
+  using Arguments = decltype(Channel::arguments);
+
+  // Without any memory of a guest. Errors: Refusal if the real machine cannot start it.
+  explicit Stub(const Hints& hints);
+  // As fork(2). Errors: the same.
+  explicit Stub(Stub& parent);
+  ~Stub();
+  Stub& operator=(const Stub&) = delete;
+
+  // `patience_s`: of real processor time.
+  Trap run(Registers& registers, Counters& counters, int patience_s);
+  // They return the result or -errno.
+  long call(long number, const Arguments& arguments);
+  long map_file(int real_descriptor, const Arguments& arguments);
+
+  // False: a page is not there.
+  bool read(Address at, std::span<char> into);
+  // Takes effect before the next order, or at flush().
+  void write(Address at, std::string_view bytes);
+  void flush();
+  // Call this when another process may change memory that this one shares.
+  void forget_reads() { has_reads_ = false; }
+
+ private:
+  struct Shared;
+
+  Channel& channel() const;
+  void open_channel(int descriptor, const Hints& hints);
+  void send(int descriptor) const;
+  // False: the stub is lost. `patience_s`: 0 is no limit.
+  bool order(Channel::Order order, int patience_s = 0);
+  void await_turn(int patience_s);
+  std::string_view copy_at(Address at) const;
+
+  struct Unmap {
+    void operator()(Channel* channel) const;
+  };
+
+  const std::shared_ptr<Shared> shared_;
+  std::unique_ptr<Channel, Unmap> channel_;
+  pid_t process_ = 0;  // 0: it is lost
+  std::size_t writes_ = 0;
+  std::size_t written_bytes_ = 0;
+  bool has_reads_ = false;  // Channel::read is what the memory has
+};
+
+}  // namespace guests::kernel
