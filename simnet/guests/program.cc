@@ -7,8 +7,7 @@
 #include "simnet/guests/elf_file.h"
 #include "simnet/guests/modules/process.h"
 #ifdef DRAWPROOF_KERNEL
-#include "simnet/guests/kernel/memory/loader.h"
-#include "simnet/guests/kernel/process.h"
+#include "simnet/guests/kernel/kernel.h"
 #endif
 
 namespace guests {
@@ -26,7 +25,7 @@ void allow_many_descriptors() {
 std::shared_ptr<void> start(simnet::Host& host, const Program& program) {
   allow_many_descriptors();
   const ElfFile file(program.file);
-  if (file.descriptor() < 0) {
+  if (file.descriptor() < 0 && !program.files.contains(program.file)) {
     throw std::runtime_error("it cannot be read");
   }
   if (file.is_library()) {
@@ -36,7 +35,7 @@ std::shared_ptr<void> start(simnet::Host& host, const Program& program) {
   }
 #ifdef DRAWPROOF_KERNEL
   try {
-    return std::make_shared<kernel::Process>(host, program);
+    return std::make_shared<kernel::Kernel>(host, program);
   } catch (const kernel::BadProgram& bad) {
     throw std::runtime_error(bad.why);
   } catch (const kernel::Refusal& refusal) {

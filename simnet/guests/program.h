@@ -16,13 +16,14 @@ namespace guests {
 enum class Restart { never, on_failure, always };
 
 struct Program {
-  std::string file;                         // a program for Linux, or a module (guest.cmake)
+  std::string file;                         // a program, a script, or a module (guest.cmake)
   std::vector<std::string> arguments = {};  // without the program's name
   std::string input = {};                   // for its standard input
   bool input_ends = true;  // false: whoever reads on waits for ever, as for a person who is silent
   // Called with what it writes to its standard output and to its standard error. May be empty.
   std::function<void(simnet::Host&, std::string_view text)> on_output = {};
-  // Called when main() returns, or calls exit(). May be empty.
+  // Called when main() returns, or calls exit(). Processes that it has started go on, unless the
+  // host starts it again. May be empty.
   std::function<void(simnet::Host&, int code)> on_exit = {};
   // How long it may compute without calling the system, in seconds of processor time. Then it dies.
   int patience_s = 20;
@@ -41,6 +42,12 @@ struct Program {
   std::function<void(simnet::Host&, const std::string& where)> on_hang = {};
   // Called before `on_exit` with each descriptor above 2 that it has not closed. May be empty.
   std::function<void(simnet::Host&, int descriptor)> on_left_open = {};
+  // Whose ids it starts with, and who owns all files that no guest has made. 0 is root.
+  unsigned user = 65'534;
+  unsigned group = 65'534;
+  // Called when a fault kills or pauses one of its processes, with its name and id. May be empty.
+  std::function<void(simnet::Host&, simnet::ProcessFault, const std::string& process)>
+      on_process_fault = {};
 };
 
 // Whether this entry of World::aborts() is about a guest that had to be stopped.

@@ -46,6 +46,15 @@ inline simnet::Host::Program guest(Run& run, guests::Program program, OnLine on_
       then(host, where);
     }
   };
+  program.on_process_fault = [&run, then = std::move(program.on_process_fault)](
+                                 simnet::Host& host, simnet::ProcessFault fault,
+                                 const std::string& process) {
+    const char* const what = fault == simnet::ProcessFault::kill ? " killed" : " paused";
+    run.tell(host, "has its process " + process + what);
+    if (then) {
+      then(host, fault, process);
+    }
+  };
   program.restart = program.restart.value_or(guests::Restart::on_failure);
   return guests::run(std::move(program));
 }

@@ -22,17 +22,33 @@ timeval timeval_of(Duration length) {
   return {time.tv_sec, time.tv_nsec / 1000};
 }
 
+// The skew is less than a packet needs. Programs take an uptime of 0 for "never".
+Machine::Machine(simnet::Host& host)
+    : host_(host),
+      wall_skew_(lasting_random("guest.wall") % 100'000),
+      uptime_(std::chrono::seconds(1000) +
+              Duration(lasting_random("guest.uptime") % 1'000'000'000'000)) {}
+
+std::uint64_t Machine::lasting_random(std::string_view purpose) const {
+  return host_.world().tape().draw_lasting(
+      {simnet::Purpose(purpose), simnet::place_of(host_.label(), 0), 0, 0});
+}
+
+void Machine::note_abort(std::string what) const {
+  host_.world().aborts().push_back({now(), name(), std::move(what)});
+}
+
 simnet::Disk& Machine::disk() const { return host_.disk(); }
 const std::string& Machine::name() const { return host_.name(); }
 Time Machine::now() const { return host_.world().now(); }
 std::uint64_t Machine::random(std::string_view purpose) const { return host_.random(purpose); }
 
 Duration Machine::read(clockid_t clock) const {
-  constexpr std::chrono::seconds kUptime(1000);  // programs take 0 for "never"
   const bool is_wall =
       clock == CLOCK_REALTIME || clock == CLOCK_REALTIME_COARSE || clock == CLOCK_TAI;
-  return is_wall ? kWallEpoch + now().time_since_epoch() + host_.clock().wall_offset(now())
-                 : kUptime + host_.clock().steady(now());
+  return is_wall
+             ? kWallEpoch + wall_skew_ + now().time_since_epoch() + host_.clock().wall_offset(now())
+             : uptime_ + host_.clock().steady(now());
 }
 
 Time Machine::after(Duration length) const {

@@ -21,7 +21,6 @@ using simnet::Time;
 
 inline constexpr Time kNever = Time::max();
 inline constexpr int kProcessors = 4;
-inline constexpr unsigned kUser = 65534;  // nobody; also the group
 
 // Cuts what is longer than any run. Errors: EINVAL.
 Duration length_of(const timespec& time);
@@ -30,7 +29,7 @@ timeval timeval_of(Duration length);
 
 class Machine {
  public:
-  explicit Machine(simnet::Host& host) : host_(host) {}
+  explicit Machine(simnet::Host& host);
 
   simnet::Host& host() const { return host_; }
   simnet::Disk& disk() const;
@@ -41,12 +40,19 @@ class Machine {
   Time after(Duration length) const;
   Time when(clockid_t clock, Duration reading) const { return after(reading - read(clock)); }
   std::uint64_t random(std::string_view purpose) const;
+  // The same in every start of the host.
+  std::uint64_t lasting_random(std::string_view purpose) const;
   void fill_random(std::span<char> bytes) const;
   // A task of the host.
   void at(Time when, std::function<void()> work) const;
+  // Counts it among World::aborts(), but the host goes on.
+  void note_abort(std::string what) const;
 
  private:
   simnet::Host& host_;
+  // No two hosts have the same clocks, from which programs seed their random numbers.
+  const Duration wall_skew_;
+  const Duration uptime_;
 };
 
 // Setting it to a later time costs no event.

@@ -1,85 +1,97 @@
-// One start of a guest: all that its system calls work on, and the ways in which it ends.
-//
-// Decisions:
-// - Guests meet the simulation at system calls, not at the C library. That library calls the kernel
-//   behind its own exported functions, so a table of those can never be complete. With seccomp
-//   nothing gets past, and Debian's programs run as they are.
-// - An address space is a real process (memory/stub.h), so a program may be linked at any address,
-//   and cannot damage the simulator. Only one thread of one guest runs at any time.
-// - Addresses are not randomised, so that an order by address is the same in every run.
+// One process of a guest, from fork(2) until its parent has waited for it.
 #pragma once
 
 #include <sys/resource.h>
 
 #include <list>
 
-#include "simnet/guests/kernel/files/file_system.h"
-#include "simnet/guests/kernel/memory/memory.h"
-#include "simnet/guests/kernel/scheduler.h"
-
-namespace guests {
-struct Program;
-}
+#include "simnet/guests/kernel/memory/loader.h"
+#include "simnet/guests/kernel/thread.h"
 
 namespace guests::kernel {
 
-class Socket;
+class Kernel;
 
-class Process {
+// Of a user or of a group, as credentials(7) describes them.
+struct Ids {
+  bool has(unsigned id) const { return id == real || id == effective || id == saved; }
+  unsigned real;
+  unsigned effective;
+  unsigned saved;
+};
+
+// What fork(2) copies as it is.
+struct Inheritance {
+  Owner owner() const { return {user.effective, group.effective}; }
+
+  Ids user;
+  Ids group;
+  std::vector<unsigned> other_groups = {};
+  int process_group = 0;
+  int session = 0;
+  std::shared_ptr<Folder> working_folder = nullptr;
+  mode_t mask = 022;
+  std::map<int, rlimit> limits = {};
+  std::string program_file = {};
+  Texts arguments = {};
+  Texts environment = {};
+  int processors = kProcessors;
+};
+
+class Process : public Inheritance {
  public:
-  // Errors: std::runtime_error if the program cannot be loaded.
-  Process(simnet::Host& host, const Program& program);
-  ~Process();
+  enum class State { runs, stopped, zombie };
 
-  Thread& add_thread(const Registers& registers);
-  // Errors: ESRCH.
-  Thread& thread(int number);
+  // The first one, without memory and threads.
+  explicit Process(Kernel& owner);
+  // As fork(2), without threads.
+  Process(Process& forking, std::shared_ptr<Memory> its_memory);
 
-  // Called by the running thread.
+  Thread& add_thread(int number, const Registers& registers);
+  std::string name() const;   // of its first thread, as ps(1) shows it
+  std::string title() const;  // for people, with its id
+  bool can_run() const { return (state == State::runs && pauses == 0) || signals.is_killed(); }
+
+  // Called by the running thread, which is one of its own.
+  void execute(Thread& thread, const Executable& executable);
   [[noreturn]] void exit(Thread& thread, int code);
-  [[noreturn]] void killed(Thread& thread, int signal);
-  // The host counts it among World::aborts(), and starts the program again.
-  [[noreturn]] void die(Thread& thread, const std::string& why);
-  [[noreturn]] void computes_for_ever(Thread& thread);
-  int patience_s() const;
+  [[noreturn]] void die(Thread& thread, int signal);
 
-  // Called by the scheduler: no thread can run, or the process has ended.
-  void rests();
-  void clear();
+  void stop(int signal);
+  void go_on();
+  // When its last thread is gone. Without a `parent` it may then be removed.
+  void become_zombie();
 
-  struct Sleeper {
-    Address futex;
-    std::uint32_t bits;
-    Thread* thread;
-  };
-
+  Kernel& kernel;
   const Machine machine;
   const int id;
-  FileSystem files;
+  Process* parent = nullptr;  // null: init
+  State state = State::runs;
+  int pauses = 0;             // of faults
+  std::optional<int> change;  // the status of wait(2) that its parent has not fetched
+  OpenFile child_changes;     // announces those of its children, and the end of a vfork(2)
+  bool holds_parent = false;  // which waits in vfork(2)
+  bool has_executed = false;
+  bool adopts_orphans = false;
+  int signal_at_parents_death = 0;
+  Duration processor_time{};  // a microsecond for each call
   std::shared_ptr<Memory> memory;
   Signals signals{*this};
-  Scheduler scheduler{*this};
-  std::vector<Socket*> sockets;
-  ino_t sockets_made = 0;
-  std::vector<Sleeper> sleepers;
-  std::map<int, IntervalTimer> timers;  // that send signals
-  std::map<int, rlimit> limits;
+  std::map<int, IntervalTimer> timers;  // that send signals; -1: that of alarm(2)
   Descriptors descriptors;
   std::list<Thread> threads;
 
  private:
-  void open_console();
-  void start();
-  void terminate();
-  void continued();
-  std::string whereabouts(const Thread* but) const;
+  void close_locks_with_files();
+  void keep_only(Thread& thread);
+  void tell_parent(int status);
+  void release_parent();
+  void give_away_children();
 
-  const std::unique_ptr<Program> program_;
-  int next_thread_;
-  bool asked_to_end_ = false;
-  bool told_hanging_ = false;
-  std::string last_error_;  // what it has written to its standard error at last_error_at_
-  Time last_error_at_{};
+  int exit_status_ = 0;
 };
+
+// SIGCHLD for a status of wait(2).
+siginfo_t news_of(const Process& child, int status);
 
 }  // namespace guests::kernel

@@ -18,7 +18,7 @@ constexpr Duration kLongestDelay = std::chrono::microseconds(200);
 }  // namespace
 
 std::int64_t Scheduler::draw(std::int64_t bound) const {
-  return static_cast<std::int64_t>(process_.machine.random("guest.threads") >> 1) % bound;
+  return static_cast<std::int64_t>(kernel_.machine.random("guest.threads") >> 1) % bound;
 }
 
 void Scheduler::start() {
@@ -31,9 +31,13 @@ Duration Scheduler::time_stamp() {
   return latest_stamp_ = std::max(latest_stamp_ + Duration(1), duration_of(counters_.steady));
 }
 
+void Scheduler::add(Thread& thread) {
+  threads_.push_back(&thread);
+  can_run(thread);
+}
+
 void Scheduler::can_run(Thread& thread) {
-  thread.priority = process_.threads.size() > 1 ? draw(INT32_MAX) : 0;
-  rivalled_ = true;
+  thread.priority = threads_.size() > 1 ? draw(INT32_MAX) : 0;
   run_soon();
 }
 
@@ -43,28 +47,29 @@ void Scheduler::put_last(Thread& thread) {
 }
 
 void Scheduler::run_soon() {
+  rivalled_ = true;
   if (runs_ && !std::exchange(planned_, true)) {
-    process_.machine.at(process_.machine.now(), [this] { run(); });
+    kernel_.machine.at(kernel_.machine.now(), [this] { run(); });
   }
 }
 
 Thread* Scheduler::next() const {
   Thread* best = nullptr;
-  for (Thread& thread : process_.threads) {
-    if (thread.can_run() && (best == nullptr || thread.priority > best->priority)) {
-      best = &thread;
+  for (Thread* const thread : threads_) {
+    if (thread->can_run() && (best == nullptr || thread->priority > best->priority)) {
+      best = thread;
     }
   }
   return best;
 }
 
 bool Scheduler::must_pause() const {
-  const simnet::Host& host = process_.machine.host();
-  return host.dying() || host.busy_until() > process_.machine.now() + kNoticeable;
+  const simnet::Host& host = kernel_.machine.host();
+  return host.dying() || host.busy_until() > kernel_.machine.now() + kNoticeable;
 }
 
 void Scheduler::run() {
-  const Machine& machine = process_.machine;
+  const Machine& machine = kernel_.machine;
   if (!runs_) {
     return;
   }
@@ -77,18 +82,18 @@ void Scheduler::run() {
   while (runs_ && !must_pause() && (running_ = next()) != nullptr) {
     rivalled_ = false;
     running_->run();
-    if (std::exchange(running_, nullptr)->has_ended()) {
-      process_.threads.remove_if(std::mem_fn(&Thread::has_ended));
+    if (Thread& thread = *std::exchange(running_, nullptr); runs_ && thread.has_ended()) {
+      kernel_.on_thread_ended(thread);
     }
   }
   planned_ = false;
   if (!runs_) {
-    process_.clear();
+    kernel_.clear();
   } else if (next() != nullptr) {
     run_soon();
   } else {
     idle_since_ = std::max({machine.now(), delayed_until_, machine.host().busy_until()});
-    process_.rests();
+    kernel_.on_rest();
   }
 }
 
@@ -97,26 +102,30 @@ void Scheduler::run() {
 void Scheduler::change(Thread& thread) {
   put_last(thread);
   if (draw(4) == 0) {
-    const Time until = process_.machine.now() + Duration(draw(kLongestDelay.count()));
+    const Time until = kernel_.machine.now() + Duration(draw(kLongestDelay.count()));
     delayed_until_ = std::max(delayed_until_, until);
     while (thread.wait(until)) {
     }
   }
 }
 
+void Scheduler::wait_for_disk(Duration length) {
+  running_->wait_unless_killed(kernel_.machine.now() + length, [] { return false; });
+}
+
 void Scheduler::after_call(Thread& thread) {
-  processor_time_ += kPauseAfterCalls / kCallsPerPause;
+  thread.process.processor_time += kPauseAfterCalls / kCallsPerPause;
   if (--counters_.calls_until_pause <= 0) {
     counters_.calls_until_pause = kCallsPerPause;
-    process_.machine.host().spend(kPauseAfterCalls);
+    kernel_.machine.host().spend(kPauseAfterCalls);
     put_last(thread);
     if ((calls_without_rest_ += kCallsPerPause) >= kCallsWithoutRest) {
-      process_.die(thread, "it spins: " + std::to_string(kCallsWithoutRest) +
-                               " calls of the system without waiting, the last one " +
-                               Calls::name_of(thread.call));
+      kernel_.abort(thread, "it spins: " + std::to_string(kCallsWithoutRest) +
+                                " calls of the system without waiting, the last one " +
+                                Calls::name_of(thread.call));
     }
   }
-  if (process_.threads.size() == 1) {
+  if (threads_.size() == 1) {
     counters_.points_until_change = INT32_MAX;
   } else if (const long left = --counters_.points_until_change; left <= 0 || left > longest_gap_) {
     counters_.points_until_change = 1 + draw(longest_gap_);
@@ -124,7 +133,7 @@ void Scheduler::after_call(Thread& thread) {
       change(thread);
     }
   }
-  if (rivalled_ || must_pause()) {
+  if (rivalled_ || must_pause() || !thread.process.can_run()) {
     thread.yield();
   }
 }

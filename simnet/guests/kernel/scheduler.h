@@ -1,4 +1,4 @@
-// Decides which thread of a guest runs: the one with the highest priority. The seed draws a
+// Decides which thread of a host runs: the one with the highest priority. The seed draws a
 // priority whenever a thread wakes up, and the points at which the running one gets the lowest. Few
 // such changes find most races (PCT: Burckhardt et al., ASPLOS 2010). Each system call and each
 // operation on a lock is a point.
@@ -8,31 +8,37 @@
 
 namespace guests::kernel {
 
+class Kernel;
+
 class Scheduler {
  public:
-  explicit Scheduler(Process& process) : process_(process) {}
+  explicit Scheduler(Kernel& kernel) : kernel_(kernel) {}
 
   void start();
   void stop() { runs_ = false; }
+  void add(Thread& thread);
+  void remove(Thread& thread) { std::erase(threads_, &thread); }
+  const std::vector<Thread*>& threads() const { return threads_; }
   void can_run(Thread& thread);
+  void run_soon();  // because a process can run again
   void put_last(Thread& thread);
   // Returns when it is the thread's turn again.
   void after_call(Thread& thread);
+  void wait_for_disk(Duration length);
   Thread* running() const { return running_; }
   Counters& counters() { return counters_; }
   // For RDTSC: the steady clock, but never the same twice.
   Duration time_stamp();
-  Duration processor_time() const { return processor_time_; }  // a microsecond for each call
 
  private:
-  void run_soon();
   void run();
   Thread* next() const;
   bool must_pause() const;
   void change(Thread& thread);
   std::int64_t draw(std::int64_t bound) const;
 
-  Process& process_;
+  Kernel& kernel_;
+  std::vector<Thread*> threads_;
   bool runs_ = false;
   Counters counters_{};
   Duration latest_stamp_{};
@@ -41,7 +47,6 @@ class Scheduler {
   bool rivalled_ = false;  // another thread may come before the running one
   std::int64_t lowest_ = 0;
   std::int64_t longest_gap_ = 0;  // between two changes, in points
-  Duration processor_time_{};
   Time delayed_until_{};
   Time idle_since_ = kNever;
   long calls_without_rest_ = 0;

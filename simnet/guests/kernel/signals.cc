@@ -5,7 +5,7 @@
 #include <cstring>
 #include <utility>
 
-#include "simnet/guests/kernel/process.h"
+#include "simnet/guests/kernel/kernel.h"
 
 namespace guests::kernel {
 namespace {
@@ -20,6 +20,18 @@ struct SignalFrame {
 static_assert(offsetof(SignalFrame, padding) + 56 == offsetof(SignalFrame, vectors));
 
 }  // namespace
+
+siginfo_t signal_from(const Process* sender, int signal, int code) {
+  siginfo_t sent;
+  std::memset(&sent, 0, sizeof sent);
+  sent.si_signo = signal;
+  sent.si_code = code;
+  if (sender != nullptr) {
+    sent.si_pid = sender->id;
+    sent.si_uid = sender->user.real;
+  }
+  return sent;
+}
 
 void ThreadSignals::block_meanwhile(const SignalSet* set) {
   if (set != nullptr) {
@@ -39,42 +51,55 @@ bool Signals::is_ignored(int signal) {
   return action(signal).handler == SIG_IGN || (action(signal).handler == SIG_DFL && harmless);
 }
 
-void Signals::send(int signal, int code, Thread* to, sigval value, int timer) {
-  const bool ignored = is_ignored(signal);
+bool Signals::stops(int signal) {
+  return signal >= SIGSTOP && signal <= SIGTTOU && action(signal).handler == SIG_DFL;
+}
+
+void Signals::forget_handlers() {
+  for (SignalAction& each : actions_) {
+    each = {each.handler == SIG_IGN ? SIG_IGN : SIG_DFL};
+  }
+}
+
+void Signals::send(const siginfo_t& signal, Thread* to) {
+  const int number = signal.si_signo;
+  const bool ignored = is_ignored(number);
   Thread* taker = nullptr;
   for (Thread& thread : process_.threads) {
     if (taker == nullptr && (to == nullptr || to == &thread) &&
-        (thread.signals.blocked & set_of(signal)) == 0) {
+        (thread.signals.blocked & set_of(number)) == 0) {
       taker = &thread;
     }
   }
-  std::vector<siginfo_t>& queue = to == nullptr ? pending_ : to->signals.pending;
+  if (number == SIGKILL) {
+    is_killed_ = true;
+    process_.kernel.scheduler.run_soon();
+  } else if (number == SIGCONT) {
+    process_.go_on();
+  } else if (stops(number) && taker != nullptr) {  // which interrupts no call
+    process_.stop(number);
+    return;
+  }
   if (ignored && taker != nullptr) {
     return;
   }
+  std::vector<siginfo_t>& queue =
+      to == nullptr || number == SIGKILL ? pending_ : to->signals.pending;
   for (siginfo_t& waiting : queue) {
-    if (code == SI_TIMER && waiting.si_code == SI_TIMER && waiting.si_timerid == timer) {
+    if (signal.si_code == SI_TIMER && waiting.si_code == SI_TIMER &&
+        waiting.si_timerid == signal.si_timerid) {
       ++waiting.si_overrun;
       return;
     }
-    if (waiting.si_signo == signal && signal < __SIGRTMIN) {
+    if (waiting.si_signo == number && number < __SIGRTMIN) {
       return;
     }
   }
-  siginfo_t& sent = queue.emplace_back();
-  sent.si_signo = signal;
-  sent.si_code = code;
-  sent.si_value = value;
-  if (code == SI_TIMER) {
-    sent.si_timerid = timer;
-  } else {
-    sent.si_pid = process_.id;
-    sent.si_uid = kUser;
-  }
+  queue.push_back(signal);
   if (taker != nullptr) {
     taker->wake();
   }
-  arrivals.announce(POLLIN);
+  process_.kernel.signal_arrivals.announce(POLLIN);
 }
 
 void Signals::forget_if_ignored(int signal) {
@@ -118,8 +143,12 @@ void Signals::deliver(Thread& thread, long call) {
       call = -1;
     }
   };
-  while (const std::optional<siginfo_t> signal = take(thread, ~thread.signals.blocked)) {
-    if (!is_ignored(signal->si_signo)) {
+  while (const std::optional<siginfo_t> signal =
+             take(thread, is_killed_ ? set_of(SIGKILL) : ~thread.signals.blocked)) {
+    if (stops(signal->si_signo)) {
+      process_.stop(signal->si_signo);
+      thread.yield();
+    } else if (!is_ignored(signal->si_signo)) {
       end_call((action(signal->si_signo).flags & SA_RESTART) != 0);
       act(thread, *signal);
     }
@@ -135,7 +164,7 @@ void Signals::act(Thread& thread, const siginfo_t& signal) {
   ThreadSignals& own = thread.signals;
   if (how.handler == SIG_DFL || how.handler == SIG_IGN ||
       (own.blocked & set_of(signal.si_signo)) != 0) {
-    process_.killed(thread, signal.si_signo);
+    process_.die(thread, signal.si_signo);
   }
   Registers& registers = thread.registers;
   auto top = static_cast<std::uintptr_t>(registers[REG_RSP]) - kRedZone;
@@ -147,7 +176,7 @@ void Signals::act(Thread& thread, const siginfo_t& signal) {
   const Address at = (top - sizeof(SignalFrame)) & -alignof(SignalFrame);
   const Address return_to = at - sizeof how.restorer;
   if (!process_.memory->allows(return_to, sizeof how.restorer + sizeof(SignalFrame), PROT_WRITE)) {
-    process_.killed(thread, SIGSEGV);
+    process_.die(thread, SIGSEGV);
   }
   SignalFrame frame{{}, signal, {}, registers.vectors};
   std::ranges::copy(registers.general, frame.context.uc_mcontext.gregs);

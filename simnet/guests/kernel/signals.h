@@ -1,4 +1,4 @@
-// The signals of a guest, as signal(7) describes them.
+// The signals of a process, as signal(7) describes them.
 #pragma once
 
 #include <signal.h>
@@ -17,6 +17,9 @@ class Thread;
 
 using SignalSet = std::uint64_t;
 constexpr SignalSet set_of(int signal) { return SignalSet{1} << (signal - 1); }
+
+// `sender`: null for the kernel or init.
+siginfo_t signal_from(const Process* sender, int signal, int code = SI_USER);
 
 // As rt_sigaction(2) takes it.
 struct SignalAction {
@@ -51,7 +54,10 @@ class Signals {
   // Errors: EINVAL.
   SignalAction& action(int signal);
   // `to`: null for any thread.
-  void send(int signal, int code, Thread* to = nullptr, sigval value = {}, int timer = 0);
+  void send(const siginfo_t& signal, Thread* to = nullptr);
+  bool is_killed() const { return is_killed_; }  // SIGKILL has come
+  void inherit(const Signals& parent) { actions_ = parent.actions_; }
+  void forget_handlers();
   void forget_if_ignored(int signal);
   SignalSet pending(const Thread& thread) const;
   std::optional<siginfo_t> take(Thread& thread, SignalSet wanted);
@@ -63,15 +69,16 @@ class Signals {
   // rt_sigreturn(2).
   long resume(Thread& thread);
 
-  OpenFile arrivals;            // announces each signal
   std::map<int, int> overruns;  // of the latest signal that was taken, by timer
 
  private:
   bool is_ignored(int signal);
+  bool stops(int signal);
 
   Process& process_;
   std::array<SignalAction, 64> actions_;
   std::vector<siginfo_t> pending_;
+  bool is_killed_ = false;
 };
 
 }  // namespace guests::kernel

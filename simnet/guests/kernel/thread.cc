@@ -5,6 +5,7 @@
 #include "simnet/guests/kernel/calls/calls.h"
 #include "simnet/guests/kernel/memory/frames.h"
 #include "simnet/guests/kernel/memory/instructions.h"
+#include "simnet/guests/program.h"
 
 namespace guests::kernel {
 
@@ -13,22 +14,28 @@ Thread::Thread(Process& owner, int number, const Registers& first)
       id(number),
       registers(first),
       alarm_(owner.machine, [this] { wake(); }),
-      fiber_([this] { live(); }) {}
+      fiber_([this] { live(); }) {
+  process.kernel.scheduler.add(*this);
+}
+
+Thread::~Thread() { process.kernel.scheduler.remove(*this); }
+
+bool Thread::can_run() const { return !waits_ && process.can_run(); }
 
 void Thread::live() {
   for (;;) {
     process.signals.deliver(*this);
-    const Trap trap =
-        process.memory->stub().run(registers, process.scheduler.counters(), process.patience_s());
+    const Trap trap = process.memory->stub().run(registers, process.kernel.scheduler.counters(),
+                                                 process.kernel.program->patience_s);
     if (trap.kind == Trap::call) {
       carry_out_call(trap.signal);
-      process.scheduler.after_call(*this);
+      process.kernel.scheduler.after_call(*this);
     } else if (trap.kind == Trap::fault) {
       handle_fault(trap.signal);
     } else if (trap.kind == Trap::impatience) {
-      process.computes_for_ever(*this);
+      process.kernel.computes_for_ever(*this);
     } else {
-      process.killed(*this, SIGKILL);
+      process.die(*this, SIGKILL);
     }
   }
 }
@@ -42,14 +49,14 @@ void Thread::handle_fault(const siginfo_t& fault) {
     emulate(*instruction, registers, 0);
   } else {
     emulate(*instruction, registers,
-            static_cast<std::uint64_t>(process.scheduler.time_stamp().count()));
-    process.scheduler.after_call(*this);
+            static_cast<std::uint64_t>(process.kernel.scheduler.time_stamp().count()));
+    process.kernel.scheduler.after_call(*this);
   }
 }
 
 void Thread::carry_out_call(const siginfo_t& trap) {
   if (trap.si_arch != AUDIT_ARCH_X86_64) {
-    process.die(*this, "it makes a system call of i386, which is not simulated");
+    process.kernel.refuse(*this, "makes a system call of i386");
   }
   call = trap.si_syscall;
   std::optional<std::string> refused;
@@ -62,8 +69,8 @@ void Thread::carry_out_call(const siginfo_t& trap) {
     refused = refusal.how;
   }
   if (refused) {
-    process.die(*this, "it calls " + Calls::name_of(call) + "()" + (refused->empty() ? "" : " ") +
-                           *refused + ", which is not simulated");
+    process.kernel.refuse(
+        *this, "calls " + Calls::name_of(call) + "()" + (refused->empty() ? "" : " ") + *refused);
   }
   minds_stops_ = false;
   registers[REG_RAX] = result;
@@ -120,6 +127,11 @@ bool Thread::wait(Time until) {
   return true;
 }
 
+void Thread::wait_unless_killed(Time until, const std::function<bool()>& is_over) {
+  while (!is_over() && !process.signals.is_killed() && wait(until)) {
+  }
+}
+
 void Thread::yield() {
   process.memory->stub().forget_reads();
   fiber_.suspend();
@@ -128,7 +140,7 @@ void Thread::yield() {
 void Thread::wake() {
   if (waits_) {
     waits_ = false;
-    process.scheduler.can_run(*this);
+    process.kernel.scheduler.can_run(*this);
   }
 }
 

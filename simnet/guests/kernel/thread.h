@@ -10,7 +10,10 @@ namespace guests::kernel {
 
 class Thread {
  public:
+  static constexpr std::size_t kLongestName = 15;
+
   Thread(Process& owner, int number, const Registers& first);
+  ~Thread();
 
   // Waits until `attempt` returns something else than -EAGAIN, and returns that. It is called at
   // once and after each wake(). Otherwise: `late` at `until`, or `interrupted` for a signal.
@@ -36,22 +39,22 @@ class Thread {
   std::function<void(Events)> waker(Events wanted);
   // False: that time has come already.
   bool wait(Time until);
+  void wait_unless_killed(Time until, const std::function<bool()>& is_over);
   void wake();
-  // Lets the process choose who runs.
+  // Lets the scheduler choose who runs.
   void yield();
   [[noreturn]] void end();
 
-  // For the process.
+  // For the kernel.
   void continued();
   void run() { fiber_.resume(); }
-  bool can_run() const { return !waits_; }
+  bool can_run() const;
   bool has_ended() const { return ended_; }
-  std::string name_file() const { return "/proc/self/task/" + std::to_string(id) + "/comm"; }
   // The system call that it is in, and its functions.
   std::string whereabouts() const;
 
   Process& process;
-  const int id;
+  int id;
   Registers registers;
   ThreadSignals signals;
   std::string name;
@@ -59,7 +62,7 @@ class Thread {
   Address robust_locks = 0;
   std::int64_t priority = 0;
   long call = -1;                 // the latest
-  bool waits_for_thread = false;  // without a time-out
+  bool waits_for_thread = false;  // or for a child, without a time-out
 
  private:
   void live();

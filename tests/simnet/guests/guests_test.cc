@@ -88,10 +88,6 @@ TEST_P(Guests, ThatDieAreReportedAndStartAgain) {
       {"null", of_modules.at("null")},
       {"throw", of_modules.at("throw") + ", in main"},
       {"abort", "abort() was called, in main"},
-      {"fork",
-       "it calls clone() for a new process, as fork() and system() do, which is not simulated, in "
-       "main"},
-      {"exec", "it calls execve(), which is not simulated, in main"},
       {"assert", of_modules.at("assert")}};
   for (const auto& [what, reason] : GetParam().empty() ? of_programs : of_modules) {
     world.aborts().clear();

@@ -7,7 +7,7 @@
 #include <algorithm>
 #include <utility>
 
-#include "simnet/guests/kernel/process.h"
+#include "simnet/guests/kernel/kernel.h"
 
 namespace guests::kernel {
 
@@ -145,9 +145,21 @@ void tell(Thing* place, const std::type_identity_t<Thing>& value) {
   }
 }
 
+// `id`: 0 for the caller. Errors: ESRCH.
+Process& process_at(Process& caller, int id);
+// As FileSystem::resolve(), from the folder `at`.
+std::string resolve(Process& process, Path path, int at = AT_FDCWD,
+                    LastLink last = LastLink::followed);
+// The commands of fcntl(2) for locks.
+long lock_records(Thread& thread, int number, int command, Address at);
+// As kill(2). `sender`: null for the kernel.
+void send_signal(Kernel& kernel, const Process* sender, int target, const siginfo_t& signal);
+
 // Each stands in the file of its name: calls_memory.cc, and so on.
 void add_memory(Calls& calls);
+void add_processes(Calls& calls);
 void add_threads(Calls& calls);
+void add_users(Calls& calls);
 void add_signals(Calls& calls);
 void add_time(Calls& calls);
 void add_system(Calls& calls);
@@ -155,6 +167,8 @@ void add_descriptors(Calls& calls);
 void add_transfers(Calls& calls);
 void add_waits(Calls& calls);
 void add_paths(Calls& calls);
+void add_attributes(Calls& calls);
+void add_locks(Calls& calls);
 void add_sockets(Calls& calls);
 
 }  // namespace guests::kernel

@@ -55,59 +55,29 @@ int duplicate(Process& process, int from, int to, int flags) {
   return process.descriptors.add(process.descriptors.at(from).file, flags, to);
 }
 
-// Closing a file tells nobody, so who waits looks again each millisecond.
-template <int OpenFile::* lock>
-long lock_file(Thread& thread, int number, int operation) {
-  Descriptors& descriptors = thread.process.descriptors;
-  const std::shared_ptr<OpenFile> file = descriptors.at(number).file;
-  const int wanted = operation & (LOCK_SH | LOCK_EX);
-  const auto attempt = [&] {
-    *file.*lock = 0;
-    for (int i = 0; wanted != 0 && i < descriptors.end(); ++i) {
-      OpenFile* const other = descriptors.has(i) ? descriptors.at(i).file.get() : file.get();
-      if (other->*lock != 0 && ((other->*lock | wanted) & LOCK_EX) != 0 &&
-          other->status().st_ino == file->status().st_ino) {
-        return -EAGAIN;
-      }
+Pair open_pipe(Process& process, int flags) {
+  require((flags & ~(O_NONBLOCK | O_CLOEXEC | O_DIRECT)) == 0, EINVAL);
+  process.descriptors.first_free(process.descriptors.first_free() + 1);  // both or none
+  struct stat status = OpenFile::status_of(S_IFIFO | 0600, 0, process.owner());
+  status.st_ino = ++process.kernel.inodes_made;
+  const auto pipe = std::make_shared<Pipe>(status);
+  return {process.descriptors.add(std::make_shared<PipeEnd>(pipe, O_RDONLY), flags),
+          process.descriptors.add(std::make_shared<PipeEnd>(pipe, O_WRONLY), flags)};
+}
+
+// With O_ASYNC, `target` gets SIGIO at each change of the file.
+void set_signal_target(Kernel& kernel, OpenFile& file, int target) {
+  file.signal_target = target;
+  file.signal_watch = std::make_unique<Watch>(file, [&kernel, &file](Events) {
+    if ((file.flags & O_ASYNC) != 0 && file.signal_target != 0) {
+      send_signal(kernel, nullptr, file.signal_target, signal_from(nullptr, SIGIO, SI_KERNEL));
     }
-    *file.*lock = wanted;
-    return 0;
-  };
-  long result = attempt();
-  while (result == -EAGAIN && (operation & LOCK_NB) == 0) {
-    result = thread.retry(thread.process.machine.after(std::chrono::milliseconds(1)), -EAGAIN,
-                          kRestart, attempt);
-  }
-  return result;
+  });
 }
 
-// A read lock needs a descriptor that can read, and a write lock one that can write.
-struct flock wanted_lock(Process& process, const OpenFile& file, Address raw) {
-  const auto wanted = process.memory->read<struct flock>(raw);
-  require(wanted.l_type == F_RDLCK || wanted.l_type == F_WRLCK || wanted.l_type == F_UNLCK, EINVAL);
-  require(wanted.l_whence >= SEEK_SET && wanted.l_whence <= SEEK_END, EINVAL);
-  require(wanted.l_whence != SEEK_SET || wanted.l_start + std::min<off_t>(wanted.l_len, 0) >= 0,
-          EINVAL);
-  require(wanted.l_type == F_UNLCK ||
-              (file.flags & O_ACCMODE) != (wanted.l_type == F_RDLCK ? O_WRONLY : O_RDONLY),
-          EBADF);
-  return wanted;
-}
-
-long lock_records(Thread& thread, int number, const struct flock& wanted, bool waits) {
-  if (wanted.l_whence != SEEK_SET || wanted.l_start != 0 || wanted.l_len != 0) {
-    throw Refusal{"with F_OFD_SETLK for a part of a file"};
-  }
-  const int kind = wanted.l_type == F_RDLCK   ? LOCK_SH
-                   : wanted.l_type == F_WRLCK ? LOCK_EX
-                                              : LOCK_UN;
-  return lock_file<&OpenFile::record_lock>(thread, number, kind | (waits ? 0 : LOCK_NB));
-}
-
-// F_SETLK meets no other lock, because a host has one process.
 long control_descriptor(Thread& thread, int number, int command, Address raw) {
   Process& process = thread.process;
-  constexpr int kChangeable = O_NONBLOCK | O_APPEND | O_DIRECT;
+  constexpr int kChangeable = O_NONBLOCK | O_APPEND | O_DIRECT | O_ASYNC;
   Descriptors::Entry& entry = process.descriptors.at(number);
   const auto value = static_cast<int>(raw);
   switch (command) {
@@ -127,39 +97,48 @@ long control_descriptor(Thread& thread, int number, int command, Address raw) {
       entry.file->flags = (entry.file->flags & ~kChangeable) | (value & kChangeable);
       return 0;
     case F_GETLK:
-      process.memory->write(raw, bytes_of<short>(F_UNLCK));
-      return 0;
     case F_SETLK:
     case F_SETLKW:
-      wanted_lock(process, *entry.file, raw);
-      return 0;
+    case F_OFD_GETLK:
     case F_OFD_SETLK:
     case F_OFD_SETLKW:
-      return lock_records(thread, number, wanted_lock(process, *entry.file, raw),
-                          command == F_OFD_SETLKW);
+      return lock_records(thread, number, command, raw);
+    case F_GETOWN:
+      return entry.file->signal_target;
+    case F_SETOWN:
+      set_signal_target(process.kernel, *entry.file, value);
+      return 0;
     case F_GETPIPE_SZ:
     case F_SETPIPE_SZ:
-      return entry.file->resize_pipe(command == F_SETPIPE_SZ ? value : -1);
+      return process.descriptors.as<PipeEnd>(number, EBADF)
+          ->resize(command == F_SETPIPE_SZ ? value : -1);
+    case F_SETSIG:
+    case F_SETOWN_EX:
+      throw Refusal{"with F_SETSIG or F_SETOWN_EX"};
+    case F_SETLEASE:
+    case F_NOTIFY:
+      throw Refusal{command == F_NOTIFY ? "with F_NOTIFY" : "with F_SETLEASE"};
     default:
-      throw Refusal{"with the command " + std::to_string(command)};
+      return -EINVAL;  // as for seals and hints where the file system has none
   }
 }
 
-// The standard output is a terminal, so that the C library writes each line at once.
 void control_device(Process& process, int number, unsigned request, Address raw) {
   constexpr std::size_t kTermios_bytes = 36;
   Descriptors::Entry& entry = process.descriptors.at(number);
-  if (request == FIONBIO) {
+  if (request == FIONBIO || request == FIOASYNC) {
+    const int flag = request == FIONBIO ? O_NONBLOCK : O_ASYNC;
     entry.file->flags =
-        (entry.file->flags & ~O_NONBLOCK) | (process.memory->read<int>(raw) != 0 ? O_NONBLOCK : 0);
+        (entry.file->flags & ~flag) | (process.memory->read<int>(raw) != 0 ? flag : 0);
   } else if (request == FIONREAD) {
     process.memory->write(raw, bytes_of(static_cast<int>(entry.file->available())));
   } else if (request == FIOCLEX || request == FIONCLEX) {
     entry.closes_on_exec = request == FIOCLEX;
-  } else if (request == TCGETS) {
+  } else if (request >= TCGETS && request <= TCSETSF) {
     require(process.descriptors.as<Device>(number, ENOTTY)->behaviour.is_terminal, ENOTTY);
-    process.memory->write(raw, std::string(kTermios_bytes, '\0'));
-  } else if (S_ISSOCK(entry.file->status().st_mode)) {
+    process.memory->write(raw, std::string(request == TCGETS ? kTermios_bytes : 0, '\0'));
+  } else if (S_ISSOCK(entry.file->status().st_mode) &&
+             (request == TIOCOUTQ || _IOC_TYPE(request) == 0x89)) {
     throw Refusal{"with the request " + std::to_string(request)};
   } else {
     throw Failure{ENOTTY};
@@ -170,8 +149,11 @@ void close_all(Process& process, unsigned first, unsigned last, unsigned flags) 
   for (int number = 0; number < process.descriptors.end(); ++number) {
     if (std::cmp_less_equal(first, number) && std::cmp_less_equal(number, last) &&
         process.descriptors.has(number)) {
-      Descriptors::Entry& entry = process.descriptors.at(number);
-      entry = {(flags & CLOSE_RANGE_CLOEXEC) != 0 ? entry.file : nullptr, true};
+      if ((flags & CLOSE_RANGE_CLOEXEC) != 0) {
+        process.descriptors.at(number).closes_on_exec = true;
+      } else {
+        process.descriptors.close(number);
+      }
     }
   }
 }
@@ -193,7 +175,7 @@ void allocate(Process& process, int number, int mode, off_t offset, off_t bytes)
 }  // namespace
 
 void add_descriptors(Calls& calls) {
-  calls.add(SYS_close, [](Process& process, int number) { process.descriptors.at(number) = {}; });
+  calls.add(SYS_close, [](Process& process, int number) { process.descriptors.close(number); });
   calls.add(SYS_close_range, close_all);
   calls.add(SYS_dup,
             [](Thread& thread, int from) { return control_descriptor(thread, from, F_DUPFD, 0); });
@@ -207,12 +189,9 @@ void add_descriptors(Calls& calls) {
   calls.add(SYS_ioctl, [](Process& process, int number, unsigned request, Pointer<int> raw) {
     control_device(process, number, request, raw.at);
   });
-  calls.add(SYS_pipe,
-            [](Process& process, Pair& ends) { ends = open_pair(process, kPipeType, 0); });
-  calls.add(SYS_pipe2, [](Process& process, Pair& ends, int flags) {
-    require((flags & ~(O_NONBLOCK | O_CLOEXEC | O_DIRECT)) == 0, EINVAL);
-    ends = open_pair(process, kPipeType, flags);
-  });
+  calls.add(SYS_pipe, [](Process& process, Pair& ends) { ends = open_pipe(process, 0); });
+  calls.add(SYS_pipe2,
+            [](Process& process, Pair& ends, int flags) { ends = open_pipe(process, flags); });
   calls.add(SYS_eventfd2, [](Process& process, unsigned count, int flags) {
     require((flags & ~(EFD_NONBLOCK | EFD_CLOEXEC | EFD_SEMAPHORE)) == 0, EINVAL);
     return process.descriptors.add(
@@ -223,18 +202,14 @@ void add_descriptors(Calls& calls) {
   });
   for (const long call : {SYS_fsync, SYS_fdatasync}) {
     calls.add(call, [](Process& process, int number) {
-      return process.descriptors.at(number).file->sync();
+      const std::shared_ptr<OpenFile> file = process.descriptors.at(number).file;  // it waits
+      return file->sync();
     });
   }
   calls.add(SYS_ftruncate, [](Process& process, int number, off_t size) {
     process.descriptors.as<DiskFile>(number, EINVAL)->truncate(size);
   });
   calls.add(SYS_fallocate, allocate);
-  calls.add(SYS_flock, [](Thread& thread, int number, int operation) {
-    const int kind = operation & ~LOCK_NB;
-    require(kind == LOCK_SH || kind == LOCK_EX || kind == LOCK_UN, EINVAL);
-    return lock_file<&OpenFile::lock>(thread, number, operation);
-  });
   calls.add_constant(0, {SYS_fadvise64, SYS_readahead, SYS_sync_file_range});
 }
 

@@ -11,24 +11,27 @@ namespace {
 // signalfd(2).
 class SignalReader final : public OpenFile {
  public:
-  explicit SignalReader(Process& process)
-      : process_(process),
-        watch_(process.signals.arrivals, [this](Events events) { announce(events); }) {}
+  explicit SignalReader(Kernel& kernel)
+      : scheduler_(kernel.scheduler),
+        watch_(kernel.signal_arrivals, [this](Events events) { announce(events); }) {}
 
   Events ready() override {
-    return (process_.signals.pending(*process_.scheduler.running()) & wanted) != 0 ? POLLIN : 0;
+    const Thread& reader = *scheduler_.running();
+    return (reader.process.signals.pending(reader) & wanted) != 0 ? POLLIN : 0;
   }
   long read(Transfer& into) override {
     signalfd_siginfo told{};
     require(into.bytes.size() >= sizeof told, EINVAL);
-    const auto signal = process_.signals.take(*process_.scheduler.running(), wanted);
+    Thread& reader = *scheduler_.running();
+    const auto signal = reader.process.signals.take(reader, wanted);
     if (!signal) {
       return -EAGAIN;
     }
     told.ssi_signo = static_cast<std::uint32_t>(signal->si_signo);
     told.ssi_code = signal->si_code;
     told.ssi_pid = static_cast<std::uint32_t>(signal->si_pid);
-    told.ssi_int = signal->si_int;
+    told.ssi_uid = signal->si_uid;
+    (signal->si_signo == SIGCHLD ? told.ssi_status : told.ssi_int) = signal->si_int;
     std::memcpy(into.bytes.data(), &told, sizeof told);
     Transfer rest{into.bytes.subspan(sizeof told)};
     return long{sizeof told} + (rest.bytes.size() >= sizeof told && ready() != 0 ? read(rest) : 0);
@@ -37,7 +40,7 @@ class SignalReader final : public OpenFile {
   SignalSet wanted = 0;
 
  private:
-  Process& process_;
+  const Scheduler& scheduler_;
   const Watch watch_;
 };
 
@@ -64,7 +67,7 @@ void set_blocked(Thread& thread, int how, const SignalSet* set, SignalSet* befor
 long wait_for_signal(Thread& thread, const SignalSet& wanted, siginfo_t* into,
                      const timespec* timeout) {
   Process& process = thread.process;
-  const Watch watch(process.signals.arrivals, thread.waker(kAnyEvent));
+  const Watch watch(process.kernel.signal_arrivals, thread.waker(kAnyEvent));
   return thread.retry_unless_stopped(
       timeout == nullptr ? kNever : process.machine.after(length_of(*timeout)), -EAGAIN, [&] {
         const auto signal = process.signals.take(thread, wanted);
@@ -78,15 +81,42 @@ long suspend(Thread& thread, const SignalSet* blocked) {
   return thread.retry(kNever, 0, -EINTR, [] { return -EAGAIN; });
 }
 
-// There is no other process.
-void send_to(Process& process, int id, Thread* thread, int signal, int code, sigval value = {}) {
-  require(id == 0 || std::abs(id) == process.id, ESRCH);
-  if (signal != 0) {
-    process.signals.send(signal, code, thread, value);
+// False: the sender has no right to. Signal 0 only asks for that.
+bool send_if_allowed(const Process* sender, Process& target, const siginfo_t& signal,
+                     Thread* to = nullptr) {
+  const auto owns = [&](unsigned user) {
+    return user == target.user.real || user == target.user.saved;
+  };
+  const bool may = sender == nullptr || sender->user.effective == 0 || owns(sender->user.real) ||
+                   owns(sender->user.effective) ||
+                   (signal.si_signo == SIGCONT && sender->session == target.session);
+  if (may && signal.si_signo != 0) {
+    target.signals.send(signal, to);
   }
+  return may;
+}
+
+// `process`: -1 for any.
+void send_to_thread(Process& sender, int process, int id, int signal) {
+  Thread* const thread = sender.kernel.find_thread(id);
+  require(thread != nullptr && (process == -1 || process == thread->process.id), ESRCH);
+  require(send_if_allowed(&sender, thread->process, signal_from(&sender, signal, SI_TKILL), thread),
+          EPERM);
 }
 
 }  // namespace
+
+void send_signal(Kernel& kernel, const Process* sender, int target, const siginfo_t& signal) {
+  const int group = target == 0 && sender != nullptr ? sender->process_group : -target;
+  int error = target == 1 ? EPERM : ESRCH;  // init is there, but takes no signals
+  for (Process& process : kernel.processes) {
+    if (target == -1 ? &process != sender
+                     : process.id == target || process.process_group == group) {
+      error = send_if_allowed(sender, process, signal) || error == 0 ? 0 : EPERM;
+    }
+  }
+  require(error == 0 || sender == nullptr, error);
+}
 
 void add_signals(Calls& calls) {
   calls.add(SYS_rt_sigaction, set_action);
@@ -104,18 +134,22 @@ void add_signals(Calls& calls) {
     tell(before, present);
   });
   calls.add(SYS_kill, [](Process& process, int id, int signal) {
-    send_to(process, id, nullptr, signal, SI_USER);
+    send_signal(process.kernel, &process, id, signal_from(&process, signal));
   });
-  calls.add(SYS_tgkill, [](Process& process, int id, int thread, int signal) {
-    send_to(process, id, &process.thread(thread), signal, SI_TKILL);
-  });
-  calls.add(SYS_rt_sigqueueinfo, [](Process& process, int id, int signal, const siginfo_t& sent) {
-    send_to(process, id, nullptr, signal, sent.si_code, sent.si_value);
+  calls.add(SYS_tgkill, send_to_thread);
+  calls.add(SYS_tkill,
+            [](Process& process, int id, int signal) { send_to_thread(process, -1, id, signal); });
+  calls.add(SYS_rt_sigqueueinfo, [](Process& process, int id, int signal, const siginfo_t& given) {
+    siginfo_t sent = given;
+    sent.si_signo = signal;
+    require(id > 0, ESRCH);
+    send_signal(process.kernel, &process, id, sent);
   });
   calls.add(SYS_signalfd4, [](Process& process, int number, const SignalSet& wanted, std::size_t,
                               int flags) {
-    number = number == -1 ? process.descriptors.add(std::make_shared<SignalReader>(process), flags)
-                          : number;
+    number = number == -1
+                 ? process.descriptors.add(std::make_shared<SignalReader>(process.kernel), flags)
+                 : number;
     process.descriptors.as<SignalReader>(number, EINVAL)->wanted = wanted;
     return number;
   });

@@ -18,13 +18,14 @@ int open_socket(Process& process, int family, int flags, int protocol) {
   require(family == AF_UNIX || family == AF_INET || family == AF_INET6, EAFNOSUPPORT);
   const int type = type_in(flags);
   if (family == AF_UNIX) {
-    return process.descriptors.add(make_local_socket(process, type), flags);
+    return process.descriptors.add(make_local_socket(process.kernel, type), flags);
   }
   const bool tcp = type == SOCK_STREAM;
   require(
       type != SOCK_SEQPACKET && (protocol == 0 || protocol == (tcp ? IPPROTO_TCP : IPPROTO_UDP)),
       EPROTONOSUPPORT);
-  return process.descriptors.add((tcp ? make_tcp_socket : make_udp_socket)(process, family), flags);
+  return process.descriptors.add((tcp ? make_tcp_socket : make_udp_socket)(process.kernel, family),
+                                 flags);
 }
 
 long connect_to(Thread& thread, int number, Array<char> to, socklen_t size) {

@@ -1,15 +1,18 @@
-// System calls about the process and its machine: who it is, its limits, random numbers.
+// System calls about the process and its machine: its name, its limits, random numbers.
 #include <sys/prctl.h>
 #include <sys/sysinfo.h>
 #include <sys/times.h>
 #include <sys/utsname.h>
 
 #include "simnet/guests/kernel/calls/calls.h"
+#include "simnet/guests/kernel/files/made_up.h"
 
 namespace guests::kernel {
 namespace {
 
-void set_limit(Process& process, int, int what, const rlimit* wanted, rlimit* told) {
+void set_limit(Process& caller, int id, int what, const rlimit* wanted, rlimit* told) {
+  Process& process = process_at(caller, id);
+  require(what >= 0 && what < RLIM_NLIMITS, EINVAL);
   rlimit& limit =
       process.limits.try_emplace(what, rlimit{RLIM_INFINITY, RLIM_INFINITY}).first->second;
   const rlimit before = limit;
@@ -22,45 +25,44 @@ void set_limit(Process& process, int, int what, const rlimit* wanted, rlimit* to
   tell(told, before);
 }
 
-void control_process(Thread& thread, int what, Address name) {
-  constexpr std::size_t kLongest = 15;
-  if (what == PR_SET_NAME) {
-    thread.name = thread.process.memory->read_text(name, kLongest);
-  } else if (what == PR_GET_NAME) {
-    thread.process.memory->write(name, thread.name.substr(0, kLongest) + '\0');
-  } else {
-    require(what == PR_SET_DUMPABLE || what == PR_SET_PDEATHSIG || what == PR_SET_THP_DISABLE ||
-                what == PR_SET_NO_NEW_PRIVS || what == PR_SET_TIMERSLACK,
-            EINVAL);
+long control_process(Thread& thread, int what, Address value) {
+  Process& process = thread.process;
+  switch (what) {
+    case PR_SET_NAME:
+      thread.name = process.memory->read_text(value, Thread::kLongestName);
+      return 0;
+    case PR_GET_NAME:
+      process.memory->write(value, thread.name + '\0');
+      return 0;
+    case PR_SET_PDEATHSIG:
+      require(value < _NSIG, EINVAL);
+      process.signal_at_parents_death = static_cast<int>(value);
+      return 0;
+    case PR_SET_CHILD_SUBREAPER:
+      process.adopts_orphans = value != 0;
+      return 0;
+    case PR_GET_DUMPABLE:
+      return 1;
+    case PR_SET_DUMPABLE:
+    case PR_SET_THP_DISABLE:
+    case PR_SET_NO_NEW_PRIVS:
+    case PR_SET_TIMERSLACK:
+    case PR_SET_KEEPCAPS:
+      return 0;
+    default:
+      return -EINVAL;
   }
-}
-
-void add_identity(Calls& calls) {
-  for (const long number : {SYS_getpid, SYS_getpgrp, SYS_getpgid, SYS_getsid, SYS_setsid}) {
-    calls.add(number, [](Process& process) { return process.id; });
-  }
-  for (const long number : {SYS_setuid, SYS_setgid}) {
-    calls.add(number, [](Process&, unsigned id) { require(id == kUser, EPERM); });
-  }
-  for (const long number : {SYS_getresuid, SYS_getresgid}) {
-    calls.add(number, [](Process&, unsigned& real, unsigned& effective, unsigned& saved) {
-      real = effective = saved = kUser;
-    });
-  }
-  calls.add_constant(kUser, {SYS_getuid, SYS_geteuid, SYS_getgid, SYS_getegid});
-  calls.add_constant(1, {SYS_getppid});
-  calls.add_constant(0, {SYS_getgroups, SYS_setpgid});
-  calls.add_constant(-EPERM, {SYS_setgroups, SYS_chroot});
-  calls.add_constant(-ENOSYS, {SYS_capget, SYS_seccomp});
 }
 
 }  // namespace
 
 void add_system(Calls& calls) {
-  add_identity(calls);
   calls.add(SYS_prlimit64, set_limit);
   calls.add(SYS_getrlimit, [](Process& process, int what, rlimit* told) {
     set_limit(process, 0, what, nullptr, told);
+  });
+  calls.add(SYS_setrlimit, [](Process& process, int what, const rlimit& wanted) {
+    set_limit(process, 0, what, &wanted, nullptr);
   });
   calls.add(SYS_prctl, control_process);
   calls.add(SYS_getrandom, [](Process& process, Address into, std::size_t bytes) {
@@ -77,9 +79,10 @@ void add_system(Calls& calls) {
   calls.add(SYS_sysinfo, [](Process& process, struct sysinfo& into) {
     into = {};
     into.uptime = process.machine.read(CLOCK_MONOTONIC) / std::chrono::seconds(1);
-    into.totalram = into.freeram = 8UL << 30;
+    into.totalram = into.freeram = kMemory_bytes;
     into.mem_unit = into.procs = 1;
   });
+  calls.add_constant(-EPERM, {SYS_chroot});
   calls.add(SYS_getrusage, [](Process&, int, rusage& into) { into = {}; });
   calls.add(SYS_times, [](Process& process, tms* into) {
     tell(into, {});

@@ -45,8 +45,10 @@ IntervalTimer& add_timer(Process& process, int id, clockid_t clock, const sigeve
     const auto thread = std::ranges::find(process.threads, event._sigev_un._tid, &Thread::id);
     const bool to_thread = event.sigev_notify == SIGEV_THREAD_ID && thread != process.threads.end();
     if (to_thread || event.sigev_notify == SIGEV_SIGNAL) {
-      process.signals.send(event.sigev_signo, SI_TIMER, to_thread ? &*thread : nullptr,
-                           event.sigev_value, id);
+      siginfo_t signal = signal_from(nullptr, event.sigev_signo, SI_TIMER);
+      signal.si_value = event.sigev_value;
+      signal.si_timerid = id;
+      process.signals.send(signal, to_thread ? &*thread : nullptr);
     }
   };
   return process.timers.try_emplace(id, process.machine, clock, ring).first->second;
@@ -115,8 +117,7 @@ void add_time(Calls& calls) {
     require(clock <= CLOCK_TAI, EINVAL);
     const bool of_processor =
         clock < 0 || clock == CLOCK_PROCESS_CPUTIME_ID || clock == CLOCK_THREAD_CPUTIME_ID;
-    into = timespec_of(of_processor ? process.scheduler.processor_time()
-                                    : process.machine.read(clock));
+    into = timespec_of(of_processor ? process.processor_time : process.machine.read(clock));
   });
   calls.add(SYS_clock_getres, [](Process&, clockid_t, timespec* into) { tell(into, {0, 1}); });
   calls.add(SYS_gettimeofday, [](Process& process, timeval* into, struct timezone* zone) {

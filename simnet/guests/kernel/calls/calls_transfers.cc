@@ -2,6 +2,7 @@
 #include <sys/uio.h>
 
 #include "simnet/guests/kernel/calls/calls.h"
+#include "simnet/guests/kernel/calls/control_messages.h"
 #include "simnet/guests/kernel/net/sockets.h"
 
 namespace guests::kernel {
@@ -109,7 +110,7 @@ long receive(Thread& thread, int number, Transfer& into) {
 long transmit(Thread& thread, int number, Transfer from) {
   const long sent = move_bytes(thread, number, from, POLLOUT, true);
   if (sent == -EPIPE && (from.flags & MSG_NOSIGNAL) == 0) {
-    thread.process.signals.send(SIGPIPE, SI_USER, &thread);
+    thread.process.signals.send(signal_from(&thread.process, SIGPIPE), &thread);
   }
   return sent;
 }
@@ -122,22 +123,22 @@ long receive_message(Thread& thread, int number, msghdr& message, int flags) {
   const long got = buffer.spread(receive(thread, number, into));
   if (got >= 0) {
     copy_out(thread.process, into.address, address_in(message.msg_name), &message.msg_namelen);
-    message.msg_controllen = 0;
     message.msg_flags = into.cut_off > 0 ? MSG_TRUNC : 0;
+    accept_files(thread.process, into.files, message, flags);
   }
   return got;
 }
 
 long send_message(Thread& thread, int number, const msghdr& message, int flags) {
-  socket_at(thread.process, number);
-  if (message.msg_controllen != 0) {
-    throw Refusal{"with control messages"};
-  }
+  const bool is_local = socket_at(thread.process, number)->family() == AF_UNIX;
+  PassedFiles files = files_to_pass(thread.process, message);
+  require(is_local || files.empty(), EINVAL);
   auto buffer =
       Buffer::of_vectors(thread.process, number, address_in(message.msg_iov), message.msg_iovlen);
   return transmit(thread, number,
                   {buffer.content(), flags,
-                   copy_in(thread.process, address_in(message.msg_name), message.msg_namelen)});
+                   copy_in(thread.process, address_in(message.msg_name), message.msg_namelen), 0,
+                   std::move(files)});
 }
 
 template <auto one>
@@ -242,6 +243,7 @@ void add_transfers(Calls& calls) {
                   ->write_at(Buffer::of_vectors(process, number, parts.at, count).content(), at);
             });
   calls.add(SYS_sendfile, send_file);
+  calls.add_constant(-EINVAL, {SYS_splice, SYS_tee});  // as for files that cannot
   calls.add_constant(
       -ENOSYS, {SYS_preadv2, SYS_pwritev2, SYS_copy_file_range, SYS_io_setup, SYS_io_uring_setup});
 }

@@ -1,127 +1,114 @@
 #include "simnet/guests/kernel/files/file_system.h"
 
-#include <sys/mman.h>
-#include <unistd.h>
+#include <elf.h>
 
-#include <filesystem>
-#include <set>
-#include <sstream>
+#include <climits>
 
-#include "simnet/disk.h"
 #include "simnet/guests/disk_names.h"
-#include "simnet/guests/kernel/memory/images.h"
+#include "simnet/guests/program.h"
 
 namespace guests::kernel {
 namespace {
 
-// What is there differs from run to run, or from machine to machine.
-bool is_hidden(std::string_view path) {
-  return path.starts_with("/dev/") || path.starts_with("/proc/") || path.starts_with("/sys/") ||
-         path == "/etc/localtime";
+std::string folder_above(const std::string& path) {
+  return path.substr(0, std::max<std::size_t>(path.rfind('/'), 1));
+}
+
+mode_t installed_mode(std::string_view content) {
+  return S_IFREG | (content.starts_with("#!") || content.starts_with(ELFMAG) ? 0755 : 0644);
 }
 
 }  // namespace
 
-FileSystem::FileSystem(Machine machine, const std::map<std::string, std::string>& installed,
-                       bool sync_keeps_name)
-    : machine_(machine), sync_keeps_name_(sync_keeps_name) {
-  simnet::DiskOptions options = machine.disk().options();
-  options.ordered_names = sync_keeps_name;
-  machine.disk().set_options(options);
-  const std::string processors = "0-" + std::to_string(kProcessors - 1) + "\n";
-  made_up_ = {
-      {kPreloadPath, std::string(content_of(Image::preload))},
-      {"/etc/ld.so.preload", kPreloadPath + std::string("\n")},
-      {"/etc/hostname", machine.name() + "\n"},
-      {"/etc/hosts", "127.0.0.1 localhost\n"},
-      {"/etc/nsswitch.conf", "passwd: files\ngroup: files\nservices: files\nhosts: files dns\n"},
-      {"/etc/resolv.conf", "nameserver 127.0.0.53\n"},
-      {"/sys/devices/system/cpu/online", processors},
-      {"/sys/devices/system/cpu/possible", processors}};
-  devices["/dev/null"] = {[](std::span<char>) { return 0; }};
-  devices["/dev/zero"] = {
-      [](std::span<char> into) { return std::ranges::fill(into, 0) - into.begin(); }};
-  devices["/dev/random"] = devices["/dev/urandom"] = {[machine](std::span<char> into) {
-    machine.fill_random(into);
-    return std::ssize(into);
-  }};
-  for (const auto& [path, content] : installed) {
-    install(path.ends_with('/') ? folder_name(joined("/", path)) : joined("/", path), content);
-  }
+FileSystem::FileSystem(Machine machine, const Program& program, MakeUp make_up,
+                       std::function<void(Duration)> wait)
+    : disk_{machine,
+            machine.disk(),
+            1,
+            program.sync_keeps_name,
+            {program.user, program.group},
+            std::move(wait)},
+      memory_{machine, memory_disk_, 2, true, disk_.owner, {}},
+      lower_(std::move(make_up), disk_.owner) {
+  simnet::DiskOptions options = disk_.disk.options();
+  options.ordered_names = program.sync_keeps_name;
+  disk_.disk.set_options(options);
   // Also after a power loss: a name that has survived it has its folders.
-  for (const std::string& name : machine.disk().files()) {
-    for (std::string above = parent_of(joined("/", name));
-         !name.ends_with(kRemoved) && !find(above); above = parent_of(above)) {
-      install(folder_name(above), "");
+  for (const std::string& name : disk_.disk.files()) {
+    for (std::string above = name.substr(0, name.rfind('/', name.size() - 2));
+         above.starts_with('/') && !name.ends_with(kRemoved) && !find(above);
+         above = folder_above(above)) {
+      install(folder_name(above), "", S_IFDIR | 0755);
     }
   }
+  for (const auto& [path, content] : program.files) {
+    const std::size_t name = path.rfind('/') + 1;
+    const std::string folder = install_folder(std::string_view(path).substr(0, name));
+    install(folder_name(folder) + path.substr(name), content,
+            path.ends_with('/') ? S_IFDIR | 0755 : installed_mode(content));
+  }
 }
 
-void FileSystem::describe_process(const std::string& file, Address bottom, Address top) {
-  program = file;
-  std::ostringstream line;  // which pthread_getattr_np(3) looks for
-  line << std::hex << bottom << '-' << top << " rw-p 00000000 00:00 0 [stack]\n";
-  made_up_["/proc/self/maps"] = line.str();
-}
-
-std::string FileSystem::joined(const std::string& folder, std::string_view path) {
+std::string FileSystem::resolve(const std::string& folder, std::string_view path, LastLink last) {
+  constexpr int kMostLinks = 40;
   require(!path.empty(), ENOENT);
-  std::string whole = (std::filesystem::path(folder) / path).lexically_normal();
-  whole.resize(std::max<std::size_t>(whole.find_last_not_of('/') + 1, 1));
-  require(whole.size() < PATH_MAX && whole.size() - whole.rfind('/') <= NAME_MAX + 1, ENAMETOOLONG);
-  return whole;
+  std::string done = path.starts_with('/') || folder == "/" ? "" : folder;
+  std::string with_target;  // what `path` views after a link
+  for (int links = 0; path.find_first_not_of('/') != path.npos;) {
+    path.remove_prefix(path.find_first_not_of('/'));
+    const std::string_view name = path.substr(0, path.find('/'));
+    path.remove_prefix(name.size());
+    require(name.size() <= NAME_MAX, ENAMETOOLONG);
+    if (name == "." || name == "..") {
+      done.resize(name == "." || done.empty() ? done.size() : done.rfind('/'));
+      continue;
+    }
+    const std::size_t above = done.size();
+    done.append("/").append(name);
+    if ((path.empty() && last == LastLink::kept) || known_folders_.contains(done)) {
+      continue;
+    }
+    const std::optional<struct stat> found = find(done);
+    if (found && S_ISLNK(found->st_mode)) {
+      require(++links <= kMostLinks, ELOOP);
+      path = with_target = target_of(done).append(path);
+      done.resize(path.starts_with('/') ? 0 : above);
+    } else if (found && S_ISDIR(found->st_mode)) {
+      if (!done.starts_with("/proc/")) {
+        known_folders_.insert(done);
+      }
+    } else {
+      require(found ? path.empty() : path.find_first_not_of('/') == path.npos,
+              found ? ENOTDIR : ENOENT);
+    }
+  }
+  require(done.size() < PATH_MAX, ENAMETOOLONG);
+  return done.empty() ? "/" : done;
 }
 
-bool FileSystem::on_disk(const std::string& name) const {
-  return machine_.disk().image(name) != nullptr;
+Mount& FileSystem::mount_of(const std::string& path) {
+  return path.starts_with("/dev/shm/") ? memory_ : disk_;
+}
+
+bool FileSystem::on_disk(const std::string& name) {
+  return mount_of(name).disk.image(name) != nullptr;
 }
 
 std::shared_ptr<DiskFile> FileSystem::open_on_disk(const std::string& name, bool create) {
-  auto file = std::make_shared<DiskFile>(machine_, shared, sync_keeps_name_);
-  succeed(machine_.disk().open(name, {.create = create}, file->handle));
+  auto file = std::make_shared<DiskFile>(mount_of(name));
+  succeed(file->disk().open(name, {.create = create}, file->handle));
   return file;
 }
 
 std::optional<struct stat> FileSystem::find_below(const std::string& path) {
-  struct stat real{};
-  if (devices.contains(path)) {
-    return OpenFile::status_of(S_IFCHR | 0666);
-  }
-  if (on_disk(path + kRemoved)) {
-    return std::nullopt;
-  }
-  if (const auto made = made_up_.find(path); made != made_up_.end()) {
-    real = OpenFile::status_of(S_IFREG | 0444, made->second.size());
-    real.st_ino = static_cast<ino_t>(std::distance(made_up_.begin(), made));
-  } else if (is_hidden(path) || ::stat(path.c_str(), &real) != 0 ||
-             !(S_ISREG(real.st_mode) || S_ISDIR(real.st_mode))) {
-    return std::nullopt;
-  }
-  struct stat shown = OpenFile::status_of(
-      real.st_mode, S_ISREG(real.st_mode) ? static_cast<std::size_t>(real.st_size) : 0);
-  shown.st_dev = 1;
-  shown.st_ino =
-      real_numbers_.try_emplace({real.st_dev, real.st_ino}, real_numbers_.size() + 2).first->second;
-  return shown;
-}
-
-std::shared_ptr<RealFile> FileSystem::open_below(const std::string& path) {
-  const struct stat shown = status(path);
-  const auto made = made_up_.find(path);
-  const auto object = made == made_up_.end()
-                          ? std::make_shared<MemoryObject>(path, path)
-                          : std::make_shared<MemoryFile>(path, sealed_file(made->second));
-  auto file = std::make_shared<RealFile>(
-      RealDescriptor(::open(object->real_path.c_str(), O_RDONLY | O_CLOEXEC)), object, shown);
-  std::erase_if(readers_, [](const auto& reader) { return reader.expired(); });
-  readers_.push_back(file);
-  return file;
+  const std::optional<struct stat> found = lower_.find(path);
+  return found && on_disk(path + kRemoved) ? std::nullopt : found;
 }
 
 std::optional<struct stat> FileSystem::find(const std::string& path) {
   for (const std::string& name : {path, folder_name(path)}) {
     if (on_disk(name)) {
-      const Observed observed(machine_.disk());
+      const Observed observed(disk_.disk);
       return open_on_disk(name, false)->status();
     }
   }
@@ -130,41 +117,76 @@ std::optional<struct stat> FileSystem::find(const std::string& path) {
 
 struct stat FileSystem::status(const std::string& path) {
   const std::optional<struct stat> found = find(path);
-  if (!found) {
-    require_folder(parent_of(path));
-    throw Failure{ENOENT};
-  }
+  require(found.has_value(), ENOENT);
   return *found;
 }
 
-void FileSystem::require_folder(const std::string& path) {
-  require(S_ISDIR(status(path).st_mode), ENOTDIR);
+std::string FileSystem::target_of(const std::string& link) {
+  require(S_ISLNK(status(link).st_mode), EINVAL);
+  if (!on_disk(link)) {
+    return lower_.target_of(link);
+  }
+  const std::span<const std::byte> target = mount_of(link).disk.image(link)->live();
+  return {reinterpret_cast<const char*>(target.data()), target.size()};
+}
+
+std::vector<std::string> FileSystem::names_in(const std::string& folder) {
+  const std::string begin = folder_name(folder);
+  const std::vector<std::string> below =
+      find_below(folder) ? lower_.names_in(folder) : std::vector<std::string>();
+  std::set<std::string> names(below.begin(), below.end());
+  for (const std::string& name : mount_of(begin).disk.files_from(begin)) {
+    if (name != begin && !name.ends_with(kRemoved)) {
+      names.insert(name.substr(begin.size(), name.find('/', begin.size()) - begin.size()));
+    }
+  }
+  std::erase_if(names, [&](const std::string& name) { return !find(begin + name); });
+  return {names.begin(), names.end()};
 }
 
 // It counts as having been there always: it takes no time, and no fault strikes it.
-void FileSystem::install(const std::string& name, std::string_view content) {
+void FileSystem::install(const std::string& name, std::string_view content, mode_t mode) {
   if (!on_disk(name)) {
-    const Observed observed(machine_.disk());
+    const Observed observed(disk_.disk);
     const auto file = open_on_disk(name, true);
     file->write_at(content, 0);
+    file->notes().mode = mode;
     succeed(file->handle.sync());
   }
 }
 
+// With those above it. Returns its path.
+std::string FileSystem::install_folder(std::string_view written) {
+  std::string folder = "/";
+  for (std::size_t end = 0; (end = written.find('/')) != written.npos;
+       written.remove_prefix(end + 1)) {
+    folder = resolve(folder, end == 0 ? "." : written.substr(0, end));
+    if (!find(folder)) {
+      install(folder_name(folder), "", S_IFDIR | 0755);
+    }
+  }
+  return folder;
+}
+
 void FileSystem::copy_to_disk(const std::string& path) {
-  if (!on_disk(path)) {
-    require(!devices.contains(path), EACCES);
-    const auto real = open_below(path);
+  const mode_t mode = status(path).st_mode;
+  if (S_ISDIR(mode) || on_disk(path)) {
+    install(S_ISDIR(mode) ? folder_name(path) : path, "", mode);
+  } else if (S_ISLNK(mode)) {
+    install(path, lower_.target_of(path), mode);
+  } else {
+    require(S_ISREG(mode), EACCES);
+    const auto real = std::static_pointer_cast<RegularFile>(lower_.open(path, O_RDONLY));
     std::string content(real->available(), '\0');
     require(real->read_at(content, 0) == std::ssize(content), EIO);
-    install(path, content);
+    install(path, content, mode);
   }
 }
 
 void FileSystem::note_change(const std::string& path) {
-  if (const std::string folder = folder_name(parent_of(path)); on_disk(folder)) {
-    const Observed observed(machine_.disk());
-    open_on_disk(folder, false)->handle.notes().changed = machine_.read(CLOCK_REALTIME);
+  if (const std::string folder = folder_name(folder_above(path)); on_disk(folder)) {
+    const Observed observed(disk_.disk);
+    open_on_disk(folder, false)->notes().changed = disk_.machine.read(CLOCK_REALTIME);
   }
 }
 
@@ -174,41 +196,63 @@ void FileSystem::hide_below(const std::string& path) {
   }
 }
 
-std::shared_ptr<DiskFile> FileSystem::make(const std::string& path, mode_t mode) {
+std::shared_ptr<DiskFile> FileSystem::make(const std::string& path, mode_t mode, Owner owner,
+                                           std::string_view target) {
   require(!find(path), EEXIST);
-  require_folder(parent_of(path));
+  require(find(folder_above(path)).has_value(), ENOENT);
   const auto made = open_on_disk(S_ISDIR(mode) ? folder_name(path) : path, true);
-  made->status();
-  made->handle.notes().mode = mode & ~mask;
+  made->notes().mode = mode;
+  made->notes().user = owner.user;
+  made->notes().group = owner.group;
+  if (S_ISLNK(mode)) {  // its target is as durable as its name
+    const Observed observed(disk_.disk);
+    made->write_at(target, 0);
+    succeed(made->handle.sync_content());
+  }
   note_change(path);
   return made;
 }
 
-std::shared_ptr<OpenFile> FileSystem::open(const std::string& path, int flags, mode_t mode) {
-  require((flags & O_TMPFILE) != O_TMPFILE, EOPNOTSUPP);
-  if ((flags & O_CREAT) != 0 && ((flags & O_EXCL) != 0 || !find(path))) {
-    return make(path, S_IFREG | (mode & ALLPERMS));
-  }
+std::shared_ptr<DiskFile> FileSystem::make_unnamed(const std::string& name, Owner owner) {
+  const auto made = std::make_shared<DiskFile>(memory_);
+  succeed(memory_disk_.open(name, {.create = true, .delete_on_close = true}, made->handle));
+  made->notes().user = owner.user;
+  made->notes().group = owner.group;
+  return made;
+}
+
+std::shared_ptr<Folder> FileSystem::open_folder(const std::string& path) {
+  const struct stat found = status(path);
+  require(S_ISDIR(found.st_mode), ENOTDIR);
+  const auto folder = std::make_shared<Folder>(mount_of(folder_name(path)), path, found);
+  std::erase_if(open_folders_, [](const auto& each) { return each.expired(); });
+  open_folders_.push_back(folder);
+  return folder;
+}
+
+std::shared_ptr<OpenFile> FileSystem::open(const std::string& path, int flags) {
   const struct stat found = status(path);
   const bool writes = (flags & (O_ACCMODE | O_TRUNC)) != O_RDONLY;
-  if (S_ISDIR(found.st_mode)) {
-    require(!writes && (flags & O_CREAT) == 0, EISDIR);
-    return std::make_shared<Folder>(machine_, path, found);
+  require(!S_ISLNK(found.st_mode), ELOOP);
+  if (S_ISDIR(found.st_mode) || (flags & O_DIRECTORY) != 0) {
+    require(!S_ISDIR(found.st_mode) || (!writes && (flags & O_CREAT) == 0), EISDIR);
+    return open_folder(path);
   }
-  require((flags & O_DIRECTORY) == 0, ENOTDIR);
   require(!S_ISSOCK(found.st_mode), ENXIO);
-  if (S_ISCHR(found.st_mode)) {
-    return std::make_shared<Device>(devices.at(path));
-  }
-  if (!writes && !on_disk(path)) {
-    return open_below(path);
-  }
-  for (const auto& each : readers_) {
-    if (const auto reader = each.lock(); reader && reader->path() == path && !on_disk(path)) {
-      reader->is_outdated = true;
+  if (!on_disk(path)) {
+    if (!writes || !S_ISREG(found.st_mode) || path.starts_with("/proc/")) {
+      return lower_.open(path, flags & O_ACCMODE);
     }
+    lower_.outdate(path);
+    copy_to_disk(path);
   }
-  copy_to_disk(path);
+  if (S_ISFIFO(found.st_mode)) {
+    std::weak_ptr<Pipe>& named = named_pipes_[found.st_ino];
+    const std::shared_ptr<Pipe> pipe =
+        named.expired() ? std::make_shared<Pipe>(found) : named.lock();
+    named = pipe;
+    return std::make_shared<PipeEnd>(pipe, flags & O_ACCMODE);
+  }
   const auto file = open_on_disk(path, false);
   if ((flags & O_TRUNC) != 0) {
     file->truncate(0);
@@ -216,53 +260,74 @@ std::shared_ptr<OpenFile> FileSystem::open(const std::string& path, int flags, m
   return file;
 }
 
+void FileSystem::link(const std::string& from, const std::string& to) {
+  require(!S_ISDIR(status(from).st_mode), EPERM);
+  require(!find(to), EEXIST);
+  require(&mount_of(from) == &mount_of(to), EXDEV);
+  copy_to_disk(from);
+  succeed(mount_of(to).disk.link(from, to));
+  note_change(to);
+}
+
 void FileSystem::remove(const std::string& path, bool is_folder) {
   require(S_ISDIR(status(path).st_mode) == is_folder, is_folder ? ENOTDIR : EISDIR);
   require(path != "/", EBUSY);
   require(!is_folder || names_in(path).empty(), ENOTEMPTY);
+  known_folders_.erase(path);
   hide_below(path);
   if (const std::string name = is_folder ? folder_name(path) : path; on_disk(name)) {
-    succeed(machine_.disk().remove(name, false));
+    succeed(mount_of(name).disk.remove(name, false));
   }
   note_change(path);
 }
 
-void FileSystem::rename(const std::string& from, const std::string& to) {
-  if (S_ISDIR(status(from).st_mode)) {
-    throw Refusal{"for a folder"};
+// As overlayfs does, it leaves a real folder to the program, which can copy it.
+void FileSystem::rename_folder(const std::string& from, const std::string& to) {
+  require(!to.starts_with(folder_name(from)), EINVAL);
+  require(!find(to) || names_in(to).empty(), ENOTEMPTY);
+  require(!find_below(from), EXDEV);
+  known_folders_.clear();
+  succeed(mount_of(to).disk.rename_all(folder_name(from), folder_name(to)));
+  for (const std::weak_ptr<Folder>& each : open_folders_) {
+    if (const auto folder = each.lock();
+        folder && folder_name(folder->path).starts_with(folder_name(from))) {
+      folder->path.replace(0, from.size(), to);
+    }
   }
-  require_folder(parent_of(to));
+}
+
+void FileSystem::rename(const std::string& from, const std::string& to) {
+  const struct stat moved = status(from);
   const std::optional<struct stat> replaced = find(to);
-  require(!replaced || !S_ISDIR(replaced->st_mode), EISDIR);
-  copy_to_disk(from);
-  hide_below(from);
-  succeed(machine_.disk().rename(from, to));
+  if (replaced && replaced->st_ino == moved.st_ino) {
+    return;
+  }
+  require(!replaced || S_ISDIR(replaced->st_mode) == S_ISDIR(moved.st_mode),
+          S_ISDIR(moved.st_mode) ? ENOTDIR : EISDIR);
+  require(&mount_of(from) == &mount_of(to), EXDEV);
+  if (S_ISDIR(moved.st_mode)) {
+    rename_folder(from, to);
+  } else {
+    copy_to_disk(from);
+    hide_below(from);
+    succeed(mount_of(to).disk.rename(from, to));
+  }
   note_change(from);
   note_change(to);
 }
 
-std::vector<std::string> FileSystem::names_in(const std::string& folder) {
-  const std::string begin = folder_name(folder);
-  std::set<std::string> names;
-  for (const std::string& name : machine_.disk().files()) {
-    if (name.starts_with(begin) && name != begin && !name.ends_with(kRemoved)) {
-      names.insert(name.substr(begin.size(), name.find('/', begin.size()) - begin.size()));
-    }
-  }
-  std::error_code error;
-  for (const auto& real : std::filesystem::directory_iterator(folder, error)) {
-    names.insert(real.path().filename());
-  }
-  std::erase_if(names, [&](const std::string& name) { return !find(begin + name); });
-  return {names.begin(), names.end()};
+simnet::FileNotes& FileSystem::notes(const std::string& path) {
+  copy_to_disk(path);
+  return open_on_disk(on_disk(path) ? path : folder_name(path), false)->notes();
 }
 
-simnet::FileNotes& FileSystem::notes(const std::string& path) {
-  const bool is_folder = S_ISDIR(status(path).st_mode);
-  is_folder ? install(folder_name(path), "") : copy_to_disk(path);
-  const auto file = open_on_disk(is_folder ? folder_name(path) : path, false);
-  file->status();
-  return file->handle.notes();
+void FileSystem::sync_all() {
+  for (const std::string& name : disk_.disk.files()) {
+    if (disk_.disk.at_risk(name).content || disk_.mappings.find(disk_.disk.image(name))) {
+      open_on_disk(name, false)->sync();
+    }
+  }
+  disk_.sync([this] { return disk_.disk.sync_names(); });
 }
 
 }  // namespace guests::kernel

@@ -1,57 +1,76 @@
-// The files that a guest sees by their names: those of its host's disk, and below them those of the
-// real machine, which it can only read. A real file is copied to the disk before it is changed. Of
-// /dev, /proc and /sys it sees only what is made up here. Paths are absolute and normal.
+// The files that the processes of a host see by their names: those of its disk, and below them the
+// lower files, which they can only read. A real file is copied to the disk before it is changed.
+// /dev/shm is a disk of its own, which each start finds empty. Unless a function says otherwise,
+// paths are as resolve() returns them.
 #pragma once
 
-#include <map>
-#include <optional>
+#include <set>
 
-#include "simnet/guests/kernel/files/shared_mappings.h"
+#include "simnet/disk.h"
+#include "simnet/guests/kernel/files/lower_files.h"
+#include "simnet/guests/kernel/files/mount.h"
+#include "simnet/guests/kernel/files/pipe.h"
+
+namespace guests {
+struct Program;
+}
 
 namespace guests::kernel {
 
+enum class LastLink { followed, kept };
+
 class FileSystem {
  public:
-  // The last two: as in guests::Program.
-  FileSystem(Machine machine, const std::map<std::string, std::string>& installed,
-             bool sync_keeps_name);
-  void describe_process(const std::string& file, Address bottom, Address top);
+  // `wait`: lets the calling thread wait for the disk.
+  FileSystem(Machine machine, const Program& program, MakeUp make_up,
+             std::function<void(Duration)> wait);
 
-  static std::string joined(const std::string& folder, std::string_view path);
+  // As path_resolution(7): an absolute path without links, "." and "..". Its last name need not
+  // exist. Errors: ENOENT, ENOTDIR, ELOOP, ENAMETOOLONG.
+  std::string resolve(const std::string& folder, std::string_view path,
+                      LastLink last = LastLink::followed);
+  // As lstat(2).
   std::optional<struct stat> find(const std::string& path);
-  // Errors: ENOENT, ENOTDIR.
+  // Errors: ENOENT.
   struct stat status(const std::string& path);
-  std::shared_ptr<OpenFile> open(const std::string& path, int flags, mode_t mode);
-  // A file, a folder or a socket, as `mode` says. Errors: EEXIST.
-  std::shared_ptr<DiskFile> make(const std::string& path, mode_t mode);
+  std::string target_of(const std::string& link);
+  std::vector<std::string> names_in(const std::string& folder);
+
+  // Of the flags, the access, O_TRUNC, O_DIRECTORY and O_CREAT count. It creates nothing.
+  std::shared_ptr<OpenFile> open(const std::string& path, int flags);
+  // Its path follows when a folder is renamed.
+  std::shared_ptr<Folder> open_folder(const std::string& path);
+  // Of the kind that `mode` says; `target`: of a link. Errors: EEXIST.
+  std::shared_ptr<DiskFile> make(const std::string& path, mode_t mode, Owner owner,
+                                 std::string_view target = {});
+  // In memory, and without a name.
+  std::shared_ptr<DiskFile> make_unnamed(const std::string& name, Owner owner);
+  void link(const std::string& from, const std::string& to);
   void remove(const std::string& path, bool is_folder);
   void rename(const std::string& from, const std::string& to);
-  std::vector<std::string> names_in(const std::string& folder);
   // To change them. Valid until the next call.
   simnet::FileNotes& notes(const std::string& path);
-
-  std::string working_folder = "/";
-  std::string program;
-  mode_t mask = 022;
-  std::map<std::string, Device::Behaviour> devices;
-  SharedMappings shared;
+  void sync_all();
 
  private:
-  bool on_disk(const std::string& name) const;
+  Mount& mount_of(const std::string& path);
+  bool on_disk(const std::string& name);
   std::shared_ptr<DiskFile> open_on_disk(const std::string& name, bool create);
   std::optional<struct stat> find_below(const std::string& path);
-  std::shared_ptr<RealFile> open_below(const std::string& path);
-  void require_folder(const std::string& path);
-  void install(const std::string& name, std::string_view content);
+  void install(const std::string& name, std::string_view content, mode_t mode);
+  std::string install_folder(std::string_view written);
   void copy_to_disk(const std::string& path);
   void note_change(const std::string& path);  // in its folder
   void hide_below(const std::string& path);
+  void rename_folder(const std::string& from, const std::string& to);
 
-  const Machine machine_;
-  const bool sync_keeps_name_;
-  std::map<std::string, std::string> made_up_;
-  std::vector<std::weak_ptr<RealFile>> readers_;
-  std::map<std::pair<dev_t, ino_t>, ino_t> real_numbers_;  // in the order of use
+  simnet::Disk memory_disk_;
+  Mount disk_;
+  Mount memory_;
+  LowerFiles lower_;
+  std::set<std::string> known_folders_;  // which saves resolve() most of its work
+  std::vector<std::weak_ptr<Folder>> open_folders_;
+  std::map<ino_t, std::weak_ptr<Pipe>> named_pipes_;
 };
 
 }  // namespace guests::kernel

@@ -6,7 +6,7 @@
 #include <utility>
 
 #include "simnet/disk.h"
-#include "simnet/guests/kernel/files/shared_mappings.h"
+#include "simnet/guests/kernel/files/mount.h"
 #include "simnet/guests/modules/file.h"
 #include "simnet/guests/times.h"
 
@@ -23,9 +23,16 @@ long RegularFile::read(Transfer& into) {
 }
 
 long RegularFile::write(Transfer& from) {
-  const long done = write_at(from.bytes, position_);
+  const long done = store(from.bytes, position_);
   position_ = (flags & O_APPEND) != 0 ? status().st_size : position_ + std::max(done, 0L);
-  return done;
+  return synced(done);
+}
+
+long RegularFile::synced(long result) {
+  if (result >= 0 && (flags & O_DSYNC) != 0) {
+    sync();
+  }
+  return result;
 }
 
 std::size_t RegularFile::available() {
@@ -58,21 +65,20 @@ long DiskFile::read_at(std::span<char> into, off_t offset) {
   if (std::cmp_less(offset, handle.image().size())) {  // the last read may end anywhere
     require_aligned(static_cast<std::uint64_t>(offset) | into.size());
   }
-  store_mapped(static_cast<std::size_t>(offset), into.size());
+  succeed(store_mapped(static_cast<std::size_t>(offset), into.size()));
   std::size_t got = 0;
   succeed(handle.read(static_cast<std::uint64_t>(offset), std::as_writable_bytes(into), got));
   return static_cast<long>(got);
 }
 
 Backing DiskFile::backing() {
-  const std::shared_ptr<MappedFile> mapped = shared_.add(shared_from_this());
+  const std::shared_ptr<MappedFile> mapped = mount_.mappings.add(shared_from_this());
   return {mapped, mapped->descriptor.number()};
 }
 
-void DiskFile::store_mapped(std::size_t from, std::size_t bytes) const {
-  if (const auto mapped = shared_.find(*this)) {
-    succeed(mapped->store(from, bytes));
-  }
+simnet::DiskStatus DiskFile::store_mapped(std::size_t from, std::size_t bytes) const {
+  const std::shared_ptr<MappedFile> mapped = mount_.mappings.find(&handle.image());
+  return mapped ? mapped->store(from, bytes) : simnet::DiskStatus::ok;
 }
 
 void DiskFile::change(std::uint64_t from, std::uint64_t end,
@@ -80,16 +86,16 @@ void DiskFile::change(std::uint64_t from, std::uint64_t end,
   if (end > kLargestFile) {
     throw Refusal{"for a file of more than 1 GiB"};
   }
-  store_mapped(from, end - from);
+  succeed(store_mapped(from, end - from));
   const simnet::DiskStatus status = call();
-  if (const auto mapped = shared_.find(*this)) {
+  if (const auto mapped = mount_.mappings.find(&handle.image())) {
     mapped->load(from, end - from);
   }
   succeed(status);
-  handle.notes().changed = machine_.read(CLOCK_REALTIME);
+  notes().changed = mount_.machine.read(CLOCK_REALTIME);
 }
 
-long DiskFile::write_at(std::span<const char> from, off_t offset) {
+long DiskFile::store(std::span<const char> from, off_t offset) {
   require((flags & O_ACCMODE) != O_RDONLY, EBADF);
   require(offset >= 0, EINVAL);
   const std::uint64_t at =
@@ -101,9 +107,6 @@ long DiskFile::write_at(std::span<const char> from, off_t offset) {
       const simnet::DiskStatus status = handle.write(at, std::as_bytes(from), took);
       return took > 0 ? simnet::DiskStatus::ok : status;  // the next call gets the error
     });
-  }
-  if ((flags & O_DSYNC) != 0) {
-    sync();
   }
   return static_cast<long>(took);
 }
@@ -123,29 +126,53 @@ void DiskFile::require_aligned(std::uint64_t number) const {
   require((flags & O_DIRECT) == 0 || number % handle.sector_bytes() == 0, EINVAL);
 }
 
-struct stat DiskFile::status() {
-  simnet::FileNotes& notes = handle.notes();
-  if (notes.number == 0) {
+simnet::Disk& DiskFile::disk() const { return mount_.disk; }
+
+simnet::FileNotes& DiskFile::notes() {
+  if (handle.notes().number == 0) {
     const mode_t usual = handle.name().ends_with('/') ? S_IFDIR | 0755 : S_IFREG | 0644;
-    notes = {machine_.random("guest.inode") >> 16 | 1, usual, machine_.read(CLOCK_REALTIME)};
+    handle.notes() = {mount_.machine.random("guest.inode") >> 16 | 1, usual,
+                      mount_.machine.read(CLOCK_REALTIME), mount_.owner.user, mount_.owner.group};
   }
-  struct stat status = status_of(notes.mode, handle.image().size());
-  status.st_dev = 1;
-  status.st_ino = notes.number;
-  status.st_nlink = machine_.disk().image(handle.name()) == &handle.image() ? 1 : 0;
-  status.st_atim = status.st_mtim = status.st_ctim = timespec_of(notes.changed);
+  return handle.notes();
+}
+
+struct stat DiskFile::status() {
+  const simnet::FileNotes& noted = notes();
+  struct stat status = status_of(noted.mode, handle.image().size(), {noted.user, noted.group});
+  status.st_dev = mount_.device;
+  status.st_ino = noted.number;
+  status.st_nlink = handle.names();
+  status.st_atim = status.st_mtim = status.st_ctim = timespec_of(noted.changed);
   return status;
 }
 
+std::string DiskFile::description() {
+  return handle.names() > 0 ? handle.name() : "deleted:[" + std::to_string(notes().number) + "]";
+}
+
+std::shared_ptr<OpenFile> DiskFile::reopen(int /*access*/) {
+  const auto other = std::make_shared<DiskFile>(mount_);
+  other->handle = handle.duplicate();
+  return other;
+}
+
 long DiskFile::sync() {
-  store_mapped(0, kLargestFile);
-  succeed(sync_keeps_name_ ? handle.sync() : handle.sync_content());
+  mount_.sync([this] {
+    const simnet::DiskStatus status = store_mapped(0, kLargestFile);
+    return status != simnet::DiskStatus::ok ? status
+           : mount_.sync_keeps_name         ? handle.sync()
+                                            : handle.sync_content();
+  });
   return 0;
 }
 
-long Folder::sync() { return error_of(machine_.disk().sync_names()); }
+long Folder::sync() {
+  mount_.sync([this] { return mount_.disk.sync_names(); });
+  return 0;
+}
 
-long Device::write_at(std::span<const char> from, off_t) {
+long Device::store(std::span<const char> from, off_t) {
   behaviour.write({from.data(), from.size()});
   return std::ssize(from);
 }

@@ -17,7 +17,7 @@ void succeed(simnet::DiskStatus status);
 class RegularFile : public OpenFile {
  public:
   virtual long read_at(std::span<char> into, off_t offset) = 0;
-  virtual long write_at(std::span<const char> /*from*/, off_t /*offset*/) { return -EBADF; }
+  long write_at(std::span<const char> from, off_t offset) { return synced(store(from, offset)); }
 
   long read(Transfer& into) override;
   long write(Transfer& from) override;
@@ -26,6 +26,9 @@ class RegularFile : public OpenFile {
   long sync() override { return 0; }
 
  private:
+  virtual long store(std::span<const char> /*from*/, off_t /*offset*/) { return -EBADF; }
+  long synced(long result);  // if the file has O_DSYNC
+
   off_t position_ = 0;
 };
 
@@ -37,7 +40,7 @@ class RealFile final : public RegularFile {
   long read_at(std::span<char> into, off_t offset) override;
   struct stat status() override { return status_; }
   Backing backing() override { return {object_, descriptor_.number()}; }
-  const std::string& path() const { return object_->name; }
+  std::string description() override { return object_->name; }
 
   bool is_outdated = false;  // the guest has opened its copy on the disk to write
 
@@ -47,51 +50,52 @@ class RealFile final : public RegularFile {
   const struct stat status_;
 };
 
-class SharedMappings;
+struct Mount;
 
 class DiskFile final : public RegularFile, public std::enable_shared_from_this<DiskFile> {
  public:
-  DiskFile(Machine machine, SharedMappings& shared, bool sync_keeps_name)
-      : machine_(machine), shared_(shared), sync_keeps_name_(sync_keeps_name) {}
+  explicit DiskFile(Mount& mount) : mount_(mount) {}
   long read_at(std::span<char> into, off_t offset) override;
-  long write_at(std::span<const char> from, off_t offset) override;
   struct stat status() override;
   long sync() override;
   Backing backing() override;
   void require_aligned(std::uint64_t number) const override;
-  simnet::Disk& disk() const { return machine_.disk(); }
+  std::string description() override;
+  std::shared_ptr<OpenFile> reopen(int access) override;
+  simnet::Disk& disk() const;
+  simnet::FileNotes& notes();  // which it makes up for a file that no guest has seen yet
   void truncate(off_t size);
   void allocate(off_t size);
 
   simnet::DiskHandle handle;
 
  private:
-  void store_mapped(std::size_t from, std::size_t bytes) const;
+  long store(std::span<const char> from, off_t offset) override;
+  simnet::DiskStatus store_mapped(std::size_t from, std::size_t bytes) const;
   void change(std::uint64_t from, std::uint64_t end,
               const std::function<simnet::DiskStatus()>& call);
 
-  const Machine machine_;
-  SharedMappings& shared_;
-  const bool sync_keeps_name_;
+  Mount& mount_;
 };
 
 class Folder final : public OpenFile {
  public:
-  Folder(Machine machine, std::string name, const struct stat& status)
-      : path(std::move(name)), machine_(machine), status_(status) {}
+  Folder(Mount& mount, std::string name, const struct stat& status)
+      : path(std::move(name)), mount_(mount), status_(status) {}
   long read(Transfer&) override { return -EISDIR; }
   struct stat status() override { return status_; }
   long seek(off_t offset, int whence) override {
     return position = offset + (whence == SEEK_CUR ? position : 0);
   }
   long sync() override;
+  std::string description() override { return path; }
 
-  const std::string path;
+  std::string path;
   std::vector<std::string> names;  // as they were when it was read from the start
   off_t position = 0;
 
  private:
-  const Machine machine_;
+  Mount& mount_;
   const struct stat status_;
 };
 
@@ -104,16 +108,23 @@ class Device final : public RegularFile {
     bool is_terminal = false;
   };
 
-  explicit Device(Behaviour how) : behaviour(std::move(how)) {}
+  Device(Behaviour how, std::string path, const struct stat& status)
+      : behaviour(std::move(how)), path_(std::move(path)), status_(status) {}
   Events ready() override { return behaviour.read({}) == -EAGAIN ? POLLOUT : POLLIN | POLLOUT; }
   long read_at(std::span<char> into, off_t) override { return behaviour.read(into); }
-  long write_at(std::span<const char> from, off_t) override;
   long seek(off_t, int) override { return behaviour.is_console ? -ESPIPE : 0; }
   bool can_be_watched() override { return behaviour.is_console; }
   Backing backing() override { return {}; }
-  struct stat status() override { return status_of(S_IFCHR | 0666); }
+  struct stat status() override { return status_; }
+  std::string description() override { return path_; }
 
   const Behaviour behaviour;
+
+ private:
+  long store(std::span<const char> from, off_t) override;
+
+  const std::string path_;
+  const struct stat status_;
 };
 
 }  // namespace guests::kernel

@@ -17,15 +17,22 @@ namespace guests::kernel {
 using Events = unsigned;  // of poll(2)
 inline constexpr Events kAnyEvent = ~0U;
 
+class OpenFile;
+using PassedFiles = std::vector<std::shared_ptr<OpenFile>>;
+
+struct Owner {
+  unsigned user = 0;
+  unsigned group = 0;
+};
+
 // One attempt to read or write.
 struct Transfer {
   std::span<char> bytes;
   int flags = 0;             // of recv(2) and send(2)
   std::string address = {};  // of the sender or the receiver, as a sockaddr
   std::size_t cut_off = 0;   // of a datagram that did not fit
+  PassedFiles files = {};
 };
-
-class OpenFile;
 
 // Hears of changes of a file, as long as both live.
 class Watch {
@@ -62,19 +69,22 @@ class OpenFile {
   virtual Backing backing() { throw Failure{ENODEV}; }
   // For O_DIRECT, of an offset, a length or an address. Errors: EINVAL.
   virtual void require_aligned(std::uint64_t /*number*/) const {}
-  // Returns its capacity. Negative `bytes` change nothing.
-  virtual int resize_pipe(int /*bytes*/) { return -EBADF; }
+  // What its link in /proc says: its path, if it has one.
+  virtual std::string description() { return "anon_inode:[file]"; }
+  // As opening that link, for a file without a path.
+  virtual std::shared_ptr<OpenFile> reopen(int /*access*/) { throw Failure{ENXIO}; }
   virtual bool can_be_watched() { return !S_ISREG(status().st_mode) && !S_ISDIR(status().st_mode); }
   virtual bool is_stream() const { return false; }
   // How long a call waits for this event; 0: for ever.
   virtual Duration timeout(Events /*event*/) const { return {}; }
 
-  static struct stat status_of(mode_t mode, std::size_t size = 0);
+  static struct stat status_of(mode_t mode, std::size_t size = 0, Owner owner = {});
   void announce(Events events);
 
-  int flags = O_RDWR;   // as fcntl(F_GETFL) has them
-  int lock = 0;         // of flock(2)
-  int record_lock = 0;  // of F_OFD_SETLK, also LOCK_SH or LOCK_EX
+  int flags = O_RDWR;  // as fcntl(F_GETFL) has them
+  std::function<void()> on_last_close;
+  int signal_target = 0;                // of F_SETOWN
+  std::unique_ptr<Watch> signal_watch;  // sends it SIGIO
 
  private:
   friend class Watch;
@@ -88,6 +98,7 @@ class Descriptors {
     bool closes_on_exec = false;
   };
 
+  bool has_room() const;
   // Errors: EMFILE.
   int first_free(int from = 0) const;
   // Of the flags, O_NONBLOCK and O_CLOEXEC count. In place of `number`, if that is given.
@@ -105,9 +116,11 @@ class Descriptors {
     require(file != nullptr, otherwise);
     return file;
   }
-  void close_all() { entries_.clear(); }
+  void close(int number);
+  void close_all();
 
   int limit = 1024;
+  std::function<void(OpenFile&)> on_close;
 
  private:
   std::vector<Entry> entries_;

@@ -47,10 +47,9 @@ void MappedFile::load(std::size_t from, std::size_t bytes) const {
   image.read(from, {bytes_ + from, bytes});
 }
 
-std::shared_ptr<MappedFile> SharedMappings::find(const DiskFile& file) const {
+std::shared_ptr<MappedFile> SharedMappings::find(const simnet::FileImage* image) const {
   for (const std::weak_ptr<MappedFile>& each : all_) {
-    if (auto mapped = each.lock();
-        mapped && &mapped->file->handle.image() == &file.handle.image()) {
+    if (auto mapped = each.lock(); mapped && &mapped->file->handle.image() == image) {
       return mapped;
     }
   }
@@ -58,7 +57,7 @@ std::shared_ptr<MappedFile> SharedMappings::find(const DiskFile& file) const {
 }
 
 std::shared_ptr<MappedFile> SharedMappings::add(const std::shared_ptr<DiskFile>& file) {
-  std::shared_ptr<MappedFile> mapped = find(*file);
+  std::shared_ptr<MappedFile> mapped = find(&file->handle.image());
   if (!mapped) {
     std::erase_if(all_, [](const auto& each) { return each.expired(); });
     all_.push_back(mapped = std::make_shared<MappedFile>(file, memory_file(0)));

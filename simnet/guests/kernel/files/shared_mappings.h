@@ -26,7 +26,7 @@ class SharedMappings {
  public:
   std::shared_ptr<MappedFile> add(const std::shared_ptr<DiskFile>& file);
   // Null: it is not mapped.
-  std::shared_ptr<MappedFile> find(const DiskFile& file) const;
+  std::shared_ptr<MappedFile> find(const simnet::FileImage* image) const;
 
  private:
   std::vector<std::weak_ptr<MappedFile>> all_;

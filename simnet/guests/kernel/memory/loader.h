@@ -36,6 +36,7 @@ class Executable {
   Registers load(Memory& memory, const Machine& machine, unsigned user, unsigned group) const;
 
   const std::string& path() const { return program_.backing.object->name; }
+  std::string name() const { return called_.substr(called_.rfind('/') + 1); }
   const Texts& arguments() const { return arguments_; }
   const Texts& environment() const { return environment_; }
   bool is_go() const { return is_go_; }

@@ -40,10 +40,10 @@ bool InternetSocket::is_taken(Place place) const {
   const auto& lingering = host().tcp().lingering();
   const auto closed = lingering.find(place.port);
   if (type_ == SOCK_STREAM && !hears_nobody() && closed != lingering.end() &&
-      process_.machine.now() < (reuses() ? closed->second.exclusive_until : closed->second.until)) {
+      kernel_.machine.now() < (reuses() ? closed->second.exclusive_until : closed->second.until)) {
     return true;
   }
-  return std::ranges::any_of(process_.sockets, [&](const Socket* socket) {
+  return std::ranges::any_of(kernel_.sockets, [&](const Socket* socket) {
     const auto* other = dynamic_cast<const InternetSocket*>(socket);
     if (other == nullptr || other == this || other->type_ != type_ ||
         other->local_.port != place.port) {

@@ -2,8 +2,8 @@
 // with disable_ipv6=1. So a socket of IPv6 can be bound to `::`, and reaches those of IPv4.
 #pragma once
 
+#include "simnet/guests/kernel/kernel.h"
 #include "simnet/guests/kernel/net/sockets.h"
-#include "simnet/guests/kernel/process.h"
 #include "simnet/host.h"
 
 namespace guests::kernel {
@@ -21,7 +21,7 @@ class InternetSocket : public Socket, public simnet::PortWatcher {
   static typename Protocol::endpoint endpoint(Place place) {
     return {boost::asio::ip::address_v4(place.address), place.port};
   }
-  simnet::Host& host() const { return process_.machine.host(); }
+  simnet::Host& host() const { return kernel_.machine.host(); }
   Place place_in(const std::string& address) const;
   Place target_in(const std::string& address) const;
   std::string written(Place place) const;

@@ -1,21 +1,20 @@
-// Sockets of unix(7), and pipes. Both ends are in one process.
+// Sockets of unix(7).
 #include <sys/un.h>
 
-#include <bit>
 #include <utility>
 
+#include "simnet/guests/kernel/kernel.h"
 #include "simnet/guests/kernel/net/sockets.h"
-#include "simnet/guests/kernel/process.h"
 
 namespace guests::kernel {
 namespace {
 
 class LocalSocket final : public Socket, public std::enable_shared_from_this<LocalSocket> {
  public:
-  LocalSocket(Process& process, int type) : Socket(process, AF_UNIX, type) {}
+  LocalSocket(Kernel& kernel, int type) : Socket(kernel, AF_UNIX, type) {}
   ~LocalSocket() override {
     if (const auto peer = peer_.lock(); peer && type_ != SOCK_DGRAM) {
-      peer->error_ = type_ != kPipeType && (!inbox_.empty() || unaccepted_) ? ECONNRESET : 0;
+      peer->error_ = !inbox_.empty() || unaccepted_ ? ECONNRESET : 0;
       peer->shut_down(true, true);
     }
     tell_senders();
@@ -30,10 +29,6 @@ class LocalSocket final : public Socket, public std::enable_shared_from_this<Loc
     const auto peer = peer_.lock();
     const Events in = inbox_.empty() && callers_.empty() ? 0 : POLLIN;
     const Events out = listens_ || (peer && peer->room() < PIPE_BUF) ? 0 : POLLOUT;
-    if (type_ == kPipeType) {
-      return (flags & O_ACCMODE) == O_RDONLY ? in | (peer ? 0 : POLLHUP)
-                                             : out | (peer ? 0 : POLLERR);
-    }
     const bool hung_up = (reading_shut_ && writing_shut_) || (is_unconnected() && !listens_);
     return in | out | (reading_shut_ ? POLLIN | POLLRDHUP : 0) | (hung_up ? POLLHUP : 0) |
            (error_ != 0 ? POLLERR : 0);
@@ -63,7 +58,8 @@ class LocalSocket final : public Socket, public std::enable_shared_from_this<Loc
       return -EAGAIN;
     }
     if (fits > 0 || !is_stream()) {
-      to->inbox_.add(from.bytes.first(fits), name_.empty() ? "" : local_);
+      to->inbox_.add(from.bytes.first(fits), name_.empty() ? "" : local_,
+                     std::exchange(from.files, {}));
       to->senders_wait_ = to->senders_wait_ || to->room() < PIPE_BUF;
       to->announce(POLLIN);
     }
@@ -73,26 +69,16 @@ class LocalSocket final : public Socket, public std::enable_shared_from_this<Loc
   std::size_t available() override {
     return type_ == SOCK_DGRAM ? inbox_.first_bytes() : inbox_.bytes();
   }
-  bool is_stream() const override { return type_ == SOCK_STREAM || type_ == kPipeType; }
-
-  int resize_pipe(int bytes) override {
-    require(type_ == kPipeType, EBADF);
-    require(bytes <= 1 << 20, EPERM);
-    for (const auto& end : {shared_from_this(), peer_.lock()}) {
-      if (end && bytes >= 0) {
-        end->pipe_capacity_ = static_cast<int>(std::bit_ceil<unsigned>(std::max(bytes, PIPE_BUF)));
-        end->announce(POLLOUT);
-      }
-    }
-    return pipe_capacity_;
-  }
+  bool is_stream() const override { return type_ == SOCK_STREAM; }
+  void take_passed_files(PassedFiles& into) override { inbox_.take_files(into); }
 
   void bind(const std::string& address) override {
     require(name_.empty(), EINVAL);
     const std::string written = written_in(address);
     if (written.front() != '\0') {
-      require(!process_.files.find(path_of(written)), EADDRINUSE);
-      process_.files.make(path_of(written), S_IFSOCK | ACCESSPERMS);
+      require(!kernel_.files.find(path_of(written)), EADDRINUSE);
+      const Process& caller = *kernel_.current();
+      kernel_.files.make(path_of(written), S_IFSOCK | (ACCESSPERMS & ~caller.mask), caller.owner());
     }
     require(!owner_of(name_of(written)), EADDRINUSE);
     name_ = name_of(written);
@@ -111,10 +97,11 @@ class LocalSocket final : public Socket, public std::enable_shared_from_this<Loc
       other->senders_wait_ = true;
       return -EAGAIN;
     }
-    LocalSocket& end =
-        *other->callers_.emplace_back(std::make_shared<LocalSocket>(process_, type_));
+    LocalSocket& end = *other->callers_.emplace_back(std::make_shared<LocalSocket>(kernel_, type_));
     end.unaccepted_ = true;
     end.local_ = other->local_;
+    end.credentials_ = other->credentials_;
+    credentials_ = of_caller();
     join(end);
     other->announce(POLLIN);
     return 0;
@@ -125,6 +112,7 @@ class LocalSocket final : public Socket, public std::enable_shared_from_this<Loc
     require(!name_.empty() && remote_.empty(), EINVAL);
     listens_ = true;
     backlog_ = backlog;
+    credentials_ = of_caller();
   }
 
   std::shared_ptr<Socket> accept(std::string& caller) override {
@@ -155,18 +143,21 @@ class LocalSocket final : public Socket, public std::enable_shared_from_this<Loc
 
  private:
   int take_error() override { return std::exchange(error_, 0); }
+  ucred of_caller() const {
+    const Process& caller = *kernel_.current();
+    return {caller.id, caller.user.effective, caller.group.effective};
+  }
   int send_buffer() const { return option(SOL_SOCKET, SO_SNDBUF, kSocketBuffer); }
   bool is_unconnected() const { return type_ != SOCK_DGRAM && remote_.empty(); }
   std::size_t room() const {
     const auto sender = peer_.lock();
-    const auto capacity = static_cast<std::size_t>(type_ == kPipeType ? pipe_capacity_
-                                                   : sender           ? sender->send_buffer()
-                                                                      : kSocketBuffer);
+    const auto capacity = static_cast<std::size_t>(sender ? sender->send_buffer() : kSocketBuffer);
     return capacity - std::min(capacity, inbox_.bytes());
   }
   void point_to(LocalSocket& other) {
     peer_ = other.weak_from_this();
     remote_ = other.local_;
+    peer_credentials_ = other.credentials_;
   }
   void shut(bool reading, bool writing) {
     reading_shut_ = reading_shut_ || reading;
@@ -178,7 +169,7 @@ class LocalSocket final : public Socket, public std::enable_shared_from_this<Loc
     if (!std::exchange(senders_wait_, room() < PIPE_BUF)) {
       return;
     }
-    for (Socket* socket : process_.sockets) {
+    for (Socket* socket : kernel_.sockets) {
       auto* const other = dynamic_cast<LocalSocket*>(socket);
       if (other != nullptr && (other->peer_.expired() || other->peer_.lock().get() == this)) {
         other->announce(POLLOUT);
@@ -194,14 +185,14 @@ class LocalSocket final : public Socket, public std::enable_shared_from_this<Loc
     return rest.front() == '\0' ? rest : rest.substr(0, rest.find('\0'));
   }
   std::string path_of(const std::string& written) const {
-    return FileSystem::joined(process_.files.working_folder, written);
+    return kernel_.files.resolve(kernel_.current()->working_folder->path, written);
   }
   std::string name_of(const std::string& written) const {
     return written.front() == '\0' ? written
-                                   : std::to_string(process_.files.status(path_of(written)).st_ino);
+                                   : std::to_string(kernel_.files.status(path_of(written)).st_ino);
   }
   std::shared_ptr<LocalSocket> owner_of(const std::string& name) const {
-    for (Socket* socket : process_.sockets) {
+    for (Socket* socket : kernel_.sockets) {
       if (auto* const other = dynamic_cast<LocalSocket*>(socket);
           other != nullptr && other->name_ == name) {
         return other->shared_from_this();
@@ -223,7 +214,7 @@ class LocalSocket final : public Socket, public std::enable_shared_from_this<Loc
   std::string remote_;
   std::deque<std::shared_ptr<LocalSocket>> callers_;
   std::size_t backlog_ = 0;
-  int pipe_capacity_ = 65'536;
+  ucred credentials_ = of_caller();  // when it was made, or began to listen
   bool senders_wait_ = false;
   bool unaccepted_ = false;
   int error_ = 0;
@@ -231,19 +222,15 @@ class LocalSocket final : public Socket, public std::enable_shared_from_this<Loc
 
 }  // namespace
 
-std::shared_ptr<Socket> make_local_socket(Process& process, int type) {
-  return std::make_shared<LocalSocket>(process, type);
+std::shared_ptr<Socket> make_local_socket(Kernel& kernel, int type) {
+  return std::make_shared<LocalSocket>(kernel, type);
 }
 
 Pair open_pair(Process& process, int type, int flags) {
   process.descriptors.first_free(process.descriptors.first_free() + 1);  // both or none
-  const auto first = std::make_shared<LocalSocket>(process, type);
-  const auto second = std::make_shared<LocalSocket>(process, type);
+  const auto first = std::make_shared<LocalSocket>(process.kernel, type);
+  const auto second = std::make_shared<LocalSocket>(process.kernel, type);
   first->join(*second);
-  if (type == kPipeType) {
-    first->flags = O_RDONLY;
-    second->flags = O_WRONLY;
-  }
   return {process.descriptors.add(first, flags), process.descriptors.add(second, flags)};
 }
 

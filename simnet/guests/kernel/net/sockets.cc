@@ -6,7 +6,7 @@
 #include <algorithm>
 #include <array>
 
-#include "simnet/guests/kernel/process.h"
+#include "simnet/guests/kernel/kernel.h"
 
 namespace guests::kernel {
 namespace {
@@ -39,8 +39,8 @@ bool is_read_only_option(int level, int name) {
 
 }  // namespace
 
-void Inbox::add(std::span<const char> bytes, std::string sender) {
-  messages_.push_back({{bytes.data(), bytes.size()}, std::move(sender)});
+void Inbox::add(std::span<const char> bytes, std::string sender, PassedFiles files) {
+  messages_.push_back({{bytes.data(), bytes.size()}, std::move(sender), std::move(files)});
   bytes_ += bytes.size();
 }
 
@@ -48,7 +48,8 @@ long Inbox::read(Transfer& into, bool as_stream) {
   if (empty()) {
     return -EAGAIN;
   }
-  while (as_stream && messages_.size() > 1 && first_bytes() < into.bytes.size()) {
+  while (as_stream && messages_.size() > 1 && first_bytes() < into.bytes.size() &&
+         messages_[0].files.empty()) {
     messages_[1].bytes = std::move(messages_[0].bytes) + messages_[1].bytes;
     messages_.pop_front();
   }
@@ -56,7 +57,9 @@ long Inbox::read(Transfer& into, bool as_stream) {
   const std::size_t got = first.bytes.copy(into.bytes.data(), into.bytes.size());
   into.address = first.sender;
   into.cut_off = as_stream ? 0 : first.bytes.size() - got;
+  into.files.insert(into.files.end(), first.files.begin(), first.files.end());
   if ((into.flags & MSG_PEEK) == 0) {
+    first.files.clear();
     bytes_ -= got + into.cut_off;
     if (first.bytes.erase(0, got + into.cut_off).empty()) {
       messages_.pop_front();
@@ -65,12 +68,25 @@ long Inbox::read(Transfer& into, bool as_stream) {
   return static_cast<long>(got);
 }
 
-Socket::Socket(Process& process, int family, int type)
-    : process_(process), family_(family), type_(type), number_(++process.sockets_made) {
-  process.sockets.push_back(this);
+void Inbox::take_files(PassedFiles& into) {
+  for (Message& message : messages_) {
+    std::ranges::move(std::exchange(message.files, {}), std::back_inserter(into));
+  }
 }
 
-Socket::~Socket() { std::erase(process_.sockets, this); }
+Socket::Socket(Kernel& kernel, int family, int type)
+    : kernel_(kernel), family_(family), type_(type), number_(++kernel.inodes_made) {
+  kernel.sockets.push_back(this);
+}
+
+Socket::~Socket() { std::erase(kernel_.sockets, this); }
+
+void drop_passed_files(Kernel& kernel) {
+  PassedFiles files;
+  for (Socket* const socket : kernel.sockets) {
+    socket->take_passed_files(files);
+  }
+}
 
 void Socket::set_option(int level, int name, const std::string& value) {
   const auto is = [&](int its_level, int its_name) {
@@ -91,9 +107,9 @@ void Socket::set_option(int level, int name, const std::string& value) {
   const int number = unpacked<int>(value);
   require(number > 0 || level != IPPROTO_TCP || name < TCP_KEEPIDLE || name > TCP_KEEPCNT, EINVAL);
   if ((is(SOL_SOCKET, SO_RCVLOWAT) && number > 1) ||
-      (number != 0 && (is(SOL_SOCKET, SO_TIMESTAMP) || is(IPPROTO_IP, IP_PKTINFO) ||
-                       is(IPPROTO_IPV6, IPV6_RECVPKTINFO)))) {
-    throw Refusal{"with SO_RCVLOWAT, SO_TIMESTAMP or IP_PKTINFO"};
+      (number != 0 && (is(SOL_SOCKET, SO_TIMESTAMP) || is(SOL_SOCKET, SO_PASSCRED) ||
+                       is(IPPROTO_IP, IP_PKTINFO) || is(IPPROTO_IPV6, IPV6_RECVPKTINFO)))) {
+    throw Refusal{"with SO_RCVLOWAT, SO_TIMESTAMP, SO_PASSCRED or IP_PKTINFO"};
   }
   const bool is_buffer = is(SOL_SOCKET, SO_SNDBUF) || is(SOL_SOCKET, SO_RCVBUF);
   options_[{level, name}] = is_buffer ? packed(2 * std::clamp(number, 2304, kSocketBuffer)) : value;
@@ -126,7 +142,7 @@ std::string Socket::get_option(int level, int name) {
     case SO_SNDTIMEO:
       return packed(timeval{});
     case SO_PEERCRED:
-      return packed(ucred{process_.id, kUser, kUser});
+      return packed(peer_credentials_);
     default:
       require(is_known_option(level, name), is_known_option(level, 1) ? ENOPROTOOPT : EOPNOTSUPP);
       require(level != IPPROTO_TCP || name != TCP_INFO, ENOPROTOOPT);
@@ -135,7 +151,7 @@ std::string Socket::get_option(int level, int name) {
 }
 
 struct stat Socket::status() {
-  struct stat status = status_of(type_ == kPipeType ? S_IFIFO | 0600 : S_IFSOCK | 0777);
+  struct stat status = status_of(S_IFSOCK | 0777);
   status.st_ino = number_;
   return status;
 }
@@ -146,7 +162,7 @@ Duration Socket::timeout(Events event) const {
 
 std::shared_ptr<Socket> socket_at(Process& process, int number) {
   const std::shared_ptr<OpenFile>& file = process.descriptors.at(number).file;
-  require(S_ISSOCK(file->status().st_mode), ENOTSOCK);
+  require(dynamic_cast<Socket*>(file.get()) != nullptr, ENOTSOCK);
   return std::static_pointer_cast<Socket>(file);
 }
 

@@ -13,6 +13,7 @@
 
 namespace guests::kernel {
 
+class Kernel;
 class Process;
 
 template <class Thing>
@@ -31,9 +32,10 @@ Thing unpacked(std::string_view bytes) {
 // What has arrived and was not read yet.
 class Inbox {
  public:
-  void add(std::span<const char> bytes, std::string sender);
+  void add(std::span<const char> bytes, std::string sender, PassedFiles files = {});
   // -EAGAIN: it is empty. Unless `as_stream`, one message is read.
   long read(Transfer& into, bool as_stream);
+  void take_files(PassedFiles& into);
   bool empty() const { return messages_.empty(); }
   std::size_t bytes() const { return bytes_; }
   std::size_t first_bytes() const { return empty() ? 0 : messages_.front().bytes.size(); }
@@ -42,6 +44,7 @@ class Inbox {
   struct Message {
     std::string bytes;
     std::string sender;
+    PassedFiles files;
   };
   std::deque<Message> messages_;
   std::size_t bytes_ = 0;
@@ -49,7 +52,7 @@ class Inbox {
 
 class Socket : public OpenFile {
  public:
-  Socket(Process& process, int family, int type);
+  Socket(Kernel& kernel, int family, int type);
   ~Socket() override;
 
   virtual void bind(const std::string& address) = 0;
@@ -61,12 +64,16 @@ class Socket : public OpenFile {
   virtual void shut_down(bool reading, bool writing) = 0;
   virtual std::string local() = 0;
   virtual std::string remote() = 0;
+  // Those that were sent to it, and not received yet.
+  virtual void take_passed_files(PassedFiles& /*into*/) {}
 
   // Options without an effect are remembered.
   void set_option(int level, int name, const std::string& value);
   std::string get_option(int level, int name);
   struct stat status() override;
   Duration timeout(Events event) const override;
+  std::string description() override { return "socket:[" + std::to_string(number_) + "]"; }
+  int family() const { return family_; }
 
  protected:
   template <class Value = int>
@@ -77,10 +84,11 @@ class Socket : public OpenFile {
   virtual void options_changed() {}
   virtual int take_error() { return 0; }
 
-  Process& process_;
+  Kernel& kernel_;
   const int family_;
   const int type_;
   const ino_t number_;
+  ucred peer_credentials_{0, UINT32_MAX, UINT32_MAX};
   bool listens_ = false;
   bool reading_shut_ = false;
   bool writing_shut_ = false;
@@ -88,13 +96,14 @@ class Socket : public OpenFile {
 };
 
 inline constexpr int kSocketBuffer = 212'992;
-inline constexpr int kPipeType = 0;  // beside SOCK_STREAM and the others
 using Pair = std::array<int, 2>;
 
-std::shared_ptr<Socket> make_tcp_socket(Process& process, int family);
-std::shared_ptr<Socket> make_udp_socket(Process& process, int family);
-std::shared_ptr<Socket> make_local_socket(Process& process, int type);
+std::shared_ptr<Socket> make_tcp_socket(Kernel& kernel, int family);
+std::shared_ptr<Socket> make_udp_socket(Kernel& kernel, int family);
+std::shared_ptr<Socket> make_local_socket(Kernel& kernel, int type);
 Pair open_pair(Process& process, int type, int flags);
+// A socket that was sent to itself would never be closed.
+void drop_passed_files(Kernel& kernel);
 
 // Errors: EBADF, ENOTSOCK.
 std::shared_ptr<Socket> socket_at(Process& process, int number);

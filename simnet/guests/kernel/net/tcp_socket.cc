@@ -16,9 +16,9 @@ constexpr seconds kTimeWait(60);
 
 class TcpSocket final : public InternetSocket {
  public:
-  TcpSocket(Process& process, int family)
-      : InternetSocket(process, family, SOCK_STREAM),
-        silence_(process.machine, [this] { keep_alive(); }) {
+  TcpSocket(Kernel& kernel, int family)
+      : InternetSocket(kernel, family, SOCK_STREAM),
+        silence_(kernel.machine, [this] { keep_alive(); }) {
     for (const auto& [name, usual] : {std::pair(TCP_KEEPIDLE, 7200),
                                       {TCP_KEEPINTVL, 75},
                                       {TCP_KEEPCNT, 9},
@@ -116,10 +116,7 @@ class TcpSocket final : public InternetSocket {
     }
     listener_ = nullptr;
     if (!hears_nobody()) {
-      listener_ = host().tcp().listen(endpoint<tcp>(local_), backlog);
-      if (!listener_) {
-        throw Refusal{"for a second socket on one port"};
-      }
+      listener_ = host().tcp().listen_beside(endpoint<tcp>(local_), backlog);
       listener_->watch(this);
     }
   }
@@ -159,7 +156,7 @@ class TcpSocket final : public InternetSocket {
 
  private:
   std::shared_ptr<TcpSocket> take_caller() {
-    auto accepted = std::make_shared<TcpSocket>(process_, family_);
+    auto accepted = std::make_shared<TcpSocket>(kernel_, family_);
     accepted->options_ = options_;
     accepted->take(listener_->take());
     return accepted;
@@ -216,7 +213,7 @@ class TcpSocket final : public InternetSocket {
     probed_ = false;
     silence_.set(option(SOL_SOCKET, SO_KEEPALIVE) == 0 || end_->failed()
                      ? kNever
-                     : process_.machine.after(seconds(option(IPPROTO_TCP, TCP_KEEPIDLE))));
+                     : kernel_.machine.after(seconds(option(IPPROTO_TCP, TCP_KEEPIDLE))));
   }
 
   void keep_alive() {
@@ -226,8 +223,8 @@ class TcpSocket final : public InternetSocket {
     if (end_->all_acknowledged() && !probed_) {
       probed_ = true;
       end_->probe();
-      silence_.set(process_.machine.after(seconds(option(IPPROTO_TCP, TCP_KEEPINTVL)) *
-                                          option(IPPROTO_TCP, TCP_KEEPCNT)));
+      silence_.set(kernel_.machine.after(seconds(option(IPPROTO_TCP, TCP_KEEPINTVL)) *
+                                         option(IPPROTO_TCP, TCP_KEEPCNT)));
     } else if (probed_ && !end_->all_acknowledged()) {
       end_->drop(boost::asio::error::timed_out);
     } else {
@@ -239,7 +236,7 @@ class TcpSocket final : public InternetSocket {
   void note_time_wait() {
     if (end_->connected() && !end_->ended() && host().tcp().powered()) {
       auto& closed = host().tcp().lingering()[local_.port];
-      closed.until = process_.machine.now() + kTimeWait;
+      closed.until = kernel_.machine.now() + kTimeWait;
       closed.exclusive_until = reuses() ? closed.exclusive_until : closed.until;
     }
   }
@@ -255,8 +252,8 @@ class TcpSocket final : public InternetSocket {
 
 }  // namespace
 
-std::shared_ptr<Socket> make_tcp_socket(Process& process, int family) {
-  return std::make_shared<TcpSocket>(process, family);
+std::shared_ptr<Socket> make_tcp_socket(Kernel& kernel, int family) {
+  return std::make_shared<TcpSocket>(kernel, family);
 }
 
 }  // namespace guests::kernel

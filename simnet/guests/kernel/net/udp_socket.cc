@@ -9,7 +9,7 @@ using boost::asio::ip::udp;
 
 class UdpSocket final : public InternetSocket, public std::enable_shared_from_this<UdpSocket> {
  public:
-  UdpSocket(Process& process, int family) : InternetSocket(process, family, SOCK_DGRAM) {}
+  UdpSocket(Kernel& kernel, int family) : InternetSocket(kernel, family, SOCK_DGRAM) {}
 
   Events ready() override {
     return POLLOUT | (inbox_.empty() ? 0 : POLLIN) | (reading_shut_ ? POLLIN | POLLRDHUP : 0) |
@@ -28,7 +28,7 @@ class UdpSocket final : public InternetSocket, public std::enable_shared_from_th
     const std::string_view bytes(from.bytes.data(), from.bytes.size());
     open_port();
     if (to == kNameServer) {
-      ask_name_server(process_.machine, std::string(bytes),
+      ask_name_server(kernel_.machine, std::string(bytes),
                       [weak = weak_from_this()](const std::string& answer) {
                         if (const auto self = weak.lock()) {
                           self->arrived(answer, kNameServer);
@@ -111,8 +111,8 @@ class UdpSocket final : public InternetSocket, public std::enable_shared_from_th
 
 }  // namespace
 
-std::shared_ptr<Socket> make_udp_socket(Process& process, int family) {
-  return std::make_shared<UdpSocket>(process, family);
+std::shared_ptr<Socket> make_udp_socket(Kernel& kernel, int family) {
+  return std::make_shared<UdpSocket>(kernel, family);
 }
 
 }  // namespace guests::kernel

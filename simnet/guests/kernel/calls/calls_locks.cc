@@ -1,0 +1,92 @@
+// System calls that lock files.
+#include <sys/file.h>
+
+#include "simnet/guests/kernel/calls/calls.h"
+
+namespace guests::kernel {
+namespace {
+
+long take_lock(Thread& thread, const Lock& wanted, bool waits) {
+  FileLocks& locks = thread.process.kernel.locks;
+  const auto attempt = [&]() -> long {
+    if (locks.obstacle(wanted) != nullptr) {
+      return waits && wanted.process > 0 && locks.would_deadlock(wanted) ? -EDEADLK : -EAGAIN;
+    }
+    locks.set(wanted);
+    return 0;
+  };
+  if (!waits) {
+    return attempt();
+  }
+  const Watch watch(locks.changes, thread.waker(kAnyEvent));
+  const auto leave = [&locks](const Lock* own) { std::erase(locks.awaited, own); };
+  const std::unique_ptr<const Lock, decltype(leave)> listed(locks.awaited.emplace_back(&wanted),
+                                                            leave);
+  return thread.retry(kNever, 0, kRestart, attempt);
+}
+
+// It lasts until the last descriptor of the open file is closed.
+Lock lock_of_open_file(Process& process, OpenFile& file) {
+  file.on_last_close = [&locks = process.kernel.locks, &file] { locks.release(&file); };
+  return {file.status().st_ino, &file};
+}
+
+long lock_whole_file(Thread& thread, int number, int operation) {
+  const int kind = operation & ~LOCK_NB;
+  require(kind == LOCK_SH || kind == LOCK_EX || kind == LOCK_UN, EINVAL);
+  const std::shared_ptr<OpenFile> file = thread.process.descriptors.at(number).file;
+  Lock wanted = lock_of_open_file(thread.process, *file);
+  wanted.is_flock = true;
+  thread.process.kernel.locks.set(wanted);  // a conversion gives up the old lock first
+  wanted.type = kind == LOCK_SH ? F_RDLCK : kind == LOCK_EX ? F_WRLCK : F_UNLCK;
+  return take_lock(thread, wanted, (operation & LOCK_NB) == 0);
+}
+
+void set_range(Lock& lock, OpenFile& file, const struct flock& asked) {
+  require(asked.l_type == F_RDLCK || asked.l_type == F_WRLCK || asked.l_type == F_UNLCK, EINVAL);
+  require(asked.l_whence >= SEEK_SET && asked.l_whence <= SEEK_END, EINVAL);
+  const off_t from = asked.l_whence == SEEK_SET   ? 0
+                     : asked.l_whence == SEEK_CUR ? file.seek(0, SEEK_CUR)
+                                                  : file.status().st_size;
+  off_t start = 0;
+  off_t other = 0;
+  require(!__builtin_add_overflow(from, asked.l_start, &start) &&
+              !__builtin_add_overflow(start, asked.l_len, &other),
+          EOVERFLOW);
+  lock.type = asked.l_type;
+  lock.begin = std::min(start, other);
+  lock.end = asked.l_len == 0 ? Lock::kNoEnd : std::max(start, other);
+  require(lock.begin >= 0, EINVAL);
+}
+
+}  // namespace
+
+long lock_records(Thread& thread, int number, int command, Address at) {
+  Process& process = thread.process;
+  const std::shared_ptr<OpenFile> file = process.descriptors.at(number).file;
+  auto asked = process.memory->read<struct flock>(at);
+  Lock wanted = command >= F_OFD_GETLK ? lock_of_open_file(process, *file)
+                                       : Lock{file->status().st_ino, &process, process.id};
+  set_range(wanted, *file, asked);
+  if (command != F_GETLK && command != F_OFD_GETLK) {
+    // A read lock needs a descriptor that can read, and a write lock one that can write.
+    require(wanted.type == F_UNLCK ||
+                (file->flags & O_ACCMODE) != (wanted.type == F_RDLCK ? O_WRONLY : O_RDONLY),
+            EBADF);
+    return take_lock(thread, wanted, command == F_SETLKW || command == F_OFD_SETLKW);
+  }
+  const Lock* const held = process.kernel.locks.obstacle(wanted);
+  asked.l_type = held == nullptr ? short{F_UNLCK} : held->type;
+  if (held != nullptr) {
+    asked.l_whence = SEEK_SET;
+    asked.l_start = held->begin;
+    asked.l_len = held->end == Lock::kNoEnd ? 0 : held->end - held->begin;
+    asked.l_pid = held->process;
+  }
+  process.memory->write(at, bytes_of(asked));
+  return 0;
+}
+
+void add_locks(Calls& calls) { calls.add(SYS_flock, lock_whole_file); }
+
+}  // namespace guests::kernel

@@ -1,0 +1,101 @@
+#include "simnet/guests/kernel/files/lower_files.h"
+
+#include <unistd.h>
+
+#include <filesystem>
+
+#include "simnet/digest.h"
+
+namespace guests::kernel {
+namespace {
+
+// What is there differs from run to run, or from machine to machine.
+bool is_hidden(const std::string& path) {
+  return path.starts_with("/dev/") || path.starts_with("/proc/") || path.starts_with("/sys/") ||
+         path == "/etc/localtime";
+}
+
+}  // namespace
+
+struct stat LowerFiles::shown(mode_t mode, std::size_t size, ino_t number) const {
+  struct stat status = OpenFile::status_of(mode, size, owner_);
+  status.st_dev = 1;
+  status.st_ino = number;
+  return status;
+}
+
+const LowerFiles::Real& LowerFiles::real(const std::string& path) {
+  const auto [known, is_new] = known_.try_emplace(path);
+  Real& found = known->second;
+  struct stat status{};
+  if (!is_new || is_hidden(path) || ::lstat(path.c_str(), &status) != 0 ||
+      !(S_ISREG(status.st_mode) || S_ISDIR(status.st_mode) || S_ISLNK(status.st_mode))) {
+    return found;
+  }
+  constexpr ino_t kFirstNumber = 1 << 30;  // above those of pipes and sockets
+  found.status =
+      shown(status.st_mode, S_ISDIR(status.st_mode) ? 0 : static_cast<std::size_t>(status.st_size),
+            numbers_.try_emplace({status.st_dev, status.st_ino}, kFirstNumber + numbers_.size())
+                .first->second);
+  if (path.ends_with(".py")) {  // Python uses its cached bytecode only if the time fits
+    found.status->st_mtim = status.st_mtim;
+  }
+  if (std::error_code ignored; S_ISLNK(status.st_mode)) {
+    found.target = std::filesystem::read_symlink(path, ignored);
+  }
+  return found;
+}
+
+std::optional<struct stat> LowerFiles::find(const std::string& path) {
+  if (const std::optional<MadeUpFile> made = make_up_(path)) {
+    return made->open ? made->open->status()
+                      : shown(made->mode, made->text.size(), simnet::hash_bytes(path) >> 16);
+  }
+  return real(path).status;
+}
+
+std::string LowerFiles::target_of(const std::string& path) {
+  const std::optional<MadeUpFile> made = make_up_(path);
+  return made ? made->text : real(path).target;
+}
+
+std::shared_ptr<OpenFile> LowerFiles::open(const std::string& path, int access) {
+  const struct stat status = *find(path);
+  const std::optional<MadeUpFile> made = make_up_(path);
+  if (made && made->open) {
+    return made->open->reopen(access);
+  }
+  if (S_ISCHR(status.st_mode)) {
+    return std::make_shared<Device>(made->device, path, status);
+  }
+  const auto object = made ? std::make_shared<MemoryFile>(path, sealed_file(made->text))
+                           : std::make_shared<MemoryObject>(path, path);
+  auto file = std::make_shared<RealFile>(
+      RealDescriptor(::open(object->real_path.c_str(), O_RDONLY | O_CLOEXEC)), object, status);
+  std::erase_if(readers_, [](const auto& reader) { return reader.expired(); });
+  readers_.push_back(file);
+  return file;
+}
+
+std::vector<std::string> LowerFiles::names_in(const std::string& folder) const {
+  if (const std::optional<MadeUpFile> made = make_up_(folder)) {
+    return made->names;
+  }
+  std::vector<std::string> names;
+  if (std::error_code error; !is_hidden(folder)) {
+    for (const auto& entry : std::filesystem::directory_iterator(folder, error)) {
+      names.push_back(entry.path().filename());
+    }
+  }
+  return names;
+}
+
+void LowerFiles::outdate(const std::string& path) const {
+  for (const auto& each : readers_) {
+    if (const auto reader = each.lock(); reader && reader->description() == path) {
+      reader->is_outdated = true;
+    }
+  }
+}
+
+}  // namespace guests::kernel

@@ -1,0 +1,51 @@
+// The files below those of a host's disk: the real machine's, and those that the kernel makes up.
+// Nothing here changes a real file. Paths are absolute, normal, and lead through no link.
+#pragma once
+
+#include <map>
+#include <optional>
+
+#include "simnet/guests/kernel/files/files.h"
+
+namespace guests::kernel {
+
+struct MadeUpFile {
+  mode_t mode = S_IFREG | 0444;
+  std::string text = {};                // the content, or where a link points
+  std::vector<std::string> names = {};  // in a folder
+  Device::Behaviour device = {};
+  std::shared_ptr<OpenFile> open = nullptr;  // it stands for this one, which has no path
+};
+// Null: it makes up none.
+using MakeUp = std::function<std::optional<MadeUpFile>(const std::string& path)>;
+
+class LowerFiles {
+ public:
+  LowerFiles(MakeUp make_up, Owner owner) : make_up_(std::move(make_up)), owner_(owner) {}
+
+  // As lstat(2).
+  std::optional<struct stat> find(const std::string& path);
+  // REQUIRES of the next two: find() finds a link, or something else than a link or a folder.
+  std::string target_of(const std::string& path);
+  std::shared_ptr<OpenFile> open(const std::string& path, int access);
+  std::vector<std::string> names_in(const std::string& folder) const;
+  // The disk has a copy from now on, which those that have it open do not see.
+  void outdate(const std::string& path) const;
+
+ private:
+  struct Real {
+    std::optional<struct stat> status;
+    std::string target;
+  };
+  const Real& real(const std::string& path);
+  struct stat shown(mode_t mode, std::size_t size, ino_t number) const;
+
+  const MakeUp make_up_;
+  const Owner owner_;
+  // Real files are taken not to change while a guest runs.
+  std::map<std::string, Real> known_;
+  std::map<std::pair<dev_t, ino_t>, ino_t> numbers_;  // in the order of use
+  std::vector<std::weak_ptr<RealFile>> readers_;
+};
+
+}  // namespace guests::kernel

@@ -1,0 +1,255 @@
+#include "simnet/guests/kernel/kernel.h"
+
+#include <cstring>
+#include <filesystem>
+
+#include "simnet/guests/disk_names.h"
+#include "simnet/guests/kernel/files/made_up.h"
+#include "simnet/guests/kernel/memory/frames.h"
+#include "simnet/guests/kernel/net/sockets.h"
+#include "simnet/guests/program.h"
+
+namespace guests::kernel {
+namespace {
+
+Texts real_environment() {
+  Texts all;
+  for (char** each = environ; *each != nullptr; ++each) {
+    all.emplace_back(*each);
+  }
+  return all;
+}
+
+// Programs seed their random numbers with it, and take a file with an id in use for a lock that is
+// held. So it differs between hosts, and rises from start to start.
+int first_id_on(const Machine& machine) {
+  return static_cast<int>(machine.lasting_random("guest.ids") % 20'000 +
+                          1000 * (1 + machine.host().incarnation() % 4000));
+}
+
+bool is_crash(int signal) {
+  return signal == SIGSEGV || signal == SIGBUS || signal == SIGILL || signal == SIGFPE ||
+         signal == SIGTRAP || signal == SIGABRT;
+}
+
+}  // namespace
+
+Kernel::Kernel(simnet::Host& host, const Program& started)
+    : machine(host),
+      program(std::make_unique<Program>(started)),
+      console(machine, *program),
+      files(
+          machine, *program, [this](const std::string& path) { return made_up_file(*this, path); },
+          [this](Duration length) { scheduler.wait_for_disk(length); }),
+      next_id_(first_id_on(machine)),
+      first_id_(next_id_) {
+  start();
+  host.on_terminate([this] { terminate(); });
+  host.on_resume([this] {  // a pause is SIGSTOP and SIGCONT
+    for (Process& process : processes) {
+      if (process.state == Process::State::runs) {
+        std::ranges::for_each(process.threads, &Thread::continued);
+        process.signals.send(signal_from(nullptr, SIGCONT));
+      }
+    }
+  });
+  host.on_process_fault(std::bind_front(&Kernel::strike, this));
+  host.on_kill([this] { clear(); });
+}
+
+Kernel::~Kernel() { clear(); }
+
+void Kernel::start() {
+  const Observed unhindered(machine.disk());
+  const std::string file = std::filesystem::absolute(program->file);
+  Texts arguments = program->arguments;
+  arguments.insert(arguments.begin(), file);
+  const Executable executable(
+      [this](const std::string& path) { return files.open(files.resolve("/", path), O_RDONLY); },
+      file, arguments, program->environment ? *program->environment : real_environment());
+  Process& first = processes.emplace_back(*this);
+  for (const int number : {STDIN_FILENO, STDOUT_FILENO, STDERR_FILENO}) {
+    first.descriptors.add(files.open(Console::path_of(number), O_RDWR), 0);
+  }
+  scheduler.start();
+  first.execute(first.add_thread(first.id, {}), executable);
+}
+
+Process* Kernel::find(int id) {
+  const auto found = std::ranges::find(processes, id, &Process::id);
+  return found == processes.end() ? nullptr : &*found;
+}
+
+Thread* Kernel::find_thread(int id) {
+  const auto found = std::ranges::find(scheduler.threads(), id, &Thread::id);
+  return found == scheduler.threads().end() ? nullptr : *found;
+}
+
+Process* Kernel::current() const {
+  return scheduler.running() == nullptr ? nullptr : &scheduler.running()->process;
+}
+
+// SIGTERM, or SIGINT for programs that know only that.
+void Kernel::terminate() {
+  asked_to_end_ = true;
+  waits_for_daemons_ = find(first_id_) == nullptr;
+  for (Process& process : processes) {
+    const auto knows = [&](int signal) {
+      const sighandler_t handler = process.signals.action(signal).handler;
+      return (handler != SIG_DFL && handler != SIG_IGN) ||
+             (process.threads.front().signals.blocked & set_of(signal)) != 0;
+    };
+    if (waits_for_daemons_ ? process.parent == nullptr : process.id == first_id_) {
+      process.signals.send(
+          signal_from(nullptr, !knows(SIGTERM) && knows(SIGINT) ? SIGINT : SIGTERM));
+    }
+  }
+  if (processes.empty()) {
+    machine.host().exit();
+  }
+}
+
+void Kernel::strike(simnet::ProcessFault fault, std::uint64_t choice) {
+  using enum simnet::ProcessFault;
+  if (fault == resume) {
+    const auto paused = paused_.extract(choice);
+    if (Process* const process = paused ? find(paused.mapped()) : nullptr) {
+      --process->pauses;
+      scheduler.run_soon();
+    }
+    return;
+  }
+  std::vector<Process*> targets;
+  for (Process& process : processes) {
+    if (!process.threads.empty() && (fault == pause || process.id != first_id_)) {
+      targets.push_back(&process);
+    }
+  }
+  if (targets.empty()) {
+    return;
+  }
+  Process& struck = *targets[choice % targets.size()];
+  if (program->on_process_fault) {
+    program->on_process_fault(machine.host(), fault, struck.title());
+  }
+  if (fault == kill) {
+    struck.signals.send(signal_from(nullptr, SIGKILL));
+  } else {
+    ++struck.pauses;
+    paused_.emplace(choice, struck.id);
+  }
+}
+
+void Kernel::on_exit(Process& process, int code) {
+  if (process.id != first_id_) {
+    return;
+  }
+  for (int number = 3; program->on_left_open && number < process.descriptors.end(); ++number) {
+    if (process.descriptors.has(number)) {
+      program->on_left_open(machine.host(), number);
+    }
+  }
+  if (program->on_exit) {
+    program->on_exit(machine.host(), code);
+  }
+}
+
+// Other processes end by signals in the normal course of things, so only their crashes count. Their
+// parents may cope with those, so the host goes on.
+void Kernel::on_fatal_signal(Thread& thread, int signal) {
+  const std::string why = signal == SIGABRT
+                              ? console.reason_for_abort()
+                              : std::string("killed by a signal: ") + ::strsignal(signal);
+  if (thread.process.id != first_id_) {
+    if (is_crash(signal) && !machine.host().dying()) {
+      machine.note_abort(with_place(thread, why));
+    }
+  } else if (asked_to_end_ && (signal == SIGTERM || signal == SIGINT)) {
+    scheduler.stop();
+    machine.host().exit();
+  } else {
+    abort(thread, why);
+  }
+}
+
+std::string Kernel::with_place(Thread& thread, const std::string& text) const {
+  const std::string place = frames_of(*thread.process.memory, thread.registers);
+  return text + (place.empty() ? "" : ", in " + place) +
+         (thread.process.id == first_id_ ? "" : " (its process " + thread.process.name() + ")");
+}
+
+void Kernel::abort(Thread& thread, const std::string& why) {
+  scheduler.stop();
+  if (!machine.host().dying()) {  // because the power was cut, which explains everything
+    machine.host().aborted(with_place(thread, why));
+  }
+  thread.end();
+}
+
+void Kernel::refuse(Thread& thread, const std::string& what) {
+  scheduler.stop();
+  machine.host().unsupported(with_place(thread, "it " + what + ", which is not simulated"));
+  thread.end();
+}
+
+void Kernel::computes_for_ever(Thread& thread) {
+  const std::string others = whereabouts(&thread);
+  abort(thread,
+        "it computes for ever" + (others.empty() ? "" : " (other threads: " + others + ")"));
+}
+
+std::string Kernel::whereabouts(const Thread* but) const {
+  std::map<std::string, int> counts;
+  for (const Thread* thread : scheduler.threads()) {
+    if (thread != but) {
+      ++counts[thread->whereabouts()];
+    }
+  }
+  std::string text;
+  for (const auto& [place, count] : counts) {
+    text += (text.empty() ? "" : "; ") + std::to_string(count) + " in " + place;
+  }
+  return text;
+}
+
+void Kernel::on_thread_ended(Thread& thread) {
+  Process& process = thread.process;
+  process.threads.remove_if(std::mem_fn(&Thread::has_ended));
+  if (process.threads.empty()) {
+    process.become_zombie();
+    processes.remove_if([](const Process& each) {
+      return each.state == Process::State::zombie && each.parent == nullptr;
+    });
+  }
+  if (processes.empty() && waits_for_daemons_) {
+    machine.host().exit();
+  }
+}
+
+void Kernel::on_rest() {
+  const auto may_go_on = [](const Process& process) {
+    return !std::ranges::all_of(process.threads, &Thread::waits_for_thread) ||
+           std::ranges::any_of(process.timers, [](const auto& timer) {
+             return length_of(timer.second.setting().it_value) > Duration();
+           });
+  };
+  if (program->on_hang && !processes.empty() && std::ranges::none_of(processes, may_go_on) &&
+      !std::exchange(told_hanging_, true)) {
+    program->on_hang(machine.host(), whereabouts(nullptr));
+  }
+}
+
+// First the threads, so that closing a file wakes nobody.
+void Kernel::clear() {
+  scheduler.stop();
+  for (Process& process : processes) {
+    process.threads.clear();
+  }
+  drop_passed_files(*this);
+  for (Process& process : processes) {
+    process.descriptors.close_all();
+  }
+  processes.clear();
+}
+
+}  // namespace guests::kernel

@@ -1,0 +1,82 @@
+// One start of a guest: the processes of its host, all that they share, and the ways in which the
+// program as a whole ends.
+//
+// Decisions:
+// - Guests meet the simulation at system calls, not at the C library. That library calls the kernel
+//   behind its own exported functions, so a table of those can never be complete. With seccomp
+//   nothing gets past, and Debian's programs run as they are.
+// - An address space is a real process (memory/stub.h), so a program may be linked at any address,
+//   may fork, and cannot damage the simulator. Only one thread of one guest runs at any time.
+// - Addresses are not randomised, so that an order by address is the same in every run.
+#pragma once
+
+#include <list>
+
+#include "simnet/guests/kernel/console.h"
+#include "simnet/guests/kernel/files/file_locks.h"
+#include "simnet/guests/kernel/files/file_system.h"
+#include "simnet/guests/kernel/futexes.h"
+#include "simnet/guests/kernel/process.h"
+#include "simnet/guests/kernel/scheduler.h"
+
+namespace simnet {
+enum class ProcessFault;
+}
+
+namespace guests::kernel {
+
+class Socket;
+
+class Kernel {
+ public:
+  // Errors: BadProgram, Failure, Refusal if the program cannot be loaded.
+  Kernel(simnet::Host& host, const Program& program);
+  ~Kernel();
+
+  int next_id() { return next_id_++; }  // of a process or a thread
+  Process* find(int id);                // null: none, not even a zombie
+  Thread* find_thread(int id);
+  // The process whose system call is under way. Null: none.
+  Process* current() const;
+
+  // Called by the running thread, whose process then ends.
+  void on_exit(Process& process, int code);
+  void on_fatal_signal(Thread& thread, int signal);
+  // Called by the running thread; all processes end. After a Refusal the host stays down.
+  [[noreturn]] void abort(Thread& thread, const std::string& why);
+  [[noreturn]] void refuse(Thread& thread, const std::string& what);
+  [[noreturn]] void computes_for_ever(Thread& thread);
+
+  // Called by the scheduler.
+  void on_thread_ended(Thread& thread);
+  void on_rest();  // no thread can run
+  void clear();
+
+  const Machine machine;
+  const std::unique_ptr<const Program> program;
+  Scheduler scheduler{*this};
+  Futexes futexes;
+  FileLocks locks;
+  OpenFile signal_arrivals;  // announces each signal
+  std::vector<Socket*> sockets;
+  ino_t inodes_made = 0;  // for pipes and sockets
+  Console console;
+  FileSystem files;
+  std::list<Process> processes;  // in the order of their starts
+
+ private:
+  void start();
+  void terminate();
+  void strike(simnet::ProcessFault fault, std::uint64_t choice);
+  std::string with_place(Thread& thread, const std::string& text) const;
+  std::string whereabouts(const Thread* but) const;
+
+  int next_id_;
+  const int first_id_;                        // of the process that the host has started
+  std::multimap<std::uint64_t, int> paused_;  // processes, by the choice of their fault
+  bool asked_to_end_ = false;
+  bool waits_for_daemons_ = false;  // to end, because the first process had ended before
+  bool told_hanging_ = false;
+};
+
+}  // namespace guests::kernel
