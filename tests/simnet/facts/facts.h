@@ -34,6 +34,9 @@ void tell_threads();
 void tell_clocks();
 void tell_memory();
 void tell_bad_arguments();
+void tell_processes();
+void tell_sharing();
+void tell_names();
 
 constexpr int kPatience_ms = 10'000;
 constexpr long kMillisecond_ns = 1'000'000;

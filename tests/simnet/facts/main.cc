@@ -1,6 +1,6 @@
 // `facts GROUP` prints one line for each fact of the group, and `facts` lists the groups.
-// What the simulated kernel lacks on purpose is left out: fork and exec, links, renames of folders,
-// permissions, control messages, MSG_OOB, IPv6 addresses, two listeners on one port, and ICMP.
+// What the simulated kernel lacks on purpose is left out: permissions, MSG_OOB, IPv6 addresses and
+// ICMP.
 #include <ftw.h>
 
 #include "tests/simnet/facts/facts.h"
@@ -13,11 +13,19 @@ struct Group {
   void (*tell)();
 };
 
-constexpr Group kGroups[] = {{"tcp", tell_tcp},         {"udp_and_local", tell_udp_and_local},
-                             {"waits", tell_waits},     {"descriptors", tell_descriptors},
-                             {"files", tell_files},     {"signals", tell_signals},
-                             {"threads", tell_threads}, {"clocks", tell_clocks},
-                             {"memory", tell_memory},   {"bad_arguments", tell_bad_arguments}};
+constexpr Group kGroups[] = {{"tcp", tell_tcp},
+                             {"udp_and_local", tell_udp_and_local},
+                             {"waits", tell_waits},
+                             {"descriptors", tell_descriptors},
+                             {"files", tell_files},
+                             {"signals", tell_signals},
+                             {"threads", tell_threads},
+                             {"clocks", tell_clocks},
+                             {"memory", tell_memory},
+                             {"bad_arguments", tell_bad_arguments},
+                             {"processes", tell_processes},
+                             {"sharing", tell_sharing},
+                             {"names", tell_names}};
 
 // Test runners pass on descriptors and blocked signals, and some close the standard input.
 void forget_inheritance() {

@@ -7,6 +7,7 @@
 #include <sstream>
 
 #include "simnet/guests/kernel/calls/calls.h"
+#include "tests/simnet/guests/hosts.h"
 #include "traces/apart.h"
 #include "traces/trial/guest.h"
 #include "traces/trial/holds.h"
@@ -16,35 +17,10 @@ namespace kernel_test {
 namespace {
 
 using namespace std::chrono_literals;
+using guests_test::Hosts;
+using guests_test::situation;
 using simnet::StopKind;
 using Texts = std::set<std::string>;
-
-guests::Program situation(const std::string& what) {
-  return {DRAWPROOF_BINARY_DIR "/situations.guest", {what}};
-}
-
-struct Hosts {
-  explicit Hosts(const std::vector<guests::Program>& programs, std::uint64_t seed = 1)
-      : world(seed) {
-    for (guests::Program program : programs) {
-      program.on_output = [this](simnet::Host&, std::string_view text) { printed += text; };
-      simnet::Host& host = world.add_host({"host-" + std::to_string(world.hosts().size()), "here"});
-      host.set_program(guests::run(program));
-      host.boot();
-    }
-    world.run_until(simnet::Time(30s));
-  }
-  // What is printed after the first host was stopped.
-  std::string after(StopKind kind, simnet::Duration down = 1s) {
-    printed.clear();
-    world.hosts().front()->stop_until(kind, world.now() + down);
-    world.run_until(world.now() + 100s);
-    return printed;
-  }
-
-  std::string printed;
-  simnet::World world;
-};
 
 TEST(Kernel, TellsTheSameFactsAsLinux) {
   const std::string facts = DRAWPROOF_BINARY_DIR "/facts.guest";
@@ -58,7 +34,7 @@ TEST(Kernel, TellsTheSameFactsAsLinux) {
       EXPECT_EQ(Hosts({{facts, {group}}}, seed).printed, real) << group << ", seed " << seed;
     }
   }
-  EXPECT_GE(count, 9);
+  EXPECT_GE(count, 13);
 }
 
 TEST(Kernel, TellsWhichDescriptorsAGuestLeavesOpen) {

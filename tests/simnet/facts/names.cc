@@ -1,0 +1,95 @@
+// These are facts of links, named pipes and folders that are renamed.
+#include <climits>
+
+#include "tests/simnet/facts/children.h"
+
+namespace facts {
+namespace {
+
+std::string read_named(const char* path, int flags = 0) {
+  const int file = open(path, O_RDONLY | flags);
+  return file < 0 ? error_name(errno) : take(file);
+}
+
+std::string target_of(const char* path) {
+  char target[PATH_MAX];
+  return text_of(target, readlink(path, target, sizeof target));
+}
+
+void symbolic_links() {
+  must(mkdir("deep", 0700));
+  must(mkdir("deep/er", 0700));
+  file_with("deep/file", "deep");
+  say("symlink", symlink("deep/er", "short"));
+  say("the same again", symlink("other", "short"));
+  say("readlink", target_of("short"));
+  say("readlink of a file", target_of("deep/file"));
+  say(".. after a link", read_named("short/../file"));
+  say("O_NOFOLLOW", read_named("short", O_NOFOLLOW));
+  struct stat status{};
+  must(lstat("short", &status));
+  say("lstat", S_ISLNK(status.st_mode) ? status.st_size : 0);
+  must(symlink("loop", "loop"));
+  say("a loop", read_named("loop"));
+  must(symlink("made", "dangling"));
+  say("a link to nothing", read_named("dangling"));
+  say("O_EXCL does not follow", open("dangling", O_WRONLY | O_CREAT | O_EXCL, 0600));
+  file_with("dangling", "through");
+  say("O_CREAT does", read_named("made"));
+  say("rmdir of a link", rmdir("short"));
+  say("unlink of it", unlink("short"));
+  say("the folder stays", access("deep/er", F_OK));
+  say("a link of the machine", target_of("/bin/sh"));
+}
+
+void hard_links() {
+  const int file = file_with("one", "text");
+  say("link", link("one", "two"));
+  say("over another file", link("one", "two"));
+  say("of a folder", link("deep", "three"));
+  say("names", static_cast<long>(status_of(file).st_nlink));
+  must(pwrite(file, "n", 1, 0));
+  say("the second name", read_named("two"));
+  say("rename to the other name", rename("one", "two"));
+  say("unlink of the first", unlink("one"));
+  say("names then", static_cast<long>(status_of(file).st_nlink));
+}
+
+void renamed_folders() {
+  const int folder = must(open("deep", O_RDONLY));
+  say("a folder into itself", rename("deep", "deep/er/in"));
+  say("over a file", rename("deep", "two"));
+  must(mkdir("full", 0700));
+  file_with("full/file", "");
+  say("over a folder that is not empty", rename("deep", "full"));
+  must(unlink("full/file"));
+  say("over an empty one", rename("deep", "full"));
+  say("the old path", read_named("deep/file"));
+  say("the new path", read_named("full/file"));
+  say("an open folder follows", take(openat(folder, "er/../file", O_RDONLY)));
+}
+
+void named_pipes() {
+  say("mkfifo", mkfifo("fifo", 0600));
+  say("a writer that does not wait", open("fifo", O_WRONLY | O_NONBLOCK));
+  const int early = must(open("fifo", O_RDONLY | O_NONBLOCK));
+  say("before any writer", events_of(early));
+  close(early);
+  const pid_t writer = child([] { return put(open("fifo", O_WRONLY), "abc"); });
+  const int reader = must(open("fifo", O_RDONLY));
+  say("the writer", end_of(writer));
+  say("after the writer", events_of(reader));
+  say("what it wrote", take(reader));
+  say("then", take(reader));
+}
+
+}  // namespace
+
+void tell_names() {
+  symbolic_links();
+  hard_links();
+  renamed_folders();
+  named_pipes();
+}
+
+}  // namespace facts
