@@ -16,6 +16,7 @@
 #include "simnet/guests/kernel/files/file_locks.h"
 #include "simnet/guests/kernel/files/file_system.h"
 #include "simnet/guests/kernel/futexes.h"
+#include "simnet/guests/kernel/memory/shared_segments.h"
 #include "simnet/guests/kernel/process.h"
 #include "simnet/guests/kernel/scheduler.h"
 
@@ -33,7 +34,7 @@ class Kernel {
   Kernel(simnet::Host& host, const Program& program);
   ~Kernel();
 
-  int next_id() { return next_id_++; }  // of a process or a thread
+  int next_id() { return next_id_++; }  // of a process, a thread or a segment
   Process* find(int id);                // null: none, not even a zombie
   Thread* find_thread(int id);
   // The process whose system call is under way. Null: none.
@@ -57,6 +58,7 @@ class Kernel {
   Scheduler scheduler{*this};
   Futexes futexes;
   FileLocks locks;
+  SharedSegments segments;
   OpenFile signal_arrivals;  // announces each signal
   std::vector<Socket*> sockets;
   ino_t inodes_made = 0;  // for pipes and sockets

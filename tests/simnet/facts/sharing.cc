@@ -3,6 +3,7 @@
 #include <semaphore.h>
 #include <sys/file.h>
 #include <sys/mman.h>
+#include <sys/shm.h>
 
 #include <algorithm>
 
@@ -39,6 +40,30 @@ void shared_memory() {
   must(put(unnamed, "abc"));
   end_of(child([&] { return *shared_thing<char>(unnamed) = 'X'; }));
   say("memfd_create", take(open(("/proc/self/fd/" + std::to_string(unnamed)).c_str(), O_RDONLY)));
+}
+
+void system_v_memory() {
+  const key_t key = 0x6470'0000 + getpid() % 0x10000;
+  say("shmget of none", shmget(key, 100, 0600));
+  const int id = must(shmget(key, 100, IPC_CREAT | IPC_EXCL | 0600));
+  say("IPC_EXCL", shmget(key, 100, IPC_CREAT | IPC_EXCL | 0600));
+  say("too large", shmget(key, 101, 0600));
+  char* const bytes = static_cast<char*>(shmat(id, nullptr, 0));
+  const auto attached = [id] {
+    shmid_ds status{};
+    return shmctl(id, IPC_STAT, &status) < 0 ? -1 : static_cast<long>(status.shm_nattch);
+  };
+  say("attached in a child", end_of(child([&] {
+        *static_cast<char*>(shmat(shmget(key, 0, 0), nullptr, 0)) = 'x';
+        return attached();
+      })));
+  say("what it has stored", text_of(bytes, 2));
+  say("IPC_RMID", shmctl(id, IPC_RMID, nullptr));
+  say("the key is free", shmget(key, 100, 0600));
+  say("still attached", attached());
+  say("shmdt in the middle", shmdt(bytes + 1));
+  say("shmdt", shmdt(bytes));
+  say("afterwards", attached());
 }
 
 void mutex_of_a_killed_process() {
@@ -166,6 +191,7 @@ void shared_port() {
 
 void tell_sharing() {
   shared_memory();
+  system_v_memory();
   mutex_of_a_killed_process();
   record_locks();
   passed_descriptors();

@@ -9,9 +9,9 @@ namespace guests::kernel {
 const Calls& Calls::all() {
   static const Calls table = [] {
     Calls calls;
-    for (const auto add : {add_memory, add_processes, add_threads, add_users, add_attributes,
-                           add_locks, add_signals, add_time, add_system, add_descriptors,
-                           add_transfers, add_waits, add_paths, add_sockets}) {
+    for (const auto add : {add_memory, add_segments, add_processes, add_threads, add_users,
+                           add_attributes, add_locks, add_signals, add_time, add_system,
+                           add_descriptors, add_transfers, add_waits, add_paths, add_sockets}) {
       add(calls);
     }
     return calls;

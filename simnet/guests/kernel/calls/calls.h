@@ -157,6 +157,7 @@ void send_signal(Kernel& kernel, const Process* sender, int target, const siginf
 
 // Each stands in the file of its name: calls_memory.cc, and so on.
 void add_memory(Calls& calls);
+void add_segments(Calls& calls);
 void add_processes(Calls& calls);
 void add_threads(Calls& calls);
 void add_users(Calls& calls);
