@@ -25,9 +25,6 @@ void allow_many_descriptors() {
 std::shared_ptr<void> start(simnet::Host& host, const Program& program) {
   allow_many_descriptors();
   const ElfFile file(program.file);
-  if (file.descriptor() < 0 && !program.files.contains(program.file)) {
-    throw std::runtime_error("it cannot be read");
-  }
   if (file.is_library()) {
     auto process = std::make_shared<Process>(host, program);
     process->start();

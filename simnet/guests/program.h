@@ -48,6 +48,9 @@ struct Program {
   // Called when a fault kills or pauses one of its processes, with its name and id. May be empty.
   std::function<void(simnet::Host&, simnet::ProcessFault, const std::string& process)>
       on_process_fault = {};
+  // The folders of the real machine that it sees as "/", such as unpacked packages. Of two files
+  // with one path, that in the earlier folder counts.
+  std::vector<std::string> roots = {"/"};
 };
 
 // Whether this entry of World::aborts() is about a guest that had to be stopped.

@@ -29,7 +29,7 @@ FileSystem::FileSystem(Machine machine, const Program& program, MakeUp make_up,
             {program.user, program.group},
             std::move(wait)},
       memory_{machine, memory_disk_, 2, true, disk_.owner, {}},
-      lower_(std::move(make_up), disk_.owner) {
+      lower_(program.roots, std::move(make_up), disk_.owner) {
   simnet::DiskOptions options = disk_.disk.options();
   options.ordered_names = program.sync_keeps_name;
   disk_.disk.set_options(options);

@@ -3,6 +3,7 @@
 #include <unistd.h>
 
 #include <filesystem>
+#include <utility>
 
 #include "simnet/digest.h"
 
@@ -27,9 +28,23 @@ struct stat LowerFiles::shown(mode_t mode, std::size_t size, ino_t number) const
 const LowerFiles::Real& LowerFiles::real(const std::string& path) {
   const auto [known, is_new] = known_.try_emplace(path);
   Real& found = known->second;
+  if (!is_new || is_hidden(path)) {
+    return found;
+  }
+  // From the folder above, so that no link of the real machine leads out of a root.
+  const std::size_t name = path.rfind('/');
   struct stat status{};
-  if (!is_new || is_hidden(path) || ::lstat(path.c_str(), &status) != 0 ||
-      !(S_ISREG(status.st_mode) || S_ISDIR(status.st_mode) || S_ISLNK(status.st_mode))) {
+  for (const std::string& above :
+       path == "/" ? roots_ : real(path.substr(0, std::max<std::size_t>(name, 1))).places) {
+    const std::string place = (above == "/" ? "" : above) + path.substr(name);
+    if (struct stat there{};
+        ::lstat(place.c_str(), &there) == 0 &&
+        (found.places.empty() || (S_ISDIR(status.st_mode) && S_ISDIR(there.st_mode)))) {
+      status = found.places.empty() ? there : status;
+      found.places.push_back(place);
+    }
+  }
+  if (!S_ISREG(status.st_mode) && !S_ISDIR(status.st_mode) && !S_ISLNK(status.st_mode)) {
     return found;
   }
   constexpr ino_t kFirstNumber = 1 << 30;  // above those of pipes and sockets
@@ -41,7 +56,7 @@ const LowerFiles::Real& LowerFiles::real(const std::string& path) {
     found.status->st_mtim = status.st_mtim;
   }
   if (std::error_code ignored; S_ISLNK(status.st_mode)) {
-    found.target = std::filesystem::read_symlink(path, ignored);
+    found.target = std::filesystem::read_symlink(std::exchange(found.places, {}).front(), ignored);
   }
   return found;
 }
@@ -69,7 +84,7 @@ std::shared_ptr<OpenFile> LowerFiles::open(const std::string& path, int access) 
     return std::make_shared<Device>(made->device, path, status);
   }
   const auto object = made ? std::make_shared<MemoryFile>(path, sealed_file(made->text))
-                           : std::make_shared<MemoryObject>(path, path);
+                           : std::make_shared<MemoryObject>(path, real(path).places.front());
   auto file = std::make_shared<RealFile>(
       RealDescriptor(::open(object->real_path.c_str(), O_RDONLY | O_CLOEXEC)), object, status);
   std::erase_if(readers_, [](const auto& reader) { return reader.expired(); });
@@ -77,13 +92,13 @@ std::shared_ptr<OpenFile> LowerFiles::open(const std::string& path, int access) 
   return file;
 }
 
-std::vector<std::string> LowerFiles::names_in(const std::string& folder) const {
+std::vector<std::string> LowerFiles::names_in(const std::string& folder) {
   if (const std::optional<MadeUpFile> made = make_up_(folder)) {
     return made->names;
   }
   std::vector<std::string> names;
-  if (std::error_code error; !is_hidden(folder)) {
-    for (const auto& entry : std::filesystem::directory_iterator(folder, error)) {
+  for (std::error_code error; const std::string& place : real(folder).places) {
+    for (const auto& entry : std::filesystem::directory_iterator(place, error)) {
       names.push_back(entry.path().filename());
     }
   }

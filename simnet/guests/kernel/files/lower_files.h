@@ -21,14 +21,15 @@ using MakeUp = std::function<std::optional<MadeUpFile>(const std::string& path)>
 
 class LowerFiles {
  public:
-  LowerFiles(MakeUp make_up, Owner owner) : make_up_(std::move(make_up)), owner_(owner) {}
+  LowerFiles(std::vector<std::string> roots, MakeUp make_up, Owner owner)
+      : roots_(std::move(roots)), make_up_(std::move(make_up)), owner_(owner) {}
 
   // As lstat(2).
   std::optional<struct stat> find(const std::string& path);
   // REQUIRES of the next two: find() finds a link, or something else than a link or a folder.
   std::string target_of(const std::string& path);
   std::shared_ptr<OpenFile> open(const std::string& path, int access);
-  std::vector<std::string> names_in(const std::string& folder) const;
+  std::vector<std::string> names_in(const std::string& folder);
   // The disk has a copy from now on, which those that have it open do not see.
   void outdate(const std::string& path) const;
 
@@ -36,10 +37,12 @@ class LowerFiles {
   struct Real {
     std::optional<struct stat> status;
     std::string target;
+    std::vector<std::string> places;  // real paths; a folder may have several
   };
   const Real& real(const std::string& path);
   struct stat shown(mode_t mode, std::size_t size, ino_t number) const;
 
+  const std::vector<std::string> roots_;
   const MakeUp make_up_;
   const Owner owner_;
   // Real files are taken not to change while a guest runs.
