@@ -2,6 +2,7 @@
 
 #include <unistd.h>
 
+#include "simnet/guests/kernel/memory/counter_ban.h"
 #include "simnet/guests/program.h"
 
 namespace guests::kernel {
@@ -33,6 +34,7 @@ void Console::write(int number, std::string_view text) {
     last_error_ += text;
   }
   if (program_.on_output) {
+    lift_counter_ban();
     program_.on_output(machine_.host(), text);
   }
 }

@@ -5,6 +5,7 @@
 
 #include "simnet/guests/disk_names.h"
 #include "simnet/guests/kernel/files/made_up.h"
+#include "simnet/guests/kernel/memory/counter_ban.h"
 #include "simnet/guests/kernel/memory/frames.h"
 #include "simnet/guests/kernel/net/sockets.h"
 #include "simnet/guests/program.h"
@@ -43,6 +44,7 @@ Kernel::Kernel(simnet::Host& host, const Program& started)
           [this](Duration length) { scheduler.wait_for_disk(length); }),
       next_id_(first_id_on(machine)),
       first_id_(next_id_) {
+  prepare_counter_ban();
   start();
   host.on_terminate([this] { terminate(); });
   host.on_resume([this] {  // a pause is SIGSTOP and SIGCONT
@@ -144,6 +146,7 @@ void Kernel::on_exit(Process& process, int code) {
   if (process.id != first_id_) {
     return;
   }
+  lift_counter_ban();
   for (int number = 3; program->on_left_open && number < process.descriptors.end(); ++number) {
     if (process.descriptors.has(number)) {
       program->on_left_open(machine.host(), number);
@@ -241,6 +244,7 @@ void Kernel::on_rest() {
 
 // First the threads, so that closing a file wakes nobody.
 void Kernel::clear() {
+  lift_counter_ban();
   scheduler.stop();
   for (Process& process : processes) {
     process.threads.clear();

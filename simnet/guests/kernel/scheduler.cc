@@ -1,6 +1,7 @@
 #include "simnet/guests/kernel/scheduler.h"
 
 #include "simnet/guests/kernel/calls/calls.h"
+#include "simnet/guests/kernel/memory/counter_ban.h"
 #include "simnet/guests/times.h"
 #include "simnet/host.h"
 
@@ -13,6 +14,7 @@ constexpr Duration kPauseAfterCalls = std::chrono::milliseconds(1);
 constexpr long kCallsWithoutRest = 3'000'000;
 // Waits for the disk add up to this before the clocks move on.
 constexpr Duration kNoticeable = std::chrono::microseconds(100);
+constexpr std::int64_t kChangesPerDelay = 4;
 constexpr Duration kLongestDelay = std::chrono::microseconds(200);
 
 }  // namespace
@@ -24,6 +26,8 @@ std::int64_t Scheduler::draw(std::int64_t bound) const {
 void Scheduler::start() {
   runs_ = true;
   longest_gap_ = std::int64_t{16} << draw(8);
+  points_until_change_ = 1 + draw(longest_gap_);
+  points_until_delay_ = 1 + draw(kChangesPerDelay * longest_gap_);
   counters_.calls_until_pause = kCallsPerPause;
 }
 
@@ -86,6 +90,7 @@ void Scheduler::run() {
       kernel_.on_thread_ended(thread);
     }
   }
+  lift_counter_ban();
   planned_ = false;
   if (!runs_) {
     kernel_.clear();
@@ -97,11 +102,31 @@ void Scheduler::run() {
   }
 }
 
-// Sometimes the thread stays away for a moment, so that it meets those that a packet or a timer
-// wakes.
-void Scheduler::change(Thread& thread) {
-  put_last(thread);
-  if (draw(4) == 0) {
+// While no other thread can run, a change of priority need not interrupt the running one.
+Counters& Scheduler::counters() {
+  const bool is_alone = std::ranges::count_if(threads_, &Thread::can_run) == 1;
+  counters_.points_until_change = granted_points_ =
+      threads_.size() == 1 ? INT32_MAX
+      : is_alone           ? points_until_delay_
+                           : std::min(points_until_delay_, points_until_change_);
+  return counters_;
+}
+
+// Sometimes the thread also stays away for a moment, so that it meets those that a packet or a
+// timer wakes.
+void Scheduler::count_points(Thread& thread) {
+  const long points =
+      1 + granted_points_ - std::clamp(counters_.points_until_change, 0L, granted_points_);
+  if (threads_.size() == 1 || granted_points_ == INT32_MAX) {
+    return;
+  }
+  if ((points_until_change_ -= points) <= 0) {
+    points_until_change_ = 1 + draw(longest_gap_);
+    put_last(thread);
+  }
+  if ((points_until_delay_ -= points) <= 0) {
+    points_until_delay_ = 1 + draw(kChangesPerDelay * longest_gap_);
+    put_last(thread);
     const Time until = kernel_.machine.now() + Duration(draw(kLongestDelay.count()));
     delayed_until_ = std::max(delayed_until_, until);
     while (thread.wait(until)) {
@@ -125,14 +150,7 @@ void Scheduler::after_call(Thread& thread) {
                                 Calls::name_of(thread.call));
     }
   }
-  if (threads_.size() == 1) {
-    counters_.points_until_change = INT32_MAX;
-  } else if (const long left = --counters_.points_until_change; left <= 0 || left > longest_gap_) {
-    counters_.points_until_change = 1 + draw(longest_gap_);
-    if (left <= 0) {
-      change(thread);
-    }
-  }
+  count_points(thread);
   if (rivalled_ || must_pause() || !thread.process.can_run()) {
     thread.yield();
   }

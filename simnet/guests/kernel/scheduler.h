@@ -26,7 +26,7 @@ class Scheduler {
   void after_call(Thread& thread);
   void wait_for_disk(Duration length);
   Thread* running() const { return running_; }
-  Counters& counters() { return counters_; }
+  Counters& counters();  // for the thread that goes on now
   // For RDTSC: the steady clock, but never the same twice.
   Duration time_stamp();
 
@@ -34,7 +34,7 @@ class Scheduler {
   void run();
   Thread* next() const;
   bool must_pause() const;
-  void change(Thread& thread);
+  void count_points(Thread& thread);
   std::int64_t draw(std::int64_t bound) const;
 
   Kernel& kernel_;
@@ -47,6 +47,9 @@ class Scheduler {
   bool rivalled_ = false;  // another thread may come before the running one
   std::int64_t lowest_ = 0;
   std::int64_t longest_gap_ = 0;  // between two changes, in points
+  long points_until_change_ = 0;
+  long points_until_delay_ = 0;
+  long granted_points_ = 0;  // to the running thread
   Time delayed_until_{};
   Time idle_since_ = kNever;
   long calls_without_rest_ = 0;

@@ -3,6 +3,7 @@
 #include <linux/audit.h>
 
 #include "simnet/guests/kernel/calls/calls.h"
+#include "simnet/guests/kernel/memory/counter_ban.h"
 #include "simnet/guests/kernel/memory/frames.h"
 #include "simnet/guests/kernel/memory/instructions.h"
 #include "simnet/guests/program.h"
@@ -25,6 +26,7 @@ bool Thread::can_run() const { return !waits_ && process.can_run(); }
 void Thread::live() {
   for (;;) {
     process.signals.deliver(*this);
+    impose_counter_ban();
     const Trap trap = process.memory->stub().run(registers, process.kernel.scheduler.counters(),
                                                  process.kernel.program->patience_s);
     if (trap.kind == Trap::call) {

@@ -123,7 +123,7 @@ long control_descriptor(Thread& thread, int number, int command, Address raw) {
   }
 }
 
-void control_device(Process& process, int number, unsigned request, Address raw) {
+long control_device(Process& process, int number, unsigned request, Address raw) {
   constexpr std::size_t kTermios_bytes = 36;
   Descriptors::Entry& entry = process.descriptors.at(number);
   if (request == FIONBIO || request == FIOASYNC) {
@@ -135,14 +135,18 @@ void control_device(Process& process, int number, unsigned request, Address raw)
   } else if (request == FIOCLEX || request == FIONCLEX) {
     entry.closes_on_exec = request == FIOCLEX;
   } else if (request >= TCGETS && request <= TCSETSF) {
-    require(process.descriptors.as<Device>(number, ENOTTY)->behaviour.is_terminal, ENOTTY);
+    const auto* const device = dynamic_cast<const Device*>(entry.file.get());
+    if (device == nullptr || !device->behaviour.is_terminal) {
+      return -ENOTTY;
+    }
     process.memory->write(raw, std::string(request == TCGETS ? kTermios_bytes : 0, '\0'));
   } else if (S_ISSOCK(entry.file->status().st_mode) &&
              (request == TIOCOUTQ || _IOC_TYPE(request) == 0x89)) {
     throw Refusal{"with the request " + std::to_string(request)};
   } else {
-    throw Failure{ENOTTY};
+    return -ENOTTY;
   }
+  return 0;
 }
 
 void close_all(Process& process, unsigned first, unsigned last, unsigned flags) {
@@ -187,7 +191,7 @@ void add_descriptors(Calls& calls) {
     return control_descriptor(thread, number, command, raw.at);
   });
   calls.add(SYS_ioctl, [](Process& process, int number, unsigned request, Pointer<int> raw) {
-    control_device(process, number, request, raw.at);
+    return control_device(process, number, request, raw.at);
   });
   calls.add(SYS_pipe, [](Process& process, Pair& ends) { ends = open_pipe(process, 0); });
   calls.add(SYS_pipe2,

@@ -12,8 +12,7 @@ namespace {
 
 // What is there differs from run to run, or from machine to machine.
 bool is_hidden(const std::string& path) {
-  return path.starts_with("/dev/") || path.starts_with("/proc/") || path.starts_with("/sys/") ||
-         path == "/etc/localtime";
+  return path.starts_with("/dev/") || path.starts_with("/proc/") || path.starts_with("/sys/");
 }
 
 }  // namespace

@@ -81,6 +81,7 @@ const std::map<std::string, Maker>& files_of_machine() {
          [](Kernel& kernel) { return made_up_text(seconds_up(kernel) + ".00 0.00\n"); }},
         {"/proc/sys/kernel/hostname", name},
         {"/etc/hostname", name},
+        {"/etc/localtime", always(made_up_link("/usr/share/zoneinfo/Etc/UTC"))},
         {"/sys/devices/system/cpu/online", processors},
         {"/sys/devices/system/cpu/possible", processors}};
     for (const auto& [path, text] : std::initializer_list<std::pair<const char*, std::string>>{
