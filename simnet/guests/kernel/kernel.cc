@@ -249,6 +249,7 @@ void Kernel::clear() {
   for (Process& process : processes) {
     process.threads.clear();
   }
+  files.inotifies.clear();
   drop_passed_files(*this);
   for (Process& process : processes) {
     process.descriptors.close_all();

@@ -1,4 +1,6 @@
-// These are facts of links, named pipes and folders that are renamed.
+// These are facts of links, named pipes, folders that are renamed, and inotify(7).
+#include <sys/inotify.h>
+
 #include <climits>
 
 #include "tests/simnet/facts/children.h"
@@ -83,6 +85,35 @@ void named_pipes() {
   say("then", take(reader));
 }
 
+void watched_names() {
+  const int watcher = must(inotify_init1(IN_NONBLOCK));
+  const auto say_events = [watcher](const char* what) {
+    alignas(inotify_event) char bytes[1000];
+    std::string told;
+    const long size = read(watcher, bytes, sizeof bytes);
+    for (long at = 0; at < size;) {
+      const auto& event = *reinterpret_cast<const inotify_event*>(bytes + at);
+      told += std::to_string(event.wd) + ":" + std::to_string(event.mask) +
+              (event.cookie != 0 ? "*" : "") + (event.len > 0 ? event.name : "") + " ";
+      at += static_cast<long>(sizeof event + event.len);
+    }
+    say(what, told);
+  };
+  must(mkdir("watched", 0700));
+  say("a watch", inotify_add_watch(watcher, "watched", IN_ALL_EVENTS));
+  say_events("nothing has happened");
+  const int file = must(open("watched/new", O_WRONLY | O_CREAT, 0600));
+  must(put(file, "a") + put(file, "b") + fchmod(file, 0640) + close(file));
+  say_events("a new file");
+  say("a watch of it", inotify_add_watch(watcher, "watched/new", IN_MOVE_SELF | IN_DELETE_SELF));
+  must(rename("watched/new", "watched/old"));
+  say_events("it is renamed");
+  must(unlink("watched/old"));
+  say_events("it is removed");
+  must(mkdir("watched/folder", 0700) + inotify_rm_watch(watcher, 1));
+  say_events("a folder, and the end of the watch");
+}
+
 }  // namespace
 
 void tell_names() {
@@ -90,6 +121,7 @@ void tell_names() {
   hard_links();
   renamed_folders();
   named_pipes();
+  watched_names();
 }
 
 }  // namespace facts

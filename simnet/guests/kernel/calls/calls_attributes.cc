@@ -39,10 +39,12 @@ void change_notes(Process& process, int at, Path path, int flags,
   const auto open = means_descriptor(at, path, flags) ? process.descriptors.at(at).file : nullptr;
   if (const auto file = std::dynamic_pointer_cast<DiskFile>(open)) {
     change(file->notes());
+    files.inotifies.tell(file->handle.name(), IN_ATTRIB);
   } else if (const std::string whole =
                  open ? open->description() : path_at(process, at, path, flags);
              whole.starts_with('/') && !S_ISCHR(files.status(whole).st_mode)) {
     change(files.notes(whole));
+    files.inotifies.tell(whole, IN_ATTRIB);
   }
 }
 

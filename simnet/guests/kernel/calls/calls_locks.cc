@@ -27,7 +27,7 @@ long take_lock(Thread& thread, const Lock& wanted, bool waits) {
 
 // It lasts until the last descriptor of the open file is closed.
 Lock lock_of_open_file(Process& process, OpenFile& file) {
-  file.on_last_close = [&locks = process.kernel.locks, &file] { locks.release(&file); };
+  file.release_locks = [&locks = process.kernel.locks, &file] { locks.release(&file); };
   return {file.status().st_ino, &file};
 }
 

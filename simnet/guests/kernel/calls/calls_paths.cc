@@ -44,6 +44,11 @@ long open_at(Thread& thread, int at, Path path, int flags, mode_t mode) {
                                              ? process.kernel.files.open(whole, flags)
                                              : make_at(process, whole, S_IFREG | (mode & ALLPERMS));
   file->flags = flags & (O_ACCMODE | O_APPEND | O_SYNC | O_DIRECT);
+  const Inotifies& inotifies = process.kernel.files.inotifies;
+  inotifies.tell(whole, IN_OPEN);
+  file->tell_closed = [&inotifies, whole, wrote = (flags & O_ACCMODE) != O_RDONLY] {
+    inotifies.tell(whole, wrote ? IN_CLOSE_WRITE : IN_CLOSE_NOWRITE);
+  };
   auto* const end = dynamic_cast<PipeEnd*>(file.get());
   const long error = end == nullptr ? 0 : meet_partner(thread, *end, flags);
   return error != 0 ? error : process.descriptors.add(file, flags);
@@ -145,6 +150,25 @@ void add_folders(Calls& calls) {
   });
 }
 
+void add_inotify(Calls& calls) {
+  calls.add(SYS_inotify_init, [](Process& process) {
+    return process.descriptors.add(process.kernel.files.inotifies.add(), 0);
+  });
+  calls.add(SYS_inotify_init1, [](Process& process, int flags) {
+    require((flags & ~(IN_NONBLOCK | IN_CLOEXEC)) == 0, EINVAL);
+    return process.descriptors.add(process.kernel.files.inotifies.add(), flags);
+  });
+  calls.add(SYS_inotify_add_watch, [](Process& process, int number, Path path, std::uint32_t mask) {
+    const LastLink last = (mask & IN_DONT_FOLLOW) != 0 ? LastLink::kept : LastLink::followed;
+    const struct stat file = process.kernel.files.status(resolve(process, path, AT_FDCWD, last));
+    require((mask & IN_ONLYDIR) == 0 || S_ISDIR(file.st_mode), ENOTDIR);
+    return process.descriptors.as<Inotify>(number, EINVAL)->add_watch(file.st_ino, mask);
+  });
+  calls.add(SYS_inotify_rm_watch, [](Process& process, int number, int watch) {
+    process.descriptors.as<Inotify>(number, EINVAL)->remove_watch(watch);
+  });
+}
+
 void add_links(Calls& calls) {
   calls.add(SYS_linkat, link_at);
   calls.add(SYS_link, [](Process& process, Path from, Path to) {
@@ -173,6 +197,7 @@ std::string resolve(Process& process, Path path, int at, LastLink last) {
 void add_paths(Calls& calls) {
   add_folders(calls);
   add_links(calls);
+  add_inotify(calls);
   calls.add(SYS_openat, open_at);
   calls.add(SYS_open, [](Thread& thread, Path path, int flags, mode_t mode) {
     return open_at(thread, AT_FDCWD, path, flags, mode);

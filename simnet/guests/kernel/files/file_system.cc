@@ -27,8 +27,9 @@ FileSystem::FileSystem(Machine machine, const Program& program, MakeUp make_up,
             1,
             program.sync_keeps_name,
             {program.user, program.group},
-            std::move(wait)},
-      memory_{machine, memory_disk_, 2, true, disk_.owner, {}},
+            std::move(wait),
+            inotifies},
+      memory_{machine, memory_disk_, 2, true, disk_.owner, {}, inotifies},
       lower_(program.roots, std::move(make_up), disk_.owner) {
   simnet::DiskOptions options = disk_.disk.options();
   options.ordered_names = program.sync_keeps_name;
@@ -210,6 +211,7 @@ std::shared_ptr<DiskFile> FileSystem::make(const std::string& path, mode_t mode,
     succeed(made->handle.sync_content());
   }
   note_change(path);
+  inotifies.tell(path, IN_CREATE);
   return made;
 }
 
@@ -267,10 +269,12 @@ void FileSystem::link(const std::string& from, const std::string& to) {
   copy_to_disk(from);
   succeed(mount_of(to).disk.link(from, to));
   note_change(to);
+  inotifies.tell(to, IN_CREATE);
 }
 
 void FileSystem::remove(const std::string& path, bool is_folder) {
-  require(S_ISDIR(status(path).st_mode) == is_folder, is_folder ? ENOTDIR : EISDIR);
+  const struct stat removed = status(path);
+  require(S_ISDIR(removed.st_mode) == is_folder, is_folder ? ENOTDIR : EISDIR);
   require(path != "/", EBUSY);
   require(!is_folder || names_in(path).empty(), ENOTEMPTY);
   known_folders_.erase(path);
@@ -279,6 +283,7 @@ void FileSystem::remove(const std::string& path, bool is_folder) {
     succeed(mount_of(name).disk.remove(name, false));
   }
   note_change(path);
+  inotifies.tell_removed(path, removed);
 }
 
 // As overlayfs does, it leaves a real folder to the program, which can copy it.
@@ -314,6 +319,7 @@ void FileSystem::rename(const std::string& from, const std::string& to) {
   }
   note_change(from);
   note_change(to);
+  inotifies.tell_renamed(from, to, replaced);
 }
 
 simnet::FileNotes& FileSystem::notes(const std::string& path) {

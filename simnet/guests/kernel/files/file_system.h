@@ -52,6 +52,8 @@ class FileSystem {
   simnet::FileNotes& notes(const std::string& path);
   void sync_all();
 
+  Inotifies inotifies{[this](const std::string& path) { return find(path); }};
+
  private:
   Mount& mount_of(const std::string& path);
   bool on_disk(const std::string& name);

@@ -93,6 +93,9 @@ void DiskFile::change(std::uint64_t from, std::uint64_t end,
   }
   succeed(status);
   notes().changed = mount_.machine.read(CLOCK_REALTIME);
+  if (!disk().observed()) {
+    mount_.inotifies.tell(handle.name(), IN_MODIFY);
+  }
 }
 
 long DiskFile::store(std::span<const char> from, off_t offset) {

@@ -1,6 +1,7 @@
 // A disk as the kernel uses it.
 #pragma once
 
+#include "simnet/guests/kernel/files/inotify.h"
 #include "simnet/guests/kernel/files/shared_mappings.h"
 
 namespace guests::kernel {
@@ -16,6 +17,7 @@ struct Mount {
   const bool sync_keeps_name;  // as in guests::Program
   const Owner owner;           // of the files that no guest has made
   const std::function<void(Duration)> wait;
+  const Inotifies& inotifies;
   SharedMappings mappings = {};
 };
 

@@ -19,8 +19,10 @@ Watch::~Watch() {
 }
 
 OpenFile::~OpenFile() {
-  if (on_last_close) {
-    on_last_close();
+  for (const auto* work : {&release_locks, &tell_closed}) {
+    if (*work) {
+      (*work)();
+    }
   }
   for (Watch* watch : watches_) {
     watch->file_ = nullptr;

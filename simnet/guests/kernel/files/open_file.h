@@ -82,7 +82,9 @@ class OpenFile {
   void announce(Events events);
 
   int flags = O_RDWR;  // as fcntl(F_GETFL) has them
-  std::function<void()> on_last_close;
+  // At the last close.
+  std::function<void()> release_locks;
+  std::function<void()> tell_closed;
   int signal_target = 0;                // of F_SETOWN
   std::unique_ptr<Watch> signal_watch;  // sends it SIGIO
 
