@@ -1,4 +1,5 @@
-// These are facts of what processes share: memory, futexes, locks, descriptors and ports.
+// These are facts of what processes share: memory, futexes, locks, descriptors and the network.
+#include <net/if.h>
 #include <pthread.h>
 #include <semaphore.h>
 #include <sys/file.h>
@@ -187,6 +188,19 @@ void shared_port() {
       std::ranges::all_of(listeners, [](int listener) { return accept_from(listener) >= 0; }));
 }
 
+void loopback_interface() {
+  ifreq all[16]{};
+  ifconf list{sizeof all, {reinterpret_cast<char*>(all)}};
+  const int socket = tcp_socket();
+  must(ioctl(socket, SIOCGIFCONF, &list));
+  say("the first interface", all[0].ifr_name);
+  say("its address", inet_ntoa(reinterpret_cast<const sockaddr_in&>(all[0].ifr_addr).sin_addr));
+  must(ioctl(socket, SIOCGIFFLAGS, all));
+  say("its flags", all[0].ifr_flags);
+  say("its number", if_nametoindex("lo"));
+  say("that of none", if_nametoindex("none") == 0 ? -1 : 0);
+}
+
 }  // namespace
 
 void tell_sharing() {
@@ -197,6 +211,7 @@ void tell_sharing() {
   passed_descriptors();
   signal_for_input();
   shared_port();
+  loopback_interface();
 }
 
 }  // namespace facts

@@ -7,6 +7,7 @@
 
 #include "simnet/disk.h"
 #include "simnet/guests/kernel/calls/calls.h"
+#include "simnet/guests/kernel/net/interfaces.h"
 #include "simnet/guests/kernel/net/sockets.h"
 
 namespace guests::kernel {
@@ -142,7 +143,7 @@ long control_device(Process& process, int number, unsigned request, Address raw)
     process.memory->write(raw, std::string(request == TCGETS ? kTermios_bytes : 0, '\0'));
   } else if (S_ISSOCK(entry.file->status().st_mode) &&
              (request == TIOCOUTQ || _IOC_TYPE(request) == 0x89)) {
-    throw Refusal{"with the request " + std::to_string(request)};
+    ask_interfaces(process, request, raw);
   } else {
     return -ENOTTY;
   }
