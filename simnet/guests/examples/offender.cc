@@ -1,6 +1,7 @@
 // Does what no guest may do, or what no program survives.
 //
 // usage: offender WHAT
+#include <sys/msg.h>
 #include <sys/select.h>
 #include <sys/socket.h>
 #include <unistd.h>
@@ -39,6 +40,9 @@ int main(int, char** arguments) {
     std::exit(7);
   } else if (what == "fork") {
     ::fork();
+  } else if (what == "queue") {
+    std::cout << "begins" << std::endl;
+    ::msgget(IPC_PRIVATE, 0600);
   } else if (what == "select") {
     ::select(1, nullptr, nullptr, nullptr, nullptr);
   } else if (what == "peek") {

@@ -17,9 +17,9 @@ inline void require(bool condition, int error) {
   }
 }
 
-// Linux could do it, but it is not simulated, so the guest dies.
+// Linux could do it, but it is not simulated, so the run ends without blaming the guest.
 struct Refusal {
-  std::string how;  // follows the name of the call, such as "with MSG_OOB"
+  std::string how;  // follows the name of the call, such as "with MSG_OOB"; empty: the whole call
 };
 
 // A result: a signal has interrupted the call, which begins again if the handler has SA_RESTART.

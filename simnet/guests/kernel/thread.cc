@@ -3,6 +3,7 @@
 #include <linux/audit.h>
 
 #include "simnet/guests/kernel/calls/calls.h"
+#include "simnet/guests/kernel/calls/unsupported.h"
 #include "simnet/guests/kernel/memory/counter_ban.h"
 #include "simnet/guests/kernel/memory/frames.h"
 #include "simnet/guests/kernel/memory/instructions.h"
@@ -71,8 +72,9 @@ void Thread::carry_out_call(const siginfo_t& trap) {
     refused = refusal.how;
   }
   if (refused) {
-    process.kernel.refuse(
-        *this, "calls " + Calls::name_of(call) + "()" + (refused->empty() ? "" : " ") + *refused);
+    process.kernel.refuse(*this,
+                          "calls " + (refused->empty() ? describe_unsupported(*this)
+                                                       : Calls::name_of(call) + "() " + *refused));
   }
   minds_stops_ = false;
   registers[REG_RAX] = result;

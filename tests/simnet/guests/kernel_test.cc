@@ -9,6 +9,7 @@
 #include "simnet/guests/kernel/calls/calls.h"
 #include "tests/simnet/guests/hosts.h"
 #include "traces/apart.h"
+#include "traces/terminal/exit_code.h"
 #include "traces/trial/guest.h"
 #include "traces/trial/holds.h"
 #include "traces/trial/play.h"
@@ -177,6 +178,23 @@ TEST(GuestsInTrials, AnExitCodeIsToldAndAFailureStartsAgain) {
   EXPECT_EQ(story_of({"/bin/true"}), std::vector<std::string>{"ends with code 0"});
   EXPECT_EQ(story_of({"/bin/false"}).at(5), "ends with code 1");
   EXPECT_EQ(story_of({.file = "/bin/false", .restart = guests::Restart::never}).size(), 1u);
+}
+
+TEST(GuestsInTrials, ACallThatIsNotSimulatedEndsTheRunOnceAndBlamesNobody) {
+  const guests::Program program{DRAWPROOF_BINARY_DIR "/offender.guest", {"queue"}};
+  const std::string why =
+      "it calls msgget(key = 0, flags = 0600) for System V message queues, which is not simulated, "
+      "in main";
+  EXPECT_EQ(story_of(program), (std::vector<std::string>{"prints \"begins\"", why}));
+  trial::Trial strict = alone(program);
+  strict.begin = [begin = strict.begin](trial::Run& run) {
+    run.world().at(simnet::Time(500ms), [&run] { run.violated("it serves", "it is down"); });
+    return begin(run);
+  };
+  const trial::Swept swept = trial::sweep(strict, {.first = 1, .last = 3});
+  ASSERT_EQ(swept.findings.size(), 1U);
+  EXPECT_EQ(swept.findings[0].message, "box cannot go on: " + why);
+  EXPECT_EQ(terminal::exit_code(swept.findings[0].cause.kind), 8);
 }
 
 TEST(GuestsInTrials, WhoHangsSaysWhere) {

@@ -48,8 +48,12 @@ void Calls::add_constant(long result, std::initializer_list<long> numbers) {
 }
 
 long Calls::carry_out(Thread& thread) const {
+  constexpr std::size_t kLastOfLinux = 450;  // 6.1, which uname(2) claims to be
   const auto number = static_cast<std::size_t>(thread.call);
-  if (number >= rows_.size() || rows_[number].kind == Kind::refused) {
+  if (number > kLastOfLinux) {
+    return -ENOSYS;
+  }
+  if (rows_[number].kind == Kind::refused) {
     throw Refusal();
   }
   const Row& row = rows_[number];

@@ -5,7 +5,9 @@
 #include <unistd.h>
 
 #include <algorithm>
+#include <ctime>
 #include <string>
+#include <utility>
 
 namespace guests::kernel {
 
@@ -20,6 +22,26 @@ ProcessorClaim::ProcessorClaim() : socket_(::socket(AF_UNIX, SOCK_STREAM | SOCK_
 ProcessorClaim::~ProcessorClaim() {
   ::sched_setaffinity(0, sizeof allowed_, &allowed_);
   ::close(socket_);
+}
+
+// A turn in which the coarse clock ticks is rare on a processor of one's own.
+bool ProcessorClaim::may_yield() {
+  constexpr int kPerTick = 8;
+  constexpr int kTooSlow = 3 * kPerTick;
+  constexpr int kTurnsUntilNextTry = 20'000;
+  if (turns_without_yield_ > 0) {
+    --turns_without_yield_;
+    return false;
+  }
+  timespec now{};
+  ::clock_gettime(CLOCK_MONOTONIC_COARSE, &now);
+  const bool has_ticked = std::exchange(latest_tick_ns_, now.tv_nsec) != now.tv_nsec;
+  slowness_ = has_ticked ? slowness_ + kPerTick : std::max(slowness_ - 1, 0);
+  if (slowness_ > kTooSlow) {
+    slowness_ = 0;
+    turns_without_yield_ = kTurnsUntilNextTry;
+  }
+  return true;
 }
 
 int ProcessorClaim::choose() const {

@@ -14,11 +14,18 @@ class ProcessorClaim {
   ProcessorClaim(const ProcessorClaim&) = delete;
   ProcessorClaim& operator=(const ProcessorClaim&) = delete;
 
+  // Call this once for each turn. Yielding hands the processor over a third faster than sleeping,
+  // unless another process wants it too, which would get a whole time slice each time.
+  bool may_yield();
+
  private:
   int choose() const;
   bool take(int processor, int rank) const;
 
   cpu_set_t allowed_{};
+  long latest_tick_ns_ = 0;
+  int slowness_ = 0;
+  int turns_without_yield_ = 0;
   const int socket_;  // its abstract name is the claim, which so ends with the process
 };
 

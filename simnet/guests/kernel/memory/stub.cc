@@ -68,7 +68,7 @@ struct Stub::Shared {
   const unsigned forks = forks_of_simulator;
   const RealDescriptor own_end;
   const RealDescriptor end_of_stubs;
-  const ProcessorClaim processor;
+  ProcessorClaim processor;
 };
 
 Stub::Stub(const Hints& hints) : shared_(Shared::of_this_thread()) {
@@ -143,10 +143,14 @@ void Stub::send(int descriptor) const {
 bool Stub::order(Channel::Order order, int patience_s) {
   Channel& both = channel();
   both.order = order;
+  both.yields = shared_->processor.may_yield();
   both.written.count = std::exchange(writes_, 0);
   written_bytes_ = 0;
   if (both.give_turn(Channel::kStub)) {
     system_call(SYS_futex, {address_of(&both.turn), FUTEX_WAKE, 1});
+  }
+  if (both.should_yield(Channel::kStub)) {
+    system_call(SYS_sched_yield, {});
   }
   await_turn(patience_s);
   return has_reads_ = process_ != 0;

@@ -106,6 +106,7 @@ struct Channel {
 
   // Returns whether the other side must be woken.
   bool give_turn(std::uint32_t to) { return (turn.exchange(to) & kSleeps) != 0; }
+  bool should_yield(std::uint32_t other) const { return yields && (turn & kStub) == other; }
   // Returns whether the caller must sleep, as long as `turn` is `other | kSleeps`.
   bool must_sleep(std::uint32_t other) {
     std::uint32_t seen = other;
@@ -114,6 +115,7 @@ struct Channel {
 
   std::atomic<std::uint32_t> turn;  // a futex
   Order order;
+  bool yields;  // each side tries sched_yield(2) before it sleeps
   pid_t simulator;
   Counters counters;
   Copies::Piece wanted;

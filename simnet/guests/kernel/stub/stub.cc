@@ -75,6 +75,9 @@ void must(long result) {
 }
 
 void await_turn(Channel& channel) {
+  if (channel.should_yield(Channel::kSimulator)) {
+    system_call(SYS_sched_yield, {});
+  }
   while (channel.must_sleep(Channel::kSimulator)) {
     system_call(SYS_futex,
                 {address_of(&channel.turn), FUTEX_WAIT, Channel::kSimulator | Channel::kSleeps});
@@ -258,9 +261,10 @@ void drop_inheritance() {
 // Only the stub's own code makes real calls, and only such as reach nothing outside this process.
 // So a guest that jumps there cannot open a file or a socket either.
 constexpr auto filter() {
-  constexpr std::array kAllowed{
-      SYS_futex, SYS_mmap,  SYS_munmap, SYS_mprotect, SYS_mremap,     SYS_madvise,     SYS_recvmsg,
-      SYS_close, SYS_clone, SYS_prctl,  SYS_getppid,  SYS_exit_group, SYS_rt_sigreturn};
+  constexpr std::array kAllowed{SYS_futex,      SYS_sched_yield, SYS_mmap,    SYS_munmap,
+                                SYS_mprotect,   SYS_mremap,      SYS_madvise, SYS_recvmsg,
+                                SYS_close,      SYS_clone,       SYS_prctl,   SYS_getppid,
+                                SYS_exit_group, SYS_rt_sigreturn};
   constexpr std::uint16_t kLoad = BPF_LD | BPF_W | BPF_ABS;
   constexpr std::uint16_t kIfEqual = BPF_JMP | BPF_JEQ | BPF_K;
   constexpr std::uint32_t kPlace = offsetof(seccomp_data, instruction_pointer);
