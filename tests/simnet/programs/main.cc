@@ -21,7 +21,9 @@ class Watched : public trial::Scene {
       return trial::guest(run, program, [this](auto&, const std::string& line) { judge(line); });
     };
     for (const auto& [name, program] : system.servers) {
-      run.add({.name = name, .program = guest(program), .standing = {.keeps = true}});
+      run.add({.name = name, .program = guest(program), .standing = {.keeps = true}})
+          .disk()
+          .set_options(system.disk);
     }
     for (const auto& [name, program] : system.clients) {
       run.add({.name = name, .program = guest(program), .client = true, .spared = true});

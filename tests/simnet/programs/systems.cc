@@ -62,6 +62,7 @@ System sentinel(Kinds kinds) {
 
 System etcd(const std::string& file, int members, Kinds kinds) {
   System system{"the history is linearizable", {}, {}, std::move(kinds)};
+  system.disk.sync_cost = std::chrono::milliseconds(10);  // as a spinning disk
   Words names;
   std::string cluster;
   for (int i = 1; i <= members; ++i) {

@@ -21,6 +21,7 @@ struct System {
   std::vector<faults::Kind> faults;
   int lasts_s = 15;
   int calm_s = 10;
+  simnet::DiskOptions disk = {};  // of the servers
 };
 
 std::map<std::string, System> all_systems();

@@ -11,6 +11,7 @@ import time
 from plain_http import ask
 
 name = socket.gethostname()
+members = sys.argv[1:]
 
 
 def encoded(text: str) -> str:
@@ -18,15 +19,15 @@ def encoded(text: str) -> str:
 
 
 def call(path: str, request: dict[str, str]) -> dict:
-    status, body = ask(random.choice(sys.argv[1:]), 2379, "POST", "/v3/kv/" + path, json.dumps(request).encode())
+    status, body = ask(random.choice(members), 2379, "POST", "/v3/kv/" + path, json.dumps(request).encode())
     if status != 200:
         raise ConnectionError(status)
     return json.loads(body)
 
 
 for number in itertools.count(1):
-    time.sleep(random.uniform(0.1, 0.5))
-    key = random.choice("xy")
+    time.sleep(random.uniform(0.03, 0.17) * len(members))
+    key = random.choice("wxyz")
     value = f"{name}-{number}" if random.random() < 0.5 else None
     # An operation of unknown outcome never ends, so each has a process of its own.
     event = {"process": f"{name}-{number}", "f": "write" if value else "read", "key": key}

@@ -10,4 +10,4 @@ if [ ! -d /data/postgres ]; then
   mv /data/new /data/postgres
   sync /data
 fi
-exec "$programs/postgres" -D /data/postgres -k /data -h '*' -c log_line_prefix= "$@"
+exec "$programs/postgres" -D /data/postgres -k /dev/shm -h '*' -c log_line_prefix= "$@"
