@@ -26,11 +26,11 @@ struct Subject {
 
 // `file`: of Debian's packages, which tests/simnet/subjects/run has unpacked.
 guests::Program packaged(const std::string& file, Words arguments, std::string configuration = {}) {
-  const std::string root = SUBJECTS_FOLDER "/packages";
-  return {.file = root + file,
+  return {.file = file,
           .arguments = std::move(arguments),
-          .environment = Words{"LD_LIBRARY_PATH=" + root + "/usr/lib/x86_64-linux-gnu"},
-          .files = {{"/subject/data/", ""}, {"/subject/configuration", std::move(configuration)}}};
+          .environment = Words(),
+          .files = {{"/subject/data/", ""}, {"/subject/configuration", std::move(configuration)}},
+          .roots = {SUBJECTS_FOLDER "/packages", "/"}};
 }
 
 guests::Program built(const std::string& name, Words arguments = {}) {

@@ -145,7 +145,6 @@ void Debugger::watch(const std::string& arguments) {
   }
 }
 
-// SIGSYS is how a guest's system calls reach the simulator.
 void Debugger::gdb(const std::string& arguments) {
   Session& run = session();
   const std::size_t event = run.passed() == 0 ? 0 : run.lines().last_event(run.passed() - 1);
@@ -155,8 +154,7 @@ void Debugger::gdb(const std::string& arguments) {
   const TemporaryFolder<input::InputError> folder;
   const std::string file = folder.path() + "/trace.json";
   traces::save(run.run().trace, file, true, "gdb");
-  std::vector<std::string> command{"gdb", "-q",  "-ex", "handle SIGSYS nostop noprint pass",
-                                   "-ex", "run", "-ex", "backtrace 12"};
+  std::vector<std::string> command{"gdb", "-q", "-ex", "run", "-ex", "backtrace 12"};
   for (auto words = first_word(arguments); !words.first.empty(); words = first_word(words.second)) {
     command.push_back(words.first);
   }
