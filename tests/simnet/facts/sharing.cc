@@ -2,6 +2,7 @@
 #include <net/if.h>
 #include <pthread.h>
 #include <semaphore.h>
+#include <sys/eventfd.h>
 #include <sys/file.h>
 #include <sys/mman.h>
 #include <sys/shm.h>
@@ -108,6 +109,8 @@ void record_locks() {
   must(lock_range(file, F_SETLK, F_UNLCK, 5, 2));
   say_obstacle("a hole", file, 6);
   say_obstacle("behind it", file, 7);
+  close(eventfd(0, 0));
+  say_obstacle("after closing something else", file, 7);
   say("a lock of the open file meets them", lock_range(file, F_OFD_SETLK, F_RDLCK, 0, 1));
   say("flock does not", flock(file, LOCK_EX | LOCK_NB));
   say("flock in a child", end_of(child([&] {
@@ -133,6 +136,21 @@ void record_locks() {
   must(waitpid(rival, &status, 0));
   say_error("two wait for each other", error + WEXITSTATUS(status));
   say_obstacle("after closing another descriptor", file, 0);
+}
+
+void lock_of_a_mapped_file() {
+  close(file_with("mapped", "x"));
+  const Ends ready = pipe_ends();
+  const pid_t holder = child([&] {
+    const int file = open("mapped", O_RDWR);
+    return *shared_thing<char>(file) + flock(file, LOCK_EX) + put(ready.far, "x") + sleep(100);
+  });
+  take(ready.near);
+  const int file = open("mapped", O_RDWR);
+  shared_thing<char>(file);
+  kill(holder, SIGKILL);
+  end_of(holder);
+  say("the lock of a process that had mapped the file first", flock(file, LOCK_EX | LOCK_NB));
 }
 
 void passed_descriptors() {
@@ -208,6 +226,7 @@ void tell_sharing() {
   system_v_memory();
   mutex_of_a_killed_process();
   record_locks();
+  lock_of_a_mapped_file();
   passed_descriptors();
   signal_for_input();
   shared_port();

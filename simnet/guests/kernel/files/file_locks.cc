@@ -51,9 +51,9 @@ bool FileLocks::has_any(const void* owner) const {
   return std::ranges::find(held_, owner, &Lock::owner) != held_.end();
 }
 
-void FileLocks::release(const void* owner, ino_t file) {
+void FileLocks::release(const void* owner, std::optional<ino_t> file) {
   if (std::erase_if(held_, [&](const Lock& held) {
-        return held.owner == owner && (file == 0 || held.file == file);
+        return held.owner == owner && held.file == file.value_or(held.file);
       }) > 0) {
     changes.announce(POLLIN);
   }

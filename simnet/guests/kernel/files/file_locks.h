@@ -1,6 +1,8 @@
 // The advisory locks of a host: those of flock(2), and the record locks of fcntl(2).
 #pragma once
 
+#include <optional>
+
 #include "simnet/guests/kernel/files/open_file.h"
 
 namespace guests::kernel {
@@ -24,8 +26,8 @@ class FileLocks {
   // Replaces what its owner has there. REQUIRES: no obstacle.
   void set(const Lock& wanted);
   bool has_any(const void* owner) const;
-  // `file`: 0 for all.
-  void release(const void* owner, ino_t file = 0);
+  // Without a file: on all.
+  void release(const void* owner, std::optional<ino_t> file = std::nullopt);
   // Whether the owner of its obstacle waits, maybe through others, for the owner of `wanted`.
   bool would_deadlock(const Lock& wanted) const;
 

@@ -59,8 +59,10 @@ std::shared_ptr<MappedFile> SharedMappings::find(const simnet::FileImage* image)
 std::shared_ptr<MappedFile> SharedMappings::add(const std::shared_ptr<DiskFile>& file) {
   std::shared_ptr<MappedFile> mapped = find(&file->handle.image());
   if (!mapped) {
+    // Others may map it longer than the first one, whose locks must not live on with that.
+    const auto own = std::static_pointer_cast<DiskFile>(file->reopen(O_RDWR));
     std::erase_if(all_, [](const auto& each) { return each.expired(); });
-    all_.push_back(mapped = std::make_shared<MappedFile>(file, memory_file(0)));
+    all_.push_back(mapped = std::make_shared<MappedFile>(own, memory_file(0)));
     mapped->load(0, kLargestFile);
   }
   return mapped;
