@@ -45,7 +45,12 @@ Kernel::Kernel(simnet::Host& host, const Program& started)
       next_id_(first_id_on(machine)),
       first_id_(next_id_) {
   prepare_counter_ban();
-  start();
+  try {
+    start();
+  } catch (...) {
+    clear();
+    throw;
+  }
   host.on_terminate([this] { terminate(); });
   host.on_resume([this] {  // a pause is SIGSTOP and SIGCONT
     for (Process& process : processes) {

@@ -63,8 +63,10 @@ class Kernel {
   std::vector<Socket*> sockets;
   ino_t inodes_made = 0;  // for pipes and sockets
   Console console;
+  // In the order of their starts. `files` reads them from its beginning, and clear() ends them
+  // first.
+  std::list<Process> processes;
   FileSystem files;
-  std::list<Process> processes;  // in the order of their starts
 
  private:
   void start();

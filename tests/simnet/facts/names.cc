@@ -28,6 +28,7 @@ void symbolic_links() {
   say("readlink of a file", target_of("deep/file"));
   say(".. after a link", read_named("short/../file"));
   say("O_NOFOLLOW", read_named("short", O_NOFOLLOW));
+  say("lchmod of a link", lchmod("short", 0600));
   struct stat status{};
   must(lstat("short", &status));
   say("lstat", S_ISLNK(status.st_mode) ? status.st_size : 0);
@@ -73,6 +74,7 @@ void renamed_folders() {
 
 void named_pipes() {
   say("mkfifo", mkfifo("fifo", 0600));
+  say("lchmod, which opens it with O_PATH", lchmod("fifo", 0640));
   say("a writer that does not wait", open("fifo", O_WRONLY | O_NONBLOCK));
   const int early = must(open("fifo", O_RDONLY | O_NONBLOCK));
   say("before any writer", events_of(early));

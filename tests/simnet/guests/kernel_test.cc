@@ -105,6 +105,20 @@ TEST(Kernel, KeepsAFileInAPowerLossOnlyIfItAndItsFolderWereSynced) {
   EXPECT_EQ(fates("sync-file", true), Texts{"kept\n"});
 }
 
+TEST(Kernel, MakesATruncationDurableWithSync) {
+  const guests::Program program =
+      guests_test::shell("cat /log 2>&-; echo old >/log; sync; : >/log; sync");
+  for (std::uint64_t seed = 1; seed <= 10; ++seed) {
+    EXPECT_EQ(Hosts({program}, seed).after(StopKind::power), "");
+  }
+}
+
+TEST(Kernel, LetsATrialReplaceWhatItMakesUp) {
+  guests::Program program = guests_test::shell("cat /proc/meminfo /proc/own /proc/self/comm");
+  program.files = {{"/proc/meminfo", "little\n"}, {"/proc/own", "new\n"}};
+  EXPECT_EQ(Hosts({program}).after(StopKind::process), "little\nnew\ncat\n");
+}
+
 TEST(Kernel, KeepsInACrashWhatWasStoredInAMapping) {
   EXPECT_EQ(Hosts({situation("mapping")}).after(StopKind::process), "2\n");
 }

@@ -200,7 +200,7 @@ void FileSystem::hide_below(const std::string& path) {
 std::shared_ptr<DiskFile> FileSystem::make(const std::string& path, mode_t mode, Owner owner,
                                            std::string_view target) {
   require(!find(path), EEXIST);
-  require(find(folder_above(path)).has_value(), ENOENT);
+  require(find(folder_above(path)) && !path.starts_with("/proc/"), ENOENT);
   const auto made = open_on_disk(S_ISDIR(mode) ? folder_name(path) : path, true);
   made->notes().mode = mode;
   made->notes().user = owner.user;
@@ -235,7 +235,11 @@ std::shared_ptr<Folder> FileSystem::open_folder(const std::string& path) {
 std::shared_ptr<OpenFile> FileSystem::open(const std::string& path, int flags) {
   const struct stat found = status(path);
   const bool writes = (flags & (O_ACCMODE | O_TRUNC)) != O_RDONLY;
-  require(!S_ISLNK(found.st_mode), ELOOP);
+  if ((flags & (O_PATH | O_DIRECTORY)) == O_PATH && !S_ISREG(found.st_mode) &&
+      !S_ISDIR(found.st_mode)) {
+    return std::make_shared<PathOnly>(path, found);
+  }
+  require(!S_ISLNK(found.st_mode), (flags & O_DIRECTORY) != 0 ? ENOTDIR : ELOOP);
   if (S_ISDIR(found.st_mode) || (flags & O_DIRECTORY) != 0) {
     require(!S_ISDIR(found.st_mode) || (!writes && (flags & O_CREAT) == 0), EISDIR);
     return open_folder(path);
@@ -328,12 +332,19 @@ simnet::FileNotes& FileSystem::notes(const std::string& path) {
 }
 
 void FileSystem::sync_all() {
+  int error = 0;
   for (const std::string& name : disk_.disk.files()) {
-    if (disk_.disk.at_risk(name).content || disk_.mappings.find(disk_.disk.image(name))) {
-      open_on_disk(name, false)->sync();
+    const simnet::AtRisk risk = disk_.disk.at_risk(name);
+    try {
+      if (risk.content || risk.truncation || disk_.mappings.find(disk_.disk.image(name))) {
+        open_on_disk(name, false)->sync();
+      }
+    } catch (const Failure& failure) {  // which keeps no other file from its sync
+      error = failure.error == ENOENT ? error : failure.error;
     }
   }
   disk_.sync([this] { return disk_.disk.sync_names(); });
+  require(error == 0, error);
 }
 
 }  // namespace guests::kernel

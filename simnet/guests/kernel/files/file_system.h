@@ -36,7 +36,7 @@ class FileSystem {
   std::string target_of(const std::string& link);
   std::vector<std::string> names_in(const std::string& folder);
 
-  // Of the flags, the access, O_TRUNC, O_DIRECTORY and O_CREAT count. It creates nothing.
+  // Of the flags, the access, O_TRUNC, O_DIRECTORY, O_PATH and O_CREAT count. It creates nothing.
   std::shared_ptr<OpenFile> open(const std::string& path, int flags);
   // Its path follows when a folder is renamed.
   std::shared_ptr<Folder> open_folder(const std::string& path);

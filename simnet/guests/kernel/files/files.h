@@ -99,6 +99,20 @@ class Folder final : public OpenFile {
   const struct stat status_;
 };
 
+// What O_PATH gives for a link, a pipe or a socket, which it does not open.
+class PathOnly final : public OpenFile {
+ public:
+  PathOnly(std::string path, const struct stat& status) : path_(std::move(path)), status_(status) {}
+  long read(Transfer&) override { return -EBADF; }
+  long write(Transfer&) override { return -EBADF; }
+  struct stat status() override { return status_; }
+  std::string description() override { return path_; }
+
+ private:
+  const std::string path_;
+  const struct stat status_;
+};
+
 class Device final : public RegularFile {
  public:
   struct Behaviour {
