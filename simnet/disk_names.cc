@@ -16,6 +16,9 @@ void Disk::unlink(Entries::iterator entry) {
   const FilePtr file = std::exchange(entry->second.live, nullptr);
   if (file->was_linked && !names_of(*file).empty()) {
     file->name = names_of(*file).front();
+    if (!options_.ordered_names) {  // no file system takes a name before it has given the other
+      entries_[file->name].durable = file;
+    }
   }
   if (entry->second.durable == nullptr) {
     entries_.erase(entry);
@@ -83,8 +86,17 @@ DiskStatus Disk::link(std::string_view from, std::string_view to) {
 
 // A name in a folder means nothing if the folder's own name may still be taken back.
 void Disk::keep_order_at(std::string_view file) {
-  if (!options_.ordered_names && std::ranges::any_of(renames_, [file](const Renaming& step) {
-        return step.is_first_of_all && (file.starts_with(step.from) || file.starts_with(step.to));
+  if (options_.ordered_names) {
+    return;
+  }
+  // Nor does a folder come before the file of its name has gone, or the other way round.
+  const auto namesake = entries_.find(file.ends_with('/') ? std::string(file, 0, file.size() - 1)
+                                                          : std::string(file) + '/');
+  if ((namesake != entries_.end() && namesake->second.live == nullptr) ||
+      std::ranges::any_of(renames_, [file](const Renaming& step) {
+        const std::string as_folder = std::string(file) + '/';
+        return step.is_first_of_all &&
+               (as_folder.starts_with(step.from) || as_folder.starts_with(step.to));
       })) {
     sync_directory();
   }

@@ -1,3 +1,4 @@
+#include <tuple>
 #include <utility>
 
 #include "simnet/address.h"
@@ -62,12 +63,14 @@ bool TcpStack::receive(std::uint32_t from, const Packet& segment) {
 }
 
 TcpListener* TcpStack::listener_for(const Packet& syn) const {
+  const auto called = host_.world().network().ends().find(syn.source)->remote.address();
   TcpListener* best = nullptr;
-  std::pair<bool, std::uint64_t> best_rank;
+  std::tuple<bool, bool, std::uint64_t> best_rank;
   std::uint64_t position = 0;
   for (auto [each, end] = listeners_.equal_range(syn.port); each != end; ++each) {
     const auto address = each->second->local().address();
-    const std::pair rank(!address.is_unspecified(), StreamKey(syn.source).at(position++));
+    const std::tuple rank(address == called, address.is_unspecified(),
+                          StreamKey(syn.source).at(position++));
     if ((address.is_unspecified() || address.is_loopback() == syn.loopback) &&
         (best == nullptr || rank > best_rank)) {
       best = each->second;

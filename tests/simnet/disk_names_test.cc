@@ -1,6 +1,7 @@
 // Second names of files, and folders that are renamed.
 #include <gtest/gtest.h>
 
+#include <algorithm>
 #include <set>
 
 #include "simnet/disk.h"
@@ -56,6 +57,36 @@ TEST(DiskNames, NoFileIsLeftInAFolderThatDoesNotExist) {
         EXPECT_EQ(names.front(), names.back().substr(0, 2)) << ordered << adds;
       }
     }
+  }
+}
+
+TEST(DiskNames, AFileAndAFolderNeverShareAName) {
+  const auto file_after_folder = [](Disk& disk) {
+    disk.rename_all("a/", "b/");
+    created(disk, "a");
+  };
+  const auto folder_after_file = [](Disk& disk) {
+    created(disk, "b");
+    disk.sync_names();
+    disk.remove("b", false);
+    disk.rename_all("a/", "b/");
+  };
+  for (const auto change : {+file_after_folder, +folder_after_file}) {
+    for (const FileNames& names : fates_of_folder(false, change)) {
+      for (const std::string& name : names) {
+        EXPECT_EQ(std::ranges::count(names, name + '/'), 0) << name;
+      }
+    }
+  }
+}
+
+TEST(DiskNames, AFileThatIsLinkedAndUnlinkedKeepsAName) {
+  const auto change = [](Disk& disk) {
+    disk.link("a/x", "a/z");
+    disk.remove("a/x", false);
+  };
+  for (const FileNames& names : fates_of_folder(false, change)) {
+    EXPECT_GE(names.size(), 3U);
   }
 }
 
