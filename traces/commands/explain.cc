@@ -70,6 +70,15 @@ std::string closing(const System& system, const ExplainOptions& options,
 std::optional<std::string> why(const System& system, const traces::Trace& trace,
                                const ExplainOptions& options, const std::optional<Small>& small) {
   const bool colour = terminal::wants_colour(options.color);
+  if (const std::string& message = trace.verdict.message;
+      trace.verdict.outcome == traces::Outcome::unsupported) {
+    return (options.json ? faults::Json{{"holds", false},
+                                        {"unsupported", message},
+                                        {"steps", faults::Json::array()}}
+                               .dump()
+                         : "Not supported: " + terminal::harmless(message)) +
+           "\n";
+  }
   const auto without = small ? small->without : check_causes(system, trace);
   const std::vector<Moment> moments =
       futures_of(system, trace, kMoments,
@@ -148,8 +157,9 @@ std::string keep(const System& system, const traces::Trace& trace, const std::st
 int run_explain(const System& system, ExplainOptions options) {
   std::optional<Small> small;
   const Search search = search_of(options.budget, "--budget", options.jobs);
-  const bool holds = system.read(options.file).verdict.outcome == traces::Outcome::holds;
-  if (search.budget_s > 0 && !(holds && options.json)) {
+  const traces::Outcome outcome = system.read(options.file).verdict.outcome;
+  const bool holds = outcome == traces::Outcome::holds;
+  if (search.budget_s > 0 && !(holds && options.json) && outcome != traces::Outcome::unsupported) {
     const std::string out = options.out.empty() ? small_file(options.file) : options.out;
     small = shrink_file(system, std::exchange(options.file, out), out, true, search);
     if (!small) {

@@ -90,6 +90,7 @@ std::string without_text(const System& system, const traces::Verdict& verdict) {
   using enum traces::Outcome;
   return verdict.outcome == holds         ? "holds"
          : verdict.outcome == interrupted ? "fails differently (the run dies or hangs)"
+         : verdict.outcome == unsupported ? "ends at a call that is not simulated"
          : verdict.outcome == aborted
              ? "fails differently (a process aborts)"
              : "fails differently (" + system.label_of(verdict.property) + " first)";

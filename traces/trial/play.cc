@@ -318,7 +318,8 @@ class Player {
     }
     story::Recipe recipe;
     recipe.scenario = trial_.name;
-    recipe.about = trial_.about;
+    recipe.about = trace_.verdict.outcome == traces::Outcome::unsupported ? trace_.verdict.message
+                                                                          : trial_.about;
     recipe.seed = trace_.seed;
     recipe.digest = traces::hex(trace_.verdict.digest);
     recipe.outcome = to_string(trace_.verdict.outcome);

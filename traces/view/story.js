@@ -25,7 +25,7 @@ function fill_headline() {
   by_id("pager").hidden = violations.length < 2;
   by_id("violation-place").textContent = bad ? "violation " + (state.violation + 1) + " of " + violations.length : "";
   if (!bad) {
-    by_id("badge").textContent = "✓";
+    by_id("badge").textContent = run.outcome === "unsupported" ? "?" : "✓";
     by_id("title").textContent = run.outcome === "holds" ? "Every property held" : "The run ended: " + run.outcome.replace(/_/g, " ");
     by_id("what").textContent = "Scenario " + run.scenario + ", " + run.branch_of + "seed " + run.seed + ": " + grouped(events.count) + " events and " + grouped(messages.count) + " messages in " + seconds(end_us, 1) + " of virtual time, under " + counted(run.faults, "fault") + ".";
     by_id("rule").textContent = run.about;

@@ -26,7 +26,10 @@ bool is_incomplete(int code) {
 }
 
 const char* verdict_word(int code) {
-  return code == terminal::kHolds ? "holds" : is_incomplete(code) ? "incomplete" : "does not hold";
+  return code == terminal::kHolds         ? "holds"
+         : is_incomplete(code)            ? "incomplete"
+         : code == terminal::kUnsupported ? "not supported"
+                                          : "does not hold";
 }
 
 std::string with_commas(std::uint64_t number) {
@@ -181,12 +184,12 @@ std::string junit_of(const Proofs& proofs, const std::string& program) {
                          xml_text(program + ".prove." + proof.title), xml_text(proof.bounds),
                          proof.wall_s);
     if (proof.code != terminal::kHolds) {
-      ++(is_incomplete(proof.code) ? errors : failures);
-      cases +=
-          fmt::format("      <{0} type=\"{1}\" message=\"{2}\">{3}</{0}>\n",
-                      is_incomplete(proof.code) ? "error" : "failure",
-                      xml_text(proof.property.empty() ? verdict_word(proof.code) : proof.property),
-                      xml_text(proof.message), xml_text(proof.explanation));
+      const bool is_error = is_incomplete(proof.code) || proof.code == terminal::kUnsupported;
+      ++(is_error ? errors : failures);
+      cases += fmt::format(
+          "      <{0} type=\"{1}\" message=\"{2}\">{3}</{0}>\n", is_error ? "error" : "failure",
+          xml_text(proof.property.empty() ? verdict_word(proof.code) : proof.property),
+          xml_text(proof.message), xml_text(proof.explanation));
     }
     cases += fmt::format("      <system-out>{}</system-out>\n    </testcase>\n",
                          xml_text(counts_of(proof) + "\n" + scope_text(proof.scope)));
