@@ -9,7 +9,8 @@ namespace guests::kernel {
 namespace {
 
 // Computing takes no virtual time, but many calls in a row do. So a busy wait ends.
-constexpr long kCallsPerPause = 1000;
+// A prime, so that time also passes between the two readings of a loop that compares them.
+constexpr long kCallsPerPause = 997;
 constexpr Duration kPauseAfterCalls = std::chrono::milliseconds(1);
 constexpr long kCallsWithoutRest = 3'000'000;
 // Waits for the disk add up to this before the clocks move on.
