@@ -223,6 +223,7 @@ std::string Kernel::whereabouts(const Thread* but) const {
 void Kernel::on_thread_ended(Thread& thread) {
   Process& process = thread.process;
   process.threads.remove_if(std::mem_fn(&Thread::has_ended));
+  process.signals.wake_takers();
   if (process.threads.empty()) {
     process.become_zombie();
     processes.remove_if([](const Process& each) {

@@ -40,6 +40,15 @@ void ThreadSignals::block_meanwhile(const SignalSet* set) {
   }
 }
 
+stack_t ThreadSignals::shown_stack() const {
+  stack_t shown;
+  std::memset(&shown, 0, sizeof shown);
+  shown.ss_sp = stack.ss_sp;
+  shown.ss_flags = stack.ss_flags;
+  shown.ss_size = stack.ss_size;
+  return shown;
+}
+
 SignalAction& Signals::action(int signal) {
   require(signal >= 1 && signal <= std::ssize(actions_), EINVAL);
   return actions_[static_cast<std::size_t>(signal - 1)];
@@ -119,6 +128,31 @@ SignalSet Signals::pending(const Thread& thread) const {
   return all;
 }
 
+SignalSet Signals::deliverable(const Thread& thread) {
+  SignalSet all = 0;
+  for (const siginfo_t& signal : thread.signals.pending) {
+    all |= set_of(signal.si_signo);
+  }
+  for (const siginfo_t& signal : pending_) {
+    const SignalSet one = set_of(signal.si_signo);
+    const auto first = std::ranges::find_if(
+        process_.threads, [one](const Thread& each) { return (each.signals.blocked & one) == 0; });
+    if (action(signal.si_signo).handler == SIG_DFL ||
+        (first != process_.threads.end() && &*first == &thread)) {
+      all |= one;
+    }
+  }
+  return is_killed_ ? set_of(SIGKILL) : all & ~thread.signals.blocked;
+}
+
+void Signals::wake_takers() {
+  for (Thread& thread : process_.threads) {
+    if (deliverable(thread) != 0) {
+      thread.wake();
+    }
+  }
+}
+
 std::optional<siginfo_t> Signals::take(Thread& thread, SignalSet wanted) {
   const int lowest = std::countr_zero(pending(thread) & wanted) + 1;
   for (auto* queue : {&thread.signals.pending, &pending_}) {
@@ -143,8 +177,7 @@ void Signals::deliver(Thread& thread, long call) {
       call = -1;
     }
   };
-  while (const std::optional<siginfo_t> signal =
-             take(thread, is_killed_ ? set_of(SIGKILL) : ~thread.signals.blocked)) {
+  while (const std::optional<siginfo_t> signal = take(thread, deliverable(thread))) {
     if (stops(signal->si_signo)) {
       process_.stop(signal->si_signo);
       thread.yield();
@@ -155,6 +188,9 @@ void Signals::deliver(Thread& thread, long call) {
   }
   end_call(true);
   thread.signals.block_as_before();
+  if (!pending_.empty()) {
+    wake_takers();
+  }
 }
 
 void Signals::act(Thread& thread, const siginfo_t& signal) {
@@ -182,7 +218,7 @@ void Signals::act(Thread& thread, const siginfo_t& signal) {
   std::ranges::copy(registers.general, frame.context.uc_mcontext.gregs);
   frame.context.uc_mcontext.fpregs =
       reinterpret_cast<fpregset_t>(at + offsetof(SignalFrame, vectors));
-  frame.context.uc_stack = own.stack;
+  frame.context.uc_stack = own.shown_stack();
   frame.context.uc_sigmask.__val[0] =
       std::exchange(own.blocked_afterwards, {}).value_or(own.blocked);
   process_.memory->write(return_to, bytes_of(how.restorer));

@@ -39,6 +39,8 @@ struct ThreadSignals {
            static_cast<std::uintptr_t>(place) - reinterpret_cast<std::uintptr_t>(stack.ss_sp) <
                stack.ss_size;
   }
+  // Without the padding of `stack`, which has bytes of the simulator.
+  stack_t shown_stack() const;
   void block_as_before() { block(std::exchange(blocked_afterwards, {}).value_or(blocked)); }
 
   SignalSet blocked = 0;
@@ -60,6 +62,10 @@ class Signals {
   void forget_handlers();
   void forget_if_ignored(int signal);
   SignalSet pending(const Thread& thread) const;
+  // Those of them that interrupt this thread. As on Linux, a handler for a signal to the process
+  // runs in the first thread that does not block it.
+  SignalSet deliverable(const Thread& thread);
+  void wake_takers();  // because a thread has blocked a signal, or has ended
   std::optional<siginfo_t> take(Thread& thread, SignalSet wanted);
   // Before the thread goes on in its program. `call`: the number of the one that has returned
   // kRestart, or -1.

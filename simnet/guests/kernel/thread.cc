@@ -84,7 +84,7 @@ void Thread::carry_out_call(const siginfo_t& trap) {
   process.signals.deliver(*this, result == kRestart && call != SYS_rt_sigreturn ? call : -1);
 }
 
-bool Thread::has_signal() const { return (process.signals.pending(*this) & ~signals.blocked) != 0; }
+bool Thread::has_signal() const { return process.signals.deliverable(*this) != 0; }
 
 long Thread::retry_on(OpenFile& file, Events event, bool may_wait,
                       const std::function<long()>& attempt) {

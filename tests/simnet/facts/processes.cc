@@ -54,6 +54,16 @@ void signals_of_children() {
   std::signal(SIGCHLD, SIG_DFL);
 }
 
+void signal_to_a_process_with_threads() {
+  static std::atomic<pid_t> taker;
+  handle(SIGUSR2, 0, [](int, siginfo_t*, void*) { taker = gettid(); });
+  {
+    const auto sender = soon([] { kill(getpid(), SIGUSR2); });
+    eventually([] { return taker != 0; });
+  }
+  say_whether("the first thread takes what another sends", taker == getpid());
+}
+
 void groups_and_orphans() {
   const pid_t leader = sleeping_child();
   const pid_t member = sleeping_child();
@@ -124,6 +134,7 @@ void executing() {
 void tell_processes() {
   forking();
   signals_of_children();
+  signal_to_a_process_with_threads();
   groups_and_orphans();
   executing();
 }

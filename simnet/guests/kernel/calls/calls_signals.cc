@@ -128,7 +128,7 @@ void add_signals(Calls& calls) {
   calls.add(SYS_rt_sigpending,
             [](Thread& thread, SignalSet& into) { into = thread.process.signals.pending(thread); });
   calls.add(SYS_sigaltstack, [](Thread& thread, const stack_t* stack, stack_t* before) {
-    stack_t present = thread.signals.stack;
+    stack_t present = thread.signals.shown_stack();
     present.ss_flags |= thread.signals.is_on_stack(thread.registers[REG_RSP]) ? SS_ONSTACK : 0;
     thread.signals.stack = stack == nullptr ? thread.signals.stack : *stack;
     tell(before, present);
