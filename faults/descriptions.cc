@@ -35,7 +35,7 @@ std::span<const Description> descriptions() {
        "SIGCONT, and EINTR where `signal(7)` says so",
        "stop-the-world garbage collection, live migration, swapping", "200–6000 ms; servers"},
       {Kind::kill_process,
-       "one of the processes that a guest has started gets SIGKILL: number `process`, counted "
+       "one process of a guest whose parent lives gets SIGKILL: number `process`, counted "
        "round in the order of their starts",
        "OOM killer, an operator", "servers of a trial that names this kind"},
       {Kind::pause_process, "one process of a guest gets no processor; it may be the first",

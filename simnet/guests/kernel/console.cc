@@ -40,7 +40,8 @@ void Console::write(int number, std::string_view text) {
 }
 
 std::string Console::reason_for_abort() const {
-  const std::string_view printed = last_error_;
+  const bool is_recent = machine_.now() - last_error_at_ < std::chrono::seconds(1);
+  const std::string_view printed = is_recent ? last_error_ : std::string_view();
   const auto between = [&](std::string_view before, std::string_view after) {
     const std::size_t at = printed.rfind(before);
     const std::string_view rest = at == printed.npos ? "" : printed.substr(at + before.size());

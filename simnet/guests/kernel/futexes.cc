@@ -29,7 +29,7 @@ long Futexes::wake(Key key, int most, std::uint32_t bits) {
   long woken = 0;
   for (Sleeper* const sleeper : sleepers_) {
     if (woken < most && !sleeper->is_woken && sleeper->key == key && (sleeper->bits & bits) != 0) {
-      ++woken;
+      woken += sleeper->thread->process.takes_wake_ups() ? 1 : 0;
       sleeper->is_woken = true;
       sleeper->thread->wake();
     }
@@ -51,14 +51,23 @@ long Futexes::move(Key from, Key to, int most) {
 void Futexes::abandon_locks(Thread& thread) {
   Memory& memory = *thread.process.memory;
   const auto head = memory.read<robust_list_head>(thread.robust_locks);
-  auto lock = reinterpret_cast<Address>(head.list.next);
-  for (int i = 0; i < ROBUST_LIST_LIMIT && lock != thread.robust_locks; ++i) {
+  const auto abandon = [&](Address lock, bool is_under_way) {
     const Address at = lock + static_cast<Address>(head.futex_offset);
-    lock = memory.read<Address>(lock);
-    if (const int word = memory.read<int>(at); (word & FUTEX_TID_MASK) == thread.id) {
+    const int word = memory.read<int>(at);
+    const int owner = word & FUTEX_TID_MASK;
+    if (owner == thread.id) {
       memory.write(at, bytes_of<int>((word & ~FUTEX_TID_MASK) | FUTEX_OWNER_DIED));
+    }
+    if (owner == thread.id || (is_under_way && owner == 0)) {
       wake(key_of(memory, at, false), 1);
     }
+  };
+  auto lock = reinterpret_cast<Address>(head.list.next);
+  for (int i = 0; i < ROBUST_LIST_LIMIT && lock != thread.robust_locks; ++i) {
+    abandon(std::exchange(lock, memory.read<Address>(lock)), false);
+  }
+  if (head.list_op_pending != nullptr) {
+    abandon(reinterpret_cast<Address>(head.list_op_pending), true);
   }
 }
 

@@ -128,7 +128,7 @@ void Kernel::strike(simnet::ProcessFault fault, std::uint64_t choice) {
   }
   std::vector<Process*> targets;
   for (Process& process : processes) {
-    if (!process.threads.empty() && (fault == pause || process.id != first_id_)) {
+    if (!process.threads.empty() && (fault == pause || process.parent != nullptr)) {
       targets.push_back(&process);
     }
   }
@@ -164,12 +164,14 @@ void Kernel::on_exit(Process& process, int code) {
 
 // Other processes end by signals in the normal course of things, so only their crashes count. Their
 // parents may cope with those, so the host goes on.
-void Kernel::on_fatal_signal(Thread& thread, int signal) {
+void Kernel::on_fatal_signal(Thread& thread, const siginfo_t& cause) {
+  const int signal = cause.si_signo;
   const std::string why = signal == SIGABRT
                               ? console.reason_for_abort()
                               : std::string("killed by a signal: ") + ::strsignal(signal);
   if (thread.process.id != first_id_) {
-    if (is_crash(signal) && !machine.host().dying()) {
+    const bool is_own = cause.si_code > 0 || cause.si_pid == thread.process.id;
+    if (is_crash(signal) && is_own && !machine.host().dying()) {
       machine.note_abort(with_place(thread, why));
     }
   } else if (asked_to_end_ && (signal == SIGTERM || signal == SIGINT)) {
@@ -237,7 +239,7 @@ void Kernel::on_thread_ended(Thread& thread) {
 
 void Kernel::on_rest() {
   const auto may_go_on = [](const Process& process) {
-    return !std::ranges::all_of(process.threads, &Thread::waits_for_thread) ||
+    return process.pauses > 0 || !std::ranges::all_of(process.threads, &Thread::waits_for_thread) ||
            std::ranges::any_of(process.timers, [](const auto& timer) {
              return length_of(timer.second.setting().it_value) > Duration();
            });
@@ -253,7 +255,10 @@ void Kernel::clear() {
   lift_counter_ban();
   scheduler.stop();
   for (Process& process : processes) {
-    process.threads.clear();
+    while (!process.threads.empty()) {  // one that unwinds may send a signal to the others
+      std::list<Thread> first;
+      first.splice(first.end(), process.threads, process.threads.begin());
+    }
   }
   files.inotifies.clear();
   drop_passed_files(*this);

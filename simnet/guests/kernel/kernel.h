@@ -42,7 +42,7 @@ class Kernel {
 
   // Called by the running thread, whose process then ends.
   void on_exit(Process& process, int code);
-  void on_fatal_signal(Thread& thread, int signal);
+  void on_fatal_signal(Thread& thread, const siginfo_t& cause);
   // Called by the running thread; all processes end. After a Refusal the host stays down.
   [[noreturn]] void abort(Thread& thread, const std::string& why);
   [[noreturn]] void refuse(Thread& thread, const std::string& what);

@@ -111,9 +111,9 @@ void Process::exit(Thread& thread, int code) {
   thread.end();
 }
 
-void Process::die(Thread& thread, int signal) {
-  exit_status_ = signal;
-  kernel.on_fatal_signal(thread, signal);
+void Process::die(Thread& thread, const siginfo_t& cause) {
+  exit_status_ = cause.si_signo;
+  kernel.on_fatal_signal(thread, cause);
   keep_only(thread);
   thread.end();
 }

@@ -51,11 +51,13 @@ class Process : public Inheritance {
   std::string name() const;   // of its first thread, as ps(1) shows it
   std::string title() const;  // for people, with its id
   bool can_run() const { return (state == State::runs && pauses == 0) || signals.is_killed(); }
+  // Linux takes those that are stopped or killed off the queue of a futex.
+  bool takes_wake_ups() const { return state == State::runs && !signals.is_killed(); }
 
   // Called by the running thread, which is one of its own.
   void execute(Thread& thread, const Executable& executable);
   [[noreturn]] void exit(Thread& thread, int code);
-  [[noreturn]] void die(Thread& thread, int signal);
+  [[noreturn]] void die(Thread& thread, const siginfo_t& cause);
 
   void stop(int signal);
   void go_on();

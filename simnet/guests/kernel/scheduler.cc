@@ -145,7 +145,10 @@ void Scheduler::after_call(Thread& thread) {
     counters_.calls_until_pause = kCallsPerPause;
     kernel_.machine.host().spend(kPauseAfterCalls);
     put_last(thread);
-    if ((calls_without_rest_ += kCallsPerPause) >= kCallsWithoutRest) {
+    // It may well wait in a loop for a process that a fault has paused.
+    calls_without_rest_ +=
+        std::ranges::any_of(kernel_.processes, &Process::pauses) ? 0 : kCallsPerPause;
+    if (calls_without_rest_ >= kCallsWithoutRest) {
       kernel_.abort(thread, "it spins: " + std::to_string(kCallsWithoutRest) +
                                 " calls of the system without waiting, the last one " +
                                 Calls::name_of(thread.call));

@@ -200,7 +200,7 @@ void Signals::act(Thread& thread, const siginfo_t& signal) {
   ThreadSignals& own = thread.signals;
   if (how.handler == SIG_DFL || how.handler == SIG_IGN ||
       (own.blocked & set_of(signal.si_signo)) != 0) {
-    process_.die(thread, signal.si_signo);
+    process_.die(thread, signal);
   }
   Registers& registers = thread.registers;
   auto top = static_cast<std::uintptr_t>(registers[REG_RSP]) - kRedZone;
@@ -212,7 +212,7 @@ void Signals::act(Thread& thread, const siginfo_t& signal) {
   const Address at = (top - sizeof(SignalFrame)) & -alignof(SignalFrame);
   const Address return_to = at - sizeof how.restorer;
   if (!process_.memory->allows(return_to, sizeof how.restorer + sizeof(SignalFrame), PROT_WRITE)) {
-    process_.die(thread, SIGSEGV);
+    process_.die(thread, signal_from(nullptr, SIGSEGV, SI_KERNEL));
   }
   SignalFrame frame{{}, signal, {}, registers.vectors};
   std::ranges::copy(registers.general, frame.context.uc_mcontext.gregs);

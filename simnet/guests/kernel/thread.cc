@@ -38,7 +38,7 @@ void Thread::live() {
     } else if (trap.kind == Trap::impatience) {
       process.kernel.computes_for_ever(*this);
     } else {
-      process.die(*this, SIGKILL);
+      process.die(*this, signal_from(nullptr, SIGKILL));
     }
   }
 }
@@ -86,6 +86,8 @@ void Thread::carry_out_call(const siginfo_t& trap) {
 
 bool Thread::has_signal() const { return process.signals.deliverable(*this) != 0; }
 
+bool Thread::is_killed() const { return process.signals.is_killed(); }
+
 long Thread::retry_on(OpenFile& file, Events event, bool may_wait,
                       const std::function<long()>& attempt) {
   const long result = attempt();
@@ -132,7 +134,7 @@ bool Thread::wait(Time until) {
 }
 
 void Thread::wait_unless_killed(Time until, const std::function<bool()>& is_over) {
-  while (!is_over() && !process.signals.is_killed() && wait(until)) {
+  while (!is_over() && !is_killed() && wait(until)) {
   }
 }
 

@@ -29,6 +29,9 @@ class Thread {
       if (!wait(until)) {
         return late;
       }
+      if (is_killed()) {  // so it takes nothing from others any more
+        return interrupted;
+      }
     }
   }
   // The same for the calls that fail with EINTR also when the process was stopped and has
@@ -69,6 +72,7 @@ class Thread {
   void carry_out_call(const siginfo_t& trap);
   void handle_fault(const siginfo_t& fault);
   bool has_signal() const;
+  bool is_killed() const;
 
   bool waits_ = false;
   bool ended_ = false;

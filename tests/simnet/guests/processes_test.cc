@@ -106,6 +106,26 @@ TEST(Processes, OthersRunWhileOneWaitsForTheDisk) {
   EXPECT_EQ(printed, "awake\nsynced\n");
 }
 
+TEST(Processes, AFaultSparesADaemonThatNobodyWouldStartAgain) {
+  Hosts hosts({shell("(sleep 40 & wait; echo lives) &")});
+  hosts.first().strike_process(ProcessFault::kill, 0);
+  EXPECT_EQ(hosts.later(), "lives\n");
+}
+
+TEST(Processes, APausedParentDoesNotHang) {
+  guests::Program program = shell("sleep 40; echo goes on");
+  program.on_hang = [](simnet::Host&, const std::string& where) { ADD_FAILURE() << where; };
+  Hosts hosts({program});
+  hosts.first().strike_process(ProcessFault::pause, 0);
+  EXPECT_EQ(hosts.later(), "");
+}
+
+TEST(Processes, AChildThatAnotherOneAbortsHasNotCrashed) {
+  Hosts hosts({shell("exec 2>&-; sleep 10 & sleep 1; kill -ABRT $!; wait $!; echo $?")});
+  EXPECT_EQ(hosts.printed, "134\n");
+  EXPECT_TRUE(hosts.world.aborts().empty());
+}
+
 TEST(Processes, AForkBombMeetsALimit) {
   const Hosts hosts({shell("exec 2>&1; while :; do sleep 100 & done")});
   EXPECT_TRUE(hosts.printed.ends_with("Cannot fork\n")) << hosts.printed;
