@@ -36,7 +36,9 @@ std::shared_ptr<void> start(simnet::Host& host, const Program& program) {
   } catch (const kernel::BadProgram& bad) {
     throw std::runtime_error(bad.why);
   } catch (const kernel::Refusal& refusal) {
-    throw std::runtime_error("it cannot be started " + refusal.how);
+    std::fprintf(stderr, "guests: %s cannot be started %s\n", program.file.c_str(),
+                 refusal.how.c_str());
+    std::_Exit(2);
   } catch (const kernel::Failure& failure) {
     throw std::system_error(failure.error, std::generic_category());
   }
@@ -57,10 +59,17 @@ simnet::Host::Program run(Program program) {
       host.request_stop("");
     }
   };
-  return [program = std::move(program)](simnet::Host& host) {
+  return [program = std::move(program),
+          has_run = false](simnet::Host& host) mutable -> std::shared_ptr<void> {
     try {
-      return start(host, program);
+      const std::shared_ptr<void> started = start(host, program);
+      has_run = true;
+      return started;
     } catch (const std::runtime_error& error) {
+      if (has_run) {  // it has damaged its own files
+        host.aborted(std::string("it cannot start again: ") + error.what());
+        return nullptr;
+      }
       std::fprintf(stderr, "guests: %s cannot run: %s\n", program.file.c_str(), error.what());
       std::_Exit(2);
     }

@@ -59,7 +59,7 @@ inline bool never_waits(std::string_view abort) {
 }
 
 // For Host::set_program(). Each start of the host begins with fresh static variables.
-// A guest that cannot be loaded ends the real process, with a message.
+// A guest that cannot be loaded at first ends the real process, with a message.
 simnet::Host::Program run(Program program);
 
 }  // namespace guests

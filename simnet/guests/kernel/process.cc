@@ -101,7 +101,10 @@ void Process::execute(Thread& thread, const Executable& executable) {
   processors = executable.is_go() ? 1 : kProcessors;
   has_executed = true;
   release_parent();
-  thread.registers = executable.load(*memory, machine, user.effective, group.effective);
+  constexpr std::size_t kLargestStack_bytes = 1 << 30;
+  const std::size_t stack = std::clamp<std::size_t>(limits.at(RLIMIT_STACK).rlim_cur,
+                                                    kMainStack_bytes, kLargestStack_bytes);
+  thread.registers = executable.load(*memory, machine, owner(), whole_pages(stack));
 }
 
 void Process::exit(Thread& thread, int code) {

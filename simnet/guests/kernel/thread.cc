@@ -25,17 +25,19 @@ Thread::~Thread() { process.kernel.scheduler.remove(*this); }
 bool Thread::can_run() const { return !waits_ && process.can_run(); }
 
 void Thread::live() {
-  for (;;) {
+  constexpr int kMostFaults = 1'000'000;  // in a row; each gives the guest its patience anew
+  for (int faults = 0;;) {
     process.signals.deliver(*this);
     impose_counter_ban();
     const Trap trap = process.memory->stub().run(registers, process.kernel.scheduler.counters(),
                                                  process.kernel.program->patience_s);
     if (trap.kind == Trap::call) {
+      faults = 0;
       carry_out_call(trap.signal);
       process.kernel.scheduler.after_call(*this);
-    } else if (trap.kind == Trap::fault) {
-      handle_fault(trap.signal);
-    } else if (trap.kind == Trap::impatience) {
+    } else if (trap.kind == Trap::fault && faults < kMostFaults) {
+      faults = handle_fault(trap.signal) ? 0 : faults + 1;
+    } else if (trap.kind != Trap::loss) {
       process.kernel.computes_for_ever(*this);
     } else {
       process.die(*this, signal_from(nullptr, SIGKILL));
@@ -43,8 +45,8 @@ void Thread::live() {
   }
 }
 
-// CPUID does not count as a call, because it faults only on some machines.
-void Thread::handle_fault(const siginfo_t& fault) {
+// Returns whether it counts as a call. CPUID does not, because it faults only on some machines.
+bool Thread::handle_fault(const siginfo_t& fault) {
   const auto instruction = instruction_of(fault, *process.memory, registers);
   if (!instruction) {
     process.signals.act(*this, fault);
@@ -54,7 +56,9 @@ void Thread::handle_fault(const siginfo_t& fault) {
     emulate(*instruction, registers,
             static_cast<std::uint64_t>(process.kernel.scheduler.time_stamp().count()));
     process.kernel.scheduler.after_call(*this);
+    return true;
   }
+  return false;
 }
 
 void Thread::carry_out_call(const siginfo_t& trap) {

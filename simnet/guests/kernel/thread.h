@@ -70,7 +70,7 @@ class Thread {
  private:
   void live();
   void carry_out_call(const siginfo_t& trap);
-  void handle_fault(const siginfo_t& fault);
+  bool handle_fault(const siginfo_t& fault);
   bool has_signal() const;
   bool is_killed() const;
 

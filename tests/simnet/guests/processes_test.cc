@@ -126,6 +126,20 @@ TEST(Processes, AChildThatAnotherOneAbortsHasNotCrashed) {
   EXPECT_TRUE(hosts.world.aborts().empty());
 }
 
+TEST(Processes, AGuestThatRemovesItsOwnProgramFailsAlone) {
+  Hosts hosts({shell("rm /bin/sh")});
+  hosts.after(simnet::StopKind::process);
+  ASSERT_FALSE(hosts.world.aborts().empty());
+  EXPECT_EQ(hosts.world.aborts()[0].what,
+            "it cannot start again: /bin/sh: No such file or directory");
+}
+
+TEST(Processes, ArgumentsAndStacksMayBeAsLargeAsOnLinux) {
+  EXPECT_EQ(Hosts({shell("/bin/echo $(seq 20000) | wc -w")}).printed, "20000\n");
+  const std::string deep = "; bash -c 'f() { (($1)) && f $(($1 - 1)); }; f 20000'; echo $?";
+  EXPECT_EQ(Hosts({shell("ulimit -s 200000" + deep)}).printed, "1\n");
+}
+
 TEST(Processes, AForkBombMeetsALimit) {
   const Hosts hosts({shell("exec 2>&1; while :; do sleep 100 & done")});
   EXPECT_TRUE(hosts.printed.ends_with("Cannot fork\n")) << hosts.printed;

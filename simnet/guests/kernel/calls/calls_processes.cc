@@ -66,7 +66,7 @@ Texts texts_at(Memory& memory, Address at) {
   Texts texts;
   std::vector<Address> places;
   for (; at != 0 && memory.read<Address>(at) != 0; at += sizeof at) {
-    require(places.size() < kTextsMax, E2BIG);
+    require(places.size() < kTexts_bytes / sizeof at, E2BIG);
     places.push_back(memory.read<Address>(at));
   }
   for (std::size_t bytes = 0; const Address place : places) {

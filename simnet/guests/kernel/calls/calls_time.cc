@@ -29,6 +29,10 @@ class TimerFile final : public OpenFile {
   IntervalTimer timer;
 };
 
+bool is_of_processor(clockid_t clock) {
+  return clock < 0 || clock == CLOCK_PROCESS_CPUTIME_ID || clock == CLOCK_THREAD_CPUTIME_ID;
+}
+
 long sleep_on(Thread& thread, clockid_t clock, int flags, const timespec& time, timespec* left) {
   const Machine& machine = thread.process.machine;
   const bool absolute = (flags & TIMER_ABSTIME) != 0;
@@ -90,6 +94,9 @@ void add_alarms(Calls& calls) {
   });
   calls.add(SYS_timer_create,
             [](Process& process, clockid_t clock, const sigevent* event, int& id) {
+              if (is_of_processor(clock)) {
+                throw Refusal{"for processor time"};
+              }
               if (event != nullptr && event->sigev_notify != SIGEV_NONE) {
                 process.signals.action(event->sigev_signo);  // which refuses a wrong one
               }
@@ -115,9 +122,8 @@ void add_time(Calls& calls) {
   add_alarms(calls);
   calls.add(SYS_clock_gettime, [](Process& process, clockid_t clock, timespec& into) {
     require(clock <= CLOCK_TAI, EINVAL);
-    const bool of_processor =
-        clock < 0 || clock == CLOCK_PROCESS_CPUTIME_ID || clock == CLOCK_THREAD_CPUTIME_ID;
-    into = timespec_of(of_processor ? process.processor_time : process.machine.read(clock));
+    into =
+        timespec_of(is_of_processor(clock) ? process.processor_time : process.machine.read(clock));
   });
   calls.add(SYS_clock_getres, [](Process&, clockid_t, timespec* into) { tell(into, {0, 1}); });
   calls.add(SYS_gettimeofday, [](Process& process, timeval* into, struct timezone* zone) {

@@ -14,7 +14,6 @@ namespace {
 
 // Where Linux puts a position-independent program when it does not randomise.
 constexpr Address kProgramAddress = 0x5555'5555'4000;
-constexpr std::size_t kWords_bytes = 64 << 10;
 
 struct Placed {
   Address bias = 0;  // is added to the addresses in the file
@@ -134,11 +133,11 @@ Executable::Executable(const Open& open, const std::string& path, Texts argument
   std::size_t bytes = kPage + called_.size();
   for (const Texts* list : {&arguments_, &environment_}) {
     for (const std::string& text : *list) {
-      bytes += text.size() + 1;
+      bytes += text.size() + 1 + sizeof(Address);
     }
   }
-  require_program(bytes <= kTexts_bytes && arguments_.size() + environment_.size() <= kTextsMax,
-                  "its arguments and environment have more than 1 MiB or 8,000 entries", E2BIG);
+  require_program(bytes <= kTexts_bytes, "its arguments and environment have more than 2 MiB",
+                  E2BIG);
 }
 
 Executable::Source Executable::source_of(const Open& open, const std::string& path) {
@@ -171,11 +170,11 @@ void Executable::follow_interpreters(const Open& open) {
   }
 }
 
-Registers Executable::load(Memory& memory, const Machine& machine, unsigned user,
-                           unsigned group) const {
-  const Address top = memory.map(0, kMainStack_bytes + kTexts_bytes, PROT_READ | PROT_WRITE,
+Registers Executable::load(Memory& memory, const Machine& machine, Owner owner,
+                           std::size_t stack_bytes) const {
+  const Address top = memory.map(0, stack_bytes + kTexts_bytes, PROT_READ | PROT_WRITE,
                                  {std::make_shared<MemoryObject>("[stack]")}) +
-                      kMainStack_bytes;
+                      stack_bytes;
   memory.map(0, 256 * kPage, PROT_NONE);  // below the stack
   const Address vdso = map_vdso(memory);
   const Placed program = map_image(memory, program_.backing, kProgramAddress);
@@ -199,10 +198,10 @@ Registers Executable::load(Memory& memory, const Machine& machine, unsigned user
       {AT_PAGESZ, kPage},
       {AT_BASE, linker.bias},
       {AT_ENTRY, program.entry},
-      {AT_UID, user},
-      {AT_EUID, user},
-      {AT_GID, group},
-      {AT_EGID, group},
+      {AT_UID, owner.user},
+      {AT_EUID, owner.user},
+      {AT_GID, owner.group},
+      {AT_EGID, owner.group},
       {AT_SECURE, 0},
       {AT_CLKTCK, 100},
       {AT_RANDOM, top},
@@ -215,9 +214,11 @@ Registers Executable::load(Memory& memory, const Machine& machine, unsigned user
   }
   words.insert(words.end(), {AT_NULL, 0});
   memory.write(top, texts);
-  memory.write_array(top - kWords_bytes, std::span(words));
+  constexpr std::size_t kStep_bytes = 64 << 10;
+  const Address first = top - (words.size() * sizeof(Address) / kStep_bytes + 1) * kStep_bytes;
+  memory.write_array(first, std::span(words));
   Registers registers;
-  registers[REG_RSP] = static_cast<greg_t>(top - kWords_bytes);
+  registers[REG_RSP] = static_cast<greg_t>(first);
   registers[REG_RIP] = static_cast<greg_t>(linker_ ? linker.entry : program.entry);
   return registers;
 }

@@ -14,8 +14,7 @@ namespace guests::kernel {
 
 inline constexpr std::size_t kMainStack_bytes = 8 << 20;
 // Texts have room of their own, so that the addresses on the stack do not depend on them.
-inline constexpr std::size_t kTexts_bytes = 1 << 20;
-inline constexpr std::size_t kTextsMax = 8000;
+inline constexpr std::size_t kTexts_bytes = 2 << 20;  // ARG_MAX; each text counts with its pointer
 
 struct BadProgram : Failure {
   std::string why;
@@ -33,7 +32,8 @@ class Executable {
   Executable(const Open& open, const std::string& path, Texts arguments, Texts environment);
 
   // REQUIRES: `memory` is empty.
-  Registers load(Memory& memory, const Machine& machine, unsigned user, unsigned group) const;
+  Registers load(Memory& memory, const Machine& machine, Owner owner,
+                 std::size_t stack_bytes) const;
 
   const std::string& path() const { return program_.backing.object->name; }
   std::string name() const { return called_.substr(called_.rfind('/') + 1); }
