@@ -46,8 +46,11 @@ const char* guests::kernel::system_call_name(long number) {
   return nullptr;
 }
 ")
-# The copy is newer whenever an image is.
+# ccache does not see what .incbin reads, so the source ends with a hash of the images.
 add_custom_command(OUTPUT ${generated} COMMAND ${CMAKE_COMMAND} -E copy ${generated}.in ${generated}
+  COMMAND sh -c [[echo "static_assert(sizeof \"$(cat "$@" | sha256sum)\");" >>"$0"]] ${generated}
+    $<TARGET_FILE:drawproof_guests_stub> $<TARGET_FILE:drawproof_guests_vdso> $<TARGET_FILE:drawproof_guests_preload>
+  VERBATIM
   DEPENDS drawproof_guests_stub drawproof_guests_vdso drawproof_guests_preload ${generated}.in)
 set_source_files_properties(${generated} PROPERTIES SKIP_UNITY_BUILD_INCLUSION ON)
 add_library(drawproof_guests_kernel OBJECT ${core_sources} ${calls_sources} ${files_sources} ${memory_sources} ${net_sources}
