@@ -46,6 +46,7 @@ Process::Process(Process& forking, std::shared_ptr<Memory> its_memory)
       parent(&forking),
       memory(std::move(its_memory)),
       descriptors(forking.descriptors) {
+  forking.uncontested_descriptor = -1;
   signals.inherit(forking.signals);
   close_locks_with_files();
 }
@@ -53,6 +54,9 @@ Process::Process(Process& forking, std::shared_ptr<Memory> its_memory)
 // fcntl(2): closing any descriptor of a file gives up all locks of the process on it.
 void Process::close_locks_with_files() {
   descriptors.on_close = [this](OpenFile& file) {
+    if (!descriptors.has(uncontested_descriptor)) {
+      uncontested_descriptor = -1;
+    }
     if (kernel.locks.has_any(this)) {
       kernel.locks.release(this, file.status().st_ino);
     }

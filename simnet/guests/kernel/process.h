@@ -69,10 +69,11 @@ class Process : public Inheritance {
   const int id;
   Process* parent = nullptr;  // null: init
   State state = State::runs;
-  int pauses = 0;             // of faults
-  std::optional<int> change;  // the status of wait(2) that its parent has not fetched
-  OpenFile child_changes;     // announces those of its children, and the end of a vfork(2)
-  bool holds_parent = false;  // which waits in vfork(2)
+  int pauses = 0;                   // of faults
+  std::optional<int> change;        // the status of wait(2) that its parent has not fetched
+  OpenFile child_changes;           // announces those of its children, and the end of a vfork(2)
+  bool holds_parent = false;        // which waits in vfork(2)
+  int uncontested_descriptor = -1;  // see Counters
   bool has_executed = false;
   bool adopts_orphans = false;
   int signal_at_parents_death = 0;

@@ -110,6 +110,7 @@ Counters& Scheduler::counters() {
       threads_.size() == 1 ? INT32_MAX
       : is_alone           ? points_until_delay_
                            : std::min(points_until_delay_, points_until_change_);
+  counters_.uncontested_descriptor = running_->process.uncontested_descriptor;
   return counters_;
 }
 

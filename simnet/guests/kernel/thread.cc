@@ -31,6 +31,7 @@ void Thread::live() {
     impose_counter_ban();
     const Trap trap = process.memory->stub().run(registers, process.kernel.scheduler.counters(),
                                                  process.kernel.program->patience_s);
+    note_granted_locks(process, trap.granted);
     if (trap.kind == Trap::call) {
       faults = 0;
       carry_out_call(trap.signal);

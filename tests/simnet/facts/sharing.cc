@@ -136,6 +136,10 @@ void record_locks() {
   must(waitpid(rival, &status, 0));
   say_error("two wait for each other", error + WEXITSTATUS(status));
   say_obstacle("after closing another descriptor", file, 0);
+  must(lock_range(file, F_SETLK, F_WRLCK, 0, 1));
+  say("a lock before the start of the file", lock_range(file, F_SETLK, F_WRLCK, -1, 1));
+  close(file);
+  say("a lock of a closed descriptor", lock_range(file, F_SETLK, F_WRLCK, 0, 1));
 }
 
 void lock_of_a_mapped_file() {

@@ -152,6 +152,7 @@ std::string resolve(Process& process, Path path, int at = AT_FDCWD,
                     LastLink last = LastLink::followed);
 // The commands of fcntl(2) for locks.
 long lock_records(Thread& thread, int number, int command, Address at);
+void note_granted_locks(Process& process, std::span<const struct flock> granted);
 // As kill(2). `sender`: null for the kernel.
 void send_signal(Kernel& kernel, const Process* sender, int target, const siginfo_t& signal);
 

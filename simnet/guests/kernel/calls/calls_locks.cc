@@ -73,6 +73,11 @@ long lock_records(Thread& thread, int number, int command, Address at) {
     require(wanted.type == F_UNLCK ||
                 (file->flags & O_ACCMODE) != (wanted.type == F_RDLCK ? O_WRONLY : O_RDONLY),
             EBADF);
+    const bool is_uncontested = command == F_SETLK && (file->flags & O_ACCMODE) == O_RDWR &&
+                                process.kernel.processes.size() == 1 &&
+                                process.kernel.locks.has_all(&process) &&
+                                process.kernel.locks.awaited.empty();
+    process.uncontested_descriptor = is_uncontested ? number : -1;
     return take_lock(thread, wanted, command == F_SETLKW || command == F_OFD_SETLKW);
   }
   const Lock* const held = process.kernel.locks.obstacle(wanted);
@@ -85,6 +90,18 @@ long lock_records(Thread& thread, int number, int command, Address at) {
   }
   process.memory->write(at, bytes_of(asked));
   return 0;
+}
+
+void note_granted_locks(Process& process, std::span<const struct flock> granted) {
+  try {
+    for (const struct flock& asked : granted) {
+      OpenFile& file = *process.descriptors.at(process.uncontested_descriptor).file;
+      Lock lock{file.status().st_ino, &process, process.id};
+      set_range(lock, file, asked);
+      process.kernel.locks.set(lock);
+    }
+  } catch (const Failure&) {  // the guest has overwritten its channel
+  }
 }
 
 void add_locks(Calls& calls) { calls.add(SYS_flock, lock_whole_file); }

@@ -51,6 +51,11 @@ bool FileLocks::has_any(const void* owner) const {
   return std::ranges::find(held_, owner, &Lock::owner) != held_.end();
 }
 
+bool FileLocks::has_all(const void* owner) const {
+  return std::ranges::all_of(
+      held_, [owner](const Lock& held) { return held.is_flock || held.owner == owner; });
+}
+
 void FileLocks::release(const void* owner, std::optional<ino_t> file) {
   if (std::erase_if(held_, [&](const Lock& held) {
         return held.owner == owner && held.file == file.value_or(held.file);

@@ -26,6 +26,7 @@ class FileLocks {
   // Replaces what its owner has there. REQUIRES: no obstacle.
   void set(const Lock& wanted);
   bool has_any(const void* owner) const;
+  bool has_all(const void* owner) const;  // of the record locks
   // Without a file: on all.
   void release(const void* owner, std::optional<ino_t> file = std::nullopt);
   // Whether the owner of its obstacle waits, maybe through others, for the owner of `wanted`.

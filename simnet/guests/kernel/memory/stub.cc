@@ -184,6 +184,7 @@ Trap Stub::run(Registers& registers, Counters& counters, int patience_s) {
   Channel& both = channel();
   both.registers = registers;
   both.counters = counters;
+  both.granted_count = 0;
   if (!order(Channel::Order::run, std::max(patience_s, 1))) {
     return {Trap::loss};
   }
@@ -197,7 +198,7 @@ Trap Stub::run(Registers& registers, Counters& counters, int patience_s) {
   return {signal.si_signo == SIGSYS ? Trap::call
           : is_fault                ? Trap::fault
                                     : Trap::impatience,
-          signal};
+          signal, std::span(both.granted).first(std::min(both.granted_count, both.granted.size()))};
 }
 
 long Stub::call(long number, const Arguments& arguments) {

@@ -23,6 +23,7 @@ struct Trap {
   };
   Kind kind = call;
   siginfo_t signal{};
+  std::span<const struct flock> granted = {};  // valid until the next turn
 };
 
 // After a loss, calls and reads fail.

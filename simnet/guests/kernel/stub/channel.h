@@ -3,6 +3,7 @@
 // it out. A guest can write here too, so the simulator checks what it reads.
 #pragma once
 
+#include <fcntl.h>
 #include <signal.h>
 #include <sys/socket.h>
 #include <ucontext.h>
@@ -51,7 +52,8 @@ struct Counters {
   timespec steady;
   // Both count down. At 0 the guest makes a system call, so that the kernel can act.
   long calls_until_pause;
-  long points_until_change;  // of the running thread
+  long points_until_change;    // of the running thread
+  int uncontested_descriptor;  // F_SETLK on it needs no turn, because nobody could object; -1: none
 };
 
 // What an argument of a system call points to. The stub copies that when the call is made, which
@@ -124,7 +126,9 @@ struct Channel {
   long result;
   siginfo_t signal;
   Registers registers;
-  Copies written;  // the stub stores them before each order
+  std::size_t granted_count;
+  std::array<struct flock, 32> granted;  // on the uncontested descriptor, since the last turn
+  Copies written;                        // the stub stores them before each order
   Copies read;
   Hints hints;
 };

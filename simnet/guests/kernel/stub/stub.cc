@@ -205,6 +205,31 @@ void save_guest(Channel& channel, const siginfo_t& signal, const mcontext_t& sta
   asm volatile("rdfsbase %0" : "=r"(saved.thread_pointer));
 }
 
+// A quarter of SQLite's calls are of this kind. The simulator catches up with them at its next
+// turn.
+bool grant_lock(Channel& channel, long call) {
+  constexpr off_t kFar = off_t{1} << 62;
+  const Registers& guest = channel.registers;
+  Counters& counters = channel.counters;
+  if (call != SYS_fcntl || guest[REG_RSI] != F_SETLK || counters.uncontested_descriptor < 0 ||
+      guest[REG_RDI] != counters.uncontested_descriptor ||
+      channel.granted_count >= channel.granted.size() || counters.calls_until_pause <= 1 ||
+      counters.points_until_change <= 1) {
+    return false;
+  }
+  struct flock& lock = channel.granted[channel.granted_count];
+  if (stub_copy(address_of(&lock), static_cast<Address>(guest[REG_RDX]), sizeof lock) != 0 ||
+      lock.l_whence != SEEK_SET || lock.l_type < F_RDLCK || lock.l_type > F_UNLCK ||
+      (lock.l_start | lock.l_len) < 0 || (lock.l_start | lock.l_len) >= kFar) {
+    return false;
+  }
+  ++channel.granted_count;
+  --counters.calls_until_pause;
+  --counters.points_until_change;
+  channel.registers[REG_RAX] = 0;
+  return true;
+}
+
 // For the guest it never returns: stub_enter() leaves the stack of signals.
 void on_signal(int number, const siginfo_t* signal, ucontext_t* context) {
   greg_t& place = context->uc_mcontext.gregs[REG_RIP];
@@ -221,6 +246,9 @@ void on_signal(int number, const siginfo_t* signal, ucontext_t* context) {
   Channel& channel = own_channel();
   save_guest(channel, *signal, context->uc_mcontext);
   if (number == SIGSYS) {
+    if (signal->si_arch == AUDIT_ARCH_X86_64 && grant_lock(channel, signal->si_syscall)) {
+      stub_enter(&channel.registers);
+    }
     fetch_arguments(channel, static_cast<std::size_t>(signal->si_syscall));
   }
   give_turn(channel);
