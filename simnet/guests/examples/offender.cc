@@ -24,6 +24,11 @@ namespace {
   }
 }
 
+[[gnu::noinline]] int fill_stack(int pages) {
+  volatile char page[4096] = {};
+  return pages == 0 ? 0 : fill_stack(pages - 1) + page[0];
+}
+
 }  // namespace
 
 int main(int, char** arguments) {
@@ -40,6 +45,8 @@ int main(int, char** arguments) {
     std::exit(7);
   } else if (what == "fork") {
     ::fork();
+  } else if (what == "deep") {
+    return fill_stack(5000);
   } else if (what == "queue") {
     std::cout << "begins" << std::endl;
     ::msgget(IPC_PRIVATE, 0600);

@@ -136,8 +136,8 @@ TEST(Processes, AGuestThatRemovesItsOwnProgramFailsAlone) {
 
 TEST(Processes, ArgumentsAndStacksMayBeAsLargeAsOnLinux) {
   EXPECT_EQ(Hosts({shell("/bin/echo $(seq 20000) | wc -w")}).printed, "20000\n");
-  const std::string deep = "; bash -c 'f() { (($1)) && f $(($1 - 1)); }; f 20000'; echo $?";
-  EXPECT_EQ(Hosts({shell("ulimit -s 200000" + deep)}).printed, "1\n");
+  const std::string deep = DRAWPROOF_BINARY_DIR "/offender.guest deep; echo $?; ";
+  EXPECT_EQ(Hosts({shell("exec 2>&-; " + deep + "ulimit -s 65536; " + deep)}).printed, "139\n0\n");
 }
 
 TEST(Processes, AForkBombMeetsALimit) {
