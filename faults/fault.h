@@ -71,7 +71,7 @@ enum class Kind : std::uint8_t {
   crash_leader,
   call_error,  // of the `calls` that `hosts` make, the request or the answer is lost
   // Of a guest with several processes; `value` picks one.
-  kill_process,   // SIGKILL; never for the first one
+  kill_process,   // SIGKILL; only while its parent lives
   pause_process,  // it gets no processor
 };
 
