@@ -4,6 +4,7 @@
 
 #include "simnet/guests/kernel/calls/calls.h"
 #include "simnet/guests/kernel/calls/unsupported.h"
+#include "simnet/guests/kernel/files/pipe.h"
 #include "simnet/guests/kernel/memory/counter_ban.h"
 #include "simnet/guests/kernel/memory/frames.h"
 #include "simnet/guests/kernel/memory/instructions.h"
@@ -81,7 +82,7 @@ void Thread::carry_out_call(const siginfo_t& trap) {
                           "calls " + (refused->empty() ? describe_unsupported(*this)
                                                        : Calls::name_of(call) + "() " + *refused));
   }
-  minds_stops_ = false;
+  minds_stops_ = waits_for_thread = false;
   registers[REG_RAX] = result;
   if (result != -EINTR) {
     signals.block_as_before();
@@ -100,10 +101,21 @@ long Thread::retry_on(OpenFile& file, Events event, bool may_wait,
     return result;
   }
   const Watch watch(file, waker(event));
+  if (dynamic_cast<PipeEnd*>(&file) != nullptr) {
+    return retry_for_thread(attempt);
+  }
   const Duration timeout = file.timeout(event);
   return timeout == Duration()
              ? retry(kNever, 0, kRestart, attempt)
              : retry_unless_stopped(process.machine.after(timeout), -EAGAIN, attempt);
+}
+
+long Thread::retry_for_thread(const std::function<long()>& attempt) {
+  return retry(kNever, 0, kRestart, [&] {
+    const long result = attempt();
+    waits_for_thread = result == -EAGAIN;
+    return result;
+  });
 }
 
 long Thread::retry_unless_stopped(Time until, long late, const std::function<long()>& attempt) {

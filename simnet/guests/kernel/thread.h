@@ -37,6 +37,8 @@ class Thread {
   // The same for the calls that fail with EINTR also when the process was stopped and has
   // continued, without any handler: signal(7) lists them.
   long retry_unless_stopped(Time until, long late, const std::function<long()>& attempt);
+  // The same, without a time-out, for what only another thread of the host can bring about.
+  long retry_for_thread(const std::function<long()>& attempt);
   // The same for a call on a file, with its O_NONBLOCK and its time-out.
   long retry_on(OpenFile& file, Events event, bool may_wait, const std::function<long()>& attempt);
   std::function<void(Events)> waker(Events wanted);
@@ -65,7 +67,7 @@ class Thread {
   Address robust_locks = 0;
   std::int64_t priority = 0;
   long call = -1;                 // the latest
-  bool waits_for_thread = false;  // or for a child, without a time-out
+  bool waits_for_thread = false;  // of its host, without a time-out
 
  private:
   void live();

@@ -120,6 +120,18 @@ TEST(Processes, APausedParentDoesNotHang) {
   EXPECT_EQ(hosts.later(), "");
 }
 
+TEST(Processes, HangOnAPipeOrALockThatOnlyTheyCouldFree) {
+  for (const auto& [script, call] : {std::pair{"mkfifo /p; exec 3<>/p; cat <&3; :", "read()"},
+                                     {"mkfifo /p; cat /p; :", "openat()"},
+                                     {"exec 9>/l; flock 9; flock /l true; :", "flock()"}}) {
+    std::string told;
+    guests::Program program = shell(script);
+    program.on_hang = [&](simnet::Host&, const std::string& where) { told = where; };
+    Hosts({program}).later();
+    EXPECT_NE(told.find(call), told.npos) << script << ": " << told;
+  }
+}
+
 TEST(Processes, AChildThatAnotherOneAbortsHasNotCrashed) {
   Hosts hosts({shell("exec 2>&-; sleep 10 & sleep 1; kill -ABRT $!; wait $!; echo $?")});
   EXPECT_EQ(hosts.printed, "134\n");

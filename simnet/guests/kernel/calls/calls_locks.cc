@@ -22,7 +22,7 @@ long take_lock(Thread& thread, const Lock& wanted, bool waits) {
   const auto leave = [&locks](const Lock* own) { std::erase(locks.awaited, own); };
   const std::unique_ptr<const Lock, decltype(leave)> listed(locks.awaited.emplace_back(&wanted),
                                                             leave);
-  return thread.retry(kNever, 0, kRestart, attempt);
+  return thread.retry_for_thread(attempt);
 }
 
 // It lasts until the last descriptor of the open file is closed.

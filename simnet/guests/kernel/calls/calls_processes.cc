@@ -120,10 +120,7 @@ long wait_for_child(Thread& thread, const std::function<bool(const Process&)>& i
     return otherwise;
   };
   const Watch watch(parent.child_changes, thread.waker(kAnyEvent));
-  thread.waits_for_thread = true;
-  const long result = thread.retry(kNever, 0, kRestart, attempt);
-  thread.waits_for_thread = false;
-  return result;
+  return thread.retry_for_thread(attempt);
 }
 
 long wait_for_status(Thread& thread, int id, int* told, int options, rusage* usage) {
