@@ -24,6 +24,7 @@ struct FileNotes {
   Duration changed{};  // since 1970
   std::uint32_t user = 0;
   std::uint32_t group = 0;
+  Duration status_changed{};  // anything about it, and no call sets it back
 };
 
 namespace detail {

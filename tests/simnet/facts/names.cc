@@ -1,7 +1,9 @@
-// These are facts of links, named pipes, folders that are renamed, and inotify(7).
+// These are facts of links, named pipes, devices, folders that are renamed or removed, the time of
+// a change of status, and inotify(7).
 #include <sys/inotify.h>
 
 #include <climits>
+#include <functional>
 
 #include "tests/simnet/facts/children.h"
 
@@ -116,6 +118,44 @@ void watched_names() {
   say_events("a folder, and the end of the watch");
 }
 
+void removed_working_folder() {
+  must(mkdir("gone", 0700) + chdir("gone") + rmdir("../gone") + mkdir("../gone", 0700));
+  say("a file in a removed folder", open("file", O_WRONLY | O_CREAT, 0600));
+  char path[PATH_MAX];
+  say("its path", getcwd(path, sizeof path) == nullptr ? -1 : 0);
+  say("the way out", chdir(".."));
+}
+
+void times_of_status() {
+  const auto say_whether_newer = [](const char* what, const std::function<int()>& change) {
+    struct stat before{};
+    struct stat after{};
+    must(stat("dated", &before) + usleep(20'000));
+    must(change());
+    must(stat("dated", &after));
+    say(what, std::pair(after.st_ctim.tv_sec, after.st_ctim.tv_nsec) >
+                      std::pair(before.st_ctim.tv_sec, before.st_ctim.tv_nsec)
+                  ? "newer"
+                  : "not newer");
+  };
+  must(close(must(open("dated", O_WRONLY | O_CREAT, 0600))));
+  say_whether_newer("ctime without a change", [] { return 0; });
+  say_whether_newer("after chmod", [] { return chmod("dated", 0640); });
+  say_whether_newer("after link", [] { return link("dated", "dated too"); });
+  say_whether_newer("after its time was set back", [] {
+    const timespec times[2] = {{1, 0}, {1, 0}};
+    return utimensat(AT_FDCWD, "dated", times, 0);
+  });
+}
+
+void devices() {
+  say("a write to /dev/full", put(must(open("/dev/full", O_WRONLY | O_CREAT, 0600)), "a"));
+  say("/dev/tty without a terminal", end_of(child([] {
+        must(setsid());
+        return open("/dev/tty", O_WRONLY) < 0 ? errno : 0;
+      })));
+}
+
 }  // namespace
 
 void tell_names() {
@@ -124,6 +164,9 @@ void tell_names() {
   renamed_folders();
   named_pipes();
   watched_names();
+  removed_working_folder();
+  times_of_status();
+  devices();
 }
 
 }  // namespace facts

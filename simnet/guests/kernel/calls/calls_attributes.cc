@@ -37,13 +37,17 @@ void change_notes(Process& process, int at, Path path, int flags,
                   const std::function<void(simnet::FileNotes&)>& change) {
   FileSystem& files = process.kernel.files;
   const auto open = means_descriptor(at, path, flags) ? process.descriptors.at(at).file : nullptr;
+  const auto apply = [&](simnet::FileNotes& notes) {
+    change(notes);
+    notes.status_changed = process.machine.read(CLOCK_REALTIME);
+  };
   if (const auto file = std::dynamic_pointer_cast<DiskFile>(open)) {
-    change(file->notes());
+    apply(file->notes());
     files.inotifies.tell(file->handle.name(), IN_ATTRIB);
   } else if (const std::string whole =
                  open ? open->description() : path_at(process, at, path, flags);
              whole.starts_with('/') && !S_ISCHR(files.status(whole).st_mode)) {
-    change(files.notes(whole));
+    apply(files.notes(whole));
     files.inotifies.tell(whole, IN_ATTRIB);
   }
 }

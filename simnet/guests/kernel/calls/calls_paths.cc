@@ -25,7 +25,7 @@ long meet_partner(Thread& thread, PipeEnd& end, int flags) {
     return (flags & O_ACCMODE) == O_WRONLY && !end.has_met_partner() ? -ENXIO : 0;
   }
   const Watch watch(end, thread.waker(kAnyEvent));
-  return thread.retry(kNever, 0, kRestart, [&] { return end.has_met_partner() ? 0 : -EAGAIN; });
+  return thread.retry_for_thread([&] { return end.has_met_partner() ? 0 : -EAGAIN; });
 }
 
 long open_at(Thread& thread, int at, Path path, int flags, mode_t mode) {
@@ -98,6 +98,7 @@ std::size_t list(Process& process, int number, Address into, unsigned size) {
   FileSystem& files = process.kernel.files;
   const auto folder = process.descriptors.as<Folder>(number, ENOTDIR);
   process.memory->require_writable(into, size);
+  require(!folder->is_removed, ENOENT);
   if (folder->position == 0) {
     folder->names = files.names_in(folder->path);
     folder->names.insert(folder->names.begin(), {".", ".."});
@@ -144,6 +145,7 @@ void add_folders(Calls& calls) {
   });
   calls.add(SYS_getcwd, [](Process& process, Address into, std::size_t size) {
     const std::string folder = process.working_folder->path + '\0';
+    require(!process.working_folder->is_removed, ENOENT);
     require(folder.size() <= size, ERANGE);
     process.memory->write(into, folder);
     return folder.size();
@@ -188,10 +190,10 @@ void add_links(Calls& calls) {
 
 std::string resolve(Process& process, Path path, int at, LastLink last) {
   const bool needs_no_folder = at == AT_FDCWD || path.starts_with('/');
-  return process.kernel.files.resolve(
-      (needs_no_folder ? process.working_folder : process.descriptors.as<Folder>(at, ENOTDIR))
-          ->path,
-      path, last);
+  const std::shared_ptr<Folder> folder =
+      needs_no_folder ? process.working_folder : process.descriptors.as<Folder>(at, ENOTDIR);
+  require(!folder->is_removed || path.starts_with('/') || path.starts_with(".."), ENOENT);
+  return process.kernel.files.resolve(folder->path, path, last);
 }
 
 void add_paths(Calls& calls) {

@@ -185,9 +185,22 @@ void FileSystem::copy_to_disk(const std::string& path) {
 }
 
 void FileSystem::note_change(const std::string& path) {
+  const Observed observed(disk_.disk);
+  const Duration now = disk_.machine.read(CLOCK_REALTIME);
   if (const std::string folder = folder_name(folder_above(path)); on_disk(folder)) {
-    const Observed observed(disk_.disk);
-    open_on_disk(folder, false)->notes().changed = disk_.machine.read(CLOCK_REALTIME);
+    simnet::FileNotes& above = open_on_disk(folder, false)->notes();
+    above.changed = above.status_changed = now;
+  }
+  if (on_disk(path)) {
+    open_on_disk(path, false)->notes().status_changed = now;
+  }
+}
+
+void FileSystem::mark_removed(const std::string& path) {
+  for (const std::weak_ptr<Folder>& each : open_folders_) {
+    if (const auto folder = each.lock(); folder && folder->path == path) {
+      folder->is_removed = true;
+    }
   }
 }
 
@@ -244,7 +257,7 @@ std::shared_ptr<OpenFile> FileSystem::open(const std::string& path, int flags) {
     require(!S_ISDIR(found.st_mode) || (!writes && (flags & O_CREAT) == 0), EISDIR);
     return open_folder(path);
   }
-  require(!S_ISSOCK(found.st_mode), ENXIO);
+  require(!S_ISSOCK(found.st_mode) && path != kTerminalPath, ENXIO);
   if (!on_disk(path)) {
     if (!writes || !S_ISREG(found.st_mode) || path.starts_with("/proc/")) {
       return lower_.open(path, flags & O_ACCMODE);
@@ -286,6 +299,7 @@ void FileSystem::remove(const std::string& path, bool is_folder) {
   if (const std::string name = is_folder ? folder_name(path) : path; on_disk(name)) {
     succeed(mount_of(name).disk.remove(name, false));
   }
+  mark_removed(path);
   note_change(path);
   inotifies.tell_removed(path, removed);
 }
@@ -297,9 +311,10 @@ void FileSystem::rename_folder(const std::string& from, const std::string& to) {
   require(!find_below(from), EXDEV);
   known_folders_.clear();
   succeed(mount_of(to).disk.rename_all(folder_name(from), folder_name(to)));
+  mark_removed(to);
   for (const std::weak_ptr<Folder>& each : open_folders_) {
     if (const auto folder = each.lock();
-        folder && folder_name(folder->path).starts_with(folder_name(from))) {
+        folder && !folder->is_removed && folder_name(folder->path).starts_with(folder_name(from))) {
       folder->path.replace(0, from.size(), to);
     }
   }

@@ -63,6 +63,7 @@ class FileSystem {
   std::string install_folder(std::string_view written);
   void copy_to_disk(const std::string& path);
   void note_change(const std::string& path);  // in its folder
+  void mark_removed(const std::string& path);
   void hide_below(const std::string& path);
   void rename_folder(const std::string& from, const std::string& to);
 

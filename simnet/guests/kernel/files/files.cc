@@ -92,7 +92,7 @@ void DiskFile::change(std::uint64_t from, std::uint64_t end,
     mapped->load(from, end - from);
   }
   succeed(status);
-  notes().changed = mount_.machine.read(CLOCK_REALTIME);
+  notes().changed = notes().status_changed = mount_.machine.read(CLOCK_REALTIME);
   if (!disk().observed()) {
     mount_.inotifies.tell(handle.name(), IN_MODIFY);
   }
@@ -136,6 +136,7 @@ simnet::FileNotes& DiskFile::notes() {
     const mode_t usual = handle.name().ends_with('/') ? S_IFDIR | 0755 : S_IFREG | 0644;
     handle.notes() = {mount_.machine.random("guest.inode") >> 16 | 1, usual,
                       mount_.machine.read(CLOCK_REALTIME), mount_.owner.user, mount_.owner.group};
+    handle.notes().status_changed = handle.notes().changed;
   }
   return handle.notes();
 }
@@ -146,7 +147,8 @@ struct stat DiskFile::status() {
   status.st_dev = mount_.device;
   status.st_ino = noted.number;
   status.st_nlink = handle.names();
-  status.st_atim = status.st_mtim = status.st_ctim = timespec_of(noted.changed);
+  status.st_atim = status.st_mtim = timespec_of(noted.changed);
+  status.st_ctim = timespec_of(noted.status_changed);
   return status;
 }
 

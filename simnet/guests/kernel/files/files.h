@@ -10,6 +10,8 @@ namespace guests::kernel {
 
 // The disk is in memory, with the holes of its files.
 inline constexpr std::size_t kLargestFile = 1 << 30;
+// No process has a controlling terminal, so this device cannot be opened.
+inline constexpr const char* kTerminalPath = "/dev/tty";
 
 // Errors: the Failure for what a disk call has returned.
 void succeed(simnet::DiskStatus status);
@@ -91,6 +93,7 @@ class Folder final : public OpenFile {
   std::string description() override { return path; }
 
   std::string path;
+  bool is_removed = false;         // so another folder may have its path
   std::vector<std::string> names;  // as they were when it was read from the start
   off_t position = 0;
 

@@ -50,8 +50,10 @@ MadeUpFile statistics(Kernel& kernel) {
 
 void add_devices(std::map<std::string, Maker>& files) {
   files["/dev/null"] = always(made_up_device({[](std::span<char>) { return 0; }}));
-  files["/dev/zero"] = always(made_up_device(
-      {[](std::span<char> into) { return std::ranges::fill(into, 0) - into.begin(); }}));
+  const auto zeros = [](std::span<char> into) { return std::ranges::fill(into, 0) - into.begin(); };
+  files["/dev/zero"] = files[kTerminalPath] = always(made_up_device({zeros}));
+  files["/dev/full"] =
+      always(made_up_device({zeros, [](std::string_view) { require(false, ENOSPC); }}));
   files["/dev/random"] = files["/dev/urandom"] = [](Kernel& kernel) {
     return made_up_device({[machine = kernel.machine](std::span<char> into) {
       machine.fill_random(into);
