@@ -110,18 +110,22 @@ class PausedRun {
   }
 
   void fork_to(Channel of_copy) {
-    while (waitpid(-1, nullptr, WNOHANG) > 0) {
-    }
-    if (fork() == 0) {
+    std::erase_if(copies_, [](pid_t copy) { return waitpid(copy, nullptr, WNOHANG) != 0; });
+    if (const pid_t copy = fork(); copy > 0) {
+      copies_.push_back(copy);
+    } else if (copy == 0) {
+      copies_.clear();
       prctl(PR_SET_PDEATHSIG, SIGKILL);
       channel_ = std::move(of_copy);
       reported_ = 0;
     }
   }
 
-  // Its copies would die with it.
-  [[noreturn]] static void leave() {
-    while (wait(nullptr) > 0 || errno == EINTR) {
+  // Its copies would die with it. Its other children, the stubs of guests, end only then.
+  [[noreturn]] void leave() const {
+    for (const pid_t copy : copies_) {
+      while (waitpid(copy, nullptr, 0) < 0 && errno == EINTR) {
+      }
     }
     std::_Exit(EXIT_SUCCESS);
   }
@@ -142,6 +146,7 @@ class PausedRun {
 
   const Replays::Options& options_;
   Channel channel_;
+  std::vector<pid_t> copies_;
   Position position_;
   Stop stop_{.events = 0};
   std::optional<FileWatch> watch_;
