@@ -1,6 +1,7 @@
 #include "properties/linearizability/bank_model.h"
 
 #include <algorithm>
+#include <numeric>
 #include <map>
 
 #include "properties/linearizability/counters_model.h"
@@ -148,6 +149,47 @@ std::unique_ptr<Model> make_bank_model(const ModelOptions& options, const Operat
     calls.push_back(encoder.call_of(operation));
   }
   return std::make_unique<CountersModel>(encoder.counters(), operations, std::move(calls));
+}
+
+void add_wrong_total(Witness& witness, const ModelOptions& options, const Operations& operations,
+                     const std::string& file) {
+  constexpr std::size_t kMostShown = 12;
+  Encoder encoder(options, file);
+  std::vector<CountersCall::Numbers> seen;
+  for (const Operation& operation : operations) {
+    seen.push_back(encoder.call_of(operation).sees);
+  }
+  const State start = encoder.counters().initial;
+  const std::int64_t total = std::reduce(start.begin(), start.end());
+  const Operation failed = witness.operations[witness.failed].operation;
+  const Operation* wrong = nullptr;
+  for (std::size_t i = 0; i < operations.size(); ++i) {
+    const std::int64_t sum = std::transform_reduce(seen[i].begin(), seen[i].end(), std::int64_t{0},
+                                                   std::plus(), [](auto& one) { return one.second; });
+    if (seen[i].size() == start.size() && sum != total &&
+        (wrong == nullptr || operations[i].invoked == failed.invoked)) {
+      wrong = &operations[i];
+      witness.note = "In line " + std::to_string(wrong->returned_line) + " the total is " +
+                     std::to_string(sum) + ", not " + std::to_string(total) + ".";
+    }
+  }
+  if (wrong == nullptr || wrong->invoked != failed.invoked) {
+    return;
+  }
+  const auto invoked = [](const WitnessOperation& shown) { return shown.operation.invoked; };
+  for (const Operation& each : operations) {
+    if (each.f == "transfer" && each.known() && each.invoked < failed.returned &&
+        each.returned > failed.invoked && witness.operations.size() < kMostShown &&
+        std::ranges::count(witness.operations, each.invoked, invoked) == 0) {
+      witness.operations.push_back({each, call_text(each), true});
+    }
+  }
+  std::ranges::sort(witness.operations, {}, invoked);
+  witness.failed = static_cast<std::size_t>(
+      std::ranges::find(witness.operations, failed.invoked, invoked) - witness.operations.begin());
+  witness.why = "Transfers keep the total of all accounts, in whatever order.";
+  witness.ends.clear();
+  witness.ends_all = 0;
 }
 
 }  // namespace linearizability

@@ -10,11 +10,17 @@
 #include <string>
 
 #include "properties/linearizability/model.h"
+#include "properties/linearizability/witness.h"
 
 namespace linearizability {
 
 // Errors: InputError.
 std::unique_ptr<Model> make_bank_model(const ModelOptions& options, const Operations& operations,
                                        const std::string& file);
+
+// If a read of all accounts has another total than the start, the witness's note says so. If that
+// is its failed read, it also gets the transfers that were under way.
+void add_wrong_total(Witness& witness, const ModelOptions& options, const Operations& operations,
+                     const std::string& file);
 
 }  // namespace linearizability

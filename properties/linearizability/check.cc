@@ -1,12 +1,11 @@
 #include "properties/linearizability/check.h"
 
 #include <algorithm>
-#include <iterator>
 
+#include "properties/linearizability/bank_model.h"
 #include "properties/linearizability/encoding.h"
-#include "properties/linearizability/input_error.h"
 #include "properties/linearizability/list_check.h"
-#include "properties/linearizability/txn_check.h"
+#include "properties/linearizability/set_check.h"
 
 namespace linearizability {
 namespace {
@@ -43,20 +42,33 @@ std::string note_of(const Witness& witness, const Operations& refused) {
   return {};
 }
 
-// What the history has about one key.
-History part_of(const History& history, const Value& key, const Operations& operations) {
-  History part;
-  part.file = history.file;
-  part.operations = operations;
-  std::ranges::copy_if(history.refused, std::back_inserter(part.refused),
-                       [&](const Operation& operation) { return operation.key == key; });
-  return part;
+// `check_one`: check_list() or check_set().
+CheckReport check_without_search(History history, const Value& initial,
+                                 decltype(&check_list) check_one) {
+  const auto failed_at = [](const Witness& witness) {
+    return witness.operations[witness.failed].operation.returned;
+  };
+  CheckReport report = counted(history);
+  const std::map<Value, Operations> objects = by_key(std::move(history.operations));
+  report.keys = objects.size();
+  for (const auto& [key, operations] : objects) {
+    std::optional<Witness> witness = check_one(initial, operations, history.file);
+    if (!witness) {
+      continue;
+    }
+    report.verdict = Verdict::not_linearizable;
+    report.not_linearizable.push_back(key);
+    if (!report.witness || failed_at(*witness) < failed_at(*report.witness)) {
+      report.witness = std::move(witness);
+    }
+  }
+  return report;
 }
 
 }  // namespace
 
-CheckReport check(History history, const ModelOptions& model_options,
-                  const SearchOptions& options) {
+CheckReport check(History history, ModelOptions model_options, const SearchOptions& options) {
+  model_options.nil_is_unknown = history.nil_is_unknown;
   CheckReport report = counted(history);
   std::map<Value, Operations> objects = by_key(std::move(history.operations));
   if (objects.empty()) {
@@ -87,6 +99,9 @@ CheckReport check(History history, const ModelOptions& model_options,
     report.verdict = Verdict::not_linearizable;
     report.witness = make_witness(*first.model, *first.operations, first.result, options);
     report.witness->note = note_of(*report.witness, history.refused);
+    if (model_options.kind == ModelKind::bank) {
+      add_wrong_total(*report.witness, model_options, *first.operations, history.file);
+    }
   } else if (!report.undecided.empty()) {
     report.verdict = Verdict::undecided;
   }
@@ -94,30 +109,11 @@ CheckReport check(History history, const ModelOptions& model_options,
 }
 
 CheckReport check_lists(History history, const Value& initial) {
-  const bool transactions = has_transactions(history);
-  if (transactions && !initial.is(Value::Kind::nil)) {
-    throw InputError("--initial: expected none, because transactions begin with empty lists");
-  }
-  const auto failed_at = [](const Witness& witness) {
-    return witness.operations[witness.failed].operation.returned;
-  };
-  CheckReport report = counted(history);
-  const std::map<Value, Operations> objects = by_key(std::move(history.operations));
-  report.keys = objects.size();
-  for (const auto& [key, operations] : objects) {
-    std::optional<Witness> witness = transactions
-                                         ? check_transactions(part_of(history, key, operations))
-                                         : check_list(initial, operations, history.file);
-    if (!witness) {
-      continue;
-    }
-    report.verdict = Verdict::not_linearizable;
-    report.not_linearizable.push_back(key);
-    if (!report.witness || failed_at(*witness) < failed_at(*report.witness)) {
-      report.witness = std::move(witness);
-    }
-  }
-  return report;
+  return check_without_search(std::move(history), initial, check_list);
+}
+
+CheckReport check_sets(History history, const Value& initial) {
+  return check_without_search(std::move(history), initial, check_set);
 }
 
 }  // namespace linearizability

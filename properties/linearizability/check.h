@@ -42,12 +42,17 @@ struct CheckReport {
   std::vector<Value> undecided;
   // That of the object whose shortest prefix without a linearisation ends first.
   std::optional<Witness> witness;
+  // Of transactions: an example of each kind. `witness` is the first.
+  std::vector<Witness> anomalies;
 };
 
 // Errors: InputError for an operation that the model does not have, or a wrong option.
-CheckReport check(History history, const ModelOptions& model, const SearchOptions& options);
+CheckReport check(History history, ModelOptions model, const SearchOptions& options);
 
 // The same for lists and texts that only grow (list_check.h). `initial`: of each object.
 CheckReport check_lists(History history, const Value& initial);
+
+// The same for sets (set_check.h).
+CheckReport check_sets(History history, const Value& initial);
 
 }  // namespace linearizability

@@ -47,6 +47,9 @@ void EdnReader::fail(const std::string& expected) {
 }
 
 void EdnReader::enter(int depth) {
+  if (++values_ > kMostValuesOfEvent) {
+    fail("at most " + std::to_string(kMostValuesOfEvent) + " values in an event");
+  }
   if (depth > kDepthLimit) {
     fail("EDN nested at most " + std::to_string(kDepthLimit) + " deep");
   }
@@ -69,7 +72,10 @@ void EdnReader::skip_at(int depth) {
   }
 }
 
-Value EdnReader::form() { return form_at(0); }
+Value EdnReader::form() {
+  values_ = 0;
+  return form_at(0);
+}
 
 Value EdnReader::form_at(int depth) {
   enter(depth);

@@ -41,6 +41,7 @@ class EdnReader {
   std::size_t at_ = 0;
   std::size_t counted_to_ = 0;  // `line_` is the line of this position
   std::size_t line_ = 1;
+  std::size_t values_ = 0;  // in the latest form
 };
 
 }  // namespace linearizability

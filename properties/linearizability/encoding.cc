@@ -30,6 +30,15 @@ void check_echo(const std::string& file, const Operation& operation) {
   }
 }
 
+void check_steps_echo(const std::string& file, const Operation& operation) {
+  if (operation.known() && operation.argument.is(Value::Kind::list) &&
+      !operation.result.is(Value::Kind::nil) && !repeats_steps(operation.argument, operation.result)) {
+    refuse(file, operation, true, "value",
+           "the steps of line " + std::to_string(operation.invoked_line) +
+               ", with what they have read");
+  }
+}
+
 std::string call_text(const Operation& operation) {
   const bool asks = operation.argument.is(Value::Kind::nil);
   std::string text = operation.f + (asks ? "" : " " + to_short_string(operation.argument));
@@ -39,10 +48,6 @@ std::string call_text(const Operation& operation) {
     text += " -> " + to_short_string(operation.result);
   }
   return text;
-}
-
-std::string line_of(const Operation& operation) {
-  return "line " + std::to_string(operation.invoked_line);
 }
 
 }  // namespace linearizability

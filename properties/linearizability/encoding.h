@@ -26,9 +26,11 @@ std::int64_t amount_of(const std::string& file, const Operation& operation, bool
 // Checks that the completion repeats the argument or has no value. Errors: InputError.
 void check_echo(const std::string& file, const Operation& operation);
 
+// The same for a transaction, whose completion adds what its steps have read.
+void check_steps_echo(const std::string& file, const Operation& operation);
+
 // For people: "write 3", "read -> nil". The result is left out if it only repeats the argument.
 std::string call_text(const Operation& operation);
-std::string line_of(const Operation& operation);  // "line 3", where it was invoked
 
 // Gives each effect a number. Equal codes get the same number; numbers ascend in the order of
 // their first use.

@@ -6,10 +6,14 @@
 // invocation, or never. An operation that never completes has an unknown outcome too. A failed
 // operation (Jepsen's :fail) did not take effect and is left out. Events of processes whose names
 // begin with `nemesis`, with which Jepsen notes its faults, are skipped.
+//
+// As in Elle, the events of transactions may lack `f` and `process`. A history of transactions may
+// also have only completions, which then tell nothing about real time.
 #pragma once
 
 #include <cstddef>
 #include <cstdint>
+#include <functional>
 #include <limits>
 #include <map>
 #include <string>
@@ -44,12 +48,24 @@ struct History {
   std::size_t failed = 0;  // operations that did not take effect
   Operations refused;      // these operations
   std::size_t unread = 0;  // reads that returned something that nobody wrote down
+  bool nil_is_unknown = false;  // as in HistoryOptions
 };
 
 // Splits the operations by key, so that each object can be checked alone: a history is linearizable
 // if and only if the history of each object is (locality: Herlihy and Wing, "Linearizability: A
 // Correctness Condition for Concurrent Objects", TOPLAS 1990, theorem 1).
 std::map<Value, Operations> by_key(Operations operations);
+
+// The first word of a step of a transaction, such as "r" of [:r key nil]. Empty: it is no step.
+std::string_view step_name(const Value& step);
+
+// Whether `done` repeats the steps that were asked for, but for what they have read.
+bool repeats_steps(const Value& asked, const Value& done);
+
+// Limits that keep a check within some 3 GB of memory.
+inline constexpr std::size_t kMostOperations = 5'000'000;
+inline constexpr std::size_t kMostValues = 25'000'000;  // outside of transactions
+inline constexpr std::size_t kMostValuesOfEvent = 5'000'000;
 
 struct HistoryOptions {
   std::string file;  // named in errors
@@ -58,6 +74,8 @@ struct HistoryOptions {
   // A completed read with the value nil returned something that is not known, as in Jepsen's
   // histories. It is left out, because it tells nothing. False: it returned nil.
   bool nil_is_unknown = false;
+  // Gets each operation `txn` when its outcome is clear, which the History then lacks. May be empty.
+  std::function<void(const Operation&, bool has_failed)> on_transaction = {};
 };
 
 // Builds a history from its events, which are maps as they were read from the file.
@@ -76,13 +94,18 @@ class HistoryBuilder {
   void split_key(Fields& fields) const;
   void invoke(Fields fields);
   void complete(Fields fields);
+  void name_process(Fields& fields);
+  void keep(Operation operation, bool has_failed);
   [[noreturn]] void fail(std::size_t line, const std::string& field,
                          const std::string& expected) const;
 
   const HistoryOptions options_;
   History history_;
-  std::map<Value, std::size_t> open_;         // by process: index of its operation
-  std::vector<bool> dropped_;                 // operations that failed
+  std::map<Value, Operation> open_;  // by process
+  bool has_invocations_ = false;
+  bool has_bare_completions_ = false;
+  std::size_t operations_ = 0;
+  std::size_t values_ = 0;  // in history_
   std::size_t events_ = 0;
   std::int64_t last_index_ = -1;
 };

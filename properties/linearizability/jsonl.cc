@@ -75,6 +75,10 @@ class Reader : public nlohmann::json_sax<Json> {
     return put(std::move(value));
   }
   bool put(Value value) {
+    if (++values_ > kMostValuesOfEvent) {
+      throw InputError(where_ + "expected at most " + std::to_string(kMostValuesOfEvent) +
+                       " values in an event");
+    }
     if (open_.empty()) {
       result_ = std::move(value);
     } else {
@@ -87,6 +91,7 @@ class Reader : public nlohmann::json_sax<Json> {
   const std::string& where_;
   std::vector<Value> open_;
   Value result_;
+  std::size_t values_ = 0;
 };
 
 }  // namespace

@@ -1,7 +1,9 @@
 #include "properties/linearizability/model.h"
 
 #include "properties/linearizability/bank_model.h"
+#include "properties/linearizability/kv_model.h"
 #include "properties/linearizability/lock_model.h"
+#include "properties/linearizability/multi_register_model.h"
 #include "properties/linearizability/mutex_model.h"
 #include "properties/linearizability/register_model.h"
 #include "properties/linearizability/stock_model.h"
@@ -22,6 +24,10 @@ std::unique_ptr<Model> make_model(const ModelOptions& options, const Operations&
       return std::make_unique<LockModel>(options, operations, file);
     case ModelKind::bank:
       return make_bank_model(options, operations, file);
+    case ModelKind::kv:
+      return make_kv_model(options, operations, file);
+    case ModelKind::multi_register:
+      return make_multi_register_model(options, operations, file);
   }
   return nullptr;
 }

@@ -7,6 +7,7 @@
 // Postponement. Let u be an operation of unknown outcome, and let another operation t be applicable
 // in a state both before and after u. Then either u can take effect after t instead, with the same
 // state at the end, or u can be left out and all that follows remains possible.
+// A model may break this second law if it says so with postpones().
 #pragma once
 
 #include <cstddef>
@@ -80,6 +81,10 @@ class Model {
   virtual void explain(const State& state, OpId target, const Unknowns& unknowns,
                        Explanations& out) const = 0;
 
+  // False: unknown operations may be needed before a target that is applicable without them.
+  // explain() then adds every sequence that cannot as well take effect after the target.
+  virtual bool postpones() const { return true; }
+
   // Whether people who see that `target` is wrong ask about this operation, as about the write of
   // the value that a read returned.
   virtual bool is_asked_about(OpId /*op*/, OpId /*target*/) const { return false; }
@@ -89,15 +94,17 @@ class Model {
   virtual std::string describe(OpId op) const = 0;
 };
 
-enum class ModelKind : std::uint8_t { register_, stock, lock, bank };
+enum class ModelKind : std::uint8_t { register_, stock, lock, bank, kv, multi_register };
 
 struct ModelOptions {
   ModelKind kind = ModelKind::register_;
   // The state at the start. register: the value; default nil. stock: the units; required.
   // bank: the balance of every account, or a map from accounts to balances; default 0.
-  // lock: not allowed.
+  // lock: not allowed. kv: the text; default empty. multi_register: the value of every register,
+  // or a map from keys to values; default nil.
   std::optional<Value> initial;
   bool allow_negative = false;  // bank: accounts may go below zero
+  bool nil_is_unknown = false;  // multi_register: a step that has read nil tells nothing
 };
 
 // `file` is the name that errors mention. REQUIRES: the operations outlive the model.

@@ -199,7 +199,9 @@ void SearchRun::expand_through(const Configuration& from, Slot slot) {
     if (problem_.model->step(next.state, item_at(slot).op)) {
       next.done.set(slot);
       put(std::move(next));
-      return;
+      if (problem_.model->postpones()) {
+        return;
+      }
     }
   }
   if (!unknowns_.empty()) {

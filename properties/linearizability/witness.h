@@ -45,9 +45,11 @@ struct Witness {
   // already, and the witness was not made smaller.
   bool shortest = true;
   std::string note;              // such as what failed, and is therefore not shown; may be empty
-  std::string why;               // one sentence; only for lists, which have no ends
+  std::string why;               // in place of ends, where no search was needed
   std::vector<WitnessEnd> ends;  // some of them
   std::size_t ends_all = 0;
+  std::string anomaly;  // its name and what that means; only for transactions
+  std::string meaning;
 };
 
 // REQUIRES: `result` is that of these operations, and its verdict is not_linearizable.

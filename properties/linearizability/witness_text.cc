@@ -77,7 +77,9 @@ std::map<std::size_t, std::size_t> columns(const Witness& witness) {
 }
 
 std::string timeline(const Witness& witness) {
-  if (witness.operations.size() > kMostListed) {
+  const Operation& failed = witness.operations[witness.failed].operation;
+  const bool has_times = failed.invoked_line != failed.returned_line || witness.anomaly.empty();
+  if (witness.operations.size() > kMostListed || !has_times) {
     return "";
   }
   std::map<std::size_t, std::size_t> column = columns(witness);
@@ -133,7 +135,7 @@ std::string ends(const Witness& witness) {
 
 std::string to_text(const Witness& witness) {
   const WitnessOperation& failed = witness.operations[witness.failed];
-  std::string text;
+  std::string text = witness.anomaly.empty() ? "" : witness.anomaly + ": " + witness.meaning + "\n";
   if (!witness.key.is(Value::Kind::nil)) {
     text += "Key " + to_short_string(witness.key) + ", ";
   }

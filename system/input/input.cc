@@ -93,18 +93,33 @@ Json parse_json(const std::string& text, const std::string& where) {
   }
 }
 
-std::string read_text(std::istream& in, const std::string& name, std::size_t limit_bytes) {
+namespace {
+
+// `expected_bytes`: 0 if that is not known.
+std::string read_up_to(std::istream& in, const std::string& name, std::size_t limit_bytes,
+                       std::uintmax_t expected_bytes) {
+  const InputError too_large(name + ": larger than " + std::to_string(limit_bytes) + " bytes");
+  if (expected_bytes > limit_bytes) {
+    throw too_large;
+  }
   std::string text;
+  text.reserve(expected_bytes);
   for (char block[1 << 16]; in.read(block, sizeof block) || in.gcount() > 0;) {
     text.append(block, static_cast<std::size_t>(in.gcount()));
     if (text.size() > limit_bytes) {
-      throw InputError(name + ": larger than " + std::to_string(limit_bytes) + " bytes");
+      throw too_large;
     }
   }
   if (in.bad()) {
     throw InputError(name + ": cannot be read: the disk reports an error");
   }
   return text;
+}
+
+}  // namespace
+
+std::string read_text(std::istream& in, const std::string& name, std::size_t limit_bytes) {
+  return read_up_to(in, name, limit_bytes, 0);
 }
 
 std::string read_text_file(const std::string& path, std::size_t limit_bytes) {
@@ -116,7 +131,8 @@ std::string read_text_file(const std::string& path, std::size_t limit_bytes) {
   if (!file) {
     throw InputError(path + ": cannot be read: no such file, or no permission");
   }
-  return read_text(file, path, limit_bytes);
+  const std::uintmax_t bytes = std::filesystem::file_size(path, error);
+  return read_up_to(file, path, limit_bytes, error ? 0 : bytes);
 }
 
 Json read_json_file(const std::string& path) {

@@ -5,17 +5,12 @@
 #include <vector>
 
 #include "faults/input.h"
-#include "properties/linearizability/check.h"
+#include "properties/linearizability/judge.h"
 
 namespace cli {
 
-struct CheckOptions {
+struct CheckOptions : linearizability::Judging {
   std::vector<std::string> files;  // "-": standard input
-  std::string model;
-  std::string format = "auto";  // jsonl, edn, auto
-  bool key_independent = false;
-  std::string initial;  // the initial state as JSON or EDN; empty: not given
-  bool allow_negative = false;
   std::string configurations = "1048576";
   bool json = false;
 };

@@ -49,6 +49,7 @@ Json witness_json(const lin::Witness& witness) {
             {"leads_on", it.leads_on}};
   };
   return {{"key", lin::to_string(witness.key)},
+          {"anomaly", witness.anomaly.empty() ? Json() : Json(witness.anomaly)},
           {"start", witness.start},
           {"start_line", line_json(witness.start_line)},
           {"prefix", witness.prefix},
@@ -97,21 +98,34 @@ void print_text(const CheckOptions& options, const std::string& file,
             " configurations, or too long a search" +
             (report.keys > 1 ? ": " + keys(report.undecided) : "") + "\n";
   }
-  if (report.witness) {
-    text += "\n" + lin::to_text(*report.witness) + "\n";
+  std::string names;
+  for (const lin::Witness& witness : report.anomalies) {
+    names += (names.empty() ? "" : ", ") + witness.anomaly;
   }
-  text += report.verdict == lin::Verdict::linearizable ? "Verdict        LINEARIZABLE\n"
-          : report.verdict == lin::Verdict::undecided  ? "Verdict        UNDECIDED\n"
-                                                       : "Verdict        NOT LINEARIZABLE\n";
+  text += names.empty() ? "" : "Anomalies      " + names + "\n";
+  for (const lin::Witness& witness : report.anomalies) {
+    text += "\n" + lin::to_text(witness);
+  }
+  if (report.witness) {
+    text += names.empty() ? "\n" + lin::to_text(*report.witness) + "\n" : "\n";
+  }
+  const bool holds = report.verdict == lin::Verdict::linearizable;
+  text += "Verdict        ";
+  text += report.verdict == lin::Verdict::undecided ? "UNDECIDED\n"
+          : options.level == lin::Level::strict_serializable
+              ? (holds ? "LINEARIZABLE\n" : "NOT LINEARIZABLE\n")
+              : fmt::format("{} at {}\n", holds ? "VALID" : "INVALID", name_of(options.level));
   std::fputs(clean(text).c_str(), stdout);
 }
 
 Json to_json(const CheckOptions& options, const std::string& file, const lin::CheckReport& report) {
-  constexpr const char* kWords[] = {"linearizable", "not_linearizable", "undecided"};
+  constexpr const char* kWords[][3] = {{"valid", "invalid", "undecided"},
+                                       {"linearizable", "not_linearizable", "undecided"}};
   Json json = {{"version", 1}, {"program", version()}, {"commit", commit()}};
   json["file"] = file;
   json["model"] = options.model;
-  json["verdict"] = kWords[static_cast<std::size_t>(report.verdict)];
+  json["level"] = name_of(options.level);
+  json["verdict"] = kWords[options.level == lin::Level::strict_serializable][static_cast<std::size_t>(report.verdict)];
   json["operations"] = report.operations;
   json["unknown"] = report.unknown;
   json["failed"] = report.failed;
@@ -121,6 +135,7 @@ Json to_json(const CheckOptions& options, const std::string& file, const lin::Ch
   json["not_linearizable"] = keys_json(report.not_linearizable);
   json["undecided"] = keys_json(report.undecided);
   json["witness"] = report.witness ? witness_json(*report.witness) : Json(nullptr);
+  json["anomalies"] = traces::json_list(report.anomalies, witness_json);
   return json;
 }
 

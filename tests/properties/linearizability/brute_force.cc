@@ -145,6 +145,9 @@ class Search {
         return lock_after(thing, operation);
       case ModelKind::bank:
         return bank_after(thing, operation, options_.allow_negative);
+      case ModelKind::kv:  // stores_test.cc has these
+      case ModelKind::multi_register:
+        break;
     }
     return {};
   }

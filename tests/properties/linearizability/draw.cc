@@ -74,6 +74,9 @@ Operations operations_of(ModelKind kind, const std::vector<Draw>& draws) {
     Operation& operation = operations[i];
     operation.process = Value::integer(static_cast<std::int64_t>(i));
     switch (kind) {
+      case ModelKind::kv:  // stores_test.cc has these two
+      case ModelKind::multi_register:
+        break;
       case ModelKind::register_:
         as_register(operation, draws[i]);
         break;

@@ -116,6 +116,9 @@ class Generator {
 
   void choose(Client& client) {
     switch (options_.kind) {
+      case ModelKind::kv:  // stores_test.cc has these two
+      case ModelKind::multi_register:
+        break;
       case ModelKind::register_:
         return choose_register(client.call);
       case ModelKind::stock:
@@ -186,6 +189,9 @@ class Generator {
 
   std::string answer_of(const Object& object) const {
     switch (options_.kind) {
+      case ModelKind::kv:  // stores_test.cc has these two
+      case ModelKind::multi_register:
+        break;
       case ModelKind::register_:
         return object.value;
       case ModelKind::stock:

@@ -1,24 +1,23 @@
 // Transactions over lists: the check against every order of small histories.
-#include "properties/linearizability/txn_check.h"
-
 #include <gtest/gtest.h>
 
 #include <algorithm>
 #include <map>
 
-#include "properties/linearizability/check.h"
-#include "properties/linearizability/edn.h"
 #include "properties/linearizability/input_error.h"
+#include "properties/linearizability/judge.h"
+#include "properties/linearizability/transactions/anomalies.h"
 #include "simnet/random.h"
 
 namespace linearizability_test {
 namespace {
 
 using linearizability::CheckReport;
-using linearizability::History;
 using linearizability::kNever;
+using linearizability::Level;
 using linearizability::Operation;
 using linearizability::Operations;
+using linearizability::Transactions;
 using linearizability::Value;
 using linearizability::Verdict;
 
@@ -132,19 +131,20 @@ TEST(Transactions, AgreeWithEveryOrder) {
   constexpr int kHistories = 20'000;
   for (int i = 0; i < kHistories; ++i) {
     simnet::Random random(simnet::StreamKey(6).child(static_cast<std::uint64_t>(i)));
-    History history;
-    history.operations = draw_transactions(random);
-    const auto witness = linearizability::check_transactions(history);
-    ASSERT_EQ(!witness, some_order(history.operations))
-        << i << (witness ? "\n" + to_text(*witness) : "");
-    wrong += witness ? 1 : 0;
+    const Operations operations = draw_transactions(random);
+    Transactions packed(Transactions::Workload::list_append, "");
+    std::ranges::for_each(operations, [&](const Operation& one) { packed.add(one, false); });
+    const auto found = find_anomalies(packed, Level::strict_serializable);
+    ASSERT_EQ(found.empty(), some_order(operations))
+        << i << (found.empty() ? "" : "\n" + to_text(found.front()));
+    wrong += found.empty() ? 0 : 1;
   }
   EXPECT_GT(wrong, kHistories / 10);
   EXPECT_LT(wrong, kHistories * 9 / 10);
 }
 
-CheckReport judged(const std::string& text) {
-  return linearizability::check_lists(linearizability::read_edn(text, {"t.edn", false, false}), {});
+CheckReport judged(const std::string& text, Level level = Level::strict_serializable) {
+  return linearizability::judge(text, "t.edn", {"list", level});
 }
 
 std::string event(int process, const char* type, const std::string& steps) {
@@ -170,7 +170,7 @@ TEST(Transactions, TheCycleIsTheWitness) {
   const std::string late =
       call(0, "[:append 1 7]", "[:append 1 7]") + call(1, "[:r 1 nil]", "[:r 1 []]");
   EXPECT_EQ(why(late),
-            "A cycle: some order explains the reads, but not in real time.\n"
+            "A cycle: no order explains the reads in real time.\n"
             "  line 1 before line 3, which began when it had ended\n"
             "  line 3 before line 1, because it has read 1 without 7");
 }
@@ -248,16 +248,76 @@ TEST(Transactions, EachKeyHasListsOfItsOwn) {
       keyed(0, "invoke", "[7 [[:append 1 5]]]") + keyed(0, "ok", "[7 [[:append 1 5]]]") +
       keyed(0, "invoke", "[8 [[:r 1 nil]]]") + keyed(0, "ok", "[8 [[:r 1 []]]]");
   const CheckReport report =
-      linearizability::check_lists(linearizability::read_edn(text, {"t.edn", true, false}), {});
+      linearizability::judge(text, "t.edn", {.model = "list", .key_independent = true});
   EXPECT_EQ(report.verdict, Verdict::linearizable);
   EXPECT_EQ(report.keys, 2);
 }
 
 TEST(Transactions, ListsBeginEmpty) {
   const std::string text = call(0, "[:r 1 nil]", "[:r 1 []]");
-  EXPECT_THROW(linearizability::check_lists(linearizability::read_edn(text, {"t.edn"}),
-                                            Value::list({Value::integer(5)})),
+  EXPECT_THROW(linearizability::judge(text, "t.edn", {.model = "list", .initial = "[5]"}),
                linearizability::InputError);
+}
+
+std::string kinds_in(const std::string& text, Level level) {
+  std::string names;
+  for (const linearizability::Witness& witness : judged(text, level).anomalies) {
+    names += witness.anomaly + "/" + std::to_string(witness.operations.size()) + " ";
+  }
+  return names;
+}
+
+// Each reads one list, which lacks what the next one appends.
+std::string ring_of_write_skews(int first, int count) {
+  std::string text;
+  for (int i = 0; i < count; ++i) {
+    const std::string read = "[:r " + std::to_string(first + i);
+    const std::string append = " [:append " + std::to_string(first + (i + 1) % count) + " 1]";
+    text += call(0, read + " nil]" + append, read + " []]" + append);
+  }
+  return text;
+}
+
+TEST(Transactions, TheShortestCycleIsShown) {
+  const std::string long_one = ring_of_write_skews(0, 20);
+  EXPECT_EQ(kinds_in(long_one, Level::serializable), "G2-item/20 ");
+  EXPECT_EQ(kinds_in(long_one + ring_of_write_skews(50, 2) + ring_of_write_skews(60, 5),
+                     Level::serializable),
+            "G2-item/2 ");
+  EXPECT_EQ(kinds_in(long_one, Level::snapshot_isolation), "");
+}
+
+TEST(Transactions, ALongForkAndALostUpdateBreakSnapshotIsolation) {
+  const std::string fork = call(0, "[:append 1 1]", "[:append 1 1]") +
+                           call(1, "[:append 2 1]", "[:append 2 1]") +
+                           call(2, "[:r 1 nil] [:r 2 nil]", "[:r 1 [1]] [:r 2 []]") +
+                           call(3, "[:r 1 nil] [:r 2 nil]", "[:r 1 []] [:r 2 [1]]");
+  EXPECT_EQ(kinds_in(fork, Level::snapshot_isolation), "G-nonadjacent/4 ");
+  const std::string lost = call(0, "[:r 1 nil] [:append 1 1]", "[:r 1 []] [:append 1 1]") +
+                           call(1, "[:r 1 nil] [:append 1 2]", "[:r 1 []] [:append 1 2]");
+  EXPECT_EQ(kinds_in(lost, Level::snapshot_isolation), "lost-update/2 ");
+  EXPECT_EQ(kinds_in(fork, Level::read_committed) + kinds_in(lost, Level::read_committed), "");
+}
+
+TEST(Transactions, CompletionsAloneSayNothingAboutRealTime) {
+  const std::string text =
+      "{:type :ok, :value [[:append :x 1]]}\n{:type :ok, :value [[:r :x []]]}\n";
+  EXPECT_EQ(why(text), "linearizable");
+  EXPECT_EQ(kinds_in(text + "{:type :ok, :value [[:r :x [2]]]}", Level::serializable),
+            "garbage-read/1 ");
+  EXPECT_THROW(judged(text + event(0, "invoke", "[:r 1 nil]")), linearizability::InputError);
+}
+
+// The read without the 1 may be the one that began first.
+TEST(Transactions, EqualOnesWithoutAProcessAreNotMistakenForEachOther) {
+  const auto line = [](const std::string& type, const std::string& step) {
+    return "{:type :" + type + ", :value [" + step + "]}\n";
+  };
+  const std::string append = line("invoke", "[:append 1 1]") + line("ok", "[:append 1 1]");
+  const std::string ask = line("invoke", "[:r 1 nil]");
+  const std::string answers = line("ok", "[:r 1 [1]]") + line("ok", "[:r 1 []]");
+  EXPECT_EQ(why(ask + append + ask + answers), "linearizable");
+  EXPECT_NE(why(append + ask + ask + answers), "linearizable");
 }
 
 // A store that serves old reads: one stale read makes nearly everything one component, and nobody
