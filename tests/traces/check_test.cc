@@ -47,6 +47,69 @@ TEST(Check, AReadOfJepsenWithoutAResultIsNoFalseAlarm) {
   EXPECT_NE(ended.out.find("0 failed; 1 reads have no result"), std::string::npos) << ended.out;
 }
 
+TEST(Check, HistoriesOfPorcupineElleAndJepsen) {
+  struct Row {
+    std::string model, level, file;
+    int code;
+    std::string says;
+  };
+  const std::string strict = "strict-serializable";
+  for (const Row& row : std::vector<Row>{
+           {"kv", strict, "kv-good.txt", 0, "LINEARIZABLE"},
+           {"kv", strict, "kv-bad.txt", 1, "line 16: process 2"},
+           {"list", "read-committed", "list-no-f.edn", 1, "Anomalies      G1c\n"},
+           {"list", "read-committed", "list-no-process.edn", 0, "VALID at read-committed"},
+           {"list", "snapshot-isolation", "list-no-process.edn", 1, "Anomalies      G-single\n"},
+           {"list", "read-committed", "aborted-read.edn", 1, "Anomalies      G1a\n"},
+           {"rw-register", strict, "rw-good.edn", 0, "LINEARIZABLE"},
+           {"rw-register", "serializable", "rw-cycle.edn", 1, "Anomalies      G1c\n"},
+           {"set", strict, "set-good.edn", 0, "1 with an unknown outcome; 1 failed"},
+           {"set", strict, "set-lost.edn", 1, "Lost: 42."},
+           {"list", "snapshot-isolation", "write-skew.edn", 0, "VALID at snapshot-isolation"},
+           {"list", "serializable", "write-skew.edn", 1, "Anomalies      G2-item\n"},
+           {"list", "serializable", "not-strict.edn", 0, "VALID at serializable"},
+           {"list", strict, "not-strict.edn", 1, "Anomalies      G-single-realtime\n"},
+           {"list", "snapshot-isolation", "hidden-g0.edn", 1, "Anomalies      G0\n"},
+           {"list", "serializable", "hidden-g0.edn", 1, "Anomalies      G0, G2-item\n"}}) {
+    const Ended ended =
+        run_drawproof({"check", "--model", row.model, "--level", row.level, kExamples + row.file});
+    EXPECT_EQ(ended.code, row.code) << row.file << ended.err;
+    EXPECT_NE(ended.out.find(row.says), std::string::npos) << ended.out;
+  }
+}
+
+TEST(Check, AWrongTotalIsNamedWithTheTransfersUnderWay) {
+  const Ended ended =
+      run_drawproof({"check", "--model", "bank", "--initial", "40", kExamples + "bank-total.edn"});
+  EXPECT_EQ(ended.code, 1);
+  for (const char* text : {"the total is 127, not 120", ":amount 7", ":amount 4"}) {
+    EXPECT_NE(ended.out.find(text), std::string::npos) << ended.out;
+  }
+}
+
+TEST(Check, ALevelIsOnlyForTransactions) {
+  const Ended ended = check(kExamples + "register.edn", {"--level", "serializable"});
+  EXPECT_EQ(ended.code, 2);
+  EXPECT_NE(ended.err.find("--level: expected strict-serializable"), std::string::npos) << ended.err;
+}
+
+TEST(Check, WhatIsTooLargeIsRefused) {
+  const Folder folder;
+  const std::string sparse = folder.write("large.edn", "");
+  std::filesystem::resize_file(sparse, (std::size_t{1} << 30) + 1);
+  std::string values(10'000'002, ' ');
+  for (std::size_t i = 0; i < values.size(); i += 2) {
+    values[i] = '1';
+  }
+  for (const auto& [file, says] : {std::pair(sparse, "larger than 1073741824 bytes"),
+                                   {folder.write("wide.edn", "{:value [" + values + "]}"),
+                                    "line 1: expected at most 5000000 values in an event"}}) {
+    const Ended ended = check(file);
+    EXPECT_EQ(ended.code, 2);
+    EXPECT_NE(ended.err.find(says), std::string::npos) << ended.err;
+  }
+}
+
 TEST(Check, SeveralHistoriesAreCheckedInOneCall) {
   const std::string right = kExamples + "register.edn";
   const std::string wrong = kExamples + "stale_read.jsonl";
