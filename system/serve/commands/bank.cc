@@ -34,6 +34,8 @@ struct BankChoice {
   std::string event_secret = "whsec_test";
   std::int64_t day_s = 20;
   std::int64_t rate = 0;
+  std::int64_t funds = 0;
+  std::string api_version = lottery::api::BankOptions().api_version;
   bool reports = false;
 };
 
@@ -83,6 +85,8 @@ lottery::api::BankOptions bank_options(const BankChoice& choice, real::Network& 
   options.event_secret = choice.event_secret;
   options.later = std::chrono::seconds(choice.day_s);
   options.requests_per_s = choice.rate;
+  options.funds = choice.funds;
+  options.api_version = choice.api_version;
   options.is_durable = !choice.data.empty();
   options.seed = input::natural(choice.seed, "--seed");
   options.random = [random = choice.random, seed = options.seed,
@@ -174,6 +178,10 @@ void add_bank(CLI::App& program, SeededChoice random, Action& action) {
       ->check(CLI::Range(1, 86'400));
   add("--rate", choice->rate, "More requests in a second get a 429; 0: no limit")
       ->check(CLI::Range(0, 1'000'000));
+  add("--funds", choice->funds,
+      "What you keep in the account for transfers, in the smallest unit of each currency")
+      ->check(CLI::Range(std::int64_t{0}, std::int64_t{1'000'000'000'000'000}));
+  add("--api-version", choice->api_version, "Of events; clients for Go and .NET want their own");
   add("--data", choice->data,
       "Folder in which it keeps everything; default: it forgets all at its end");
   add("--public-url", choice->pages,

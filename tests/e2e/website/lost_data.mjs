@@ -18,7 +18,7 @@ async function start(t, data, ...options) {
 }
 
 async function providerOptions(t, name) {
-  const bank = await startBank(['--day', '1', '--report', '--data', `data/${name}-provider`]);
+  const bank = await startBank(['--day', '1', '--funds', '100000000', '--report', '--data', `data/${name}-provider`]);
   t.after(async () => assert.equal((await bank.stop()).code, 0));
   writeFileSync(`data/${name}-keys`, 'sk_test_1\nwhsec_test\n');
   return { bank, options: ['--payments', bank.url, '--payments-key-file', `data/${name}-keys`, '--reconcile-every', '1'] };

@@ -12,7 +12,7 @@ let browser;
 
 before(async () => {
   const port = await freePort();
-  bank = await startBank(['--day', '1', '--report', '--data', 'data/provider-bank', '--events', `http://127.0.0.1:${port}/v1/payment-events`]);
+  bank = await startBank(['--day', '1', '--funds', '100000000', '--report', '--data', 'data/provider-bank', '--events', `http://127.0.0.1:${port}/v1/payment-events`]);
   writeFileSync('data/keys', 'sk_test_1\nwhsec_test\n');
   lottery = await startLottery(folder, 7200, ['--payments', bank.url, '--payments-key-file', 'data/keys',
     '--confirm-within', '8', '--reconcile-every', '1', '--password-memory', '1'], {}, port);

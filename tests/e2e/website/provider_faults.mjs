@@ -10,7 +10,7 @@ import { customerOf, signed, succeed } from './visitor.mjs';
 // `meddle(request, pass)` stands between lottery and provider. Both resolve to {status, body}.
 async function start(t, name, { keys = 'sk_test_1 whsec_test', faults = [], meddle = (_, pass) => pass(), options = ['--reconcile-every', '1'] }) {
   const [port, operators] = [await freePort(), `127.0.0.1:${await freePort()}`];
-  const bank = await startBank(['--day', '1', '--events', `http://127.0.0.1:${port}/v1/payment-events`, ...faults]);
+  const bank = await startBank(['--day', '1', '--funds', '100000000', '--events', `http://127.0.0.1:${port}/v1/payment-events`, ...faults]);
   const proxy = createServer(async (request, response) => {
     const chunks = [];
     for await (const chunk of request) { chunks.push(chunk); }

@@ -9,54 +9,62 @@
 namespace lottery::api {
 namespace {
 
-// The id in `path` if it is `begin`, an id and `end`; else empty.
-std::string id_between(std::string_view path, std::string_view begin, std::string_view end) {
-  const bool fits =
-      path.size() > begin.size() + end.size() && path.starts_with(begin) && path.ends_with(end);
-  return fits ? std::string(path.substr(begin.size(), path.size() - begin.size() - end.size()))
-              : "";
+// The id in the place of the route's *. Null: the path is of another route.
+std::optional<std::string> id_in(std::string_view path, std::string_view route) {
+  const std::size_t star = route.find('*');
+  if (star == route.npos) {
+    return path == route ? std::optional(std::string()) : std::nullopt;
+  }
+  if (path.size() < route.size() || !path.starts_with(route.substr(0, star)) ||
+      !path.ends_with(route.substr(star + 1))) {
+    return std::nullopt;
+  }
+  const std::string id(path.substr(star, path.size() - route.size() + 1));
+  return id.find('/') == id.npos ? std::optional(id) : std::nullopt;
 }
 
 }  // namespace
 
-bool has_word(std::string method, std::string_view word) {
-  std::ranges::transform(method, method.begin(), [](char c) { return static_cast<char>(c | ' '); });
-  return method.find(word) != std::string::npos;
-}
-
-std::int64_t chargeable(std::int64_t amount, std::string_view parameter) {
-  if (amount < 50 || amount > 99'999'999) {
-    throw Invalid(amount < 50 ? "amount_too_small" : "amount_too_large", parameter,
-                  "The amount must be from 50 to 99999999, in the smallest unit of the currency.");
-  }
-  return amount;
-}
-
 Answer Account::post(const std::string& path, const Parameters& given, const std::string& key) {
+  struct Route {
+    std::string_view path;
+    std::string_view kind;  // of the object at *
+    Answer (Account::*handler)(Json, const Parameters&);
+  };
+  static constexpr Route kRoutes[] = {
+      {"/v1/payment_intents", "", &Account::create_intent},
+      {"/v1/payment_intents/*", "payment_intent", &Account::update_intent},
+      {"/v1/payment_intents/*/confirm", "payment_intent", &Account::confirm_intent},
+      {"/v1/payment_intents/*/capture", "payment_intent", &Account::capture_intent},
+      {"/v1/payment_intents/*/cancel", "payment_intent", &Account::cancel_intent},
+      {"/v1/checkout/sessions", "", &Account::create_session},
+      {"/v1/checkout/sessions/*/expire", "checkout.session", &Account::expire_session},
+      {"/v1/refunds", "", &Account::create_refund},
+      {"/v1/transfers", "", &Account::create_transfer},
+      {"/v1/customers", "", &Account::save_customer},
+      {"/v1/customers/*", "customer", &Account::save_customer},
+      {"DELETE /v1/customers/*", "customer", &Account::delete_customer},
+      {"/v1/payment_methods", "", &Account::save_method},
+      {"/v1/payment_methods/*", "payment_method", &Account::save_method},
+      {"/v1/payment_methods/*/attach", "payment_method", &Account::attach_method},
+      {"/v1/payment_methods/*/detach", "payment_method", &Account::detach_method},
+      {"/v1/products", "", &Account::save_product},
+      {"/v1/products/*", "product", &Account::save_product},
+      {"/v1/prices", "", &Account::save_price},
+      {"/v1/prices/*", "price", &Account::save_price}};
   key_ = key;
-  if (path == "/v1/payment_intents") {
-    return create_intent(given);
+  for (const Route& route : kRoutes) {
+    if (const std::optional<std::string> id = id_in(path, route.path)) {
+      if (route.handler == &Account::attach_method && is_test_name(*id) &&
+          vault_.find(*id).is_null()) {
+        return attach_method(new_method(*id), given);
+      }
+      return (this->*route.handler)(id->empty() ? Json() : vault_.get(*id, route.kind), given);
+    }
   }
-  if (const std::string id = id_between(path, "/v1/payment_intents/", "/confirm"); !id.empty()) {
-    return confirm_intent(vault_.get(id, "payment_intent"), given);
-  }
-  if (const std::string id = id_between(path, "/v1/payment_intents/", "/cancel"); !id.empty()) {
-    return cancel_intent(vault_.get(id, "payment_intent"), given);
-  }
-  if (path == "/v1/checkout/sessions") {
-    return create_session(given);
-  }
-  if (const std::string id = id_between(path, "/v1/checkout/sessions/", "/expire"); !id.empty()) {
-    given.allow("");
-    return expire(vault_.get(id, "checkout.session"));
-  }
-  if (path == "/v1/refunds") {
-    return create_refund(given);
-  }
-  if (path == "/v1/transfers") {
-    return create_transfer(given);
-  }
-  throw Invalid("", "", "Unrecognized request URL (POST: " + path + ").", 404);
+  const bool is_post = path.starts_with('/');
+  throw Invalid("", "", "Unrecognized request URL (" + (is_post ? "POST: " + path : path) + ").",
+                404);
 }
 
 void Account::carry_out(const Task& task) {
@@ -66,11 +74,15 @@ void Account::carry_out(const Task& task) {
     probe::hit_if<"bank_api.customer_came_too_late">(status == "canceled");
     authenticate(task.id, true);
   } else if (task.what == "debit" && status == "processing") {
-    const bool fails = has_word(text_in(object, "payment_method"), "bankaccount")
-                           ? has_word(text_in(object, "payment_method"), "insufficient")
-                           : luck_.below("payments.debit", 4) == 0;
-    fails ? fail(object, "insufficient_funds", "The account has not enough money.")
-          : succeed(object);
+    const TestCard card(vault_, text_in(object, "payment_method"));
+    const bool fails =
+        card.is_bank_account() ? card.has("insufficient") : luck_.below("payments.debit", 4) == 0;
+    fails ? fail(object, {"", "insufficient_funds", "insufficient_funds",
+                          "The account has not enough money."})
+          : succeed(object, object.at("amount").get<std::int64_t>());
+  } else if (task.what == "release" && status == "requires_capture") {
+    cancel(object, "automatic");
+    write("closed", object, object, "", 0);
   } else if (task.what == "expire") {
     expire(std::move(object));
   } else if (task.what == "refund" || task.what == "fail_refund") {
@@ -134,13 +146,13 @@ void Account::write(const char* kind, const Json& of, const Json& object, std::s
 void Account::announce(const char* type, const Json& object) {
   const Json request{{"id", nullptr}, {"idempotency_key", key_.empty() ? Json() : Json(key_)}};
   const Json event = vault_.add("evt", "event",
-                                {{"api_version", nullptr},
+                                {{"api_version", options_.api_version},
                                  {"data", Json{{"object", object}}},
                                  {"livemode", false},
-                                 {"pending_webhooks", delivers_ ? 1 : 0},
+                                 {"pending_webhooks", options_.delivers ? 1 : 0},
                                  {"request", request},
                                  {"type", type}});
-  if (!delivers_) {
+  if (!options_.delivers) {
     return;
   }
   if (luck_.strikes(kEventLost)) {

@@ -15,14 +15,23 @@ std::int64_t amount_in(const Json& object, const char* name = "amount") {
   return object.at(name).get<std::int64_t>();
 }
 
+std::int64_t net_of(const std::vector<Json>& rows) {
+  std::int64_t sum = 0;
+  for (const Json& row : rows) {
+    sum += amount_in(row, "net");
+  }
+  return sum;
+}
+
 Answer refused_with(const char* code, const std::string& message) {
   return error_answer(400, "invalid_request_error", code, message);
 }
 
 }  // namespace
 
-Answer Account::create_refund(const Parameters& given) {
-  given.allow("payment_intent charge amount metadata reason");
+Answer Account::create_refund(Json /*none*/, const Parameters& given) {
+  given.allow("payment_intent charge amount metadata[*] reason");
+  given.choice("reason", "duplicate fraudulent requested_by_customer");
   const Json metadata = given.metadata("metadata");
   Json charge = given.has("charge")
                     ? vault_.get(given.text("charge"), "charge", "charge")
@@ -32,8 +41,13 @@ Answer Account::create_refund(const Parameters& given) {
   if (charge.is_null()) {
     return refused_with("", "This PaymentIntent has no charge that could be refunded.");
   }
+  if (charge.at("captured") != true) {
+    return refused_with("", "This charge is only authorised. Cancel its PaymentIntent instead.");
+  }
+  const TestCard card(vault_, text_in(charge, "payment_method"));
   const std::string intent = text_in(charge, "payment_intent");
-  const std::int64_t left = amount_in(charge) - amount_in(charge, "amount_refunded");
+  const std::int64_t left =
+      amount_in(charge, "amount_captured") - amount_in(charge, "amount_refunded");
   const std::int64_t amount = given.has("amount") ? given.integer("amount") : left;
   if (left == 0) {
     probe::hit<"bank_api.second_refund_refused">();
@@ -50,12 +64,10 @@ Answer Account::create_refund(const Parameters& given) {
                   "From 1 to " + std::to_string(left) + " can be refunded.");
   }
   // The card stays closed, or open, for all of its refunds.
-  const bool fails =
-      vault_.child_of(intent, "refund").is_null()
-          ? has_word(text_in(charge, "payment_method"), "refundfail") || luck_.strikes(kRefundFails)
-          : !vault_.child_of(intent, "closed_card").is_null();
-  const bool is_pending =
-      has_word(text_in(charge, "payment_method"), "bankaccount") || luck_.strikes(kDebit);
+  const bool fails = vault_.child_of(intent, "refund").is_null()
+                         ? card.has("refundfail") || luck_.strikes(kRefundFails)
+                         : !vault_.child_of(intent, "closed_card").is_null();
+  const bool is_pending = card.is_bank_account() || luck_.strikes(kDebit);
   Json refund = vault_.add("re", "refund",
                            {{"amount", amount},
                             {"charge", charge.at("id")},
@@ -100,7 +112,7 @@ void Account::open_dispute(Json charge) {
   charge["disputed"] = true;
   vault_.save(charge);
   Json dispute = vault_.add("dp", "dispute",
-                            {{"amount", charge.at("amount")},
+                            {{"amount", charge.at("amount_captured")},
                              {"charge", charge.at("id")},
                              {"currency", charge.at("currency")},
                              {"is_charge_refundable", false},
@@ -130,8 +142,9 @@ void Account::close_dispute(Json dispute) {
   change(dispute, is_won ? "won" : "lost", "charge.dispute.closed");
 }
 
-Answer Account::create_transfer(const Parameters& given) {
-  given.allow("amount currency destination description metadata transfer_group");
+Answer Account::create_transfer(Json /*none*/, const Parameters& given) {
+  given.allow("amount currency destination description metadata[*] transfer_group");
+  const std::string currency = given.currency("currency");
   const std::int64_t amount = given.integer("amount");
   const std::string destination = given.required("destination");
   if (amount < 1 || amount > 99'999'999'999) {
@@ -141,13 +154,14 @@ Answer Account::create_transfer(const Parameters& given) {
   if (!destination.starts_with("acct_") || has_word(destination, "declined")) {
     throw Invalid("resource_missing", "destination", "No such destination: '" + destination + "'");
   }
-  if (luck_.strikes(kBalanceLow)) {
+  if (luck_.strikes(kBalanceLow) ||
+      (options_.funds && amount > *options_.funds + net_of(unpaid_rows()[currency]))) {
     return refused_with("balance_insufficient", "The available balance is too low.");
   }
   Json transfer = vault_.add("tr", "transfer",
                              {{"amount", amount},
                               {"amount_reversed", 0},
-                              {"currency", given.currency("currency")},
+                              {"currency", currency},
                               {"description", given.text_or_null("description")},
                               {"destination", destination},
                               {"livemode", false},
@@ -163,17 +177,30 @@ Answer Account::create_transfer(const Parameters& given) {
 }
 
 // A balance transaction has the payout that explains it as its parent, and "unpaid" until then.
-void Account::pay_out() {
+std::map<std::string, std::vector<Json>> Account::unpaid_rows() {
   std::map<std::string, std::vector<Json>> by_currency;
   for (store::Query row = vault_.choose({"balance_transaction", "unpaid"}); row.step();) {
     const Json unpaid = rpc::parse(row.view(0));
     by_currency[text_in(unpaid, "currency")].push_back(unpaid);
   }
-  for (const auto& [currency, rows] : by_currency) {
-    std::int64_t sum = 0;
-    for (const Json& row : rows) {
-      sum += amount_in(row, "net");
-    }
+  return by_currency;
+}
+
+Json Account::balance() {
+  Json available = Json::array();
+  for (const auto& [currency, rows] : unpaid_rows()) {
+    available.push_back(
+        {{"amount", options_.funds.value_or(0) + net_of(rows)}, {"currency", currency}});
+  }
+  return {{"object", "balance"},
+          {"available", available},
+          {"livemode", false},
+          {"pending", Json::array()}};
+}
+
+void Account::pay_out() {
+  for (const auto& [currency, rows] : unpaid_rows()) {
+    const std::int64_t sum = net_of(rows);
     if (sum <= 0) {
       continue;
     }

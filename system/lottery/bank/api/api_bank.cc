@@ -74,7 +74,8 @@ ApiBank::ApiBank(env::Env& env, BankOptions options)
              options_.seed),
       journal_(vault_),
       luck_(env, options_.random, options_.later),
-      account_(vault_, journal_, luck_, options_.pages, !options_.listeners.empty()),
+      account_(vault_, journal_, luck_,
+               {options_.pages, !options_.listeners.empty(), options_.api_version, options_.funds}),
       signature_(options_.event_secret) {
   if (!options_.listeners.empty()) {
     merchant_.emplace(env, traffic::equals(options_.listeners));
@@ -145,15 +146,18 @@ env::awaitable<rpc::HttpResponse> ApiBank::handle(rpc::HttpRequest request, bool
     }
     const std::string form = request.target.substr(std::min(query + 1, request.target.size()));
     Parameters given(request.body.empty() ? form : request.body + "&" + form);
-    if (request.method == "POST") {
-      std::string key = request.header(kKeyHeader);
+    if (request.method == "POST" || request.method == "DELETE") {
+      std::string key = request.method == "POST" ? request.header(kKeyHeader) : "";
+      path.insert(0, request.method == "POST" ? "" : "DELETE ");
       co_return co_await post(std::move(path), std::move(given), std::move(key), is_heard);
     }
     if (request.method != "GET") {
       throw Invalid("", "", "Unrecognized request URL (" + request.method + ": " + path + ").",
                     404);
     }
-    Answer answer{200, read(vault_, path, given, env_.setting(kListLag, 0) * 1000)};
+    Answer answer{200, path == "/v1/balance"
+                           ? (given.allow(""), account_.balance())
+                           : read(vault_, path, given, env_.setting(kListLag, 0) * 1000)};
     expand(vault_, answer.body, given);
     rpc::HttpResponse response = response_of(answer);
     if (is_heard) {
@@ -259,7 +263,9 @@ KeptAnswer ApiBank::execute(const std::string& path, const Parameters& given,
         acts && !luck_.strikes(kRefused)
             ? account_.post(path, given, key)
             : error_answer(400, "invalid_request_error", "", "The account cannot do this now.");
-    expand(vault_, answer.body, given);
+    if (answer.status == 200) {
+      expand(vault_, answer.body, given);
+    }
     if (!acts || luck_.strikes(kErrorAfter, account_.has_moved())) {
       probe::hit_if<"bank_api.acted_and_answered_500">(acts);
       answer = error_answer(500, "api_error", "", "Something went wrong at the bank.");
@@ -355,6 +361,7 @@ env::awaitable<void> ApiBank::deliver(Task task) {
     event["amount_received"] = event.at("amount");
     event = {{"id", "evt_" + task.id.substr(3)},
              {"object", "event"},
+             {"api_version", options_.api_version},
              {"data", Json{{"object", event}}},
              {"type", "payment_intent.succeeded"}};
   }

@@ -34,6 +34,9 @@ struct BankOptions {
   bool is_durable = true;                          // false: it has no file
   std::uint64_t seed = 0;                          // of the ids
   Random random = {};                              // empty: that of the Env
+  std::string api_version = "2026-12-16.endive";   // of events
+  // What the merchant keeps in the account for transfers, in each currency. Null: always enough.
+  std::optional<std::int64_t> funds = {};
   // Called with a line when something looks paid twice, or a forged event is accepted.
   std::function<void(const std::string& line)> on_finding = {};
 };

@@ -20,22 +20,42 @@ std::vector<JournalRow> journal_rows(store::Query query) {
   });
 }
 
-// Such as "order_id 17"; empty: the metadata names none.
-std::string order_in(const Json& metadata) {
-  for (const char* word : {"order", "purchase", "invoice", "booking", "reference"}) {
+// "Order-ID" and "order_number" both give "order".
+std::string stem_of(const std::string& name) {
+  std::string plain;
+  for (const char c : name) {
+    plain += c == '_' || c == '-' ? "" : std::string(1, static_cast<char>(c | ' '));
+  }
+  for (const std::string_view ending : {"id", "number"}) {
+    if (plain.ends_with(ending)) {
+      return plain.substr(0, plain.size() - ending.size());
+    }
+  }
+  return plain;
+}
+
+// Such as "order_id 17"; empty: the metadata names none of `stems`.
+std::string named_in(const Json& metadata, std::initializer_list<const char*> stems) {
+  for (const char* stem : stems) {
     for (const auto& [name, value] : metadata.items()) {
-      std::string plain;
-      for (const char c : name) {
-        plain += c == '_' || c == '-' ? "" : std::string(1, static_cast<char>(c | ' '));
-      }
-      for (const char* ending : {"", "id", "number"}) {
-        if (plain == std::string(word) + ending) {
-          return name + " " + value.get<std::string>();
-        }
+      if (stem_of(name) == stem) {
+        return name + " " + value.get<std::string>();
       }
     }
   }
   return {};
+}
+
+std::string order_in(const Json& metadata) {
+  return named_in(metadata, {"order", "purchase", "invoice", "booking", "reference"});
+}
+
+// Whether metadata of this name tells two tries apart, and not two things to pay for.
+bool is_about_attempt(const std::string& name) {
+  constexpr std::string_view kStems =
+      " attempt attempts try tries retry retries retrycount request correlation trace span key "
+      "idempotencykey nonce uu time timestamp created createdat host hostname server worker p ";
+  return kStems.find(" " + stem_of(name) + " ") != kStems.npos;
 }
 
 std::string advice_for(const JournalRow& first, const JournalRow& second, bool got_error) {
@@ -43,6 +63,9 @@ std::string advice_for(const JournalRow& first, const JournalRow& second, bool g
       second.kind == "charge"
           ? "create the intent, store its id, and only then confirm it: an intent is never paid "
             "twice."
+      : second.kind == "refund"
+          ? "name the return in the refund's metadata, and list the refunds of the payment before "
+            "you send it again."
           : "give the transfer a transfer_group, and list that group before you send it again.";
   if (!second.key.empty() && second.key == first.key) {
     return "The key was forgotten before it was repeated. Do not repeat a request on the next day, "
@@ -57,7 +80,8 @@ std::string advice_for(const JournalRow& first, const JournalRow& second, bool g
   return std::string(first.key.empty() && second.key.empty()
                          ? "The requests have no Idempotency-Key."
                          : "Each try has a key of its own.") +
-         " Make one key for each purchase, and send it with every try. Better still, " + by_state;
+         " Make one key for each " + (second.kind == "refund" ? "refund" : "purchase") +
+         ", and send it with every try. Better still, " + by_state;
 }
 
 }  // namespace
@@ -68,7 +92,7 @@ std::string mention_of(const JournalRow& row) {
 
 JournalRow Journal::write(std::string kind, const Json& of, std::string object,
                           std::string movement, std::int64_t amount, std::string key) {
-  const Json& metadata = of.at("metadata");
+  const Json metadata = (kind == "charge" ? with_session(of) : of).at("metadata");
   const std::string order = order_in(metadata);
   JournalRow row{0,
                  std::move(kind),
@@ -90,7 +114,15 @@ JournalRow Journal::write(std::string kind, const Json& of, std::string object,
   }
   if (row.kind == "charge" || row.kind == "payout") {
     likeness = order.empty() ? row.kind + " " + row.label : likeness;
-    look_for_twin(row, likeness, !order.empty());
+    look_for_twin(row, of, likeness, !order.empty());
+  } else if (row.kind == "refund") {
+    // One order may have several returns, so its name is not enough.
+    const std::string named =
+        named_in(metadata, {"return", "refund", "rma", "creditnote", "reference"});
+    const Json paid = with_session(vault_.find(text_in(of, "payment_intent")));
+    row.label += named.empty() || named == order ? "" : ", " + named;
+    likeness = "refund " + std::to_string(amount) + " " + text_in(of, "charge");
+    look_for_twin(row, of, likeness, !named.empty() && named != order_in(paid.at("metadata")));
   } else {
     likeness.clear();
   }
@@ -102,18 +134,53 @@ JournalRow Journal::write(std::string kind, const Json& of, std::string object,
   return row;
 }
 
-void Journal::look_for_twin(JournalRow& row, const std::string& likeness, bool names_order) {
+// A shop often names its order only in the session.
+Json Journal::with_session(Json object) {
+  const Json session = vault_.find(vault_.parent_of(text_in(object, "id")), "checkout.session");
+  if (!session.is_null()) {
+    Json metadata = session.at("metadata");
+    if (session.at("client_reference_id").is_string()) {
+      metadata["reference"] = session.at("client_reference_id");
+    }
+    metadata.update(object.at("metadata"));
+    object["metadata"] = std::move(metadata);
+    object["payer"] = session.value("customer_email", Json());
+  }
+  return object;
+}
+
+// Who pays for what. A shop may make its customer anew for each try, so the address counts.
+Json Journal::purpose_of(const Json& object) {
+  const Json whole = with_session(object);
+  const std::string email = text_in(vault_.find(text_in(whole, "customer")), "email");
+  std::map<std::string, std::string> metadata;
+  for (const auto& [name, value] : whole.at("metadata").items()) {
+    if (!is_about_attempt(name)) {
+      metadata[name] = value;
+    }
+  }
+  return Json::array({email.empty() ? text_in(whole, "customer") + text_in(whole, "payer") : email,
+                      text_in(whole, "description"), metadata});
+}
+
+void Journal::look_for_twin(JournalRow& row, const Json& of, const std::string& likeness,
+                            bool is_named) {
   for (const JournalRow& earlier : journal_rows(vault_.database().query(
            kJournalRows + "WHERE likeness = ?1 AND likeness <> '' ORDER BY sequence DESC LIMIT 100",
            likeness))) {
     const auto unheard = unheard_.find(earlier.object);
-    if (!names_order && unheard == unheard_.end() && earlier.sequence <= waits_since_ &&
+    if (!is_named && unheard == unheard_.end() && earlier.sequence <= waits_since_ &&
         (row.key.empty() || row.key != earlier.key)) {
       continue;
     }
-    const Json charge = vault_.find(text_in(vault_.find(earlier.object), "latest_charge"));
-    if (charge.is_object() && charge.at("refunded") == true) {
-      continue;  // that order is paid anew
+    const Json first = vault_.find(earlier.object);
+    const Json charge = vault_.find(text_in(first, "latest_charge"));
+    if ((charge.is_object() && charge.at("refunded") == true) ||
+        text_in(first, "status") == "failed") {
+      continue;  // that is paid anew
+    }
+    if (purpose_of(first) != purpose_of(of)) {
+      continue;
     }
     row.twin = earlier.sequence;
     row.advice = advice_for(earlier, row, unheard != unheard_.end() && unheard->second);

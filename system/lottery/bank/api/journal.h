@@ -1,9 +1,10 @@
 // What the bank has moved, in the table `journal`: the truth about money for the properties and for
 // audits, and the charges that look like one purchase paid twice.
 //
-// Two charges, or two transfers, of the same amount look like that when their metadata names the
-// same order. Without an order they do when all that describes them is equal, and they have the
-// same key, or the merchant had not heard of the first when he made the second.
+// Two charges, refunds or transfers look like that when all that describes them is equal, but for
+// metadata about the attempt, and their metadata names an order; for refunds, a return. Without
+// that they do when they have the same key, or the merchant had not heard of the first when making
+// the second.
 #pragma once
 
 #include <map>
@@ -51,7 +52,9 @@ class Journal {
   std::int64_t count(std::string_view kind);
 
  private:
-  void look_for_twin(JournalRow& row, const std::string& likeness, bool names_order);
+  Json with_session(Json object);
+  Json purpose_of(const Json& object);
+  void look_for_twin(JournalRow& row, const Json& of, const std::string& likeness, bool is_named);
 
   Vault& vault_;
   std::int64_t waits_since_ = INT64_MAX;

@@ -58,14 +58,25 @@ std::string link_to(const std::string& url, const char* text) {
   return url.empty() ? "" : "<p><a href=\"" + as_html(url) + "\">" + text + "</a></p>";
 }
 
-std::string summary_of(Journal& journal, std::size_t twice) {
+const char* twice_word(const JournalRow& row) {
+  return row.kind == "refund" ? "Refunded twice" : "Paid twice";
+}
+
+std::string summary_of(Journal& journal, const std::vector<JournalRow>& rows) {
+  const auto refunds = std::ranges::count(rows, "refund", &JournalRow::kind);
+  const auto twice = std::ssize(rows) - refunds;
   const auto counted = [&](const char* kind, const std::string& word) {
     const std::int64_t count = journal.count(kind);
     return std::to_string(count) + " " + word + (count == 1 ? "" : "s");
   };
   return counted("charge", "charge") + ", " + counted("refund", "refund") + ", " +
          counted("payout", "transfer") + ". " +
-         (twice == 0   ? "Nothing looks paid twice."
+         (refunds == 0 ? ""
+          : refunds == 1
+              ? "1 refund looks like one that was made already. "
+              : std::to_string(refunds) + " refunds look like ones that were made already. ") +
+         (twice == 0
+              ? (refunds == 0 ? "Nothing looks paid twice." : "No purchase looks paid twice.")
           : twice == 1 ? "1 looks like a purchase that was paid already."
                        : std::to_string(twice) + " look like purchases that were paid already.");
 }
@@ -132,9 +143,10 @@ std::string confirmation_page(Vault& vault, const std::string& id) {
 std::string overview_page(Journal& journal) {
   const std::vector<JournalRow> twice = journal.paid_twice();
   std::set<std::int64_t> marked;
-  std::string html = "<p>" + summary_of(journal, twice.size()) + "</p>";
+  std::string html = "<p>" + summary_of(journal, twice) + "</p>";
   for (const auto& [advice, rows] : by_advice(twice)) {
-    html += "<section class=\"bad\"><h2>Paid twice</h2><p>" + as_html(advice) + "</p><ul>";
+    html += std::string("<section class=\"bad\"><h2>") + twice_word(rows.front()) + "</h2><p>" +
+            as_html(advice) + "</p><ul>";
     for (const JournalRow& row : rows) {
       marked.insert({row.sequence, row.twin});
       html += "<li>" + as_html(row.label) + ": numbers " + std::to_string(row.twin) + " and " +
@@ -161,13 +173,13 @@ std::string overview_page(Journal& journal) {
 }
 
 std::string finding_of(Journal& journal, const JournalRow& second) {
-  return on_one_line("Paid twice: " + second.label + ": " + mention_of(journal.row(second.twin)) +
-                     ", and " + mention_of(second));
+  return on_one_line(twice_word(second) + (": " + second.label) + ": " +
+                     mention_of(journal.row(second.twin)) + ", and " + mention_of(second));
 }
 
 std::string report_of(Journal& journal) {
   const std::vector<JournalRow> twice = journal.paid_twice();
-  std::string text = summary_of(journal, twice.size()) + "\n";
+  std::string text = summary_of(journal, twice) + "\n";
   for (const auto& [advice, rows] : by_advice(twice)) {
     text += "\n";
     for (std::size_t i = 0; i < std::min(rows.size(), kPairsTold); ++i) {

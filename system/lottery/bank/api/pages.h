@@ -14,7 +14,7 @@ std::string confirmation_page(Vault& vault, const std::string& id);
 std::string overview_page(Journal& journal);
 std::string message_page(const std::string& text);
 
-// One line: "Paid twice: ...".
+// One line: "Paid twice: ..." or "Refunded twice: ...".
 std::string finding_of(Journal& journal, const JournalRow& second);
 // Lines that say what was charged, what looks paid twice, and what to do.
 std::string report_of(Journal& journal);

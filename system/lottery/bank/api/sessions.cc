@@ -1,56 +1,77 @@
 // Checkout Sessions: the customer pays on a page of the bank. The session's intent is made when he
 // first tries.
 #include "system/lottery/bank/api/account.h"
+#include "system/lottery/bank/api/currencies.h"
 
 namespace lottery::api {
 namespace {
 
 constexpr std::int64_t kSessionLife_s = 86'400;
+constexpr std::int64_t kShortestLife_s = 1790;  // half an hour, less the time of the request
 
 }  // namespace
 
 // What the session's intent will have is kept in an object of its own, which no route shows.
-Answer Account::create_session(const Parameters& given) {
-  given.allow(
-      "mode line_items success_url cancel_url client_reference_id customer customer_email "
-      "metadata payment_intent_data payment_method_types locale submit_type");
+Answer Account::create_session(Json /*none*/, const Parameters& given) {
+  static const std::string kKnown =
+      "cancel_url client_reference_id customer customer_email expires_at locale metadata[*] mode "
+      "submit_type success_url" +
+      std::string(kMethodTypes) + below("payment_intent_data", kAboutIntent) +
+      below("line_items[]",
+            "price quantity " +
+                below("price_data",
+                      "currency product unit_amount " +
+                          below("product_data", "description images[] metadata[*] name")));
+  given.allow(kKnown);
   if (given.required("mode") != "payment") {
     throw Invalid("", "mode", "This bank knows only the mode payment.");
   }
-  const std::string currency = given.currency("line_items[0][price_data][currency]");
-  std::int64_t amount = 0;
-  for (int i = 0; i == 0 || given.has("line_items[" + std::to_string(i) + "][quantity]"); ++i) {
-    const std::string item = "line_items[" + std::to_string(i) + "]";
-    constexpr std::int64_t kTooMuch = 100'000'000;
-    amount = std::min(
-        kTooMuch,
-        amount + std::min(kTooMuch, given.integer(item + "[quantity]")) *
-                     std::min(kTooMuch, given.integer(item + "[price_data][unit_amount]")));
+  if (given.has("customer") && given.has("customer_email")) {
+    throw Invalid("parameters_exclusive", "customer", "Give customer or customer_email, not both.");
   }
-  chargeable(amount, "line_items");
+  const std::int64_t life_s =
+      given.has("expires_at") ? given.integer("expires_at") - vault_.now_s() : kSessionLife_s;
+  if (life_s < kShortestLife_s || life_s > kSessionLife_s) {
+    throw Invalid("", "expires_at", "A session expires after 30 minutes to 24 hours.");
+  }
+  const Json items = line_items_in(given);
+  const std::string currency = text_in(items.front(), "currency");
+  std::int64_t amount = 0;
+  for (const Json& item : items) {
+    amount =
+        std::min<std::int64_t>(INT32_MAX, amount + item.at("amount_total").get<std::int64_t>());
+  }
   given.required("success_url");
-  const Json for_intent{{"customer", given.text_or_null("customer")},
-                        {"description", given.text_or_null("payment_intent_data[description]")},
-                        {"metadata", given.metadata("payment_intent_data[metadata]")},
-                        {"name", given.text("line_items[0][price_data][product_data][name]")}};
-  Json session = vault_.add("cs_test", "checkout.session",
-                            {{"amount_total", amount},
-                             {"cancel_url", given.url("cancel_url")},
-                             {"client_reference_id", given.text_or_null("client_reference_id")},
-                             {"currency", currency},
-                             {"expires_at", vault_.now_s() + kSessionLife_s},
-                             {"livemode", false},
-                             {"metadata", given.metadata("metadata")},
-                             {"mode", "payment"},
-                             {"payment_intent", nullptr},
-                             {"payment_status", "unpaid"},
-                             {"status", "open"},
-                             {"success_url", given.url("success_url")}});
-  session["url"] = pages_ + "/pay/" + text_in(session, "id");
+  given.choice("submit_type", "auto book donate pay");
+  Json for_intent{{"line_items", items}, {"name", items.front().at("description")}};
+  describe_intent(for_intent, given, "payment_intent_data");
+  Json members{
+      {"amount_subtotal", amount},
+      {"amount_total", chargeable(amount, currency, "line_items")},
+      {"cancel_url", given.url("cancel_url")},
+      {"currency", currency},
+      {"customer", for_intent.at("customer")},
+      {"customer_details", nullptr},
+      {"expires_at", vault_.now_s() + life_s},
+      {"livemode", false},
+      {"mode", "payment"},
+      {"payment_intent", nullptr},
+      {"payment_method_types", for_intent.value("payment_method_types", Json::array({"card"}))},
+      {"payment_status", "unpaid"},
+      {"status", "open"},
+      {"success_url", given.url("success_url")}};
+  given.copy_into(members, "client_reference_id customer_email locale metadata submit_type");
+  Json session = vault_.add("cs_test", "checkout.session", members);
+  session["url"] = options_.pages + "/pay/" + text_in(session, "id");
   vault_.save(session);
   vault_.add("wish", "wish", for_intent, text_in(session, "id"));
-  plan("expire", session, kSessionLife_s * 1'000'000);
+  plan("expire", session, life_s * 1'000'000);
   return {200, session};
+}
+
+Answer Account::expire_session(Json session, const Parameters& given) {
+  given.allow("");
+  return expire(std::move(session));
 }
 
 Answer Account::expire(Json session) {
@@ -75,16 +96,17 @@ std::string Account::pay_at(const std::string& session_id, const std::string& me
     Json intent = vault_.find(text_in(session, "payment_intent"));
     if (intent.is_null()) {
       Json wish = vault_.child_of(session_id, "wish");
-      for (const char* name : {"id", "object", "created", "name"}) {
+      for (const char* name : {"id", "object", "created", "name", "line_items"}) {
         wish.erase(name);
       }
-      intent = new_intent(session.at("amount_total").get<std::int64_t>(),
-                          text_in(session, "currency"), wish, session_id);
+      wish["amount"] = session.at("amount_total");
+      wish["currency"] = session.at("currency");
+      intent = new_intent(wish, session_id);
       session["payment_intent"] = intent.at("id");
       vault_.save(session);
     }
     intent["payment_method"] = method;
-    attempt(intent, nullptr);
+    attempt(intent, {});
     if (intent.at("status") == "requires_action") {
       return "/confirm/" + text_in(intent, "id");
     }
@@ -112,6 +134,14 @@ void Account::tell_session(const Json& intent) {
   }
   session["payment_status"] = intent.at("status") == "succeeded" ? "paid" : "unpaid";
   session["url"] = nullptr;
+  if (session.at("status") != "open" && intent.at("capture_method") == "manual") {
+    vault_.save(session);
+    return;
+  }
+  const Json customer = vault_.find(text_in(session, "customer"));
+  session["customer_details"] = {{"email", customer.is_null()
+                                               ? session.value("customer_email", Json())
+                                               : customer.value("email", Json())}};
   change(session, "complete",
          session.at("status") == "open" ? "checkout.session.completed"
          : has_failed                   ? "checkout.session.async_payment_failed"

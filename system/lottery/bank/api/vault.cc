@@ -91,7 +91,7 @@ Json Vault::find(std::string_view id, std::string_view kind) {
 
 Json Vault::get(const std::string& id, std::string_view kind, std::string_view parameter) {
   Json object = find(id, kind);
-  if (object.is_null()) {
+  if (object.is_null() || object.contains("deleted")) {
     throw Invalid("resource_missing", parameter, "No such " + std::string(kind) + ": '" + id + "'",
                   parameter == "id" ? 404 : 400);
   }
