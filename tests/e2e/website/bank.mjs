@@ -7,26 +7,7 @@ import { test } from 'node:test';
 import { promisify } from 'node:util';
 import Stripe from 'stripe';
 import { freePort, soon, startBank } from './lottery.mjs';
-
-const wish = { amount: 1200, currency: 'eur' };
-const paying = (method = 'pm_card_visa', more = {}) => ({ ...wish, payment_method: method, confirm: true, ...more });
-const clientOf = (port, options = {}, key = 'sk_test_1') =>
-  new Stripe(key, { host: '127.0.0.1', port, protocol: 'http', maxNetworkRetries: 0, ...options });
-const failure = (call) => call.then(() => assert.fail('it has succeeded'), (error) => error);
-const all = (list) => list.autoPagingToArray({ limit: 1000 });
-const submit = (url, form) => fetch(url, { method: 'POST', body: new URLSearchParams(form), redirect: 'manual' });
-
-// A test with a bank of its own.
-function withBank(name, options, body) {
-  test(name, async () => {
-    const bank = await startBank(['--day', '1', ...options]);
-    try {
-      await body(clientOf(bank.port), bank);
-    } finally {
-      await bank.stop();
-    }
-  });
-}
+import { all, clientOf, failure, paying, submit, wish, withBank } from './stripe.mjs';
 
 withBank('an intent is made, confirmed once, and refunded in parts', [], async (stripe) => {
   const made = await stripe.paymentIntents.create({ ...wish, metadata: { order: 'ä & <b>' } });
@@ -110,7 +91,7 @@ withBank('who gives up on a slow answer and starts anew is found', ['--report', 
   assert.equal((await bank.stop()).code, 1);
 });
 
-withBank('two sessions of one order are found, and its transfers to two sellers are not', ['--report'], async (stripe, bank) => {
+withBank('two sessions of one order are found, and its transfers to two sellers are not', ['--report', '--funds', '5000'], async (stripe, bank) => {
   for (const destination of ['acct_1', 'acct_2']) {
     const { url } = await stripe.checkout.sessions.create({
       mode: 'payment', success_url: 'https://shop.example', client_reference_id: '17',
@@ -161,7 +142,7 @@ withBank('a session is paid once, and not after it has expired', [], async (stri
   }
 });
 
-withBank('later a debit ends, a refund fails, a charge is disputed, and payouts explain it all', [], async (stripe) => {
+withBank('later a debit ends, a refund fails, a charge is disputed, and payouts explain it all', ['--funds', '5000'], async (stripe) => {
   const debit = await stripe.paymentIntents.create(paying('pm_usBankAccount', { amount: 90000 }));
   assert.equal(debit.status, 'processing');
   await soon(async () => (await stripe.paymentIntents.retrieve(debit.id)).status === 'succeeded');
