@@ -124,7 +124,8 @@ set_source_files_properties(${PROJECT_SOURCE_DIR}/simnet/file_image.cc
   PROPERTIES SKIP_UNITY_BUILD_INCLUSION ON)
 drawproof_library(sim_env    simnet/env     DEPS simnet env)
 drawproof_library(faults     faults         DEPS simnet input)
-drawproof_library(guests     simnet/guests  ROOMS modules DEPS simnet ${CMAKE_DL_LIBS})
+drawproof_library(kernel     simnet/guests  DEPS simnet)
+drawproof_library(guests     simnet/guests/modules DEPS kernel ${CMAKE_DL_LIBS})
 target_compile_definitions(drawproof_guests PRIVATE __NO_INLINE__)  # it replaces functions that glibc inlines
 target_link_options(drawproof_guests INTERFACE -rdynamic)  # guests find its functions before the C library's
 include(simnet/guests/guest.cmake)

@@ -25,7 +25,7 @@ install(CODE [[
   endif()]] ALL_COMPONENTS)
 
 # What `trial` needs, and with it every part that is of use by itself.
-set(drawproof_installed simnet guests probe input faults traces tools fuzz script story terminal view exports
+set(drawproof_installed simnet kernel guests probe input faults traces tools fuzz script story terminal view exports
   exhaustive commands trial)
 
 # XXHASH_LIBRARY and the like are paths of the machine that builds. The installed package uses
@@ -59,7 +59,7 @@ install(DIRECTORY ${PROJECT_SOURCE_DIR}/simnet ${PROJECT_SOURCE_DIR}/faults ${PR
   FILES_MATCHING PATTERN "*.h" PATTERN "simnet/env" EXCLUDE PATTERN "simnet/guests/examples" EXCLUDE
   PATTERN "traces/text.h" EXCLUDE PATTERN "traces/cli" EXCLUDE PATTERN "traces/lottery" EXCLUDE
   PATTERN "simnet/guests/kernel" EXCLUDE PATTERN "traces/corpus" EXCLUDE PATTERN "traces/cluster" EXCLUDE
-  PATTERN "traces/examples" EXCLUDE)
+  PATTERN "traces/examples" EXCLUDE PATTERN "traces/compose" EXCLUDE)
 install(FILES ${PROJECT_SOURCE_DIR}/system/input/input.h ${PROJECT_SOURCE_DIR}/system/input/nearest.h
   ${PROJECT_SOURCE_DIR}/system/input/exit_code.h ${PROJECT_SOURCE_DIR}/system/input/options.h
   DESTINATION ${CMAKE_INSTALL_INCLUDEDIR}/system/input COMPONENT simnet)

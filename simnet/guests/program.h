@@ -51,12 +51,48 @@ struct Program {
   // The folders of the real machine that it sees as "/", such as unpacked packages. Of two files
   // with one path, that in the earlier folder counts.
   std::vector<std::string> roots = {"/"};
+  // Real files and folders that it sees at other paths, by those paths. Empty: an empty folder.
+  std::map<std::string, std::string> mounts = {};
+  // Its working folder. If there is one, `file` is a name in its own world, and without a slash it
+  // is looked for along its PATH.
+  std::string folder = {};
+  std::string hostname = {};  // empty: the name of its host
+  // Files whose content goes to a function, by path. Each open(2) gets a copy of the function.
+  std::map<std::string, std::function<void(simnet::Host&, std::string_view text)>> sinks = {};
+  // Called with the real path of each real file that it opens. May be empty.
+  std::function<void(const std::string& path)> on_real_file = {};
+  // Called when an operator asks it to end. May be empty.
+  std::function<void(simnet::Host&)> on_terminate = {};
 };
 
 // Whether this entry of World::aborts() is about a guest that had to be stopped.
 inline bool never_waits(std::string_view abort) {
   return abort.starts_with("it computes for ever") || abort.starts_with("it spins");
 }
+
+// One start of a guest that is no module.
+class Started {
+ public:
+  // `code`: of its exit; 128 and the signal that has ended it; 127: it cannot start.
+  using OnEnd = std::function<void(int code, const std::string& output)>;
+  virtual ~Started() = default;
+  // Starts a further process, as `docker exec` does, and kills it after `patience`. `on_end` is not
+  // called if the guest ends first.
+  virtual void execute(std::vector<std::string> command, simnet::Duration patience,
+                       OnEnd on_end) = 0;
+};
+
+// For a task of the host, which keeps the result until it stops. `restart` has no effect. Errors:
+// std::runtime_error if it cannot be loaded.
+std::shared_ptr<Started> start_program(simnet::Host& host, const Program& program);
+
+// Guests keep real files open, and each start of a module keeps one until this real process ends.
+void allow_many_descriptors();
+
+// A shared library with the functions that Antithesis's SDKs look for in libvoidstar.so. It
+// appends their messages to kAssertionsPath.
+std::string_view assertion_library();
+inline constexpr const char* kAssertionsPath = "/run/drawproof/sdk.jsonl";
 
 // For Host::set_program(). Each start of the host begins with fresh static variables.
 // A guest that cannot be loaded at first ends the real process, with a message.

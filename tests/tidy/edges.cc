@@ -144,6 +144,7 @@ const Module kModules[] = {
      {}},
     {"simnet", {kInvariant}, {"boost", "sqlite3.h", "xxhash.h"}},
     {"simnet/guests", {"simnet", kInvariant}, {"boost", "sqlite3.h", "elfutils"}},
+    {"simnet/guests/modules", {"simnet", "simnet/guests", kInvariant}, {"boost", "sqlite3.h"}},
     {"simnet/env", {"simnet", "system/env"}, {"boost", "sqlite3.h"}},
     {"faults", {"simnet", "system/input"}, {"boost", "nlohmann"}},
     {"traces", {"simnet", "faults", "system/input"}, {"nlohmann"}},

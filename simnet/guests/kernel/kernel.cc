@@ -2,13 +2,14 @@
 
 #include <cstring>
 #include <filesystem>
+#include <sstream>
 
 #include "simnet/guests/disk_names.h"
+#include "simnet/guests/kernel/calls/calls.h"
 #include "simnet/guests/kernel/files/made_up.h"
 #include "simnet/guests/kernel/memory/counter_ban.h"
 #include "simnet/guests/kernel/memory/frames.h"
 #include "simnet/guests/kernel/net/sockets.h"
-#include "simnet/guests/program.h"
 
 namespace guests::kernel {
 namespace {
@@ -66,14 +67,82 @@ Kernel::Kernel(simnet::Host& host, const Program& started)
 
 Kernel::~Kernel() { clear(); }
 
+const std::string& Kernel::hostname() const {
+  return program->hostname.empty() ? machine.name() : program->hostname;
+}
+
+// As execvp(3).
+Executable Kernel::executable_of(Texts command) {
+  const Texts environment = program->environment ? *program->environment : real_environment();
+  const std::string folder = files.resolve("/", "/" + program->folder);
+  const auto open = [&](const std::string& path) {
+    return files.open(files.resolve(folder, path), O_RDONLY);
+  };
+  const std::string name = command.front();
+  if (name.find('/') != name.npos) {
+    return {open, name, std::move(command), environment};
+  }
+  std::string path;
+  for (const std::string& entry : environment) {
+    path = entry.starts_with("PATH=") ? entry.substr(entry.find('=') + 1) : path;
+  }
+  std::istringstream places(path);
+  for (std::string place; std::getline(places, place, ':');) {
+    const std::string file = (place.empty() ? "." : place) + "/" + name;
+    try {
+      const mode_t mode = files.status(files.resolve(folder, file)).st_mode;
+      require(S_ISREG(mode) && (mode & 0111) != 0, EACCES);
+    } catch (const Failure&) {
+      continue;
+    }
+    return {open, file, std::move(command), environment};
+  }
+  throw BadProgram{{ENOENT}, "there is no program " + name + " in PATH=" + path};
+}
+
+void Kernel::execute(Texts command, Duration patience, OnEnd on_end) {
+  machine.at(machine.now(),
+             [this, command = std::move(command), patience, on_end = std::move(on_end)] {
+               try {
+                 if (find(first_id_) != nullptr) {
+                   start_beside(command, patience, on_end);
+                 }
+               } catch (const BadProgram& bad) {
+                 on_end(127, bad.why);
+               } catch (const Failure& failure) {
+                 on_end(127, ::strerror(failure.error));
+               }
+             });
+}
+
+void Kernel::start_beside(const Texts& command, Duration patience, const OnEnd& on_end) {
+  constexpr std::size_t kOutput_bytes = 4096;
+  const Observed unhindered(machine.disk());
+  const Executable executable = executable_of(command);
+  const auto output = std::make_shared<std::string>();
+  const Device::Behaviour keeper{[](std::span<char>) { return 0; },
+                                 [output](std::string_view text) {
+                                   output->append(text.substr(0, kOutput_bytes - output->size()));
+                                 }};
+  const auto device = std::make_shared<Device>(keeper, "/dev/null", files.status("/dev/null"));
+  Process& process = processes.emplace_back(*this);
+  while (!process.descriptors.has(STDERR_FILENO)) {
+    process.descriptors.add(device, 0);
+  }
+  executed_[process.id] = [on_end, output](int code) { on_end(code, *output); };
+  machine.at(machine.now() + patience, [this, group = process.id] {
+    send_signal(*this, nullptr, -group, signal_from(nullptr, SIGKILL));
+  });
+  process.execute(process.add_thread(process.id, {}), executable);
+}
+
 void Kernel::start() {
   const Observed unhindered(machine.disk());
-  const std::string file = std::filesystem::absolute(program->file);
-  Texts arguments = program->arguments;
-  arguments.insert(arguments.begin(), file);
-  const Executable executable(
-      [this](const std::string& path) { return files.open(files.resolve("/", path), O_RDONLY); },
-      file, arguments, program->environment ? *program->environment : real_environment());
+  Texts command = program->arguments;
+  command.insert(command.begin(), program->folder.empty()
+                                      ? std::filesystem::absolute(program->file).string()
+                                      : program->file);
+  const Executable executable = executable_of(std::move(command));
   Process& first = processes.emplace_back(*this);
   for (const int number : {STDIN_FILENO, STDOUT_FILENO, STDERR_FILENO}) {
     first.descriptors.add(files.open(Console::path_of(number), O_RDWR), 0);
@@ -99,6 +168,9 @@ Process* Kernel::current() const {
 // SIGTERM, or SIGINT for programs that know only that.
 void Kernel::terminate() {
   asked_to_end_ = true;
+  if (program->on_terminate) {
+    program->on_terminate(machine.host());
+  }
   waits_for_daemons_ = find(first_id_) == nullptr;
   for (Process& process : processes) {
     const auto knows = [&](int signal) {
@@ -228,6 +300,10 @@ void Kernel::on_thread_ended(Thread& thread) {
   process.signals.wake_takers();
   if (process.threads.empty()) {
     process.become_zombie();
+    if (const auto executed = executed_.extract(process.id)) {
+      const int status = *process.change;
+      executed.mapped()(WIFEXITED(status) ? WEXITSTATUS(status) : 128 + WTERMSIG(status));
+    }
     processes.remove_if([](const Process& each) {
       return each.state == Process::State::zombie && each.parent == nullptr;
     });

@@ -1,4 +1,4 @@
-# Adds the simulated kernel to the library `guests`, with the images of stub/ and the names of system calls.
+# Adds the simulated kernel to the library `kernel`, with the images of stub/ and the names of system calls.
 file(GLOB core_sources CONFIGURE_DEPENDS ${PROJECT_SOURCE_DIR}/simnet/guests/kernel/*.cc)
 file(GLOB calls_sources CONFIGURE_DEPENDS ${PROJECT_SOURCE_DIR}/simnet/guests/kernel/calls/*.cc)
 file(GLOB files_sources CONFIGURE_DEPENDS ${PROJECT_SOURCE_DIR}/simnet/guests/kernel/files/*.cc)
@@ -9,10 +9,11 @@ file(GLOB net_sources CONFIGURE_DEPENDS ${PROJECT_SOURCE_DIR}/simnet/guests/kern
 add_executable(drawproof_guests_stub ${PROJECT_SOURCE_DIR}/simnet/guests/kernel/stub/stub.cc)
 add_library(drawproof_guests_vdso MODULE ${PROJECT_SOURCE_DIR}/simnet/guests/kernel/stub/vdso.cc)
 add_library(drawproof_guests_preload MODULE ${PROJECT_SOURCE_DIR}/simnet/guests/kernel/stub/preload.cc)
+add_library(drawproof_guests_voidstar MODULE ${PROJECT_SOURCE_DIR}/simnet/guests/kernel/stub/voidstar.cc)
 set(vdso_script ${PROJECT_SOURCE_DIR}/simnet/guests/kernel/stub/vdso.ld)
 set(images "")
 set(cases "")
-foreach(image stub vdso preload)
+foreach(image stub vdso preload voidstar)
   set_target_properties(drawproof_guests_${image} PROPERTIES UNITY_BUILD OFF LINK_OPTIONS "-fno-sanitize=all;-fuse-ld=bfd"
     COMPILE_OPTIONS "-Wall;-Wextra;-O2;-g0;-fPIC;-fno-exceptions;-fno-stack-protector;-fno-sanitize=all;-fno-lto")
   string(APPEND images "guests_${image}_begin: .incbin \"$<TARGET_FILE:drawproof_guests_${image}>\"\nguests_${image}_end:\n")
@@ -24,6 +25,7 @@ target_link_options(drawproof_guests_vdso PRIVATE -nostdlib
   -Wl,-T,${vdso_script},-soname=linux-vdso.so.1,--hash-style=both,--no-undefined,--eh-frame-hdr,--build-id=none)
 set_target_properties(drawproof_guests_vdso PROPERTIES LINK_DEPENDS ${vdso_script})
 target_link_options(drawproof_guests_preload PRIVATE -Wl,--as-needed -Wl,-z,now)
+target_link_options(drawproof_guests_voidstar PRIVATE -nostdlib -Wl,--no-undefined,-z,noexecstack,-s)
 
 find_file(DRAWPROOF_SYSTEM_CALLS asm/unistd_64.h HINTS ${CMAKE_CXX_IMPLICIT_INCLUDE_DIRECTORIES} REQUIRED)
 file(STRINGS ${DRAWPROOF_SYSTEM_CALLS} names REGEX "^#define __NR_")
@@ -50,13 +52,12 @@ const char* guests::kernel::system_call_name(long number) {
 add_custom_command(OUTPUT ${generated} COMMAND ${CMAKE_COMMAND} -E copy ${generated}.in ${generated}
   COMMAND sh -c [[echo "static_assert(sizeof \"$(cat "$@" | sha256sum)\");" >>"$0"]] ${generated}
     $<TARGET_FILE:drawproof_guests_stub> $<TARGET_FILE:drawproof_guests_vdso> $<TARGET_FILE:drawproof_guests_preload>
+    $<TARGET_FILE:drawproof_guests_voidstar>
   VERBATIM
-  DEPENDS drawproof_guests_stub drawproof_guests_vdso drawproof_guests_preload ${generated}.in)
+  DEPENDS drawproof_guests_stub drawproof_guests_vdso drawproof_guests_preload drawproof_guests_voidstar ${generated}.in)
 set_source_files_properties(${generated} PROPERTIES SKIP_UNITY_BUILD_INCLUSION ON)
-add_library(drawproof_guests_kernel OBJECT ${core_sources} ${calls_sources} ${files_sources} ${memory_sources} ${net_sources}
+target_sources(drawproof_kernel PRIVATE ${core_sources} ${calls_sources} ${files_sources} ${memory_sources} ${net_sources}
   ${generated})
-target_link_libraries(drawproof_guests_kernel PRIVATE drawproof::simnet)
-target_sources(drawproof_guests PRIVATE $<TARGET_OBJECTS:drawproof_guests_kernel>)
-target_compile_definitions(drawproof_guests PRIVATE DRAWPROOF_KERNEL)
+target_compile_definitions(drawproof_kernel PRIVATE DRAWPROOF_KERNEL)
 find_library(DW_LIBRARY dw REQUIRED)
-target_link_libraries(drawproof_guests PUBLIC ${DW_LIBRARY})
+target_link_libraries(drawproof_kernel PUBLIC ${DW_LIBRARY})

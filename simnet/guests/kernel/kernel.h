@@ -19,20 +19,20 @@
 #include "simnet/guests/kernel/memory/shared_segments.h"
 #include "simnet/guests/kernel/process.h"
 #include "simnet/guests/kernel/scheduler.h"
-
-namespace simnet {
-enum class ProcessFault;
-}
+#include "simnet/guests/program.h"
 
 namespace guests::kernel {
 
 class Socket;
 
-class Kernel {
+class Kernel final : public Started {
  public:
   // Errors: BadProgram, Failure, Refusal if the program cannot be loaded.
   Kernel(simnet::Host& host, const Program& program);
-  ~Kernel();
+  ~Kernel() override;
+
+  void execute(Texts command, Duration patience, OnEnd on_end) override;
+  const std::string& hostname() const;
 
   int next_id() { return next_id_++; }  // of a process, a thread or a segment
   Process* find(int id);                // null: none, not even a zombie
@@ -70,6 +70,8 @@ class Kernel {
 
  private:
   void start();
+  Executable executable_of(Texts command);
+  void start_beside(const Texts& command, Duration patience, const OnEnd& on_end);
   void terminate();
   void strike(simnet::ProcessFault fault, std::uint64_t choice);
   std::string with_place(Thread& thread, const std::string& text) const;
@@ -78,6 +80,7 @@ class Kernel {
   int next_id_;
   const int first_id_;                        // of the process that the host has started
   std::multimap<std::uint64_t, int> paused_;  // processes, by the choice of their fault
+  std::map<int, std::function<void(int code)>> executed_;  // by process: what its end calls
   bool asked_to_end_ = false;
   bool waits_for_daemons_ = false;  // to end, because the first process had ended before
   bool told_hanging_ = false;

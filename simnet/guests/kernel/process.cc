@@ -31,7 +31,8 @@ Process::Process(Kernel& owner)
       machine(owner.machine),
       id(owner.next_id()) {
   process_group = session = id;
-  working_folder = kernel.files.open_folder("/");
+  working_folder =
+      kernel.files.open_folder(kernel.files.resolve("/", "/" + kernel.program->folder));
   limits = {{RLIMIT_STACK, {kMainStack_bytes, RLIM_INFINITY}},
             {RLIMIT_NOFILE, {static_cast<rlim_t>(descriptors.limit), 524'288}},
             {RLIMIT_CORE, {0, RLIM_INFINITY}}};

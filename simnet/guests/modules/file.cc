@@ -21,28 +21,6 @@ std::span<std::byte> bytes_of(const iovec& part) {
 
 }  // namespace
 
-int error_of(simnet::DiskStatus status) {
-  using simnet::DiskStatus;
-  switch (status) {
-    case DiskStatus::ok:
-      return 0;
-    case DiskStatus::no_space:
-      return -ENOSPC;
-    case DiskStatus::not_found:
-      return -ENOENT;
-    case DiskStatus::exists:
-      return -EEXIST;
-    case DiskStatus::busy:
-      return -EAGAIN;
-    case DiskStatus::io_error:
-    case DiskStatus::power_cut:
-    case DiskStatus::off:
-    case DiskStatus::stale:
-      break;
-  }
-  return -EIO;
-}
-
 ssize_t File::read_at(std::span<const iovec> into, off_t offset) {
   if ((flags_ & O_ACCMODE) == O_WRONLY) {
     return -EBADF;

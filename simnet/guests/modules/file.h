@@ -8,14 +8,12 @@
 #include <string>
 
 #include "simnet/disk_handle.h"
+#include "simnet/guests/disk_errors.h"
 #include "simnet/guests/modules/descriptor.h"
 
 namespace guests {
 
 class Process;
-
-// The -errno for what a disk call has returned; 0: nothing is wrong.
-int error_of(simnet::DiskStatus status);
 
 class File final : public Descriptor {
  public:

@@ -212,7 +212,10 @@ void add_descriptors(Calls& calls) {
     });
   }
   calls.add(SYS_ftruncate, [](Process& process, int number, off_t size) {
-    process.descriptors.as<DiskFile>(number, EINVAL)->truncate(size);
+    const auto* const device = dynamic_cast<Device*>(process.descriptors.at(number).file.get());
+    if (device == nullptr || !device->behaviour.is_sink) {
+      process.descriptors.as<DiskFile>(number, EINVAL)->truncate(size);
+    }
   });
   calls.add(SYS_fallocate, allocate);
   calls.add_constant(0, {SYS_fadvise64, SYS_readahead, SYS_sync_file_range});

@@ -74,7 +74,7 @@ void add_system(Calls& calls) {
   });
   calls.add(SYS_uname, [](Process& process, utsname& into) {
     into = {"Linux", "", "6.1.0", "#1 drawproof", "x86_64", "(none)"};
-    process.machine.name().copy(into.nodename, sizeof into.nodename - 1);
+    process.kernel.hostname().copy(into.nodename, sizeof into.nodename - 1);
   });
   calls.add(SYS_sysinfo, [](Process& process, struct sysinfo& into) {
     into = {};

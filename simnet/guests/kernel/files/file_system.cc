@@ -34,6 +34,17 @@ FileSystem::FileSystem(Machine machine, const Program& program, MakeUp make_up,
   simnet::DiskOptions options = disk_.disk.options();
   options.ordered_names = program.sync_keeps_name;
   disk_.disk.set_options(options);
+  lower_.on_open = program.on_real_file;
+  for (const auto& [path, real_path] : program.mounts) {
+    lower_.mount(place_for(path), real_path);
+    known_folders_.clear();
+  }
+  for (const auto& [path, sink] : program.sinks) {
+    const Device::Behaviour device{.read = [](std::span<char>) { return 0; },
+                                   .write = std::bind_front(sink, std::ref(machine.host())),
+                                   .is_sink = true};
+    lower_.add(place_for(path), {.mode = S_IFCHR | 0666, .device = device});
+  }
   // Also after a power loss: a name that has survived it has its folders.
   for (const std::string& name : disk_.disk.files()) {
     for (std::string above = name.substr(0, name.rfind('/', name.size() - 2));
@@ -43,11 +54,10 @@ FileSystem::FileSystem(Machine machine, const Program& program, MakeUp make_up,
     }
   }
   for (const auto& [path, content] : program.files) {
-    const std::size_t name = path.rfind('/') + 1;
-    const std::string folder = install_folder(std::string_view(path).substr(0, name));
-    install(folder_name(folder) + path.substr(name), content,
+    install(place_for(path), content,
             path.ends_with('/') ? S_IFDIR | 0755 : installed_mode(content));
   }
+  install_folder(program.folder + "/");
 }
 
 std::string FileSystem::resolve(const std::string& folder, std::string_view path, LastLink last) {
@@ -136,6 +146,7 @@ std::vector<std::string> FileSystem::names_in(const std::string& folder) {
   const std::vector<std::string> below =
       find_below(folder) ? lower_.names_in(folder) : std::vector<std::string>();
   std::set<std::string> names(below.begin(), below.end());
+  std::ranges::copy(lower_.added_to(folder), std::inserter(names, names.end()));
   for (const std::string& name : mount_of(begin).disk.files_from(begin)) {
     if (name != begin && !name.ends_with(kRemoved)) {
       names.insert(name.substr(begin.size(), name.find('/', begin.size()) - begin.size()));
@@ -167,6 +178,13 @@ std::string FileSystem::install_folder(std::string_view written) {
     }
   }
   return folder;
+}
+
+// Installs the folders above it.
+std::string FileSystem::place_for(const std::string& written) {
+  const std::size_t name = written.rfind('/') + 1;
+  return folder_name(install_folder(std::string_view(written).substr(0, name))) +
+         written.substr(name);
 }
 
 void FileSystem::copy_to_disk(const std::string& path) {

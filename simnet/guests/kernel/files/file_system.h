@@ -61,6 +61,7 @@ class FileSystem {
   std::optional<struct stat> find_below(const std::string& path);
   void install(const std::string& name, std::string_view content, mode_t mode);
   std::string install_folder(std::string_view written);
+  std::string place_for(const std::string& written);
   void copy_to_disk(const std::string& path);
   void note_change(const std::string& path);  // in its folder
   void mark_removed(const std::string& path);

@@ -6,8 +6,8 @@
 #include <utility>
 
 #include "simnet/disk.h"
+#include "simnet/guests/disk_errors.h"
 #include "simnet/guests/kernel/files/mount.h"
-#include "simnet/guests/modules/file.h"
 #include "simnet/guests/times.h"
 
 namespace guests::kernel {

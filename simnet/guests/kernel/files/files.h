@@ -123,6 +123,7 @@ class Device final : public RegularFile {
     std::function<void(std::string_view)> write = [](std::string_view) {};
     bool is_console = false;
     bool is_terminal = false;
+    bool is_sink = false;  // it stands for a file, so it can be truncated
   };
 
   Device(Behaviour how, std::string path, const struct stat& status)

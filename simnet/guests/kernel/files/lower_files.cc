@@ -6,6 +6,7 @@
 #include <utility>
 
 #include "simnet/digest.h"
+#include "simnet/guests/disk_names.h"
 
 namespace guests::kernel {
 namespace {
@@ -27,15 +28,33 @@ struct stat LowerFiles::shown(mode_t mode, std::size_t size, ino_t number) const
 const LowerFiles::Real& LowerFiles::real(const std::string& path) {
   const auto [known, is_new] = known_.try_emplace(path);
   Real& found = known->second;
-  if (!is_new || is_hidden(path)) {
+  const auto mounted = mounts_.find(path);
+  if (!is_new || (is_hidden(path) && mounted == mounts_.end())) {
     return found;
   }
   // From the folder above, so that no link of the real machine leads out of a root.
   const std::size_t name = path.rfind('/');
+  std::vector<std::string> candidates;
   struct stat status{};
-  for (const std::string& above :
-       path == "/" ? roots_ : real(path.substr(0, std::max<std::size_t>(name, 1))).places) {
-    const std::string place = (above == "/" ? "" : above) + path.substr(name);
+  if (mounted == mounts_.end()) {
+    const Real top{{}, {}, path == "/" ? roots_ : std::vector<std::string>()};
+    const Real& folder = path == "/" ? top : real(path.substr(0, std::max<std::size_t>(name, 1)));
+    for (const std::string& above : folder.places) {
+      candidates.push_back((above == "/" ? "" : above) + path.substr(name));
+    }
+    found.is_mounted = folder.is_mounted;
+  } else if (mounted->second.empty()) {
+    found.status = shown(S_IFDIR | 0755, 0, simnet::hash_bytes(path) >> 16);
+    return found;
+  } else {
+    candidates = {mounted->second};
+    found.is_mounted = true;
+  }
+  // A mounted file has another time in each checkout, and so has the bytecode of it.
+  if (found.is_mounted && path.ends_with("/__pycache__")) {
+    return found;
+  }
+  for (const std::string& place : candidates) {
     if (struct stat there{};
         ::lstat(place.c_str(), &there) == 0 &&
         (found.places.empty() || (S_ISDIR(status.st_mode) && S_ISDIR(there.st_mode)))) {
@@ -51,7 +70,8 @@ const LowerFiles::Real& LowerFiles::real(const std::string& path) {
       shown(status.st_mode, S_ISDIR(status.st_mode) ? 0 : static_cast<std::size_t>(status.st_size),
             numbers_.try_emplace({status.st_dev, status.st_ino}, kFirstNumber + numbers_.size())
                 .first->second);
-  if (path.ends_with(".py")) {  // Python uses its cached bytecode only if the time fits
+  if (path.ends_with(".py") &&
+      !found.is_mounted) {  // Python uses its cached bytecode only if the time fits
     found.status->st_mtim = status.st_mtim;
   }
   if (std::error_code ignored; S_ISLNK(status.st_mode)) {
@@ -60,8 +80,34 @@ const LowerFiles::Real& LowerFiles::real(const std::string& path) {
   return found;
 }
 
+void LowerFiles::mount(const std::string& path, const std::string& real_path) {
+  mounts_[path] = real_path;
+  known_.clear();
+}
+
+std::vector<std::string> LowerFiles::added_to(const std::string& folder) const {
+  std::vector<std::string> names;
+  const auto take = [&](const auto& paths) {
+    for (const auto& [path, what] : paths) {
+      if (parent_of(path) == folder) {
+        names.push_back(path.substr(path.rfind('/') + 1));
+      }
+    }
+  };
+  take(mounts_);
+  take(added_);
+  return names;
+}
+
+std::optional<MadeUpFile> LowerFiles::made_up(const std::string& path) const {
+  const auto added = added_.find(path);
+  return added != added_.end()    ? added->second
+         : mounts_.contains(path) ? std::nullopt
+                                  : make_up_(path);
+}
+
 std::optional<struct stat> LowerFiles::find(const std::string& path) {
-  if (const std::optional<MadeUpFile> made = make_up_(path)) {
+  if (const std::optional<MadeUpFile> made = made_up(path)) {
     return made->open ? made->open->status()
                       : shown(made->mode, made->text.size(), simnet::hash_bytes(path) >> 16);
   }
@@ -69,13 +115,13 @@ std::optional<struct stat> LowerFiles::find(const std::string& path) {
 }
 
 std::string LowerFiles::target_of(const std::string& path) {
-  const std::optional<MadeUpFile> made = make_up_(path);
+  const std::optional<MadeUpFile> made = made_up(path);
   return made ? made->text : real(path).target;
 }
 
 std::shared_ptr<OpenFile> LowerFiles::open(const std::string& path, int access) {
   const struct stat status = *find(path);
-  const std::optional<MadeUpFile> made = make_up_(path);
+  const std::optional<MadeUpFile> made = made_up(path);
   if (made && made->open) {
     return made->open->reopen(access);
   }
@@ -86,13 +132,16 @@ std::shared_ptr<OpenFile> LowerFiles::open(const std::string& path, int access) 
                            : std::make_shared<MemoryObject>(path, real(path).places.front());
   auto file = std::make_shared<RealFile>(
       RealDescriptor(::open(object->real_path.c_str(), O_RDONLY | O_CLOEXEC)), object, status);
+  if (!made && on_open) {
+    on_open(object->real_path);
+  }
   std::erase_if(readers_, [](const auto& reader) { return reader.expired(); });
   readers_.push_back(file);
   return file;
 }
 
 std::vector<std::string> LowerFiles::names_in(const std::string& folder) {
-  if (const std::optional<MadeUpFile> made = make_up_(folder)) {
+  if (const std::optional<MadeUpFile> made = made_up(folder)) {
     return made->names;
   }
   std::vector<std::string> names;

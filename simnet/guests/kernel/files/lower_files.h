@@ -24,6 +24,11 @@ class LowerFiles {
   LowerFiles(std::vector<std::string> roots, MakeUp make_up, Owner owner)
       : roots_(std::move(roots)), make_up_(std::move(make_up)), owner_(owner) {}
 
+  // Puts a real file or folder at the path; without `real_path`, an empty folder.
+  void mount(const std::string& path, const std::string& real_path);
+  void add(const std::string& path, MadeUpFile file) { added_[path] = std::move(file); }
+  std::vector<std::string> added_to(const std::string& folder) const;  // by these two
+
   // As lstat(2).
   std::optional<struct stat> find(const std::string& path);
   // REQUIRES of the next two: find() finds a link, or something else than a link or a folder.
@@ -33,18 +38,24 @@ class LowerFiles {
   // The disk has a copy from now on, which those that have it open do not see.
   void outdate(const std::string& path) const;
 
+  std::function<void(const std::string& real_path)> on_open;  // may be empty
+
  private:
   struct Real {
     std::optional<struct stat> status;
     std::string target;
     std::vector<std::string> places;  // real paths; a folder may have several
+    bool is_mounted = false;          // it or a folder above
   };
   const Real& real(const std::string& path);
+  std::optional<MadeUpFile> made_up(const std::string& path) const;
   struct stat shown(mode_t mode, std::size_t size, ino_t number) const;
 
   const std::vector<std::string> roots_;
   const MakeUp make_up_;
   const Owner owner_;
+  std::map<std::string, std::string> mounts_;
+  std::map<std::string, MadeUpFile> added_;
   // Real files are taken not to change while a guest runs.
   std::map<std::string, Real> known_;
   std::map<std::pair<dev_t, ino_t>, ino_t> numbers_;  // in the order of use

@@ -74,7 +74,7 @@ void add_devices(std::map<std::string, Maker>& files) {
 const std::map<std::string, Maker>& files_of_machine() {
   static const std::map<std::string, Maker> kFiles = [] {
     const Maker processors = always(made_up_text("0-" + std::to_string(kProcessors - 1) + "\n"));
-    const Maker name = [](Kernel& kernel) { return made_up_text(kernel.machine.name() + "\n"); };
+    const Maker name = [](Kernel& kernel) { return made_up_text(kernel.hostname() + "\n"); };
     std::map<std::string, Maker> files{
         {kPreloadPath, always(made_up_text(std::string(content_of(Image::preload))))},
         {"/proc/meminfo", always(memory_information())},

@@ -5,7 +5,7 @@
 
 namespace guests::kernel {
 
-enum class Image { stub, vdso, preload };
+enum class Image { stub, vdso, preload, voidstar };
 
 inline constexpr const char* kPreloadPath = "/proc/drawproof.so";
 
