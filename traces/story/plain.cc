@@ -2,10 +2,13 @@
 
 #include <algorithm>
 
+#include "traces/story/databases.h"
+
 namespace story {
 namespace {
 
 constexpr std::size_t kLabel_bytes = 60;
+constexpr std::size_t kStatement_bytes = 120;
 constexpr std::size_t kDetail_bytes = 400;
 
 bool printable(char c) { return c >= ' ' && c <= '~'; }
@@ -22,6 +25,14 @@ std::string readable(std::string_view bytes, std::size_t most) {
   return text + (bytes.size() > most ? "..." : "");
 }
 
+// ", key ..." if the request has an idempotency key.
+std::string key_in(std::string_view request) {
+  constexpr std::string_view kHeader = "\nidempotency-key: ";
+  const auto found =
+      std::ranges::search(request, kHeader, {}, [](char c) { return c >= 'A' && c <= 'Z' ? c | ' ' : c; });
+  return found.empty() ? "" : ", key " + readable(first_line({found.end(), request.end()}), kLabel_bytes);
+}
+
 }  // namespace
 
 std::optional<Dissected> dissect_plain(std::string_view bytes, std::uint16_t, bool request) {
@@ -29,12 +40,15 @@ std::optional<Dissected> dissect_plain(std::string_view bytes, std::uint16_t, bo
   Dissected found{bytes.size(), "data", {}, readable(bytes, kDetail_bytes), false};
   if (request && line.find(" HTTP/1.") != line.npos) {
     found.kind = "request";
-    found.label = readable(line.substr(0, line.rfind(' ')), kLabel_bytes);
+    found.label = readable(line.substr(0, line.rfind(' ')), kLabel_bytes) + key_in(bytes);
     found.asks = true;
   } else if (!request && line.starts_with("HTTP/1.")) {
     found.kind = "reply";
     found.label = readable(line.substr(line.find(' ') + 1), kLabel_bytes);
     found.asks = true;
+  } else if (const std::optional<Dissected> known = dissect_database(bytes, request)) {
+    found = {bytes.size(), known->kind, readable(known->label, kStatement_bytes),
+             readable(known->label, kDetail_bytes), known->asks};
   } else if (!line.empty() && std::ranges::all_of(line, printable)) {
     found.label = "\"" + readable(line, kLabel_bytes) + "\"";
   } else {
