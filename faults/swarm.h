@@ -67,10 +67,13 @@ struct SwarmOptions {
   // Each number gives other faults. The replicas whose data may be damaged stay the same, so faults
   // of several futures may meet in one plan.
   std::uint64_t future = 0;
+  std::int64_t from_ms = 0;  // see earliest_ms(); less than duration_ms
 };
 
 // No fault begins before, so that a system can set itself up.
-inline std::int64_t earliest_ms(const SwarmOptions& options) { return options.duration_ms / 20; }
+inline std::int64_t earliest_ms(const SwarmOptions& options) {
+  return options.from_ms > 0 ? options.from_ms : options.duration_ms / 20;
+}
 
 Plan draw_plan(simnet::StreamKey randomness, const SwarmTargets& targets,
                const SwarmOptions& options);

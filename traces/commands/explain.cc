@@ -80,9 +80,10 @@ std::optional<std::string> why(const System& system, const traces::Trace& trace,
            "\n";
   }
   const auto without = small ? small->without : check_causes(system, trace);
+  const bool has_futures = !options.brief && !(system.has_slow_runs && options.budget == "faults");
   const std::vector<Moment> moments =
       futures_of(system, trace, kMoments,
-                 search_of(options.brief ? "0" : options.budget, "--budget", options.jobs));
+                 search_of(has_futures ? options.budget : "0", "--budget", options.jobs));
   return system.retold(trace, options.file, [&](Retold& retold) -> std::string {
     if (retold.story.violations.empty()) {
       return options.json ? "{\"holds\": true, \"steps\": []}\n" : "";
@@ -234,7 +235,7 @@ std::string keep_and_explain(const System& system, const std::vector<std::string
 
 void add_explain(CLI::App& program, System& system, Action& action) {
   auto options = std::make_shared<ExplainOptions>();
-  options->budget = system.conventions().opens_with_sizes ? "auto" : "faults";
+  options->budget = system.conventions().opens_with_sizes ? system.shrink_budget : "faults";
   CLI::App* explain = program.add_subcommand(
       "explain",
       "Say why the run of a trace fails: what is wrong, the steps that led to it, the faults that "

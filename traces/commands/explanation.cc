@@ -71,6 +71,9 @@ std::size_t most_telling(const story::Story& story, const std::string& property)
 std::vector<story::Step> steps_to(const story::Violation& violation, const story::Story& story,
                                   std::size_t most) {
   constexpr std::size_t kFew = 40;
+  if (story.narration.choose) {
+    return story.narration.choose(story, violation, most);
+  }
   const auto is_of = [&](const story::Step& step, const char* family) {
     return step.of == story::Step::Of::span && story.spans[step.index].family == family;
   };

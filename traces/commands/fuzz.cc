@@ -359,6 +359,10 @@ void add_options(CLI::App& fuzz, FuzzOptions& options) {
 
 void add_fuzz(CLI::App& program, const System& system, Action& action) {
   auto options = std::make_shared<FuzzOptions>(system);
+  if (system.has_slow_runs) {
+    options->shrink = system.shrink_budget;
+    options->hang_after = "10m";
+  }
   CLI::App* fuzz = program.add_subcommand(
       "fuzz",
       "Search for failures until the time is up, each run in its own process, and keep a trace of\n"

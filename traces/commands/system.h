@@ -56,6 +56,7 @@ struct System {
   std::string shrink_budget = "auto";  // see search_of()
   bool is_trial = false;               // chooses the conventions()
   bool may_fork = false;  // a run lives in one process and shares no memory or file with its forks
+  bool has_slow_runs = false;  // of seconds, so commands make as few as they can unless asked
 
   Conventions conventions() const {
     return is_trial ? Conventions{true, true, true, true, true} : Conventions();

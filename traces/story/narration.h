@@ -15,6 +15,7 @@
 namespace story {
 
 struct Event;
+struct Step;
 struct Story;
 struct Violation;
 
@@ -64,6 +65,9 @@ struct Narration {
   std::vector<std::pair<std::string, std::string>> sources = {};
   std::vector<std::string> states = {};   // up to four kinds of spans with a colour of their own
   std::vector<std::string> regions = {};  // whose lanes come first, in this order
+  // The steps that explain a violation, about `most`, in place of those that drawproof would
+  // choose.
+  std::function<std::vector<Step>(const Story&, const Violation&, std::size_t most)> choose = {};
 };
 
 // What the story's narration says, or else the default.

@@ -14,23 +14,29 @@ namespace trial {
 inline constexpr const char* kNobodyPaysTwice = "nobody pays twice";
 
 // `options`: more of `drawproof bank`. Its seed follows from that of the run. The run fails as soon
-// as something looks paid twice. Only faults of the network strike the machine, because a
-// provider's own are those of --faults.
-inline simnet::Host& add_bank(Run& run, const std::string& drawproof,
-                              std::vector<std::string> options = {}) {
-  options.insert(options.begin(),
-                 {"bank", "--listen", "0.0.0.0:12111", "--public-url", "http://bank:12111"});
+// as something looks paid twice.
+inline guests::Program bank_program(Run& run, simnet::Host& host, const std::string& drawproof,
+                                    std::vector<std::string> options) {
+  options.insert(options.begin(), {"bank", "--listen", "0.0.0.0:12111", "--public-url",
+                                   "http://" + host.name() + ":12111", "--seed",
+                                   std::to_string(host.random("bank.seed"))});
   const auto judge = [&run](simnet::Host&, const std::string& line) {
-    if (line.starts_with("Paid twice")) {
+    if (line.starts_with("Paid twice") || line.starts_with("Refunded twice")) {
       run.violated(kNobodyPaysTwice, line);
     }
   };
-  const auto program = [&run, drawproof, options, judge](simnet::Host& host) {
-    std::vector<std::string> words = options;
-    words.insert(words.end(), {"--seed", std::to_string(host.random("bank.seed"))});
-    return guest(run,
-                 {.file = drawproof, .arguments = words, .environment = std::vector<std::string>()},
-                 judge)(host);
+  return told(run,
+              {.file = drawproof, .arguments = options, .environment = std::vector<std::string>()},
+              judge);
+}
+
+// Only faults of the network strike the machine, because a provider's own are those of --faults.
+inline simnet::Host& add_bank(Run& run, const std::string& drawproof,
+                              std::vector<std::string> options = {}) {
+  const auto program = [&run, drawproof, options](simnet::Host& host) {
+    guests::Program bank = bank_program(run, host, drawproof, options);
+    bank.restart = guests::Restart::on_failure;
+    return guests::run(std::move(bank))(host);
   };
   return run.add({.name = "bank", .program = program, .spared = true});
 }

@@ -13,9 +13,9 @@ namespace trial {
 // Called with each line that a guest prints, without its end.
 using OnLine = std::function<void(simnet::Host&, const std::string& line)>;
 
-// The program for Machine::program. What it prints becomes part of the story, line by line, and so
-// does how it ends or hangs. `run` must outlive the host.
-inline simnet::Host::Program guest(Run& run, guests::Program program, OnLine on_line = {}) {
+// What it prints becomes part of the story, line by line, and so does how it ends or hangs. `run`
+// must outlive the host.
+inline guests::Program told(Run& run, guests::Program program, OnLine on_line = {}) {
   program.on_output = [&run, on_line = std::move(on_line), then = std::move(program.on_output),
                        line = std::string()](simnet::Host& host, std::string_view text) mutable {
     for (const char c : text) {
@@ -55,8 +55,13 @@ inline simnet::Host::Program guest(Run& run, guests::Program program, OnLine on_
       then(host, fault, process);
     }
   };
+  return program;
+}
+
+// The same, for Machine::program.
+inline simnet::Host::Program guest(Run& run, guests::Program program, OnLine on_line = {}) {
   program.restart = program.restart.value_or(guests::Restart::on_failure);
-  return guests::run(std::move(program));
+  return guests::run(told(run, std::move(program), std::move(on_line)));
 }
 
 }  // namespace trial

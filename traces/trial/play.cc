@@ -39,20 +39,18 @@ faults::SwarmTargets targets_of(const Run& run) {
   return targets;
 }
 
-// Leaves machines that are spared, or may not run yet, out of all faults but those of the network.
+// Leaves machines out of the faults that they do not take.
 faults::Plan sparing(const faults::Plan& plan, const Run& run) {
   faults::Plan left;
   for (faults::Fault fault : plan.faults) {
-    if (faults::shape_of(fault.kind).family != faults::Family::network) {
-      std::erase_if(fault.hosts, [&](const std::string& host) {
-        const Machine& machine = run.machines().at(host);
-        return machine.spared || !machine.boots;
-      });
-      if (fault.hosts.empty()) {
-        continue;
-      }
+    const bool needs_hosts =
+        !fault.hosts.empty() || faults::shape_of(fault.kind).family != faults::Family::network;
+    std::erase_if(fault.hosts, [&](const std::string& host) {
+      return !run.machines().at(host).takes(fault.kind);
+    });
+    if (!needs_hosts || !fault.hosts.empty()) {
+      left.faults.push_back(std::move(fault));
     }
-    left.faults.push_back(std::move(fault));
   }
   return left;
 }
@@ -81,6 +79,7 @@ class Player {
       world_.set_between([this, live](simnet::Time next) { how_.between(live, next); });
     }
     nemesis_->start();
+    withdraw_held_faults();
     for (const Step& step : steps_from(trace_.workload, "workload")) {
       world_.at(simnet::Time(std::chrono::milliseconds(step.at_ms)),
                 [this, step] { scene_->act(step); });
@@ -90,6 +89,7 @@ class Player {
     bool whole = advance(repaired);
     if (whole) {
       heal();
+      scene_->calm_begins();
       whole = advance(repaired + calm(trace_.scenario));
     }
     if (whole && !is_stuck()) {
@@ -129,7 +129,8 @@ class Player {
       const faults::Swarm swarm{world_.root_key().child("faults"),
                                 targets_of(run_),
                                 {.duration_ms = std::chrono::milliseconds(trial_.lasts).count(),
-                                 .kinds = trial_.kinds.value_or(std::vector<faults::Kind>())}};
+                                 .kinds = trial_.kinds.value_or(std::vector<faults::Kind>()),
+                                 .from_ms = trial_.faults_from.count()}};
       trace_.plan = sparing(fuzz::branch_plan(swarm, how_.branch), run_);
     }
     simnet::Random random = world_.stream("steps");
@@ -137,6 +138,18 @@ class Player {
         trial_, trial_.steps ? trial_.steps(random) : std::vector<Step>(), how_.branch));
     trace_.tape = fuzz::branch_tape(how_.branch);
     world_.tape().replay(trace_.tape);
+  }
+
+  void withdraw_held_faults() {
+    for (std::size_t i = 0; run_.holds_faults() && i < trace_.plan.faults.size(); ++i) {
+      const auto decide = [this, i] {
+        if (run_.holds_faults()) {
+          nemesis_->withdraw(i);
+        }
+      };
+      const simnet::Time at(std::chrono::milliseconds(trace_.plan.faults[i].at_ms));
+      at == simnet::Time() ? decide() : void(world_.at(at - simnet::Duration(1), decide));
+    }
   }
 
   void cover(fuzz::Coverage& coverage) {
@@ -215,7 +228,7 @@ class Player {
 
   // False: somebody has ended the run.
   bool advance(simnet::Time until) {
-    while (world_.now() < until && !is_stuck()) {
+    while (world_.now() < until && !is_stuck() && !run_.is_finished()) {
       if (world_.now() >= simnet::Time(std::chrono::seconds(how_.turn_at_s))) {
         world_.tape().turn(how_.future);
       }
@@ -284,6 +297,10 @@ class Player {
     }
     trace_.made_by = {trial_.name, ""};
     trace_.verdict = verdict(whole);
+    if (trial_.source) {
+      trace_.scenario["compose"] = trial_.source->noted;
+      trace_.scenario["compose"]["files"].update(scene_->files());
+    }
     const simnet::Digest& digest = world_.digest();
     const std::vector<traces::Checkpoint> all = traces::with_end(
         digest.checkpoints(), {digest.events(), world_.now(), digest.value()}, whole);

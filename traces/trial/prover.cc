@@ -33,15 +33,23 @@ class TrialProver final : public commands::Prover {
     space.bounds =
         fmt::format("{}, {} step{}", trial_.name, steps.size(), steps.size() == 1 ? "" : "s");
     space.bounds_json = {{"trial", trial_.name}, {"steps", steps.size()}};
-    space.scope.checked = {"What the scene reports, and that no process ends by itself."};
+    space.scope.checked = {trial_.source
+                               ? "Exit codes, assertions, the history and the bank's report."
+                               : "What the scene reports, and that no process ends by itself."};
     space.scope.real = {"The programs of the trial's machines."};
     space.allows = [this, struck = machines.at("struck")](const faults::Fault& fault) {
+      const Json& kinds = struck.at(fault.hosts.front());
       return (!trial_.kinds || std::ranges::count(*trial_.kinds, fault.kind) != 0) &&
-             (faults::shape_of(fault.kind).family == faults::Family::network ||
-              std::find(struck.begin(), struck.end(), fault.hosts.front()) != struck.end());
+             fault.at_ms >= trial_.faults_from.count() &&
+             std::find(kinds.begin(), kinds.end(), to_string(fault.kind)) != kinds.end();
     };
-    add_repeats(steps, space);
-    space.scope.left_out.emplace_back("crashes of machines that are spared or boot later");
+    if (trial_.source) {
+      space.scope.left_out.emplace_back("faults that a service does not take");
+    } else {
+      add_repeats(steps, space);
+      space.scope.left_out.emplace_back("crashes of machines that are spared or boot later");
+    }
+    const char* const list = trial_.source ? "x-drawproof" : "Trial::kinds";
     using enum faults::Kind;
     for (const auto& [kind, what] : {std::pair(crash, "crashes"),
                                      {power_loss, "power losses after a task"},
@@ -51,7 +59,7 @@ class TrialProver final : public commands::Prover {
                                      {partition, "partitions"}}) {
       if (trial_.kinds && std::ranges::count(*trial_.kinds, kind) == 0) {
         space.scope.left_out.push_back(
-            fmt::format("{} (no {} in Trial::kinds)", what, to_string(kind)));
+            fmt::format("{} (no {} in {})", what, to_string(kind), list));
       }
     }
     return {std::move(space)};
@@ -64,10 +72,13 @@ class TrialProver final : public commands::Prover {
       simnet::World world(seed);
       Run run(world);
       const std::unique_ptr<Scene> scene = trial_.begin(run);
-      Json struck = Json::array();
+      Json struck = Json::object();  // by machine: the kinds of faults that it takes
       for (const auto& [name, machine] : run.machines()) {
-        if (machine.boots && !machine.spared) {
-          struck.push_back(name);
+        struck[name] = Json::array();
+        for (const faults::Kind kind : faults::all_kinds()) {
+          if (machine.takes(kind)) {
+            struck[name].push_back(to_string(kind));
+          }
         }
       }
       return story::dumped({{"scenario", scenario_of(trial_, world)}, {"struck", struck}});

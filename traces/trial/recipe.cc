@@ -27,6 +27,9 @@ traces::Names read_scenario(const Trial& trial, const Json& json, const std::str
     names.plan.regions->insert(host.text("region"));
     host.finish();
   }
+  if (trial.source) {
+    fields.object("compose");
+  }
   fields.finish();
   names.workload = [](const Json& workload, const std::string& place) {
     steps_from(workload, place);
@@ -42,11 +45,15 @@ Json scenario_of(const Trial& trial, const simnet::World& world) {
   for (const auto& host : world.hosts()) {
     hosts.push_back({{"name", host->name()}, {"region", host->region()}});
   }
-  return {{"name", trial.name},
+  Json scenario{{"name", trial.name},
           {"about", trial.about},
           {"duration_s", trial.lasts.count()},
           {"grace_s", trial.calm.count()},
           {"hosts", std::move(hosts)}};
+  if (trial.source) {
+    scenario["compose"] = trial.source->noted;
+  }
+  return scenario;
 }
 
 std::chrono::seconds lasts(const Json& scenario) {

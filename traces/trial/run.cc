@@ -2,9 +2,16 @@
 
 #include <utility>
 
+#include <algorithm>
+
 #include "traces/story/json.h"
 
 namespace trial {
+
+bool Machine::takes(faults::Kind kind) const {
+  return (!kinds || std::ranges::count(*kinds, kind) != 0) &&
+         (faults::shape_of(kind).family == faults::Family::network || (boots && !spared));
+}
 
 simnet::Host& Run::add(Machine machine) {
   simnet::Host& host = world_.add_host({machine.name, machine.region});

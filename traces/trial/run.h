@@ -25,6 +25,10 @@ struct Machine {
   bool spared = false;  // true: of all faults, only those of the network strike it
   // What its disk means to the system, which decides the faults that it must survive.
   faults::Standing standing = {};
+  // The only kinds of faults that are aimed at it. Null: any.
+  std::optional<std::vector<faults::Kind>> kinds = std::nullopt;
+
+  bool takes(faults::Kind kind) const;
 };
 
 // A property that does not hold.
@@ -63,6 +67,10 @@ class Run {
   void violated(std::string property, std::string what, std::vector<std::string> names = {});
   // Counts a situation for Trial::sometimes. probe::hit() of system/probe does the same.
   void reached(const std::string& situation);
+  // Adds a situation to Trial::sometimes, for a scene that learns of it only while it runs.
+  void expects(const std::string& situation) { situations_[kExpected + situation] = 1; }
+  static constexpr const char* kExpected = "expected: ";  // before its name among the situations
+
   // Reports an abstract state, such as the roles of the servers and who is behind. `fuzz` continues
   // from rare ones. Leave out names and exact counts, or every state is new.
   void in_state(std::initializer_list<std::int64_t> state);
@@ -72,7 +80,16 @@ class Run {
   // leaders never strike.
   void leads(const simnet::Host& host);
 
+  // While they are held, the faults whose time comes are left out. REQUIRES: the first call is made
+  // by Trial::begin.
+  void hold_faults(bool are_held) { holds_faults_ = are_held; }
+
+  // The run ends within a virtual second, with Scene::end().
+  void finish() { is_finished_ = true; }
+
   // For whoever carries the run out.
+  bool holds_faults() const { return holds_faults_; }
+  bool is_finished() const { return is_finished_; }
   const std::map<std::string, Machine>& machines() const { return machines_; }
   const std::vector<Violation>& violations() const { return violations_; }
   const std::map<std::string, std::uint64_t>& situations() const { return situations_; }
@@ -92,6 +109,8 @@ class Run {
   std::function<void(simnet::Time)> violated_;
   std::function<void(std::string_view)> reached_;
   std::function<void(std::uint64_t)> on_state_;
+  bool holds_faults_ = false;
+  bool is_finished_ = false;
 };
 
 }  // namespace trial

@@ -51,18 +51,26 @@ fuzz::Subject subject_of(const Trial& trial) {
           .trace_of_dead = std::bind_front(dead_trace, std::cref(trial))};
 }
 
-Swept sweep(const Trial& trial, const SweepOptions& options) {
+Swept sweep(const Trial& trial, const SweepOptions& options) { return sweep(trial, options, {}); }
+
+Swept sweep(const Trial& trial, const SweepOptions& options, const commands::OnRun& on_run) {
   const auto reword = [&](const fuzz::Done& done, std::vector<fuzz::Failure>& failures) {
     for (fuzz::Failure& failure : failures) {
       if (failure.cause.kind == fuzz::Kind::non_determinism) {
         failure.message = parting(trial, done.first.task.seed);
       }
     }
-    return true;
+    return !on_run || on_run(done, failures);
   };
   Swept swept = commands::sweep_seeds(subject_of(trial), options, reword);
   fuzz::Counts reached = swept.reached;
-  for (const auto& [situation, percent] : trial.sometimes) {
+  std::vector<Sometimes> wanted = trial.sometimes;
+  for (const auto& [name, seeds] : swept.reached) {
+    if (name.starts_with(Run::kExpected)) {
+      wanted.push_back({name.substr(std::string_view(Run::kExpected).size())});
+    }
+  }
+  for (const auto& [situation, percent] : wanted) {
     const std::uint64_t needed = std::max<std::uint64_t>(1, swept.seeds * percent / 100);
     if (reached[situation] < needed) {
       swept.missed.push_back(fmt::format("\"{}\" in {} of {} seeds, expected {}", situation,

@@ -16,5 +16,6 @@ fuzz::Subject subject_of(const Trial& trial);
 
 // Errors: std::runtime_error if the system cannot start a process.
 Swept sweep(const Trial& trial, const SweepOptions& options);
+Swept sweep(const Trial& trial, const SweepOptions& options, const commands::OnRun& on_run);
 
 }  // namespace trial

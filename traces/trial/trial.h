@@ -43,12 +43,24 @@ class Scene {
   virtual void act(const Step& /*step*/) {}
   // Judges the end: no fault has been active for Trial::calm.
   virtual void end() {}
+  // Called when the faults are over.
+  virtual void calm_begins() {}
+  // For Trial::source: the hashes of the files that have run so far, by their paths.
+  virtual faults::Json files() const { return {}; }
 };
 
 // A situation without which a sweep proves little (Run::reached).
 struct Sometimes {
   std::string situation;
   unsigned percent = 0;  // of the seeds that must reach it; in any case one
+};
+
+// Where a trial comes from that `drawproof` has read from files.
+struct Source {
+  faults::Json noted;   // in the member `compose` of its traces' scenario
+  std::string file;     // the main one
+  std::string content;  // changes when the trial does
+  std::string command;  // that runs it, without a seed
 };
 
 struct Trial {
@@ -80,6 +92,8 @@ struct Trial {
   // True: no step depends on another, or on its time, so `fuzz` may combine and move the steps that
   // several seeds draw. Not for steps that carry unique ids.
   bool may_mix_steps = false;
+  std::chrono::milliseconds faults_from{0};  // 0: a twentieth of `lasts`
+  std::optional<Source> source = {};
 };
 
 }  // namespace trial

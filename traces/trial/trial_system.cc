@@ -21,6 +21,9 @@ namespace {
 // not on this machine, or the trial was made without braces.
 std::string source_of(const Trial& trial) {
   namespace fs = std::filesystem;
+  if (trial.source) {
+    return trial.source->file;
+  }
   std::error_code error;
   const fs::path file = fs::canonical(trial.defined_at.file_name(), error);
   if (error || file.string().ends_with("traces/trial/trial.h")) {
@@ -34,13 +37,14 @@ struct TrialSystem final : commands::System {
   explicit TrialSystem(const Trial& tried) : trial(tried) {}
 
   std::string build() const override {
-    return name + " " + traces::hex(terminal::hash_of_this_program());
+    return name + " " + traces::hex(terminal::hash_of_this_program()) +
+           (trial.source ? kBuildOfFile + trial.source->file : "");
   }
   std::string content_of(const std::string& scenario) const override {
-    if (scenario != name) {
-      throw faults::InputError("--scenario: expected " + name + ", got \"" + scenario + "\"");
+    if (scenario != trial.name) {
+      throw faults::InputError("--scenario: expected " + trial.name + ", got \"" + scenario + "\"");
     }
-    return trial.about;
+    return trial.source ? trial.source->content : trial.about;
   }
   fuzz::Subject subject(const std::vector<std::string>&) const override {
     return subject_of(trial);
@@ -90,12 +94,14 @@ struct TrialSystem final : commands::System {
     return "seed-" + std::to_string(seed) + ".json";
   }
   std::string reproduce(const fuzz::SeedOf& run, fuzz::Kind) const override {
-    return commands::quoted(program) + " run --seed " + std::to_string(run.seed);
+    return (trial.source ? trial.source->command : commands::quoted(program) + " run") +
+           " --seed " + std::to_string(run.seed);
   }
   // What must hold stands in the scene, so only the violated properties are known by name.
   fuzz::ReportContext context(const fuzz::Overview& overview) const override {
     fuzz::ReportContext context{terminal::commit_in_ci(), {}, {}, ""};
-    const std::string about = trial.about.empty() ? "must hold in the trial " + name : trial.about;
+    const std::string about =
+        trial.about.empty() ? "must hold in the trial " + trial.name : trial.about;
     for (const fuzz::FindingView& finding : overview.findings) {
       for (const std::string& id : properties_of(finding)) {
         if (std::ranges::count(context.properties, id, &fuzz::Rule::id) == 0) {
@@ -104,7 +110,7 @@ struct TrialSystem final : commands::System {
       }
     }
     context.source = source_of(trial);
-    context.line = context.source.empty() ? 1 : trial.defined_at.line();
+    context.line = context.source.empty() || trial.source ? 1 : trial.defined_at.line();
     return context;
   }
   std::vector<std::string> probes() const override {
@@ -130,6 +136,9 @@ struct TrialSystem final : commands::System {
   }
   std::string sizes(const traces::RecipeSize&, const traces::RecipeSize& after,
                     bool whole) const override {
+    if (trial.source && whole) {
+      return "The smallest run found that fails in the same way:\n";
+    }
     return fmt::format(
         "{} fault{} and {} step{} are {}:\n", after.faults, after.faults == 1 ? "" : "s",
         after.intents, after.intents == 1 ? "" : "s",
@@ -151,7 +160,9 @@ struct TrialSystem final : commands::System {
 
 std::unique_ptr<commands::System> system_of(const Trial& trial, const std::string& called_as) {
   auto system = std::make_unique<TrialSystem>(trial);
-  system->name = trial.name;
+  system->name = trial.source ? "drawproof" : trial.name;
+  system->has_slow_runs = trial.source.has_value();
+  system->shrink_budget = system->has_slow_runs ? "faults" : system->shrink_budget;
   system->program = called_as;
   system->scenarios = {trial.name};
   system->reader = scenario_reader(trial);
