@@ -1,0 +1,197 @@
+#include "traces/compose/container.h"
+
+#include <algorithm>
+#include <filesystem>
+#include <fstream>
+#include <sstream>
+
+#include "system/input/options.h"
+#include "traces/text.h"
+
+namespace compose {
+namespace {
+
+Words split_at(char separator, const std::string& text) {
+  Words parts;
+  std::istringstream in(text);
+  for (std::string part; std::getline(in, part, separator);) {
+    parts.push_back(part);
+  }
+  return parts;
+}
+
+// Of the first root that has it.
+std::string table_of(const Words& roots, const std::string& path) {
+  for (const std::string& root : roots) {
+    if (std::ifstream file(root + path); file) {
+      return {std::istreambuf_iterator(file), {}};
+    }
+  }
+  return {};
+}
+
+// The fields of the line of /etc/passwd or /etc/group with this name or id. An unknown name gets a
+// line, because unpacked packages have not added their users.
+Words account_of(const std::string& name, const std::string& path, guests::Program& program) {
+  constexpr const char* kNewId = "60999";
+  const std::string table = table_of(program.roots, path);
+  for (const std::string& line : split_at('\n', table)) {
+    if (Words fields = split_at(':', line);
+        fields.size() > 2 && (fields[0] == name || fields[2] == name)) {
+      fields.resize(7);
+      return fields;
+    }
+  }
+  if (std::uint64_t id = 0; input::parse_number(name, id) || name == "root") {
+    return {name, "x", std::to_string(id), "0", "", "/", ""};
+  }
+  program.files[path] =
+      table + fmt::format(fmt::runtime(path == "/etc/group" ? "{0}:x:{1}:\n"
+                                                            : "{0}:x:{1}:{1}::/:/bin/sh\n"),
+                          name, kNewId);
+  return {name, "x", kNewId, kNewId, "", "/", ""};
+}
+
+// Returns the home folder.
+std::string read_user(const Value& user, guests::Program& program) {
+  const Words names = split_at(':', user.text_or("root"));
+  const auto id = [&](const std::string& text) {
+    std::uint64_t number = 0;
+    return input::parse_number(text, number) && number < UINT32_MAX
+               ? static_cast<unsigned>(number)
+               : (user.expected("ids below 4294967295"), 0U);
+  };
+  if (names.empty() || names.size() > 2 || std::ranges::any_of(names, [](const std::string& name) {
+        return name.empty() || name.find('\n') != name.npos;
+      })) {
+    user.expected("USER or USER:GROUP");
+  }
+  const Words account = account_of(names[0], "/etc/passwd", program);
+  program.user = id(account[2]);
+  program.group =
+      id(names.size() == 1 ? account[3] : account_of(names[1], "/etc/group", program)[2]);
+  return account[5];
+}
+
+void read_env_files(const Value& files, Values& environment) {
+  for (const Value& item : files.items()) {
+    if (item.is_map()) {
+      item.allow({"path", "required"});
+    }
+    const std::string written = (item.is_map() ? item["path"] : item).text();
+    const auto beside = std::filesystem::path(item.reading.project.file).parent_path() / written;
+    if (item["required"] && !item["required"].is_true() && !std::filesystem::exists(beside)) {
+      continue;
+    }
+    const std::string path = item.reading.project.files.emplace_back(item.real_path(written));
+    for (auto& [name, value] : item.reading.variables.read_env_file(path)) {
+      environment[name] = std::move(value);
+    }
+  }
+}
+
+// A name without a value takes that of the outside.
+void read_environment(const Value& given, Values& environment) {
+  if (given && !given.is_list() && !given.is_map()) {
+    given.expected("a map, or a list of NAME=VALUE");
+  }
+  for (const Value& item : given.is_list() ? given.items() : given.members()) {
+    const std::string entry = given.is_list() ? item.text()
+                              : item          ? item.key + "=" + item.text()
+                                              : item.key;
+    const std::string name = entry.substr(0, entry.find('='));
+    if (name.empty()) {
+      item.expected("NAME=VALUE");
+    }
+    if (const auto value = name == entry ? given.reading.variables.find(name)
+                                         : std::optional(entry.substr(name.size() + 1))) {
+      environment[name] = *value;
+    }
+  }
+}
+
+std::string guest_path(const Value& value, const std::string& written) {
+  std::string path = std::filesystem::path(written).lexically_normal();
+  if (!path.starts_with('/')) {
+    value.fail("expected an absolute path in the container, got \"" + written + "\"");
+  }
+  return path.size() > 1 && path.ends_with('/') ? path.substr(0, path.size() - 1) : path;
+}
+
+// Returns its name, if it has one.
+std::string read_volume(const Value& volume, guests::Program& program) {
+  Words parts;  // the source, if any, and the target
+  bool is_bind = false;
+  if (volume.is_map()) {
+    volume.allow({"type", "source", "target"},
+                 {"read_only", "bind", "volume", "tmpfs", "consistency"});
+    is_bind = volume["type"] && volume["type"].choice({"volume", "bind", "tmpfs"}) == 1;
+    parts = {volume["source"].text_or(""), volume["target"].text_or("")};
+  } else {
+    parts = split_at(':', volume.text());
+    parts.insert(parts.begin(), parts.size() < 2 ? 2 - parts.size() : 0, "");
+    is_bind = parts[0].find_first_of("./~") == 0;
+    if (parts.size() > 2 && std::ranges::count(split_at(',', parts[2]), "ro") != 0) {
+      volume.reading.ignored.insert(":ro");
+    }
+  }
+  const std::string target = guest_path(volume, parts[1]);
+  if (target == "/") {
+    volume.fail("expected another target than /; x-drawproof has `root` for that");
+  }
+  program.mounts[target] = is_bind ? volume.real_path(parts[0]) : "";
+  return is_bind ? "" : parts[0];
+}
+
+void read_command(const Value& keys, Service& service) {
+  Words command = keys["entrypoint"].command();
+  std::ranges::move(keys["command"].command(), std::back_inserter(command));
+  if (service.is_bank) {
+    service.program.arguments = std::move(command);
+    return;
+  }
+  if (command.empty()) {
+    keys.fail(keys["image"] || keys["build"]
+                  ? "drawproof runs no images, so it needs a command. Install the program on this "
+                    "machine, "
+                    "or unpack `docker export` into a folder and name that as x-drawproof: {root: "
+                    "FOLDER}. "
+                    "`docker image inspect` shows the image's Entrypoint, Cmd and Env"
+                  : "expected a command");
+  }
+  service.program.file = command.front();
+  service.program.arguments.assign(command.begin() + 1, command.end());
+}
+
+}  // namespace
+
+Words read_container(const Value& keys, Words roots, Service& service) {
+  guests::Program& program = service.program;
+  program.roots = std::move(roots);
+  program.sync_keeps_name = true;
+  read_command(keys, service);
+  program.folder = guest_path(keys["working_dir"], keys["working_dir"].text_or("/"));
+  program.hostname = keys["hostname"].text_or("");
+  Values environment{
+      {"PATH", "/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin"},
+      {"HOME", read_user(keys["user"], program)},
+      {"ANTITHESIS_OUTPUT_DIR", std::filesystem::path(guests::kAssertionsPath).parent_path()},
+      {"ANTITHESIS_SDK_LOCAL_OUTPUT", guests::kAssertionsPath}};
+  read_env_files(keys["env_file"], environment);
+  read_environment(keys["environment"], environment);
+  service.assertions =
+      guest_path(keys["environment"], environment["ANTITHESIS_OUTPUT_DIR"] + "/sdk.jsonl");
+  program.environment.emplace();
+  for (const auto& [name, value] : environment) {
+    program.environment->push_back(name + "=" + value);
+  }
+  program.mounts["/tmp"];  // not that of the real machine
+  Words named;
+  for (const Value& volume : keys["volumes"].items()) {
+    named.push_back(read_volume(volume, program));
+  }
+  std::erase(named, "");
+  return named;
+}
+
+}  // namespace compose

@@ -1,0 +1,409 @@
+#include "traces/compose/project.h"
+
+#include <algorithm>
+#include <filesystem>
+
+#include "properties/linearizability/input_error.h"
+#include "system/input/nearest.h"
+#include "system/input/options.h"
+#include "traces/compose/container.h"
+#include "traces/text.h"
+
+namespace compose {
+namespace {
+
+constexpr std::size_t kMostMachines = 64;
+
+const Words kServiceKeys{"command",     "entrypoint",  "environment", "env_file",
+                         "working_dir", "user",        "hostname",    "container_name",
+                         "restart",     "healthcheck", "depends_on",  "deploy",
+                         "scale",       "volumes",     "profiles",    "x-drawproof"};
+// They would change what runs.
+const Words kRefusedKeys{"extends",    "volumes_from", "secrets",  "configs",
+                         "post_start", "pre_stop",     "provider", "models"};
+const Words kIgnoredKeys{"image",
+                         "build",
+                         "ports",
+                         "expose",
+                         "networks",
+                         "network_mode",
+                         "links",
+                         "external_links",
+                         "extra_hosts",
+                         "dns",
+                         "dns_opt",
+                         "dns_search",
+                         "domainname",
+                         "mac_address",
+                         "labels",
+                         "label_file",
+                         "annotations",
+                         "logging",
+                         "init",
+                         "tty",
+                         "stdin_open",
+                         "attach",
+                         "stop_signal",
+                         "stop_grace_period",
+                         "platform",
+                         "pull_policy",
+                         "develop",
+                         "privileged",
+                         "read_only",
+                         "tmpfs",
+                         "shm_size",
+                         "ulimits",
+                         "sysctls",
+                         "cap_add",
+                         "cap_drop",
+                         "security_opt",
+                         "group_add",
+                         "devices",
+                         "device_cgroup_rules",
+                         "gpus",
+                         "runtime",
+                         "isolation",
+                         "ipc",
+                         "pid",
+                         "uts",
+                         "userns_mode",
+                         "cgroup",
+                         "cgroup_parent",
+                         "cpus",
+                         "cpuset",
+                         "cpu_count",
+                         "cpu_percent",
+                         "cpu_shares",
+                         "cpu_period",
+                         "cpu_quota",
+                         "cpu_rt_runtime",
+                         "cpu_rt_period",
+                         "mem_limit",
+                         "mem_reservation",
+                         "mem_swappiness",
+                         "memswap_limit",
+                         "oom_kill_disable",
+                         "oom_score_adj",
+                         "pids_limit",
+                         "blkio_config",
+                         "storage_opt",
+                         "credential_spec"};
+
+bool is_plain(char c) {
+  return std::isalnum(static_cast<unsigned char>(c)) != 0 || c == '-' || c == '_';
+}
+
+Kinds usual_faults() {
+  using enum faults::Kind;
+  return {crash,     restart, pause, power_loss, power_cut,
+          partition, one_way, reset, degrade,    disk_slow};
+}
+
+// `all`: what that word stands for.
+Kinds read_faults(const Value& given, const Kinds& all) {
+  Words words{"none", "network", "all"};
+  const std::size_t first_kind = words.size();
+  for (const faults::Kind kind : faults::all_kinds()) {
+    words.emplace_back(to_string(kind));
+  }
+  Kinds kinds;
+  for (const Value& item : given.items()) {
+    const std::size_t word = item.choice(words);
+    std::ranges::copy_if(
+        word < first_kind ? all : faults::all_kinds(), std::back_inserter(kinds),
+        [&](faults::Kind kind) {
+          return words[word] == "all" || words[word] == to_string(kind) ||
+                 (words[word] == "network" && shape_of(kind).family == faults::Family::network);
+        });
+  }
+  return kinds;
+}
+
+Words read_roots(const Value& given, Words otherwise) {
+  Words roots;
+  for (const Value& item : given.items()) {
+    if (!std::filesystem::is_directory(roots.emplace_back(item.real_path(item.text())))) {
+      item.expected("a folder");
+    }
+  }
+  return roots.empty() ? otherwise : roots;
+}
+
+std::optional<HealthCheck> read_health(const Value& keys) {
+  keys.allow(
+      {"test", "interval", "timeout", "disable", "retries", "start_period", "start_interval"});
+  const Value test = keys["test"];
+  Words command = test.is_list() || !test ? test.command() : Words{"CMD-SHELL", test.text()};
+  if (command.empty() || command.front() == "NONE" || keys["disable"].is_true()) {
+    return std::nullopt;
+  }
+  if (command.size() < 2 || (command.front() != "CMD" && command.front() != "CMD-SHELL")) {
+    test.fail("expected a text, or a list that begins with CMD or CMD-SHELL and has a command");
+  }
+  HealthCheck health{{command.begin() + 1, command.end()}};
+  if (command.front() == "CMD-SHELL") {
+    health.command = {"/bin/sh", "-c", fmt::format("{}", fmt::join(health.command, " "))};
+  }
+  for (const auto& [key, time] : {std::pair("interval", &health.interval),
+                                  {"start_interval", &health.interval},
+                                  {"timeout", &health.timeout}}) {
+    *time = keys[key] && keys[key].duration() > simnet::Duration() ? keys[key].duration() : *time;
+  }
+  return health;
+}
+
+void read_restart(const Value& restart, Service& service) {
+  const std::string word = restart.text_or("no");
+  if (word.starts_with("on-failure:") &&
+      input::parse_number(word.substr(11), service.most_restarts)) {
+    service.restart = guests::Restart::on_failure;
+  } else if (word != "no" && word != "false") {
+    service.restart = restart.choice({"no", "on-failure", "always", "unless-stopped"}) == 1
+                          ? guests::Restart::on_failure
+                          : guests::Restart::always;
+  }
+}
+
+void read_machines(const Value& keys, Service& service) {
+  const Value deploy = keys["deploy"];
+  deploy.allow({"replicas"}, {"mode", "resources", "placement", "labels", "restart_policy",
+                              "update_config", "rollback_config", "endpoint_mode"});
+  const Value replicas = deploy["replicas"] ? deploy["replicas"] : keys["scale"];
+  const std::uint64_t count = replicas ? replicas.number(0, kMostMachines) : 1;
+  for (std::uint64_t i = 1; i <= count; ++i) {
+    service.machines.push_back(count == 1 ? service.name : fmt::format("{}-{}", service.name, i));
+  }
+  for (const std::string& alias :
+       {service.name, keys["hostname"].text_or(""), keys["container_name"].text_or("")}) {
+    if (!alias.empty()) {
+      service.aliases.push_back(alias);
+    }
+  }
+  for (const Value& network :
+       keys["networks"].is_map() ? keys["networks"].members() : std::vector<Value>()) {
+    for (const Value& alias : network["aliases"].items()) {
+      service.aliases.push_back(alias.text());
+    }
+  }
+}
+
+class ProjectReader {
+ public:
+  ProjectReader(Project& project, const Variables::Lookup& outside)
+      : project_(project), reading_{Variables(outside), project} {}
+
+  void read() {
+    const Node::Ptr document = parse_yaml(project_.text, project_.file);
+    const Value top(reading_, *document, "");
+    top.allow({"services", "volumes", "name", "version", "x-drawproof"},
+              {"networks", "secrets", "configs"});
+    const auto folder = std::filesystem::canonical(project_.file).parent_path();
+    if (const auto file = std::filesystem::path(project_.file).parent_path() / ".env";
+        is_regular_file(file)) {
+      reading_.variables.defaults =
+          reading_.variables.read_env_file(project_.files.emplace_back(file));
+    }
+    project_.name = top["name"].text_or(folder.filename());
+    std::ranges::replace_if(project_.name, std::not_fn(is_plain), '-');
+    project_.name = project_.name.empty() ? "compose" : project_.name;
+    read_settings(top["x-drawproof"]);
+    for (const Value& keys : top["services"].members()) {
+      read_service(keys, top["volumes"]);
+    }
+    if (machines_.empty()) {
+      top.fail("expected services");
+    }
+    for (Service& service : project_.services) {
+      read_dependencies(top["services"][service.name]["depends_on"], service);
+    }
+    refuse_cycles(top["services"]);
+    add_notes();
+  }
+
+ private:
+  void read_settings(const Value& keys) {
+    keys.allow({"duration", "grace", "faults", "history", "root"});
+    const auto seconds = [](const Value& value) {
+      return std::max(std::chrono::ceil<std::chrono::seconds>(value.duration()),
+                      std::chrono::seconds(1));
+    };
+    project_.duration = keys["duration"] ? std::optional(seconds(keys["duration"])) : std::nullopt;
+    project_.grace = keys["grace"] ? seconds(keys["grace"]) : project_.grace;
+    project_.faults = drawn_ =
+        keys["faults"] ? read_faults(keys["faults"], usual_faults()) : usual_faults();
+    if (const std::string overlay = reading_.variables.find(kOverlayVariable).value_or("");
+        !overlay.empty()) {
+      roots_.insert(roots_.begin(), std::filesystem::absolute(overlay));
+    }
+    roots_ = read_roots(keys["root"], roots_);
+    if (keys["history"]) {
+      read_history(keys["history"]);
+    }
+  }
+
+  void read_history(const Value& keys) {
+    namespace lin = linearizability;
+    keys.allow({"file", "model", "level", "initial", "key_independent", "allow_negative"});
+    if (!keys["file"] || !keys["model"] || !keys["file"].text().starts_with('/')) {
+      keys.fail("expected a model, and a file with an absolute path, to which the services append");
+    }
+    const Words models(lin::kModelNames.begin(), lin::kModelNames.end());
+    History history{keys["file"].text(), {models[keys["model"].choice(models)]}};
+    if (keys["level"]) {
+      history.how.level = static_cast<lin::Level>(
+          keys["level"].choice({lin::kLevelNames.begin(), lin::kLevelNames.end()}));
+    }
+    history.how.initial = keys["initial"].text_or("");
+    history.how.key_independent = keys["key_independent"].is_true();
+    history.how.allow_negative = keys["allow_negative"].is_true();
+    try {
+      lin::judge("", history.path, history.how);
+    } catch (const lin::InputError& error) {
+      keys.fail(error.what());
+    }
+    project_.history = std::move(history);
+  }
+
+  void read_service(const Value& keys, const Value& volumes) {
+    for (const std::string& key : kRefusedKeys) {
+      if (keys[key]) {
+        keys[key].fail("not supported; write it out, with anchors and bind mounts");
+      }
+    }
+    keys.allow(kServiceKeys, kIgnoredKeys);
+    if (keys.key.empty() ||
+        !std::ranges::all_of(keys.key, [](char c) { return is_plain(c) || c == '.'; })) {
+      keys.fail("expected a name of letters, digits, '-', '_' and '.'");
+    }
+    if (!is_in_profile(keys["profiles"])) {
+      project_.notes.push_back(keys.key +
+                               " is left out, because COMPOSE_PROFILES names none of its profiles");
+      return;
+    }
+    const Value own = keys["x-drawproof"];
+    own.allow({"role", "faults", "builtin", "root"});
+    Service& service = project_.services.emplace_back(Service{keys.key, keys.node.place, {}});
+    service.role = own["role"]
+                       ? static_cast<Role>(own["role"].choice({"server", "client", "final"}))
+                       : Role::server;
+    service.is_bank = own["builtin"] && own["builtin"].choice({"bank"}) == 0;
+    set_faults(own["faults"], service);
+    read_machines(keys, service);
+    read_restart(keys["restart"], service);
+    service.health = read_health(keys["healthcheck"]);
+    for (const std::string& name : read_container(keys, read_roots(own["root"], roots_), service)) {
+      if (std::ranges::count(volumes.members(), name, &Value::key) == 0) {
+        keys["volumes"].fail(name + " is not among the volumes at the top; a path begins with ./");
+      }
+      const auto [user, is_first] = volume_users_.try_emplace(name, service.name);
+      if (user->second != service.name || service.machines.size() > 1) {
+        keys["volumes"].fail("several machines use " + name + ", but a disk belongs to one");
+      }
+    }
+    for (const std::string& machine : service.machines) {
+      if (!machines_.insert(machine).second || machines_.size() > kMostMachines) {
+        keys.fail(fmt::format("expected at most {} machines with different names, got {}",
+                              kMostMachines, machine));
+      }
+    }
+  }
+
+  bool is_in_profile(const Value& profiles) {
+    return profiles.items().empty() ||
+           std::ranges::any_of(profiles.items(), [this](const Value& profile) {
+             return ("," + reading_.variables.find("COMPOSE_PROFILES").value_or("") + ",")
+                        .find("," + profile.text() + ",") != std::string::npos;
+           });
+  }
+
+  void set_faults(const Value& given, Service& service) {
+    service.faults = given                         ? read_faults(given, drawn_)
+                     : service.role == Role::final ? Kinds()
+                                                   : drawn_;
+    std::erase_if(service.faults, [&](faults::Kind kind) {
+      return !given && (service.role == Role::client || service.is_bank) &&
+             shape_of(kind).family != faults::Family::network;
+    });
+    std::ranges::copy_if(
+        service.faults, std::back_inserter(project_.faults),
+        [this](faults::Kind kind) { return std::ranges::count(project_.faults, kind) == 0; });
+  }
+
+  void read_dependencies(const Value& given, Service& service) const {
+    Words names;
+    std::ranges::transform(project_.services, std::back_inserter(names), &Service::name);
+    for (const Value& item : given.is_map() ? given.members() : given.items()) {
+      const std::string name = given.is_map() ? item.key : item.text();
+      if (given.is_map()) {
+        item.allow({"condition", "required"}, {"restart"});
+      }
+      const auto other = std::ranges::find(project_.services, name, &Service::name);
+      if (other == project_.services.end() && item["required"] && !item["required"].is_true()) {
+        continue;
+      }
+      if (other == project_.services.end()) {
+        item.fail("there is no service " + name + input::did_you_mean(name, names));
+      }
+      const Condition condition = service.depends_on[name] =
+          item["condition"]
+              ? static_cast<Condition>(item["condition"].choice(
+                    {"service_started", "service_healthy", "service_completed_successfully"}))
+              : Condition::started;
+      if (condition == Condition::healthy && !other->health && !other->is_bank) {
+        item.fail("expected a healthcheck in " + name);
+      }
+      if (other->role == Role::final && service.role != Role::final) {
+        item.fail(name + " runs last, so only a final service can wait for it");
+      }
+    }
+  }
+
+  void refuse_cycles(const Value& services) const {
+    std::set<std::string> can_start;
+    for (std::size_t round = 0; round <= project_.services.size(); ++round) {
+      for (const Service& service : project_.services) {
+        if (std::ranges::all_of(service.depends_on,
+                                [&](const auto& it) { return can_start.contains(it.first); })) {
+          can_start.insert(service.name);
+        } else if (round == project_.services.size()) {
+          services[service.name]["depends_on"].fail(
+              "it leads to services that wait for each other");
+        }
+      }
+    }
+  }
+
+  void add_notes() {
+    std::set<std::string>& ignored = reading_.ignored;
+    if (ignored.erase("image") + ignored.erase("build") > 0) {
+      project_.notes.emplace_back(
+          "image and build are ignored: programs come from this machine, or from a root folder");
+    }
+    if (!ignored.empty()) {
+      project_.notes.push_back(
+          fmt::format("ignored in the simulation: {}", fmt::join(ignored, ", ")));
+    }
+    if (!reading_.variables.missing.empty()) {
+      project_.notes.push_back(
+          fmt::format("not set, and so empty: {}", fmt::join(reading_.variables.missing, ", ")));
+    }
+    project_.variables = reading_.variables.used;
+  }
+
+  Project& project_;
+  Reading reading_;
+  Words roots_{"/"};
+  Kinds drawn_;  // for all services
+  std::set<std::string> machines_;
+  Values volume_users_;
+};
+
+}  // namespace
+
+Project read_project(const std::string& file, const Variables::Lookup& outside) {
+  Project project{{}, file, input::read_text_file(file, kLargestFile_bytes)};
+  ProjectReader(project, outside).read();
+  return project;
+}
+
+}  // namespace compose

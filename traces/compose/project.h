@@ -1,0 +1,67 @@
+// What a Compose file describes. docs/reference/compose.md has the keys.
+#pragma once
+
+#include <chrono>
+#include <vector>
+
+#include "faults/fault.h"
+#include "properties/linearizability/judge.h"
+#include "simnet/guests/program.h"
+#include "traces/compose/variables.h"
+
+namespace compose {
+
+using Words = std::vector<std::string>;
+using Kinds = std::vector<faults::Kind>;
+
+enum class Role { server, client, final };
+enum class Condition { started, healthy, completed };
+
+struct HealthCheck {
+  Words command;
+  simnet::Duration interval = std::chrono::seconds(1);
+  simnet::Duration timeout = std::chrono::seconds(30);
+};
+
+struct Service {
+  std::string name;
+  std::string place;  // in the file
+  Words machines;     // one for each replica
+  Words aliases = {};
+  Role role = Role::server;
+  bool is_bank = false;          // whose `program` has only further options
+  guests::Program program = {};  // without callbacks
+  std::string assertions = guests::kAssertionsPath;
+  guests::Restart restart = guests::Restart::never;
+  std::uint64_t most_restarts = UINT64_MAX;
+  std::optional<HealthCheck> health = {};
+  std::map<std::string, Condition> depends_on = {};
+  Kinds faults = {};  // that may be aimed at it
+};
+
+struct History {
+  std::string path;  // in each machine
+  linearizability::Judging how;
+};
+
+struct Project {
+  std::string name;
+  std::string file;
+  std::string text;  // of the file
+  std::vector<Service> services = {};
+  Kinds faults = {};
+  std::optional<std::chrono::seconds> duration = {};
+  std::chrono::seconds grace{300};
+  std::optional<History> history = {};
+  std::map<std::string, std::optional<std::string>> variables = {};  // as they came from outside
+  Words files = {};  // that were read, beside the Compose file
+  Words notes = {};  // about what is ignored
+};
+
+// A folder that is laid over the real machine, for the services without a root of their own.
+inline constexpr const char* kOverlayVariable = "DRAWPROOF_OVERLAY";
+
+// Errors: faults::InputError.
+Project read_project(const std::string& file, const Variables::Lookup& outside);
+
+}  // namespace compose

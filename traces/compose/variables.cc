@@ -1,0 +1,155 @@
+#include "traces/compose/variables.h"
+
+#include <algorithm>
+#include <utility>
+
+#include "faults/input.h"
+#include "system/input/not_json.h"
+#include "traces/compose/yaml.h"
+
+namespace compose {
+namespace {
+
+std::size_t length_of_name(std::string_view text) {
+  const auto end = std::ranges::find_if(
+      text, [](unsigned char c) { return c > 127 || (std::isalnum(c) == 0 && c != '_'); });
+  return text.empty() || std::isdigit(static_cast<unsigned char>(text.front())) != 0
+             ? 0
+             : static_cast<std::size_t>(end - text.begin());
+}
+
+// Of the } that closes the { with which the text begins.
+std::size_t closing_brace(std::string_view text) {
+  for (std::size_t i = 0, open = 0; i < text.size(); ++i) {
+    open += text[i] == '{' ? 1 : text[i] == '}' ? -1 : 0;
+    if (open == 0) {
+      return i;
+    }
+  }
+  return text.npos;
+}
+
+std::string_view trimmed(std::string_view text) {
+  text.remove_prefix(std::min(text.find_first_not_of(" \t"), text.size()));
+  return text.substr(0, text.find_last_not_of(" \t") + 1);
+}
+
+}  // namespace
+
+std::optional<std::string> Variables::find(const std::string& name) {
+  const std::optional<std::string>& value = used[name] = outside_(name);
+  return value || !defaults.contains(name) ? value : defaults.at(name);
+}
+
+std::string Variables::expanded(std::string_view inside, const std::string& place) {
+  constexpr std::size_t kDeepest = 32;
+  const std::string name(inside.substr(0, length_of_name(inside)));
+  std::string_view rest = inside.substr(name.size());
+  const bool needs_text = rest.starts_with(':');
+  rest.remove_prefix(needs_text ? 1 : 0);
+  const char how = rest.empty() ? '\0' : rest.front();
+  if (name.empty() || ++depth_ > kDeepest ||
+      (how != '-' && how != '+' && how != '?' && (needs_text || !rest.empty()))) {
+    throw faults::InputError(place + ": expected ${NAME} or ${NAME:-default}, got ${" +
+                             std::string(inside.substr(0, 40)) + "}; a plain $ is written $$");
+  }
+  const std::optional<std::string> value = find(name);
+  const bool is_set = value && !(needs_text && value->empty());
+  if (how == '?' && !is_set) {
+    throw faults::InputError(place + ": the variable " + name +
+                             " must be set: " + std::string(rest.substr(1)));
+  }
+  if (how == '\0' && !is_set) {
+    missing.insert(name);
+  }
+  std::string result = how == (is_set ? '+' : '-') ? interpolated(rest.substr(1), place)
+                       : is_set                    ? *value
+                                                   : "";
+  --depth_;
+  return result;
+}
+
+std::string Variables::interpolated(std::string_view text, const std::string& place) {
+  std::string result;
+  for (std::size_t dollar = 0; (dollar = text.find('$')) != text.npos;) {
+    result += text.substr(0, dollar);
+    text.remove_prefix(dollar + 1);
+    std::size_t length = length_of_name(text);
+    if (text.starts_with('{')) {
+      if ((length = closing_brace(text)) == text.npos) {
+        throw faults::InputError(place + ": expected } after ${");
+      }
+      result += expanded(text.substr(1, length++ - 1), place);
+    } else if (length > 0) {
+      result += expanded(text.substr(0, length), place);
+    } else {
+      result += '$';
+      length = text.starts_with('$') ? 1 : 0;
+    }
+    text.remove_prefix(length);
+    if (result.size() > kLargestFile_bytes) {
+      throw faults::InputError(place + ": expected at most 1 MiB with its variables");
+    }
+  }
+  return result.append(text);
+}
+
+// Takes the value with which `rest` begins. In quotes it may have several lines.
+std::string Variables::value_in(std::string_view& rest, const std::string& place) {
+  rest.remove_prefix(std::min(rest.find_first_not_of(" \t"), rest.size()));
+  const char quote = rest.starts_with('"') || rest.starts_with('\'') ? rest.front() : '\0';
+  if (quote == '\0') {
+    const std::string_view line = rest.substr(0, rest.find('\n'));
+    return interpolated(trimmed(line.substr(0, line.find(" #"))), place);
+  }
+  static const std::map<char, std::string_view> kEscapes{{'n', "\n"},  {'r', "\r"}, {'t', "\t"},
+                                                         {'\\', "\\"}, {'"', "\""}, {'$', "$$"}};
+  std::string value;
+  for (rest.remove_prefix(1); !rest.starts_with(quote); rest.remove_prefix(1)) {
+    if (rest.empty()) {
+      throw faults::InputError(place + ": expected " + quote + " at the end of the value");
+    }
+    const char next = rest.size() > 1 && rest.front() == '\\' ? rest[1] : '\0';
+    const bool escapes = quote == '"' ? kEscapes.contains(next) : next == quote;
+    rest.remove_prefix(escapes ? 1 : 0);
+    value += escapes && quote == '"' ? kEscapes.at(next) : rest.substr(0, 1);
+  }
+  return quote == '"' ? interpolated(value, place) : value;
+}
+
+Values Variables::read_env_file(const std::string& path) {
+  std::string text = input::read_text_file(path, kLargestFile_bytes);
+  if (input::is_utf_16(text)) {
+    throw faults::InputError(path + ": the text is UTF-16; save it as UTF-8");
+  }
+  std::erase(text, '\r');
+  const Values before = defaults;
+  Values values;
+  std::string_view rest = std::string_view(text).substr(text.starts_with("\xEF\xBB\xBF") ? 3 : 0);
+  for (std::size_t number = 1, bytes = 0; !rest.empty(); ++number) {
+    const std::string place = path + ": line " + std::to_string(number);
+    const std::string_view line = rest.substr(0, rest.find('\n'));
+    std::string_view name = trimmed(line.substr(0, line.find('=')));
+    name = trimmed(name.substr(name.starts_with("export ") ? 7 : 0));
+    const bool is_blank = trimmed(line).empty() || trimmed(line).starts_with('#');
+    if (!is_blank && (name.empty() || name.find_first_of(" \t") != name.npos)) {
+      throw faults::InputError(place + ": expected NAME=VALUE");
+    }
+    if (!is_blank && line.find('=') != line.npos) {
+      rest.remove_prefix(line.find('=') + 1);
+      const std::string& value = defaults[std::string(name)] = values[std::string(name)] =
+          value_in(rest, place);
+      number += static_cast<std::size_t>(std::count(line.data(), rest.data(), '\n'));
+      if ((bytes += value.size()) > kLargestFile_bytes) {
+        throw faults::InputError(place + ": expected at most 1 MiB with its variables");
+      }
+    } else if (const auto value = is_blank ? std::nullopt : find(std::string(name))) {
+      values[std::string(name)] = *value;
+    }
+    rest = rest.find('\n') == rest.npos ? "" : rest.substr(rest.find('\n') + 1);
+  }
+  defaults = before;
+  return values;
+}
+
+}  // namespace compose

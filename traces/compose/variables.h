@@ -1,0 +1,41 @@
+// Compose's variables: ${NAME} in values, and the files .env and env_file. Errors everywhere:
+// faults::InputError.
+#pragma once
+
+#include <functional>
+#include <map>
+#include <optional>
+#include <set>
+#include <string>
+
+namespace compose {
+
+using Values = std::map<std::string, std::string>;
+
+class Variables {
+ public:
+  // Null: it is not set.
+  using Lookup = std::function<std::optional<std::string>(const std::string& name)>;
+
+  explicit Variables(Lookup outside) : outside_(std::move(outside)) {}
+
+  // From outside, or else from `defaults`.
+  std::optional<std::string> find(const std::string& name);
+  // $NAME, ${NAME}, $$, and ${NAME-x} with - ? + or :- :? :+. `place`: for errors.
+  std::string interpolated(std::string_view text, const std::string& place);
+  // Lines NAME=VALUE; a value may use the earlier ones.
+  Values read_env_file(const std::string& path);
+
+  Values defaults;                                         // of .env
+  std::map<std::string, std::optional<std::string>> used;  // what was asked of the outside
+  std::set<std::string> missing;                           // that have counted as empty
+
+ private:
+  std::string expanded(std::string_view inside, const std::string& place);
+  std::string value_in(std::string_view& rest, const std::string& place);
+
+  const Lookup outside_;
+  std::size_t depth_ = 0;
+};
+
+}  // namespace compose

@@ -1,0 +1,32 @@
+// A YAML document as a tree in which each node knows its place. libyaml parses it; this resolves
+// anchors and merge keys. Scalars stay text, as Compose treats most of them.
+#pragma once
+
+#include <memory>
+#include <string>
+#include <vector>
+
+namespace compose {
+
+struct Node {
+  enum class Kind { null, scalar, list, map };
+  using Ptr = std::shared_ptr<const Node>;
+
+  // Throws faults::InputError with the place.
+  [[noreturn]] void fail(const std::string& what) const;
+
+  Kind kind = Kind::null;
+  std::string place;  // "compose.yaml: line 3, column 5"
+  std::string text = {};
+  std::vector<Ptr> items = {};
+  std::vector<std::pair<Ptr, Ptr>> members = {};  // the keys are scalars, and differ
+  std::size_t size = 1;                           // nodes and bytes, with aliases written out
+  std::size_t depth = 1;
+};
+
+inline constexpr std::size_t kLargestFile_bytes = 1 << 20;
+
+// Errors: faults::InputError, also at once for what aliases would make larger than 4 MiB.
+Node::Ptr parse_yaml(const std::string& text, const std::string& file);
+
+}  // namespace compose
