@@ -95,6 +95,7 @@ include_directories(SYSTEM $<TARGET_PROPERTY:fmt::fmt,INTERFACE_INCLUDE_DIRECTOR
 find_library(XXHASH_LIBRARY xxhash REQUIRED)
 find_library(DUKTAPE_LIBRARY duktape REQUIRED)
 find_library(SODIUM_LIBRARY sodium REQUIRED)
+find_library(YAML_LIBRARY yaml REQUIRED)
 find_library(UTF8PROC_LIBRARY NAMES libutf8proc.a utf8proc REQUIRED)
 
 include_directories(${PROJECT_SOURCE_DIR})
@@ -153,7 +154,8 @@ drawproof_library(purchases  traces/lottery/purchases DEPS exhaustive lottery si
 drawproof_add_library(cli STATIC)  # traces/cli/cli.cmake has the rest
 drawproof_library(serve_commands system/serve/commands INTO cli DEPS serve CLI11::CLI11)
 drawproof_library(witness    traces/lottery/witness  INTO cli DEPS story properties)
-drawproof_library(trial      traces/trial DEPS commands fuzz terminal view probe)
+drawproof_library(trial      traces/trial COLD DEPS commands fuzz terminal view probe)
+drawproof_library(compose    traces/compose COLD DEPS trial kernel linearizability ${YAML_LIBRARY})
 if(PROJECT_IS_TOP_LEVEL)
   if(NOT DRAWPROOF_SANITIZE)  # whose runtime replaces the same functions of the C library as guests
     include(traces/trial/examples/examples.cmake)

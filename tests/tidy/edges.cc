@@ -177,6 +177,10 @@ const Module kModules[] = {
      {"simnet", "simnet/guests", "faults", "traces", "traces/fuzz", "traces/story", "traces/view",
       "traces/terminal", "traces/commands", "system/probe"},
      {"CLI", "gtest"}},
+    {"traces/compose",
+     {"simnet", "simnet/guests", "faults", "traces", "traces/story", "traces/terminal",
+      "traces/trial", "properties/linearizability", "system/input"},
+     {"yaml.h"}},
     {"traces/exports", {"faults", "traces", "traces/story"}, {"nlohmann"}},
     {"traces/view", {"faults", "traces", "traces/story"}, {"nlohmann", "openssl", "zlib.h"}},
     {"properties/linearizability", {"system/input"}, {"nlohmann"}},
@@ -257,7 +261,7 @@ const Module kModules[] = {
 const std::set<std::string_view> kExternals = {
     "boost",        "nlohmann", "openssl", "sqlite3.h", "xxhash.h", "rapidcheck",
     "rapidcheck.h", "CLI",      "gtest",   "duktape.h", "zlib.h",   "sodium.h",
-    "utf8proc.h",   "elfutils"};
+    "utf8proc.h",   "elfutils", "yaml.h"};
 
 const Module* find(std::string_view folder) {
   const auto it = std::ranges::find(kModules, folder, &Module::folder);

@@ -20,7 +20,7 @@ add_library(drawproof_main OBJECT ${main_sources})
 target_sources(drawproof_cli PRIVATE ${cli_sources} ${lottery_sources} ${bugs_sources} ${load_sources}
   ${prove_sources} ${version_source})
 add_dependencies(drawproof_cli drawproof_commit)
-drawproof_link(drawproof_cli PUBLIC commands purchases)
+drawproof_link(drawproof_cli PUBLIC commands compose purchases)
 drawproof_compile_quickly(drawproof_cli)
 if(NOT DRAWPROOF_SANITIZE)
   # Universes allocate all the time, and calls into a shared library are dearer: 2 % less time.

@@ -17,9 +17,13 @@ std::uint64_t seeded_choice(std::uint64_t seed, std::string_view purpose, std::u
 
 int cli::run_program(int argc, char** argv) {
   simnet::keep_freed_memory();
+  if (const std::optional<int> code = run_for_compose(argc, argv)) {
+    return *code;
+  }
   CLI::App program(
       "drawproof runs a complete online lottery inside a deterministic simulation, breaks it on\n"
-      "purpose, and checks that it never oversells and never double-charges.\n\n"
+      "purpose, and checks that it never oversells and never double-charges. `test` does the same\n"
+      "for your own services.\n\n"
       "Exit codes:\n"
       "  0    every property holds\n"
       "  1    a safety property was violated\n"
@@ -44,6 +48,7 @@ int cli::run_program(int argc, char** argv) {
       all[grouped]->group(title);
     }
   };
+  cli::add_test(program, called_as, action);
   cli::add_run(program, called_as, action);
   cli::add_prove(program, *lottery, action);
   commands::add_fuzz(program, *lottery, action);
@@ -72,6 +77,7 @@ int cli::run_program(int argc, char** argv) {
   cli::add_payments(program, action);
   cli::add_staff(program, action);
   end_group("Run the lottery");
+  cli::describe_compose_option(program);
   cli::add_manual(program, action);
   // Hidden from --help: a campaign starts this command for repeated runs.
   program.add_subcommand(cli::kWorkerCommand, "")->group("")->callback([&action] {

@@ -1,0 +1,70 @@
+#include "traces/compose/files.h"
+
+#include <algorithm>
+#include <filesystem>
+
+#include "simnet/digest.h"
+#include "traces/writer.h"
+
+namespace compose {
+namespace {
+
+namespace fs = std::filesystem;
+
+// Empty: it cannot be read.
+std::string hash_of_file(const fs::path& path) {
+  constexpr std::size_t kLargest_bytes = 256 << 20;
+  try {
+    return fs::is_regular_file(path)
+               ? traces::hex(simnet::hash_bytes(input::read_text_file(path, kLargest_bytes)))
+               : "";
+  } catch (const std::runtime_error&) {
+    return {};
+  }
+}
+
+bool is_mounted(const Project& project, const std::string& path) {
+  return std::ranges::any_of(project.services, [&](const Service& service) {
+    return std::ranges::any_of(service.program.mounts, [&](const auto& mount) {
+      return !mount.second.empty() && (path + "/").starts_with(mount.second + "/");
+    });
+  });
+}
+
+bool is_program(const std::string& path) {
+  std::error_code error;
+  return (fs::status(path, error).permissions() & fs::perms::owner_exec) != fs::perms::none &&
+         fs::path(path).filename().string().find(".so") == std::string::npos;
+}
+
+}  // namespace
+
+faults::Json hashes_of(const Project& project, const std::set<std::string>& opened) {
+  const fs::path main = fs::weakly_canonical(project.file);
+  std::set<std::string> paths{main};
+  for (const std::string& path : project.files) {
+    paths.insert(fs::weakly_canonical(path));
+  }
+  std::ranges::copy_if(opened, std::inserter(paths, paths.end()), [&](const std::string& path) {
+    return is_mounted(project, path) || is_program(path);
+  });
+  const std::string folder = main.parent_path() / "";
+  faults::Json hashes = faults::Json::object();
+  for (const std::string& path : paths) {
+    hashes[traces::legible(path.substr(path.starts_with(folder) ? folder.size() : 0))] =
+        hash_of_file(path);
+  }
+  return hashes;
+}
+
+Words changed_files(const Project& project, const faults::Json& hashes) {
+  Words changed;
+  for (const auto& [path, hash] : hashes.items()) {
+    if (hash != hash_of_file(fs::weakly_canonical(project.file).parent_path() / path)) {
+      changed.push_back(path);
+    }
+  }
+  return changed;
+}
+
+}  // namespace compose

@@ -1,0 +1,16 @@
+// Which files a run has used, for its trace.
+#pragma once
+
+#include "faults/input.h"
+#include "traces/compose/project.h"
+
+namespace compose {
+
+// The hashes of the project's own files, and of those among `opened` that are mounted or programs.
+// A path below the folder of the Compose file counts from there.
+faults::Json hashes_of(const Project& project, const std::set<std::string>& opened);
+
+// Those of `hashes` that now have another content, or none.
+Words changed_files(const Project& project, const faults::Json& hashes);
+
+}  // namespace compose

@@ -1,0 +1,139 @@
+#include "traces/compose/reports.h"
+
+#include <sstream>
+
+#include "properties/linearizability/input_error.h"
+#include "traces/story/json.h"
+#include "traces/text.h"
+#include "traces/writer.h"
+
+namespace compose {
+namespace {
+
+constexpr std::size_t kLongestLine_bytes = 1 << 20;
+constexpr std::size_t kLargestHistory_bytes = 256 << 20;
+constexpr const char* kAssertionsAreRead = "assertions can be read";
+
+using Sink = std::function<void(simnet::Host&, std::string_view)>;
+
+// Calls `take` with each line. A whole JSON object counts as one also without its line break.
+Sink by_lines(std::function<void(simnet::Host&, const std::string&)> take) {
+  return [take = std::move(take), line = std::string()](simnet::Host& host,
+                                                        std::string_view text) mutable {
+    for (const char c : text) {
+      if (c != '\n' && line.size() < kLongestLine_bytes) {
+        line += c;
+      } else if (c == '\n' && line.find_first_not_of(" \t\r") != line.npos) {
+        take(host, std::exchange(line, {}));
+      }
+    }
+    if (line.ends_with('}') && faults::Json::accept(line)) {
+      take(host, std::exchange(line, {}));
+    }
+  };
+}
+
+}  // namespace
+
+void Reports::connect(const Service& service, guests::Program& program) {
+  program.files["/usr/lib/libvoidstar.so"] = guests::assertion_library();
+  program.sinks[service.assertions] = program.sinks[guests::kAssertionsPath] =
+      by_lines(std::bind_front(&Reports::take_message, this));
+  if (project_.history) {
+    program.sinks[project_.history->path] =
+        by_lines([this](simnet::Host& host, const std::string& line) {
+          last_writer_ = &host;
+          history_ += history_.size() > kLargestHistory_bytes ? "" : line + "\n";
+        });
+  }
+}
+
+void Reports::take_message(simnet::Host& host, const std::string& line) {
+  try {
+    const faults::Json message = input::parse_json(line, "sdk.jsonl");
+    if (message.contains("antithesis_assert")) {
+      take_assertion(host, message.at("antithesis_assert"));
+    } else if (message.contains("antithesis_setup")) {
+      run_.tell(host, "reports that the setup is complete");
+      setup_at = setup_at.value_or(run_.world().now());
+      run_.hold_faults(false);
+    } else if (!message.contains("antithesis_sdk") && !message.contains("antithesis_guidance")) {
+      run_.tell(host, "reports " + story::dumped(message));
+    }
+  } catch (const faults::InputError& error) {
+    run_.violated(kAssertionsAreRead, host.name() + ": " + error.what());
+  }
+}
+
+void Reports::take_assertion(simnet::Host& host, const faults::Json& assertion) {
+  faults::Fields fields(assertion, "sdk.jsonl: antithesis_assert");
+  const std::string type = fields.text("assert_type");
+  if (type != "always" && type != "sometimes" && type != "reachability") {
+    fields.fail("assert_type", "always, sometimes or reachability");
+  }
+  std::string name = traces::legible(fields.text("message"));
+  name = name.empty() ? "an assertion without a message" : name;
+  const bool must_hit = fields.boolean_or("must_hit", true);
+  if (must_hit && !expected_.contains(name)) {
+    run_.expects(name);
+  }
+  if (!fields.boolean_or("hit", true)) {
+    return;  // it is only declared
+  }
+  const bool holds = type == "reachability" ? must_hit : fields.boolean("condition");
+  if (must_hit && (holds || type == "always")) {
+    run_.reached(name);
+  }
+  if (holds || type == "sometimes" || !failed_.insert(name).second) {
+    return;
+  }
+  const faults::Json place = assertion.value("location", faults::Json());
+  const faults::Json details = assertion.value("details", faults::Json());
+  const bool has_place =
+      place.contains("file") && place.at("file").is_string() && place.contains("begin_line");
+  const std::string what =
+      (type == "always" ? "finds it false" : "reaches what should be unreachable") +
+      (has_place ? " at " + place.at("file").get<std::string>() + ":" +
+                       story::dumped(place.at("begin_line"))
+                 : "") +
+      (details.empty() ? "" : ", with " + story::dumped(details).substr(0, 400));
+  run_.tell(host, "asserts \"" + name + "\", and " + what);
+  run_.violated(name, host.name() + " " + what);
+}
+
+void Reports::judge_history() {
+  namespace lin = linearizability;
+  if (!project_.history) {
+    return;
+  }
+  const auto& [path, how] = *project_.history;
+  try {
+    if (history_.size() > kLargestHistory_bytes) {
+      throw lin::InputError(path + ": larger than 256 MiB");
+    }
+    const lin::CheckReport report = lin::judge(history_, path, how);
+    if (report.verdict != lin::Verdict::undecided) {
+      run_.reached("the history is decided");
+    }
+    if (!report.witness) {
+      return;
+    }
+    std::string kinds;
+    for (const lin::Witness& witness : report.anomalies) {
+      kinds += (kinds.empty() ? "" : ", ") + witness.anomaly;
+    }
+    std::istringstream lines(lin::to_text(*report.witness));
+    for (std::string line; std::getline(lines, line);) {
+      run_.happened(*last_writer_, "history.witness", {{"text", line}});
+    }
+    run_.violated(
+        how.level == lin::Level::strict_serializable
+            ? "the history is linearizable"
+            : fmt::format("the history is valid at {}", name_of(how.level)),
+        kinds.empty() ? "no order of its operations explains all results" : "it has " + kinds);
+  } catch (const lin::InputError& error) {
+    run_.violated("the history can be read", error.what());
+  }
+}
+
+}  // namespace compose

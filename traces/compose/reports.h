@@ -1,0 +1,33 @@
+// What services write for drawproof: assertions in the format of Antithesis's SDKs, and a history.
+#pragma once
+
+#include "traces/compose/project.h"
+#include "traces/trial/run.h"
+
+namespace compose {
+
+class Reports {
+ public:
+  // `expected`: the situations that the trial already counts.
+  Reports(trial::Run& run, const Project& project, const std::set<std::string>& expected)
+      : run_(run), project_(project), expected_(expected) {}
+
+  // Gives the program its sinks, and libvoidstar.so.
+  void connect(const Service& service, guests::Program& program);
+  void judge_history();
+
+  std::optional<simnet::Time> setup_at;  // of the first antithesis_setup
+
+ private:
+  void take_message(simnet::Host& host, const std::string& line);
+  void take_assertion(simnet::Host& host, const faults::Json& assertion);
+
+  trial::Run& run_;
+  const Project& project_;
+  const std::set<std::string>& expected_;
+  std::set<std::string> failed_;  // assertions
+  std::string history_;
+  simnet::Host* last_writer_ = nullptr;  // of it
+};
+
+}  // namespace compose
