@@ -1,0 +1,220 @@
+// `drawproof test`, and the other commands with a Compose file. The services are shell scripts.
+#ifdef __x86_64__
+#include <gtest/gtest.h>
+
+#include "system/input/input.h"
+#include "tests/traces/program.h"
+
+namespace compose_command_test {
+namespace {
+
+using cli_test::Ended;
+
+class ComposeCommand : public testing::Test {
+ protected:
+  // `keys`: further members of a flow map.
+  void add(const std::string& name, const std::string& script, const std::string& keys = "") {
+    folder_.write(name + ".sh", script);
+    services_ +=
+        "  " + name + ": {command: sh /app/" + name + ".sh, volumes: [.:/app], " + keys + "}\n";
+  }
+  void client(const std::string& name, const std::string& script) {
+    add(name, script, "x-drawproof: {role: client}");
+  }
+  // A line of shell that appends an assertion.
+  static std::string asserts(const std::string& type, const std::string& members) {
+    return R"(echo '{"antithesis_assert": {"message": "claim", "assert_type": ")" + type + "\", " +
+           members + "}}' >>$ANTITHESIS_OUTPUT_DIR/sdk.jsonl\n";
+  }
+  // It fails when a crash comes between its two writes.
+  void add_fragile_server() {
+    top_ = "x-drawproof: {duration: 10s, faults: [crash]}\n";
+    add("server", "if [ -e /busy ]; then\n" + asserts("reachability", R"("must_hit": false)") +
+                      "fi\nwhile :; do : >/busy; sleep 2; rm /busy; sleep 1; done");
+  }
+
+  // Its exit code must be `code`, and its output must have the texts in their order.
+  Ended expect(const std::vector<std::string>& words, int code,
+               const std::vector<std::string>& texts = {}) {
+    folder_.write("compose.yaml", top_ + "services:\n" + services_);
+    Ended ended = cli_test::run_program(cli_test::drawproof(), words, 0, {}, {folder_.path(), ""});
+    const std::string all = ended.err + ended.out;
+    EXPECT_EQ(ended.code, code) << words.front() << ": " << all;
+    std::size_t at = 0;
+    for (const std::string& text : texts) {
+      EXPECT_NE(at = all.find(text, at), std::string::npos) << text << " in " << all;
+    }
+    return ended;
+  }
+  Ended expect_calm(int code, const std::vector<std::string>& texts) {
+    return expect({"test", "compose.yaml", "--seed", "1", "--no-faults"}, code, texts);
+  }
+  Ended expect_of_seeds(int code, const std::vector<std::string>& texts = {}) {
+    return expect({"test", "compose.yaml", "--seeds", "1..12"}, code, texts);
+  }
+
+  support::Folder folder_;
+  std::string top_;
+  std::string services_;
+};
+
+TEST_F(ComposeCommand, AServiceGetsItsSurroundingsAndChangesNoRealFile) {
+  add("a", "echo $(id -u) $PWD $(uname -n) $GREETING; echo changed >/app/compose.yaml",
+      "user: '77', working_dir: /new/folder, hostname: box, environment: {GREETING: hi}, "
+      "x-drawproof: {role: client}");
+  expect_calm(0, {"77 /new/folder box hi", "Digest", "HOLDS"});
+  EXPECT_TRUE(input::read_text_file(folder_.file("compose.yaml"), 1000).starts_with("services"));
+}
+
+TEST_F(ComposeCommand, ServicesStartInTheOrderOfTheirConditions) {
+  add("last", "echo last", "x-drawproof: {role: final}");
+  add("third", "echo third",
+      "depends_on: {second: {condition: service_completed_successfully}}, x-drawproof: {role: "
+      "client}");
+  add("second", "sleep 3; echo second", "depends_on: {first: {condition: service_healthy}}");
+  add("first", "sleep 9; echo first; : >/ready; sleep 999", "healthcheck: {test: test -e /ready}");
+  expect_calm(0, {"\"first\"", "\"second\"", "\"third\"", "\"last\""});
+}
+
+TEST_F(ComposeCommand, ReplicasAreReachableByTheNameOfTheirService) {
+  add("web", "sleep 999", "deploy: {replicas: 2}");
+  client("a", "echo $(getent hosts web-2 | wc -l) of $(getent ahostsv4 web | grep -c STREAM)");
+  expect_calm(0, {"1 of 2"});
+}
+
+TEST_F(ComposeCommand, AServerRestartsAsItsFileSaysAndKeepsItsDisk) {
+  add("server", "echo x >>/starts; echo start $(wc -l </starts); exit 1",
+      "restart: 'on-failure:2'");
+  EXPECT_EQ(expect_calm(0, {"start 1", "start 2", "start 3"}).out.find("start 4"),
+            std::string::npos);
+}
+
+TEST_F(ComposeCommand, AClientFailsByItsExitCodeOrByNotEnding) {
+  client("a", "echo too bad; exit 3");
+  expect_calm(1, {"a ends with code 3, after \"too bad\""});
+  top_ = "x-drawproof: {grace: 20s}\n";
+  folder_.write("a.sh", "sleep 999");
+  expect_calm(1, {"a still runs"});
+}
+
+TEST_F(ComposeCommand, AServiceThatNeverGetsHealthyIsNamed) {
+  top_ = "x-drawproof: {grace: 5s}\n";
+  add("db", "sleep 999", "healthcheck: {test: echo not yet; false}");
+  add("a", "true", "depends_on: {db: {condition: service_healthy}}, x-drawproof: {role: client}");
+  expect_calm(1, {"a still waits for db to be healthy", "not yet"});
+}
+
+TEST_F(ComposeCommand, AMissingProgramIsAnErrorOfTheFile) {
+  services_ = "  a: {command: no-such-program}\n";
+  expect_calm(2, {"compose.yaml: line 2", "there is no program no-such-program"});
+}
+
+TEST_F(ComposeCommand, AppendedAssertionsAreProperties) {
+  client("a", asserts("always", R"("condition": true)"));
+  expect_of_seeds(0);
+  folder_.write("a.sh", asserts("always", R"("condition": false, "details": {"sold": 6})"));
+  expect_of_seeds(1, {"claim: a finds it false, with {\"sold\":6}"});
+  folder_.write("a.sh", "echo '{oops' >>$ANTITHESIS_OUTPUT_DIR/sdk.jsonl");
+  expect_calm(1, {"assertions can be read"});
+}
+
+TEST_F(ComposeCommand, SometimesAndReachableAreQuotas) {
+  client("a", asserts("sometimes", R"("condition": false)"));
+  expect_of_seeds(7, {"\"claim\" in 0 of 12 seeds"});
+  folder_.write("a.sh", asserts("reachability", R"("hit": false)"));
+  expect_of_seeds(7);
+  folder_.write("a.sh", asserts("sometimes", R"("condition": false)") +
+                            asserts("sometimes", R"("condition": true)"));
+  expect_of_seeds(0);
+}
+
+TEST_F(ComposeCommand, AssertionsAndRandomNumbersGoThroughTheLibrary) {
+  client("a", DRAWPROOF_BINARY_DIR "/asserter");
+  const Ended ended =
+      expect({"test", "compose.yaml", "--seeds", "1..20", "--repeat-check", "--json"}, 1);
+  const auto findings = input::parse_json(ended.out, "output").at("findings");
+  ASSERT_EQ(findings.size(), 1U);
+  EXPECT_EQ(findings[0].at("property"), "it is even");
+  EXPECT_LT(findings[0].at("seeds"), 20);
+}
+
+TEST_F(ComposeCommand, FaultsWaitForTheSetup) {
+  top_ = "x-drawproof: {duration: 10s, faults: [crash]}\n";
+  add("server",
+      "if [ -e /begun ] && [ ! -e /ready ]; then\n" +
+          asserts("reachability", R"("must_hit": false)") +
+          "fi\n: >/begun; sleep 20; : >/ready\n"
+          R"(echo '{"antithesis_setup": {"status": "complete"}}' >>$ANTITHESIS_OUTPUT_DIR/sdk.jsonl; sleep 999)");
+  EXPECT_EQ(expect_of_seeds(0).out.find(" 0 faults"), std::string::npos);
+}
+
+TEST_F(ComposeCommand, AHistoryIsJudged) {
+  top_ = "x-drawproof: {history: {file: /h.jsonl, model: register}}\n";
+  const auto call = [](const std::string& f, const std::string& value) {
+    return R"(for t in invoke ok; do echo '{"process": 1, "type": "'$t'", "f": ")" + f +
+           R"(", "value": )" + value + "}'; done >>/h.jsonl\n";
+  };
+  client("writer", call("write", "1"));
+  add("reader", call("read", "1"), "x-drawproof: {role: final}");
+  expect_of_seeds(0);
+  folder_.write("reader.sh", call("read", "2"));
+  expect_of_seeds(1, {"the history is linearizable", "no order explains this"});
+}
+
+TEST_F(ComposeCommand, TheBankReportsADoubleCharge) {
+  services_ = "  bank: {x-drawproof: {builtin: bank}}\n";
+  client("shop",
+         "for try in 1 2; do sleep 1; curl -s -u sk_test_1: -H Idempotency-Key:\\ try-$try "
+         "-d 'amount=900&currency=eur&payment_method=pm_card_visa&confirm=true&metadata[order]=1' "
+         "http://bank:12111/v1/payment_intents >/dev/null; done");
+  expect({"test", "compose.yaml", "--seeds", "1..2", "--no-faults"}, 1,
+         {"nobody pays twice", "POST /v1/payment_intents, key try-1",
+          "POST /v1/payment_intents, key try-2"});
+}
+
+TEST_F(ComposeCommand, TheCommandsOfTracesWork) {
+  add_fragile_server();
+  const std::string seed = cli_test::after(
+      expect({"test", "compose.yaml"}, 1, {"claim", "FAULT", "crash"}).out, "the first is ");
+  expect(
+      {"test", "compose.yaml", "--seed", seed.substr(0, seed.find(':')), "--save-trace", "t.json"},
+      1);
+  EXPECT_EQ(expect({"replay", "--verify", "t.json"}, 1).err.find("changed"), std::string::npos);
+  expect({"explain", "t.json"}, 0, {"without it: holds"});
+  expect({"shrink", "t.json", "-o", "small.json"}, 0);
+  expect({"view", "small.json", "-o", "t.html"}, 0);
+  expect({"debug", "small.json"}, 0);
+  expect({"diff", "t.json", "t.json"}, 0);
+  folder_.write("server.sh", "sleep 999");
+  expect({"replay", "t.json"}, 0, {"changed since the trace was made: server.sh"});
+}
+
+TEST_F(ComposeCommand, CampaignsWork) {
+  add_fragile_server();
+  expect({"fuzz", "compose.yaml", "--runs", "12", "--seed-base", "1", "--db", "c.db", "--junit",
+          "junit.xml"},
+         1, {"claim"});
+  expect({"report", "c.db", "-o", "r.html"}, 0);
+  EXPECT_NE(input::read_text_file(folder_.file("r.html"), 1 << 24).find("claim"),
+            std::string::npos);
+  EXPECT_NE(input::read_text_file(folder_.file("junit.xml"), 1 << 20).find("claim"),
+            std::string::npos);
+}
+
+TEST_F(ComposeCommand, ProveFindsTheLostAnswerThatChargesTwice) {
+  top_ = "x-drawproof: {faults: [reset]}\n";
+  services_ = "  bank: {x-drawproof: {builtin: bank}}\n";
+  const std::string pay =
+      "sleep 0.5; curl -s --retry 5 --retry-all-errors -u sk_test_1: "
+      "http://bank:12111/v1/payment_intents "
+      "-d 'amount=900&currency=eur&payment_method=pm_card_visa&confirm=true&metadata[order]=1' -o "
+      "/dev/null";
+  client("shop", pay);
+  expect({"prove", "compose.yaml"}, 1, {"nobody pays twice"});
+  folder_.write("shop.sh", pay + " -H 'Idempotency-Key: 1'");
+  expect({"prove", "compose.yaml"}, 0);
+}
+
+}  // namespace
+}  // namespace compose_command_test
+#endif
