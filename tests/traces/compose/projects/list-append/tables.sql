@@ -1,0 +1,1 @@
+CREATE TABLE lists (key integer PRIMARY KEY, items bigint[] NOT NULL);
