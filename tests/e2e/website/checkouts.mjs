@@ -143,6 +143,12 @@ const refundEach = (...each) => async (stripe) => {
 
 reports('an order is found that two tries have paid, each with a new customer', /Paid twice: 12.00 eur, order_id 40/,
   payEach(...['1', '2'].map((attempt) => ({ email: 'a@shop.example', metadata: { order_id: '40', attempt } }))));
+for (const name of ['payment_attempt', 'retryCount', 'ts']) {
+  reports(`two tries are found that differ in ${name}`, /Paid twice/,
+    payEach(...['1', '2'].map((n) => ({ description: `Order 5, try ${n}`, metadata: { order_id: '5', [name]: n } }))));
+}
+reports('two entries of one order are no finding', null,
+  payEach(...['1', '2'].map((entry) => ({ metadata: { order_id: '43', entry } }))));
 reports('two instalments are no finding', null,
   payEach(...['1', '2'].map((instalment) => ({ metadata: { order_id: '43', instalment } }))));
 reports('two customers with equal metadata are no finding', null,

@@ -50,12 +50,31 @@ std::string order_in(const Json& metadata) {
   return named_in(metadata, {"order", "purchase", "invoice", "booking", "reference"});
 }
 
+// Such as "payment_attempt", "retryCount" or "Order 5, try 2".
+bool mentions_attempt(const std::string& text) {
+  constexpr std::string_view kWords =
+      " attempt attempts try tries retry retries retrycount correlation trace idempotency "
+      "idempotencykey nonce timestamp ts ";
+  std::string word;
+  bool follows_small = false;
+  for (const char c : text + " ") {
+    const bool is_small = c >= 'a' && c <= 'z';
+    const bool is_capital = c >= 'A' && c <= 'Z';
+    if (!is_small && (!is_capital || follows_small) &&
+        kWords.find(" " + std::exchange(word, {}) + " ") != kWords.npos) {
+      return true;
+    }
+    word += is_small || is_capital ? std::string(1, static_cast<char>(c | ' ')) : "";
+    follows_small = is_small;
+  }
+  return false;
+}
+
 // Whether metadata of this name tells two tries apart, and not two things to pay for.
 bool is_about_attempt(const std::string& name) {
   constexpr std::string_view kStems =
-      " attempt attempts try tries retry retries retrycount request correlation trace span key "
-      "idempotencykey nonce uu time timestamp created createdat host hostname server worker p ";
-  return kStems.find(" " + stem_of(name) + " ") != kStems.npos;
+      " request span key uu time created createdat host hostname server worker p ";
+  return mentions_attempt(name) || kStems.find(" " + stem_of(name) + " ") != kStems.npos;
 }
 
 std::string advice_for(const JournalRow& first, const JournalRow& second, bool got_error) {
@@ -159,8 +178,8 @@ Json Journal::purpose_of(const Json& object) {
       metadata[name] = value;
     }
   }
-  return Json::array({email.empty() ? text_in(whole, "customer") + text_in(whole, "payer") : email,
-                      text_in(whole, "description"), metadata});
+  return Json::array(
+      {email.empty() ? text_in(whole, "customer") + text_in(whole, "payer") : email, metadata});
 }
 
 void Journal::look_for_twin(JournalRow& row, const Json& of, const std::string& likeness,
@@ -179,7 +198,10 @@ void Journal::look_for_twin(JournalRow& row, const Json& of, const std::string& 
         text_in(first, "status") == "failed") {
       continue;  // that is paid anew
     }
-    if (purpose_of(first) != purpose_of(of)) {
+    const std::string before = text_in(first, "description");
+    const std::string now = text_in(of, "description");
+    if (purpose_of(first) != purpose_of(of) ||
+        (before != now && !mentions_attempt(before + " " + now))) {
       continue;
     }
     row.twin = earlier.sequence;
