@@ -145,13 +145,14 @@ commands::Replayed play_and_print(const Trial& trial, Play how, const commands::
       traces::say("{}\n", story::dumped(end));
       return;
     }
-    const bool is_open = is_stopped && verdict.outcome == traces::Outcome::interrupted;
+    const bool is_open = verdict.outcome == traces::Outcome::interrupted;
     if (verdict.outcome == traces::Outcome::unsupported) {
       traces::say("\n{}\n", terminal::harmless(verdict.message));
     }
     traces::say("\nDigest         {}\nVerdict        {}\n{}{}", traces::hex(verdict.digest),
                 verdict.outcome == traces::Outcome::holds ? "HOLDS"
-                : is_open                                 ? "STOPPED, and it held so far"
+                : is_open && is_stopped                   ? "STOPPED, and it held so far"
+                : is_open                                 ? "INTERRUPTED, and it held so far"
                           : terminal::verdict_of_failure(terminal::exit_code(verdict.outcome)),
                 fmt::join(notes, "\n"), notes.empty() ? "" : "\n");
   };
