@@ -24,6 +24,8 @@ bool is_released(const std::string& path, std::string_view noun) {
       {"traces/shrink.", {"ticket"}},
       // trial::bank(), which runs `drawproof bank`
       {"traces/trial/bank.h", {"bank"}},
+      // `builtin: bank`, which does the same
+      {"traces/compose/", {"bank"}},
       // the model of Jepsen's bank workload
       {"properties/linearizability/", {"bank"}}};
   return std::ranges::any_of(kReleased, [&](const ReleasedNouns& released) {

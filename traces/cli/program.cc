@@ -48,8 +48,8 @@ int cli::run_program(int argc, char** argv) {
       all[grouped]->group(title);
     }
   };
-  cli::add_test(program, called_as, action);
   cli::add_run(program, called_as, action);
+  cli::add_test(program, called_as, action);
   cli::add_prove(program, *lottery, action);
   commands::add_fuzz(program, *lottery, action);
   commands::add_campaign(program, *lottery, action);

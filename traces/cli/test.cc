@@ -1,5 +1,6 @@
 // `drawproof test`, and the other commands when they are about a Compose file.
-#include <cstring>
+#include <algorithm>
+#include <cstdlib>
 #include <filesystem>
 
 #include "traces/cli/command.h"
@@ -8,7 +9,6 @@
 #include "traces/text.h"
 #include "traces/trial/program.h"
 #include "traces/trial/run_command.h"
-#include "traces/trial/trial_system.h"
 
 namespace cli {
 namespace {
@@ -17,6 +17,11 @@ constexpr const char* kComposeOption = "--compose";
 const std::set<std::string_view> kOfSeeds{"fuzz", "prove"};
 const std::set<std::string_view> kOfTraces{"replay", "explain", "shrink", "debug",
                                            "view",   "export",  "diff"};
+
+std::optional<std::string> from_environment(const std::string& name) {
+  const char* const value = std::getenv(name.c_str());
+  return value == nullptr ? std::nullopt : std::optional<std::string>(value);
+}
 
 // Removes the Compose file from the words, and returns it. Empty: they name none.
 std::string take_compose_file(std::vector<std::string>& words) {
@@ -67,21 +72,24 @@ std::string compose_file_of(const std::string& trace, const std::string& noted) 
   }
 }
 
-// The Compose file of the latest build in the campaign among the words. Empty: there is none.
-std::string compose_file_of_campaign(std::vector<std::string> words) {
-  if (words[1] == "fuzz" && std::ranges::count(words, "--db") == 0) {
+// What the latest campaign in the database among the words has tried, in the form of a trace's
+// scenario. Null: no Compose file.
+faults::Json compose_scenario_of_campaign(std::vector<std::string> words) {
+  if (words[1] == "fuzz" && std::ranges::none_of(words, [](const std::string& word) {
+        return word.starts_with("--db");
+      })) {
     words.emplace_back("campaign.db");
   }
   for (auto word = words.begin() + 2; word != words.end(); ++word) {
+    const std::string path = word->substr(word->starts_with("--db=") ? word->find('=') + 1 : 0);
     try {
-      if (std::filesystem::is_regular_file(*word)) {
-        fuzz::CampaignFile campaign(*word, fuzz::Access::read);
+      if (std::filesystem::is_regular_file(path)) {
+        fuzz::CampaignFile campaign(path, fuzz::Access::read);
         fuzz::Rows latest = campaign.database().query(
-            "SELECT name FROM campaigns JOIN builds ON builds.id = build ORDER BY campaigns.id "
-            "DESC");
-        const std::string build = latest.next() ? latest.text(0) : "";
-        const std::size_t before = build.find(trial::kBuildOfFile);
-        return before == build.npos ? "" : build.substr(before + std::strlen(trial::kBuildOfFile));
+            "SELECT definition FROM campaigns JOIN scenarios ON name = campaigns.scenarios ->> 0 "
+            "ORDER BY campaigns.id DESC, scenarios.id DESC");
+        const faults::Json scenario = input::parse_json(latest.next() ? latest.text(0) : "", path);
+        return scenario.contains("compose") ? scenario : faults::Json();
       }
     } catch (const std::exception&) {  // it is another file
     }
@@ -92,21 +100,20 @@ std::string compose_file_of_campaign(std::vector<std::string> words) {
 std::optional<trial::Trial> trial_in(std::vector<std::string>& words) {
   const std::string command = words[1];
   std::string file = take_compose_file(words);
-  if (kOfTraces.contains(command)) {
-    std::string trace;
-    const faults::Json scenario = compose_scenario_in(words, trace);
-    if (!scenario.is_null() && file.empty()) {
-      file = compose_file_of(trace, scenario.at("compose").at("file"));
-    }
-    return file.empty() ? std::nullopt
-                        : std::optional(compose::trial_for_trace(file, words[0], scenario));
+  std::string origin = "the campaign";  // or the path of the trace
+  const faults::Json scenario = kOfTraces.contains(command) ? compose_scenario_in(words, origin)
+                                : command == "report" || std::ranges::count(words, "--resume") != 0
+                                    ? compose_scenario_of_campaign(words)
+                                    : faults::Json();
+  if (!scenario.is_null() && file.empty()) {
+    file = compose_file_of(origin, scenario.at("compose").at("file"));
   }
-  if (file.empty() && (command == "report" || std::ranges::count(words, "--resume") != 0)) {
-    file = compose_file_of_campaign(words);
+  if (file.empty()) {
+    return std::nullopt;
   }
-  return file.empty()          ? std::nullopt
-         : command == "report" ? std::optional(compose::trial_for_trace(file, words[0], {}))
-                               : compose::trial_for_seeds(file, words[0]);
+  const compose::Call call{file, words[0], from_environment, scenario};
+  return kOfSeeds.contains(command) ? compose::trial_for_seeds(call)
+                                    : compose::trial_for_trace(call);
 }
 
 }  // namespace
@@ -128,7 +135,8 @@ void add_test(CLI::App& program, const std::string& called_as, Action& action) {
       options->seeds = "1..100";
       options->stops_at_first = true;
     }
-    return trial::run_seeds(compose::trial_for_seeds(*file, called_as), called_as, *options);
+    return trial::run_seeds(compose::trial_for_seeds({*file, called_as, from_environment}),
+                            called_as, *options);
   });
 }
 

@@ -1,7 +1,6 @@
 #include "traces/compose/compose.h"
 
 #include <algorithm>
-#include <cstdlib>
 
 #include "traces/apart.h"
 #include "traces/commands/words.h"
@@ -34,12 +33,8 @@ void note(const std::string& text) {
   traces::say(stderr, "drawproof: note: {}\n", input::harmless(text));
 }
 
-std::optional<std::string> from_environment(const std::string& name) {
-  const char* const value = std::getenv(name.c_str());
-  return value == nullptr ? std::nullopt : std::optional<std::string>(value);
-}
-
-trial::Source source_of(const Shared& shared, const std::string& called_as) {
+// `files`: those that a run has used.
+trial::Source source_of(const Shared& shared, const std::string& called_as, const Json& files) {
   const Project& project = shared.project;
   Json variables = Json::object();
   std::string command;
@@ -49,12 +44,11 @@ trial::Source source_of(const Shared& shared, const std::string& called_as) {
                    ? name + "=" + commands::quoted(*value) + " "
                    : "";
   }
-  return {{{"file", project.file},
-           {"variables", variables},
-           {"awaits_setup", shared.awaits_setup},
-           {"files", Json::object()}},
-          project.file,
-          project.text + story::dumped(variables),
+  const Json noted{{"file", project.file},
+                   {"variables", variables},
+                   {"awaits_setup", shared.awaits_setup},
+                   {"files", Json::object()}};
+  return {noted, project.file, story::dumped({{"compose", noted}, {"files", files}}),
           command + commands::quoted(called_as) + " test " + commands::quoted(project.file)};
 }
 
@@ -70,13 +64,13 @@ trial::Trial trial_of(const std::shared_ptr<Shared>& shared, const std::string& 
                      .calm = project.grace,
                      .kinds = project.faults};
   for (const std::string& situation : shared->expected) {
-    trial.sometimes.push_back({situation});
+    trial.sometimes.push_back({situation, situation == kHistoryIsDecided ? 50U : 0U});
   }
   trial.narration.describe = [](const story::Event& event) {
     return event.name == "history.witness" ? "| " + member_of(event, "text") : "";
   };
   trial.narration.choose = steps_to_show;
-  trial.source = source_of(*shared, called_as);
+  trial.source = source_of(*shared, called_as, {});
   return trial;
 }
 
@@ -98,6 +92,7 @@ Json observe(const std::shared_ptr<Shared>& shared) {
     const trial::Played played = play(calm, {});
     Json seen{{"error", times.cannot_start},
               {"expected", Json::array()},
+              {"notes", times.notes},
               {"files", played.trace.scenario.at("compose").at("files")}};
     for (const auto& [name, time] : {std::pair("setup", times.setup),
                                      {"first", times.first_client},
@@ -105,6 +100,10 @@ Json observe(const std::shared_ptr<Shared>& shared) {
       if (time) {
         seen[name] = time->time_since_epoch() / milliseconds(1);
       }
+    }
+    if (shared->project.history && !played.situations.contains(kHistoryIsDecided)) {
+      seen["notes"].push_back("nobody writes results to " + shared->project.history->path +
+                              ", or they cannot be judged");
     }
     for (const auto& [name, count] : played.situations) {
       if (name.starts_with(trial::Run::kExpected)) {
@@ -121,46 +120,77 @@ Json observe(const std::shared_ptr<Shared>& shared) {
   return Json::parse(*text);
 }
 
-std::shared_ptr<Shared> read_shared(const std::string& file, const Variables::Lookup& outside) {
-  auto shared = std::make_shared<Shared>(Shared{read_project(file, outside)});
-  std::ranges::for_each(shared->project.notes, note);
-  return shared;
+Json variables_of(const Json& scenario) {
+  return scenario.is_null() ? Json::object()
+                            : scenario.at("compose").value("variables", Json::object());
+}
+
+std::shared_ptr<Shared> read_shared(const Call& call) {
+  const Json before = variables_of(call.scenario);
+  const auto outside = [&](const std::string& name) -> std::optional<std::string> {
+    if (std::optional<std::string> value = call.environment(name)) {
+      return value;
+    }
+    const bool was_set = before.contains(name) && before.at(name).is_string();
+    return was_set ? std::optional(before.at(name).get<std::string>()) : std::nullopt;
+  };
+  return std::make_shared<Shared>(Shared{read_project(call.file, outside)});
+}
+
+// When faults strike: from when, and for how long. `seen`: of observe().
+std::pair<milliseconds, milliseconds> window_of(Shared& shared, const Json& seen) {
+  const Project& project = shared.project;
+  const auto time = [&](const char* name, milliseconds otherwise) {
+    return milliseconds(seen.value(name, otherwise.count()));
+  };
+  const milliseconds first = time("first", {});
+  const milliseconds end =
+      has_clients(project) ? time("last", milliseconds::max()) : kWithoutClients;
+  shared.awaits_setup = time("setup", end) < end;
+  if (seen.contains("setup") && !shared.awaits_setup) {
+    note("faults do not wait for antithesis_setup, because it comes when the clients are done");
+  }
+  const milliseconds from = shared.awaits_setup ? time("setup", {}) : first;
+  if (!project.duration && has_clients(project) && !seen.contains("last")) {
+    note(
+        fmt::format("without faults the clients do not end in {} s, so faults strike for a minute; "
+                    "x-drawproof has `duration` and `grace` for more time",
+                    project.grace.count()));
+  }
+  return {from, project.duration        ? *project.duration
+                : seen.contains("last") ? std::max<milliseconds>(end - from, seconds(1))
+                                        : kWithoutClients};
 }
 
 }  // namespace
 
-trial::Trial trial_for_seeds(const std::string& file, const std::string& called_as) {
-  const std::shared_ptr<Shared> shared = read_shared(file, from_environment);
+trial::Trial trial_for_seeds(const Call& call) {
+  const std::shared_ptr<Shared> shared = read_shared(call);
+  std::ranges::for_each(shared->project.notes, note);
   const Json seen = observe(shared);
   if (const std::string error = seen.at("error"); !error.empty()) {
     throw faults::InputError(error);
   }
+  for (const std::string text : seen.at("notes")) {
+    note("in a run without faults, " + text);
+  }
   shared->expected = seen.at("expected").get<std::set<std::string>>();
   if (shared->project.history) {
-    shared->expected.insert("the history is decided");
+    shared->expected.insert(kHistoryIsDecided);
   }
-  shared->awaits_setup = seen.contains("setup");
-  trial::Trial trial = trial_of(shared, called_as);
-  const milliseconds from(seen.value("setup", seen.value("first", std::int64_t{0})));
-  const milliseconds last(seen.value("last", std::int64_t{0}));
-  const milliseconds length = shared->project.duration ? *shared->project.duration
-                              : last > from            ? last - from
-                                                       : kWithoutClients;
+  const auto [from, length] = window_of(*shared, seen);
+  trial::Trial trial = trial_of(shared, call.called_as);
   trial.faults_from = from;
   trial.lasts = std::chrono::ceil<seconds>(from + length);
-  trial.source->content += story::dumped(seen.at("files"));
+  trial.source = source_of(*shared, call.called_as, seen.at("files"));
   return trial;
 }
 
-trial::Trial trial_for_trace(const std::string& file, const std::string& called_as,
-                             const Json& scenario) {
+trial::Trial trial_for_trace(const Call& call) {
+  const Json& scenario = call.scenario;
   const Json noted = scenario.is_null() ? Json::object() : scenario.at("compose");
-  const Json before = noted.value("variables", Json::object());
-  const std::shared_ptr<Shared> shared = read_shared(file, [&](const std::string& name) {
-    const std::optional<std::string> now = from_environment(name);
-    const bool was_set = before.contains(name) && before.at(name).is_string();
-    return now || !was_set ? now : before.at(name).get<std::string>();
-  });
+  const Json before = variables_of(scenario);
+  const std::shared_ptr<Shared> shared = read_shared(call);
   Project& project = shared->project;
   Words changed = changed_files(project, noted.value("files", Json::object()));
   for (const auto& [name, value] : project.variables) {
@@ -173,7 +203,7 @@ trial::Trial trial_for_trace(const std::string& file, const std::string& called_
   }
   project.name = scenario.is_null() ? project.name : scenario.value("name", project.name);
   shared->awaits_setup = noted.value("awaits_setup", false);
-  return trial_of(shared, called_as);
+  return trial_of(shared, call.called_as);
 }
 
 }  // namespace compose

@@ -1,17 +1,23 @@
-// The trial that a Compose file describes. Both functions print notes about the file on standard
-// error. `called_as`: the program, for command lines. Errors: faults::InputError.
+// The trial that a Compose file describes. Both functions print notes on standard error. Errors:
+// faults::InputError.
 #pragma once
 
+#include "traces/compose/variables.h"
 #include "traces/trial/trial.h"
 
 namespace compose {
 
-// For new runs. It makes one without faults first, which tells when faults should strike.
-trial::Trial trial_for_seeds(const std::string& file, const std::string& called_as);
+struct Call {
+  std::string file;
+  std::string called_as;  // the program, for command lines
+  Variables::Lookup environment;
+  // Of a trace or a campaign, whose variables count where the environment has none. Null: none.
+  faults::Json scenario = {};
+};
 
-// For the runs of traces and campaigns. `scenario`: of a trace, whose variables count where the
-// environment has none; null: none.
-trial::Trial trial_for_trace(const std::string& file, const std::string& called_as,
-                             const faults::Json& scenario);
+// For new runs. It makes one without faults first, which tells when faults should strike.
+trial::Trial trial_for_seeds(const Call& call);
+// For the runs of traces.
+trial::Trial trial_for_trace(const Call& call);
 
 }  // namespace compose

@@ -1,6 +1,7 @@
 #include "traces/compose/container.h"
 
 #include <algorithm>
+#include <cstdio>
 #include <filesystem>
 #include <fstream>
 #include <sstream>
@@ -150,14 +151,15 @@ void read_command(const Value& keys, Service& service) {
     service.program.arguments = std::move(command);
     return;
   }
+  if ((command.empty() || command.front().starts_with('-')) && (keys["image"] || keys["build"])) {
+    keys.fail(
+        "drawproof runs no images, so it needs a command that begins with the program. Install "
+        "that "
+        "on this machine, or unpack `docker export` into a folder and name that as x-drawproof: "
+        "{root: FOLDER}. `docker image inspect` shows the image's Entrypoint, Cmd and Env");
+  }
   if (command.empty()) {
-    keys.fail(keys["image"] || keys["build"]
-                  ? "drawproof runs no images, so it needs a command. Install the program on this "
-                    "machine, "
-                    "or unpack `docker export` into a folder and name that as x-drawproof: {root: "
-                    "FOLDER}. "
-                    "`docker image inspect` shows the image's Entrypoint, Cmd and Env"
-                  : "expected a command");
+    keys.fail("expected a command");
   }
   service.program.file = command.front();
   service.program.arguments.assign(command.begin() + 1, command.end());
@@ -185,7 +187,7 @@ Words read_container(const Value& keys, Words roots, Service& service) {
   for (const auto& [name, value] : environment) {
     program.environment->push_back(name + "=" + value);
   }
-  program.mounts["/tmp"];  // not that of the real machine
+  program.mounts[P_tmpdir];  // not that of the real machine
   Words named;
   for (const Value& volume : keys["volumes"].items()) {
     named.push_back(read_volume(volume, program));

@@ -193,7 +193,8 @@ class ProjectReader {
       : project_(project), reading_{Variables(outside), project} {}
 
   void read() {
-    const Node::Ptr document = parse_yaml(project_.text, project_.file);
+    const Node::Ptr document =
+        parse_yaml(input::read_text_file(project_.file, kLargestFile_bytes), project_.file);
     const Value top(reading_, *document, "");
     top.allow({"services", "volumes", "name", "version", "x-drawproof"},
               {"networks", "secrets", "configs"});
@@ -203,7 +204,9 @@ class ProjectReader {
       reading_.variables.defaults =
           reading_.variables.read_env_file(project_.files.emplace_back(file));
     }
-    project_.name = top["name"].text_or(folder.filename());
+    const std::string stem = std::filesystem::path(project_.file).stem();
+    project_.name = top["name"].text_or(folder.filename()) +
+                    (stem == "compose" || stem == "docker-compose" ? "" : "-" + stem);
     std::ranges::replace_if(project_.name, std::not_fn(is_plain), '-');
     project_.name = project_.name.empty() ? "compose" : project_.name;
     read_settings(top["x-drawproof"]);
@@ -290,7 +293,7 @@ class ProjectReader {
     set_faults(own["faults"], service);
     read_machines(keys, service);
     read_restart(keys["restart"], service);
-    service.health = read_health(keys["healthcheck"]);
+    service.health = service.is_bank ? std::nullopt : read_health(keys["healthcheck"]);
     for (const std::string& name : read_container(keys, read_roots(own["root"], roots_), service)) {
       if (std::ranges::count(volumes.members(), name, &Value::key) == 0) {
         keys["volumes"].fail(name + " is not among the volumes at the top; a path begins with ./");
@@ -317,7 +320,7 @@ class ProjectReader {
   }
 
   void set_faults(const Value& given, Service& service) {
-    service.faults = given                         ? read_faults(given, drawn_)
+    service.faults = given ? read_faults(given, drawn_.empty() ? usual_faults() : drawn_)
                      : service.role == Role::final ? Kinds()
                                                    : drawn_;
     std::erase_if(service.faults, [&](faults::Kind kind) {
@@ -401,7 +404,7 @@ class ProjectReader {
 }  // namespace
 
 Project read_project(const std::string& file, const Variables::Lookup& outside) {
-  Project project{{}, file, input::read_text_file(file, kLargestFile_bytes)};
+  Project project{{}, file};
   ProjectReader(project, outside).read();
   return project;
 }

@@ -47,7 +47,6 @@ struct History {
 struct Project {
   std::string name;
   std::string file;
-  std::string text;  // of the file
   std::vector<Service> services = {};
   Kinds faults = {};
   std::optional<std::chrono::seconds> duration = {};

@@ -16,7 +16,8 @@ constexpr const char* kAssertionsAreRead = "assertions can be read";
 
 using Sink = std::function<void(simnet::Host&, std::string_view)>;
 
-// Calls `take` with each line. A whole JSON object counts as one also without its line break.
+// Calls `take` with each line. A whole map of JSON or EDN counts as one also without its line
+// break.
 Sink by_lines(std::function<void(simnet::Host&, const std::string&)> take) {
   return [take = std::move(take), line = std::string()](simnet::Host& host,
                                                         std::string_view text) mutable {
@@ -27,7 +28,9 @@ Sink by_lines(std::function<void(simnet::Host&, const std::string&)> take) {
         take(host, std::exchange(line, {}));
       }
     }
-    if (line.ends_with('}') && faults::Json::accept(line)) {
+    if (line.ends_with('}') &&
+        (line.starts_with("{:") ? std::ranges::count(line, '{') == std::ranges::count(line, '}')
+                                : faults::Json::accept(line))) {
       take(host, std::exchange(line, {}));
     }
   };
@@ -40,11 +43,15 @@ void Reports::connect(const Service& service, guests::Program& program) {
   program.sinks[service.assertions] = program.sinks[guests::kAssertionsPath] =
       by_lines(std::bind_front(&Reports::take_message, this));
   if (project_.history) {
-    program.sinks[project_.history->path] =
-        by_lines([this](simnet::Host& host, const std::string& line) {
-          last_writer_ = &host;
-          history_ += history_.size() > kLargestHistory_bytes ? "" : line + "\n";
-        });
+    Sink append = by_lines([this](simnet::Host&, const std::string& line) {
+      history_ += history_.size() > kLargestHistory_bytes ? "" : line + "\n";
+    });
+    program.sinks[project_.history->path] = [this, append](simnet::Host& host,
+                                                           std::string_view text) {
+      last_writer_ = &host;
+      batching_ = std::ranges::count(text, '\n') > 1 ? &host : batching_;
+      append(host, text);
+    };
   }
 }
 
@@ -113,10 +120,15 @@ void Reports::judge_history() {
     }
     const lin::CheckReport report = lin::judge(history_, path, how);
     if (report.verdict != lin::Verdict::undecided) {
-      run_.reached("the history is decided");
+      run_.reached(kHistoryIsDecided);
     }
     if (!report.witness) {
       return;
+    }
+    if (batching_ != nullptr && how.level == lin::Level::strict_serializable) {
+      throw lin::InputError(
+          path + ": " + batching_->name() +
+          " writes several events at once, so their order is not that of time; flush after each");
     }
     std::string kinds;
     for (const lin::Witness& witness : report.anomalies) {

@@ -6,6 +6,8 @@
 
 namespace compose {
 
+inline constexpr const char* kHistoryIsDecided = "the history is decided";  // a situation
+
 class Reports {
  public:
   // `expected`: the situations that the trial already counts.
@@ -27,7 +29,8 @@ class Reports {
   const std::set<std::string>& expected_;
   std::set<std::string> failed_;  // assertions
   std::string history_;
-  simnet::Host* last_writer_ = nullptr;  // of it
+  simnet::Host* last_writer_ = nullptr;     // of it
+  const simnet::Host* batching_ = nullptr;  // one that has written several lines at once
 };
 
 }  // namespace compose

@@ -6,6 +6,7 @@
 #include "traces/terminal/this_program.h"
 #include "traces/text.h"
 #include "traces/trial/bank.h"
+#include "traces/writer.h"
 
 namespace compose {
 namespace {
@@ -13,6 +14,7 @@ namespace {
 // Between the end of faults and clients, and the final services.
 constexpr simnet::Duration kSettling = std::chrono::seconds(5);
 constexpr const char* kAllStart = "every service starts";
+constexpr const char* kAllRecover = "every server recovers";
 
 }  // namespace
 
@@ -24,7 +26,10 @@ Scene::Scene(trial::Run& run, const Project& project, const std::set<std::string
     add(service);
   }
   for (const Member& member : members_) {
-    for (const std::string& alias : member.service.aliases) {
+    Words aliases = member.service.aliases;
+    aliases.push_back(member.host->name());
+    for (std::string& alias : aliases) {
+      std::ranges::transform(alias, alias.begin(), [](unsigned char c) { return std::tolower(c); });
       if (std::ranges::count(names[alias], member.host->address()) == 0) {
         names[alias].emplace_back(member.host->address());
       }
@@ -116,6 +121,14 @@ guests::Program Scene::program_of(Member& member) {
 // As in a container, all processes end with the first one.
 void Scene::on_exit(Member& member, int code) {
   const Service& service = member.service;
+  if (!member.is_asked_to_end && code != 0) {
+    member.failure =
+        fmt::format("{} ends with code {}{}", member.host->name(), code,
+                    member.last_line.empty() ? "" : ", after \"" + member.last_line + "\"");
+    if (times_ != nullptr && service.role == Role::server && member.restarts == 0) {
+      times_->notes.push_back(traces::legible(member.failure));
+    }
+  }
   const bool restarts = service.role == Role::server && member.restarts < service.most_restarts &&
                         (service.restart == guests::Restart::always ||
                          (service.restart == guests::Restart::on_failure && code != 0));
@@ -137,12 +150,23 @@ void Scene::on_ended(Member& member, int code) {
     times_->last_client = run_.world().now();
   }
   if (code != 0 && (service.role != Role::server || service.is_bank)) {
-    run_.violated(
-        service.name + " ends with code 0",
-        fmt::format("{} ends with code {}{}", member.host->name(), code,
-                    member.last_line.empty() ? "" : ", after \"" + member.last_line + "\""));
+    run_.violated(service.name + " must succeed", with_failed_servers(member.failure));
+  } else if (code != 0 && service.health) {
+    run_.violated(kAllRecover, member.failure + ", and does not restart");
   }
   update_soon();
+}
+
+// Those that are down for good, or have ended again and again, may be the cause.
+std::string Scene::with_failed_servers(std::string what) const {
+  constexpr std::uint64_t kOften = 3;
+  for (const Member& member : members_) {
+    if (member.service.role == Role::server && !member.service.is_bank && !member.failure.empty() &&
+        (member.code.value_or(0) != 0 || member.restarts >= kOften)) {
+      what += "; " + member.failure;
+    }
+  }
+  return what;
 }
 
 // Only while somebody waits for the result.
@@ -213,11 +237,11 @@ void Scene::calm_begins() {
   update_soon();
 }
 
-// Final services must not meet a server that is still recovering.
+// Waits until all servers run and are healthy.
 void Scene::settle() {
   bool is_ready = true;
   for (Member& member : members_) {
-    if (member.service.role == Role::server && !member.code && !have_ended(Role::final)) {
+    if (member.service.role == Role::server && !member.code) {
       is_ready = obstacle(member, Condition::healthy).empty() && is_ready;
     }
   }
@@ -267,19 +291,20 @@ void Scene::end() {
     }
     const std::string why = member.may_start ? "" : obstacle(member);
     if (!why.empty() && (member.service.role != Role::final || is_settled_)) {
-      run_.violated(kAllStart, name + " still waits for " + why);
+      run_.violated(kAllStart, with_failed_servers(name + " still waits for " + why));
     } else if (!is_blocked && member.service.role != Role::server && member.may_start &&
                !member.code) {
-      run_.violated(member.service.name + " ends",
-                    name + " still runs when the time of `grace` after the faults is over");
+      run_.violated(member.service.name + " must end",
+                    with_failed_servers(
+                        fmt::format("{} still runs {} s after the faults (`grace` of x-drawproof)",
+                                    name, project_.grace.count())));
     }
   }
   for (Member& member : members_) {
-    const bool matters = !is_settling_ && !have_ended(Role::final) &&
-                         member.service.role == Role::server && !member.code;
+    const bool matters = !is_settling_ && member.service.role == Role::server && !member.code;
     if (const std::string why = matters ? obstacle(member, Condition::healthy) : "";
         !why.empty() && run_.violations().empty()) {
-      run_.violated("every server recovers", "the final services still wait for " + why);
+      run_.violated(kAllRecover, with_failed_servers("the run still waits for " + why));
     }
   }
   if (!have_ended(Role::final) && run_.violations().empty() && run_.world().aborts().empty()) {

@@ -14,6 +14,7 @@ class Scene final : public trial::Scene {
   struct Times {
     std::optional<simnet::Time> setup, first_client, last_client;
     std::string cannot_start;  // an error of the file
+    Words notes;
   };
 
   // `times`: gets those of this run; may be null. Ownership: all outlive it.
@@ -34,6 +35,7 @@ class Scene final : public trial::Scene {
     std::uint64_t restarts = 0;    // after it has ended by itself
     std::optional<int> code = {};  // it has ended for good
     std::string last_line = {};
+    std::string failure = {};  // its latest end with another code than 0, in words
     // Of the present start of its machine.
     std::weak_ptr<std::shared_ptr<guests::Started>> guest = {};
     bool is_asked_to_end = false;
@@ -48,6 +50,7 @@ class Scene final : public trial::Scene {
   guests::Program program_of(Member& member);
   void on_exit(Member& member, int code);
   void on_ended(Member& member, int code);
+  std::string with_failed_servers(std::string what) const;
   void check_health(Member& member);
   // Why the dependent must wait for this member; empty: it need not.
   std::string obstacle(Member& member, Condition condition);

@@ -27,6 +27,7 @@ class Suspects {
     if (!has_witness && !add_payments()) {
       add_lost_update();
     }
+    const bool has_suspects = !chosen_.empty();
     const std::size_t lines = most > 10 ? 4 : 2;
     for (const Step& step : violation_.steps) {
       if (step.of == Step::Of::span && story_.spans[step.index].family == "fault" &&
@@ -38,7 +39,7 @@ class Suspects {
     }
     for (const story::HostIndex host :
          has_witness ? std::vector<story::HostIndex>() : violation_.hosts) {
-      add_last_lines(0, violation_.at_us, lines, host);
+      add_last_lines(0, violation_.at_us, has_suspects ? lines : kOfCheck, host);
     }
     std::vector<Step> steps;
     for (const auto& [of, index] : chosen_) {
@@ -49,6 +50,7 @@ class Suspects {
   }
 
  private:
+  static constexpr std::size_t kOfCheck = 8;  // lines; the last one seldom has the reason
   static constexpr story::Time_us kAftermath_us = 500'000;
   static constexpr story::Time_us kOneRequest_us = 5'000'000;
 

@@ -137,9 +137,11 @@ Values Variables::read_env_file(const std::string& path) {
     }
     if (!is_blank && line.find('=') != line.npos) {
       rest.remove_prefix(line.find('=') + 1);
+      const std::string_view from_value = rest;
       const std::string& value = defaults[std::string(name)] = values[std::string(name)] =
           value_in(rest, place);
-      number += static_cast<std::size_t>(std::count(line.data(), rest.data(), '\n'));
+      number += static_cast<std::size_t>(
+          std::ranges::count(from_value.substr(0, from_value.size() - rest.size()), '\n'));
       if ((bytes += value.size()) > kLargestFile_bytes) {
         throw faults::InputError(place + ": expected at most 1 MiB with its variables");
       }

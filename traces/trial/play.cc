@@ -39,6 +39,17 @@ faults::SwarmTargets targets_of(const Run& run) {
   return targets;
 }
 
+faults::SwarmOptions swarm_options_of(const Trial& trial) {
+  faults::SwarmOptions options{.duration_ms = std::chrono::milliseconds(trial.lasts).count(),
+                               .kinds = trial.kinds.value_or(std::vector<faults::Kind>()),
+                               .from_ms = trial.faults_from.count()};
+  if (trial.source) {  // its runs are too slow to be left without faults
+    options.kind_off_percent = options.kinds.size() <= 2 ? 0 : options.kind_off_percent;
+    options.faults_per_kind *= std::max<std::int64_t>(1, (options.duration_ms - options.from_ms) / 60'000);
+  }
+  return options;
+}
+
 // Leaves machines out of the faults that they do not take.
 faults::Plan sparing(const faults::Plan& plan, const Run& run) {
   faults::Plan left;
@@ -126,11 +137,7 @@ class Player {
     trace_.seed = how_.seed;
     trace_.scenario = scenario_of(trial_, world_);
     if (!trial_.kinds || !trial_.kinds->empty()) {
-      const faults::Swarm swarm{world_.root_key().child("faults"),
-                                targets_of(run_),
-                                {.duration_ms = std::chrono::milliseconds(trial_.lasts).count(),
-                                 .kinds = trial_.kinds.value_or(std::vector<faults::Kind>()),
-                                 .from_ms = trial_.faults_from.count()}};
+      const faults::Swarm swarm{world_.root_key().child("faults"), targets_of(run_), swarm_options_of(trial_)};
       trace_.plan = sparing(fuzz::branch_plan(swarm, how_.branch), run_);
     }
     simnet::Random random = world_.stream("steps");

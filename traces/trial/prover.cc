@@ -34,7 +34,7 @@ class TrialProver final : public commands::Prover {
         fmt::format("{}, {} step{}", trial_.name, steps.size(), steps.size() == 1 ? "" : "s");
     space.bounds_json = {{"trial", trial_.name}, {"steps", steps.size()}};
     space.scope.checked = {trial_.source
-                               ? "Exit codes, assertions, the history and the bank's report."
+                               ? "Exit codes, assertions, the history and double charges."
                                : "What the scene reports, and that no process ends by itself."};
     space.scope.real = {"The programs of the trial's machines."};
     space.allows = [this, struck = machines.at("struck")](const faults::Fault& fault) {

@@ -59,7 +59,7 @@ struct Sometimes {
 struct Source {
   faults::Json noted;   // in the member `compose` of its traces' scenario
   std::string file;     // the main one
-  std::string content;  // changes when the trial does
+  std::string content;  // for campaigns: JSON with `compose`, which changes when the trial does
   std::string command;  // that runs it, without a seed
 };
 

@@ -37,8 +37,7 @@ struct TrialSystem final : commands::System {
   explicit TrialSystem(const Trial& tried) : trial(tried) {}
 
   std::string build() const override {
-    return name + " " + traces::hex(terminal::hash_of_this_program()) +
-           (trial.source ? kBuildOfFile + trial.source->file : "");
+    return name + " " + traces::hex(terminal::hash_of_this_program());
   }
   std::string content_of(const std::string& scenario) const override {
     if (scenario != trial.name) {
@@ -136,8 +135,10 @@ struct TrialSystem final : commands::System {
   }
   std::string sizes(const traces::RecipeSize&, const traces::RecipeSize& after,
                     bool whole) const override {
-    if (trial.source && whole) {
-      return "The smallest run found that fails in the same way:\n";
+    if (trial.source && whole) {  // it has no steps
+      return after.faults == 0 ? "It fails without faults:\n"
+                               : fmt::format("{} fault{} enough:\n", after.faults,
+                                             after.faults == 1 ? " is" : "s are");
     }
     return fmt::format(
         "{} fault{} and {} step{} are {}:\n", after.faults, after.faults == 1 ? "" : "s",

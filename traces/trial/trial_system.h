@@ -6,9 +6,6 @@
 
 namespace trial {
 
-// In System::build(), before Source::file.
-inline constexpr const char* kBuildOfFile = " with ";
-
 // Ownership: the trial outlives it.
 std::unique_ptr<commands::System> system_of(const Trial& trial, const std::string& called_as);
 

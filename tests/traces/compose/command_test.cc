@@ -77,8 +77,8 @@ TEST_F(ComposeCommand, ServicesStartInTheOrderOfTheirConditions) {
 }
 
 TEST_F(ComposeCommand, ReplicasAreReachableByTheNameOfTheirService) {
-  add("web", "sleep 999", "deploy: {replicas: 2}");
-  client("a", "echo $(getent hosts web-2 | wc -l) of $(getent ahostsv4 web | grep -c STREAM)");
+  add("Web", "sleep 999", "deploy: {replicas: 2}");
+  client("a", "echo $(getent hosts web-2 | wc -l) of $(getent ahostsv4 Web | grep -c STREAM)");
   expect_calm(0, {"1 of 2"});
 }
 
@@ -102,6 +102,28 @@ TEST_F(ComposeCommand, AServiceThatNeverGetsHealthyIsNamed) {
   add("db", "sleep 999", "healthcheck: {test: echo not yet; false}");
   add("a", "true", "depends_on: {db: {condition: service_healthy}}, x-drawproof: {role: client}");
   expect_calm(1, {"a still waits for db to be healthy", "not yet"});
+}
+
+TEST_F(ComposeCommand, AServerThatFailsIsNotedAndNamedAsASuspect) {
+  top_ = "x-drawproof: {grace: 5s}\n";
+  add("web", "echo no key; exit 4");
+  client("a", "true");
+  expect_calm(0, {"note: in a run without faults, web ends with code 4, after \"no key\""});
+  folder_.write("a.sh", "sleep 999");
+  expect_of_seeds(1, {"`duration` and `grace`", "a must end", "; web ends with code 4"});
+}
+
+TEST_F(ComposeCommand, AServerWithAHealthCheckMustSurviveCrashes) {
+  top_ = "x-drawproof: {duration: 10s, faults: [crash]}\n";
+  add("db", "test -e /lock && exit 1; : >/lock; sleep 999", "healthcheck: {test: 'true'}");
+  expect_of_seeds(1, {"12 of 12 seeds", "every server recovers: db ends with code 1"});
+}
+
+TEST_F(ComposeCommand, ARunWaitsForAServerThatStartsLate) {
+  add("db", "sleep 999", "healthcheck: {test: 'true', interval: 20s}");
+  add("worker", "echo works", "depends_on: {db: {condition: service_healthy}}");
+  client("a", "true");
+  expect_calm(0, {"works"});
 }
 
 TEST_F(ComposeCommand, AMissingProgramIsAnErrorOfTheFile) {
@@ -159,6 +181,13 @@ TEST_F(ComposeCommand, AHistoryIsJudged) {
   expect_of_seeds(0);
   folder_.write("reader.sh", call("read", "2"));
   expect_of_seeds(1, {"the history is linearizable", "no order explains this"});
+  folder_.write(
+      "reader.sh",
+      R"(echo '{"process": 2, "type": "invoke", "f": "read"}' >/t; echo '{"process": 2, "type": "ok", "f": "read", "value": 2}' >>/t; cat /t >>/h.jsonl)");
+  expect_of_seeds(1, {"reader writes several events at once"});
+  folder_.write("reader.sh", "true");
+  folder_.write("writer.sh", "true");
+  expect_of_seeds(7, {"nobody writes results to /h.jsonl"});
 }
 
 TEST_F(ComposeCommand, TheBankReportsADoubleCharge) {
@@ -199,6 +228,16 @@ TEST_F(ComposeCommand, CampaignsWork) {
             std::string::npos);
   EXPECT_NE(input::read_text_file(folder_.file("junit.xml"), 1 << 20).find("claim"),
             std::string::npos);
+}
+
+TEST_F(ComposeCommand, ACampaignGoesOnWithItsVariables) {
+  folder_.write("a.sh", "exit $1");
+  services_ =
+      "  a: {command: 'sh /app/a.sh ${CODE:-0}', volumes: [.:/app], x-drawproof: {role: client}}\n";
+  ::setenv("CODE", "3", 1);
+  expect({"fuzz", "compose.yaml", "--runs", "2", "--db", "c.db"}, 1);
+  ::unsetenv("CODE");
+  expect({"fuzz", "--resume", "--runs", "3", "--db=c.db"}, 1, {"a ends with code 3"});
 }
 
 TEST_F(ComposeCommand, ProveFindsTheLostAnswerThatChargesTwice) {
