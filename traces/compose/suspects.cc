@@ -136,8 +136,29 @@ class Suspects {
     return story::kNobody;
   }
 
-  // Two equal SELECTs get the same answer before either sender changes that table, and then both
-  // do.
+  // The answer after which others see the write: that of its COMMIT, or its own outside a
+  // transaction. kNobody: it failed, or was rolled back.
+  std::size_t published(std::size_t write) const {
+    static const std::regex kBound(
+        R"((^|; *)(?:(BEGIN|START)|COMMIT|END|ROLLBACK(?! +TO)|ABORT)\b)", std::regex::icase);
+    std::size_t last = write;
+    for (std::size_t i = write + 1; i < story_.messages.size(); ++i) {
+      if (std::smatch bound; message(i).stream == message(write).stream &&
+                             std::regex_search(message(i).detail, bound, kBound)) {
+        last = bound[2].matched ? write : i;
+        break;
+      }
+    }
+    const auto has_failed = [this](std::size_t call) {
+      return answer_to_[call] == story::kNobody ||
+             message(answer_to_[call]).detail.find("ERROR: ") != std::string::npos ||
+             message(answer_to_[call]).detail.ends_with("ROLLBACK");
+    };
+    return has_failed(write) || has_failed(last) ? story::kNobody : answer_to_[last];
+  }
+
+  // Two equal SELECTs get the same answer, and then both senders change that table. The second has
+  // read before the first has committed.
   void add_lost_update() {
     static const std::regex kRead(R"(\bSELECT\b.*?\bFROM +"?([A-Za-z0-9_]+))", std::regex::icase);
     std::map<std::tuple<story::HostIndex, std::string, std::string>, std::size_t> latest;
@@ -158,7 +179,9 @@ class Suspects {
           std::regex::icase);
       const std::size_t first = write_after(other, write, story::kNobody);
       const std::size_t second = write_after(i, write, first);
-      if (first != story::kNobody && second != story::kNobody && answer_to_[first] > i) {
+      if (first != story::kNobody && second != story::kNobody &&
+          published(first) != story::kNobody && published(second) != story::kNobody &&
+          published(first) > i) {
         for (const std::size_t call : {other, i, first, second}) {
           add_call(call);
         }

@@ -70,6 +70,7 @@ struct Message {
   std::string label;              // short, for people: "append 12..14, commit 11 (term 3)"
   std::string detail;             // ids and bodies
   std::size_t answers = kNobody;  // index in Story::messages of the request that this answers
+  std::uint64_t stream = 0;       // equal for the messages of one direction of one connection
 };
 
 // Something that lasts. If `until_us` equals `from_us`, it happened at one moment.

@@ -108,6 +108,7 @@ void Wire::cut_messages(Stream& stream, std::uint32_t from, std::uint32_t to, si
     message.from = from - 1;
     message.to = to - 1;
     message.sent_us = first.sent_us;
+    message.stream = peer;
     message.kind = std::move(found->kind);
     message.label = std::move(found->label);
     message.detail = std::move(found->detail);

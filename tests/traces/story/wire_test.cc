@@ -73,6 +73,8 @@ TEST_F(WireTest, ARequestAndItsReply) {
   EXPECT_EQ(messages[0].label, "POST /v1/charges");
   EXPECT_EQ(messages[1].label, "200 to POST /v1/charges");
   EXPECT_EQ(messages[1].answers, 0u);
+  EXPECT_EQ(messages[0].stream, kServerEnd);
+  EXPECT_EQ(messages[1].stream, kClientEnd);
 }
 
 TEST_F(WireTest, AMessageInPiecesIsThereWithItsLast) {
