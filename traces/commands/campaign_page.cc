@@ -181,7 +181,9 @@ std::string campaigns_of(const fuzz::Overview& overview) {
 }
 
 std::string coverage_of(const System& system, const fuzz::Overview& overview) {
-  const std::vector<std::string> known = system.probes();
+  const std::vector<std::string> known =
+      overview.quotas ? std::vector(overview.quotas->begin(), overview.quotas->end())
+                      : system.probes();
   std::string missed;
   std::size_t count = 0;
   for (const std::string& name : known) {

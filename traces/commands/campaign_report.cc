@@ -88,6 +88,21 @@ Json json_of(const System& system, const FindingView& finding) {
   return json;
 }
 
+void print_quotas(const std::set<std::string>& quotas, const fuzz::Counts& reached) {
+  std::vector<std::string> never;
+  for (const std::string& quota : quotas) {
+    if (!reached.contains(quota)) {
+      never.push_back(one_line(quota, 200));
+    }
+  }
+  if (!quotas.empty()) {
+    traces::say("Quotas         {} of {} reached\n", quotas.size() - never.size(), quotas.size());
+  }
+  if (!never.empty()) {
+    traces::say("Never reached  {}\n", fmt::join(never, "\n               "));
+  }
+}
+
 }  // namespace
 
 std::string name_of(const System& system, const FindingView& finding) {
@@ -183,7 +198,11 @@ void print_overview(const System& system, const fuzz::Overview& overview) {
   }
   print_totals("Verdicts", sum.verdicts);
   print_totals("Faults", overview.faults);
-  system.print_probes(overview.probes);
+  if (overview.quotas) {
+    print_quotas(*overview.quotas, overview.probes);
+  } else {
+    system.print_probes(overview.probes);
+  }
   traces::say("Findings       {}\n", overview.findings.size());
   print_findings(stdout, system, overview.findings);
 }

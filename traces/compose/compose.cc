@@ -7,6 +7,7 @@
 #include "traces/compose/files.h"
 #include "traces/compose/scene.h"
 #include "traces/compose/suspects.h"
+#include "traces/fuzz/quota_names.h"
 #include "traces/story/json.h"
 #include "traces/text.h"
 #include "traces/trial/play.h"
@@ -48,7 +49,8 @@ trial::Source source_of(const Shared& shared, const std::string& called_as, cons
                    {"variables", variables},
                    {"awaits_setup", shared.awaits_setup},
                    {"files", Json::object()}};
-  return {noted, project.file, story::dumped({{"compose", noted}, {"files", files}}),
+  return {noted, project.file,
+          story::dumped({{"compose", noted}, {"files", files}, {"quotas", shared.expected}}),
           command + commands::quoted(called_as) + " test " + commands::quoted(project.file)};
 }
 
@@ -106,8 +108,8 @@ Json observe(const std::shared_ptr<Shared>& shared) {
                               ", or they cannot be judged");
     }
     for (const auto& [name, count] : played.situations) {
-      if (name.starts_with(trial::Run::kExpected)) {
-        seen["expected"].push_back(name.substr(std::string_view(trial::Run::kExpected).size()));
+      if (const std::optional<std::string> quota = fuzz::quota_in(name)) {
+        seen["expected"].push_back(*quota);
       }
     }
     return story::dumped(seen);

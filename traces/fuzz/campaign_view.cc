@@ -4,6 +4,7 @@
 #include <list>
 
 #include "traces/fuzz/notes.h"
+#include "traces/fuzz/quota_names.h"
 
 namespace fuzz {
 namespace {
@@ -147,6 +148,28 @@ std::vector<FindingView> findings(Sqlite& database, const std::set<std::int64_t>
   return result;
 }
 
+// Those of the definitions, and those that runs have told of.
+void add_quotas(Sqlite& database, Overview& all) {
+  Rows rows = database.query(
+      "SELECT value IS NOT NULL, coalesce(value, '') FROM (SELECT iif(json_valid(definition), definition, '{}') AS d "
+      "FROM scenarios) LEFT JOIN json_each(d, '$.quotas') WHERE json_type(d, '$.quotas') = 'array'");
+  if (!rows.next()) {
+    return;
+  }
+  std::set<std::string>& quotas = all.quotas.emplace();
+  do {
+    if (rows.integer(0) != 0) {
+      quotas.insert(rows.text(1));
+    }
+  } while (rows.next());
+  for (const auto& [probe, hits] : all.probes) {
+    if (const std::optional<std::string> quota = quota_in(probe)) {
+      quotas.insert(*quota);
+    }
+  }
+  std::erase_if(all.probes, [](const auto& probe) { return quota_in(probe.first).has_value(); });
+}
+
 }  // namespace
 
 const char* title_of(Status status) {
@@ -176,6 +199,7 @@ Overview overview(Sqlite& database, const std::set<std::int64_t>* only) {
   for (const std::string& probe : all.search.probes) {
     all.probes.emplace(probe, 1);  // if only branches have reached it
   }
+  add_quotas(database, all);
   return all;
 }
 

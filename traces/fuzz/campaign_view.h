@@ -108,6 +108,9 @@ struct Overview {
   std::vector<FindingView> findings;
   std::vector<FindingView> fixed = {};  // set by whoever has run their traces
   SearchTotals search = {};
+  // The situations that the scenarios name themselves, as those of Compose files do. Null: the
+  // probes of the program count.
+  std::optional<std::set<std::string>> quotas = {};
 };
 
 // All findings, the fixed ones too, in the order of Status.

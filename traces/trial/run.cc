@@ -1,9 +1,9 @@
 #include "traces/trial/run.h"
 
+#include <algorithm>
 #include <utility>
 
-#include <algorithm>
-
+#include "traces/fuzz/quota_names.h"
 #include "traces/story/json.h"
 
 namespace trial {
@@ -12,6 +12,8 @@ bool Machine::takes(faults::Kind kind) const {
   return (!kinds || std::ranges::count(*kinds, kind) != 0) &&
          (faults::shape_of(kind).family == faults::Family::network || (boots && !spared));
 }
+
+void Run::expects(const std::string& situation) { situations_[fuzz::probe_for_quota(situation)] = 1; }
 
 simnet::Host& Run::add(Machine machine) {
   simnet::Host& host = world_.add_host({machine.name, machine.region});

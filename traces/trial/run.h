@@ -68,8 +68,7 @@ class Run {
   // Counts a situation for Trial::sometimes. probe::hit() of system/probe does the same.
   void reached(const std::string& situation);
   // Adds a situation to Trial::sometimes, for a scene that learns of it only while it runs.
-  void expects(const std::string& situation) { situations_[kExpected + situation] = 1; }
-  static constexpr const char* kExpected = "expected: ";  // before its name among the situations
+  void expects(const std::string& situation);
 
   // Reports an abstract state, such as the roles of the servers and who is behind. `fuzz` continues
   // from rare ones. Leave out names and exact counts, or every state is new.

@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "traces/apart.h"
+#include "traces/fuzz/quota_names.h"
 #include "traces/text.h"
 #include "traces/trial/parting.h"
 #include "traces/trial/play.h"
@@ -66,8 +67,8 @@ Swept sweep(const Trial& trial, const SweepOptions& options, const commands::OnR
   fuzz::Counts reached = swept.reached;
   std::vector<Sometimes> wanted = trial.sometimes;
   for (const auto& [name, seeds] : swept.reached) {
-    if (name.starts_with(Run::kExpected)) {
-      wanted.push_back({name.substr(std::string_view(Run::kExpected).size())});
+    if (const std::optional<std::string> quota = fuzz::quota_in(name)) {
+      wanted.push_back({*quota});
     }
   }
   for (const auto& [situation, percent] : wanted) {

@@ -230,6 +230,25 @@ TEST_F(ComposeCommand, CampaignsWork) {
             std::string::npos);
 }
 
+TEST_F(ComposeCommand, ACampaignBranchesFromQuotasAndListsThoseThatItNeverReached) {
+  add("server", "if [ -e /begun ]; then\n" + asserts("sometimes", R"("condition": true)") +
+                    "fi\n: >/begun\n"
+                    R"(echo '{"antithesis_assert": {"message": "sold out", "hit": false, )"
+                    R"("assert_type": "reachability"}}' >>$ANTITHESIS_OUTPUT_DIR/sdk.jsonl)"
+                    "\nsleep 999");
+  top_ = "x-drawproof: {duration: 10s, faults: [crash]}\n";
+  expect({"fuzz", "compose.yaml", "--search", "guided", "--runs", "12", "--seed-base", "1", "--db",
+          "c.db"},
+         0);
+  const Ended shown = expect(
+      {"campaign", "show", "c.db"}, 0,
+      {"Corpus         1 probes", "Quotas         1 of 2 reached\nNever reached  sold out\n"});
+  EXPECT_EQ(shown.out.find("rare situations"), std::string::npos);
+  expect({"report", "c.db", "-o", "r.html"}, 0);
+  EXPECT_NE(input::read_text_file(folder_.file("r.html"), 1 << 24).find("reached: 1 of 2 probes"),
+            std::string::npos);
+}
+
 TEST_F(ComposeCommand, ACampaignGoesOnWithItsVariables) {
   folder_.write("a.sh", "exit $1");
   services_ =
