@@ -6,6 +6,7 @@
 #include "traces/cli/command.h"
 #include "traces/compose/compose.h"
 #include "traces/fuzz/campaign_file.h"
+#include "traces/terminal/interrupt.h"
 #include "traces/text.h"
 #include "traces/trial/program.h"
 #include "traces/trial/run_command.h"
@@ -130,14 +131,17 @@ void add_test(CLI::App& program, const std::string& called_as, Action& action) {
                               "Without --seed or --seeds: the seeds 1 to 100, until one fails");
   test.add_option("FILE", *file, "The Compose file")->required();
   trial::add_run_options(test, *options);
-  commands::when_chosen(test, action, [=] {
+  const auto work = [=] {
     if (options->seed.empty() && options->seeds.empty()) {
       options->seeds = "1..100";
       options->stops_at_first = true;
     }
-    return trial::run_seeds(compose::trial_for_seeds({*file, called_as, from_environment}),
-                            called_as, *options);
-  });
+    trial::Trial trial = compose::trial_for_seeds({*file, called_as, from_environment});
+    terminal::catch_interrupts();  // until here there is nothing to report, so Ctrl-C ends it at
+                                   // once
+    return trial::run_seeds(std::move(trial), called_as, *options);
+  };
+  test.callback([&action, work] { action = work; });
 }
 
 void describe_compose_option(CLI::App& program) {

@@ -2,6 +2,9 @@
 #ifdef __x86_64__
 #include <gtest/gtest.h>
 
+#include <csignal>
+#include <filesystem>
+
 #include "system/input/input.h"
 #include "tests/traces/program.h"
 
@@ -129,6 +132,16 @@ TEST_F(ComposeCommand, ARunWaitsForAServerThatStartsLate) {
 TEST_F(ComposeCommand, AMissingProgramIsAnErrorOfTheFile) {
   services_ = "  a: {command: no-such-program}\n";
   expect_calm(2, {"compose.yaml: line 2", "there is no program no-such-program"});
+}
+
+TEST_F(ComposeCommand, AnInterruptDoesNotWaitForTheRunWithoutFaults) {
+  top_ = "x-drawproof: {grace: 12h}\n";
+  client("a", "while :; do sleep 0.01; done");
+  folder_.write("compose.yaml", top_ + "services:\n" + services_);
+  const Ended ended =
+      cli_test::run_program(cli_test::drawproof(), {"test", "compose.yaml"}, SIGTERM,
+                            std::chrono::milliseconds(500), {folder_.path(), ""});
+  EXPECT_EQ(ended.signal, SIGTERM) << ended.err;
 }
 
 TEST_F(ComposeCommand, AppendedAssertionsAreProperties) {
