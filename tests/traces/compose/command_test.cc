@@ -69,6 +69,23 @@ TEST_F(ComposeCommand, AServiceGetsItsSurroundingsAndChangesNoRealFile) {
   EXPECT_TRUE(input::read_text_file(folder_.file("compose.yaml"), 1000).starts_with("services"));
 }
 
+TEST_F(ComposeCommand, AServiceWithARootFolderSeesNothingElse) {
+  namespace fs = std::filesystem;
+  const std::string root = folder_.file("root");
+  for (const std::string file :
+       {"/bin/sh", "/lib/x86_64-linux-gnu/libc.so.6", "/lib64/ld-linux-x86-64.so.2"}) {
+    fs::create_directories(fs::path(root + file).parent_path());
+    fs::copy_file(file, root + file);
+  }
+  folder_.write("root/word", "inside\n");
+  fs::create_symlink("/word", root + "/link");
+  fs::create_symlink("../../../../../usr/bin/env", root + "/escape");
+  add("a", "read word </link; echo $word; test ! -e /usr/bin/env && test ! -e /escape",
+      "x-drawproof: {role: client, root: root}");
+  client("b", "test -e /usr/bin/env && test ! -e /word");
+  expect_calm(0, {"\"inside\""});
+}
+
 TEST_F(ComposeCommand, ServicesStartInTheOrderOfTheirConditions) {
   add("last", "echo last", "x-drawproof: {role: final}");
   add("third", "echo third",
@@ -183,6 +200,23 @@ TEST_F(ComposeCommand, FaultsWaitForTheSetup) {
   EXPECT_EQ(expect_of_seeds(0).out.find(" 0 faults"), std::string::npos);
 }
 
+TEST_F(ComposeCommand, FaultsDoNotWaitForASetupThatComesAfterTheClients) {
+  top_ = "x-drawproof: {faults: [crash]}\n";
+  add("server",
+      R"(sleep 12; echo '{"antithesis_setup": {}}' >>$ANTITHESIS_OUTPUT_DIR/sdk.jsonl; sleep 999)");
+  client("a", "sleep 10");
+  EXPECT_EQ(expect_of_seeds(0, {"faults do not wait for antithesis_setup"}).out.find(" 0 faults"),
+            std::string::npos);
+}
+
+TEST_F(ComposeCommand, TheLastLineOfAHistoryNeedsNoLineBreak) {
+  top_ = "x-drawproof: {history: {file: /h.edn, model: register}}\n";
+  client("a",
+         "echo '{:process 1 :type :invoke :f :read}' >>/h.edn\n"
+         "printf '{:process 1 :type :ok :f :read :value 2}' >>/h.edn");
+  expect_calm(1, {"the history is linearizable"});
+}
+
 TEST_F(ComposeCommand, AHistoryIsJudged) {
   top_ = "x-drawproof: {history: {file: /h.jsonl, model: register}}\n";
   const auto call = [](const std::string& f, const std::string& value) {
@@ -212,6 +246,13 @@ TEST_F(ComposeCommand, TheBankReportsADoubleCharge) {
   expect({"test", "compose.yaml", "--seeds", "1..2", "--no-faults"}, 1,
          {"nobody pays twice", "POST /v1/payment_intents, key try-1",
           "POST /v1/payment_intents, key try-2"});
+}
+
+TEST_F(ComposeCommand, TheBankIsHealthyWhateverItsCheckSays) {
+  services_ = "  bank: {healthcheck: {test: 'false'}, x-drawproof: {builtin: bank}}\n";
+  add("a", "echo begins",
+      "depends_on: {bank: {condition: service_healthy}}, x-drawproof: {role: client}");
+  expect_calm(0, {"begins"});
 }
 
 TEST_F(ComposeCommand, TheCommandsOfTracesWork) {
