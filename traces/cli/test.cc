@@ -137,8 +137,8 @@ void add_test(CLI::App& program, const std::string& called_as, Action& action) {
       options->stops_at_first = true;
     }
     trial::Trial trial = compose::trial_for_seeds({*file, called_as, from_environment});
-    terminal::catch_interrupts();  // until here there is nothing to report, so Ctrl-C ends it at
-                                   // once
+    // Only now: the run without faults has nothing to report, so Ctrl-C should end it at once.
+    terminal::catch_interrupts();
     return trial::run_seeds(std::move(trial), called_as, *options);
   };
   test.callback([&action, work] { action = work; });

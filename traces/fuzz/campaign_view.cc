@@ -148,7 +148,7 @@ std::vector<FindingView> findings(Sqlite& database, const std::set<std::int64_t>
   return result;
 }
 
-// Those of the definitions, and those that runs have told of.
+// Collects the quotas that the scenarios list, and those that runs have declared as probes.
 void add_quotas(Sqlite& database, Overview& all) {
   Rows rows = database.query(
       "SELECT value IS NOT NULL, coalesce(value, '') FROM (SELECT iif(json_valid(definition), definition, '{}') AS d "

@@ -1,4 +1,4 @@
-// How a run tells of a quota that its system learns only while it runs: as a probe with a prefix.
+// A quota that a program declares while it runs is recorded as a probe whose name has a prefix.
 #pragma once
 
 #include <optional>
