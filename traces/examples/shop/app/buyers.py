@@ -1,4 +1,4 @@
-"""Six buyers come in pairs. Each asks the shops of the command line in turn, until one says yes or no."""
+"""Six buyers come in pairs. Each asks the given shops in turn, until one says yes or no."""
 
 import itertools
 import sys
@@ -13,7 +13,8 @@ SHOPS = sys.argv[1:]
 def buy(number: int) -> None:
     time.sleep(4 * (1 + number // 2))
     for turn in itertools.count(number):
-        with suppress(OSError, HTTPException), closing(HTTPConnection(SHOPS[turn % len(SHOPS)], 8000, timeout=2)) as shop:
+        shop = HTTPConnection(SHOPS[turn % len(SHOPS)], 8000, timeout=2)
+        with suppress(OSError, HTTPException), closing(shop):
             shop.request("POST", f"/buyer{number}")
             answer = {200: "has a seat", 409: "comes too late"}.get(shop.getresponse().status)
             if answer:

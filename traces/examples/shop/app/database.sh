@@ -1,3 +1,4 @@
+#!/bin/sh
 # Runs PostgreSQL. A new database gets its name only when it is whole, because a crash may come first.
 set -e
 for programs in /usr/lib/postgresql/*/bin; do :; done  # the latest

@@ -18,7 +18,7 @@ def reserve(database: connection, buyer: str) -> bool:
     with database, database.cursor() as sql:  # one transaction
         # The first mistake: a transaction alone does not keep others from reading the same number.
         sql.execute("SELECT seats FROM concert" + (" FOR UPDATE" if LOCK_THE_ROW else ""))
-        (seats,) = sql.fetchone()
+        [(seats,)] = sql.fetchall()
         sql.execute("SELECT FROM orders WHERE buyer = %s", (buyer,))
         if sql.rowcount == 1:
             return True
@@ -32,8 +32,18 @@ def reserve(database: connection, buyer: str) -> bool:
 def charge(buyer: str) -> bool:
     # The second mistake: under a new key, the bank takes a retry for a new purchase.
     key = f"seat-of-{buyer}" if KEEP_THE_KEY else str(uuid.uuid4())
-    form = {"amount": 4500, "currency": "eur", "payment_method": "pm_card_visa", "confirm": "true", "metadata[order]": buyer}
-    headers = {"Authorization": "Bearer sk_test_1", "Idempotency-Key": key, "Content-Type": "application/x-www-form-urlencoded"}
+    form = {
+        "amount": 4500,
+        "currency": "eur",
+        "payment_method": "pm_card_visa",
+        "confirm": "true",
+        "metadata[order]": buyer,
+    }
+    headers = {
+        "Authorization": "Bearer sk_test_1",
+        "Idempotency-Key": key,
+        "Content-Type": "application/x-www-form-urlencoded",
+    }
     with closing(HTTPConnection("bank", 12111, timeout=3)) as bank:
         bank.request("POST", "/v1/payment_intents", urlencode(form), headers)
         return bank.getresponse().status == 200
