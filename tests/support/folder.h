@@ -14,7 +14,9 @@ namespace support {
 
 class Folder {
  public:
-  Folder() : path_(testing::TempDir() + "drawproof-XXXXXX") {
+  Folder() : Folder(testing::TempDir()) {}
+  // `parent` ends with a slash.
+  explicit Folder(const std::string& parent) : path_(parent + "drawproof-XXXXXX") {
     EXPECT_NE(mkdtemp(path_.data()), nullptr);
   }
   ~Folder() {

@@ -1,7 +1,6 @@
 #include "traces/compose/container.h"
 
 #include <algorithm>
-#include <cstdio>
 #include <filesystem>
 #include <fstream>
 #include <sstream>
@@ -187,7 +186,6 @@ Words read_container(const Value& keys, Words roots, Service& service) {
   for (const auto& [name, value] : environment) {
     program.environment->push_back(name + "=" + value);
   }
-  program.mounts[P_tmpdir];  // not that of the real machine
   Words named;
   for (const Value& volume : keys["volumes"].items()) {
     named.push_back(read_volume(volume, program));

@@ -7,6 +7,7 @@
 #include "system/input/nearest.h"
 #include "system/input/options.h"
 #include "traces/compose/container.h"
+#include "traces/compose/temporary_files.h"
 #include "traces/text.h"
 
 namespace compose {
@@ -303,6 +304,7 @@ class ProjectReader {
         keys["volumes"].fail("several machines use " + name + ", but a disk belongs to one");
       }
     }
+    mount_temporary_files(service, project_);
     for (const std::string& machine : service.machines) {
       if (!machines_.insert(machine).second || machines_.size() > kMostMachines) {
         keys.fail(fmt::format("expected at most {} machines with different names, got {}",

@@ -3,6 +3,7 @@
 #include <gtest/gtest.h>
 
 #include <csignal>
+#include <cstdio>
 #include <filesystem>
 
 #include "system/input/input.h"
@@ -67,6 +68,25 @@ TEST_F(ComposeCommand, AServiceGetsItsSurroundingsAndChangesNoRealFile) {
       "x-drawproof: {role: client}");
   expect_calm(0, {"77 /new/folder box hi", "Digest", "HOLDS"});
   EXPECT_TRUE(input::read_text_file(folder_.file("compose.yaml"), 1000).starts_with("services"));
+}
+
+TEST_F(ComposeCommand, AProjectAndItsProgramsMayLieAmongTemporaryFiles) {
+  const support::Folder project(P_tmpdir "/");
+  const support::Folder programs(P_tmpdir "/");
+  const support::Folder tools(P_tmpdir "/");
+  const support::Folder unrelated(P_tmpdir "/");
+  const std::string lock = unrelated.write("lock", "");
+  const std::string program = programs.write(
+      "a program", "#!/bin/sh\ntool " + project.write("word", "visible\n") + "; test ! -e $1");
+  for (const std::string& file : {program, tools.write("tool", "#!/bin/sh\ncat $1")}) {
+    std::filesystem::permissions(file, std::filesystem::perms::owner_all);
+  }
+  const std::string file =
+      project.write("compose.yaml", "services:\n  a: {command: ['" + program + "', " + lock +
+                                        "], environment: {PATH: '/usr/bin:" + tools.path() +
+                                        "'}, x-drawproof: {role: client}}");
+  expect({"test", file, "--seed", "1", "--no-faults"}, 0,
+         {"a does not see this machine's " + lock, "\"visible\"", "HOLDS"});
 }
 
 TEST_F(ComposeCommand, AServiceWithARootFolderSeesNothingElse) {
@@ -181,7 +201,8 @@ TEST_F(ComposeCommand, SometimesAndReachableAreQuotas) {
 }
 
 TEST_F(ComposeCommand, AssertionsAndRandomNumbersGoThroughTheLibrary) {
-  client("a", DRAWPROOF_BINARY_DIR "/asserter");
+  services_ =
+      "  a: {command: ['" DRAWPROOF_BINARY_DIR "/asserter'], x-drawproof: {role: client}}\n";
   const Ended ended =
       expect({"test", "compose.yaml", "--seeds", "1..20", "--repeat-check", "--json"}, 1);
   const auto findings = input::parse_json(ended.out, "output").at("findings");
