@@ -169,12 +169,12 @@ TEST(Debugger, OpensGdbAtTheEvent) {
   if (!std::filesystem::exists("/usr/bin/gdb")) {
     GTEST_SKIP() << "gdb is not installed";
   }
+  if (has(run_program("/usr/bin/gdb", {"-batch", "-ex", "run", "/bin/true"}).err, "ptrace")) {
+    GTEST_SKIP() << "this machine does not allow debuggers";
+  }
   const Folder folder;
   const Ended ended =
       run_in(folder, {"debug", quick_trace(folder), "-c", "go #100", "-c", "gdb -batch"});
-  if (has(ended.err, "ptrace")) {
-    GTEST_SKIP() << "this machine does not allow debuggers";
-  }
   EXPECT_TRUE(has(ended.err, "event 100 of all")) << ended.err;
   EXPECT_TRUE(has(ended.out, "SIGTRAP")) << ended.out;
 }

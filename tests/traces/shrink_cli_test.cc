@@ -81,14 +81,17 @@ TEST(ShrinkCommand, AnInterruptKeepsTheBest) {
   const Folder folder;
   const std::string file = save_stuck(folder);
   const std::string out = folder.path() + "/o.json";
-  const Ended ended = run_program(
-      "/bin/bash",
-      {"-c", "set -m; \"$0\" shrink \"$1\" -o \"$2\" & sleep 3; kill -INT -- -$!; wait $!",
-       cli_test::drawproof(), file, out});
-  if (ended.code == 130) {
-    GTEST_SKIP() << "the machine was too slow: not one run was done";
-  }
+  // Each run is a child process, so a second child shows that the first run is done.
+  const char* const script = R"sh(set -m; "$0" shrink "$1" -o "$2" --jobs 1 &
+    first= child=
+    while kill -0 $! && [[ -z $child || $child == "$first" ]]; do
+      child=$(pgrep -n -P $!)
+      first=${first:-$child}
+    done
+    kill -INT -- -$!; wait $!)sh";
+  const Ended ended = run_program("/bin/bash", {"-c", script, cli_test::drawproof(), file, out});
   EXPECT_EQ(ended.code, 0) << ended.out << ended.err;
+  EXPECT_NE(ended.out.find("; stopped\n"), std::string::npos) << ended.out;
   EXPECT_EQ(run_drawproof({"replay", out, "--quiet", "--verify"}).code, 3);
 }
 

@@ -3,10 +3,13 @@
 
 #include <fcntl.h>
 #include <gtest/gtest.h>
+#include <linux/capability.h>
 #include <sys/file.h>
+#include <sys/syscall.h>
 #include <sys/wait.h>
 #include <unistd.h>
 
+#include <array>
 #include <csignal>
 #include <filesystem>
 #include <fstream>
@@ -255,10 +258,26 @@ TEST(CampaignFiles, AnEmptyFileBecomesOne) {
   EXPECT_TRUE(overview_of(folder.file("empty.db")).findings.empty());
 }
 
-TEST(CampaignFiles, OneThatMayNotBeWrittenIsRefused) {
-  if (geteuid() == 0) {
-    GTEST_SKIP() << "the superuser may write everything";
+// While it lives, the permissions of files hold for the superuser too.
+class WithoutPrivileges {
+ public:
+  WithoutPrivileges() {
+    EXPECT_EQ(syscall(SYS_capget, &header_, before_.data()), 0);
+    auto reduced = before_;
+    reduced[0].effective &= ~CAP_TO_MASK(CAP_DAC_OVERRIDE);
+    EXPECT_EQ(syscall(SYS_capset, &header_, reduced.data()), 0);
   }
+  ~WithoutPrivileges() { EXPECT_EQ(syscall(SYS_capset, &header_, before_.data()), 0); }
+  WithoutPrivileges(const WithoutPrivileges&) = delete;
+  WithoutPrivileges& operator=(const WithoutPrivileges&) = delete;
+
+ private:
+  __user_cap_header_struct header_{_LINUX_CAPABILITY_VERSION_3, 0};
+  std::array<__user_cap_data_struct, _LINUX_CAPABILITY_U32S_3> before_{};
+};
+
+TEST(CampaignFiles, OneThatMayNotBeWrittenIsRefused) {
+  const WithoutPrivileges unprivileged;
   const Folder folder;
   const std::string path = folder.file("c.db");
   { CampaignFile file(path, Access::create); }
