@@ -75,13 +75,32 @@ env::awaitable<Accounts::Outcome> Accounts::check(std::string name, std::string 
 
 env::awaitable<Accounts::Outcome> Accounts::change(std::string name, std::string password,
                                                    std::int64_t version, rpc::HttpHandler api) {
-  SessionRequest next{version + 1, {}};
-  password = composed(password);
-  next.data = co_await passwords_.hash(std::move(password));
-  if (next.data.empty()) {
+  StoredPassword next{version + 1, {}};
+  next.hash = co_await hash(password);
+  if (next.hash.empty()) {
     co_return Outcome::unavailable;
   }
-  co_return co_await write_note(kAccountNote, std::move(name), std::move(next), std::move(api));
+  co_return co_await store(std::move(name), std::move(next), std::move(api));
+}
+
+env::awaitable<std::string> Accounts::hash(const std::string& password) {
+  return passwords_.hash(composed(password));
+}
+
+env::awaitable<Accounts::Outcome> Accounts::store(std::string name, StoredPassword next,
+                                                  rpc::HttpHandler api) {
+  return write_note(kAccountNote, std::move(name), {next.version, std::move(next.hash)},
+                    std::move(api));
+}
+
+env::awaitable<std::optional<StoredPassword>> Accounts::password(std::string name,
+                                                                 rpc::HttpHandler api) {
+  const std::optional<SessionView> account =
+      co_await read_note(kAccountNote, std::move(name), std::move(api));
+  if (!account) {
+    co_return std::nullopt;
+  }
+  co_return StoredPassword{account->version, account->data};
 }
 
 env::awaitable<std::optional<std::int64_t>> Accounts::version(std::string name,

@@ -38,6 +38,13 @@ class Accounts {
   env::awaitable<Outcome> change(std::string name, std::string password, std::int64_t version,
                                  rpc::HttpHandler api);
 
+  // The two steps of change(). The hash is empty when too many wait already.
+  env::awaitable<std::string> hash(const std::string& password);
+  static env::awaitable<Outcome> store(std::string name, StoredPassword next, rpc::HttpHandler api);
+
+  // Null: the ledger has not answered.
+  static env::awaitable<std::optional<StoredPassword>> password(std::string name,
+                                                                rpc::HttpHandler api);
   // How many passwords the account has had; 0: there is no such account. Null: the ledger has not
   // answered.
   static env::awaitable<std::optional<std::int64_t>> version(std::string name,

@@ -2,6 +2,10 @@
 //
 // The secret of a second factor is not stored. It follows from a salt and the lottery's secrets, so
 // the ledger's log and `--log` do not give it away.
+//
+// The password is another session, and no write changes both. So recovery codes that were made with
+// a password name it, and the one write that replaces the password also makes them void. Only a
+// password that one of these codes has set leaves the others valid.
 #pragma once
 
 #include <boost/describe.hpp>
@@ -27,10 +31,14 @@ struct Guard {
   std::int64_t wrong_codes = 0;     // one-time codes, in a row
   std::int64_t locked_until_s = 0;  // Unix time before which no one-time code is tried
   std::vector<std::string> destinations = {};  // a hash of each that payouts may go to
+  // The version of the password with which `codes` were made; 0: they were made without one.
+  std::int64_t codes_password = 0;
+  // A digest of each later password that one of `codes` has set, or is about to set.
+  std::vector<std::string> recovered_passwords = {};
 };
 BOOST_DESCRIBE_STRUCT(Guard, (),
                       (salt, used_step, codes, first_salt, wrong_codes, locked_until_s,
-                       destinations))
+                       destinations, codes_password, recovered_passwords))
 
 // Version 0 gives an empty one.
 Guard guard_in(const SessionView& note);
@@ -40,5 +48,20 @@ std::string random_digits(env::Env& env);
 
 // Makes a code of the first 20 `digits`, and returns it as people read it.
 std::string add_recovery_code(Guard& guard, std::string_view digits);
+
+// `password_version`: see Guard::codes_password.
+void clear_recovery_codes(Guard& guard, std::int64_t password_version = 0);
+
+// A password as the ledger keeps it.
+struct StoredPassword {
+  std::int64_t version = 0;  // how many the account has had; 0: there is no such account
+  std::string hash;
+};
+
+// Whether the codes work while the account has this password.
+bool are_codes_valid(const Guard& guard, const StoredPassword& password);
+// Keeps the codes valid if `next` replaces the password. Returns whether the guard has to be stored
+// first. REQUIRES: they are valid with the version before it.
+bool extend_codes_to(Guard& guard, const StoredPassword& next);
 
 }  // namespace lottery

@@ -276,9 +276,9 @@ Registry::Response Registry::recover(Asked asked) {
     co_return refused_because(std::move(wrong));
   }
   // In this order, or a repeat of this request that is held up could replace a later password.
-  const std::optional<std::int64_t> version = co_await Accounts::version(wish.name, asked.api);
+  const std::optional<StoredPassword> old = co_await Accounts::password(wish.name, asked.api);
   std::optional<Guard> guard = co_await Accounts::guard(wish.name, asked.api);
-  if (!version || !guard) {
+  if (!old || !guard) {
     co_return not_now();
   }
   // The code is first bound to this password, and used up last. So of those who use it at once only
@@ -286,17 +286,21 @@ Registry::Response Registry::recover(Asked asked) {
   const std::string bound =
       factors_signer_.sign("recovery " + plain_code(wish.code) + " " + wish.new_password);
   const auto unused = std::ranges::find(guard->codes, hex_of(sha256(plain_code(wish.code))));
-  Done done = Done::done;
-  if (unused != guard->codes.end()) {
+  const bool is_first_try = unused != guard->codes.end();
+  if (is_first_try) {
     *unused = bound;
-    done = co_await keep(asked, *guard);
-    ++guard->version;
   }
-  if (std::erase(guard->codes, bound) == 0) {
+  if (std::ranges::count(guard->codes, bound) == 0 || !are_codes_valid(*guard, *old)) {
     co_return refused_because("Name and code do not fit together. Each code works once.");
   }
+  StoredPassword next{old->version + 1, {}};
+  next.hash = co_await accounts_.hash(wish.new_password);
+  Done done = next.hash.empty() ? Done::unavailable : Done::done;
+  if (done == Done::done && (extend_codes_to(*guard, next) || is_first_try)) {
+    done = co_await keep(asked, *guard);
+  }
   if (done == Done::done) {
-    done = co_await accounts_.change(wish.name, wish.new_password, *version, asked.api);
+    done = co_await Accounts::store(wish.name, next, asked.api);
   }
   if (done != Done::done) {
     co_return refused_because(
@@ -304,8 +308,9 @@ Registry::Response Registry::recover(Asked asked) {
   }
   probe::tracepoint(ProofJudged{wish.name, true});
   attempts_.note(wish.name, true, env_.now());
+  std::erase(guard->codes, bound);
   guard->salt.clear();
-  co_return co_await shut_out_old_password(std::move(asked), *version + 1, std::move(*guard));
+  co_return co_await shut_out_old_password(std::move(asked), next.version, std::move(*guard));
 }
 
 // Whoever replaces the password after it is read here ends the new sign-in, too.
@@ -324,8 +329,9 @@ Registry::Response Registry::begin_anew(Asked asked, std::int64_t version, bool 
 }
 
 // Until the password was replaced, a thief could still use it to make recovery codes, to change the
-// second factor or to name an account for payouts. That is undone. The write also fails each
-// request that has proved the old password and has yet to store the guard.
+// second factor or to name an account for payouts. Those codes are void already (guard.h), and the
+// rest is undone. The write also fails each request that has proved the old password and has yet to
+// store the guard.
 Registry::Response Registry::shut_out_old_password(Asked asked, std::int64_t version,
                                                    Guard wanted) {
   constexpr int kTries = 3;
@@ -406,7 +412,8 @@ Registry::Response Registry::change(Asked asked) {
   }
   AccountView view;
   if (asked.deed != "no-factor") {
-    guard.codes.clear();  // a thief who knew the password may have made them
+    // A thief who knew the password may have made them.
+    clear_recovery_codes(guard, asked.deed == "codes" ? version : 0);
   }
   if (asked.deed == "codes") {
     for (int i = 0; i < kRecoveryCodes; ++i) {

@@ -304,7 +304,7 @@ env::awaitable<rpc::HttpResponse> Desk::reset(AccountReset reset) {
   }
   Guard guard =
       guard_in(reply->status == 200 ? rpc::decode_known<SessionView>(reply->body) : SessionView());
-  guard.codes.clear();
+  clear_recovery_codes(guard);
   const ResetCode made{add_recovery_code(guard, random_digits(env_))};
   Command keeping = SessionPut{registrar, note, guard.version + 1, rpc::encode(guard)};
   reply = co_await ledger_.propose(std::move(keeping));

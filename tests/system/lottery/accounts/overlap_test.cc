@@ -58,5 +58,73 @@ TEST(NewPassword, ARecoveryLeavesNothingToARequestWithTheOldOne) {
   overlap_in_every_way("recover");
 }
 
+const std::string kFirstPassword = "the first password";
+const std::string kOwnersPassword = "that of the owner";
+constexpr int kCallsOfAChange = 12;
+
+bool signs_in(RegistryWorld& world, const std::string& password) {
+  return world.ask("sign-in", "", {"ada", password, "", "", ""}).response.status == 200;
+}
+
+int recover_with(RegistryWorld& world, const std::string& code, const std::string& password) {
+  return world.ask("recover", "", {"ada", "", password, code, ""}).response.status;
+}
+
+// The owner's request stops after `calls`, the thief makes codes, and the request makes `further`
+// calls. Returns whether the thief has got codes and the password was replaced afterwards.
+bool use_codes_during(const char* change, int calls, int further) {
+  RegistryWorld world;
+  const AccountWish first{"ada", kFirstPassword, "", "", ""};
+  const std::string login = world.ask("sign-up", "", first).view().login;
+  const std::string own_code = world.ask("codes", login, first).view().codes.at(0);
+  const auto owner =
+      world.begin(change, login, {"ada", kFirstPassword, kOwnersPassword, own_code, ""}, calls);
+  const std::vector<std::string> stolen = world.ask("codes", login, first).view().codes;
+  if (stolen.empty()) {
+    return false;
+  }
+  // It has bound one of them to a password when it stops.
+  world.begin("recover", "", {"ada", "", "that of the thief", stolen.at(0), ""}, 3);
+  owner->calls_left = further;
+  world.ask("who", login);  // time passes
+  if (!signs_in(world, kOwnersPassword)) {
+    return false;
+  }
+  EXPECT_EQ(recover_with(world, stolen.at(0), "that of the thief"), 400);
+  EXPECT_EQ(recover_with(world, stolen.at(1), "that of the thief"), 400);
+  EXPECT_TRUE(signs_in(world, kOwnersPassword));
+  return true;
+}
+
+TEST(NewPassword, ItsOwnWriteVoidsTheCodesThatWereMadeWithTheOldOne) {
+  for (const char* change : {"password", "recover"}) {
+    int replaced = 0;
+    for (int calls = 0; calls < kCallsOfAChange; ++calls) {
+      for (int further = 1; further <= 3; ++further) {
+        SCOPED_TRACE(testing::Message() << change << ", " << calls << " and " << further);
+        replaced += use_codes_during(change, calls, further) ? 1 : 0;
+      }
+    }
+    EXPECT_GT(replaced, 0) << change;
+  }
+}
+
+TEST(NewPassword, ARecoveryThatStopsAnywhereCanBeRepeatedAndLeavesTheOtherCodes) {
+  for (int calls = 0; calls < kCallsOfAChange; ++calls) {
+    SCOPED_TRACE(calls);
+    RegistryWorld world;
+    const AccountWish first{"ada", kFirstPassword, "", "", ""};
+    const std::string login = world.ask("sign-up", "", first).view().login;
+    const std::vector<std::string> codes = world.ask("codes", login, first).view().codes;
+    world.begin("recover", "", {"ada", "", kOwnersPassword, codes.at(0), ""}, calls);
+    if (calls % 2 == 0) {
+      recover_with(world, codes.at(0), kOwnersPassword);
+      EXPECT_TRUE(signs_in(world, kOwnersPassword));
+    }
+    EXPECT_EQ(recover_with(world, codes.at(1), "a third password"), 200);
+    EXPECT_EQ(recover_with(world, codes.at(2), "a fourth password"), 200);
+  }
+}
+
 }  // namespace
 }  // namespace lottery_test
