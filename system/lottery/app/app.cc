@@ -236,7 +236,7 @@ env::awaitable<rpc::HttpResponse> App::read(rpc::HttpRequest request, std::strin
     reply = co_await ledger_.balance(std::move(user), std::move(freshness));
   } else if (kind == "history" && own) {
     const std::int64_t sequence = id.empty() ? 0 : std::atoll(id.substr(0, 18).c_str());
-    reply = co_await ledger_.history(std::move(user), freshness.watermark,
+    reply = co_await ledger_.history(std::move(user), std::move(freshness),
                                      id.empty() || sequence > 0 ? sequence : -1);
   } else if (kind == "sales" && id.empty()) {
     reply = co_await ledger_.conduct(std::string(), std::move(freshness));

@@ -263,7 +263,7 @@ env::awaitable<rpc::HttpResponse> Desk::customer(std::string path) {
   const env::Result<LedgerReply> account = co_await ledger_.session(registrar, note, freshness);
   const env::Result<LedgerReply> balance = co_await ledger_.balance(name, freshness);
   const env::Result<LedgerReply> under_way = co_await ledger_.under_way(name, freshness);
-  const env::Result<LedgerReply> history = co_await ledger_.history(name, conduct->index, earlier);
+  const env::Result<LedgerReply> history = co_await ledger_.history(name, freshness, earlier);
   for (const auto* part : {&account, &balance, &under_way, &history}) {
     if (!*part || (part != &account && (*part)->status != 200)) {
       co_return passed_on(*part);

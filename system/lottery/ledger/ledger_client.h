@@ -117,11 +117,11 @@ class LedgerClient {
   };
   env::awaitable<env::Result<News>> news(std::int64_t sequence, Where where = Where::current());
   // The notifications of one topic after `place` (Outbox::of_topic), from a replica that has
-  // reached `index`.
+  // reached `index`; -1: a linear read.
   env::awaitable<env::Result<News>> topic(std::string topic, std::int64_t place, std::int64_t index,
                                           Where where = Where::current());
   // The HistoryView that ends with the row `sequence`; 0: with the newest.
-  env::awaitable<env::Result<LedgerReply>> history(std::string user, std::int64_t index,
+  env::awaitable<env::Result<LedgerReply>> history(std::string user, Freshness freshness,
                                                    std::int64_t sequence = 0);
   // Errors: as for propose. A change that has taken effect may be repeated and then does nothing.
   env::awaitable<env::Result<LedgerReply>> change_member(MemberChange change,

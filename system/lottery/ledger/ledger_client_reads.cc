@@ -96,9 +96,10 @@ env::awaitable<env::Result<LedgerReply>> LedgerClient::conduct(std::string user,
   return read("conduct", std::move(user), {}, std::move(freshness), 0, where);
 }
 
-env::awaitable<env::Result<LedgerReply>> LedgerClient::history(std::string user, std::int64_t index,
+env::awaitable<env::Result<LedgerReply>> LedgerClient::history(std::string user,
+                                                               Freshness freshness,
                                                                std::int64_t sequence) {
-  Freshness freshness{std::string(kSession), index};
+  const std::int64_t index = freshness.level == kLinear ? kLatestIndex : freshness.watermark;
   env::awaitable<env::Result<LedgerReply>> reading =
       read("history", user, {}, std::move(freshness), sequence, Where::current());
   env::Result<LedgerReply> page = co_await std::move(reading);
@@ -157,6 +158,9 @@ env::awaitable<env::Result<LedgerClient::News>> LedgerClient::topic(std::string 
                                                                     std::int64_t index,
                                                                     Where where) {
   Freshness freshness{std::string(kSession), index};
+  if (index == kLatestIndex) {
+    freshness = {std::string(kLinear), 0};
+  }
   co_return news_in(
       co_await read("topic", {}, std::move(topic), std::move(freshness), place, where));
 }
