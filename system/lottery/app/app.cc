@@ -96,8 +96,8 @@ std::optional<Freshness> App::freshness_of(const rpc::HttpRequest& request) cons
 rpc::HttpResponse App::from_ledger(env::Result<LedgerReply> reply) const {
   if (!reply) {
     probe::hit<"app.ledger_did_not_answer">();
-    const ErrorView error{"unavailable", "The ledger did not answer; try again with the same key."};
-    return rpc::json_response(503, rpc::encode(error));
+    return unavailable_response(reply.error(),
+                                "The ledger did not answer; try again with the same key.");
   }
   rpc::HttpResponse response = rpc::json_response(reply->status, std::move(reply->body));
   response.headers.emplace(kLedgerHeader, "1");

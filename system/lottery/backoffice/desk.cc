@@ -20,7 +20,8 @@ rpc::HttpResponse desk_error(int status, const char* word, std::string detail) {
 
 rpc::HttpResponse passed_on(const env::Result<LedgerReply>& reply) {
   return reply ? rpc::json_response(reply->status, reply->body)
-               : desk_error(503, "unavailable", "The ledger has not answered. Please try again.");
+               : unavailable_response(reply.error(),
+                                      "The ledger has not answered. Please try again.");
 }
 
 rpc::HttpResponse lacks_a_reason() {

@@ -22,7 +22,7 @@ constexpr int kNot_leader = 421;
 // command.
 env::Result<LedgerReply> reply_in(LedgerAnswer answer) {
   if (answer.status < 200 || answer.status >= 500) {
-    return env::error_code(env::asio::error::try_again);
+    return ledger_error_in(answer.body);
   }
   return LedgerReply{{static_cast<int>(answer.status), std::move(answer.body)}, answer.index};
 }

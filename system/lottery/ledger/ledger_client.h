@@ -9,6 +9,7 @@
 #include <vector>
 
 #include "system/env/waiter.h"
+#include "system/lottery/ledger/ledger_errors.h"
 #include "system/lottery/protocol/ledger_call.h"
 #include "system/lottery/protocol/ledger_members.h"
 #include "system/lottery/protocol/messages.h"
@@ -39,7 +40,8 @@ class LedgerClient {
 
   // Commands that wait at the same time travel together. `deadline`: when the caller gives up, at
   // most kCallTimeout from now. Errors: no leader was reached, or it did not answer in time;
-  // whether the ledger acted is unknown. Refusals of the ledger are replies, not errors.
+  // whether the ledger acted is unknown. Also those of ledger_errors.h. Refusals of the ledger are
+  // replies, not errors.
   env::awaitable<env::Result<LedgerReply>> propose(Command command,
                                                    env::Instant deadline = env::Instant::max(),
                                                    Where where = Where::current());

@@ -7,6 +7,7 @@
 #include "system/lottery/ledger/bank_witness.h"
 #include "system/lottery/ledger/tracepoints.h"
 #include "system/lottery/protocol/entry_codec.h"
+#include "system/lottery/protocol/reasons.h"
 #include "system/lottery/protocol/refusals.h"
 #include "system/probe/probe.h"
 #include "system/rpc/frame.h"
@@ -284,6 +285,14 @@ std::optional<LedgerAnswer> LedgerNode::refuse_at_once(const Command& command, s
     Reply reply = refuse(Refusal::bad_request);
     return LedgerAnswer{reply.status, std::move(reply.body), 0};
   }
+  try {
+    if (!headroom_.allows(command, machine_.books())) {
+      return error_answer(503, kBooksFull, "The total of an account might overflow.");
+    }
+  } catch (const store::Error& error) {
+    env_.fail_stop(error.what());
+    return error_answer(503, "stopping", "");
+  }
   const auto* hold = std::get_if<Hold>(&command);
   if (hold == nullptr) {
     return std::nullopt;
@@ -311,7 +320,7 @@ std::optional<LedgerAnswer> LedgerNode::refuse_at_once(const Command& command, s
 std::shared_ptr<void> LedgerNode::take_place(const Command& command) {
   const auto* hold = std::get_if<Hold>(&command);
   if (hold == nullptr) {
-    return nullptr;
+    return headroom_.reserve(command);
   }
   ++asking_[hold->user][hold->key];
   return {this, [this, user = hold->user, key = hold->key](void*) {
@@ -350,7 +359,7 @@ env::awaitable<LedgerAnswers> LedgerNode::propose(Proposals commands, env::Insta
       format != kFirstFormat && !co_await agree_on(format, deadline)) {
     co_return LedgerAnswers(
         commands.size(),
-        error_answer(503, "not_upgraded", "Not all ledgers have said yet that they know this."));
+        error_answer(503, kNotUpgraded, "Not all ledgers have said yet that they know this."));
   }
   auto call = std::make_shared<Call>(env_, commands.size());
   for (std::size_t i = 0; i < commands.size(); ++i) {

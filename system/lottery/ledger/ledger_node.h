@@ -28,6 +28,7 @@
 #include "system/env/async.h"
 #include "system/env/waiter.h"
 #include "system/lottery/ledger/bootstrap_guard.h"
+#include "system/lottery/ledger/headroom.h"
 #include "system/lottery/ledger/ledger_machine.h"
 #include "system/lottery/protocol/ledger_call.h"
 #include "system/lottery/protocol/ledger_members.h"
@@ -86,7 +87,7 @@ class LedgerNode {
   struct Pending {
     std::shared_ptr<Call> call;
     std::size_t position = 0;     // in the call
-    std::shared_ptr<void> place;  // among the purchases that its user has under way
+    std::shared_ptr<void> place;  // see take_place()
     Command command;
     std::size_t bytes = 0;  // in the entry
     env::Instant deadline;  // when the caller gives up
@@ -132,7 +133,8 @@ class LedgerNode {
   std::string stamp(Batch& batch, bool sets_time_back);
   // What is refused without a place in the log; null: the rules decide.
   std::optional<LedgerAnswer> refuse_at_once(const Command& command, std::size_t bytes);
-  // Counts a Hold until the returned object is gone.
+  // Counts a Hold among the purchases that its user has under way, and any other command against
+  // the headroom, until the returned object is gone.
   std::shared_ptr<void> take_place(const Command& command);
   std::int64_t next_now_us();
   // The clock that log time follows, and what it needs: see ledger_clock.cc.
@@ -194,6 +196,7 @@ class LedgerNode {
   std::optional<std::int64_t> known_base_us_;  // clock_base_us() when the clock was last compared
   raft::Term clock_term_ = 0;                  // in which that was
   env::Condition changed_;  // the queue, or the number in flight
+  Headroom headroom_;
 };
 
 }  // namespace lottery

@@ -3,6 +3,7 @@
 
 #include "system/lottery/page/assets.h"
 #include "system/lottery/protocol/messages.h"
+#include "system/lottery/protocol/reasons.h"
 #include "system/lottery/web/visit.h"
 #include "system/rpc/event.h"
 #include "system/rpc/parse.h"
@@ -26,7 +27,8 @@ using rpc::Json;
 
 std::string detail_of(const rpc::HttpResponse& response) {
   const Json body = rpc::try_parse(response.body);
-  if (response.status >= 500 || !body.is_object() || !body.value("detail", Json()).is_string()) {
+  const bool is_unanswered = response.status >= 500 && !response.headers.contains(kReasonHeader);
+  if (is_unanswered || !body.is_object() || !body.value("detail", Json()).is_string()) {
     return "We have no answer yet. Please look whether it has worked, and else try again.";
   }
   return body.value("error", Json()) == "sold_out" ? kSoldOut
