@@ -122,6 +122,13 @@ Names survivable_keepers(const Fault& fault, const Victims& victims) {
                             {victims.damaged, targets.as_minority}});
 }
 
+// A client that is also among the keepers has their standing as well.
+Names survivable_clients(const Fault& fault, const Victims& victims) {
+  const SwarmTargets& targets = victims.targets;
+  const Names excused = without(victims.keepers(), survivable_keepers(fault, victims));
+  return without(survivable(fault, {{targets.clients, targets.as_client}}), excused);
+}
+
 void draw_machine(Random& random, const Victims& victims, Fault& fault) {
   const SwarmTargets& targets = victims.targets;
   const Names keepers = victims.keepers();
@@ -150,7 +157,7 @@ void draw_machine(Random& random, const Victims& victims, Fault& fault) {
       draw_victim(random,
                   joined(survivable(fault, {{stateless, targets.as_server}}),
                          survivable_keepers(fault, victims)),
-                  survivable(fault, {{targets.clients, targets.as_client}}), 3, fault);
+                  survivable_clients(fault, victims), 3, fault);
       break;
     default:
       fault.hosts = {pick(random, targets.servers)};
@@ -196,9 +203,8 @@ void draw_disk_error(Random& random, const SwarmTargets& targets, Fault& fault) 
 
 // Only hosts that keep data are drawn. The others make no disk calls.
 void draw_disk(Random& random, const Victims& victims, Fault& fault) {
-  const SwarmTargets& targets = victims.targets;
-  draw_victim(random, survivable_keepers(fault, victims),
-              survivable(fault, {{targets.clients, targets.as_client}}), 4, fault);
+  draw_victim(random, survivable_keepers(fault, victims), survivable_clients(fault, victims), 4,
+              fault);
   if (fault.kind == Kind::disk_slow && random.ratio(1, 2)) {
     fault.stall_permille = random.between(1, 50);
     fault.stall_ms = random.between(10, 1000);

@@ -78,6 +78,28 @@ TEST(Swarm, DrawsFaultsOfSingleProcessesOnlyWhenAskedTo) {
   }
 }
 
+// As in a trial, where a client keeps nothing unless it says so.
+TEST(Swarm, AClientThatKeepsDataGetsOnlyFaultsThatItMustSurvive) {
+  SwarmTargets whom = targets();
+  whom.as_client = {};
+  whom.durable.emplace_back("user-1");
+  std::map<std::string, std::set<Kind>> struck;
+  for (std::uint64_t seed = 0; seed < kSeeds; ++seed) {
+    for (const Fault& fault : plan_of(seed, whom).faults) {
+      if (fault.hosts.size() == 1 && fault.kind != Kind::flip) {
+        struck[fault.hosts.front()].insert(fault.kind);
+      }
+    }
+  }
+  for (const Kind kind : struck["user-1"]) {
+    Fault fault;
+    fault.kind = kind;
+    EXPECT_EQ(excuse(fault, whom.as_durable), "") << to_string(kind);
+  }
+  EXPECT_TRUE(struck["user-1"].contains(Kind::disk_slow));
+  EXPECT_TRUE(struck["user-2"].contains(Kind::disk_loss));
+}
+
 const Standing& standing_of(const std::string& host, const SwarmTargets& whom) {
   const auto in = [&](const std::vector<std::string>& names) {
     return std::find(names.begin(), names.end(), host) != names.end();
