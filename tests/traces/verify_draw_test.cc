@@ -3,6 +3,8 @@
 #include <gtest/gtest.h>
 
 #include "faults/input.h"
+#include "system/lottery/protocol/messages.h"
+#include "system/rpc/codec.h"
 #include "tests/traces/program.h"
 
 namespace cli_test {
@@ -66,6 +68,13 @@ TEST_F(VerifyDraw, WhatIsNoRecordIsRefusedByName) {
   refused("tickets[1].number", [](faults::Json& draw) { draw["tickets"][1]["number"] = 7; });
   refused("tickets[0].price", [](faults::Json& draw) { draw["tickets"][0]["price"] = -1; });
   refused("jackpot", [](faults::Json& draw) { draw["jackpot"] = INT64_MAX; });
+}
+
+TEST(VerifyDrawOfTheWebsite, SaysThatTheResultLacksTheTickets) {
+  const Folder folder;
+  const std::string file = folder.write("result.json", rpc::encode(lottery::DrawResultView()));
+  expect_refused({"verify-draw", file}, "expected a record with the tickets");
+  expect_refused({"verify-draw", file}, "--save-draws");
 }
 
 }  // namespace

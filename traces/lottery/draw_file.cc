@@ -69,6 +69,12 @@ void check_record(const properties::DrawRecord& record, const std::string& where
   }
 }
 
+// A lottery::DrawResultView.
+bool is_result_of_website(const faults::Json& json) {
+  return json.contains("draw") && json.contains("commitment") && !json.contains("tickets") &&
+         !json.contains("draws");
+}
+
 }  // namespace
 
 void save_draw_records(const std::vector<properties::DrawRecord>& records, const std::string& file,
@@ -79,6 +85,13 @@ void save_draw_records(const std::vector<properties::DrawRecord>& records, const
 
 std::vector<properties::DrawRecord> read_draw_file(const std::string& file) {
   const faults::Json json = faults::read_json_file(file);
+  if (is_result_of_website(json)) {
+    reject(
+        file,
+        "a record with the tickets, got a result from the website, which lacks them. The page of "
+        "the draw recomputes its numbers. The operator can save the whole record with `drawproof "
+        "audit FOLDER --save-draws FILE`");
+  }
   faults::Fields fields(json, file);
   fields.integer("version", kVersion, kVersion);
   const faults::Json& list = fields.array("draws");
