@@ -27,9 +27,10 @@ commands::Scope scope_of_orders(const purchases::Bounds& bounds,
        "sums (L1, L2)."},
       {"The ledger's rules on SQLite. They read their caches from the rows after each change."},
       {"Buyers, staff, and the bank or provider. A message arrives at any later time, any number "
-       "of "
-       "times or never, so workers may crash, pause and go on at any step. Each deadline may pass "
-       "at any step, for one purchase at a time."},
+       "of times or never, so workers may crash, pause and go on at any step. The deadline of a "
+       "hold, lease or payment may pass at any step, for one purchase at a time.",
+       "The closing time may pass before any request to hold or pay, also while the draw is still "
+       "open."},
       {"The replicas agree on one log.", "No two states share a hash of 64 bits."},
       {"the archive", "restores", "fees", "purchases of several tickets",
        "a second purchase of a buyer", "refunds that bypass the lottery"}};

@@ -64,7 +64,8 @@ const std::vector<Move>& Buyers::offered(const Situation& situation) {
     offers.all.reserve(all.size());
     offers.moves.reserve(all.size());
     for (const Offer& offer : all) {
-      offers.all.push_back({offer.keeps, offer.is_repeat, offer.is_for_all});
+      offers.all.push_back(
+          {offer.keeps, offer.is_repeat, offer.is_for_all, offer.is_after_closing});
       Move move{messages_.of(offer.message), &offers.all.back()};
       if (!offer.message.entry.commands.empty()) {
         move.entry = entries_.of(offer.message.entry);

@@ -29,6 +29,7 @@ struct Offered {
   decltype(Offer::keeps) keeps;
   bool is_repeat = false;
   bool is_for_all = false;
+  bool is_after_closing = false;
 };
 
 // An event that can happen in a Situation.

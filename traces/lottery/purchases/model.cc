@@ -23,6 +23,7 @@ namespace {
 using exhaustive::Failure;
 
 constexpr Id kFailed = 0;
+constexpr int kFirstRefusal = 400;
 constexpr double kBytesPerLedgerState = 400;  // at least
 constexpr std::uint64_t kBuyersPerTag = 16;
 
@@ -132,6 +133,10 @@ std::string Purchases::successor(std::string_view state, const Whole& whole, std
   }
   if (changes && (applied->acts_again || (move.offer != nullptr && move.offer->is_repeat))) {
     return failed({"S7", "a request that was repeated under its key has changed the ledger"});
+  }
+  if (applied != nullptr && move.offer != nullptr && move.offer->is_after_closing &&
+      applied->reply->value.status < kFirstRefusal) {
+    return failed({"S11", "the ledger has accepted a hold or a payment after the closing time"});
   }
   auto known = std::ranges::find(move.next, applied, &decltype(move.next)::value_type::first);
   if (known == move.next.end()) {

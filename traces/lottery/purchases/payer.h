@@ -21,8 +21,9 @@ struct Offer {
   std::vector<Message> sent = {};
   // What becomes of each message under way; null: it is gone. Empty: all stay.
   std::function<std::optional<Message>(const Message&)> keeps = {};
-  bool is_repeat = false;   // of a request under its key, so it must change nothing
-  bool is_for_all = false;  // it is no event of this buyer's
+  bool is_repeat = false;         // of a request under its key, so it must change nothing
+  bool is_for_all = false;        // it is no event of this buyer's
+  bool is_after_closing = false;  // the ledger must refuse it
 };
 
 // One thing that may come of a request.

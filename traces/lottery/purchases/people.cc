@@ -50,14 +50,22 @@ std::string deed_under(const std::string& key) {
 
 std::vector<Offer> offers_of_people(const Books& books, const Bounds& bounds) {
   const Shift hold_ends{"purchases", "hold_deadline_us", kPurchase, kHold_us};
+  const Shift sale_ends{"draws", "closes_at_us", kDraw, kSale_us};
   std::vector<Offer> offers;
   for (const std::string& key : new_keys(books, bounds)) {
     const lottery::Command request = request_under(key, bounds);
     offers.push_back(entry_of(deed_under(key), request));
     offers.back().message.entry.index = index_of(key);
-    if (books.is_live() && (key == "spend" || key.starts_with("pay"))) {
+    const bool pays = books.is_live() && (key == "spend" || key.starts_with("pay"));
+    if (pays) {
       offers.push_back(
           entry_of(deed_under(key) + " when the hold has run out", request, {hold_ends}));
+    }
+    // The draw stays open until a worker's command closes it.
+    if (pays || key == "hold") {
+      offers.push_back(entry_of(deed_under(key) + " after the closing time", request, {sale_ends}));
+      offers.back().message.entry.index = index_of(key);
+      offers.back().is_after_closing = true;
     }
   }
   for (const std::string& key : books.keys) {
@@ -73,8 +81,7 @@ std::vector<Offer> offers_of_people(const Books& books, const Bounds& bounds) {
     offers.push_back(entry_of(std::string("staff refund ") + kPurchase,
                               lottery::RefundPurchase{kPurchase, "staff", "goodwill"}));
   }
-  offers.push_back(entry_of("the draw closes", lottery::CloseDraws{},
-                            {{"draws", "closes_at_us", kDraw, kSale_us}}));
+  offers.push_back(entry_of("the draw closes", lottery::CloseDraws{}, {sale_ends}));
   offers.back().is_for_all = true;
   offers.push_back(entry_of("an operator ends the sale", lottery::CloseDraw{kDraw}));
   offers.back().is_for_all = true;
