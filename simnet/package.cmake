@@ -59,7 +59,8 @@ install(DIRECTORY ${PROJECT_SOURCE_DIR}/simnet ${PROJECT_SOURCE_DIR}/faults ${PR
   FILES_MATCHING PATTERN "*.h" PATTERN "simnet/env" EXCLUDE PATTERN "simnet/guests/examples" EXCLUDE
   PATTERN "traces/text.h" EXCLUDE PATTERN "traces/cli" EXCLUDE PATTERN "traces/lottery" EXCLUDE
   PATTERN "simnet/guests/kernel" EXCLUDE PATTERN "traces/corpus" EXCLUDE PATTERN "traces/cluster" EXCLUDE
-  PATTERN "traces/examples" EXCLUDE PATTERN "traces/compose" EXCLUDE)
+  PATTERN "traces/examples" EXCLUDE PATTERN "traces/compose" EXCLUDE
+  PATTERN "traces/story/released" EXCLUDE PATTERN "traces/shrink_released.h" EXCLUDE)
 install(FILES ${PROJECT_SOURCE_DIR}/system/input/input.h ${PROJECT_SOURCE_DIR}/system/input/nearest.h
   ${PROJECT_SOURCE_DIR}/system/input/exit_code.h ${PROJECT_SOURCE_DIR}/system/input/options.h
   DESTINATION ${CMAKE_INSTALL_INCLUDEDIR}/system/input COMPONENT simnet)

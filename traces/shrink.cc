@@ -5,6 +5,7 @@
 #include <vector>
 
 #include "traces/ddmin.h"
+#include "traces/shrink_released.h"
 #include "traces/shrinker.h"
 
 namespace traces {
@@ -43,7 +44,7 @@ std::vector<Json> Shrinker::variants_of(const Json& candidate, std::size_t seeds
     variants.push_back(candidate);
     variants.back().at("seed") = seed + i;
   }
-  const auto& variant = options_.simplifier.variant;
+  const auto& variant = released::simplifier_of(options_).variant;
   if (std::optional<Json> other = variant ? variant(recipe_, candidate) : std::nullopt) {
     variants.push_back(std::move(*other));
   }

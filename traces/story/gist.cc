@@ -12,6 +12,7 @@ namespace story {
 namespace {
 
 constexpr std::size_t kDownMax = 3;    // hosts that are down in the gist, the latest
+constexpr std::size_t kAimed = 4;      // a fault that strikes more hosts was aimed at none of them
 constexpr std::size_t kLossesMax = 4;  // spans of disks: two for each file
 
 struct Candidate {
@@ -84,18 +85,26 @@ class Chooser {
     return matters && seen_["message " + message.label]++ == 0 ? kFailed : 0;
   }
 
-  // That a host is down counts if it explains why a message failed.
+  // That a host is down counts if it explains why a message failed. So does one of the many faults
+  // that slice() suspects in a story without a narration.
   int rank_of_span(const Span& span) {
-    const bool counts = span.family == "fault"  ? story_.recipe.faults <= kFewFaults
-                        : span.family == "disk" ? losses_++ < kLossesMax
-                                                : seen_any_ && explains(span) && down_++ < kDownMax;
-    return counts ? kFault : 0;
+    if (span.family == "disk") {
+      return losses_++ < kLossesMax ? kFault : 0;
+    }
+    const bool is_few = story_.recipe.faults <= kFewFaults;
+    if (span.family == "fault" && (is_few || has_narration(story_))) {
+      return is_few ? kFault : 0;
+    }
+    const bool counts = seen_any_ && span.hosts.size() <= kAimed && explains(span);
+    return counts && down_++ < kDownMax ? kFault : 0;
   }
 
   bool explains(const Span& span) const {
+    const auto strikes = [&](HostIndex host) { return std::ranges::count(span.hosts, host) > 0; };
     return std::ranges::any_of(failed_, [&](const Message* message) {
       return message->sent_us <= span.until_us + kSoon_us &&
-             message->sent_us + kSoon_us >= span.from_us && span.hosts.front() == message->to;
+             message->sent_us + kSoon_us >= span.from_us && strikes(message->to) &&
+             (span.hosts.size() == 1 || strikes(message->from));
     });
   }
 

@@ -1,6 +1,6 @@
 // What only a system knows about telling its runs: the words for its events, which of them matter,
-// and the tables beside its timeline. Every member may stay empty. Texts are shown as text, never
-// as markup.
+// and the tables beside its timeline. Every member may stay empty. A story in whose narration all
+// are empty is told as by release 0.2.0. Texts are shown as text, never as markup.
 #pragma once
 
 #include <cstddef>
@@ -70,7 +70,12 @@ struct Narration {
   std::function<std::vector<Step>(const Story&, const Violation&, std::size_t most)> choose = {};
 };
 
-// What the story's narration says, or else the default.
+// Whether any member of the story's narration is set.
+bool has_narration(const Story& story);
+// The story's own narration, or else that of release 0.2.0, which belongs to the calling thread.
+const Narration& narration_of(const Story& story);
+
+// What that narration says, or else the default.
 std::string words_of(const Story& story, const Event& event);
 std::string headline_of(const Story& story, std::string_view property);
 // `detail`: of a span. Empty: it is no setting, or there are no words for it.

@@ -208,12 +208,19 @@ class Slicer {
   }
 
   // Adds when hosts of the other steps were down between the first step and the violation.
+  // Without a narration also the faults that struck them then, or lost their disk at any time; and
+  // all faults of a run with few.
   void add_spans(Violation& violation) {
     const Time_us begin = std::max(begin_us_, violation.at_us - kDown_us);
     for (std::size_t i = 0; i < story_.spans.size(); ++i) {
       const Span& span = story_.spans[i];
-      if (span.family == "down" && took_part_.contains(span.hosts.front()) &&
-          span.until_us >= begin && span.from_us <= violation.at_us) {
+      const bool is_suspect = span.family == "fault" && !has_narration(story_);
+      const bool is_here = std::ranges::any_of(
+          span.hosts, [&](HostIndex host) { return took_part_.contains(host); });
+      const bool is_near = is_here && (span.until_us >= begin || span.kind == "disk_loss");
+      const bool counts = is_suspect ? is_near || story_.recipe.faults <= kFewFaults
+                                     : is_near && span.family == "down";
+      if (counts && span.from_us <= violation.at_us) {
         violation.steps.push_back({Step::Of::span, i});
       }
     }
@@ -256,6 +263,9 @@ void slice(Story& story) {
 
 void blame(Story& story, Violation& violation, std::vector<Cause> causes) {
   story.causes = std::move(causes);
+  std::erase_if(violation.steps, [&](const Step& step) {  // those that slice() has suspected
+    return step.of == Step::Of::span && story.spans[step.index].family == "fault";
+  });
   std::vector<const Span*> power_faults;
   for (const Span& span : story.spans) {
     if (span.family == "fault" && span.kind.starts_with("power_")) {

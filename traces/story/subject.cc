@@ -30,8 +30,8 @@ std::vector<std::string> ids_of(const Story& story, const Violation& violation) 
     add_once(ids, id);
   }
   std::erase_if(ids, [&](const std::string& id) { return servers.contains(id); });
-  if (story.narration.follow) {
-    story.narration.follow(ids, story, violation);
+  if (const auto& follow = narration_of(story).follow) {
+    follow(ids, story, violation);
   }
   return ids;
 }
@@ -75,7 +75,7 @@ Subject subject_of(const Story& story, const Nodes& nodes, const Violation& viol
   subject.ids = ids_of(story, violation);
   subject.terms = numbers_after(violation.what, "term ");
   subject.entries = numbers_after(violation.what, "entry ");
-  subject.reads = story.narration.about_reads.contains(violation.property);
+  subject.reads = narration_of(story).about_reads.contains(violation.property);
   for (const std::int64_t node : numbers_after(violation.what, "node ")) {
     if (const auto host = nodes.find(node); host != nodes.end()) {
       subject.hosts.insert(host->second);

@@ -7,14 +7,16 @@ function(drawproof_words target file header function)
   if(NOT end EQUAL -1)
     message(FATAL_ERROR "${file} holds the end of a string literal")
   endif()
-  file(CONFIGURE OUTPUT ${PROJECT_BINARY_DIR}/generated/${target}_words.cc @ONLY CONTENT
+  string(MAKE_C_IDENTIFIER ${file} name)
+  file(CONFIGURE OUTPUT ${PROJECT_BINARY_DIR}/generated/${name}.cc @ONLY CONTENT
 "#include \"@header@\"
 
 std::string_view @function@() {
   return R\"words(@text@)words\";
 }
 ")
-  target_sources(drawproof_${target} PRIVATE ${PROJECT_BINARY_DIR}/generated/${target}_words.cc)
+  target_sources(drawproof_${target} PRIVATE ${PROJECT_BINARY_DIR}/generated/${name}.cc)
 endfunction()
 
 drawproof_words(tools traces/story/words.js traces/story/words.h story::words_script)
+drawproof_words(tools traces/story/released/words.js traces/story/released/narration.h story::released::words_script)

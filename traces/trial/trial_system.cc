@@ -84,7 +84,13 @@ struct TrialSystem final : commands::System {
     };
     return traces::Apart(tell).wait();
   }
-  story::Narration narration() const override { return trial.narration; }
+  story::Narration narration() const override {
+    story::Narration own = trial.narration;
+    if (!own.kind) {  // an empty narration would give its events the words of release 0.2.0
+      own.kind = [](std::string_view) { return story::EventKind(); };
+    }
+    return own;
+  }
   // Only a run tells which machines there are.
   std::string trace_of_dead(const std::string&, std::uint64_t, const std::string&) const override {
     return {};

@@ -109,6 +109,15 @@ TEST(Page, HoldsTheStory) {
   EXPECT_EQ(data.at("violations")[0].at("what"), story.violations[0].what);
 }
 
+TEST(Page, AStoryWithoutANarrationHasTablesIfItHasBooks) {
+  story::Story story = story::paper_story();
+  const Json told = Json::parse(page_data(story));
+  story.narration = {};
+  EXPECT_EQ(Json::parse(page_data(story)), told);
+  const Json other = Json::parse(page_data(story::Story()));
+  EXPECT_EQ(other.at("tables").size() + other.at("sources").size(), 0U);
+}
+
 TEST(Page, NoTextLeavesItsPlace) {
   const std::string plain = page(story::paper_story());
   const std::string hostile = page(hostile_story());

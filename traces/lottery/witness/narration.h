@@ -1,22 +1,16 @@
-// How the lottery's runs are told.
+// How the lottery's runs are told: as release 0.2.0 did, with the words and properties since.
 #pragma once
 
 #include <string_view>
-#include <vector>
 
-#include "traces/story/story.h"
+#include "traces/story/released/narration.h"
 
 namespace witness {
 
 story::Narration narration();
 
-// Its parts that have files of their own.
 std::string_view words_script();  // the text of words.js
-std::vector<story::Table> tables_of(const story::Story& story);
 
-// Whether a purchase in this state is over.
-constexpr bool is_terminal(std::string_view state) {
-  return state != "HELD" && state != "CHARGING" && state != "ABANDONING" && state != "REFUNDING";
-}
+using story::released::is_terminal;
 
 }  // namespace witness
