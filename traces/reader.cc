@@ -212,7 +212,8 @@ Trace trace_from_json(const Json& json, const std::string& where, const Scenario
 }
 
 Trace read_trace_file(const std::string& path, const ScenarioReader& scenario) {
-  return trace_from_json(faults::read_json_file(path), path, scenario);
+  const Json json = faults::parse_json(input::read_text_file(path, kTraceLimit_bytes), path);
+  return trace_from_json(json, path, scenario);
 }
 
 }  // namespace traces

@@ -27,6 +27,10 @@ using ScenarioReader = std::function<Names(const Json& scenario, const std::stri
 // `where` is the file's name. Errors: faults::InputError.
 Trace trace_from_json(const Json& json, const std::string& where, const ScenarioReader& scenario);
 
+// More than other inputs may have, because a short scenario can draw 200,000 intents, or faults
+// that name 100,000 hosts.
+inline constexpr std::size_t kTraceLimit_bytes = std::size_t{1} << 30;
+
 // Errors: faults::InputError.
 Trace read_trace_file(const std::string& path, const ScenarioReader& scenario);
 

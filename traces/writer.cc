@@ -1,5 +1,6 @@
 #include "traces/writer.h"
 
+#include "traces/reader.h"
 #include "traces/text.h"
 
 namespace traces {
@@ -110,7 +111,13 @@ std::string legible(const std::string& text) {
 }
 
 void save(const Trace& trace, const std::string& path, bool replace, const std::string& option) {
-  save_text(to_text(trace), path, replace, option);
+  const std::string text = to_text(trace);
+  if (text.size() > kTraceLimit_bytes) {
+    throw faults::InputError(path + ": expected a trace of at most " +
+                             std::to_string(kTraceLimit_bytes) + " bytes, got " +
+                             std::to_string(text.size()) + "; use fewer hosts or faults");
+  }
+  save_text(text, path, replace, option);
 }
 
 }  // namespace traces

@@ -25,7 +25,8 @@ std::string legible(const std::string& text);
 
 using input::check_can_save;
 using input::save_text;
-// Saves the text of a trace with save_text().
+// Saves the text of a trace with save_text(). Errors: also InputError for one that is too large to
+// be read again.
 void save(const Trace& trace, const std::string& path, bool replace, const std::string& option);
 
 }  // namespace traces

@@ -75,7 +75,9 @@ void read_moods(faults::Fields& fields, const std::string& where, Scenario& scen
   std::size_t place = 0;
   for (const faults::Json& json : fields.array("moods")) {
     faults::Fields mood(json, where + ": moods[" + std::to_string(place++) + "]");
-    Mood read{mood.text("host"), mood.text("setting"), mood.integer("value", 1, INT64_MAX)};
+    // It becomes a fault of the plan, and a trace with a larger value could not be read.
+    const std::int64_t most = faults::shape_of(faults::Kind::setting).numbers.front().high;
+    Mood read{mood.text("host"), mood.text("setting"), mood.integer("value", 1, most)};
     mood.finish();
     const auto host = names.settings->find(read.host);
     if (host == names.settings->end()) {

@@ -178,6 +178,14 @@ TEST(TraceReader, TextsThatAreNoTrace) {
             "t.json: nested more than 32 deep");
 }
 
+// 200 users with 1,000 intents each, whose cards are all declined, make such a trace.
+TEST(TraceReader, ATraceMayBeLargerThanOtherInputs) {
+  const cli_test::Folder folder;
+  const std::string text = to_text(sample()) + std::string(faults::kInputLimit_bytes, ' ');
+  EXPECT_EQ(traces::read_trace_file(folder.write("a.json", text), read_scenario).seed,
+            sample().seed);
+}
+
 TEST(TraceReader, FilesAreNamedInMessages) {
   const cli_test::Folder folder;
   const auto refused = [](const std::string& path) -> std::string {

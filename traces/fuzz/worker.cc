@@ -14,6 +14,7 @@
 #include "traces/apart.h"
 #include "traces/fuzz/crash_report.h"
 #include "traces/fuzz/heap.h"
+#include "traces/reader.h"
 
 extern char** environ;
 
@@ -95,7 +96,7 @@ void arrange_descriptors(int input, int output, int answer_end) {
 
 void serve(const std::function<Result(const std::string& request)>& run) {
   report_crashes();
-  const std::string request = input::read_text(std::cin, "request", input::kInputLimit_bytes);
+  const std::string request = input::read_text(std::cin, "request", traces::kTraceLimit_bytes);
   disorder_heap(kDisorder);
   answer([&] { return run(request); });
 }

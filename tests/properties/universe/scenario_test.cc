@@ -66,6 +66,38 @@ TEST(Scenario, AServerMoreLeavesUsersAndFaultsOfTheOthersAsTheyWere) {
   }
 }
 
+// Each number of a scenario, alone, at the values where readers have their limits.
+TEST(Scenario, WhatItDrawsIsReadBackFromATrace) {
+  Scenario small = load_scenario("quick");
+  small.users = 2;
+  small.moods = {{"bank", "bank.settlement_lag_ms", 1}};
+  const faults::Json usual = to_json(small);
+  const faults::Json members = usual.flatten();
+  std::size_t accepted = 0;
+  for (const auto& [pointer, before] : members.items()) {
+    for (const std::int64_t value : {0, 1, 86'400, 86'400'000, 86'400'001}) {
+      if (!before.is_number() || (pointer == "/phones" && value > 1)) {  // many hosts take long
+        continue;
+      }
+      faults::Json json = usual;
+      json[faults::Json::json_pointer(pointer)] = value;
+      Scenario scenario;
+      try {
+        scenario = scenario_from_json(json, "s");
+      } catch (const faults::InputError&) {
+        continue;
+      }
+      ++accepted;
+      EXPECT_NO_THROW({
+        const Scenario read = scenario_from_json(to_json(scenario), "s");
+        faults::plan_from_json(to_json(draw_plan(scenario, 1)), "plan", read.plan_names());
+        workload_from_json(to_json(draw_workload(scenario, 1)), "workload", read);
+      }) << pointer << " " << value;
+    }
+  }
+  EXPECT_GT(accepted, 50U);
+}
+
 TEST(Scenario, SizesAreReadBackAndBadOnesRefused) {
   Scenario scenario = with_apps(4);
   scenario.size.regions = 2;
