@@ -44,6 +44,9 @@ struct CheckReport {
   std::optional<Witness> witness;
   // Of transactions: an example of each kind. `witness` is the first.
   std::vector<Witness> anomalies;
+  // Of a history that is undecided because it is linearizable only without its reads of nil
+  // (NilReads::by_format): what is wrong if they have returned nil.
+  std::optional<Witness> if_nil_is_a_value;
 };
 
 // Errors: InputError for an operation that the model does not have, or a wrong option.

@@ -74,7 +74,8 @@ void read_log(EdnReader& reader, HistoryBuilder& builder) {
 
 History read_edn(std::string_view text, const HistoryOptions& options) {
   HistoryOptions as_jepsen = options;
-  as_jepsen.nil_is_unknown = true;
+  as_jepsen.nil_is_unknown = options.nil_is_unknown.value_or(true);
+  as_jepsen.missing_is_unknown = true;
   HistoryBuilder builder(as_jepsen);
   EdnReader reader(text, options.file);
   reader.skip();

@@ -48,6 +48,7 @@ struct HistoryBuilder::Fields {
   std::string f;
   Value key;
   Value value;
+  bool has_value = false;
   std::size_t line = 0;
 };
 
@@ -74,7 +75,7 @@ std::map<Value, Operations> by_key(Operations operations) {
 
 HistoryBuilder::HistoryBuilder(HistoryOptions options) : options_(std::move(options)) {
   history_.file = options_.file;
-  history_.nil_is_unknown = options_.nil_is_unknown;
+  history_.nil_is_unknown = options_.nil_is_unknown.value_or(false);
 }
 
 void HistoryBuilder::fail(std::size_t line, const std::string& field,
@@ -129,6 +130,7 @@ HistoryBuilder::Fields HistoryBuilder::read(Value& event, std::size_t line) cons
     fields.key = *key;
   }
   if (const Value* value = event.find("value"); value != nullptr) {
+    fields.has_value = true;
     fields.value = std::move(event.items[static_cast<std::size_t>(value - event.items.data())]);
   }
   return fields;
@@ -242,8 +244,9 @@ void HistoryBuilder::complete(Fields fields) {
          to_short_string(operation.key) + ", as in line " + std::to_string(operation.invoked_line) +
              got(&fields.key));
   }
-  if (fields.type == "ok" && options_.nil_is_unknown && fields.f == "read" &&
-      fields.value.is(Value::Kind::nil)) {
+  const bool is_unread = (history_.nil_is_unknown && fields.value.is(Value::Kind::nil)) ||
+                         (options_.missing_is_unknown && !fields.has_value);
+  if (fields.type == "ok" && fields.f == "read" && is_unread) {
     ++history_.unread;
     return;
   }

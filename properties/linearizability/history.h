@@ -16,6 +16,7 @@
 #include <functional>
 #include <limits>
 #include <map>
+#include <optional>
 #include <string>
 #include <vector>
 
@@ -72,10 +73,13 @@ struct HistoryOptions {
   // Values are [key value] pairs, as jepsen.independent writes them.
   bool key_independent = false;
   // A completed read with the value nil returned something that is not known, as in Jepsen's
-  // histories. It is left out, because it tells nothing. False: it returned nil.
-  bool nil_is_unknown = false;
+  // histories. It is left out, because it tells nothing. False: it returned nil. Null: true
+  // for EDN, false for JSON.
+  std::optional<bool> nil_is_unknown = {};
   // Gets each operation `txn` when its outcome is clear, which the History then lacks. May be empty.
   std::function<void(const Operation&, bool has_failed)> on_transaction = {};
+  // A completed read without a member `value` is left out, whatever nil means.
+  bool missing_is_unknown = false;
 };
 
 // Builds a history from its events, which are maps as they were read from the file.

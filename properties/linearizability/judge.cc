@@ -94,12 +94,18 @@ CheckReport report_of(const std::map<Value, Transactions>& objects, Level level)
   return report;
 }
 
-}  // namespace
+struct Judged {
+  CheckReport report;
+  bool may_depend_on_nil = false;  // reads were left out that may have returned nil
+};
 
-CheckReport judge(std::string_view text, const std::string& file, const Judging& how) {
+Judged judge_once(std::string_view text, const std::string& file, const Judging& how) {
   const ModelOptions model = model_options(how);
   const bool has_registers = how.model == "rw-register";
   HistoryOptions reading{file, how.key_independent};
+  if (how.nil_reads != NilReads::by_format) {
+    reading.nil_is_unknown = how.nil_reads == NilReads::unknown;
+  }
   std::map<Value, Transactions> objects;
   if (how.model == "list" || has_registers) {
     reading.on_transaction = [&](const Operation& operation, bool has_failed) {
@@ -127,15 +133,39 @@ CheckReport judge(std::string_view text, const std::string& file, const Judging&
       throw InputError(std::string("--initial: expected none, because transactions begin with ") +
                        (has_registers ? "nil in each register" : "empty lists"));
     }
-    return report_of(objects, how.level);
+    return {report_of(objects, how.level)};
   }
   if (how.level != Level::strict_serializable && !history.operations.empty()) {
     refuse_level(how);
   }
   const Value initial = model.initial.value_or(Value());
-  return how.model == "list"  ? check_lists(std::move(history), initial)
-         : how.model == "set" ? check_sets(std::move(history), initial)
-                              : check(std::move(history), model, how.search);
+  // A stock, a lock and a bank are never nil. Of a multi-register, single steps are left out.
+  const bool can_be_nil = how.model != "stock" && how.model != "lock" && how.model != "bank";
+  const bool may_depend_on_nil =
+      history.nil_is_unknown && can_be_nil && (history.unread > 0 || how.model == "multi-register");
+  return {how.model == "list"  ? check_lists(std::move(history), initial)
+          : how.model == "set" ? check_sets(std::move(history), initial)
+                               : check(std::move(history), model, how.search),
+          may_depend_on_nil};
+}
+
+}  // namespace
+
+CheckReport judge(std::string_view text, const std::string& file, const Judging& how) {
+  auto [report, may_depend_on_nil] = judge_once(text, file, how);
+  // More reads only forbid more, so any other verdict stays.
+  if (how.nil_reads == NilReads::by_format && may_depend_on_nil &&
+      report.verdict == Verdict::linearizable) {
+    Judging strictly = how;
+    strictly.nil_reads = NilReads::value;
+    CheckReport strict = judge_once(text, file, strictly).report;
+    if (strict.verdict != Verdict::linearizable) {
+      report.verdict = Verdict::undecided;
+      report.undecided = std::move(strict.undecided);
+      report.if_nil_is_a_value = std::move(strict.witness);
+    }
+  }
+  return report;
 }
 
 }  // namespace linearizability

@@ -9,6 +9,16 @@ namespace linearizability {
 inline constexpr std::array<std::string_view, 9> kModelNames{
     "register", "stock", "lock", "bank", "list", "kv", "set", "rw-register", "multi-register"};
 
+// What it means that a completed read has the value nil. Jepsen's clients write nil both for an
+// object that is empty and for a result that they do not know, and the file does not tell which.
+enum class NilReads : std::uint8_t {
+  by_format,  // JSON: a value. EDN: either, and the history is undecided if the verdict depends on
+              // it
+  value,      // the object was empty
+  unknown,    // the read is left out
+};
+inline constexpr std::array<std::string_view, 3> kNilReadsNames{"auto", "value", "unknown"};
+
 struct Judging {
   std::string model;  // one of kModelNames
   Level level = Level::strict_serializable;
@@ -17,6 +27,7 @@ struct Judging {
   std::string initial = {};  // as JSON or EDN; empty: not given
   bool allow_negative = false;
   SearchOptions search = {};
+  NilReads nil_reads = NilReads::by_format;
 };
 
 // `file` is named in errors, and its ending may tell the format. Errors: InputError, also for

@@ -34,17 +34,54 @@ TEST(Check, EdnOfJepsenHolds) {
   EXPECT_EQ(last_line(ended.out), "Verdict        LINEARIZABLE");
 }
 
-// Jepsen writes nil for what it does not know, so the second read tells nothing.
+// A write, and a read after it whose completion is `got`.
+std::string write_and_read(const std::string& write, const std::string& read,
+                           const std::string& got) {
+  return "{:process 0 :type :invoke " + write + "}\n{:process 0 :type :ok " + write +
+         "}\n{:process 1 :type :invoke " + read + "}\n{:process 1 :type :ok " + got + "}\n";
+}
+
+// Jepsen writes nil for what it does not know, and for an empty object.
+TEST(Check, ALostFirstWriteInEdnIsNoSuccess) {
+  struct Row {
+    std::string model, write, read;
+  };
+  const Folder folder;
+  for (const auto& [model, write, read] :
+       {Row{"register", ":f :write :value 1", ":f :read :value nil"},
+        Row{"kv", ":f :put :value \"a\"", ":f :get :value nil"},
+        Row{"list", ":f :append :value 1", ":f :read :value nil"},
+        Row{"set", ":f :add :value 1", ":f :read :value nil"},
+        Row{"multi-register", ":f :txn :value [[:w :x 1]]", ":f :txn :value [[:r :x nil]]"}}) {
+    const std::string file = folder.write(model + ".edn", write_and_read(write, read, read));
+    const Ended ended = run_drawproof({"check", "--model", model, file});
+    EXPECT_EQ(ended.code, 6) << ended.out << ended.err;
+    EXPECT_NE(ended.out.find("With --nil-reads value it is wrong"), std::string::npos) << ended.out;
+    EXPECT_EQ(run_drawproof({"check", "--model", model, file, "--nil-reads", "value"}).code, 1);
+    EXPECT_EQ(run_drawproof({"check", "--model", model, file, "--nil-reads", "unknown"}).code, 0);
+  }
+}
+
 TEST(Check, AReadOfJepsenWithoutAResultIsNoFalseAlarm) {
   const Folder folder;
-  const std::string events =
-      "{:process 0, :type :invoke, :f :write, :value 1}\n{:process 0, :type :ok, :f :write, :value "
-      "1}\n"
-      "{:process 0, :type :invoke, :f :read, :value nil}\n{:process 0, :type :ok, :f :read, :value "
-      "nil}\n";
-  const Ended ended = check(folder.write("unread.edn", events));
+  const Ended ended =
+      check(folder.write("unread.edn", write_and_read(":f :write :value 1", ":f :read", ":f :read")));
   EXPECT_EQ(ended.code, 0) << ended.out << ended.err;
   EXPECT_NE(ended.out.find("0 failed; 1 reads have no result"), std::string::npos) << ended.out;
+  const std::string nil = ":f :read :value nil";
+  const std::string stock = folder.write("stock.edn", write_and_read(":f :sell :value 1", nil, nil));
+  EXPECT_EQ(run_drawproof({"check", "--model", "stock", "--initial", "3", stock}).code, 0);
+}
+
+TEST(Check, NullInJsonIsAValueUnlessTheOptionSaysOtherwise) {
+  const Folder folder;
+  const std::string file = folder.write("lost.jsonl", R"(
+    {"process": 0, "type": "invoke", "f": "write", "value": 1}
+    {"process": 0, "type": "ok", "f": "write", "value": 1}
+    {"process": 1, "type": "invoke", "f": "read", "value": null}
+    {"process": 1, "type": "ok", "f": "read", "value": null})");
+  EXPECT_EQ(check(file).code, 1);
+  EXPECT_EQ(check(file, {"--nil-reads", "unknown"}).code, 0);
 }
 
 TEST(Check, HistoriesOfPorcupineElleAndJepsen) {

@@ -73,7 +73,8 @@ void add_check(CLI::App& program, Action& action) {
       "Check whether histories of calls are linearizable, or their transactions isolated. A\n"
       "history has one event per line, as JSON or in Jepsen's EDN (docs/how-to/check-a-history.md).\n"
       "The exit code is 0 if all are, 1 if one is not (with an explanation), 2 for wrong input,\n"
-      "and 6 if the search reached its limits before it could decide, or no operation has a result");
+      "and 6 if the search reached its limits before it could decide, no operation has a result,\n"
+      "or the verdict depends on --nil-reads");
   check->add_option("FILE", options->files, "Files with one history each; - for standard input")
       ->required();
   check
@@ -99,6 +100,17 @@ void add_check(CLI::App& program, Action& action) {
       "stock: its units (required); bank: the balance of every account, or a map\n"
       "from accounts to balances (default 0); list, set, kv: a list or a text (default empty);\n"
       "multi-register: the value of every register, or a map (default nil)");
+  check
+      ->add_option_function<std::string>(
+          "--nil-reads",
+          [options](const std::string& name) {
+            options->nil_reads = static_cast<lin::NilReads>(
+                std::ranges::find(lin::kNilReadsNames, name) - lin::kNilReadsNames.begin());
+          },
+          "What a read of nil means. value: the object was empty; unknown: nobody knows its\n"
+          "result; auto (default): a value in JSON, and in EDN no verdict if it matters")
+      ->check(CLI::IsMember(
+          std::vector<std::string>(lin::kNilReadsNames.begin(), lin::kNilReadsNames.end())));
   check->add_flag("--allow-negative", options->allow_negative,
                   "Accounts may be overdrawn. Only with --model bank");
   check

@@ -98,6 +98,11 @@ void print_text(const CheckOptions& options, const std::string& file,
             " configurations, or too long a search" +
             (report.keys > 1 ? ": " + keys(report.undecided) : "") + "\n";
   }
+  if (report.if_nil_is_a_value) {
+    text += "Undecided      it is linearizable only if nobody knows what its reads of nil returned.\n"
+            "               Say so with --nil-reads unknown. With --nil-reads value it is wrong:\n\n" +
+            lin::to_text(*report.if_nil_is_a_value) + "\n";
+  }
   std::string names;
   for (const lin::Witness& witness : report.anomalies) {
     names += (names.empty() ? "" : ", ") + witness.anomaly;
@@ -135,6 +140,8 @@ Json to_json(const CheckOptions& options, const std::string& file, const lin::Ch
   json["not_linearizable"] = keys_json(report.not_linearizable);
   json["undecided"] = keys_json(report.undecided);
   json["witness"] = report.witness ? witness_json(*report.witness) : Json(nullptr);
+  json["if_nil_is_a_value"] =
+      report.if_nil_is_a_value ? witness_json(*report.if_nil_is_a_value) : Json(nullptr);
   json["anomalies"] = traces::json_list(report.anomalies, witness_json);
   return json;
 }

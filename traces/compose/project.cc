@@ -247,7 +247,8 @@ class ProjectReader {
 
   void read_history(const Value& keys) {
     namespace lin = linearizability;
-    keys.allow({"file", "model", "level", "initial", "key_independent", "allow_negative"});
+    keys.allow(
+        {"file", "model", "level", "initial", "key_independent", "allow_negative", "nil_reads"});
     if (!keys["file"] || !keys["model"] || !keys["file"].text().starts_with('/')) {
       keys.fail("expected a model, and a file with an absolute path, to which the services append");
     }
@@ -256,6 +257,10 @@ class ProjectReader {
     if (keys["level"]) {
       history.how.level = static_cast<lin::Level>(
           keys["level"].choice({lin::kLevelNames.begin(), lin::kLevelNames.end()}));
+    }
+    if (keys["nil_reads"]) {
+      history.how.nil_reads = static_cast<lin::NilReads>(
+          keys["nil_reads"].choice({lin::kNilReadsNames.begin(), lin::kNilReadsNames.end()}));
     }
     history.how.initial = keys["initial"].text_or("");
     history.how.key_independent = keys["key_independent"].is_true();

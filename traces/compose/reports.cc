@@ -119,6 +119,11 @@ void Reports::judge_history() {
       throw lin::InputError(path + ": larger than 256 MiB");
     }
     const lin::CheckReport report = lin::judge(history_, path, how);
+    if (report.if_nil_is_a_value) {  // among many seeds, one that is undecided would go unnoticed
+      throw lin::InputError(path +
+                            ": it is linearizable only without its reads of nil; expected "
+                            "`nil_reads: value` or `nil_reads: unknown` in x-drawproof.history");
+    }
     if (report.verdict != lin::Verdict::undecided) {
       run_.reached(kHistoryIsDecided);
     }

@@ -238,6 +238,18 @@ TEST_F(ComposeCommand, TheLastLineOfAHistoryNeedsNoLineBreak) {
   expect_calm(1, {"the history is linearizable"});
 }
 
+TEST_F(ComposeCommand, ALostFirstWriteInEdnIsNoSuccess) {
+  client("a",
+         "for f in ':write :value 1' ':read :value nil'; do for t in invoke ok; do\n"
+         "echo \"{:process 1 :type :$t :f $f}\" >>/h.edn; done; done");
+  top_ = "x-drawproof: {history: {file: /h.edn, model: register}}\n";
+  expect_calm(1, {"only without its reads of nil"});
+  top_ = "x-drawproof: {history: {file: /h.edn, model: register, nil_reads: value}}\n";
+  expect_calm(1, {"the history is linearizable"});
+  top_ = "x-drawproof: {history: {file: /h.edn, model: register, nil_reads: unknown}}\n";
+  expect_calm(0, {});
+}
+
 TEST_F(ComposeCommand, AHistoryIsJudged) {
   top_ = "x-drawproof: {history: {file: /h.jsonl, model: register}}\n";
   const auto call = [](const std::string& f, const std::string& value) {
