@@ -67,6 +67,26 @@ std::set<std::string> offered_in(const std::string& help) {
   return offered;
 }
 
+void expect_offered(const std::string& release, std::size_t commands) {
+  const std::string prompt = "$ drawproof ";
+  std::map<std::string, std::string> helps;
+  std::ifstream file(stored_by(release, "help.txt"));
+  for (std::string line, command; std::getline(file, line);) {
+    command = line.starts_with(prompt) ? line.substr(prompt.size()) : command;
+    helps[command] += line + "\n";
+  }
+  EXPECT_EQ(helps.size(), commands);
+  for (const auto& [command, help] : helps) {
+    std::istringstream words(command);
+    const auto today =
+        offered_in(run_drawproof({std::istream_iterator<std::string>(words), {}}).out);
+    EXPECT_TRUE(offered_in(help).contains("--help")) << command;
+    for (const std::string& offered : offered_in(help)) {
+      EXPECT_TRUE(today.contains(offered)) << command << " has lost " << offered;
+    }
+  }
+}
+
 TEST(Released, ATraceOf9597489IsReplayedAndShown) {
   expect_replayed_and_shown(stored_by("9597489", "trace.json"));
 }
@@ -83,25 +103,19 @@ TEST(Released, ACampaignOf9323a4cIsShownAndNotResumed) {
   expect_shown_and_not_resumed("9323a4c", "4");
 }
 
-TEST(Released, EachCommandAndOptionOf9323a4cIsOffered) {
-  const std::string prompt = "$ drawproof ";
-  std::map<std::string, std::string> helps;
-  std::ifstream file(stored_by("9323a4c", "help.txt"));
-  for (std::string line, command; std::getline(file, line);) {
-    command = line.starts_with(prompt) ? line.substr(prompt.size()) : command;
-    helps[command] += line + "\n";
-  }
-  EXPECT_EQ(helps.size(), 40U);
-  for (const auto& [command, help] : helps) {
-    std::istringstream words(command);
-    const auto today =
-        offered_in(run_drawproof({std::istream_iterator<std::string>(words), {}}).out);
-    EXPECT_TRUE(offered_in(help).contains("--help")) << command;
-    for (const std::string& offered : offered_in(help)) {
-      EXPECT_TRUE(today.contains(offered)) << command << " has lost " << offered;
-    }
-  }
+TEST(Released, ATraceOf580e893bIsReplayedAndShown) {
+  expect_replayed_and_shown(stored_by("580e893b", "trace.json"));
 }
+
+TEST(Released, APathOf580e893bIsFollowed) {
+  const Ended replayed = run_drawproof({"replay", stored_by("580e893b", "path.json")});
+  EXPECT_EQ(replayed.code, 0) << replayed.out << replayed.err;
+  EXPECT_NE(replayed.out.find("HOLDS on this path"), std::string::npos) << replayed.out;
+}
+
+TEST(Released, EachCommandAndOptionOf9323a4cIsOffered) { expect_offered("9323a4c", 40); }
+
+TEST(Released, EachCommandAndOptionOf580e893bIsOffered) { expect_offered("580e893b", 48); }
 
 }  // namespace
 }  // namespace cli_test
