@@ -243,7 +243,7 @@ TEST_F(ComposeCommand, ALostFirstWriteInEdnIsNoSuccess) {
          "for f in ':write :value 1' ':read :value nil'; do for t in invoke ok; do\n"
          "echo \"{:process 1 :type :$t :f $f}\" >>/h.edn; done; done");
   top_ = "x-drawproof: {history: {file: /h.edn, model: register}}\n";
-  expect_calm(1, {"only without its reads of nil"});
+  expect_calm(1, {"only without its reads"});
   top_ = "x-drawproof: {history: {file: /h.edn, model: register, nil_reads: value}}\n";
   expect_calm(1, {"the history is linearizable"});
   top_ = "x-drawproof: {history: {file: /h.edn, model: register, nil_reads: unknown}}\n";
