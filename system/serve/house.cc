@@ -136,6 +136,13 @@ House::House(real::Loop& io, HouseOptions options)
       }
     }
   }
+  if (failure().empty() && plan_.gates.empty() && options_.payments) {
+    try {
+      note_live_key(options_.folder, *options_.payments);
+    } catch (const StartError& error) {
+      failed(kLiveMark, error.what());
+    }
+  }
   for (const auto& thread : threads_) {
     thread->start();
   }

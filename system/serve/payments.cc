@@ -34,8 +34,8 @@ std::string without_marks(std::string text) {
   return text;
 }
 
-// False also when the books cannot be read; the ledger says so when it starts.
-bool has_rows(const std::string& ledger, const std::string& table) try {
+// Errors: store::Error, as for the next three.
+bool has_rows(const std::string& ledger, const std::string& table) {
   if (!std::filesystem::exists(ledger + "/books.db")) {
     return false;
   }
@@ -43,16 +43,17 @@ bool has_rows(const std::string& ledger, const std::string& table) try {
   store::Database books(disk.file(ledger + "/books.db"));
   return books.query("SELECT 1 FROM sqlite_schema WHERE name = ?1", table).step() &&
          books.query("SELECT 1 FROM " + table).step();
-} catch (const store::Error&) {
-  return false;
 }
 
 // Whether `is_it` holds for an entry that the log has and the books lack, as after a crash. A
-// ledger that is alone applies them all when it starts. Errors: store::Error.
+// ledger that is alone applies them all when it starts.
 template <class Predicate>
 bool any_entry_after(raft::Index applied, const env::DatabaseFile& file, const Predicate& is_it) {
   replica::Log log(file, {});
   std::vector<raft::Entry> entries = log.missed_by(applied);
+  if (entries.empty() && log.begins_after(applied)) {
+    throw store::Error(SQLITE_CORRUPT, "the log begins later than the books end");
+  }
   std::ranges::move(log.read().entries, std::back_inserter(entries));
   return std::ranges::any_of(entries, [&](const raft::Entry& stored) {
     if (stored.index <= applied) {
@@ -71,7 +72,7 @@ bool any_entry_after(raft::Index applied, const env::DatabaseFile& file, const P
   });
 }
 
-bool log_adds_provider(const std::string& ledger) try {
+bool log_adds_provider(const std::string& ledger) {
   ReadOnlyDisk disk;
   store::Database books(disk.file(ledger + "/books.db"));
   const std::int64_t applied =
@@ -83,12 +84,10 @@ bool log_adds_provider(const std::string& ledger) try {
   };
   return any_entry_after(static_cast<raft::Index>(applied), disk.file(ledger + "/log"),
                          uses_provider);
-} catch (const store::Error&) {
-  return false;
 }
 
 // Only the rules know which commands leave a notification.
-bool log_adds_to_outbox(const std::string& ledger) try {
+bool has_notified(const std::string& ledger) {
   ReadOnlyDisk disk;
   store::Database books(disk.file(ledger + "/books.db"));
   lottery::LedgerState state(books);
@@ -97,10 +96,14 @@ bool log_adds_to_outbox(const std::string& ledger) try {
     state.apply(entry);
     return state.outbox(0, 1).last != 0;
   };
-  return any_entry_after(static_cast<raft::Index>(state.applied_index()),
+  return state.outbox(0, 1).last != 0 ||
+         any_entry_after(static_cast<raft::Index>(state.applied_index()),
                          disk.file(ledger + "/log"), notifies);
-} catch (const store::Error&) {
-  return false;
+}
+
+bool is_first_live_key(const std::string& data, const Payments& payments) {
+  return payments.options.api_key.find("_live_") == 2 &&
+         !std::filesystem::exists(data + "/" + kLiveMark);
 }
 
 }  // namespace
@@ -193,27 +196,36 @@ void read_payment_keys(const std::string& file, lottery::PaymentOptions& options
   }
 }
 
-void require_no_provider(const std::string& ledger) {
+void require_no_provider(const std::string& ledger) try {
   if (has_rows(ledger, "provider") || log_adds_provider(ledger)) {
     throw StartError(ledger +
                      ": this lottery takes its money through a payment provider, and cannot go "
                      "back to the built-in bank. Start it with --payments");
   }
+} catch (const store::Error&) {
+  // The ledger says so when it starts. Its rules give the built-in bank no payment of a provider.
 }
 
 void require_no_play_money(const std::string& data, const std::string& ledger,
-                           const Payments& payments) {
-  if (payments.options.api_key.find("_live_") != 2 ||
-      std::filesystem::exists(data + "/" + kLiveMark)) {
-    return;
-  }
-  if (!payments.keeps_play_money && (has_rows(ledger, "outbox") || log_adds_to_outbox(ledger))) {
+                           const Payments& payments) try {
+  if (is_first_live_key(data, payments) && !payments.keeps_play_money &&
+      (has_rows(ledger, "outbox") || has_notified(ledger))) {
     throw StartError(data +
                      ": this lottery may have run without a live key, and would pay out for real "
                      "what was won with play money. Use a new folder, or say --keep-play-money");
   }
-  replace_file(data, kLiveMark,
-               [](const std::string&) { return "This lottery has a live key.\n"; });
+} catch (const store::Error& error) {
+  throw StartError(ledger + ": " + error.what() +
+                   ". So nothing shows that this lottery has no play money, which a live key would "
+                   "pay out for real. `drawproof doctor " +
+                   data + "` says how to repair it");
+}
+
+void note_live_key(const std::string& data, const Payments& payments) {
+  if (is_first_live_key(data, payments)) {
+    replace_file(data, kLiveMark,
+                 [](const std::string&) { return "This lottery has a live key.\n"; });
+  }
 }
 
 }  // namespace serve

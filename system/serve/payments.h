@@ -44,8 +44,12 @@ void require_no_provider(const std::string& ledger);
 inline constexpr const char* kLiveMark = "live";
 
 // A lottery that has sold for play money would pay its prizes for real. Errors: StartError when it
-// gets a live key for the first time, unless the operator wants that. `data`: its folder.
+// gets a live key for the first time, unless the operator wants that; also when its ledger cannot
+// be read. `data`: its folder, in which nothing is changed.
 void require_no_play_money(const std::string& data, const std::string& ledger,
                            const Payments& payments);
+// Leaves the mark, so that later starts are not checked. REQUIRES: the check has passed, and the
+// servers have started. Errors: StartError.
+void note_live_key(const std::string& data, const Payments& payments);
 
 }  // namespace serve

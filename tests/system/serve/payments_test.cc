@@ -60,7 +60,17 @@ TEST(PaymentKeys, ALiveOneIsRefusedWhereThereIsPlayMoney) {
   for (const bool keeps : {true, false}) {  // it has to be said once
     payments.keeps_play_money = keeps;
     EXPECT_NO_THROW(require_no_play_money(data, data, payments));
+    note_live_key(data, payments);
   }
+}
+
+TEST(PaymentKeys, ALiveOneLeavesNoMarkBeforeTheServersHaveStarted) {
+  const support::Folder folder;
+  const std::string data = folder.file("");
+  Payments payments;
+  payments.options.api_key = "sk_live_1";
+  EXPECT_NO_THROW(require_no_play_money(data, data, payments));
+  EXPECT_TRUE(std::filesystem::is_empty(data));
 }
 
 // The log has a draw that opens, an entry of Raft's own, and `last`. The books have only the first.
@@ -86,6 +96,18 @@ TEST(PaymentKeys, ALiveOneIsRefusedWhereOnlyTheLogHasPlayMoney) {
   EXPECT_THROW(require_no_play_money(data, data, payments), StartError);
   EXPECT_NO_THROW(require_no_provider(data));
   EXPECT_EQ(read_file(data + "/books.db"), books);
+  std::filesystem::remove(data + "/books.db");
+  EXPECT_THROW(require_no_play_money(data, data, payments), StartError);
+}
+
+TEST(PaymentKeys, ALiveOneIsRefusedWhereTheBooksCannotBeRead) {
+  const support::Folder folder;
+  const std::string data = folder.file("");
+  Payments payments;
+  payments.options.api_key = "sk_live_1";
+  crash_after(lottery::CloseDraws{}, data);
+  std::fstream(data + "/books.db", std::ios::in | std::ios::out) << std::string(512, '\0');
+  EXPECT_THROW(require_no_play_money(data, data, payments), StartError);
   std::filesystem::remove(data + "/books.db");
   EXPECT_THROW(require_no_play_money(data, data, payments), StartError);
 }
