@@ -107,7 +107,19 @@ std::optional<lottery::Reply> ReferenceLedger::read(const lottery::LedgerQuery& 
                                                     std::int64_t now_us) const {
   const std::string_view what = query.operation;
   if (what == "due") {
-    return found_view(work_due(*this, now_us));
+    lottery::DueView due = work_due(*this, now_us);
+    due.is_restored = house_rules().restored_us != 0;
+    for (const PurchaseId& id : open_) {
+      const Purchase& each = purchases_.at(id);
+      if (each.state == PurchaseState::charging &&
+          (due.restrained.empty() || each.user < due.restrained)) {
+        const lottery::StandingView own = standing(each.user);
+        if (own.break_until_us > now_us || !own.blocked.empty()) {
+          due.restrained = each.user;
+        }
+      }
+    }
+    return found_view(due);
   }
   if (what == "outbox" || what == "news" || what == "topic") {
     return notifications(outbox_, query);
@@ -233,8 +245,10 @@ lottery::MattersView ReferenceLedger::matters(std::int64_t now_us, std::int64_t 
   const std::int64_t half_us = provider_.keys_kept_us / 2;
   for (const std::string& key : open_payments_) {
     const Payment& payment = payments_.at(key);
+    const bool is_unmade = payment.kind == "refund" && payment.object.empty() &&
+                           payment.sends > lottery::kRefundTriesUnreported;
     if (payment.kind == "payout" ? payment.sends > 0 && payment.until_us + half_us <= now_us
-                                 : payment.since_us + 2 * half_us <= now_us) {
+                                 : payment.since_us + 2 * half_us <= now_us || is_unmade) {
       view.doubts.push_back(payment_view(key, now_us));
     }
   }

@@ -122,7 +122,9 @@ class Diligence final : public BeforeFaults {
   void watch_calls(simnet::Time at, const Folded& folded, const ReferenceLedger& state) {
     for (const Change& change : folded.changes) {
       const Purchase& purchase = state.purchases().at(change.purchase);
-      if (change.to == PurchaseState::charging) {
+      if (purchase.price == 0) {
+        watch_free_purchase(at, purchase, change.to);
+      } else if (change.to == PurchaseState::charging) {
         owe_call(purchase.bank_key, at);
       } else if (change.to == PurchaseState::refunding) {
         owe_call(purchase.refund_key, at);
@@ -133,6 +135,20 @@ class Diligence final : public BeforeFaults {
     }
     for (auto payout = state.payouts().rbegin(); payouts_ < state.payouts().size(); ++payouts_) {
       owe_call("payout-" + payout++->second.text, at);
+    }
+  }
+
+  // No bank or provider hears of free tickets, so the duty ends with the outcome.
+  void watch_free_purchase(simnet::Time at, const Purchase& purchase, PurchaseState state) {
+    if (state == PurchaseState::charging || state == PurchaseState::refunding) {
+      owe_call(state == PurchaseState::charging ? purchase.bank_key : purchase.refund_key, at);
+      calls_wanted_at_ = at;
+    }
+    if (state != PurchaseState::charging && state != PurchaseState::abandoning) {
+      end_call(purchase.bank_key);
+    }
+    if (state == PurchaseState::refunded) {
+      end_call(purchase.refund_key);
     }
   }
 

@@ -76,7 +76,7 @@ env::awaitable<Reply> Reconciliation::settle(SettleStray wish) {
   if (stray == matters->strays.end()) {
     co_return co_await settle_unlisted(std::move(wish));
   }
-  if (stray->kind == "charge") {
+  if (stray->kind == "charge" && !stray->movement.starts_with(kBankRowPrefix)) {
     env::awaitable<Reply> step = wish.customer.empty() ? refund_and_settle(*stray, wish)
                                                        : credit_unless_refunded(*stray, wish);
     co_return co_await std::move(step);

@@ -227,7 +227,8 @@ Reply read_state(LedgerState& state, const LedgerQuery& query, std::int64_t now_
     const DueView due{state.bank_calls_due(now_us), state.holds_due(now_us),
                       state.draws_due(now_us),      state.jobs_due(now_us),
                       state.settled_sequence(),     state.first_not_after_us(),
-                      state.next_step(now_us)};
+                      state.next_step(now_us),      state.is_restored(),
+                      state.restrained(now_us)};
     return {200, rpc::encode(due)};
   }
   return refuse(Refusal::bad_request);

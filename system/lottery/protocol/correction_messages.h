@@ -38,6 +38,9 @@ inline std::string unfunded_id(std::string_view payout) {
   return std::string("unfunded-").append(payout);
 }
 
+// With its sequence, the stray for a charge or refund in the journal of the built-in bank.
+inline constexpr std::string_view kBankRowPrefix = "bank-row-";
+
 // Adds to what waits for staff, with the members of a StrayView.
 struct RecordStray {
   static constexpr std::string_view kType = "record_stray";

@@ -28,6 +28,8 @@ inline constexpr std::int64_t kNeverDue_us = INT64_MAX;
 // An open payment is handed out again after a tenth of its age, within these bounds.
 inline constexpr std::int64_t kLookAgainLeast_us = 10'000'000;
 inline constexpr std::int64_t kLookAgainMost_us = 600'000'000;
+// A refund that the provider has not made in so many leases is shown to staff.
+inline constexpr std::int64_t kRefundTriesUnreported = 3;
 inline constexpr std::size_t kMaxIdBytes = 255;
 inline constexpr std::size_t kMaxUrlBytes = 4096;
 inline constexpr std::int64_t kMaxMovement = 1'000'000'000'000'000;  // minor units
@@ -190,9 +192,10 @@ inline const probe::Threshold<std::int64_t> kMattersAtOnce{"ledger.matters_per_r
 struct MattersView {
   static constexpr std::size_t kFirstMembers = 3;
   std::vector<DisputeView> disputes;  // undecided
-  std::vector<PaymentView> doubts;    // without an outcome, although their keys may be forgotten
-  std::vector<StrayView> strays;      // the latest first
-  std::int64_t restored_us = 0;       // as in RulesView
+  // Without an outcome, although their keys may be forgotten; and refunds that are not made.
+  std::vector<PaymentView> doubts;
+  std::vector<StrayView> strays;  // the latest first
+  std::int64_t restored_us = 0;   // as in RulesView
 };
 BOOST_DESCRIBE_STRUCT(MattersView, (), (disputes, doubts, strays, restored_us))
 

@@ -55,6 +55,7 @@ inline constexpr std::string_view kStale = "stale";
 
 // Tells workers which kinds of work are due in the ledger.
 struct DueView {
+  static constexpr std::size_t kFirstMembers = 7;
   bool bank_calls = false;
   bool holds = false;
   bool draws = false;
@@ -63,10 +64,13 @@ struct DueView {
   // The earliest not_after_us of the bank calls without an outcome; 0: none has one.
   std::int64_t first_not_after_us = 0;
   std::string next_step;  // the draw that waits to be sealed, drawn or published; empty: none
+  bool is_restored = false;  // and not confirmed yet
+  // A customer whose payments EndPayments would end, the first by name; empty: none.
+  std::string restrained = {};
 };
 BOOST_DESCRIBE_STRUCT(DueView, (),
                       (bank_calls, holds, draws, jobs, settled_sequence, first_not_after_us,
-                       next_step))
+                       next_step, is_restored, restrained))
 
 // What the merchant and the bank have agreed on. The bank executes a call before its not_after_us
 // or never (BankRequest).

@@ -96,6 +96,8 @@ class LedgerState {
   std::optional<WinsTask> wins_task(std::string_view draw);  // null until it is published
   std::int64_t first_not_after_us();                         // see DueView
   std::string next_step(std::int64_t now_us);                // see DueView
+  bool is_restored();                                        // see DueView
+  std::string restrained(std::int64_t now_us);               // see DueView
   std::optional<PayoutView> payout(std::string_view id);
   BalanceView balance(std::string_view user);
   std::optional<SessionView> session(std::string_view id);

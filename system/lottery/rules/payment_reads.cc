@@ -1,4 +1,4 @@
-// What workers, buyers and staff read about payments that go through a provider.
+// What workers, buyers and staff read about payments, mostly those that go through a provider.
 #include "system/lottery/rules/ledger_state.h"
 
 namespace lottery {
@@ -7,6 +7,18 @@ ProviderView LedgerState::provider(std::int64_t now_us) {
   ProviderView view = payments_.provider();
   view.is_due = !provider_lane_.due(now_us, 1).empty();
   return view;
+}
+
+bool LedgerState::is_restored() { return conduct_.rules().restored_us != 0; }
+
+std::string LedgerState::restrained(std::int64_t now_us) {
+  for (const std::string& user : purchases_.payers_with_note(standing_note(""))) {
+    const StandingView own = conduct_.standing(user);
+    if (now_us < own.break_until_us || !own.blocked.empty()) {
+      return user;
+    }
+  }
+  return {};
 }
 
 std::optional<ConfirmationView> LedgerState::confirmation(std::string_view user,

@@ -95,9 +95,10 @@ std::vector<Payment> PaymentTable::overdue(std::int64_t now_us, std::int64_t lim
   const std::int64_t half_us = provider().keys_kept_us / 2;
   return payments_in(
       database_.query("SELECT * FROM payments INDEXED BY payments_open WHERE due_us > 0 AND "
-                      "iif(key GLOB 'payout-*', until_us BETWEEN 1 AND ?1, since_us <= ?2) "
+                      "iif(key GLOB 'payout-*', until_us BETWEEN 1 AND ?1, since_us <= ?2 OR "
+                      "(key GLOB 'refund-*' AND state = 'NEW' AND sends > ?5)) "
                       "ORDER BY key LIMIT ?3 OFFSET ?4",
-                      now_us - half_us, now_us - 2 * half_us, limit, skip));
+                      now_us - half_us, now_us - 2 * half_us, limit, skip, kRefundTriesUnreported));
 }
 
 }  // namespace lottery

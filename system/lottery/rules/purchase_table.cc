@@ -239,6 +239,19 @@ std::vector<Purchase> PurchaseTable::under_way_of(std::string_view user) {
   return own;
 }
 
+std::vector<std::string> PurchaseTable::payers_with_note(std::string_view prefix) {
+  const auto charging = counts_.find(name_of(PurchaseState::charging));
+  if (charging == counts_.end() || charging->second == 0) {
+    return {};
+  }
+  store::Query payers = database_.query(
+      "SELECT DISTINCT user FROM purchases INDEXED BY purchases_calling WHERE (state = 'CHARGING' "
+      "OR state = 'ABANDONING' OR state = 'REFUNDING') AND +state = 'CHARGING' AND "
+      "EXISTS (SELECT 1 FROM sessions WHERE id = ?1 || purchases.user) ORDER BY user",
+      prefix);
+  return payers.all([](const store::Query& row) { return row.text(0); });
+}
+
 StateCounts PurchaseTable::counts() const {
   StateCounts counts;
   for (const auto& [state, purchases] : counts_) {

@@ -98,6 +98,8 @@ class PurchaseTable {
   // How many purchases the user holds or pays for.
   std::int64_t under_way(std::string_view user) const;
   std::vector<Purchase> under_way_of(std::string_view user);  // these, oldest first
+  // The users who have a CHARGING purchase, and a session under `prefix` and their name; by name.
+  std::vector<std::string> payers_with_note(std::string_view prefix);
 
  private:
   void count(const Purchase& purchase, PurchaseState state, std::int64_t change);

@@ -24,7 +24,11 @@ LeaseBankCalls lease_of(std::string worker, std::int64_t calls, const BankTerms&
 }
 
 // A call that is repeated may have been executed, so the worker first asks what became of its key.
+// Free tickets move no money, so the bank is not asked.
 BankStep first_step(const BankCall& call) {
+  if (call.amount == 0) {
+    return {BankStep::Do::end, call.kind == "refund" ? "refunded" : "captured"};
+  }
   return {call.send > 1 ? BankStep::Do::look_up : BankStep::Do::send};
 }
 
@@ -72,6 +76,15 @@ Proposals facts_of(SettlementFile file, const DueView& due) {
     facts.emplace_back(EndBankCalls{last, file.as_of_us});
   }
   return facts;
+}
+
+// A restore has recorded each payout that it has lost under the payout's id. With another id it
+// would be taken from a balance twice.
+RecordStray stray_of(const RecordSettlement& row) {
+  std::string movement = row.kind == "payout"
+                             ? row.purchase
+                             : std::string(kBankRowPrefix) + std::to_string(row.sequence);
+  return {std::move(movement), row.kind, row.key, "", row.amount};
 }
 
 }  // namespace lottery

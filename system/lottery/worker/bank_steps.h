@@ -38,5 +38,7 @@ std::optional<Command> fact_of(const BankCall& call, const std::string& outcome)
 
 // `due`: what the ledger had when the file was asked for. The facts must be applied in this order.
 Proposals facts_of(SettlementFile file, const DueView& due);
+// What staff are told about a row that fits nothing.
+RecordStray stray_of(const RecordSettlement& row);
 
 }  // namespace lottery

@@ -26,6 +26,7 @@ const probe::Threshold<std::int64_t> kJobsPerRound{"worker.jobs_per_round", 100,
 const probe::Threshold<int> kRecordTries{"worker.record_tries", 3, {1, 2}};
 constexpr env::Duration kJobRenewal = std::chrono::seconds(5);  // the lease is kJobLease_us
 constexpr std::uint64_t kSlowJobsPerFailure = 3;
+constexpr int kUnmatchedStatus = 404;
 
 // A random time from half a round to one and a half, so that workers that started together do not
 // do the same work twice.
@@ -73,40 +74,60 @@ env::awaitable<void> Worker::work_loop() {
     if (!due) {
       continue;
     }
-    settled_ = due->settled_sequence;
-    if (!due->next_step.empty() && !draining_) {
-      work_.spawn(draws_.advance(due->next_step));
-    }
-    Proposals commands;
-    if (due->draws) {
-      commands.push_back(CloseDraws{});
-    }
-    if (due->holds) {
-      commands.push_back(ExpireHolds{});
-    }
-    const std::size_t leases = commands.size();
-    const std::int64_t free = std::min(free_calls(), kMaxCallsPerLease);
-    const bool calls = due->bank_calls && free > 0;
-    if (calls) {
-      commands.push_back(lease_of(free));
-    }
-    if (due->jobs) {
-      commands.push_back(LeaseJobs{std::string(env_.host_name()), kJobsPerRound, {}});
-    }
-    if (commands.empty()) {
-      continue;
-    }
-    const std::vector<env::Result<LedgerReply>> replies =
-        co_await ledger_.propose(std::move(commands));
-    if (calls) {
-      const std::int64_t taken = take_bank_calls(replies[leases]);
-      calls_wait_ = taken == free;
-      probe::tracepoint(slots(SlotStep::Kind::leased, free - taken));
-    }
-    if (due->jobs) {
-      take_jobs(replies.back());
+    learn(*due);
+    co_await take_work(*due);
+    // It may need a later format. While that is refused, so is every command in the same call.
+    if (!due->restrained.empty() && !draining_ && !std::exchange(is_ending_payments_, true)) {
+      work_.spawn(end_payments(due->restrained));
     }
   }
+}
+
+void Worker::learn(const DueView& due) {
+  settled_ = due.settled_sequence;
+  may_be_restored_ = may_be_restored_ && due.is_restored;
+}
+
+env::awaitable<void> Worker::take_work(DueView due) {
+  if (!due.next_step.empty() && !draining_) {
+    work_.spawn(draws_.advance(due.next_step));
+  }
+  Proposals commands;
+  if (due.draws) {
+    commands.push_back(CloseDraws{});
+  }
+  if (due.holds) {
+    commands.push_back(ExpireHolds{});
+  }
+  const std::size_t leases = commands.size();
+  const std::int64_t free = std::min(free_calls(), kMaxCallsPerLease);
+  const bool calls = due.bank_calls && free > 0;
+  if (calls) {
+    commands.push_back(lease_of(free));
+  }
+  if (due.jobs) {
+    commands.push_back(LeaseJobs{std::string(env_.host_name()), kJobsPerRound, {}});
+  }
+  if (commands.empty()) {
+    co_return;
+  }
+  const std::vector<env::Result<LedgerReply>> replies =
+      co_await ledger_.propose(std::move(commands));
+  if (calls) {
+    const std::int64_t taken = take_bank_calls(replies[leases]);
+    calls_wait_ = taken == free;
+    probe::tracepoint(slots(SlotStep::Kind::leased, free - taken));
+  }
+  if (due.jobs) {
+    take_jobs(replies.back());
+  }
+}
+
+// The server that took the break or block has tried this once.
+env::awaitable<void> Worker::end_payments(std::string customer) {
+  Command ending = EndPayments{std::move(customer)};
+  co_await ledger_.propose(std::move(ending));
+  is_ending_payments_ = false;
 }
 
 std::int64_t Worker::free_calls() const {
@@ -227,7 +248,10 @@ env::awaitable<void> Worker::resolve(BankCall call) {
     if (!due) {
       co_return;
     }
-    settled_ = due->settled_sequence;
+    learn(*due);
+  }
+  if (may_be_restored_ && call.kind != "refund") {
+    co_return;  // the ledger hands it out again
   }
   BankStep step = first_step(call);
   while (step.what != BankStep::Do::end) {
@@ -356,10 +380,40 @@ env::awaitable<void> Worker::settlement_loop() {
 env::awaitable<void> Worker::take_settlement(SettlementFile file, DueView due) {
   bank_time_us_ = std::max(bank_time_us_, file.as_of_us);
   Proposals facts = facts_of(std::move(file), due);
+  // The ledger refuses an unmatched row each time. Those that it has not passed are in the file.
+  Proposals passed;
+  while (!unanswered_rows_.empty() && unanswered_rows_.begin()->first <= due.settled_sequence) {
+    passed.emplace_back(unanswered_rows_.extract(unanswered_rows_.begin()).mapped());
+  }
+  facts.insert(facts.begin(), passed.begin(), passed.end());
   if (!facts.empty()) {
-    const std::vector<env::Result<LedgerReply>> replies =
-        co_await ledger_.propose(std::move(facts));
+    Proposals copy = facts;
+    const std::vector<env::Result<LedgerReply>> replies = co_await ledger_.propose(std::move(copy));
     probe::hit_if<"worker.settlement_broken_off">(!replies.back());
+    for (std::size_t i = 0; i < facts.size(); ++i) {
+      const auto* const row = std::get_if<RecordSettlement>(&facts[i]);
+      if (row != nullptr && !replies[i]) {
+        unanswered_rows_.emplace(row->sequence, *row);
+      } else if (row != nullptr) {
+        unanswered_rows_.erase(row->sequence);
+        if (replies[i]->status == kUnmatchedStatus) {
+          unmatched_rows_.emplace(row->sequence, *row);
+        }
+      }
+    }
+  }
+  if (!unmatched_rows_.empty()) {
+    co_await report_unmatched();
+  }
+}
+
+env::awaitable<void> Worker::report_unmatched() {
+  while (!unmatched_rows_.empty()) {
+    Command stray = stray_of(unmatched_rows_.begin()->second);
+    if (!co_await ledger_.propose(std::move(stray))) {
+      co_return;  // until the next round
+    }
+    unmatched_rows_.erase(unmatched_rows_.begin());
   }
 }
 

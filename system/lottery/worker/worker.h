@@ -8,6 +8,10 @@
 // (docs/reference/ledger-rules.md, Purchase). A time-out, a 5xx or a
 // conflict says nothing about the money. bank_steps.h has these decisions.
 //
+// In a restored lottery it makes refunds, but no charge and no payout until staff have confirmed.
+// A row of the settlement file that fits nothing is reported to staff. The ledger has passed that
+// row by then, so this report is the one thing that a crash can lose.
+//
 // When the bank mostly fails, the worker stops calling it for some seconds (system/traffic,
 // breaker.h). The payments wait; a call that was not made says nothing about the money either.
 //
@@ -22,6 +26,7 @@
 // workers that started together do not do the same work twice.
 #pragma once
 
+#include <map>
 #include <memory>
 #include <optional>
 #include <string>
@@ -72,7 +77,11 @@ class Worker {
     work_waits_ = true;
     woken_.notify_all();
   }
+  void learn(const DueView& due);
+  env::awaitable<void> take_work(DueView due);
+  env::awaitable<void> end_payments(std::string customer);
   env::awaitable<void> take_settlement(SettlementFile file, DueView due);
+  env::awaitable<void> report_unmatched();
   std::int64_t take_bank_calls(const env::Result<LedgerReply>& reply);  // how many there were
   void take_jobs(const env::Result<LedgerReply>& reply);
   env::awaitable<void> write_receipt(JobView job);
@@ -94,6 +103,12 @@ class Worker {
   // The latest as_of_us of a settlement file. A bank that keeps its keys for ever tells none.
   std::int64_t bank_time_us_ = 0;
   std::optional<std::int64_t> settled_;  // for kSettledHeader; null: the ledger has not said yet
+  // Until the ledger has said otherwise. A restore begins with new processes, so it stays false.
+  bool may_be_restored_ = true;
+  bool is_ending_payments_ = false;
+  // By sequence: rows that fit nothing and are not reported yet, or whose reply was lost.
+  std::map<std::int64_t, RecordSettlement> unmatched_rows_;
+  std::map<std::int64_t, RecordSettlement> unanswered_rows_;
   bool calls_wait_ = false;  // there were more bank calls than places for them
   traffic::Breaker bank_breaker_;
   FailureStreak failures_;

@@ -131,6 +131,61 @@ TEST_F(WorkerTest, APaymentGoesOnAsSoonAsTheBankIsBackFromAShortRestart) {
   EXPECT_EQ(commands<RecordCharge>(), 1);
 }
 
+TEST_F(WorkerTest, ARestoredLotteryChargesAndPaysNothingBeforeItsConfirmation) {
+  world.host("worker-1").stop(simnet::StopKind::exit);
+  world.host("worker-2").stop(simnet::StopKind::exit);
+  buy();
+  world.insist(CorrectBalance{"ann", "gift", 500, "sue", "a test"});
+  ASSERT_EQ(world.insist(Withdraw{"ann", "out", 500, "DE00123456780000000000"}).status, 202);
+  world.insist(MarkRestored{});
+  world.host("worker-1").boot();
+  world.run_for(seconds(30));
+  EXPECT_EQ(world.moved.size(), 0U);
+  ASSERT_EQ(world.insist(ConfirmRestore{"sue", "read the report"}).status, 200);
+  world.run_for(seconds(15));
+  EXPECT_EQ(world.moved.size(), 2U);
+}
+
+// As if the server that took the break or block had died before its EndPayments.
+TEST_F(WorkerTest, ABreakOrBlockEndsThePaymentsUnderWay) {
+  world.host("bank").stop(simnet::StopKind::exit);
+  std::map<std::string, std::string> purchases;
+  for (const std::string user : {"ann", "bob", "cleo"}) {
+    const Reply held = world.insist(Hold{user, "hold", "d", "s", 1, 0});
+    purchases[user] = rpc::decode<PurchaseView>(held.body).purchase;
+    world.insist(Pay{user, "pay", purchases[user], "visa"});
+  }
+  world.insist(MarkAccount{"ann", "verified", "yes", "sue", "a test"});
+  world.insist(TakeBreak{"bob", "break", 1});
+  world.insist(MarkAccount{"cleo", "blocked", "yes", "sue", "a test"});
+  world.run_for(seconds(3));
+  for (const auto& [user, purchase] : purchases) {
+    const LedgerAnswer view = world.query({"purchase", purchase, user, std::string(kStale), 0});
+    EXPECT_EQ(rpc::decode<PurchaseView>(view.body).state,
+              user == "ann" ? "CHARGING" : "ABANDONING");
+  }
+  const int sent = commands<EndPayments>();
+  world.run_for(seconds(5));
+  EXPECT_EQ(commands<EndPayments>(), sent);
+}
+
+TEST_F(WorkerTest, ARowOfTheBankThatFitsNothingWaitsForStaffOnce) {
+  world.insist(RecordStray{"w98.0", "payout", "payout-w98.0", "", 300});  // as a restore does
+  world.insist(SettleStray{"w98.0", "ann", "restore", "paid out after the backup"});
+  for (const BankCall& call : {BankCall{"charge", "p97.0", "charge-p97.0-1", 100, "visa"},
+                               BankCall{"payout", "w98.0", "payout-w98.0", 300, "DE00"},
+                               BankCall{"payout", "w99.0", "payout-w99.0", 500, "DE00"}}) {
+    ASSERT_EQ(world.request("bank", request_of(call, {BankStep::Do::send}, 0)).status, 200);
+  }
+  world.run_for(seconds(10));
+  std::map<std::string, std::int64_t> listed;
+  const LedgerAnswer matters = world.query({"matters", "", "", std::string(kStale), 0});
+  for (const StrayView& stray : rpc::decode<MattersView>(matters.body).strays) {
+    listed[stray.payment] += stray.amount;
+  }
+  EXPECT_EQ(listed, (decltype(listed){{"charge-p97.0-1", 100}, {"payout-w99.0", 500}}));
+}
+
 // The lease of a job is renewed while the worker is busy with it.
 TEST_F(WorkerTest, ASlowJobIsDoneOnceOrFails) {
   for (const char* name : {"worker-1", "worker-2"}) {
