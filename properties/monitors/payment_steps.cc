@@ -52,7 +52,8 @@ AllowedSteps next_of(const lottery::ProviderAnswered& answer) {
       !answer.payment.is_wanted) {
     return last_step(answer);
   }
-  const bool is_stale = answer.payment.kind == "payout" && answer.took >= std::chrono::seconds(10);
+  // A cashier that has stood still during its look must not send under a key that may be forgotten.
+  const bool is_stale = answer.took >= std::chrono::seconds(10);
   return {is_stale ? kNoStep : "make"};
 }
 
@@ -81,7 +82,8 @@ class PaymentSteps final : public Monitor {
   void on_tracepoint(const Context& context, const probe::Tracepoint& point) override {
     if (const auto* taken = point.as<lottery::PaymentTaken>()) {
       const bool is_new = taken->payment.kind == "charge" && taken->payment.object.empty();
-      allow(context, {is_new ? "make" : "look"}, taken->payment);
+      const bool is_free = taken->payment.amount == 0;  // a provider would refuse it
+      allow(context, {is_free ? "record" : is_new ? "make" : "look"}, taken->payment);
     } else if (const auto* answer = point.as<lottery::ProviderAnswered>()) {
       allow(context, next_of(*answer), answer->payment);
     } else if (const auto* recorded = point.as<lottery::ObjectRecorded>()) {

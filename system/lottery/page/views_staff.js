@@ -65,7 +65,8 @@ function matters_card(view, is_manager) {
     return '<p>' + look_up(it.user) + ' disputes ' + money(it.amount) + ' for ' + look_up(it.purchase) + ', and gets no payouts.</p>' + (!is_manager ? '' :
       act(view, 'decide', { id: it.dispute }, 'Allow payouts again', '<label class="radio"><input type="checkbox" name="value" value="yes"> and take the amount from the balance</label>'));
   }).join('') + all.doubts.map(function (it) {
-    return '<p>The ' + escaped(it.kind) + ' for ' + look_up(it.reference) + ' has had no outcome for a day.</p>' +
+    return '<p>The ' + escaped(it.kind) + ' for ' + look_up(it.reference) +
+      (it.kind === 'refund' && !it.object ? ' was refused or not answered by the provider. We go on trying.</p>' : ' has had no outcome for a day.</p>') +
       (is_manager && it.kind === 'payout' ? act(view, 'return', { id: it.reference }, 'Put it back on the balance') : '');
   }).join('') + (Math.max(all.disputes.length, all.doubts.length, all.strays.length) >= view.matters_at_once ?
     '<p>More may be waiting. They appear here as these are settled, and <code>drawproof payments</code> lists all.</p>' : '') +

@@ -1,6 +1,7 @@
 #include "system/lottery/payments/cashier.h"
 
 #include <algorithm>
+#include <charconv>
 #include <utility>
 
 #include "system/lottery/payments/tracepoints.h"
@@ -21,6 +22,16 @@ using Is = Standing::Is;
 env::Instant after_about(env::Env& env, env::Duration time) {
   const auto more = env.random("cashier.round") % static_cast<std::uint64_t>(time.count());
   return env.now() + time / 2 + env::Duration(static_cast<std::int64_t>(more));
+}
+
+std::string keys_note_of(const PaymentView& refund) {
+  return "spent-keys/" + refund.payment + "-" + std::to_string(refund.since_us);
+}
+
+std::int32_t spent_keys_in(const SessionView& note) {
+  std::int32_t count = 0;
+  std::from_chars(note.data.data(), note.data.data() + note.data.size(), count);
+  return count;
 }
 
 }  // namespace
@@ -170,8 +181,16 @@ std::size_t Cashier::take(const env::Result<LedgerReply>& reply) {
 }
 
 env::awaitable<void> Cashier::resolve(PaymentView payment) {
-  probe::tracepoint(PaymentTaken{payment});
-  Standing standing = co_await advance(payment);
+  std::optional<SessionView> note = SessionView();
+  if (payment.kind == "refund" && payment.object.empty() && payment.sends > 1) {
+    note = co_await keys_note(payment);
+  }
+  const std::int32_t spent_keys = note ? spent_keys_in(*note) : 0;
+  Standing standing{Is::absent};
+  if (note) {  // else it is handed out again
+    probe::tracepoint(PaymentTaken{payment});
+    standing = co_await advance(payment, spent_keys);
+  }
   const bool is_answered = standing.is != Is::unknown;
   probe::hit_if<"cashier.outcome_unknown">(!is_answered);
   calls_.end(is_answered);
@@ -184,7 +203,28 @@ env::awaitable<void> Cashier::resolve(PaymentView payment) {
   if (payment.object.empty()) {
     beginning_.erase(payment.reference);
   }
-  co_await report(std::move(payment), std::move(standing));
+  if (!note) {
+    co_return;
+  }
+  co_await report(payment, standing);
+  if (standing.spent_keys > spent_keys && standing.object.empty()) {
+    Command spent = SessionPut{std::string(kLedgerItself), keys_note_of(payment), note->version + 1,
+                               std::to_string(standing.spent_keys)};
+    co_await ledger_.propose(std::move(spent));  // if that fails, the next try finds it out again
+  }
+}
+
+// All cashiers must begin at the same key, also when the provider has forgotten the earlier ones.
+env::awaitable<std::optional<SessionView>> Cashier::keys_note(PaymentView refund) {
+  std::string owner(kLedgerItself);
+  std::string id = keys_note_of(refund);
+  Freshness linear{std::string(kLinear), 0};
+  const env::Result<LedgerReply> note =
+      co_await ledger_.session(std::move(owner), std::move(id), std::move(linear));
+  if (!note) {
+    co_return std::nullopt;
+  }
+  co_return note->status == 200 ? rpc::decode_known<SessionView>(note->body) : SessionView();
 }
 
 void Cashier::begin_checkout(std::string purchase) {
@@ -241,7 +281,7 @@ env::awaitable<void> Cashier::report(PaymentView payment, Standing standing) {
   }
 }
 
-env::awaitable<Standing> Cashier::advance(PaymentView payment) {
+env::awaitable<Standing> Cashier::advance(PaymentView payment, std::int32_t spent_keys) {
   const env::Instant handed_out = env_.now();
   PaymentStep step = first_step(std::move(payment));
   while (step.what != PaymentStep::Do::end) {
@@ -251,7 +291,7 @@ env::awaitable<Standing> Cashier::advance(PaymentView payment) {
       probe::hit_if<"cashier.id_was_not_stored">(!stored || stored->object != step.standing.object);
       step = after_store(std::move(step), stored);
     } else {
-      const Standing answer = co_await ask(step);
+      const Standing answer = co_await ask(step, spent_keys);
       probe::hit_if<"cashier.payout_is_sent_no_more">(answer.is == Is::absent &&
                                                       !step.payment.is_wanted);
       step = after_answer(std::move(step), answer, env_.now() - handed_out);
@@ -282,7 +322,7 @@ env::awaitable<std::optional<PaymentView>> Cashier::record(PaymentView payment, 
   co_return std::nullopt;
 }
 
-env::awaitable<Standing> Cashier::ask(PaymentStep step) {
+env::awaitable<Standing> Cashier::ask(PaymentStep step, std::int32_t spent_keys) {
   const PaymentView& payment = step.payment;
   const std::string_view name = name_of(step.what);
   if (step.what != PaymentStep::Do::look) {
@@ -290,7 +330,7 @@ env::awaitable<Standing> Cashier::ask(PaymentStep step) {
   }
   probe::tracepoint(PaymentStepBegan{name, payment});
   const env::Instant begin = env_.now();
-  env::awaitable<Standing> asking = lottery::ask(provider_, step);
+  env::awaitable<Standing> asking = lottery::ask(provider_, step, spent_keys);
   Standing standing = co_await std::move(asking);
   probe::tracepoint(ProviderAnswered{name, payment, standing, env_.now() - begin});
   co_return standing;

@@ -49,10 +49,13 @@ class Cashier {
   void start_checkouts();
   env::awaitable<void> check_out(std::string purchase);
   env::awaitable<void> report(PaymentView payment, Standing standing);  // if it is news
-  env::awaitable<Standing> advance(PaymentView payment);  // returns what the provider has said last
+  // The note of how many keys of a refund are spent. Null: the ledger has not answered.
+  env::awaitable<std::optional<SessionView>> keys_note(PaymentView refund);
+  // Returns what the provider has said last.
+  env::awaitable<Standing> advance(PaymentView payment, std::int32_t spent_keys = 0);
   // The payment as the ledger has it afterwards; null: that is not known.
   env::awaitable<std::optional<PaymentView>> record(PaymentView payment, Standing standing);
-  env::awaitable<Standing> ask(PaymentStep step);
+  env::awaitable<Standing> ask(PaymentStep step, std::int32_t spent_keys);
 
   env::Env& env_;
   LedgerClient ledger_;

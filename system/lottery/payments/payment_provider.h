@@ -17,6 +17,7 @@
 #include <cstdint>
 #include <optional>
 #include <string>
+#include <utility>
 #include <vector>
 
 #include "system/lottery/protocol/messages.h"
@@ -44,6 +45,8 @@ struct Standing {
   std::string url = {};
   std::string movement = {};  // of a refund: its row in the list of what has moved
   bool is_unfunded = false;   // a payout has failed because the operator's balance is too low
+  // Of a refund that was asked for: under so many of its first keys none was made, or will be.
+  std::int32_t spent_keys = 0;
 };
 
 // The same as a fact for the ledger. REQUIRES: it is neither unknown nor absent.
@@ -114,6 +117,11 @@ class PaymentProvider {
   virtual env::awaitable<bool> close_pages() = 0;
   // For staff: sentences about where the money of a payment is, up to the operator's own bank.
   virtual env::awaitable<std::vector<std::string>> trail(PaymentView payment) = 0;
+
+  // As make(), for a refund of which an earlier Standing has told `spent_keys`.
+  virtual env::awaitable<Standing> refund(PaymentView payment, std::int32_t /*spent_keys*/) {
+    return make(std::move(payment));
+  }
 };
 
 // The provider refuses the lottery's key or request, or cannot be reached. For operators.

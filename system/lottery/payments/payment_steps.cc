@@ -38,7 +38,8 @@ std::string_view name_of(PaymentStep::Do what) {
   return kNames.at(static_cast<std::size_t>(what));
 }
 
-env::awaitable<Standing> ask(PaymentProvider& provider, const PaymentStep& step) {
+env::awaitable<Standing> ask(PaymentProvider& provider, const PaymentStep& step,
+                             std::int32_t spent_keys) {
   const PaymentView& payment = step.payment;
   const bool is_charge = payment.kind == "charge";
   invariant(!payment.payment.empty(), "the provider is asked under an idempotency key");
@@ -50,7 +51,7 @@ env::awaitable<Standing> ask(PaymentProvider& provider, const PaymentStep& step)
               "a charge that has its id is not made again");
     invariant(implies(!is_charge, payment.is_wanted),
               "a refund or payout that has ended is not sent");
-    return provider.make(payment);
+    return payment.kind == "refund" ? provider.refund(payment, spent_keys) : provider.make(payment);
   }
   invariant(is_charge, "only a charge is confirmed or cancelled");
   invariant(!payment.object.empty(),
@@ -61,8 +62,12 @@ env::awaitable<Standing> ask(PaymentProvider& provider, const PaymentStep& step)
 }
 
 // A refund or payout is looked for also the first time: a ledger that was restored does not know
-// what it has sent.
+// what it has sent. Free tickets move no money, and a provider would refuse the amount.
 PaymentStep first_step(PaymentView payment) {
+  if (payment.amount == 0) {
+    const std::string id = "free-" + payment.payment;
+    return {Do::end, std::move(payment), {Is::succeeded, id, id}};
+  }
   const bool is_new_charge = payment.kind == "charge" && payment.object.empty();
   return {is_new_charge ? Do::make : Do::look, std::move(payment)};
 }

@@ -21,7 +21,8 @@ struct PaymentStep {
 
 // REQUIRES, for both: the step is a call of the provider.
 std::string_view name_of(PaymentStep::Do what);
-env::awaitable<Standing> ask(PaymentProvider& provider, const PaymentStep& step);
+env::awaitable<Standing> ask(PaymentProvider& provider, const PaymentStep& step,
+                             std::int32_t spent_keys = 0);
 
 PaymentStep first_step(PaymentView payment);
 // `taken`: how long the cashier has had the payment.

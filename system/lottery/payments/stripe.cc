@@ -19,7 +19,7 @@ constexpr const char* kApiVersion = "2026-02-25.clover";
 constexpr env::Duration kHealthIsFresh = std::chrono::seconds(5);
 constexpr int kRateLimited = 429;
 constexpr int kCheckoutTries = 5;
-// A lease uses up at most one, and in the day for which keys last there are some 200 leases.
+// In one call. A lease uses up at most one, and in the day for which keys last there are some 200.
 constexpr int kRefundKeysMax = 1000;
 constexpr std::uint64_t kCheckoutPause_ms = 150;  // at most, after the first try; then doubled
 
@@ -220,7 +220,7 @@ Stripe::Owner Stripe::owner_of(const rpc::Json& object) const {
 
 env::awaitable<Standing> Stripe::make(PaymentView payment) {
   if (payment.kind == "refund") {
-    co_return co_await refund(std::move(payment));
+    co_return co_await refund(std::move(payment), 0);
   }
   if (payment.kind == "payout") {
     co_return co_await transfer(std::move(payment));
@@ -317,29 +317,39 @@ env::awaitable<Standing> Stripe::cancel(PaymentView payment) {
 // on their balance. So a request that is late must meet the key of the refund that was made: all
 // cashiers take the same keys, and the next one only when the provider repeats an error for this
 // one and has made nothing under it.
-env::awaitable<Standing> Stripe::refund(PaymentView payment) {
-  const std::string path = "/v1/refunds";
-  const std::string form =
+env::awaitable<Standing> Stripe::refund(PaymentView payment, std::int32_t spent_keys) {
+  std::optional<Standing> standing;
+  for (int tries = 0; !standing && tries < kRefundKeysMax; ++tries) {
+    standing = co_await refund_under(spent_keys + 1, payment);
+    spent_keys += standing ? 0 : 1;
+  }
+  Standing last = std::move(standing).value_or(Standing());
+  last.spent_keys = spent_keys;
+  co_return last;
+}
+
+env::awaitable<std::optional<Standing>> Stripe::refund_under(std::int32_t turn,
+                                                             PaymentView payment) {
+  std::string path = "/v1/refunds";
+  std::string form =
       parameter("payment_intent", payment.intent) + metadata_for(payment, "metadata");
-  for (int turn = 1; turn <= kRefundKeysMax; ++turn) {
-    const std::string key = name_of(payment) + "-make-" + std::to_string(turn);
-    const Said said = co_await post(path, form, key);
-    const std::string code = text(said.body, "error.code");
-    if (code == "charge_disputed" || code == "refund_disputed_payment") {
-      const std::optional<Standing> standing = co_await refund_in_dispute(payment);
-      if (standing || !said.is_repeated) {
-        co_return standing.value_or(Standing{Standing::Is::absent});
-      }
-    } else if (said.status == 200 || !said.is_repeated) {
-      co_return said.is_refusal() ? Standing{Standing::Is::absent} : standing_of(said.body);
-    } else if (!said.is_refusal()) {
-      Standing found = co_await look(payment);
-      if (found.is != Standing::Is::absent) {
-        co_return found;
-      }
+  std::string key = name_of(payment) + "-make-" + std::to_string(turn);
+  const Said said = co_await post(std::move(path), std::move(form), std::move(key));
+  const std::string code = text(said.body, "error.code");
+  if (code == "charge_disputed" || code == "refund_disputed_payment") {
+    const std::optional<Standing> standing = co_await refund_in_dispute(payment);
+    if (standing || !said.is_repeated) {
+      co_return standing.value_or(Standing{Standing::Is::absent});
+    }
+  } else if (said.status == 200 || !said.is_repeated) {
+    co_return said.is_refusal() ? Standing{Standing::Is::absent} : standing_of(said.body);
+  } else if (!said.is_refusal()) {
+    Standing found = co_await look(payment);
+    if (found.is != Standing::Is::absent) {
+      co_return found;
     }
   }
-  co_return Standing();
+  co_return std::nullopt;
 }
 
 // While a dispute is open, the refund waits: the lottery may win it, and then owes the money.

@@ -36,6 +36,7 @@ class Stripe : public PaymentProvider {
       std::int64_t unix_us) override;
   env::awaitable<bool> close_pages() override;
   env::awaitable<std::vector<std::string>> trail(PaymentView payment) override;
+  env::awaitable<Standing> refund(PaymentView payment, std::int32_t spent_keys) override;
 
  protected:
   // One request to the provider. All else in this class is computed from the answers.
@@ -82,7 +83,8 @@ class Stripe : public PaymentProvider {
   Owner owner_of(const rpc::Json& object) const;
   // Also asks for its intent, if it has no metadata of ours. Null: there was no answer.
   env::awaitable<std::optional<Owner>> trace_owner(rpc::Json object);
-  env::awaitable<Standing> refund(PaymentView payment);
+  // Null: the key is spent.
+  env::awaitable<std::optional<Standing>> refund_under(std::int32_t turn, PaymentView payment);
   // Null: the lottery has won it, so a refund can be made.
   env::awaitable<std::optional<Standing>> refund_in_dispute(PaymentView payment);
   env::awaitable<Standing> transfer(PaymentView payment);

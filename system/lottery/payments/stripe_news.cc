@@ -168,7 +168,7 @@ env::awaitable<std::optional<std::vector<RecordMovement>>> Stripe::movements_in(
 
 env::awaitable<std::vector<std::string>> Stripe::trail(PaymentView payment) {
   std::vector<std::string> lines;
-  if (payment.kind != "charge" || payment.state != "SUCCEEDED") {
+  if (payment.kind != "charge" || payment.state != "SUCCEEDED" || payment.amount == 0) {
     co_return lines;
   }
   std::string target =

@@ -97,6 +97,16 @@ void print_strays(const std::vector<lottery::StrayView>& strays, bool are_unfund
   }
 }
 
+void print_doubts(const std::vector<lottery::PaymentView>& doubts, bool are_unmade_refunds,
+                  std::string_view heading) {
+  for (const lottery::PaymentView& it : doubts) {
+    if ((it.kind == "refund" && it.object.empty()) == are_unmade_refunds) {
+      input::say("{}  {} of {} for {}, since {}\n", std::exchange(heading, ""), it.kind,
+                 money(it.amount), it.reference, serve::utc_time(it.since_us));
+    }
+  }
+}
+
 void print_matters(const lottery::MattersView& matters) {
   if (matters.restored_us != 0) {
     input::say(
@@ -110,15 +120,12 @@ void print_matters(const lottery::MattersView& matters) {
     input::say("Disputes. `payments decide ID` lets the user have payouts again:\n");
     std::ranges::for_each(matters.disputes, print_dispute);
   }
-  if (!matters.doubts.empty()) {
-    input::say(
-        "Without an outcome for a day. For a payout, `payments return ID` asks the provider, and "
-        "puts the money back on the balance:\n");
-    for (const lottery::PaymentView& it : matters.doubts) {
-      input::say("  {} of {} for {}, since {}\n", it.kind, money(it.amount), it.reference,
-                 serve::utc_time(it.since_us));
-    }
-  }
+  print_doubts(matters.doubts, true,
+               "Refunds that the provider has refused or not answered. Look at the charge there. "
+               "The lottery goes on trying, so do not give the money to a balance as well:\n");
+  print_doubts(matters.doubts, false,
+               "Without an outcome for a day. For a payout, `payments return ID` asks the "
+               "provider, and puts the money back on the balance:\n");
   print_strays(matters.strays, true,
                "Payouts that the provider has refused, because your balance there is too low. The "
                "players have the amounts back. Add funds, then `payments settle ID`:\n");

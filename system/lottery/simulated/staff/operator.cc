@@ -181,7 +181,9 @@ env::awaitable<Command> Operator::decide(DrawView draw) {
     co_return co_await make_mistake(&env_, &ledger_, std::move(draw));
   }
   const auto step = static_cast<std::int64_t>(env_.random("operator.price") % (2 * kPriceStep + 1));
-  const std::int64_t price = std::max<std::int64_t>(0, draw.price + step - kPriceStep);
+  // Free tickets stay free: a provider refuses to charge a few cents, so nobody could buy any more.
+  const std::int64_t price =
+      draw.price == 0 ? 0 : std::max<std::int64_t>(0, draw.price + step - kPriceStep);
   std::int64_t closes_at_us = draw.closes_at_us;
   if (env_.random("operator.end") % kOtherEnd == 0) {
     const auto later_ms = static_cast<std::int64_t>(env_.random("operator.end") % kEndSpread_ms);

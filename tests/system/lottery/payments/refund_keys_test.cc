@@ -4,6 +4,8 @@
 #include <deque>
 #include <map>
 
+#include "system/lottery/ledger/ledger_node.h"
+#include "system/lottery/payments/cashier.h"
 #include "system/lottery/payments/payment_steps.h"
 #include "system/lottery/payments/stripe.h"
 #include "tests/system/lottery/services_world.h"
@@ -103,6 +105,7 @@ TEST(RefundKeys, ALateRequestMakesNoSecondRefundAfterTheFirstHasFailed) {
 TEST(RefundKeys, ACashierThatHasStoodStillSendsNoRefundUnderAKeyThatMayBeForgotten) {
   PaymentView refund;
   refund.kind = "refund";
+  refund.amount = 500;
   refund.is_wanted = true;
   const Standing none{Standing::Is::absent};
   EXPECT_EQ(after_answer(first_step(refund), none, seconds(1)).what, PaymentStep::Do::make);
@@ -141,6 +144,63 @@ TEST(RefundKeys, AnOpenDisputeUsesUpOneKeyAndOneThatIsWonIsFollowedByTheNext) {
   provider.dispute = "won";
   EXPECT_EQ(refund_at(provider, 4), Standing::Is::succeeded);
   EXPECT_EQ(provider.stored.size(), 2U);
+}
+
+struct ScriptedCashier {
+  ScriptedCashier(env::Env& env, RefundingProvider& provider)
+      : stripe(env, provider), cashier(env, {{1, "ledger", false}}, stripe, {}) {
+    cashier.start();
+  }
+
+  ScriptedStripe stripe;
+  Cashier cashier;
+};
+
+// Staff have asked for the refund of a purchase, and the provider refuses it.
+class RefusedRefund : public testing::Test {
+ protected:
+  RefusedRefund() {
+    provider_.errors.assign(
+        100, rpc::json_response(400, R"({"error": {"type": "invalid_request_error"}})"));
+    world_.add("ledger", [](env::Env& env) { return LedgerNode::start(env, {{opening()}}); });
+    world_.run_for(seconds(1));
+    world_.insist(PaymentOptions().terms);
+    const Reply held = world_.insist(Hold{"ann", "hold", "d", "s", 5, 0});
+    const std::string purchase = rpc::decode<PurchaseView>(held.body).purchase;
+    world_.insist(Pay{"ann", "pay", purchase, "pm_card_visa"});
+    const PaymentView charge = read<MoneyView>("money", purchase).payments.at(0);
+    world_.insist(RecordPayment{charge.payment, charge.since_us, "succeeded", "pi_1", "pi_1"});
+    world_.insist(RefundPurchase{purchase, "sue", "a test"});
+    world_.add("cashier",
+               [this](env::Env& env) { return std::make_shared<ScriptedCashier>(env, provider_); });
+  }
+
+  template <class View>
+  View read(const char* what, const std::string& id = "") {
+    return rpc::decode<View>(world_.query({what, id, "", std::string(kStale), 0}).body);
+  }
+
+  RefundingProvider provider_;
+  ServicesWorld world_;
+};
+
+TEST_F(RefusedRefund, RepeatsOnlyItsLatestKeyAlsoAfterARestart) {
+  world_.run_for(seconds(55));
+  world_.restart("cashier", simnet::StopKind::process);
+  world_.run_for(seconds(55));
+  EXPECT_GE(provider_.stored.size(), 10U);
+  EXPECT_LT(provider_.posts, 2 * std::ssize(provider_.stored));
+}
+
+TEST_F(RefusedRefund, WaitsForStaffUntilItIsMade) {
+  world_.run_for(seconds(5));
+  EXPECT_EQ(read<MattersView>("matters").doubts.size(), 0U);
+  world_.run_for(seconds(40));
+  EXPECT_EQ(read<MattersView>("matters").doubts.size(), 1U);
+  provider_.errors.clear();
+  world_.run_for(seconds(12));
+  EXPECT_EQ(provider_.refunds.size(), 1U);
+  EXPECT_EQ(read<MattersView>("matters").doubts.size(), 0U);
 }
 
 }  // namespace
