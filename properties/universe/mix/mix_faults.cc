@@ -130,6 +130,21 @@ void Mixer::mix_clocks() {
       .value = -by_ms;
 }
 
+// The swarm's pauses last six seconds at most. This one outlasts leases, keep-alives and idle
+// connections, of which the longest take five minutes. Such a universe costs more, so it is rare.
+void Mixer::mix_long_pause() {
+  if (!chance("long pause", 10)) {
+    return;
+  }
+  constexpr std::array<std::int64_t, 8> kLeast_s{11, 11, 13, 21, 31, 46, 61, 301};
+  const std::int64_t for_ms = one_of("long pause", kLeast_s) * 1000 + between("longer", 0, 4000);
+  const std::int64_t at_ms = between("long pause at", 2000, 45'000);
+  const std::vector<std::string> hosts = servers(chance("long pause of an app", 50) ? "app-" : "");
+  const auto host = static_cast<std::size_t>(between("long pause of", 0, std::ssize(hosts) - 1));
+  add_fault(faults::Kind::pause, at_ms, for_ms, {hosts[host]});
+  s_.duration_s = std::max(s_.duration_s, (at_ms + for_ms) / 1000 + 1);
+}
+
 // Only a minority may lose data, so the swarm then damages no other disk.
 void Mixer::mix_folders() {
   if (!chance("folder", 25) || !s_.fault_kinds.empty() || s_.size.voters == 1) {

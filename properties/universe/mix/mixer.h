@@ -37,6 +37,7 @@ class Mixer {
     mix_folders();
     mix_replica_faults();
     mix_disk_errors();
+    mix_long_pause();
     return std::move(s_);
   }
 
@@ -111,6 +112,7 @@ class Mixer {
   void mix_folders();
   void mix_replica_faults();
   void mix_disk_errors();
+  void mix_long_pause();
   void mix_snapshot_errors(const std::string& late, std::int64_t back_ms);
   void mix_thresholds();
 

@@ -28,6 +28,21 @@ TEST(Mix, DrawsEveryCombinationOfFeaturesAndEveryThreshold) {
   EXPECT_EQ(small.size(), probe::thresholds().size());
 }
 
+TEST(Mix, SomePausesOutlastTheLongestTimeLimit) {
+  const Scenario mixed = load_scenario("mixed");
+  std::int64_t longest_ms = 0;
+  for (std::uint64_t seed = 1; seed <= 1000; ++seed) {
+    const Scenario one = scenario_of_seed(mixed, seed);
+    for (const faults::Fault& fault : one.faults) {
+      if (fault.kind == faults::Kind::pause) {
+        EXPECT_LE(fault.at_ms + fault.for_ms, one.duration_s * 1000) << seed;
+        longest_ms = std::max(longest_ms, fault.for_ms);
+      }
+    }
+  }
+  EXPECT_GT(longest_ms, 300'000);
+}
+
 TEST(Mix, KeepsWhatTheScenarioHas) {
   const Scenario mixed = scenario_in(
       R"({"like": "mixed", "provider": true, "players": 1, "holders": 3, "thresholds": {"archive.marks": 7}})");
