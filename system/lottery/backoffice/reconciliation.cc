@@ -39,7 +39,12 @@ template <class Wish>
 env::awaitable<Reply> Reconciliation::propose(Wish wish) {
   Command command = std::move(wish);
   const env::Result<LedgerReply> reply = co_await ledger_.propose(std::move(command));
-  co_return reply ? Reply(*reply) : no_answer();
+  if (!reply) {
+    co_return reply_with(
+        kUnanswered,
+        unavailable_view(reply.error(), "The ledger has not answered. Please try again."));
+  }
+  co_return Reply(*reply);
 }
 
 env::awaitable<std::optional<MattersView>> all_strays(LedgerClient* ledger) {
