@@ -3,9 +3,14 @@
 #
 # A stage is a command. It passes with exit code 0, is skipped with 77 when this machine cannot run it, and
 # fails otherwise. The last line of a tier is "N passed, M failed, K skipped", and counts unit tests and stages.
+#
+# Each stage and each tier prints its processor time. Budgets are printed beside it and fail nothing, because machines
+# differ in speed by a factor of two.
 
 tier="tests/${0##*/}"
 stops_at_failure=1
+tier_budget=   # in words; a tier sets it
+stage_budget=  # likewise, before a stage that has one
 mkdir -p "$build"
 results="$(mktemp "$PWD/$build/results.XXXXXX")"  # a line each: passed, failed or skipped, and the name
 declare -A aside=()  # by name, the processes of the stages that run beside the others
@@ -40,6 +45,11 @@ watch() {  # SECONDS
   kill -KILL "${others[@]}" 2>/dev/null
 }
 
+# processor_s PID: of this process and of the descendants that have ended.
+processor_s() {
+  sed 's/.*) //' "/proc/$1/stat" | awk -v per_s="$(getconf CLK_TCK)" '{printf "%.0f", ($12 + $13 + $14 + $15) / per_s}'
+}
+
 is_running() {  # NAME
   [[ "$(ps -o ppid= -p "${aside[$1]}")" -eq $$ ]]
 }
@@ -58,7 +68,7 @@ on_exit() {
   ((code == 0 || $(how_many failed) > 0)) || echo "failed $tier itself (exit code $code)" >>"$results"
   echo
   grep -v '^passed ' "$results" | sed 's/ /: /' || true
-  echo "$tier: $SECONDS s"
+  echo "$tier: $(processor_s $$) s of processor time in $SECONDS s${tier_budget:+; budget: $tier_budget}"
   echo "$(how_many passed) passed, $(how_many failed) failed, $(how_many skipped) skipped"
   code=$(($(how_many failed) > 0))
   rm -f "$results"
@@ -72,14 +82,22 @@ stop_after() {  # SECONDS of wall time
   watcher=$!
 }
 
-# stage NAME COMMAND...
+# stage NAME COMMAND...: sets `outcome` to passed, skipped or failed, and `spent_s` to its processor time.
 stage() {
-  local begin=$SECONDS code outcome name
+  local begin=$SECONDS code name spent_file="$results.$BASHPID"
   echo
   echo "==== $1"
   set +e  # not `||`, which would let the stage go on after an error
-  (set -e && "${@:2}")
+  (  # a process of its own, whose times do not include the stages that end beside it
+    self=$BASHPID
+    (set -e && "${@:2}")
+    code=$?
+    processor_s "$self" >"$spent_file"
+    exit "$code"
+  )
   code=$?
+  spent_s="$(cat "$spent_file")"
+  rm -f "$spent_file"
   set -e
   case "$code" in
     0) outcome=passed ;;
@@ -87,7 +105,7 @@ stage() {
     *) outcome=failed ;;
   esac
   echo "$outcome $1" >>"$results"
-  echo "---- $1: $outcome, $((SECONDS - begin)) s"
+  echo "---- $1: $outcome, $spent_s s of processor time in $((SECONDS - begin)) s${stage_budget:+; budget: $stage_budget}"
   if [[ "$outcome" == failed ]] && ((stops_at_failure)); then
     exit "$code"
   fi
@@ -142,10 +160,30 @@ planted_bugs() {
   return "$code"
 }
 
+needs_x86() {
+  [[ "$(uname -m)" == x86_64 ]] || { echo "On this processor only modules are guests" && exit 77; }
+}
+
+# release_universes TRIAL SEEDS: the program that people install, as a guest.
+release_universes() {
+  needs_x86
+  "$build/$1" run --seeds "$2" --findings "$build/findings" --hang-after 600
+}
+
+# scenarios SEEDS [NAME...]: all but the named ones hold with these seeds.
+scenarios() {
+  local name
+  for name in $(basename -s .json properties/scenarios/*.json); do
+    [[ " ${*:2} " == *" $name "* ]] || echo "$name"
+  done | xargs -n 1 -P "$jobs" bash -c '
+    log="$("$0" run --scenario "$2" --seeds "$1" --jobs 1 2>&1)" || { echo "$log" && exit 1; }
+    echo "$2 holds"' "$build/drawproof" "$1"
+}
+
 # upgrade COMMIT OPTION...: universes in which the program of that release is replaced by this one.
 upgrade() {
   local earlier
-  [[ "$(uname -m)" == x86_64 ]] || { echo "On this processor only modules are guests" && return 77; }
+  needs_x86
   earlier="$(tests/e2e/release/earlier "$build" "$1")"
   DRAWPROOF_EARLIER="$earlier" "$build/release" "${@:2}"
 }
