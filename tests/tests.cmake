@@ -164,6 +164,10 @@ add_test(NAME planted_bugs_mechanism
   COMMAND ${PROJECT_SOURCE_DIR}/tests/planted_bugs ${PROJECT_SOURCE_DIR}
           ${PROJECT_BINARY_DIR}/planted_bugs)
 set_tests_properties(planted_bugs_mechanism PROPERTIES LABELS slow_unit TIMEOUT 600)
+add_test(NAME nightly_schedule COMMAND ${PROJECT_SOURCE_DIR}/tests/schedule_test)
+set_tests_properties(nightly_schedule PROPERTIES LABELS unit TIMEOUT 120)
+add_test(NAME linters COMMAND ${PROJECT_SOURCE_DIR}/tests/linters/test)
+set_tests_properties(linters PROPERTIES LABELS slow_unit TIMEOUT 600 SKIP_RETURN_CODE 77)
 if(NOT DRAWPROOF_SANITIZE)
   add_test(NAME man_page_and_completions COMMAND ${PROJECT_SOURCE_DIR}/tests/manual ${PROJECT_BINARY_DIR})
   set_tests_properties(man_page_and_completions PROPERTIES LABELS unit TIMEOUT 120 SKIP_RETURN_CODE 77)

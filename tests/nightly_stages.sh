@@ -1,0 +1,207 @@
+# shellcheck shell=bash
+# shellcheck disable=SC2034,SC2154  # tests/nightly reads `stages`, and sets `build` and `is_large`
+# To be sourced by tests/nightly: its stages. A function of each name follows the table.
+
+# The name, the budget in minutes on two processors, and what it does. tests/schedule_test keeps the sum within four
+# hours. A stage of at most ten minutes is also part of a slice, so with SEED=1 it must not depend on chance.
+stages=(
+  "unit             7 the slowest unit tests, 500 generated universes, and 75 seeds in two environments"
+  "sweeps           5 sweeps of the scenarios of the core, with their quotas of rare situations"
+  "feature_sweeps   5 the same for payments, limits, the archive and the website, and a seed of each other scenario"
+  "planted          4 every planted bug is caught"
+  "prove            3 prove with its default bounds"
+  "docs             5 the commands of the README, the tutorials and the guides"
+  "properties       5 every RapidCheck property, with a fresh seed"
+  "fuzz             8 600 fresh seeds of the scenario mixed, and three of every scenario"
+  "coverage        12 the lines and branches that ten processor-minutes of fuzz execute"
+  "bugs            14 planted bugs do not show without their faults, and most explanations show them"
+  "causes          11 the explanation of each planted bug that needs a fault names exactly the faults that are needed"
+  "proofs          12 larger bounds of prove, a share of the pairs of faults, and the planted bugs that it must find"
+  "generated_bugs   4 the generated universes alone catch each planted bug of S1 to S4"
+  "demos            2 tests/demo with a crash, non-determinism, a bug that only its scenario shows, and a wrong id"
+  "release          2 ten universes with the installed program on twelve simulated machines"
+  "release_bugs    10 bugs that only the real program has"
+  "mishaps         15 200 fresh universes in which folders are emptied and backups are restored"
+  "upgrades         7 the traces of upgrades, and fresh upgrades from each release with and without faults"
+  "reality          5 more rounds with real processes, and fresh seeds"
+  "operations       4 real lotteries are installed, backed up, restored, reconfigured, and opened from released data"
+  "website          7 all browser suites of the lottery's website"
+  "timeline         2 the timeline page in a browser"
+  "consumer         7 the installed package, and FetchContent"
+  "other_boost      4 the installed package with another version of Boost"
+  "released         5 programs that were written for earlier releases"
+  "package          3 the .deb in a clean Debian"
+  "slurm            1 a campaign on Debian's Slurm, with this machine as the cluster"
+  "subjects         5 Debian's servers, and published bugs of libraries"
+  "programs         9 shells, Python, Node, nginx, PostgreSQL, Redis and etcd under faults"
+  "compose          7 drawproof test: the example shop, a failover of Redis and PostgreSQL's isolation levels"
+  "search           2 the benchmark of the search runs; with --large it gives figures"
+  "instructions     1 a universe stays within the instructions of properties/budget.json"
+  "gallery         11 published programs as guests"
+  "sanitizers      18 ASan and UBSan: the same digests, the fast unit tests, 50,000 damaged traces, 20 generated universes"
+  "matrix          18 the same digests with g++ -O0, g++ with sanitizers and clang++; planted bugs replayed by clang++"
+)
+
+size() {  # USUAL LARGE
+  if ((is_large)); then echo "$2"; else echo "$1"; fi
+}
+fresh_seeds() { echo "$SEED..$((SEED + $(size "$@") - 1))"; }  # USUAL LARGE: how many
+
+unit() {
+  DRAWPROOF_SEEDS=301..375 run_ctest "$build" -L 'nightly|determinism'  # `sweeps` has the first 300
+  run_ctest "$build" -R '^GeneratedUniverse[.]'
+}
+
+# sweep SCENARIO SEEDS OPTION...: it must reach its share of the rare situations in properties/probes.json.
+sweep() { "$build/drawproof" run --scenario "$1" --seeds "1..$2" --quota properties/probes.json "${@:3}"; }
+
+sweeps() {
+  sweep quick 300 --repeat-check
+  sweep mixed 100
+  sweep elections 40
+  sweep weak_bank 40
+  "$build/drawproof" run --scenario calm --seeds 1..60
+}
+
+feature_sweeps() {
+  local name with_40_seeds=(checkout hard_provider second_day new_provider limits years)
+  for name in "${with_40_seeds[@]}"; do
+    sweep "$name" 40
+  done
+  sweep busy_site 30
+  sweep curious_users 20
+  sweep rare_moments 20
+  # tests/all has seed 1.
+  scenarios 2..2 "${with_40_seeds[@]}" busy_site curious_users rare_moments quick mixed elections weak_bank calm
+}
+
+planted() { planted_bugs --caught-only; }
+prove() { "$build/drawproof" prove --findings "$build/findings"; }
+docs() { tests/readme "$build"; }
+properties() { tests/property_seeds "$SEED" "$((SEED + $(size 0 2)))"; }
+
+fuzz() {
+  local scenarios options=(--seed-base "$SEED" --hang-after 10m --db "$build/nightly.db" --findings "$build/findings/nightly")
+  mapfile -t scenarios < <(basename -s .json properties/scenarios/*.json)
+  "$build/drawproof" fuzz --runs "$(size 600 5000)" "${options[@]}"
+  "$build/drawproof" fuzz --runs "$(($(size 3 10) * ${#scenarios[@]}))" "${options[@]}" --scenario "${scenarios[@]}"
+}
+
+coverage() { SEED=1 tests/coverage; }
+
+# Standard error has every violation that the bugs cause.
+bugs() {
+  "$build/drawproof" bugs --explained 80 --fault-free-seeds 1..10 2>"$build/bugs.err" ||
+    { tail -n 5 "$build/bugs.err" && return 1; }
+}
+
+causes() { tests/causes "$build"; }
+proofs() { tests/proofs "$build"; }
+
+# Chance may let a bug through 500 cases, so these seeds are fixed.
+generated_bugs() {
+  local seeds
+  mapfile -t seeds < <(seq "$(size 1 3)")
+  tests/generated_bugs "$build" "${seeds[@]}"
+}
+
+demos() {
+  local id
+  for id in A01 N01 Q02; do
+    tests/demo "$id" | tee "$build/demo.log"
+    grep -q '^==== The scenario' "$build/demo.log"
+  done
+  ! tests/demo no_such_bug
+}
+
+release() { release_universes release "$(fresh_seeds 10 500)"; }
+
+release_bugs() {
+  needs_x86
+  build_targets release_bugs
+  jq -r '.bugs[].id' tests/e2e/release/bugs.json | xargs -n 1 -P "$JOBS" tests/e2e/release/bugs "$build"
+}
+
+mishaps() { release_universes mishaps "$(fresh_seeds 200 1000)"; }
+
+upgrades() {
+  local trace commit options=(--findings "$build/findings" --hang-after 600)
+  for trace in tests/e2e/release/traces/*.json; do
+    upgrade 9597489 replay --quiet "$trace"
+  done
+  for commit in 9597489 9323a4c 580e893b; do
+    upgrade "$commit" run --seeds "$(fresh_seeds 4 20)" "${options[@]}"
+    DRAWPROOF_NO_FAULTS=1 upgrade "$commit" run --seeds "$(fresh_seeds 2 3)" "${options[@]}"
+  done
+}
+
+reality() {
+  tests/e2e/reality/process "$build" 3
+  tests/e2e/reality/provider "$build" 2
+  tests/e2e/reality/cluster "$build" 4 "$SEED"
+}
+
+# Those that need root or network namespaces come last, because exit code 77 ends the stage.
+operations() {
+  tests/e2e/reality/backups "$build"
+  tests/e2e/released/data "$build"
+  tests/e2e/reality/mishaps "$build"
+  tests/e2e/reality/operators "$build"
+  tests/e2e/reality/installed "$build"
+}
+
+website() { tests/e2e/website/browser "$build"; }
+timeline() { tests/traces/view/browser "$build"; }
+
+consumer() {
+  tests/e2e/consumer/components "$build"
+  tests/e2e/consumer/run "$build"
+}
+
+other_boost() { tests/e2e/consumer/other_boost "$build"; }
+released() { tests/e2e/released/programs "$build"; }
+package() { tests/e2e/reality/package "$build"; }
+subjects() { tests/simnet/subjects/run "$build"; }
+programs() { tests/simnet/programs/run "$build" "$(size 6 100)"; }
+compose() { tests/traces/compose/run "$build" "$(size 10 500)"; }
+gallery() { tests/simnet/gallery/run "$build" "$(size 10 50)"; }
+
+search() {
+  tests/setup bench
+  build_targets libraft
+  if ((is_large)); then
+    subjects || (($? == 77))  # it prepares the published programs
+    LIMIT=3m tests/bench/search/run "$build"
+  else
+    CAMPAIGNS=1 LIMIT=30s tests/bench/search/run "$build" libraft
+  fi
+}
+
+instructions() {
+  tests/setup bench
+  tests/bench/instructions/run "$build"
+}
+
+slurm() {
+  tests/setup slurm
+  tests/e2e/slurm "$build"
+}
+
+sanitizers() {
+  local folder="$PWD/build/matrix/clang-asan"
+  tests/setup llvm
+  tests/matrix clang-asan "$build/drawproof" "$folder"
+  cmake -B "$folder" -DDRAWPROOF_TESTS=ON -Wno-dev >/dev/null
+  cmake --build "$folder"
+  run_ctest "$folder" -L unit -LE slow -E '^GeneratedUniverse[.]'
+  run_ctest "$folder" -R '^TraceMutations[.]SpoiltBytes$'
+  RC_PARAMS="seed=$SEED max_success=4" "$folder/tests_properties" --gtest_filter='GeneratedUniverse.HoldsAltogether*'
+}
+
+matrix() {
+  local preset
+  for preset in dev asan clang; do
+    tests/matrix "$preset" "$build/drawproof" "$PWD/build/matrix/$preset"
+  done
+  tests/replay_bugs "$build/bugs" "$PWD/build/matrix/clang" "$build/replay_bugs"
+}
