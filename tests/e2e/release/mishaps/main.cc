@@ -5,9 +5,11 @@
 // - Ledgers that are all empty, and an empty bank, must refuse to run and say why. The lottery must
 //   sell again when their folders are back, and after each restore.
 // - The journal of the bank or provider is compared with what the players know, without the ledger:
-//   each ticket has one charge, and every other charge is refunded. Nobody is paid out more than
-//   was ever put on their balance, and nobody's payouts and balance together exceed what they were
-//   owed.
+//   each ticket has one charge, and every other charge is refunded. A player's payouts and balance
+//   together equal the credits that have survived all restores, and nobody is paid out more than
+//   was ever put on their balance.
+// - A credit that staff saw confirmed survives, unless a restore goes back to a backup that began
+//   before that. One that was given after the end of that backup is gone.
 // - `drawproof audit` must find nothing.
 //
 // It runs clusters only, because a machine has one guest, and a backup of a single process is made
@@ -48,13 +50,17 @@ class BadDay final : public trial::Scene {
   }
 
  private:
-  void require_within(simnet::Duration longest, const char* property,
-                      const std::function<bool()>& holds) {
+  void wait_for(simnet::Duration longest, const std::function<bool()>& holds) {
     simnet::World& world = run_.world();
     const simnet::Time end = world.now() + longest;
     while (!holds() && world.now() < end && run_.violations().empty()) {
       world.run_until(world.now() + 100ms);
     }
+  }
+
+  void require_within(simnet::Duration longest, const char* property,
+                      const std::function<bool()>& holds) {
+    wait_for(longest, holds);
     if (!holds() && run_.violations().empty()) {
       run_.violated(property, "it has not happened in time");
     }
@@ -73,12 +79,27 @@ class BadDay final : public trial::Scene {
     require_of_all("it sells again", &Purse::bought_at);
   }
 
+  // A provider may refuse a transfer, answer 500, and repeat that answer under its key. That payout
+  // rightly stays under way for a day. Each one that has been made is found within this time.
+  void let_payouts_end() {
+    const auto have_ended = [this] {
+      return std::ranges::all_of(players_.purses(),
+                                 [](const Purse& it) { return it.leaving == 0; });
+    };
+    if (cluster_.has_provider()) {
+      wait_for(2min, have_ended);
+    } else {
+      require_within(2min, "payouts end", have_ended);
+    }
+  }
+
   // Payments that are given up end when their pages expire, and are then refunded.
   void come_to_rest() {
     players_.stop_ordering();
     operators_.stop_staff();
     run_.world().run_until(run_.world().now() + 45s);
     require_of_all("players can read their accounts", &Purse::read_at);
+    let_payouts_end();
     cluster_.terminate();
     require_within(20s, "servers end when they are asked to",
                    [this] { return cluster_.is_down(); });
@@ -89,7 +110,7 @@ class BadDay final : public trial::Scene {
                     cluster_.has_provider()
                         ? cluster_.folder_of_provider().at("/provider/data/payments.db")
                         : cluster_.folder_of("bank", "").at("bank/bank.db"),
-                    players_.purses());
+                    players_.purses(), operators_.staff_credits());
   }
 
   void audit() {

@@ -88,13 +88,17 @@ env::awaitable<void> Operators::operate(env::Env* env) {
   }
 }
 
+// A backup has all that was confirmed before it began, and nothing that was attempted after its
+// end.
 env::awaitable<void> Operators::back_up(env::Env* env) {
   for (int tries = 0; tries < 3; ++tries) {
     const std::string folder = "/lottery/backup-" + std::to_string(++folders_);
     guests::Program backup = cluster_.command({"backup", folder});
+    StaffCredits credits = credits_;
     const release::Ended ended = co_await run_on(env, terminal_, std::move(backup));
     if (ended.code == 0) {
-      backups_.push_back(folder);
+      credits.attempted = credits_.attempted;
+      backups_.push_back({folder, std::move(credits)});
       co_return;
     }
     co_await env::sleep_for(*env, 2s);
@@ -157,18 +161,19 @@ env::awaitable<void> Operators::restore(env::Env* env, trial::Step step) {
     left.merge(cluster_.folder_of(machine, lost + machine + "/"));
   }
   release::Ended ended;
+  Backup backup;
   // An earlier restore may have given up the time of the latest backups.
   for (bool is_refused = true; is_refused && !backups_.empty();) {
-    const std::string backup =
-        step.with.value("is_oldest", false) ? backups_.front() : backups_.back();
+    backup = step.with.value("is_oldest", false) ? backups_.front() : backups_.back();
     guests::Program restoring = release::command(
         cluster_.drawproof(),
-        {"restore", backup, "--data", data, "--bank", lost + "bank", "--remains", lost}, left);
+        {"restore", backup.folder, "--data", data, "--bank", lost + "bank", "--remains", lost},
+        left);
     ended = co_await run_on(env, terminal_, std::move(restoring));
     is_refused = mentions(ended, "was restored from an earlier backup");
     if (is_refused) {
       run_.reached(kBackupRefused);
-      std::erase(backups_, backup);
+      std::erase_if(backups_, [&](const Backup& it) { return it.folder == backup.folder; });
     }
   }
   if (ended.code != 0) {
@@ -187,8 +192,19 @@ env::awaitable<void> Operators::restore(env::Env* env, trial::Step step) {
     restored[path.substr(data.size())] = content;
   }
   cluster_.go_on_from(restored);
+  go_back_to(std::move(backup.credits));
   co_await env::sleep_for(*env, std::chrono::seconds(step.with.value("for_s", 0)));
   co_await confirm(env);
+}
+
+// A command that is under way may reach the lost lottery, the restored one, or both. So its success
+// confirms nothing.
+void Operators::go_back_to(StaffCredits credits) {
+  credits_ = std::move(credits);
+  if (being_given_) {
+    credits_.attempted.insert(*being_given_);
+  }
+  is_given_across_a_restore_ = being_given_.has_value();
 }
 
 env::awaitable<void> Operators::confirm(env::Env* env) {
@@ -220,23 +236,41 @@ env::awaitable<void> Operators::confirm(env::Env* env) {
 env::awaitable<void> Operators::be_generous(env::Env* env) {
   for (int number = 1; staff_work_; ++number) {
     const auto player = static_cast<std::int64_t>(env->random("staff.player") % kPlayers);
-    Purse& purse = players_.purses().at(static_cast<std::size_t>(player));
-    Names words;
+    const Purse& purse = players_.purses().at(static_cast<std::size_t>(player));
     if (!purse.tickets.empty() && env->random("staff.refunds") % 2 == 0) {
       const auto which =
           static_cast<std::ptrdiff_t>(env->random("staff.ticket") % purse.tickets.size());
-      words = Names({"payments", "refund", *std::next(purse.tickets.begin(), which)});
+      const std::string purchase = *std::next(purse.tickets.begin(), which);
+      Names words{"payments", "refund", purchase};
+      StaffCredits::Credit credit(player, kRefund + purchase);
+      // What a provider has charged goes back to the card.
+      co_await give(env, std::move(words), std::move(credit), !cluster_.has_provider());
     } else if (!purse.tickets.empty()) {
-      const std::string id = "case-" + std::to_string(number);
-      purse.received[id] = 500 + number;
-      words = Names({"payments", "correct", id, "--customer", player_name(player), "--amount",
-                     lottery::money(purse.received[id])});
-    }
-    if (!words.empty()) {
-      guests::Program program = cluster_.command(signed_by_staff(std::move(words)));
-      co_await run_on(env, staff_terminal_, std::move(program));
+      const std::int64_t amount = 500 + number;
+      Names words{"payments",
+                  "correct",
+                  "case-" + std::to_string(number),
+                  "--customer",
+                  player_name(player),
+                  "--amount",
+                  lottery::money(amount)};
+      StaffCredits::Credit credit(player, correction_name(amount));
+      co_await give(env, std::move(words), std::move(credit), true);
     }
     co_await env::sleep_for(*env, 1500ms);
+  }
+}
+
+env::awaitable<void> Operators::give(env::Env* env, Names words, StaffCredits::Credit credit,
+                                     bool always_credits) {
+  credits_.attempted.insert(credit);
+  being_given_ = credit;
+  is_given_across_a_restore_ = false;
+  guests::Program program = cluster_.command(signed_by_staff(std::move(words)));
+  const release::Ended ended = co_await run_on(env, staff_terminal_, std::move(program));
+  being_given_.reset();
+  if (ended.code == 0 && always_credits && !is_given_across_a_restore_) {
+    credits_.confirmed.insert(std::move(credit));
   }
 }
 

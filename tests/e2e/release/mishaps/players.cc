@@ -57,14 +57,36 @@ env::awaitable<Json> reserve(env::Env* env, lottery::Browser* browser, const Jso
   return order(env, browser, "/v1/holds", rpc::to_json(hold));
 }
 
-void note(const lottery::HistoryRow& row, Purse& purse, std::set<std::string>& tickets) {
+// A debit for a payout that a restore has lost is left out, because the bank knows the payouts.
+void note(const lottery::HistoryRow& row, Credits& credits, std::set<std::string>& tickets) {
   const Json what = rpc::parse(row.payload);
   if (row.kind == "confirmed") {
     tickets.insert(what.at("purchase").get<std::string>());
   } else if (row.kind == "won") {
-    purse.received["prize " + row.payload] = what.at("amount");
+    credits[kPrize + row.payload] = what.at("amount");
   } else if (row.kind == "credited") {
-    purse.received["refund " + what.at("purchase").get<std::string>()] = what.at("price");
+    credits[kRefund + what.at("purchase").get<std::string>()] = what.at("price");
+  } else if (row.kind == "adjusted" && what.at("kind").get<std::string>().empty()) {
+    credits[correction_name(what.at("amount"))] = what.at("amount");
+  }
+}
+
+// False: a page has not come.
+env::awaitable<bool> read_history(lottery::Browser* browser, Credits* credits,
+                                  std::set<std::string>* tickets) {
+  for (std::string target = "/v1/history";;) {
+    const Json answer = co_await get(browser, target);
+    if (!answer.is_object()) {
+      co_return false;
+    }
+    const auto page = rpc::decode_known<lottery::HistoryView>(answer.dump());
+    for (const lottery::HistoryRow& row : page.rows) {
+      note(row, *credits, *tickets);
+    }
+    if (page.earlier == 0) {
+      co_return true;
+    }
+    target = "/v1/history/" + std::to_string(page.earlier);
   }
 }
 
@@ -100,30 +122,34 @@ env::awaitable<void> Players::play(env::Env* env, std::int64_t player) {
   }
 }
 
-// The history is read after the balance, so it explains all of that.
+// The history is read after the balance, so it explains all of that. It may also have a prize that
+// has come in between, which a second look at the balance rules out.
 env::awaitable<bool> Players::read_account(lottery::Browser* browser, Purse* purse) {
   const simnet::Time began = run_.world().now();
-  std::string target = "/v1/balance?level=linear";
+  const std::string target = "/v1/balance?level=linear";
   const Json balance = co_await get(browser, target);
-  std::set<std::string> tickets;
-  for (target = "/v1/history"; balance.is_object();) {
-    const Json answer = co_await get(browser, target);
-    if (!answer.is_object()) {
-      break;
-    }
-    const auto page = rpc::decode_known<lottery::HistoryView>(answer.dump());
-    for (const lottery::HistoryRow& row : page.rows) {
-      note(row, *purse, tickets);
-    }
-    if (page.earlier == 0) {
-      purse->tickets = std::move(tickets);
-      purse->balance = balance.at("balance");
-      purse->read_at = began;
-      co_return true;
-    }
-    target = "/v1/history/" + std::to_string(page.earlier);
+  if (!balance.is_object()) {
+    co_return false;
   }
-  co_return false;
+  Credits credits;
+  std::set<std::string> tickets;
+  const bool is_read = co_await read_history(browser, &credits, &tickets);
+  if (!is_read) {
+    co_return false;
+  }
+  if (!orders_) {
+    const Json again = co_await get(browser, target);
+    if (again != balance) {
+      co_return false;
+    }
+  }
+  purse->ever_received.insert(credits.begin(), credits.end());
+  purse->credits = std::move(credits);
+  purse->tickets = std::move(tickets);
+  purse->balance = balance.at("balance");
+  purse->leaving = balance.at("leaving");
+  purse->read_at = began;
+  co_return true;
 }
 
 env::awaitable<void> Players::buy(env::Env* env, lottery::Browser* browser, Purse* purse) {

@@ -2,12 +2,12 @@
 #pragma once
 
 #include <cstdint>
-#include <map>
 #include <set>
 #include <string>
 #include <vector>
 
 #include "system/lottery/simulated/player/browser.h"
+#include "tests/e2e/release/mishaps/credits.h"
 #include "traces/trial/run.h"
 
 namespace mishaps {
@@ -19,11 +19,13 @@ inline std::int64_t payee_of(std::int64_t amount) { return amount % kPlayers; }
 inline std::string player_name(std::int64_t player) { return "player-" + std::to_string(player); }
 
 struct Purse {
-  // All that was ever put on the balance, by what it was for. A restore takes nothing from it.
-  std::map<std::string, std::int64_t> received;
-  // As the lottery showed them last: the ids of paid purchases, and the balance.
+  // All that the player has ever seen on the balance. A restore takes nothing from it.
+  Credits ever_received;
+  // As the lottery showed them last: the credits, the ids of paid purchases, and the balance.
+  Credits credits;
   std::set<std::string> tickets;
   std::int64_t balance = 0;
+  std::int64_t leaving = 0;  // payouts under way, which the balance no longer has
   simnet::Time read_at;
   simnet::Time bought_at;
 };
@@ -33,7 +35,7 @@ class Players {
   Players(trial::Run& run, bool has_provider);
 
   std::vector<Purse>& purses() { return purses_; }
-  // From now on they only read their accounts.
+  // From now on they only read their accounts, and each Purse shows one moment of its account.
   void stop_ordering() { orders_ = false; }
 
  private:

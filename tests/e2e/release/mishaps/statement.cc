@@ -5,6 +5,7 @@
 #include <algorithm>
 #include <memory>
 #include <stdexcept>
+#include <string_view>
 
 #include "system/lottery/protocol/money.h"
 
@@ -40,38 +41,72 @@ Statement statement_in(std::string& bytes) {
   return statement;
 }
 
-// A restore refunds a lost purchase to the card. If staff had refunded it to the balance and that
-// was paid out, the bank's journal does not show it, so the second refund can only be booked as a
-// debt.
-void judge_payouts(trial::Run& run, std::int64_t player, const Purse& purse, Statement& statement) {
-  std::int64_t received = 0;
-  std::int64_t also_on_the_card = 0;
-  for (const auto& [what, amount] : purse.received) {
-    const std::string purchase = what.substr(what.find(' ') + 1);
-    const bool is_on_the_card =
-        what.starts_with("refund ") &&
-        statement.refunds[purchase] >= std::max(1, statement.charges[purchase]);
-    received += amount;
-    also_on_the_card += is_on_the_card ? amount : 0;
+void judge_staff_credits(trial::Run& run, std::int64_t player, const Purse& purse,
+                         const StaffCredits& staff) {
+  for (const auto& [whose, name] : staff.confirmed) {
+    if (whose == player && !purse.credits.contains(name)) {
+      run.violated("only a restore loses a confirmed credit",
+                   player_name(player) + " lacks " + name);
+    }
   }
+  for (const auto& [name, amount] : purse.credits) {
+    if (!name.starts_with(kPrize) && !staff.attempted.contains({player, name})) {
+      run.violated("nobody has a credit that was not given, or that a restore has lost",
+                   player_name(player) + " has " + name);
+    }
+  }
+}
+
+// A refund to the balance is not owed if the card has got the price back as well.
+std::int64_t owed_for(const Credits& credits, Statement& statement) {
+  std::int64_t owed = 0;
+  for (const auto& [name, amount] : credits) {
+    if (name.starts_with(kRefund)) {
+      const std::string purchase = name.substr(std::string_view(kRefund).size());
+      if (statement.refunds[purchase] >= std::max(1, statement.charges[purchase])) {
+        continue;
+      }
+    }
+    owed += amount;
+  }
+  return owed;
+}
+
+// A restore loses credits, but no payout. So a player whose lost credit was paid out has a balance
+// below zero, and the sum is still exact. A debt must not excuse every payout, though: none exceeds
+// what the player has ever had.
+void judge_payouts(trial::Run& run, std::int64_t player, const Purse& purse, Statement& statement) {
   const std::int64_t paid = statement.paid_out[player];
-  if (paid > received || paid + purse.balance > received - also_on_the_card) {
-    run.violated("nobody is paid twice",
-                 player_name(player) + " was owed " + lottery::money(received - also_on_the_card) +
-                     ", and has " + lottery::money(paid) + " in payouts and a balance of " +
-                     lottery::money(purse.balance));
+  const std::int64_t owed = owed_for(purse.credits, statement);
+  const std::int64_t held = purse.balance + purse.leaving;
+  if (paid + held != owed) {
+    run.violated(paid + held > owed ? "nobody is paid twice" : "nobody is paid too little",
+                 player_name(player) + " was owed " + lottery::money(owed) + ", and has " +
+                     lottery::money(paid) + " in payouts and " + lottery::money(held) +
+                     " on the balance or under way");
+  }
+  std::int64_t ever_received = 0;
+  for (const auto& [name, amount] : purse.ever_received) {
+    ever_received += amount;
+  }
+  if (paid > ever_received) {
+    run.violated("nobody is paid twice", player_name(player) + " has " + lottery::money(paid) +
+                                             " in payouts, and has only ever received " +
+                                             lottery::money(ever_received));
   }
 }
 
 }  // namespace
 
 // After a restore with a provider, a new purchase may have the id of a lost one.
-void judge_statement(trial::Run& run, std::string database, const std::vector<Purse>& purses) {
+void judge_statement(trial::Run& run, std::string database, const std::vector<Purse>& purses,
+                     const StaffCredits& staff) {
   Statement statement = statement_in(database);
   std::set<std::string> tickets;
   for (std::int64_t player = 0; player < kPlayers; ++player) {
     const Purse& purse = purses.at(static_cast<std::size_t>(player));
     tickets.insert(purse.tickets.begin(), purse.tickets.end());
+    judge_staff_credits(run, player, purse, staff);
     judge_payouts(run, player, purse, statement);
   }
   for (const std::string& ticket : tickets) {
