@@ -5,7 +5,11 @@ function(add_servers)
   file(CONFIGURE OUTPUT servers_main.cc CONTENT [[
 #include <boost/beast/src.hpp>
 #include "simnet/keep_memory.h"
+#if __has_include("system/serve/commands/commands.h")
+#include "system/serve/commands/commands.h"
+#else
 #include "traces/cli/command.h"
+#endif
 int main(int argc, char** argv) {
   simnet::keep_freed_memory();
   CLI::App program;
@@ -17,18 +21,26 @@ int main(int argc, char** argv) {
   return action();
 }
 ]])
-  # Not each release has each of them.
-  file(GLOB sources simnet/keep_memory.cc faults/input.cc faults/nearest.cc traces/writer.cc
-    traces/commands/words.cc traces/terminal/paper.cc traces/cli/serve.cc traces/cli/cluster*.cc
-    traces/cli/address.cc traces/cli/event_record.cc traces/cli/payments_choice.cc)
+  if(TARGET drawproof_serve)  # since release 0.3.0
+    set(folder system/serve/commands)
+    file(GLOB sources simnet/keep_memory.cc ${folder}/serve.cc ${folder}/cluster*.cc ${folder}/address.cc
+      ${folder}/event_record.cc ${folder}/payments_choice.cc)
+    set(program drawproof_main)
+  else()
+    # Not each release has each of them.
+    file(GLOB sources simnet/keep_memory.cc faults/input.cc faults/nearest.cc traces/writer.cc
+      traces/commands/words.cc traces/terminal/paper.cc traces/cli/serve.cc traces/cli/cluster*.cc
+      traces/cli/address.cc traces/cli/event_record.cc traces/cli/payments_choice.cc)
+    set(program drawproof_cli_objects)
+  endif()
   add_executable(servers ${PROJECT_BINARY_DIR}/servers_main.cc ${sources})
-  target_link_libraries(servers PRIVATE serve CLI11::CLI11)
+  target_link_libraries(servers PRIVATE drawproof::serve CLI11::CLI11)
   # Those sources also have functions for other commands.
   target_compile_options(servers PRIVATE -ffunction-sections)
   target_link_options(servers PRIVATE -Wl,--gc-sections)
 
   # As that release links its program.
-  get_target_property(options drawproof_cli_objects INTERFACE_LINK_OPTIONS)
+  get_target_property(options ${program} INTERFACE_LINK_OPTIONS)
   if(options)
     target_link_options(servers PRIVATE ${options})
   endif()
