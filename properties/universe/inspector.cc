@@ -173,7 +173,8 @@ class Inspector {
       tell({list, "", 200, "whole"}, 200, is_whole ? "whole" : "with gaps");
     };
     std::string name = "user-1";
-    const env::Result<lottery::LedgerReply> history = co_await ledger_.history(name, 0);
+    const lottery::Freshness any_state{std::string(lottery::kSession), 0};
+    const env::Result<lottery::LedgerReply> history = co_await ledger_.history(name, any_state);
     if (history) {
       const auto told = rpc::decode<lottery::HistoryView>(history->body);
       say("the history of user-1",
