@@ -11,7 +11,7 @@
 #   unit, which takes up to 3 GB of memory. Names in unnamed namespaces must therefore differ within
 #   a library. Most read the headers of Asio and others from a precompiled one, so a missing include
 #   is found only with `edit` or `dev`. `release` has no line numbers in its stacks.
-# - The sanitizers run at -O0, which is too slow for the tests with the label `slow_unit`. Of those
+# - The sanitizers run at -O0, which is too slow for the tests whose label begins with `slow`. Of those
 #   they run only the damaged traces.
 find_package(GTest REQUIRED)
 include(GoogleTest)
@@ -22,6 +22,9 @@ string(JOIN ":" slow_tests Audit.* Backups.* Campaigns.FindingsAreMadeSmall Corp
   PowerCuts.TruncateWithFull* Released.*Lottery* Shrink.* ShrinkCommand.* Storm.* TraceMutations.*
   TraceOfAPlantedBug.Each* WhatIf.* Debugger.GoesFrom* Resumed.Runs* Reductions.* SampledEvents.*
   LotterySearch.AFork* TrialSearch.*)
+
+# The slowest get the label `slow_nightly` instead, and only `tests/nightly unit` runs them.
+set(nightly_tests ${slow_tests})
 
 # These measure a real sleep, so no other test may compete with them for the processor.
 set(timed_tests Real*.SleepTakesTheTimeAsked)
@@ -56,9 +59,11 @@ function(drawproof_tests path)
     target_precompile_headers(tests_${folder} REUSE_FROM tests_env)  # the others lack Asio's definitions
   endif()
   # The cases that RapidCheck draws are the same in every run; tests/property_seeds draws others.
-  drawproof_discover(tests_${folder} "-GeneratedUniverse.*:${slow_tests}:${timed_tests}" LABELS unit
+  drawproof_discover(tests_${folder} "-GeneratedUniverse.*:${slow_tests}:${nightly_tests}:${timed_tests}"
+    LABELS unit ENVIRONMENT "RC_PARAMS=seed=1")
+  drawproof_discover(tests_${folder} "${slow_tests}-${nightly_tests}" LABELS slow_unit COST 100
     ENVIRONMENT "RC_PARAMS=seed=1")
-  drawproof_discover(tests_${folder} "${slow_tests}" LABELS slow_unit COST 100 ENVIRONMENT "RC_PARAMS=seed=1")
+  drawproof_discover(tests_${folder} "${nightly_tests}" LABELS slow_nightly COST 200 ENVIRONMENT "RC_PARAMS=seed=1")
 endfunction()
 
 # The properties of generated universes. They are a part of tests_properties, and with the planted bugs the
