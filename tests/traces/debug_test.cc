@@ -94,7 +94,7 @@ std::string quick_trace(const Folder& folder) {
 
 TEST(Debugger, AMomentIsTheSameFromEitherSide) {
   const Folder folder;
-  const std::string ask = "sql ledger-1 SELECT id, state FROM purchases";
+  const std::string ask = "sql ledger-1:books.db SELECT id, state FROM purchases";
   const std::vector<std::string> answers =
       expect_transcript(drawproof(), folder, quick_trace(folder),
                         {{"go #3000", "#3000"},
