@@ -11,6 +11,7 @@
 #include <string>
 
 #include "tests/traces/program.h"
+#include "traces/commands/words.h"
 #include "traces/lottery/exit_code.h"
 
 namespace cli_test {
@@ -173,7 +174,7 @@ TEST(Report, AMissedQuotaHasACodeOfItsOwn) {
 
 TEST(Report, AFullDiskIsAnError) {
   for (const char* what : {" sites", " run --scenario quick --json"}) {
-    const Ended ended = run_program("/bin/sh", {"-c", drawproof() + what + " > /dev/full"});
+    const Ended ended = run_program("/bin/sh", {"-c", commands::quoted(drawproof()) + what + " > /dev/full"});
     EXPECT_EQ(ended.code, cli::kUsage) << what;
     EXPECT_NE(ended.err.find("standard output could not be written completely"), std::string::npos)
         << ended.err;
@@ -364,7 +365,7 @@ TEST(Interrupt, OneRunTellsWhatItFound) {
                   milliseconds(300));
   EXPECT_EQ(ended.code, 130) << ended.err;
   EXPECT_NE(ended.out.find("INTERRUPTED"), std::string::npos) << ended.out;
-  EXPECT_TRUE(last_line(ended.out).starts_with("Run it again   " + drawproof() + " run"))
+  EXPECT_TRUE(last_line(ended.out).starts_with("Run it again   " + commands::quoted(drawproof()) + " run"))
       << ended.out;
 }
 
@@ -421,15 +422,15 @@ TEST(ExitCode, ASafetyViolationIsOneAndCanBeRunAgain) {
   std::string failing;
   std::istringstream lines(sweep.out);
   for (std::string line; std::getline(lines, line);) {
-    const std::string start = "  " + program + " ";
+    const std::string start = "  " + commands::quoted(program) + " ";
     failing = line.starts_with(start) ? line.substr(start.size()) : failing;
   }
   ASSERT_NE(failing, "") << sweep.out;
   const Ended again = run_program(program, words_of(failing));
   EXPECT_EQ(again.code, 1);
   EXPECT_NE(again.out.find("VIOLATED. A safety property"), std::string::npos) << again.out;
-  EXPECT_NE(again.out.find("\nRun it again   " + program), std::string::npos) << again.out;
-  EXPECT_TRUE(last_line(again.out).starts_with("See it         " + program + " view findings/"))
+  EXPECT_NE(again.out.find("\nRun it again   " + commands::quoted(program)), std::string::npos) << again.out;
+  EXPECT_TRUE(last_line(again.out).starts_with("See it         " + commands::quoted(program) + " view findings/"))
       << again.out;
 }
 

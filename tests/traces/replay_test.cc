@@ -8,6 +8,7 @@
 #include "properties/universe/universe.h"
 #include "tests/traces/program.h"
 #include "tests/traces/sample.h"
+#include "traces/commands/words.h"
 #include "traces/writer.h"
 
 namespace traces_test {
@@ -178,7 +179,8 @@ TEST(Replay, IsTheSameRun) {
                            " checkpoints\n"),
             std::string::npos);
   EXPECT_EQ(ended.out.find('\x1b'), std::string::npos) << "colour into a file";
-  EXPECT_EQ(last_line(ended.out), "Run it again   " + cli_test::drawproof() + " replay " + file);
+  EXPECT_EQ(last_line(ended.out),
+            "Run it again   " + commands::quoted(cli_test::drawproof()) + " replay " + file);
   EXPECT_GT(lines_in(ended.out), 1000u);
 }
 

@@ -71,8 +71,9 @@ TEST(Isolation, AGuestChangesNoRealFileAndReachesNoRealPort) {
   ASSERT_TRUE(bind(listener, raw, size) == 0 && listen(listener, 1) == 0 &&
               getsockname(listener, raw, &size) == 0);
   const std::string port = std::to_string(ntohs(address.sin_port));
-  const Hosts hosts({shell("cat " + path + "; echo; " DRAWPROOF_BINARY_DIR "/prober.guest escape " +
-                           path + " " + port + "; cat " + path + ".new")});
+  const Hosts hosts(
+      {shell("cat " + path + "; echo; '" DRAWPROOF_BINARY_DIR "/prober.guest' escape " + path +
+             " " + port + "; cat " + path + ".new")});
   EXPECT_EQ(hosts.printed, "original\nwrite 7\nlink 0\nunlink 0\nconnect ECONNREFUSED\nchanged");
   EXPECT_EQ(first_line_of(path), "original");
   EXPECT_FALSE(std::filesystem::exists(path + ".new"));

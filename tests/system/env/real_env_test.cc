@@ -27,7 +27,7 @@ struct Apart {
     folder.write("deployment.json", R"({"name": "left"}
 {"name": "right"})");
     const std::string command =
-        std::string(DRAWPROOF_SOURCE_DIR "/system/serve/cluster/certificates ") + folder.path();
+        "'" DRAWPROOF_SOURCE_DIR "/system/serve/cluster/certificates' '" + folder.path() + "'";
     EXPECT_EQ(std::system((command + " >/dev/null").c_str()), 0);
   }
 

@@ -14,6 +14,7 @@
 
 #include "tests/traces/trial/captured.h"
 #include "tests/traces/trial/shop.h"
+#include "traces/commands/words.h"
 
 namespace trial_test {
 namespace {
@@ -46,7 +47,7 @@ TEST_F(Program, AFailureIsKeptExplainedShownAndDrawn) {
   EXPECT_EQ(run(Bug::spoils, {"run", "--seeds", "3..5", "--findings", findings_}), 1) << out_;
   EXPECT_TRUE(printed("0 faults and 1 step are enough")) << out_;
   const std::string trace = findings_ + "/shop/seed-3.small.json";
-  EXPECT_TRUE(printed("shop view " + trace)) << out_;
+  EXPECT_TRUE(printed("shop view " + commands::quoted(trace))) << out_;
   EXPECT_EQ(run(Bug::spoils, {"replay", trace}), 1) << err_;
   EXPECT_TRUE(printed("VIOLATED")) << out_;
   EXPECT_EQ(run(Bug::none, {"replay", trace}), 1) << "the step itself says what is wrong";
@@ -132,7 +133,8 @@ TEST_F(Program, ACampaignKeepsAndReportsWhatItFinds) {
   std::vector<std::string> elsewhere = campaign;
   elsewhere[4] = "100";
   EXPECT_EQ(run(Bug::none, elsewhere), 1) << "the trace of the earlier finding still fails";
-  EXPECT_TRUE(printed("shop replay " + findings_)) << out_;
+  const std::string earlier = findings_ + "/shop/seed-8.small.json";
+  EXPECT_TRUE(printed("shop replay " + commands::quoted(earlier))) << out_;
 }
 
 TEST_F(Program, AReplayBreaksAndPrintsJson) {
@@ -163,7 +165,7 @@ TEST_F(Program, OnlyWhatSomebodyFollows) {
 // Runs the example under this name. Returns its exit code and what it prints.
 std::pair<int, std::string> run_example(const std::string& name) {
   const std::string command =
-      "bash -c 'cd " DRAWPROOF_BINARY_DIR " && exec -a " + name +
+      "cd '" DRAWPROOF_BINARY_DIR "' && bash -c 'exec -a " + name +
       " ./lost_row run --seeds 1..20 --explain 3m --findings trial_findings' 2>&1";
   std::FILE* out = popen(command.c_str(), "r");
   std::string text;
