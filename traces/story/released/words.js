@@ -1,5 +1,6 @@
 // The words of release 0.2.0 for properties, events and settings (narration.h). It runs after
 // traces/story/words.js, and is ES5 like that.
+/* global counted, grouped, lasting, percent */
 
 var HEADLINES = {
   S1: "More tickets were sold than exist",
