@@ -22,7 +22,7 @@ before(async () => {
 after(async () => {
   await browser.close();
   assert.deepEqual([await lottery.stop(), (await bank.stop()).code], [0, 0]);
-  for (const [folders, said] of [[[folder, 'data/provider-bank'], /the provider's journal/], [[folder], /Not judged: what the payment provider/]]) {
+  for (const [folders, said] of [[[folder, 'data/provider-bank'], /the provider's records/], [[folder], /Not judged: what the payment provider/]]) {
     const audit = drawproof('audit', ...folders);
     assert.match(audit.stdout, said);
     assert.equal(audit.status, 0, audit.stdout);
