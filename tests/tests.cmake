@@ -24,7 +24,10 @@ string(JOIN ":" slow_tests Audit.* Backups.* Campaigns.FindingsAreMadeSmall Corp
   LotterySearch.AFork* TrialSearch.*)
 
 # The slowest get the label `slow_nightly` instead, and only `tests/nightly unit` runs them.
-set(nightly_tests ${slow_tests})
+set(slowest_list ${PROJECT_SOURCE_DIR}/tests/slowest_tests.txt)
+set_property(DIRECTORY APPEND PROPERTY CMAKE_CONFIGURE_DEPENDS ${slowest_list})
+file(STRINGS ${slowest_list} nightly_tests REGEX "^[^#]")
+list(JOIN nightly_tests ":" nightly_tests)
 
 # These measure a real sleep, so no other test may compete with them for the processor.
 set(timed_tests Real*.SleepTakesTheTimeAsked)
@@ -155,7 +158,7 @@ if(DRAWPROOF_BUGS)
   add_dependencies(tests_traces bugs_drawproof)
 endif()
 drawproof_tests(traces/fuzz DEPS fuzz)
-drawproof_tests(tidy DEPS nlohmann_json::nlohmann_json)
+drawproof_tests(tidy DEPS nlohmann_json::nlohmann_json Boost::headers)
 target_sources(tests_tidy PRIVATE ${PROJECT_SOURCE_DIR}/tests/switches/switches.cc)
 target_sources(tests_tidy PRIVATE ${PROJECT_SOURCE_DIR}/tests/switches/switches_test.cc)
 drawproof_tests(toolchain DEPS Boost::headers)
@@ -168,11 +171,11 @@ endif()
 add_test(NAME planted_bugs_mechanism
   COMMAND ${PROJECT_SOURCE_DIR}/tests/planted_bugs ${PROJECT_SOURCE_DIR}
           ${PROJECT_BINARY_DIR}/planted_bugs)
-set_tests_properties(planted_bugs_mechanism PROPERTIES LABELS slow_unit TIMEOUT 600)
+set_tests_properties(planted_bugs_mechanism PROPERTIES LABELS slow_nightly TIMEOUT 600)
 add_test(NAME nightly_schedule COMMAND ${PROJECT_SOURCE_DIR}/tests/schedule_test)
 set_tests_properties(nightly_schedule PROPERTIES LABELS unit TIMEOUT 120)
 add_test(NAME linters COMMAND ${PROJECT_SOURCE_DIR}/tests/linters/test)
-set_tests_properties(linters PROPERTIES LABELS slow_unit TIMEOUT 600 SKIP_RETURN_CODE 77)
+set_tests_properties(linters PROPERTIES LABELS slow_nightly TIMEOUT 600 SKIP_RETURN_CODE 77)
 if(NOT DRAWPROOF_SANITIZE)
   add_test(NAME man_page_and_completions COMMAND ${PROJECT_SOURCE_DIR}/tests/manual ${PROJECT_BINARY_DIR})
   set_tests_properties(man_page_and_completions PROPERTIES LABELS unit TIMEOUT 120 SKIP_RETURN_CODE 77)
