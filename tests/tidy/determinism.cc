@@ -1,6 +1,7 @@
 #include "tests/tidy/determinism.h"
 
 #include <algorithm>
+#include <boost/regex.hpp>
 #include <regex>
 
 namespace tidy {
@@ -116,8 +117,8 @@ bool excepted(const File& file, const std::string& line) {
 }
 
 void check_ban(const File& file, const std::string& code, const Ban& ban, Findings& findings) {
-  const std::regex pattern(ban.pattern);
-  for (std::sregex_iterator it(code.begin(), code.end(), pattern), end; it != end; ++it) {
+  const boost::regex pattern(ban.pattern);  // std::regex takes half a minute for the tree
+  for (boost::sregex_iterator it(code.begin(), code.end(), pattern), end; it != end; ++it) {
     // A match may begin with the newline or the character before the name.
     const auto last = static_cast<std::size_t>(it->position() + it->length() - 1);
     if (!excepted(file, line_text(code, last))) {
