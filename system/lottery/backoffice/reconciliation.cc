@@ -294,7 +294,9 @@ env::awaitable<Reply> Reconciliation::settle_lost(std::vector<StrayView> strays,
                                                   ConfirmRestore wish, RestoreConfirmed done) {
   for (const StrayView& stray : strays) {
     Reply reply;
-    if (stray.kind == "charge" || stray.kind == "refund") {
+    // The built-in bank cannot be asked to refund such a row, so it is left for staff.
+    const bool is_bank_row = stray.movement.starts_with(kBankRowPrefix);
+    if (!is_bank_row && (stray.kind == "charge" || stray.kind == "refund")) {
       SettleStray settling{stray.movement, "", wish.staff, wish.reason};
       env::awaitable<Reply> step =
           stray.kind == "charge" ? refund_and_settle(stray, settling) : propose(settling);
