@@ -106,6 +106,8 @@ class LedgerClient {
   env::awaitable<env::Result<DueView>> due(Where where = Where::current());
   env::awaitable<env::Result<ClockView>> log_time(Where where = Where::current());
   env::awaitable<env::Result<JobViews>> parked_jobs(Where where = Where::current());
+  // Like due(), but linear.
+  env::awaitable<env::Result<DueView>> latest_due(Where where = Where::current());
   // The notifications after `sequence`, at most kOutboxRowsMax. The read is linear, because its
   // callers ask rarely and would lose a whole round at a replica that is behind.
   env::awaitable<env::Result<OutboxRows>> outbox(std::int64_t sequence,

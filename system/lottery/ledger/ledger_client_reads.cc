@@ -79,6 +79,10 @@ env::awaitable<env::Result<DueView>> LedgerClient::due(Where where) {
   return look<DueView>("due", {}, 0, 0, where);
 }
 
+env::awaitable<env::Result<DueView>> LedgerClient::latest_due(Where where) {
+  return look<DueView>("due", {}, 0, kLatestIndex, where);
+}
+
 env::awaitable<env::Result<LedgerReply>> LedgerClient::confirmation(std::string user,
                                                                     std::string purchase,
                                                                     Freshness freshness,

@@ -26,6 +26,7 @@ const probe::Threshold<std::int64_t> kJobsPerRound{"worker.jobs_per_round", 100,
 const probe::Threshold<int> kRecordTries{"worker.record_tries", 3, {1, 2}};
 constexpr env::Duration kJobRenewal = std::chrono::seconds(5);  // the lease is kJobLease_us
 constexpr std::uint64_t kSlowJobsPerFailure = 3;
+constexpr int kRecordedStatus = 200;
 constexpr int kUnmatchedStatus = 404;
 
 // A random time from half a round to one and a half, so that workers that started together do not
@@ -70,7 +71,7 @@ env::awaitable<void> Worker::work_loop() {
       co_await woken_.wait_until(env_.now() + jittered(env_, kWorkRound));
     }
     probe::tracepoint(LoopResumed{Loop::work});
-    const env::Result<DueView> due = co_await ledger_.due();
+    const env::Result<DueView> due = co_await read_due();
     if (!due) {
       continue;
     }
@@ -81,6 +82,11 @@ env::awaitable<void> Worker::work_loop() {
       work_.spawn(end_payments(due->restrained));
     }
   }
+}
+
+// A replica that is behind may not know of a restore yet.
+env::awaitable<env::Result<DueView>> Worker::read_due() {
+  return may_be_restored_ ? ledger_.latest_due() : ledger_.due();
 }
 
 void Worker::learn(const DueView& due) {
@@ -244,7 +250,7 @@ env::awaitable<bool> Worker::work_on(JobView job) {
 
 env::awaitable<void> Worker::resolve(BankCall call) {
   if (!settled_) {
-    const env::Result<DueView> due = co_await ledger_.due();
+    const env::Result<DueView> due = co_await read_due();
     if (!due) {
       co_return;
     }
@@ -407,13 +413,15 @@ env::awaitable<void> Worker::take_settlement(SettlementFile file, DueView due) {
   }
 }
 
+// What is not taken waits for the next round: a leader of release 0.2.0 refuses the command.
 env::awaitable<void> Worker::report_unmatched() {
-  while (!unmatched_rows_.empty()) {
-    Command stray = stray_of(unmatched_rows_.begin()->second);
-    if (!co_await ledger_.propose(std::move(stray))) {
-      co_return;  // until the next round
+  for (auto row = unmatched_rows_.begin(); row != unmatched_rows_.end();) {
+    Command stray = stray_of(row->second);
+    const env::Result<LedgerReply> reply = co_await ledger_.propose(std::move(stray));
+    if (!reply) {
+      co_return;
     }
-    unmatched_rows_.erase(unmatched_rows_.begin());
+    row = reply->status == kRecordedStatus ? unmatched_rows_.erase(row) : std::next(row);
   }
 }
 

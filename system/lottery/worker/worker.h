@@ -77,6 +77,7 @@ class Worker {
     work_waits_ = true;
     woken_.notify_all();
   }
+  env::awaitable<env::Result<DueView>> read_due();
   void learn(const DueView& due);
   env::awaitable<void> take_work(DueView due);
   env::awaitable<void> end_payments(std::string customer);
