@@ -81,7 +81,7 @@ supervise() {
   local options=() process code network
   network "$1"
   if [[ -e "$work/$1.clock" ]]; then  # its clock may go wrong
-    export LD_PRELOAD="$build/libwrong_clock.so" WRONG_CLOCK="$work/$1.clock"
+    export LD_LIBRARY_PATH="$build" LD_PRELOAD=libwrong_clock.so WRONG_CLOCK="$work/$1.clock"
   fi
   [[ "$1" != edge-1 ]] || options=(--listen 127.0.0.1:8080 --password-memory 1)
   while true; do

@@ -63,7 +63,7 @@ test('drand decides a draw, through a relay whose certificate is trusted', async
   const run = async (server, done) => {
     const lottery = await startLottery('data/quicknet', 15,
       ['--beacon', 'quicknet', '--relay', `localhost:${server.address().port}`],
-      { LD_PRELOAD: process.env.WRONG_CLOCK_LIBRARY, WRONG_CLOCK: 'data/clock', SSL_CERT_FILE: 'data/relay.pem' });
+      { LD_LIBRARY_PATH: process.env.WRONG_CLOCK_FOLDER, LD_PRELOAD: 'libwrong_clock.so', WRONG_CLOCK: 'data/clock', SSL_CERT_FILE: 'data/relay.pem' });
     try {
       for (let tries = 0; !await done(lottery); ++tries) {
         assert.ok(tries < 300, 'it does not happen');
