@@ -2,6 +2,7 @@
 #include <gtest/gtest.h>
 
 #include "system/lottery/app/app.h"
+#include "system/lottery/backoffice/desk.h"
 #include "system/lottery/ledger/ledger_node.h"
 #include "system/lottery/web/visit.h"
 #include "tests/system/lottery/services_world.h"
@@ -51,7 +52,7 @@ TEST(HistoryRoute, IsReadAtTheLevelThatWasAskedFor) {
             (Reads{"history linear", "topic linear"}));
 }
 
-TEST(NotUpgraded, ReachesTheClientAndThePageAsTheReason) {
+TEST(NotUpgraded, ReachesClientsPagesAndStaffAsTheReason) {
   const LedgerMembers members{{1, "ledger"}, {2, "learner", true}};
   ServicesWorld world;
   for (const LedgerMember& member : members) {
@@ -60,6 +61,9 @@ TEST(NotUpgraded, ReachesTheClientAndThePageAsTheReason) {
     });
   }
   world.add("app", [members](env::Env& env) { return App::start(env, {"secret", members}); });
+  world.add("desk", [members](env::Env& env) {
+    return std::make_shared<Desk>(env, members, nullptr, [] { return PaymentHealth(); });
+  });
   world.run_for(seconds(5));
   const rpc::HttpRequest pause = request_of_ann("POST", "/v1/breaks", rpc::encode(BreakRequest{1}));
 
@@ -69,6 +73,13 @@ TEST(NotUpgraded, ReachesTheClientAndThePageAsTheReason) {
   EXPECT_EQ(rpc::decode<ErrorView>(waiting.body).error, "unavailable");
   EXPECT_EQ(waiting.header("x-reason"), "not_upgraded");
   EXPECT_NE(detail_of(waiting).find("upgraded"), std::string::npos) << waiting.body;
+
+  const std::string mark = rpc::encode(MarkAccount{"ann", "blocked", "yes", "sue", "a test"});
+  const auto at_desk = std::make_shared<Answer<rpc::HttpResponse>>();
+  env::spawn(world.probe(), ask_http(&world.probe(), {"desk", kDeskPort},
+                                     {"POST", "/mark", {}, mark}, seconds(10), at_desk));
+  ASSERT_TRUE(world.run_until([&] { return at_desk->done && at_desk->value; }));
+  EXPECT_EQ(at_desk->value->header("x-reason"), "not_upgraded") << at_desk->value->body;
 
   world.host("learner").boot();
   world.run_for(seconds(5));
