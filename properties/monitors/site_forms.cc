@@ -4,6 +4,7 @@
 
 #include "properties/monitors/site_requests.h"
 #include "system/lottery/protocol/protocol.h"
+#include "system/lottery/protocol/reasons.h"
 #include "system/rpc/codec.h"
 #include "system/rpc/parse.h"
 
@@ -88,6 +89,7 @@ void SiteRequests::judge_message(const Context& context, const SiteVisit& visit,
   require(context, raises_an_alert(visit) == (status >= 300),
           "a form ends in an alert if and only if its order failed", visit.path());
   const bool is_busy =
+      !order.response.headers.contains(lottery::kReasonHeader) &&
       status >= (order.request.target.starts_with(lottery::kAccountsPath) ? 404 : 500);
   if (status >= 400 && visit.response.status != 503) {
     const std::string detail = member_of_answer(order, "detail");

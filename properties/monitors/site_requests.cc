@@ -90,7 +90,8 @@ void SiteRequests::judge(const Context& context, const SiteVisit& visit) {
 void SiteRequests::judge_excuse(const Context& context, const SiteVisit& visit,
                                 bool has_other_cause) {
   constexpr std::array kExcuses{"We have no answer yet", "That has not worked",
-                                "worked only in part", "may still", "Too much is going on"};
+                                "worked only in part",   "may still",
+                                "Too much is going on",  "has been upgraded"};
   const bool pleads =
       visit.response.status >= 500 ||
       (visit.request.method != "GET" && visit.response.status != 200 &&

@@ -1,5 +1,5 @@
 // S59: a request that is mistyped, forged or seldom made gets its documented answer, unless the
-// lottery says that it is busy.
+// lottery says that it is busy, or waits to hear the format of each ledger.
 //
 // Oracle: the lists in system/lottery/simulated/player/checklist.cc and universe/inspector.cc.
 // Blind: all other requests; those whose sign-in may have run out.
@@ -25,8 +25,8 @@ class RightAnswers final : public OccasionalProperty {
         !evidence.outside->is_untouched()) {
       return;
     }
-    for (const char* busy :
-         {"Too much is going on", "We have no answer yet", "Too many", "in line"}) {
+    for (const char* busy : {"Too much is going on", "We have no answer yet", "Too many", "in line",
+                             "has been upgraded"}) {
       if (page_text::has(got->answer, busy)) {
         return;
       }
