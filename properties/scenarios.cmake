@@ -21,3 +21,4 @@ const std::map<std::string, std::string, std::less<>>& shipped_scenarios() {
 }  // namespace properties
 ")
 target_sources(drawproof_properties PRIVATE ${PROJECT_BINARY_DIR}/generated/shipped_scenarios.cc)
+set_source_files_properties(${PROJECT_BINARY_DIR}/generated/shipped_scenarios.cc PROPERTIES SKIP_UNITY_BUILD_INCLUSION ON)
