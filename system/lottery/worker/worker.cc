@@ -249,14 +249,15 @@ env::awaitable<bool> Worker::work_on(JobView job) {
 }
 
 env::awaitable<void> Worker::resolve(BankCall call) {
-  if (!settled_) {
+  const bool needs_confirmation = call.kind != "refund";
+  if (!settled_ || (may_be_restored_ && needs_confirmation)) {
     const env::Result<DueView> due = co_await read_due();
     if (!due) {
       co_return;
     }
     learn(*due);
   }
-  if (may_be_restored_ && call.kind != "refund") {
+  if (may_be_restored_ && needs_confirmation) {
     co_return;  // the ledger hands it out again
   }
   BankStep step = first_step(call);

@@ -146,6 +146,21 @@ TEST_F(WorkerTest, ARestoredLotteryChargesAndPaysNothingBeforeItsConfirmation) {
   EXPECT_EQ(world.moved.size(), 2U);
 }
 
+// An app server leases the call together with the payment, before its worker's next round.
+TEST_F(WorkerTest, APaymentRightAfterTheConfirmationOfARestoreDoesNotWait) {
+  world.host("worker-1").stop(simnet::StopKind::exit);
+  world.host("worker-2").stop(simnet::StopKind::exit);
+  world.insist(MarkRestored{});
+  world.host("worker-1").boot();
+  world.run_for(seconds(5));
+  ASSERT_EQ(world.insist(ConfirmRestore{"sue", "read the report"}).status, 200);
+  buy();
+  Worker& worker = *workers.back().second;
+  worker.take_leased(LedgerReply{world.insist(worker.lease().value())});
+  world.run_for(milliseconds(500));
+  EXPECT_EQ(world.moved.size(), 1U);
+}
+
 // As if the server that took the break or block had died before its EndPayments.
 TEST_F(WorkerTest, ABreakOrBlockEndsThePaymentsUnderWay) {
   world.host("bank").stop(simnet::StopKind::exit);
