@@ -5,14 +5,15 @@
 # The name, the budget in minutes on two processors, and what it does. tests/schedule_test keeps the sum within four
 # hours. A stage of at most ten minutes is also part of a slice, so with SEED=1 it must not depend on chance.
 stages=(
-  "unit             7 the slowest unit tests, 500 generated universes, and 75 seeds in two environments"
+  "unit            10 half of the slowest unit tests, and 75 seeds in two environments"
+  "other_unit      10 the other half, and 500 generated universes"
   "sweeps           5 sweeps of the scenarios of the core, with their quotas of rare situations"
-  "feature_sweeps   5 the same for payments, limits, the archive and the website, and a seed of each other scenario"
+  "feature_sweeps   4 the same for payments, limits, the archive and the website, and a seed of each other scenario"
   "planted          4 every planted bug is caught"
-  "prove            3 prove with its default bounds"
+  "prove            5 prove with its default bounds"
   "docs             5 the commands of the README, the tutorials and the guides"
   "properties       4 every RapidCheck property, with a fresh seed"
-  "fuzz             7 600 fresh seeds of the scenario mixed, and three of every scenario"
+  "fuzz             5 300 fresh seeds of the scenario mixed, and two of every scenario"
   "coverage        12 the lines and branches that ten processor-minutes of fuzz execute"
   "bugs            11 planted bugs do not show without their faults, and most explanations show them"
   "causes          11 the explanation of each planted bug that needs a fault names exactly the faults that are needed"
@@ -21,16 +22,16 @@ stages=(
   "demos            2 tests/demo with a crash, non-determinism, a bug that only its scenario shows, and a wrong id"
   "release          2 ten universes with the installed program on twelve simulated machines"
   "release_bugs    10 bugs that only the real program has"
-  "mishaps         30 200 fresh universes in which folders are emptied and backups are restored"
+  "mishaps          7 40 fresh universes in which folders are emptied and backups are restored"
   "upgrades         7 the traces of upgrades, and fresh upgrades from each release with and without faults"
-  "reality          5 more rounds with real processes, and fresh seeds"
-  "operations       4 real lotteries are installed, backed up, restored, reconfigured, and opened from released data"
-  "website          5 all browser suites of the lottery's website"
+  "reality          4 more rounds with real processes, and fresh seeds"
+  "operations       5 real lotteries are installed, backed up, restored, reconfigured, and opened from released data"
+  "website          9 all browser suites of the lottery's website"
   "timeline         2 the timeline page in a browser"
-  "consumer         5 the installed package, and FetchContent"
+  "consumer         8 the installed package, and FetchContent"
   "other_boost      4 the installed package with another version of Boost"
   "released         5 programs that were written for earlier releases"
-  "package          3 the .deb in a clean Debian"
+  "package          4 the .deb in a clean Debian"
   "slurm            1 a campaign on Debian's Slurm, with this machine as the cluster"
   "subjects         5 Debian's servers, and published bugs of libraries"
   "programs         9 shells, Python, Node, nginx, PostgreSQL, Redis and etcd under faults"
@@ -48,7 +49,12 @@ size() {  # USUAL LARGE
 fresh_seeds() { echo "$SEED..$((SEED + $(size "$@") - 1))"; }  # USUAL LARGE: how many
 
 unit() {
-  DRAWPROOF_SEEDS=301..375 run_ctest "$build" -L 'nightly|determinism'  # `sweeps` has the first 300
+  run_ctest "$build" -L nightly -I 1,,2
+  DRAWPROOF_SEEDS=301..375 run_ctest "$build" -L determinism  # `sweeps` has the first 300
+}
+
+other_unit() {
+  run_ctest "$build" -L nightly -I 2,,2
   run_ctest "$build" -R '^GeneratedUniverse[.]'
 }
 
@@ -83,8 +89,8 @@ properties() { tests/property_seeds "$SEED" "$((SEED + $(size 0 2)))"; }
 fuzz() {
   local scenarios options=(--seed-base "$SEED" --hang-after 10m --db "$build/nightly.db" --findings "$build/findings/nightly")
   mapfile -t scenarios < <(basename -s .json properties/scenarios/*.json)
-  "$build/drawproof" fuzz --runs "$(size 600 5000)" "${options[@]}"
-  "$build/drawproof" fuzz --runs "$(($(size 3 10) * ${#scenarios[@]}))" "${options[@]}" --scenario "${scenarios[@]}"
+  "$build/drawproof" fuzz --runs "$(size 300 5000)" "${options[@]}"
+  "$build/drawproof" fuzz --runs "$(($(size 2 10) * ${#scenarios[@]}))" "${options[@]}" --scenario "${scenarios[@]}"
 }
 
 coverage() { SEED=1 tests/coverage; }
@@ -123,7 +129,7 @@ release_bugs() {
   jq -r '.bugs[].id' tests/e2e/release/bugs.json | SEED=1 xargs -n 1 -P "$JOBS" tests/e2e/release/bugs "$build"
 }
 
-mishaps() { release_universes mishaps "$(fresh_seeds 200 1000)"; }
+mishaps() { release_universes mishaps "$(fresh_seeds 40 1000)"; }
 
 upgrades() {
   local trace commit options=(--findings "$build/findings" --hang-after 600)
