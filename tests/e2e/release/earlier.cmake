@@ -4,6 +4,8 @@
 function(add_servers)
   file(CONFIGURE OUTPUT servers_main.cc CONTENT [[
 #include <boost/beast/src.hpp>
+#include <cstdio>
+#include "faults/input.h"
 #include "simnet/keep_memory.h"
 #if __has_include("system/serve/commands/commands.h")
 #include "system/serve/commands/commands.h"
@@ -18,7 +20,12 @@ int main(int argc, char** argv) {
   cli::add_serve(program, action);
   cli::add_cluster(program, action);
   CLI11_PARSE(program, argc, argv);
-  return action();
+  try {
+    return action();
+  } catch (const faults::InputError& error) {  // as each release's own main() does
+    std::fprintf(stderr, "drawproof: %s\n", error.what());
+    return 2;
+  }
 }
 ]])
   if(TARGET drawproof_serve)  # since release 0.3.0
