@@ -9,6 +9,7 @@
 namespace lottery {
 namespace {
 
+constexpr int kNotFound = 404;
 constexpr int kUnanswered = 503;
 
 Reply no_answer() {
@@ -31,6 +32,22 @@ PaymentView refund_of(const StrayView& charge) {
   refund.amount = charge.amount;
   refund.intent = charge.object;
   return refund;
+}
+
+// What the ledger must be told about a charge that has succeeded. Null: it knows. `purchase`: what
+// it has under that id, which a restore may have given to another purchase.
+std::optional<Command> news_of(const RecordMovement& charge, const MoneyView& purchase) {
+  for (const PaymentView& payment : purchase.payments) {
+    if (payment.intent == charge.object) {
+      return std::nullopt;
+    }
+    if (payment.payment == charge.payment && payment.since_us == charge.since_us &&
+        (payment.state == "NEW" || payment.state == "OPEN")) {
+      return fact_of(charge.payment, charge.since_us,
+                     {Standing::Is::succeeded, charge.object, charge.object});
+    }
+  }
+  return RecordStray{charge.movement, charge.kind, charge.payment, charge.object, charge.amount};
 }
 
 }  // namespace
@@ -96,7 +113,6 @@ env::awaitable<env::Result<LedgerReply>> Reconciliation::note(std::string id) {
 // The list may also have missed it, if another row was settled between two pages. Then the ledger
 // is not asked to settle it, because a charge would pass without a look at the provider.
 env::awaitable<Reply> Reconciliation::settle_unlisted(SettleStray wish) {
-  constexpr int kNotFound = 404;
   std::string id = settled_note(wish.movement);
   env::Result<LedgerReply> found = co_await note(std::move(id));
   const bool was_settled = found && found->status == 200;
@@ -257,6 +273,30 @@ env::awaitable<bool> Reconciliation::read_list_to_its_end() {
   }
 }
 
+// The provider may list a charge long after it has made it. Its row then changes nothing any more.
+env::awaitable<bool> Reconciliation::record_unlisted_charges(std::int64_t since_us) {
+  const std::optional<MovementRows> charges = co_await provider_->latest_charges(since_us);
+  if (!charges) {
+    co_return false;
+  }
+  for (const RecordMovement& charge : charges->rows) {
+    std::string reference = reference_in(charge.payment);
+    const env::Result<LedgerReply> money = co_await ledger_.money(std::move(reference));
+    if (!money || (money->status != 200 && money->status != kNotFound)) {
+      co_return false;
+    }
+    std::optional<Command> news = news_of(
+        charge, money->status == 200 ? rpc::decode_known<MoneyView>(money->body) : MoneyView());
+    if (news) {
+      const Reply reply = co_await propose(std::move(*news));
+      if (reply.status == kUnanswered) {
+        co_return false;
+      }
+    }
+  }
+  co_return true;
+}
+
 env::awaitable<Reply> Reconciliation::confirm(ConfirmRestore wish) {
   std::optional<MattersView> matters = co_await all_strays(&ledger_);
   const env::Result<ProviderView> used = co_await ledger_.provider();
@@ -274,7 +314,10 @@ env::awaitable<Reply> Reconciliation::confirm(ConfirmRestore wish) {
     if (!booked || !are_closed) {
       co_return no_answer();
     }
-    const bool is_read = co_await read_list_to_its_end();
+    bool is_read = co_await read_list_to_its_end();
+    if (is_read) {
+      is_read = co_await record_unlisted_charges(matters->restored_us);
+    }
     matters = co_await all_strays(&ledger_);
     if (!is_read || !matters) {
       co_return no_answer();

@@ -46,6 +46,7 @@ class Reconciliation {
   env::awaitable<std::optional<std::int64_t>> book_lost_payouts(std::int64_t since_us,
                                                                 ConfirmRestore wish);
   env::awaitable<bool> read_list_to_its_end();
+  env::awaitable<bool> record_unlisted_charges(std::int64_t since_us);
   env::awaitable<Reply> settle_lost(std::vector<StrayView> strays, ConfirmRestore wish,
                                     RestoreConfirmed done);
   env::awaitable<Reply> refund_and_settle(StrayView charge, SettleStray wish);

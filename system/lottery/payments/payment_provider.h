@@ -122,6 +122,11 @@ class PaymentProvider {
   virtual env::awaitable<Standing> refund(PaymentView payment, std::int32_t /*spent_keys*/) {
     return make(std::move(payment));
   }
+  // The latest charges since this time, as the rows that the list of what has moved has or will
+  // have for them. A provider whose list never lags needs none.
+  virtual env::awaitable<std::optional<MovementRows>> latest_charges(std::int64_t /*unix_us*/) {
+    co_return MovementRows();
+  }
 };
 
 // The provider refuses the lottery's key or request, or cannot be reached. For operators.

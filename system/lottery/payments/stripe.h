@@ -37,6 +37,7 @@ class Stripe : public PaymentProvider {
   env::awaitable<bool> close_pages() override;
   env::awaitable<std::vector<std::string>> trail(PaymentView payment) override;
   env::awaitable<Standing> refund(PaymentView payment, std::int32_t spent_keys) override;
+  env::awaitable<std::optional<MovementRows>> latest_charges(std::int64_t unix_us) override;
 
  protected:
   // One request to the provider. All else in this class is computed from the answers.
@@ -67,6 +68,7 @@ class Stripe : public PaymentProvider {
   static std::int64_t number(const rpc::Json& object, std::string_view path);
   static Standing standing_of(const rpc::Json& object);
   static std::string state_of_dispute(const std::string& status);  // open, won or lost
+  static std::string created_since(std::int64_t unix_us);          // a parameter of lists
 
   env::awaitable<Said> get(std::string target);
   env::awaitable<Said> post(std::string path, std::string form, std::string key);

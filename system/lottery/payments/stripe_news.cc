@@ -91,9 +91,7 @@ env::awaitable<Heard> Stripe::hear(rpc::HttpRequest event) {
 
 // The list begins with the newest row, so its last page has the oldest ones.
 env::awaitable<Stripe::Said> Stripe::oldest_movements(std::int64_t since_us) {
-  const std::string first =
-      movement_list() + "created[gte]=" +
-      std::to_string(std::max<std::int64_t>(0, since_us / 1'000'000 - kClocksDiffer_s));
+  const std::string first = movement_list() + created_since(since_us);
   for (std::string target = first;;) {
     Said said = co_await get(std::move(target));
     const rpc::Json& rows = said.rows();

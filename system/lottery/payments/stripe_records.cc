@@ -15,6 +15,11 @@ constexpr int kPagesSearched =
 
 }  // namespace
 
+std::string Stripe::created_since(std::int64_t unix_us) {
+  return "created[gte]=" +
+         std::to_string(std::max<std::int64_t>(0, unix_us / 1'000'000 - kClocksDiffer_s));
+}
+
 env::awaitable<std::optional<std::vector<rpc::Json>>> Stripe::all_of(std::string list,
                                                                      int pages_max) {
   list += "limit=" + std::to_string(kObjectsPerPage);
@@ -50,9 +55,7 @@ env::awaitable<std::optional<RecordsView>> Stripe::records() {
 }
 
 env::awaitable<std::optional<std::vector<PayoutMade>>> Stripe::payouts_since(std::int64_t unix_us) {
-  std::string list =
-      "/v1/transfers?created[gte]=" +
-      std::to_string(std::max<std::int64_t>(0, unix_us / 1'000'000 - kClocksDiffer_s)) + "&";
+  std::string list = "/v1/transfers?" + created_since(unix_us) + "&";
   const std::optional<std::vector<rpc::Json>> transfers = co_await all_of(std::move(list));
   if (!transfers) {
     co_return std::nullopt;
@@ -65,6 +68,28 @@ env::awaitable<std::optional<std::vector<PayoutMade>>> Stripe::payouts_since(std
                       text(transfer, "metadata.reference"),
                       owner.since_us,
                       text(transfer, "metadata.user")});
+    }
+  }
+  co_return made;
+}
+
+env::awaitable<std::optional<MovementRows>> Stripe::latest_charges(std::int64_t unix_us) {
+  std::string list = "/v1/charges?" + created_since(unix_us) + "&";
+  const std::optional<std::vector<rpc::Json>> charges =
+      co_await all_of(std::move(list), kPagesSearched);
+  if (!charges) {
+    co_return std::nullopt;
+  }
+  MovementRows made;
+  for (const rpc::Json& charge : *charges) {
+    const Owner owner = owner_of(charge);
+    RecordMovement row{"", text(charge, "balance_transaction"), "charge"};
+    if (!owner.payment.empty() && !row.movement.empty() && text(charge, "status") == "succeeded") {
+      row.payment = owner.payment;
+      row.since_us = owner.since_us;
+      row.object = text(charge, "payment_intent");
+      row.amount = number(charge, "amount");
+      made.rows.push_back(std::move(row));
     }
   }
   co_return made;
