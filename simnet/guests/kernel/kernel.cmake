@@ -5,27 +5,14 @@ file(GLOB files_sources CONFIGURE_DEPENDS ${PROJECT_SOURCE_DIR}/simnet/guests/ke
 file(GLOB memory_sources CONFIGURE_DEPENDS ${PROJECT_SOURCE_DIR}/simnet/guests/kernel/memory/*.cc)
 file(GLOB net_sources CONFIGURE_DEPENDS ${PROJECT_SOURCE_DIR}/simnet/guests/kernel/net/*.cc)
 
-# They run in stubs, so they take none of the project's options, such as sanitizers and profiling.
-add_executable(drawproof_guests_stub ${PROJECT_SOURCE_DIR}/simnet/guests/kernel/stub/stub.cc)
-add_library(drawproof_guests_vdso MODULE ${PROJECT_SOURCE_DIR}/simnet/guests/kernel/stub/vdso.cc)
-add_library(drawproof_guests_preload MODULE ${PROJECT_SOURCE_DIR}/simnet/guests/kernel/stub/preload.cc)
-add_library(drawproof_guests_voidstar MODULE ${PROJECT_SOURCE_DIR}/simnet/guests/kernel/stub/voidstar.cc)
-set(vdso_script ${PROJECT_SOURCE_DIR}/simnet/guests/kernel/stub/vdso.ld)
+add_subdirectory(${PROJECT_SOURCE_DIR}/simnet/guests/kernel/stub)
 set(images "")
 set(cases "")
 foreach(image stub vdso preload voidstar)
-  set_target_properties(drawproof_guests_${image} PROPERTIES UNITY_BUILD OFF LINK_OPTIONS "-fno-sanitize=all;-fuse-ld=bfd"
-    COMPILE_OPTIONS "-Wall;-Wextra;-O2;-g0;-fPIC;-fno-exceptions;-fno-stack-protector;-fno-sanitize=all;-fno-lto")
   string(APPEND images "guests_${image}_begin: .incbin \"$<TARGET_FILE:drawproof_guests_${image}>\"\nguests_${image}_end:\n")
   string(APPEND cases "\n    case Image::${image}:\n      extern const char guests_${image}_begin[] asm(\"guests_${image}_begin\"), "
     "guests_${image}_end[] asm(\"guests_${image}_end\");\n      return {guests_${image}_begin, guests_${image}_end};")
 endforeach()
-target_link_options(drawproof_guests_stub PRIVATE -nostdlib -static -no-pie -Wl,-Ttext-segment=0x700000000000,-z,noexecstack)
-target_link_options(drawproof_guests_vdso PRIVATE -nostdlib
-  -Wl,-T,${vdso_script},-soname=linux-vdso.so.1,--hash-style=both,--no-undefined,--eh-frame-hdr,--build-id=none)
-set_target_properties(drawproof_guests_vdso PROPERTIES LINK_DEPENDS ${vdso_script})
-target_link_options(drawproof_guests_preload PRIVATE -Wl,--as-needed -Wl,-z,now)
-target_link_options(drawproof_guests_voidstar PRIVATE -nostdlib -Wl,--no-undefined,-z,noexecstack,-s)
 
 find_file(DRAWPROOF_SYSTEM_CALLS asm/unistd_64.h HINTS ${CMAKE_CXX_IMPLICIT_INCLUDE_DIRECTORIES} REQUIRED)
 file(STRINGS ${DRAWPROOF_SYSTEM_CALLS} names REGEX "^#define __NR_")
