@@ -34,6 +34,7 @@ std::string to_record(const std::string& key) { return "record the bank's answer
 std::string to_settle(std::int64_t row) {
   return "settle row " + std::to_string(row) + " of the bank's journal";
 }
+std::string to_report(const std::string& row) { return "report " + row + " to staff"; }
 std::string to_read(const std::string& row) { return "read " + row + " in the provider's list"; }
 std::string to_acknowledge(std::int64_t row) {
   return "acknowledge notification " + std::to_string(row);
@@ -58,6 +59,9 @@ class Diligence final : public BeforeFaults {
     } else if (const auto* moved = event.as<lottery::BankMoved>()) {
       if (!evidence.reference.lost().contains(moved->reference)) {
         owe(to_record(moved->key), at, kToRecord);
+      } else if (moved->movement.empty()) {
+        owe(to_report(std::string(lottery::kBankRowPrefix) + std::to_string(moved->sequence)), at,
+            kToSettle);
       }
       if (moved->movement.empty()) {
         owe(to_settle(moved->sequence), at, kToSettle);
@@ -106,6 +110,8 @@ class Diligence final : public BeforeFaults {
       }
     } else if (const auto* row = std::get_if<lottery::RecordMovement>(&command)) {
       done(to_read(row->movement));
+    } else if (const auto* stray = std::get_if<lottery::RecordStray>(&command)) {
+      done(to_report(stray->movement));
     } else if (std::holds_alternative<lottery::MarkRestored>(command)) {
       is_restored_ = true;
     } else if (std::holds_alternative<lottery::ConfirmRestore>(command)) {

@@ -150,6 +150,7 @@ OperatorOptions operator_options(const Deployment& deployment) {
       options.desks.push_back({app.host, kDeskPort});
     }
   }
+  options.banks = http_endpoints(deployment.sites, Role::bank);
   return options;
 }
 

@@ -57,6 +57,22 @@ TEST_F(DiligenceTest, NobodyAsksForCallsThatAreNotThere) {
             "app asks the ledger for bank calls, and there is nothing to pay");
 }
 
+TEST_F(DiligenceTest, ARowOfTheBankThatFitsNothingIsReported) {
+  calls_the_bank();
+  for (const std::int64_t row : {1, 2}) {
+    const std::string purchase = "p0." + std::to_string(row);
+    const std::string key = "charge-" + purchase + "-1";
+    stage.emit(lottery::PaymentLost{"charge", purchase, ""});
+    stage.emit(lottery::BankMoved{row, "charge", key, purchase, 175});
+    stage.apply({lottery::RecordSettlement{row, "charge", key, purchase, 175}});
+  }
+  stage.apply({lottery::RecordStray{"bank-row-1", "charge", "charge-p0.1-1", "", 175}});
+  pass(7);
+  EXPECT_EQ(
+      stage.complaint("L14"),
+      "it takes more than 6000 ms to report bank-row-2 to staff, although no fault has struck");
+}
+
 const std::string kUnread =
     "it takes more than 6000 ms to read txn_1 in the provider's list, although no fault has struck";
 

@@ -4,6 +4,7 @@
 #include <utility>
 
 #include "system/lottery/protocol/restore_events.h"
+#include "system/rpc/codec.h"
 #include "system/rpc/event.h"
 
 namespace lottery {
@@ -14,26 +15,26 @@ PaymentOptions of_neighbour(PaymentOptions options) {
   return options;
 }
 
+// No log has an entry 0.
+PaymentView invent_payment(env::Env& env, const std::string& kind) {
+  const bool is_payout = kind == "payout";
+  PaymentView payment;
+  payment.kind = kind;
+  payment.reference =
+      (is_payout ? "w0." : "p0.") + std::to_string(1 + env.random("lost.id") % 1'000'000'000);
+  payment.payment = kind + "-" + payment.reference + (is_payout ? "" : "-1");
+  payment.since_us = env::to_unix_us(env.wall_now());
+  payment.amount = 50 + static_cast<std::int64_t>(env.random("lost.amount") % 200);
+  return payment;
+}
+
 }  // namespace
 
 LostPayments::LostPayments(env::Env& env, const PaymentOptions& options)
     : env_(env), provider_(env, options), neighbour_(env, of_neighbour(options)) {}
 
-// No log has an entry 0.
-PaymentView LostPayments::invent(const std::string& kind) {
-  const bool is_payout = kind == "payout";
-  PaymentView payment;
-  payment.kind = kind;
-  payment.reference =
-      (is_payout ? "w0." : "p0.") + std::to_string(1 + env_.random("lost.id") % 1'000'000'000);
-  payment.payment = kind + "-" + payment.reference + (is_payout ? "" : "-1");
-  payment.since_us = env::to_unix_us(env_.wall_now());
-  payment.amount = 50 + static_cast<std::int64_t>(env_.random("lost.amount") % 200);
-  return payment;
-}
-
 PaymentView LostPayments::announce(const std::string& kind, std::string user) {
-  PaymentView payment = invent(kind);
+  PaymentView payment = invent_payment(env_, kind);
   payment.user = std::move(user);
   const PaymentLost lost{kind, payment.reference, payment.user};
   env_.emit(lost);
@@ -89,7 +90,7 @@ env::awaitable<void> LostPayments::let_neighbour_pay() {
   constexpr std::array<std::string_view, 4> kCards{"acct_other", kAtProvider, "pm_card_visa",
                                                    "pm_card_createDispute"};
   const std::size_t choice = env_.random("lost.neighbour") % kCards.size();
-  PaymentView payment = invent(choice == 0 ? "payout" : "charge");
+  PaymentView payment = invent_payment(env_, choice == 0 ? "payout" : "charge");
   payment.card = kCards.at(choice);
   const NeighbourPays pays{payment.reference};
   env_.emit(pays);
@@ -108,6 +109,16 @@ env::awaitable<void> LostPayments::report_confirmed() {
     ended.open_pages += standing.is == Standing::Is::waiting ? 1 : 0;
   }
   env_.emit(ended);
+}
+
+env::awaitable<void> lose_charge_at_bank(env::Env* env, traffic::HttpCaller* bank) {
+  const PaymentView charge = invent_payment(*env, "charge");
+  const PaymentLost lost{charge.kind, charge.reference, ""};
+  env->emit(lost);
+  rpc::HttpRequest request{"POST", "/v1/charges"};
+  request.headers.emplace(kKeyHeader, charge.payment);
+  request.body = rpc::encode(BankRequest{charge.reference, charge.amount, "tok_visa"});
+  co_await bank->ask(0, std::move(request), env->now() + std::chrono::seconds(5));
 }
 
 }  // namespace lottery

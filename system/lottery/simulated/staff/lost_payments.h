@@ -8,6 +8,7 @@
 #include <vector>
 
 #include "system/lottery/payments/stripe.h"
+#include "system/traffic/callers.h"
 
 namespace lottery {
 
@@ -22,7 +23,6 @@ class LostPayments {
   env::awaitable<void> report_confirmed();
 
  private:
-  PaymentView invent(const std::string& kind);
   PaymentView announce(const std::string& kind, std::string user);
   env::awaitable<void> charge(bool is_refunded);
 
@@ -32,5 +32,8 @@ class LostPayments {
   std::vector<std::string> payouts_;  // that the provider has made
   std::vector<PaymentView> checkouts_;
 };
+
+// The same with the built-in bank, whose row the workers must report. L14 judges that.
+env::awaitable<void> lose_charge_at_bank(env::Env* env, traffic::HttpCaller* bank);
 
 }  // namespace lottery

@@ -48,7 +48,8 @@ std::shared_ptr<Operator> Operator::start(env::Env& env, OperatorOptions options
   if (!staff->options_.watched.empty()) {
     const OperatorOptions& all = staff->options_;
     staff->work_.spawn(
-        staff->warden_.emplace(env, all.ledger, all.apps, all.watched, all.payments).work());
+        staff->warden_.emplace(env, all.ledger, all.apps, all.watched, all.payments, all.banks)
+            .work());
   }
   staff->maintenance_.start();
   return staff;

@@ -30,6 +30,7 @@ struct OperatorOptions {
   std::vector<std::string> watched =
       {};  // ... and the users whom he may block; empty: there is none
   std::optional<PaymentOptions> payments = {};  // for the warden
+  std::vector<env::Endpoint> banks = {};        // likewise
 };
 
 class Operator {

@@ -29,7 +29,8 @@ std::vector<traffic::Target> desks_of(std::vector<env::Endpoint> apps) {
 }  // namespace
 
 Warden::Warden(env::Env& env, const LedgerMembers& ledger, const std::vector<env::Endpoint>& apps,
-               std::vector<std::string> users, const std::optional<PaymentOptions>& payments)
+               std::vector<std::string> users, const std::optional<PaymentOptions>& payments,
+               const std::vector<env::Endpoint>& banks)
     : env_(env),
       ledger_(env, ledger),
       apps_(env, traffic::equals(apps)),
@@ -37,6 +38,8 @@ Warden::Warden(env::Env& env, const LedgerMembers& ledger, const std::vector<env
       users_(std::move(users)) {
   if (payments) {
     lost_.emplace(env, *payments);
+  } else if (!banks.empty()) {
+    bank_.emplace(env, traffic::equals(banks));
   }
 }
 
@@ -132,6 +135,9 @@ env::awaitable<void> Warden::begin_rehearsal(std::string user) {
       co_await lost_->make_some(user);
       co_await lost_->let_neighbour_pay();
     }
+  } else if (bank_ && losses_left_ > 0) {
+    --losses_left_;
+    co_await lose_charge_at_bank(&env_, &*bank_);
   }
   const std::string id = "w0." + std::to_string(env_.random("warden.case") % 1'000'000);
   const std::uint64_t loss = env_.random("warden.loss") % 6;

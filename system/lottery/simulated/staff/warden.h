@@ -16,9 +16,10 @@ namespace lottery {
 
 class Warden {
  public:
-  // `apps`: the HTTP ports of the app servers. `users`: their names.
+  // `apps`: the HTTP ports of the app servers. `users`: their names. `banks`: the built-in one.
   Warden(env::Env& env, const LedgerMembers& ledger, const std::vector<env::Endpoint>& apps,
-         std::vector<std::string> users, const std::optional<PaymentOptions>& payments);
+         std::vector<std::string> users, const std::optional<PaymentOptions>& payments,
+         const std::vector<env::Endpoint>& banks = {});
 
   // Never returns.
   env::awaitable<void> work();
@@ -43,7 +44,8 @@ class Warden {
   traffic::HttpCaller apps_;
   traffic::HttpCaller desks_;
   const std::vector<std::string> users_;
-  std::optional<LostPayments> lost_;  // null: there is no provider
+  std::optional<LostPayments> lost_;         // null: there is no provider
+  std::optional<traffic::HttpCaller> bank_;  // the built-in one, if it moves the money
   int losses_left_ = 3;  // like faults they must end, or the universe never comes to rest
   std::int64_t requests_ = 0;
 };
