@@ -9,22 +9,58 @@
 #include "system/lottery/ledger/ledger_reads.h"
 #include "system/lottery/protocol/entry_codec.h"
 #include "system/lottery/rules/ledger_state.h"
+#include "system/rpc/codec.h"
 
 namespace properties {
 namespace {
 
+// What staff, a bank or a provider may say about a payout that has just begun.
+lottery::Command about_payout(const std::string& id, std::int64_t amount, std::int64_t since_us,
+                              simnet::Random& random) {
+  const std::string key = "payout-" + id;
+  switch (random.below(4)) {
+    case 0:
+      return lottery::ReturnPayout{id, "somebody", "a mistake"};
+    case 1:
+      return lottery::RecordPayout{id, key, "paid"};
+    case 2:
+      return lottery::RecordSettlement{0, "payout", key, id, amount};
+    default:
+      return lottery::RecordPayment{key, since_us, "open", "tr_1"};
+  }
+}
+
+// Each comes in the entry of its withdrawal or a little later, when a worker may have the payout.
+void meddle_with_payouts(std::vector<lottery::Entry>& entries, Garbler& garbler,
+                         simnet::Random& random) {
+  for (std::size_t i = 0; i < entries.size(); ++i) {
+    for (std::size_t place = 0; place < entries[i].commands.size(); ++place) {
+      const auto* const wish = std::get_if<lottery::Withdraw>(&entries[i].commands[place]);
+      if (wish == nullptr) {
+        continue;
+      }
+      lottery::Entry& later = entries[std::min(i + random.below(4), entries.size() - 1)];
+      if (later.now_us != 0 && std::ssize(later.commands) < lottery::kMaxCommandsPerEntry) {
+        const std::string id = "w" + std::to_string(i + 1) + "." + std::to_string(place);
+        lottery::Command remark = about_payout(id, wish->amount, entries[i].now_us, random);
+        later.commands.push_back(random.ratio(1, 2) ? remark : garbler.garbled(remark));
+      }
+    }
+  }
+}
+
 // Commands are appended to their entries, so those of the log keep the ids that their places give
-// them. One that is accepted may make the rest of the log meaningless, so only some types are
-// garbled.
+// them. One that is accepted may make the rest of the log meaningless, so only some classes
+// are garbled.
 void garble_within(std::vector<lottery::Entry>& entries, Garbler& garbler, simnet::Random& random) {
   constexpr int kCopies = 4;
-  constexpr std::size_t kGarbledMax = 40;   // commands of one type
-  std::map<std::size_t, std::size_t> left;  // by type
+  constexpr std::size_t kGarbledMax = 40;   // commands of one class
+  std::map<std::string, std::size_t> left;  // by class
   for (std::size_t i = 1; i < entries.size(); ++i) {
     for (const lottery::Command& command : std::vector(entries[i].commands)) {
       garbler.learn(command);
       std::size_t& turns =
-          left.try_emplace(command.index(), random.ratio(1, 5) ? kGarbledMax : 0).first->second;
+          left.try_emplace(class_of(command), random.ratio(1, 5) ? kGarbledMax : 0).first->second;
       if (turns == 0 ||
           std::max(std::ssize(entries[i - 1].commands), std::ssize(entries[i].commands)) + kCopies >
               lottery::kMaxCommandsPerEntry) {
@@ -39,9 +75,9 @@ void garble_within(std::vector<lottery::Entry>& entries, Garbler& garbler, simne
   }
 }
 
-// Leases and holds run out between these entries.
+// Leases and holds run out between these entries, and months pass between the last ones.
 void garble_behind(std::vector<lottery::Entry>& entries, Garbler& garbler, simnet::Random& random) {
-  constexpr int kEntries = 12;
+  constexpr int kEntries = 14;
   constexpr int kCommands = 30;
   std::int64_t now_us = 0;
   for (const lottery::Entry& entry : entries) {
@@ -49,7 +85,8 @@ void garble_behind(std::vector<lottery::Entry>& entries, Garbler& garbler, simne
   }
   for (int i = 0; i < kEntries; ++i) {
     lottery::Entry& entry = entries.emplace_back();
-    now_us += random.between(1, i < kEntries / 3 ? 1'000'000 : 150'000'000);
+    constexpr std::int64_t kYear_us = std::int64_t{365} * 86'400 * 1'000'000;
+    now_us += random.between(1, i < 4 ? 1'000'000 : i < 12 ? 150'000'000 : kYear_us);
     entry.now_us = now_us;
     std::generate_n(std::back_inserter(entry.commands), kCommands, [&] { return garbler.any(); });
   }
@@ -62,7 +99,7 @@ std::string garbled_text(const lottery::Command& command) {
   return lottery::entry_text(lottery::encode_entry(alone)).substr(0, kShown_bytes);
 }
 
-// Each kind of read, about the purchases that the entry has changed, a payout and a draw.
+// Each kind of read, about the purchases and movements of the entry, a payout and a draw.
 std::vector<lottery::LedgerQuery> queries_after(const lottery::Entry& entry,
                                                 const ReferenceLedger& state) {
   std::vector<lottery::LedgerQuery> all;
@@ -83,6 +120,12 @@ std::vector<lottery::LedgerQuery> queries_after(const lottery::Entry& entry,
   if (!state.payouts().empty()) {
     const Payout& payout = state.payouts().rbegin()->second;
     add({"payout", "money"}, payout.text, entry.index % 3 == 0 ? "stranger" : payout.user);
+    add({"history"}, "", payout.user);
+  }
+  for (const lottery::Command& command : entry.commands) {
+    if (const auto* row = std::get_if<lottery::RecordMovement>(&command)) {
+      add({"unbooked"}, rpc::encode(lottery::MovementRows{{*row}}), "");
+    }
   }
   if (!state.draws().empty()) {
     const std::string& draw =
@@ -153,6 +196,9 @@ GarbledReplay replay_garbled(const std::map<std::int64_t, std::string>& log,
       entries.resize(random.below(entries.size() + 1));
     }
     garble_within(entries, garbler, random);
+    if (random.ratio(1, 2)) {
+      meddle_with_payouts(entries, garbler, random);
+    }
     garble_behind(entries, garbler, random);
     result.difference = first_difference(entries, result.commands);
   } catch (const std::exception& error) {

@@ -47,6 +47,17 @@ void add_once(std::vector<Value>& values, const Value& value) {
 
 }  // namespace
 
+std::string class_of(lottery::Command command) {
+  std::string words = std::to_string(command.index());
+  const CommandMembers members(command);
+  for (const auto& [name, text] : members.texts) {
+    if (name == "payment" || name == "kind" || name == "state") {
+      words += " " + text->substr(0, text->find('-'));
+    }
+  }
+  return words;
+}
+
 // It begins with the words and draws that a log seldom has.
 Garbler::Garbler(simnet::StreamKey key)
     : random_(key),
@@ -107,8 +118,8 @@ void Garbler::garble(const std::string& name, std::int64_t& number) {
     power *= 10;
   }
   const std::int64_t known = numbers_.contains(name) ? pick(numbers_[name]) : 1;
-  number = pick(std::array<std::int64_t, 10>{0, -1, 1, number - 1, number + 1, known, power,
-                                             power + 1, 10 * power, -power});
+  number = pick(std::array<std::int64_t, 11>{0, -1, 1, number - 1, number + 1, known, power,
+                                             power + 1, 10 * power, -power, -power - 1});
 }
 
 lottery::Command Garbler::garbled(lottery::Command command) {

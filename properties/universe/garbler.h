@@ -11,6 +11,10 @@
 
 namespace properties {
 
+// Its type, and for facts about money also whose and which: a refund that has failed is rare among
+// the charges that have succeeded.
+std::string class_of(lottery::Command command);
+
 class Garbler {
  public:
   explicit Garbler(simnet::StreamKey key);
