@@ -168,7 +168,7 @@ consumer() {
 other_boost() { tests/e2e/consumer/other_boost "$build"; }
 released() { tests/e2e/released/programs "$build"; }
 package() { tests/e2e/reality/package "$build"; }
-subjects() { tests/simnet/subjects/run "$build"; }
+subjects() { tests/simnet/subjects/run "$build" "$(size 20 100)"; }
 programs() { tests/simnet/programs/run "$build" "$(size 6 100)"; }
 compose() { tests/traces/compose/run "$build" "$(size 10 500)"; }
 gallery() { tests/simnet/gallery/run "$build" "$(size 10 50)"; }
