@@ -14,7 +14,7 @@ stages=(
   "docs             5 the commands of the README, the tutorials and the guides"
   "properties       4 every RapidCheck property, with a fresh seed"
   "fuzz             5 300 fresh seeds of the scenario mixed, and two of every scenario"
-  "coverage        12 the lines and branches that ten processor-minutes of fuzz execute"
+  "coverage        12 the lines and branches that 1,000 seeds of fuzz execute"
   "bugs            11 planted bugs do not show without their faults, and most explanations show them"
   "causes          11 the explanation of each planted bug that needs a fault names exactly the faults that are needed"
   "proofs          12 larger bounds of prove, a share of the pairs of faults, and the planted bugs that it must find"
