@@ -34,8 +34,8 @@ PaymentView refund_of(const StrayView& charge) {
   return refund;
 }
 
-// What the ledger must be told about a charge that has succeeded. Null: it knows. `purchase`: what
-// it has under that id, which a restore may have given to another purchase.
+// What the ledger must be told about a charge that has succeeded. Returns nothing if a payment has
+// its intent already. `purchase` has the charge's id, but after a restore it may be another one.
 std::optional<Command> news_of(const RecordMovement& charge, const MoneyView& purchase) {
   for (const PaymentView& payment : purchase.payments) {
     if (payment.intent == charge.object) {
@@ -273,7 +273,7 @@ env::awaitable<bool> Reconciliation::read_list_to_its_end() {
   }
 }
 
-// The provider may list a charge long after it has made it. Its row then changes nothing any more.
+// The provider may list a charge long after it has made it. Its row then makes no second stray.
 env::awaitable<bool> Reconciliation::record_unlisted_charges(std::int64_t since_us) {
   const std::optional<MovementRows> charges = co_await provider_->latest_charges(since_us);
   if (!charges) {
@@ -315,8 +315,8 @@ env::awaitable<Reply> Reconciliation::confirm(ConfirmRestore wish) {
       co_return no_answer();
     }
     bool is_read = co_await read_list_to_its_end();
-    if (is_read) {
-      is_read = co_await record_unlisted_charges(matters->restored_us);
+    if (is_read) {  // no further back than the list is read, which has the disputes of the charges
+      is_read = co_await record_unlisted_charges(std::max(matters->restored_us, used->since_us));
     }
     matters = co_await all_strays(&ledger_);
     if (!is_read || !matters) {
