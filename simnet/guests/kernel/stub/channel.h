@@ -18,8 +18,8 @@ namespace guests::kernel {
 using Address = std::uintptr_t;  // in the memory of a guest
 
 inline constexpr std::size_t kPage = 4096;
-// A guest has all addresses from Linux's usual vm.mmap_min_addr up to the stub, which CMakeLists.txt
-// links there.
+// A guest has all addresses from Linux's usual vm.mmap_min_addr up to the stub, which
+// CMakeLists.txt links there.
 inline constexpr Address kLowestAddress = 0x1'0000;
 inline constexpr Address kStubAddress = 0x7000'0000'0000;
 inline constexpr Address kChannelAddress = kStubAddress + (1 << 20);
