@@ -38,8 +38,8 @@ stages=(
   "compose          7 drawproof test: the example shop, a failover of Redis and PostgreSQL's isolation levels"
   "search           2 the benchmark of the search runs; with --large it gives figures"
   "instructions     1 a universe stays within the instructions of properties/budget.json"
-  "gallery         11 published programs as guests"
-  "sanitizers      15 ASan and UBSan: the same digests, the fast unit tests, 50,000 damaged traces, 20 generated universes"
+  "gallery         11 a quarter of the published programs as guests; the seed chooses it"
+  "sanitizers      15 ASan and UBSan: the same digests, a quarter of the fast unit tests, 50,000 damaged traces, 20 generated universes"
   "matrix          15 the same digests with g++ -O0, g++ with sanitizers and clang++; planted bugs replayed by clang++"
 )
 
@@ -171,7 +171,7 @@ package() { tests/e2e/reality/package "$build"; }
 subjects() { tests/simnet/subjects/run "$build" "$(size 20 100)"; }
 programs() { tests/simnet/programs/run "$build" "$(size 6 100)"; }
 compose() { tests/traces/compose/run "$build" "$(size 10 500)"; }
-gallery() { tests/simnet/gallery/run "$build" "$(size 10 50)"; }
+gallery() { tests/simnet/gallery/run "$build" "$(size 10 50)" "$(size "$((SEED % 4))/4" 0/1)"; }
 
 search() {
   tests/setup bench
@@ -200,7 +200,7 @@ sanitizers() {
   tests/matrix clang-asan "$build/drawproof" "$folder"
   cmake -B "$folder" -DDRAWPROOF_TESTS=ON -Wno-dev >/dev/null
   cmake --build "$folder"
-  run_ctest "$folder" -L unit -LE slow -E '^GeneratedUniverse[.]'
+  run_ctest "$folder" -L unit -LE slow -E '^GeneratedUniverse[.]' -I "$(size "$((SEED % 4 + 1)),,4" 1)"
   run_ctest "$folder" -R '^TraceMutations[.]SpoiltBytes$'
   RC_PARAMS="seed=$SEED max_success=4" "$folder/tests_properties" --gtest_filter='GeneratedUniverse.HoldsAltogether*'
 }

@@ -1,6 +1,6 @@
 # The gallery: published programs as guests. They are the examples of Asio and Beast that Debian's package
-# libboost1.81-doc installs, compiled where they lie. Not part of `all`: `ninja gallery` builds them, and
-# tests/simnet/gallery/run runs them.
+# libboost1.81-doc installs, compiled where they lie. Not part of `all`:
+# tests/simnet/gallery/run builds and runs them.
 file(GLOB example_folders /usr/share/doc/libboost1.*-doc/examples/libs)
 if(NOT example_folders)
   return()
@@ -11,7 +11,6 @@ file(GLOB gallery_sources CONFIGURE_DEPENDS ${PROJECT_SOURCE_DIR}/tests/simnet/g
 add_executable(gallery EXCLUDE_FROM_ALL ${gallery_sources})
 target_link_libraries(gallery PRIVATE drawproof::guests drawproof::trial)
 
-add_custom_target(gallery_programs)
 file(READ ${PROJECT_SOURCE_DIR}/tests/simnet/gallery/gallery.json rows)
 set_property(DIRECTORY APPEND PROPERTY CMAKE_CONFIGURE_DEPENDS tests/simnet/gallery/gallery.json)
 string(REGEX MATCHALL "[a-z0-9/_*-]+[.]cpp" programs "${rows}")
@@ -25,5 +24,4 @@ foreach(program ${programs})
   target_compile_options(${name} PRIVATE -w -O0 -g0)
   target_include_directories(${name} PRIVATE ${examples}/beast)
   set_target_properties(${name} PROPERTIES EXCLUDE_FROM_ALL ON)
-  add_dependencies(gallery_programs ${name})
 endforeach()
