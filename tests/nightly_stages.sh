@@ -200,7 +200,9 @@ sanitizers() {
   tests/matrix clang-asan "$build/drawproof" "$folder"
   cmake -B "$folder" -DDRAWPROOF_TESTS=ON -Wno-dev >/dev/null
   cmake --build "$folder"
-  run_ctest "$folder" -L unit -LE slow -E '^GeneratedUniverse[.]' -I "$(size "$((SEED % 4 + 1)),,4" 1)"
+  # The usual 60 seeds of a replica cluster would take six minutes in this build.
+  DRAWPROOF_REPLICA_SEEDS="$SEED:$(size 4 20)" \
+    run_ctest "$folder" -L unit -LE slow -E '^GeneratedUniverse[.]' -I "$(size "$((SEED % 4 + 1)),,4" 1)"
   run_ctest "$folder" -R '^TraceMutations[.]SpoiltBytes$'
   RC_PARAMS="seed=$SEED max_success=4" "$folder/tests_properties" --gtest_filter='GeneratedUniverse.HoldsAltogether*'
 }
