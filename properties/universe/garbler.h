@@ -11,8 +11,8 @@
 
 namespace properties {
 
-// Its type, and for facts about money also whose and which: a refund that has failed is rare among
-// the charges that have succeeded.
+// The command's type and, where it has them, its kind of payment and its state. Commands are chosen
+// for garbling by class, so that the many successful charges do not crowd out a failed refund.
 std::string class_of(lottery::Command command);
 
 class Garbler {

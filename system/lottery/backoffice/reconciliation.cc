@@ -315,7 +315,8 @@ env::awaitable<Reply> Reconciliation::confirm(ConfirmRestore wish) {
       co_return no_answer();
     }
     bool is_read = co_await read_list_to_its_end();
-    if (is_read) {  // no further back than the list is read, which has the disputes of the charges
+    if (is_read) {
+      // Not from before the list is read, or a charge would be booked without its dispute.
       is_read = co_await record_unlisted_charges(std::max(matters->restored_us, used->since_us));
     }
     matters = co_await all_strays(&ledger_);

@@ -122,8 +122,8 @@ class PaymentProvider {
   virtual env::awaitable<Standing> refund(PaymentView payment, std::int32_t /*spent_keys*/) {
     return make(std::move(payment));
   }
-  // The latest charges since this time, as the rows that the list of what has moved has or will
-  // have for them. A provider whose list never lags needs none.
+  // The latest successful charges since this time, also those that movements() does not list yet.
+  // A provider whose list never lags need not override it.
   virtual env::awaitable<std::optional<MovementRows>> latest_charges(std::int64_t /*unix_us*/) {
     co_return MovementRows();
   }

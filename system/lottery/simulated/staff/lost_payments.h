@@ -33,7 +33,7 @@ class LostPayments {
   std::vector<PaymentView> checkouts_;
 };
 
-// The same with the built-in bank, whose row the workers must report. L14 judges that.
+// Makes a charge at the built-in bank that the ledger does not know. L14 demands its report.
 env::awaitable<void> lose_charge_at_bank(env::Env* env, traffic::HttpCaller* bank);
 
 }  // namespace lottery
