@@ -40,7 +40,7 @@ stages=(
   "instructions     1 a universe stays within the instructions of properties/budget.json"
   "gallery         11 a quarter of the published programs as guests; the seed chooses it"
   "sanitizers      15 ASan and UBSan: the same digests, a quarter of the fast unit tests, 50,000 damaged traces, 20 generated universes"
-  "matrix          15 the same digests with g++ -O0, g++ with sanitizers and clang++; planted bugs replayed by clang++"
+  "matrix          15 the same digests with clang++, and with g++ -O0 and sanitizers; clang++ replays a quarter of the planted bugs"
 )
 
 size() {  # USUAL LARGE
@@ -208,9 +208,10 @@ sanitizers() {
 }
 
 matrix() {
-  local preset
-  for preset in dev asan clang; do
+  local preset bugs
+  for preset in $(size dev-asan "dev asan") clang; do
     tests/matrix "$preset" "$build/drawproof" "$PWD/build/matrix/$preset"
   done
-  tests/replay_bugs "$build/bugs" "$PWD/build/matrix/clang" "$build/replay_bugs"
+  mapfile -t bugs < <(jq -r '.bugs[].id' properties/bugs.json | sed -n "$(size "$((SEED % 4 + 1))~4" '1~1')p")
+  tests/replay_bugs "$build/bugs" "$PWD/build/matrix/clang" "$build/replay_bugs" "${bugs[@]}"
 }
