@@ -20,6 +20,18 @@ using pick::up_to;
 
 constexpr std::int64_t kUserNumbers = 24;
 
+// Some failures need several things at once, which independent draws would seldom have. So most
+// cases have a focus, for which the generators make them come together.
+enum class Focus : std::uint8_t {
+  none,
+  // A charge is made twice only if its answer is lost, the news of it is lost or late too, and the
+  // purchase is still wanted when the call is repeated.
+  lost_answers,
+  // The provider refuses to cancel a payment or to refund it, and the read that asks why fails too.
+  // That needs payments which end after their hold.
+  refusals,
+};
+
 std::size_t any_index() { return static_cast<std::size_t>(*pick::any(0, 839)); }  // 840 = lcm(1..8)
 
 rc::Gen<parts::Deployment> any_deployment() {
@@ -38,19 +50,18 @@ rc::Gen<parts::Deployment> any_deployment() {
   });
 }
 
-// A charge is made twice only if its answer is lost, the news of it is lost or late too, and the
-// purchase is still wanted when the call is repeated. Independent draws would seldom have all of
-// that, so with `leaves_in_doubt` the generators make it come together.
-rc::Gen<parts::Sale> any_sale(bool leaves_in_doubt) {
-  return rc::gen::exec([leaves_in_doubt] {
+rc::Gen<parts::Sale> any_sale(Focus focus) {
+  return rc::gen::exec([focus] {
+    const bool leaves_in_doubt = focus == Focus::lost_answers;
     parts::Sale sale;
     sale.draws = one_of<std::int64_t>({1, 1, 2, 3});
     sale.game = one_of<parts::Game>(
         {parts::Game::special, parts::Game::special, parts::Game::numbered, parts::Game::pick});
-    const bool has_plenty = *percent(leaves_in_doubt ? 80 : 20);
+    const bool has_plenty = *percent(focus == Focus::none ? 20 : 80);
     sale.capacity = *pick::count(1, 12) + (has_plenty ? 60 : 0);
     sale.price = *percent(10) ? *between(0, 1) : one_of<std::int64_t>({100, 199, 333, 12'345});
-    sale.hold_ttl_s = one_of<std::int64_t>({8, 1, 2, 4, 8, 20});
+    sale.hold_ttl_s =
+        focus == Focus::refusals ? *between(1, 2) : one_of<std::int64_t>({8, 1, 2, 4, 8, 20});
     sale.lull_s = leaves_in_doubt ? one_of<std::int64_t>({0, 15, 25, 25, 25, 25})
                                   : one_of<std::int64_t>({0, 2, 6, 15});
     sale.rush_s = *between(1, 8);
@@ -60,13 +71,15 @@ rc::Gen<parts::Sale> any_sale(bool leaves_in_doubt) {
 }
 
 // Troubles are mostly mild, or hardly a payment would get far enough to be repeated.
-void maybe_add(const lottery::Misbehaviour& way, bool leaves_in_doubt,
+void maybe_add(const lottery::Misbehaviour& way, Focus focus,
                std::vector<parts::Trouble>& troubles) {
+  const bool leaves_in_doubt = focus == Focus::lost_answers;
   const std::string_view name = way.setting;
   const bool loses_answers = name.ends_with("mute_ppm") || name.ends_with("fail_after_ppm");
   const bool hides_news = name.ends_with("event_lost_ppm") || name.ends_with("lag_ms");
   const bool adds_news = name.ends_with("event_twice_ppm") || name.ends_with("event_forged_ppm");
-  std::int64_t chance = leaves_in_doubt ? 8 : 15;
+  const bool causes_refusals = name.ends_with("processing_ppm") || name.ends_with("dispute_ppm");
+  std::int64_t chance = focus == Focus::none ? 15 : 8;
   std::int64_t permille = *pick::any(0, 1000);
   permille >>= *pick::any(0, 2);
   if (adds_news) {
@@ -78,25 +91,31 @@ void maybe_add(const lottery::Misbehaviour& way, bool leaves_in_doubt,
   } else if (leaves_in_doubt && hides_news) {
     chance = 95;
     permille = 1000 - permille / 3;
+  } else if (focus == Focus::refusals &&
+             (causes_refusals || hides_news || name.ends_with("again_ppm"))) {
+    chance = 80;
+    permille = 1000 - permille / 2;
   }
   if (*percent(chance)) {
     troubles.push_back({way, permille});
   }
 }
 
-rc::Gen<parts::Payments> any_payments(bool leaves_in_doubt) {
-  return rc::gen::exec([leaves_in_doubt] {
+rc::Gen<parts::Payments> any_payments(Focus focus) {
+  return rc::gen::exec([focus] {
+    const bool leaves_in_doubt = focus == Focus::lost_answers;
     parts::Payments payments;
     for (const Role role : {Role::bank, Role::payments}) {
       for (const lottery::Misbehaviour& way : lottery::traits_of(role).misbehaviours) {
-        maybe_add(way, leaves_in_doubt, payments.troubles);
+        maybe_add(way, focus, payments.troubles);
       }
     }
-    payments.provider = *percent(50);
+    payments.provider = *percent(50) || focus == Focus::refusals;
     payments.keys_kept_s = leaves_in_doubt ? one_of<std::int64_t>({0, 10, 10, 16, 16})
                                            : one_of<std::int64_t>({0, 0, 0, 10, 16});
-    payments.confirm_within_s =
-        leaves_in_doubt ? one_of<std::int64_t>({15, 30, 30}) : one_of<std::int64_t>({15, 2, 30});
+    payments.confirm_within_s = leaves_in_doubt            ? one_of<std::int64_t>({15, 30, 30})
+                                : focus == Focus::refusals ? one_of<std::int64_t>({15, 2, 2})
+                                                           : one_of<std::int64_t>({15, 2, 30});
     return payments;
   });
 }
@@ -163,8 +182,8 @@ rc::Gen<parts::Buyer> any_buyer() {
   });
 }
 
-rc::Gen<std::vector<parts::Buyer>> any_buyers(bool leaves_in_doubt) {
-  return rc::gen::exec([most = leaves_in_doubt ? 18 : 10] {
+rc::Gen<std::vector<parts::Buyer>> any_buyers(Focus focus) {
+  return rc::gen::exec([most = focus == Focus::none ? 10 : 18] {
     using Buyers = std::vector<parts::Buyer>;
     const auto number_of = [](const parts::Buyer& buyer) { return buyer.number; };
     Buyers buyers = *rc::gen::nonEmpty(
@@ -218,10 +237,12 @@ Case draw_case() {
     std::ranges::copy(*up_to(2, strike), std::back_inserter(all.strikes));
   }
   all.features = *any_features();
-  const bool leaves_in_doubt = *pick::any(0, 1) == 1;
-  all.payments = *any_payments(leaves_in_doubt);
-  all.sale = *any_sale(leaves_in_doubt);
-  all.buyers = *any_buyers(leaves_in_doubt);
+  const Focus focus = *pick::any(0, 1) == 1   ? Focus::lost_answers
+                      : *pick::any(0, 3) == 3 ? Focus::refusals
+                                              : Focus::none;
+  all.payments = *any_payments(focus);
+  all.sale = *any_sale(focus);
+  all.buyers = *any_buyers(focus);
   all.deployment = *any_deployment();
   all.seed = static_cast<std::uint64_t>(*pick::any(1, 999'999'999));
   return assemble(all);

@@ -81,6 +81,8 @@ constexpr std::array kRules{
          [](const Run& run) { return run.hit("network.packet_came_twice"); }},
     Rule{{"a duplicated webhook", 2},
          [](const Run& run) { return run.hit("bank_api.event_doubled"); }},
+    Rule{{"a refund during a dispute", 2},
+         [](const Run& run) { return run.hit("stripe.refund_waits_for_a_dispute"); }},
     Rule{{"a charge by the provider", 10},
          [](const Run& run) {
            return run.one.scenario.size.payments && run.report.tally.charges > 0;
