@@ -86,8 +86,8 @@ Scenario scenario_of(const parts::All& all) {
     s.capacity = (s.capacity + 5) / 6;
   }
   // Troubles must outlast a bank's keys to meet one that is forgotten.
-  s.duration_s = std::max(s.draw_closes_at_s(s.draws) + kAfterClose_s,
-                          all.sale.rush_s + 3 * s.bank_keys_kept_s);
+  s.duration_s = std::max({s.draw_closes_at_s(s.draws) + kAfterClose_s,
+                           all.sale.rush_s + 3 * s.bank_keys_kept_s, all.payments.troubled_s});
   s.grace_s = kGrace_s;
   s.users = s.intents_per_user = s.tickets_max = 1;
   for (const parts::Buyer& buyer : all.buyers) {

@@ -62,6 +62,7 @@ struct Payments {
   std::int64_t keys_kept_s = 0;  // by the bank within; 0: for ever
   std::int64_t confirm_within_s = 15;
   std::vector<Trouble> troubles;
+  std::int64_t troubled_s = 0;  // they last at least this long
 };
 
 struct Features {

@@ -28,7 +28,7 @@ enum class Focus : std::uint8_t {
   // purchase is still wanted when the call is repeated.
   lost_answers,
   // The provider refuses to cancel a payment or to refund it, and the read that asks why fails too.
-  // That needs payments which end after their hold.
+  // That needs payments which are still processing when their buyer gives up or the sale closes.
   refusals,
 };
 
@@ -60,8 +60,7 @@ rc::Gen<parts::Sale> any_sale(Focus focus) {
     const bool has_plenty = *percent(focus == Focus::none ? 20 : 80);
     sale.capacity = *pick::count(1, 12) + (has_plenty ? 60 : 0);
     sale.price = *percent(10) ? *between(0, 1) : one_of<std::int64_t>({100, 199, 333, 12'345});
-    sale.hold_ttl_s =
-        focus == Focus::refusals ? *between(1, 2) : one_of<std::int64_t>({8, 1, 2, 4, 8, 20});
+    sale.hold_ttl_s = focus == Focus::refusals ? 8 : one_of<std::int64_t>({8, 1, 2, 4, 8, 20});
     sale.lull_s = leaves_in_doubt ? one_of<std::int64_t>({0, 15, 25, 25, 25, 25})
                                   : one_of<std::int64_t>({0, 2, 6, 15});
     sale.rush_s = *between(1, 8);
@@ -79,7 +78,7 @@ void maybe_add(const lottery::Misbehaviour& way, Focus focus,
   const bool hides_news = name.ends_with("event_lost_ppm") || name.ends_with("lag_ms");
   const bool adds_news = name.ends_with("event_twice_ppm") || name.ends_with("event_forged_ppm");
   const bool causes_refusals = name.ends_with("processing_ppm") || name.ends_with("dispute_ppm");
-  std::int64_t chance = focus == Focus::none ? 15 : 8;
+  std::int64_t chance = focus == Focus::none ? 15 : leaves_in_doubt ? 8 : 3;
   std::int64_t permille = *pick::any(0, 1000);
   permille >>= *pick::any(0, 2);
   if (adds_news) {
@@ -93,7 +92,7 @@ void maybe_add(const lottery::Misbehaviour& way, Focus focus,
     permille = 1000 - permille / 3;
   } else if (focus == Focus::refusals &&
              (causes_refusals || hides_news || name.ends_with("again_ppm"))) {
-    chance = 80;
+    chance = 95;
     permille = 1000 - permille / 2;
   }
   if (*percent(chance)) {
@@ -113,9 +112,12 @@ rc::Gen<parts::Payments> any_payments(Focus focus) {
     payments.provider = *percent(50) || focus == Focus::refusals;
     payments.keys_kept_s = leaves_in_doubt ? one_of<std::int64_t>({0, 10, 10, 16, 16})
                                            : one_of<std::int64_t>({0, 0, 0, 10, 16});
-    payments.confirm_within_s = leaves_in_doubt            ? one_of<std::int64_t>({15, 30, 30})
-                                : focus == Focus::refusals ? one_of<std::int64_t>({15, 2, 2})
-                                                           : one_of<std::int64_t>({15, 2, 30});
+    payments.confirm_within_s =
+        leaves_in_doubt ? one_of<std::int64_t>({15, 30, 30}) : one_of<std::int64_t>({15, 2, 30});
+    if (focus == Focus::refusals) {
+      // A payment may be processing for 20 s, and be disputed 20 s after that.
+      payments.troubled_s = one_of<std::int64_t>({0, 50, 50, 50, 50});
+    }
     return payments;
   });
 }
@@ -237,9 +239,8 @@ Case draw_case() {
     std::ranges::copy(*up_to(2, strike), std::back_inserter(all.strikes));
   }
   all.features = *any_features();
-  const Focus focus = *pick::any(0, 1) == 1   ? Focus::lost_answers
-                      : *pick::any(0, 3) == 3 ? Focus::refusals
-                                              : Focus::none;
+  const std::int64_t tenth = *pick::any(0, 9);
+  const Focus focus = tenth < 5 ? Focus::lost_answers : tenth < 7 ? Focus::refusals : Focus::none;
   all.payments = *any_payments(focus);
   all.sale = *any_sale(focus);
   all.buyers = *any_buyers(focus);
