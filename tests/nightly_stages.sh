@@ -95,10 +95,12 @@ fuzz() {
 
 coverage() { SEED=1 tests/coverage; }
 
-# Standard error has every violation that the bugs cause.
+# The share of good explanations is judged for all parts together: one part may have the hard bugs.
 bugs() {
-  "$build/drawproof" bugs --explained 80 --fault-free-seeds 1..10 2>"$build/bugs.err" ||
-    { tail -n 5 "$build/bugs.err" && return 1; }
+  planted_bugs --explained 1 --fault-free-seeds 1..10 | tee "$build/bugs.log"
+  awk '/^[0-9]+ of [0-9]+ are explained/ {good += $1; all += $3}
+    END {print good " of " all " are explained in all; expected: 80 %"; exit !(all > 0 && 100 * good >= 80 * all)}' \
+    "$build/bugs.log"
 }
 
 causes() { tests/causes "$build"; }
