@@ -200,6 +200,7 @@ void House::find_copies() {
   }
   if (plan_.gates.empty()) {
     require_same_age(folders.at(lottery::Role::ledger), folders.at(lottery::Role::bank));
+    remove_unused_live_mark(options_.folder, folders.at(lottery::Role::ledger), options_.payments);
     if (options_.payments) {
       require_no_play_money(options_.folder, folders.at(lottery::Role::ledger), *options_.payments);
     } else {

@@ -2,7 +2,9 @@
 
 #include <algorithm>
 #include <boost/asio/io_context.hpp>
+#include <cerrno>
 #include <charconv>
+#include <cstring>
 #include <filesystem>
 #include <sstream>
 
@@ -34,7 +36,7 @@ std::string without_marks(std::string text) {
   return text;
 }
 
-// Errors: store::Error, as for the next three.
+// Errors: store::Error, as for the next four.
 bool has_rows(const std::string& ledger, const std::string& table) {
   if (!std::filesystem::exists(ledger + "/books.db")) {
     return false;
@@ -101,9 +103,14 @@ bool has_notified(const std::string& ledger) {
                          disk.file(ledger + "/log"), notifies);
 }
 
+bool has_sold(const std::string& ledger) {
+  return has_rows(ledger, "outbox") || has_notified(ledger);
+}
+
+bool is_live(const Payments& payments) { return payments.options.api_key.find("_live_") == 2; }
+
 bool is_first_live_key(const std::string& data, const Payments& payments) {
-  return payments.options.api_key.find("_live_") == 2 &&
-         !std::filesystem::exists(data + "/" + kLiveMark);
+  return is_live(payments) && !std::filesystem::exists(data + "/" + kLiveMark);
 }
 
 }  // namespace
@@ -208,8 +215,7 @@ void require_no_provider(const std::string& ledger) try {
 
 void require_no_play_money(const std::string& data, const std::string& ledger,
                            const Payments& payments) try {
-  if (is_first_live_key(data, payments) && !payments.keeps_play_money &&
-      (has_rows(ledger, "outbox") || has_notified(ledger))) {
+  if (is_first_live_key(data, payments) && !payments.keeps_play_money && has_sold(ledger)) {
     throw StartError(data +
                      ": this lottery may have run without a live key, and would pay out for real "
                      "what was won with play money. Use a new folder, or say --keep-play-money");
@@ -226,6 +232,20 @@ void note_live_key(const std::string& data, const Payments& payments) {
     replace_file(data, kLiveMark,
                  [](const std::string&) { return "This lottery has a live key.\n"; });
   }
+}
+
+void remove_unused_live_mark(const std::string& data, const std::string& ledger,
+                             const std::optional<Payments>& payments) try {
+  const std::string mark = data + "/" + kLiveMark;
+  if ((payments && is_live(*payments)) || !std::filesystem::exists(mark) || has_sold(ledger)) {
+    return;
+  }
+  std::error_code error;
+  if (!std::filesystem::remove(mark, error) || !sync_folder(data)) {
+    throw StartError(mark + ": it cannot be removed: " + std::strerror(errno));
+  }
+} catch (const store::Error&) {
+  // The ledger says so when it starts, and sells nothing.
 }
 
 }  // namespace serve

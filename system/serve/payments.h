@@ -2,6 +2,7 @@
 #pragma once
 
 #include <cstdint>
+#include <optional>
 #include <string>
 
 #include "system/lottery/payments/payment_options.h"
@@ -51,5 +52,9 @@ void require_no_play_money(const std::string& data, const std::string& ledger,
 // Leaves the mark, so that later starts are not checked. REQUIRES: the check has passed, and the
 // servers have started. Errors: StartError.
 void note_live_key(const std::string& data, const Payments& payments);
+// A start without a live key removes the mark if nothing has been sold under it: the start that
+// wrote it may have failed later. Errors: StartError.
+void remove_unused_live_mark(const std::string& data, const std::string& ledger,
+                             const std::optional<Payments>& payments);
 
 }  // namespace serve

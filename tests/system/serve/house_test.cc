@@ -124,6 +124,20 @@ TEST(House, DoesNotBeginAgainWithoutItsLog) {
   EXPECT_EQ(visitor.send("GET", "/").status, 200);
 }
 
+// A start with a live key has left the mark, and then failed before its ledger was bootstrapped.
+TEST(House, PlayMoneyIsNotCoveredByTheMarkOfAFailedStart) {
+  const support::Folder folder;
+  const std::string data = folder.file("data");
+  Visitor visitor(data, free_address());
+  visitor.stop();
+  Payments payments;
+  payments.options.api_key = "sk_live_1";
+  note_live_key(data, payments);
+  ASSERT_TRUE(std::filesystem::exists(data + "/" + kLiveMark));
+  visitor.start();
+  EXPECT_FALSE(std::filesystem::exists(data + "/" + kLiveMark));
+}
+
 TEST(House, BelievesNobodyWhoOnlySaysWhoHeIs) {
   const support::Folder folder;
   Visitor visitor(folder.file("data"), free_address());

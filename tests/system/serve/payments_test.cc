@@ -112,6 +112,17 @@ TEST(PaymentKeys, ALiveOneIsRefusedWhereTheBooksCannotBeRead) {
   EXPECT_THROW(require_no_play_money(data, data, payments), StartError);
 }
 
+TEST(PaymentKeys, TheMarkOfALiveOneStaysOnceSomethingIsSold) {
+  const support::Folder folder;
+  const std::string data = folder.file("");
+  Payments payments;
+  payments.options.api_key = "sk_live_1";
+  note_live_key(data, payments);
+  crash_after(lottery::CloseDraws{}, data);
+  remove_unused_live_mark(data, data, std::nullopt);
+  EXPECT_NO_THROW(require_no_play_money(data, data, payments));
+}
+
 TEST(PaymentKeys, AreNeededWhereOnlyTheLogHasAProvider) {
   const support::Folder folder;
   const std::string data = folder.file("");
