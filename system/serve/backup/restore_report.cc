@@ -96,6 +96,7 @@ std::string next_steps_report(const std::string& data) {
           : currency == "eur"
               ? ""
               : "It counts in " + currency + ": start it with --currency " + currency + ".\n") +
+         "Refunds at the built-in bank go on as soon as it runs.\n"
          "Nothing is sold or paid out until you start it and confirm this report:\n  drawproof "
          "payments confirm-restore --data " +
          data + " --by NAME --reason TEXT\n";
