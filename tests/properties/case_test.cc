@@ -59,7 +59,7 @@ TEST(Case, WhatIsDrawnIsValidAndItsOwn) {
   EXPECT_GT(faults, 2000U);
   EXPECT_EQ(kinds.size(), faults::usual_kinds().size() - 4)
       << "all but those that need no surviving";
-  EXPECT_NEAR(with_provider, 100, 25);
+  EXPECT_NEAR(with_provider, 120, 25);  // a fifth of the cases, and half of the others
 }
 
 TEST(Case, WhatIsSimplerIsValidAndSmaller) {
