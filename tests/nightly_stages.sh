@@ -15,7 +15,7 @@ stages=(
   "properties       4 every RapidCheck property, with a fresh seed"
   "fuzz             5 300 fresh seeds of the scenario mixed, and two of every scenario"
   "coverage        12 the lines and branches that 1,000 seeds of fuzz execute"
-  "bugs            11 planted bugs do not show without their faults, and most explanations show them"
+  "bugs            11 each stored seed holds without its bug; bugs do not show without their faults; most explanations show them"
   "causes          11 the explanation of each planted bug that needs a fault names exactly the faults that are needed"
   "proofs          12 larger bounds of prove, a share of the pairs of faults, and the planted bugs that it must find"
   "generated_bugs   4 the generated universes alone catch each planted bug of S1 to S4"
@@ -95,8 +95,18 @@ fuzz() {
 
 coverage() { SEED=1 tests/coverage; }
 
+# A seed that fails without its bug too would say nothing about that bug.
+# shellcheck disable=SC2016  # the inner shell expands them
+stored_seeds_hold() {
+  jq -r '[.bugs[] | "\(.scenario) \(.seed // 1)"] | unique[]' properties/bugs.json | xargs -L 1 -P "$jobs" bash -c '
+    log="$("$0" run --scenario "$1" --seed "$2" --explain 0 2>&1)" || { echo "$log" && exit 1; }' "$build/drawproof"
+  echo "Each stored seed holds without its bug"
+}
+
 # The share of good explanations is judged for all parts together: one part may have the hard bugs.
 bugs() {
+  local jobs=$((jobs < 8 ? jobs : 8))  # so that each part has some explanations
+  stored_seeds_hold
   planted_bugs --explained 1 --fault-free-seeds 1..10 | tee "$build/bugs.log"
   awk '/^[0-9]+ of [0-9]+ are explained/ {good += $1; all += $3}
     END {print good " of " all " are explained in all; expected: 80 %"; exit !(all > 0 && 100 * good >= 80 * all)}' \
@@ -127,8 +137,9 @@ release() { release_universes release "$(fresh_seeds 10 500)"; }
 release_bugs() {
   needs_x86
   build_targets release_bugs
-  # Chance may let a bug through 20 seeds, so these are fixed.
-  jq -r '.bugs[].id' tests/e2e/release/bugs.json | SEED=1 xargs -n 1 -P "$JOBS" tests/e2e/release/bugs "$build"
+  # Chance may let a bug through 20 fresh seeds, but hardly through 100.
+  jq -r '.bugs[].id' tests/e2e/release/bugs.json |
+    SEED="$(size 1 "$SEED")" SEEDS="$(size 20 100)" xargs -n 1 -P "$JOBS" tests/e2e/release/bugs "$build"
 }
 
 mishaps() { release_universes mishaps "$(fresh_seeds 40 1000)"; }
