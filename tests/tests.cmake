@@ -23,7 +23,7 @@ string(JOIN ":" slow_tests Audit.* Backups.* Campaigns.FindingsAreMadeSmall Corp
   TraceOfAPlantedBug.Each* WhatIf.* Debugger.GoesFrom* Resumed.Runs* Reductions.* SampledEvents.*
   LotterySearch.AFork* TrialSearch.*)
 
-# The slowest get the label `slow_nightly` instead, and only `tests/nightly` runs them.
+# The slowest get the label `slow_nightly` instead, and tests/all leaves them out too.
 set(slowest_list ${PROJECT_SOURCE_DIR}/tests/slowest_tests.txt)
 set_property(DIRECTORY APPEND PROPERTY CMAKE_CONFIGURE_DEPENDS ${slowest_list})
 file(STRINGS ${slowest_list} nightly_tests REGEX "^[^#]")

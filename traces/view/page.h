@@ -23,7 +23,7 @@
 //   would need a bundler.
 //
 // Marks that would cover each other are drawn once, so a frame takes about the same time however
-// much is visible. tests/traces/view/browser fails if one takes 16 ms or more.
+// much is visible. tests/traces/view/browser prints that time; the goal is 16 ms.
 //
 // failure-light.png and failure-dark.png show a shrunk double charge of the planted bug M25:
 // `drawproof-M25 run --scenario quick --seeds 1..300 --stop-on S3` names a seed for new ones.
