@@ -114,7 +114,12 @@ bugs() {
 }
 
 causes() { tests/causes "$build"; }
-proofs() { tests/proofs "$build"; }
+
+proofs() {
+  local parts=(orders_bugs faults_bugs trials large faults)
+  ((!is_large)) || parts+=(largest)
+  tests/proofs "$build" "${parts[@]}"
+}
 
 # Chance may let a bug through 500 cases, so these seeds are fixed.
 generated_bugs() {
