@@ -31,8 +31,8 @@ jobs:
       - uses: actions/checkout@v4
         with:
           fetch-depth: 0  # earlier releases are built from their commits
-      - uses: mamba-org/setup-micromamba@v2  # for other versions of Boost
-        if: matrix.name == 'subjects' || matrix.name == 'search' || matrix.name == 'other_boost'
+      - uses: mamba-org/setup-micromamba@v2  # for other versions of Boost and etcd
+        if: matrix.name == 'subjects' || matrix.name == 'programs' || matrix.name == 'search' || matrix.name == 'other_boost'
       - run: tests/nightly "$STAGE"
         env:
           STAGE: ${{ matrix.name }}
