@@ -212,12 +212,16 @@ slurm() {
   tests/e2e/slurm "$build"
 }
 
+build_sanitized_tests() {
+  cmake -B "$PWD/build/matrix/clang-asan" -DDRAWPROOF_TESTS=ON -Wno-dev >/dev/null
+  cmake --build "$PWD/build/matrix/clang-asan"
+}
+
 sanitizers() {
   local folder="$PWD/build/matrix/clang-asan"
   tests/setup llvm
   tests/matrix clang-asan "$build/drawproof" "$folder"
-  cmake -B "$folder" -DDRAWPROOF_TESTS=ON -Wno-dev >/dev/null
-  cmake --build "$folder"
+  build_sanitized_tests
   # The usual 60 seeds of a replica cluster would take six minutes in this build.
   DRAWPROOF_REPLICA_SEEDS="$SEED:$(size 4 20)" \
     run_ctest "$folder" -L unit -LE slow -E '^GeneratedUniverse[.]' -I "$(size "$((SEED % 4 + 1)),,4" 1)"
@@ -225,11 +229,26 @@ sanitizers() {
   RC_PARAMS="seed=$SEED max_success=4" "$folder/tests_properties" --gtest_filter='GeneratedUniverse.HoldsAltogether*'
 }
 
+matrix_presets() { size "dev-asan clang" "dev asan clang"; }
+
 matrix() {
   local preset bugs
-  for preset in $(size dev-asan "dev asan") clang; do
+  for preset in $(matrix_presets); do
     tests/matrix "$preset" "$build/drawproof" "$PWD/build/matrix/$preset"
   done
   mapfile -t bugs < <(jq -r '.bugs[].id' properties/bugs.json | sed -n "$(size "$((SEED % 4 + 1))~4" '1~1')p")
   tests/replay_bugs "$build/bugs" "$PWD/build/matrix/clang" "$build/replay_bugs" "${bugs[@]}"
 }
+
+# What `sanitizers` and `matrix` build. A run of all stages does that beside the earlier ones, of which many wait or
+# leave a processor idle.
+build_ahead() {
+  local preset
+  export JOBS=$(((jobs + 1) / 2))  # the stages compile too, and need memory for it
+  export CMAKE_BUILD_PARALLEL_LEVEL="$JOBS"
+  for preset in clang-asan $(matrix_presets); do
+    tests/matrix "$preset" - "$PWD/build/matrix/$preset"
+  done
+  build_sanitized_tests
+}
+builds_ahead() { stage "the builds of sanitizers and matrix" build_ahead; }
