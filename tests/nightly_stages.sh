@@ -5,21 +5,21 @@
 # The name, the budget in minutes on two processors, and what it does. tests/schedule_test keeps the sum within four
 # hours. A stage of at most ten minutes is also part of a slice, so with SEED=1 it must not depend on chance.
 stages=(
-  "unit            10 half of the slowest unit tests, and 75 seeds in two environments"
+  "unit             8 half of the slowest unit tests, and 75 seeds in two environments"
   "other_unit      10 the other half, and 500 generated universes"
   "sweeps           5 sweeps of the scenarios of the core, with their quotas of rare situations"
   "feature_sweeps   4 the same for payments, limits, the archive and the website, and a seed of each other scenario"
   "planted          4 every planted bug is caught"
-  "prove            5 prove with its default bounds"
+  "prove            4 prove with its default bounds"
   "docs             5 the commands of the README, the tutorials and the guides"
   "properties       4 every RapidCheck property, with a fresh seed"
   "fuzz             5 300 fresh seeds of the scenario mixed, and two of every scenario"
-  "coverage        12 the lines and branches that 1,000 seeds of fuzz execute"
-  "bugs            11 each stored seed holds without its bug; bugs do not show without their faults; most explanations show them"
-  "causes          11 the explanation of each planted bug that needs a fault names exactly the faults that are needed"
-  "proofs          12 larger bounds of prove, a share of the pairs of faults, and the planted bugs that it must find"
-  "generated_bugs   4 the generated universes alone catch each planted bug of S1 to S4"
-  "demos            2 tests/demo with a crash, non-determinism, a bug that only its scenario shows, and a wrong id"
+  "coverage        14 the lines and branches that 1,000 seeds of fuzz execute"
+  "bugs            16 each stored seed holds without its bug; bugs do not show without their faults; most explanations show them"
+  "causes           6 explanations name exactly the faults that are needed, for half of the planted bugs that need one"
+  "proofs          17 larger bounds of prove, a share of the pairs of faults, and the planted bugs that it must find"
+  "generated_bugs   5 the generated universes alone catch each planted bug of S1 to S4"
+  "demos            5 tests/demo with a crash, non-determinism, a bug that only its scenario shows, and a wrong id"
   "release          2 ten universes with the installed program on twelve simulated machines"
   "release_bugs    10 bugs that only the real program has"
   "mishaps          7 40 fresh universes in which folders are emptied and backups are restored"
@@ -30,17 +30,17 @@ stages=(
   "timeline         2 the timeline page in a browser"
   "consumer         8 the installed package, and FetchContent"
   "other_boost      4 the installed package with another version of Boost"
-  "released         5 programs that were written for earlier releases"
+  "released         8 programs that were written for earlier releases"
   "package          4 the .deb in a clean Debian"
   "slurm            1 a campaign on Debian's Slurm, with this machine as the cluster"
   "subjects         5 Debian's servers, and published bugs of libraries"
-  "programs         9 shells, Python, Node, nginx, PostgreSQL, Redis and etcd under faults"
-  "compose          7 drawproof test: the example shop, a failover of Redis and PostgreSQL's isolation levels"
+  "programs         7 shells, Python, Node, nginx, PostgreSQL, Redis and etcd under faults"
+  "compose          5 drawproof test: the example shop, a failover of Redis and PostgreSQL's isolation levels"
   "search           2 the benchmark of the search runs; with --large it gives figures"
   "instructions     1 a universe stays within the instructions of properties/budget.json"
   "gallery         11 a quarter of the published programs as guests; the seed chooses it"
-  "sanitizers      15 ASan and UBSan: the same digests, a quarter of the fast unit tests, 50,000 damaged traces, 20 generated universes"
-  "matrix          15 the same digests with clang++, and with g++ -O0 and sanitizers; clang++ replays a quarter of the planted bugs"
+  "sanitizers      11 ASan and UBSan: the same digests, a quarter of the fast unit tests, 50,000 damaged traces, 20 generated universes"
+  "matrix          14 the same digests with clang++, and with g++ -O0 and sanitizers; clang++ replays a quarter of the planted bugs"
 )
 
 size() {  # USUAL LARGE
@@ -113,7 +113,16 @@ bugs() {
     "$build/bugs.log"
 }
 
-causes() { tests/causes "$build"; }
+# share_of_bugs N FILTER: the ids of every N-th planted bug that passes the filter, from one that the seed chooses.
+share_of_bugs() {
+  jq -r ".bugs[] | select($2) | .id" properties/bugs.json | sed -n "$((SEED % $1 + 1))~$1p"
+}
+
+causes() {
+  local bugs
+  mapfile -t bugs < <(share_of_bugs "$(size 2 1)" .needs_fault)
+  tests/causes "$build" "${bugs[@]}"
+}
 
 proofs() {
   local parts=(orders_bugs faults_bugs trials large faults)
@@ -236,7 +245,7 @@ matrix() {
   for preset in $(matrix_presets); do
     tests/matrix "$preset" "$build/drawproof" "$PWD/build/matrix/$preset"
   done
-  mapfile -t bugs < <(jq -r '.bugs[].id' properties/bugs.json | sed -n "$(size "$((SEED % 4 + 1))~4" '1~1')p")
+  mapfile -t bugs < <(share_of_bugs "$(size 4 1)" true)
   tests/replay_bugs "$build/bugs" "$PWD/build/matrix/clang" "$build/replay_bugs" "${bugs[@]}"
 }
 
