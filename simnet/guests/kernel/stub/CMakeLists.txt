@@ -14,7 +14,7 @@ foreach(image stub vdso preload voidstar)
 endforeach()
 
 set(vdso_script ${CMAKE_CURRENT_SOURCE_DIR}/vdso.ld)
-target_link_options(drawproof_guests_stub PRIVATE -nostdlib -static -no-pie -Wl,-Ttext-segment=0x700000000000,-z,noexecstack)
+target_link_options(drawproof_guests_stub PRIVATE -nostdlib -static -Wl,-Ttext-segment=0x700000000000,-z,noexecstack)
 target_link_options(drawproof_guests_vdso PRIVATE -nostdlib
   -Wl,-T,${vdso_script},-soname=linux-vdso.so.1,--hash-style=both,--no-undefined,--eh-frame-hdr,--build-id=none)
 set_target_properties(drawproof_guests_vdso PROPERTIES LINK_DEPENDS ${vdso_script})
