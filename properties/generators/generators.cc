@@ -94,6 +94,9 @@ void maybe_add(const lottery::Misbehaviour& way, Focus focus,
              (causes_refusals || hides_news || name.ends_with("again_ppm"))) {
     chance = 95;
     permille = 1000 - permille / 2;
+  } else if (focus == Focus::refusals && name.ends_with("invalid_ppm")) {
+    chance = 40;
+    permille /= 8;  // it refuses cancellations, but also the calls that begin a payment
   }
   if (*percent(chance)) {
     troubles.push_back({way, permille});
