@@ -103,9 +103,9 @@ stored_seeds_hold() {
   echo "Each stored seed holds without its bug"
 }
 
-# The share of good explanations is judged for all parts together: one part may have the hard bugs.
+# The share of good explanations is judged for all shards together, because one shard may have the hard bugs.
 bugs() {
-  local jobs=$((jobs < 8 ? jobs : 8))  # so that each part has some explanations
+  local jobs=$((jobs < 8 ? jobs : 8))  # `--explained 1` needs at least one good explanation in each shard
   stored_seeds_hold
   planted_bugs --explained 1 --fault-free-seeds 1..10 | tee "$build/bugs.log"
   awk '/^[0-9]+ of [0-9]+ are explained/ {good += $1; all += $3}
@@ -151,7 +151,7 @@ release() { release_universes release "$(fresh_seeds 10 500)"; }
 release_bugs() {
   needs_x86
   build_targets release_bugs
-  # Chance may let a bug through 20 fresh seeds, but hardly through 100.
+  # Chance may let a bug through 20 fresh seeds, so the default seeds are fixed. --large allows 100 fresh ones.
   jq -r '.bugs[].id' tests/e2e/release/bugs.json |
     SEED="$(size 1 "$SEED")" SEEDS="$(size 20 100)" xargs -n 1 -P "$JOBS" tests/e2e/release/bugs "$build"
 }
@@ -251,7 +251,7 @@ matrix() {
 
 # What `sanitizers` and `matrix` build. A run of all stages does that beside the earlier ones, of which many wait or
 # leave a processor idle.
-build_ahead() {
+build_other_presets() {
   local preset
   export JOBS=$(((jobs + 1) / 2))  # the stages compile too, and need memory for it
   export CMAKE_BUILD_PARALLEL_LEVEL="$JOBS"
@@ -260,4 +260,4 @@ build_ahead() {
   done
   build_sanitized_tests
 }
-builds_ahead() { stage "the builds of sanitizers and matrix" build_ahead; }
+builds_ahead() { stage "the builds of sanitizers and matrix" build_other_presets; }
