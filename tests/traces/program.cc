@@ -23,6 +23,17 @@ std::string content_of(const std::string& path) {
   return text.str();
 }
 
+std::string without_progress(const std::string& text) {
+  std::string rest;
+  std::istringstream lines(text);
+  for (std::string line; std::getline(lines, line);) {
+    if (line.find(" %  ") != 3) {
+      rest += lines.eof() ? line : line + "\n";
+    }
+  }
+  return rest;
+}
+
 std::vector<std::string> environment_with(const std::string& temporary) {
   std::vector<std::string> result;
   for (char** each = environ; *each != nullptr; ++each) {
@@ -83,7 +94,7 @@ Ended run_program(const std::string& program, const std::vector<std::string>& ar
   ended.code = WIFEXITED(status) ? WEXITSTATUS(status) : -1;
   ended.signal = WIFSIGNALED(status) ? WTERMSIG(status) : 0;
   ended.out = content_of(out);
-  ended.err = content_of(err);
+  ended.err = without_progress(content_of(err));
   return ended;
 }
 
@@ -106,15 +117,6 @@ void expect_refused(const std::vector<std::string>& arguments, const std::string
 
 std::size_t lines_in(const std::string& text) {
   return static_cast<std::size_t>(std::count(text.begin(), text.end(), '\n'));
-}
-
-std::string without_progress(const std::string& text) {
-  std::string rest;
-  std::istringstream lines(text);
-  for (std::string line; std::getline(lines, line);) {
-    rest += line.find(" %  ") == 3 ? "" : line + "\n";
-  }
-  return rest;
 }
 
 std::string last_line(const std::string& text) {

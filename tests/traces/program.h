@@ -16,6 +16,8 @@ struct Ended {
   int code = -1;  // exit code; -1 when a signal ended it
   int signal = 0;
   std::string out;
+  // Without lines of progress. A command prints those only if it takes long, which depends on the
+  // build and the machine.
   std::string err;
 };
 
@@ -37,8 +39,6 @@ void expect_refused(const std::vector<std::string>& arguments, const std::string
 using support::Folder;
 
 std::size_t lines_in(const std::string& text);
-// A command prints lines of progress only if it takes long, which depends on build and machine.
-std::string without_progress(const std::string& text);
 // The last line of the text, without its end.
 std::string last_line(const std::string& text);
 // What follows `label` on its line, or empty.

@@ -15,7 +15,6 @@ namespace {
 using cli_test::Ended;
 using cli_test::Folder;
 using cli_test::run_drawproof;
-using cli_test::without_progress;
 
 std::string text_of(const std::string& file) {
   std::ifstream in(file, std::ios::binary);
@@ -51,7 +50,7 @@ TEST_F(StoryCli, WritesTheSameBytesTwice) {
   for (const std::string& command : kCommands) {
     const Ended ended = run_drawproof(call(command, out("a")));
     EXPECT_EQ(ended.code, 0) << ended.err;
-    EXPECT_EQ(without_progress(ended.err), "");
+    EXPECT_EQ(ended.err, "");
     EXPECT_EQ(ended.out.find(out("a") + ": "), 0u) << ended.out;
     EXPECT_EQ(run_drawproof(call(command, out("b"))).code, 0);
     EXPECT_GT(text_of(out("a")).size(), 100'000u);
@@ -107,8 +106,7 @@ TEST_F(StoryCli, SaysWhenItIsNotTheRunOfTheTrace) {
   const Ended ended =
       run_drawproof({"export", changed, "--format", "jsonl", "-o", out("changed.jsonl")});
   EXPECT_EQ(ended.code, 0);
-  EXPECT_EQ(without_progress(ended.err).find("drawproof: this is not the run of the trace: "), 0u)
-      << ended.err;
+  EXPECT_EQ(ended.err.find("drawproof: this is not the run of the trace: "), 0u) << ended.err;
 }
 
 TEST_F(StoryCli, AWindowIsAPartOfTheRun) {
