@@ -49,7 +49,7 @@ lottery::SessionView decoded(const std::string& body) {
 
 }  // namespace
 
-// This uses the ledger's own replies and not those of the reference; S7 compares the two.
+// This judges the ledger's own replies and not those of the reference; S7 compares the two.
 void SessionSurvival::applied(simnet::Time at, const Folded& folded,
                               const std::vector<lottery::CommandReply>& replies) {
   const std::size_t count = std::min(replies.size(), folded.entry.commands.size());
@@ -60,6 +60,11 @@ void SessionSurvival::applied(simnet::Time at, const Folded& folded,
     }
     const std::int64_t stored = decoded(replies[i].body).version;
     std::int64_t& before = versions_[put->session];
+    // Other commands also write the ledger's own notes, and their replies have no version. If the
+    // reference accepts this write, they have written the versions in between.
+    if (put->user == lottery::kLedgerItself && folded.replies[i].status == 200) {
+      before = std::max(before, put->version - 1);
+    }
     expect(stored == before || stored == before + 1, at,
            "session {} went from version {} to {} in entry {}", put->session, before, stored,
            folded.entry.index);

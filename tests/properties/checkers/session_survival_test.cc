@@ -42,6 +42,17 @@ TEST_F(SessionSurvivalTest, HoldsWhileVersionsGrow) {
   EXPECT_GE(stage.oracle.property("S26").checks(), 5u);
 }
 
+// As `restore` writes over the break that a backup has.
+TEST_F(SessionSurvivalTest, AWriteMayFollowVersionsThatTheLedgerWroteItself) {
+  ASSERT_EQ(stage.apply({lottery::TakeBreak{"ann", "first", 1}})[0].status, 200);
+  ASSERT_EQ(stage.apply({lottery::TakeBreak{"ann", "second", 2}})[0].status, 200);
+  const lottery::SessionPut later{std::string(lottery::kLedgerItself),
+                                  lottery::standing_note("ann"), 3, ""};
+  ASSERT_EQ(stage.apply({later})[0].status, 200);
+  stage.finish();
+  EXPECT_TRUE(holds()) << stage.failures();
+}
+
 TEST_F(SessionSurvivalTest, AnOlderOneThanWasStored) {
   const std::string one = put(1, "x");
   acknowledge(2, put(2, "y"));
