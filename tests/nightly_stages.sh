@@ -113,7 +113,7 @@ bugs() {
     "$build/bugs.log"
 }
 
-# share_of_bugs N FILTER: the ids of every N-th planted bug that passes the filter, from one that the seed chooses.
+# share_of_bugs N FILTER: the ids of every N-th planted bug that passes this jq filter. SEED chooses the offset.
 share_of_bugs() {
   jq -r ".bugs[] | select($2) | .id" properties/bugs.json | sed -n "$((SEED % $1 + 1))~$1p"
 }

@@ -60,8 +60,8 @@ void SessionSurvival::applied(simnet::Time at, const Folded& folded,
     }
     const std::int64_t stored = decoded(replies[i].body).version;
     std::int64_t& before = versions_[put->session];
-    // Other commands also write the ledger's own notes, and their replies have no version. If the
-    // reference accepts this write, they have written the versions in between.
+    // Commands such as TakeBreak also write the sessions that the ledger owns, without reporting
+    // the new version. If the reference accepts this write, the previous version did exist.
     if (put->user == lottery::kLedgerItself && folded.replies[i].status == 200) {
       before = std::max(before, put->version - 1);
     }

@@ -23,6 +23,7 @@ std::string content_of(const std::string& path) {
   return text.str();
 }
 
+// A progress line begins with a percentage of three columns: " 67 %  25916 events  ETA 5 s".
 std::string without_progress(const std::string& text) {
   std::string rest;
   std::istringstream lines(text);

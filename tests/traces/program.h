@@ -16,7 +16,7 @@ struct Ended {
   int code = -1;  // exit code; -1 when a signal ended it
   int signal = 0;
   std::string out;
-  // Without lines of progress. A command prints those only if it takes long, which depends on the
+  // Without progress lines. A command prints those only if it takes long, which depends on the
   // build and the machine.
   std::string err;
 };

@@ -42,7 +42,7 @@ TEST_F(SessionSurvivalTest, HoldsWhileVersionsGrow) {
   EXPECT_GE(stage.oracle.property("S26").checks(), 5u);
 }
 
-// As `restore` writes over the break that a backup has.
+// `restore` makes such a write when it replaces the break in a backup with a later one.
 TEST_F(SessionSurvivalTest, AWriteMayFollowVersionsThatTheLedgerWroteItself) {
   ASSERT_EQ(stage.apply({lottery::TakeBreak{"ann", "first", 1}})[0].status, 200);
   ASSERT_EQ(stage.apply({lottery::TakeBreak{"ann", "second", 2}})[0].status, 200);
