@@ -16,7 +16,7 @@
 find_package(GTest REQUIRED)
 include(GoogleTest)
 
-# What takes more than a few seconds gets the label `slow_unit`, and tests/check leaves it out.
+# What takes more than two seconds gets the label `slow_unit`, and tests/check leaves it out.
 string(JOIN ":" slow_tests Audit.* Backups.* Campaigns.FindingsAreMadeSmall Corpus.EveryTraceHoldsToday Examination.*
   Examples.* ExcusesOfUniverses.* ExitCode.ASafetyViolation* House.* Interrupt.* KnownFindings.* PlantedBugs.The*
   PowerCuts.TruncateWithFull* Released.*Lottery* Shrink.* ShrinkCommand.* Storm.* TraceMutations.*
