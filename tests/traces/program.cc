@@ -35,6 +35,25 @@ std::string without_progress(const std::string& text) {
   return rest;
 }
 
+// Returns when the child has a handler for the signal, has ended, or has had a minute. How long a
+// program takes to start depends on the build and on the load of the machine.
+void wait_for_handler(pid_t child, int signal) {
+  const std::string mask_label = "\nSigCgt:";
+  for (int waited_ms = 0; waited_ms < 60'000; waited_ms += 10) {
+    const std::string status = content_of("/proc/" + std::to_string(child) + "/status");
+    const std::size_t mask_at = status.find(mask_label);
+    if (mask_at == std::string::npos || status.find("\nState:\tZ") != std::string::npos) {
+      return;
+    }
+    const std::uint64_t caught =
+        std::stoull(status.substr(mask_at + mask_label.size()), nullptr, 16);
+    if (((caught >> (signal - 1)) & 1) != 0) {
+      return;
+    }
+    usleep(10'000);
+  }
+}
+
 std::vector<std::string> environment_with(const std::string& temporary) {
   std::vector<std::string> result;
   for (char** each = environ; *each != nullptr; ++each) {
@@ -85,6 +104,9 @@ Ended run_program(const std::string& program, const std::vector<std::string>& ar
   if (error != 0) {
     ADD_FAILURE() << program << " cannot be started";
     return ended;
+  }
+  if (signal == SIGINT) {
+    wait_for_handler(child, signal);
   }
   if (signal != 0) {
     usleep(static_cast<useconds_t>(patience.count() * 1000));

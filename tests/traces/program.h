@@ -26,7 +26,8 @@ struct Where {
   std::string temporary;  // its TMPDIR; empty: this process's
 };
 
-// `signal`: sent after `patience` when not 0.
+// `signal`: sent after `patience` when not 0. For SIGINT, that time begins when the program has
+// installed its handler.
 Ended run_program(const std::string& program, const std::vector<std::string>& arguments,
                   int signal = 0, std::chrono::milliseconds patience = {}, const Where& where = {});
 
