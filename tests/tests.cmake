@@ -16,7 +16,7 @@
 find_package(GTest REQUIRED)
 include(GoogleTest)
 
-# What takes more than two seconds gets the label `slow_unit`, and tests/check leaves it out.
+# These get the label `slow_unit`, and tests/check leaves them out. Add a new test if it takes two to five seconds.
 string(JOIN ":" slow_tests Audit.* Backups.* Campaigns.FindingsAreMadeSmall Corpus.EveryTraceHoldsToday Examination.*
   Examples.* ExcusesOfUniverses.* ExitCode.ASafetyViolation* House.* Interrupt.* KnownFindings.* PlantedBugs.The*
   PowerCuts.TruncateWithFull* Released.*Lottery* Shrink.* ShrinkCommand.* Storm.* TraceMutations.*

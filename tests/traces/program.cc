@@ -35,8 +35,8 @@ std::string without_progress(const std::string& text) {
   return rest;
 }
 
-// Returns when the child has a handler for the signal, has ended, or has had a minute. How long a
-// program takes to start depends on the build and on the load of the machine.
+// Waits at most a minute until the child has installed a handler for the signal, or has ended. How
+// long a program takes to start depends on the build and on the load of the machine.
 void wait_for_handler(pid_t child, int signal) {
   const std::string mask_label = "\nSigCgt:";
   for (int waited_ms = 0; waited_ms < 60'000; waited_ms += 10) {
