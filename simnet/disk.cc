@@ -124,6 +124,10 @@ void Disk::power_loss(const Draw& draw) {
       continue;
     }
     detail::StoredFile& file = *it->second.live;
+    file.unsynced_since = 0;
+    if (keeps_content_ && keeps_content_(it->first)) {
+      sync_content_of(file);
+    }
     for (const std::uint32_t sector : file.image.power_loss(draw, key, stats_.sectors)) {
       file.damage.forget(sector);
     }
@@ -131,6 +135,7 @@ void Disk::power_loss(const Draw& draw) {
     ++it;
   }
   directory_changed_ = false;
+  names_unsynced_since_ = 0;
   cut_ = false;
   powered_ = false;
   forget_handles();
@@ -142,6 +147,7 @@ void Disk::lose_everything() {
   renames_.clear();
   cut_write_ = {};
   directory_changed_ = false;
+  names_unsynced_since_ = 0;
   cut_ = false;
   powered_ = false;
   forget_handles();

@@ -13,6 +13,8 @@
 // later ones fail until power_loss(), so code that runs until the host is stopped cannot touch the
 // disk.
 //
+// Nothing becomes durable with time, unless the owner calls write_back() (Host::enable_write_back).
+//
 // Limits: there is one directory, and a sync of it covers all names. All calls are on one thread.
 // The faults (disk_faults.h) have limits of their own.
 #pragma once
@@ -54,6 +56,16 @@ class Disk {
   DiskStatus link(std::string_view from, std::string_view to);
   // As fsync(2) of a directory: makes all pending creations, removals and renames durable.
   DiskStatus sync_names();
+
+  // One pass of the kernel's write-back. It syncs each file, and all names, that it has found
+  // unsynced in more than `passes` passes in a row; with 0, everything. It takes no time and is no
+  // call, so no power cut strikes it. No effect without power.
+  void write_back(unsigned passes);
+  // A power loss keeps the whole content of each file whose name passes this test. It may still
+  // take the name.
+  void keep_content_of(std::function<bool(std::string_view file)> test) {
+    keeps_content_ = std::move(test);
+  }
 
   // Failures. REQUIRES: not called from inside a hook.
   void process_crash();
@@ -148,6 +160,7 @@ class Disk {
   void keep_order_at(std::string_view file);
   std::vector<std::string> names_of(const detail::StoredFile& file) const;
   std::size_t draw_renames_done(const Draw& draw) const;
+  void sync_content_of(detail::StoredFile& file);
   DiskStatus write_names(std::string_view file);  // the sync of the directory, as a call
   void sync_directory();
   void sync_entry_of(const detail::StoredFile& file);  // no effect unless the file is new
@@ -160,6 +173,7 @@ class Disk {
   DiskOptions options_;
   DiskHooks hooks_;
   std::function<void(std::string_view)> on_drop_;
+  std::function<bool(std::string_view)> keeps_content_;
   DiskFaults faults_;
   DiskStats stats_;
   Entries entries_;
@@ -172,6 +186,8 @@ class Disk {
   bool faulty_ = false;  // faults are enabled, and there are some
   std::uint64_t calls_to_cut_ = 0;
   CutWrite cut_write_;
+  std::uint64_t write_back_passes_ = 0;
+  std::uint64_t names_unsynced_since_ = 0;  // the first pass that found them so; 0: none
   std::uint64_t epoch_ = 1;
   FileLock::HandleId next_handle_ = 1;
 };

@@ -137,6 +137,7 @@ DiskStatus DiskHandle::write_back(bool with_name) {
                                faulty ? &disk_->faults_ : nullptr, disk_->stats_);
     }
     hash = file_->image.sync(static_cast<bool>(disk_->hooks_.on_sync));
+    file_->unsynced_since = 0;
     invariant(file_->image.unsynced_sectors() == 0, "an honest sync leaves nothing dirty");
     if (with_name) {
       disk_->sync_entry_of(*file_);

@@ -39,6 +39,7 @@ struct StoredFile {
   FileNotes notes;
   bool was_linked = false;       // it may have several names
   std::uint64_t written_in = 0;  // the epoch of the last write
+  std::uint64_t unsynced_since = 0;  // the first pass of write-back that found it so; 0: none
   std::weak_ptr<VfsShm> shm;  // lives as long as a handle uses it
 };
 

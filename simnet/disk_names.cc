@@ -119,6 +119,7 @@ void Disk::sync_directory() {
   }
   renames_.clear();
   directory_changed_ = false;
+  names_unsynced_since_ = 0;
 }
 
 void Disk::sync_entry_of(const detail::StoredFile& file) {

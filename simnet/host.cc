@@ -63,6 +63,25 @@ std::unique_ptr<Disk> Host::make_disk() {
   return std::make_unique<Disk>(DiskOptions{}, std::move(hooks));
 }
 
+// Linux's vm.dirty_writeback_centisecs and vm.dirty_expire_centisecs.
+void Host::enable_write_back() {
+  constexpr std::chrono::seconds kInterval(5);
+  constexpr std::chrono::seconds kAge(30);
+  world_.at(world_.now() + kInterval, [this, passes = static_cast<unsigned>(kAge / kInterval)] {
+    write_back(passes);
+    enable_write_back();
+  });
+}
+
+void Host::write_back(unsigned passes) {
+  if (before_write_back_) {
+    before_write_back_();
+  }
+  if (disk_ != nullptr) {
+    disk_->write_back(passes);
+  }
+}
+
 void Host::boot() {
   down_until_ = world_.now();
   boot_at(world_.now());
@@ -157,6 +176,7 @@ void Host::end_process() {
   context_->shut_down();
   on_terminate_ = nullptr;
   on_resume_ = nullptr;
+  before_write_back_ = nullptr;
   on_process_fault_ = nullptr;
   root_.reset();
   context_.reset();

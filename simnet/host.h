@@ -106,6 +106,14 @@ class Host {
   void lose_disk();
   // While this is on, a power loss keeps nothing that was not synced. Else the seed decides.
   void set_loses_unsynced(bool on) { loses_unsynced_ = on; }
+  // From now on, data and names on its disk become durable 30 to 35 s after they were written, as
+  // with Linux's defaults; also while the process is down or paused. The world then always has a
+  // next event. REQUIRES: called at most once.
+  void enable_write_back();
+  // Makes all that was written so far durable, at no cost.
+  void write_back_everything() { write_back(0); }
+  // `first` is called before either, so that the process can store what it has in mapped files.
+  void before_write_back(std::function<void()> first) { before_write_back_ = std::move(first); }
   // Stops the process when the current task returns. It starts again after the restart delay.
   void request_stop(std::string reason);
 
@@ -176,6 +184,7 @@ class Host {
 
  private:
   std::unique_ptr<Disk> make_disk();
+  void write_back(unsigned passes);
   void start_process();
   void post(std::function<void()> work);
   void settle_task();
@@ -212,6 +221,7 @@ class Host {
   Program program_;
   std::function<void()> on_kill_;
   std::function<void()> on_resume_;
+  std::function<void()> before_write_back_;
   std::function<void(ProcessFault, std::uint64_t)> on_process_fault_;
   bool is_unsupported_ = false;
   CallFaults network_calls_{*this};

@@ -263,6 +263,7 @@ class TcpListener {
   // Call when the handler of a completed wait does not take its connection.
   void decline();
   bool ready() const { return !backlog_.empty(); }
+  std::size_t waiting() const { return backlog_.size(); }  // connections, to be accepted
   // For a simulated kernel. While its backlog is full, callers get no answer, as on Linux.
   void watch(PortWatcher* watcher) { watcher_ = watcher; }
 
