@@ -2,6 +2,7 @@
 // has a main().
 #pragma once
 
+#include <cstdint>
 #include <functional>
 #include <map>
 #include <optional>
@@ -14,6 +15,17 @@ namespace guests {
 
 // Whether the host starts a program again that has ended by itself. One that was killed always is.
 enum class Restart { never, on_failure, always };
+
+// What a container changes about its first process.
+struct Container {
+  // False: the program is process 1. It then inherits all orphans, and ignores each signal for
+  // which it has no handler. True: an init does that, as with `docker run --init`.
+  bool has_init = false;
+  int stop_signal = 15;  // what it gets when an operator asks it to end; 15 is SIGTERM
+};
+
+// Docker's default, with one bit for each of capabilities(7).
+inline constexpr std::uint64_t kDefaultCapabilities = 0xa804'25fb;
 
 struct Program {
   std::string file;                         // a program, a script, or a module (guest.cmake)
@@ -63,6 +75,15 @@ struct Program {
   std::function<void(const std::string& path)> on_real_file = {};
   // Called when an operator asks it to end. May be empty.
   std::function<void(simnet::Host&)> on_terminate = {};
+  // Null: its process ids follow from the seed, and differ from start to start.
+  std::optional<Container> container = {};
+  std::vector<unsigned> other_groups = {};            // supplementary ones
+  std::uint64_t capabilities = kDefaultCapabilities;  // its bounding set, which root has
+  // Called when it meets a gap of the simulation and may go on, once for each start and gap:
+  // "pidfd_open() answers ENOSYS", or "/proc/zoneinfo is missing". May be empty.
+  std::function<void(simnet::Host&, const std::string& gap)> on_gap = {};
+  // Called when it makes or accepts a connection, or sends a datagram. May be empty.
+  std::function<void(simnet::Host&)> on_network_use = {};
 };
 
 // Whether this entry of World::aborts() is about a guest that had to be stopped.

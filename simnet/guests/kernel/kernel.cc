@@ -10,6 +10,7 @@
 #include "simnet/guests/kernel/memory/counter_ban.h"
 #include "simnet/guests/kernel/memory/frames.h"
 #include "simnet/guests/kernel/net/sockets.h"
+#include "system/probe/invariant.h"
 
 namespace guests::kernel {
 namespace {
@@ -23,8 +24,11 @@ Texts real_environment() {
 }
 
 // Programs seed their random numbers with it, and take a file with an id in use for a lock that is
-// held. So it differs between hosts, and rises from start to start.
-int first_id_on(const Machine& machine) {
+// held. So outside containers it differs between hosts, and rises from start to start.
+int first_id_on(const Machine& machine, const Program& program) {
+  if (program.container) {
+    return program.container->has_init ? 2 : 1;
+  }
   return static_cast<int>(machine.lasting_random("guest.ids") % 20'000 +
                           1000 * (1 + machine.host().incarnation() % 4000));
 }
@@ -43,7 +47,7 @@ Kernel::Kernel(simnet::Host& host, const Program& started)
       files(
           machine, *program, [this](const std::string& path) { return made_up_file(*this, path); },
           [this](Duration length) { scheduler.wait_for_disk(length); }),
-      next_id_(first_id_on(machine)),
+      next_id_(first_id_on(machine, started)),
       first_id_(next_id_) {
   prepare_counter_ban();
   try {
@@ -62,6 +66,7 @@ Kernel::Kernel(simnet::Host& host, const Program& started)
     }
   });
   host.on_process_fault(std::bind_front(&Kernel::strike, this));
+  host.before_write_back([this] { files.store_mapped_files(); });
   host.on_kill([this] { clear(); });
 }
 
@@ -69,6 +74,20 @@ Kernel::~Kernel() { clear(); }
 
 const std::string& Kernel::hostname() const {
   return program->hostname.empty() ? machine.name() : program->hostname;
+}
+
+void Kernel::note_gap(const std::string& gap) {
+  if (program->on_gap && gaps_.insert(gap).second) {
+    lift_counter_ban();
+    program->on_gap(machine.host(), gap);
+  }
+}
+
+void Kernel::note_network_use() const {
+  if (program->on_network_use) {
+    lift_counter_ban();
+    program->on_network_use(machine.host());
+  }
 }
 
 // As execvp(3).
@@ -147,6 +166,7 @@ void Kernel::start() {
   for (const int number : {STDIN_FILENO, STDOUT_FILENO, STDERR_FILENO}) {
     first.descriptors.add(files.open(Console::path_of(number), O_RDWR), 0);
   }
+  invariant(first.id == first_id_, "the first process has the first id");
   scheduler.start();
   first.execute(first.add_thread(first.id, {}), executable);
 }
@@ -165,7 +185,7 @@ Process* Kernel::current() const {
   return scheduler.running() == nullptr ? nullptr : &scheduler.running()->process;
 }
 
-// SIGTERM, or SIGINT for programs that know only that.
+// Outside containers SIGTERM, or SIGINT for programs that know only that.
 void Kernel::terminate() {
   asked_to_end_ = true;
   if (program->on_terminate) {
@@ -179,8 +199,9 @@ void Kernel::terminate() {
              (process.threads.front().signals.blocked & set_of(signal)) != 0;
     };
     if (waits_for_daemons_ ? process.parent == nullptr : process.id == first_id_) {
-      process.signals.send(
-          signal_from(nullptr, !knows(SIGTERM) && knows(SIGINT) ? SIGINT : SIGTERM));
+      const int known = !knows(SIGTERM) && knows(SIGINT) ? SIGINT : SIGTERM;
+      stop_signal_ = program->container ? program->container->stop_signal : known;
+      process.signals.send(signal_from(nullptr, stop_signal_));
     }
   }
   if (processes.empty()) {
@@ -237,7 +258,8 @@ void Kernel::on_exit(Process& process, int code) {
 // Other processes end by signals in the normal course of things, so only their crashes count. Their
 // parents may cope with those, so the host goes on.
 void Kernel::on_fatal_signal(Thread& thread, const siginfo_t& cause) {
-  const int signal = cause.si_signo;
+  const int signal =
+      cause.si_signo == SIGSEGV && thread.process.has_ignored_own_abort ? SIGABRT : cause.si_signo;
   const std::string why = signal == SIGABRT
                               ? console.reason_for_abort()
                               : std::string("killed by a signal: ") + ::strsignal(signal);
@@ -246,7 +268,7 @@ void Kernel::on_fatal_signal(Thread& thread, const siginfo_t& cause) {
     if (is_crash(signal) && is_own && !machine.host().dying()) {
       machine.note_abort(with_place(thread, why));
     }
-  } else if (asked_to_end_ && (signal == SIGTERM || signal == SIGINT)) {
+  } else if (asked_to_end_ && (signal == SIGTERM || signal == SIGINT || signal == stop_signal_)) {
     scheduler.stop();
     machine.host().exit();
   } else {
@@ -295,6 +317,7 @@ std::string Kernel::whereabouts(const Thread* but) const {
 }
 
 void Kernel::on_thread_ended(Thread& thread) {
+  invariant(thread.has_ended(), "only a thread that has ended is removed");
   Process& process = thread.process;
   process.threads.remove_if(std::mem_fn(&Thread::has_ended));
   process.signals.wake_takers();
@@ -314,11 +337,10 @@ void Kernel::on_thread_ended(Thread& thread) {
 }
 
 void Kernel::on_rest() {
-  const auto may_go_on = [](const Process& process) {
+  const auto rings = [](const auto& timer) { return timer.second.rings_by_itself(); };
+  const auto may_go_on = [&](const Process& process) {
     return process.pauses > 0 || !std::ranges::all_of(process.threads, &Thread::waits_for_thread) ||
-           std::ranges::any_of(process.timers, [](const auto& timer) {
-             return length_of(timer.second.setting().it_value) > Duration();
-           });
+           std::ranges::any_of(process.timers, rings);
   };
   if (program->on_hang && !processes.empty() && std::ranges::none_of(processes, may_go_on) &&
       !std::exchange(told_hanging_, true)) {
@@ -342,6 +364,7 @@ void Kernel::clear() {
     process.descriptors.close_all();
   }
   processes.clear();
+  invariant(scheduler.threads().empty(), "no thread outlives its process");
 }
 
 }  // namespace guests::kernel

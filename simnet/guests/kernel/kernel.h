@@ -34,6 +34,10 @@ class Kernel final : public Started {
   void execute(Texts command, Duration patience, OnEnd on_end) override;
   const std::string& hostname() const;
 
+  // Tells Program::on_gap, once for each text.
+  void note_gap(const std::string& gap);
+  void note_network_use() const;
+
   int next_id() { return next_id_++; }  // of a process, a thread or a segment
   Process* find(int id);                // null: none, not even a zombie
   Thread* find_thread(int id);
@@ -81,7 +85,9 @@ class Kernel final : public Started {
   const int first_id_;                        // of the process that the host has started
   std::multimap<std::uint64_t, int> paused_;  // processes, by the choice of their fault
   std::map<int, std::function<void(int code)>> executed_;  // by process: what its end calls
+  std::set<std::string> gaps_;
   bool asked_to_end_ = false;
+  int stop_signal_ = 0;             // by which it was asked
   bool waits_for_daemons_ = false;  // to end, because the first process had ended before
   bool told_hanging_ = false;
 };

@@ -3,6 +3,7 @@
 #include "simnet/guests/kernel/failure.h"
 #include "simnet/guests/times.h"
 #include "simnet/world.h"
+#include "system/probe/invariant.h"
 
 namespace guests::kernel {
 
@@ -22,10 +23,11 @@ timeval timeval_of(Duration length) {
   return {time.tv_sec, time.tv_nsec / 1000};
 }
 
-// The skew is less than a packet needs. Programs take an uptime of 0 for "never".
+// The skew, and how far present() can be ahead, are together less than a packet needs. So no
+// timestamp arrives from the future. Programs take an uptime of 0 for "never".
 Machine::Machine(simnet::Host& host)
     : host_(host),
-      wall_skew_(lasting_random("guest.wall") % 100'000),
+      wall_skew_(lasting_random("guest.wall") % 50'000),
       uptime_(std::chrono::seconds(1000) +
               Duration(lasting_random("guest.uptime") % 1'000'000'000'000)) {}
 
@@ -40,20 +42,35 @@ void Machine::note_abort(std::string what) const {
 
 simnet::Disk& Machine::disk() const { return host_.disk(); }
 const std::string& Machine::name() const { return host_.name(); }
+std::uint32_t Machine::starts() const { return host_.incarnation(); }
 Time Machine::now() const { return host_.world().now(); }
 std::uint64_t Machine::random(std::string_view purpose) const { return host_.random(purpose); }
 
+Time Machine::present() const { return std::max(now(), host_.busy_until()); }
+
 Duration Machine::read(clockid_t clock) const {
+  const Time time = present();
   const bool is_wall =
       clock == CLOCK_REALTIME || clock == CLOCK_REALTIME_COARSE || clock == CLOCK_TAI;
   return is_wall
-             ? kWallEpoch + wall_skew_ + now().time_since_epoch() + host_.clock().wall_offset(now())
-             : uptime_ + host_.clock().steady(now());
+             ? kWallEpoch + wall_skew_ + time.time_since_epoch() + host_.clock().wall_offset(time)
+             : uptime_ + host_.clock().steady(time);
+}
+
+bool Machine::is_wall_frozen() const {
+  constexpr Duration kWhile = std::chrono::milliseconds(1);
+  return host_.clock().wall_offset(now()) - host_.clock().wall_offset(now() + kWhile) == kWhile;
+}
+
+void Machine::spend(Duration length) const {
+  if (length > Duration()) {
+    host_.spend(after(length) - present());
+  }
 }
 
 Time Machine::after(Duration length) const {
   return length <= Duration() ? now() + length
-                              : host_.clock().when_steady(host_.clock().steady(now()) + length);
+                              : host_.clock().when_steady(host_.clock().steady(present()) + length);
 }
 
 void Machine::fill_random(std::span<char> bytes) const {
@@ -100,20 +117,39 @@ void IntervalTimer::set(itimerspec setting, bool absolute, itimerspec* before) {
     *before = this->setting();
   }
   interval_ = length_of(setting.it_interval);
-  due_ = value == Duration() ? kNever
-         : absolute          ? machine_.when(clock_, value)
-                             : machine_.after(value);
-  timer_.set(due_);
+  if (value == Duration()) {
+    set_due(kNever);
+  } else if (processor_time_ != nullptr) {
+    set_due(absolute ? Time(value) : now() + value);
+  } else {
+    set_due(absolute ? machine_.when(clock_, value) : machine_.after(value));
+  }
+}
+
+void IntervalTimer::set_due(Time due) {
+  due_ = due;
+  if (processor_time_ == nullptr) {
+    timer_.set(due);
+  }
+}
+
+Time IntervalTimer::now() const {
+  return processor_time_ == nullptr ? machine_.present() : Time(*processor_time_);
+}
+
+void IntervalTimer::on_processor_time() {
+  if (processor_time_ != nullptr && now() >= due_) {
+    ring_();
+    invariant(now() < due_, "whoever hears a timer takes its expirations");
+  }
 }
 
 itimerspec IntervalTimer::setting() const {
-  return {timespec_of(interval_),
-          timespec_of(next() == kNever ? Duration() : next() - machine_.now())};
+  return {timespec_of(interval_), timespec_of(next() == kNever ? Duration() : next() - now())};
 }
 
 std::int64_t IntervalTimer::expirations() const {
-  const Time now = machine_.now();
-  return now < due_ ? 0 : interval_ == Duration() ? 1 : 1 + (now - due_) / interval_;
+  return now() < due_ ? 0 : interval_ == Duration() ? 1 : 1 + (now() - due_) / interval_;
 }
 
 Time IntervalTimer::next() const {
@@ -122,8 +158,7 @@ Time IntervalTimer::next() const {
 
 std::int64_t IntervalTimer::take() {
   const std::int64_t count = expirations();
-  due_ = next();
-  timer_.set(due_);
+  set_due(next());
   return count;
 }
 

@@ -34,8 +34,14 @@ class Machine {
   simnet::Host& host() const { return host_; }
   simnet::Disk& disk() const;
   const std::string& name() const;
+  std::uint32_t starts() const;  // of the host, with the present one
   Time now() const;
-  Duration read(clockid_t clock) const;
+  // The time for the running guest: now(), and what its calls have cost since the world last moved.
+  Time present() const;
+  Duration read(clockid_t clock) const;  // at present()
+  bool is_wall_frozen() const;
+  // Keeps the host busy until so much more has passed on its clock.
+  void spend(Duration length) const;
   // When so much has passed on the host's clock, which may drift.
   Time after(Duration length) const;
   Time when(clockid_t clock, Duration reading) const { return after(reading - read(clock)); }
@@ -78,20 +84,33 @@ class Timer {
 // take().
 class IntervalTimer {
  public:
-  IntervalTimer(Machine machine, clockid_t clock, std::function<void()> ring)
-      : machine_(machine), clock_(clock), timer_(machine, std::move(ring)) {}
+  // `processor_time`: it counts that instead of a clock, and must outlive it. May be null.
+  IntervalTimer(Machine machine, clockid_t clock, std::function<void()> ring,
+                const Duration* processor_time = nullptr)
+      : machine_(machine),
+        clock_(clock),
+        processor_time_(processor_time),
+        ring_(ring),
+        timer_(machine, std::move(ring)) {}
 
   // `before` may be null.
   void set(itimerspec setting, bool absolute, itimerspec* before);
   itimerspec setting() const;
   std::int64_t expirations() const;
   std::int64_t take();
+  // Whether it will ring although its process only waits.
+  bool rings_by_itself() const { return processor_time_ == nullptr && next() != kNever; }
+  void on_processor_time();  // call it when that has grown
 
  private:
+  Time now() const;
   Time next() const;
+  void set_due(Time due);
 
   const Machine machine_;
   const clockid_t clock_;
+  const Duration* const processor_time_;
+  const std::function<void()> ring_;
   Timer timer_;
   Time due_ = kNever;
   Duration interval_{};

@@ -4,6 +4,7 @@
 
 #include "simnet/guests/kernel/calls/calls.h"
 #include "simnet/guests/program.h"
+#include "system/probe/invariant.h"
 
 namespace guests::kernel {
 namespace {
@@ -30,6 +31,8 @@ Process::Process(Kernel& owner)
       kernel(owner),
       machine(owner.machine),
       id(owner.next_id()) {
+  other_groups = kernel.program->other_groups;
+  capabilities.bounding = kernel.program->capabilities;
   process_group = session = id;
   working_folder =
       kernel.files.open_folder(kernel.files.resolve("/", "/" + kernel.program->folder));
@@ -72,6 +75,13 @@ std::string Process::name() const { return threads.empty() ? "" : threads.front(
 
 std::string Process::title() const { return name() + " (" + std::to_string(id) + ")"; }
 
+int Process::parent_id() const {
+  if (parent != nullptr) {
+    return parent->id;
+  }
+  return kernel.find(1) == nullptr ? 1 : 0;
+}
+
 void Process::keep_only(Thread& thread) {
   for (Thread& each : threads) {
     kernel.futexes.on_end_of(each);
@@ -99,6 +109,7 @@ void Process::execute(Thread& thread, const Executable& executable) {
   }
   user.saved = user.effective;
   group.saved = group.effective;
+  capabilities.on_exec(user);
   program_file = executable.path();
   arguments = executable.arguments();
   environment = executable.environment();
@@ -168,6 +179,11 @@ void Process::give_away_children() {
   while (heir != nullptr && !heir->adopts_orphans) {
     heir = heir->parent;
   }
+  if (Process* const init = kernel.find(1); heir == nullptr && init != this) {
+    heir = init;
+  }
+  invariant(heir == nullptr || !heir->threads.empty() || heir->is_init(),
+            "a process that has ended adopts nobody");
   for (Process& child : kernel.processes) {
     if (child.parent != this) {
       continue;
@@ -182,6 +198,7 @@ void Process::give_away_children() {
 }
 
 void Process::become_zombie() {
+  invariant(threads.empty() && state != State::zombie, "a process ends once, with its last thread");
   state = State::zombie;
   timers.clear();
   memory = nullptr;

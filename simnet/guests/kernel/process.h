@@ -5,20 +5,13 @@
 
 #include <list>
 
+#include "simnet/guests/kernel/capabilities.h"
 #include "simnet/guests/kernel/memory/loader.h"
 #include "simnet/guests/kernel/thread.h"
 
 namespace guests::kernel {
 
 class Kernel;
-
-// Of a user or of a group, as credentials(7) describes them.
-struct Ids {
-  bool has(unsigned id) const { return id == real || id == effective || id == saved; }
-  unsigned real;
-  unsigned effective;
-  unsigned saved;
-};
 
 // What fork(2) copies as it is.
 struct Inheritance {
@@ -27,6 +20,8 @@ struct Inheritance {
   Ids user;
   Ids group;
   std::vector<unsigned> other_groups = {};
+  Capabilities capabilities = {};
+  int oom_adjustment = 0;  // without an effect
   int process_group = 0;
   int session = 0;
   std::shared_ptr<Folder> working_folder = nullptr;
@@ -50,6 +45,9 @@ class Process : public Inheritance {
   Thread& add_thread(int number, const Registers& registers);
   std::string name() const;   // of its first thread, as ps(1) shows it
   std::string title() const;  // for people, with its id
+  // Of its container. Nobody inside can kill it, and it inherits orphans: see pid_namespaces(7).
+  bool is_init() const { return id == 1; }
+  int parent_id() const;
   bool can_run() const { return (state == State::runs && pauses == 0) || signals.is_killed(); }
   // Linux takes those that are stopped or killed off the queue of a futex.
   bool takes_wake_ups() const { return state == State::runs && !signals.is_killed(); }
@@ -67,7 +65,7 @@ class Process : public Inheritance {
   Kernel& kernel;
   const Machine machine;
   const int id;
-  Process* parent = nullptr;  // null: init
+  Process* parent = nullptr;  // null: one outside the simulation
   State state = State::runs;
   int pauses = 0;                   // of faults
   std::optional<int> change;        // the status of wait(2) that its parent has not fetched
@@ -75,12 +73,13 @@ class Process : public Inheritance {
   bool holds_parent = false;        // which waits in vfork(2)
   int uncontested_descriptor = -1;  // see Counters
   bool has_executed = false;
+  bool has_ignored_own_abort = false;  // as init; abort(3) then ends it with SIGSEGV
   bool adopts_orphans = false;
   int signal_at_parents_death = 0;
   Duration processor_time{};  // a microsecond for each call
   std::shared_ptr<Memory> memory;
   Signals signals{*this};
-  std::map<int, IntervalTimer> timers;  // that send signals; -1: that of alarm(2)
+  std::map<int, IntervalTimer> timers;  // that send signals; below 0: those of setitimer(2)
   Descriptors descriptors;
   std::list<Thread> threads;
 

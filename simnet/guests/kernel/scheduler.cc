@@ -4,6 +4,7 @@
 #include "simnet/guests/kernel/memory/counter_ban.h"
 #include "simnet/guests/times.h"
 #include "simnet/host.h"
+#include "system/probe/invariant.h"
 
 namespace guests::kernel {
 namespace {
@@ -33,7 +34,8 @@ void Scheduler::start() {
 }
 
 Duration Scheduler::time_stamp() {
-  return latest_stamp_ = std::max(latest_stamp_ + Duration(1), duration_of(counters_.steady));
+  return latest_stamp_ =
+             std::max(latest_stamp_ + Duration(1), kernel_.machine.read(CLOCK_MONOTONIC));
 }
 
 void Scheduler::add(Thread& thread) {
@@ -78,8 +80,8 @@ void Scheduler::run() {
   if (!runs_) {
     return;
   }
-  counters_.wall = timespec_of(machine.read(CLOCK_REALTIME));
-  counters_.steady = timespec_of(machine.read(CLOCK_MONOTONIC));
+  invariant(running_ == nullptr, "one thread of a host runs at a time");
+  counters_.is_wall_frozen = machine.is_wall_frozen();
   if (machine.now() > std::exchange(idle_since_, kNever)) {
     calls_without_rest_ = 0;
     counters_.calls_until_pause = kCallsPerPause;
@@ -105,6 +107,10 @@ void Scheduler::run() {
 
 // While no other thread can run, a change of priority need not interrupt the running one.
 Counters& Scheduler::counters() {
+  invariant(running_ != nullptr, "counters are for the thread that runs");
+  counters_.wall = timespec_of(kernel_.machine.read(CLOCK_REALTIME));
+  counters_.steady = timespec_of(kernel_.machine.read(CLOCK_MONOTONIC));
+  counters_.readings = 0;
   const bool is_alone = std::ranges::count_if(threads_, &Thread::can_run) == 1;
   counters_.points_until_change = granted_points_ =
       threads_.size() == 1 ? INT32_MAX
@@ -140,8 +146,18 @@ void Scheduler::wait_for_disk(Duration length) {
   running_->wait_unless_killed(kernel_.machine.now() + length, [] { return false; });
 }
 
+void Scheduler::count_readings(Process& process, long readings) {
+  const Duration length(readings * Counters::kReading_ns);
+  kernel_.machine.spend(length);
+  process.processor_time += length;
+}
+
 void Scheduler::after_call(Thread& thread) {
+  invariant(&thread == running_, "only the running thread makes calls");
   thread.process.processor_time += kPauseAfterCalls / kCallsPerPause;
+  for (auto& [id, timer] : thread.process.timers) {
+    timer.on_processor_time();
+  }
   if (--counters_.calls_until_pause <= 0) {
     counters_.calls_until_pause = kCallsPerPause;
     kernel_.machine.host().spend(kPauseAfterCalls);

@@ -24,6 +24,8 @@ class Scheduler {
   void put_last(Thread& thread);
   // Returns when it is the thread's turn again.
   void after_call(Thread& thread);
+  // Lets the time pass that so many readings of a clock take.
+  void count_readings(Process& process, long readings);
   void wait_for_disk(Duration length);
   Thread* running() const { return running_; }
   Counters& counters();  // for the thread that goes on now

@@ -57,11 +57,14 @@ SignalAction& Signals::action(int signal) {
 bool Signals::is_ignored(int signal) {
   const bool harmless =
       signal == SIGCHLD || signal == SIGURG || signal == SIGWINCH || signal == SIGCONT;
-  return action(signal).handler == SIG_IGN || (action(signal).handler == SIG_DFL && harmless);
+  const bool is_spared = process_.is_init() && signal != SIGKILL && signal != SIGSTOP;
+  return action(signal).handler == SIG_IGN ||
+         (action(signal).handler == SIG_DFL && (harmless || is_spared));
 }
 
 bool Signals::stops(int signal) {
-  return signal >= SIGSTOP && signal <= SIGTTOU && action(signal).handler == SIG_DFL;
+  return signal >= SIGSTOP && signal <= SIGTTOU && action(signal).handler == SIG_DFL &&
+         !is_ignored(signal);
 }
 
 void Signals::forget_handlers() {
@@ -90,6 +93,7 @@ void Signals::send(const siginfo_t& signal, Thread* to) {
     return;
   }
   if (ignored && taker != nullptr) {
+    process_.has_ignored_own_abort |= number == SIGABRT && signal.si_pid == process_.id;
     return;
   }
   std::vector<siginfo_t>& queue =

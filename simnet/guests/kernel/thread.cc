@@ -30,13 +30,18 @@ void Thread::live() {
   for (int faults = 0;;) {
     process.signals.deliver(*this);
     impose_counter_ban();
-    const Trap trap = process.memory->stub().run(registers, process.kernel.scheduler.counters(),
-                                                 process.kernel.program->patience_s);
+    Counters& counters = process.kernel.scheduler.counters();
+    const Trap trap = process.memory->stub().run(
+        registers, counters, process.kernel.program->patience_s, spun_ > Duration());
+    spun_ = trap.kind == Trap::spin ? spun_ : Duration();
+    process.kernel.scheduler.count_readings(process, counters.readings);
     note_granted_locks(process, trap.granted);
     if (trap.kind == Trap::call) {
       faults = 0;
       carry_out_call(trap.signal);
       process.kernel.scheduler.after_call(*this);
+    } else if (trap.kind == Trap::spin) {
+      wait_while_spinning();
     } else if (trap.kind == Trap::fault && faults < kMostFaults) {
       faults = handle_fault(trap.signal) ? 0 : faults + 1;
     } else if (trap.kind != Trap::loss) {
@@ -45,6 +50,24 @@ void Thread::live() {
       process.die(*this, signal_from(nullptr, SIGKILL));
     }
   }
+}
+
+// Only another thread or a signal can end its loop, so it lets time pass: the more, the longer it
+// has spun. A process that a fault has paused may be the one that it waits for.
+void Thread::wait_while_spinning() {
+  using namespace std::chrono_literals;
+  constexpr Duration kLongest = 10s;
+  Kernel& kernel = process.kernel;
+  const bool has_timer = std::ranges::any_of(
+      process.timers, [](const auto& timer) { return timer.second.rings_by_itself(); });
+  if (spun_ >= kLongest || (kernel.scheduler.threads().size() == 1 && !has_timer)) {
+    kernel.computes_for_ever(*this);
+  }
+  const Duration length = std::clamp<Duration>(spun_ / 2, 10us, 100ms);
+  spun_ = std::ranges::any_of(kernel.processes, &Process::pauses)
+              ? std::min<Duration>(spun_ + length, 1s)
+              : spun_ + length;
+  wait(process.machine.after(length));
 }
 
 // Returns whether it counts as a call. CPUID does not, because it faults only on some machines.

@@ -71,11 +71,13 @@ class Thread {
 
  private:
   void live();
+  void wait_while_spinning();
   void carry_out_call(const siginfo_t& trap);
   bool handle_fault(const siginfo_t& fault);
   bool has_signal() const;
   bool is_killed() const;
 
+  Duration spun_{};  // how long it has been in one spin loop; 0: it is in none
   bool waits_ = false;
   bool ended_ = false;
   bool minds_stops_ = false;

@@ -37,6 +37,7 @@ void tell_bad_arguments();
 void tell_processes();
 void tell_sharing();
 void tell_names();
+void tell_system();
 
 constexpr int kPatience_ms = 10'000;
 constexpr long kMillisecond_ns = 1'000'000;

@@ -25,7 +25,8 @@ constexpr Group kGroups[] = {{"tcp", tell_tcp},
                              {"bad_arguments", tell_bad_arguments},
                              {"processes", tell_processes},
                              {"sharing", tell_sharing},
-                             {"names", tell_names}};
+                             {"names", tell_names},
+                             {"system", tell_system}};
 
 // Test runners pass on descriptors and blocked signals, and some close the standard input.
 void forget_inheritance() {

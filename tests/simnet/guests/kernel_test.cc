@@ -35,7 +35,22 @@ TEST(Kernel, TellsTheSameFactsAsLinux) {
       EXPECT_EQ(Hosts({{facts, {group}}}, seed).printed, real) << group << ", seed " << seed;
     }
   }
-  EXPECT_GE(count, 13);
+  EXPECT_GE(count, 14);
+}
+
+// The simulator interrupts spinning and computing threads at moments that the real machine decides.
+TEST(Kernel, InterruptsThreadsWithoutChangingTheRun) {
+  const guests::Program spins{DRAWPROOF_BINARY_DIR "/facts.guest", {"system"}};
+  const guests::Program computes =
+      guests_test::shell("sleep 1 & awk 'BEGIN {for (i = 0; i < 1e7; ++i) s += i; print s}'");
+  for (const guests::Program& program : {spins, computes}) {
+    Hosts first({program});
+    Hosts second({program});
+    EXPECT_TRUE(first.world.aborts().empty());
+    EXPECT_NE(first.printed, "");
+    EXPECT_EQ(first.printed, second.printed);
+    EXPECT_EQ(first.world.digest().value(), second.world.digest().value());
+  }
 }
 
 TEST(Kernel, TellsWhichDescriptorsAGuestLeavesOpen) {

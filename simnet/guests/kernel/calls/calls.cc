@@ -5,6 +5,26 @@
 #include "simnet/guests/kernel/calls/names.h"
 
 namespace guests::kernel {
+namespace {
+
+constexpr std::array kNeedOpenFile{
+    SYS_read,   SYS_write,     SYS_readv,          SYS_writev,     SYS_pread64, SYS_pwrite64,
+    SYS_preadv, SYS_pwritev,   SYS_lseek,          SYS_getdents64, SYS_fsync,   SYS_fdatasync,
+    SYS_syncfs, SYS_ftruncate, SYS_fallocate,      SYS_fchmod,     SYS_fchown,  SYS_flock,
+    SYS_ioctl,  SYS_fadvise64, SYS_sync_file_range};
+
+// The C library tries the first two in each process and thread, and the third is how libnuma asks
+// whether there is NUMA. All go on without them, so a report that named them would only mislead.
+constexpr std::array kRoutineProbes{SYS_rseq, SYS_clone3, SYS_get_mempolicy};
+
+long answer_absent(Thread& thread) {
+  if (std::ranges::count(kRoutineProbes, thread.call) == 0) {
+    thread.process.kernel.note_gap(Calls::name_of(thread.call) + "() answers ENOSYS");
+  }
+  return -ENOSYS;
+}
+
+}  // namespace
 
 const Calls& Calls::all() {
   static const Calls table = [] {
@@ -13,6 +33,9 @@ const Calls& Calls::all() {
                            add_attributes, add_locks, add_signals, add_time, add_system,
                            add_descriptors, add_transfers, add_waits, add_paths, add_sockets}) {
       add(calls);
+    }
+    for (const long number : kNeedOpenFile) {
+      calls.rows_.at(static_cast<std::size_t>(number)).refuses_path_descriptor = true;
     }
     return calls;
   }();
@@ -50,13 +73,17 @@ void Calls::add_constant(long result, std::initializer_list<long> numbers) {
 long Calls::carry_out(Thread& thread) const {
   constexpr std::size_t kLastOfLinux = 450;  // 6.1, which uname(2) claims to be
   const auto number = static_cast<std::size_t>(thread.call);
-  if (number > kLastOfLinux) {
-    return -ENOSYS;
+  if (number > kLastOfLinux || rows_[number].kind == Kind::absent) {
+    return answer_absent(thread);
   }
   if (rows_[number].kind == Kind::refused) {
     throw Refusal();
   }
   const Row& row = rows_[number];
+  if (const auto first = static_cast<int>(thread.registers[kArgumentRegisters.front()]);
+      row.refuses_path_descriptor && thread.process.descriptors.has(first)) {
+    require((thread.process.descriptors.at(first).file->flags & O_PATH) == 0, EBADF);
+  }
   struct Copy {
     Address from = 0;  // of what may have to be written back
     std::string text;

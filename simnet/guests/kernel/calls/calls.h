@@ -68,6 +68,7 @@ class Calls {
   struct Row {
     Kind kind = Kind::refused;
     long result = 0;
+    bool refuses_path_descriptor = false;  // as its first argument; see O_PATH in open(2)
     AnyFunction handler = nullptr;
     long (*call)(AnyFunction, Thread&, const Values&) = nullptr;
     std::array<Parameter, kArgumentRegisters.size()> parameters{};
@@ -127,6 +128,7 @@ class Calls {
     };
     add_row(number, {Kind::simulated,
                      0,
+                     false,
                      reinterpret_cast<AnyFunction>(handler),
                      call,
                      {parameter<Types>()...}});

@@ -1,5 +1,6 @@
 // System calls about what a file is like: its kind, owner, permissions and times.
 #include <linux/magic.h>
+#include <sys/sysmacros.h>
 #include <sys/vfs.h>
 #include <unistd.h>
 
@@ -26,9 +27,41 @@ long status_at(Process& process, int at, Path path, struct stat& into, int flags
   return found ? 0 : -ENOENT;
 }
 
+long extended_status_at(Process& process, int at, Path path, int flags, unsigned /*wanted*/,
+                        struct statx& into) {
+  struct stat it{};
+  if (const long error = status_at(process, at, path, it, flags); error != 0) {
+    return error;
+  }
+  const auto time = [](const timespec& plain) {
+    return statx_timestamp{plain.tv_sec, static_cast<std::uint32_t>(plain.tv_nsec), 0};
+  };
+  into = {};
+  into.stx_mask = STATX_BASIC_STATS;
+  into.stx_blksize = static_cast<std::uint32_t>(it.st_blksize);
+  into.stx_nlink = static_cast<std::uint32_t>(it.st_nlink);
+  into.stx_uid = it.st_uid;
+  into.stx_gid = it.st_gid;
+  into.stx_mode = static_cast<std::uint16_t>(it.st_mode);
+  into.stx_ino = it.st_ino;
+  into.stx_size = static_cast<std::uint64_t>(it.st_size);
+  into.stx_blocks = static_cast<std::uint64_t>(it.st_blocks);
+  into.stx_atime = time(it.st_atim);
+  into.stx_ctime = time(it.st_ctim);
+  into.stx_mtime = time(it.st_mtim);
+  into.stx_rdev_major = major(it.st_rdev);
+  into.stx_rdev_minor = minor(it.st_rdev);
+  into.stx_dev_major = major(it.st_dev);
+  into.stx_dev_minor = minor(it.st_dev);
+  return 0;
+}
+
 long access_at(Process& process, int at, Path path, int wanted, int flags) {
   struct stat status{};
   const long error = status_at(process, at, path, status, flags);
+  if (error == 0 && (wanted & W_OK) != 0 && !means_descriptor(at, path, flags)) {
+    require(!is_read_only(path_at(process, at, path, flags)), EROFS);
+  }
   return error != 0 || (wanted & X_OK) == 0 || (status.st_mode & 0111) != 0 ? error : -EACCES;
 }
 
@@ -78,9 +111,21 @@ void set_times_at(Process& process, int at, const char* path, const std::array<t
                });
 }
 
-void describe_disk(Process& process, struct statfs& into) {
+long type_of_file_system(const std::string& path) {
+  for (const auto& [folder, type] : {std::pair("/proc/", PROC_SUPER_MAGIC),
+                                     {"/sys/fs/cgroup/", CGROUP2_SUPER_MAGIC},
+                                     {"/sys/", SYSFS_MAGIC},
+                                     {"/dev/", TMPFS_MAGIC}}) {
+    if ((path + "/").starts_with(folder)) {
+      return type;
+    }
+  }
+  return EXT4_SUPER_MAGIC;
+}
+
+void describe_disk(Process& process, const std::string& path, struct statfs& into) {
   into = {};
-  into.f_type = EXT4_SUPER_MAGIC;
+  into.f_type = type_of_file_system(path);
   into.f_bsize = into.f_frsize = kPage;
   into.f_blocks = into.f_files = 1 << 24;
   into.f_ffree = 1 << 23;
@@ -119,6 +164,7 @@ void add_changes(Calls& calls) {
 void add_attributes(Calls& calls) {
   add_changes(calls);
   calls.add(SYS_newfstatat, status_at);
+  calls.add(SYS_statx, extended_status_at);
   calls.add(SYS_stat, [](Process& process, Path path, struct stat& into) {
     return status_at(process, AT_FDCWD, path, into, 0);
   });
@@ -136,18 +182,17 @@ void add_attributes(Calls& calls) {
     return access_at(process, AT_FDCWD, path, wanted, 0);
   });
   calls.add(SYS_statfs, [](Process& process, Path path, struct statfs& into) {
-    process.kernel.files.status(resolve(process, path));
-    describe_disk(process, into);
+    const std::string whole = resolve(process, path);
+    process.kernel.files.status(whole);
+    describe_disk(process, whole, into);
   });
   calls.add(SYS_fstatfs, [](Process& process, int number, struct statfs& into) {
-    process.descriptors.at(number);
-    describe_disk(process, into);
+    describe_disk(process, process.descriptors.at(number).file->description(), into);
   });
   calls.add_constant(-EOPNOTSUPP,
                      {SYS_getxattr, SYS_lgetxattr, SYS_fgetxattr, SYS_listxattr, SYS_llistxattr,
                       SYS_flistxattr, SYS_setxattr, SYS_lsetxattr, SYS_fsetxattr, SYS_removexattr,
                       SYS_lremovexattr, SYS_fremovexattr, SYS_name_to_handle_at});
-  calls.add_constant(-ENOSYS, {SYS_statx});
 }
 
 }  // namespace guests::kernel

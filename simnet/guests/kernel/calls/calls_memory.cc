@@ -1,4 +1,6 @@
 // System calls that map memory and files.
+#include <linux/membarrier.h>
+
 #include "simnet/guests/kernel/calls/calls.h"
 
 namespace guests::kernel {
@@ -22,6 +24,7 @@ Address map_memory(Process& process, Address at, std::size_t bytes, int protecti
     return memory.map(at, bytes, protection, {}, is_shared);
   }
   const std::shared_ptr<OpenFile> file = process.descriptors.at(number).file;
+  require((file->flags & O_PATH) == 0, EBADF);
   Backing backing = file->backing();
   const int access = file->flags & O_ACCMODE;
   require(
@@ -79,8 +82,14 @@ void add_memory(Calls& calls) {
     process.memory->write(resident, std::string(whole_pages(bytes) / kPage, '\1'));
   });
   calls.add_constant(0, {SYS_mlock, SYS_mlock2, SYS_munlock, SYS_mlockall, SYS_munlockall});
-  calls.add_constant(
-      -ENOSYS, {SYS_membarrier, SYS_get_mempolicy, SYS_set_mempolicy, SYS_mbind, SYS_pkey_alloc});
+  // Only one thread runs at a time, so each barrier is there already.
+  calls.add(SYS_membarrier, [](Process&, int command) {
+    constexpr int kCommands = MEMBARRIER_CMD_REGISTER_PRIVATE_EXPEDITED_SYNC_CORE * 2 - 1;
+    require((command & ~kCommands) == 0, EINVAL);
+    return command == MEMBARRIER_CMD_QUERY ? kCommands : 0;
+  });
+  calls.add_constant(-ENOSPC, {SYS_pkey_alloc});  // as on a processor without protection keys
+  calls.add_constant(-ENOSYS, {SYS_get_mempolicy, SYS_set_mempolicy, SYS_mbind});
 }
 
 }  // namespace guests::kernel

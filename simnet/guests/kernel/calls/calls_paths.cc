@@ -15,6 +15,13 @@ std::string name_at(Process& process, int at, Path path) {
   return resolve(process, path, at, LastLink::kept);
 }
 
+// For a new file that is no folder, so that its name cannot end with a slash.
+std::string new_name_at(Process& process, int at, Path path) {
+  std::string name = name_at(process, at, path);
+  require(!path.ends_with('/') || process.kernel.files.find(name), ENOENT);
+  return name;
+}
+
 std::shared_ptr<DiskFile> make_at(Process& process, const std::string& path, mode_t mode) {
   return process.kernel.files.make(path, mode & ~process.mask, process.owner());
 }
@@ -31,6 +38,9 @@ long meet_partner(Thread& thread, PipeEnd& end, int flags) {
 long open_at(Thread& thread, int at, Path path, int flags, mode_t mode) {
   Process& process = thread.process;
   process.descriptors.first_free();
+  if ((flags & O_PATH) != 0) {
+    flags &= O_PATH | O_DIRECTORY | O_NOFOLLOW | O_CLOEXEC;
+  }
   require((flags & O_TMPFILE) != O_TMPFILE, EOPNOTSUPP);
   require((flags & O_CREAT) == 0 || !path.ends_with('/'), EISDIR);
   const bool is_new = (flags & (O_CREAT | O_EXCL)) == (O_CREAT | O_EXCL);
@@ -43,7 +53,7 @@ long open_at(Thread& thread, int at, Path path, int flags, mode_t mode) {
   const std::shared_ptr<OpenFile> file = exists && !is_new
                                              ? process.kernel.files.open(whole, flags)
                                              : make_at(process, whole, S_IFREG | (mode & ALLPERMS));
-  file->flags = flags & (O_ACCMODE | O_APPEND | O_SYNC | O_DIRECT);
+  file->flags = flags & (O_ACCMODE | O_APPEND | O_SYNC | O_DIRECT | O_PATH);
   const Inotifies& inotifies = process.kernel.files.inotifies;
   inotifies.tell(whole, IN_OPEN);
   file->tell_closed = [&inotifies, whole, wrote = (flags & O_ACCMODE) != O_RDONLY] {
@@ -66,17 +76,19 @@ void rename_at(Process& process, int from_at, Path from, int to_at, Path to, uns
   require((flags & ~RENAME_NOREPLACE) == 0, EINVAL);
   const std::string target = name_at(process, to_at, to);
   require(flags == 0 || !process.kernel.files.find(target), EEXIST);
-  process.kernel.files.rename(name_at(process, from_at, from), target);
+  const std::string source = name_at(process, from_at, from);
+  require(!to.ends_with('/') || S_ISDIR(process.kernel.files.status(source).st_mode), ENOTDIR);
+  process.kernel.files.rename(source, target);
 }
 
 void link_at(Process& process, int from_at, Path from, int to_at, Path to, int flags) {
   const LastLink last = (flags & AT_SYMLINK_FOLLOW) != 0 ? LastLink::followed : LastLink::kept;
-  process.kernel.files.link(resolve(process, from, from_at, last), name_at(process, to_at, to));
+  process.kernel.files.link(resolve(process, from, from_at, last), new_name_at(process, to_at, to));
 }
 
 void make_link_at(Process& process, Path target, int at, Path path) {
   require(!target.empty(), ENOENT);
-  process.kernel.files.make(name_at(process, at, path), S_IFLNK | ACCESSPERMS, process.owner(),
+  process.kernel.files.make(new_name_at(process, at, path), S_IFLNK | ACCESSPERMS, process.owner(),
                             target);
 }
 
@@ -87,7 +99,7 @@ void make_folder_at(Process& process, int at, Path path, mode_t mode) {
 void make_node_at(Process& process, int at, Path path, mode_t mode) {
   mode |= (mode & S_IFMT) == 0 ? S_IFREG : 0;
   require(S_ISREG(mode) || S_ISFIFO(mode) || S_ISSOCK(mode), EPERM);
-  make_at(process, name_at(process, at, path), mode);
+  make_at(process, new_name_at(process, at, path), mode);
 }
 
 void remove_at(Process& process, int at, Path path, int flags) {

@@ -7,8 +7,9 @@
 namespace guests::kernel {
 namespace {
 
-constexpr std::size_t kMostThreads = 4096;  // of a host
-constexpr std::size_t kMostProcesses = 512;
+constexpr std::size_t kMostThreads = 4096;   // of a host
+constexpr std::size_t kMostProcesses = 512;  // each has a real one
+constexpr long kMostZombies = 32'768;  // an init that never waits for its orphans collects them
 
 Process& start_process(Process& parent, unsigned long flags) {
   constexpr unsigned long kNamespaces = CLONE_NEWNS | CLONE_NEWCGROUP | CLONE_NEWUTS |
@@ -20,7 +21,10 @@ Process& start_process(Process& parent, unsigned long flags) {
     throw Refusal{
         "for a process that shares more than memory with its parent, or ends without SIGCHLD"};
   }
-  require(parent.kernel.processes.size() < kMostProcesses, EAGAIN);
+  const std::list<Process>& all = parent.kernel.processes;
+  const auto zombies = std::ranges::count(all, Process::State::zombie, &Process::state);
+  require(all.size() - static_cast<std::size_t>(zombies) < kMostProcesses && zombies < kMostZombies,
+          EAGAIN);
   Process& child = parent.kernel.processes.emplace_back(
       parent, (flags & CLONE_VM) != 0 ? parent.memory : std::make_shared<Memory>(*parent.memory));
   child.holds_parent = (flags & CLONE_VFORK) != 0;
@@ -203,8 +207,7 @@ void add_processes(Calls& calls) {
   calls.add(SYS_wait4, wait_for_status);
   calls.add(SYS_waitid, wait_for_news);
   calls.add(SYS_getpid, [](Process& process) { return process.id; });
-  calls.add(SYS_getppid,
-            [](Process& process) { return process.parent == nullptr ? 1 : process.parent->id; });
+  calls.add(SYS_getppid, [](Process& process) { return process.parent_id(); });
   calls.add(SYS_getpgrp, [](Process& process) { return process.process_group; });
   calls.add(SYS_getpgid,
             [](Process& process, int id) { return process_at(process, id).process_group; });

@@ -87,10 +87,12 @@ bool send_if_allowed(const Process* sender, Process& target, const siginfo_t& si
   const auto owns = [&](unsigned user) {
     return user == target.user.real || user == target.user.saved;
   };
-  const bool may = sender == nullptr || sender->user.effective == 0 || owns(sender->user.real) ||
-                   owns(sender->user.effective) ||
+  const bool may = sender == nullptr || sender->capabilities.has(CAP_KILL) ||
+                   owns(sender->user.real) || owns(sender->user.effective) ||
                    (signal.si_signo == SIGCONT && sender->session == target.session);
-  if (may && signal.si_signo != 0) {
+  const bool is_spared = sender != nullptr && target.is_init() &&
+                         (signal.si_signo == SIGKILL || signal.si_signo == SIGSTOP);
+  if (may && signal.si_signo != 0 && !is_spared) {
     target.signals.send(signal, to);
   }
   return may;
@@ -108,9 +110,9 @@ void send_to_thread(Process& sender, int process, int id, int signal) {
 
 void send_signal(Kernel& kernel, const Process* sender, int target, const siginfo_t& signal) {
   const int group = target == 0 && sender != nullptr ? sender->process_group : -target;
-  int error = target == 1 ? EPERM : ESRCH;  // init is there, but takes no signals
+  int error = target == 1 ? EPERM : ESRCH;  // an init outside the simulation takes no signals
   for (Process& process : kernel.processes) {
-    if (target == -1 ? &process != sender
+    if (target == -1 ? &process != sender && !process.is_init()
                      : process.id == target || process.process_group == group) {
       error = send_if_allowed(sender, process, signal) || error == 0 ? 0 : EPERM;
     }

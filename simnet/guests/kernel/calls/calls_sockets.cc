@@ -1,4 +1,5 @@
 // System calls that make sockets and connections.
+#include <linux/netlink.h>
 #include <netinet/in.h>
 
 #include "simnet/guests/kernel/calls/calls.h"
@@ -14,7 +15,20 @@ int type_in(int flags) {
   return type;
 }
 
+int open_netlink(Process& process, int flags, int protocol) {
+  const int type = flags & ~(SOCK_NONBLOCK | SOCK_CLOEXEC);
+  require(type == SOCK_RAW || type == SOCK_DGRAM, ESOCKTNOSUPPORT);
+  if (protocol != NETLINK_ROUTE) {
+    process.kernel.note_gap("netlink has no protocol " + std::to_string(protocol));
+    return -EPROTONOSUPPORT;
+  }
+  return process.descriptors.add(make_netlink_socket(process.kernel, type), flags);
+}
+
 int open_socket(Process& process, int family, int flags, int protocol) {
+  if (family == AF_NETLINK) {
+    return open_netlink(process, flags, protocol);
+  }
   require(family == AF_UNIX || family == AF_INET || family == AF_INET6, EAFNOSUPPORT);
   const int type = type_in(flags);
   if (family == AF_UNIX) {

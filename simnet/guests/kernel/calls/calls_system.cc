@@ -18,14 +18,15 @@ void set_limit(Process& caller, int id, int what, const rlimit* wanted, rlimit* 
   const rlimit before = limit;
   if (wanted != nullptr) {
     require(wanted->rlim_cur <= wanted->rlim_max, EINVAL);
-    require(wanted->rlim_max <= limit.rlim_max, EPERM);
+    require(wanted->rlim_max <= limit.rlim_max || caller.capabilities.has(CAP_SYS_RESOURCE), EPERM);
+    require(what != RLIMIT_NOFILE || wanted->rlim_max <= kMostDescriptors, EPERM);
     limit = *wanted;
     process.descriptors.limit = static_cast<int>(process.limits.at(RLIMIT_NOFILE).rlim_cur);
   }
   tell(told, before);
 }
 
-long control_process(Thread& thread, int what, Address value) {
+long control_process(Thread& thread, int what, Address value, std::uint64_t second) {
   Process& process = thread.process;
   switch (what) {
     case PR_SET_NAME:
@@ -38,6 +39,12 @@ long control_process(Thread& thread, int what, Address value) {
       require(value < _NSIG, EINVAL);
       process.signal_at_parents_death = static_cast<int>(value);
       return 0;
+    case PR_GET_PDEATHSIG:
+      process.memory->write(value, bytes_of(process.signal_at_parents_death));
+      return 0;
+    case PR_GET_CHILD_SUBREAPER:
+      process.memory->write(value, bytes_of(process.adopts_orphans ? 1 : 0));
+      return 0;
     case PR_SET_CHILD_SUBREAPER:
       process.adopts_orphans = value != 0;
       return 0;
@@ -45,12 +52,12 @@ long control_process(Thread& thread, int what, Address value) {
       return 1;
     case PR_SET_DUMPABLE:
     case PR_SET_THP_DISABLE:
-    case PR_SET_NO_NEW_PRIVS:
+    case PR_GET_THP_DISABLE:
+    case PR_GET_SECCOMP:
     case PR_SET_TIMERSLACK:
-    case PR_SET_KEEPCAPS:
       return 0;
     default:
-      return -EINVAL;
+      return process.capabilities.control(what, value, second).value_or(-EINVAL);
   }
 }
 
@@ -83,9 +90,12 @@ void add_system(Calls& calls) {
     into.mem_unit = into.procs = 1;
   });
   calls.add_constant(-EPERM, {SYS_chroot});
-  calls.add(SYS_getrusage, [](Process&, int, rusage& into) { into = {}; });
+  calls.add(SYS_getrusage, [](Process& process, int whose, rusage& into) {
+    into = {};
+    into.ru_utime = timeval_of(whose == RUSAGE_CHILDREN ? Duration() : process.processor_time);
+  });
   calls.add(SYS_times, [](Process& process, tms* into) {
-    tell(into, {});
+    tell(into, {process.processor_time / std::chrono::milliseconds(10), 0, 0, 0});
     return process.machine.read(CLOCK_MONOTONIC) / std::chrono::milliseconds(10);
   });
 }

@@ -33,13 +33,19 @@ bool is_of_processor(clockid_t clock) {
   return clock < 0 || clock == CLOCK_PROCESS_CPUTIME_ID || clock == CLOCK_THREAD_CPUTIME_ID;
 }
 
+Duration take_reading(Process& process, clockid_t clock) {
+  process.kernel.scheduler.count_readings(process, 1);
+  return is_of_processor(clock) ? process.processor_time : process.machine.read(clock);
+}
+
 long sleep_on(Thread& thread, clockid_t clock, int flags, const timespec& time, timespec* left) {
   const Machine& machine = thread.process.machine;
   const bool absolute = (flags & TIMER_ABSTIME) != 0;
   const Time until =
       absolute ? machine.when(clock, length_of(time)) : machine.after(length_of(time));
   const long result = thread.retry(until, 0, -EINTR, [] { return -EAGAIN; });
-  tell(result == 0 || absolute ? nullptr : left, timespec_of(std::max(until - machine.now(), {})));
+  tell(result == 0 || absolute ? nullptr : left,
+       timespec_of(std::max(until - machine.present(), {})));
   return result;
 }
 
@@ -55,16 +61,19 @@ IntervalTimer& add_timer(Process& process, int id, clockid_t clock, const sigeve
       process.signals.send(signal, to_thread ? &*thread : nullptr);
     }
   };
-  return process.timers.try_emplace(id, process.machine, clock, ring).first->second;
+  const Duration* const counted = is_of_processor(clock) ? &process.processor_time : nullptr;
+  return process.timers.try_emplace(id, process.machine, clock, ring, counted).first->second;
 }
 
 constexpr sigevent kAlarm{{}, SIGALRM, SIGEV_SIGNAL, {}};
 
 IntervalTimer& alarm_of(Process& process, int which) {
-  if (which != ITIMER_REAL) {
-    throw Refusal{"for processor time"};
+  if (which == ITIMER_REAL) {
+    return add_timer(process, -1, CLOCK_MONOTONIC, kAlarm);
   }
-  return add_timer(process, -1, CLOCK_MONOTONIC, kAlarm);
+  require(which == ITIMER_VIRTUAL || which == ITIMER_PROF, EINVAL);
+  const sigevent event{{}, which == ITIMER_PROF ? SIGPROF : SIGVTALRM, SIGEV_SIGNAL, {}};
+  return add_timer(process, -1 - which, CLOCK_PROCESS_CPUTIME_ID, event);
 }
 
 IntervalTimer& timer_of(Process& process, int id) {
@@ -94,13 +103,10 @@ void add_alarms(Calls& calls) {
   });
   calls.add(SYS_timer_create,
             [](Process& process, clockid_t clock, const sigevent* event, int& id) {
-              if (is_of_processor(clock)) {
-                throw Refusal{"for processor time"};
-              }
               if (event != nullptr && event->sigev_notify != SIGEV_NONE) {
                 process.signals.action(event->sigev_signo);  // which refuses a wrong one
               }
-              id = process.timers.empty() ? 0 : process.timers.rbegin()->first + 1;
+              id = process.timers.empty() ? 0 : std::max(process.timers.rbegin()->first + 1, 0);
               add_timer(process, id, clock, event == nullptr ? kAlarm : *event);
             });
   calls.add(SYS_timer_settime,
@@ -122,16 +128,15 @@ void add_time(Calls& calls) {
   add_alarms(calls);
   calls.add(SYS_clock_gettime, [](Process& process, clockid_t clock, timespec& into) {
     require(clock <= CLOCK_TAI, EINVAL);
-    into =
-        timespec_of(is_of_processor(clock) ? process.processor_time : process.machine.read(clock));
+    into = timespec_of(take_reading(process, clock));
   });
   calls.add(SYS_clock_getres, [](Process&, clockid_t, timespec* into) { tell(into, {0, 1}); });
   calls.add(SYS_gettimeofday, [](Process& process, timeval* into, struct timezone* zone) {
-    tell(into, timeval_of(process.machine.read(CLOCK_REALTIME)));
+    tell(into, timeval_of(take_reading(process, CLOCK_REALTIME)));
     tell(zone, {});
   });
   calls.add(SYS_time, [](Process& process, time_t* into) {
-    const time_t now = timespec_of(process.machine.read(CLOCK_REALTIME)).tv_sec;
+    const time_t now = timespec_of(take_reading(process, CLOCK_REALTIME)).tv_sec;
     tell(into, now);
     return now;
   });

@@ -178,6 +178,33 @@ long send_file(Thread& thread, int to, int from, off_t* offset, std::size_t coun
   return sent;
 }
 
+long copy_range(Process& process, int from, off_t* from_at, int to, off_t* to_at, std::size_t count,
+                unsigned flags) {
+  constexpr std::size_t kMost_bytes = 1 << 20;
+  const auto source = process.descriptors.as<RegularFile>(from, EINVAL);
+  const auto target = process.descriptors.as<RegularFile>(to, EINVAL);
+  require(flags == 0 && S_ISREG(source->status().st_mode) && S_ISREG(target->status().st_mode),
+          EINVAL);
+  require(((source->flags | target->flags) & O_PATH) == 0 && (target->flags & O_APPEND) == 0,
+          EBADF);
+  const auto position = [](RegularFile& file, const off_t* given) {
+    return given != nullptr ? *given : file.seek(0, SEEK_CUR);
+  };
+  std::string bytes(std::min(count, kMost_bytes), '\0');
+  const long got = source->read_at(bytes, position(*source, from_at));
+  const long copied = got <= 0 ? got
+                               : target->write_at({bytes.data(), static_cast<std::size_t>(got)},
+                                                  position(*target, to_at));
+  for (const auto& [file, given] : {std::pair(source, from_at), {target, to_at}}) {
+    if (given != nullptr) {
+      *given += std::max(copied, 0L);
+    } else {
+      file->seek(std::max(copied, 0L), SEEK_CUR);
+    }
+  }
+  return copied;
+}
+
 void add_messages(Calls& calls) {
   calls.add(SYS_recvfrom, [](Thread& thread, int number, Address bytes, std::size_t size, int flags,
                              Address sender, socklen_t* length) {
@@ -243,9 +270,9 @@ void add_transfers(Calls& calls) {
                   ->write_at(Buffer::of_vectors(process, number, parts.at, count).content(), at);
             });
   calls.add(SYS_sendfile, send_file);
+  calls.add(SYS_copy_file_range, copy_range);
   calls.add_constant(-EINVAL, {SYS_splice, SYS_tee});  // as for files that cannot
-  calls.add_constant(
-      -ENOSYS, {SYS_preadv2, SYS_pwritev2, SYS_copy_file_range, SYS_io_setup, SYS_io_uring_setup});
+  calls.add_constant(-ENOSYS, {SYS_preadv2, SYS_pwritev2, SYS_io_setup, SYS_io_uring_setup});
 }
 
 }  // namespace guests::kernel

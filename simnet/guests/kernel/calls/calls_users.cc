@@ -1,4 +1,5 @@
-// System calls for the ids of users and groups, as credentials(7) describes them.
+// System calls for the ids of users and groups, as credentials(7) describes them, and for
+// capabilities.
 #include "simnet/guests/kernel/calls/calls.h"
 
 namespace guests::kernel {
@@ -7,13 +8,20 @@ namespace {
 constexpr unsigned kUnchanged = UINT32_MAX;
 
 template <Ids Inheritance::* kind>
+bool may_take_any_id(const Process& process) {
+  return process.capabilities.has(kind == &Inheritance::user ? CAP_SETUID : CAP_SETGID);
+}
+
+template <Ids Inheritance::* kind>
 void set_all_ids(Process& process, unsigned real, unsigned effective, unsigned saved) {
   Ids& ids = process.*kind;
   const auto chosen = [&](unsigned wanted, unsigned present) {
-    require(wanted == kUnchanged || process.user.effective == 0 || ids.has(wanted), EPERM);
+    require(wanted == kUnchanged || may_take_any_id<kind>(process) || ids.has(wanted), EPERM);
     return wanted == kUnchanged ? present : wanted;
   };
+  const Ids user_before = process.user;
   ids = {chosen(real, ids.real), chosen(effective, ids.effective), chosen(saved, ids.saved)};
+  process.capabilities.on_user_change(user_before, process.user);
 }
 
 template <Ids Inheritance::* kind>
@@ -28,7 +36,7 @@ void set_two_ids(Process& process, unsigned real, unsigned effective) {
 
 template <Ids Inheritance::* kind>
 void set_id(Process& process, unsigned id) {
-  const unsigned others = process.user.effective == 0 ? id : kUnchanged;
+  const unsigned others = may_take_any_id<kind>(process) ? id : kUnchanged;
   set_all_ids<kind>(process, others, id, others);
 }
 
@@ -53,6 +61,56 @@ void add_ids(Calls& calls, NumbersOfIds numbers) {
   calls.add(numbers.set_all, &set_all_ids<kind>);
 }
 
+using CapabilityHalves = std::array<__user_cap_data_struct, 2>;  // of 32 bits each
+
+// How many halves the caller knows. Of a version that Linux lacks, it learns the present one.
+std::size_t halves_in(__user_cap_header_struct& header) {
+  if (header.version == _LINUX_CAPABILITY_VERSION_1) {
+    return 1;
+  }
+  const bool is_known = header.version == _LINUX_CAPABILITY_VERSION_2 ||
+                        header.version == _LINUX_CAPABILITY_VERSION_3;
+  header.version = is_known ? header.version : _LINUX_CAPABILITY_VERSION_3;
+  return is_known ? 2 : 0;
+}
+
+Process& process_of_thread(Process& caller, int id) {
+  Thread* const thread = caller.kernel.find_thread(id);
+  return thread != nullptr ? thread->process : process_at(caller, id);
+}
+
+long get_capabilities(Process& caller, __user_cap_header_struct& header, Address into) {
+  const std::size_t count = halves_in(header);
+  if (into == 0 || count == 0) {
+    return into == 0 ? 0 : -EINVAL;
+  }
+  const Capabilities& own = process_of_thread(caller, header.pid).capabilities;
+  CapabilityHalves halves{};
+  for (std::size_t i = 0; i < halves.size(); ++i) {
+    const auto half = [i](Capabilities::Set set) { return static_cast<__u32>(set >> (32 * i)); };
+    halves[i] = {half(own.effective), half(own.permitted), half(own.inheritable)};
+  }
+  caller.memory->write(into, bytes_of(halves).substr(0, count * sizeof halves.front()));
+  return 0;
+}
+
+long set_capabilities(Process& caller, __user_cap_header_struct& header, Address from) {
+  const std::size_t count = halves_in(header);
+  if (count == 0) {
+    return -EINVAL;
+  }
+  require(&process_of_thread(caller, header.pid) == &caller, EPERM);
+  CapabilityHalves halves{};
+  std::ranges::copy(caller.memory->read_array<__user_cap_data_struct>(from, count), halves.begin());
+  const auto whole = [&](__u32 __user_cap_data_struct::* member) {
+    return Capabilities::Set{halves[1].*member} << 32 | halves[0].*member;
+  };
+  caller.capabilities.set(whole(&__user_cap_data_struct::effective),
+                          whole(&__user_cap_data_struct::permitted),
+                          whole(&__user_cap_data_struct::inheritable));
+  return 0;
+}
+
 }  // namespace
 
 void add_users(Calls& calls) {
@@ -68,11 +126,13 @@ void add_users(Calls& calls) {
     return process.other_groups.size();
   });
   calls.add(SYS_setgroups, [](Process& process, unsigned count, Address from) {
-    require(process.user.effective == 0, EPERM);
+    require(process.capabilities.has(CAP_SETGID), EPERM);
     require(count <= NGROUPS_MAX, EINVAL);
     process.other_groups = process.memory->read_array<unsigned>(from, count);
   });
-  calls.add_constant(-ENOSYS, {SYS_capget, SYS_capset, SYS_seccomp});
+  calls.add(SYS_capget, get_capabilities);
+  calls.add(SYS_capset, set_capabilities);
+  calls.add_constant(-ENOSYS, {SYS_seccomp});
 }
 
 }  // namespace guests::kernel

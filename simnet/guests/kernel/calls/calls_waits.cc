@@ -17,7 +17,7 @@ Time deadline(const Thread& thread, const Length* timeout) {
 }
 
 Duration left_until(const Thread& thread, Time until) {
-  return std::max(until - thread.process.machine.now(), {});
+  return std::max(until - thread.process.machine.present(), {});
 }
 
 // `unasked`: the events that count for every descriptor.

@@ -231,6 +231,7 @@ void FileSystem::hide_below(const std::string& path) {
 std::shared_ptr<DiskFile> FileSystem::make(const std::string& path, mode_t mode, Owner owner,
                                            std::string_view target) {
   require(!find(path), EEXIST);
+  require(!path.starts_with("/sys/") || !find(folder_above(path)), EROFS);
   require(find(folder_above(path)) && !path.starts_with("/proc/"), ENOENT);
   const auto made = open_on_disk(S_ISDIR(mode) ? folder_name(path) : path, true);
   made->notes().mode = mode;
@@ -276,6 +277,7 @@ std::shared_ptr<OpenFile> FileSystem::open(const std::string& path, int flags) {
     return open_folder(path);
   }
   require(!S_ISSOCK(found.st_mode) && path != kTerminalPath, ENXIO);
+  require(!writes || !is_read_only(path), EROFS);
   if (!on_disk(path)) {
     if (!writes || !S_ISREG(found.st_mode) || path.starts_with("/proc/")) {
       return lower_.open(path, flags & O_ACCMODE);
@@ -360,6 +362,7 @@ void FileSystem::rename(const std::string& from, const std::string& to) {
 }
 
 simnet::FileNotes& FileSystem::notes(const std::string& path) {
+  require(!is_read_only(path), EROFS);
   copy_to_disk(path);
   return open_on_disk(on_disk(path) ? path : folder_name(path), false)->notes();
 }

@@ -19,6 +19,11 @@ namespace guests::kernel {
 
 enum class LastLink { followed, kept };
 
+// As in a container, the kernel's settings cannot be changed.
+inline bool is_read_only(const std::string& path) {
+  return path.starts_with("/sys/") || path.starts_with("/proc/sys/");
+}
+
 class FileSystem {
  public:
   // `wait`: lets the calling thread wait for the disk.
@@ -51,6 +56,8 @@ class FileSystem {
   // To change them. Valid until the next call.
   simnet::FileNotes& notes(const std::string& path);
   void sync_all();
+  // Takes what was stored through mappings into the page cache, without a sync.
+  void store_mapped_files() { disk_.mappings.store_all(); }
 
   Inotifies inotifies{[this](const std::string& path) { return find(path); }};
 

@@ -54,12 +54,27 @@ const LowerFiles::Real& LowerFiles::real(const std::string& path) {
   if (found.is_mounted && path.ends_with("/__pycache__")) {
     return found;
   }
+  // One root may have a folder where another has a link to one, as Debian has for /lib. It is then
+  // a folder with the files of both.
+  const auto folder = std::ranges::find_if(candidates, [](const std::string& place) {
+    struct stat there{};
+    return ::lstat(place.c_str(), &there) == 0 && S_ISDIR(there.st_mode);
+  });
   for (const std::string& place : candidates) {
-    if (struct stat there{};
-        ::lstat(place.c_str(), &there) == 0 &&
-        (found.places.empty() || (S_ISDIR(status.st_mode) && S_ISDIR(there.st_mode)))) {
+    struct stat there{};
+    if (::lstat(place.c_str(), &there) != 0) {
+      continue;
+    }
+    std::vector<std::string> places{place};
+    if (S_ISLNK(there.st_mode) && folder != candidates.end()) {
+      if (std::vector<std::string> behind = folders_behind(path, place); !behind.empty()) {
+        places = std::move(behind);
+        ::lstat(folder->c_str(), &there);
+      }
+    }
+    if (found.places.empty() || (S_ISDIR(status.st_mode) && S_ISDIR(there.st_mode))) {
       status = found.places.empty() ? there : status;
-      found.places.push_back(place);
+      std::ranges::move(places, std::back_inserter(found.places));
     }
   }
   if (!S_ISREG(status.st_mode) && !S_ISDIR(status.st_mode) && !S_ISLNK(status.st_mode)) {
@@ -78,6 +93,17 @@ const LowerFiles::Real& LowerFiles::real(const std::string& path) {
     found.target = std::filesystem::read_symlink(std::exchange(found.places, {}).front(), ignored);
   }
   return found;
+}
+
+// The real places of the folder to which the link at `path` points. Empty: it points to none.
+std::vector<std::string> LowerFiles::folders_behind(const std::string& path,
+                                                    const std::string& real_link) {
+  namespace fs = std::filesystem;
+  std::error_code error;
+  const fs::path target = fs::path(parent_of(path)) / fs::read_symlink(real_link, error) / "";
+  const Real& behind = real(target.lexically_normal().parent_path());
+  return !error && behind.status && S_ISDIR(behind.status->st_mode) ? behind.places
+                                                                    : std::vector<std::string>();
 }
 
 void LowerFiles::mount(const std::string& path, const std::string& real_path) {

@@ -48,6 +48,7 @@ class LowerFiles {
     bool is_mounted = false;          // it or a folder above
   };
   const Real& real(const std::string& path);
+  std::vector<std::string> folders_behind(const std::string& path, const std::string& real_link);
   std::optional<MadeUpFile> made_up(const std::string& path) const;
   struct stat shown(mode_t mode, std::size_t size, ino_t number) const;
 

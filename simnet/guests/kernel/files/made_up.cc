@@ -1,54 +1,17 @@
 #include "simnet/guests/kernel/files/made_up.h"
 
+#include <fnmatch.h>
+
 #include <algorithm>
 
 #include "simnet/guests/kernel/kernel.h"
 #include "simnet/guests/kernel/memory/images.h"
-#include "simnet/guests/times.h"
+#include "simnet/host.h"
 
 namespace guests::kernel {
 namespace {
 
-using Maker = std::function<MadeUpFile(Kernel&)>;
-
-Maker always(MadeUpFile file) {
-  return [file = std::move(file)](Kernel&) { return file; };
-}
-
-std::string seconds_up(const Kernel& kernel) {
-  return std::to_string(kernel.machine.read(CLOCK_MONOTONIC) / std::chrono::seconds(1));
-}
-
-// `line` once for each processor, with its number in place of #.
-std::string for_each_processor(std::string_view line) {
-  std::string text;
-  for (int i = 0; i < kProcessors; ++i) {
-    text += std::string(line).replace(line.find('#'), 1, std::to_string(i));
-  }
-  return text;
-}
-
-MadeUpFile memory_information() {
-  std::string text;
-  for (const char* const name : {"MemTotal", "MemFree", "MemAvailable"}) {
-    text += std::string(name) + ": " + std::to_string(kMemory_bytes / 1024) + " kB\n";
-  }
-  for (const char* const name :
-       {"Buffers", "Cached", "Active", "Inactive", "SwapTotal", "SwapFree", "Shmem"}) {
-    text += std::string(name) + ": 0 kB\n";
-  }
-  return made_up_text(text + "HugePages_Total: 0\nHugepagesize: 2048 kB\n");
-}
-
-MadeUpFile statistics(Kernel& kernel) {
-  const Duration booted =
-      kernel.machine.read(CLOCK_REALTIME) - kernel.machine.read(CLOCK_MONOTONIC);
-  return made_up_text("cpu  0 0 0 0 0 0 0 0 0 0\n" +
-                      for_each_processor("cpu# 0 0 0 0 0 0 0 0 0 0\n") + "btime " +
-                      std::to_string(booted / std::chrono::seconds(1)) + "\n");
-}
-
-void add_devices(std::map<std::string, Maker>& files) {
+void add_devices(FileMakers& files) {
   files["/dev/null"] = always(made_up_device({[](std::span<char>) { return 0; }}));
   const auto zeros = [](std::span<char> into) { return std::ranges::fill(into, 0) - into.begin(); };
   files["/dev/zero"] = files[kTerminalPath] = always(made_up_device({zeros}));
@@ -60,7 +23,7 @@ void add_devices(std::map<std::string, Maker>& files) {
       return std::ssize(into);
     }});
   };
-  files["/dev/shm"] = always({.mode = S_IFDIR | S_ISVTX | 0777});
+  files["/dev/shm"] = files["/dev/mqueue"] = always({.mode = S_IFDIR | S_ISVTX | 0777});
   files["/dev/fd"] = always(made_up_link("/proc/self/fd"));
   for (int number = 0; const char* const name : {"/dev/stdin", "/dev/stdout", "/dev/stderr"}) {
     files[name] = always(made_up_link("/proc/self/fd/" + std::to_string(number)));
@@ -71,49 +34,71 @@ void add_devices(std::map<std::string, Maker>& files) {
   }
 }
 
-const std::map<std::string, Maker>& files_of_machine() {
-  static const std::map<std::string, Maker> kFiles = [] {
-    const Maker processors = always(made_up_text("0-" + std::to_string(kProcessors - 1) + "\n"));
-    const Maker name = [](Kernel& kernel) { return made_up_text(kernel.hostname() + "\n"); };
-    std::map<std::string, Maker> files{
+MadeUpFile known_hosts(Kernel& kernel) {
+  const std::string own = kernel.machine.host().address().to_string() + " " + kernel.hostname();
+  return made_up_text("127.0.0.1 localhost\n" + (kernel.program->container ? own + "\n" : ""));
+}
+
+const FileMakers& files_of_machine() {
+  static const FileMakers kFiles = [] {
+    FileMakers files{
         {kPreloadPath, always(made_up_text(std::string(content_of(Image::preload))))},
-        {"/proc/meminfo", always(memory_information())},
-        {"/proc/stat", statistics},
-        {"/proc/uptime",
-         [](Kernel& kernel) { return made_up_text(seconds_up(kernel) + ".00 0.00\n"); }},
-        {"/proc/sys/kernel/hostname", name},
-        {"/etc/hostname", name},
+        {"/etc/hostname", [](Kernel& kernel) { return made_up_text(kernel.hostname() + "\n"); }},
+        {"/etc/hosts", known_hosts},
+        {"/etc/ld.so.preload", always(made_up_text(kPreloadPath + std::string("\n")))},
         {"/etc/localtime", always(made_up_link("/usr/share/zoneinfo/Etc/UTC"))},
-        {"/sys/devices/system/cpu/online", processors},
-        {"/sys/devices/system/cpu/possible", processors}};
-    for (const auto& [path, text] : std::initializer_list<std::pair<const char*, std::string>>{
-             {"/etc/hosts", "127.0.0.1 localhost\n"},
-             {"/etc/ld.so.preload", kPreloadPath + std::string("\n")},
-             {"/etc/nsswitch.conf",
-              "passwd: files\ngroup: files\nservices: files\nhosts: files dns\n"},
-             {"/etc/resolv.conf", "nameserver 127.0.0.53\n"},
-             {"/proc/cpuinfo",
-              for_each_processor(
-                  "processor\t: #\nmodel name\t: drawproof\ncpu MHz\t\t: 1000.000\n\n")},
-             {"/proc/loadavg", "0.00 0.00 0.00 1/1 1\n"},
-             {"/proc/sys/net/core/somaxconn", "4096\n"},
-             {"/proc/sys/vm/overcommit_memory", "1\n"}}) {
-      files[path] = always(made_up_text(text));
-    }
+        {"/etc/mtab", always(made_up_link("/proc/mounts"))},
+        {"/etc/nsswitch.conf",
+         always(made_up_text("passwd: files\ngroup: files\nservices: files\nhosts: files dns\n"))},
+        {"/etc/resolv.conf", always(made_up_text("nameserver 127.0.0.53\n"))}};
     add_devices(files);
+    add_system_files(files);
+    add_network_files(files);
     return files;
   }();
   return kFiles;
 }
 
-}  // namespace
-
-std::optional<MadeUpFile> made_up_file(Kernel& kernel, const std::string& path) {
-  const std::string_view top = std::string_view(path).substr(0, path.find('/', 1));
-  if (top != "/proc" && top != "/dev" && top != "/sys" && top != "/etc") {
-    return std::nullopt;
+// Whether a container on an ordinary Linux has this file, which the simulation lacks. Programs also
+// look for processes that have ended, for version 1 of cgroups, and for optional parts of Linux.
+bool is_gap(Kernel& kernel, const std::string& path) {
+  constexpr std::array kOftenMissing{"/proc/*/fd/*",
+                                     "/proc/*/fdinfo/*",
+                                     "/proc/*/task/*[0-9]",
+                                     "/proc/*/attr",
+                                     "/proc/*/numa_maps",
+                                     "/proc/version_signature",
+                                     "/proc/pressure",
+                                     "/proc/vz",
+                                     "/proc/bc",
+                                     "/proc/xen",
+                                     "/proc/device-tree",
+                                     "/sys/dev/block/*",
+                                     "/sys/devices/system/node",
+                                     "/sys/devices/system/cpu/*/cache",
+                                     "/sys/devices/system/cpu/*/tsc_freq_khz",
+                                     "/sys/fs/cgroup/cpu.uclamp.*",
+                                     "/sys/hypervisor",
+                                     "/sys/fs/selinux",
+                                     "/sys/fs/cgroup/*cfs_*",
+                                     "/sys/fs/cgroup/*_in_bytes",
+                                     "/sys/devices/system/cpu/cpu*[0-9]",
+                                     "/sys/devices/system/cpu/*cpufreq"};
+  const auto matches = [&](const char* pattern) {
+    return ::fnmatch(pattern, path.c_str(), 0) == 0;
+  };
+  if (path.starts_with("/dev/")) {
+    return path == "/dev/ptmx";
   }
-  const std::map<std::string, Maker>& files = files_of_machine();
+  const bool is_of_no_process = matches("/proc/[0-9]*") && std::ranges::count(path, '/') == 2;
+  const bool is_old_controller = path.starts_with("/sys/fs/cgroup/") && !matches("*.*");
+  return kernel.current() != nullptr && !is_of_no_process && !is_old_controller &&
+         !path.starts_with("/etc") && std::ranges::none_of(kOftenMissing, matches);
+}
+
+std::optional<MadeUpFile> find_made_up(Kernel& kernel, const std::string& path,
+                                       std::string_view top) {
+  const FileMakers& files = files_of_machine();
   if (const auto found = files.find(path); found != files.end()) {
     return found->second(kernel);
   }
@@ -125,7 +110,7 @@ std::optional<MadeUpFile> made_up_file(Kernel& kernel, const std::string& path) 
         below->first.substr(begin.size(), below->first.find('/', begin.size()) - begin.size()));
   }
   if (path == "/proc") {
-    names.emplace_back("self");
+    names.insert(names.end(), {"self", "thread-self"});
     for (const Process& process : kernel.processes) {
       names.push_back(std::to_string(process.id));
     }
@@ -133,6 +118,20 @@ std::optional<MadeUpFile> made_up_file(Kernel& kernel, const std::string& path) 
   return !names.empty()   ? made_up_folder(std::move(names))
          : top == "/proc" ? file_of_process(kernel, std::string_view(path).substr(top.size() + 1))
                           : std::nullopt;
+}
+
+}  // namespace
+
+std::optional<MadeUpFile> made_up_file(Kernel& kernel, const std::string& path) {
+  const std::string_view top = std::string_view(path).substr(0, path.find('/', 1));
+  if (top != "/proc" && top != "/dev" && top != "/sys" && top != "/etc") {
+    return std::nullopt;
+  }
+  std::optional<MadeUpFile> file = find_made_up(kernel, path, top);
+  if (!file && is_gap(kernel, path)) {
+    kernel.note_gap(path + " is missing");
+  }
+  return file;
 }
 
 }  // namespace guests::kernel

@@ -56,6 +56,15 @@ std::shared_ptr<MappedFile> SharedMappings::find(const simnet::FileImage* image)
   return nullptr;
 }
 
+void SharedMappings::store_all() const {
+  for (const std::weak_ptr<MappedFile>& each : all_) {
+    if (const auto mapped = each.lock()) {
+      const Observed in_the_cache(mapped->file->disk());
+      mapped->store(0, kLargestFile);
+    }
+  }
+}
+
 std::shared_ptr<MappedFile> SharedMappings::add(const std::shared_ptr<DiskFile>& file) {
   std::shared_ptr<MappedFile> mapped = find(&file->handle.image());
   if (!mapped) {

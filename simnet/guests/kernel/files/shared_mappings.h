@@ -1,6 +1,6 @@
 // Files of the disk that are mapped. Each has a copy in real shared memory, which the stubs map.
-// What they have changed there goes to the file when that is read, written or synced, and when its
-// last mapping ends.
+// What they have changed there goes to the file when that is read, written or synced, before each
+// pass of write-back, and when its last mapping ends.
 #pragma once
 
 #include "simnet/guests/kernel/files/files.h"
@@ -27,6 +27,7 @@ class SharedMappings {
   std::shared_ptr<MappedFile> add(const std::shared_ptr<DiskFile>& file);
   // Null: it is not mapped.
   std::shared_ptr<MappedFile> find(const simnet::FileImage* image) const;
+  void store_all() const;
 
  private:
   std::vector<std::weak_ptr<MappedFile>> all_;

@@ -18,6 +18,7 @@
 #include "simnet/guests/kernel/failure.h"
 #include "simnet/guests/kernel/memory/images.h"
 #include "simnet/guests/kernel/memory/processor_claim.h"
+#include "simnet/guests/kernel/memory/spin_loop.h"
 #include "simnet/guests/kernel/real_descriptor.h"
 #include "simnet/guests/kernel/stub/system_call.h"
 #include "simnet/guests/times.h"
@@ -28,7 +29,21 @@ namespace {
 
 constexpr timespec kBetweenLooks{0, 100'000'000};  // at a stub that does not answer
 
+// Of processor time, before a guest is first examined for a spin loop. Each later one is as long as
+// all before it, so that a long computation is seldom disturbed.
+constexpr std::chrono::milliseconds kFirstSlice(50);
+constexpr greg_t kTrapFlag = 0x100;  // the processor traps after each instruction
+
 unsigned forks_of_simulator = 0;
+
+bool is_step(const siginfo_t& signal) {
+  return signal.si_signo == SIGTRAP && signal.si_code == TRAP_TRACE;
+}
+
+bool is_fault(const siginfo_t& signal) {
+  return signal.si_signo == SIGSEGV || signal.si_signo == SIGBUS || signal.si_signo == SIGILL ||
+         signal.si_signo == SIGFPE || signal.si_signo == SIGTRAP;
+}
 
 void require_process(long result) {
   if (result < 0) {
@@ -140,8 +155,10 @@ void Stub::send(int descriptor) const {
   }
 }
 
-bool Stub::order(Channel::Order order, int patience_s) {
+bool Stub::order(Channel::Order order, std::chrono::nanoseconds slice,
+                 std::chrono::nanoseconds patience) {
   Channel& both = channel();
+  invariant(writes_ <= both.written.pieces.size(), "what is written fits into the channel");
   both.order = order;
   both.yields = shared_->processor.may_yield();
   both.written.count = std::exchange(writes_, 0);
@@ -152,12 +169,11 @@ bool Stub::order(Channel::Order order, int patience_s) {
   if (both.should_yield(Channel::kStub)) {
     system_call(SYS_sched_yield, {});
   }
-  await_turn(patience_s);
+  await_turn(slice, patience);
   return has_reads_ = process_ != 0;
 }
 
-void Stub::await_turn(int patience_s) {
-  const std::chrono::seconds patience(patience_s);
+void Stub::await_turn(std::chrono::nanoseconds slice, std::chrono::nanoseconds patience) {
   std::optional<std::chrono::nanoseconds> begin;
   while (process_ != 0 && channel_->must_sleep(Channel::kStub)) {
     if (system_call(SYS_futex, {address_of(&channel_->turn), FUTEX_WAIT,
@@ -170,35 +186,78 @@ void Stub::await_turn(int patience_s) {
       process_ = 0;
       // The next stub must not get a descriptor that was meant for this one.
       ::recv(shared_->end_of_stubs.number(), nullptr, 0, MSG_DONTWAIT);
-    } else if (patience_s > 0) {
+    } else if (slice.count() > 0) {
       const std::chrono::nanoseconds used = processor_time_of(process_);
       begin = begin.value_or(used);
-      if (used - *begin > patience) {
-        ::kill(process_, used - *begin > 2 * patience ? SIGKILL : kInterruptSignal);
+      if (used - *begin > slice) {
+        ::kill(process_, used - *begin > slice + patience ? SIGKILL : kInterruptSignal);
       }
     }
   }
 }
 
-Trap Stub::run(Registers& registers, Counters& counters, int patience_s) {
+// False: the guest has trapped for a reason of its own, or the stub is lost.
+bool Stub::step(std::chrono::seconds patience) {
+  Registers& registers = channel_->registers;
+  registers[REG_EFL] |= kTrapFlag;
+  order(Channel::Order::run, patience, patience);
+  registers[REG_EFL] &= ~kTrapFlag;
+  if (channel_->signal.si_signo == SIGSYS) {
+    registers[REG_R11] &= ~kTrapFlag;  // SYSCALL copies the flags there
+  }
+  return process_ != 0 && is_step(channel_->signal);
+}
+
+// The channel keeps the counters meanwhile, so an interruption leaves no mark on the run.
+Trap::Kind Stub::run_until_trap(std::chrono::seconds patience, bool has_spun) {
+  const siginfo_t& signal = channel_->signal;
+  const auto spins = [&] {
+    return is_spin_loop(channel_->registers, [&] { return step(patience); });
+  };
+  const auto is_ours = [&] {
+    return process_ != 0 && (signal.si_signo == kInterruptSignal || is_step(signal));
+  };
+  if (has_spun && spins()) {
+    return Trap::spin;
+  }
+  std::chrono::nanoseconds used{};
+  for (bool goes_on = !has_spun || is_ours(); goes_on; goes_on = is_ours()) {
+    if (used >= patience) {
+      return Trap::impatience;
+    }
+    const auto slice =
+        std::min(std::max<std::chrono::nanoseconds>(kFirstSlice, used), patience - used);
+    order(Channel::Order::run, slice, patience);
+    if (is_ours() && is_step(signal)) {  // PUSHF has kept the flag from a step, and POPF set it
+      channel_->registers[REG_EFL] &= ~kTrapFlag;
+    } else if (is_ours()) {
+      used += slice;
+      if (spins()) {
+        return Trap::spin;
+      }
+    }
+  }
+  if (process_ == 0) {
+    return Trap::loss;
+  }
+  return signal.si_signo == SIGSYS ? Trap::call : is_fault(signal) ? Trap::fault : Trap::impatience;
+}
+
+Trap Stub::run(Registers& registers, Counters& counters, int patience_s, bool has_spun) {
   Channel& both = channel();
   both.registers = registers;
   both.counters = counters;
   both.granted_count = 0;
-  if (!order(Channel::Order::run, std::max(patience_s, 1))) {
+  const Trap::Kind kind = run_until_trap(std::chrono::seconds(std::max(patience_s, 1)), has_spun);
+  if (kind == Trap::loss) {
     return {Trap::loss};
   }
   registers = both.registers;
   counters.calls_until_pause = both.counters.calls_until_pause;
   counters.points_until_change = both.counters.points_until_change;
-  const siginfo_t signal = both.signal;
-  const bool is_fault = signal.si_signo == SIGSEGV || signal.si_signo == SIGBUS ||
-                        signal.si_signo == SIGILL || signal.si_signo == SIGFPE ||
-                        signal.si_signo == SIGTRAP;
-  return {signal.si_signo == SIGSYS ? Trap::call
-          : is_fault                ? Trap::fault
-                                    : Trap::impatience,
-          signal, std::span(both.granted).first(std::min(both.granted_count, both.granted.size()))};
+  counters.readings = std::clamp(both.counters.readings, 0L, Counters::kMostReadings);
+  return {kind, both.signal,
+          std::span(both.granted).first(std::min(both.granted_count, both.granted.size()))};
 }
 
 long Stub::call(long number, const Arguments& arguments) {

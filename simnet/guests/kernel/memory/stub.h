@@ -6,6 +6,7 @@
 // - Every stub is a child of the thread that runs the world, and Linux kills it when that ends.
 #pragma once
 
+#include <chrono>
 #include <memory>
 #include <span>
 #include <string_view>
@@ -18,6 +19,7 @@ struct Trap {
   enum Kind {
     call,
     fault,
+    spin,        // the guest waits in a loop; see spin_loop.h
     impatience,  // the guest has computed for too long
     loss,        // the real process is dead
   };
@@ -38,8 +40,9 @@ class Stub {
   ~Stub();
   Stub& operator=(const Stub&) = delete;
 
-  // `patience_s`: of real processor time.
-  Trap run(Registers& registers, Counters& counters, int patience_s);
+  // `patience_s`: of real processor time. `has_spun`: the last trap was a spin, so it is looked
+  // for at once, which only saves time.
+  Trap run(Registers& registers, Counters& counters, int patience_s, bool has_spun);
   // They return the result or -errno.
   long call(long number, const Arguments& arguments);
   long map_file(int real_descriptor, const Arguments& arguments);
@@ -58,9 +61,13 @@ class Stub {
   Channel& channel() const;
   void open_channel(int descriptor, const Hints& hints);
   void send(int descriptor) const;
-  // False: the stub is lost. `patience_s`: 0 is no limit.
-  bool order(Channel::Order order, int patience_s = 0);
-  void await_turn(int patience_s);
+  Trap::Kind run_until_trap(std::chrono::seconds patience, bool has_spun);
+  bool step(std::chrono::seconds patience);
+  // False: the stub is lost. After `slice` of processor time the guest is interrupted, and killed
+  // if it has not answered after `patience` more; a slice of 0 is no limit.
+  bool order(Channel::Order order, std::chrono::nanoseconds slice = {},
+             std::chrono::nanoseconds patience = {});
+  void await_turn(std::chrono::nanoseconds slice, std::chrono::nanoseconds patience);
   std::string_view copy_at(Address at) const;
 
   struct Unmap {

@@ -1,5 +1,6 @@
 #include "simnet/guests/kernel/net/interfaces.h"
 
+#include <linux/sockios.h>
 #include <net/if.h>
 #include <net/if_arp.h>
 #include <sys/ioctl.h>
@@ -12,29 +13,23 @@
 namespace guests::kernel {
 namespace {
 
-constexpr std::array kInterfaceNames{"lo", "eth0"};  // their numbers begin at 1
-
 sockaddr socket_address(std::uint32_t address) {
   return unpacked<sockaddr>(packed(sockaddr_in{AF_INET, 0, {htonl(address)}, {}}));
 }
 
-ifreq answer_about(const Process& process, std::size_t interface, unsigned request) {
-  const bool is_loopback = interface == 0;
-  const std::uint32_t address =
-      is_loopback ? INADDR_LOOPBACK : process.machine.host().address().to_uint();
-  auto answer = unpacked<ifreq>(kInterfaceNames.at(interface));
+ifreq answer_about(const Process& process, std::size_t position, unsigned request) {
+  const Interface it = interfaces_of(process.machine).at(position);
+  auto answer = unpacked<ifreq>(it.name);
   if (request == SIOCGIFADDR || request == SIOCGIFNETMASK) {
-    answer.ifr_addr = socket_address(request == SIOCGIFADDR ? address : 0xff00'0000);
+    answer.ifr_addr = socket_address(request == SIOCGIFADDR ? it.address : Interface::kMask);
   } else if (request == SIOCGIFFLAGS) {
-    answer.ifr_flags = IFF_UP | IFF_RUNNING | (is_loopback ? IFF_LOOPBACK : 0);
-  } else if (request == SIOCGIFHWADDR) {  // locally administered, and made of the IP address
-    answer.ifr_hwaddr = unpacked<sockaddr>(is_loopback ? packed<sa_family_t>(ARPHRD_LOOPBACK)
-                                                       : packed<sa_family_t>(ARPHRD_ETHER) +
-                                                             "\x02\x42" + packed(htonl(address)));
+    answer.ifr_flags = static_cast<short>(it.flags);
+  } else if (request == SIOCGIFHWADDR) {
+    answer.ifr_hwaddr = unpacked<sockaddr>(packed<sa_family_t>(it.type) + it.hardware_address);
   } else if (request == SIOCGIFMTU) {
-    answer.ifr_mtu = is_loopback ? 65'536 : 1500;
+    answer.ifr_mtu = it.mtu;
   } else {
-    answer.ifr_ifindex = static_cast<int>(interface) + 1;
+    answer.ifr_ifindex = it.index;
   }
   return answer;
 }
@@ -56,6 +51,25 @@ void list_interfaces(Process& process, Address argument) {
 
 }  // namespace
 
+std::array<Interface, kInterfaceNames.size()> interfaces_of(const Machine& machine) {
+  const std::uint32_t address = machine.host().address().to_uint();
+  return {{{.name = kInterfaceNames[0],
+            .index = 1,
+            .flags = IFF_UP | IFF_RUNNING | IFF_LOOPBACK,
+            .type = ARPHRD_LOOPBACK,
+            .hardware_address = std::string(6, '\0'),
+            .mtu = 65'536,
+            .address = INADDR_LOOPBACK},
+           {.name = kInterfaceNames[1],
+            .index = 2,
+            .flags = IFF_UP | IFF_RUNNING,
+            .type = ARPHRD_ETHER,
+            // Locally administered, and made of the IP address.
+            .hardware_address = "\x02\x42" + packed(htonl(address)),
+            .mtu = 1500,
+            .address = address}}};
+}
+
 void ask_interfaces(Process& process, unsigned request, Address argument) {
   constexpr std::array<unsigned, 7> kQuestions{SIOCGIFADDR,   SIOCGIFNETMASK, SIOCGIFFLAGS,
                                                SIOCGIFHWADDR, SIOCGIFMTU,     SIOCGIFINDEX,
@@ -64,6 +78,7 @@ void ask_interfaces(Process& process, unsigned request, Address argument) {
     list_interfaces(process, argument);
     return;
   }
+  require(request != SIOCETHTOOL, EOPNOTSUPP);  // as for a driver that has no such operation
   if (std::ranges::count(kQuestions, request) == 0) {
     throw Refusal{request == TIOCOUTQ
                       ? "with SIOCOUTQ, for the bytes that a socket has not sent"

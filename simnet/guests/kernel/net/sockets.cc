@@ -37,6 +37,25 @@ bool is_read_only_option(int level, int name) {
                              : level == IPPROTO_TCP && name == TCP_INFO;
 }
 
+// As tcp(7) and ip(7) give the ranges.
+bool is_in_range(int level, int name, int value) {
+  struct Range {
+    int level;
+    int name;
+    int low;
+    int high;
+  };
+  constexpr std::array<Range, 6> kRanges{{{IPPROTO_TCP, TCP_KEEPIDLE, 1, 32'767},
+                                          {IPPROTO_TCP, TCP_KEEPINTVL, 1, 32'767},
+                                          {IPPROTO_TCP, TCP_KEEPCNT, 1, 127},
+                                          {IPPROTO_TCP, TCP_SYNCNT, 1, 127},
+                                          {IPPROTO_TCP, TCP_USER_TIMEOUT, 0, INT32_MAX},
+                                          {IPPROTO_IP, IP_TTL, -1, 255}}};
+  return std::ranges::none_of(kRanges, [&](const Range& it) {
+    return it.level == level && it.name == name && (value < it.low || value > it.high);
+  });
+}
+
 }  // namespace
 
 void Inbox::add(std::span<const char> bytes, std::string sender, PassedFiles files) {
@@ -105,7 +124,7 @@ void Socket::set_option(int level, int name, const std::string& value) {
     require(static_cast<unsigned long>(unpacked<timeval>(value).tv_usec) < 1'000'000, EDOM);
   }
   const int number = unpacked<int>(value);
-  require(number > 0 || level != IPPROTO_TCP || name < TCP_KEEPIDLE || name > TCP_KEEPCNT, EINVAL);
+  require(is_in_range(level, name, number), EINVAL);
   if ((is(SOL_SOCKET, SO_RCVLOWAT) && number > 1) ||
       (number != 0 && (is(SOL_SOCKET, SO_TIMESTAMP) || is(SOL_SOCKET, SO_PASSCRED) ||
                        is(IPPROTO_IP, IP_PKTINFO) || is(IPPROTO_IPV6, IPV6_RECVPKTINFO)))) {
@@ -126,9 +145,9 @@ std::string Socket::get_option(int level, int name) {
     case SO_TYPE:
       return packed(type_);
     case SO_PROTOCOL:
-      return packed<int>(family_ == AF_UNIX     ? IPPROTO_IP
-                         : type_ == SOCK_STREAM ? IPPROTO_TCP
-                                                : IPPROTO_UDP);
+      return packed<int>(family_ == AF_UNIX || family_ == AF_NETLINK ? 0
+                         : type_ == SOCK_STREAM                      ? IPPROTO_TCP
+                                                                     : IPPROTO_UDP);
     case SO_DOMAIN:
       return packed(family_);
     case SO_ACCEPTCONN:
@@ -145,7 +164,12 @@ std::string Socket::get_option(int level, int name) {
       return packed(peer_credentials_);
     default:
       require(is_known_option(level, name), is_known_option(level, 1) ? ENOPROTOOPT : EOPNOTSUPP);
-      require(level != IPPROTO_TCP || name != TCP_INFO, ENOPROTOOPT);
+      if (level == IPPROTO_TCP && name == TCP_INFO) {
+        constexpr std::size_t kOfLinux_bytes = 232;  // it has more members than the C library knows
+        const std::optional<tcp_info> information = tcp_information();
+        require(information.has_value(), EOPNOTSUPP);
+        return packed(*information).append(kOfLinux_bytes - sizeof(tcp_info), '\0');
+      }
       return level == IPPROTO_IP && name == IP_OPTIONS ? "" : packed(0);
   }
 }

@@ -2,6 +2,7 @@
 // passed. No function waits.
 #pragma once
 
+#include <netinet/tcp.h>
 #include <sys/socket.h>
 
 #include <array>
@@ -64,6 +65,8 @@ class Socket : public OpenFile {
   virtual void shut_down(bool reading, bool writing) = 0;
   virtual std::string local() = 0;
   virtual std::string remote() = 0;
+  // Null: it is no socket of TCP.
+  virtual std::optional<tcp_info> tcp_information() { return std::nullopt; }
   // Those that were sent to it, and not received yet.
   virtual void take_passed_files(PassedFiles& /*into*/) {}
 
@@ -101,6 +104,7 @@ using Pair = std::array<int, 2>;
 std::shared_ptr<Socket> make_tcp_socket(Kernel& kernel, int family);
 std::shared_ptr<Socket> make_udp_socket(Kernel& kernel, int family);
 std::shared_ptr<Socket> make_local_socket(Kernel& kernel, int type);
+std::shared_ptr<Socket> make_netlink_socket(Kernel& kernel, int type);
 Pair open_pair(Process& process, int type, int flags);
 // A socket that was sent to itself would never be closed.
 void drop_passed_files(Kernel& kernel);

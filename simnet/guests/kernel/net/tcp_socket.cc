@@ -95,6 +95,7 @@ class TcpSocket final : public InternetSocket {
       return outcome_of_call();
     }
     require(!end_ && !listens_, EISCONN);
+    kernel_.note_network_use();
     const Place to = target_in(address);
     const simnet::HostId target = host_at(host(), endpoint<tcp>(to).address());
     require(target != 0, EHOSTUNREACH);
@@ -111,6 +112,7 @@ class TcpSocket final : public InternetSocket {
     choose_port();
     require(listens_ || !is_taken(local_), EADDRINUSE);
     listens_ = true;
+    backlog_ = backlog;
     while (listener_ && listener_->ready()) {  // they outlast the change of the backlog
       earlier_callers_.push_back(take_caller());
     }
@@ -126,6 +128,7 @@ class TcpSocket final : public InternetSocket {
     if (ready() == 0) {
       return nullptr;
     }
+    kernel_.note_network_use();
     const auto accepted = earlier_callers_.empty() ? take_caller() : earlier_callers_.pop_front();
     caller = written(Place::of(accepted->end_->remote));
     return accepted;
@@ -154,7 +157,38 @@ class TcpSocket final : public InternetSocket {
     return written(Place::of(end_->remote));
   }
 
+  // Of a listener, Linux gives the length and the limit of its queue in place of two counters.
+  std::optional<tcp_info> tcp_information() override {
+    auto information = unpacked<tcp_info>({});
+    information.tcpi_state = state();
+    if (listens_) {
+      information.tcpi_unacked = static_cast<std::uint32_t>(earlier_callers_.size() +
+                                                            (listener_ ? listener_->waiting() : 0));
+      information.tcpi_sacked = static_cast<std::uint32_t>(backlog_ - 1);
+    } else {
+      information.tcpi_snd_mss = information.tcpi_rcv_mss = information.tcpi_advmss =
+          option<std::uint32_t>(IPPROTO_TCP, TCP_MAXSEG);
+    }
+    return information;
+  }
+
  private:
+  std::uint8_t state() const {
+    if (listens_) {
+      return TCP_LISTEN;
+    }
+    if (!end_ || end_->failed() || (end_->ended() && writing_shut_)) {
+      return TCP_CLOSE;
+    }
+    if (!end_->connected()) {
+      return TCP_SYN_SENT;
+    }
+    if (writing_shut_) {
+      return end_->all_acknowledged() ? TCP_FIN_WAIT2 : TCP_FIN_WAIT1;
+    }
+    return end_->ended() ? TCP_CLOSE_WAIT : TCP_ESTABLISHED;
+  }
+
   std::shared_ptr<TcpSocket> take_caller() {
     auto accepted = std::make_shared<TcpSocket>(kernel_, family_);
     accepted->options_ = options_;
@@ -244,6 +278,7 @@ class TcpSocket final : public InternetSocket {
   simnet::TcpEndPtr end_;
   std::shared_ptr<simnet::TcpListener> listener_;
   simnet::Fifo<std::shared_ptr<TcpSocket>> earlier_callers_;
+  std::size_t backlog_ = 0;  // one more than listen(2) was given
   Timer silence_;
   bool calling_ = false;  // connect() has not told the outcome yet
   bool waits_for_room_ = false;

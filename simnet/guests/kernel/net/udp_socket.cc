@@ -27,6 +27,7 @@ class UdpSocket final : public InternetSocket, public std::enable_shared_from_th
     const Place to = from.address.empty() ? *peer_ : target_in(from.address);
     const std::string_view bytes(from.bytes.data(), from.bytes.size());
     open_port();
+    kernel_.note_network_use();
     if (to == kNameServer) {
       ask_name_server(kernel_.machine, std::string(bytes),
                       [weak = weak_from_this()](const std::string& answer) {

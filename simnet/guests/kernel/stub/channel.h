@@ -1,6 +1,26 @@
 // The memory that the simulator shares with a stub, which is the real process that holds one
 // address space of a guest. The two take turns: the simulator gives an order, and the stub carries
 // it out. A guest can write here too, so the simulator checks what it reads.
+//
+// The handshake, step by step (memory/stub.cc is the simulator's side, stub.cc the other):
+//  1. The simulator makes a file in memory for the Channel, and spawns the stub with that file and
+//     one end of a socket. `turn` begins as kSimulator.
+//  2. The stub maps the Channel, asks Linux to kill it when the simulator ends, installs its signal
+//     handlers, unmaps all else, installs the seccomp filter, and waits for its turn. If a step
+//     fails it exits, with a StubError as its code.
+//  3. The simulator writes `order` and what belongs to it, and sets `turn` to kStub. Each side
+//     waits on the futex `turn`, and sets kSleeps first, so that the other knows when to wake it.
+//     The first order is a harmless call, whose answer shows that step 2 has worked.
+//  4. The stub stores `written` in the guest's memory, carries out the order, and hands the turn
+//     back. For `run` it loads `registers` and jumps into the guest.
+//  5. The guest runs until a system call (SIGSYS), a fault, or kInterruptSignal. Meanwhile the vDSO
+//     and the preloaded library serve clocks and locks from `counters`. The signal handler saves
+//     `registers` and `signal`, copies what `hints` names into `read`, and hands the turn back.
+//  6. The kernel carries out the call and goes on at step 3, with the result in RAX.
+// For `fork` and `map_file`, a descriptor goes over the socket before step 3. The child of a fork
+// maps that descriptor as its Channel, and waits as after step 2. While it waits, the simulator
+// checks ten times a second whether the stub is dead, or has computed for so long that it should be
+// interrupted (memory/spin_loop.h).
 #pragma once
 
 #include <fcntl.h>
@@ -28,6 +48,17 @@ inline constexpr int kStubSocket = 0;
 inline constexpr int kFirstChannel = 1;
 inline constexpr int kInterruptSignal = SIGUSR1;  // stops a guest that makes no system call
 
+// The exit code of a stub that cannot go on.
+enum class StubError : std::uint8_t {
+  wrong_address = 1,  // it was not loaded at kStubAddress
+  no_channel,
+  parent_changed,  // the simulator has ended before the stub could ask to die with it
+  no_signal_handlers,
+  no_seccomp,
+  no_descriptor,  // the socket did not have the one that the order needs
+  own_fault,      // in the stub's code
+};
+
 // The registers from x87 to AVX-512, as XSAVE stores them.
 struct alignas(64) Vectors {
   std::array<unsigned char, 24> x87{};
@@ -48,8 +79,18 @@ inline constexpr std::array kArgumentRegisters{REG_RDI, REG_RSI, REG_RDX, REG_R1
 
 // What a guest needs to read a clock or take a lock without a system call.
 struct Counters {
-  timespec wall;
+  // Each reading of a clock takes this long, so that no two are equal, even in microseconds. A
+  // prime, or each tick of a coarser clock could fall on the same reading of a loop: MariaDB reads
+  // one twice until a tick lies between the two.
+  static constexpr long kReading_ns = 1009;
+  // In one turn. The rest of the world stands still during a turn, so this bounds how far the
+  // guest's clock is ahead of it.
+  static constexpr long kMostReadings = 32;
+
+  timespec wall;  // both at the beginning of the turn
   timespec steady;
+  bool is_wall_frozen;  // by a fault
+  long readings;        // in this turn
   // Both count down. At 0 the guest makes a system call, so that the kernel can act.
   long calls_until_pause;
   long points_until_change;    // of the running thread

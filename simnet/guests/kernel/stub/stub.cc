@@ -63,14 +63,10 @@ namespace {
 
 static_assert(offsetof(Registers, thread_pointer) == 184 && offsetof(Registers, vectors) == 192);
 
-[[noreturn]] void give_up() {
-  system_call(SYS_exit_group, {1});
-  __builtin_unreachable();
-}
-
-void must(long result) {
-  if (result < 0) {
-    give_up();
+void require(bool condition, StubError error) {
+  if (!condition) {
+    system_call(SYS_exit_group, {static_cast<std::uintptr_t>(error)});
+    __builtin_unreachable();
   }
 }
 
@@ -144,18 +140,20 @@ void store_written(Copies& written) {
 std::uintptr_t receive_descriptor() {
   PassedDescriptor control;
   msghdr message{nullptr, 0, nullptr, 0, &control, sizeof control, 0};
-  must(system_call(SYS_recvmsg, {kStubSocket, address_of(&message), MSG_DONTWAIT}));
-  must(control.number);
+  const long result = system_call(SYS_recvmsg, {kStubSocket, address_of(&message), MSG_DONTWAIT});
+  require(result >= 0 && control.number >= 0, StubError::no_descriptor);
   return static_cast<std::uintptr_t>(control.number);
 }
 
 // Also makes sure that this process does not outlive the simulator.
 void attach(std::uintptr_t channel) {
-  must(system_call(SYS_mmap, {kChannelAddress, sizeof(Channel), PROT_READ | PROT_WRITE,
-                              MAP_SHARED | MAP_FIXED, channel}));
+  require(system_call(SYS_mmap, {kChannelAddress, sizeof(Channel), PROT_READ | PROT_WRITE,
+                                 MAP_SHARED | MAP_FIXED, channel}) >= 0,
+          StubError::no_channel);
   system_call(SYS_close, {channel});
-  must(system_call(SYS_prctl, {PR_SET_PDEATHSIG, SIGKILL}));
-  must(system_call(SYS_getppid, {}) == own_channel().simulator ? 0 : -1);
+  require(system_call(SYS_prctl, {PR_SET_PDEATHSIG, SIGKILL}) == 0 &&
+              system_call(SYS_getppid, {}) == own_channel().simulator,
+          StubError::parent_changed);
 }
 
 // False: this is the child of a fork, which has had no order yet.
@@ -239,7 +237,7 @@ void on_signal(int number, const siginfo_t* signal, ucontext_t* context) {
     return;
   }
   if (is_own) {
-    must(static_cast<Address>(place) == address_of(stub_copying) ? 0 : -1);
+    require(static_cast<Address>(place) == address_of(stub_copying), StubError::own_fault);
     place += 2;  // the length of REP MOVSB
     return;
   }
@@ -255,21 +253,25 @@ void on_signal(int number, const siginfo_t* signal, ucontext_t* context) {
   serve(channel);
 }
 
-// All others are blocked: Ctrl-C is for the simulator.
+// All others are blocked: Ctrl-C is for the simulator. Without SA_ONSTACK the handler would write
+// on the guest's stack. Without SA_NODEFER its signal would stay blocked, since it never returns.
 void handle_signals() {
   constexpr std::uint64_t kHasRestorer = 0x400'0000;
   const stack_t stack{stub_stack, 0, sizeof stub_stack};
-  must(system_call(SYS_sigaltstack, {address_of(&stack)}));
+  require(system_call(SYS_sigaltstack, {address_of(&stack)}) == 0, StubError::no_signal_handlers);
   const std::array<std::uintptr_t, 4> action{reinterpret_cast<std::uintptr_t>(&on_signal),
                                              SA_SIGINFO | SA_ONSTACK | SA_NODEFER | kHasRestorer,
                                              address_of(stub_return_from_signal), 0};
   std::uint64_t blocked = UINT64_MAX;
   for (const unsigned number :
        {SIGSYS, SIGSEGV, SIGBUS, SIGILL, SIGFPE, SIGTRAP, kInterruptSignal}) {
-    must(system_call(SYS_rt_sigaction, {number, address_of(&action), 0, sizeof blocked}));
+    require(system_call(SYS_rt_sigaction, {number, address_of(&action), 0, sizeof blocked}) == 0,
+            StubError::no_signal_handlers);
     blocked &= ~(std::uint64_t{1} << (number - 1));
   }
-  must(system_call(SYS_rt_sigprocmask, {SIG_SETMASK, address_of(&blocked), 0, sizeof blocked}));
+  require(
+      system_call(SYS_rt_sigprocmask, {SIG_SETMASK, address_of(&blocked), 0, sizeof blocked}) == 0,
+      StubError::no_signal_handlers);
 }
 
 // What Linux has mapped lies elsewhere in each run, and its vDSO reads the real clock.
@@ -314,14 +316,17 @@ constexpr auto filter() {
   return all;
 }
 
+// Without NO_NEW_PRIVS only root may install a filter. Without SPEC_ALLOW, Linux before 5.16 turns
+// on its mitigations of Spectre for the process, which slows the guest down.
 void trap_calls_and_instructions() {
   static constexpr auto kFilter = filter();
   const sock_fprog program{kFilter.size(), const_cast<sock_filter*>(kFilter.data())};
-  must(system_call(SYS_prctl, {PR_SET_TSC, PR_TSC_SIGSEGV}));
+  require(system_call(SYS_prctl, {PR_SET_TSC, PR_TSC_SIGSEGV}) == 0, StubError::no_seccomp);
   system_call(SYS_arch_prctl, {ARCH_SET_CPUID, 0});  // not every processor can
-  must(system_call(SYS_prctl, {PR_SET_NO_NEW_PRIVS, 1}));
-  must(system_call(SYS_seccomp, {SECCOMP_SET_MODE_FILTER, SECCOMP_FILTER_FLAG_SPEC_ALLOW,
-                                 address_of(&program)}));
+  require(system_call(SYS_prctl, {PR_SET_NO_NEW_PRIVS, 1}) == 0, StubError::no_seccomp);
+  require(system_call(SYS_seccomp, {SECCOMP_SET_MODE_FILTER, SECCOMP_FILTER_FLAG_SPEC_ALLOW,
+                                    address_of(&program)}) == 0,
+          StubError::no_seccomp);
 }
 
 }  // namespace
@@ -329,7 +334,8 @@ void trap_calls_and_instructions() {
 
 void stub_main() {
   using namespace guests::kernel;
-  must(address_of(stub_stack) - kStubAddress < kChannelAddress - kStubAddress ? 0 : -1);
+  require(address_of(stub_stack) - kStubAddress < kChannelAddress - kStubAddress,
+          StubError::wrong_address);
   attach(kFirstChannel);
   system_call(SYS_prctl, {PR_SET_NAME, address_of("drawproof-stub")});
   system_call(SYS_prctl, {PR_SET_THP_DISABLE, 1});  // most guests are small and start often
