@@ -164,6 +164,9 @@ Verdict read_verdict(Fields fields, const std::string& where, bool free_properti
     check_property(fields, verdict);
   }
   verdict.message = fields.text("message");
+  if (fields.has("signature")) {
+    verdict.signature = fields.text("signature");
+  }
   verdict.at_us = fields.integer("at_us", 0, INT64_MAX);
   verdict.whole = fields.boolean("whole");
   if (verdict.whole && verdict.outcome == Outcome::interrupted) {

@@ -35,6 +35,9 @@ std::int64_t microseconds(simnet::Time time) {
 }
 
 bool same_failure(const Verdict& a, const Verdict& b) {
+  if (!a.signature.empty() && !b.signature.empty()) {
+    return a.outcome == b.outcome && a.property == b.property && a.signature == b.signature;
+  }
   const bool has_property = a.outcome != Outcome::aborted && a.outcome != Outcome::unsupported;
   return a.outcome == b.outcome &&
          (has_property ? a.property == b.property : a.message == b.message);

@@ -68,11 +68,14 @@ struct Verdict {
   bool whole = true;       // false: the run was stopped early, and its digest cannot be reproduced
   std::uint64_t digest = 0;
   std::vector<Abort> aborts;
+  // What tells this failure from others of its property: the message without what varies from run
+  // to run. Empty: the system gives none.
+  std::string signature = {};
   bool operator==(const Verdict&) const = default;
 };
 
 // Whether two runs have the same failure: they violate the same property first, or abort with the
-// same message.
+// same message. If both have a signature, that must be the same, and the message need not.
 bool same_failure(const Verdict& a, const Verdict& b);
 
 struct Trace {

@@ -61,6 +61,9 @@ Json to_json(const Verdict& verdict) {
   json["outcome"] = to_string(verdict.outcome);
   json["property"] = verdict.property;
   json["message"] = verdict.message;
+  if (!verdict.signature.empty()) {
+    json["signature"] = verdict.signature;
+  }
   json["at_us"] = verdict.at_us;
   json["whole"] = verdict.whole;
   json["digest"] = hex(verdict.digest);

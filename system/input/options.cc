@@ -28,6 +28,12 @@ std::uint64_t natural(const std::string& text, const std::string& option, std::u
 
 std::string harmless(std::string text) {
   std::ranges::replace_if(text, [](unsigned char c) { return c < 0x20 || c == 0x7f; }, '?');
+  // U+0080 to U+009F are control characters too, and some terminals obey them.
+  for (std::size_t at = 0; (at = text.find('\xc2', at)) != std::string::npos; ++at) {
+    if ((text[at + 1] & 0xe0) == 0x80) {
+      text.replace(at, 2, "?");
+    }
+  }
   return text;
 }
 

@@ -143,18 +143,6 @@ std::string as_an_extra(const System& system, const std::string& file, bool json
                        json));
 }
 
-std::string keep(const System& system, const traces::Trace& trace, const std::string& folder) {
-  const traces::Verdict& verdict = trace.verdict;
-  const std::string what(verdict.property.empty() ? to_string(verdict.outcome) : verdict.property);
-  const std::filesystem::path scenario = trace.scenario.value("name", std::string("scenario"));
-  const std::filesystem::path file =
-      folder / scenario.filename() / system.trace_name(what, trace.seed);
-  std::error_code error;
-  std::filesystem::create_directories(file.parent_path(), error);  // save() says what is wrong
-  traces::save(trace, file, true, "--findings");
-  return file;
-}
-
 int run_explain(const System& system, ExplainOptions options) {
   std::optional<Small> small;
   const Search search = search_of(options.budget, "--budget", options.jobs);
@@ -199,6 +187,19 @@ std::string explained(const System& system, const traces::Trace& trace, const st
                      [&] { return why(system, trace, {file, false, true}, {}); });
 }
 
+std::string keep_trace(const System& system, const traces::Trace& trace,
+                       const std::string& folder) {
+  const traces::Verdict& verdict = trace.verdict;
+  const std::string what(verdict.property.empty() ? to_string(verdict.outcome) : verdict.property);
+  const std::filesystem::path scenario = trace.scenario.value("name", std::string("scenario"));
+  const std::filesystem::path file =
+      folder / scenario.filename() / system.trace_name(what, trace.seed);
+  std::error_code error;
+  std::filesystem::create_directories(file.parent_path(), error);  // save() says what is wrong
+  traces::save(trace, file, true, "--findings");
+  return file;
+}
+
 std::string keep_and_explain(const System& system, const std::vector<std::string>& texts,
                              const std::string& folder, Search search, bool json) {
   if (texts.empty()) {
@@ -207,7 +208,7 @@ std::string keep_and_explain(const System& system, const std::vector<std::string
   std::vector<std::string> files;
   try {
     for (const std::string& text : texts) {
-      files.push_back(keep(system, system.parse(text), folder));
+      files.push_back(keep_trace(system, system.parse(text), folder));
     }
   } catch (const faults::InputError& error) {
     if (system.conventions().needs_findings) {

@@ -20,4 +20,7 @@ std::string explained(const System& system, const traces::Trace& trace, const st
 std::string keep_and_explain(const System& system, const std::vector<std::string>& texts,
                              const std::string& folder, Search search, bool json = false);
 
+// Writes the trace to its file below the folder, and returns that.
+std::string keep_trace(const System& system, const traces::Trace& trace, const std::string& folder);
+
 }  // namespace commands

@@ -6,6 +6,7 @@
 #include <memory>
 
 #include "traces/commands/campaign_report.h"
+#include "traces/commands/checks.h"
 #include "traces/commands/fuzz_options.h"
 #include "traces/commands/known_findings.h"
 #include "traces/commands/review.h"
@@ -25,6 +26,12 @@ using fuzz::FailedRun;
 using fuzz::Totals;
 
 constexpr std::uint64_t kToldPerFinding = 5;  // runs; later ones are only counted
+
+std::optional<Checks> checks_of(const System& system, const Totals& totals) {
+  const bool expects_faults = totals.failed == 0 && totals.runs > 0;
+  return system.checks ? std::optional(Checks{*system.checks, totals.faults, expects_faults})
+                       : std::nullopt;
+}
 
 class Teller {
  public:
@@ -54,7 +61,7 @@ class Teller {
     const bool is_branch = !run.task.branch.empty();
     traces::say(out_, "{} {}seed {}: {}{}{}: {}\n{}", scenario_name(run),
                 is_branch ? "branch of " : "", run.task.seed, kind, property.empty() ? "" : " ",
-                options_.system.label_of(property), message,
+                input::harmless(options_.system.label_of(property)), input::harmless(message),
                 is_branch ? "" : "  " + reproduce_line(run) + "\n");
     if (run.recorded.nth == kToldPerFinding) {
       traces::say(out_, "  further runs like this one are counted but not printed\n");
@@ -129,6 +136,9 @@ class Teller {
     }
     traces::say(out_, "Repeated       {}\nFaults         {}\nFailures       {}\n", totals.repeated,
                 totals.faults, totals.failed);
+    if (const std::optional<Checks> checks = checks_of(options_.system, totals)) {
+      traces::say(out_, "{}", rows_of(*checks));
+    }
     std::fflush(out_);
   }
 
@@ -137,7 +147,7 @@ class Teller {
     return options_.scenario_names[run.task.scenario];
   }
   std::string trace_of_dead(const FailedRun& run) const {
-    if (run.task.branch.empty()) {
+    if (run.task.branch.empty() && !options_.system.is_trial) {
       return options_.system.trace_of_dead(scenario_name(run), run.task.seed, run.failure.message);
     }
     return subject_.trace_of_dead ? subject_.trace_of_dead(run.task, run.failure.message) : "";
@@ -294,7 +304,11 @@ int run_fuzz(FuzzOptions& options) {
     traces::say(stderr, "{}: {}\n", options.system.name, error.what());
   }
   if (options.json) {
-    traces::say("{}", traces::indented(overview_json(options.system, overview)));
+    faults::Json json = overview_json(options.system, overview);
+    if (const std::optional<Checks> checks = checks_of(options.system, totals)) {
+      json.update(json_of(*checks));
+    }
+    traces::say("{}", traces::indented(json));
   }
   write_reports(overview, report_context(options.system, overview),
                 {options.junit, options.sarif, options.annotations ? options.out() : nullptr,

@@ -72,8 +72,9 @@ class Review {
              terminal::exit_code(b.finding.cause.kind);
     });
     failing_.assign(worst_first.begin(), worst_first.end());
-    overview.findings = merge_kin(failing_);
-    overview.fixed = merge_kin(fixed());
+    const auto merge = system_.has_signatures ? fuzz::merge_same_causes : fuzz::merge_kin;
+    overview.findings = merge(failing_);
+    overview.fixed = merge(fixed());
     return std::move(explanations_);
   }
 
@@ -154,7 +155,12 @@ void review_campaign(const System& system, const KnownFindings& known,
                      const std::set<std::int64_t>& before, fuzz::Overview& overview) {
   Review review(system, known);
   for (const fuzz::FindingView& finding : overview.findings) {
-    fuzz::Examined examined = review.examine({finding});
+    fuzz::Examined examined = {finding};
+    examined.finding.name = name_of(system, finding);
+    // The run of a trial would hang again, with a longer limit than the campaign had.
+    if (!system.is_trial || finding.cause.kind != fuzz::Kind::hung) {
+      examined = review.examine({finding});
+    }
     examined.finding.status = review.remembered(examined).value_or(
         before.contains(finding.id) ? fuzz::Status::still_failing : fuzz::Status::is_new);
     review.add_failing(std::move(examined));

@@ -40,6 +40,7 @@ fuzz::Result result_of(const traces::Verdict& verdict, Counted counted, bool com
   result.violated = std::move(counted.violated);
   result.idle = std::move(counted.idle);
   result.message = verdict.message;
+  result.signature = verdict.signature;
   result.digest = verdict.digest;
   result.events = counted.events;
   result.virtual_us = counted.virtual_us;

@@ -57,6 +57,10 @@ struct System {
   bool is_trial = false;               // chooses the conventions()
   bool may_fork = false;  // a run lives in one process and shares no memory or file with its forks
   bool has_slow_runs = false;  // of seconds, so commands make as few as they can unless asked
+  // Failures have a signature (traces::Verdict), so findings with different ones are never merged.
+  bool has_signatures = false;
+  // What its runs check, each in a few words. Null: it is not known.
+  std::optional<std::vector<std::string>> checks = {};
 
   Conventions conventions() const {
     return is_trial ? Conventions{true, true, true, true, true} : Conventions();

@@ -1,4 +1,5 @@
 #include "traces/fuzz/reports.h"
+#include "traces/plain_text.h"
 #include "traces/text.h"
 
 namespace fuzz {
@@ -7,7 +8,8 @@ namespace fuzz {
 // and commas are escaped too, because they would end it.
 std::string annotations(const Overview& overview, const ReportContext& context) {
   const auto escaped = [](const std::string& text) {
-    return traces::inert(traces::escaped(text, {{'%', "%25"}, {'\r', "%0D"}, {'\n', "%0A"}}));
+    return traces::inert(
+        traces::plain_text(traces::escaped(text, {{'%', "%25"}, {'\r', "%0D"}, {'\n', "%0A"}})));
   };
   std::string lines;
   for (const FindingView& finding : overview.findings) {

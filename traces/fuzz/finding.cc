@@ -216,7 +216,7 @@ std::optional<Failure> failure_of(const Ending& ending) {
   failure.cause.kind = *kind;
   failure.cause.property = result.property;
   failure.cause.place = role_of(result.place);
-  failure.cause.shape = shape_of(result.message);
+  failure.cause.shape = result.signature.empty() ? shape_of(result.message) : result.signature;
   failure.message = result.message;
   failure.diagnostics = ending.diagnostics;
   failure.violated = violated_text(result);

@@ -67,6 +67,32 @@ void absorb(FindingView& into, const FindingView& other) {
   into.merged.push_back(other);
 }
 
+std::vector<FindingView> merge_if(const std::vector<Examined>& all,
+                                  bool (*belong_together)(const Examined&, const Examined&)) {
+  std::vector<std::size_t> head(all.size());  // the first finding of the group
+  std::iota(head.begin(), head.end(), std::size_t{0});
+  for (std::size_t late = 0; late < all.size(); ++late) {
+    for (std::size_t early = 0; early < late; ++early) {
+      if (head[early] != head[late] && belong_together(all[early], all[late])) {
+        const std::size_t stays = std::min(head[early], head[late]);
+        const std::size_t goes = std::max(head[early], head[late]);
+        std::ranges::replace(head, goes, stays);
+      }
+    }
+  }
+  std::vector<FindingView> findings;
+  std::vector<std::size_t> place(all.size());  // of a head in `findings`
+  for (std::size_t i = 0; i < all.size(); ++i) {
+    if (head[i] == i) {
+      place[i] = findings.size();
+      findings.push_back(all[i].finding);
+    } else {
+      absorb(findings[place[head[i]]], all[i].finding);
+    }
+  }
+  return findings;
+}
+
 }  // namespace
 
 std::set<std::string> kinds_and_roles(const faults::Plan& plan) {
@@ -89,28 +115,11 @@ bool share_a_cause(const Examined& a, const Examined& b) {
 }
 
 std::vector<FindingView> merge_kin(const std::vector<Examined>& all) {
-  std::vector<std::size_t> head(all.size());  // the first finding of the group
-  std::iota(head.begin(), head.end(), std::size_t{0});
-  for (std::size_t late = 0; late < all.size(); ++late) {
-    for (std::size_t early = 0; early < late; ++early) {
-      if (head[early] != head[late] && are_kin(all[early], all[late])) {
-        const std::size_t stays = std::min(head[early], head[late]);
-        const std::size_t goes = std::max(head[early], head[late]);
-        std::ranges::replace(head, goes, stays);
-      }
-    }
-  }
-  std::vector<FindingView> findings;
-  std::vector<std::size_t> place(all.size());  // of a head in `findings`
-  for (std::size_t i = 0; i < all.size(); ++i) {
-    if (head[i] == i) {
-      place[i] = findings.size();
-      findings.push_back(all[i].finding);
-    } else {
-      absorb(findings[place[head[i]]], all[i].finding);
-    }
-  }
-  return findings;
+  return merge_if(all, are_kin);
+}
+
+std::vector<FindingView> merge_same_causes(const std::vector<Examined>& all) {
+  return merge_if(all, share_a_cause);
 }
 
 std::set<std::string> properties_of(const FindingView& finding) {

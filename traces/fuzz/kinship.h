@@ -34,6 +34,8 @@ bool share_a_cause(const Examined& a, const Examined& b);
 // also through a third one. The first of them stands for the others (FindingView::merged). It is
 // still failing if one of them is.
 std::vector<FindingView> merge_kin(const std::vector<Examined>& all);
+// The same, but only those that share a cause.
+std::vector<FindingView> merge_same_causes(const std::vector<Examined>& all);
 
 // The properties that the runs of the finding violate.
 std::set<std::string> properties_of(const FindingView& finding);

@@ -14,6 +14,7 @@ void for_plain_members(auto& result, const auto& visit) {
   visit("violated", result.violated);
   visit("place", result.place);
   visit("message", result.message);
+  visit("signature", result.signature);
   visit("digest", result.digest);
   visit("events", result.events);
   visit("virtual_us", result.virtual_us);

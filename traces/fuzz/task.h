@@ -51,6 +51,7 @@ struct Result {
   std::set<std::string> idle = {};              // properties that had nothing to judge
   std::vector<Feature> features = {};
   std::vector<Result> forks = {};  // one for each of Task::forks that the run has come to
+  std::string signature = {};      // of traces::Verdict
 };
 
 // Invalid UTF-8 in the result is replaced.

@@ -33,22 +33,23 @@ std::string key_in(std::string_view request) {
   return found.empty() ? "" : ", key " + readable(first_line({found.end(), request.end()}), kLabel_bytes);
 }
 
-}  // namespace
-
-std::optional<Dissected> dissect_plain(std::string_view bytes, std::uint16_t, bool request) {
-  const std::string_view line = first_line(bytes);
-  Dissected found{bytes.size(), "data", {}, readable(bytes, kDetail_bytes), false};
+// Secrets are replaced after decoding, which needs the true lengths, and before a text is cut.
+Dissected dissect(std::string_view bytes, bool request, const traces::Redactor& redactor) {
+  const std::string shown = redactor.redacted_piece(bytes);
+  const std::string_view line = first_line(shown);
+  Dissected found{bytes.size(), "data", {}, readable(shown, kDetail_bytes), false};
   if (request && line.find(" HTTP/1.") != line.npos) {
     found.kind = "request";
-    found.label = readable(line.substr(0, line.rfind(' ')), kLabel_bytes) + key_in(bytes);
+    found.label = readable(line.substr(0, line.rfind(' ')), kLabel_bytes) + key_in(shown);
     found.asks = true;
   } else if (!request && line.starts_with("HTTP/1.")) {
     found.kind = "reply";
     found.label = readable(line.substr(line.find(' ') + 1), kLabel_bytes);
     found.asks = true;
   } else if (const std::optional<Dissected> known = dissect_database(bytes, request)) {
-    found = {bytes.size(), known->kind, readable(known->label, kStatement_bytes),
-             readable(known->label, kDetail_bytes), known->asks};
+    const std::string words = redactor.redacted_piece(known->label);
+    found = {bytes.size(), known->kind, readable(words, kStatement_bytes),
+             readable(words, kDetail_bytes), known->asks};
   } else if (!line.empty() && std::ranges::all_of(line, printable)) {
     found.label = "\"" + readable(line, kLabel_bytes) + "\"";
   } else {
@@ -56,6 +57,18 @@ std::optional<Dissected> dissect_plain(std::string_view bytes, std::uint16_t, bo
     found.detail.clear();
   }
   return found;
+}
+
+}  // namespace
+
+std::optional<Dissected> dissect_plain(std::string_view bytes, std::uint16_t, bool request) {
+  return dissect(bytes, request, {});
+}
+
+Dissect dissect_redacted(const traces::Redactor& redactor) {
+  return [&redactor](std::string_view bytes, std::uint16_t, bool request) {
+    return dissect(bytes, request, redactor);
+  };
 }
 
 }  // namespace story

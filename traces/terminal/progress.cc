@@ -14,7 +14,10 @@ std::string progress_text(std::uint64_t done, std::uint64_t total, const std::st
   if (total != 0 && done >= total) {
     return " 99 %  " + detail + "  finishing";
   }
-  const double share = total == 0 ? 0 : static_cast<double>(done) / static_cast<double>(total);
+  if (total == 0) {
+    return "  0 %  " + detail;
+  }
+  const double share = static_cast<double>(done) / static_cast<double>(total);
   const std::string eta =
       share > 0 ? fmt::format("{:.0f} s", elapsed_s * (1 - share) / share) : "unknown";
   return fmt::format("{:3.0f} %  {}  ETA {}", std::min(99.0, share * 100), detail, eta);
@@ -29,11 +32,16 @@ double ProgressLine::elapsed_s() const {
 
 void ProgressLine::show(std::uint64_t done, std::uint64_t total, const std::string& detail) {
   const auto interval = terminal_ ? std::chrono::milliseconds(100) : std::chrono::seconds(10);
-  const Clock::time_point now = Clock::now();
-  if (quiet_ || now - last_ < interval) {
+  if (Clock::now() - last_ >= interval) {
+    announce(done, total, detail);
+  }
+}
+
+void ProgressLine::announce(std::uint64_t done, std::uint64_t total, const std::string& detail) {
+  if (quiet_) {
     return;
   }
-  last_ = now;
+  last_ = Clock::now();
   shown_ = true;
   traces::say(stderr, "{}{}{}", terminal_ ? "\r\x1b[K" : "",
               progress_text(done, total, detail, elapsed_s()), terminal_ ? "" : "\n");

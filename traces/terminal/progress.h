@@ -22,6 +22,8 @@ class ProgressLine {
   // `done` and `total` may have any unit, but the same one. `detail` is printed after the
   // percentage.
   void show(std::uint64_t done, std::uint64_t total, const std::string& detail);
+  // Says what has begun. This is printed at once, with `done` of `total` as for show().
+  void announce(std::uint64_t done, std::uint64_t total, const std::string& detail);
   void clear();
   double elapsed_s() const;
 

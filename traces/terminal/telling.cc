@@ -24,17 +24,25 @@ void Telling::head(const std::string& headline, const std::string& place, const 
   text_ += paint(kBold, wrapped(harmless(what), width_, 0, 0)) + "\n\n";
 }
 
-void Telling::step(const story::Line& line, bool marked) {
-  const std::string begin =
-      fmt::format("{}{:6.1f} s  ", marked ? ">" : " ", traces::seconds(line.at_us));
+std::size_t Telling::begin_step(const story::Line& line, bool marked) {
   const std::string who = harmless(line.who);
   const std::size_t room = kIndent - 11;
   const std::string gap(columns_of(who) < room ? room - columns_of(who) : 1, ' ');
+  text_ += fmt::format("{}{:6.1f} s  ", marked ? ">" : " ", traces::seconds(line.at_us)) +
+           paint(line.who == "FAULT" ? kRed : kBold, who) + gap;
+  return 11 + columns_of(who) + gap.size();
+}
+
+void Telling::step(const story::Line& line, bool marked) {
+  const std::size_t used = begin_step(line, marked);
   const std::string what = story::shortened(harmless(line.what), kStep_bytes) +
-                           (line.more.empty() ? "" : ", " + line.more);
-  const std::size_t used = 11 + columns_of(who) + gap.size();
-  text_ += begin + paint(line.who == "FAULT" ? kRed : kBold, who) + gap +
-           wrapped(what, width_, kIndent, used) + "\n";
+                           (line.more.empty() ? "" : ", " + harmless(line.more));
+  text_ += wrapped(what, width_, kIndent, used) + "\n";
+}
+
+void Telling::whole_step(const story::Line& line) {
+  begin_step(line, false);
+  text_ += harmless(line.what + (line.more.empty() ? "" : ", " + line.more)) + "\n";
 }
 
 }  // namespace terminal

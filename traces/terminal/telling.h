@@ -17,12 +17,16 @@ class Telling {
   void head(const std::string& headline, const std::string& place, const std::string& what);
   // `marked`: with a sign in front.
   void step(const story::Line& line, bool marked = false);
+  // The same, however long it is, and without a break.
+  void whole_step(const story::Line& line);
   void add(const std::string& text) { text_ += text; }
 
   std::size_t width() const { return width_; }
   std::string take() { return std::move(text_); }
 
  private:
+  // Adds the time and the name, and returns how many columns they take.
+  std::size_t begin_step(const story::Line& line, bool marked);
   std::string paint(const char* colour, const std::string& text) const;
 
   const std::size_t width_;

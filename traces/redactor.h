@@ -1,0 +1,34 @@
+// Replaces the values of secrets in text, so that reports can be shared.
+//
+// Limit: it finds a value as it is, or with single characters escaped as in URLs, JSON, SQL and
+// shells. Any other encoding must be added as a value of its own.
+#pragma once
+
+#include <string>
+#include <string_view>
+#include <vector>
+
+namespace traces {
+
+class Redactor {
+ public:
+  // A value of less than six bytes is replaced only where it is a whole word, because it would
+  // occur by chance. If a value is added twice, its first replacement counts.
+  void add(const std::string& value, const std::string& replacement);
+
+  // Text that is redacted already stays as it is.
+  std::string redacted(std::string_view text) const;
+  // For a piece of a stream. Also replaces six or more bytes of a value that the beginning or the
+  // end of the piece cuts.
+  std::string redacted_piece(std::string_view piece) const;
+
+ private:
+  struct Entry {
+    std::string value;
+    std::string replacement;
+  };
+
+  std::vector<Entry> entries_;  // the longest value first
+};
+
+}  // namespace traces
