@@ -155,7 +155,7 @@ drawproof_add_library(cli STATIC)  # traces/cli/cli.cmake has the rest
 drawproof_library(serve_commands system/serve/commands INTO cli DEPS serve CLI11::CLI11)
 drawproof_library(witness    traces/lottery/witness  INTO cli DEPS story properties)
 drawproof_library(trial      traces/trial COLD DEPS commands fuzz terminal view probe)
-drawproof_library(compose    traces/compose COLD DEPS trial kernel linearizability ${YAML_LIBRARY})
+drawproof_library(compose    traces/compose COLD DEPS trial kernel linearizability OpenSSL::Crypto ${YAML_LIBRARY})
 if(PROJECT_IS_TOP_LEVEL)
   if(NOT DRAWPROOF_SANITIZE)  # whose runtime replaces the same functions of the C library as guests
     include(traces/trial/examples/examples.cmake)

@@ -182,7 +182,7 @@ const Module kModules[] = {
      {"simnet", "simnet/guests", "faults", "traces", "traces/story", "traces/terminal",
       "traces/commands", "traces/fuzz", "traces/trial", "properties/linearizability",
       "system/input"},
-     {"yaml.h"}},
+     {"openssl", "yaml.h"}},
     {"traces/exports", {"faults", "traces", "traces/story"}, {"nlohmann"}},
     {"traces/view", {"faults", "traces", "traces/story"}, {"nlohmann", "openssl", "zlib.h"}},
     {"properties/linearizability", {"system/input"}, {"nlohmann"}},

@@ -136,7 +136,8 @@ void add_test(CLI::App& program, const std::string& called_as, Action& action) {
       options->seeds = "1..100";
       options->stops_at_first = true;
     }
-    trial::Trial trial = compose::trial_for_seeds({*file, called_as, from_environment});
+    trial::Trial trial =
+        compose::trial_for_seeds({*file, called_as, from_environment, {}, !options->has_no_faults});
     // Only now: the run without faults has nothing to report, so Ctrl-C should end it at once.
     terminal::catch_interrupts();
     return trial::run_seeds(std::move(trial), called_as, *options);

@@ -13,6 +13,7 @@ struct Call {
   Variables::Lookup environment;
   // Of a trace or a campaign, whose variables count where the environment has none. Null: none.
   faults::Json scenario = {};
+  bool has_faults = true;  // false: the user wants none
 };
 
 // For new runs. It makes one without faults first, which tells when faults should strike.

@@ -6,6 +6,7 @@
 #include <sstream>
 
 #include "system/input/options.h"
+#include "traces/compose/first_process.h"
 #include "traces/text.h"
 
 namespace compose {
@@ -20,9 +21,12 @@ Words split_at(char separator, const std::string& text) {
   return parts;
 }
 
-// Of the first root that has it.
-std::string table_of(const Words& roots, const std::string& path) {
-  for (const std::string& root : roots) {
+// With the lines that were added, or else of the first root that has it.
+std::string table_of(const guests::Program& program, const std::string& path) {
+  if (program.files.contains(path)) {
+    return program.files.at(path);
+  }
+  for (const std::string& root : program.roots) {
     if (std::ifstream file(root + path); file) {
       return {std::istreambuf_iterator(file), {}};
     }
@@ -33,8 +37,7 @@ std::string table_of(const Words& roots, const std::string& path) {
 // The fields of the line of /etc/passwd or /etc/group with this name or id. An unknown name gets a
 // line, because unpacked packages have not added their users.
 Words account_of(const std::string& name, const std::string& path, guests::Program& program) {
-  constexpr const char* kNewId = "60999";
-  const std::string table = table_of(program.roots, path);
+  const std::string table = table_of(program, path);
   for (const std::string& line : split_at('\n', table)) {
     if (Words fields = split_at(':', line);
         fields.size() > 2 && (fields[0] == name || fields[2] == name)) {
@@ -45,22 +48,53 @@ Words account_of(const std::string& name, const std::string& path, guests::Progr
   if (std::uint64_t id = 0; input::parse_number(name, id) || name == "root") {
     return {name, "x", std::to_string(id), "0", "", "/", ""};
   }
+  int id = 60'999;
+  while (table.find(fmt::format(":x:{}:", id)) != std::string::npos) {
+    --id;
+  }
   program.files[path] =
       table + fmt::format(fmt::runtime(path == "/etc/group" ? "{0}:x:{1}:\n"
                                                             : "{0}:x:{1}:{1}::/:/bin/sh\n"),
-                          name, kNewId);
-  return {name, "x", kNewId, kNewId, "", "/", ""};
+                          name, id);
+  return {name, "x", std::to_string(id), std::to_string(id), "", "/", ""};
+}
+
+unsigned id_in(const Value& given, const std::string& text) {
+  std::uint64_t number = 0;
+  if (!input::parse_number(text, number) || number >= UINT32_MAX) {
+    given.expected("ids below 4294967295");
+  }
+  return static_cast<unsigned>(number);
+}
+
+// As in Docker: its own group, and those that list it as a member unless `user` names a group.
+void add_groups_of(const Value& user, const std::string& member, guests::Program& program) {
+  program.other_groups = {program.group};
+  for (const std::string& line : split_at('\n', table_of(program, "/etc/group"))) {
+    if (const Words fields = split_at(':', line);
+        fields.size() > 3 && std::ranges::count(split_at(',', fields[3]), member) != 0) {
+      program.other_groups.push_back(id_in(user, fields[2]));
+    }
+  }
+}
+
+void read_added_groups(const Value& groups, guests::Program& program) {
+  for (const Value& group : groups.items()) {
+    const std::string name = group.text();
+    if (name.empty() || name.find_first_of(":\n") != std::string::npos) {
+      group.expected("the name or the id of a group");
+    }
+    program.other_groups.push_back(id_in(group, account_of(name, "/etc/group", program)[2]));
+  }
+  std::ranges::sort(program.other_groups);
+  const auto repeated = std::ranges::unique(program.other_groups);
+  program.other_groups.erase(repeated.begin(), repeated.end());
 }
 
 // Returns the home folder.
 std::string read_user(const Value& user, guests::Program& program) {
   const Words names = split_at(':', user.text_or("root"));
-  const auto id = [&](const std::string& text) {
-    std::uint64_t number = 0;
-    return input::parse_number(text, number) && number < UINT32_MAX
-               ? static_cast<unsigned>(number)
-               : (user.expected("ids below 4294967295"), 0U);
-  };
+  const auto id = [&](const std::string& text) { return id_in(user, text); };
   if (names.empty() || names.size() > 2 || std::ranges::any_of(names, [](const std::string& name) {
         return name.empty() || name.find('\n') != name.npos;
       })) {
@@ -70,6 +104,7 @@ std::string read_user(const Value& user, guests::Program& program) {
   program.user = id(account[2]);
   program.group =
       id(names.size() == 1 ? account[3] : account_of(names[1], "/etc/group", program)[2]);
+  add_groups_of(user, names.size() == 1 ? account[0] : "", program);
   return account[5];
 }
 
@@ -178,6 +213,8 @@ Words read_container(const Value& keys, Words roots, Service& service) {
       {"HOME", read_user(keys["user"], program)},
       {"ANTITHESIS_OUTPUT_DIR", std::filesystem::path(guests::kAssertionsPath).parent_path()},
       {"ANTITHESIS_SDK_LOCAL_OUTPUT", guests::kAssertionsPath}};
+  read_added_groups(keys["group_add"], program);
+  read_first_process(keys, program);
   read_env_files(keys["env_file"], environment);
   read_environment(keys["environment"], environment);
   service.assertions =

@@ -11,16 +11,27 @@ namespace {
 
 namespace fs = std::filesystem;
 
-// Empty: it cannot be read.
-std::string hash_of_file(const fs::path& path) {
+// Of its text after redaction. Empty: it cannot be read.
+std::string hash_of_file(const fs::path& path, const traces::Redactor& redactor = {}) {
   constexpr std::size_t kLargest_bytes = 256 << 20;
   try {
-    return fs::is_regular_file(path)
-               ? traces::hex(simnet::hash_bytes(input::read_text_file(path, kLargest_bytes)))
-               : "";
+    return fs::is_regular_file(path) ? traces::hex(simnet::hash_bytes(redactor.redacted(
+                                           input::read_text_file(path, kLargest_bytes))))
+                                     : "";
   } catch (const std::runtime_error&) {
     return {};
   }
+}
+
+// A password could be guessed from the hash of the file that has it.
+std::string hash_without_secrets(const Project& project, const fs::path& path) {
+  const auto is_it = [&](const std::string& file) {
+    std::error_code ignored;
+    return fs::equivalent(file, path, ignored);
+  };
+  return is_it(project.file) || std::ranges::any_of(project.files, is_it)
+             ? hash_of_file(path, project.redactor)
+             : hash_of_file(path);
 }
 
 bool is_mounted(const Project& project, const std::string& path) {
@@ -52,7 +63,7 @@ faults::Json hashes_of(const Project& project, const std::set<std::string>& open
   faults::Json hashes = faults::Json::object();
   for (const std::string& path : paths) {
     hashes[traces::legible(path.substr(path.starts_with(folder) ? folder.size() : 0))] =
-        hash_of_file(path);
+        hash_without_secrets(project, path);
   }
   return hashes;
 }
@@ -60,7 +71,9 @@ faults::Json hashes_of(const Project& project, const std::set<std::string>& open
 Words changed_files(const Project& project, const faults::Json& hashes) {
   Words changed;
   for (const auto& [path, hash] : hashes.items()) {
-    if (hash != hash_of_file(fs::weakly_canonical(project.file).parent_path() / path)) {
+    const fs::path file = fs::weakly_canonical(project.file).parent_path() / path;
+    // Release 0.3.0 has hashed the secrets too.
+    if (hash != hash_without_secrets(project, file) && hash != hash_of_file(file)) {
       changed.push_back(path);
     }
   }

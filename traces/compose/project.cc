@@ -6,7 +6,9 @@
 #include "properties/linearizability/input_error.h"
 #include "system/input/nearest.h"
 #include "system/input/options.h"
+#include "traces/compose/caches.h"
 #include "traces/compose/container.h"
+#include "traces/compose/service_keys.h"
 #include "traces/compose/temporary_files.h"
 #include "traces/text.h"
 
@@ -14,81 +16,6 @@ namespace compose {
 namespace {
 
 constexpr std::size_t kMostMachines = 64;
-
-const Words kServiceKeys{"command",     "entrypoint",  "environment", "env_file",
-                         "working_dir", "user",        "hostname",    "container_name",
-                         "restart",     "healthcheck", "depends_on",  "deploy",
-                         "scale",       "volumes",     "profiles",    "x-drawproof"};
-// They would change what runs.
-const Words kRefusedKeys{"extends",    "volumes_from", "secrets",  "configs",
-                         "post_start", "pre_stop",     "provider", "models"};
-const Words kIgnoredKeys{"image",
-                         "build",
-                         "ports",
-                         "expose",
-                         "networks",
-                         "network_mode",
-                         "links",
-                         "external_links",
-                         "extra_hosts",
-                         "dns",
-                         "dns_opt",
-                         "dns_search",
-                         "domainname",
-                         "mac_address",
-                         "labels",
-                         "label_file",
-                         "annotations",
-                         "logging",
-                         "init",
-                         "tty",
-                         "stdin_open",
-                         "attach",
-                         "stop_signal",
-                         "stop_grace_period",
-                         "platform",
-                         "pull_policy",
-                         "develop",
-                         "privileged",
-                         "read_only",
-                         "tmpfs",
-                         "shm_size",
-                         "ulimits",
-                         "sysctls",
-                         "cap_add",
-                         "cap_drop",
-                         "security_opt",
-                         "group_add",
-                         "devices",
-                         "device_cgroup_rules",
-                         "gpus",
-                         "runtime",
-                         "isolation",
-                         "ipc",
-                         "pid",
-                         "uts",
-                         "userns_mode",
-                         "cgroup",
-                         "cgroup_parent",
-                         "cpus",
-                         "cpuset",
-                         "cpu_count",
-                         "cpu_percent",
-                         "cpu_shares",
-                         "cpu_period",
-                         "cpu_quota",
-                         "cpu_rt_runtime",
-                         "cpu_rt_period",
-                         "mem_limit",
-                         "mem_reservation",
-                         "mem_swappiness",
-                         "memswap_limit",
-                         "oom_kill_disable",
-                         "oom_score_adj",
-                         "pids_limit",
-                         "blkio_config",
-                         "storage_opt",
-                         "credential_spec"};
 
 bool is_plain(char c) {
   return std::isalnum(static_cast<unsigned char>(c)) != 0 || c == '-' || c == '_';
@@ -110,6 +37,10 @@ Kinds read_faults(const Value& given, const Kinds& all) {
   Kinds kinds;
   for (const Value& item : given.items()) {
     const std::size_t word = item.choice(words);
+    if (word >= first_kind) {
+      given.reading.project.named_faults.emplace(faults::all_kinds()[word - first_kind],
+                                                 item.node.place);
+    }
     std::ranges::copy_if(
         word < first_kind ? all : faults::all_kinds(), std::back_inserter(kinds),
         [&](faults::Kind kind) {
@@ -190,10 +121,27 @@ void read_machines(const Value& keys, Service& service) {
 
 class ProjectReader {
  public:
-  ProjectReader(Project& project, const Variables::Lookup& outside)
-      : project_(project), reading_{Variables(outside), project} {}
+  ProjectReader(Project& project, const Variables::Lookup& outside, const Values& stand_ins)
+      : project_(project), reading_{Variables(outside), project} {
+    reading_.variables.stand_ins = stand_ins;
+  }
 
   void read() {
+    try {
+      read_file();
+    } catch (const faults::InputError& error) {
+      throw faults::InputError(redactor_of(reading_.secrets()).redacted(error.what()));
+    }
+    const std::vector<Secret> secrets = reading_.secrets();
+    project_.redactor = redactor_of(secrets);
+    project_.secret_variables = with_stand_ins(reading_.variables.found, secrets);
+    project_.stood_in = reading_.variables.stood_in;
+    project_.variables = reading_.variables.used;
+    add_notes();
+  }
+
+ private:
+  void read_file() {
     const Node::Ptr document =
         parse_yaml(input::read_text_file(project_.file, kLargestFile_bytes), project_.file);
     const Value top(reading_, *document, "");
@@ -221,12 +169,20 @@ class ProjectReader {
       read_dependencies(top["services"][service.name]["depends_on"], service);
     }
     refuse_cycles(top["services"]);
-    add_notes();
   }
 
- private:
   void read_settings(const Value& keys) {
-    keys.allow({"duration", "grace", "faults", "history", "root"});
+    keys.allow(
+        {"duration", "grace", "faults", "history", "root", "caches", "secrets", "not_secrets"});
+    for (const auto& [key, names] : {std::pair("secrets", &reading_.listed.secret),
+                                     {"not_secrets", &reading_.listed.not_secret}}) {
+      for (const Value& item : keys[key].items()) {
+        names->insert(item.text());
+      }
+    }
+    if (keys["caches"]) {
+      read_caches(keys["caches"]);
+    }
     const auto seconds = [](const Value& value) {
       return std::max(std::chrono::ceil<std::chrono::seconds>(value.duration()),
                       std::chrono::seconds(1));
@@ -242,6 +198,20 @@ class ProjectReader {
     roots_ = read_roots(keys["root"], roots_);
     if (keys["history"]) {
       read_history(keys["history"]);
+    }
+  }
+
+  void read_caches(const Value& given) {
+    has_usual_caches_ = false;
+    for (const Value& item : given.items()) {
+      const std::string word = item.text();
+      if (word.starts_with('/') || word.starts_with('*')) {
+        caches_.push_back(word);
+      } else if (word == "default") {
+        has_usual_caches_ = true;
+      } else if (word != "none") {
+        item.expected("default, none, or a pattern of paths that begins with / or *");
+      }
     }
   }
 
@@ -309,6 +279,8 @@ class ProjectReader {
         keys["volumes"].fail("several machines use " + name + ", but a disk belongs to one");
       }
     }
+    service.caches = has_usual_caches_ ? usual_caches(service.program) : Words();
+    service.caches.insert(service.caches.end(), caches_.begin(), caches_.end());
     mount_temporary_files(service, project_);
     for (const std::string& machine : service.machines) {
       if (!machines_.insert(machine).second || machines_.size() > kMostMachines) {
@@ -397,12 +369,13 @@ class ProjectReader {
       project_.notes.push_back(
           fmt::format("not set, and so empty: {}", fmt::join(reading_.variables.missing, ", ")));
     }
-    project_.variables = reading_.variables.used;
   }
 
   Project& project_;
   Reading reading_;
   Words roots_{"/"};
+  bool has_usual_caches_ = true;
+  Words caches_;
   Kinds drawn_;  // for all services
   std::set<std::string> machines_;
   Values volume_users_;
@@ -410,9 +383,10 @@ class ProjectReader {
 
 }  // namespace
 
-Project read_project(const std::string& file, const Variables::Lookup& outside) {
+Project read_project(const std::string& file, const Variables::Lookup& outside,
+                     const Values& stand_ins) {
   Project project{{}, file};
-  ProjectReader(project, outside).read();
+  ProjectReader(project, outside, stand_ins).read();
   return project;
 }
 

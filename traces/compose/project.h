@@ -8,6 +8,7 @@
 #include "properties/linearizability/judge.h"
 #include "simnet/guests/program.h"
 #include "traces/compose/variables.h"
+#include "traces/redactor.h"
 
 namespace compose {
 
@@ -37,6 +38,7 @@ struct Service {
   std::optional<HealthCheck> health = {};
   std::map<std::string, Condition> depends_on = {};
   Kinds faults = {};  // that may be aimed at it
+  Words caches = {};  // patterns of the paths whose content no power loss damages
 };
 
 struct History {
@@ -53,14 +55,19 @@ struct Project {
   std::chrono::seconds grace{300};
   std::optional<History> history = {};
   std::map<std::string, std::optional<std::string>> variables = {};  // as they came from outside
-  Words files = {};  // that were read, beside the Compose file
-  Words notes = {};  // about what is ignored
+  Words files = {};                                       // that were read, beside the Compose file
+  Words notes = {};                                       // about what is ignored
+  std::map<faults::Kind, std::string> named_faults = {};  // with their places in the file
+  traces::Redactor redactor = {};                         // of its secrets
+  Values secret_variables = {};  // those with a secret, and what a replay can use in their place
+  std::set<std::string> stood_in = {};  // secret variables whose values are made up
 };
 
 // A folder that is laid over the real machine, for the services without a root of their own.
 inline constexpr const char* kOverlayVariable = "DRAWPROOF_OVERLAY";
 
-// Errors: faults::InputError.
-Project read_project(const std::string& file, const Variables::Lookup& outside);
+// `stand_ins`: Project::secret_variables of an earlier run. Errors: faults::InputError.
+Project read_project(const std::string& file, const Variables::Lookup& outside,
+                     const Values& stand_ins = {});
 
 }  // namespace compose

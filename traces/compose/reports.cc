@@ -55,6 +55,16 @@ void Reports::connect(const Service& service, guests::Program& program) {
   }
 }
 
+// The error may quote a part of a secret, so it is that of the redacted line if that has one too.
+std::string Reports::error_in(const std::string& line, const faults::InputError& error) const {
+  try {
+    input::parse_json(run_.redactor().redacted(line), "sdk.jsonl");
+  } catch (const faults::InputError& redacted) {
+    return run_.cleaned(redacted.what());
+  }
+  return run_.cleaned(error.what());
+}
+
 void Reports::take_message(simnet::Host& host, const std::string& line) {
   try {
     const faults::Json message = input::parse_json(line, "sdk.jsonl");
@@ -62,13 +72,16 @@ void Reports::take_message(simnet::Host& host, const std::string& line) {
       take_assertion(host, message.at("antithesis_assert"));
     } else if (message.contains("antithesis_setup")) {
       run_.tell(host, "reports that the setup is complete");
+      if (!setup_at && on_setup) {
+        on_setup();
+      }
       setup_at = setup_at.value_or(run_.world().now());
       run_.hold_faults(false);
     } else if (!message.contains("antithesis_sdk") && !message.contains("antithesis_guidance")) {
-      run_.tell(host, "reports " + story::dumped(message));
+      run_.tell(host, "reports " + run_.cleaned(story::dumped(message)));
     }
   } catch (const faults::InputError& error) {
-    run_.violated(kAssertionsAreRead, host.name() + ": " + error.what());
+    run_.violated(kAssertionsAreRead, host.name() + ": " + error_in(line, error));
   }
 }
 
@@ -78,9 +91,12 @@ void Reports::take_assertion(simnet::Host& host, const faults::Json& assertion) 
   if (type != "always" && type != "sometimes" && type != "reachability") {
     fields.fail("assert_type", "always, sometimes or reachability");
   }
-  std::string name = traces::legible(fields.text("message"));
+  std::string name = run_.cleaned(fields.text("message"));
   name = name.empty() ? "an assertion without a message" : name;
   const bool must_hit = fields.boolean_or("must_hit", true);
+  if (type == "always" || (type == "reachability" && !must_hit)) {
+    assertions.insert(name);
+  }
   if (must_hit && !expected_.contains(name)) {
     run_.expects(name);
   }
@@ -100,10 +116,12 @@ void Reports::take_assertion(simnet::Host& host, const faults::Json& assertion) 
       place.contains("file") && place.at("file").is_string() && place.contains("begin_line");
   const std::string what =
       (type == "always" ? "finds it false" : "reaches what should be unreachable") +
-      (has_place ? " at " + place.at("file").get<std::string>() + ":" +
+      (has_place ? " at " + run_.cleaned(place.at("file").get<std::string>()) + ":" +
                        story::dumped(place.at("begin_line"))
                  : "") +
-      (details.empty() ? "" : ", with " + story::dumped(details).substr(0, 400));
+      (details.empty()
+           ? ""
+           : ", with " + traces::legible(run_.cleaned(story::dumped(details)).substr(0, 400)));
   run_.tell(host, "asserts \"" + name + "\", and " + what);
   run_.violated(name, host.name() + " " + what);
 }
@@ -141,7 +159,7 @@ void Reports::judge_history() {
     }
     std::istringstream lines(lin::to_text(*report.witness));
     for (std::string line; std::getline(lines, line);) {
-      run_.happened(*last_writer_, "history.witness", {{"text", line}});
+      run_.happened(*last_writer_, "history.witness", {{"text", run_.cleaned(line)}});
     }
     run_.violated(
         how.level == lin::Level::strict_serializable
@@ -149,7 +167,7 @@ void Reports::judge_history() {
             : fmt::format("the history is valid at {}", name_of(how.level)),
         kinds.empty() ? "no order of its operations explains all results" : "it has " + kinds);
   } catch (const lin::InputError& error) {
-    run_.violated("the history can be read", error.what());
+    run_.violated("the history can be read", run_.cleaned(error.what()));
   }
 }
 

@@ -18,9 +18,12 @@ class Reports {
   void connect(const Service& service, guests::Program& program);
   void judge_history();
 
+  std::set<std::string> assertions;      // that can fail, and were declared or reached
   std::optional<simnet::Time> setup_at;  // of the first antithesis_setup
+  std::function<void()> on_setup;        // called then; may be empty
 
  private:
+  std::string error_in(const std::string& line, const faults::InputError& error) const;
   void take_message(simnet::Host& host, const std::string& line);
   void take_assertion(simnet::Host& host, const faults::Json& assertion);
 

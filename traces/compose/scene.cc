@@ -2,7 +2,9 @@
 
 #include <algorithm>
 
+#include "traces/compose/caches.h"
 #include "traces/compose/files.h"
+#include "traces/fuzz/signature.h"
 #include "traces/terminal/this_program.h"
 #include "traces/text.h"
 #include "traces/trial/bank.h"
@@ -13,14 +15,29 @@ namespace {
 
 // Between the end of faults and clients, and the final services.
 constexpr simnet::Duration kSettling = std::chrono::seconds(5);
+constexpr simnet::Duration kRestartDelay = std::chrono::seconds(1);
+constexpr int kOften = 3;  // failures of one server
 constexpr const char* kAllStart = "every service starts";
 constexpr const char* kAllRecover = "every server recovers";
 
+// Grows when a file is written or made.
+std::uint64_t changes_of(const simnet::Disk& disk) {
+  return disk.stats().writes + disk.files().size();
+}
+
 }  // namespace
 
-Scene::Scene(trial::Run& run, const Project& project, const std::set<std::string>& expected,
-             Times* times)
-    : run_(run), project_(project), times_(times), reports_(run, project, expected) {
+Scene::Scene(trial::Run& run, const Project& project, const Plan& plan, Observed* observed)
+    : run_(run), project_(project), observed_(observed), reports_(run, project, plan.expected) {
+  // A real service has been set up long before a fault strikes it.
+  run.hold_faults(plan.awaits_setup);
+  if (plan.awaits_setup) {
+    reports_.on_setup = [this] {
+      run_.world().at(run_.world().now(), [this] { write_back_everything(); });
+    };
+  } else if (plan.faults_from > simnet::Time()) {
+    run.world().at(plan.faults_from - simnet::Duration(1), [this] { write_back_everything(); });
+  }
   std::map<std::string, simnet::Names::Addresses> names;
   for (const Service& service : project.services) {
     add(service);
@@ -46,7 +63,7 @@ Scene::Scene(trial::Run& run, const Project& project, const std::set<std::string
 // All machines run from the beginning, so that faults can strike them. Their programs start later.
 void Scene::add(const Service& service) {
   for (const std::string& name : service.machines) {
-    Member& member = members_.emplace_back(Member{service});
+    Member& member = members_.emplace_back(Member{service, CrashLoop(project_.grace)});
     const auto program = [this, &member](simnet::Host&) {
       const auto guest = std::make_shared<std::shared_ptr<guests::Started>>();
       member.guest = guest;
@@ -58,15 +75,27 @@ void Scene::add(const Service& service) {
                              .client = service.role != Role::server,
                              .standing = {.keeps = true},
                              .kinds = service.faults});
+    member.host->enable_write_back();
+    member.host->disk().keep_content_of(std::bind_front(is_cache, std::cref(service.caches)));
+  }
+}
+
+void Scene::write_back_everything() {
+  for (const Member& member : members_) {
+    member.host->write_back_everything();
   }
 }
 
 void Scene::boot(Member& member) {
   member.is_asked_to_end = member.is_healthy = member.is_checked = false;
-  const bool has_aborted =
-      std::ranges::count(run_.world().aborts(), member.host->name(), &simnet::Abort::host) != 0;
-  if (has_aborted && member.service.role != Role::server && !member.code) {
-    member.code = 128;  // the abort is the finding
+  member.host->set_restart_delay(kRestartDelay);
+  const auto aborts =
+      std::ranges::count(run_.world().aborts(), member.host->name(), &simnet::Abort::host);
+  if (aborts > 0 && member.service.role != Role::server && !member.code) {
+    end_for_good(member, 128);  // the abort is the finding
+  }
+  if (aborts >= kOften && run_.is_before_faults()) {
+    run_.finish();  // the first is the finding, and it would only go on crashing
   }
   start(member);
 }
@@ -77,18 +106,25 @@ void Scene::start(Member& member) {
   if (!guest || *guest || !member.may_start || member.code) {
     return;
   }
-  if (member.starts++ == 0 && member.service.role == Role::client && times_ != nullptr) {
-    times_->first_client = times_->first_client.value_or(run_.world().now());
+  if (member.starts == 0) {
+    run_.announce("starting " + member.host->name());
+  }
+  member.lines = {};
+  member.started = run_.world().now();
+  member.has_used_network = false;
+  if (member.starts++ == 0 && member.service.role == Role::client && observed_ != nullptr) {
+    observed_->first_client = observed_->first_client.value_or(run_.world().now());
   }
   try {
     *guest = guests::start_program(*member.host, program_of(member));
+    member.disk_changes_before = changes_of(member.host->disk());
   } catch (const std::runtime_error& error) {
-    if (times_ != nullptr && times_->cannot_start.empty()) {
-      times_->cannot_start =
-          member.service.place + ": " + member.service.name + " cannot start: " + error.what();
+    const std::string why = " cannot start: " + run_.cleaned(error.what());
+    if (observed_ != nullptr && observed_->cannot_start.empty()) {
+      observed_->cannot_start = member.service.place + ": " + member.service.name + why;
     }
     member.code = 127;
-    run_.violated(kAllStart, member.host->name() + " cannot start: " + error.what());
+    run_.violated(kAllStart, member.host->name() + why);
     run_.finish();
   }
 }
@@ -96,18 +132,24 @@ void Scene::start(Member& member) {
 guests::Program Scene::program_of(Member& member) {
   const Service& service = member.service;
   const auto on_exit = [this, &member](simnet::Host&, int code) { this->on_exit(member, code); };
-  guests::Program program =
-      service.is_bank
-          ? trial::bank_program(run_, *member.host, terminal::this_program(),
-                                service.program.arguments)
-          : trial::told(run_, service.program, [&member](simnet::Host&, const std::string& line) {
-              member.last_line = line.empty() ? member.last_line : line;
-            });
+  const auto keep_line = [this, &member](simnet::Host&, const std::string& line) {
+    member.lines.add(run_.cleaned(line));
+  };
+  guests::Program program = service.is_bank
+                                ? trial::bank_program(run_, *member.host, terminal::this_program(),
+                                                      service.program.arguments)
+                                : trial::told(run_, service.program, keep_line, keep_line);
   program.on_exit = [on_exit, tell = std::move(program.on_exit)](simnet::Host& host, int code) {
     tell(host, code);
     on_exit(host, code);
   };
   program.on_terminate = [&member](simnet::Host&) { member.is_asked_to_end = true; };
+  program.on_network_use = [this, &member](simnet::Host&) {
+    member.has_used_network = true;
+    if (member.service.is_bank && observed_ != nullptr) {
+      observed_->bank_was_called = true;
+    }
+  };
   if (!service.is_bank) {
     program.environment->insert(
         program.environment->begin(),
@@ -121,17 +163,14 @@ guests::Program Scene::program_of(Member& member) {
 // As in a container, all processes end with the first one.
 void Scene::on_exit(Member& member, int code) {
   const Service& service = member.service;
-  if (!member.is_asked_to_end && code != 0) {
-    member.failure =
-        fmt::format("{} ends with code {}{}", member.host->name(), code,
-                    member.last_line.empty() ? "" : ", after \"" + member.last_line + "\"");
-    if (times_ != nullptr && service.role == Role::server && member.restarts == 0) {
-      times_->notes.push_back(traces::legible(member.failure));
-    }
-  }
   const bool restarts = service.role == Role::server && member.restarts < service.most_restarts &&
                         (service.restart == guests::Restart::always ||
                          (service.restart == guests::Restart::on_failure && code != 0));
+  if (!member.is_asked_to_end && code != 0) {
+    note_failure(member, code, restarts);
+  } else {
+    member.crash_loop = CrashLoop(project_.grace);
+  }
   if (!member.is_asked_to_end && restarts) {
     ++member.restarts;
     member.host->request_stop("");
@@ -143,23 +182,67 @@ void Scene::on_exit(Member& member, int code) {
   }
 }
 
+void Scene::note_failure(Member& member, int code, bool restarts) {
+  const std::string& name = member.host->name();
+  const simnet::Time now = run_.world().now();
+  const std::string reason = member.lines.reason();
+  const std::string what = fmt::format("{} ends with code {}{}", name, code,
+                                       reason.empty() ? "" : ", after \"" + reason + "\"");
+  member.failure = what + run_.gaps_of(name, member.started, now);
+  // Without words, the code is all that tells one failure from another.
+  member.signature = member.service.name + ": " +
+                     (reason.empty() ? std::to_string(code) : fuzz::signature_of(reason));
+  if (member.service.role != Role::server || !run_.is_before_faults() || run_.is_finished()) {
+    return;
+  }
+  CrashLoop& loop = member.crash_loop;
+  const bool has_changed_disk = changes_of(member.host->disk()) != member.disk_changes_before;
+  loop.add({member.signature, member.started, now, !member.has_used_network && !has_changed_disk});
+  member.host->set_restart_delay(loop.restart_delay());
+  const bool is_endless = restarts && loop.is_endless();
+  if (is_endless) {
+    run_.violated_with_signature(
+        kAllStart,
+        fmt::format("{}, {} times in a row without any fault{}", what, loop.failures(),
+                    run_.gaps_of(name, member.started, now)),
+        member.signature);
+    run_.finish();
+  }
+  if (observed_ == nullptr) {
+    return;
+  }
+  if (is_endless) {
+    observed_->crash_loop = run_.violations().back();
+    observed_->on_failure(observed_->crash_loop->what, member.lines.shown());
+  } else if (member.restarts == 0 || !restarts) {
+    observed_->on_failure(member.failure, restarts ? "" : member.lines.shown());
+  }
+}
+
+void Scene::end_for_good(Member& member, int code) {
+  member.code = code;
+  if (member.service.role == Role::client && observed_ != nullptr) {
+    observed_->last_client = run_.world().now();
+  }
+}
+
 void Scene::on_ended(Member& member, int code) {
   const Service& service = member.service;
-  member.code = code;
-  if (service.role == Role::client && times_ != nullptr) {
-    times_->last_client = run_.world().now();
-  }
+  end_for_good(member, code);
   if (code != 0 && (service.role != Role::server || service.is_bank)) {
-    run_.violated(service.name + " must succeed", with_failed_servers(member.failure));
+    run_.violated_with_signature(service.name + " must succeed", member.failure + failed_servers(),
+                                 member.signature);
   } else if (code != 0 && service.health) {
-    run_.violated(kAllRecover, member.failure + ", and does not restart");
+    run_.violated_with_signature(kAllRecover, member.failure + ", and does not restart",
+                                 member.signature);
   }
   update_soon();
 }
 
-// Those that are down for good, or have ended again and again, may be the cause.
-std::string Scene::with_failed_servers(std::string what) const {
-  constexpr std::uint64_t kOften = 3;
+// Those that are down for good, or have ended again and again, may be the cause of a violation.
+// Each is a clause that begins with "; ".
+std::string Scene::failed_servers() const {
+  std::string what;
   for (const Member& member : members_) {
     if (member.service.role == Role::server && !member.service.is_bank && !member.failure.empty() &&
         (member.code.value_or(0) != 0 || member.restarts >= kOften)) {
@@ -167,6 +250,28 @@ std::string Scene::with_failed_servers(std::string what) const {
     }
   }
   return what;
+}
+
+// Of its machines that have not failed, because the failure of the others names theirs.
+std::string Scene::gaps_of(const std::string& service) const {
+  for (const Member& member : members_) {
+    if (const std::string gaps =
+            run_.gaps_of(member.host->name(), member.started, run_.world().now());
+        member.service.name == service && member.failure.empty() && !gaps.empty()) {
+      return gaps;
+    }
+  }
+  return {};
+}
+
+// `awaited`: the services that may be stuck.
+void Scene::report_wait(const std::string& property, const std::string& what,
+                        const Words& awaited) {
+  std::string suspects = failed_servers();
+  for (const std::string& service : awaited) {
+    suspects += gaps_of(service);
+  }
+  run_.violated_with_signature(property, what + suspects, fuzz::signature_of(what));
 }
 
 // Only while somebody waits for the result.
@@ -179,7 +284,7 @@ void Scene::check_health(Member& member) {
     member.is_checked = false;
     member.is_healthy = code == 0;
     member.last_check = fmt::format(" (its check ends with code {}: {})", code,
-                                    output.substr(0, output.find('\n')));
+                                    run_.cleaned(output.substr(0, output.find('\n'))));
     if (member.is_healthy) {
       run_.tell(*member.host, "is healthy");
     }
@@ -279,8 +384,9 @@ void Scene::update() {
 }
 
 void Scene::end() {
-  if (times_ != nullptr) {
-    times_->setup = reports_.setup_at;
+  if (observed_ != nullptr) {
+    observed_->setup = reports_.setup_at;
+    observed_->assertions = reports_.assertions.size();
   }
   reports_.judge_history();
   const bool is_blocked = run_.is_finished();
@@ -291,20 +397,24 @@ void Scene::end() {
     }
     const std::string why = member.may_start ? "" : obstacle(member);
     if (!why.empty() && (member.service.role != Role::final || is_settled_)) {
-      run_.violated(kAllStart, with_failed_servers(name + " still waits for " + why));
+      Words awaited;
+      for (const auto& [service, condition] : member.service.depends_on) {
+        awaited.push_back(service);
+      }
+      report_wait(kAllStart, name + " still waits for " + why, awaited);
     } else if (!is_blocked && member.service.role != Role::server && member.may_start &&
                !member.code) {
-      run_.violated(member.service.name + " must end",
-                    with_failed_servers(
-                        fmt::format("{} still runs {} s after the faults (`grace` of x-drawproof)",
-                                    name, project_.grace.count())));
+      report_wait(member.service.name + " must end",
+                  fmt::format("{} still runs {} s after the faults (`grace` of x-drawproof)", name,
+                              project_.grace.count()),
+                  {member.service.name});
     }
   }
   for (Member& member : members_) {
     const bool matters = !is_settling_ && member.service.role == Role::server && !member.code;
     if (const std::string why = matters ? obstacle(member, Condition::healthy) : "";
         !why.empty() && run_.violations().empty()) {
-      run_.violated(kAllRecover, with_failed_servers("the run still waits for " + why));
+      report_wait(kAllRecover, "the run still waits for " + why, {member.service.name});
     }
   }
   if (!have_ended(Role::final) && run_.violations().empty() && run_.world().aborts().empty()) {

@@ -15,11 +15,15 @@ void Value::fail(const std::string& what) const {
 }
 
 void Value::expected(const std::string& what) const {
+  const auto shown = [this] {
+    const std::string value = text();  // first, since it may read a secret
+    return redactor_of(reading.secrets()).redacted(value).substr(0, 60);
+  };
   fail("expected " + what + ", got " +
        (is_list()  ? "a list"
         : is_map() ? "a map"
         : !*this   ? "nothing"
-                   : '"' + text().substr(0, 60) + '"'));
+                   : '"' + shown() + '"'));
 }
 
 std::string Value::text() const {

@@ -3,6 +3,7 @@
 #pragma once
 
 #include "traces/compose/project.h"
+#include "traces/compose/secrets.h"
 #include "traces/compose/yaml.h"
 
 namespace compose {
@@ -12,6 +13,10 @@ struct Reading {
   Variables variables;
   Project& project;
   std::set<std::string> ignored = {};  // keys
+  SecretNames listed = {};
+
+  // Those of the variables that were read so far.
+  std::vector<Secret> secrets() const { return find_secrets(variables, listed, project.services); }
 };
 
 class Value {

@@ -37,8 +37,17 @@ std::string_view trimmed(std::string_view text) {
 }  // namespace
 
 std::optional<std::string> Variables::find(const std::string& name) {
-  const std::optional<std::string>& value = used[name] = outside_(name);
-  return value || !defaults.contains(name) ? value : defaults.at(name);
+  if (const std::optional<std::string>& value = used[name] = outside_(name)) {
+    return found[name] = *value;
+  }
+  if (defaults.contains(name)) {
+    return found[name] = defaults.at(name);
+  }
+  if (stand_ins.contains(name)) {
+    stood_in.insert(name);
+    return found[name] = stand_ins.at(name);
+  }
+  return std::nullopt;
 }
 
 std::string Variables::expanded(std::string_view inside, const std::string& place) {
@@ -140,6 +149,7 @@ Values Variables::read_env_file(const std::string& path) {
       const std::string_view from_value = rest;
       const std::string& value = defaults[std::string(name)] = values[std::string(name)] =
           value_in(rest, place);
+      of_files.emplace(name, value);
       number += static_cast<std::size_t>(
           std::ranges::count(from_value.substr(0, from_value.size() - rest.size()), '\n'));
       if ((bytes += value.size()) > kLargestFile_bytes) {

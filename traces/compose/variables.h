@@ -19,7 +19,7 @@ class Variables {
 
   explicit Variables(Lookup outside) : outside_(std::move(outside)) {}
 
-  // From outside, or else from `defaults`.
+  // From outside, or else from `defaults`, or else from `stand_ins`.
   std::optional<std::string> find(const std::string& name);
   // $NAME, ${NAME}, $$, and ${NAME-x} with - ? + or :- :? :+. `place`: for errors.
   std::string interpolated(std::string_view text, const std::string& place);
@@ -29,6 +29,10 @@ class Variables {
   Values defaults;                                         // of .env
   std::map<std::string, std::optional<std::string>> used;  // what was asked of the outside
   std::set<std::string> missing;                           // that have counted as empty
+  Values stand_ins;                                        // for the secrets that a trace names
+  std::set<std::string> stood_in;                          // those of them that were needed
+  Values found;                                            // what find() has returned
+  std::set<std::pair<std::string, std::string>> of_files;  // all names and values that were read
 
  private:
   std::string expanded(std::string_view inside, const std::string& place);

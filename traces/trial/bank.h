@@ -22,7 +22,7 @@ inline guests::Program bank_program(Run& run, simnet::Host& host, const std::str
                                    std::to_string(host.random("bank.seed"))});
   const auto judge = [&run](simnet::Host&, const std::string& line) {
     if (line.starts_with("Paid twice") || line.starts_with("Refunded twice")) {
-      run.violated(kNobodyPaysTwice, line);
+      run.violated(kNobodyPaysTwice, run.cleaned(line));
     }
   };
   return told(run,

@@ -4,13 +4,15 @@
 #include <utility>
 
 #include "faults/nemesis.h"
-#include "faults/swarm.h"
 #include "simnet/guests/program.h"
 #include "system/probe/probe.h"
+#include "traces/fuzz/finding.h"
+#include "traces/fuzz/signature.h"
 #include "traces/story/json.h"
 #include "traces/story/plain.h"
 #include "traces/story/recorder.h"
 #include "traces/trial/branch_steps.h"
+#include "traces/trial/fault_plan.h"
 #include "traces/trial/recipe.h"
 #include "traces/writer.h"
 
@@ -20,52 +22,6 @@ namespace {
 constexpr simnet::Duration kSlice = std::chrono::seconds(1);  // then somebody may end the run
 constexpr const char* kAbort = "abort";
 
-faults::SwarmTargets targets_of(const Run& run) {
-  faults::SwarmTargets targets;
-  std::set<std::string> regions;
-  for (const auto& [name, machine] : run.machines()) {
-    regions.insert(machine.region);
-    (machine.client ? targets.clients : targets.servers).push_back(name);
-    if (machine.standing.copies) {
-      targets.replicas.push_back(name);
-    } else if (machine.standing.keeps) {
-      targets.durable.push_back(name);
-    }
-  }
-  if (regions.size() > 1) {
-    targets.regions.assign(regions.begin(), regions.end());
-  }
-  targets.as_client = {};
-  return targets;
-}
-
-faults::SwarmOptions swarm_options_of(const Trial& trial) {
-  faults::SwarmOptions options{.duration_ms = std::chrono::milliseconds(trial.lasts).count(),
-                               .kinds = trial.kinds.value_or(std::vector<faults::Kind>()),
-                               .from_ms = trial.faults_from.count()};
-  if (trial.source) {  // its runs are too slow to be left without faults
-    options.kind_off_percent = options.kinds.size() <= 2 ? 0 : options.kind_off_percent;
-    options.faults_per_kind *= std::max<std::int64_t>(1, (options.duration_ms - options.from_ms) / 60'000);
-  }
-  return options;
-}
-
-// Leaves machines out of the faults that they do not take.
-faults::Plan sparing(const faults::Plan& plan, const Run& run) {
-  faults::Plan left;
-  for (faults::Fault fault : plan.faults) {
-    const bool needs_hosts =
-        !fault.hosts.empty() || faults::shape_of(fault.kind).family != faults::Family::network;
-    std::erase_if(fault.hosts, [&](const std::string& host) {
-      return !run.machines().at(host).takes(fault.kind);
-    });
-    if (!needs_hosts || !fault.hosts.empty()) {
-      left.faults.push_back(std::move(fault));
-    }
-  }
-  return left;
-}
-
 class Player {
  public:
   Player(const Trial& trial, const Play& how)
@@ -73,16 +29,26 @@ class Player {
         how_(how),
         world_(how.recipe == nullptr ? how.seed : how.recipe->seed),
         run_(world_),
-        recorder_(story::dissect_plain) {
+        recorder_(story::dissect_redacted(run_.redactor())) {
+    if (trial.source) {
+      run_.redactor() = trial.source->redactor;
+    }
+    run_.on_announced(how.on_announced);
     world_.set_journal(how.journal);
     if (how.coverage != nullptr) {
       cover(*how.coverage);
     }
     scene_ = trial.begin(run_);
     set_recipe();
+    if (const auto& faults = trace_.plan.faults; !faults.empty()) {
+      const std::int64_t first_ms = std::ranges::min(faults, {}, &faults::Fault::at_ms).at_ms;
+      run_.set_first_fault(simnet::Time(std::chrono::milliseconds(first_ms)));
+    }
     nemesis_.emplace(world_, trace_.plan);
     observe();
   }
+
+  const traces::Trace& recipe() const { return trace_; }
 
   Played go() {
     const traces::LiveRun live{world_, *nemesis_};
@@ -134,12 +100,10 @@ class Player {
       world_.tape().replay(trace_.tape);
       return;
     }
+    trace_.made_by = {trial_.name, ""};
     trace_.seed = how_.seed;
     trace_.scenario = scenario_of(trial_, world_);
-    if (!trial_.kinds || !trial_.kinds->empty()) {
-      const faults::Swarm swarm{world_.root_key().child("faults"), targets_of(run_), swarm_options_of(trial_)};
-      trace_.plan = sparing(fuzz::branch_plan(swarm, how_.branch), run_);
-    }
+    trace_.plan = draw_faults(trial_, run_, world_.root_key().child("faults"), how_.branch);
     simnet::Random random = world_.stream("steps");
     trace_.workload = workload_of(branch_steps(
         trial_, trial_.steps ? trial_.steps(random) : std::vector<Step>(), how_.branch));
@@ -240,12 +204,31 @@ class Player {
         world_.tape().turn(how_.future);
       }
       world_.run_until(std::min(until, world_.now() + kSlice));
+      if (how_.on_second) {
+        how_.on_second(world_.now());
+      }
       if ((how_.interrupted && how_.interrupted()) ||
           (how_.stop_when_violated && !violations().empty())) {
         return false;
       }
     }
     return true;
+  }
+
+  // The gaps that it has met may differ between runs with the same crash.
+  Violation violation_of(const simnet::Abort& death) const {
+    const std::string what = death.host + " ended by itself: " + words_for(death);
+    constexpr std::chrono::seconds kRecent(5);
+    const std::string gaps = run_.gaps_of(death.host, death.at - kRecent, death.at);
+    const std::string signature = trial_.source  ? fuzz::signature_of(what)
+                                  : gaps.empty() ? ""
+                                                 : fuzz::shape_of(what);
+    return {death.at, kAbort, what + gaps, {}, signature};
+  }
+
+  // It may quote what the guest has printed.
+  std::string words_for(const simnet::Abort& death) const {
+    return trial_.source ? run_.cleaned(death.what) : death.what;
   }
 
   // What the scene has reported, and processes that ended by themselves without a fault of their
@@ -255,7 +238,7 @@ class Player {
     for (const auto* deaths : {&world_.aborts(), &world_.fail_stops()}) {
       for (const simnet::Abort& death : *deaths) {
         if (!nemesis_->excuses_stop(death.host, death.at)) {
-          all.push_back({death.at, kAbort, death.host + " ended by itself: " + death.what, {}});
+          all.push_back(violation_of(death));
         }
       }
     }
@@ -272,13 +255,13 @@ class Player {
     verdict.at_us = traces::microseconds(world_.now());
     for (const simnet::Abort& abort : world_.aborts()) {
       if (verdict.aborts.size() < traces::kAbortsMax) {
-        verdict.aborts.push_back({traces::microseconds(abort.at), abort.host, abort.what});
+        verdict.aborts.push_back({traces::microseconds(abort.at), abort.host, words_for(abort)});
       }
     }
     const std::vector<Violation> found = violations();
     if (const simnet::Abort* const limit = unsupported(); found.empty() && limit != nullptr) {
       verdict.outcome = traces::Outcome::unsupported;
-      verdict.message = limit->host + " cannot go on: " + limit->what;
+      verdict.message = limit->host + " cannot go on: " + words_for(*limit);
       verdict.at_us = traces::microseconds(limit->at);
       return verdict;
     }
@@ -291,6 +274,7 @@ class Player {
     verdict.outcome = aborted ? traces::Outcome::aborted : traces::Outcome::safety_violated;
     verdict.property = aborted ? "" : first.property;
     verdict.message = first.what;
+    verdict.signature = first.signature;
     verdict.at_us = traces::microseconds(first.at);
     return verdict;
   }
@@ -340,6 +324,11 @@ class Player {
       told.named = std::move(violation.names);
       recorder_.story().violations.push_back(std::move(told));
     }
+    for (story::Span& span : recorder_.story().spans) {
+      if (span.family == "disk") {  // it has the name of a file
+        span.detail = run_.cleaned(span.detail);
+      }
+    }
     story::Recipe recipe;
     recipe.scenario = trial_.name;
     recipe.about = trace_.verdict.outcome == traces::Outcome::unsupported ? trace_.verdict.message
@@ -368,5 +357,7 @@ class Player {
 }  // namespace
 
 Played play(const Trial& trial, const Play& how) { return Player(trial, how).go(); }
+
+traces::Trace recipe_of(const Trial& trial, const Play& how) { return Player(trial, how).recipe(); }
 
 }  // namespace trial

@@ -35,6 +35,8 @@ struct Play {
   std::function<void(simnet::Time)> on_violation = {};
   fuzz::Branch branch = {};            // of the seed, without `recipe`
   fuzz::Coverage* coverage = nullptr;  // is told what the run reaches
+  std::function<void(const std::string&)> on_announced = {};  // see Run::announce()
+  std::function<void(simnet::Time)> on_second = {};           // after each virtual one
 };
 
 struct Played {
@@ -51,5 +53,9 @@ struct Played {
 // Runs in this process. A scene that keeps something in static variables needs a process for each
 // run. Errors: faults::InputError if the recipe is one of other machines.
 Played play(const Trial& trial, const Play& how);
+
+// The recipe that play() would run, without a verdict. Of the trial it calls only `begin` and
+// `steps`, so it also serves for a run that hangs or crashes.
+traces::Trace recipe_of(const Trial& trial, const Play& how);
 
 }  // namespace trial

@@ -1,6 +1,7 @@
 #include "traces/trial/print_run.h"
 
 #include "traces/commands/break_at.h"
+#include "traces/commands/checks.h"
 #include "traces/commands/disks.h"
 #include "traces/commands/explanation.h"
 #include "traces/commands/words.h"
@@ -13,6 +14,7 @@
 #include "traces/terminal/paper.h"
 #include "traces/terminal/telling.h"
 #include "traces/text.h"
+#include "traces/trial/run_progress.h"
 
 namespace trial {
 namespace {
@@ -106,10 +108,22 @@ void print_lines(const story::Story& story, const commands::Shown& shown, comman
     if (shown.json) {
       telling.add(it.json.is_null() ? "" : story::dumped(it.json) + "\n");
     } else if (it.has_text) {
-      telling.step(it.line);
+      telling.whole_step(it.line);
     }
   }
   traces::say("{}", telling.take());
+}
+
+std::optional<commands::Checks> checks_of(const Trial& trial, const Played& played) {
+  if (!trial.source || !trial.source->checks) {
+    return std::nullopt;
+  }
+  const bool holds = played.trace.verdict.outcome == traces::Outcome::holds;
+  commands::Checks checks{*trial.source->checks, 0, holds && !trial.kinds->empty()};
+  for (const auto& [kind, times] : played.struck) {
+    checks.faults += times;
+  }
+  return checks;
 }
 
 }  // namespace
@@ -130,15 +144,25 @@ commands::Replayed play_and_print(const Trial& trial, Play how, const commands::
   how.on_violation = std::bind_front(&Stopper::on_violation, &stopper);
   how.between = std::bind_front(&Stopper::between, &stopper);
   how.interrupted = [&] { return terminal::interrupted() || stopper.stopped_at(); };
+  RunProgress progress("seed " +
+                       std::to_string(how.recipe == nullptr ? how.seed : how.recipe->seed));
+  if (trial.source && !shown.live && !shown.quiet) {
+    progress.watch(how);
+  }
   const Played played = play(trial, how);
+  progress.clear();
   period.until = std::min(period.until, stopper.stopped_at().value_or(period.until));
   if (!shown.quiet) {
     print_lines(*played.story, shown, period);
   }
   const traces::Verdict& verdict = played.trace.verdict;
-  const faults::Json end =
+  const std::optional<commands::Checks> checks = checks_of(trial, played);
+  faults::Json end =
       commands::end_json(played.story->end_us, verdict, played.trace.tape.size(), played.unmatched,
                          shown.verify ? &played.compared : nullptr);
+  if (checks) {
+    end.update(json_of(*checks));
+  }
   const bool is_stopped = stopper.stopped_at().has_value();
   const auto report = [=, json = shown.json](const std::vector<std::string>& notes) {
     if (json) {
@@ -149,12 +173,15 @@ commands::Replayed play_and_print(const Trial& trial, Play how, const commands::
     if (verdict.outcome == traces::Outcome::unsupported) {
       traces::say("\n{}\n", terminal::harmless(verdict.message));
     }
-    traces::say("\nDigest         {}\nVerdict        {}\n{}{}", traces::hex(verdict.digest),
-                verdict.outcome == traces::Outcome::holds ? "HOLDS"
-                : is_open && is_stopped                   ? "STOPPED, and it held so far"
-                : is_open                                 ? "INTERRUPTED, and it held so far"
-                          : terminal::verdict_of_failure(terminal::exit_code(verdict.outcome)),
-                fmt::join(notes, "\n"), notes.empty() ? "" : "\n");
+    traces::say(
+        "\n{}Digest         {}\nVerdict        {}\n{}{}",
+        checks ? fmt::format("Faults         {}\n{}", checks->faults, rows_of(*checks)) : "",
+        traces::hex(verdict.digest),
+        verdict.outcome == traces::Outcome::holds ? "HOLDS"
+        : is_open && is_stopped                   ? "STOPPED, and it held so far"
+        : is_open                                 ? "INTERRUPTED, and it held so far"
+                  : terminal::verdict_of_failure(terminal::exit_code(verdict.outcome)),
+        fmt::join(notes, "\n"), notes.empty() ? "" : "\n");
   };
   return {
       verdict.outcome, played.compared,

@@ -1,10 +1,13 @@
 #include "traces/trial/run.h"
 
 #include <algorithm>
+#include <ranges>
 #include <utility>
 
 #include "traces/fuzz/quota_names.h"
+#include "traces/plain_text.h"
 #include "traces/story/json.h"
+#include "traces/text.h"
 
 namespace trial {
 
@@ -42,6 +45,41 @@ void Run::violated(std::string property, std::string what, std::vector<std::stri
   violations_.push_back({world_.now(), std::move(property), std::move(what), std::move(names)});
   if (violated_) {
     violated_(world_.now());
+  }
+}
+
+void Run::violated_with_signature(std::string property, std::string what, std::string signature) {
+  violated(std::move(property), std::move(what));
+  violations_.back().signature = std::move(signature);
+}
+
+// Before, because a secret may have control characters; after, because a colour may divide it.
+std::string Run::cleaned(std::string_view text) const {
+  return redactor_.redacted(traces::plain_text(redactor_.redacted(text)));
+}
+
+void Run::met_gap(const simnet::Host& host, const std::string& gap) {
+  gaps_.push_back({world_.now(), host.name(), cleaned(gap)});
+  tell(host, "meets a gap of the simulation: " + gaps_.back().what);
+}
+
+std::string Run::gaps_of(const std::string& host, simnet::Time from, simnet::Time until) const {
+  constexpr std::size_t kNamed = 3;
+  std::vector<std::string> latest;
+  for (const Gap& gap : gaps_ | std::views::reverse) {
+    if (gap.host == host && gap.at >= from && gap.at <= until && latest.size() < kNamed &&
+        std::ranges::count(latest, gap.what) == 0) {
+      latest.push_back(gap.what);
+    }
+  }
+  return latest.empty() ? ""
+                        : fmt::format("; a gap of the simulation may be the cause: for {}, {}", host,
+                                      fmt::join(latest, ", "));
+}
+
+void Run::announce(const std::string& step) const {
+  if (announced_) {
+    announced_(step);
   }
 }
 

@@ -12,6 +12,7 @@
 #include "faults/atlas.h"
 #include "faults/input.h"
 #include "simnet/world.h"
+#include "traces/redactor.h"
 
 namespace trial {
 
@@ -37,6 +38,7 @@ struct Violation {
   std::string property;
   std::string what;
   std::vector<std::string> names;
+  std::string signature = {};  // see traces::Verdict
 };
 
 // Something that a machine reported.
@@ -65,6 +67,8 @@ class Run {
   // once", and `what` what is wrong, such as "ada has voted twice". The story shows the events and
   // messages in which one of `names` occurs, and those of hosts that `what` names.
   void violated(std::string property, std::string what, std::vector<std::string> names = {});
+  // The same, if the scene knows better than the text of `what` which failures are alike.
+  void violated_with_signature(std::string property, std::string what, std::string signature);
   // Counts a situation for Trial::sometimes. probe::hit() of system/probe does the same.
   void reached(const std::string& situation);
   // Adds a situation to Trial::sometimes, for a scene that learns of it only while it runs.
@@ -83,10 +87,26 @@ class Run {
   // by Trial::begin.
   void hold_faults(bool are_held) { holds_faults_ = are_held; }
 
+  // Whether no fault can have struck so far.
+  bool is_before_faults() const { return holds_faults_ || world_.now() < first_fault_at_; }
+
+  // What a guest has written, as reports may show it: one line without colours, control characters
+  // and secrets.
+  std::string cleaned(std::string_view text) const;
+  // Notes that a guest has met a gap of the simulation (guests::Program::on_gap), and tells it.
+  void met_gap(const simnet::Host& host, const std::string& gap);
+  // The latest gaps that this host has met in this time, as a clause that begins with "; ". Empty: none.
+  std::string gaps_of(const std::string& host, simnet::Time from, simnet::Time until) const;
+  // Tells a person who waits for the run what is going on, such as "starting db".
+  void announce(const std::string& step) const;
+
   // The run ends within a virtual second, with Scene::end().
   void finish() { is_finished_ = true; }
 
   // For whoever carries the run out.
+  void set_first_fault(simnet::Time at) { first_fault_at_ = at; }
+  traces::Redactor& redactor() { return redactor_; }
+  void on_announced(std::function<void(const std::string&)> show) { announced_ = std::move(show); }
   bool holds_faults() const { return holds_faults_; }
   bool is_finished() const { return is_finished_; }
   const std::map<std::string, Machine>& machines() const { return machines_; }
@@ -99,7 +119,17 @@ class Run {
   void on_state(std::function<void(std::uint64_t)> observer) { on_state_ = std::move(observer); }
 
  private:
+  struct Gap {
+    simnet::Time at;
+    std::string host;
+    std::string what;
+  };
+
   simnet::World& world_;
+  traces::Redactor redactor_;
+  std::vector<Gap> gaps_;
+  simnet::Time first_fault_at_ = simnet::Time::max();
+  std::function<void(const std::string&)> announced_;
   std::map<std::string, Machine> machines_;
   std::vector<Violation> violations_;
   std::map<std::string, std::uint64_t> situations_;

@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "traces/apart.h"
+#include "traces/commands/checks.h"
 #include "traces/commands/explain.h"
 #include "traces/commands/words.h"
 #include "traces/terminal/interrupt.h"
@@ -33,6 +34,8 @@ int worst(const std::vector<Finding>& findings) {
 std::string explanation_of(const Trial& trial, const commands::System& system,
                            std::vector<std::string> traces, const RunOptions& options) {
   if (trial.source && !traces.empty()) {
+    terminal::ProgressLine line(false);
+    line.announce(0, 0, "explaining the failure, which takes a run for each fault");
     traces = {*std::ranges::min_element(traces, {}, [&](const std::string& text) {
       return system.parse(text).plan.faults.size();
     })};
@@ -40,6 +43,17 @@ std::string explanation_of(const Trial& trial, const commands::System& system,
   return keep_and_explain(system, traces, options.findings,
                           commands::search_of(options.budget, "--explain", options.sweep.jobs),
                           options.shown.json);
+}
+
+// Its run would hang or crash again, so it is not explained. Returns the file; empty: none.
+std::string keep_trace_of_dead(const Trial& trial, const commands::System& system,
+                               const Finding& finding, const RunOptions& options) {
+  if (finding.cause.kind != fuzz::Kind::hung && finding.cause.kind != fuzz::Kind::crashed) {
+    return {};
+  }
+  const std::string text =
+      subject_of(trial).trace_of_dead({.seed = finding.first}, finding.message);
+  return text.empty() ? "" : keep_trace(system, system.parse(text), options.findings);
 }
 
 faults::Json report_findings(const Trial& trial, const commands::System& system, const Swept& swept,
@@ -52,9 +66,17 @@ faults::Json report_findings(const Trial& trial, const commands::System& system,
       traces::say("{} of {} seeds, the first is {}: {}\n\n", finding.seeds, swept.seeds,
                   finding.first, terminal::harmless(property + finding.message));
     }
-    const std::string why = all.size() < kExplained && finding.cause.kind != fuzz::Kind::unsupported
-                                ? explanation_of(trial, system, finding.traces, options)
-                                : "";
+    std::fflush(stdout);
+    std::string file = keep_trace_of_dead(trial, system, finding, options);
+    std::string why;
+    if (all.size() < kExplained && finding.cause.kind != fuzz::Kind::unsupported) {
+      why = explanation_of(trial, system, finding.traces, options);
+    } else if (!finding.traces.empty() && finding.cause.kind != fuzz::Kind::unsupported) {
+      file = keep_trace(system, system.parse(finding.traces.front()), options.findings);
+    }
+    if (!file.empty() && !options.shown.json) {
+      traces::say("Trace          {}\n\n", file);
+    }
     traces::say("{}", why.empty() || options.shown.json ? "" : why + "\n");
     const faults::Json explained = faults::Json::parse(why, nullptr, false);
     all.push_back({{"kind", to_string(finding.cause.kind)},
@@ -63,8 +85,17 @@ faults::Json report_findings(const Trial& trial, const commands::System& system,
                    {"seeds", finding.seeds},
                    {"first", finding.first},
                    {"explanation", explained.is_object() ? explained : faults::Json()}});
+    if (!file.empty()) {
+      all.back()["trace"] = file;
+    }
   }
   return all;
+}
+
+// Every other seed would fail in the same way, and take as long.
+Swept failed_set_up(const Violation& failure) {
+  const fuzz::Cause cause{fuzz::Kind::safety_violated, failure.property, "", ""};
+  return {.seeds = 1, .findings = {{cause, failure.what, 1, 1, {}}}};
 }
 
 int run_many(const Trial& trial, const commands::System& system, const RunOptions& options) {
@@ -76,17 +107,24 @@ int run_many(const Trial& trial, const commands::System& system, const RunOption
   how.first = seeds.first;
   how.last = seeds.last;
   how.interrupted = terminal::interrupted;
-  how.progress = [&](std::uint64_t done) {
-    line.show(done, how.last - how.first + 1, std::to_string(done) + " seeds");
+  const std::uint64_t all = how.last - how.first + 1;
+  const auto running = [&](std::uint64_t done) {
+    return fmt::format("{} seeds; running seed {}", done, std::min(how.first + done, how.last));
   };
+  how.progress = [&](std::uint64_t done) { line.show(done, all, running(done)); };
+  const auto on_run = [&](const fuzz::Done& done, const std::vector<fuzz::Failure>& failures) {
+    if (options.prints_digests && done.first.result) {
+      line.clear();
+      traces::say("{} {}\n", done.first.task.seed, traces::hex(done.first.result->digest));
+    }
+    return failures.empty() || !options.stops_at_first;
+  };
+  const bool cannot_start = trial.source && trial.source->set_up_failure;
+  if (trial.source && !cannot_start) {
+    line.announce(0, all, running(0));
+  }
   const Swept swept =
-      sweep(trial, how, [&](const fuzz::Done& done, const std::vector<fuzz::Failure>& failures) {
-        if (options.prints_digests && done.first.result) {
-          line.clear();
-          traces::say("{} {}\n", done.first.task.seed, traces::hex(done.first.result->digest));
-        }
-        return failures.empty() || !options.stops_at_first;
-      });
+      cannot_start ? failed_set_up(*trial.source->set_up_failure) : sweep(trial, how, on_run);
   const double took_s = line.elapsed_s();
   line.clear();
   const faults::Json findings = report_findings(trial, system, swept, options);
@@ -95,16 +133,17 @@ int run_many(const Trial& trial, const commands::System& system, const RunOption
   const int code = cut_short ? int{kInterrupted}
                    : missed  ? int{kQuotaMissed}
                              : worst(swept.findings);
+  std::optional<commands::Checks> checks;
+  if (system.checks && !cannot_start) {
+    checks = {*system.checks, swept.faults, code == kHolds && !options.has_no_faults};
+  }
   if (options.shown.json) {
-    traces::say("{}", traces::indented({{"seeds", swept.seeds},
-                                        {"events", swept.events},
-                                        {"faults", swept.faults},
-                                        {"findings", findings},
-                                        {"too_rare", swept.missed},
-                                        {"exit_code", code}}));
+    faults::Json json{{"seeds", swept.seeds}, {"events", swept.events},   {"faults", swept.faults},
+                      {"findings", findings}, {"too_rare", swept.missed}, {"exit_code", code}};
+    json.update(checks ? json_of(*checks) : faults::Json::object());
+    traces::say("{}", traces::indented(json));
     return code;
   }
-  const std::uint64_t all = how.last - how.first + 1;
   const std::string of_all =
       swept.seeds < all
           ? fmt::format(" of {}{}", all, terminal::interrupted() ? ", interrupted," : "")
@@ -112,8 +151,9 @@ int run_many(const Trial& trial, const commands::System& system, const RunOption
   if (missed) {
     traces::say("Too rare       {}\n", fmt::join(swept.missed, "\n               "));
   }
-  traces::say("Seeds          {}{} in {:.1f} s; {} events, {} faults\nVerdict        {}\n",
+  traces::say("Seeds          {}{} in {:.1f} s; {} events, {} faults\n{}Verdict        {}\n",
               swept.seeds, of_all, took_s, swept.events, swept.faults,
+              checks ? rows_of(*checks) : "",
               cut_short                ? "INTERRUPTED, and no seed failed so far"
               : missed                 ? "QUOTA MISSED, and no seed failed"
               : swept.findings.empty() ? "HOLDS"

@@ -27,14 +27,11 @@ fuzz::Result run(const Trial& trial, const fuzz::Task& task) {
   return result;
 }
 
-// Only a run tells which machines there are, so this makes the first second of it.
+// In another process, because Trial::begin may be what has hung or crashed.
 std::string dead_trace(const Trial& trial, const fuzz::Task& task, const std::string& message) {
   constexpr unsigned kLimit_s = 60;
   const auto begin = [&] {
-    const Play how{.seed = task.seed, .interrupted = [] { return true; }, .branch = task.branch};
-    traces::Trace trace = play(trial, how).trace;
-    trace.checkpoints.clear();
-    trace.verdict = {};
+    traces::Trace trace = recipe_of(trial, {.seed = task.seed, .branch = task.branch});
     trace.verdict.outcome = traces::Outcome::aborted;
     trace.verdict.message = traces::legible(message);
     trace.verdict.whole = false;

@@ -61,6 +61,11 @@ struct Source {
   std::string file;     // the main one
   std::string content;  // for campaigns: JSON with `compose`, which changes when the trial does
   std::string command;  // that runs it, without a seed
+  traces::Redactor redactor = {};  // of its secrets
+  // What its runs check, each in a few words. Null: it is not known.
+  std::optional<std::vector<std::string>> checks = {};
+  // Why seed 1 cannot even start without faults. `test` then tries no further seed.
+  std::optional<Violation> set_up_failure = {};
 };
 
 struct Trial {

@@ -69,6 +69,17 @@ struct TrialSystem final : commands::System {
     if (trace.workload.is_null()) {
       throw faults::InputError(file + ": workload: expected an object with the steps");
     }
+    if (trial.source) {  // release 0.3.0 has stored secrets
+      trace.verdict.message = trial.source->redactor.redacted(trace.verdict.message);
+      for (traces::Abort& abort : trace.verdict.aborts) {
+        abort.what = trial.source->redactor.redacted(abort.what);
+      }
+      for (const char* const member : {"variables", "secrets"}) {
+        if (trial.source->noted.contains(member)) {
+          trace.scenario["compose"][member] = trial.source->noted.at(member);
+        }
+      }
+    }
     return trace;
   }
   std::optional<std::string> retold(const traces::Trace& trace, const std::string& file,
@@ -91,7 +102,7 @@ struct TrialSystem final : commands::System {
     }
     return own;
   }
-  // Only a run tells which machines there are.
+  // Subject::trace_of_dead makes it, and a campaign does not try its own traces again.
   std::string trace_of_dead(const std::string&, std::uint64_t, const std::string&) const override {
     return {};
   }
@@ -169,6 +180,8 @@ std::unique_ptr<commands::System> system_of(const Trial& trial, const std::strin
   auto system = std::make_unique<TrialSystem>(trial);
   system->name = trial.source ? "drawproof" : trial.name;
   system->has_slow_runs = trial.source.has_value();
+  system->has_signatures = trial.source.has_value();
+  system->checks = trial.source ? trial.source->checks : std::nullopt;
   system->shrink_budget = system->has_slow_runs ? "faults" : system->shrink_budget;
   system->program = called_as;
   system->scenarios = {trial.name};

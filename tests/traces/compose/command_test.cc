@@ -7,60 +7,10 @@
 #include <filesystem>
 
 #include "system/input/input.h"
-#include "tests/traces/program.h"
+#include "tests/traces/compose/compose_command.h"
 
 namespace compose_command_test {
 namespace {
-
-using cli_test::Ended;
-
-class ComposeCommand : public testing::Test {
- protected:
-  // `keys`: further members of a flow map.
-  void add(const std::string& name, const std::string& script, const std::string& keys = "") {
-    folder_.write(name + ".sh", script);
-    services_ +=
-        "  " + name + ": {command: sh /app/" + name + ".sh, volumes: [.:/app], " + keys + "}\n";
-  }
-  void client(const std::string& name, const std::string& script) {
-    add(name, script, "x-drawproof: {role: client}");
-  }
-  // A line of shell that appends an assertion.
-  static std::string asserts(const std::string& type, const std::string& members) {
-    return R"(echo '{"antithesis_assert": {"message": "claim", "assert_type": ")" + type + "\", " +
-           members + "}}' >>$ANTITHESIS_OUTPUT_DIR/sdk.jsonl\n";
-  }
-  // It fails when a crash comes between its two writes.
-  void add_fragile_server() {
-    top_ = "x-drawproof: {duration: 10s, faults: [crash]}\n";
-    add("server", "if [ -e /busy ]; then\n" + asserts("reachability", R"("must_hit": false)") +
-                      "fi\nwhile :; do : >/busy; sleep 2; rm /busy; sleep 1; done");
-  }
-
-  // Its exit code must be `code`, and its output must have the texts in their order.
-  Ended expect(const std::vector<std::string>& words, int code,
-               const std::vector<std::string>& texts = {}) {
-    folder_.write("compose.yaml", top_ + "services:\n" + services_);
-    Ended ended = cli_test::run_program(cli_test::drawproof(), words, 0, {}, {folder_.path(), ""});
-    const std::string all = ended.err + ended.out;
-    EXPECT_EQ(ended.code, code) << words.front() << ": " << all;
-    std::size_t at = 0;
-    for (const std::string& text : texts) {
-      EXPECT_NE(at = all.find(text, at), std::string::npos) << text << " in " << all;
-    }
-    return ended;
-  }
-  Ended expect_calm(int code, const std::vector<std::string>& texts) {
-    return expect({"test", "compose.yaml", "--seed", "1", "--no-faults"}, code, texts);
-  }
-  Ended expect_of_seeds(int code, const std::vector<std::string>& texts = {}) {
-    return expect({"test", "compose.yaml", "--seeds", "1..12"}, code, texts);
-  }
-
-  support::Folder folder_;
-  std::string top_;
-  std::string services_;
-};
 
 TEST_F(ComposeCommand, AServiceGetsItsSurroundingsAndChangesNoRealFile) {
   add("a", "echo $(id -u) $PWD $(uname -n) $GREETING; echo changed >/app/compose.yaml",

@@ -1,0 +1,87 @@
+// What becomes of a guest's text before it is reported.
+#include <gtest/gtest.h>
+
+#include "traces/fuzz/signature.h"
+#include "traces/plain_text.h"
+#include "traces/redactor.h"
+#include "traces/story/plain.h"
+
+namespace guest_text_test {
+namespace {
+
+using fuzz::signature_of;
+using traces::plain_text;
+
+TEST(PlainText, DropsEscapeSequencesAndKeepsTheText) {
+  EXPECT_EQ(plain_text("\x1b[1;31merror\x1b[0m\x1b[?25l\x1b(B in\tred\r"), "error in red");
+  EXPECT_EQ(plain_text("\x1b]8;;http://a\x1b\\link\x1b]8;;\a."), "link.");
+  EXPECT_EQ(plain_text("\x1b]never ends"), "never ends");
+  EXPECT_EQ(plain_text("cut \x1b["), "cut ");
+  EXPECT_EQ(plain_text("\a\x7f\u009b \x9b é"), "??? � é");
+}
+
+traces::Redactor redactor_for(const std::string& value) {
+  traces::Redactor redactor;
+  redactor.add(value, "${WORD}");
+  return redactor;
+}
+
+TEST(Redactor, FindsAValueInItsEscapedForms) {
+  const traces::Redactor redactor = redactor_for(R"(a b/"c'\d)");
+  for (const std::string form :
+       {R"(a b/"c'\d)", "a+b%2F%22c%27%5cd", R"(a b\/\"c'\\d)", R"(a\x20b/\u0022c''\d)"}) {
+    EXPECT_EQ(redactor.redacted("<" + form + form + ">"), "<${WORD}${WORD}>") << form;
+  }
+  EXPECT_EQ(redactor.redacted(R"(a b/"c'\e %)"), R"(a b/"c'\e %)");
+}
+
+TEST(Redactor, AShortValueCountsOnlyAsAWordAndNothingIsReplacedTwice) {
+  const traces::Redactor redactor = redactor_for("WORD");
+  EXPECT_EQ(redactor.redacted(redactor.redacted("WORD, not SWORD")), "${WORD}, not SWORD");
+}
+
+TEST(Redactor, TheLongerOfTwoValuesWins) {
+  traces::Redactor redactor = redactor_for("secret");
+  redactor.add("secret-and-more", "${MORE}");
+  EXPECT_EQ(redactor.redacted("secret-and-more secret"), "${MORE} ${WORD}");
+}
+
+TEST(Redactor, AMessageShowsNoPartOfAValueThatIsCut) {
+  const traces::Redactor redactor = redactor_for("first-half+second-half");
+  const story::Dissect dissect = story::dissect_redacted(redactor);
+  EXPECT_EQ(dissect("AUTH first-half", 1, true)->detail, "AUTH ${WORD}");
+  EXPECT_EQ(dissect("+second-half!", 1, true)->detail, "${WORD}!");
+  const std::string filler(390, '.');
+  EXPECT_EQ(dissect(filler + "first-half+second-half", 1, true)->detail, filler + "${WORD}");
+  const std::string query = std::string("Q\0\0\0\x23", 5) + "SELECT first-half+second-half;" + '\0';
+  const auto found = dissect(query, 1, true);
+  EXPECT_EQ(found->label, "SELECT ${WORD};");
+  EXPECT_EQ(found->size, query.size());
+}
+
+TEST(Signature, IgnoresNumbersAndIds) {
+  for (const auto& [one, other] : std::initializer_list<std::pair<const char*, const char*>>{
+           {"seats 1, 2, 3 are sold at 12:00:01.5", "seats 17 are sold at 9:30:00.25"},
+           {"order 0a1b2c3d-abcd-4eee-8fff-0123456789ab",
+            "order ffffffff-1234-4abc-aaaa-abcdefabcdef"},
+           {"pi_3NqXkLm0aB is paid", "pi_AbQxZkRtWy is paid"},
+           {R"({"buyer": "buyer7", "seats": [1, 2]})", R"({"buyer": "buyer12", "seats": [4]})"}}) {
+    EXPECT_EQ(signature_of(one), signature_of(other));
+  }
+}
+
+TEST(Signature, KeepsWordsWhereverTheyStand) {
+  const std::string lead(200, '=');
+  for (const auto& [one, other] : std::initializer_list<std::pair<std::string, std::string>>{
+           {R"(after "oversold")", R"(after "undercharged")"},
+           {R"({"message": "a refund is missing"})", R"({"message": "a seat is missing"})"},
+           {"test_1_refund fails", "test_2_seats fails"},
+           {"JSONDecodeError", "ZeroDivisionError"},
+           {lead + " refund", lead + " seat"}}) {
+    EXPECT_NE(signature_of(one), signature_of(other));
+  }
+  EXPECT_LT(signature_of(std::string(100'000, '!')).size(), 1000U);
+}
+
+}  // namespace
+}  // namespace guest_text_test

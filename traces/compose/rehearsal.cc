@@ -1,0 +1,167 @@
+#include "traces/compose/rehearsal.h"
+
+#include <algorithm>
+
+#include "system/input/options.h"
+#include "traces/apart.h"
+#include "traces/fuzz/quota_names.h"
+#include "traces/story/json.h"
+#include "traces/text.h"
+#include "traces/trial/run_progress.h"
+
+namespace compose {
+namespace {
+
+using faults::Json;
+using std::chrono::milliseconds;
+using std::chrono::seconds;
+
+constexpr seconds kWithoutClients{60};
+constexpr const char* kInRehearsal = "in a run without faults, ";
+
+template <class Test>
+Words names_of(const Project& project, Test test) {
+  Words names;
+  for (const Service& service : project.services) {
+    if (!service.machines.empty() && test(service)) {
+      names.push_back(service.name);
+    }
+  }
+  return names;
+}
+
+bool has_clients(const Project& project) {
+  return !names_of(project, [](const Service& it) { return it.role == Role::client; }).empty();
+}
+
+Words checks_of(const Project& project, const Scene::Observed& observed, bool has_history) {
+  Words checks;
+  const auto add = [&](const char* what, const Words& names) {
+    if (!names.empty()) {
+      checks.push_back(fmt::format("{} of {}", what, fmt::join(names, ", ")));
+    }
+  };
+  add("the exit code",
+      names_of(project, [](const Service& it) { return it.role != Role::server; }));
+  add("the health",
+      names_of(project, [](const Service& it) { return it.role == Role::server && it.health; }));
+  if (observed.assertions > 0) {
+    checks.push_back(
+        fmt::format("{} assertion{}", observed.assertions, observed.assertions == 1 ? "" : "s"));
+  }
+  if (has_history) {
+    checks.emplace_back("the history");
+  }
+  if (observed.bank_was_called) {
+    checks.emplace_back("that nobody pays twice");
+  }
+  return checks;
+}
+
+// Returns what it has shown, with times in milliseconds.
+Json run_without_faults(const Project& project, const MakeTrial& make_trial) {
+  trial::RunProgress progress("a first run, without faults");
+  Scene::Observed observed;
+  observed.on_failure = [&](const std::string& what, const std::string& lines) {
+    progress.clear();
+    traces::say(stderr, "drawproof: note: {}{}{}\n{}", kInRehearsal, what,
+                lines.empty() ? "" : ". Its last lines:", lines);
+  };
+  trial::Trial calm = make_trial({}, &observed);
+  calm.kinds.emplace();
+  calm.lasts = has_clients(project) ? seconds(1) : kWithoutClients;
+  trial::Play how;
+  progress.watch(how);
+  const trial::Played played = play(calm, how);
+  const bool has_history = played.situations.contains(kHistoryIsDecided);
+  Json seen{{"error", observed.cannot_start},
+            {"expected", Json::array()},
+            {"has_history", has_history},
+            {"checks", checks_of(project, observed, has_history)},
+            {"files", played.trace.scenario.at("compose").at("files")}};
+  for (const auto& [name, time] : {std::pair("setup", observed.setup),
+                                   {"first", observed.first_client},
+                                   {"last", observed.last_client}}) {
+    if (time) {
+      seen[name] = time->time_since_epoch() / milliseconds(1);
+    }
+  }
+  if (observed.crash_loop) {
+    seen["crash_loop"] = {observed.crash_loop->property, observed.crash_loop->what};
+  }
+  for (const auto& [name, count] : played.situations) {
+    if (const std::optional<std::string> quota = fuzz::quota_in(name)) {
+      seen["expected"].push_back(*quota);
+    }
+  }
+  return seen;
+}
+
+// Decides from when faults strike, and for how long.
+void plan_faults(const Project& project, const Json& seen, Rehearsal& rehearsal) {
+  const auto time = [&](const char* name, milliseconds otherwise) {
+    return milliseconds(seen.value(name, otherwise.count()));
+  };
+  const milliseconds end =
+      has_clients(project) ? time("last", milliseconds::max()) : kWithoutClients;
+  Scene::Plan& plan = rehearsal.plan;
+  plan.awaits_setup = time("setup", end) < end;
+  if (seen.contains("setup") && !plan.awaits_setup) {
+    print_note(
+        project,
+        "faults do not wait for antithesis_setup, because it comes when the clients are done");
+  }
+  const milliseconds from = time(plan.awaits_setup ? "setup" : "first", {});
+  plan.faults_from = simnet::Time(from);
+  if (!project.duration && has_clients(project) && !seen.contains("last")) {
+    print_note(
+        project,
+        fmt::format("without faults the clients do not end in {} s, so faults strike for a minute; "
+                    "x-drawproof has `duration` and `grace` for more time",
+                    project.grace.count()));
+  }
+  rehearsal.faults_last = project.duration        ? *project.duration
+                          : seen.contains("last") ? std::max<milliseconds>(end - from, seconds(1))
+                                                  : kWithoutClients;
+}
+
+}  // namespace
+
+Rehearsal rehearse(const Project& project, const MakeTrial& make_trial) {
+  constexpr unsigned kLimit_s = 600;
+  const auto run = [&] { return story::dumped(run_without_faults(project, make_trial)); };
+  const std::optional<std::string> text = traces::Apart(run, kLimit_s).wait();
+  if (!text) {
+    throw faults::InputError(project.file +
+                             ": a run without faults has died, or has taken more than ten minutes");
+  }
+  const Json seen = Json::parse(*text);
+  if (const std::string error = seen.at("error"); !error.empty()) {
+    throw faults::InputError(error);
+  }
+  Rehearsal rehearsal;
+  rehearsal.files = seen.at("files");
+  rehearsal.checks = seen.at("checks").get<Words>();
+  if (seen.contains("crash_loop")) {
+    const Json& failure = seen.at("crash_loop");
+    rehearsal.set_up_failure = trial::Violation{{}, failure.at(0), failure.at(1), {}};
+    rehearsal.faults_last = kWithoutClients;
+    return rehearsal;
+  }
+  rehearsal.plan.expected = seen.at("expected").get<std::set<std::string>>();
+  if (project.history) {
+    rehearsal.plan.expected.insert(kHistoryIsDecided);
+    if (!seen.at("has_history")) {
+      print_note(project, kInRehearsal + ("nobody writes results to " + project.history->path) +
+                              ", or they cannot be judged");
+    }
+  }
+  plan_faults(project, seen, rehearsal);
+  return rehearsal;
+}
+
+void print_note(const Project& project, const std::string& text) {
+  traces::say(stderr, "drawproof: note: {}\n", input::harmless(project.redactor.redacted(text)));
+}
+
+}  // namespace compose

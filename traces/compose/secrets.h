@@ -1,0 +1,30 @@
+// Decides which values of a project's variables are secrets. docs/reference/compose.md has the
+// rules.
+#pragma once
+
+#include "traces/compose/project.h"
+
+namespace compose {
+
+struct Secret {
+  std::string variable;
+  std::string value;
+  bool is_part = false;  // of the variable's value, as the password in a URL
+};
+
+// What x-drawproof lists.
+struct SecretNames {
+  std::set<std::string> secret;
+  std::set<std::string> not_secret;
+};
+
+std::vector<Secret> find_secrets(const Variables& variables, const SecretNames& listed,
+                                 const std::vector<Service>& services);
+
+// Replaces each value, also in base64 and in hexadecimal, by the name of its variable.
+traces::Redactor redactor_of(const std::vector<Secret>& secrets);
+
+// Those of the variables that have a secret in their value, with a made-up one in its place.
+Values with_stand_ins(const Values& variables, const std::vector<Secret>& secrets);
+
+}  // namespace compose

@@ -1,0 +1,18 @@
+// Draws the faults of a run of a trial.
+#pragma once
+
+#include "faults/plan.h"
+#include "traces/fuzz/search/branch.h"
+#include "traces/trial/trial.h"
+
+namespace trial {
+
+// `run`: has all machines. `randomness`: of the seed.
+faults::Plan draw_faults(const Trial& trial, const Run& run, simnet::StreamKey randomness,
+                         const fuzz::Branch& branch);
+
+// Those of Trial::kinds that no seed can draw, because no machine takes them or is a target for
+// them. Of the trial it calls only `begin`.
+std::vector<faults::Kind> idle_kinds(const Trial& trial);
+
+}  // namespace trial
