@@ -17,7 +17,7 @@ stages=(
   "coverage        14 the lines and branches that 1,000 seeds of fuzz execute"
   "bugs            16 each stored seed holds without its bug; bugs do not show without their faults; most explanations show them"
   "causes           6 explanations name exactly the faults that are needed, for half of the planted bugs that need one"
-  "proofs          17 larger bounds of prove, a share of the pairs of faults, and the planted bugs that it must find"
+  "proofs          14 larger bounds of prove, a share of the pairs of faults, and the planted bugs that it must find"
   "generated_bugs   5 the generated universes alone catch each planted bug of S1 to S4"
   "demos            5 tests/demo with a crash, non-determinism, a bug that only its scenario shows, and a wrong id"
   "release          2 ten universes with the installed program on twelve simulated machines"
@@ -33,9 +33,11 @@ stages=(
   "released         8 programs that were written for earlier releases"
   "package          4 the .deb in a clean Debian"
   "slurm            1 a campaign on Debian's Slurm, with this machine as the cluster"
-  "subjects         5 Debian's servers, and published bugs of libraries"
+  "subjects         3 Debian's servers, and published bugs of libraries"
   "programs         7 shells, Python, Node, nginx, PostgreSQL, Redis and etcd under faults"
   "compose          5 drawproof test: the example shop, a failover of Redis and PostgreSQL's isolation levels"
+  "correct          4 correct shops in Python, PHP, Node and Ruby hold under default faults; with --large for 100 seeds each"
+  "mongodb          2 the same for a shop on MongoDB, which needs micromamba"
   "search           2 the benchmark of the search runs; with --large it gives figures"
   "instructions     1 a universe stays within the instructions of properties/budget.json"
   "gallery         11 a quarter of the published programs as guests; the seed chooses it"
@@ -198,6 +200,8 @@ package() { tests/e2e/reality/package "$build"; }
 subjects() { tests/simnet/subjects/run "$build" "$(size 20 100)"; }
 programs() { tests/simnet/programs/run "$build" "$(size 6 100)"; }
 compose() { tests/traces/compose/run "$build" "$(size 10 500)"; }
+correct() { tests/traces/compose/correct/run "$build" "$(fresh_seeds 8 100)" tickets django php node puma; }
+mongodb() { tests/traces/compose/correct/run "$build" "$(fresh_seeds 8 100)" mongodb; }
 gallery() { tests/simnet/gallery/run "$build" "$(size 10 50)" "$(size "$((SEED % 4))/4" 0/1)"; }
 
 search() {

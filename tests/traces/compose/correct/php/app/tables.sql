@@ -1,0 +1,6 @@
+FLUSH PRIVILEGES;
+CREATE DATABASE shop;
+CREATE TABLE shop.seats (id INT PRIMARY KEY, buyer VARCHAR(20));
+INSERT INTO shop.seats (id) VALUES (1), (2), (3);
+CREATE USER shop IDENTIFIED BY 'word';
+GRANT ALL ON shop.* TO shop;
