@@ -21,7 +21,7 @@ string(JOIN ":" slow_tests Audit.* Backups.* Campaigns.FindingsAreMadeSmall Corp
   Examples.* ExcusesOfUniverses.* ExitCode.ASafetyViolation* House.* Interrupt.* KnownFindings.* PlantedBugs.The*
   PowerCuts.TruncateWithFull* Released.*Lottery* Shrink.* ShrinkCommand.* Storm.* TraceMutations.*
   TraceOfAPlantedBug.Each* WhatIf.* Debugger.GoesFrom* Resumed.Runs* Reductions.* SampledEvents.*
-  LotterySearch.AFork* TrialSearch.* Durability.* Kernel.Interrupts* Secrets.NoOutput* Verdict.ARunThatHangs*)
+  LotterySearch.AFork* TrialSearch.* Durability.* Kernel.Interrupts* Kernel.TellsTheSameFacts* Secrets.NoOutput* Verdict.ARunThatHangs*)
 
 # The slowest get the label `slow_nightly` instead, and tests/all leaves them out too.
 set(slowest_list ${PROJECT_SOURCE_DIR}/tests/slowest_tests.txt)

@@ -65,6 +65,8 @@ class Process : public Inheritance {
   Kernel& kernel;
   const Machine machine;
   const int id;
+  // Programs store it beside an id, to tell the process from a later one with that id.
+  const Duration started = machine.read(CLOCK_MONOTONIC);
   Process* parent = nullptr;  // null: one outside the simulation
   State state = State::runs;
   int pauses = 0;                   // of faults

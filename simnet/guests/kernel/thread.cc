@@ -33,14 +33,14 @@ void Thread::live() {
     Counters& counters = process.kernel.scheduler.counters();
     const Trap trap = process.memory->stub().run(
         registers, counters, process.kernel.program->patience_s, spun_ > Duration());
-    spun_ = trap.kind == Trap::spin ? spun_ : Duration();
+    spun_ = trap.kind == Trap::same_spin ? spun_ : Duration();
     process.kernel.scheduler.count_readings(process, counters.readings);
     note_granted_locks(process, trap.granted);
     if (trap.kind == Trap::call) {
       faults = 0;
       carry_out_call(trap.signal);
       process.kernel.scheduler.after_call(*this);
-    } else if (trap.kind == Trap::spin) {
+    } else if (trap.kind == Trap::spin || trap.kind == Trap::same_spin) {
       wait_while_spinning();
     } else if (trap.kind == Trap::fault && faults < kMostFaults) {
       faults = handle_fault(trap.signal) ? 0 : faults + 1;

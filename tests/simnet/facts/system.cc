@@ -40,6 +40,9 @@ void newer_calls_for_files() {
   say("statx", statx(AT_FDCWD, "plain", 0, STATX_BASIC_STATS, &status));
   say_whether("it tells size and mode",
               status.stx_size == 4 && status.stx_mode == (S_IFREG | 0600));
+  must(statx(AT_FDCWD, "/dev/null", 0, STATX_BASIC_STATS, &status));
+  say("the number of /dev/null",
+      std::to_string(status.stx_rdev_major) + ":" + std::to_string(status.stx_rdev_minor));
   const int from = must(open("plain", O_RDONLY));
   const int to = must(creat("copy", 0600));
   off_t offset = 1;
@@ -87,6 +90,9 @@ void spinning_on_memory() {
   const std::jthread other = soon([&] {
     turn = 1;
     while (turn != 2) {
+      for (int i = 0; i < 30; ++i) {
+        std::atomic_signal_fence(std::memory_order_seq_cst);  // keeps the loop
+      }
     }
     turn = 3;
   });

@@ -17,6 +17,18 @@ constexpr std::array kNeedOpenFile{
 // whether there is NUMA. All go on without them, so a report that named them would only mislead.
 constexpr std::array kRoutineProbes{SYS_rseq, SYS_clone3, SYS_get_mempolicy};
 
+// Docker's seccomp profile refuses them without CAP_SYS_ADMIN, and programs such as `runuser` go
+// on.
+bool is_forbidden_in_container(const Thread& thread) {
+  constexpr std::array kForbidden{
+      SYS_add_key,    SYS_bpf,         SYS_keyctl,        SYS_mount,       SYS_perf_event_open,
+      SYS_pivot_root, SYS_request_key, SYS_setdomainname, SYS_sethostname, SYS_setns,
+      SYS_umount2,    SYS_unshare,     SYS_userfaultfd};
+  return thread.process.kernel.program->container &&
+         !thread.process.capabilities.has(CAP_SYS_ADMIN) &&
+         std::ranges::count(kForbidden, thread.call) != 0;
+}
+
 long answer_absent(Thread& thread) {
   if (std::ranges::count(kRoutineProbes, thread.call) == 0) {
     thread.process.kernel.note_gap(Calls::name_of(thread.call) + "() answers ENOSYS");
@@ -77,6 +89,7 @@ long Calls::carry_out(Thread& thread) const {
     return answer_absent(thread);
   }
   if (rows_[number].kind == Kind::refused) {
+    require(!is_forbidden_in_container(thread), EPERM);
     throw Refusal();
   }
   const Row& row = rows_[number];

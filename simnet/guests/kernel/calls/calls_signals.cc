@@ -109,6 +109,10 @@ void send_to_thread(Process& sender, int process, int id, int signal) {
 }  // namespace
 
 void send_signal(Kernel& kernel, const Process* sender, int target, const siginfo_t& signal) {
+  if (const auto& container = kernel.program->container;
+      target == 1 && container && container->has_init) {
+    target = 2;  // the init passes signals on to the program
+  }
   const int group = target == 0 && sender != nullptr ? sender->process_group : -target;
   int error = target == 1 ? EPERM : ESRCH;  // an init outside the simulation takes no signals
   for (Process& process : kernel.processes) {

@@ -19,7 +19,9 @@ int open_netlink(Process& process, int flags, int protocol) {
   const int type = flags & ~(SOCK_NONBLOCK | SOCK_CLOEXEC);
   require(type == SOCK_RAW || type == SOCK_DGRAM, ESOCKTNOSUPPORT);
   if (protocol != NETLINK_ROUTE) {
-    process.kernel.note_gap("netlink has no protocol " + std::to_string(protocol));
+    if (protocol != NETLINK_AUDIT) {  // PAM asks for that, and takes this error for "no audit"
+      process.kernel.note_gap("netlink has no protocol " + std::to_string(protocol));
+    }
     return -EPROTONOSUPPORT;
   }
   return process.descriptors.add(make_netlink_socket(process.kernel, type), flags);

@@ -89,7 +89,12 @@ void add_system(Calls& calls) {
     into.totalram = into.freeram = kMemory_bytes;
     into.mem_unit = into.procs = 1;
   });
-  calls.add_constant(-EPERM, {SYS_chroot});
+  calls.add(SYS_chroot, [](Process& process) {
+    if (process.capabilities.has(CAP_SYS_CHROOT)) {
+      process.kernel.note_gap("chroot() answers EPERM");
+    }
+    return -EPERM;
+  });
   calls.add(SYS_getrusage, [](Process& process, int whose, rusage& into) {
     into = {};
     into.ru_utime = timeval_of(whose == RUSAGE_CHILDREN ? Duration() : process.processor_time);

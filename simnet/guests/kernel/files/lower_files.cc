@@ -1,5 +1,6 @@
 #include "simnet/guests/kernel/files/lower_files.h"
 
+#include <sys/sysmacros.h>
 #include <unistd.h>
 
 #include <filesystem>
@@ -14,6 +15,20 @@ namespace {
 // What is there differs from run to run, or from machine to machine.
 bool is_hidden(const std::string& path) {
   return path.starts_with("/dev/") || path.starts_with("/proc/") || path.starts_with("/sys/");
+}
+
+// daemon(3) refuses a /dev/null with another number.
+dev_t device_number_of(const std::string& path) {
+  for (const auto& [name, minor_number] : {std::pair("/dev/null", 3),
+                                           {"/dev/zero", 5},
+                                           {"/dev/full", 7},
+                                           {"/dev/random", 8},
+                                           {"/dev/urandom", 9}}) {
+    if (path == name) {
+      return makedev(1, minor_number);
+    }
+  }
+  return 0;
 }
 
 }  // namespace
@@ -134,8 +149,12 @@ std::optional<MadeUpFile> LowerFiles::made_up(const std::string& path) const {
 
 std::optional<struct stat> LowerFiles::find(const std::string& path) {
   if (const std::optional<MadeUpFile> made = made_up(path)) {
-    return made->open ? made->open->status()
-                      : shown(made->mode, made->text.size(), simnet::hash_bytes(path) >> 16);
+    if (made->open) {
+      return made->open->status();
+    }
+    struct stat status = shown(made->mode, made->text.size(), simnet::hash_bytes(path) >> 16);
+    status.st_rdev = device_number_of(path);
+    return status;
   }
   return real(path).status;
 }

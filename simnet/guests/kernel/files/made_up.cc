@@ -59,41 +59,56 @@ const FileMakers& files_of_machine() {
   return kFiles;
 }
 
-// Whether a container on an ordinary Linux has this file, which the simulation lacks. Programs also
-// look for processes that have ended, for version 1 of cgroups, and for optional parts of Linux.
-bool is_gap(Kernel& kernel, const std::string& path) {
-  constexpr std::array kOftenMissing{"/proc/*/fd/*",
-                                     "/proc/*/fdinfo/*",
-                                     "/proc/*/task/*[0-9]",
-                                     "/proc/*/attr",
-                                     "/proc/*/numa_maps",
-                                     "/proc/version_signature",
-                                     "/proc/pressure",
-                                     "/proc/vz",
-                                     "/proc/bc",
-                                     "/proc/xen",
-                                     "/proc/device-tree",
-                                     "/sys/dev/block/*",
-                                     "/sys/devices/system/node",
-                                     "/sys/devices/system/cpu/*/cache",
-                                     "/sys/devices/system/cpu/*/tsc_freq_khz",
-                                     "/sys/fs/cgroup/cpu.uclamp.*",
-                                     "/sys/hypervisor",
-                                     "/sys/fs/selinux",
-                                     "/sys/fs/cgroup/*cfs_*",
-                                     "/sys/fs/cgroup/*_in_bytes",
-                                     "/sys/devices/system/cpu/cpu*[0-9]",
-                                     "/sys/devices/system/cpu/*cpufreq"};
-  const auto matches = [&](const char* pattern) {
-    return ::fnmatch(pattern, path.c_str(), 0) == 0;
+// A file that each container on an ordinary Linux has, and the simulation lacks, in words. Null: it
+// is none of those. Programs also look for much that only some machines have.
+std::optional<std::string> gap_at(const std::string& path) {
+  constexpr std::array kOfMachine{"/dev/ptmx",
+                                  "/proc/buddyinfo",
+                                  "/proc/crypto",
+                                  "/proc/devices",
+                                  "/proc/interrupts",
+                                  "/proc/locks",
+                                  "/proc/modules",
+                                  "/proc/net/arp",
+                                  "/proc/net/fib_trie",
+                                  "/proc/net/netlink",
+                                  "/proc/net/protocols",
+                                  "/proc/net/raw",
+                                  "/proc/net/udp",
+                                  "/proc/net/udp6",
+                                  "/proc/net/unix",
+                                  "/proc/partitions",
+                                  "/proc/softirqs",
+                                  "/proc/sys/fs/*",
+                                  "/proc/sys/kernel/*",
+                                  "/proc/sys/net/*",
+                                  "/proc/sys/vm/*",
+                                  "/proc/sysvipc",
+                                  "/proc/tty",
+                                  "/proc/zoneinfo",
+                                  "/sys/bus",
+                                  "/sys/class/*",
+                                  "/sys/class/net/eth0/*",
+                                  "/sys/class/net/lo/*",
+                                  "/sys/devices/virtual",
+                                  "/sys/fs/cgroup/cgroup.*",
+                                  "/sys/kernel/mm/*",
+                                  "/sys/module",
+                                  "/proc/sys/net/core/*",
+                                  "/proc/sys/net/ipv4/*"};
+  constexpr std::array kOfProcess{
+      "auxv",    "coredump_filter", "fdinfo", "map_files", "mem",         "ns",
+      "oom_adj", "pagemap",         "sched",  "schedstat", "smaps_rollup"};
+  const auto matches = [&](const std::string& pattern) {
+    return ::fnmatch(pattern.c_str(), path.c_str(), FNM_PATHNAME) == 0;
   };
-  if (path.starts_with("/dev/")) {
-    return path == "/dev/ptmx";
+  for (const std::string name : kOfProcess) {
+    if (matches("/proc/[0-9]*/" + name)) {
+      return "/proc/PID/" + name + " is missing";
+    }
   }
-  const bool is_of_no_process = matches("/proc/[0-9]*") && std::ranges::count(path, '/') == 2;
-  const bool is_old_controller = path.starts_with("/sys/fs/cgroup/") && !matches("*.*");
-  return kernel.current() != nullptr && !is_of_no_process && !is_old_controller &&
-         !path.starts_with("/etc") && std::ranges::none_of(kOftenMissing, matches);
+  return std::ranges::any_of(kOfMachine, matches) ? std::optional(path + " is missing")
+                                                  : std::nullopt;
 }
 
 std::optional<MadeUpFile> find_made_up(Kernel& kernel, const std::string& path,
@@ -128,8 +143,8 @@ std::optional<MadeUpFile> made_up_file(Kernel& kernel, const std::string& path) 
     return std::nullopt;
   }
   std::optional<MadeUpFile> file = find_made_up(kernel, path, top);
-  if (!file && is_gap(kernel, path)) {
-    kernel.note_gap(path + " is missing");
+  if (const auto gap = file || kernel.current() == nullptr ? std::nullopt : gap_at(path)) {
+    kernel.note_gap(*gap);
   }
   return file;
 }

@@ -58,8 +58,9 @@ std::string stat_of(const Process& process) {
   line << process.id << " (" << process.name() << ") " << state_of(process).front() << ' '
        << process.parent_id() << ' ' << process.process_group << ' ' << process.session
        << " 0 -1 0 0 0 0 0 " << process.processor_time / std::chrono::milliseconds(10)
-       << " 0 0 0 20 0 " << process.threads.size();
-  for (int field = 21; field <= 52; ++field) {
+       << " 0 0 0 20 0 " << process.threads.size() << " 0 "
+       << process.started / std::chrono::milliseconds(10);
+  for (int field = 23; field <= 52; ++field) {
     line << " 0";
   }
   return line.str() + "\n";
@@ -198,7 +199,8 @@ const std::map<std::string, MadeUpFile (*)(Of), std::less<>>& plain_files() {
       {"stat", [](Of it) { return made_up_text(stat_of(it)); }},
       {"statm", [](Of) { return made_up_text("0 0 0 0 0 0 0\n"); }},
       {"status", [](Of it) { return made_up_text(status_of(it)); }},
-      {"uid_map", kIdMap}};
+      {"uid_map", kIdMap},
+      {"wchan", [](Of) { return made_up_text("0"); }}};
   return kFiles;
 }
 

@@ -8,11 +8,9 @@
 namespace guests::kernel {
 namespace {
 
-constexpr std::size_t kLongestCycle = 2000;  // instructions
+constexpr std::size_t kLongestCycle = 1000;  // instructions
 // A counter in memory changes the parity flag within a few rounds.
 constexpr std::size_t kEqualRounds = 8;
-// So often may the first instruction come again with other registers, as in a called function.
-constexpr int kMostVisits = 16;
 
 struct State {
   std::array<greg_t, REG_EFL + 1> general;
@@ -35,15 +33,14 @@ bool is_spin_loop(const Registers& registers, const std::function<bool()>& step)
     return false;
   }
   std::vector<State> cycle{state_of(registers)};
-  for (int visits = 0;;) {
-    if (!step() || cycle.size() > kLongestCycle || visits > kMostVisits) {
+  for (;;) {
+    if (!step() || cycle.size() > kLongestCycle) {
       return false;
     }
     const State state = state_of(registers);
     if (state == cycle.front()) {
       break;
     }
-    visits += state.general[REG_RIP] == cycle.front().general[REG_RIP] ? 1 : 0;
     cycle.push_back(state);
   }
   const auto least = static_cast<std::size_t>(std::ranges::min_element(cycle) - cycle.begin());

@@ -6,7 +6,7 @@
 // through the same cycle again and again. It is left at one fixed state of that cycle. A loop that
 // makes progress changes a register or a flag, and goes on as if nothing had happened.
 //
-// Limit: a loop that counts its rounds is not recognised, and neither is one of more than 2,000
+// Limit: a loop that counts its rounds is not recognised, and neither is one of more than 1,000
 // instructions.
 #pragma once
 

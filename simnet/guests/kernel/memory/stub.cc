@@ -29,8 +29,8 @@ namespace {
 
 constexpr timespec kBetweenLooks{0, 100'000'000};  // at a stub that does not answer
 
-// Of processor time, before a guest is first examined for a spin loop. Each later one is as long as
-// all before it, so that a long computation is seldom disturbed.
+// Of processor time, before a guest is examined for a spin loop. This one ends at the first look.
+// Each later one is as long as all before it, so that a long computation is seldom disturbed.
 constexpr std::chrono::milliseconds kFirstSlice(50);
 constexpr greg_t kTrapFlag = 0x100;  // the processor traps after each instruction
 
@@ -189,7 +189,7 @@ void Stub::await_turn(std::chrono::nanoseconds slice, std::chrono::nanoseconds p
     } else if (slice.count() > 0) {
       const std::chrono::nanoseconds used = processor_time_of(process_);
       begin = begin.value_or(used);
-      if (used - *begin > slice) {
+      if (used - *begin > slice || slice <= kFirstSlice) {
         ::kill(process_, used - *begin > slice + patience ? SIGKILL : kInterruptSignal);
       }
     }
@@ -218,7 +218,7 @@ Trap::Kind Stub::run_until_trap(std::chrono::seconds patience, bool has_spun) {
     return process_ != 0 && (signal.si_signo == kInterruptSignal || is_step(signal));
   };
   if (has_spun && spins()) {
-    return Trap::spin;
+    return Trap::same_spin;
   }
   std::chrono::nanoseconds used{};
   for (bool goes_on = !has_spun || is_ours(); goes_on; goes_on = is_ours()) {

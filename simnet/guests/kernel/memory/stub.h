@@ -20,6 +20,7 @@ struct Trap {
     call,
     fault,
     spin,        // the guest waits in a loop; see spin_loop.h
+    same_spin,   // it has not left that loop
     impatience,  // the guest has computed for too long
     loss,        // the real process is dead
   };
@@ -41,7 +42,7 @@ class Stub {
   Stub& operator=(const Stub&) = delete;
 
   // `patience_s`: of real processor time. `has_spun`: the last trap was a spin, so it is looked
-  // for at once, which only saves time.
+  // for at once.
   Trap run(Registers& registers, Counters& counters, int patience_s, bool has_spun);
   // They return the result or -errno.
   long call(long number, const Arguments& arguments);

@@ -28,7 +28,9 @@ ifreq answer_about(const Process& process, std::size_t position, unsigned reques
     answer.ifr_hwaddr = unpacked<sockaddr>(packed<sa_family_t>(it.type) + it.hardware_address);
   } else if (request == SIOCGIFMTU) {
     answer.ifr_mtu = it.mtu;
-  } else {
+  } else if (request == SIOCGIFDSTADDR || request == SIOCGIFBRDADDR) {
+    answer.ifr_addr = socket_address(0);
+  } else if (request == SIOCGIFINDEX || request == SIOCGIFNAME) {
     answer.ifr_ifindex = it.index;
   }
   return answer;
@@ -71,9 +73,9 @@ std::array<Interface, kInterfaceNames.size()> interfaces_of(const Machine& machi
 }
 
 void ask_interfaces(Process& process, unsigned request, Address argument) {
-  constexpr std::array<unsigned, 7> kQuestions{SIOCGIFADDR,   SIOCGIFNETMASK, SIOCGIFFLAGS,
-                                               SIOCGIFHWADDR, SIOCGIFMTU,     SIOCGIFINDEX,
-                                               SIOCGIFNAME};
+  constexpr std::array<unsigned, 12> kQuestions{
+      SIOCGIFADDR, SIOCGIFNETMASK, SIOCGIFFLAGS,  SIOCGIFHWADDR, SIOCGIFMTU,     SIOCGIFINDEX,
+      SIOCGIFNAME, SIOCGIFMAP,     SIOCGIFMETRIC, SIOCGIFTXQLEN, SIOCGIFDSTADDR, SIOCGIFBRDADDR};
   if (request == SIOCGIFCONF) {
     list_interfaces(process, argument);
     return;
