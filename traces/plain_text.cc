@@ -36,6 +36,18 @@ void skip_sequence(std::string_view& text) {
   skip_through_final(text, ' ', '/');
 }
 
+// U+202A to U+202E and U+2066 to U+2069 change the order in which the rest of a line is shown.
+std::string without_reordering(std::string text) {
+  for (std::size_t at = 0; (at = text.find('\xe2', at)) != std::string::npos; ++at) {
+    const std::string character = text.substr(at, 3);
+    if ((character >= "\xe2\x80\xaa" && character <= "\xe2\x80\xae") ||
+        (character >= "\xe2\x81\xa6" && character <= "\xe2\x81\xa9")) {
+      text.replace(at, 3, "?");
+    }
+  }
+  return text;
+}
+
 }  // namespace
 
 std::string plain_text(std::string_view printed) {
@@ -52,7 +64,7 @@ std::string plain_text(std::string_view printed) {
     }
   }
   const bool is_ascii = std::ranges::all_of(text, [](unsigned char c) { return c < 0x80; });
-  return input::harmless(is_ascii ? text : legible(text));
+  return input::harmless(is_ascii ? text : without_reordering(legible(text)));
 }
 
 }  // namespace traces

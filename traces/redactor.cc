@@ -1,6 +1,7 @@
 #include "traces/redactor.h"
 
 #include <algorithm>
+#include <array>
 #include <cctype>
 #include <charconv>
 
@@ -8,11 +9,27 @@ namespace traces {
 namespace {
 
 constexpr std::size_t kDistinctive_bytes = 6;
+constexpr std::array<std::pair<char, std::string_view>, 8> kEntities{{{'&', "&amp;"},
+                                                                      {'<', "&lt;"},
+                                                                      {'>', "&gt;"},
+                                                                      {'"', "&quot;"},
+                                                                      {'"', "&#34;"},
+                                                                      {'\'', "&#39;"},
+                                                                      {'\'', "&#039;"},
+                                                                      {'\'', "&#x27;"}}};
 
 bool is_alphanumeric(char c) { return std::isalnum(static_cast<unsigned char>(c)) != 0; }
 
 // How many bytes at the beginning of `text` stand for `c`, in an escaped form if there is one.
 std::size_t size_of_character(std::string_view text, char c) {
+  if (text.substr(0, 1).find_first_of("%\\&'+") != 0) {
+    return text.starts_with(c) ? 1 : 0;
+  }
+  for (const auto& [character, entity] : kEntities) {
+    if (c == character && text.starts_with(entity)) {
+      return entity.size();
+    }
+  }
   for (const std::string_view lead : {"%", "\\x", "\\u00"}) {
     if (text.size() >= lead.size() + 2 && text.starts_with(lead)) {
       unsigned char code = 0;
@@ -73,6 +90,9 @@ void Redactor::add(const std::string& value, const std::string& replacement) {
       const auto shorter = std::ranges::find_if(
           entries_, [&](const Entry& entry) { return entry.value.size() < text.size(); });
       entries_.insert(shorter, {text, replacement});
+      for (const char first : {text.front(), '%', '\\', '&', '+'}) {
+        first_bytes_.set(static_cast<unsigned char>(first));
+      }
     }
   }
 }
@@ -83,6 +103,10 @@ std::string Redactor::redacted(std::string_view text) const {
   }
   std::string result;
   for (std::size_t at = 0; at < text.size();) {
+    if (!first_bytes_[static_cast<unsigned char>(text[at])]) {
+      result += text[at++];
+      continue;
+    }
     std::size_t size = 0;
     const auto found = std::ranges::find_if(entries_, [&](const Entry& entry) {
       size = size_of_value(text.substr(at), entry.value);

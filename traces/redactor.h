@@ -1,9 +1,10 @@
 // Replaces the values of secrets in text, so that reports can be shared.
 //
-// Limit: it finds a value as it is, or with single characters escaped as in URLs, JSON, SQL and
-// shells. Any other encoding must be added as a value of its own.
+// Limit: it finds a value as it is, or with single characters escaped as in URLs, JSON, HTML, SQL
+// and shells. Any other encoding must be added as a value of its own.
 #pragma once
 
+#include <bitset>
 #include <string>
 #include <string_view>
 #include <vector>
@@ -28,7 +29,8 @@ class Redactor {
     std::string replacement;
   };
 
-  std::vector<Entry> entries_;  // the longest value first
+  std::vector<Entry> entries_;    // the longest value first
+  std::bitset<256> first_bytes_;  // of the values, in any of their forms
 };
 
 }  // namespace traces

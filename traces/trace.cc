@@ -39,6 +39,11 @@ bool same_failure(const Verdict& a, const Verdict& b) {
     return a.outcome == b.outcome && a.property == b.property && a.signature == b.signature;
   }
   const bool has_property = a.outcome != Outcome::aborted && a.outcome != Outcome::unsupported;
+  if (!has_property && a.signature.empty() != b.signature.empty()) {
+    // The one with a signature may have remarks after the same message.
+    const auto& [longer, shorter] = a.signature.empty() ? std::tie(b, a) : std::tie(a, b);
+    return a.outcome == b.outcome && longer.message.starts_with(shorter.message);
+  }
   return a.outcome == b.outcome &&
          (has_property ? a.property == b.property : a.message == b.message);
 }

@@ -4,10 +4,9 @@
 #include "traces/text.h"
 
 namespace commands {
-namespace {
 
 std::vector<std::string> warnings_of(const Checks& checks) {
-  std::vector<std::string> warnings;
+  std::vector<std::string> warnings = checks.doubts;
   if (checks.checked.empty()) {
     warnings.emplace_back(
         "nothing was checked but crashes. Add a client, a final service, a healthcheck or an "
@@ -18,8 +17,6 @@ std::vector<std::string> warnings_of(const Checks& checks) {
   }
   return warnings;
 }
-
-}  // namespace
 
 std::string rows_of(const Checks& checks) {
   std::vector<std::string> all = checks.checked;

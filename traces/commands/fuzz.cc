@@ -29,7 +29,7 @@ constexpr std::uint64_t kToldPerFinding = 5;  // runs; later ones are only count
 
 std::optional<Checks> checks_of(const System& system, const Totals& totals) {
   const bool expects_faults = totals.failed == 0 && totals.runs > 0;
-  return system.checks ? std::optional(Checks{*system.checks, totals.faults, expects_faults})
+  return system.checks ? std::optional(Checks{*system.checks, totals.faults, expects_faults, system.doubts})
                        : std::nullopt;
 }
 
@@ -310,7 +310,11 @@ int run_fuzz(FuzzOptions& options) {
     }
     traces::say("{}", traces::indented(json));
   }
-  write_reports(overview, report_context(options.system, overview),
+  fuzz::ReportContext context = report_context(options.system, overview);
+  if (const std::optional<Checks> checks = checks_of(options.system, totals)) {
+    context.warnings = warnings_of(*checks);
+  }
+  write_reports(overview, context,
                 {options.junit, options.sarif, options.annotations ? options.out() : nullptr,
                  options.summary});
   return code == kHolds && terminal::interrupted() ? static_cast<int>(kInterrupted) : code;

@@ -75,7 +75,7 @@ std::optional<KnownFinding> recorded_in(const System& system, const std::string&
   }
   if (whole_file(file) != file) {
     try {
-      const traces::Trace whole = traces::read_trace_file(whole_file(file), system.reader);
+      const traces::Trace whole = system.read(whole_file(file));
       if (const std::optional<fuzz::Cause> cause = cause_of(whole.verdict)) {
         known.examined.causes.push_back(*cause);
       }
@@ -186,7 +186,7 @@ KnownFindings try_known_findings(const System& system, const std::string& folder
       break;
     }
     try {
-      traces::Trace trace = traces::read_trace_file(file, system.reader);
+      traces::Trace trace = system.read(file);
       const bool is_own = !system.commit.empty() && trace.made_by.commit == system.commit;
       const std::optional<KnownFinding> finding = recorded_in(system, file, trace);
       if (!finding || choice.except.contains(whole_file(file))) {

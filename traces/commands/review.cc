@@ -25,7 +25,9 @@ class Review {
       finding.small = small_file(finding.trace);
     }
     const std::string file = best_trace(finding);
-    if (terminal::interrupted() || !is_there(file)) {
+    // The run of a trial would hang again, with a longer limit than the campaign had.
+    const bool would_hang = system_.is_trial && finding.cause.kind == fuzz::Kind::hung;
+    if (terminal::interrupted() || !is_there(file) || would_hang) {
       return examined;
     }
     if (!explanations_.contains(file)) {
@@ -155,12 +157,7 @@ void review_campaign(const System& system, const KnownFindings& known,
                      const std::set<std::int64_t>& before, fuzz::Overview& overview) {
   Review review(system, known);
   for (const fuzz::FindingView& finding : overview.findings) {
-    fuzz::Examined examined = {finding};
-    examined.finding.name = name_of(system, finding);
-    // The run of a trial would hang again, with a longer limit than the campaign had.
-    if (!system.is_trial || finding.cause.kind != fuzz::Kind::hung) {
-      examined = review.examine({finding});
-    }
+    fuzz::Examined examined = review.examine({finding});
     examined.finding.status = review.remembered(examined).value_or(
         before.contains(finding.id) ? fuzz::Status::still_failing : fuzz::Status::is_new);
     review.add_failing(std::move(examined));

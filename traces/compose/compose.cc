@@ -141,6 +141,7 @@ trial::Trial trial_for_seeds(const Call& call) {
   trial.lasts = std::chrono::ceil<std::chrono::seconds>(trial.faults_from + rehearsal.faults_last);
   trial.source = source_of(*project, rehearsal.plan, call.called_as, rehearsal.files);
   trial.source->checks = rehearsal.checks;
+  trial.source->doubts = rehearsal.doubts;
   trial.source->set_up_failure = rehearsal.set_up_failure;
   if (rehearsal.set_up_failure) {  // faults would only hide it, and make each run longer
     trial.kinds.emplace();

@@ -19,29 +19,48 @@ bool matches(const char* pattern, const std::string& line) {
 
 // It would be the same for two different failures.
 bool says_nothing(const std::string& line) {
-  constexpr std::array kPatterns{
+  constexpr std::array kFrames{
+      "at *[:(]*",              // JavaScript, Java, .NET
+      "... [0-9]* more",        // Java
+      "from *:[0-9]*",          // Ruby
+      "thrown in * on line *",  // PHP
+  };
+  constexpr std::array kOthers{
       "Node.js v[0-9]*",
-      " *at *[.:(]*",             // JavaScript, Java, .NET
-      " *... [0-9]* more",        // Java
-      " *from *:[0-9]*",          // Ruby
-      "#[0-9]* *",                // PHP
-      "Stack trace:",             // PHP
-      " *thrown in * on line *",  // PHP
+      "#[0-9]* *",     // PHP
+      "Stack trace:",  // PHP
       "note: run with `RUST_BACKTRACE*",
-      "exit status [0-9]*",         // go run
-      "FAILED (*=[0-9]*)",          // unittest
-      "Ran [0-9]* test* in *",      // unittest
-      "=* in [0-9]*s *=",           // pytest
-      "[0-9]* failed* in [0-9]*s",  // pytest -q
+      "exit status [0-9]*",                 // go run
+      "FAILED (*=[0-9]*)",                  // unittest
+      "Ran [0-9]* test* in *",              // unittest
+      "=* in [0-9]*s *=",                   // pytest
+      "[0-9]* failed* in [0-9]*s",          // pytest -q
+      "FAIL",                               // go test
+      "FAIL * [0-9]*s",                     // go test
+      "Ran all test suites*",               // Jest
+      "Test Suites: *",                     // Jest
+      "Tests: *[0-9]*",                     // Jest, PHPUnit
+      "Snapshots: *",                       // Jest
+      "Time: *[0-9]*",                      // Jest, PHPUnit
+      "FAILURES!",                          // PHPUnit
+      "ERRORS!",                            // PHPUnit
+      "# [a-z_]* [0-9]*",                   // node --test
+      "1..[0-9]*",                          // node --test
+      "test result: FAILED.*",              // cargo test
+      "error: test failed, *",              // cargo test
+      "[0-9]* examples, [0-9]* failure*",   // RSpec
+      "[0-9]* runs, [0-9]* assertions, *",  // Minitest
       "npm ERR!*",
       "npm error*",
       "make*: \\*\\*\\* *",
   };
+  const std::size_t indent = line.find_first_not_of(' ');
+  const auto is_frame = [&](const char* pattern) { return matches(pattern, line.substr(indent)); };
+  const auto is_other = [&](const char* pattern) { return matches(pattern, line); };
   const bool has_content =
       std::ranges::any_of(line, [](unsigned char c) { return std::isalnum(c) != 0 || c >= 0x80; });
-  return !has_content || std::ranges::any_of(kPatterns, [&](const char* pattern) {
-    return matches(pattern, line);
-  });
+  return !has_content || (indent > 0 && std::ranges::any_of(kFrames, is_frame)) ||
+         std::ranges::any_of(kOthers, is_other);
 }
 
 }  // namespace

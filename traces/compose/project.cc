@@ -134,7 +134,7 @@ class ProjectReader {
     }
     const std::vector<Secret> secrets = reading_.secrets();
     project_.redactor = redactor_of(secrets);
-    project_.secret_variables = with_stand_ins(reading_.variables.found, secrets);
+    project_.secret_variables = with_stand_ins(reading_.variables.found, secrets, reading_.listed);
     project_.stood_in = reading_.variables.stood_in;
     project_.variables = reading_.variables.used;
     add_notes();
@@ -169,6 +169,7 @@ class ProjectReader {
       read_dependencies(top["services"][service.name]["depends_on"], service);
     }
     refuse_cycles(top["services"]);
+    check_secret_names(top["x-drawproof"]);
   }
 
   void read_settings(const Value& keys) {
@@ -198,6 +199,32 @@ class ProjectReader {
     roots_ = read_roots(keys["root"], roots_);
     if (keys["history"]) {
       read_history(keys["history"]);
+    }
+  }
+
+  // A misspelt name would leave a secret in the reports.
+  void check_secret_names(const Value& keys) const {
+    Words known;
+    for (const auto& [name, value] : reading_.variables.used) {
+      known.push_back(name);
+    }
+    for (const auto& [name, value] : reading_.variables.of_files) {
+      known.push_back(name);
+    }
+    for (const Service& service : project_.services) {
+      for (const std::string& entry : service.program.environment.value_or(Words())) {
+        known.push_back(entry.substr(0, entry.find('=')));
+      }
+    }
+    for (const Value& item : keys["secrets"].items()) {
+      const std::string name = item.text();
+      if (reading_.listed.not_secret.contains(name)) {
+        item.fail(name + " is in not_secrets too");
+      }
+      if (std::ranges::count(known, name) == 0 && !has_left_out_services_) {
+        item.fail("expected the name of a variable of this project" +
+                  input::did_you_mean(name, known));
+      }
     }
   }
 
@@ -255,6 +282,7 @@ class ProjectReader {
       keys.fail("expected a name of letters, digits, '-', '_' and '.'");
     }
     if (!is_in_profile(keys["profiles"])) {
+      has_left_out_services_ = true;
       project_.notes.push_back(keys.key +
                                " is left out, because COMPOSE_PROFILES names none of its profiles");
       return;
@@ -365,6 +393,10 @@ class ProjectReader {
       project_.notes.push_back(
           fmt::format("ignored in the simulation: {}", fmt::join(ignored, ", ")));
     }
+    for (const std::string& place : reading_.variables.missing_in_secrets) {
+      project_.notes.push_back(
+          place + ": a variable in this value is not set, and so empty; a plain $ is written $$");
+    }
     if (!reading_.variables.missing.empty()) {
       project_.notes.push_back(
           fmt::format("not set, and so empty: {}", fmt::join(reading_.variables.missing, ", ")));
@@ -374,6 +406,7 @@ class ProjectReader {
   Project& project_;
   Reading reading_;
   Words roots_{"/"};
+  bool has_left_out_services_ = false;  // whose variables are not known
   bool has_usual_caches_ = true;
   Words caches_;
   Kinds drawn_;  // for all services

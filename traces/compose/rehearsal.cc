@@ -77,6 +77,8 @@ Json run_without_faults(const Project& project, const MakeTrial& make_trial) {
   Json seen{{"error", observed.cannot_start},
             {"expected", Json::array()},
             {"has_history", has_history},
+            {"failed_servers", observed.failed_servers},
+            {"is_cut_short", played.trace.verdict.outcome == traces::Outcome::unsupported},
             {"checks", checks_of(project, observed, has_history)},
             {"files", played.trace.scenario.at("compose").at("files")}};
   for (const auto& [name, time] : {std::pair("setup", observed.setup),
@@ -113,7 +115,8 @@ void plan_faults(const Project& project, const Json& seen, Rehearsal& rehearsal)
   }
   const milliseconds from = time(plan.awaits_setup ? "setup" : "first", {});
   plan.faults_from = simnet::Time(from);
-  if (!project.duration && has_clients(project) && !seen.contains("last")) {
+  if (!project.duration && seen.contains("first") && !seen.contains("last") &&
+      !seen.at("is_cut_short")) {
     print_note(
         project,
         fmt::format("without faults the clients do not end in {} s, so faults strike for a minute; "
@@ -142,7 +145,14 @@ Rehearsal rehearse(const Project& project, const MakeTrial& make_trial) {
   Rehearsal rehearsal;
   rehearsal.files = seen.at("files");
   rehearsal.checks = seen.at("checks").get<Words>();
+  for (const std::string name : seen.at("failed_servers")) {
+    rehearsal.doubts.push_back(name +
+                               " fails even without faults. That does not count, because it "
+                               "has no healthcheck");
+  }
   if (seen.contains("crash_loop")) {
+    rehearsal.doubts.emplace_back(
+        "no fault was injected, because a server could not start in seed 1");
     const Json& failure = seen.at("crash_loop");
     rehearsal.set_up_failure = trial::Violation{{}, failure.at(0), failure.at(1), {}};
     rehearsal.faults_last = kWithoutClients;

@@ -11,6 +11,7 @@ struct Rehearsal {
   std::chrono::milliseconds faults_last{};  // from Plan::faults_from on
   faults::Json files;                       // see hashes_of()
   Words checks;                             // see trial::Source
+  Words doubts;                             // the same
   std::optional<trial::Violation> set_up_failure;
 };
 

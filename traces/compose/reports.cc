@@ -3,6 +3,7 @@
 #include <sstream>
 
 #include "properties/linearizability/input_error.h"
+#include "traces/fuzz/finding.h"
 #include "traces/story/json.h"
 #include "traces/text.h"
 #include "traces/writer.h"
@@ -123,7 +124,11 @@ void Reports::take_assertion(simnet::Host& host, const faults::Json& assertion) 
            ? ""
            : ", with " + traces::legible(run_.cleaned(story::dumped(details)).substr(0, 400)));
   run_.tell(host, "asserts \"" + name + "\", and " + what);
-  run_.violated(name, host.name() + " " + what);
+  const simnet::Time now = run_.world().now();
+  const std::string message = host.name() + " " + what;
+  run_.violated_with_signature(name,
+                               message + run_.gaps_of(host.name(), now - trial::Run::kRecent, now),
+                               fuzz::shape_of(message));
 }
 
 void Reports::judge_history() {

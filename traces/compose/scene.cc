@@ -188,6 +188,7 @@ void Scene::note_failure(Member& member, int code, bool restarts) {
   const std::string reason = member.lines.reason();
   const std::string what = fmt::format("{} ends with code {}{}", name, code,
                                        reason.empty() ? "" : ", after \"" + reason + "\"");
+  member.failed_at = now;
   member.failure = what + run_.gaps_of(name, member.started, now);
   // Without words, the code is all that tells one failure from another.
   member.signature = member.service.name + ": " +
@@ -211,6 +212,9 @@ void Scene::note_failure(Member& member, int code, bool restarts) {
   if (observed_ == nullptr) {
     return;
   }
+  if (!restarts && !member.service.health) {
+    observed_->failed_servers.push_back(name);
+  }
   if (is_endless) {
     observed_->crash_loop = run_.violations().back();
     observed_->on_failure(observed_->crash_loop->what, member.lines.shown());
@@ -230,8 +234,9 @@ void Scene::on_ended(Member& member, int code) {
   const Service& service = member.service;
   end_for_good(member, code);
   if (code != 0 && (service.role != Role::server || service.is_bank)) {
-    run_.violated_with_signature(service.name + " must succeed", member.failure + failed_servers(),
-                                 member.signature);
+    run_.violated_with_signature(service.name + " must succeed",
+                                 member.failure + failed_servers() + recent_gaps_of_servers(),
+                                 member.signature + signatures_of_failing_servers());
   } else if (code != 0 && service.health) {
     run_.violated_with_signature(kAllRecover, member.failure + ", and does not restart",
                                  member.signature);
@@ -250,6 +255,31 @@ std::string Scene::failed_servers() const {
     }
   }
   return what;
+}
+
+// A client gives up in the same way, whatever keeps a server from running.
+std::string Scene::signatures_of_failing_servers() const {
+  std::set<std::string> signatures;
+  for (const Member& member : members_) {
+    const bool fails_again =
+        member.restarts >= kOften && run_.world().now() - member.failed_at < trial::Run::kRecent;
+    if (member.service.role == Role::server && !member.service.is_bank && !member.failure.empty() &&
+        (member.code.value_or(0) != 0 || fails_again)) {
+      signatures.insert("; " + member.signature);
+    }
+  }
+  return fmt::format("{}", fmt::join(signatures, ""));
+}
+
+std::string Scene::recent_gaps_of_servers() const {
+  const simnet::Time now = run_.world().now();
+  std::string gaps;
+  for (const Member& member : members_) {
+    if (member.service.role == Role::server && member.failure.empty()) {
+      gaps += run_.gaps_of(member.host->name(), now - trial::Run::kRecent, now);
+    }
+  }
+  return gaps;
 }
 
 // Of its machines that have not failed, because the failure of the others names theirs.
@@ -271,7 +301,8 @@ void Scene::report_wait(const std::string& property, const std::string& what,
   for (const std::string& service : awaited) {
     suspects += gaps_of(service);
   }
-  run_.violated_with_signature(property, what + suspects, fuzz::signature_of(what));
+  run_.violated_with_signature(property, what + suspects,
+                               fuzz::signature_of(what) + signatures_of_failing_servers());
 }
 
 // Only while somebody waits for the result.
@@ -283,8 +314,13 @@ void Scene::check_health(Member& member) {
   const auto on_end = [this, &member](int code, const std::string& output) {
     member.is_checked = false;
     member.is_healthy = code == 0;
+    const bool is_first = member.last_check.empty();
     member.last_check = fmt::format(" (its check ends with code {}: {})", code,
                                     run_.cleaned(output.substr(0, output.find('\n'))));
+    if (constexpr int kNotFound = 127; code == kNotFound && is_first && observed_ != nullptr) {
+      observed_->on_failure(member.host->name() + " cannot run its healthcheck" + member.last_check,
+                            "");
+    }
     if (member.is_healthy) {
       run_.tell(*member.host, "is healthy");
     }

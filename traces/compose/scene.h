@@ -17,6 +17,7 @@ class Scene final : public trial::Scene {
     std::optional<simnet::Time> setup, first_client, last_client;
     std::string cannot_start;  // an error of the file
     std::optional<trial::Violation> crash_loop;
+    Words failed_servers;  // that are not started again
     std::size_t assertions = 0;
     bool bank_was_called = false;
     // Called when a server fails. `lines`: its last ones, if it is not started again.
@@ -49,6 +50,7 @@ class Scene final : public trial::Scene {
     std::optional<int> code = {};  // it has ended for good
     std::string failure = {};      // its latest end with another code than 0, in words
     std::string signature = {};    // of that
+    simnet::Time failed_at = {};
     // Of the present start of its machine.
     std::weak_ptr<std::shared_ptr<guests::Started>> guest = {};
     LastLines lines = {};
@@ -71,6 +73,8 @@ class Scene final : public trial::Scene {
   void end_for_good(Member& member, int code);
   void on_ended(Member& member, int code);
   std::string failed_servers() const;
+  std::string signatures_of_failing_servers() const;
+  std::string recent_gaps_of_servers() const;
   std::string gaps_of(const std::string& service) const;
   void report_wait(const std::string& property, const std::string& what, const Words& awaited);
   void check_health(Member& member);

@@ -6,6 +6,7 @@
 #include <array>
 #include <cctype>
 #include <charconv>
+#include <span>
 #include <sstream>
 
 #include "traces/text.h"
@@ -19,28 +20,11 @@ constexpr std::array<std::string_view, 7> kKeyPrefixes{
     "sk_test_", "sk_live_", "rk_test_", "rk_live_", "whsec_", "ghp_", "github_pat_"};
 // Shorter pieces of a secret, and its shorter encodings, would occur by chance.
 constexpr std::size_t kDistinctive_bytes = 8;
+constexpr std::size_t kShortestInBase64_bytes = 6;
 
 std::string lower_case(std::string text) {
   std::ranges::transform(text, text.begin(), [](unsigned char c) { return std::tolower(c); });
   return text;
-}
-
-bool is_secret_name(const std::string& name) {
-  std::string words = "_" + lower_case(name) + "_";
-  std::ranges::replace_if(words, [](unsigned char c) { return std::isalnum(c) == 0; }, '_');
-  const auto has = [&](const char* part) { return words.find(part) != std::string::npos; };
-  const auto ends_with = [&](const char* word) {
-    return words.ends_with(fmt::format("_{}_", word));
-  };
-  constexpr std::array kOfSecrets{"password",   "passwd",    "passphrase", "secret", "token",
-                                  "credential", "apikey",    "_pass_",     "_pw_",   "_pwd_",
-                                  "_key_",      "_keys_",    "_salt_",     "_auth_", "_pepper_",
-                                  "_cookie_",   "accesskey", "privatekey"};
-  constexpr std::array kOfSettings{"file",    "path", "dir",    "url",     "uri",    "host",
-                                   "port",    "name", "user",   "type",    "mode",   "method",
-                                   "timeout", "ttl",  "length", "enabled", "domain", "prefix"};
-  return name != "PWD" && std::ranges::any_of(kOfSecrets, has) && !has("_public_") &&
-         !has("_publishable_") && std::ranges::none_of(kOfSettings, ends_with);
 }
 
 // A switch or a small count, which a replay needs as it was.
@@ -62,28 +46,56 @@ bool is_secret(const std::string& name, const std::string& value, const SecretNa
          (listed.secret.contains(name) || is_key || (is_secret_name(name) && !is_setting(value)));
 }
 
-// In scheme://user:PASSWORD@host, scheme://TOKEN@host, and password=PASSWORD.
-Words passwords_in(const std::string& value) {
+// In scheme://user:PASSWORD@host, scheme://TOKEN@host, and Go's user:PASSWORD@tcp(host). People
+// often leave a / or an @ in the password unescaped.
+void add_passwords_of_urls(const std::string& value, Words& passwords) {
   constexpr std::size_t kToken_bytes = 16;
-  Words passwords;
-  for (std::size_t at = 0; (at = value.find("://", at)) != std::string::npos;) {
-    at += 3;
-    const std::string rest = value.substr(at, value.find_first_of("/ ", at) - at);
+  std::istringstream words(traces::escaped(value, {{',', " "}}));
+  for (std::string word; words >> word;) {
+    const std::size_t scheme = word.find("://");
+    if (scheme == word.npos && word.find("@tcp(") == word.npos &&
+        word.find("@unix(") == word.npos) {
+      continue;
+    }
+    const std::string rest = word.substr(scheme == word.npos ? 0 : scheme + 3);
     const std::string user = rest.substr(0, rest.find('@') == rest.npos ? 0 : rest.rfind('@'));
-    if (user.find(':') != std::string::npos || user.size() >= kToken_bytes) {
-      passwords.push_back(user.substr(user.find(':') + 1));
+    const std::size_t colon = user.find(':');
+    const std::string password = user.substr(colon + 1);  // all of it, if there is no colon
+    const std::size_t after_port = password.find_first_not_of("0123456789");
+    const bool is_path = user.find('/') < colon ||
+                         (after_port > 0 && after_port != user.npos && password[after_port] == '/');
+    if (!is_path && (colon != user.npos || user.size() >= kToken_bytes)) {
+      passwords.push_back(password);
     }
   }
-  const std::string lower = lower_case(value);
-  for (const std::string_view key : {"password=", "pwd="}) {
-    for (std::size_t at = 0; (at = lower.find(key, at)) != std::string::npos;) {
-      at += key.size();
-      const bool is_quoted = value[at] == '\'' || value[at] == '"';
-      const std::size_t end =
-          is_quoted ? value.find(value[at], at + 1) : value.find_first_of(" ;&", at);
-      at += is_quoted ? 1 : 0;
-      passwords.push_back(value.substr(at, end - at));
+}
+
+// In password=PASSWORD and "token": "TOKEN", by the name before it.
+void add_named_passwords(const std::string& value, Words& passwords) {
+  for (std::size_t at = 0; (at = value.find_first_of("=:", at + 1)) != std::string::npos;) {
+    const bool is_json = value[at] == ':';
+    if (is_json && value[at - 1] != '"') {
+      continue;
     }
+    const std::string before = value.substr(0, is_json ? at - 1 : at);
+    const std::string name = before.substr(before.find_last_of(" ;&?,{\"") + 1);
+    std::size_t begin = std::min(value.find_first_not_of(' ', at + 1), value.size());
+    const char quote = value[begin] == '\'' || value[begin] == '"' ? value[begin++] : '\0';
+    const std::size_t end =
+        quote != '\0' ? value.find(quote, begin) : value.find_first_of(" ;&", begin);
+    if (const std::string password = value.substr(begin, end - begin);
+        is_secret_name(lower_case(name)) && !is_setting(password) && (!is_json || quote != '\0')) {
+      passwords.push_back(password);
+    }
+  }
+}
+
+Words passwords_in(const std::string& value) {
+  Words passwords;
+  add_passwords_of_urls(value, passwords);
+  add_named_passwords(value, passwords);
+  if (constexpr std::string_view kBearer = "Bearer "; value.starts_with(kBearer)) {
+    passwords.push_back(value.substr(kBearer.size()));
   }
   std::erase(passwords, "");
   return passwords;
@@ -140,23 +152,47 @@ std::string in_base64(const std::string& value, std::size_t offset) {
 
 Words encodings_of(const std::string& value) {
   const std::string quoted = faults::Json(traces::legible(value)).dump(-1, ' ', true);
-  Words forms{quoted.substr(1, quoted.size() - 2), ""};
-  for (const unsigned char byte : value) {
-    forms.back() += fmt::format("{:02x}", byte);
+  const std::span bytes(reinterpret_cast<const unsigned char*>(value.data()), value.size());
+  Words forms{quoted.substr(1, quoted.size() - 2), fmt::format("{:02x}", fmt::join(bytes, "")),
+              fmt::format("{:02X}", fmt::join(bytes, ""))};
+  // The lines of a key, the items of a list, and what follows Laravel's "base64:".
+  std::istringstream pieces(traces::escaped(value, {{',', "\n"}, {':', "\n"}}));
+  for (std::string piece; std::getline(pieces, piece);) {
+    forms.push_back(piece);
   }
-  for (std::size_t offset = 0; offset < 3; ++offset) {
+  std::erase_if(forms, [](const std::string& form) { return form.size() < kDistinctive_bytes; });
+  for (std::size_t offset = 0; offset < 3 && value.size() >= kShortestInBase64_bytes; ++offset) {
     forms.push_back(in_base64(value, offset));
     forms.push_back(traces::escaped(forms.back(), {{'+', "-"}, {'/', "_"}}));
   }
-  std::istringstream lines(value);
-  for (std::string line; std::getline(lines, line);) {
-    forms.push_back(line);
-  }
-  std::erase_if(forms, [](const std::string& form) { return form.size() < kDistinctive_bytes; });
   return forms;
 }
 
+// Such as "postgres" or "root", which other variables have for their own reasons.
+bool is_plain_word(const std::string& value) {
+  return value.size() <= kDistinctive_bytes &&
+         std::ranges::all_of(value, [](unsigned char c) { return std::islower(c) != 0; });
+}
+
 }  // namespace
+
+bool is_secret_name(const std::string& name) {
+  std::string words = "_" + lower_case(name) + "_";
+  std::ranges::replace_if(words, [](unsigned char c) { return std::isalnum(c) == 0; }, '_');
+  const auto has = [&](const char* part) { return words.find(part) != std::string::npos; };
+  const auto ends_with = [&](const char* word) {
+    return words.ends_with(fmt::format("_{}_", word));
+  };
+  constexpr std::array kOfSecrets{"password",   "passwd",    "passphrase", "secret", "token",
+                                  "credential", "apikey",    "_pass_",     "_pw_",   "_pwd_",
+                                  "_key_",      "_keys_",    "_salt_",     "_auth_", "_pepper_",
+                                  "_cookie_",   "accesskey", "privatekey"};
+  constexpr std::array kOfSettings{"file",    "path", "dir",    "url",     "uri",    "host",
+                                   "port",    "name", "user",   "type",    "mode",   "method",
+                                   "timeout", "ttl",  "length", "enabled", "domain", "prefix"};
+  return name != "PWD" && std::ranges::any_of(kOfSecrets, has) && !has("_public_") &&
+         !has("_publishable_") && std::ranges::none_of(kOfSettings, ends_with);
+}
 
 std::vector<Secret> find_secrets(const Variables& variables, const SecretNames& listed,
                                  const std::vector<Service>& services) {
@@ -193,17 +229,22 @@ traces::Redactor redactor_of(const std::vector<Secret>& secrets) {
   return redactor;
 }
 
-Values with_stand_ins(const Values& variables, const std::vector<Secret>& secrets) {
-  traces::Redactor replacer;
-  for (const Secret& secret : secrets) {
-    // Frameworks demand 32 bytes of a key.
-    replacer.add(secret.value, fmt::format("{}stand-in-for-the-secret-value-of-{}",
-                                           prefix_of(secret.value), secret.variable));
-  }
+Values with_stand_ins(const Values& variables, const std::vector<Secret>& secrets,
+                      const SecretNames& listed) {
   Values changed;
   for (const auto& [name, value] : variables) {
+    traces::Redactor replacer;
+    for (const Secret& secret : secrets) {
+      // Frameworks demand 32 bytes of a key. One value has one stand-in, whichever variable has it.
+      const Secret& first = *std::ranges::find(secrets, secret.value, &Secret::value);
+      if (secret.variable == name || !is_plain_word(secret.value)) {
+        replacer.add(secret.value, fmt::format("{}stand-in-for-the-secret-value-of-{}",
+                                               prefix_of(first.value), first.variable));
+      }
+    }
     const std::string stand_in = replacer.redacted(value);
-    if (stand_in != value || std::ranges::count(secrets, name, &Secret::variable) != 0) {
+    if (!listed.not_secret.contains(name) &&
+        (stand_in != value || std::ranges::count(secrets, name, &Secret::variable) != 0)) {
       changed[name] = traces::legible(stand_in);
     }
   }

@@ -18,6 +18,8 @@ struct SecretNames {
   std::set<std::string> not_secret;
 };
 
+bool is_secret_name(const std::string& name);
+
 std::vector<Secret> find_secrets(const Variables& variables, const SecretNames& listed,
                                  const std::vector<Service>& services);
 
@@ -25,6 +27,7 @@ std::vector<Secret> find_secrets(const Variables& variables, const SecretNames& 
 traces::Redactor redactor_of(const std::vector<Secret>& secrets);
 
 // Those of the variables that have a secret in their value, with a made-up one in its place.
-Values with_stand_ins(const Values& variables, const std::vector<Secret>& secrets);
+Values with_stand_ins(const Values& variables, const std::vector<Secret>& secrets,
+                      const SecretNames& listed);
 
 }  // namespace compose

@@ -5,6 +5,7 @@
 
 #include "faults/input.h"
 #include "system/input/not_json.h"
+#include "traces/compose/secrets.h"
 #include "traces/compose/yaml.h"
 
 namespace compose {
@@ -126,6 +127,27 @@ std::string Variables::value_in(std::string_view& rest, const std::string& place
   return quote == '"' ? interpolated(value, place) : value;
 }
 
+// What follows a $ in a password looks like the name of a variable, so no message may quote it.
+std::string Variables::secret_value_in(std::string_view& rest, const std::string& place) {
+  const auto used_before = used;
+  const auto missing_before = std::exchange(missing, {});
+  std::string value;
+  try {
+    value = value_in(rest, place);
+  } catch (const faults::InputError&) {
+    throw faults::InputError(place +
+                             ": expected a value whose quotes are closed, and whose variables "
+                             "are set and written ${NAME}; a plain $ is written $$");
+  }
+  for (const std::string& name : std::exchange(missing, missing_before)) {
+    missing_in_secrets.insert(place);
+    if (!used_before.contains(name)) {
+      used.erase(name);
+    }
+  }
+  return value;
+}
+
 Values Variables::read_env_file(const std::string& path) {
   std::string text = input::read_text_file(path, kLargestFile_bytes);
   if (input::is_utf_16(text)) {
@@ -147,8 +169,9 @@ Values Variables::read_env_file(const std::string& path) {
     if (!is_blank && line.find('=') != line.npos) {
       rest.remove_prefix(line.find('=') + 1);
       const std::string_view from_value = rest;
+      const bool may_be_secret = is_secret_name(std::string(name)) || line.find("://") != line.npos;
       const std::string& value = defaults[std::string(name)] = values[std::string(name)] =
-          value_in(rest, place);
+          may_be_secret ? secret_value_in(rest, place) : value_in(rest, place);
       of_files.emplace(name, value);
       number += static_cast<std::size_t>(
           std::ranges::count(from_value.substr(0, from_value.size() - rest.size()), '\n'));

@@ -29,13 +29,15 @@ class Variables {
   Values defaults;                                         // of .env
   std::map<std::string, std::optional<std::string>> used;  // what was asked of the outside
   std::set<std::string> missing;                           // that have counted as empty
-  Values stand_ins;                                        // for the secrets that a trace names
-  std::set<std::string> stood_in;                          // those of them that were needed
-  Values found;                                            // what find() has returned
+  std::set<std::string> missing_in_secrets;  // the places of such variables, which are not named
+  Values stand_ins;                          // for the secrets that a trace names
+  std::set<std::string> stood_in;            // those of them that were needed
+  Values found;                              // what find() has returned
   std::set<std::pair<std::string, std::string>> of_files;  // all names and values that were read
 
  private:
   std::string expanded(std::string_view inside, const std::string& place);
+  std::string secret_value_in(std::string_view& rest, const std::string& place);
   std::string value_in(std::string_view& rest, const std::string& place);
 
   const Lookup outside_;

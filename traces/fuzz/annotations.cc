@@ -12,6 +12,9 @@ std::string annotations(const Overview& overview, const ReportContext& context) 
         traces::plain_text(traces::escaped(text, {{'%', "%25"}, {'\r', "%0D"}, {'\n', "%0A"}})));
   };
   std::string lines;
+  for (const std::string& warning : context.warnings) {
+    lines += "::warning title=drawproof::" + escaped(warning) + "\n";
+  }
   for (const FindingView& finding : overview.findings) {
     const std::string title = rule_of(finding) + " in " + finding.smallest.scenario +
                               (finding.is_branch ? ", branch of seed " : ", seed ") +

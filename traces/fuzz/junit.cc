@@ -52,29 +52,38 @@ struct Suite {
   std::size_t skipped = 0;
 };
 
-void add_case(Suite& suite, const Overview& overview, const ReportContext& context,
-              const Rule& rule, const std::string& scenario) {
+// `content`: empty if it passes.
+void add_case(Suite& suite, const std::string& scenario, const std::string& name,
+              const std::string& content) {
+  ++suite.tests;
+  suite.cases += "    <testcase" + attribute("classname", "drawproof." + scenario) +
+                 attribute("name", name) + attribute("time", "0") +
+                 (content.empty() ? "/>\n" : ">\n" + content + "    </testcase>\n");
+}
+
+void add_cases(Suite& suite, const Overview& overview, const ReportContext& context,
+               const Rule& rule, const std::string& scenario) {
   std::vector<const FindingView*> findings;
   for (const FindingView& finding : overview.findings) {
     if (fails(finding, rule, scenario)) {
       findings.push_back(&finding);
     }
   }
-  ++suite.tests;
-  suite.cases += "    <testcase" + attribute("classname", "drawproof." + scenario) +
-                 attribute("name", rule.id + " " + rule.statement) + attribute("time", "0");
-  if (findings.empty() && is_skipped(rule, overview.scenarios.at(scenario))) {
-    ++suite.skipped;
-    suite.cases +=
-        ">\n      <skipped>no run gave it anything to judge</skipped>\n    </testcase>\n";
-    return;
-  }
+  const std::string name = rule.id + " " + rule.statement;
   if (findings.empty()) {
-    suite.cases += "/>\n";
-    return;
+    const bool skipped = is_skipped(rule, overview.scenarios.at(scenario));
+    suite.skipped += skipped ? 1 : 0;
+    add_case(suite, scenario, name,
+             skipped ? "      <skipped>no run gave it anything to judge</skipped>\n" : "");
+  } else if (!context.has_case_per_finding || findings.size() == 1) {
+    ++suite.failures;
+    add_case(suite, scenario, name, failure(findings, context));
+  } else {
+    for (const FindingView* const finding : findings) {
+      ++suite.failures;
+      add_case(suite, scenario, rule.id + ": " + finding->cause.shape, failure({finding}, context));
+    }
   }
-  ++suite.failures;
-  suite.cases += ">\n" + failure(findings, context) + "    </testcase>\n";
 }
 
 std::string counts_of(std::size_t tests, std::size_t failures, std::int64_t wall_us) {
@@ -121,7 +130,7 @@ std::string junit(const Overview& overview, const ReportContext& context) {
   for (const auto& [scenario, totals] : overview.scenarios) {
     Suite suite;
     for (const Rule& rule : all_rules(overview, context)) {
-      add_case(suite, overview, context, rule, scenario);
+      add_cases(suite, overview, context, rule, scenario);
     }
     suites += "  <testsuite" + attribute("name", "drawproof." + scenario) +
               counts_of(suite.tests, suite.failures, totals.wall_us) +

@@ -27,6 +27,8 @@ struct ReportContext {
   // the place, if there is one.
   std::string source = {};
   std::uint32_t line = 1;
+  bool has_case_per_finding = false;       // in JUnit, also if several break one rule
+  std::vector<std::string> warnings = {};  // about how little the campaign has shown
 };
 
 // The id of the rule that a finding breaks: the violated property, or else the name of its kind.

@@ -86,6 +86,9 @@ std::string summary(const Overview& overview, const ReportContext& context) {
   }
   std::string text =
       fmt::format("\n## drawproof: {}\n\nThe database has {} runs.\n\n", tally_of(overview), runs);
+  for (const std::string& warning : context.warnings) {
+    text += "**Warning**: " + code_span(warning) + "\n\n";
+  }
   std::string details;
   std::size_t explained = 0;
   for (const FindingView* finding : by_status(overview)) {

@@ -215,14 +215,15 @@ class Player {
     return true;
   }
 
-  // The gaps that it has met may differ between runs with the same crash.
+  // Runs with the same crash may have met other gaps. Where a thread was stopped that never waits
+  // differs from run to run.
   Violation violation_of(const simnet::Abort& death) const {
     const std::string what = death.host + " ended by itself: " + words_for(death);
-    constexpr std::chrono::seconds kRecent(5);
-    const std::string gaps = run_.gaps_of(death.host, death.at - kRecent, death.at);
-    const std::string signature = trial_.source  ? fuzz::signature_of(what)
-                                  : gaps.empty() ? ""
-                                                 : fuzz::shape_of(what);
+    const std::string gaps = run_.gaps_of(death.host, death.at - Run::kRecent, death.at);
+    std::string signature = gaps.empty() ? "" : fuzz::shape_of(what);
+    if (trial_.source) {
+      signature = fuzz::signature_of(guests::never_waits(death.what) ? death.host + " never waits" : what);
+    }
     return {death.at, kAbort, what + gaps, {}, signature};
   }
 

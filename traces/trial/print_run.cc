@@ -119,7 +119,8 @@ std::optional<commands::Checks> checks_of(const Trial& trial, const Played& play
     return std::nullopt;
   }
   const bool holds = played.trace.verdict.outcome == traces::Outcome::holds;
-  commands::Checks checks{*trial.source->checks, 0, holds && !trial.kinds->empty()};
+  commands::Checks checks{*trial.source->checks, 0, holds && !trial.kinds->empty(),
+                          trial.source->doubts};
   for (const auto& [kind, times] : played.struck) {
     checks.faults += times;
   }

@@ -33,9 +33,11 @@ class TrialProver final : public commands::Prover {
     space.bounds =
         fmt::format("{}, {} step{}", trial_.name, steps.size(), steps.size() == 1 ? "" : "s");
     space.bounds_json = {{"trial", trial_.name}, {"steps", steps.size()}};
-    space.scope.checked = {trial_.source
-                               ? "Exit codes, assertions, the history and double charges."
-                               : "What the scene reports, and that no process ends by itself."};
+    space.scope.checked = {"What the scene reports, and that no process ends by itself."};
+    if (std::optional<std::vector<std::string>> checks = system_.checks) {
+      checks->insert(checks->begin(), "That no process crashes");
+      space.scope.checked = {fmt::format("{}.", fmt::join(*checks, "; "))};
+    }
     space.scope.real = {"The programs of the trial's machines."};
     space.allows = [this, struck = machines.at("struck")](const faults::Fault& fault) {
       const Json& kinds = struck.at(fault.hosts.front());

@@ -95,6 +95,7 @@ class Run {
   std::string cleaned(std::string_view text) const;
   // Notes that a guest has met a gap of the simulation (guests::Program::on_gap), and tells it.
   void met_gap(const simnet::Host& host, const std::string& gap);
+  static constexpr std::chrono::seconds kRecent{5};  // for a gap that may have led to a failure
   // The latest gaps that this host has met in this time, as a clause that begins with "; ". Empty: none.
   std::string gaps_of(const std::string& host, simnet::Time from, simnet::Time until) const;
   // Tells a person who waits for the run what is going on, such as "starting db".

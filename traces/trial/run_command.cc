@@ -135,7 +135,8 @@ int run_many(const Trial& trial, const commands::System& system, const RunOption
                              : worst(swept.findings);
   std::optional<commands::Checks> checks;
   if (system.checks && !cannot_start) {
-    checks = {*system.checks, swept.faults, code == kHolds && !options.has_no_faults};
+    checks = {*system.checks, swept.faults, code == kHolds && !options.has_no_faults,
+              system.doubts};
   }
   if (options.shown.json) {
     faults::Json json{{"seeds", swept.seeds}, {"events", swept.events},   {"faults", swept.faults},

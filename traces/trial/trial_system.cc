@@ -102,7 +102,7 @@ struct TrialSystem final : commands::System {
     }
     return own;
   }
-  // Subject::trace_of_dead makes it, and a campaign does not try its own traces again.
+  // For a trial, Subject::trace_of_dead makes it.
   std::string trace_of_dead(const std::string&, std::uint64_t, const std::string&) const override {
     return {};
   }
@@ -125,6 +125,7 @@ struct TrialSystem final : commands::System {
         }
       }
     }
+    context.has_case_per_finding = has_signatures;
     context.source = source_of(trial);
     context.line = context.source.empty() || trial.source ? 1 : trial.defined_at.line();
     return context;
@@ -182,6 +183,7 @@ std::unique_ptr<commands::System> system_of(const Trial& trial, const std::strin
   system->has_slow_runs = trial.source.has_value();
   system->has_signatures = trial.source.has_value();
   system->checks = trial.source ? trial.source->checks : std::nullopt;
+  system->doubts = trial.source ? trial.source->doubts : system->doubts;
   system->shrink_budget = system->has_slow_runs ? "faults" : system->shrink_budget;
   system->program = called_as;
   system->scenarios = {trial.name};

@@ -18,6 +18,19 @@ TEST_F(Container, AServerThatTrustsItsPidFileIsCaught) {
   expect_of_seeds(1, {"12 of 12 seeds", "it runs already, as 1"});
 }
 
+TEST_F(Container, AServerThatAlsoStoresTheTimeOfItsStartIsNot) {
+  top_ = "x-drawproof: {duration: 20s, faults: [crash]}\n";
+  add("app", R"sh(own="$$ $(cut -d ' ' -f 22 /proc/$$/stat)"
+                  [ "$own" != "$(cat /lock)" ] || exit 1; echo "$own" >/lock; exec sleep 999)sh",
+      "healthcheck: {test: 'true'}");
+  expect_of_seeds(0);
+}
+
+TEST_F(Container, WhatDockerForbidsFailsAndOrdinaryToolsMeetNoGap) {
+  client("a", "runuser -u nobody -- id -u; ps aux; ! unshare --mount true");
+  EXPECT_FALSE(has(expect_calm(0, {"65534", "not permitted"}).out, "gap of the simulation"));
+}
+
 TEST_F(Container, ProcessOneIgnoresSignalsWithoutAHandlerAndInheritsOrphans) {
   client("a", R"sh(kill $$; kill -KILL $$; kill -STOP $$; echo $$ of $PPID lives
                    (sleep 5 & echo $! >/orphan); grep PPid /proc/$(cat /orphan)/status

@@ -20,6 +20,11 @@ TEST(LastLines, TheReasonIsNotWhatARuntimePrintsAfterIt) {
   for (const auto& [reason, after] : std::initializer_list<std::pair<std::string, std::string>>{
            {"KeyError: 'balcony'", ""},
            {"  a refund is missing", "\n"},
+           {"  the seat is sold twice: ada, bob", ""},
+           {"--- FAIL: TestRefund (0.00s)", "FAIL\nexit status 1\nFAIL shop 0.01s"},
+           {"/app/ShopTest.php:9", "FAILURES!\nTests: 1, Assertions: 1, Failures: 1."},
+           {"    refunds_once",
+            "\ntest result: FAILED. 0 passed; 1 failed\nerror: test failed, to rerun pass `--lib`"},
            {"  at most three seats are for sale", ""},
            {"Error: no seat",
             "    at buy (/app/shop.js:3:9) {\n  code: 'FULL'\n}\n\nNode.js v20.1.0"},

@@ -104,6 +104,31 @@ TEST_F(Secrets, TheFileCanSayWhatIsOneAndSwitchesAreNone) {
   expect_calm(0, {"${PIN} 147110 orders yes"});
 }
 
+TEST_F(Secrets, AMisspeltNameIsRefused) {
+  top_ = "x-drawproof: {secrets: [MY_WROD]}\n";
+  services_ = "  a: {command: 'true', environment: [MY_WORD]}\n";
+  expect_calm(2, {"line 1", "MY_WORD"});
+}
+
+TEST_F(Secrets, PasswordsWithinValuesAreFoundAndOtherPartsStay) {
+  folder_.write("more.env", R"(A=postgres://shop:dot-env-word/+=@db/shop
+B=shop:env-file-word@tcp(db:3306)/shop
+C='{"user": "ada", "password": "url-only-word"}'
+D=https://db/find?api_key=one-more-word&page=2
+E=https://db:8443/users/@ada
+APP_KEY=base64:and-the-last-word
+X_PASSWORD=begins$rd17tail
+)");
+  add("a", "env | sort; echo ${APP_KEY#base64:}",
+      "env_file: more.env, x-drawproof: {role: client}");
+  const Ended ended = expect_discreet(
+      {"test", "compose.yaml", "--seed", "1", "--save-trace", "t.json"}, 0,
+      {"line 7: a variable in this value is not set", "shop:${password of A}@db/shop",
+       "shop:${password of B}@tcp", "\"ada\", \"password\": \"${password of C}\"",
+       "api_key=${password of D}&page=2", "https://db:8443/users/@ada", "\"${APP_KEY}\""});
+  EXPECT_FALSE(has(ended.out + ended.err + read("t.json"), "rd17tail"));
+}
+
 TEST_F(Secrets, ErrorsOfTheFileAndHealthChecksDoNotShowThem) {
   const Variable password("DB_PASSWORD", kInDotEnv + std::string(80, 'x'));
   services_ = "  a: {command: 'true', restart: '${DB_PASSWORD}'}\n";

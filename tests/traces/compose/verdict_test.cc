@@ -32,7 +32,17 @@ TEST_F(Verdict, TwoMessagesOfOneCheckAreTwoFindingsWithTraces) {
     const std::string message = finding.at("message");
     expect({"replay", finding.at("trace")}, 1, {message});
   }
+  EXPECT_TRUE(has(read("j.xml"), "failures=\"2\""));
   EXPECT_TRUE(has(read("j.xml"), "a refund is missing") && has(read("j.xml"), "too many seats"));
+}
+
+TEST_F(Verdict, SoAreTwoReasonsForWhichAServerDoesNotRecover) {
+  top_ = "x-drawproof: {duration: 5s, grace: 8s, faults: [crash]}\n";
+  add("db",
+      "if [ -e /reason ]; then cat /reason; exit 1; fi\n(" +
+          either("echo the log is torn", "echo it is locked") + ") >/reason; exec sleep 999",
+      "restart: always, healthcheck: {test: pidof sleep}");
+  EXPECT_EQ(findings_of_seeds(), 2U);
 }
 
 TEST_F(Verdict, NumbersAndIdsInAMessageMayVary) {
@@ -82,7 +92,16 @@ TEST_F(Verdict, ItWarnsIfNothingWasCheckedOrNoFaultHasStruck) {
   expect({"test", "compose.yaml", "--seed", "1"}, 0, texts);
   expect({"test", "compose.yaml", "--seeds", "1..2", "--json"}, 0, texts);
   expect({"fuzz", "compose.yaml", "--runs", "2"}, 0, texts);
+  expect({"fuzz", "compose.yaml", "--runs", "2", "--annotations", "--summary", "s.md"}, 0,
+         {"::warning"});
+  EXPECT_TRUE(has(read("s.md"), "nothing was checked"));
   EXPECT_FALSE(has(expect_calm(0, {"nothing was checked"}).out, "no fault has struck"));
+}
+
+TEST_F(Verdict, ItWarnsOfAServerThatIsDownUnnoticed) {
+  add("shop", "echo no such module; exit 1");
+  client("a", "true");
+  expect_of_seeds(0, {"no such module", "Warning        shop fails even without faults"});
 }
 
 TEST_F(Verdict, AKindThatNoProjectCanDrawIsRefused) {
