@@ -116,7 +116,9 @@ TEST(TraceSchema, EveryObjectIsClosedAndNamesWhatIsWritten) {
         EXPECT_TRUE(with_provider.contains(name)) << name;
       }
     }
-    EXPECT_EQ(described, names_of(to_json(sample()).at(in_sample(at)))) << at;
+    traces::Trace written = sample();
+    written.verdict.signature = "which is written only if there is one";
+    EXPECT_EQ(described, names_of(to_json(written).at(in_sample(at)))) << at;
   }
 }
 
