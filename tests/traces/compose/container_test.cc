@@ -94,6 +94,14 @@ TEST_F(Container, ItHasTheUsualFiles) {
   EXPECT_FALSE(has(ended.out, "gap of the simulation")) << ended.out;
 }
 
+// Either would let MariaDB believe that a store to its mapped log needs no sync.
+TEST_F(Container, ItsDiskIsNeitherSharedMemoryNorPersistentMemory) {
+  client("a", R"sh(echo text | tee /log /dev/shm/log; echo $(stat -c %d /log /dev/shm /dev/shm/log)
+      /usr/bin/python3 -S -c 'import mmap, os
+validate, sync = 3, 0x80000; mmap.mmap(os.open("/log", os.O_RDWR), 0, validate | sync)' || true)sh");
+  expect_calm(0, {"\"1 2 2\"", "Operation not supported"});
+}
+
 TEST_F(Container, ItListsItsInterfacesAndListeners) {
   client("a", R"sh(set -e; ip -brief address; ip route; ip -brief link show eth0
       /usr/bin/python3 -S -c 'import socket; server = socket.create_server(("", 80)); print(open("/proc/net/tcp").read())')sh");

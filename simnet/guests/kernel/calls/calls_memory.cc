@@ -25,6 +25,8 @@ Address map_memory(Process& process, Address at, std::size_t bytes, int protecti
   }
   const std::shared_ptr<OpenFile> file = process.descriptors.at(number).file;
   require((file->flags & O_PATH) == 0, EBADF);
+  // MAP_SYNC is for persistent memory. A database that gets it syncs its log no more.
+  require((flags & MAP_TYPE) != MAP_SHARED_VALIDATE || (flags & MAP_SYNC) == 0, EOPNOTSUPP);
   Backing backing = file->backing();
   const int access = file->flags & O_ACCMODE;
   require(

@@ -17,6 +17,20 @@ bool is_hidden(const std::string& path) {
   return path.starts_with("/dev/") || path.starts_with("/proc/") || path.starts_with("/sys/");
 }
 
+// As /proc/self/mountinfo numbers them. MariaDB does not sync a log on the device of /dev/shm.
+dev_t file_system_of(const std::string& path) {
+  for (const auto& [folder, number] : {std::pair("/dev/shm/", 2),
+                                       {"/proc/", 3},
+                                       {"/dev/", 4},
+                                       {"/sys/fs/cgroup/", 6},
+                                       {"/sys/", 5}}) {
+    if ((path + "/").starts_with(folder)) {
+      return makedev(0, number);
+    }
+  }
+  return makedev(0, 1);
+}
+
 // daemon(3) refuses a /dev/null with another number.
 dev_t device_number_of(const std::string& path) {
   for (const auto& [name, minor_number] : {std::pair("/dev/null", 3),
@@ -153,6 +167,7 @@ std::optional<struct stat> LowerFiles::find(const std::string& path) {
       return made->open->status();
     }
     struct stat status = shown(made->mode, made->text.size(), simnet::hash_bytes(path) >> 16);
+    status.st_dev = file_system_of(path);
     status.st_rdev = device_number_of(path);
     return status;
   }
