@@ -11,7 +11,7 @@ struct Rehearsal {
   std::chrono::milliseconds faults_last{};  // from Plan::faults_from on
   faults::Json files;                       // see hashes_of()
   Words checks;                             // see trial::Source
-  Words doubts;                             // the same
+  Words doubts;                             // see trial::Source
   std::optional<trial::Violation> set_up_failure;
 };
 

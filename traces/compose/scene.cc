@@ -29,7 +29,7 @@ std::uint64_t changes_of(const simnet::Disk& disk) {
 
 Scene::Scene(trial::Run& run, const Project& project, const Plan& plan, Observed* observed)
     : run_(run), project_(project), observed_(observed), reports_(run, project, plan.expected) {
-  // A real service has been set up long before a fault strikes it.
+  // All that is written before the faults begin is made durable: a real set-up is long past then.
   run.hold_faults(plan.awaits_setup);
   if (plan.awaits_setup) {
     reports_.on_setup = [this] {
@@ -257,7 +257,7 @@ std::string Scene::failed_servers() const {
   return what;
 }
 
-// A client gives up in the same way, whatever keeps a server from running.
+// Part of a signature, because a client fails with the same words whatever stops its server.
 std::string Scene::signatures_of_failing_servers() const {
   std::set<std::string> signatures;
   for (const Member& member : members_) {
@@ -282,7 +282,7 @@ std::string Scene::recent_gaps_of_servers() const {
   return gaps;
 }
 
-// Of its machines that have not failed, because the failure of the others names theirs.
+// The gaps of one replica of the service. Failed replicas are skipped: their message has theirs.
 std::string Scene::gaps_of(const std::string& service) const {
   for (const Member& member : members_) {
     if (const std::string gaps =

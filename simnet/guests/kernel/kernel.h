@@ -87,7 +87,7 @@ class Kernel final : public Started {
   std::map<int, std::function<void(int code)>> executed_;  // by process: what its end calls
   std::set<std::string> gaps_;
   bool asked_to_end_ = false;
-  int stop_signal_ = 0;             // by which it was asked
+  int stop_signal_ = 0;             // that asked it to end
   bool waits_for_daemons_ = false;  // to end, because the first process had ended before
   bool told_hanging_ = false;
 };

@@ -63,7 +63,7 @@ void add_ids(Calls& calls, NumbersOfIds numbers) {
 
 using CapabilityHalves = std::array<__user_cap_data_struct, 2>;  // of 32 bits each
 
-// How many halves the caller knows. Of a version that Linux lacks, it learns the present one.
+// How many halves this version has. 0: it is unknown, and `header` gets the current version.
 std::size_t halves_in(__user_cap_header_struct& header) {
   if (header.version == _LINUX_CAPABILITY_VERSION_1) {
     return 1;

@@ -29,7 +29,7 @@ State state_of(const Registers& registers) {
 }  // namespace
 
 bool is_spin_loop(const Registers& registers, const std::function<bool()>& step) {
-  if (!step()) {  // from now on, Linux has stored all states in the same way
+  if (!step()) {  // so that each state that is compared comes from a single step
     return false;
   }
   std::vector<State> cycle{state_of(registers)};

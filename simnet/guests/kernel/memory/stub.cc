@@ -29,8 +29,8 @@ namespace {
 
 constexpr timespec kBetweenLooks{0, 100'000'000};  // at a stub that does not answer
 
-// Of processor time, before a guest is examined for a spin loop. This one ends at the first look.
-// Each later one is as long as all before it, so that a long computation is seldom disturbed.
+// Processor time before the first check for a spin loop, which comes at the first poll of the stub.
+// Each later slice is as long as all before it, so that a long computation is seldom disturbed.
 constexpr std::chrono::milliseconds kFirstSlice(50);
 constexpr greg_t kTrapFlag = 0x100;  // the processor traps after each instruction
 
