@@ -1,10 +1,10 @@
 // System calls about what a file is like: its kind, owner, permissions and times.
-#include <linux/magic.h>
 #include <sys/sysmacros.h>
 #include <sys/vfs.h>
 #include <unistd.h>
 
 #include "simnet/guests/kernel/calls/calls.h"
+#include "simnet/guests/kernel/files/mounts.h"
 
 namespace guests::kernel {
 namespace {
@@ -111,21 +111,9 @@ void set_times_at(Process& process, int at, const char* path, const std::array<t
                });
 }
 
-long type_of_file_system(const std::string& path) {
-  for (const auto& [folder, type] : {std::pair("/proc/", PROC_SUPER_MAGIC),
-                                     {"/sys/fs/cgroup/", CGROUP2_SUPER_MAGIC},
-                                     {"/sys/", SYSFS_MAGIC},
-                                     {"/dev/", TMPFS_MAGIC}}) {
-    if ((path + "/").starts_with(folder)) {
-      return type;
-    }
-  }
-  return EXT4_SUPER_MAGIC;
-}
-
 void describe_disk(Process& process, const std::string& path, struct statfs& into) {
   into = {};
-  into.f_type = type_of_file_system(path);
+  into.f_type = mount_point_of(path).magic;
   into.f_bsize = into.f_frsize = kPage;
   into.f_blocks = into.f_files = 1 << 24;
   into.f_ffree = 1 << 23;

@@ -8,6 +8,7 @@
 
 #include "simnet/digest.h"
 #include "simnet/guests/disk_names.h"
+#include "simnet/guests/kernel/files/mounts.h"
 
 namespace guests::kernel {
 namespace {
@@ -15,20 +16,6 @@ namespace {
 // What is there differs from run to run, or from machine to machine.
 bool is_hidden(const std::string& path) {
   return path.starts_with("/dev/") || path.starts_with("/proc/") || path.starts_with("/sys/");
-}
-
-// As /proc/self/mountinfo numbers them. MariaDB does not sync a log on the device of /dev/shm.
-dev_t file_system_of(const std::string& path) {
-  for (const auto& [folder, number] : {std::pair("/dev/shm/", 2),
-                                       {"/proc/", 3},
-                                       {"/dev/", 4},
-                                       {"/sys/fs/cgroup/", 6},
-                                       {"/sys/", 5}}) {
-    if ((path + "/").starts_with(folder)) {
-      return makedev(0, number);
-    }
-  }
-  return makedev(0, 1);
 }
 
 // daemon(3) refuses a /dev/null with another number.
@@ -167,7 +154,7 @@ std::optional<struct stat> LowerFiles::find(const std::string& path) {
       return made->open->status();
     }
     struct stat status = shown(made->mode, made->text.size(), simnet::hash_bytes(path) >> 16);
-    status.st_dev = file_system_of(path);
+    status.st_dev = makedev(0, mount_point_of(path).number);
     status.st_rdev = device_number_of(path);
     return status;
   }

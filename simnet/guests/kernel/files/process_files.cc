@@ -5,6 +5,7 @@
 #include <sstream>
 
 #include "simnet/guests/kernel/files/made_up.h"
+#include "simnet/guests/kernel/files/mounts.h"
 #include "simnet/guests/kernel/kernel.h"
 
 namespace guests::kernel {
@@ -134,27 +135,14 @@ std::string limits_of(const Process& process) {
 
 // `is_detailed`: in the format of mountinfo, else in that of fstab(5).
 std::string mounts(bool is_detailed) {
-  struct Row {
-    const char* source;
-    const char* folder;
-    const char* type;
-    const char* access;
-  };
-  constexpr std::array<Row, 6> kRows{{{"/dev/root", "/", "ext4", "rw"},
-                                      {"shm", "/dev/shm", "tmpfs", "rw"},
-                                      {"proc", "/proc", "proc", "rw"},
-                                      {"tmpfs", "/dev", "tmpfs", "rw"},
-                                      {"sysfs", "/sys", "sysfs", "ro"},
-                                      {"cgroup", "/sys/fs/cgroup", "cgroup2", "ro"}}};
   std::ostringstream lines;
-  for (int number = 1; const auto& [source, folder, type, access] : kRows) {
+  for (const auto& [number, source, folder, type, magic, access] : kMountPoints) {
     if (is_detailed) {
       lines << number << " 1 0:" << number << " / " << folder << ' ' << access << ",relatime - "
             << type << ' ' << source << " rw\n";
     } else {
       lines << source << ' ' << folder << ' ' << type << ' ' << access << ",relatime 0 0\n";
     }
-    ++number;
   }
   return lines.str();
 }
