@@ -17,19 +17,20 @@ constexpr std::array kNeedOpenFile{
 // whether there is NUMA. All go on without them, so a report that named them would only mislead.
 constexpr std::array kRoutineProbes{SYS_rseq, SYS_clone3, SYS_get_mempolicy};
 
-// Docker's seccomp profile refuses them without CAP_SYS_ADMIN, and programs such as `runuser` go
+// Docker's seccomp profile refuses them by default, and programs such as `runuser` and MariaDB go
 // on.
 bool is_forbidden_in_container(const Thread& thread) {
   constexpr std::array kForbidden{
-      SYS_add_key,    SYS_bpf,         SYS_keyctl,        SYS_mount,       SYS_perf_event_open,
-      SYS_pivot_root, SYS_request_key, SYS_setdomainname, SYS_sethostname, SYS_setns,
-      SYS_umount2,    SYS_unshare,     SYS_userfaultfd};
+      SYS_add_key,    SYS_bpf,         SYS_keyctl,        SYS_mount,         SYS_perf_event_open,
+      SYS_pivot_root, SYS_request_key, SYS_setdomainname, SYS_sethostname,   SYS_setns,
+      SYS_umount2,    SYS_unshare,     SYS_userfaultfd,   SYS_io_uring_setup};
   return thread.process.kernel.program->container &&
          !thread.process.capabilities.has(CAP_SYS_ADMIN) &&
          std::ranges::count(kForbidden, thread.call) != 0;
 }
 
 long answer_absent(Thread& thread) {
+  require(!is_forbidden_in_container(thread), EPERM);
   if (std::ranges::count(kRoutineProbes, thread.call) == 0) {
     thread.process.kernel.note_gap(Calls::name_of(thread.call) + "() answers ENOSYS");
   }
