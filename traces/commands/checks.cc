@@ -6,7 +6,7 @@
 namespace commands {
 
 std::vector<std::string> warnings_of(const Checks& checks) {
-  std::vector<std::string> warnings = checks.doubts;
+  std::vector<std::string> warnings = checks.warnings;
   if (checks.checked.empty()) {
     warnings.emplace_back(
         "nothing was checked but crashes. Add a client, a final service, a healthcheck or an "

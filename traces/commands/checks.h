@@ -10,10 +10,10 @@
 namespace commands {
 
 struct Checks {
-  std::vector<std::string> checked;      // see System::checks
-  std::uint64_t faults = 0;              // that have struck
-  bool expects_faults = true;            // false: none was asked for, or a run has failed anyway
-  std::vector<std::string> doubts = {};  // see System::doubts
+  std::vector<std::string> checked;        // see System::checks
+  std::uint64_t faults = 0;                // that have struck
+  bool expects_faults = true;              // false: none was asked for, or a run has failed anyway
+  std::vector<std::string> warnings = {};  // see System::warnings
 };
 
 std::vector<std::string> warnings_of(const Checks& checks);

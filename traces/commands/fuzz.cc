@@ -29,8 +29,9 @@ constexpr std::uint64_t kToldPerFinding = 5;  // runs; later ones are only count
 
 std::optional<Checks> checks_of(const System& system, const Totals& totals) {
   const bool expects_faults = totals.failed == 0 && totals.runs > 0;
-  return system.checks ? std::optional(Checks{*system.checks, totals.faults, expects_faults, system.doubts})
-                       : std::nullopt;
+  return system.checks
+             ? std::optional(Checks{*system.checks, totals.faults, expects_faults, system.warnings})
+             : std::nullopt;
 }
 
 class Teller {

@@ -61,7 +61,7 @@ struct System {
   bool has_signatures = false;
   // What its runs check, each in a few words. Null: it is not known.
   std::optional<std::vector<std::string>> checks = {};
-  std::vector<std::string> doubts = {};  // reasons not to trust it when it holds
+  std::vector<std::string> warnings = {};  // reasons not to trust it when it holds
 
   Conventions conventions() const {
     return is_trial ? Conventions{true, true, true, true, true} : Conventions();

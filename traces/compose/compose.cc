@@ -3,8 +3,8 @@
 #include <algorithm>
 
 #include "traces/commands/words.h"
+#include "traces/compose/baseline.h"
 #include "traces/compose/files.h"
-#include "traces/compose/rehearsal.h"
 #include "traces/compose/suspects.h"
 #include "traces/story/json.h"
 #include "traces/text.h"
@@ -134,16 +134,16 @@ trial::Trial trial_for_seeds(const Call& call) {
   if (call.has_faults) {
     check_named_faults(*project, make_trial({}, nullptr));
   }
-  const Rehearsal rehearsal = rehearse(*project, make_trial);
-  trial::Trial trial = make_trial(rehearsal.plan, nullptr);
+  const Baseline baseline = run_baseline(*project, make_trial);
+  trial::Trial trial = make_trial(baseline.plan, nullptr);
   trial.faults_from =
-      std::chrono::duration_cast<milliseconds>(rehearsal.plan.faults_from.time_since_epoch());
-  trial.lasts = std::chrono::ceil<std::chrono::seconds>(trial.faults_from + rehearsal.faults_last);
-  trial.source = source_of(*project, rehearsal.plan, call.called_as, rehearsal.files);
-  trial.source->checks = rehearsal.checks;
-  trial.source->doubts = rehearsal.doubts;
-  trial.source->set_up_failure = rehearsal.set_up_failure;
-  if (rehearsal.set_up_failure) {  // faults would only hide it, and make each run longer
+      std::chrono::duration_cast<milliseconds>(baseline.plan.faults_from.time_since_epoch());
+  trial.lasts = std::chrono::ceil<std::chrono::seconds>(trial.faults_from + baseline.faults_last);
+  trial.source = source_of(*project, baseline.plan, call.called_as, baseline.files);
+  trial.source->checks = baseline.checks;
+  trial.source->warnings = baseline.warnings;
+  trial.source->set_up_failure = baseline.set_up_failure;
+  if (baseline.set_up_failure) {  // faults would only hide it, and make each run longer
     trial.kinds.emplace();
   }
   return trial;

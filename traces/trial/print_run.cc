@@ -120,7 +120,7 @@ std::optional<commands::Checks> checks_of(const Trial& trial, const Played& play
   }
   const bool holds = played.trace.verdict.outcome == traces::Outcome::holds;
   commands::Checks checks{*trial.source->checks, 0, holds && !trial.kinds->empty(),
-                          trial.source->doubts};
+                          trial.source->warnings};
   for (const auto& [kind, times] : played.struck) {
     checks.faults += times;
   }

@@ -136,7 +136,7 @@ int run_many(const Trial& trial, const commands::System& system, const RunOption
   std::optional<commands::Checks> checks;
   if (system.checks && !cannot_start) {
     checks = {*system.checks, swept.faults, code == kHolds && !options.has_no_faults,
-              system.doubts};
+              system.warnings};
   }
   if (options.shown.json) {
     faults::Json json{{"seeds", swept.seeds}, {"events", swept.events},   {"faults", swept.faults},

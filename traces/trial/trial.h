@@ -64,7 +64,7 @@ struct Source {
   traces::Redactor redactor = {};  // of its secrets
   // What its runs check, each in a few words. Null: it is not known.
   std::optional<std::vector<std::string>> checks = {};
-  std::vector<std::string> doubts = {};  // reasons not to trust it when it holds
+  std::vector<std::string> warnings = {};  // reasons not to trust it when it holds
   // Why seed 1 cannot even start without faults. `test` then tries no further seed.
   std::optional<Violation> set_up_failure = {};
 };

@@ -183,7 +183,7 @@ std::unique_ptr<commands::System> system_of(const Trial& trial, const std::strin
   system->has_slow_runs = trial.source.has_value();
   system->has_signatures = trial.source.has_value();
   system->checks = trial.source ? trial.source->checks : std::nullopt;
-  system->doubts = trial.source ? trial.source->doubts : system->doubts;
+  system->warnings = trial.source ? trial.source->warnings : system->warnings;
   system->shrink_budget = system->has_slow_runs ? "faults" : system->shrink_budget;
   system->program = called_as;
   system->scenarios = {trial.name};

@@ -6,12 +6,12 @@
 
 namespace compose {
 
-struct Rehearsal {
+struct Baseline {
   Scene::Plan plan;
   std::chrono::milliseconds faults_last{};  // from Plan::faults_from on
   faults::Json files;                       // see hashes_of()
   Words checks;                             // see trial::Source
-  Words doubts;                             // see trial::Source
+  Words warnings;                           // see trial::Source
   std::optional<trial::Violation> set_up_failure;
 };
 
@@ -20,7 +20,7 @@ using MakeTrial = std::function<trial::Trial(const Scene::Plan& plan, Scene::Obs
 
 // Runs in another process, and prints its progress and notes on standard error. Errors:
 // faults::InputError if a program cannot be started, or the run dies.
-Rehearsal rehearse(const Project& project, const MakeTrial& make_trial);
+Baseline run_baseline(const Project& project, const MakeTrial& make_trial);
 
 // On standard error, without secrets.
 void print_note(const Project& project, const std::string& text);

@@ -1,4 +1,4 @@
-#include "traces/compose/rehearsal.h"
+#include "traces/compose/baseline.h"
 
 #include <algorithm>
 
@@ -17,7 +17,7 @@ using std::chrono::milliseconds;
 using std::chrono::seconds;
 
 constexpr seconds kWithoutClients{60};
-constexpr const char* kInRehearsal = "in a run without faults, ";
+constexpr const char* kInBaseline = "in a run without faults, ";
 
 template <class Test>
 Words names_of(const Project& project, Test test) {
@@ -64,7 +64,7 @@ Json run_without_faults(const Project& project, const MakeTrial& make_trial) {
   Scene::Observed observed;
   observed.on_failure = [&](const std::string& what, const std::string& lines) {
     progress.clear();
-    traces::say(stderr, "drawproof: note: {}{}{}\n{}", kInRehearsal, what,
+    traces::say(stderr, "drawproof: note: {}{}{}\n{}", kInBaseline, what,
                 lines.empty() ? "" : ". Its last lines:", lines);
   };
   trial::Trial calm = make_trial({}, &observed);
@@ -100,13 +100,13 @@ Json run_without_faults(const Project& project, const MakeTrial& make_trial) {
 }
 
 // Decides from when faults strike, and for how long.
-void plan_faults(const Project& project, const Json& seen, Rehearsal& rehearsal) {
+void plan_faults(const Project& project, const Json& seen, Baseline& baseline) {
   const auto time = [&](const char* name, milliseconds otherwise) {
     return milliseconds(seen.value(name, otherwise.count()));
   };
   const milliseconds end =
       has_clients(project) ? time("last", milliseconds::max()) : kWithoutClients;
-  Scene::Plan& plan = rehearsal.plan;
+  Scene::Plan& plan = baseline.plan;
   plan.awaits_setup = time("setup", end) < end;
   if (seen.contains("setup") && !plan.awaits_setup) {
     print_note(
@@ -123,14 +123,14 @@ void plan_faults(const Project& project, const Json& seen, Rehearsal& rehearsal)
                     "x-drawproof has `duration` and `grace` for more time",
                     project.grace.count()));
   }
-  rehearsal.faults_last = project.duration        ? *project.duration
-                          : seen.contains("last") ? std::max<milliseconds>(end - from, seconds(1))
-                                                  : kWithoutClients;
+  baseline.faults_last = project.duration        ? *project.duration
+                         : seen.contains("last") ? std::max<milliseconds>(end - from, seconds(1))
+                                                 : kWithoutClients;
 }
 
 }  // namespace
 
-Rehearsal rehearse(const Project& project, const MakeTrial& make_trial) {
+Baseline run_baseline(const Project& project, const MakeTrial& make_trial) {
   constexpr unsigned kLimit_s = 600;
   const auto run = [&] { return story::dumped(run_without_faults(project, make_trial)); };
   const std::optional<std::string> text = traces::Apart(run, kLimit_s).wait();
@@ -142,32 +142,32 @@ Rehearsal rehearse(const Project& project, const MakeTrial& make_trial) {
   if (const std::string error = seen.at("error"); !error.empty()) {
     throw faults::InputError(error);
   }
-  Rehearsal rehearsal;
-  rehearsal.files = seen.at("files");
-  rehearsal.checks = seen.at("checks").get<Words>();
+  Baseline baseline;
+  baseline.files = seen.at("files");
+  baseline.checks = seen.at("checks").get<Words>();
   for (const std::string name : seen.at("failed_servers")) {
-    rehearsal.doubts.push_back(name +
-                               " fails even without faults. That does not count, because it "
-                               "has no healthcheck");
+    baseline.warnings.push_back(name +
+                                " fails even without faults. That does not count, because it "
+                                "has no healthcheck");
   }
   if (seen.contains("crash_loop")) {
-    rehearsal.doubts.emplace_back(
+    baseline.warnings.emplace_back(
         "no fault was injected, because a server could not start in seed 1");
     const Json& failure = seen.at("crash_loop");
-    rehearsal.set_up_failure = trial::Violation{{}, failure.at(0), failure.at(1), {}};
-    rehearsal.faults_last = kWithoutClients;
-    return rehearsal;
+    baseline.set_up_failure = trial::Violation{{}, failure.at(0), failure.at(1), {}};
+    baseline.faults_last = kWithoutClients;
+    return baseline;
   }
-  rehearsal.plan.expected = seen.at("expected").get<std::set<std::string>>();
+  baseline.plan.expected = seen.at("expected").get<std::set<std::string>>();
   if (project.history) {
-    rehearsal.plan.expected.insert(kHistoryIsDecided);
+    baseline.plan.expected.insert(kHistoryIsDecided);
     if (!seen.at("has_history")) {
-      print_note(project, kInRehearsal + ("nobody writes results to " + project.history->path) +
+      print_note(project, kInBaseline + ("nobody writes results to " + project.history->path) +
                               ", or they cannot be judged");
     }
   }
-  plan_faults(project, seen, rehearsal);
-  return rehearsal;
+  plan_faults(project, seen, baseline);
+  return baseline;
 }
 
 void print_note(const Project& project, const std::string& text) {
