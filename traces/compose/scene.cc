@@ -1,10 +1,11 @@
 #include "traces/compose/scene.h"
 
 #include <algorithm>
+#include <utility>
 
 #include "traces/compose/caches.h"
+#include "traces/compose/failures.h"
 #include "traces/compose/files.h"
-#include "traces/fuzz/signature.h"
 #include "traces/terminal/this_program.h"
 #include "traces/text.h"
 #include "traces/trial/bank.h"
@@ -16,7 +17,6 @@ namespace {
 // Between the end of faults and clients, and the final services.
 constexpr simnet::Duration kSettling = std::chrono::seconds(5);
 constexpr simnet::Duration kRestartDelay = std::chrono::seconds(1);
-constexpr int kOften = 3;  // failures of one server
 constexpr const char* kAllStart = "every service starts";
 constexpr const char* kAllRecover = "every server recovers";
 
@@ -42,13 +42,13 @@ Scene::Scene(trial::Run& run, const Project& project, const Plan& plan, Observed
   for (const Service& service : project.services) {
     add(service);
   }
-  for (const Member& member : members_) {
-    Words aliases = member.service.aliases;
-    aliases.push_back(member.host->name());
+  for (const Replica& replica : replicas_) {
+    Words aliases = replica.service.aliases;
+    aliases.push_back(replica.host->name());
     for (std::string& alias : aliases) {
       std::ranges::transform(alias, alias.begin(), [](unsigned char c) { return std::tolower(c); });
-      if (std::ranges::count(names[alias], member.host->address()) == 0) {
-        names[alias].emplace_back(member.host->address());
+      if (std::ranges::count(names[alias], replica.host->address()) == 0) {
+        names[alias].emplace_back(replica.host->address());
       }
     }
   }
@@ -63,97 +63,97 @@ Scene::Scene(trial::Run& run, const Project& project, const Plan& plan, Observed
 // All machines run from the beginning, so that faults can strike them. Their programs start later.
 void Scene::add(const Service& service) {
   for (const std::string& name : service.machines) {
-    Member& member = members_.emplace_back(Member{service, CrashLoop(project_.grace)});
-    const auto program = [this, &member](simnet::Host&) {
+    Replica& replica = replicas_.emplace_back(Replica{service, CrashLoop(project_.grace)});
+    const auto program = [this, &replica](simnet::Host&) {
       const auto guest = std::make_shared<std::shared_ptr<guests::Started>>();
-      member.guest = guest;
-      boot(member);
+      replica.guest = guest;
+      boot(replica);
       return guest;
     };
-    member.host = &run_.add({.name = name,
-                             .program = program,
-                             .client = service.role != Role::server,
-                             .standing = {.keeps = true},
-                             .kinds = service.faults});
-    member.host->enable_write_back();
-    member.host->disk().keep_content_of(std::bind_front(is_cache, std::cref(service.caches)));
+    replica.host = &run_.add({.name = name,
+                              .program = program,
+                              .client = service.role != Role::server,
+                              .standing = {.keeps = true},
+                              .kinds = service.faults});
+    replica.host->enable_write_back();
+    replica.host->disk().keep_content_of(std::bind_front(is_cache, std::cref(service.caches)));
   }
 }
 
 void Scene::write_back_everything() {
-  for (const Member& member : members_) {
-    member.host->write_back_everything();
+  for (const Replica& replica : replicas_) {
+    replica.host->write_back_everything();
   }
 }
 
-void Scene::boot(Member& member) {
-  member.is_asked_to_end = member.is_healthy = member.is_checked = false;
-  member.host->set_restart_delay(kRestartDelay);
+void Scene::boot(Replica& replica) {
+  replica.is_asked_to_end = replica.is_healthy = replica.is_checked = false;
+  replica.host->set_restart_delay(kRestartDelay);
   const auto aborts =
-      std::ranges::count(run_.world().aborts(), member.host->name(), &simnet::Abort::host);
-  if (aborts > 0 && member.service.role != Role::server && !member.code) {
-    end_for_good(member, 128);  // the abort is the finding
+      std::ranges::count(run_.world().aborts(), replica.host->name(), &simnet::Abort::host);
+  if (aborts > 0 && replica.service.role != Role::server && !replica.code) {
+    end_for_good(replica, 128);  // the abort is the finding
   }
-  if (aborts >= kOften && run_.is_before_faults()) {
+  if (std::cmp_greater_equal(aborts, kRepeatedFailures) && run_.is_before_faults()) {
     run_.finish();  // the first is the finding, and it would only go on crashing
   }
-  start(member);
+  start(replica);
 }
 
-void Scene::start(Member& member) {
-  const auto guest = member.guest.lock();
+void Scene::start(Replica& replica) {
+  const auto guest = replica.guest.lock();
   update_soon();
-  if (!guest || *guest || !member.may_start || member.code) {
+  if (!guest || *guest || !replica.may_start || replica.code) {
     return;
   }
-  if (member.starts == 0) {
-    run_.announce("starting " + member.host->name());
+  if (replica.starts == 0) {
+    run_.announce("starting " + replica.host->name());
   }
-  member.lines = {};
-  member.started = run_.world().now();
-  member.has_used_network = false;
-  if (member.starts++ == 0 && member.service.role == Role::client && observed_ != nullptr) {
+  replica.lines = {};
+  replica.started = run_.world().now();
+  replica.has_used_network = false;
+  if (replica.starts++ == 0 && replica.service.role == Role::client && observed_ != nullptr) {
     observed_->first_client = observed_->first_client.value_or(run_.world().now());
   }
   try {
-    *guest = guests::start_program(*member.host, program_of(member));
-    member.disk_changes_before = changes_of(member.host->disk());
+    *guest = guests::start_program(*replica.host, program_of(replica));
+    replica.disk_changes_before = changes_of(replica.host->disk());
   } catch (const std::runtime_error& error) {
     const std::string why = " cannot start: " + run_.cleaned(error.what());
     if (observed_ != nullptr && observed_->cannot_start.empty()) {
-      observed_->cannot_start = member.service.place + ": " + member.service.name + why;
+      observed_->cannot_start = replica.service.place + ": " + replica.service.name + why;
     }
-    member.code = 127;
-    run_.violated(kAllStart, member.host->name() + why);
+    replica.code = 127;
+    run_.violated(kAllStart, replica.host->name() + why);
     run_.finish();
   }
 }
 
-guests::Program Scene::program_of(Member& member) {
-  const Service& service = member.service;
-  const auto on_exit = [this, &member](simnet::Host&, int code) { this->on_exit(member, code); };
-  const auto keep_line = [this, &member](simnet::Host&, const std::string& line) {
-    member.lines.add(run_.cleaned(line));
+guests::Program Scene::program_of(Replica& replica) {
+  const Service& service = replica.service;
+  const auto on_exit = [this, &replica](simnet::Host&, int code) { this->on_exit(replica, code); };
+  const auto keep_line = [this, &replica](simnet::Host&, const std::string& line) {
+    replica.lines.add(run_.cleaned(line));
   };
   guests::Program program = service.is_bank
-                                ? trial::bank_program(run_, *member.host, terminal::this_program(),
+                                ? trial::bank_program(run_, *replica.host, terminal::this_program(),
                                                       service.program.arguments)
                                 : trial::told(run_, service.program, keep_line, keep_line);
   program.on_exit = [on_exit, tell = std::move(program.on_exit)](simnet::Host& host, int code) {
     tell(host, code);
     on_exit(host, code);
   };
-  program.on_terminate = [&member](simnet::Host&) { member.is_asked_to_end = true; };
-  program.on_network_use = [this, &member](simnet::Host&) {
-    member.has_used_network = true;
-    if (member.service.is_bank && observed_ != nullptr) {
+  program.on_terminate = [&replica](simnet::Host&) { replica.is_asked_to_end = true; };
+  program.on_network_use = [this, &replica](simnet::Host&) {
+    replica.has_used_network = true;
+    if (replica.service.is_bank && observed_ != nullptr) {
       observed_->bank_was_called = true;
     }
   };
   if (!service.is_bank) {
     program.environment->insert(
         program.environment->begin(),
-        "HOSTNAME=" + (program.hostname.empty() ? member.host->name() : program.hostname));
+        "HOSTNAME=" + (program.hostname.empty() ? replica.host->name() : program.hostname));
     program.on_real_file = [this](const std::string& path) { opened_.insert(path); };
     reports_.connect(service, program);
   }
@@ -161,197 +161,134 @@ guests::Program Scene::program_of(Member& member) {
 }
 
 // As in a container, all processes end with the first one.
-void Scene::on_exit(Member& member, int code) {
-  const Service& service = member.service;
-  const bool restarts = service.role == Role::server && member.restarts < service.most_restarts &&
+void Scene::on_exit(Replica& replica, int code) {
+  const Service& service = replica.service;
+  const bool restarts = service.role == Role::server && replica.restarts < service.most_restarts &&
                         (service.restart == guests::Restart::always ||
                          (service.restart == guests::Restart::on_failure && code != 0));
-  if (!member.is_asked_to_end && code != 0) {
-    note_failure(member, code, restarts);
+  if (!replica.is_asked_to_end && code != 0) {
+    note_failure(replica, code, restarts);
   } else {
-    member.crash_loop = CrashLoop(project_.grace);
+    replica.crash_loop = CrashLoop(project_.grace);
   }
-  if (!member.is_asked_to_end && restarts) {
-    ++member.restarts;
-    member.host->request_stop("");
+  if (!replica.is_asked_to_end && restarts) {
+    ++replica.restarts;
+    replica.host->request_stop("");
     return;
   }
-  member.host->exit();
-  if (!member.is_asked_to_end) {
-    on_ended(member, code);
+  replica.host->exit();
+  if (!replica.is_asked_to_end) {
+    on_ended(replica, code);
   }
 }
 
-void Scene::note_failure(Member& member, int code, bool restarts) {
-  const std::string& name = member.host->name();
+void Scene::note_failure(Replica& replica, int code, bool restarts) {
+  const std::string& name = replica.host->name();
   const simnet::Time now = run_.world().now();
-  const std::string reason = member.lines.reason();
-  const std::string what = fmt::format("{} ends with code {}{}", name, code,
-                                       reason.empty() ? "" : ", after \"" + reason + "\"");
-  member.failed_at = now;
-  member.failure = what + run_.gaps_of(name, member.started, now);
-  // Without words, the code is all that tells one failure from another.
-  member.signature = member.service.name + ": " +
-                     (reason.empty() ? std::to_string(code) : fuzz::signature_of(reason));
-  if (member.service.role != Role::server || !run_.is_before_faults() || run_.is_finished()) {
+  const Failure exit = exit_of(replica, code);
+  const std::string gaps = gaps_of(run_, replica);
+  replica.failed_at = now;
+  replica.failure = Failure{exit.what + gaps, exit.signature};
+  if (replica.service.role != Role::server || !run_.is_before_faults() || run_.is_finished()) {
     return;
   }
-  CrashLoop& loop = member.crash_loop;
-  const bool has_changed_disk = changes_of(member.host->disk()) != member.disk_changes_before;
-  loop.add({member.signature, member.started, now, !member.has_used_network && !has_changed_disk});
-  member.host->set_restart_delay(loop.restart_delay());
+  CrashLoop& loop = replica.crash_loop;
+  const bool has_changed_disk = changes_of(replica.host->disk()) != replica.disk_changes_before;
+  loop.add({exit.signature, replica.started, now, !replica.has_used_network && !has_changed_disk});
+  replica.host->set_restart_delay(loop.restart_delay());
   const bool is_endless = restarts && loop.is_endless();
   if (is_endless) {
-    run_.violated_with_signature(
-        kAllStart,
-        fmt::format("{}, {} times in a row without any fault{}", what, loop.failures(),
-                    run_.gaps_of(name, member.started, now)),
-        member.signature);
+    report(kAllStart, {fmt::format("{}, {} times in a row without any fault{}", exit.what,
+                                   loop.failures(), gaps),
+                       exit.signature});
     run_.finish();
   }
   if (observed_ == nullptr) {
     return;
   }
-  if (!restarts && !member.service.health) {
+  if (!restarts && !replica.service.health) {
     observed_->failed_servers.push_back(name);
   }
   if (is_endless) {
     observed_->crash_loop = run_.violations().back();
-    observed_->on_failure(observed_->crash_loop->what, member.lines.shown());
-  } else if (member.restarts == 0 || !restarts) {
-    observed_->on_failure(member.failure, restarts ? "" : member.lines.shown());
+    observed_->on_failure(observed_->crash_loop->what, replica.lines.shown());
+  } else if (replica.restarts == 0 || !restarts) {
+    observed_->on_failure(exit.what + gaps, restarts ? "" : replica.lines.shown());
   }
 }
 
-void Scene::end_for_good(Member& member, int code) {
-  member.code = code;
-  if (member.service.role == Role::client && observed_ != nullptr) {
+void Scene::end_for_good(Replica& replica, int code) {
+  replica.code = code;
+  if (replica.service.role == Role::client && observed_ != nullptr) {
     observed_->last_client = run_.world().now();
   }
 }
 
-void Scene::on_ended(Member& member, int code) {
-  const Service& service = member.service;
-  end_for_good(member, code);
-  if (code != 0 && (service.role != Role::server || service.is_bank)) {
-    run_.violated_with_signature(service.name + " must succeed",
-                                 member.failure + failed_servers() + recent_gaps_of_servers(),
-                                 member.signature + signatures_of_failing_servers());
-  } else if (code != 0 && service.health) {
-    run_.violated_with_signature(kAllRecover, member.failure + ", and does not restart",
-                                 member.signature);
+void Scene::on_ended(Replica& replica, int code) {
+  const Service& service = replica.service;
+  end_for_good(replica, code);
+  if (code != 0 && replica.failure) {
+    const Failure& failure = *replica.failure;
+    if (service.role != Role::server || service.is_bank) {
+      report(service.name + " must succeed", with_causes(failure, run_, replicas_));
+    } else if (service.health) {
+      report(kAllRecover, {failure.what + ", and does not restart", failure.signature});
+    }
   }
   update_soon();
 }
 
-// Those that are down for good, or have ended again and again, may be the cause of a violation.
-// Each is a clause that begins with "; ".
-std::string Scene::failed_servers() const {
-  std::string what;
-  for (const Member& member : members_) {
-    if (member.service.role == Role::server && !member.service.is_bank && !member.failure.empty() &&
-        (member.code.value_or(0) != 0 || member.restarts >= kOften)) {
-      what += "; " + member.failure;
-    }
-  }
-  return what;
-}
-
-// Part of a signature, because a client fails with the same words whatever stops its server.
-std::string Scene::signatures_of_failing_servers() const {
-  std::set<std::string> signatures;
-  for (const Member& member : members_) {
-    const bool fails_again =
-        member.restarts >= kOften && run_.world().now() - member.failed_at < trial::Run::kRecent;
-    if (member.service.role == Role::server && !member.service.is_bank && !member.failure.empty() &&
-        (member.code.value_or(0) != 0 || fails_again)) {
-      signatures.insert("; " + member.signature);
-    }
-  }
-  return fmt::format("{}", fmt::join(signatures, ""));
-}
-
-std::string Scene::recent_gaps_of_servers() const {
-  const simnet::Time now = run_.world().now();
-  std::string gaps;
-  for (const Member& member : members_) {
-    if (member.service.role == Role::server && member.failure.empty()) {
-      gaps += run_.gaps_of(member.host->name(), now - trial::Run::kRecent, now);
-    }
-  }
-  return gaps;
-}
-
-// The gaps of one replica of the service. Failed replicas are skipped: their message has theirs.
-std::string Scene::gaps_of(const std::string& service) const {
-  for (const Member& member : members_) {
-    if (const std::string gaps =
-            run_.gaps_of(member.host->name(), member.started, run_.world().now());
-        member.service.name == service && member.failure.empty() && !gaps.empty()) {
-      return gaps;
-    }
-  }
-  return {};
-}
-
-// `awaited`: the services that may be stuck.
-void Scene::report_wait(const std::string& property, const std::string& what,
-                        const Words& awaited) {
-  std::string suspects = failed_servers();
-  for (const std::string& service : awaited) {
-    suspects += gaps_of(service);
-  }
-  run_.violated_with_signature(property, what + suspects,
-                               fuzz::signature_of(what) + signatures_of_failing_servers());
+void Scene::report(const std::string& property, Failure failure) {
+  run_.violated_with_signature(property, std::move(failure.what), std::move(failure.signature));
 }
 
 // Only while somebody waits for the result.
-void Scene::check_health(Member& member) {
-  if (std::exchange(member.is_checked, true)) {
+void Scene::check_health(Replica& replica) {
+  if (std::exchange(replica.is_checked, true)) {
     return;
   }
-  const HealthCheck& health = *member.service.health;
-  const auto on_end = [this, &member](int code, const std::string& output) {
-    member.is_checked = false;
-    member.is_healthy = code == 0;
-    const bool is_first = member.last_check.empty();
-    member.last_check = fmt::format(" (its check ends with code {}: {})", code,
-                                    run_.cleaned(output.substr(0, output.find('\n'))));
+  const HealthCheck& health = *replica.service.health;
+  const auto on_end = [this, &replica](int code, const std::string& output) {
+    replica.is_checked = false;
+    replica.is_healthy = code == 0;
+    const bool is_first = replica.last_check.empty();
+    replica.last_check = fmt::format(" (its check ends with code {}: {})", code,
+                                     run_.cleaned(output.substr(0, output.find('\n'))));
     if (constexpr int kNotFound = 127; code == kNotFound && is_first && observed_ != nullptr) {
-      observed_->on_failure(member.host->name() + " cannot run its healthcheck" + member.last_check,
-                            "");
+      observed_->on_failure(
+          replica.host->name() + " cannot run its healthcheck" + replica.last_check, "");
     }
-    if (member.is_healthy) {
-      run_.tell(*member.host, "is healthy");
+    if (replica.is_healthy) {
+      run_.tell(*replica.host, "is healthy");
     }
     update_soon();
   };
-  run_.world().at(run_.world().now() + health.interval, [&health, weak = member.guest, on_end] {
+  run_.world().at(run_.world().now() + health.interval, [&health, weak = replica.guest, on_end] {
     if (const auto guest = weak.lock(); guest && *guest) {
       (*guest)->execute(health.command, health.timeout, on_end);
     }
   });
 }
 
-std::string Scene::obstacle(Member& member, Condition condition) {
-  const std::string& name = member.host->name();
+std::string Scene::obstacle(Replica& replica, Condition condition) {
+  const std::string& name = replica.host->name();
   if (condition == Condition::completed) {
-    return member.code == 0 ? "" : name + " to end with code 0";
+    return replica.code == 0 ? "" : name + " to end with code 0";
   }
-  if (member.starts == 0) {
+  if (replica.starts == 0) {
     return name + " to start";
   }
-  if (condition == Condition::started || !member.service.health ||
-      (member.is_healthy && member.host->up())) {
+  if (condition == Condition::started || !replica.service.health ||
+      (replica.is_healthy && replica.host->up())) {
     return "";
   }
-  check_health(member);
-  return name + " to be healthy" + member.last_check;
+  check_health(replica);
+  return name + " to be healthy" + replica.last_check;
 }
 
-std::string Scene::obstacle(const Member& dependent) {
+std::string Scene::obstacle(const Replica& dependent) {
   std::string first;
-  for (Member& other : members_) {
+  for (Replica& other : replicas_) {
     if (const auto wanted = dependent.service.depends_on.find(other.service.name);
         wanted != dependent.service.depends_on.end()) {
       const std::string why = obstacle(other, wanted->second);
@@ -365,15 +302,15 @@ std::string Scene::obstacle(const Member& dependent) {
 }
 
 bool Scene::have_ended(Role role) const {
-  return std::ranges::all_of(members_, [role](const Member& member) {
-    return member.service.role != role || member.code;
+  return std::ranges::all_of(replicas_, [role](const Replica& replica) {
+    return replica.service.role != role || replica.code;
   });
 }
 
 void Scene::calm_begins() {
   is_calm_ = true;
-  for (Member& member : members_) {
-    member.is_healthy = false;
+  for (Replica& replica : replicas_) {
+    replica.is_healthy = false;
   }
   update_soon();
 }
@@ -381,9 +318,9 @@ void Scene::calm_begins() {
 // Waits until all servers run and are healthy.
 void Scene::settle() {
   bool is_ready = true;
-  for (Member& member : members_) {
-    if (member.service.role == Role::server && !member.code) {
-      is_ready = obstacle(member, Condition::healthy).empty() && is_ready;
+  for (Replica& replica : replicas_) {
+    if (replica.service.role == Role::server && !replica.code) {
+      is_ready = obstacle(replica, Condition::healthy).empty() && is_ready;
     }
   }
   if (is_ready && !std::exchange(is_settling_, true)) {
@@ -402,16 +339,16 @@ void Scene::update() {
   if (is_calm_ && !is_settling_ && have_ended(Role::client)) {
     settle();
   }
-  for (Member& member : members_) {
-    if (member.may_start || (member.service.role == Role::final && !is_settled_) ||
-        !obstacle(member).empty()) {
+  for (Replica& replica : replicas_) {
+    if (replica.may_start || (replica.service.role == Role::final && !is_settled_) ||
+        !obstacle(replica).empty()) {
       continue;
     }
-    member.may_start = true;
-    if (member.host->up()) {
-      const auto work = [this, &member] { start(member); };
-      member.host->context().schedule(run_.world().now(),
-                                      std::make_unique<simnet::FunctionTask<decltype(work)>>(work));
+    replica.may_start = true;
+    if (replica.host->up()) {
+      const auto work = [this, &replica] { start(replica); };
+      replica.host->context().schedule(
+          run_.world().now(), std::make_unique<simnet::FunctionTask<decltype(work)>>(work));
     }
   }
   if (is_settled_ && have_ended(Role::final)) {
@@ -426,31 +363,33 @@ void Scene::end() {
   }
   reports_.judge_history();
   const bool is_blocked = run_.is_finished();
-  for (Member& member : members_) {
-    const std::string& name = member.host->name();
+  for (Replica& replica : replicas_) {
+    const std::string& name = replica.host->name();
     if (!run_.violations().empty()) {
       return;  // the rest would follow from that
     }
-    const std::string why = member.may_start ? "" : obstacle(member);
-    if (!why.empty() && (member.service.role != Role::final || is_settled_)) {
+    const std::string why = replica.may_start ? "" : obstacle(replica);
+    if (!why.empty() && (replica.service.role != Role::final || is_settled_)) {
       Words awaited;
-      for (const auto& [service, condition] : member.service.depends_on) {
+      for (const auto& [service, condition] : replica.service.depends_on) {
         awaited.push_back(service);
       }
-      report_wait(kAllStart, name + " still waits for " + why, awaited);
-    } else if (!is_blocked && member.service.role != Role::server && member.may_start &&
-               !member.code) {
-      report_wait(member.service.name + " must end",
-                  fmt::format("{} still runs {} s after the faults (`grace` of x-drawproof)", name,
-                              project_.grace.count()),
-                  {member.service.name});
+      report(kAllStart, failed_wait(name + " still waits for " + why, awaited, run_, replicas_));
+    } else if (!is_blocked && replica.service.role != Role::server && replica.may_start &&
+               !replica.code) {
+      const std::string what =
+          fmt::format("{} still runs {} s after the faults (`grace` of x-drawproof)", name,
+                      project_.grace.count());
+      report(replica.service.name + " must end",
+             failed_wait(what, {replica.service.name}, run_, replicas_));
     }
   }
-  for (Member& member : members_) {
-    const bool matters = !is_settling_ && member.service.role == Role::server && !member.code;
-    if (const std::string why = matters ? obstacle(member, Condition::healthy) : "";
+  for (Replica& replica : replicas_) {
+    const bool matters = !is_settling_ && replica.service.role == Role::server && !replica.code;
+    if (const std::string why = matters ? obstacle(replica, Condition::healthy) : "";
         !why.empty() && run_.violations().empty()) {
-      report_wait(kAllRecover, "the run still waits for " + why, {member.service.name});
+      report(kAllRecover, failed_wait("the run still waits for " + why, {replica.service.name},
+                                      run_, replicas_));
     }
   }
   if (!have_ended(Role::final) && run_.violations().empty() && run_.world().aborts().empty()) {

@@ -1,10 +1,7 @@
 // One run of a project: it starts the services in their order, and judges how they end.
 #pragma once
 
-#include <list>
-
-#include "traces/compose/crash_loop.h"
-#include "traces/compose/last_lines.h"
+#include "traces/compose/replica.h"
 #include "traces/compose/reports.h"
 #include "traces/trial/trial.h"
 
@@ -39,48 +36,20 @@ class Scene final : public trial::Scene {
   faults::Json files() const override;
 
  private:
-  // One replica of a service.
-  struct Member {
-    const Service& service;
-    CrashLoop crash_loop;
-    simnet::Host* host = nullptr;
-    bool may_start = false;
-    std::uint64_t starts = 0;
-    std::uint64_t restarts = 0;    // after it has ended by itself
-    std::optional<int> code = {};  // it has ended for good
-    std::string failure = {};      // its latest end with another code than 0, in words
-    std::string signature = {};    // of that
-    simnet::Time failed_at = {};
-    // Of the present start of its machine.
-    std::weak_ptr<std::shared_ptr<guests::Started>> guest = {};
-    LastLines lines = {};
-    simnet::Time started = {};
-    std::uint64_t disk_changes_before = 0;
-    bool has_used_network = false;
-    bool is_asked_to_end = false;
-    bool is_healthy = false;
-    bool is_checked = false;
-    std::string last_check = {};
-  };
-
   void add(const Service& service);
-  void boot(Member& member);
-  void start(Member& member);
-  guests::Program program_of(Member& member);
-  void on_exit(Member& member, int code);
-  void note_failure(Member& member, int code, bool restarts);
+  void boot(Replica& replica);
+  void start(Replica& replica);
+  guests::Program program_of(Replica& replica);
+  void on_exit(Replica& replica, int code);
+  void note_failure(Replica& replica, int code, bool restarts);
   void write_back_everything();
-  void end_for_good(Member& member, int code);
-  void on_ended(Member& member, int code);
-  std::string failed_servers() const;
-  std::string signatures_of_failing_servers() const;
-  std::string recent_gaps_of_servers() const;
-  std::string gaps_of(const std::string& service) const;
-  void report_wait(const std::string& property, const std::string& what, const Words& awaited);
-  void check_health(Member& member);
-  // Why the dependent must wait for this member; empty: it need not.
-  std::string obstacle(Member& member, Condition condition);
-  std::string obstacle(const Member& dependent);
+  void end_for_good(Replica& replica, int code);
+  void on_ended(Replica& replica, int code);
+  void report(const std::string& property, Failure failure);
+  void check_health(Replica& replica);
+  // Why the dependent must wait for this replica; empty: it need not.
+  std::string obstacle(Replica& replica, Condition condition);
+  std::string obstacle(const Replica& dependent);
   bool have_ended(Role role) const;
   void settle();
   void update_soon();
@@ -90,7 +59,7 @@ class Scene final : public trial::Scene {
   const Project& project_;
   Observed* const observed_;
   Reports reports_;
-  std::list<Member> members_;
+  Replicas replicas_;
   std::set<std::string> opened_;  // real files
   bool is_calm_ = false;
   bool is_settling_ = false;
