@@ -128,7 +128,8 @@ void Disk::power_loss(const Draw& draw) {
     if (keeps_content_ && keeps_content_(it->first)) {
       sync_content_of(file);
     }
-    for (const std::uint32_t sector : file.image.power_loss(draw, key, stats_.sectors)) {
+    for (const std::uint32_t sector :
+         file.image.power_loss(draw, key, stats_.sectors, options_.sector_writes)) {
       file.damage.forget(sector);
     }
     file.damage.truncate(file.image.size(), file.image.sector_bytes());

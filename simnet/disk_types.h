@@ -33,6 +33,7 @@ struct DiskOptions {
   // As with the journal of ext4: creations, removals and renames reach the medium in their order.
   // Change it only while none of them is pending.
   bool ordered_names = false;
+  SectorWrites sector_writes = SectorWrites::may_tear;
 };
 
 // What a power loss at this moment could take from a file.

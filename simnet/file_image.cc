@@ -40,6 +40,7 @@ struct FileImage::Outcome {
   // Unsynced sectors from here on are dropped, because the truncation before them did not happen.
   std::size_t void_from = SIZE_MAX;
   Mood mood = Mood::each_sector;
+  bool may_tear = true;
 };
 
 FileImage::FileImage(std::uint32_t sector_bytes)
@@ -138,8 +139,9 @@ void FileImage::abandon(bool revert) {
 }
 
 std::vector<std::uint32_t> FileImage::power_loss(const Draw& draw, std::uint64_t key,
-                                                 SectorFates& fates) {
-  const Outcome outcome = resolve_size(draw, key);
+                                                 SectorFates& fates, SectorWrites writes) {
+  Outcome outcome = resolve_size(draw, key);
+  outcome.may_tear = writes == SectorWrites::may_tear;
   std::vector<std::uint32_t> written;
   for (const std::uint32_t sector : dirty_) {
     if (resolve_sector(draw, key, sector, outcome, fates)) {
@@ -202,7 +204,8 @@ bool FileImage::resolve_sector(const Draw& draw, std::uint64_t key, std::uint32_
   const std::size_t whole = std::min({sector_bytes(), live_.size() - begin, outcome.size - begin});
   std::size_t count = whole;
   if (outcome.mood == Outcome::Mood::each_sector) {
-    switch (below(draw("sector", key, sector), 3)) {
+    const std::uint64_t fate = draw("sector", key, sector);
+    switch (outcome.may_tear ? below(fate, 3) : 2 * below(fate, 2)) {
       case 0:
         ++fates.dropped;
         return false;

@@ -6,7 +6,7 @@
 //     its old size, and everything that was written beyond the truncation point is lost;
 //   - once per file, how far an extension got, to the byte;
 //   - for each unsynced sector on its own, whether it is kept, dropped, or torn into a new prefix
-//     and an old suffix.
+//     and an old suffix. With SectorWrites::atomic none is torn.
 // One file in four keeps all its sectors, and one in four loses all of them. With independent
 // sectors alone, these cases would be far too rare: a write-back often has finished or has not
 // begun.
@@ -35,6 +35,15 @@ struct SectorFates {
   std::uint64_t kept = 0;
   std::uint64_t dropped = 0;
   std::uint64_t torn = 0;
+};
+
+// What a power loss can do to a sector that is being written.
+enum class SectorWrites : std::uint8_t {
+  // The worst case, which SQLite and the lottery are built for.
+  may_tear,
+  // It is old or new. NVMe guarantees that (Atomic Write Unit Power Fail is at least one block),
+  // and PostgreSQL's pg_control and etcd's log depend on it.
+  atomic,
 };
 
 class FileImage {
@@ -77,7 +86,8 @@ class FileImage {
 
   // `draw` decides what survives. The result becomes both the durable and the live content. `key`
   // names the file. Returns the sectors that were written, whole or torn.
-  std::vector<std::uint32_t> power_loss(const Draw& draw, std::uint64_t key, SectorFates& fates);
+  std::vector<std::uint32_t> power_loss(const Draw& draw, std::uint64_t key, SectorFates& fates,
+                                        SectorWrites writes = SectorWrites::may_tear);
 
  private:
   struct Outcome;

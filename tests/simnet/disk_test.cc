@@ -127,6 +127,24 @@ TEST_P(SectorTest, IsKeptDroppedOrTornOnItsOwn) {
   EXPECT_EQ(outcomes.size(), 9U);
 }
 
+TEST_P(SectorTest, IsOldOrNewIfItsWritesAreAtomic) {
+  const std::string old_sector(GetParam(), 'o');
+  const std::string new_sector(GetParam(), 'n');
+  std::set<std::string> outcomes;
+  for (std::uint64_t seed = 0; seed < 200; ++seed) {
+    Disk disk({.sector_bytes = GetParam(), .sector_writes = SectorWrites::atomic});
+    DiskHandle file;
+    ASSERT_EQ(disk.open("a", {.create = true}, file), DiskStatus::ok);
+    ASSERT_EQ(file.write(0, bytes_of(old_sector + old_sector)), DiskStatus::ok);
+    ASSERT_EQ(file.sync(), DiskStatus::ok);
+    ASSERT_EQ(file.write(0, bytes_of(new_sector + new_sector)), DiskStatus::ok);
+    disk.power_loss(draw_of(seed));
+    outcomes.insert(text_of(disk.image("a")->live()));
+  }
+  EXPECT_EQ(outcomes, (std::set{old_sector + old_sector, old_sector + new_sector,
+                                new_sector + old_sector, new_sector + new_sector}));
+}
+
 TEST_F(DiskTest, ADecisionDoesNotDependOnOtherSectorsOrFiles) {
   const auto last_sector = [](bool crowded) {
     Disk disk;

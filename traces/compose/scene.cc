@@ -76,6 +76,9 @@ void Scene::add(const Service& service) {
                               .standing = {.keeps = true},
                               .kinds = service.faults});
     replica.host->enable_write_back();
+    simnet::DiskOptions disk = replica.host->disk().options();
+    disk.sector_writes = simnet::SectorWrites::atomic;
+    replica.host->disk().set_options(disk);
     replica.host->disk().keep_content_of(std::bind_front(is_cache, std::cref(service.caches)));
   }
 }

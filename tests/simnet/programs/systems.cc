@@ -40,10 +40,12 @@ System store(guests::Program server, Kinds kinds = kWithPower) {
 }
 
 System postgres(const std::string& setting) {
-  return {"a commit that was acknowledged stays",
-          {{"server", command("/trial/postgres.sh", {"-c", setting})}},
-          {{"client", python("postgres_client.py")}},
-          kWithPower};
+  System system{"a commit that was acknowledged stays",
+                {{"server", command("/trial/postgres.sh", {"-c", setting})}},
+                {{"client", python("postgres_client.py")}},
+                kWithPower};
+  system.disk.sector_writes = simnet::SectorWrites::atomic;  // it overwrites pg_control in place
+  return system;
 }
 
 // Each machine has a Sentinel, as in the "basic setup with three boxes" of its documentation.
@@ -63,6 +65,8 @@ System sentinel(Kinds kinds) {
 System etcd(const std::string& file, int members, Kinds kinds) {
   System system{"the history is linearizable", {}, {}, std::move(kinds)};
   system.disk.sync_cost = std::chrono::milliseconds(10);  // as a spinning disk
+  // It recognises an unfinished record by a sector of zeros, and takes a torn sector for damage.
+  system.disk.sector_writes = simnet::SectorWrites::atomic;
   Words names;
   std::string cluster;
   for (int i = 1; i <= members; ++i) {

@@ -22,9 +22,9 @@ class Durability : public ComposeCommand {
         "x-drawproof: {role: client}");
   }
 
-  // Replays one power loss of the server at this time with each of twelve seeds, and returns how
+  // Replays one power loss of the server at this time with each of some seeds, and returns how
   // many of them fail.
-  int failures_with_power_loss_at(int at_s) {
+  int failures_with_power_loss_at(int at_s, int seeds = 12) {
     top_ = "x-drawproof: {duration: 100s, faults: [power_loss]}\n";
     expect(
         {"test", "compose.yaml", "--seed", "1", "--no-faults", "--save-trace", "t.json", "--force"},
@@ -33,7 +33,7 @@ class Durability : public ComposeCommand {
     trace["plan"]["faults"] = {
         {{"kind", "power_loss"}, {"at_ms", at_s * 1000}, {"for_ms", 500}, {"hosts", {"server"}}}};
     int failures = 0;
-    for (int seed = 1; seed <= 12; ++seed) {
+    for (int seed = 1; seed <= seeds; ++seed) {
       trace["seed"] = seed;
       const Ended ended =
           cli_test::run_drawproof({"replay", "--quiet", folder_.write("t.json", trace.dump())});
@@ -65,6 +65,16 @@ file = mmap.mmap(os.open("/file", os.O_RDWR), 0); file[:3] = b"new"; time.sleep(
                kCheck, 12, 0);
   EXPECT_GT(failures_with_power_loss_at(12 + 29), 0);
   EXPECT_EQ(failures_with_power_loss_at(12 + 36), 0);
+}
+
+// As PostgreSQL overwrites pg_control.
+TEST_F(Durability, ASectorThatIsOverwrittenIsOldOrNew) {
+  const std::string overwrite = R"sh(printf %0512d 0 | tr 0 o >/block; sync
+      printf %0512d 0 | tr 0 n | dd of=/block conv=notrunc status=none)sh";
+  add_services(overwrite, "grep -qxE 'o+|n+' /block || { echo it is torn; exit 1; }", 12, 0);
+  EXPECT_EQ(failures_with_power_loss_at(20, 40), 0);
+  add_services(overwrite, "grep -q n /block || { echo it is lost; exit 1; }", 12, 0);
+  EXPECT_GT(failures_with_power_loss_at(20), 0);
 }
 
 TEST_F(Durability, WhatIsWrittenBeforeTheFaultsBeginIsDurable) {
