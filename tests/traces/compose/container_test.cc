@@ -27,8 +27,8 @@ TEST_F(Container, AServerThatAlsoStoresTheTimeOfItsStartIsNot) {
 }
 
 TEST_F(Container, WhatDockerForbidsFailsAndOrdinaryToolsMeetNoGap) {
-  client("a", "runuser -u nobody -- id -u; ps aux; ! unshare --mount true");
-  client("b", R"sh(perl -e 'syscall(425, 1, 0); print "io_uring_setup: $!\n"')sh");
+  client("a", R"sh(runuser -u nobody -- id -u; ps aux; unshare --mount true
+      perl -e 'syscall(425, 1, 0); print "io_uring_setup: $!\n"')sh");
   const Ended ended = expect_calm(0, {"65534", "unshare failed: Operation not permitted",
                                       "io_uring_setup: Operation not permitted"});
   EXPECT_FALSE(has(ended.out, "gap of the simulation"));
