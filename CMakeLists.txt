@@ -134,6 +134,7 @@ if(CMAKE_SYSTEM_PROCESSOR STREQUAL x86_64)
   include(simnet/guests/kernel/kernel.cmake)
 endif()
 drawproof_library(traces     traces         COLD DEPS faults)
+drawproof_library(calls      traces/calls   COLD DEPS traces simnet)
 drawproof_library(linearizability properties/linearizability ROOMS transactions DEPS input)
 drawproof_library(properties properties
   ROOMS evidence sales draws replication traffic pages accounts monitors monitors/raft reference universe universe/mix

@@ -1,0 +1,77 @@
+#include "traces/calls/words.h"
+
+#include <algorithm>
+
+#include "system/input/format.h"
+
+namespace calls {
+namespace {
+
+// Bytes that are no text are written as PostgreSQL writes a bytea.
+std::string value_words(const Value& value, const traces::Redactor& redactor) {
+  if (!value) {
+    return "NULL";
+  }
+  const std::string shown = redactor.redacted_piece(*value);
+  const auto is_control = [](unsigned char c) { return c < ' ' && (c < '\t' || c > '\r'); };
+  if (std::ranges::none_of(shown, is_control)) {
+    return shown;
+  }
+  std::string hex = "\\x";
+  for (const char byte : shown) {
+    hex += fmt::format("{:02x}", static_cast<unsigned char>(byte));
+  }
+  return hex;
+}
+
+std::string row_words(const Row& row, const traces::Redactor& redactor) {
+  std::vector<std::string> values;
+  for (const Value& value : row) {
+    values.push_back(value_words(value, redactor));
+  }
+  return fmt::format("({})", fmt::join(values, ", "));
+}
+
+}  // namespace
+
+std::string request_words(const Call& call, const traces::Redactor& redactor) {
+  const Request& request = call.request;
+  std::string words =
+      redactor.redacted_piece(request.text.empty() ? request.operation : request.text);
+  if (!request.idempotency_key.empty()) {
+    words += ", key " + redactor.redacted_piece(request.idempotency_key);
+  }
+  Row bound;
+  for (const Parameter& parameter : request.parameters) {
+    if (call.protocol == Protocol::redis) {
+      words += ' ' + value_words(parameter.value, redactor);
+    } else if (call.protocol != Protocol::http && !parameter.name.empty()) {
+      bound.push_back(parameter.value);  // the others stand in the text
+    }
+  }
+  return bound.empty() ? words : words + " with " + row_words(bound, redactor);
+}
+
+std::string answer_words(const Call& call, const traces::Redactor& redactor) {
+  const Answer& answer = *call.answer;
+  const std::string status = redactor.redacted_piece(answer.status);
+  if (answer.has_failed && call.protocol != Protocol::http) {
+    return "ERROR: " + status;
+  }
+  std::vector<std::string> parts;
+  for (const Row& row : answer.rows) {
+    parts.push_back(row_words(row, redactor));
+  }
+  if (answer.row_count > answer.rows.size()) {
+    parts.push_back(fmt::format("{} more rows", answer.row_count - answer.rows.size()));
+  }
+  if (!status.empty() && (parts.empty() || !call.request.writes.empty())) {
+    parts.push_back(status);
+  }
+  if (parts.empty()) {
+    return call.request.reads.empty() ? "OK" : "no rows";
+  }
+  return fmt::format("{}", fmt::join(parts, ", "));
+}
+
+}  // namespace calls
