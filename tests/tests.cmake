@@ -130,6 +130,7 @@ drawproof_tests(traces ROOMS prove DEPS cli witness terminal)
 add_executable(seat EXCLUDE_FROM_ALL ${PROJECT_SOURCE_DIR}/traces/exhaustive/examples/seat.cc)
 target_link_libraries(seat PRIVATE drawproof::exhaustive)
 add_dependencies(tests_traces seat)
+drawproof_tests(traces/calls DEPS calls)
 drawproof_tests(traces/story DEPS witness)
 if(NOT DRAWPROOF_SANITIZE)  # guests do not run under it
   drawproof_tests(traces/compose DEPS compose)
