@@ -13,6 +13,7 @@ stages=(
   "prove            4 prove with its default bounds"
   "docs             5 the commands of the README, the tutorials and the guides"
   "properties       4 every RapidCheck property, with a fresh seed"
+  "decoders         2 libFuzzer on the decoders of HTTP, PostgreSQL, MySQL and Redis"
   "fuzz             5 300 fresh seeds of the scenario mixed, and two of every scenario"
   "coverage        14 the lines and branches that 1,000 seeds of fuzz execute"
   "bugs            16 each stored seed holds without its bug; bugs do not show without their faults; most explanations show them"
@@ -29,7 +30,7 @@ stages=(
   "website          9 all browser suites of the lottery's website"
   "timeline         2 the timeline page in a browser"
   "consumer         8 the installed package, and FetchContent"
-  "other_boost      4 the installed package with another version of Boost"
+  "other_boost      2 the installed package with another version of Boost"
   "released         8 programs that were written for earlier releases"
   "package          4 the .deb in a clean Debian"
   "slurm            1 a campaign on Debian's Slurm, with this machine as the cluster"
@@ -87,6 +88,7 @@ planted() { planted_bugs --caught-only; }
 prove() { "$build/drawproof" prove --findings "$build/findings"; }
 docs() { tests/readme "$build"; }
 properties() { tests/property_seeds "$SEED" "$((SEED + $(size 0 2)))"; }
+decoders() { tests/traces/calls/fuzzer/run "$build" "$((SEED + 1))" "$(size 100000 20000000)"; }  # seed 0 would be random
 
 fuzz() {
   local scenarios options=(--seed-base "$SEED" --hang-after 10m --db "$build/nightly.db" --findings "$build/findings/nightly")
