@@ -144,7 +144,7 @@ set_source_files_properties(${PROJECT_SOURCE_DIR}/properties/catalogue.cc  # it 
 drawproof_add_library(tools STATIC)
 drawproof_compile_quickly(drawproof_tools)
 drawproof_library(fuzz       traces/fuzz     INTO tools ROOMS search DEPS traces SQLite::SQLite3)
-drawproof_library(story      traces/story    INTO tools ROOMS released DEPS traces script)
+drawproof_library(story      traces/story    INTO tools ROOMS released DEPS traces calls script)
 drawproof_library(terminal   traces/terminal INTO tools DEPS story fuzz)
 drawproof_library(exports    traces/exports  INTO tools DEPS story)
 drawproof_library(view       traces/view     INTO tools DEPS story ZLIB::ZLIB OpenSSL::Crypto)

@@ -1,4 +1,4 @@
-// Messages of PostgreSQL and Redis in words.
+// Messages of PostgreSQL and Redis in words, for dissect_plain().
 #pragma once
 
 #include <optional>

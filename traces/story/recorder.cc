@@ -101,7 +101,10 @@ void Recorder::add_down() {
 Story Recorder::finish(Recipe recipe, simnet::Time end) {
   story_.recipe = std::move(recipe);
   story_.end_us = traces::microseconds(end);
-  story_.messages = wire_.take_messages();
+  wire_.take_into(story_);
+  if (describe_) {
+    describe_(story_);
+  }
   add_down();
   for (Span& span : story_.spans) {
     span.until_us = span.until_us == kNever ? story_.end_us : span.until_us;

@@ -25,6 +25,12 @@ class Recorder {
   simnet::Tap& tap() { return wire_; }
   // Sets that tap, and gives events and spans their places in this world, and faults their numbers.
   void watch(simnet::World& world, const faults::Nemesis& nemesis);
+  // Also finds the calls (Story::calls). finish() gives the story to `describe`, which may be empty,
+  // before it chooses steps. REQUIRES: see Wire::feed().
+  void record_calls(calls::Log& log, std::function<void(Story&)> describe) {
+    wire_.feed(log);
+    describe_ = std::move(describe);
+  }
   // REQUIRES: called for the hosts of the world in their order.
   void add_host(Host host);
   // REQUIRES: there is a host of this name.
@@ -55,6 +61,7 @@ class Recorder {
   void add_down();
 
   WireAndDisks wire_;
+  std::function<void(Story&)> describe_;
   Losses losses_;
   const simnet::World* world_ = nullptr;
   const faults::Nemesis* nemesis_ = nullptr;

@@ -6,6 +6,7 @@
 #include <string>
 #include <utility>
 
+#include "traces/calls/call.h"
 #include "traces/story/steps.h"
 #include "traces/story/subject.h"
 
@@ -70,14 +71,32 @@ bool concerns_log(const Subject& subject, const Message& message) {
   return first > 0 && any_within(subject.entries, first, number_after(label, "..").value_or(first));
 }
 
-bool is_read(const Message& message) {
-  return message.kind == "query" || message.label.find(" read of ") != std::string::npos ||
-         message.label.find("GET ") != std::string::npos;
+// For each message, whether it is part of a call that only reads. What a database is asked does not
+// count, because a stale read there may be the cause of a violation. A story that another program has
+// made has no calls, so its labels decide, as in the releases.
+std::vector<bool> reads_of(const Story& story) {
+  std::vector<bool> reads(story.messages.size());
+  if (!story.calls) {
+    for (std::size_t i = 0; const Message& message : story.messages) {
+      reads[i++] = message.kind == "query" || message.label.find(" read of ") != std::string::npos ||
+                   message.label.find("GET ") != std::string::npos;
+    }
+    return reads;
+  }
+  for (const calls::Call& call : *story.calls) {
+    if (call.request.only_reads() && !call.is_to_database()) {
+      reads[call.request_transfer.first_message] = true;
+      if (call.answer) {
+        reads[call.answer_transfer.first_message] = true;
+      }
+    }
+  }
+  return reads;
 }
 
 class Slicer {
  public:
-  explicit Slicer(Story& story) : story_(story), nodes_(nodes_of(story)) {}
+  explicit Slicer(Story& story) : story_(story), nodes_(nodes_of(story)), reads_(reads_of(story)) {}
 
   void fill(Violation& violation) {
     subject_ = subject_of(story_, nodes_, violation);
@@ -173,7 +192,7 @@ class Slicer {
       if (message.sent_us > violation.at_us) {
         break;
       }
-      if (taken.contains(message.answers) || wanted(violation, message)) {
+      if (taken.contains(message.answers) || wanted(violation, message, reads_[i])) {
         taken.insert(i);
         took_part_.insert(message.from);
         took_part_.insert(message.to);
@@ -182,7 +201,7 @@ class Slicer {
     }
   }
 
-  bool wanted(const Violation& violation, const Message& message) {
+  bool wanted(const Violation& violation, const Message& message, bool is_read) {
     if (message.kind.starts_with("append") || message.kind == "vote" ||
         message.kind == "snapshot") {
       return concerns_log(subject_, message) ||
@@ -192,7 +211,7 @@ class Slicer {
     if (!subject_.named_in(message.detail) && !subject_.named_in(message.label)) {
       return false;
     }
-    return !is_read(message) || (subject_.reads && !asked_before(message));
+    return !is_read || (subject_.reads && !asked_before(message));
   }
 
   // A waiting client repeats the same read many times, which counts once. This is not done for
@@ -246,6 +265,7 @@ class Slicer {
 
   const Story& story_;
   const Nodes nodes_;
+  const std::vector<bool> reads_;  // by message
   Subject subject_;
   std::set<HostIndex> took_part_;
   std::set<std::pair<std::string, std::string>> told_;

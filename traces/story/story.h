@@ -15,12 +15,17 @@
 
 #include <cstddef>
 #include <cstdint>
+#include <memory>
 #include <optional>
 #include <string>
 #include <string_view>
 #include <vector>
 
 #include "traces/story/narration.h"
+
+namespace calls {
+struct Call;
+}
 
 namespace story {
 
@@ -208,6 +213,8 @@ struct Story {
   Narration narration = {};
   // One for each fault of the run, in their order. Null: it is not known which are needed.
   std::optional<std::vector<Cause>> causes = {};
+  // The requests and answers in `messages` (traces/calls, which is not installed). May be null.
+  std::shared_ptr<const std::vector<::calls::Call>> calls = {};
 };
 
 }  // namespace story

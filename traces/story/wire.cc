@@ -4,6 +4,7 @@
 #include <numeric>
 #include <utility>
 
+#include "traces/calls/log.h"
 #include "traces/trace.h"
 
 namespace story {
@@ -38,7 +39,9 @@ void Wire::on_connect(Time_us at, const Packet& syn) {
   out.begun_us = out.request ? out.begun_us : at;  // a syn may be retransmitted
   out.port = syn.port;
   out.request = true;
-  streams_[syn.destination].port = syn.port;
+  Stream& back = streams_[syn.destination];
+  back.port = syn.port;
+  back.connection = out.connection = syn.source;
 }
 
 void Wire::on_sent(simnet::Time time, std::uint32_t from, std::uint32_t to, const Packet& packet) {
@@ -85,6 +88,20 @@ std::uint64_t Wire::take(Stream& stream, std::size_t bytes) {
   return last;
 }
 
+// `bytes`: how many of the stream belong to the message, which is about to be appended.
+void Wire::add_to_log(const Stream& stream, const Message& message, std::size_t bytes) {
+  if (log_ == nullptr) {
+    return;
+  }
+  const auto [caller, callee] =
+      stream.request ? std::pair(message.from, message.to) : std::pair(message.to, message.from);
+  log_->add({.connection = stream.connection, .caller = caller, .callee = callee, .port = stream.port},
+            {.number = messages_.size(),
+             .sent_us = message.sent_us,
+             .side = stream.request ? calls::Side::caller : calls::Side::callee,
+             .bytes = std::string_view(stream.bytes).substr(0, bytes)});
+}
+
 // Links a reply to its request.
 void Wire::link(Message& message, Stream& stream, simnet::EndId peer) {
   if (stream.request) {
@@ -103,12 +120,13 @@ void Wire::cut_messages(Stream& stream, std::uint32_t from, std::uint32_t to, si
       return;
     }
     const Segment first = stream.segments.front();
-    const std::uint64_t last = take(stream, found->size);
     Message message;
     message.from = from - 1;
     message.to = to - 1;
     message.sent_us = first.sent_us;
     message.stream = peer;
+    add_to_log(stream, message, found->size);
+    const std::uint64_t last = take(stream, found->size);
     message.kind = std::move(found->kind);
     message.label = std::move(found->label);
     message.detail = std::move(found->detail);
@@ -186,11 +204,28 @@ void Wire::on_arrival(simnet::Time time, std::uint32_t from, std::uint32_t to, c
 }
 
 std::vector<Message> Wire::take_messages() {
+  std::vector<std::size_t> place;
+  return take_sorted(place);
+}
+
+void Wire::take_into(Story& story) {
+  std::vector<std::size_t> place;
+  story.messages = take_sorted(place);
+  if (log_ != nullptr) {
+    const auto delivery_of = [&](std::size_t number) {
+      return calls::Delivery{place[number], story.messages[place[number]].arrived_us};
+    };
+    story.calls = std::make_shared<std::vector<calls::Call>>(log_->finish(delivery_of));
+    log_ = nullptr;
+  }
+}
+
+std::vector<Message> Wire::take_sorted(std::vector<std::size_t>& place) {
   std::vector<std::size_t> order(messages_.size());
   std::iota(order.begin(), order.end(), std::size_t{0});
   std::ranges::sort(order, {},
                     [this](std::size_t i) { return std::pair(messages_[i].sent_us, i); });
-  std::vector<std::size_t> place(order.size());  // the index of each in the sorted list
+  place.resize(order.size());
   std::vector<Message> sorted;
   sorted.reserve(order.size());
   for (const std::size_t i : order) {

@@ -21,6 +21,10 @@
 #include "simnet/tap.h"
 #include "traces/story/story.h"
 
+namespace calls {
+class Log;
+}
+
 namespace story {
 
 // A message that was found in the bytes of a connection.
@@ -50,8 +54,13 @@ class Wire : public simnet::Tap {
                   const simnet::Packet& packet, simnet::Fate fate) override;
   void on_process(simnet::Time at, std::uint32_t host, bool runs) override;
 
+  // Also adds each message to this log. REQUIRES: nothing has been sent, and `log` outlives the run.
+  void feed(calls::Log& log) { log_ = &log; }
+
   // In the order in which they were sent.
   std::vector<Message> take_messages();
+  // Sets Story::messages, and Story::calls if there is a log.
+  void take_into(Story& story);
   // The start or the end of a host's process.
   struct Process {
     Time_us at_us = 0;
@@ -74,6 +83,7 @@ class Wire : public simnet::Tap {
   // One direction of a connection.
   struct Stream {
     Time_us begun_us = 0;  // when the connection attempt began, if this side connects
+    simnet::EndId connection = 0;  // the end that connects
     std::uint16_t port = 0;
     bool request = false;
     std::uint64_t next_sent = 0;
@@ -91,12 +101,16 @@ class Wire : public simnet::Tap {
   // Removes the bytes of a message from the stream. Returns the sequence number of its last
   // segment.
   static std::uint64_t take(Stream& stream, std::size_t bytes);
+  void add_to_log(const Stream& stream, const Message& message, std::size_t bytes);
+  // `place`: gets the index that each message has in the result.
+  std::vector<Message> take_sorted(std::vector<std::size_t>& place);
   void link(Message& message, Stream& stream, simnet::EndId peer);
   void got_through(Stream& stream, std::uint64_t sequence, Time_us at);
   void connect_failed(const Stream& stream, std::uint32_t from, std::uint32_t to,
                       const simnet::Packet& syn, Fate fate);
 
   const Dissect dissect_;
+  calls::Log* log_ = nullptr;
   std::map<simnet::EndId, Stream> streams_;  // by the end that sends
   // Messages for failed connection attempts, by the end that connects.
   std::map<simnet::EndId, std::size_t> connects_;

@@ -6,10 +6,11 @@
 #include "faults/nemesis.h"
 #include "simnet/guests/program.h"
 #include "system/probe/probe.h"
+#include "traces/calls/log.h"
 #include "traces/fuzz/finding.h"
 #include "traces/fuzz/signature.h"
+#include "traces/story/call_messages.h"
 #include "traces/story/json.h"
-#include "traces/story/plain.h"
 #include "traces/story/recorder.h"
 #include "traces/trial/branch_steps.h"
 #include "traces/trial/fault_plan.h"
@@ -29,7 +30,9 @@ class Player {
         how_(how),
         world_(how.recipe == nullptr ? how.seed : how.recipe->seed),
         run_(world_),
-        recorder_(story::dissect_redacted(run_.redactor())) {
+        recorder_([this](std::string_view bytes, std::uint16_t, bool) {
+          return story::as_text(bytes, run_.redactor());
+        }) {
     if (trial.source) {
       run_.redactor() = trial.source->redactor;
     }
@@ -141,6 +144,7 @@ class Player {
       recorder_.add_host({host->name(), client ? "user" : "server", host->region()});
     }
     recorder_.watch(world_, *nemesis_);
+    recorder_.record_calls(calls_, [this](story::Story& story) { describe_calls(story, run_.redactor()); });
     story::Narration& narration = recorder_.story().narration = trial_.narration;
     if (!narration.kind) {  // a scene reports only what matters
       narration.kind = [](std::string_view) {
@@ -349,6 +353,7 @@ class Player {
   const probe::Recording recording_{probes_};
   simnet::World world_;
   Run run_;
+  calls::Log calls_;
   story::Recorder recorder_;
   std::unique_ptr<Scene> scene_;
   traces::Trace trace_;

@@ -4,7 +4,7 @@
 #include "traces/fuzz/signature.h"
 #include "traces/plain_text.h"
 #include "traces/redactor.h"
-#include "traces/story/plain.h"
+#include "traces/story/call_messages.h"
 
 namespace guest_text_test {
 namespace {
@@ -48,15 +48,10 @@ TEST(Redactor, TheLongerOfTwoValuesWins) {
 
 TEST(Redactor, AMessageShowsNoPartOfAValueThatIsCut) {
   const traces::Redactor redactor = redactor_for("first-half+second-half");
-  const story::Dissect dissect = story::dissect_redacted(redactor);
-  EXPECT_EQ(dissect("AUTH first-half", 1, true)->detail, "AUTH ${WORD}");
-  EXPECT_EQ(dissect("+second-half!", 1, true)->detail, "${WORD}!");
+  EXPECT_EQ(story::as_text("AUTH first-half", redactor).detail, "AUTH ${WORD}");
+  EXPECT_EQ(story::as_text("+second-half!", redactor).detail, "${WORD}!");
   const std::string filler(390, '.');
-  EXPECT_EQ(dissect(filler + "first-half+second-half", 1, true)->detail, filler + "${WORD}");
-  const std::string query = std::string("Q\0\0\0\x23", 5) + "SELECT first-half+second-half;" + '\0';
-  const auto found = dissect(query, 1, true);
-  EXPECT_EQ(found->label, "SELECT ${WORD};");
-  EXPECT_EQ(found->size, query.size());
+  EXPECT_EQ(story::as_text(filler + "first-half+second-half", redactor).detail, filler + "${WORD}");
 }
 
 TEST(Signature, IgnoresNumbersAndIds) {

@@ -1,0 +1,78 @@
+#include "traces/story/call_messages.h"
+
+#include <gtest/gtest.h>
+
+#include "tests/traces/story/recorded_calls.h"
+#include "traces/story/answers.h"
+#include "traces/story/plain.h"
+
+namespace call_messages_test {
+namespace {
+
+using namespace calls_test;
+using Lines = std::vector<std::string>;
+
+story::Story story_of(const Conversation& conversation, traces::Redactor redactor = {}) {
+  RecordedCalls run(std::move(redactor));
+  run.add_host({"a", "server", ""});
+  run.add_host({"b", "server", ""});
+  run.send({.connection = 1, .caller = 0, .callee = 1}, conversation);
+  return run.finish({});
+}
+
+Lines messages_of(const Conversation& conversation) {
+  const story::Story story = story_of(conversation);
+  const story::Answers answers(story);
+  Lines lines;
+  for (const story::Message& message : story.messages) {
+    lines.push_back(message.kind + " " + message.label +
+                    (answers.lacks(lines.size()) ? ", unanswered" : ""));
+  }
+  return lines;
+}
+
+TEST(CallMessages, TheFirstMessageOfARequestOrAnswerHasItsWords) {
+  EXPECT_EQ(messages_of({ask("POST /a HTTP/1.1\r\nContent-Length: 2\r\n\r\n"), ask("{}"),
+                         reply(kHttpOk), ask("GET /b HTTP/1.1\r\n\r\n")}),
+            (Lines{"request POST /a", "data \"{}\"", "reply 200 OK to POST /a",
+                   "request GET /b, unanswered"}));
+}
+
+TEST(CallMessages, RequestsThatOneMessageAnswersAreNotCalledUnanswered) {
+  EXPECT_EQ(messages_of({ask(redis({"GET", "a"}) + redis({"GET", "b"})), ask(redis({"PING"})),
+                         reply(":1\r\n:2\r\n+PONG\r\n"), ask(redis({"SUBSCRIBE", "news"}))}),
+            (Lines{"request GET a; GET b", "data PING", "reply (1); (2); PONG to GET a; GET b",
+                   "data SUBSCRIBE news"}));
+}
+
+TEST(CallMessages, AnUnknownProtocolIsShownAsText) {
+  EXPECT_EQ(messages_of({ask("put 1\r\nx"), reply("\1\2")}),
+            (Lines{"data \"put 1\"", "data 2 bytes"}));
+}
+
+TEST(CallMessages, ASecretThatTwoMessagesShareIsInNeither) {
+  traces::Redactor redactor;
+  redactor.add("first-half+second-half", "${WORD}");
+  const std::string query = pg::query("SELECT first-half+second-half;");
+  const story::Story story = story_of(
+      pg::login() + Conversation{ask(query.substr(0, 22)), ask(query.substr(22))}, redactor);
+  EXPECT_EQ(story.messages.at(2).label, "SELECT ${WORD};");
+  for (const story::Message& message : story.messages) {
+    EXPECT_EQ((message.label + message.detail).find("half"), std::string::npos);
+  }
+}
+
+TEST(PlainMessages, AreDissectedAsReleased) {
+  const auto words_of = [](const std::string& bytes, bool request) {
+    const std::optional<story::Dissected> found = story::dissect_plain(bytes, 1, request);
+    return found->kind + " " + found->label;
+  };
+  EXPECT_EQ(words_of("POST /a HTTP/1.1\r\nIdempotency-Key: k\r\n\r\n", true),
+            "request POST /a, key k");
+  EXPECT_EQ(words_of(kHttpOk, false), "reply 200 OK");
+  EXPECT_EQ(words_of(pg::query("SELECT 1"), true), "request SELECT 1");
+  EXPECT_EQ(words_of("hello\n", true), "data \"hello\"");
+}
+
+}  // namespace
+}  // namespace call_messages_test
