@@ -2,101 +2,75 @@
 
 #include <gtest/gtest.h>
 
+#include "tests/traces/story/recorded_calls.h"
+
 namespace suspects_test {
 namespace {
 
-constexpr const char* kRead = "SELECT seats FROM concert";
-constexpr const char* kWrite = "UPDATE concert SET seats = 2";
+using namespace calls_test;
+using Labels = std::vector<std::string>;
 
-// The connections 1 and 2 of one shop to its database.
-class LostUpdate : public testing::Test {
+enum Host : std::uint32_t { kUser, kProxy, kShop, kDatabase, kBank };
+
+class SuspectCalls : public testing::Test {
  protected:
-  LostUpdate() { story_.hosts = {{"shop", "server", ""}, {"db", "server", ""}}; }
-
-  void call(std::uint64_t connection, const std::string& statement, const std::string& answer) {
-    const std::size_t request = story_.messages.size();
-    const auto now = static_cast<story::Time_us>(request);
-    story_.messages.push_back({0, 1, now, now, story::Fate::arrived, 0, "request", statement,
-                               statement, story::kNobody, connection});
-    story_.messages.push_back({1, 0, now + 1, now + 1, story::Fate::arrived, 0, "reply", answer,
-                               answer, request, connection + 100});
+  SuspectCalls() {
+    for (const char* const name : {"user", "proxy", "shop", "db", "bank"}) {
+      run_.add_host({name, name, ""});
+    }
   }
-  void read(std::uint64_t connection) { call(connection, kRead, "(3)"); }
-  void write(std::uint64_t connection) { call(connection, kWrite, "UPDATE 1"); }
-  void say(std::uint64_t connection, const std::string& word) { call(connection, word, word); }
 
-  std::vector<std::string> suspects() const {
+  // The labels of the requests that explain a violation with this text.
+  Labels suspects(const std::string& what) {
+    const story::Story story = run_.finish({});
     story::Violation violation;
-    violation.at_us = 1000;
-    std::vector<std::string> requests;
-    for (const story::Step& step : compose::steps_to_show(story_, violation, 20)) {
-      if (story_.messages.at(step.index).kind == "request") {
-        requests.push_back(story_.messages[step.index].detail);
+    violation.at_us = story.end_us;
+    violation.what = what;
+    Labels labels;
+    for (const story::Step& step : compose::steps_to_show(story, violation, 20)) {
+      if (story.messages.at(step.index).kind == "request") {
+        labels.push_back(story.messages[step.index].label);
       }
     }
-    return requests;
+    return labels;
   }
 
-  story::Story story_;
+  void charge(const std::string& key, const std::string& id) {
+    const std::string body = R"({"id": ")" + id + "\"}";
+    run_.send({9, kShop, kBank},
+              {ask("POST /charges HTTP/1.1\r\nIdempotency-Key: " + key + "\r\n\r\n"),
+               reply("HTTP/1.1 200 OK\r\nContent-Length: " + std::to_string(body.size()) +
+                     "\r\n\r\n" + body)});
+  }
+
+  RecordedCalls run_;
 };
 
-TEST_F(LostUpdate, BothReadBeforeEitherWrites) {
-  read(1);
-  read(2);
-  write(1);
-  write(2);
-  EXPECT_EQ(suspects(), (std::vector<std::string>{kRead, kRead, kWrite, kWrite}));
-}
-
-TEST_F(LostUpdate, TheSecondReadsBetweenTheWriteAndTheCommitOfTheFirst) {
-  read(1);
-  write(1);
-  say(3, "COMMIT");
-  read(2);
-  say(1, "commit");
-  write(2);
-  say(2, "COMMIT");
-  EXPECT_EQ(suspects(), (std::vector<std::string>{kRead, kWrite, kRead, kWrite}));
-}
-
-TEST_F(LostUpdate, OneTransactionAfterTheOtherIsNone) {
-  for (const std::uint64_t connection : {1, 2}) {
-    read(connection);
-    write(connection);
-    say(connection, "COMMIT");
+TEST_F(SuspectCalls, ALostUpdateComesWithTheRequestsOfTheUsers) {
+  const std::string read = "SELECT seats FROM concert";
+  const std::string write = "UPDATE concert SET seats = 2";
+  for (const std::uint64_t n : {1, 2}) {
+    run_.send({10 + n, kUser, kProxy}, {ask(post("/buy/" + std::to_string(n), ""))});
+    run_.send({20 + n, kProxy, kShop}, {ask(post("/inner", ""))});
+    run_.send(
+        {n, kShop, kDatabase},
+        pg::login() + Conversation{ask(pg::query(read)), reply(pg::row({"3"}) + pg::ready())});
   }
-  EXPECT_TRUE(suspects().empty());
-}
-
-TEST_F(LostUpdate, AWriteOutsideATransactionDoesNotWaitForALaterCommit) {
-  read(1);
-  write(1);
-  read(2);
-  write(2);
-  say(1, "BEGIN");
-  say(1, "COMMIT");
-  EXPECT_TRUE(suspects().empty());
-}
-
-TEST_F(LostUpdate, AWriteThatIsRefusedOrRolledBackIsNone) {
-  const std::string refused = "ERROR: could not serialize access";
-  for (const auto& [statement, answer] : {std::pair<std::string, std::string>("COMMIT", refused),
-                                          {"COMMIT", "ROLLBACK"},
-                                          {"ROLLBACK", "ROLLBACK"}}) {
-    story_.messages.clear();
-    read(1);
-    read(2);
-    write(1);
-    write(2);
-    call(2, statement, answer);
-    EXPECT_TRUE(suspects().empty()) << statement << ", " << answer;
+  for (const std::uint64_t n : {1, 2}) {
+    run_.send({n, kShop, kDatabase},
+              {ask(pg::query(write)), reply(pg::complete("UPDATE 1") + pg::ready())});
   }
-  story_.messages.clear();
-  read(1);
-  read(2);
-  write(1);
-  call(2, kWrite, refused);
-  EXPECT_TRUE(suspects().empty());
+  EXPECT_EQ(suspects("oversold"), (Labels{"POST /buy/1", read, "POST /buy/2", read, write, write}));
+}
+
+TEST_F(SuspectCalls, AnObjectInTheViolationIsFoundByItsIdOrItsKey) {
+  charge("first-key", "charge-01");
+  charge("unrelated", "charge-02");
+  charge("second-key", "charge-03");
+  charge("second-key", "charge-03");
+  charge("1", "2");
+  EXPECT_EQ(suspects("12 eur: charge-01, and another one under second-key"),
+            (Labels{"POST /charges, key first-key", "POST /charges, key second-key"}));
 }
 
 }  // namespace
