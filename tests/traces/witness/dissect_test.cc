@@ -5,7 +5,9 @@
 #include "system/lottery/protocol/protocol.h"
 #include "system/replica/codec.h"
 #include "system/rpc/frame.h"
+#include "traces/calls/log.h"
 #include "traces/lottery/witness/dissect.h"
+#include "traces/lottery/witness/rpc_decoder.h"
 
 namespace witness {
 namespace {
@@ -101,6 +103,33 @@ TEST(Dissect, CallsOfTheLedger) {
   EXPECT_EQ(answer->kind, "answer");
   EXPECT_EQ(answer->label, "202, 409");
   EXPECT_EQ(answer->detail, "{\"a\":1} no");
+}
+
+TEST(RpcDecoder, FindsTheCallsOfTheLedgerAndGivesUpOnDamage) {
+  using enum calls::Side;
+  const lottery::LedgerQuery query{"purchase", "p5.0", "user-3", "session", 4};
+  const std::pair<calls::Side, std::string> turns[] = {
+      {caller, call(lottery::encode_call(lottery::Proposals{lottery::Pay{}, lottery::Pay{}}))},
+      {callee, frame(rpc::pack(lottery::LedgerAnswers{{202, "{}", 9}, {409, "no", 9}}))},
+      {caller, call(lottery::encode_call(query))},
+      {callee, frame(rpc::pack(lottery::LedgerAnswers{{404, "none", 9}}))},
+      {caller, call("\xff\xff")},
+      {caller, call(lottery::encode_call(query))}};
+  calls::Log log(rpc_decoder);
+  for (std::size_t number = 0; const auto& [side, bytes] : turns) {
+    log.add({.port = kLedger}, {number++, 0, side, bytes});
+  }
+  const std::vector<calls::Call> all = log.finish([](std::size_t n) { return calls::Delivery{n}; });
+  ASSERT_EQ(all.size(), 3U);
+  EXPECT_EQ(all[0].request.operation, "pay");
+  EXPECT_EQ(all[0].request.parameters.size(), 2U);
+  EXPECT_FALSE(all[0].request.only_reads());
+  EXPECT_EQ(all[0].answer->rows, (std::vector<calls::Row>{{"202", "{}"}, {"409", "no"}}));
+  EXPECT_FALSE(all[0].answer->has_failed);
+  EXPECT_EQ(all[1].request.operation, "read purchase");
+  EXPECT_TRUE(all[1].request.only_reads());
+  EXPECT_TRUE(all[1].answer->has_failed);
+  EXPECT_EQ(all[2].protocol, calls::Protocol::unknown);
 }
 
 TEST(Dissect, ManyCommandsAreCounted) {

@@ -10,6 +10,7 @@
 #include "system/replica/events.h"
 #include "traces/trace.h"
 #include "traces/lottery/witness/dissect.h"
+#include "traces/lottery/witness/rpc_decoder.h"
 #include "traces/lottery/witness/narration.h"
 
 namespace witness {
@@ -65,7 +66,7 @@ void keep(std::vector<Change>& changes, std::map<std::string, std::size_t>& last
 }  // namespace
 
 Collector::Collector(properties::Universe& universe)
-    : recorder_(dissect), story_(recorder_.story()) {
+    : calls_(rpc_decoder), recorder_(dissect), story_(recorder_.story()) {
   story_.narration = narration();
   for (const auto& host : universe.hosts()) {
     recorder_.add_host({host->name(), role_of(universe.sites(), host->name()), host->region()});
@@ -73,6 +74,7 @@ Collector::Collector(properties::Universe& universe)
   }
   universe.watch(*this);
   recorder_.watch(universe.world(), universe.nemesis());
+  recorder_.record_calls(calls_, {});
 }
 
 void Collector::on_event(simnet::Time time, const std::string& name, const env::EventRef& event) {

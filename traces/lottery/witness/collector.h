@@ -17,6 +17,7 @@
 #include <utility>
 
 #include "properties/universe/universe.h"
+#include "traces/calls/log.h"
 #include "traces/story/recorder.h"
 
 namespace witness {
@@ -42,6 +43,7 @@ class Collector : public properties::Watcher {
   void add_purchases();
   void add_violations(const properties::Report& report);
 
+  calls::Log calls_;
   story::Recorder recorder_;
   story::Story& story_;  // of the recorder
   std::set<std::string> hosts_;
