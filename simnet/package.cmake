@@ -54,20 +54,12 @@ install(TARGETS drawproof_asio ${drawproof_installed} EXPORT drawproof_simnet
   ARCHIVE DESTINATION ${CMAKE_INSTALL_LIBDIR}/drawproof COMPONENT simnet)
 install(EXPORT drawproof_simnet NAMESPACE drawproof:: FILE drawproofSimnet.cmake
   DESTINATION ${drawproof_cmake_dir} COMPONENT simnet)
-install(DIRECTORY ${PROJECT_SOURCE_DIR}/simnet ${PROJECT_SOURCE_DIR}/faults ${PROJECT_SOURCE_DIR}/traces
-  DESTINATION ${CMAKE_INSTALL_INCLUDEDIR} COMPONENT simnet
-  FILES_MATCHING PATTERN "*.h" PATTERN "simnet/env" EXCLUDE PATTERN "simnet/guests/examples" EXCLUDE
-  PATTERN "traces/text.h" EXCLUDE PATTERN "traces/cli" EXCLUDE PATTERN "traces/lottery" EXCLUDE
-  PATTERN "simnet/guests/kernel" EXCLUDE PATTERN "traces/corpus" EXCLUDE PATTERN "traces/cluster" EXCLUDE
-  PATTERN "traces/examples" EXCLUDE PATTERN "traces/compose" EXCLUDE
-  PATTERN "traces/story/released" EXCLUDE PATTERN "traces/shrink_released.h" EXCLUDE)
-install(FILES ${PROJECT_SOURCE_DIR}/system/input/input.h ${PROJECT_SOURCE_DIR}/system/input/nearest.h
-  ${PROJECT_SOURCE_DIR}/system/input/exit_code.h ${PROJECT_SOURCE_DIR}/system/input/options.h
-  DESTINATION ${CMAKE_INSTALL_INCLUDEDIR}/system/input COMPONENT simnet)
-install(FILES ${PROJECT_SOURCE_DIR}/system/probe/probe.h ${PROJECT_SOURCE_DIR}/system/probe/invariant.h
-  DESTINATION ${CMAKE_INSTALL_INCLUDEDIR}/system/probe COMPONENT simnet)
-install(FILES ${PROJECT_SOURCE_DIR}/system/script/script.h ${PROJECT_SOURCE_DIR}/system/script/values.h
-  DESTINATION ${CMAKE_INSTALL_INCLUDEDIR}/system/script COMPONENT simnet)
+set_property(DIRECTORY APPEND PROPERTY CMAKE_CONFIGURE_DEPENDS ${CMAKE_CURRENT_LIST_DIR}/installed_headers.txt)
+file(STRINGS ${CMAKE_CURRENT_LIST_DIR}/installed_headers.txt drawproof_headers REGEX "^[^#]")
+foreach(header ${drawproof_headers})
+  cmake_path(GET header PARENT_PATH folder)
+  install(FILES ${PROJECT_SOURCE_DIR}/${header} DESTINATION ${CMAKE_INSTALL_INCLUDEDIR}/${folder} COMPONENT simnet)
+endforeach()
 install(FILES ${PROJECT_SOURCE_DIR}/simnet/guests/guest.cmake
   DESTINATION ${drawproof_cmake_dir} COMPONENT simnet)
 
