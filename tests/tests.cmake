@@ -17,10 +17,10 @@ find_package(GTest REQUIRED)
 include(GoogleTest)
 
 # These get the label `slow_unit`, and tests/check leaves them out. Add a new test if it takes two to five seconds.
-string(JOIN ":" slow_tests Audit.* Backups.* Campaigns.FindingsAreMadeSmall Corpus.EveryTraceHoldsToday Examination.*
+string(JOIN ":" slow_tests Audit.* Backups.* Campaigns.FindingsAreMadeSmall Examination.*
   Examples.* ExcusesOfUniverses.* ExitCode.ASafetyViolation* House.* Interrupt.* KnownFindings.* PlantedBugs.The*
   PowerCuts.TruncateWithFull* Released.*Lottery* Shrink.* ShrinkCommand.* Storm.* TraceMutations.*
-  TraceOfAPlantedBug.Each* WhatIf.* Debugger.GoesFrom* Resumed.Runs* Reductions.* SampledEvents.*
+  WhatIf.* Debugger.GoesFrom* Resumed.Runs* Reductions.* SampledEvents.*
   LotterySearch.AFork* TrialSearch.* Durability.* Kernel.Interrupts* Kernel.TellsTheSameFacts* Secrets.NoOutput* Verdict.ARunThatHangs*)
 
 # The slowest get the label `slow_nightly` instead, and tests/all leaves them out too.
