@@ -26,7 +26,8 @@ const std::set<std::string_view> kOfProperties = {
     "system/lottery/web/forms.h", "system/env", "system/probe", "system/raft", "system/store",
     "system/rpc", "system/replica", "system/traffic/events.h", "simnet", "faults"};
 
-// traces/cli, traces/lottery and tests/ may use everything and are not listed.
+// traces/cli, traces/lottery and tests/ are not listed. They may use everything, except that
+// traces/lottery may not use traces/cli.
 const Module kModules[] = {
     {"system/probe", {}, {}},
     {"system/bls", {}, {"openssl"}},
@@ -316,11 +317,17 @@ std::string module_of(std::string_view path) {
 Findings check_includes(const File& file) {
   Findings findings;
   const Module* module = find(module_of(file.path));
-  if (module == nullptr || !is_cpp(file.path)) {
+  if (!is_cpp(file.path)) {
     return findings;
   }
   for (const Include& include : includes_of(file)) {
-    check_include(file, *module, include, findings);
+    if (module != nullptr) {
+      check_include(file, *module, include, findings);
+    } else if (starts_with_folder(file.path, "traces/lottery") &&
+               starts_with_folder(include.target, "traces/cli")) {
+      findings.push_back(file.path + ":" + std::to_string(include.line) +
+                         ": traces/cli chooses the system, so no system may include it");
+    }
   }
   return findings;
 }

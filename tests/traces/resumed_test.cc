@@ -4,7 +4,7 @@
 #include "faults/nemesis.h"
 #include "properties/universe/universe.h"
 #include "tests/traces/sample.h"
-#include "traces/cli/command.h"
+#include "traces/lottery/commands.h"
 #include "traces/commands/experiments.h"
 
 namespace traces_test {

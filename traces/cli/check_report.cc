@@ -3,7 +3,7 @@
 
 #include "faults/input.h"
 #include "traces/cli/check.h"
-#include "traces/cli/version.h"
+#include "traces/version.h"
 #include "traces/text.h"
 
 namespace cli {

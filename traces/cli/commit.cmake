@@ -11,7 +11,7 @@ else()
     string(APPEND commit "+")
   endif()
 endif()
-file(CONFIGURE OUTPUT ${OUT} @ONLY CONTENT "#include \"traces/cli/version.h\"
+file(CONFIGURE OUTPUT ${OUT} @ONLY CONTENT "#include \"traces/version.h\"
 
 namespace cli {
 

@@ -8,7 +8,7 @@
 
 #include "properties/universe/shipped_scenarios.h"
 #include "traces/cli/command.h"
-#include "traces/cli/version.h"
+#include "traces/version.h"
 #include "traces/lottery/exit_code.h"
 #include "traces/lottery/reference_pages.h"
 #include "traces/text.h"

@@ -3,8 +3,9 @@
 #include "simnet/keep_memory.h"
 #include "simnet/random.h"
 #include "traces/cli/command.h"
+#include "traces/lottery/commands.h"
 #include "traces/lottery/universe_subject.h"
-#include "traces/cli/version.h"
+#include "traces/version.h"
 
 namespace {
 

@@ -15,7 +15,7 @@
 #include "system/serve/data_folder.h"
 #include "system/serve/words.h"
 #include "system/store/error.h"
-#include "traces/cli/command.h"
+#include "traces/lottery/commands.h"
 #include "traces/lottery/draw_file.h"
 #include "traces/lottery/exit_code.h"
 #include "traces/lottery/report.h"

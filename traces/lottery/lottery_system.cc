@@ -1,8 +1,8 @@
 // The lottery, for the commands that every program has.
 #include "properties/catalogue.h"
 #include "properties/oracle.h"
-#include "traces/cli/command.h"
-#include "traces/cli/version.h"
+#include "traces/lottery/commands.h"
+#include "traces/version.h"
 #include "traces/lottery/prove/paths.h"
 #include "traces/lottery/report.h"
 #include "traces/lottery/story_of.h"

@@ -5,7 +5,7 @@
 #include <nlohmann/json.hpp>
 #include <tuple>
 
-#include "traces/cli/command.h"
+#include "traces/lottery/commands.h"
 #include "traces/lottery/exit_code.h"
 #include "traces/text.h"
 

@@ -6,7 +6,7 @@
 
 #include "faults/nearest.h"
 #include "traces/lottery/breakpoint.h"
-#include "traces/cli/command.h"
+#include "traces/lottery/commands.h"
 #include "traces/commands/disks.h"
 #include "traces/lottery/event_log.h"
 #include "traces/lottery/exit_code.h"

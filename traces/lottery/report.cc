@@ -10,7 +10,7 @@
 #include "system/lottery/protocol/money.h"
 #include "system/traffic/events.h"
 #include "traces/lottery/curves.h"
-#include "traces/cli/version.h"
+#include "traces/version.h"
 #include "traces/terminal/paper.h"
 #include "traces/text.h"
 #include "traces/trace.h"

@@ -4,7 +4,7 @@
 #include "traces/lottery/curves.h"
 #include "traces/lottery/report.h"
 #include "traces/lottery/trace_of.h"
-#include "traces/cli/version.h"
+#include "traces/version.h"
 #include "traces/text.h"
 
 namespace cli {

@@ -4,7 +4,7 @@
 
 #include "properties/universe/shipped_scenarios.h"
 #include "properties/universe/universe.h"
-#include "traces/cli/command.h"
+#include "traces/lottery/commands.h"
 #include "traces/lottery/draw_file.h"
 #include "traces/lottery/exit_code.h"
 #include "traces/lottery/report.h"

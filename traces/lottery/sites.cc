@@ -4,7 +4,7 @@
 
 #include "properties/universe/folder_mishaps.h"
 #include "properties/universe/scenario.h"
-#include "traces/cli/command.h"
+#include "traces/lottery/commands.h"
 #include "traces/lottery/exit_code.h"
 #include "traces/text.h"
 

@@ -3,7 +3,7 @@
 #include "traces/lottery/curves.h"
 #include "traces/lottery/run_options.h"
 #include "traces/lottery/trace_of.h"
-#include "traces/cli/version.h"
+#include "traces/version.h"
 #include "traces/lottery/waits.h"
 #include "traces/lottery/witness/collector.h"
 

@@ -4,7 +4,7 @@
 
 #include "properties/catalogue.h"
 #include "system/rpc/codec.h"
-#include "traces/cli/version.h"
+#include "traces/version.h"
 #include "traces/lottery/report.h"
 #include "traces/lottery/run_tally.h"
 #include "traces/terminal/paper.h"

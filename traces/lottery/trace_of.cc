@@ -3,7 +3,7 @@
 #include <algorithm>
 
 #include "traces/lottery/bugs/planted.h"
-#include "traces/cli/version.h"
+#include "traces/version.h"
 #include "traces/writer.h"
 
 namespace cli {

@@ -11,7 +11,7 @@
 #include "traces/fuzz/search/forks.h"
 #include "traces/lottery/run_tally.h"
 #include "traces/lottery/trace_of.h"
-#include "traces/cli/version.h"
+#include "traces/version.h"
 #include "traces/story/json.h"
 #include "traces/writer.h"
 

@@ -3,7 +3,7 @@
 #include <memory>
 
 #include "properties/reference/games.h"
-#include "traces/cli/command.h"
+#include "traces/lottery/commands.h"
 #include "traces/lottery/draw_file.h"
 #include "traces/lottery/exit_code.h"
 #include "traces/text.h"

@@ -13,7 +13,7 @@
 #include "traces/apart.h"
 #include "traces/lottery/bugs/bug_catalogue.h"
 #include "traces/lottery/bugs/bug_run.h"
-#include "traces/cli/command.h"
+#include "traces/lottery/commands.h"
 #include "traces/lottery/exit_code.h"
 #include "traces/lottery/bugs/generated_bug.h"
 #include "traces/lottery/run_options.h"

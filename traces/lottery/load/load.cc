@@ -9,7 +9,7 @@
 #include "faults/input.h"
 #include "system/serve/crowd.h"
 #include "system/serve/commands/address.h"
-#include "traces/cli/command.h"
+#include "traces/lottery/commands.h"
 #include "system/serve/commands/event_record.h"
 #include "traces/lottery/exit_code.h"
 #include "traces/lottery/load/answers.h"

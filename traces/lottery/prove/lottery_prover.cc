@@ -2,7 +2,7 @@
 #include <algorithm>
 
 #include "system/lottery/protocol/messages.h"
-#include "traces/cli/command.h"
+#include "traces/lottery/commands.h"
 #include "traces/lottery/prove/orders.h"
 #include "traces/lottery/prove/tiny_universe.h"
 

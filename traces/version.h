@@ -1,4 +1,4 @@
-// The version and the commit from which this program was built.
+// The version and the commit from which the program `drawproof` was built. No library defines them.
 #pragma once
 
 #include <string>
