@@ -39,7 +39,7 @@ struct SectorFates {
 
 // What a power loss can do to a sector that is being written.
 enum class SectorWrites : std::uint8_t {
-  // The worst case, which SQLite and the lottery are built for.
+  // The worst case, which SQLite is built for.
   may_tear,
   // It is old or new. NVMe guarantees that (Atomic Write Unit Power Fail is at least one block),
   // and PostgreSQL's pg_control and etcd's log depend on it.
