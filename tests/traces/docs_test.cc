@@ -106,6 +106,21 @@ TEST(PropertyList, OneIsFoundByIdOrName) {
   expect_refused({"properties", "S999"}, "expected an id such as S3");
 }
 
+TEST(Help, BeginsWithExamplesAndEndsWithExitCodes) {
+  const std::string help = run_drawproof({"--help"}).out;
+  EXPECT_LT(help.find("drawproof test compose.yaml"), help.find("Simulate:")) << help;
+  EXPECT_NE(help.find("Exit codes:", help.find("Run the lottery:")), std::string::npos) << help;
+}
+
+TEST(Help, ShowsNoTypesOfTheParser) {
+  for (const char* const command : {"run", "test", "fuzz", "prove", "check", "serve", "bank"}) {
+    const std::string help = run_drawproof({command, "--help"}).out;
+    EXPECT_NE(help.find(" VALUE"), std::string::npos) << help;
+    EXPECT_FALSE(std::regex_search(help, std::regex(R"(\b(TEXT|U?INT|FLOAT)\b|Exit codes:)")))
+        << help;
+  }
+}
+
 TEST(Help, BeginsWithRunAndGroupsTheCommands) {
   const std::string help = run_drawproof({"--help"}).out;
   EXPECT_NE(help.find("Simulate:\n  run "), std::string::npos) << help;

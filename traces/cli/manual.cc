@@ -8,10 +8,10 @@
 
 #include "properties/universe/shipped_scenarios.h"
 #include "traces/cli/command.h"
-#include "traces/version.h"
 #include "traces/lottery/exit_code.h"
 #include "traces/lottery/reference_pages.h"
 #include "traces/text.h"
+#include "traces/version.h"
 
 namespace cli {
 namespace {
@@ -72,7 +72,9 @@ std::string usage_of(const CLI::Option& option) {
 }
 
 std::string commands_page(const std::vector<Documented>& all) {
-  std::string body = "```\n" + all.front().command->get_description() + "\n```\n";
+  const CLI::App& program = *all.front().command;
+  std::string body =
+      "```\n" + program.get_description() + "\n\n" + program.get_footer() + "\n```\n";
   for (const auto& [words, command] : std::span(all).subspan(1)) {
     body += fmt::format("\n## {}\n\n{}\n", words, markdown_text(command->get_description()));
     std::string rows;
@@ -97,9 +99,10 @@ std::string man_option(const CLI::Option& option) {
 }
 
 std::string man_page(const std::vector<Documented>& all) {
-  std::string page = ".TH DRAWPROOF 1 \"\" \"drawproof " + version() +
-                     "\"\n.SH NAME\ndrawproof \\- deterministic simulation of an online lottery\n"
-                     ".SH SYNOPSIS\n.B drawproof\n.I COMMAND\n.RI [ OPTION ]...\n";
+  std::string page =
+      ".TH DRAWPROOF 1 \"\" \"drawproof " + version() +
+      "\"\n.SH NAME\ndrawproof \\- deterministic simulation testing, and an online lottery\n"
+      ".SH SYNOPSIS\n.B drawproof\n.I COMMAND\n.RI [ OPTION ]...\n";
   for (const auto& [words, command] : all) {
     const bool is_program = command->get_parent() == nullptr;
     page += is_program ? ".SH DESCRIPTION\n" : ".SS " + roff(words);
@@ -107,7 +110,7 @@ std::string man_page(const std::vector<Documented>& all) {
     for (const CLI::Option* option : shown_options(*command)) {
       page += is_program || option != command->get_help_ptr() ? man_option(*option) : "";
     }
-    page += is_program ? ".SH COMMANDS\n" : "";
+    page += is_program ? ".PP\n" + roff(command->get_footer()) + ".SH COMMANDS\n" : "";
   }
   return page;
 }

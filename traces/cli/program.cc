@@ -9,6 +9,29 @@
 
 namespace {
 
+constexpr const char* kAbout =
+    "drawproof runs programs on a simulated network, clock and disk, injects faults, and shrinks and\n"
+    "explains each failure. It tests your own services, and the online lottery that it includes.\n\n"
+    "Examples:\n"
+    "    drawproof test compose.yaml              test your services under faults\n"
+    "    drawproof fuzz compose.yaml --time 10m   search for failures, for instance in CI\n"
+    "    drawproof replay TRACE                   run a failure again\n"
+    "    drawproof view TRACE                     show it as a timeline\n"
+    "    drawproof run --seeds 1..20              simulate the lottery";
+
+constexpr const char* kExitCodes =
+    "Exit codes:\n"
+    "  0    every property holds\n"
+    "  1    a safety property was violated\n"
+    "  2    wrong usage or input\n"
+    "  3    a liveness property was violated\n"
+    "  4    two runs that should be the same differ\n"
+    "  5    a process of the system under test aborted\n"
+    "  6    internal error; for `check`: undecided; for `prove`: incomplete\n"
+    "  7    a coverage probe fired less often than --quota demands\n"
+    "  8    a guest needs what is not simulated\n"
+    "  130  interrupted";
+
 std::uint64_t seeded_choice(std::uint64_t seed, std::string_view purpose, std::uint64_t number) {
   simnet::Random random(simnet::StreamKey(0).child(seed).child(purpose).child(number));
   return static_cast<std::uint64_t>(random.between(0, INT64_MAX - 1));
@@ -21,21 +44,7 @@ int cli::run_program(int argc, char** argv) {
   if (const std::optional<int> code = run_for_compose(argc, argv)) {
     return *code;
   }
-  CLI::App program(
-      "drawproof runs a complete online lottery inside a deterministic simulation, breaks it on\n"
-      "purpose, and checks that it never oversells and never double-charges. `test` does the same\n"
-      "for your own services.\n\n"
-      "Exit codes:\n"
-      "  0    every property holds\n"
-      "  1    a safety property was violated\n"
-      "  2    wrong usage or input\n"
-      "  3    a liveness property was violated\n"
-      "  4    two runs that should be the same differ\n"
-      "  5    a process of the system under test aborted\n"
-      "  6    internal error; for `check`: undecided; for `prove`: incomplete\n"
-      "  7    a coverage probe fired less often than --quota demands\n"
-      "  8    a guest needs what is not simulated\n"
-      "  130  interrupted");
+  CLI::App program(kAbout);
   program.name("drawproof");
   program.set_version_flag("--version", std::string("drawproof ") + cli::version());
   program.require_subcommand(1);
@@ -84,5 +93,6 @@ int cli::run_program(int argc, char** argv) {
   program.add_subcommand(cli::kWorkerCommand, "")->group("")->callback([&action] {
     action = []() -> int { cli::serve_universe(); };
   });
+  program.footer(kExitCodes);  // only now, because a command inherits it when it is added
   return commands::run_chosen(program, *lottery, action, argc, argv);
 }

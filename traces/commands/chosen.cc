@@ -21,6 +21,36 @@ std::vector<std::string> options_of(const CLI::App& command) {
   return names;
 }
 
+// Writes VALUE where CLI11 would show the type that it parses, such as TEXT or UINT:INT in [0 - 9].
+class HelpFormatter final : public CLI::Formatter {
+ public:
+  explicit HelpFormatter(std::size_t width) { column_width(width); }
+
+  std::string make_option_opts(const CLI::Option* option) const override {
+    if (option->get_items_expected_max() == 0) {
+      return {};
+    }
+    const std::string type = option->get_type_name();
+    std::string name = type.substr(0, type.find(':'));
+    if (name.empty() || name == "TEXT" || name == "INT" || name == "UINT" || name == "FLOAT") {
+      name = "VALUE";
+    }
+    const std::string choices = type.substr(std::min(type.find(":{"), type.size()));
+    const std::string usual = option->get_default_str();
+    return fmt::format("{}{}{}{}{}", option->get_positional() ? "" : " " + name, choices,
+                       option->get_expected_max() > 1 ? " ..." : "",
+                       usual.empty() ? "" : " [" + usual + "]",
+                       option->get_required() && !option->get_positional() ? " (required)" : "");
+  }
+};
+
+void set_help_formatter(CLI::App& command) {
+  command.formatter(std::make_shared<HelpFormatter>(command.get_formatter()->get_column_width()));
+  for (CLI::App* const inner : command.get_subcommands([](CLI::App*) { return true; })) {
+    set_help_formatter(*inner);
+  }
+}
+
 // What the user has probably mistyped; empty: nothing that could be told.
 std::string mistyped(const CLI::App& program, int argc, char** argv) {
   std::vector<std::string> commands;
@@ -70,6 +100,7 @@ int not_retold(const System& system, const std::string& file) {
 
 int run_chosen(CLI::App& program, const System& system, const Action& action, int argc,
                char** argv) {
+  set_help_formatter(program);
   try {
     program.parse(argc, argv);
   } catch (const CLI::ParseError& error) {
