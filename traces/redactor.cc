@@ -9,6 +9,7 @@ namespace traces {
 namespace {
 
 constexpr std::size_t kDistinctive_bytes = 6;
+constexpr std::size_t kEscape_bytes = 6;  // of the longest escaped form of one character
 constexpr std::array<std::pair<char, std::string_view>, 8> kEntities{{{'&', "&amp;"},
                                                                       {'<', "&lt;"},
                                                                       {'>', "&gt;"},
@@ -70,15 +71,38 @@ bool is_whole_word(std::string_view text, std::size_t at, std::size_t size) {
          (at + size == text.size() || !is_alphanumeric(text[at + size]));
 }
 
-// The size of the longest end of `first` with which `second` begins; 0 if it is too short.
-std::size_t overlap(std::string_view first, std::string_view second) {
-  for (std::size_t size = std::min(first.size(), second.size()); size >= kDistinctive_bytes;
-       --size) {
-    if (first.ends_with(second.substr(0, size))) {
+// How many bytes at the beginning of `text` stand for an end of the value. 0: too few to tell.
+std::size_t size_of_end(std::string_view text, std::string_view value) {
+  for (; value.size() >= kDistinctive_bytes; value.remove_prefix(1)) {
+    if (const std::size_t size = size_of_value(text, value); size > 0) {
       return size;
     }
   }
   return 0;
+}
+
+// Whether all of `text` stands for a beginning of the value. It may end within an escape.
+bool is_beginning(std::string_view text, std::string_view value) {
+  if (text.size() >= kDistinctive_bytes && value.starts_with(text)) {
+    return true;
+  }
+  std::size_t characters = 0;
+  for (std::size_t size = 0;
+       characters < value.size() && (size = size_of_character(text, value[characters])) > 0;
+       ++characters) {
+    text.remove_prefix(size);
+  }
+  const bool is_cut_escape = text.size() < kEscape_bytes && text.find_first_of("%\\&") == 0;
+  return characters >= kDistinctive_bytes && (text.empty() || is_cut_escape);
+}
+
+// How many bytes at the end of `text` stand for a beginning of the value. 0: too few to tell.
+std::size_t size_of_beginning(std::string_view text, std::string_view value) {
+  text.remove_prefix(text.size() - std::min(text.size(), kEscape_bytes * value.size()));
+  while (!text.empty() && !is_beginning(text, value)) {
+    text.remove_prefix(1);
+  }
+  return text.size();
 }
 
 }  // namespace
@@ -129,10 +153,10 @@ std::string Redactor::redacted_piece(std::string_view piece) const {
     if (value == replacement) {
       continue;
     }
-    if (const std::size_t size = overlap(value, text); size > 0) {
+    if (const std::size_t size = size_of_end(text, value); size > 0) {
       text.replace(0, size, replacement);
     }
-    if (const std::size_t size = overlap(text, value); size > 0) {
+    if (const std::size_t size = size_of_beginning(text, value); size > 0) {
       text.replace(text.size() - size, size, replacement);
     }
   }

@@ -54,6 +54,14 @@ TEST(Redactor, AMessageShowsNoPartOfAValueThatIsCut) {
   EXPECT_EQ(story::as_text(filler + "first-half+second-half", redactor).detail, filler + "${WORD}");
 }
 
+TEST(Redactor, NeitherPartIsShownOfAnEscapedValueThatIsCut) {
+  const traces::Redactor redactor = redactor_for("line\none/line\ntwo");
+  EXPECT_EQ(redactor.redacted_piece(R"({"key": "line\none%2Fli)"), R"({"key": "${WORD})");
+  EXPECT_EQ(redactor.redacted_piece(R"({"key": "line\none%2)"), R"({"key": "${WORD})");
+  EXPECT_EQ(redactor.redacted_piece(R"(ne\ntwo"})"), R"(${WORD}"})");
+  EXPECT_EQ(redactor.redacted_piece(R"(two line\n)"), R"(two line\n)");
+}
+
 TEST(Signature, IgnoresNumbersAndIds) {
   for (const auto& [one, other] : std::initializer_list<std::pair<const char*, const char*>>{
            {"seats 1, 2, 3 are sold at 12:00:01.5", "seats 17 are sold at 9:30:00.25"},
