@@ -235,7 +235,8 @@ void Scene::on_ended(Replica& replica, int code) {
     if (service.role != Role::server || service.is_bank) {
       report(service.name + " must succeed", with_causes(failure, run_, replicas_));
     } else if (service.health) {
-      report(kAllRecover, {failure.what + ", and does not restart", failure.signature});
+      const std::string what = exit_of(replica, code).what + ", and does not restart";
+      report(kAllRecover, {what + gaps_of(run_, replica), failure.signature});
     }
   }
   update_soon();
