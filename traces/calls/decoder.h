@@ -21,6 +21,8 @@ class Listener {
   virtual void on_request(Request request, std::uint64_t first_byte) = 0;
   // It answers the oldest request that awaits an answer.
   virtual void on_answer(Answer answer, std::uint64_t first_byte) = 0;
+  // The commit has failed after the latest call was answered. The error replaces that answer.
+  virtual void on_commit_error(std::string error) = 0;
   // Concerns the calls that were answered since the previous end.
   virtual void on_transaction_end(TransactionEnd end) = 0;
 };

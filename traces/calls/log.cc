@@ -68,6 +68,12 @@ class Log::Connection final : public Listener {
     unanswered_.pop_front();
   }
 
+  void on_commit_error(std::string error) override {
+    if (!transaction_.empty()) {
+      log_.calls_[transaction_.back()].answer = {.has_failed = true, .status = std::move(error)};
+    }
+  }
+
   void on_transaction_end(TransactionEnd end) override {
     for (const std::size_t index : std::exchange(transaction_, {})) {
       if (end == TransactionEnd::committed) {

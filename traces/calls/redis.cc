@@ -18,6 +18,7 @@ class RespReader {
     char type = 0;  // of the outermost value
     Row elements;
     std::uint64_t first_byte = 0;
+    bool is_nil = false;  // itself, not its only element
   };
 
   // Takes one element. False: it is not complete.
@@ -39,7 +40,7 @@ class RespReader {
       throw Undecodable();
     }
     if (missing_ == 0) {
-      whole_ = {line->front(), {}, first_byte};
+      whole_ = {line->front(), {}, first_byte, *line == "_" || *line == "*-1" || *line == "$-1"};
       missing_ = 1;
     }
     read_line(line->front(), line->substr(1));
@@ -99,7 +100,7 @@ class RedisDecoder final : public Decoder {
 
   static bool ends_replies(const std::string& operation) {
     return operation.ends_with("SUBSCRIBE") || operation == "MONITOR" || operation == "SYNC" ||
-           operation == "PSYNC" || operation == "CLIENT REPLY";
+           operation == "PSYNC" || operation == "CLIENT REPLY" || operation == "SHUTDOWN";
   }
 
   static Effect effect_of(const std::string& operation) {
@@ -134,7 +135,6 @@ class RedisDecoder final : public Decoder {
   void answer(RespReader::Whole reply) {
     const Effect effect = owed_.front();
     owed_.pop_front();
-    const bool is_nil = reply.elements == Row{std::nullopt};
     Answer answer{.has_failed = reply.type == '-' || reply.type == '!'};
     if (answer.has_failed || reply.type == '+') {
       answer.status = reply.elements.front().value_or("");
@@ -142,8 +142,8 @@ class RedisDecoder final : public Decoder {
       keep(answer, std::move(reply.elements));
     }
     // EXEC answers nil if a watched key has changed.
-    const bool is_undone =
-        answer.has_failed || effect == Effect::discards || (effect == Effect::commits && is_nil);
+    const bool is_undone = answer.has_failed || effect == Effect::discards ||
+                           (effect == Effect::commits && reply.is_nil);
     if (effect != Effect::none) {
       is_in_transaction_ = effect == Effect::begins && (is_in_transaction_ || !answer.has_failed);
     }

@@ -13,8 +13,11 @@ std::string value_words(const Value& value, const traces::Redactor& redactor) {
     return "NULL";
   }
   const std::string shown = redactor.redacted_piece(*value);
-  const auto is_control = [](unsigned char c) { return c < ' ' && (c < '\t' || c > '\r'); };
-  if (std::ranges::none_of(shown, is_control)) {
+  constexpr unsigned char kNeverInUtf8 = 0xF5;
+  const auto is_binary = [](unsigned char c) {
+    return c < '\t' || (c > '\r' && c < ' ') || c >= kNeverInUtf8;
+  };
+  if (std::ranges::none_of(shown, is_binary)) {
     return shown;
   }
   std::string hex = "\\x";

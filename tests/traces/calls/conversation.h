@@ -90,8 +90,10 @@ inline std::string query(const std::string& sql) { return message('Q', sql + '\0
 inline std::string parse(const std::string& name, const std::string& sql) {
   return message('P', name + '\0' + sql + "\0\0\0"s);
 }
-inline std::string execute(const std::string& name, const calls::Row& row) {
-  return message('B', '\0' + name + "\0\0\0"s + values(row) + "\0\0"s) +
+// `formats`: of the parameters, and of the result.
+inline std::string execute(const std::string& name, const calls::Row& row,
+                           const std::string& formats = "\0\0"s) {
+  return message('B', '\0' + name + '\0' + formats + values(row) + formats) +
          message('E', "\0\0\0\0\0"s);
 }
 inline std::string row(const calls::Row& row) { return message('D', values(row)); }

@@ -145,6 +145,18 @@ TEST_F(LostUpdate, IsAlsoFoundInRedis) {
   EXPECT_EQ(lost_update(), "G3G4S3S4");
 }
 
+TEST_F(LostUpdate, QueuedReadsOfRedisAreNotKnownToBeEqual) {
+  for (const std::uint64_t connection : {3, 4}) {
+    to_database(connection,
+                {ask(redis({"MULTI"}) + redis({"GET", "seats"}) + redis({"EXEC"})),
+                 reply("+OK\r\n+QUEUED\r\n*1\r\n:" + std::to_string(connection) + "\r\n")});
+  }
+  for (const std::uint64_t connection : {3, 4}) {
+    to_database(connection, {ask(redis({"SET", "seats", "2"})), reply("+OK\r\n")});
+  }
+  EXPECT_EQ(lost_update(), "");
+}
+
 using Parents = Shop;
 
 TEST_F(Parents, OnlyARequestThatIsNotAnsweredIsOne) {

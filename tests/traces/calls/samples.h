@@ -65,11 +65,47 @@ inline std::vector<Sample> postgres_samples() {
            {connect, "INSERT INTO t VALUES ($1) with (1) -> INSERT 0 1",
             "INSERT INTO t VALUES ($1) with (1) -> ERROR: duplicate key",
             "INSERT INTO t VALUES ($1) with (2) -> ERROR: skipped after an error"}},
+          {"PostgresCommitFailsAtTheSync",
+           login() + Conversation{ask(parse("", "DELETE FROM t") + execute("", {}) + sync),
+                                  reply(complete("DELETE 1") + error("foreign key") + ready())},
+           {connect, "DELETE FROM t -> ERROR: foreign key"}},
+          {"PostgresCopyIgnoresASync",
+           login() + Conversation{ask(parse("", "COPY t FROM STDIN") + execute("", {}) + sync),
+                                  reply(message('G')), ask(message('d', "1") + message('c') + sync),
+                                  reply(complete("COPY 1") + ready()), ask(query("SELECT 7")),
+                                  reply(row({"7"}) + ready())},
+           {connect, "COPY t FROM STDIN -> COPY 1 [committed]", "SELECT 7 -> (7) [committed]"}},
+          {"PostgresHealthCheckLeavesWithoutAPassword",
+           {start_up(), reply(message('R', "\0\0\0\3"s))},
+           {"connect with (ada) -> needs a password"}},
           {"PostgresRefusesTlsAndThenThePassword",
            {ask("\0\0\0\x08\x04\xD2\x16\x2F"s), reply("N"), start_up(),
             reply(message('R', "\0\0\0\3"s)), ask(message('p', "word\0"s)),
             reply(error("wrong password", "FATAL"))},
            {"connect with (ada) -> ERROR: wrong password"}}};
+}
+
+// As asyncpg does it.
+inline std::vector<Sample> described_postgres_samples() {
+  using namespace pg;
+  const std::string connect = "connect with (ada) -> OK [committed]";
+  const std::string describe = message('D', "Ss\0"s) + message('H');
+  const std::string int4 = big_endian(23, 4);
+  const std::string column = "\0\1a\0"s + std::string(6, 0) + int4 + std::string(8, 0);
+  return {
+      {"PostgresBinaryValues",
+       login() +
+           Conversation{ask(parse("s", "SELECT $1") + describe),
+                        reply(message('1') + message('t', "\0\1"s + int4) + message('T', column)),
+                        ask(execute("s", {big_endian(12'345, 4)}, "\0\1\0\1"s) + message('S')),
+                        reply(row({big_endian(UINT32_MAX, 4)}) + complete("SELECT 1") + ready())},
+       {connect, "prepare SELECT $1 -> OK [committed]",
+        "SELECT $1 with (12345) -> (-1) [committed]"}},
+      {"PostgresCannotPrepare",
+       login() + Conversation{ask(parse("s", "SELECT a") + describe), reply(error("no column")),
+                              ask(message('S')), reply(ready()), ask(query("")),
+                              reply(message('I') + ready())},
+       {connect, "prepare SELECT a -> ERROR: no column", " -> OK [committed]"}}};
 }
 
 inline std::vector<Sample> mysql_samples() {
@@ -133,9 +169,9 @@ inline std::vector<Sample> redis_samples() {
            {ask(redis({"MULTI"}) + redis({"DECR", "k"}) + redis({"EXEC"})),
             reply("+OK\r\n+QUEUED\r\n*-1\r\n"),
             ask(redis({"MULTI"}) + redis({"DECR", "k"}) + redis({"EXEC"})),
-            reply("+OK\r\n+QUEUED\r\n*1\r\n:2\r\n")},
+            reply("+OK\r\n+QUEUED\r\n*1\r\n$-1\r\n")},
            {"MULTI -> OK", "DECR k -> QUEUED", "EXEC -> (NULL)", "MULTI -> OK [committed]",
-            "DECR k -> QUEUED [committed]", "EXEC -> (2) [committed]"}},
+            "DECR k -> QUEUED [committed]", "EXEC -> (NULL) [committed]"}},
           {"RedisPushAndMap",
            {ask(redis({"HGETALL", "h"})),
             reply(">2\r\n+invalidate\r\n_\r\n%1\r\n+a\r\n~1\r\n,1.5\r\n")},
@@ -148,7 +184,8 @@ inline std::vector<Sample> redis_samples() {
 
 inline std::vector<Sample> samples() {
   std::vector<Sample> all;
-  for (const auto some : {http_samples, postgres_samples, mysql_samples, redis_samples}) {
+  for (const auto some :
+       {http_samples, postgres_samples, described_postgres_samples, mysql_samples, redis_samples}) {
     for (Sample& sample : some()) {
       all.push_back(std::move(sample));
     }

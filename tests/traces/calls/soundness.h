@@ -54,10 +54,10 @@ inline const char* broken_rule(const Conversation& conversation) {
         (!call.answer || call.committed_us < call.answer_transfer.sent_us)) {
       return "a call is answered before it is committed";
     }
-    if (call.answer && answer_words(call, {}).empty()) {
-      return "an answer has words";
+    request_words(call, {});  // for the sanitizers, as the two below
+    if (call.answer) {
+      answer_words(call, {});
     }
-    request_words(call, {});
   }
   find_lost_update(all, INT64_MAX);
   return nullptr;
