@@ -113,6 +113,7 @@ TEST(RpcDecoder, FindsTheCallsOfTheLedgerAndGivesUpOnDamage) {
       {callee, frame(rpc::pack(lottery::LedgerAnswers{{202, "{}", 9}, {409, "no", 9}}))},
       {caller, call(lottery::encode_call(query))},
       {callee, frame(rpc::pack(lottery::LedgerAnswers{{404, "none", 9}}))},
+      {caller, call(std::string(calls::kStatementLimit_bytes, 'x'))},
       {caller, call("\xff\xff")},
       {caller, call(lottery::encode_call(query))}};
   calls::Log log(rpc_decoder);
@@ -120,7 +121,7 @@ TEST(RpcDecoder, FindsTheCallsOfTheLedgerAndGivesUpOnDamage) {
     log.add({.port = kLedger}, {number++, 0, side, bytes});
   }
   const std::vector<calls::Call> all = log.finish([](std::size_t n) { return calls::Delivery{n}; });
-  ASSERT_EQ(all.size(), 3U);
+  ASSERT_EQ(all.size(), 4U);
   EXPECT_EQ(all[0].request.operation, "pay");
   EXPECT_EQ(all[0].request.parameters.size(), 2U);
   EXPECT_FALSE(all[0].request.only_reads());
@@ -129,7 +130,8 @@ TEST(RpcDecoder, FindsTheCallsOfTheLedgerAndGivesUpOnDamage) {
   EXPECT_EQ(all[1].request.operation, "read purchase");
   EXPECT_TRUE(all[1].request.only_reads());
   EXPECT_TRUE(all[1].answer->has_failed);
-  EXPECT_EQ(all[2].protocol, calls::Protocol::unknown);
+  EXPECT_EQ(all[2].request.operation, "large request");
+  EXPECT_EQ(all[3].protocol, calls::Protocol::unknown);
 }
 
 TEST(Dissect, ManyCommandsAreCounted) {

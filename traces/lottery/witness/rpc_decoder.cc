@@ -58,7 +58,10 @@ class RpcDecoder final : public calls::Decoder {
       : Decoder(calls::Protocol::rpc, listener), is_ledger_(is_ledger) {}
 
  private:
-  // Calls `read` with the payload of the next frame and its position, if the frame is complete.
+  using Payload = std::optional<calls::Fields>;
+
+  // Calls `read` with the payload of the next frame and its position, if the frame is complete. The
+  // payload has no value if it is too large to be kept.
   template <class Read>
   static bool read_frame(calls::Stream& stream, Read read) {
     constexpr std::size_t kLength_bytes = 4;
@@ -73,7 +76,8 @@ class RpcDecoder final : public calls::Decoder {
     const std::optional<std::string_view> frame = stream.take(kLength_bytes + length);
     try {
       if (frame) {
-        read(calls::Fields(frame->substr(kLength_bytes)), first_byte);
+        const std::string_view payload = frame->substr(kLength_bytes);
+        read(payload.size() == length ? Payload(payload) : std::nullopt, first_byte);
       }
     } catch (const rpc::CodecError&) {
       throw calls::Undecodable();
@@ -82,21 +86,24 @@ class RpcDecoder final : public calls::Decoder {
   }
 
   bool read_request() override {
-    return read_frame(requests_, [this](calls::Fields payload, std::uint64_t first_byte) {
-      payload.take(rpc::kTimeLeft_bytes);
-      const auto convert = [](const auto& call) { return request_of(call); };
-      listener_.on_request(is_ledger_ ? std::visit(convert, lottery::decode_call(payload.rest()))
-                                      : calls::Request{.operation = "report load"},
-                           first_byte);
+    return read_frame(requests_, [this](Payload payload, std::uint64_t first_byte) {
+      calls::Request request{.operation = is_ledger_ ? "large request" : "report load"};
+      if (is_ledger_ && payload) {
+        payload->take(rpc::kTimeLeft_bytes);
+        request = std::visit([](const auto& call) { return request_of(call); },
+                             lottery::decode_call(payload->rest()));
+      }
+      listener_.on_request(std::move(request), first_byte);
     });
   }
 
   bool read_answer() override {
-    return read_frame(answers_, [this](calls::Fields payload, std::uint64_t first_byte) {
-      listener_.on_answer(is_ledger_
-                              ? answer_of(rpc::unpack<lottery::LedgerAnswers>(payload.rest()))
-                              : calls::Answer(),
-                          first_byte);
+    return read_frame(answers_, [this](Payload payload, std::uint64_t first_byte) {
+      calls::Answer answer;
+      if (is_ledger_ && payload) {
+        answer = answer_of(rpc::unpack<lottery::LedgerAnswers>(payload->rest()));
+      }
+      listener_.on_answer(std::move(answer), first_byte);
     });
   }
 
