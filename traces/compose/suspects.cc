@@ -7,6 +7,7 @@
 #include "traces/calls/conflicts.h"
 #include "traces/story/slice.h"
 #include "traces/story/steps.h"
+#include "traces/story/subject.h"
 
 namespace compose {
 namespace {
@@ -93,23 +94,21 @@ class Suspects {
     }
   }
 
-  // Its idempotency key and the id of the object that it returns, as far as the violation has them.
-  // A short one could be there by chance.
-  std::vector<std::string> mentioned_names_of(const calls::Call& call) const {
+  // A short name could be there by chance.
+  bool is_named(const std::string& name) const {
     constexpr std::size_t kShortest = 8;
-    std::vector<std::string> names{call.request.idempotency_key};
+    return name.size() >= kShortest && story::names(violation_.what, name);
+  }
+
+  // Of the object that it returns. Empty: there is none.
+  static std::string id_in_answer(const calls::Call& call) {
     const auto object = faults::Json::parse(call.answer ? call.answer->body : "", nullptr, false);
-    if (const auto id = object.find("id"); id != object.end() && id->is_string()) {
-      names.push_back(id->get<std::string>());
-    }
-    std::erase_if(names, [this](const std::string& name) {
-      return name.size() < kShortest || violation_.what.find(name) == std::string::npos;
-    });
-    return names;
+    const auto id = object.find("id");
+    return id != object.end() && id->is_string() ? id->get<std::string>() : "";
   }
 
   // For each object that the violation names, such as a payment, the latest request that changed
-  // it.
+  // it. A request that has not returned the object is known by its idempotency key.
   bool add_changes_of_named_objects() {
     std::set<std::string> seen;
     for (const calls::Call& call : calls_ | std::views::reverse) {
@@ -117,10 +116,10 @@ class Suspects {
           call.request_transfer.sent_us > violation_.at_us) {
         continue;
       }
-      const std::vector<std::string> names = mentioned_names_of(call);
-      const std::size_t before = seen.size();
-      seen.insert(names.begin(), names.end());
-      if (!names.empty() && seen.size() == before + names.size()) {
+      const std::string id = id_in_answer(call);
+      const std::string& name = is_named(id) ? id : call.request.idempotency_key;
+      if (is_named(name) && seen.insert(name).second) {
+        seen.insert(call.request.idempotency_key);
         add_call(call);
         add_origin(call);
       }

@@ -73,5 +73,13 @@ TEST_F(SuspectCalls, AnObjectInTheViolationIsFoundByItsIdOrItsKey) {
             (Labels{"POST /charges, key first-key", "POST /charges, key second-key"}));
 }
 
+TEST_F(SuspectCalls, TwoObjectsUnderOneKeyAreBothShown) {
+  charge("order-12", "charge-00");
+  charge("order-123", "charge-01");
+  charge("order-123", "charge-02");
+  EXPECT_EQ(suspects("charge-01 under the key order-123, and charge-02 under the key order-123"),
+            Labels(2, "POST /charges, key order-123"));
+}
+
 }  // namespace
 }  // namespace suspects_test
