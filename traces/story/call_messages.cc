@@ -4,6 +4,8 @@
 #include <map>
 
 #include "traces/calls/words.h"
+#include "traces/plain_text.h"
+#include "traces/story/json.h"
 
 namespace story {
 namespace {
@@ -12,15 +14,40 @@ constexpr std::size_t kWords_bytes = 4000;  // in the detail of a message to or 
 
 bool is_printable(char c) { return c >= ' ' && c <= '~'; }
 
+// One line of valid UTF-8, of at most `most` bytes and then "...".
+std::string line_of_words(std::string words, std::size_t most) {
+  std::ranges::replace_if(words, [](unsigned char c) { return c < ' '; }, ' ');
+  return shortened(traces::plain_text(words), most);
+}
+
 // Of the calls whose request or answer begins in one message.
 struct CallWords {
-  calls::Protocol protocol = calls::Protocol::unknown;
-  std::string text;
+  static constexpr std::size_t kCallsInLabel = 3;
 
-  void add(const calls::Call& call, const std::string& words) {
+  calls::Protocol protocol = calls::Protocol::unknown;
+  std::size_t count = 0;
+  std::string label;
+  std::string detail;
+
+  // `request`: the words of the request, if these are of its answer.
+  void add(const calls::Call& call, const std::string& words, const std::string* request) {
     protocol = call.protocol;
-    if (text.size() <= kWords_bytes) {
-      text += (text.empty() ? "" : "; ") + words;
+    const char* const separator = count++ == 0 ? "" : "; ";
+    if (count <= kCallsInLabel) {
+      label += separator + line_of_words(words, kStatement_bytes);
+      label += request == nullptr ? "" : " to " + line_of_words(*request, kStatement_bytes);
+    }
+    if (detail.size() <= kWords_bytes) {
+      detail += separator + words;
+    }
+  }
+
+  void put_into(Message& message) const {
+    const bool has_more = count > kCallsInLabel;
+    message.label =
+        label + (has_more ? "; " + std::to_string(count - kCallsInLabel) + " more" : "");
+    if (protocol != calls::Protocol::http) {  // whose bytes are text already
+      message.detail = line_of_words(detail, kWords_bytes);
     }
   }
 };
@@ -55,13 +82,15 @@ void describe_calls(Story& story, const traces::Redactor& redactor) {
       continue;
     }
     const std::size_t request = call.request_transfer.first_message;
-    words[request].add(call, request_words(call, redactor));
+    const std::string asked = request_words(call, redactor);
+    words[request].add(call, asked, nullptr);
     if (!call.answer) {
-      story.messages[request].kind =
-          call.request.awaits_answer ? "request" : story.messages[request].kind;
+      if (call.request.awaits_answer) {
+        story.messages[request].kind = "request";
+      }
       continue;
     }
-    words[call.answer_transfer.first_message].add(call, answer_words(call, redactor));
+    words[call.answer_transfer.first_message].add(call, answer_words(call, redactor), &asked);
     // A message answers only one other. Further requests stay "data", which needs no answer.
     if (Message& reply = story.messages[call.answer_transfer.first_message];
         reply.answers == kNobody) {
@@ -70,15 +99,8 @@ void describe_calls(Story& story, const traces::Redactor& redactor) {
       story.messages[request].kind = "request";
     }
   }
-  for (const auto& [index, it] : words) {  // a request comes before its reply
-    Message& message = story.messages[index];
-    message.label = readable(it.text, kStatement_bytes);
-    if (message.answers != kNobody) {
-      message.label += " to " + story.messages[message.answers].label;
-    }
-    if (it.protocol != calls::Protocol::http) {  // whose bytes are text already
-      message.detail = readable(it.text, kWords_bytes);
-    }
+  for (const auto& [index, it] : words) {
+    it.put_into(story.messages[index]);
   }
 }
 

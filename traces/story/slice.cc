@@ -85,9 +85,11 @@ std::vector<bool> reads_of(const Story& story) {
   }
   for (const calls::Call& call : *story.calls) {
     if (call.request.only_reads() && !call.is_to_database()) {
-      reads[call.request_transfer.first_message] = true;
-      if (call.answer) {
-        reads[call.answer_transfer.first_message] = true;
+      for (const std::size_t message :
+           {call.request_transfer.first_message, call.answer_transfer.first_message}) {
+        if (message < reads.size()) {  // there may be no answer
+          reads[message] = true;
+        }
       }
     }
   }

@@ -23,6 +23,7 @@ Story within(Story story, Time_us from_us, Time_us until_us) {
     }
     message.answers = kNobody;  // the indices have changed
   }
+  story.calls.reset();  // they name messages by their indices too
   std::erase_if(story.spans, [&](const Span& span) {
     return span.until_us < from_us || span.from_us > until_us;
   });

@@ -5,6 +5,7 @@
 #include "tests/traces/story/recorded_calls.h"
 #include "traces/story/answers.h"
 #include "traces/story/plain.h"
+#include "traces/story/window.h"
 
 namespace call_messages_test {
 namespace {
@@ -41,8 +42,14 @@ TEST(CallMessages, TheFirstMessageOfARequestOrAnswerHasItsWords) {
 TEST(CallMessages, RequestsThatOneMessageAnswersAreNotCalledUnanswered) {
   EXPECT_EQ(messages_of({ask(redis({"GET", "a"}) + redis({"GET", "b"})), ask(redis({"PING"})),
                          reply(":1\r\n:2\r\n+PONG\r\n"), ask(redis({"SUBSCRIBE", "news"}))}),
-            (Lines{"request GET a; GET b", "data PING", "reply (1); (2); PONG to GET a; GET b",
-                   "data SUBSCRIBE news"}));
+            (Lines{"request GET a; GET b", "data PING",
+                   "reply (1) to GET a; (2) to GET b; PONG to PING", "data SUBSCRIBE news"}));
+}
+
+TEST(CallMessages, ALabelKeepsUnicodeAndHasTheFirstCalls) {
+  const std::string ping = redis({"PING"});
+  EXPECT_EQ(messages_of({ask(redis({"SET", "k", "caf\u00e9\n"}) + ping + ping + ping + ping)}),
+            Lines{"request SET k caf\u00e9 ; PING; PING; 2 more, unanswered"});
 }
 
 TEST(CallMessages, AnUnknownProtocolIsShownAsText) {
@@ -53,13 +60,20 @@ TEST(CallMessages, AnUnknownProtocolIsShownAsText) {
 TEST(CallMessages, ASecretThatTwoMessagesShareIsInNeither) {
   traces::Redactor redactor;
   redactor.add("first-half+second-half", "${WORD}");
-  const std::string query = pg::query("SELECT first-half+second-half;");
+  const std::string query = pg::query("SELECT first-half+second-half\n");
   const story::Story story = story_of(
       pg::login() + Conversation{ask(query.substr(0, 22)), ask(query.substr(22))}, redactor);
-  EXPECT_EQ(story.messages.at(2).label, "SELECT ${WORD};");
+  EXPECT_EQ(story.messages.at(2).label, "SELECT ${WORD} ");
+  EXPECT_EQ(story.messages.at(3).label, "\"${WORD}\"");
   for (const story::Message& message : story.messages) {
     EXPECT_EQ((message.label + message.detail).find("half"), std::string::npos);
   }
+}
+
+TEST(CallMessages, AWindowOfAStoryHasNoCalls) {
+  const story::Story whole = story_of({ask("GET / HTTP/1.1\r\n\r\n"), reply(kHttpOk)});
+  EXPECT_EQ(whole.calls->size(), 1U);
+  EXPECT_EQ(story::within(whole, whole.messages.back().sent_us, whole.end_us).calls, nullptr);
 }
 
 TEST(PlainMessages, AreDissectedAsReleased) {
