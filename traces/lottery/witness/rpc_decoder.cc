@@ -2,6 +2,7 @@
 
 #include "system/input/format.h"
 #include "system/lottery/protocol/entry_codec.h"
+#include "system/lottery/protocol/fleet.h"
 #include "system/lottery/protocol/ledger_call.h"
 #include "system/lottery/protocol/protocol.h"
 #include "system/rpc/frame.h"
