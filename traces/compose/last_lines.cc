@@ -50,6 +50,8 @@ bool says_nothing(const std::string& line) {
       "error: test failed, *",              // cargo test
       "[0-9]* examples, [0-9]* failure*",   // RSpec
       "[0-9]* runs, [0-9]* assertions, *",  // Minitest
+      "*HINT:  *",                          // PostgreSQL, after the error
+      "*DETAIL:  *",                        // likewise
       "npm ERR!*",
       "npm error*",
       "make*: \\*\\*\\* *",

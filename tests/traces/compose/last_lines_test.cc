@@ -19,6 +19,7 @@ compose::LastLines lines_of(const std::string& printed) {
 TEST(LastLines, TheReasonIsNotWhatARuntimePrintsAfterIt) {
   for (const auto& [reason, after] : std::initializer_list<std::pair<std::string, std::string>>{
            {"KeyError: 'balcony'", ""},
+           {"[1] FATAL:  lock file is empty", "[1] DETAIL:  It is.\n[1] HINT:  Remove it."},
            {"  a refund is missing", "\n"},
            {"  the seat is sold twice: ada, bob", ""},
            {"--- FAIL: TestRefund (0.00s)", "FAIL\nexit status 1\nFAIL shop 0.01s"},
