@@ -11,6 +11,8 @@ if [ ! -d /data/shop ]; then
   mv /data/new /data/shop
 fi
 sync /data
+# PostgreSQL refuses to start if a crash has left its lock file half written. No other server uses this folder.
+[ ! -e /data/shop/postmaster.pid ] || rm /data/shop/postmaster.pid
 # Without the time-out, a shop that loses power would keep its lock for hours.
 exec "$programs/postgres" -D /data/shop -k '' -h '*' -c shared_buffers=16MB -c log_line_prefix= \
   -c idle_in_transaction_session_timeout=5s

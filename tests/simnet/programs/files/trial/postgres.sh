@@ -10,4 +10,5 @@ if [ ! -d /data/postgres ]; then
   mv /data/new /data/postgres
   sync /data
 fi
+[ -s /data/postgres/postmaster.pid ] || rm -f /data/postgres/postmaster.pid  # it would refuse to start with an empty one
 exec "$programs/postgres" -D /data/postgres -k /dev/shm -h '*' -c log_line_prefix= "$@"

@@ -16,5 +16,7 @@ if [[ ! -s /data/PG_VERSION ]]; then
     'CREATE TABLE shop_seat (id integer PRIMARY KEY, buyer text UNIQUE); INSERT INTO shop_seat VALUES (1), (2), (3)'
   pg_ctl --pgdata /data --mode fast --wait stop
 fi
+# PostgreSQL refuses to start if a crash has left a lock file half written. No other server uses this folder.
+rm -f /data/postmaster.pid /data/.s.PGSQL.5432.lock
 # Without the time-out, a shop that loses power would keep its lock for hours.
 exec postgres -D /data -h '*' -k /data -c "fsync=$FSYNC" -c idle_in_transaction_session_timeout=10s
