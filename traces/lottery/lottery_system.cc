@@ -2,7 +2,6 @@
 #include "properties/catalogue.h"
 #include "properties/oracle.h"
 #include "traces/lottery/commands.h"
-#include "traces/version.h"
 #include "traces/lottery/prove/paths.h"
 #include "traces/lottery/report.h"
 #include "traces/lottery/story_of.h"
@@ -15,6 +14,7 @@
 #include "traces/terminal/interrupt.h"
 #include "traces/terminal/this_program.h"
 #include "traces/text.h"
+#include "traces/version.h"
 #include "traces/writer.h"
 
 namespace cli {

@@ -4,11 +4,11 @@
 
 #include "properties/catalogue.h"
 #include "system/rpc/codec.h"
-#include "traces/version.h"
 #include "traces/lottery/report.h"
 #include "traces/lottery/run_tally.h"
 #include "traces/terminal/paper.h"
 #include "traces/text.h"
+#include "traces/version.h"
 
 namespace cli {
 namespace {

@@ -11,9 +11,11 @@ namespace {
 // ", key ..." if the request has an idempotency key.
 std::string key_in(std::string_view request) {
   constexpr std::string_view kHeader = "\nidempotency-key: ";
-  const auto found =
-      std::ranges::search(request, kHeader, {}, [](char c) { return c >= 'A' && c <= 'Z' ? c | ' ' : c; });
-  return found.empty() ? "" : ", key " + readable(first_line({found.end(), request.end()}), kLabel_bytes);
+  const auto found = std::ranges::search(request, kHeader, {},
+                                         [](char c) { return c >= 'A' && c <= 'Z' ? c | ' ' : c; });
+  return found.empty()
+             ? ""
+             : ", key " + readable(first_line({found.end(), request.end()}), kLabel_bytes);
 }
 
 }  // namespace
