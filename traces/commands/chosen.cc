@@ -36,8 +36,9 @@ class HelpFormatter final : public CLI::Formatter {
       name = "VALUE";
     }
     const std::string choices = type.substr(std::min(type.find(":{"), type.size()));
+    const bool has_name = !option->get_positional() || !choices.empty();
     const std::string usual = option->get_default_str();
-    return fmt::format("{}{}{}{}{}", option->get_positional() ? "" : " " + name, choices,
+    return fmt::format("{}{}{}{}{}", has_name ? " " + name : "", choices,
                        option->get_expected_max() > 1 ? " ..." : "",
                        usual.empty() ? "" : " [" + usual + "]",
                        option->get_required() && !option->get_positional() ? " (required)" : "");
