@@ -1,13 +1,12 @@
 #include "system/serve/payments.h"
 
 #include <algorithm>
-#include <boost/asio/io_context.hpp>
 #include <cerrno>
-#include <charconv>
 #include <cstring>
 #include <filesystem>
 #include <sstream>
 
+#include "system/input/plain_word.h"
 #include "system/lottery/protocol/entry_codec.h"
 #include "system/lottery/rules/ledger_state.h"
 #include "system/lottery/rules/schema.h"
@@ -18,13 +17,6 @@
 
 namespace serve {
 namespace {
-
-bool is_plain_word(std::string_view word, std::string_view others) {
-  return std::ranges::all_of(word, [&](char c) {
-    return (c >= 'a' && c <= 'z') || (c >= 'A' && c <= 'Z') || (c >= '0' && c <= '9') ||
-           others.find(c) != others.npos;
-  });
-}
 
 // A key is ASCII, so this is enough for files in UTF-16 as well.
 std::string without_marks(std::string text) {
@@ -115,62 +107,6 @@ bool is_first_live_key(const std::string& data, const Payments& payments) {
 
 }  // namespace
 
-std::string Url::origin() const {
-  return (is_secure ? "https://" : "http://") + place.host +
-         (place.port == (is_secure ? 443 : 80) ? "" : ":" + std::to_string(place.port));
-}
-
-bool Url::is_loopback() const {
-  env::error_code error;
-  return place.host == "localhost" ||
-         (env::asio::ip::make_address(place.host, error).is_loopback() && !error);
-}
-
-Url url_of(const std::string& option, const std::string& text) {
-  Url url;
-  url.is_secure = text.starts_with("https://");
-  const std::string rest = text.substr(std::min<std::size_t>(url.is_secure ? 8 : 7, text.size()));
-  const std::string authority = rest.substr(0, rest.find('/'));
-  url.path = rest.substr(authority.size());
-  url.place = {authority.substr(0, authority.find(':')),
-               static_cast<std::uint16_t>(url.is_secure ? 443 : 80)};
-  bool has_port = true;
-  if (url.place.host != authority) {
-    const char* const end = authority.data() + authority.size();
-    const auto [last, error] =
-        std::from_chars(authority.data() + url.place.host.size() + 1, end, url.place.port);
-    has_port = error == std::errc() && last == end && url.place.port != 0;
-  }
-  if ((!url.is_secure && !text.starts_with("http://")) || url.place.host.empty() || !has_port ||
-      !is_plain_word(url.place.host, ".-_") || !is_plain_word(url.path, "/.-_~%?=&:+")) {
-    throw StartError(
-        option +
-        ": expected an address such as https://example.com or http://127.0.0.1:12111, got \"" +
-        text + "\"");
-  }
-  return url;
-}
-
-void make_known(const Url& url, real::Network& network) {
-  if (url.is_secure) {
-    network.add_website(url.place);
-    return;
-  }
-  env::error_code error;
-  auto address = env::asio::ip::make_address(
-      url.place.host == "localhost" ? "127.0.0.1" : url.place.host, error);
-  if (error) {
-    env::asio::io_context io;
-    const auto found = env::asio::ip::tcp::resolver(io).resolve(
-        url.place.host, std::to_string(url.place.port), error);
-    if (error || found.empty()) {
-      throw StartError(url.origin() + ": nobody knows this host: " + error.message());
-    }
-    address = found.begin()->endpoint().address();
-  }
-  network.add_remote({url.place.host, url.place.port}, {address, url.place.port});
-}
-
 void read_payment_keys(const std::string& file, lottery::PaymentOptions& options) {
   constexpr std::uintmax_t kLongestFile = 65'536;
   std::error_code unknown;
@@ -181,7 +117,7 @@ void read_payment_keys(const std::string& file, lottery::PaymentOptions& options
   std::istringstream lines(without_marks(read_file(file)));
   for (std::string line; std::getline(lines, line);) {
     line.erase(std::min(line.find('#'), line.size()));
-    std::ranges::replace_if(line, [](char c) { return !is_plain_word({&c, 1}, "_+/-"); }, ' ');
+    std::ranges::replace_if(line, [](char c) { return !input::is_plain_word({&c, 1}, "_+/-"); }, ' ');
     std::istringstream words(line);
     for (std::string word; words >> word;) {
       const bool is_api_key = word.starts_with("sk_") || word.starts_with("rk_");

@@ -6,29 +6,13 @@
 #include <string>
 
 #include "system/lottery/payments/payment_options.h"
-#include "system/real/network.h"
+#include "system/real/addresses.h"
 #include "system/serve/secrets.h"
 
 namespace serve {
 
-// An address such as https://api.stripe.com or http://127.0.0.1:12111/hook.
-struct Url {
-  bool is_secure = false;
-  real::Place place;
-  std::string path;  // empty, or from its first slash on
-
-  std::string origin() const;
-  bool is_loopback() const;
-};
-
-// `option`: for errors. Errors: StartError.
-Url url_of(const std::string& option, const std::string& text);
-// Lets the services of this process call it by its host and port. Errors: StartError when it is
-// without TLS and its host is unknown.
-void make_known(const Url& url, real::Network& network);
-
 struct Payments {
-  Url provider;
+  real::Url provider;
   std::string pages;                // WebsiteOptions::payment_pages
   lottery::PaymentOptions options;  // but for `lottery`, which follows from the secrets
   bool keeps_play_money = false;

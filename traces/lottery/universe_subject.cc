@@ -2,8 +2,8 @@
 
 #include "properties/universe/universe.h"
 #include "simnet/sqlite_memory.h"
+#include "system/crypto/signer.h"
 #include "system/lottery/page/assets.h"
-#include "system/lottery/protocol/signer.h"
 #include "system/lottery/rules/schema.h"
 #include "system/lottery/simulated/client/page.h"
 #include "system/rpc/codec.h"
@@ -11,8 +11,8 @@
 #include "traces/fuzz/search/forks.h"
 #include "traces/lottery/run_tally.h"
 #include "traces/lottery/trace_of.h"
-#include "traces/version.h"
 #include "traces/story/json.h"
+#include "traces/version.h"
 #include "traces/writer.h"
 
 namespace cli {
@@ -99,7 +99,7 @@ void prepare_workers() {
   lottery::PageScript::shared();
   lottery::compiled_page_views();
   lottery::page_model_path();
-  const lottery::Signer signer("loads the algorithm");
+  const crypto::Signer signer("loads the algorithm");
   store::Database books({":memory:", ""});
   lottery::create_schema(books);
 }

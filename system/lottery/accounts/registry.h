@@ -25,10 +25,10 @@
 #include <string>
 #include <vector>
 
+#include "system/crypto/signer.h"
 #include "system/lottery/accounts/accounts.h"
 #include "system/lottery/accounts/attempts.h"
 #include "system/lottery/accounts/logins.h"
-#include "system/lottery/protocol/signer.h"
 #include "system/probe/threshold.h"
 
 namespace lottery {
@@ -122,8 +122,8 @@ class Registry {
 
   env::Env& env_;
   const bool trusts_callers_;
-  const Signer logins_signer_;
-  const Signer factors_signer_;
+  const crypto::Signer logins_signer_;
+  const crypto::Signer factors_signer_;
   Accounts accounts_;
   Logins logins_;
   Attempts attempts_;

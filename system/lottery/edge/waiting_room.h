@@ -16,8 +16,8 @@
 #include <string>
 #include <string_view>
 
+#include "system/crypto/signer.h"
 #include "system/env/env.h"
-#include "system/lottery/protocol/signer.h"
 
 namespace lottery {
 
@@ -69,7 +69,7 @@ class WaitingRoom {
 
   env::Env& env_;
   const WaitingRoomOptions options_;
-  const Signer signer_;
+  const crypto::Signer signer_;
   std::int64_t share_ = 0;
   env::Instant share_until_{};
   std::int64_t credit_ = 0;  // admissions that are due, times 10,000

@@ -6,7 +6,7 @@
 #include <string>
 #include <string_view>
 
-#include "system/lottery/protocol/signer.h"
+#include "system/crypto/signer.h"
 
 namespace lottery {
 
@@ -20,7 +20,7 @@ class EventSignature {
   bool verify(std::string_view header, std::string_view body, std::int64_t now_s) const;
 
  private:
-  Signer signer_;
+  crypto::Signer signer_;
 };
 
 }  // namespace lottery

@@ -1,24 +1,21 @@
-// SHA-256 (FIPS 180-4) of strings, computed by libcrypto.
+// SHA-256 digests and signatures of the beacon, as messages carry them: in hexadecimal digits.
 #pragma once
 
-#include <array>
-#include <cstdint>
-#include <string>
 #include <string_view>
+
+#include "system/crypto/sha256.h"
 
 namespace lottery {
 
-using Digest = std::array<std::uint8_t, 32>;
+using crypto::bytes_of;
+using crypto::bytes_of_hex;
+using crypto::Digest;
+using crypto::hex_of;
+using crypto::hex_of_bytes;
+using crypto::sha256;
 
-Digest sha256(std::string_view bytes);
-
-std::string hex_of_bytes(std::string_view bytes);  // two lower-case digits for each byte
-std::string bytes_of_hex(std::string_view hex);    // the reverse
-
-std::string_view bytes_of(const Digest& digest);  // valid as long as the digest
-std::string hex_of(const Digest& digest);         // 64 lower-case digits
-bool is_digest(std::string_view hex);             // whether hex_of() could have returned it
-Digest digest_of_hex(std::string_view hex);       // REQUIRES: is_digest(hex)
+bool is_digest(std::string_view hex);        // whether hex_of() could have returned it
+Digest digest_of_hex(std::string_view hex);  // REQUIRES: is_digest(hex)
 
 // Whether it has the form of a public beacon's signature: 96 lower-case digits.
 bool is_signature(std::string_view hex);

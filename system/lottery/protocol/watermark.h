@@ -9,7 +9,7 @@
 #include <string>
 #include <string_view>
 
-#include "system/lottery/protocol/signer.h"
+#include "system/crypto/signer.h"
 
 namespace lottery {
 
@@ -23,7 +23,7 @@ class WatermarkSigner {
   std::optional<std::int64_t> verify(std::string_view watermark) const;
 
  private:
-  const Signer signer_;
+  const crypto::Signer signer_;
 };
 
 // The index that a watermark names, without a check of the signature; 0 when it names none.

@@ -1,30 +1,22 @@
-// What browsers send: the fields of a form, and cookies.
+// Forms, and the amounts and numbers that people type into them.
 #pragma once
 
 #include <cstdint>
-#include <map>
 #include <optional>
 #include <string>
 #include <string_view>
-#include <utility>
-#include <vector>
+
+#include "system/rpc/forms.h"
 
 namespace lottery {
 
-using Fields = std::map<std::string, std::string, std::less<>>;
-
-// Reads application/x-www-form-urlencoded. A name that comes twice has its first value; what is
-// malformed is left out.
-Fields parse_form(std::string_view text);
-
-// The same with all values, in their order.
-std::vector<std::pair<std::string, std::string>> form_pairs(std::string_view text);
-
-// As a part of an address.
-std::string encoded(std::string_view text);
-
-// The reverse; a plus sign stays one.
-std::string percent_decoded(std::string_view text);
+using rpc::encoded;
+using rpc::field;
+using rpc::Fields;
+using rpc::form_pairs;
+using rpc::parse_cookies;
+using rpc::parse_form;
+using rpc::percent_decoded;
 
 // "12", "12.5", "12,50" and "1,200.50" in minor units; null when it is no amount. The sign or the
 // code of `currency` may stand before or behind it.
@@ -32,11 +24,5 @@ std::optional<std::int64_t> amount_in(std::string_view text, std::string_view cu
 
 // Without what people put between the digits of a number: "12 34-56" gives "123456".
 std::string number_in(std::string_view text);
-
-// Reads the header `cookie`.
-Fields parse_cookies(std::string_view header);
-
-// Empty when there is no such field.
-std::string field(const Fields& fields, std::string_view name);
 
 }  // namespace lottery

@@ -28,9 +28,9 @@
 #include <functional>
 #include <string>
 
+#include "system/crypto/signer.h"
 #include "system/lottery/accounts/registry.h"
 #include "system/lottery/backoffice/calendar.h"
-#include "system/lottery/protocol/signer.h"
 #include "system/lottery/web/allowance.h"
 #include "system/lottery/web/forms.h"
 #include "system/lottery/web/front.h"
@@ -150,7 +150,7 @@ class Website final : public Front {
 
   env::Env& env_;
   const WebsiteOptions options_;
-  const Signer signer_;
+  const crypto::Signer signer_;
   // Named by the secret: browsers give the cookies of one lottery to others at the same address.
   const std::string session_cookie_;
   const std::string visit_cookie_;

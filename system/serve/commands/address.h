@@ -1,4 +1,4 @@
-// Addresses, as users give them.
+// Addresses that only this machine may reach.
 #pragma once
 
 #include <boost/asio/ip/tcp.hpp>
@@ -6,9 +6,7 @@
 
 namespace cli {
 
-// "127.0.0.1:8080". `option`: for the errors. Errors: input::InputError.
-boost::asio::ip::tcp::endpoint any_address(const std::string& option, const std::string& text);
-// The same, but of this machine only. `why`: what would happen with another one.
+// As real::any_address(), but of this machine only. `why`: what would happen with another one.
 boost::asio::ip::tcp::endpoint loopback_address(const std::string& option, const std::string& text,
                                                 const std::string& why);
 

@@ -11,6 +11,7 @@
 #include "system/lottery/bank/api/api_bank.h"
 #include "system/lottery/bank/api/pages.h"
 #include "system/lottery/protocol/protocol.h"
+#include "system/real/addresses.h"
 #include "system/real/loop.h"
 #include "system/real/real_env.h"
 #include "system/serve/commands/address.h"
@@ -74,11 +75,11 @@ void set_fault(const std::string& fault, real::RealEnv& env, lottery::api::BankO
 
 lottery::api::BankOptions bank_options(const BankChoice& choice, real::Network& network) {
   lottery::api::BankOptions options{
-      serve::url_of("--public-url", choice.pages.empty() ? "http://" + choice.listen : choice.pages)
+      real::url_of("--public-url", choice.pages.empty() ? "http://" + choice.listen : choice.pages)
           .origin()};
   if (!choice.events.empty()) {
-    const serve::Url url = serve::url_of("--events", choice.events);
-    serve::make_known(url, network);
+    const real::Url url = real::url_of("--events", choice.events);
+    real::make_known(url, network);
     options.listeners = {{url.place.host, url.place.port}};
     options.events_path = url.path.empty() ? "/" : url.path;
   }
@@ -114,7 +115,7 @@ int run_bank(const BankChoice& choice) {
                                     io.stop();
                                   }});
   network.publish({kBankHost, lottery::kHttpPort},
-                  {.address = any_address("--listen", choice.listen)});
+                  {.address = real::any_address("--listen", choice.listen)});
   lottery::api::BankOptions options = bank_options(choice, network);
   const std::string pages = options.pages;
   for (const std::string& fault : choice.faults) {

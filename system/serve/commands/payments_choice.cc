@@ -5,8 +5,8 @@
 namespace cli {
 namespace {
 
-serve::Url origin_in(const std::string& option, const std::string& text) {
-  const serve::Url url = serve::url_of(option, text);
+real::Url origin_in(const std::string& option, const std::string& text) {
+  const real::Url url = real::url_of(option, text);
   if (!url.path.empty() && url.path != "/") {
     throw serve::StartError(option + ": expected an address without a path, such as " +
                             url.origin());

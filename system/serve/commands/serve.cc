@@ -15,6 +15,7 @@
 #include "system/lottery/payments/payment_provider.h"
 #include "system/lottery/protocol/entry_codec.h"
 #include "system/lottery/protocol/events.h"
+#include "system/real/addresses.h"
 #include "system/replica/events.h"
 #include "system/serve/backup/examination.h"
 #include "system/serve/commands/address.h"
@@ -94,7 +95,7 @@ serve::HouseOptions options_of(const ServeChoice& choice) {
   if (choice.certificate.empty()) {
     options.website = loopback_address("--listen", choice.listen, kInTheClear);
   } else {
-    options.website = any_address("--listen", choice.listen);
+    options.website = real::any_address("--listen", choice.listen);
     options.certificate = real::Identity{choice.certificate, choice.key};
   }
   if (!choice.operators.empty()) {

@@ -135,14 +135,14 @@ TEST(PaymentKeys, AreNeededWhereOnlyTheLogHasAProvider) {
 }
 
 TEST(PaymentUrl, HasAHostAndMayHaveAPortAndAPath) {
-  EXPECT_EQ(url_of("--x", "https://api.stripe.com:443/").origin(), "https://api.stripe.com");
-  EXPECT_EQ(url_of("--x", "http://localhost:12111/hook?a=1").path, "/hook?a=1");
-  EXPECT_TRUE(url_of("--x", "http://127.0.0.2").is_loopback());
-  EXPECT_FALSE(url_of("--x", "http://127.0.0.1.example.com").is_loopback());
+  EXPECT_EQ(real::url_of("--x", "https://api.stripe.com:443/").origin(), "https://api.stripe.com");
+  EXPECT_EQ(real::url_of("--x", "http://localhost:12111/hook?a=1").path, "/hook?a=1");
+  EXPECT_TRUE(real::url_of("--x", "http://127.0.0.2").is_loopback());
+  EXPECT_FALSE(real::url_of("--x", "http://127.0.0.1.example.com").is_loopback());
   for (const char* text :
        {"", "example.com", "ftp://example.com", "http://", "http://a:0", "http://a:70000",
         "http://a:1x", "http://a; script-src *", "http://me@a"}) {
-    EXPECT_THROW(url_of("--x", text), StartError) << text;
+    EXPECT_THROW(real::url_of("--x", text), input::InputError) << text;
   }
 }
 

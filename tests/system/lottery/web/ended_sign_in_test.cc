@@ -20,13 +20,13 @@ rpc::HttpResponse answer_as_the_sign_in_ends(rpc::HttpRequest asked) {
     });
   });
   world.run_for(seconds(1));
-  const std::string cookie = "session-" + Signer("secret").sign("cookies").substr(0, 8) + "=ada.1";
+  const std::string cookie = "session-" + crypto::Signer("secret").sign("cookies").substr(0, 8) + "=ada.1";
   asked.headers.emplace("cookie", cookie);
   return world.request("edge", std::move(asked));
 }
 
 TEST(SignInThatEndsWhileAPageIsMade, SigningOutClaimsNothingFalse) {
-  const std::string form = "token=" + Signer("secret").sign("form ada");
+  const std::string form = "token=" + crypto::Signer("secret").sign("form ada");
   EXPECT_EQ(answer_as_the_sign_in_ends({"POST", "/sign-out", {}, form}).header("location"), "/");
   EXPECT_EQ(answer_as_the_sign_in_ends({"POST", "/sign-out-all", {}, form}).header("location"),
             "/sign-in");

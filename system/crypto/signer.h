@@ -8,7 +8,7 @@
 
 struct evp_mac_ctx_st;
 
-namespace lottery {
+namespace crypto {
 
 class Signer {
  public:
@@ -27,4 +27,4 @@ class Signer {
   const std::size_t bytes_;
 };
 
-}  // namespace lottery
+}  // namespace crypto

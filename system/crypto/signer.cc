@@ -1,4 +1,4 @@
-#include "system/lottery/protocol/signer.h"
+#include "system/crypto/signer.h"
 
 #include <openssl/crypto.h>
 #include <openssl/evp.h>
@@ -7,9 +7,9 @@
 #include <array>
 #include <stdexcept>
 
-#include "system/lottery/protocol/sha256.h"
+#include "system/crypto/sha256.h"
 
-namespace lottery {
+namespace crypto {
 namespace {
 
 std::shared_ptr<EVP_MAC_CTX> keyed(const std::string& secret) {
@@ -51,4 +51,4 @@ bool Signer::verify(std::string_view text, std::string_view signature) const {
          CRYPTO_memcmp(signature.data(), good.data(), good.size()) == 0;
 }
 
-}  // namespace lottery
+}  // namespace crypto
