@@ -113,10 +113,11 @@ drawproof_library(replica    system/replica DEPS raft store rpc ${XXHASH_LIBRARY
 drawproof_library(script     system/script  DEPS Boost::headers ${DUKTAPE_LIBRARY})
 drawproof_library(bls        system/bls     DEPS OpenSSL::Crypto)
 drawproof_library(crypto     system/crypto  DEPS OpenSSL::Crypto)
+drawproof_library(bank       system/bank    DEPS traffic store crypto)
 drawproof_library(lottery    system/lottery
-  ROOMS protocol rules ledger edge app worker controller backoffice auditor bank bank/api payments beacon machines page
+  ROOMS protocol rules ledger edge app worker controller backoffice auditor bank payments beacon machines page
         accounts web deployment simulated/client simulated/player simulated/staff
-  DEPS replica traffic script bls crypto ${XXHASH_LIBRARY} ${UTF8PROC_LIBRARY} OpenSSL::Crypto)
+  DEPS replica traffic script bls crypto bank ${XXHASH_LIBRARY} ${UTF8PROC_LIBRARY} OpenSSL::Crypto)
 include(system/lottery/page/page.cmake)
 drawproof_library(serve      system/serve   COLD ROOMS backup watch DEPS real lottery input ${SODIUM_LIBRARY})
 drawproof_library(simnet     simnet         DEPS asio SQLite::SQLite3 ${XXHASH_LIBRARY})
@@ -154,6 +155,7 @@ drawproof_library(commands   traces/commands INTO tools ROOMS debug prove
   DEPS fuzz terminal view exports CLI11::CLI11 ${CMAKE_DL_LIBS})
 drawproof_library(purchases  traces/lottery/purchases DEPS exhaustive lottery sim_env)
 drawproof_add_library(cli STATIC)  # traces/cli/cli.cmake has the rest
+drawproof_library(bank_command system/bank/command INTO cli DEPS bank real input CLI11::CLI11)
 drawproof_library(serve_commands system/serve/commands INTO cli DEPS serve CLI11::CLI11)
 drawproof_library(witness    traces/lottery/witness  INTO cli DEPS story properties)
 drawproof_library(trial      traces/trial COLD DEPS commands fuzz terminal view probe)

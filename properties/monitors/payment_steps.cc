@@ -7,7 +7,7 @@
 #include <set>
 
 #include "properties/monitors/monitor.h"
-#include "system/lottery/bank/api/tracepoints.h"
+#include "system/bank/tracepoints.h"
 #include "system/lottery/payments/tracepoints.h"
 #include "system/rpc/parse.h"
 
@@ -99,7 +99,7 @@ class PaymentSteps final : public Monitor {
       on_step(context, kNoStep, nullptr);
     } else if (const auto* answered = point.as<lottery::WebhookAnswered>()) {
       on_webhook(context, *answered);
-    } else if (const auto* late = point.as<lottery::api::RowListedLate>()) {
+    } else if (const auto* late = point.as<bank::RowListedLate>()) {
       late_rows_.insert(late->movement);
     }
   }

@@ -81,7 +81,8 @@ bool applies(Where where, std::string_view path) {
   const bool simulated =
       chances || starts_with_folder(path, "properties") ||
       (starts_with_folder(path, "system") && !starts_with_folder(path, "system/real") &&
-       !starts_with_folder(path, "system/serve"));
+       !starts_with_folder(path, "system/serve") &&
+       !starts_with_folder(path, "system/bank/command"));
   if (starts_with_folder(path, "simnet/guests")) {
     return false;
   }

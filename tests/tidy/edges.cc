@@ -19,6 +19,7 @@ constexpr std::string_view kBinary = "system/rpc/binary.h";
 constexpr std::string_view kThreshold = "system/probe/threshold.h";
 constexpr std::string_view kInvariant = "system/probe/invariant.h";
 constexpr std::string_view kLedgerClient = "system/lottery/ledger/ledger_client.h";
+constexpr std::string_view kEventSignature = "system/bank/event_signature.h";
 constexpr std::string_view kQuicknet = "system/lottery/beacon/quicknet.h";
 // The properties of one subject do not use those of another.
 const std::set<std::string_view> kOfProperties = {
@@ -40,6 +41,11 @@ const Module kModules[] = {
     {"system/rpc", {"system/env", "system/probe"}, {"boost", "nlohmann"}},
     {"system/traffic", {"system/env", "system/probe", "system/rpc"}, {"boost", "xxhash.h"}},
     {"system/real", {"system/env", "system/input"}, {"boost", "openssl"}},
+    {"system/bank",
+     {"system/crypto", "system/env", "system/probe", "system/rpc", "system/store",
+      "system/traffic"},
+     {"openssl"}},
+    {"system/bank/command", {"system/bank", "system/input", "system/real"}, {"boost", "CLI"}},
     {"system/serve",
      {"system/env", "system/real", "system/rpc", "system/lottery/deployment", "system/lottery/web",
       "system/lottery/simulated/client", "system/lottery/protocol", "system/lottery/page",
@@ -51,14 +57,15 @@ const Module kModules[] = {
     {"system/serve/commands",
      {"system/serve", "system/env", "system/real", "system/rpc", "system/input", kInvariant,
       "system/replica/events.h", "system/lottery/protocol", "system/lottery/ledger",
-      "system/lottery/accounts", "system/lottery/backoffice", "system/lottery/bank/api",
+      "system/lottery/accounts", "system/lottery/backoffice",
       "system/lottery/payments", "system/lottery/web/forms.h"},
      {"boost", "CLI"}},
     {"system/replica",
      {"system/env", "system/probe", "system/raft", "system/store", "system/rpc"},
      {"boost", "nlohmann", "sqlite3.h", "xxhash.h"}},
     {"system/lottery/protocol",
-     {kCodec, kBinary, kThreshold, "system/rpc/event.h", "system/rpc/sized.h", "system/crypto"},
+     {kCodec, kBinary, kThreshold, "system/rpc/event.h", "system/rpc/sized.h", "system/crypto",
+      "system/bank/events.h", "system/bank/money.h", kEventSignature},
      {"boost", "openssl"}},
     // No clock, coroutine or network; the store knows the environment that gave it a file.
     {"system/lottery/rules",
@@ -107,15 +114,11 @@ const Module kModules[] = {
      {"system/lottery/protocol", "system/env", "system/probe", "system/rpc", "system/store",
       "system/traffic"},
      {}},
-    {"system/lottery/bank/api",
-     {"system/lottery/protocol", "system/lottery/web/forms.h", "system/env", "system/probe",
-      "system/rpc", "system/store", "system/traffic"},
-     {"openssl"}},
     {"system/lottery/payments",
      {"system/lottery/protocol", "system/lottery/web/forms.h", "system/lottery/worker/call_limit.h",
       "system/lottery/worker/failure_streak.h", "system/lottery/worker/tracepoints.h",
-      "system/lottery/accounts/guard.h", kLedgerClient, "system/env", "system/probe", "system/rpc",
-      "system/traffic"},
+      "system/lottery/accounts/guard.h", kLedgerClient, kEventSignature, "system/env",
+      "system/probe", "system/rpc", "system/traffic"},
      {}},
     {"system/lottery/page", {"system/lottery/protocol/sha256.h", "system/script"}, {}},
     {"system/lottery/accounts",
@@ -140,7 +143,7 @@ const Module kModules[] = {
       "system/lottery/app", "system/lottery/worker", "system/lottery/controller",
       "system/lottery/backoffice", "system/lottery/simulated/staff", "system/lottery/auditor",
       "system/lottery/bank",
-      "system/lottery/bank/api", "system/lottery/payments", "system/lottery/beacon",
+      "system/bank", "system/lottery/payments", "system/lottery/beacon",
       "system/lottery/machines", "system/lottery/web/front.h", "system/env", "system/traffic",
       "system/store/backup_source.h"},
      {}},
@@ -217,7 +220,7 @@ const Module kModules[] = {
       "system/lottery/ledger/tracepoints.h", "system/lottery/rules/tracepoints.h",
       "system/lottery/worker/tracepoints.h", "system/lottery/accounts/tracepoints.h",
       "system/lottery/payments/tracepoints.h", "system/lottery/web/tracepoints.h",
-      "system/lottery/bank/api/tracepoints.h", "system/lottery/web/forms.h", "system/probe",
+      "system/bank/tracepoints.h", "system/lottery/web/forms.h", "system/probe",
       "system/raft", "system/replica", "system/rpc", "system/store", "simnet"},
      {"xxhash.h"}},
     {"properties/accounts",

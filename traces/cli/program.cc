@@ -2,6 +2,7 @@
 
 #include "simnet/keep_memory.h"
 #include "simnet/random.h"
+#include "system/bank/command/command.h"
 #include "traces/cli/command.h"
 #include "traces/lottery/commands.h"
 #include "traces/lottery/universe_subject.h"
@@ -67,7 +68,7 @@ int cli::run_program(int argc, char** argv) {
   cli::add_properties(program, action);
   cli::add_sites(program, action);
   cli::add_bugs(program, action);
-  cli::add_bank(program, seeded_choice, action);
+  bank::add_command(program, seeded_choice, action);
   end_group("Simulate");
   cli::add_replay(program, *lottery, action);
   commands::add_explain(program, *lottery, action);

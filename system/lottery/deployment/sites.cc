@@ -3,7 +3,7 @@
 #include <algorithm>
 #include <array>
 
-#include "system/lottery/bank/api/troubles.h"
+#include "system/bank/troubles.h"
 #include "system/lottery/protocol/protocol.h"
 
 namespace lottery {
@@ -30,9 +30,9 @@ constexpr std::array kBankMisbehaviours{
 
 // bank/api/troubles.h explains them.
 constexpr auto kPaymentsMisbehaviours = [] {
-  std::array<Misbehaviour, api::kTroubles.size() + 1> all{
-      Misbehaviour{api::kListLag, 1000, 30'000}};
-  std::ranges::transform(api::kTroubles, all.begin() + 1, [](const api::Trouble& trouble) {
+  std::array<Misbehaviour, bank::kTroubles.size() + 1> all{
+      Misbehaviour{bank::kListLag, 1000, 30'000}};
+  std::ranges::transform(bank::kTroubles, all.begin() + 1, [](const bank::Trouble& trouble) {
     return Misbehaviour{trouble.setting, 100'000, 900'000};
   });
   return all;

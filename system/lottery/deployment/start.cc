@@ -2,20 +2,20 @@
 
 #include <utility>
 
+#include "system/bank/api_bank.h"
 #include "system/env/async.h"
 #include "system/lottery/app/app.h"
 #include "system/lottery/auditor/auditor.h"
+#include "system/lottery/backoffice/desk.h"
 #include "system/lottery/backoffice/opener.h"
-#include "system/lottery/simulated/staff/operator.h"
-#include "system/lottery/bank/api/api_bank.h"
 #include "system/lottery/bank/bank.h"
 #include "system/lottery/controller/planner.h"
 #include "system/lottery/edge/edge.h"
+#include "system/lottery/machines/provider.h"
 #include "system/lottery/payments/cashier.h"
-#include "system/lottery/backoffice/desk.h"
 #include "system/lottery/payments/stripe.h"
 #include "system/lottery/protocol/events.h"
-#include "system/lottery/machines/provider.h"
+#include "system/lottery/simulated/staff/operator.h"
 #include "system/lottery/worker/worker.h"
 
 namespace lottery {
@@ -155,8 +155,8 @@ OperatorOptions operator_options(const Deployment& deployment) {
 }
 
 // REQUIRES: deployment.payments.
-api::BankOptions stand_in_options(const Deployment& deployment, const Site& site) {
-  api::BankOptions options{"http://" + site.name, http_endpoints(deployment.sites, Role::edge),
+bank::BankOptions stand_in_options(const Deployment& deployment, const Site& site) {
+  bank::BankOptions options{"http://" + site.name, http_endpoints(deployment.sites, Role::edge),
                            std::string(kPaymentEventsPath), deployment.payments->event_secret};
   options.keys_kept = std::chrono::microseconds(deployment.payments->terms.keys_kept_us);
   options.requests_per_s = 100;
@@ -234,7 +234,7 @@ std::shared_ptr<void> start(env::Env& env, const Deployment& deployment, const S
       return ends_when_asked(
           env, Provider::start(env, *deployment.machines, fleet_options(deployment).spares));
     case Role::payments:
-      return ends_when_asked(env, api::ApiBank::start(env, stand_in_options(deployment, site)));
+      return ends_when_asked(env, bank::ApiBank::start(env, stand_in_options(deployment, site)));
     case Role::ledger:
       break;
   }

@@ -9,9 +9,9 @@
 #include <utility>
 #include <vector>
 
+#include "system/bank/event_signature.h"
 #include "system/lottery/payments/payment_options.h"
 #include "system/lottery/payments/payment_provider.h"
-#include "system/lottery/protocol/event_signature.h"
 #include "system/lottery/worker/failure_streak.h"
 #include "system/rpc/codec.h"
 #include "system/traffic/callers.h"
@@ -100,7 +100,7 @@ class Stripe : public PaymentProvider {
 
   env::Env& env_;
   const PaymentOptions options_;
-  const EventSignature signature_;
+  const bank::EventSignature signature_;
   traffic::HttpCaller provider_;
   env::Instant is_quiet_until_{};  // about troubles
   env::Instant is_quiet_about_events_until_{};

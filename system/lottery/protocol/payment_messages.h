@@ -13,6 +13,7 @@
 #include <string_view>
 #include <vector>
 
+#include "system/bank/event_signature.h"
 #include "system/probe/threshold.h"
 
 namespace lottery {
@@ -20,7 +21,7 @@ namespace lottery {
 // As the card of a Pay: the user chooses his card on the provider's page.
 inline constexpr std::string_view kAtProvider = "provider";
 inline constexpr std::string_view kPaymentEventsPath = "/v1/payment-events";
-inline constexpr std::string_view kSignatureHeader = "stripe-signature";
+using bank::kSignatureHeader;
 inline constexpr std::uint16_t kDeskPort = 7003;  // of app servers, for staff (payments/desk.h)
 
 // The due time of the bank call of a purchase or payout that goes through the provider.

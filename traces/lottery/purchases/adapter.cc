@@ -100,7 +100,7 @@ std::optional<lottery::Command> hear(const rpc::Json& object, bool is_forged,
     rpc::Json event;
     event["data"]["object"] = object;
     rpc::HttpRequest request{"POST", std::string(lottery::kPaymentEventsPath), {}, event.dump()};
-    const lottery::EventSignature signature(is_forged ? "guessed" : kEventSecret);
+    const bank::EventSignature signature(is_forged ? "guessed" : kEventSecret);
     request.headers.emplace(lottery::kSignatureHeader, signature.header_for(request.body, now_s));
     return client.hear(std::move(request));
   };

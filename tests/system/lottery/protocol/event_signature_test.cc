@@ -1,8 +1,8 @@
-#include "system/lottery/protocol/event_signature.h"
+#include "system/bank/event_signature.h"
 
 #include <gtest/gtest.h>
 
-namespace lottery {
+namespace bank {
 namespace {
 
 // printf '1700000000.{}' | openssl dgst -sha256 -hmac whsec_test
@@ -27,4 +27,4 @@ TEST(EventSignature, OneRightSignatureIsEnoughForFiveMinutes) {
 }
 
 }  // namespace
-}  // namespace lottery
+}  // namespace bank
