@@ -150,10 +150,11 @@ drawproof_library(story      traces/story    INTO tools ROOMS released DEPS trac
 drawproof_library(terminal   traces/terminal INTO tools DEPS story fuzz)
 drawproof_library(exports    traces/exports  INTO tools DEPS story)
 drawproof_library(view       traces/view     INTO tools DEPS story ZLIB::ZLIB OpenSSL::Crypto)
-drawproof_library(exhaustive traces/exhaustive INTO tools DEPS traces)
+drawproof_library(model      properties/model INTO tools DEPS simnet)
+drawproof_library(exhaustive traces/exhaustive INTO tools DEPS traces model)
 drawproof_library(commands   traces/commands INTO tools ROOMS debug prove
   DEPS fuzz terminal view exports CLI11::CLI11 ${CMAKE_DL_LIBS})
-drawproof_library(purchases  traces/lottery/purchases DEPS exhaustive lottery sim_env)
+drawproof_library(purchases  properties/purchases DEPS model lottery sim_env)
 drawproof_add_library(cli STATIC)  # traces/cli/cli.cmake has the rest
 drawproof_library(bank_command system/bank/command INTO cli DEPS bank real input CLI11::CLI11)
 drawproof_library(serve_commands system/serve/commands INTO cli DEPS serve CLI11::CLI11)

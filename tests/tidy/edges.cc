@@ -155,9 +155,11 @@ const Module kModules[] = {
     {"faults", {"simnet", "system/input"}, {"boost", "nlohmann"}},
     {"traces", {"simnet", "faults", "system/input"}, {"nlohmann"}},
     {"traces/fuzz", {"simnet", "faults", "traces"}, {"nlohmann", "sqlite3.h"}},
-    {"traces/exhaustive", {"simnet", "traces"}, {}},
-    {"traces/lottery/purchases",
-     {"traces", "traces/exhaustive", "faults", "simnet", "simnet/env", "system/env", "system/rpc",
+    {"traces/exhaustive", {"simnet", "traces", "properties/model"}, {}},
+    {"properties/model", {"simnet"}, {}},
+    {"properties/purchases",
+     {"properties/model", "faults", "simnet", "simnet/env", "system/env", "system/rpc",
+      "system/input/format.h", kEventSignature,
       "system/store", "system/lottery/protocol", "system/lottery/rules", "system/lottery/payments",
       "system/lottery/worker/bank_steps.h", "system/lottery/web/forms.h"},
      {"boost"}},
@@ -304,8 +306,7 @@ void check_include(const File& file, const Module& module, const Include& includ
 std::string module_of(std::string_view path) {
   const bool is_free = starts_with_folder(path, "traces/cli") ||
                        (starts_with_folder(path, "traces/lottery") &&
-                        !starts_with_folder(path, "traces/lottery/witness") &&
-                        !starts_with_folder(path, "traces/lottery/purchases"));
+                        !starts_with_folder(path, "traces/lottery/witness"));
   if (is_free) {
     return "";
   }

@@ -9,8 +9,8 @@
 #include <string_view>
 #include <vector>
 
+#include "properties/model/model.h"
 #include "traces/channel.h"
-#include "traces/exhaustive/model.h"
 
 namespace exhaustive {
 

@@ -5,8 +5,8 @@
 #include <set>
 #include <stdexcept>
 
+#include "properties/model/graph.h"
 #include "traces/exhaustive/expanders.h"
-#include "traces/exhaustive/graph.h"
 #include "traces/exhaustive/records.h"
 
 namespace exhaustive {

@@ -11,7 +11,7 @@
 #include <string>
 #include <vector>
 
-#include "traces/exhaustive/model.h"
+#include "properties/model/model.h"
 
 namespace exhaustive {
 

@@ -3,14 +3,14 @@
 // out.
 #include <gtest/gtest.h>
 
+#include "properties/purchases/messages.h"
+#include "properties/purchases/model.h"
+#include "properties/purchases/provider_notes.h"
 #include "system/lottery/payments/tracepoints.h"
 #include "system/lottery/protocol/entry_codec.h"
 #include "system/lottery/protocol/events.h"
 #include "system/probe/tracepoint.h"
 #include "traces/lottery/prove/orders.h"
-#include "traces/lottery/purchases/messages.h"
-#include "traces/lottery/purchases/model.h"
-#include "traces/lottery/purchases/provider_notes.h"
 #include "traces/lottery/run_options.h"
 
 namespace purchases {

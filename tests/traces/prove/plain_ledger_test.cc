@@ -5,10 +5,10 @@
 
 #include <random>
 
+#include "properties/purchases/buyers.h"
+#include "properties/purchases/model.h"
+#include "properties/purchases/terms.h"
 #include "system/lottery/rules/schema.h"
-#include "traces/lottery/purchases/buyers.h"
-#include "traces/lottery/purchases/model.h"
-#include "traces/lottery/purchases/terms.h"
 #include "traces/text.h"
 
 namespace purchases {

@@ -4,8 +4,8 @@
 #include <deque>
 #include <set>
 
-#include "traces/lottery/purchases/buyers.h"
-#include "traces/lottery/purchases/model.h"
+#include "properties/purchases/buyers.h"
+#include "properties/purchases/model.h"
 #include "traces/text.h"
 
 namespace purchases {

@@ -4,11 +4,11 @@
 
 #include <boost/mp11.hpp>
 
+#include "properties/model/graph.h"
+#include "properties/purchases/model.h"
 #include "system/lottery/protocol/messages.h"
 #include "traces/exhaustive/expanders.h"
-#include "traces/exhaustive/graph.h"
 #include "traces/lottery/prove/paths.h"
-#include "traces/lottery/purchases/model.h"
 #include "traces/terminal/progress.h"
 #include "traces/text.h"
 

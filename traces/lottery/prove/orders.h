@@ -5,8 +5,8 @@
 #include <set>
 #include <string>
 
+#include "properties/purchases/bounds.h"
 #include "traces/commands/prove/prover.h"
-#include "traces/lottery/purchases/bounds.h"
 
 namespace cli {
 

@@ -3,10 +3,10 @@
 #include <filesystem>
 
 #include "properties/catalogue.h"
+#include "properties/purchases/model.h"
 #include "traces/commands/replay.h"
 #include "traces/commands/words.h"
 #include "traces/lottery/bugs/planted.h"
-#include "traces/lottery/purchases/model.h"
 #include "traces/story/json.h"
 #include "traces/terminal/paper.h"
 #include "traces/text.h"

@@ -5,9 +5,9 @@
 #include <optional>
 #include <string>
 
+#include "properties/purchases/bounds.h"
 #include "traces/commands/system.h"
 #include "traces/exhaustive/search.h"
-#include "traces/lottery/purchases/bounds.h"
 
 namespace cli {
 

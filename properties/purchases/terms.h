@@ -10,8 +10,8 @@
 #include <string>
 #include <string_view>
 
+#include "properties/purchases/bounds.h"
 #include "system/lottery/protocol/ledger_call.h"
-#include "traces/lottery/purchases/bounds.h"
 
 namespace purchases {
 

@@ -15,9 +15,9 @@
 #include <unordered_map>
 #include <vector>
 
+#include "properties/purchases/bounds.h"
+#include "properties/purchases/known.h"
 #include "system/store/database.h"
-#include "traces/lottery/purchases/bounds.h"
-#include "traces/lottery/purchases/known.h"
 
 namespace purchases {
 

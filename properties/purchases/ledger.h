@@ -10,10 +10,10 @@
 #include <unordered_map>
 #include <vector>
 
+#include "properties/model/model.h"
+#include "properties/purchases/messages.h"
+#include "properties/purchases/rows.h"
 #include "system/lottery/rules/ledger_state.h"
-#include "traces/exhaustive/model.h"
-#include "traces/lottery/purchases/messages.h"
-#include "traces/lottery/purchases/rows.h"
 
 namespace purchases {
 

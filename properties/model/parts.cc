@@ -1,4 +1,4 @@
-#include "traces/exhaustive/parts.h"
+#include "properties/model/parts.h"
 
 #include <algorithm>
 #include <stdexcept>

@@ -1,9 +1,9 @@
-#include "traces/lottery/purchases/messages.h"
+#include "properties/purchases/messages.h"
 
 #include <algorithm>
 
+#include "properties/purchases/terms.h"
 #include "system/lottery/protocol/entry_codec.h"
-#include "traces/lottery/purchases/terms.h"
 
 namespace purchases {
 namespace {

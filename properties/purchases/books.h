@@ -8,9 +8,9 @@
 #include <string>
 #include <vector>
 
-#include "traces/exhaustive/model.h"
-#include "traces/lottery/purchases/messages.h"
-#include "traces/lottery/purchases/rows.h"
+#include "properties/model/model.h"
+#include "properties/purchases/messages.h"
+#include "properties/purchases/rows.h"
 
 namespace purchases {
 

@@ -1,12 +1,12 @@
-#include "traces/lottery/purchases/rows.h"
+#include "properties/purchases/rows.h"
 
 #include <algorithm>
 #include <iterator>
 #include <span>
 
+#include "properties/purchases/terms.h"
+#include "system/input/format.h"
 #include "system/lottery/rules/idempotency.h"
-#include "traces/lottery/purchases/terms.h"
-#include "traces/text.h"
 
 namespace purchases {
 namespace {

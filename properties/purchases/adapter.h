@@ -8,8 +8,8 @@
 #include <optional>
 #include <vector>
 
+#include "properties/purchases/messages.h"
 #include "system/lottery/payments/payment_steps.h"
-#include "traces/lottery/purchases/messages.h"
 
 namespace purchases {
 

@@ -2,11 +2,11 @@
 #include <algorithm>
 #include <array>
 
-#include "traces/lottery/purchases/adapter.h"
-#include "traces/lottery/purchases/payer.h"
-#include "traces/lottery/purchases/provider_notes.h"
-#include "traces/lottery/purchases/stripe_api.h"
-#include "traces/lottery/purchases/terms.h"
+#include "properties/purchases/adapter.h"
+#include "properties/purchases/payer.h"
+#include "properties/purchases/provider_notes.h"
+#include "properties/purchases/stripe_api.h"
+#include "properties/purchases/terms.h"
 
 namespace purchases {
 

@@ -7,9 +7,9 @@
 #include <string>
 #include <vector>
 
-#include "traces/lottery/purchases/books.h"
-#include "traces/lottery/purchases/bounds.h"
-#include "traces/lottery/purchases/messages.h"
+#include "properties/purchases/books.h"
+#include "properties/purchases/bounds.h"
+#include "properties/purchases/messages.h"
 
 namespace purchases {
 

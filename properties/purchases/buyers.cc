@@ -1,8 +1,8 @@
-#include "traces/lottery/purchases/buyers.h"
+#include "properties/purchases/buyers.h"
 
 #include <algorithm>
 
-#include "traces/lottery/purchases/terms.h"
+#include "properties/purchases/terms.h"
 
 namespace purchases {
 namespace {

@@ -9,8 +9,8 @@
 #include <unordered_map>
 #include <vector>
 
-#include "traces/lottery/purchases/ledger.h"
-#include "traces/lottery/purchases/payer.h"
+#include "properties/purchases/ledger.h"
+#include "properties/purchases/payer.h"
 
 namespace purchases {
 

@@ -1,13 +1,13 @@
-#include "traces/lottery/purchases/model.h"
+#include "properties/purchases/model.h"
 
 #include <algorithm>
 #include <cstring>
 #include <set>
 
-#include "traces/exhaustive/graph.h"
-#include "traces/lottery/purchases/buyers.h"
-#include "traces/lottery/purchases/terms.h"
-#include "traces/text.h"
+#include "properties/model/graph.h"
+#include "properties/purchases/buyers.h"
+#include "properties/purchases/terms.h"
+#include "system/input/format.h"
 
 namespace purchases {
 

@@ -1,10 +1,10 @@
-#include "traces/lottery/purchases/books.h"
+#include "properties/purchases/books.h"
 
 #include <algorithm>
 
+#include "properties/purchases/terms.h"
+#include "system/input/format.h"
 #include "system/lottery/protocol/money.h"
-#include "traces/lottery/purchases/terms.h"
-#include "traces/text.h"
 
 namespace purchases {
 namespace {

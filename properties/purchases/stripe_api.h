@@ -13,8 +13,8 @@
 #include <string>
 #include <vector>
 
+#include "properties/purchases/payer.h"
 #include "system/rpc/codec.h"
-#include "traces/lottery/purchases/payer.h"
 
 namespace purchases {
 

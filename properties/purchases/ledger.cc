@@ -1,10 +1,10 @@
-#include "traces/lottery/purchases/ledger.h"
+#include "properties/purchases/ledger.h"
 
 #include <stdexcept>
 
+#include "properties/purchases/terms.h"
+#include "system/input/format.h"
 #include "system/lottery/rules/schema.h"
-#include "traces/lottery/purchases/terms.h"
-#include "traces/text.h"
 
 namespace purchases {
 namespace {

@@ -1,4 +1,4 @@
-#include "traces/lottery/purchases/terms.h"
+#include "properties/purchases/terms.h"
 
 #include <stdexcept>
 

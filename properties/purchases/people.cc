@@ -1,8 +1,8 @@
 // What a buyer, staff and the closing time do to a purchase.
 #include <algorithm>
 
-#include "traces/lottery/purchases/payer.h"
-#include "traces/lottery/purchases/terms.h"
+#include "properties/purchases/payer.h"
+#include "properties/purchases/terms.h"
 
 namespace purchases {
 namespace {

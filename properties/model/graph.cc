@@ -1,4 +1,4 @@
-#include "traces/exhaustive/graph.h"
+#include "properties/model/graph.h"
 
 #include <algorithm>
 

@@ -4,7 +4,7 @@
 // them misses nothing. It might find what no one history allows; model.h says what happens then.
 #include <set>
 
-#include "traces/lottery/purchases/buyers.h"
+#include "properties/purchases/buyers.h"
 
 namespace purchases {
 

@@ -1,10 +1,10 @@
-#include "traces/lottery/purchases/stripe_api.h"
+#include "properties/purchases/stripe_api.h"
 
 #include <algorithm>
 
+#include "properties/purchases/terms.h"
+#include "system/input/format.h"
 #include "system/lottery/web/forms.h"
-#include "traces/lottery/purchases/terms.h"
-#include "traces/text.h"
 
 namespace purchases {
 namespace {
@@ -143,7 +143,11 @@ Answer answer_to_get(const Outside& outside, const std::string& path,
     const char* const prefix = path[4] == 'r' ? "re_" : path[4] == 'd' ? "dp_" : "tr_";
     const std::string parent =
         lottery::field(query, "payment_intent") + lottery::field(query, "transfer_group");
-    return list_of(traces::json_list(children(outside, prefix, parent), json_of));
+    Json objects = Json::array();
+    for (const auto& child : children(outside, prefix, parent)) {
+      objects.push_back(json_of(child));
+    }
+    return list_of(objects);
   }
   const std::string id = path.substr(path.rfind('/') + 1);
   const Object charge = charge_in(outside, id);

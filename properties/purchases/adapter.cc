@@ -1,14 +1,14 @@
-#include "traces/lottery/purchases/adapter.h"
+#include "properties/purchases/adapter.h"
 
 #include <boost/asio/error.hpp>
 #include <stdexcept>
 
+#include "properties/purchases/stripe_api.h"
+#include "properties/purchases/terms.h"
 #include "simnet/env/sim_env.h"
 #include "simnet/world.h"
 #include "system/env/async.h"
 #include "system/lottery/payments/stripe.h"
-#include "traces/lottery/purchases/stripe_api.h"
-#include "traces/lottery/purchases/terms.h"
 
 namespace purchases {
 namespace {

@@ -1,9 +1,9 @@
-#include "traces/lottery/purchases/bounds.h"
+#include "properties/purchases/bounds.h"
 
 #include <algorithm>
 
+#include "system/input/format.h"
 #include "system/lottery/protocol/messages.h"
-#include "traces/text.h"
 
 namespace purchases {
 

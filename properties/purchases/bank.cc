@@ -4,10 +4,10 @@
 // deadline. Any request may get an error or no answer, and a look-up may miss what has happened.
 #include <algorithm>
 
+#include "properties/purchases/payer.h"
+#include "properties/purchases/terms.h"
 #include "system/lottery/protocol/bank_facts.h"
 #include "system/lottery/worker/bank_steps.h"
-#include "traces/lottery/purchases/payer.h"
-#include "traces/lottery/purchases/terms.h"
 
 namespace purchases {
 

@@ -1,4 +1,4 @@
-#include "traces/exhaustive/model.h"
+#include "properties/model/model.h"
 
 namespace exhaustive {
 

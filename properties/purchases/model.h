@@ -9,8 +9,8 @@
 #include <functional>
 #include <memory>
 
-#include "traces/exhaustive/model.h"
-#include "traces/lottery/purchases/bounds.h"
+#include "properties/model/model.h"
+#include "properties/purchases/bounds.h"
 
 namespace purchases {
 

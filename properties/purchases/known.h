@@ -5,8 +5,8 @@
 #include <map>
 #include <unordered_map>
 
+#include "properties/model/parts.h"
 #include "system/rpc/binary.h"
-#include "traces/exhaustive/parts.h"
 
 namespace purchases {
 
