@@ -63,7 +63,7 @@ TEST(Edges, ForbiddenIncludesAreFound) {
   EXPECT_EQ(found("properties/a.h", "#include \"system/real/net.h\"\n"), 1u);
   EXPECT_EQ(found("properties/a.h", "#include \"traces/format.h\"\n"), 1u);
   EXPECT_EQ(found("properties/a.h", "#include \"traces/cli/command.h\"\n"), 1u);
-  EXPECT_EQ(found("traces/lottery/load/a.cc", "#include \"traces/cli/command.h\"\n"), 1u);
+  EXPECT_EQ(found("traces/lottery/operators/a.cc", "#include \"traces/cli/command.h\"\n"), 1u);
   EXPECT_EQ(found("traces/trial/a.cc", "#include \"traces/compose/project.h\"\n"), 1u);
   EXPECT_EQ(found("properties/linearizability/a.h", "#include \"properties/oracle.h\"\n"), 1u);
   EXPECT_EQ(found("properties/linearizability/a.h", "#include \"simnet/random.h\"\n"), 1u);

@@ -3,7 +3,7 @@
 file(GLOB cli_sources CONFIGURE_DEPENDS ${PROJECT_SOURCE_DIR}/traces/cli/*.cc)
 file(GLOB lottery_sources CONFIGURE_DEPENDS ${PROJECT_SOURCE_DIR}/traces/lottery/*.cc)
 file(GLOB bugs_sources CONFIGURE_DEPENDS ${PROJECT_SOURCE_DIR}/traces/lottery/bugs/*.cc)
-file(GLOB load_sources CONFIGURE_DEPENDS ${PROJECT_SOURCE_DIR}/traces/lottery/load/*.cc)
+file(GLOB load_sources CONFIGURE_DEPENDS ${PROJECT_SOURCE_DIR}/traces/lottery/operators/*.cc)
 file(GLOB prove_sources CONFIGURE_DEPENDS ${PROJECT_SOURCE_DIR}/traces/lottery/prove/*.cc)
 set(version_source ${PROJECT_BINARY_DIR}/generated/version.cc)
 add_custom_target(drawproof_commit BYPRODUCTS ${version_source}

@@ -1,4 +1,4 @@
-#include "traces/lottery/load/twin.h"
+#include "traces/lottery/operators/twin.h"
 
 #include "traces/lottery/play.h"
 #include "traces/text.h"

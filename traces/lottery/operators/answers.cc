@@ -1,4 +1,4 @@
-#include "traces/lottery/load/answers.h"
+#include "traces/lottery/operators/answers.h"
 
 #include <algorithm>
 #include <chrono>

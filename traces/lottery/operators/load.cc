@@ -7,15 +7,15 @@
 #include <vector>
 
 #include "faults/input.h"
-#include "system/serve/crowd.h"
 #include "system/serve/commands/address.h"
-#include "traces/lottery/commands.h"
 #include "system/serve/commands/event_record.h"
-#include "traces/lottery/exit_code.h"
-#include "traces/lottery/load/answers.h"
-#include "traces/lottery/load/twin.h"
+#include "system/serve/crowd.h"
 #include "traces/commands/temporary_folder.h"
 #include "traces/fuzz/duration.h"
+#include "traces/lottery/commands.h"
+#include "traces/lottery/exit_code.h"
+#include "traces/lottery/operators/answers.h"
+#include "traces/lottery/operators/twin.h"
 #include "traces/terminal/progress.h"
 #include "traces/text.h"
 

@@ -8,7 +8,7 @@
 #include <vector>
 
 #include "properties/universe/workload.h"
-#include "traces/lottery/load/answers.h"
+#include "traces/lottery/operators/answers.h"
 
 namespace cli {
 
