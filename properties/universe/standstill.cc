@@ -20,7 +20,7 @@ std::vector<PendingWait> pending_waits(const std::vector<std::unique_ptr<sim_env
       std::string what(wait.what);
       what += wait.whom.empty() ? "" : " " + std::string(wait.whom);
       result.push_back({std::string(env->host_name()), place_of(wait.where), std::move(what),
-                        simnet::Time(wait.since.time_since_epoch())});
+                        simnet::Time(wait.since.time_since_epoch()), !wait.whom.empty()});
     }
   }
   return result;

@@ -15,6 +15,7 @@ struct PendingWait {
   std::string where;  // file and line, from the folder `system` on
   std::string what;   // "an answer from bank"
   simnet::Time since;
+  bool is_for_another_host = false;
 };
 
 std::vector<PendingWait> pending_waits(const std::vector<std::unique_ptr<sim_env::SimEnv>>& envs);

@@ -139,8 +139,7 @@ std::string folder_of(const std::string& findings, const std::string& scenario) 
 std::optional<fuzz::Cause> cause_of(const traces::Verdict& verdict) {
   if (verdict.outcome == traces::Outcome::aborted && !verdict.whole && verdict.digest == 0) {
     // Its process died (System::trace_of_dead).
-    return fuzz::Cause{verdict.message.starts_with("hung") ? fuzz::Kind::hung : fuzz::Kind::crashed,
-                       "", "", fuzz::shape_of(verdict.message)};
+    return fuzz::Cause{fuzz::kind_of_death(verdict), "", "", fuzz::shape_of(verdict.message)};
   }
   fuzz::Ending ending;
   ending.result = result_of(verdict, {}, false, nullptr);

@@ -87,6 +87,8 @@ std::string telling_line(const std::string& text) {
   return best == found.end() ? first : *best;
 }
 
+constexpr std::string_view kHungMessage = "hung: did not end within the time that a run may take";
+
 Failure crash(const Ending& ending) {
   Failure failure;
   failure.diagnostics = ending.diagnostics;
@@ -94,7 +96,7 @@ Failure crash(const Ending& ending) {
   failure.cause.kind = Kind::crashed;
   if (ending.how == How::hung) {
     failure.cause.kind = Kind::hung;
-    what = "hung: did not end within the time that a run may take";
+    what = kHungMessage;
   } else if (ending.how == How::signalled) {
     what = "crashed by " + signal_text(ending.number);
   }
@@ -232,6 +234,10 @@ std::optional<Failure> difference(const Result& first, const Result& second) {
   failure.message = "digests " + traces::hex(first.digest) + " and " + traces::hex(second.digest) +
                     ": " + parting(first, second);
   return failure;
+}
+
+Kind kind_of_death(const traces::Verdict& verdict) {
+  return verdict.message.starts_with(kHungMessage) ? Kind::hung : Kind::crashed;
 }
 
 }  // namespace fuzz

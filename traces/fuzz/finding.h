@@ -71,4 +71,8 @@ std::optional<Failure> failure_of(const Ending& ending);
 // Compares two complete runs of one seed. Null: their digests are equal.
 std::optional<Failure> difference(const Result& first, const Result& second);
 
+// Whether the process of a run has hung or crashed. Its trace stores that as the beginning of the
+// message, which is therefore a part of the format.
+Kind kind_of_death(const traces::Verdict& verdict);
+
 }  // namespace fuzz

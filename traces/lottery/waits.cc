@@ -22,8 +22,7 @@ std::string waits_text(const std::vector<properties::PendingWait>& waits,
   std::map<std::tuple<bool, std::string, std::string, std::string>, Together> places;
   for (const properties::PendingWait& wait : waits) {
     if (hosts.empty() || hosts.contains(wait.host)) {
-      const bool for_other = wait.what.starts_with("an answer from");
-      Together& together = places[{!for_other, wait.host, wait.where, wait.what}];
+      Together& together = places[{!wait.is_for_another_host, wait.host, wait.where, wait.what}];
       ++together.count;
       together.since = std::min(together.since, wait.since);
     }

@@ -7,6 +7,7 @@
 #include <utility>
 
 #include "traces/calls/call.h"
+#include "traces/story/released/labels.h"
 #include "traces/story/steps.h"
 #include "traces/story/subject.h"
 
@@ -60,15 +61,14 @@ bool concerns_log(const Subject& subject, const Event& event) {
 
 // The same for a message between replicas.
 bool concerns_log(const Subject& subject, const Message& message) {
-  const std::string_view label = message.label;
+  const LogPart log = message.log ? *message.log : released::log_part_in(message.label);
   if (message.kind == "vote") {
-    return subject.terms.contains(number_after(label, "(term ").value_or(-1));
+    return subject.terms.contains(log.term);
   }
   if (message.kind != "append" || !subject.ids.empty()) {
     return false;
   }
-  const std::int64_t first = number_after(label, "append ").value_or(-1);
-  return first > 0 && any_within(subject.entries, first, number_after(label, "..").value_or(first));
+  return log.first_entry > 0 && any_within(subject.entries, log.first_entry, log.last_entry);
 }
 
 // For each message, whether it is part of a call that only reads. What a database is asked does not
@@ -78,8 +78,7 @@ std::vector<bool> reads_of(const Story& story) {
   std::vector<bool> reads(story.messages.size());
   if (!story.calls) {
     for (std::size_t i = 0; const Message& message : story.messages) {
-      reads[i++] = message.kind == "query" || message.label.find(" read of ") != std::string::npos ||
-                   message.label.find("GET ") != std::string::npos;
+      reads[i++] = released::is_read(message);
     }
     return reads;
   }

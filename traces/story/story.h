@@ -64,6 +64,13 @@ enum class Fate : std::uint8_t {
 };
 inline constexpr std::string_view kFates[] = {"arrived", "lost", "cut", "dark", "refused", "open"};
 
+// What a message between replicas says about the log of Raft.
+struct LogPart {
+  std::int64_t term = 0;
+  std::int64_t first_entry = 0;  // that it appends; 0: none
+  std::int64_t last_entry = 0;
+};
+
 struct Message {
   HostIndex from = 0;
   HostIndex to = 0;
@@ -76,6 +83,7 @@ struct Message {
   std::string detail;             // ids and bodies
   std::size_t answers = kNobody;  // index in Story::messages of the request that this answers
   std::uint64_t stream = 0;       // equal for the messages of one direction of one connection
+  std::optional<LogPart> log = {};
 };
 
 // Something that lasts. If `until_us` equals `from_us`, it happened at one moment.

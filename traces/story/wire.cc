@@ -130,6 +130,7 @@ void Wire::cut_messages(Stream& stream, std::uint32_t from, std::uint32_t to, si
     message.kind = std::move(found->kind);
     message.label = std::move(found->label);
     message.detail = std::move(found->detail);
+    message.log = found->log;
     if (found->asks) {
       link(message, stream, peer);
     }

@@ -36,6 +36,7 @@ struct Dissected {
   // Whether it is a request or a reply: the replies of a connection come in the order of its
   // requests.
   bool asks = true;
+  std::optional<LogPart> log = {};
 };
 
 // Returns the first message in `bytes`, as the dissectors of a packet sniffer do. `request`: the

@@ -86,12 +86,16 @@ void raft_messages(Dissected& out, std::string_view body) {
   const std::vector<raft::Message> messages = replica::decode_messages(body);
   out.kind = messages.empty() ? "keep-alive" : "heartbeat";
   out.label = messages.empty() ? "keep-alive" : "";
-  std::uint64_t term = 0;
+  story::LogPart& log = out.log.emplace();
   for (const raft::Message& message : messages) {
     const Told one = told(message);
     out.kind = weight(one.kind) > weight(out.kind) ? one.kind : out.kind;
     join(out.label, one.label);
-    term = std::max(term, message.term);
+    log.term = std::max(log.term, static_cast<std::int64_t>(message.term));
+    if (log.first_entry == 0 && !message.entries.empty()) {
+      log.first_entry = static_cast<std::int64_t>(message.entries.front().index);
+      log.last_entry = static_cast<std::int64_t>(message.entries.back().index);
+    }
     for (const raft::Entry& entry : message.entries) {
       if (entry.kind == raft::EntryKind::command) {
         join(out.detail, lottery::entry_text(entry.data), " ");
@@ -99,7 +103,7 @@ void raft_messages(Dissected& out, std::string_view body) {
     }
   }
   if (!messages.empty()) {
-    out.label += " (term " + number(term) + ")";
+    out.label += " (term " + std::to_string(log.term) + ")";
   }
 }
 
