@@ -57,7 +57,8 @@ Json Vault::add(std::string_view prefix, std::string_view kind, const Json& memb
   const std::int64_t number = database_.integer("SELECT coalesce(max(number), 0) FROM objects") + 1;
   const std::string id =
       std::string(prefix) + "_" +
-      crypto::hex_of(crypto::sha256(std::to_string(seed_) + " " + std::to_string(number))).substr(0, 24);
+      crypto::hex_of(crypto::sha256(std::to_string(seed_) + " " + std::to_string(number)))
+          .substr(0, 24);
   Json object{{"id", id}, {"object", kind}, {"created", now_s()}};
   object.update(members);
   database_.run("INSERT INTO objects VALUES (?1, ?2, ?3, ?4, ?5, ?6)", number, id, kind,

@@ -53,7 +53,8 @@ Url url_of(const std::string& option, const std::string& text) {
     has_port = error == std::errc() && last == end && url.place.port != 0;
   }
   if ((!url.is_secure && !text.starts_with("http://")) || url.place.host.empty() || !has_port ||
-      !input::is_plain_word(url.place.host, ".-_") || !input::is_plain_word(url.path, "/.-_~%?=&:+")) {
+      !input::is_plain_word(url.place.host, ".-_") ||
+      !input::is_plain_word(url.path, "/.-_~%?=&:+")) {
     throw input::InputError(
         option +
         ": expected an address such as https://example.com or http://127.0.0.1:12111, got \"" +

@@ -117,7 +117,8 @@ void read_payment_keys(const std::string& file, lottery::PaymentOptions& options
   std::istringstream lines(without_marks(read_file(file)));
   for (std::string line; std::getline(lines, line);) {
     line.erase(std::min(line.find('#'), line.size()));
-    std::ranges::replace_if(line, [](char c) { return !input::is_plain_word({&c, 1}, "_+/-"); }, ' ');
+    std::ranges::replace_if(
+        line, [](char c) { return !input::is_plain_word({&c, 1}, "_+/-"); }, ' ');
     std::istringstream words(line);
     for (std::string word; words >> word;) {
       const bool is_api_key = word.starts_with("sk_") || word.starts_with("rk_");

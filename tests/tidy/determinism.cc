@@ -78,8 +78,11 @@ const Exception kExceptions[] = {
 
 bool applies(Where where, std::string_view path) {
   const bool chances = starts_with_folder(path, "simnet") || starts_with_folder(path, "faults");
+  // No universe runs a model of `prove`. Its search only looks states up in hash tables.
+  const bool is_model = starts_with_folder(path, "properties/model") ||
+                        starts_with_folder(path, "properties/purchases");
   const bool simulated =
-      chances || starts_with_folder(path, "properties") ||
+      chances || (starts_with_folder(path, "properties") && !is_model) ||
       (starts_with_folder(path, "system") && !starts_with_folder(path, "system/real") &&
        !starts_with_folder(path, "system/serve") &&
        !starts_with_folder(path, "system/bank/command"));
@@ -94,7 +97,7 @@ bool applies(Where where, std::string_view path) {
     case Where::kSimulated:
       return simulated;
     case Where::kFolders:
-      return simulated ||
+      return simulated || is_model ||
              (starts_with_folder(path, "traces") && !starts_with_folder(path, "traces/cli") &&
               !starts_with_folder(path, "traces/lottery") &&
               !starts_with_folder(path, "traces/commands") &&
