@@ -1,8 +1,5 @@
 // What the commands need to know of the system that a program tries, and the commands themselves.
 // Errors everywhere: faults::InputError for bad input.
-//
-// Each kind of program has its own `run`, because most of what it accepts and prints is about its
-// system. They share the sweep (sweep.h), and the explanation at the end.
 #pragma once
 
 #include <CLI/CLI.hpp>
@@ -37,11 +34,12 @@ using Retelling = std::function<std::string(Retold&)>;
 
 // Where the commands of trials were released with other behaviour than those of `drawproof`.
 struct Conventions {
-  bool replaces_files = false;     // without --force
-  bool names_files_only = false;   // and says nothing else of a file that it has written
-  bool shrinks_any_trace = false;  // also one that holds, and with the budget 0
-  bool needs_findings = false;     // it is an error if the trace of a failure cannot be kept
-  bool opens_with_sizes = false;   // an explanation begins with System::sizes()
+  bool replaces_files = false;      // any file, without --force
+  bool names_files_only = false;    // and says nothing else of a file that it has written
+  bool shrinks_any_trace = false;   // also one that holds, and with the budget 0
+  bool needs_findings = false;      // it is an error if the trace of a failure cannot be kept
+  bool opens_with_sizes = false;    // an explanation begins with System::sizes()
+  bool replaces_own_files = false;  // -o replaces an earlier file of the command without --force
 };
 
 struct System {
@@ -62,9 +60,15 @@ struct System {
   // What its runs check, each in a few words. Null: it is not known.
   std::optional<std::vector<std::string>> checks = {};
   std::vector<std::string> warnings = {};  // reasons not to trust it when it holds
+  bool keeps_files_of_others = false;      // although it is a trial
 
   Conventions conventions() const {
-    return is_trial ? Conventions{true, true, true, true, true} : Conventions();
+    return {.replaces_files = is_trial && !keeps_files_of_others,
+            .names_files_only = is_trial,
+            .shrinks_any_trace = is_trial,
+            .needs_findings = is_trial,
+            .opens_with_sizes = is_trial,
+            .replaces_own_files = is_trial};
   }
 
   // `text`: what run_of() has made.

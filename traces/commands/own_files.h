@@ -1,0 +1,24 @@
+// Tells the files that a command may replace without --force from those that somebody else has
+// made.
+#pragma once
+
+#include <cstdint>
+#include <string>
+
+#include "traces/commands/system.h"
+
+namespace commands {
+
+enum class FileKind : std::uint8_t { trace, page, exported, junit, sarif, digests };
+
+// Whether nothing of anybody else is lost if the path is written: it begins as our files of this
+// kind do, it is empty or missing, or it is a stream such as /dev/stdout.
+bool is_own_file(const std::string& path, FileKind kind);
+
+// For files that each call of a command writes anew, such as a JUnit report.
+bool may_renew(const System& system, const std::string& path, FileKind kind, bool force);
+
+// For the file of -o.
+bool may_replace(const System& system, const std::string& path, FileKind kind, bool force);
+
+}  // namespace commands
