@@ -54,7 +54,8 @@ Findings check_platform_nouns(const File& file) {
                                          "ledger",  "bank",    "prize",    "payout",
                                          "winner",  "cashier", "jackpot"};
   if (!is_program_text(file.path) ||
-      !is_in_any(file.path, {"simnet", "faults", "traces", "properties/linearizability"}) ||
+      !is_in_any(file.path, {"simnet", "faults", "traces", "properties/linearizability",
+                             "properties/model"}) ||
       is_in_any(file.path, {"traces/lottery", "traces/cli"})) {
     return {};
   }
@@ -70,6 +71,24 @@ Findings check_platform_nouns(const File& file) {
     }
   }
   return findings;
+}
+
+Findings check_trial_nouns(const File& file) {
+  static const std::regex kNoun("compose|x-drawproof", std::regex::icase);
+  constexpr std::string_view kReleasedDefault = R"(std::string member = "compose";)";
+  if (!starts_with_folder(file.path, "traces/trial")) {
+    return {};
+  }
+  std::string text = file.text;
+  if (const std::size_t at = text.find(kReleasedDefault); at != std::string::npos) {
+    text.erase(at, kReleasedDefault.size());
+  }
+  std::smatch found;
+  if (!std::regex_search(text, found, kNoun)) {
+    return {};
+  }
+  return {file.path + ":" + std::to_string(line_at(text, found.position())) + ": `" + found.str() +
+          "`: a trial does not know Compose; give trial::Source a member"};
 }
 
 Findings check_folder_sizes(const std::vector<File>& files) {

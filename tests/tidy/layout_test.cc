@@ -12,6 +12,7 @@ TEST(Layout, OfTheCheckoutIsKept) {
   Findings findings = check_folder_sizes(tree());
   for (const File& file : tree()) {
     std::ranges::move(check_platform_nouns(file), std::back_inserter(findings));
+    std::ranges::move(check_trial_nouns(file), std::back_inserter(findings));
   }
   EXPECT_TRUE(findings.empty()) << join(findings);
 }
@@ -24,6 +25,12 @@ TEST(Layout, TheLotteryInThePlatformIsFound) {
   EXPECT_EQ(check_platform_nouns({"traces/lottery/a.cc", "int tickets;"}).size(), 0U);
   EXPECT_EQ(check_platform_nouns({"traces/shrink.h", "int tickets;"}).size(), 0U);
   EXPECT_EQ(check_platform_nouns({"traces/shrink.h", "int prizes;"}).size(), 1U);
+}
+
+TEST(Layout, ComposeInATrialIsFound) {
+  EXPECT_EQ(check_trial_nouns({"traces/trial/a.cc", "scenario[\"compose\"] = noted;"}).size(), 1U);
+  EXPECT_EQ(check_trial_nouns({"traces/trial/a.cc", "// as x-drawproof says"}).size(), 1U);
+  EXPECT_EQ(check_trial_nouns({"traces/compose/a.cc", "namespace compose {"}).size(), 0U);
 }
 
 TEST(Layout, ALargeFolderIsFound) {

@@ -5,6 +5,7 @@
 #include "traces/commands/words.h"
 #include "traces/compose/baseline.h"
 #include "traces/compose/files.h"
+#include "traces/compose/secrets.h"
 #include "traces/compose/suspects.h"
 #include "traces/story/json.h"
 #include "traces/text.h"
@@ -18,6 +19,31 @@ using faults::Json;
 using std::chrono::milliseconds;
 using SharedProject = std::shared_ptr<const Project>;
 
+// Release 0.3.0 has stored secrets in traces.
+void remove_secrets(const traces::Redactor& redactor, const Json& noted, traces::Trace& trace) {
+  trace.verdict.message = redactor.redacted(trace.verdict.message);
+  for (traces::Abort& abort : trace.verdict.aborts) {
+    abort.what = redactor.redacted(abort.what);
+  }
+  for (const char* const member : {"variables", "secrets"}) {
+    if (noted.contains(member)) {
+      trace.scenario[kScenarioMember][member] = noted.at(member);
+    }
+  }
+}
+
+// For the beginning of a command line. A secret comes from the environment of whoever runs it.
+std::string assignment(const std::string& name, const std::string& value, bool is_secret) {
+  if (name == "HOME" || name == "PATH") {
+    return {};
+  }
+  return name + "=" + (is_secret ? "\"${" + name + "?}\"" : commands::quoted(value)) + " ";
+}
+
+std::string test_command(const std::string& called_as, const std::string& file) {
+  return commands::quoted(called_as) + " test " + commands::quoted(file);
+}
+
 // `files`: those that a run has used.
 trial::Source source_of(const Project& project, const Scene::Plan& plan,
                         const std::string& called_as, const Json& files) {
@@ -28,9 +54,7 @@ trial::Source source_of(const Project& project, const Scene::Plan& plan,
     if (!is_secret) {
       variables[name] = value ? Json(traces::legible(*value)) : Json();
     }
-    if (value && name != "HOME" && name != "PATH") {
-      command += name + "=" + (is_secret ? "\"${" + name + "?}\"" : commands::quoted(*value)) + " ";
-    }
+    command += value ? assignment(name, *value, is_secret) : "";
   }
   Json noted{{"file", project.file},
              {"variables", variables},
@@ -40,12 +64,15 @@ trial::Source source_of(const Project& project, const Scene::Plan& plan,
   if (!project.secret_variables.empty()) {
     noted["secrets"] = project.secret_variables;
   }
-  return {
-      .noted = noted,
-      .file = project.file,
-      .content = story::dumped({{"compose", noted}, {"files", files}, {"quotas", plan.expected}}),
-      .command = command + commands::quoted(called_as) + " test " + commands::quoted(project.file),
-      .redactor = project.redactor};
+  return {.noted = noted,
+          .file = project.file,
+          .content = story::dumped(
+              {{kScenarioMember, noted}, {"files", files}, {"quotas", plan.expected}}),
+          .command = command + test_command(called_as, project.file),
+          .redactor = project.redactor,
+          .member = kScenarioMember,
+          .place_of_kinds = "x-drawproof",
+          .on_read = std::bind_front(remove_secrets, project.redactor, noted)};
 }
 
 trial::Trial trial_of(const SharedProject& project, const std::string& called_as,
@@ -72,7 +99,7 @@ trial::Trial trial_of(const SharedProject& project, const std::string& called_as
 
 // What a trace or a campaign has noted of its project.
 Json noted_in(const Json& scenario) {
-  return scenario.is_null() ? Json::object() : scenario.at("compose");
+  return scenario.is_null() ? Json::object() : scenario.at(kScenarioMember);
 }
 
 Project project_of(const Call& call) {
@@ -169,6 +196,28 @@ trial::Trial trial_for_trace(const Call& call) {
       std::clamp<std::int64_t>(noted.value("faults_from_ms", std::int64_t{0}), 0, kDay_ms));
   const Scene::Plan plan{{}, noted.value("awaits_setup", false), simnet::Time(faults_from)};
   return trial_of(std::make_shared<Project>(std::move(project)), call.called_as, plan, nullptr);
+}
+
+trial::Trial trial_for_words(const Json& scenario, const std::string& called_as) {
+  const Json noted = noted_in(scenario);
+  const Values secrets = noted.value("secrets", Values());
+  const Json variables = noted.value("variables", Json::object());
+  std::string command;
+  for (const auto& [name, value] : variables.items()) {
+    if (value.is_string()) {
+      command += assignment(name, value, may_hold_secret(name, value));
+    }
+  }
+  for (const auto& [name, stand_in] : secrets) {
+    command += assignment(name, "", true);
+  }
+  const std::string file = noted.at("file");
+  trial::Trial trial{.name = "", .begin = {}};
+  trial.source = {.noted = noted,
+                  .file = file,
+                  .content = "",
+                  .command = command + test_command(called_as, file)};
+  return trial;
 }
 
 }  // namespace compose

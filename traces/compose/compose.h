@@ -1,11 +1,14 @@
-// The trial that a Compose file describes. Both functions print notes on standard error. Errors:
-// faults::InputError.
+// The trial that a Compose file describes. Notes about the file are printed on standard error.
+// Errors: faults::InputError.
 #pragma once
 
 #include "traces/compose/variables.h"
 #include "traces/trial/trial.h"
 
 namespace compose {
+
+// The member of a scenario in which traces and campaigns note their Compose file.
+inline constexpr const char* kScenarioMember = "compose";
 
 struct Call {
   std::string file;
@@ -20,5 +23,8 @@ struct Call {
 trial::Trial trial_for_seeds(const Call& call);
 // For the runs of traces.
 trial::Trial trial_for_trace(const Call& call);
+// For the command lines in a summary of the campaign with this scenario. It cannot run, and it
+// needs no file.
+trial::Trial trial_for_words(const faults::Json& scenario, const std::string& called_as);
 
 }  // namespace compose

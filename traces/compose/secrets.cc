@@ -194,6 +194,10 @@ bool is_secret_name(const std::string& name) {
          !has("_publishable_") && std::ranges::none_of(kOfSettings, ends_with);
 }
 
+bool may_hold_secret(const std::string& name, const std::string& value) {
+  return is_secret(name, value, {}) || !passwords_in(value).empty();
+}
+
 std::vector<Secret> find_secrets(const Variables& variables, const SecretNames& listed,
                                  const std::vector<Service>& services) {
   std::vector<std::pair<std::string, std::string>> all(variables.found.begin(),

@@ -59,6 +59,9 @@ faults::Plan sparing(const faults::Plan& plan, const Run& run) {
 
 faults::Plan draw_faults(const Trial& trial, const Run& run, simnet::StreamKey randomness,
                          const fuzz::Branch& branch) {
+  if (trial.plan) {
+    return *trial.plan;
+  }
   if (trial.kinds && trial.kinds->empty()) {
     return {};
   }

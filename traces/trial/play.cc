@@ -294,8 +294,8 @@ class Player {
     trace_.made_by = {trial_.name, ""};
     trace_.verdict = verdict(whole);
     if (trial_.source) {
-      trace_.scenario["compose"] = trial_.source->noted;
-      trace_.scenario["compose"]["files"].update(scene_->files());
+      Json& noted = trace_.scenario[trial_.source->member] = trial_.source->noted;
+      noted["files"].update(scene_->files());
     }
     const simnet::Digest& digest = world_.digest();
     const std::vector<traces::Checkpoint> all = traces::with_end(

@@ -46,12 +46,13 @@ class TrialProver final : public commands::Prover {
              std::find(kinds.begin(), kinds.end(), to_string(fault.kind)) != kinds.end();
     };
     if (trial_.source) {
-      space.scope.left_out.emplace_back("faults that a service does not take");
+      space.scope.left_out.emplace_back("faults that a machine does not take");
     } else {
       add_repeats(steps, space);
       space.scope.left_out.emplace_back("crashes of machines that are spared or boot later");
     }
-    const char* const list = trial_.source ? "x-drawproof" : "Trial::kinds";
+    const bool has_place = trial_.source && !trial_.source->place_of_kinds.empty();
+    const std::string list = has_place ? trial_.source->place_of_kinds : "Trial::kinds";
     using enum faults::Kind;
     for (const auto& [kind, what] : {std::pair(crash, "crashes"),
                                      {power_loss, "power losses after a task"},

@@ -28,7 +28,7 @@ traces::Names read_scenario(const Trial& trial, const Json& json, const std::str
     host.finish();
   }
   if (trial.source) {
-    fields.object("compose");
+    fields.object(trial.source->member.c_str());
   }
   fields.finish();
   names.workload = [](const Json& workload, const std::string& place) {
@@ -51,7 +51,7 @@ Json scenario_of(const Trial& trial, const simnet::World& world) {
           {"grace_s", trial.calm.count()},
           {"hosts", std::move(hosts)}};
   if (trial.source) {
-    scenario["compose"] = trial.source->noted;
+    scenario[trial.source->member] = trial.source->noted;
   }
   return scenario;
 }

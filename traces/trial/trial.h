@@ -21,8 +21,10 @@
 
 #include "faults/fault.h"
 #include "faults/input.h"
+#include "faults/plan.h"
 #include "simnet/random.h"
 #include "traces/story/story.h"
+#include "traces/trace.h"
 #include "traces/trial/run.h"
 
 namespace trial {
@@ -57,16 +59,19 @@ struct Sometimes {
 
 // Where a trial comes from that `drawproof` has read from files.
 struct Source {
-  faults::Json noted;   // in the member `compose` of its traces' scenario
+  faults::Json noted;   // in the scenario of its traces, under the name `member`
   std::string file;     // the main one
-  std::string content;  // for campaigns: JSON with `compose`, which changes when the trial does
+  std::string content;  // for campaigns: JSON with `member`, which changes when the trial does
   std::string command;  // that runs it, without a seed
   traces::Redactor redactor = {};  // of its secrets
   // What its runs check, each in a few words. Null: it is not known.
   std::optional<std::vector<std::string>> checks = {};
   std::vector<std::string> warnings = {};  // reasons not to trust it when it holds
-  // Why seed 1 cannot even start without faults. `test` then tries no further seed.
+  // Why seed 1 cannot even start without faults. A sweep then tries no further seed.
   std::optional<Violation> set_up_failure = {};
+  std::string member = "compose";
+  std::string place_of_kinds = {};  // where its files list the kinds of faults, for messages
+  std::function<void(traces::Trace&)> on_read = {};  // may change a trace after it is read
 };
 
 struct Trial {
@@ -100,6 +105,8 @@ struct Trial {
   bool may_mix_steps = false;
   std::chrono::milliseconds faults_from{0};  // 0: a twentieth of `lasts`
   std::optional<Source> source = {};
+  // The faults of every seed. Null: each seed draws its own.
+  std::optional<faults::Plan> plan = {};
 };
 
 }  // namespace trial

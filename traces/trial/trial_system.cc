@@ -69,16 +69,8 @@ struct TrialSystem final : commands::System {
     if (trace.workload.is_null()) {
       throw faults::InputError(file + ": workload: expected an object with the steps");
     }
-    if (trial.source) {  // release 0.3.0 has stored secrets
-      trace.verdict.message = trial.source->redactor.redacted(trace.verdict.message);
-      for (traces::Abort& abort : trace.verdict.aborts) {
-        abort.what = trial.source->redactor.redacted(abort.what);
-      }
-      for (const char* const member : {"variables", "secrets"}) {
-        if (trial.source->noted.contains(member)) {
-          trace.scenario["compose"][member] = trial.source->noted.at(member);
-        }
-      }
+    if (trial.source && trial.source->on_read) {
+      trial.source->on_read(trace);
     }
     return trace;
   }
@@ -190,6 +182,7 @@ std::unique_ptr<commands::System> system_of(const Trial& trial, const std::strin
   system->reader = scenario_reader(trial);
   system->may_fork = trial.may_fork;
   system->is_trial = true;
+  system->keeps_files_of_others = trial.source.has_value();
   return system;
 }
 
