@@ -152,7 +152,7 @@ drawproof_library(exports    traces/exports  INTO tools DEPS story)
 drawproof_library(view       traces/view     INTO tools DEPS story ZLIB::ZLIB OpenSSL::Crypto)
 drawproof_library(model      properties/model INTO tools DEPS simnet)
 drawproof_library(exhaustive traces/exhaustive INTO tools DEPS traces model)
-drawproof_library(commands   traces/commands INTO tools ROOMS debug prove
+drawproof_library(commands   traces/commands INTO tools ROOMS debug prove run
   DEPS fuzz terminal view exports CLI11::CLI11 ${CMAKE_DL_LIBS})
 drawproof_library(purchases  properties/purchases DEPS model lottery sim_env)
 drawproof_add_library(cli STATIC)  # traces/cli/cli.cmake has the rest

@@ -41,6 +41,7 @@ struct Replayed {
   std::vector<std::string> notes = {};
   bool stopped = false;       // as the user has asked, before its end
   std::size_t unmatched = 0;  // choices of the tape that it never came to
+  std::uint64_t faults = 0;   // that have struck, if the system counts them
 };
 
 // Replaces control characters, because the text may come from a file.

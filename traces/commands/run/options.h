@@ -1,0 +1,47 @@
+// The options of `run`, for every system.
+#pragma once
+
+#include <string>
+#include <vector>
+
+#include "traces/commands/replay.h"
+#include "traces/commands/sweep.h"
+
+namespace commands {
+
+struct RunOptions {
+  std::string seed;
+  std::string seeds;  // "A..B"
+  Shown shown;
+  std::string findings = "findings";  // the folder for traces
+  std::string budget = "auto";        // for making a failure smaller; "0": it stays as it is
+  SweepOptions sweep;
+  bool has_no_faults = false;
+  bool repeats_all = false;
+  bool stops_at_first = false;
+  bool prints_digests = false;
+  std::string save_as;    // the file for the trace of `seed`; empty: none
+  bool replaces = false;  // files that exist
+
+  // Files that take the place of what the seed draws; empty: none.
+  std::string plan_file = {};
+  std::string workload_file = {};
+  // In place of a run: that part of its recipe.
+  bool prints_plan = false;
+  bool prints_workload = false;
+  bool prints_scenario = false;
+  // Of a sweep.
+  std::vector<std::string> stop_on = {};  // properties
+  std::string digests_file = {};
+  std::string traces_folder = {};  // for the trace of each failing seed; empty: none
+
+  bool prints_recipe() const { return prints_plan || prints_workload || prints_scenario; }
+};
+
+// Adds the options that work for every system. The help shows what `options` holds as defaults.
+void add_common_run_options(CLI::App& command, RunOptions& options);
+
+// Adds them, and those of a system that prints each event of --seed and the digests of a sweep.
+void add_run_options(CLI::App& command, RunOptions& options);
+
+}  // namespace commands

@@ -1,0 +1,88 @@
+// How a command gets its system. The command line is parsed once. Then the command says what its
+// arguments reveal (Clues), the program chooses a system for them, and the command runs on that.
+// Errors everywhere: faults::InputError for bad input.
+#pragma once
+
+#include <cstdint>
+#include <functional>
+#include <map>
+#include <memory>
+#include <string>
+#include <vector>
+
+#include "traces/commands/prove/prover.h"
+#include "traces/commands/replay.h"
+#include "traces/commands/run/runner.h"
+#include "traces/commands/system.h"
+
+namespace commands {
+
+// What a command is going to ask of its system.
+enum class Need : std::uint8_t {
+  new_runs,
+  runs_of_traces,
+  words_only,  // labels and command lines; nothing is run
+};
+
+struct Clues {
+  Need need = Need::runs_of_traces;
+  std::vector<std::string> traces = {};  // files
+  std::string campaign = {};             // the database whose latest campaign is meant; empty: none
+  bool has_faults = true;                // false: the user wants none in new runs
+};
+
+// A system, and its hooks for the commands that need more than System has.
+struct Chosen {
+  std::shared_ptr<const System> system;
+  std::string file = {};  // that describes the system; empty: it is compiled in
+  // Runs the trace in this process, and prints its events.
+  std::function<Replayed(const traces::Trace&, const std::string& file, const Shown&)> replay = {};
+  std::shared_ptr<Prover> prover = {};
+  // Ownership: the options and this object outlive the runner.
+  std::function<std::unique_ptr<Runner>(const RunOptions&)> runner = {};
+};
+
+using Choose = std::function<Chosen(const Clues&)>;
+
+// A system that is compiled into `drawproof`, with the commands that only it has.
+struct Bundled {
+  // `called_as`: the program, for command lines that people can copy.
+  std::function<Chosen(const std::string& called_as)> choose;
+  std::function<void(CLI::App& program, Action&)> add_run;
+  std::function<void(CLI::App& program, Action&)> add_simulation_commands;
+  std::function<void(CLI::App& program, Action&)> add_operator_commands;
+  std::shared_ptr<Prover> prover;  // that of choose(), which adds its options before the parse
+  std::vector<std::string> scenarios;
+  std::vector<std::string> default_scenarios;                           // of a campaign
+  std::map<std::string, std::function<std::string()>> reference_pages;  // by name
+};
+
+// When `command` is chosen, `action` chooses the system and does the work. Ctrl-C is caught only
+// after the choice, which may take a whole run and has nothing to report.
+void when_chosen(CLI::App& command, Action& action, std::function<Chosen()> choose,
+                 std::function<int(const Chosen&)> work);
+
+// Each adds a command, which sets `action` if it is chosen, and returns it for further options.
+CLI::App& fuzz_command(CLI::App& program, const Choose& choose, Action& action);
+CLI::App& report_command(CLI::App& program, const Choose& choose, Action& action);
+CLI::App& campaign_command(CLI::App& program, const Choose& choose, Action& action);
+CLI::App& diff_command(CLI::App& program, const Choose& choose, Action& action);
+CLI::App& shrink_command(CLI::App& program, const Choose& choose, Action& action);
+CLI::App& explain_command(CLI::App& program, const Choose& choose, Action& action);
+CLI::App& debug_command(CLI::App& program, const Choose& choose, Action& action);
+CLI::App& view_command(CLI::App& program, const Choose& choose, Action& action);
+CLI::App& export_command(CLI::App& program, const Choose& choose, Action& action);
+// Ownership: `shown` outlives `action`.
+CLI::App& replay_command(CLI::App& program, const Choose& choose, Shown& shown, Action& action);
+// `about` begins its help. The caller adds the options of the provers.
+CLI::App& prove_command(CLI::App& program, const Choose& choose, const std::string& about,
+                        Action& action);
+
+// Adds --live, for systems whose machines print.
+CLI::Option* add_live(CLI::App& command, Shown& shown);
+
+// As run_chosen(). `name`: of the program, for errors.
+int parse_and_run(CLI::App& program, const std::string& name, const Action& action, int argc,
+                  char** argv);
+
+}  // namespace commands
