@@ -5,6 +5,7 @@
 
 #include "faults/input.h"
 #include "traces/commands/campaign_report.h"
+#include "traces/commands/systems.h"
 #include "traces/fuzz/campaign_file.h"
 #include "traces/fuzz/merge.h"
 #include "traces/text.h"
@@ -66,7 +67,7 @@ int merge(const CampaignOptions& options) {
 
 }  // namespace
 
-void add_campaign(CLI::App& program, const System& system, Action& action) {
+CLI::App& campaign_command(CLI::App& program, const Choose& choose, Action& action) {
   auto options = std::make_shared<CampaignOptions>();
   CLI::App* campaign =
       program.add_subcommand("campaign", "Show or merge the databases that `fuzz` writes");
@@ -75,7 +76,11 @@ void add_campaign(CLI::App& program, const System& system, Action& action) {
       "show", "Print the runs, verdicts, faults and findings of a database");
   shown->add_option("db", options->db, "The database")->required();
   shown->add_flag("--json", options->json, "Print them as JSON");
-  shown->callback([&, options] { action = [&, options] { return show(system, *options); }; });
+  shown->callback([choose, options, &action] {
+    action = [&] {
+      return show(*choose({.need = Need::words_only, .campaign = options->db}).system, *options);
+    };
+  });
   CLI::App* merged = campaign->add_subcommand(
       "merge",
       "Merge several databases into a new one. The exit code is 4 if the same run has\n"
@@ -83,6 +88,7 @@ void add_campaign(CLI::App& program, const System& system, Action& action) {
   merged->add_option("out", options->db, "The new database; the file must not exist")->required();
   merged->add_option("db", options->others, "The databases to merge")->required();
   merged->callback([options, &action] { action = [options] { return merge(*options); }; });
+  return *campaign;
 }
 
 }  // namespace commands

@@ -8,6 +8,7 @@
 #include "traces/commands/campaign_report.h"
 #include "traces/commands/coverage_chart.h"
 #include "traces/commands/review.h"
+#include "traces/commands/systems.h"
 #include "traces/commands/words.h"
 #include "traces/fuzz/campaign_file.h"
 #include "traces/fuzz/notes.h"
@@ -268,7 +269,7 @@ int write_page(const System& system, const PageOptions& options) {
 
 }  // namespace
 
-void add_report(CLI::App& program, const System& system, Action& action) {
+CLI::App& report_command(CLI::App& program, const Choose& choose, Action& action) {
   auto options = std::make_shared<PageOptions>();
   CLI::App* report = program.add_subcommand(
       "report",
@@ -282,8 +283,10 @@ void add_report(CLI::App& program, const System& system, Action& action) {
                      "The folder with the traces of earlier findings; default: that of the last\n"
                      "campaign in the database");
   report->add_option("--summary", options->summary, kSummaryHelp);
-  report->callback(
-      [&, options] { action = [&, options] { return write_page(system, *options); }; });
+  report->callback([choose, options, &action] {
+    action = [&] { return write_page(*choose({.campaign = options->db}).system, *options); };
+  });
+  return *report;
 }
 
 }  // namespace commands

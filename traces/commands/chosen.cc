@@ -3,7 +3,7 @@
 #include <sstream>
 
 #include "faults/nearest.h"
-#include "traces/commands/system.h"
+#include "traces/commands/systems.h"
 #include "traces/terminal/interrupt.h"
 #include "traces/terminal/printed.h"
 #include "traces/text.h"
@@ -91,6 +91,17 @@ void when_chosen(CLI::App& command, Action& action, Action work) {
   });
 }
 
+void when_chosen(CLI::App& command, Action& action, std::function<Chosen()> choose,
+                 std::function<int(const Chosen&)> work) {
+  command.callback([&action, choose = std::move(choose), work = std::move(work)] {
+    action = [&choose, &work] {
+      const Chosen chosen = choose();
+      terminal::catch_interrupts();
+      return work(chosen);
+    };
+  });
+}
+
 int not_retold(const System& system, const std::string& file) {
   if (terminal::interrupted()) {
     return kInterrupted;
@@ -101,6 +112,11 @@ int not_retold(const System& system, const std::string& file) {
 
 int run_chosen(CLI::App& program, const System& system, const Action& action, int argc,
                char** argv) {
+  return parse_and_run(program, system.name, action, argc, argv);
+}
+
+int parse_and_run(CLI::App& program, const std::string& name, const Action& action, int argc,
+                  char** argv) {
   set_help_formatter(program);
   try {
     program.parse(argc, argv);
@@ -112,17 +128,17 @@ int run_chosen(CLI::App& program, const System& system, const Action& action, in
       return kHolds;
     }
     const std::string mistake = mistyped(program, argc, argv);
-    traces::say(stderr, "{}: {} (see --help)\n", system.name,
+    traces::say(stderr, "{}: {} (see --help)\n", name,
                 mistake.empty() ? error.what() : mistake.c_str());
     return kUsage;
   }
   try {
-    return terminal::printed(action(), system.name);
+    return terminal::printed(action(), name);
   } catch (const faults::InputError& error) {
-    traces::say(stderr, "{}: {}\n", system.name, error.what());
+    traces::say(stderr, "{}: {}\n", name, error.what());
     return kUsage;
   } catch (const std::exception& error) {
-    traces::say(stderr, "{}: internal error: {}\n", system.name, error.what());
+    traces::say(stderr, "{}: internal error: {}\n", name, error.what());
     return kInternalError;
   }
 }

@@ -1,5 +1,6 @@
 // `diff` compares two traces and finds the first event at which their runs differ.
 #include "traces/commands/rerun.h"
+#include "traces/commands/systems.h"
 #include "traces/terminal/interrupt.h"
 #include "traces/text.h"
 
@@ -52,7 +53,7 @@ int run_diff(const System& system, const DiffOptions& options) {
 
 }  // namespace
 
-void add_diff(CLI::App& program, const System& system, Action& action) {
+CLI::App& diff_command(CLI::App& program, const Choose& choose, Action& action) {
   auto options = std::make_shared<DiffOptions>();
   CLI::App* diff = program.add_subcommand(
       "diff",
@@ -62,7 +63,10 @@ void add_diff(CLI::App& program, const System& system, Action& action) {
   diff->add_option("A", options->first, "A trace that this program has written")->required();
   diff->add_option("B", options->second, "The other trace")->required();
   diff->add_flag("--no-run", options->no_run, "Compare only the files; do not run the traces");
-  when_chosen(*diff, action, [&system, options] { return run_diff(system, *options); });
+  when_chosen(
+      *diff, action, [=] { return choose({.traces = {options->first, options->second}}); },
+      [options](const Chosen& chosen) { return run_diff(*chosen.system, *options); });
+  return *diff;
 }
 
 }  // namespace commands

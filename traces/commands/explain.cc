@@ -4,6 +4,8 @@
 
 #include "traces/commands/experiments.h"
 #include "traces/commands/explanation.h"
+#include "traces/commands/own_files.h"
+#include "traces/commands/systems.h"
 #include "traces/commands/words.h"
 #include "traces/story/slice.h"
 #include "traces/terminal/colour.h"
@@ -31,6 +33,7 @@ struct ExplainOptions {
   std::string color = "auto";
   std::size_t jobs = 0;
   bool with_text = false;  // see explained_with_text()
+  bool force = false;
 };
 
 // What is known about the faults, and the command that goes further.
@@ -150,7 +153,8 @@ int run_explain(const System& system, ExplainOptions options) {
   const bool holds = outcome == traces::Outcome::holds;
   if (search.budget_s > 0 && !(holds && options.json) && outcome != traces::Outcome::unsupported) {
     const std::string out = options.out.empty() ? small_file(options.file) : options.out;
-    small = shrink_file(system, std::exchange(options.file, out), out, true, search);
+    const bool replaces = may_renew(system, out, FileKind::trace, options.force);
+    small = shrink_file(system, std::exchange(options.file, out), out, replaces, search);
     if (!small) {
       return terminal::interrupted() ? kInterrupted : kNonDeterminism;
     }
@@ -234,9 +238,9 @@ std::string keep_and_explain(const System& system, const std::vector<std::string
   });
 }
 
-void add_explain(CLI::App& program, System& system, Action& action) {
+CLI::App& explain_command(CLI::App& program, const Choose& choose, Action& action) {
   auto options = std::make_shared<ExplainOptions>();
-  options->budget = system.conventions().opens_with_sizes ? system.shrink_budget : "faults";
+  options->budget = "faults";
   CLI::App* explain = program.add_subcommand(
       "explain",
       "Say why the run of a trace fails: what is wrong, the steps that led to it, the faults that "
@@ -253,14 +257,21 @@ void add_explain(CLI::App& program, System& system, Action& action) {
       ->capture_default_str();
   explain->add_option("-o,--out,--output", options->out,
                       "The file for the small trace; default: NAME.small.json for NAME.json");
+  explain->add_flag("--force", options->force, "Replace that file even if it is no trace");
   explain->add_flag("--brief", options->brief,
                     "Only the steps that matter most, and no other futures");
   explain->add_option("--color", options->color, "auto, always or never, as for replay")
       ->capture_default_str();
   explain->add_flag("--json", options->json, "Print JSON");
   explain->add_option("--jobs", options->jobs, "As for shrink")->check(CLI::Range(1, 1024));
-  explain->add_option("--called-as", system.program)->group("");
-  when_chosen(*explain, action, [&system, options] { return run_explain(system, *options); });
+  const auto work = [explain, options](const Chosen& chosen) {
+    if (explain->count("--budget") == 0 && chosen.system->conventions().opens_with_sizes) {
+      options->budget = chosen.system->shrink_budget;
+    }
+    return run_explain(*chosen.system, *options);
+  };
+  when_chosen(*explain, action, [=] { return choose({.traces = {options->file}}); }, work);
+  return *explain;
 }
 
 }  // namespace commands

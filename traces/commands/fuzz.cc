@@ -11,6 +11,7 @@
 #include "traces/commands/known_findings.h"
 #include "traces/commands/review.h"
 #include "traces/commands/shrink.h"
+#include "traces/commands/systems.h"
 #include "traces/commands/words.h"
 #include "traces/fuzz/notes.h"
 #include "traces/terminal/interrupt.h"
@@ -321,7 +322,7 @@ int run_fuzz(FuzzOptions& options) {
   return code == kHolds && terminal::interrupted() ? static_cast<int>(kInterrupted) : code;
 }
 
-void add_options(CLI::App& fuzz, FuzzOptions& options) {
+void add_options(CLI::App& fuzz, FuzzArguments& options) {
   auto* time = fuzz.add_option("--time", options.time,
                                "How long to start new runs, for instance 90s, 10m or 1h30m;\n"
                                "default: 10m");
@@ -330,8 +331,7 @@ void add_options(CLI::App& fuzz, FuzzOptions& options) {
   fuzz.add_option("--jobs", options.jobs,
                   "How many runs to make at the same time; default: one per processor");
   fuzz.add_option("--scenario", options.scenario_names,
-                  "The scenarios to run; each seed is run in all of them. Default: " +
-                      fmt::to_string(fmt::join(options.system.scenarios, ", ")));
+                  "The scenarios to run; each seed is run in all of them");
   fuzz.add_option("--seed-base", options.seed_base,
                   "The first seed. Default: in CI it follows from the commit, elsewhere it is new\n"
                   "each time");
@@ -366,6 +366,8 @@ void add_options(CLI::App& fuzz, FuzzOptions& options) {
       ->capture_default_str();
   fuzz.add_option("--junit", options.junit, "Write the result to this file as JUnit XML");
   fuzz.add_option("--sarif", options.sarif, "Write the findings to this file as SARIF 2.1.0");
+  fuzz.add_flag("--force", options.force,
+                "Replace those two files even if they are not reports of this program");
   fuzz.add_option("--summary", options.summary, kSummaryHelp);
   fuzz.add_flag("--annotations", options.annotations,
                 "Print the findings as annotations for GitHub Actions");
@@ -374,21 +376,35 @@ void add_options(CLI::App& fuzz, FuzzOptions& options) {
                 "error");
 }
 
+int choose_and_fuzz(const Choose& choose, const CLI::App& command, const FuzzArguments& given) {
+  const Chosen chosen = choose({.need = Need::new_runs, .campaign = given.resume ? given.db : ""});
+  FuzzOptions options(*chosen.system, given);
+  if (!chosen.file.empty()) {  // --scenario may have named it
+    std::erase(options.scenario_names, chosen.file);
+  }
+  if (chosen.system->has_slow_runs && command.count("--shrink") == 0) {
+    options.shrink = chosen.system->shrink_budget;
+  }
+  if (chosen.system->has_slow_runs && command.count("--hang-after") == 0) {
+    options.hang_after = "10m";
+  }
+  return run_fuzz(options);
+}
+
 }  // namespace
 
-void add_fuzz(CLI::App& program, const System& system, Action& action) {
-  auto options = std::make_shared<FuzzOptions>(system);
-  if (system.has_slow_runs) {
-    options->shrink = system.shrink_budget;
-    options->hang_after = "10m";
-  }
+CLI::App& fuzz_command(CLI::App& program, const Choose& choose, Action& action) {
+  auto options = std::make_shared<FuzzArguments>();
   CLI::App* fuzz = program.add_subcommand(
       "fuzz",
       "Search for failures until the time is up, each run in its own process, and keep a trace of\n"
       "each: violated properties, aborts, crashes, hangs and non-deterministic runs. Traces\n"
       "in the folder of findings are run first; each finding is new, still failing or fixed");
   add_options(*fuzz, *options);
-  fuzz->callback([options, &action] { action = [options] { return run_fuzz(*options); }; });
+  fuzz->callback([choose, fuzz, options, &action] {
+    action = [&] { return choose_and_fuzz(choose, *fuzz, *options); };
+  });
+  return *fuzz;
 }
 
 }  // namespace commands

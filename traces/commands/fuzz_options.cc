@@ -1,5 +1,6 @@
 #include "traces/commands/fuzz_options.h"
 
+#include "traces/commands/own_files.h"
 #include "traces/commands/words.h"
 #include "traces/fuzz/duration.h"
 #include "traces/terminal/machine.h"
@@ -68,11 +69,14 @@ void FuzzOptions::check() {
   }
   schedule.scenarios = scenario_names.size();
   check_distinct({{"--db", db}, {"--junit", junit}, {"--sarif", sarif}, {"--summary", summary}});
-  for (const auto& [option, file] : {std::pair{"--junit", &junit}, std::pair{"--sarif", &sarif},
-                                     std::pair{"--summary", &summary}}) {
-    if (!file->empty()) {
-      traces::check_can_save(*file, true, option);
-    }
+  if (!junit.empty()) {
+    traces::check_can_save(junit, may_renew(system, junit, FileKind::junit, force), "--junit");
+  }
+  if (!sarif.empty()) {
+    traces::check_can_save(sarif, may_renew(system, sarif, FileKind::sarif, force), "--sarif");
+  }
+  if (!summary.empty()) {
+    traces::check_can_save(summary, true, "--summary");  // it is only appended to
   }
 }
 

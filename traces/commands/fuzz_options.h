@@ -3,6 +3,7 @@
 
 #include <optional>
 #include <string>
+#include <utility>
 #include <vector>
 
 #include "traces/commands/budget.h"
@@ -11,10 +12,8 @@
 
 namespace commands {
 
-struct FuzzOptions {
-  explicit FuzzOptions(const System& tried) : system(tried) {}
-
-  const System& system;
+// What the command line gives, before the system is chosen.
+struct FuzzArguments {
   std::string time;  // empty: kTimeDefault, unless `runs` is given
   std::string runs;
   std::string jobs;                         // empty: one per processor
@@ -31,13 +30,18 @@ struct FuzzOptions {
   bool annotations = false;
   bool json = false;
   bool resume = false;
-
-  // Set by check().
-  fuzz::FuzzerOptions fuzzer;
-
   std::string summary = {};  // a file to append to
   std::string search = {};   // empty: see --help
   bool stops_at_first = false;
+  bool force = false;  // reports may replace files of others
+};
+
+struct FuzzOptions : FuzzArguments {
+  explicit FuzzOptions(const System& tried, FuzzArguments given = {})
+      : FuzzArguments(std::move(given)), system(tried) {}
+
+  const System& system;
+  fuzz::FuzzerOptions fuzzer;  // set by check()
 
   static constexpr const char* kTimeDefault = "10m";
 

@@ -6,6 +6,7 @@
 #include "traces/commands/disks.h"
 #include "traces/commands/fault_words.h"
 #include "traces/commands/rerun.h"
+#include "traces/commands/systems.h"
 #include "traces/commands/words.h"
 #include "traces/story/json.h"
 #include "traces/terminal/paper.h"
@@ -108,6 +109,45 @@ std::string tape_note(std::size_t given, std::size_t unmatched) {
                      unmatched * 100 / given);
 }
 
+int run_replay(const Chosen& chosen, const WhatIf& what_if, Shown& shown) {
+  const System& system = *chosen.system;
+  traces::Trace trace = system.read(what_if.file);
+  const std::string& save_as = what_if.save_as;
+  const Period checked(shown.from, shown.until);
+  if (!shown.break_at.empty()) {
+    parse_break(shown.break_at, "--break");
+  }
+  if (!save_as.empty()) {
+    traces::check_can_save(save_as, what_if.force, "--save-trace");
+  }
+  if (!shown.disks.empty()) {
+    check_folder_for_disks(shown.disks);
+  }
+  std::vector<std::string> notes{note_line("Recorded", verdict_text(trace.verdict))};
+  if (what_if.changes() || !save_as.empty()) {
+    const std::optional<std::string> changed = change(system, what_if, shown.json, trace);
+    if (!changed) {
+      return not_retold(system, what_if.file);
+    }
+    notes.front() = changed->empty() ? notes.front() : *changed;
+    shown.changes = save_as.empty() ? words_of(what_if) : "";
+  }
+  if (!save_as.empty()) {
+    traces::save(trace, save_as, what_if.force, "--save-trace");
+    notes.push_back(note_line("Trace", save_as));
+  }
+  Replayed replayed = chosen.replay(trace, save_as.empty() ? what_if.file : save_as, shown);
+  if (!trace.note.empty()) {
+    notes.insert(notes.begin(), note_line("Note", trace.note));
+  }
+  if (!trace.tape.empty()) {
+    notes.push_back(note_line("Tape", tape_note(trace.tape.size(), replayed.unmatched)));
+  }
+  replayed.notes.insert(replayed.notes.begin(), notes.begin(), notes.end());
+  replayed.compared.text += replayed.compared.same ? "" : system.origin_of(trace);
+  return conclude(std::move(replayed), shown.verify);
+}
+
 }  // namespace
 
 std::string note_line(const char* label, const std::string& text) {
@@ -177,8 +217,13 @@ void add_shown(CLI::App& command, Shown& shown) {
   command.add_flag("--quiet", shown.quiet, "Print only the report, no events and faults");
 }
 
-CLI::App& add_replay(CLI::App& program, const System& system, Shown& shown, Action& action,
-                     std::function<Replayed(const traces::Trace&, const std::string& file)> run) {
+CLI::Option* add_live(CLI::App& command, Shown& shown) {
+  return command.add_flag(
+      "--live", shown.live,
+      "Also write what machines print to standard error, while the run goes on");
+}
+
+CLI::App& replay_command(CLI::App& program, const Choose& choose, Shown& shown, Action& action) {
   const auto what_if = std::make_shared<WhatIf>();
   CLI::App& replay = *program.add_subcommand(
       "replay",
@@ -191,46 +236,11 @@ CLI::App& add_replay(CLI::App& program, const System& system, Shown& shown, Acti
   add_shown(replay, shown);
   add_stops(replay, shown);
   add_changes(replay, *what_if);
-  when_chosen(replay, action, [&system, &shown, &replay, what_if, run = std::move(run)] {
-    if (const std::optional<int> code = system.replay_other(what_if->file, replay)) {
-      return *code;
-    }
-    traces::Trace trace = system.read(what_if->file);
-    const std::string& save_as = what_if->save_as;
-    const Period checked(shown.from, shown.until);
-    if (!shown.break_at.empty()) {
-      parse_break(shown.break_at, "--break");
-    }
-    if (!save_as.empty()) {
-      traces::check_can_save(save_as, what_if->force, "--save-trace");
-    }
-    if (!shown.disks.empty()) {
-      check_folder_for_disks(shown.disks);
-    }
-    std::vector<std::string> notes{note_line("Recorded", verdict_text(trace.verdict))};
-    if (what_if->changes() || !save_as.empty()) {
-      const std::optional<std::string> changed = change(system, *what_if, shown.json, trace);
-      if (!changed) {
-        return not_retold(system, what_if->file);
-      }
-      notes.front() = changed->empty() ? notes.front() : *changed;
-      shown.changes = save_as.empty() ? words_of(*what_if) : "";
-    }
-    if (!save_as.empty()) {
-      traces::save(trace, save_as, what_if->force, "--save-trace");
-      notes.push_back(note_line("Trace", save_as));
-    }
-    Replayed replayed = run(trace, save_as.empty() ? what_if->file : save_as);
-    if (!trace.note.empty()) {
-      notes.insert(notes.begin(), note_line("Note", trace.note));
-    }
-    if (!trace.tape.empty()) {
-      notes.push_back(note_line("Tape", tape_note(trace.tape.size(), replayed.unmatched)));
-    }
-    replayed.notes.insert(replayed.notes.begin(), notes.begin(), notes.end());
-    replayed.compared.text += replayed.compared.same ? "" : system.origin_of(trace);
-    return conclude(std::move(replayed), shown.verify);
-  });
+  const auto work = [&shown, &replay, what_if](const Chosen& chosen) {
+    const std::optional<int> code = chosen.system->replay_other(what_if->file, replay);
+    return code ? *code : run_replay(chosen, *what_if, shown);
+  };
+  when_chosen(replay, action, [=] { return choose({.traces = {what_if->file}}); }, work);
   return replay;
 }
 

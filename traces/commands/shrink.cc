@@ -2,6 +2,8 @@
 
 #include "traces/commands/experiments.h"
 #include "traces/commands/explain.h"
+#include "traces/commands/own_files.h"
+#include "traces/commands/systems.h"
 #include "traces/commands/words.h"
 #include "traces/story/slice.h"
 #include "traces/terminal/interrupt.h"
@@ -145,9 +147,8 @@ int run_shrink(const System& system, ShrinkCommand command) {
   std::map<std::size_t, std::string> by_size;
   for (const std::string& file : command.files) {
     const std::string out = command.out.empty() ? small_file(file) : command.out;
-    if (const auto small =
-            shrink_file(system, file, out, command.force || system.conventions().replaces_files,
-                        command.search)) {
+    const bool replaces = may_replace(system, out, FileKind::trace, command.force);
+    if (const auto small = shrink_file(system, file, out, replaces, command.search)) {
       traces::say("{}\n", small->report);
       by_size.emplace(parts_of(small->trace), out);
     }
@@ -218,9 +219,9 @@ std::optional<Small> shrink_file(const System& system, const std::string& file,
   return small;
 }
 
-void add_shrink(CLI::App& program, const System& system, Action& action) {
+CLI::App& shrink_command(CLI::App& program, const Choose& choose, Action& action) {
   auto command = std::make_shared<ShrinkCommand>();
-  command->budget = system.shrink_budget;
+  command->budget = "auto";
   CLI::App* shrink = program.add_subcommand(
       "shrink",
       "Shrink the trace of a failure: remove faults and what users do, and simplify the rest,\n"
@@ -246,7 +247,14 @@ void add_shrink(CLI::App& program, const System& system, Action& action) {
                    "How many runs to make at the same time; default: one per processor")
       ->check(CLI::Range(1, 1024));
   shrink->add_flag("--force", command->force, "Replace the file for the small trace if it exists");
-  when_chosen(*shrink, action, [&system, command] { return run_shrink(system, *command); });
+  const auto work = [shrink, command](const Chosen& chosen) {
+    if (shrink->count("--budget") == 0) {
+      command->budget = chosen.system->shrink_budget;
+    }
+    return run_shrink(*chosen.system, *command);
+  };
+  when_chosen(*shrink, action, [=] { return choose({.traces = command->files}); }, work);
+  return *shrink;
 }
 
 }  // namespace commands

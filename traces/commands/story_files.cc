@@ -4,6 +4,8 @@
 #include "traces/commands/experiments.h"
 #include "traces/commands/explanation.h"
 #include "traces/commands/futures.h"
+#include "traces/commands/own_files.h"
+#include "traces/commands/systems.h"
 #include "traces/commands/words.h"
 #include "traces/exports/formats.h"
 #include "traces/exports/shiviz.h"
@@ -25,15 +27,18 @@ struct StoryOptions {
   std::string until;
 };
 
-void choose_output(const System& system, StoryOptions& options, const std::string& ending) {
-  options.force = options.force || options.output.empty() || system.conventions().replaces_files;
+void choose_output(const System& system, StoryOptions& options, const std::string& ending,
+                   FileKind kind) {
   if (options.output.empty()) {
     options.output = std::filesystem::path(options.file).replace_extension(ending);
+    options.force = may_renew(system, options.output, kind, options.force);
+  } else {
+    options.force = may_replace(system, options.output, kind, options.force);
   }
-  traces::check_can_save(options.output, options.force, "--output");
   if (std::error_code error; std::filesystem::equivalent(options.output, options.file, error)) {
     throw faults::InputError("--output: expected another file than the trace");
   }
+  traces::check_can_save(options.output, options.force, "--output");
 }
 
 int deliver(const System& system, const StoryOptions& options, const traces::Trace& trace,
@@ -60,7 +65,7 @@ int deliver(const System& system, const StoryOptions& options, const traces::Tra
 
 int run_view(const System& system, StoryOptions options) {
   constexpr std::int64_t kPoints = 24;  // of the curve
-  choose_output(system, options, ".html");
+  choose_output(system, options, ".html", FileKind::page);
   const Search search = search_of(options.futures, "--futures");
   const traces::Trace trace = system.read(options.file);
   const bool holds = trace.verdict.outcome == traces::Outcome::holds;
@@ -83,7 +88,7 @@ int run_view(const System& system, StoryOptions options) {
 int run_export(const System& system, StoryOptions options) {
   const exports::Format& format = exports::format_named(options.format);
   const Period period(options.from, options.until);
-  choose_output(system, options, "." + options.format);
+  choose_output(system, options, "." + options.format, FileKind::exported);
   return deliver(system, options, system.read(options.file), [&](Retold& retold) {
     story::Story& story = retold.story;
     story = story::within(std::move(story), traces::microseconds(period.from),
@@ -105,7 +110,7 @@ CLI::App* add_story_command(CLI::App& program, const char* name, const std::stri
 
 }  // namespace
 
-void add_view(CLI::App& program, const System& system, Action& action) {
+CLI::App& view_command(CLI::App& program, const Choose& choose, Action& action) {
   auto options = std::make_shared<StoryOptions>();
   CLI::App* view = add_story_command(
       program, "view",
@@ -116,10 +121,13 @@ void add_view(CLI::App& program, const System& system, Action& action) {
       "--futures", options->futures,
       "The budget for other futures of a run that fails, such as auto or 20s. The page then\n"
       "shows as a curve when the failure was decided (see explain)");
-  when_chosen(*view, action, [&system, options] { return run_view(system, *options); });
+  when_chosen(
+      *view, action, [=] { return choose({.traces = {options->file}}); },
+      [options](const Chosen& chosen) { return run_view(*chosen.system, *options); });
+  return *view;
 }
 
-void add_export(CLI::App& program, const System& system, Action& action) {
+CLI::App& export_command(CLI::App& program, const Choose& choose, Action& action) {
   auto options = std::make_shared<StoryOptions>();
   const std::string about = fmt::format(
       "Run a trace again and write what happened in the format of another program:\n"
@@ -135,7 +143,10 @@ void add_export(CLI::App& program, const System& system, Action& action) {
   command->add_option("--from", options->from, "Leave out what happens before this virtual second");
   command->add_option("--until", options->until,
                       "Leave out what happens after this virtual second");
-  when_chosen(*command, action, [&system, options] { return run_export(system, *options); });
+  when_chosen(
+      *command, action, [=] { return choose({.traces = {options->file}}); },
+      [options](const Chosen& chosen) { return run_export(*chosen.system, *options); });
+  return *command;
 }
 
 }  // namespace commands

@@ -7,6 +7,7 @@
 #include <sstream>
 
 #include "traces/commands/debug/debugger.h"
+#include "traces/commands/systems.h"
 #include "traces/terminal/interrupt.h"
 #include "traces/text.h"
 
@@ -123,7 +124,7 @@ int run_debug(const System& system, const DebugOptions& options) {
 
 }  // namespace
 
-void add_debug(CLI::App& program, const System& system, Action& action) {
+CLI::App& debug_command(CLI::App& program, const Choose& choose, Action& action) {
   auto options = std::make_shared<DebugOptions>();
   CLI::App* debug = program.add_subcommand(
       "debug",
@@ -135,9 +136,10 @@ void add_debug(CLI::App& program, const System& system, Action& action) {
   debug->add_option("-c,--command", options->commands, "Carry out this command; may be repeated")
       ->allow_extra_args(false);
   debug->add_option("-x,--script", options->script, "Then carry out the commands in this file");
-  debug->callback([&system, options, &action] {
-    action = [&system, options] { return run_debug(system, *options); };
+  debug->callback([choose, options, &action] {
+    action = [&] { return run_debug(*choose({.traces = {options->file}}).system, *options); };
   });
+  return *debug;
 }
 
 }  // namespace commands

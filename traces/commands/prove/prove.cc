@@ -1,7 +1,9 @@
 // The command `prove`: its options, and the order of its searches.
 #include <algorithm>
 
+#include "traces/commands/own_files.h"
 #include "traces/commands/prove/every_fault.h"
+#include "traces/commands/systems.h"
 #include "traces/fuzz/duration.h"
 #include "traces/story/json.h"
 #include "traces/terminal/interrupt.h"
@@ -25,10 +27,11 @@ struct ProveOptions {
   std::string shard;
   std::string findings = "findings";
   std::string junit;
+  bool force = false;
   bool json = false;
 };
 
-Proving proving_of(const ProveOptions& options) {
+Proving proving_of(const System& system, const ProveOptions& options) {
   Proving how;
   how.jobs =
       options.jobs.empty() ? terminal::processors() : natural(options.jobs, "--jobs", 1, 1024);
@@ -50,13 +53,14 @@ Proving proving_of(const ProveOptions& options) {
   how.until_ms = options.until.empty() ? INT64_MAX : traces::microseconds(period.until) / 1000;
   check_folder_can_be_made(options.findings, "--findings");
   if (!options.junit.empty()) {
-    traces::check_can_save(options.junit, true, "--junit");
+    traces::check_can_save(
+        options.junit, may_renew(system, options.junit, FileKind::junit, options.force), "--junit");
   }
   return how;
 }
 
 int prove(const System& system, Prover& prover, const ProveOptions& options) {
-  const Proving how = proving_of(options);
+  const Proving how = proving_of(system, options);
   if (how.faults == 2 && options.only == "orders") {
     throw faults::InputError("--faults: it is about faults, and these options try none");
   }
@@ -116,21 +120,17 @@ bool Proving::stops(Proof& proof) const {
   return true;
 }
 
-void add_prove(CLI::App& program, const System& system, std::shared_ptr<Prover> prover,
-               Action& action) {
+CLI::App& prove_command(CLI::App& program, const Choose& choose, const std::string& about,
+                        Action& action) {
   const auto options = std::make_shared<ProveOptions>();
   CLI::App& command = *program.add_subcommand(
       "prove",
-      prover->about() +
-          "\nIt ends at the first failure. The exit code is 6 if time or memory ends first");
-  prover->add_options(command);
+      about + "\nIt ends at the first failure. The exit code is 6 if time or memory ends first");
   const auto add = [&](const char* name, std::string& value, const char* help) {
     return command.add_option(name, value, help)->capture_default_str();
   };
-  if (!system.is_trial) {
-    add("--only", options->only, "Search only the orders of events, or only the faults")
-        ->check(CLI::IsMember({"orders", "faults"}));
-  }
+  add("--only", options->only, "Search only the orders of events, or only the faults")
+      ->check(CLI::IsMember({"orders", "faults"}));
   add("--faults", options->faults,
       "1: every single fault. 2: then every pair of faults along the paths of the users'\n"
       "requests. 0: leave this search out");
@@ -142,17 +142,17 @@ void add_prove(CLI::App& program, const System& system, std::shared_ptr<Prover> 
   add("--until", options->until, "No fault begins after this virtual second; default: the end")
       ->group(kOfFaults);
   add("--time", options->time, "Give up after this time, such as 10m; default: never");
-  if (!system.is_trial) {
-    add("--memory", options->memory,
-        "Give up when the processes of a search of orders take so many MB");
-  }
+  add("--memory", options->memory,
+      "Give up when the processes of a search of orders take so many MB");
   add("--jobs", options->jobs,
       "How many processes work at the same time; default: one per processor");
   add("--shard", options->shard, "Do part i of n, written i/n and counted from 0");
   add("--findings", options->findings, "The folder for counterexamples");
   add("--junit", options->junit, "Write a JUnit report to this file");
+  command.add_flag("--force", options->force,
+                   "Replace that file even if it is no report of this program");
   command.add_flag("--json", options->json, "Print the report as one JSON object");
-  when_chosen(command, action, [&system, &command, options, prover = std::move(prover)] {
+  const auto check_and_choose = [&command, options, choose] {
     for (const CLI::Option* const given : command.parse_order()) {
       if (given->get_group() == kOfFaults &&
           (options->only == "orders" || options->faults == "0")) {
@@ -160,8 +160,12 @@ void add_prove(CLI::App& program, const System& system, std::shared_ptr<Prover> 
                                  ": it is about faults, and these options try none");
       }
     }
-    return prove(system, *prover, *options);
+    return choose({.need = Need::new_runs});
+  };
+  when_chosen(command, action, check_and_choose, [options](const Chosen& chosen) {
+    return prove(*chosen.system, *chosen.prover, *options);
   });
+  return command;
 }
 
 }  // namespace commands
