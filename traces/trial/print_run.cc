@@ -114,17 +114,21 @@ void print_lines(const story::Story& story, const commands::Shown& shown, comman
   traces::say("{}", telling.take());
 }
 
+std::uint64_t faults_struck(const Played& played) {
+  std::uint64_t all = 0;
+  for (const auto& [kind, times] : played.struck) {
+    all += times;
+  }
+  return all;
+}
+
 std::optional<commands::Checks> checks_of(const Trial& trial, const Played& played) {
   if (!trial.source || !trial.source->checks) {
     return std::nullopt;
   }
   const bool holds = played.trace.verdict.outcome == traces::Outcome::holds;
-  commands::Checks checks{*trial.source->checks, 0, holds && !trial.kinds->empty(),
-                          trial.source->warnings};
-  for (const auto& [kind, times] : played.struck) {
-    checks.faults += times;
-  }
-  return checks;
+  return commands::Checks{*trial.source->checks, faults_struck(played),
+                          holds && !trial.kinds->empty(), trial.source->warnings};
 }
 
 }  // namespace
@@ -184,10 +188,13 @@ commands::Replayed play_and_print(const Trial& trial, Play how, const commands::
                   : terminal::verdict_of_failure(terminal::exit_code(verdict.outcome)),
         fmt::join(notes, "\n"), notes.empty() ? "" : "\n");
   };
-  return {
-      verdict.outcome, played.compared,
-      report,          commands::stop_notes(program, file, shown, stopper.met(), stopper.disks()),
-      is_stopped,      played.unmatched};
+  return {.outcome = verdict.outcome,
+          .compared = played.compared,
+          .report = report,
+          .notes = commands::stop_notes(program, file, shown, stopper.met(), stopper.disks()),
+          .stopped = is_stopped,
+          .unmatched = played.unmatched,
+          .faults = faults_struck(played)};
 }
 
 }  // namespace trial

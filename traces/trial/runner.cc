@@ -1,0 +1,163 @@
+#include "traces/trial/runner.h"
+
+#include <stdexcept>
+
+#include "traces/apart.h"
+#include "traces/commands/words.h"
+#include "traces/story/json.h"
+#include "traces/trial/print_run.h"
+#include "traces/trial/prover.h"
+#include "traces/trial/recipe.h"
+#include "traces/trial/sweep.h"
+#include "traces/trial/sweep_report.h"
+#include "traces/trial/trial_system.h"
+#include "traces/writer.h"
+
+namespace trial {
+namespace {
+
+// Every other seed would fail in the same way, and take as long.
+Swept failed_set_up(const Violation& failure) {
+  const fuzz::Cause cause{fuzz::Kind::safety_violated, failure.property, "", ""};
+  return {.seeds = 1, .findings = {{cause, failure.what, 1, 1, {}}}};
+}
+
+// What is printed, saved or compared comes from other processes, because a scene may keep something
+// in static variables.
+class TrialRunner final : public commands::Runner {
+ public:
+  TrialRunner(Trial trial, const commands::System& system, const commands::RunOptions& options)
+      : trial_(std::move(trial)), system_(system), options_(options) {
+    if (options.has_no_faults) {
+      trial_.kinds.emplace();
+      trial_.plan.reset();
+    }
+    if (!options.plan_file.empty()) {
+      trial_.plan = read_plan(options.plan_file, recipe_json(1).at("scenario"));
+    }
+    if (!options.workload_file.empty()) {
+      use_workload(options.workload_file);
+    }
+  }
+
+  traces::Trace recipe(std::uint64_t seed) override {
+    const Json json = recipe_json(seed);
+    traces::Trace trace;
+    trace.scenario = json.at("scenario");
+    trace.plan = faults::plan_from_json(json.at("plan"), "plan",
+                                        system_.reader(trace.scenario, "scenario").plan);
+    trace.workload = json.at("workload");
+    return trace;
+  }
+
+  std::optional<commands::OneRun> run(std::uint64_t seed) override {
+    const auto first = std::make_shared<traces::Trace>();
+    const bool is_given_a_plan = !options_.plan_file.empty();
+    if (!options_.save_as.empty() || options_.repeats_all || is_given_a_plan) {
+      const auto text_of_run = [&] { return traces::to_text(play(trial_, {.seed = seed}).trace); };
+      const std::optional<std::string> text = traces::Apart(text_of_run).wait();
+      if (!text) {
+        return std::nullopt;
+      }
+      *first = system_.parse(*text);
+    }
+    commands::Shown shown = options_.shown;
+    shown.verify = options_.repeats_all;
+    const commands::Replayed replayed = play_and_print(
+        trial_, {.seed = seed, .recipe = shown.verify ? first.get() : nullptr}, shown, "", "");
+    const auto conclude = [replayed, verify = shown.verify](const std::vector<std::string>& notes) {
+      commands::Replayed noted = replayed;
+      noted.notes.insert(noted.notes.end(), notes.begin(), notes.end());
+      return commands::conclude(std::move(noted), verify);
+    };
+    return commands::OneRun{.trace = [first] { return *first; },
+                            .conclude = conclude,
+                            .is_plan_idle = has_given_faults() && replayed.faults == 0};
+  }
+
+  Swept sweep(const SweepOptions& how, const commands::OnRun& on_run) override {
+    commands::check_folder_can_be_made(options_.findings, "--findings");
+    if (trial_.source && trial_.source->set_up_failure) {
+      return failed_set_up(*trial_.source->set_up_failure);
+    }
+    return trial::sweep(trial_, how, on_run);
+  }
+
+  std::string trace_of_dead(std::uint64_t seed, const std::string& message) override {
+    return subject_of(trial_).trace_of_dead({.seed = seed}, message);
+  }
+
+  bool is_plan_idle(const Swept& swept) const override {
+    return has_given_faults() && swept.faults == 0;
+  }
+
+  void report(const Swept& swept, const commands::SweepEnd& end) override {
+    report_sweep(trial_, system_, options_, swept, end);
+  }
+
+ private:
+  Json recipe_json(std::uint64_t seed) const {
+    const auto draw = [&] { return story::dumped(to_json(recipe_of(trial_, {.seed = seed}))); };
+    const std::optional<std::string> text = traces::Apart(draw).wait();
+    if (!text) {
+      throw std::runtime_error("Trial::begin has failed; `run --seed` shows why");
+    }
+    return Json::parse(*text);
+  }
+
+  faults::Plan read_plan(const std::string& file, const Json& scenario) const {
+    return faults::plan_from_json(faults::read_json_file(file), file,
+                                  system_.reader(scenario, "scenario").plan);
+  }
+
+  void use_workload(const std::string& file) {
+    std::vector<Step> steps = steps_from(faults::read_json_file(file), file);
+    if (!trial_.steps && !steps.empty()) {
+      throw faults::InputError(file + ": steps: expected none, because " + trial_.name +
+                               " takes no steps; its own programs are its workload");
+    }
+    trial_.steps = [steps = std::move(steps)](simnet::Random&) { return steps; };
+  }
+
+  bool has_given_faults() const {
+    return !options_.plan_file.empty() && trial_.plan && !trial_.plan->faults.empty();
+  }
+
+  Trial trial_;
+  const commands::System& system_;
+  const commands::RunOptions& options_;
+};
+
+}  // namespace
+
+commands::Chosen hooks_of(const Trial& trial, const commands::System& system) {
+  const auto replay = [&](const traces::Trace& trace, const std::string& file,
+                          const commands::Shown& shown) {
+    try {
+      return play_and_print(trial, {.recipe = &trace}, shown, system.program, file);
+    } catch (const faults::InputError& error) {
+      throw faults::InputError(file + ": " + error.what());
+    }
+  };
+  return {.system = {std::shared_ptr<const commands::System>(), &system},
+          .file = trial.source ? trial.source->file : "",
+          .replay = replay,
+          .prover = prover_of(trial, system),
+          .runner = [&](const commands::RunOptions& options) {
+            return std::make_unique<TrialRunner>(trial, system, options);
+          }};
+}
+
+commands::Chosen chosen_of(Trial trial, const std::string& called_as) {
+  struct Owned {
+    Trial trial;
+    std::unique_ptr<commands::System> system;
+  };
+  const auto owned = std::make_shared<Owned>(Owned{std::move(trial), nullptr});
+  owned->system = system_of(owned->trial, called_as);
+  commands::Chosen chosen = hooks_of(owned->trial, *owned->system);
+  chosen.system = {owned, owned->system.get()};
+  return chosen;
+}
+
+}  // namespace trial

@@ -1,0 +1,122 @@
+#include "traces/trial/sweep_report.h"
+
+#include <algorithm>
+
+#include "traces/commands/checks.h"
+#include "traces/commands/explain.h"
+#include "traces/terminal/interrupt.h"
+#include "traces/terminal/paper.h"
+#include "traces/terminal/progress.h"
+#include "traces/text.h"
+#include "traces/trial/sweep.h"
+
+namespace trial {
+namespace {
+
+using commands::RunOptions;
+using enum terminal::ExitCode;
+
+constexpr std::size_t kExplained = 3;  // findings; the others are only named
+
+// Keeps its traces and explains it. Programs take long to run, so of theirs it shrinks only the one
+// with the fewest faults.
+std::string explanation_of(const Trial& trial, const commands::System& system,
+                           std::vector<std::string> traces, const RunOptions& options) {
+  if (trial.source && !traces.empty()) {
+    terminal::ProgressLine line(false);
+    line.announce(0, 0, "explaining the failure, which takes a run for each fault");
+    traces = {*std::ranges::min_element(traces, {}, [&](const std::string& text) {
+      return system.parse(text).plan.faults.size();
+    })};
+  }
+  return keep_and_explain(system, traces, options.findings,
+                          commands::search_of(options.budget, "--explain", options.sweep.jobs),
+                          options.shown.json);
+}
+
+// Its run would hang or crash again, so it is not explained. Returns the file; empty: none.
+std::string keep_trace_of_dead(const Trial& trial, const commands::System& system,
+                               const Finding& finding, const RunOptions& options) {
+  if (finding.cause.kind != fuzz::Kind::hung && finding.cause.kind != fuzz::Kind::crashed) {
+    return {};
+  }
+  const std::string text =
+      subject_of(trial).trace_of_dead({.seed = finding.first}, finding.message);
+  return text.empty() ? "" : keep_trace(system, system.parse(text), options.findings);
+}
+
+faults::Json report_findings(const Trial& trial, const commands::System& system, const Swept& swept,
+                             const RunOptions& options) {
+  faults::Json all = faults::Json::array();
+  for (const Finding& finding : swept.findings) {
+    const std::string property =
+        finding.cause.property.empty() ? "" : finding.cause.property + ": ";
+    if (!options.shown.json) {
+      traces::say("{} of {} seeds, the first is {}: {}\n\n", finding.seeds, swept.seeds,
+                  finding.first, terminal::harmless(property + finding.message));
+    }
+    (void)std::fflush(stdout);
+    std::string file = keep_trace_of_dead(trial, system, finding, options);
+    std::string why;
+    if (all.size() < kExplained && finding.cause.kind != fuzz::Kind::unsupported) {
+      why = explanation_of(trial, system, finding.traces, options);
+    } else if (!finding.traces.empty() && finding.cause.kind != fuzz::Kind::unsupported) {
+      file = keep_trace(system, system.parse(finding.traces.front()), options.findings);
+    }
+    if (!file.empty() && !options.shown.json) {
+      traces::say("Trace          {}\n\n", file);
+    }
+    traces::say("{}", why.empty() || options.shown.json ? "" : why + "\n");
+    const faults::Json explained = faults::Json::parse(why, nullptr, false);
+    all.push_back({{"kind", to_string(finding.cause.kind)},
+                   {"property", finding.cause.property},
+                   {"message", finding.message},
+                   {"seeds", finding.seeds},
+                   {"first", finding.first},
+                   {"explanation", explained.is_object() ? explained : faults::Json()}});
+    if (!file.empty()) {
+      all.back()["trace"] = file;
+    }
+  }
+  return all;
+}
+
+const char* verdict_of_sweep(const Swept& swept, int code) {
+  if (!swept.findings.empty()) {
+    return terminal::verdict_of_failure(code);
+  }
+  return code == kInterrupted   ? "INTERRUPTED, and no seed failed so far"
+         : code == kQuotaMissed ? "QUOTA MISSED, and no seed failed"
+                                : "HOLDS";
+}
+
+}  // namespace
+
+void report_sweep(const Trial& trial, const commands::System& system, const RunOptions& options,
+                  const Swept& swept, const commands::SweepEnd& end) {
+  const faults::Json findings = report_findings(trial, system, swept, options);
+  std::optional<commands::Checks> checks;
+  if (system.checks && !(trial.source && trial.source->set_up_failure)) {
+    checks = {*system.checks, swept.faults, end.code == kHolds && !options.has_no_faults,
+              system.warnings};
+  }
+  if (options.shown.json) {
+    faults::Json json{{"seeds", swept.seeds}, {"events", swept.events},   {"faults", swept.faults},
+                      {"findings", findings}, {"too_rare", swept.missed}, {"exit_code", end.code}};
+    json.update(checks ? json_of(*checks) : faults::Json::object());
+    traces::say("{}", traces::indented(json));
+    return;
+  }
+  const std::string of_all = swept.seeds < end.seeds_asked
+                                 ? fmt::format(" of {}{}", end.seeds_asked,
+                                               terminal::interrupted() ? ", interrupted," : "")
+                                 : "";
+  if (end.code == kQuotaMissed) {
+    traces::say("Too rare       {}\n", fmt::join(swept.missed, "\n               "));
+  }
+  traces::say("Seeds          {}{} in {:.1f} s; {} events, {} faults\n{}Verdict        {}\n",
+              swept.seeds, of_all, end.took_s, swept.events, swept.faults,
+              checks ? rows_of(*checks) : "", verdict_of_sweep(swept, end.code));
+}
+
+}  // namespace trial

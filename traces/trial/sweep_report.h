@@ -1,0 +1,14 @@
+// Prints how the sweep of a trial has ended, and explains its findings.
+#pragma once
+
+#include "traces/commands/run/runner.h"
+#include "traces/commands/system.h"
+#include "traces/trial/trial.h"
+
+namespace trial {
+
+void report_sweep(const Trial& trial, const commands::System& system,
+                  const commands::RunOptions& options, const commands::Swept& swept,
+                  const commands::SweepEnd& end);
+
+}  // namespace trial
