@@ -159,18 +159,9 @@ commands::Replayed replay(const commands::System& system, const ReplayOptions& o
 
 }  // namespace
 
-void add_replay(CLI::App& program, const commands::System& system, Action& action) {
-  auto options = std::make_shared<ReplayOptions>();
-  const auto run = [&system, options](const traces::Trace& trace, const std::string& file) {
-    options->file = file;
-    return replay(system, *options, trace);
-  };
-  CLI::App* replay = &commands::add_replay(program, system, *options, action, run);
-  replay->get_option("--until")->description(
-      "Print nothing that happens after this virtual second, and stop the run at the\n"
-      "next whole second; default: the end");
-  replay->get_option("--follow")->description(
-      "Print only what concerns this host, purchase, user or key");
+commands::Replayed replay_and_print(const commands::System& system, const traces::Trace& trace,
+                                    const std::string& file, const commands::Shown& shown) {
+  return replay(system, {shown, file}, trace);
 }
 
 }  // namespace cli

@@ -1,36 +1,14 @@
 #include "traces/lottery/run_options.h"
 
-#include "properties/oracle.h"
 #include "properties/universe/mix/mix.h"
 #include "properties/universe/universe.h"
-#include "traces/commands/budget.h"
-#include "traces/fuzz/duration.h"
 #include "traces/text.h"
-#include "traces/writer.h"
 
 namespace cli {
-namespace {
 
-void check_property_ids(const std::vector<std::string>& ids) {
-  const properties::Oracle oracle;
-  std::vector<std::string> known;
-  for (const auto& property : oracle.properties()) {
-    known.emplace_back(property->id());
-  }
-  for (const std::string& id : ids) {
-    if (std::ranges::count(known, id) == 0) {
-      throw faults::InputError(fmt::format("--stop-on: there is no property \"{}\"; known: {}", id,
-                                           fmt::join(known, ", ")));
-    }
-  }
-}
-
-}  // namespace
-
-void RunOptions::check() {
-  seed = commands::natural(seed_text, "--seed");
+void RunOptions::read_files() {
   scenario = properties::load_scenario(scenario_name);
-  if (seeds.empty()) {
+  if (!range) {
     scenario = scenario_for(seed);
   } else if (scenario.is_mixed && (!workload_file.empty() || !plan_file.empty())) {
     throw faults::InputError(
@@ -44,27 +22,6 @@ void RunOptions::check() {
   if (!workload_file.empty()) {
     workload = properties::workload_from_json(faults::read_json_file(workload_file), workload_file,
                                               scenario);
-  }
-  if (no_faults && plan) {
-    throw faults::InputError("--plan and --no-faults contradict each other; give one of them");
-  }
-  if (!seeds.empty()) {
-    range = parse_range(seeds, "--seeds");
-  }
-  check_property_ids(stop_on);
-  fuzz::parse_duration(hang_after, "--hang-after");
-  commands::search_of(explain, "--explain");
-  if (!quota_file.empty()) {
-    quota = properties::probe_quota(faults::read_json_file(quota_file), quota_file, scenario.name);
-  }
-  if (!save_trace.empty()) {
-    traces::check_can_save(save_trace, force, "--save-trace");
-  }
-  if (!save_draws.empty()) {
-    traces::check_can_save(save_draws, force, "--save-draws");
-  }
-  if (!save_traces.empty()) {
-    commands::make_folder(save_traces, "--save-traces");
   }
 }
 

@@ -29,7 +29,6 @@ void Summary::add(const fuzz::Done& run, const std::vector<fuzz::Failure>& failu
   ++runs;
   failed += failures.empty() ? 0 : 1;
   for (const fuzz::Failure& failure : failures) {
-    worst = worse(exit_code(failure.cause.kind), worst);
     diverged += failure.cause.kind == fuzz::Kind::non_determinism ? 1 : 0;
   }
   if (!run.first.result) {

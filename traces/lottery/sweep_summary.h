@@ -9,7 +9,6 @@
 
 #include "properties/universe/probes.h"
 #include "traces/fuzz/runs.h"
-#include "traces/lottery/exit_code.h"
 #include "traces/lottery/run_options.h"
 
 namespace cli {
@@ -36,7 +35,6 @@ struct Summary {
   std::map<std::string, std::uint64_t> idle;  // by fault: in how many runs it struck nobody
   std::int64_t slowest_recovery_s = -1;       // after the last fault; -1: no run could tell
   std::uint64_t slowest_seed = 0;
-  int worst = kHolds;
   bool interrupted = false;
   double wall_s = 0;
 

@@ -136,8 +136,8 @@ class LotteryProver final : public commands::Prover {
 
 }  // namespace
 
-void add_prove(CLI::App& program, const commands::System& system, Action& action) {
-  commands::add_prove(program, system, std::make_shared<LotteryProver>(system), action);
+std::shared_ptr<commands::Prover> lottery_prover(const commands::System& system) {
+  return std::make_shared<LotteryProver>(system);
 }
 
 }  // namespace cli

@@ -1,0 +1,18 @@
+#include "traces/terminal/markdown.h"
+
+#include "traces/text.h"
+
+namespace terminal {
+
+std::string reference_page(std::string_view name, std::string_view title, std::string_view body) {
+  return fmt::format(
+      "<!-- Generated: drawproof manual {0} >docs/reference/{0}.md -->\n# {1}\n\n{2}", name, title,
+      body);
+}
+
+std::string markdown_text(std::string_view text) {
+  return traces::escaped(std::string(text),
+                         {{'\n', " "}, {'|', "\\|"}, {'<', "\\<"}, {'*', "\\*"}});
+}
+
+}  // namespace terminal
