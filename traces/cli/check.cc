@@ -7,7 +7,6 @@
 #include "faults/input.h"
 #include "properties/linearizability/input_error.h"
 #include "traces/cli/command.h"
-#include "traces/lottery/exit_code.h"
 #include "traces/commands/words.h"
 #include "traces/text.h"
 

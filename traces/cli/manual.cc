@@ -6,10 +6,9 @@
 #include <span>
 #include <sstream>
 
-#include "properties/universe/shipped_scenarios.h"
 #include "traces/cli/command.h"
-#include "traces/lottery/exit_code.h"
-#include "traces/lottery/reference_pages.h"
+#include "traces/cli/faults_page.h"
+#include "traces/terminal/markdown.h"
 #include "traces/text.h"
 #include "traces/version.h"
 
@@ -76,19 +75,20 @@ std::string commands_page(const std::vector<Documented>& all) {
   std::string body =
       "```\n" + program.get_description() + "\n\n" + program.get_footer() + "\n```\n";
   for (const auto& [words, command] : std::span(all).subspan(1)) {
-    body += fmt::format("\n## {}\n\n{}\n", words, markdown_text(command->get_description()));
+    body +=
+        fmt::format("\n## {}\n\n{}\n", words, terminal::markdown_text(command->get_description()));
     std::string rows;
     for (const CLI::Option* option : shown_options(*command)) {
       const std::string usual = option->get_default_str();
       if (option != command->get_help_ptr()) {
         rows += fmt::format("| `{}` | {}{} |\n", usage_of(*option),
-                            markdown_text(option->get_description()),
+                            terminal::markdown_text(option->get_description()),
                             usual.empty() ? "" : " (default: " + usual + ")");
       }
     }
     body += rows.empty() ? "" : "\n| option | meaning |\n|---|---|\n" + rows;
   }
-  return reference_page("commands", "Commands", body);
+  return terminal::reference_page("commands", "Commands", body);
 }
 
 std::string man_option(const CLI::Option& option) {
@@ -99,10 +99,9 @@ std::string man_option(const CLI::Option& option) {
 }
 
 std::string man_page(const std::vector<Documented>& all) {
-  std::string page =
-      ".TH DRAWPROOF 1 \"\" \"drawproof " + version() +
-      "\"\n.SH NAME\ndrawproof \\- deterministic simulation testing, and an online lottery\n"
-      ".SH SYNOPSIS\n.B drawproof\n.I COMMAND\n.RI [ OPTION ]...\n";
+  std::string page = ".TH DRAWPROOF 1 \"\" \"drawproof " + version() +
+                     "\"\n.SH NAME\ndrawproof \\- deterministic simulation testing\n"
+                     ".SH SYNOPSIS\n.B drawproof\n.I COMMAND\n.RI [ OPTION ]...\n";
   for (const auto& [words, command] : all) {
     const bool is_program = command->get_parent() == nullptr;
     page += is_program ? ".SH DESCRIPTION\n" : ".SS " + roff(words);
@@ -202,30 +201,28 @@ std::string zsh_completions(const std::vector<Documented>& all,
 
 }  // namespace
 
-void add_manual(CLI::App& program, Action& action) {
+void add_manual(CLI::App& program, const commands::Bundled* lottery, Action& action) {
+  const commands::Bundled own = lottery == nullptr ? commands::Bundled() : *lottery;
+  std::vector<std::string> formats{"man", "bash", "zsh", "commands", "faults"};
+  for (const auto& [name, page] : own.reference_pages) {
+    formats.push_back(name);
+  }
   auto format = std::make_shared<std::string>();
   CLI::App* manual = program.add_subcommand(
       "manual", "Print the man page, completions, or a page of the reference");
   manual->group("");
-  manual->add_option("FORMAT", *format)
-      ->required()
-      ->check(
-          CLI::IsMember({"man", "bash", "zsh", "commands", "properties", "faults", "scenarios"}));
-  commands::when_chosen(*manual, action, [&program, format] {
+  manual->add_option("FORMAT", *format)->required()->check(CLI::IsMember(formats));
+  commands::when_chosen(*manual, action, [&program, format, own] {
     std::vector<Documented> all;
     list_commands(program, program.get_name(), all);
-    std::vector<std::string> scenarios;
-    for (const auto& [name, text] : properties::shipped_scenarios()) {
-      scenarios.push_back(name);
-    }
-    traces::say("{}", *format == "man"          ? man_page(all)
-                      : *format == "bash"       ? bash_completions(all, scenarios)
-                      : *format == "zsh"        ? zsh_completions(all, scenarios)
-                      : *format == "commands"   ? commands_page(all)
-                      : *format == "properties" ? properties_page()
-                      : *format == "faults"     ? faults_page()
-                                                : scenarios_page());
-    return static_cast<int>(kHolds);
+    const std::vector<std::string>& scenarios = own.scenarios;
+    traces::say("{}", *format == "man"        ? man_page(all)
+                      : *format == "bash"     ? bash_completions(all, scenarios)
+                      : *format == "zsh"      ? zsh_completions(all, scenarios)
+                      : *format == "commands" ? commands_page(all)
+                      : *format == "faults"   ? faults_page()
+                                              : own.reference_pages.at(*format)());
+    return int{kHolds};
   });
 }
 

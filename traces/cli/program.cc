@@ -1,24 +1,34 @@
 #include "traces/cli/program.h"
 
+#include <span>
+
 #include "simnet/keep_memory.h"
 #include "simnet/random.h"
 #include "system/bank/command/command.h"
 #include "traces/cli/command.h"
-#include "traces/lottery/commands.h"
-#include "traces/lottery/universe_subject.h"
+#include "traces/text.h"
 #include "traces/version.h"
 
 namespace {
 
 constexpr const char* kAbout =
     "drawproof runs programs on a simulated network, clock and disk, injects faults, and shrinks and\n"
-    "explains each failure. It tests your own services, and the online lottery that it includes.\n\n"
+    "explains each failure. It tests your own services";
+
+constexpr const char* kExamples =
     "Examples:\n"
     "    drawproof test compose.yaml              test your services under faults\n"
     "    drawproof fuzz compose.yaml --time 10m   search for failures, for instance in CI\n"
     "    drawproof replay TRACE                   run a failure again\n"
-    "    drawproof view TRACE                     show it as a timeline\n"
-    "    drawproof run --seeds 1..20              simulate the lottery";
+    "    drawproof view TRACE                     show it as a timeline";
+
+std::string about(bool has_lottery) {
+  if (!has_lottery) {
+    return std::string(kAbout) + ".\n\n" + kExamples;
+  }
+  return std::string(kAbout) + ", and the online lottery that it includes.\n\n" + kExamples +
+         "\n    drawproof run --seeds 1..20              simulate the lottery";
+}
 
 constexpr const char* kExitCodes =
     "Exit codes:\n"
@@ -38,62 +48,134 @@ std::uint64_t seeded_choice(std::uint64_t seed, std::string_view purpose, std::u
   return static_cast<std::uint64_t>(random.between(0, INT64_MAX - 1));
 }
 
+class CommandLine {
+ public:
+  CommandLine(const std::string& called_as, const commands::Bundled* lottery)
+      : lottery_(lottery), choice_(called_as, lottery), program_(about(lottery != nullptr)) {
+    program_.name("drawproof");
+    program_.set_version_flag("--version", std::string("drawproof ") + cli::version());
+    program_.require_subcommand(1);
+    add_simulation_commands();
+    end_group("Simulate");
+    add_trace_commands();
+    cli::add_check(program_, action_);
+    end_group("Investigate");
+    if (lottery != nullptr) {
+      lottery->add_operator_commands(program_, action_);
+      end_group("Run the lottery");
+    }
+    cli::add_manual(program_, lottery, action_);
+    program_.footer(kExitCodes);  // only now, because a command inherits it when it is added
+  }
+
+  int run(int argc, char** argv) {
+    return commands::parse_and_run(program_, "drawproof", action_, argc, argv);
+  }
+
+ private:
+  void add_simulation_commands() {
+    if (lottery_ != nullptr) {
+      lottery_->add_run(program_, action_);
+    }
+    cli::add_test(program_, choice_, action_);
+    add_prove();
+    add_fuzz();
+    commands::campaign_command(program_, choose_, action_);
+    choice_.offer_moved_file(commands::report_command(program_, choose_, action_));
+    if (lottery_ != nullptr) {
+      lottery_->add_simulation_commands(program_, action_);
+    }
+    bank::add_command(program_, seeded_choice, action_);
+  }
+
+  void add_prove() {
+    const std::string of_compose =
+        "With a Compose file: run one seed once for each single fault that its services take.";
+    CLI::App& prove = commands::prove_command(
+        program_, choose_,
+        lottery_ == nullptr ? of_compose : lottery_->prover->about() + "\n" + of_compose, action_);
+    choice_.offer_file(prove);
+    for (const char* const name : {"--only", "--memory"}) {
+      CLI::Option* const option = prove.get_option(name);
+      option->description(option->get_description() + ".\nA Compose file has no search of orders");
+    }
+    if (lottery_ != nullptr) {
+      const std::size_t common = prove.get_options().size();
+      lottery_->prover->add_options(prove);
+      const std::vector<CLI::Option*> all = prove.get_options([](CLI::Option*) { return true; });
+      for (CLI::Option* const option : std::span(all).subspan(common)) {
+        choice_.only_for_lottery(option);
+      }
+    }
+  }
+
+  void add_fuzz() {
+    CLI::App& fuzz = commands::fuzz_command(program_, choose_, action_);
+    choice_.offer_file(fuzz);
+    CLI::Option* const scenarios = fuzz.get_option("--scenario");
+    scenarios->description(scenarios->get_description() +
+                           ".\nA Compose file has one, with the name of its project");
+    if (lottery_ != nullptr) {
+      scenarios->default_str(fmt::to_string(fmt::join(lottery_->default_scenarios, ", ")));
+    }
+    note_compose_default(fuzz.get_option("--shrink"), "faults");
+    note_compose_default(fuzz.get_option("--hang-after"), "10m");
+  }
+
+  void add_trace_commands() {
+    CLI::App& replay = commands::replay_command(program_, choose_, shown_, action_);
+    choice_.offer_moved_file(replay);
+    choice_.only_for_compose(commands::add_live(replay, shown_));
+    if (lottery_ != nullptr) {
+      replay.get_option("--until")->description(
+          "Print nothing that happens after this virtual second; default: the end.\n"
+          "The lottery also stops at the next whole second");
+      replay.get_option("--follow")
+          ->description(
+              "Print only lines with this text, such as the name of a machine. For the\n"
+              "lottery: what concerns this host, purchase, user or key");
+    }
+    CLI::App& explain = commands::explain_command(program_, choose_, action_);
+    choice_.offer_moved_file(explain);
+    choice_.offer_called_as(explain);
+    CLI::App& shrink = commands::shrink_command(program_, choose_, action_);
+    choice_.offer_moved_file(shrink);
+    note_compose_default(shrink.get_option("--budget"), "faults");
+    for (const auto add : {commands::debug_command, commands::view_command,
+                           commands::export_command, commands::diff_command}) {
+      choice_.offer_moved_file(add(program_, choose_, action_));
+    }
+  }
+
+  void note_compose_default(CLI::Option* option, const std::string& value) const {
+    if (lottery_ == nullptr) {
+      option->default_str(value);
+    } else {
+      option->description(option->get_description() + ".\nFor a Compose file the default is " +
+                          value);
+    }
+  }
+
+  // Gives the title to the commands that were added since the last call, unless they are hidden.
+  void end_group(const char* title) {
+    const std::vector<CLI::App*> all = program_.get_subcommands([](CLI::App*) { return true; });
+    for (; grouped_ < all.size(); ++grouped_) {
+      all[grouped_]->group(all[grouped_]->get_group().empty() ? "" : title);
+    }
+  }
+
+  const commands::Bundled* const lottery_;
+  cli::Choice choice_;
+  const commands::Choose choose_ = std::bind_front(&cli::Choice::choose, &choice_);
+  commands::Shown shown_;  // of `replay`
+  cli::Action action_;
+  CLI::App program_;
+  std::size_t grouped_ = 0;
+};
+
 }  // namespace
 
-int cli::run_program(int argc, char** argv) {
+int cli::run_program(int argc, char** argv, const commands::Bundled* lottery) {
   simnet::keep_freed_memory();
-  if (const std::optional<int> code = run_for_compose(argc, argv)) {
-    return *code;
-  }
-  CLI::App program(kAbout);
-  program.name("drawproof");
-  program.set_version_flag("--version", std::string("drawproof ") + cli::version());
-  program.require_subcommand(1);
-  cli::Action action;
-  const std::string called_as = argc > 0 ? argv[0] : "drawproof";
-  const auto lottery = cli::lottery_system(called_as);
-  std::size_t grouped = 0;
-  const auto end_group = [&](const char* title) {  // of the commands since the last one
-    const std::vector<CLI::App*> all = program.get_subcommands([](CLI::App*) { return true; });
-    for (; grouped < all.size(); ++grouped) {
-      all[grouped]->group(title);
-    }
-  };
-  cli::add_run(program, called_as, action);
-  cli::add_test(program, called_as, action);
-  cli::add_prove(program, *lottery, action);
-  commands::add_fuzz(program, *lottery, action);
-  commands::add_campaign(program, *lottery, action);
-  commands::add_report(program, *lottery, action);
-  cli::add_properties(program, action);
-  cli::add_sites(program, action);
-  cli::add_bugs(program, action);
-  bank::add_command(program, seeded_choice, action);
-  end_group("Simulate");
-  cli::add_replay(program, *lottery, action);
-  commands::add_explain(program, *lottery, action);
-  commands::add_shrink(program, *lottery, action);
-  commands::add_debug(program, *lottery, action);
-  commands::add_view(program, *lottery, action);
-  commands::add_export(program, *lottery, action);
-  commands::add_diff(program, *lottery, action);
-  cli::add_check(program, action);
-  end_group("Investigate");
-  cli::add_serve(program, action);
-  cli::add_load(program, action);
-  cli::add_audit(program, action);
-  cli::add_verify_draw(program, action);
-  cli::add_cluster(program, action);
-  cli::add_care(program, action);
-  cli::add_payments(program, action);
-  cli::add_staff(program, action);
-  end_group("Run the lottery");
-  cli::describe_compose_option(program);
-  cli::add_manual(program, action);
-  // Hidden from --help: a campaign starts this command for repeated runs.
-  program.add_subcommand(cli::kWorkerCommand, "")->group("")->callback([&action] {
-    action = []() -> int { cli::serve_universe(); };
-  });
-  program.footer(kExitCodes);  // only now, because a command inherits it when it is added
-  return commands::run_chosen(program, *lottery, action, argc, argv);
+  return CommandLine(argc > 0 ? argv[0] : "drawproof", lottery).run(argc, argv);
 }

@@ -1,3 +1,7 @@
 #include "traces/cli/program.h"
+#include "traces/lottery/bundle.h"
 
-int main(int argc, char** argv) { return cli::run_program(argc, argv); }
+int main(int argc, char** argv) {
+  const auto lottery = cli::bundled_lottery(argc > 0 ? argv[0] : "drawproof");
+  return cli::run_program(argc, argv, lottery.get());
+}

@@ -1,0 +1,139 @@
+#include "traces/cli/choice.h"
+
+#include <algorithm>
+#include <cstdlib>
+
+#include "traces/compose/compose.h"
+#include "traces/compose/origin.h"
+#include "traces/fuzz/campaign_file.h"
+#include "traces/trial/runner.h"
+
+namespace cli {
+namespace {
+
+std::optional<std::string> from_environment(const std::string& name) {
+  const char* const value = std::getenv(name.c_str());
+  return value == nullptr ? std::nullopt : std::optional<std::string>(value);
+}
+
+bool is_yaml(const std::string& word) { return word.ends_with(".yaml") || word.ends_with(".yml"); }
+
+// `except`: a value that is allowed all the same.
+void refuse_given(const std::vector<const CLI::Option*>& options, const std::string& why,
+                  const std::string& except = {}) {
+  for (const CLI::Option* const option : options) {
+    if (option->count() != 0 && option->results() != std::vector{except}) {
+      throw faults::InputError(option->get_name() + ": " + why);
+    }
+  }
+}
+
+trial::Trial compose_trial(const commands::Clues& clues, const compose::Call& call) {
+  switch (clues.need) {
+    case commands::Need::new_runs:
+      return compose::trial_for_seeds(call);
+    case commands::Need::runs_of_traces:
+      return compose::trial_for_trace(call);
+    case commands::Need::words_only:
+      break;
+  }
+  return compose::trial_for_words(call.scenario, call.called_as);
+}
+
+}  // namespace
+
+void Choice::require_file(CLI::App& command) {
+  command.add_option("FILE", file_, "The Compose file")->required();
+}
+
+void Choice::offer_file(CLI::App& command) {
+  CLI::Option* const file = command.add_option(
+      "FILE", file_,
+      lottery_ == nullptr ? "The Compose file" : "A Compose file to try, in place of the lottery");
+  command.add_option("--compose", file_, "The same as FILE")->type_name("FILE")->excludes(file);
+  commands_with_file_.push_back(&command);
+}
+
+void Choice::offer_moved_file(CLI::App& command) {
+  command
+      .add_option("--compose", file_, "Where the Compose file is now, if the run was one of `test`")
+      ->type_name("FILE");
+}
+
+void Choice::offer_called_as(CLI::App& command) {
+  command.add_option("--called-as", called_as_)->group("");
+}
+
+void Choice::only_for_lottery(CLI::Option* option) {
+  option->description("Only for the lottery.\n" + option->get_description());
+  of_lottery_.push_back(option);
+}
+
+void Choice::only_for_compose(CLI::Option* option) {
+  if (lottery_ != nullptr) {
+    option->description("Only for a Compose file.\n" + option->get_description());
+  }
+  of_compose_.push_back(option);
+}
+
+// --scenario takes several words, so it also takes a Compose file that follows them.
+std::string Choice::named_file() const {
+  for (const CLI::App* const command : commands_with_file_) {
+    const CLI::Option* const scenarios = command->get_option_no_throw("--scenario");
+    if (file_.empty() && scenarios != nullptr) {
+      const std::vector<std::string>& words = scenarios->results();
+      if (const auto file = std::ranges::find_if(words, is_yaml); file != words.end()) {
+        return *file;
+      }
+    }
+  }
+  return file_;
+}
+
+commands::Chosen Choice::choose_lottery(const commands::Clues& clues) const {
+  if (lottery_ != nullptr) {
+    refuse_given(of_compose_, "it is only for a Compose file, and this is the lottery");
+    return lottery_->choose(called_as_);
+  }
+  const std::string without = ", because this program is built without the lottery";
+  if (!clues.traces.empty()) {
+    faults::read_json_file(clues.traces.front());  // says what is wrong with a damaged file
+    throw faults::InputError(clues.traces.front() + ": expected the trace of a Compose file" +
+                             without);
+  }
+  if (!clues.campaign.empty()) {
+    const fuzz::CampaignFile file(clues.campaign, fuzz::Access::read);  // the same
+    throw faults::InputError(clues.campaign + ": expected the campaign of a Compose file" +
+                             without);
+  }
+  throw faults::InputError("expected a Compose file" + without);
+}
+
+commands::Chosen Choice::choose(const commands::Clues& clues) const {
+  const std::optional<compose::Origin> origin = clues.campaign.empty()
+                                                    ? compose::origin_of_traces(clues.traces)
+                                                    : compose::origin_of_campaign(clues.campaign);
+  compose::Call call{.file = named_file(),
+                     .called_as = called_as_,
+                     .environment = from_environment,
+                     .scenario = origin ? origin->scenario : faults::Json(),
+                     .has_faults = clues.has_faults};
+  if (call.file.empty() && !origin) {
+    return choose_lottery(clues);
+  }
+  refuse_given(of_lottery_, "it is only for the lottery, and this is a Compose file", call.file);
+  if (call.file.empty() && origin && clues.need != commands::Need::words_only) {
+    call.file = compose::find_file(*origin);
+  }
+  try {
+    return trial::chosen_of(compose_trial(clues, call), called_as_);
+  } catch (const faults::Json::exception&) {
+    if (!origin) {
+      throw;
+    }
+    throw faults::InputError(origin->stored_in +
+                             ": scenario.compose: expected what `test` has written there");
+  }
+}
+
+}  // namespace cli
