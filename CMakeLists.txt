@@ -18,11 +18,20 @@ else()
 endif()
 
 option(DRAWPROOF_SANITIZE "Build with AddressSanitizer and UndefinedBehaviorSanitizer" OFF)
-option(DRAWPROOF_TESTS "Build the tests" ${PROJECT_IS_TOP_LEVEL})
+option(DRAWPROOF_LOTTERY "Build the lottery. Without it, the program tests only Compose files" ON)
+set(has_tests OFF)
+if(PROJECT_IS_TOP_LEVEL AND DRAWPROOF_LOTTERY)
+  set(has_tests ON)
+endif()
+option(DRAWPROOF_TESTS "Build the tests" ${has_tests})
 option(DRAWPROOF_UNITY "Compile several sources at once, and common headers once: for whole builds" OFF)
 option(DRAWPROOF_DEBUG_INFO "Lines of sources in stacks and profiles: an eighth of the time for a build" ON)
 option(DRAWPROOF_BUGS "Define the target `bugs`: the program with the planted bugs of properties/bugs.json" OFF)
 set(DRAWPROOF_PROFILE "" CACHE STRING "generate or use: the two steps of traces/ci/build-fast, with g++")
+if(NOT DRAWPROOF_LOTTERY AND (DRAWPROOF_TESTS OR DRAWPROOF_BUGS))
+  message(FATAL_ERROR "The tests and the planted bugs need the lottery. With -DDRAWPROOF_LOTTERY=OFF, "
+    "also give -DDRAWPROOF_TESTS=OFF -DDRAWPROOF_BUGS=OFF, or use the preset shop")
+endif()
 
 if(PROJECT_IS_TOP_LEVEL AND NOT DRAWPROOF_DEBUG_INFO)
   set(CMAKE_CXX_FLAGS_RELEASE "-O1 -g0")
@@ -94,9 +103,7 @@ find_package(fmt REQUIRED)
 include_directories(SYSTEM $<TARGET_PROPERTY:fmt::fmt,INTERFACE_INCLUDE_DIRECTORIES>)  # system/input/format.h
 find_library(XXHASH_LIBRARY xxhash REQUIRED)
 find_library(DUKTAPE_LIBRARY duktape REQUIRED)
-find_library(SODIUM_LIBRARY sodium REQUIRED)
 find_library(YAML_LIBRARY yaml REQUIRED)
-find_library(UTF8PROC_LIBRARY NAMES libutf8proc.a utf8proc REQUIRED)
 
 include_directories(${PROJECT_SOURCE_DIR})
 
@@ -108,18 +115,9 @@ drawproof_library(real       system/real    DEPS env input OpenSSL::SSL)
 drawproof_library(store      system/store   DEPS env probe SQLite::SQLite3 ZLIB::ZLIB ${XXHASH_LIBRARY})
 drawproof_library(rpc        system/rpc     DEPS env probe nlohmann_json::nlohmann_json)
 drawproof_library(traffic    system/traffic DEPS rpc ${XXHASH_LIBRARY})
-drawproof_library(raft       system/raft    DEPS probe)
-drawproof_library(replica    system/replica DEPS raft store rpc ${XXHASH_LIBRARY})
 drawproof_library(script     system/script  DEPS Boost::headers ${DUKTAPE_LIBRARY})
-drawproof_library(bls        system/bls     DEPS OpenSSL::Crypto)
 drawproof_library(crypto     system/crypto  DEPS OpenSSL::Crypto)
 drawproof_library(bank       system/bank    DEPS traffic store crypto)
-drawproof_library(lottery    system/lottery
-  ROOMS protocol rules ledger edge app worker controller backoffice auditor bank payments beacon machines page
-        accounts web deployment simulated/client simulated/player simulated/staff
-  DEPS replica traffic script bls crypto bank ${XXHASH_LIBRARY} ${UTF8PROC_LIBRARY} OpenSSL::Crypto)
-include(system/lottery/page/page.cmake)
-drawproof_library(serve      system/serve   COLD ROOMS backup watch DEPS real lottery input ${SODIUM_LIBRARY})
 drawproof_library(simnet     simnet         DEPS asio SQLite::SQLite3 ${XXHASH_LIBRARY})
 # xxh_x86dispatch.h, which hashes with wide vectors, redefines names of xxhash.h. So the source that
 # includes it is compiled alone.
@@ -136,15 +134,10 @@ if(CMAKE_SYSTEM_PROCESSOR STREQUAL x86_64)
   include(simnet/guests/kernel/kernel.cmake)
 endif()
 drawproof_library(traces     traces         COLD DEPS faults)
-drawproof_library(calls      traces/calls   COLD DEPS traces simnet)
 drawproof_library(linearizability properties/linearizability ROOMS transactions DEPS input)
-drawproof_library(properties properties
-  ROOMS evidence sales draws replication traffic pages accounts monitors monitors/raft reference universe universe/mix
-  DEPS lottery sim_env faults linearizability)
-set_source_files_properties(${PROJECT_SOURCE_DIR}/properties/catalogue.cc  # it only declares the classes
-  PROPERTIES SKIP_UNITY_BUILD_INCLUSION ON)
 drawproof_add_library(tools STATIC)
 drawproof_compile_quickly(drawproof_tools)
+drawproof_library(calls      traces/calls    INTO tools DEPS traces simnet)
 drawproof_library(fuzz       traces/fuzz     INTO tools ROOMS search DEPS traces SQLite::SQLite3)
 drawproof_library(story      traces/story    INTO tools ROOMS released DEPS traces calls script)
 drawproof_library(terminal   traces/terminal INTO tools DEPS story fuzz)
@@ -154,26 +147,50 @@ drawproof_library(model      properties/model INTO tools DEPS simnet)
 drawproof_library(exhaustive traces/exhaustive INTO tools DEPS traces model)
 drawproof_library(commands   traces/commands INTO tools ROOMS debug prove run
   DEPS fuzz terminal view exports CLI11::CLI11 ${CMAKE_DL_LIBS})
-drawproof_library(purchases  properties/purchases DEPS model lottery sim_env)
+drawproof_library(trial      traces/trial COLD DEPS commands fuzz terminal view probe)
 drawproof_add_library(cli STATIC)  # traces/cli/cli.cmake has the rest
 drawproof_library(bank_command system/bank/command INTO cli DEPS bank real input CLI11::CLI11)
-drawproof_library(serve_commands system/serve/commands INTO cli DEPS serve CLI11::CLI11)
-drawproof_library(witness    traces/lottery/witness  INTO cli DEPS story properties)
-drawproof_library(trial      traces/trial COLD DEPS commands fuzz terminal view probe)
-drawproof_library(compose    traces/compose COLD DEPS trial kernel linearizability OpenSSL::Crypto ${YAML_LIBRARY})
+drawproof_library(compose    traces/compose INTO cli DEPS trial kernel linearizability OpenSSL::Crypto ${YAML_LIBRARY})
 if(PROJECT_IS_TOP_LEVEL)
   if(NOT DRAWPROOF_SANITIZE)  # whose runtime replaces the same functions of the C library as guests
     include(traces/trial/examples/examples.cmake)
   endif()
-  foreach(hot simnet linearizability bls)  # programs of others, large histories and pairings wait for little else
+  foreach(hot simnet linearizability)  # programs of others and large histories wait for little else
     target_compile_options(drawproof_${hot} PRIVATE $<$<CONFIG:Release>:-O2>)
   endforeach()
 endif()
-include(properties/scenarios.cmake)
 include(traces/story/words.cmake)
-drawproof_words(cli traces/lottery/witness/words.js traces/lottery/witness/narration.h witness::words_script)
 include(traces/view/assets.cmake)
 include(simnet/package.cmake)
+
+if(DRAWPROOF_LOTTERY)
+  find_library(SODIUM_LIBRARY sodium REQUIRED)
+  find_library(UTF8PROC_LIBRARY NAMES libutf8proc.a utf8proc REQUIRED)
+  drawproof_library(websocket  system/rpc/websocket DEPS rpc)  # apart, because it is half of the time for compiling rpc
+  drawproof_library(raft       system/raft    DEPS probe)
+  drawproof_library(replica    system/replica DEPS raft store rpc ${XXHASH_LIBRARY})
+  drawproof_library(bls        system/bls     DEPS OpenSSL::Crypto)
+  drawproof_library(lottery    system/lottery
+    ROOMS protocol rules ledger edge app worker controller backoffice auditor bank payments beacon machines page
+          accounts web deployment simulated/client simulated/player simulated/staff
+    DEPS replica traffic websocket script bls crypto bank ${XXHASH_LIBRARY} ${UTF8PROC_LIBRARY} OpenSSL::Crypto)
+  include(system/lottery/page/page.cmake)
+  drawproof_library(serve      system/serve   COLD ROOMS backup watch DEPS real lottery input ${SODIUM_LIBRARY})
+  drawproof_library(properties properties
+    ROOMS evidence sales draws replication traffic pages accounts monitors monitors/raft reference universe universe/mix
+    DEPS lottery sim_env faults linearizability)
+  set_source_files_properties(${PROJECT_SOURCE_DIR}/properties/catalogue.cc  # it only declares the classes
+    PROPERTIES SKIP_UNITY_BUILD_INCLUSION ON)
+  include(properties/scenarios.cmake)
+  drawproof_library(purchases  properties/purchases DEPS model lottery sim_env)
+  drawproof_add_library(lottery_cli STATIC)  # traces/lottery/commands.cmake has the rest
+  drawproof_library(serve_commands system/serve/commands INTO lottery_cli DEPS serve CLI11::CLI11)
+  drawproof_library(witness    traces/lottery/witness  INTO lottery_cli DEPS story properties)
+  include(traces/lottery/commands.cmake)
+  if(PROJECT_IS_TOP_LEVEL)
+    target_compile_options(drawproof_bls PRIVATE $<$<CONFIG:Release>:-O2>)  # for its pairings
+  endif()
+endif()
 
 include(traces/cli/cli.cmake)
 if(PROJECT_IS_TOP_LEVEL AND NOT DRAWPROOF_SANITIZE)

@@ -118,7 +118,7 @@ function(drawproof_program_with_bugs group name)
   set(folder ${PROJECT_BINARY_DIR}/${group})
   add_executable(${group}_${name} EXCLUDE_FROM_ALL)
   target_link_libraries(${group}_${name} PRIVATE ${group}_sources ${group}_switch ${ARGN})
-  drawproof_optimised_first(${group}_${name} cli)
+  drawproof_optimised_first(${group}_${name} lottery_cli)
   set_target_properties(${group}_${name} PROPERTIES RUNTIME_OUTPUT_DIRECTORY ${folder} OUTPUT_NAME ${name}.all)
   add_custom_command(TARGET ${group}_${name} POST_BUILD WORKING_DIRECTORY ${folder} VERBATIM
     COMMAND sh -c "rm -f $0-*; for id; do ln $0.all $0-$id || exit; done" ${name} ${ids})

@@ -2,6 +2,6 @@
 # MUTANT_CATALOGUE, in the way of planted bugs; mutants_tests_<folder> does the same for the unit tests of a folder.
 drawproof_bugs(mutants "${MUTANT_CATALOGUE}")
 foreach(folder lottery raft replica rpc store traffic)
-  drawproof_program_with_bugs(mutants tests_${folder} drawproof::cli drawproof::sim_env GTest::gtest_main rapidcheck)
+  drawproof_program_with_bugs(mutants tests_${folder} drawproof::lottery_cli drawproof::sim_env GTest::gtest_main rapidcheck)
   target_sources(mutants_tests_${folder} PRIVATE $<TARGET_OBJECTS:tests_${folder}>)
 endforeach()

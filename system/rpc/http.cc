@@ -288,4 +288,8 @@ ServerPtr serve_http(env::Env& env, std::uint16_t port, HttpHandler handler, Upg
   return connections;
 }
 
+bool wants_websocket(const HttpRequest& request) {
+  return request.method == "GET" && boost::beast::iequals(request.header("upgrade"), "websocket");
+}
+
 }  // namespace rpc

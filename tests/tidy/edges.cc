@@ -27,8 +27,8 @@ const std::set<std::string_view> kOfProperties = {
     "system/lottery/web/forms.h", "system/env", "system/probe", "system/raft", "system/store",
     "system/rpc", "system/replica", "system/traffic/events.h", "simnet", "faults"};
 
-// traces/cli, traces/lottery and tests/ are not listed. They may use everything, except that
-// traces/lottery may not use traces/cli.
+// traces/lottery and tests/ are not listed. They may use everything, except that traces/lottery may
+// not use traces/cli. Of traces/cli only main() knows the lottery, so the rest builds without it.
 const Module kModules[] = {
     {"system/probe", {}, {}},
     {"system/bls", {}, {"openssl"}},
@@ -39,6 +39,7 @@ const Module kModules[] = {
     {"system/raft", {"system/probe"}, {}},
     {"system/store", {"system/env", "system/probe"}, {"boost", "sqlite3.h", "xxhash.h", "zlib.h"}},
     {"system/rpc", {"system/env", "system/probe"}, {"boost", "nlohmann"}},
+    {"system/rpc/websocket", {"system/rpc", "system/env", "system/probe"}, {"boost"}},
     {"system/traffic", {"system/env", "system/probe", "system/rpc"}, {"boost", "xxhash.h"}},
     {"system/real", {"system/env", "system/input"}, {"boost", "openssl"}},
     {"system/bank",
@@ -77,7 +78,8 @@ const Module kModules[] = {
      {"boost"}},
     {"system/lottery/edge",
      {"system/lottery/protocol", "system/lottery/page", "system/lottery/web/front.h", kLedgerClient,
-      "system/crypto", "system/env", "system/probe", "system/rpc", "system/traffic"},
+      "system/crypto", "system/env", "system/probe", "system/rpc", "system/rpc/websocket",
+      "system/traffic"},
      {}},
     {"system/lottery/app",
      {"system/lottery/protocol", "system/lottery/page", kLedgerClient, "system/env", "system/probe",
@@ -191,6 +193,12 @@ const Module kModules[] = {
       "traces/calls", "traces/commands", "traces/fuzz", "traces/trial", "properties/linearizability",
       "system/input"},
      {"openssl", "yaml.h"}},
+    {"traces/cli",
+     {"simnet", "faults", "traces", "traces/terminal", "traces/commands", "traces/fuzz",
+      "traces/trial", "traces/compose", "properties/linearizability", "system/bank/command",
+      "system/input"},
+     {"CLI"}},
+    {"traces/cli/main", {"traces/cli", "traces/lottery/bundle.h"}, {}},
     {"traces/exports", {"faults", "traces", "traces/story"}, {"nlohmann"}},
     {"traces/view", {"faults", "traces", "traces/story"}, {"nlohmann", "openssl", "zlib.h"}},
     {"properties/linearizability", {"system/input"}, {"nlohmann"}},
@@ -290,12 +298,14 @@ void check_include(const File& file, const Module& module, const Include& includ
     }
     return;
   }
+  if (module.modules.contains(include.target)) {
+    return;
+  }
   const std::string target = module_of(include.target);
   if (target.empty()) {
     findings.push_back(at + "\"" + include.target +
                        "\" is no header of a library; include by the path from the root");
-  } else if (target != module.folder && !module.modules.contains(target) &&
-             !module.modules.contains(include.target)) {
+  } else if (target != module.folder && !module.modules.contains(target)) {
     findings.push_back(at + std::string(module.folder) + " may not use " + target + " (\"" +
                        include.target + "\")");
   }
@@ -304,9 +314,8 @@ void check_include(const File& file, const Module& module, const Include& includ
 }  // namespace
 
 std::string module_of(std::string_view path) {
-  const bool is_free = starts_with_folder(path, "traces/cli") ||
-                       (starts_with_folder(path, "traces/lottery") &&
-                        !starts_with_folder(path, "traces/lottery/witness"));
+  const bool is_free = starts_with_folder(path, "traces/lottery") &&
+                       !starts_with_folder(path, "traces/lottery/witness");
   if (is_free) {
     return "";
   }

@@ -64,6 +64,9 @@ TEST(Edges, ForbiddenIncludesAreFound) {
   EXPECT_EQ(found("properties/a.h", "#include \"traces/format.h\"\n"), 1u);
   EXPECT_EQ(found("properties/a.h", "#include \"traces/cli/command.h\"\n"), 1u);
   EXPECT_EQ(found("traces/lottery/operators/a.cc", "#include \"traces/cli/command.h\"\n"), 1u);
+  EXPECT_EQ(found("traces/cli/a.cc", "#include \"traces/lottery/commands.h\"\n"), 1u);
+  EXPECT_EQ(found("traces/cli/a.cc", "#include \"properties/evidence/property.h\"\n"), 1u);
+  EXPECT_EQ(found("system/bank/a.cc", "#include \"system/lottery/protocol/money.h\"\n"), 1u);
   EXPECT_EQ(found("traces/trial/a.cc", "#include \"traces/compose/project.h\"\n"), 1u);
   EXPECT_EQ(found("properties/linearizability/a.h", "#include \"properties/oracle.h\"\n"), 1u);
   EXPECT_EQ(found("properties/linearizability/a.h", "#include \"simnet/random.h\"\n"), 1u);
@@ -77,7 +80,8 @@ TEST(Edges, AllowedIncludesPass) {
   EXPECT_EQ(found("system/lottery/rules/a.cc", "#include \"system/store/database.h\"\n"), 0u);
   EXPECT_EQ(found("simnet/env/a.cc", "#include \"system/env/env.h\"\n"), 0u);
   EXPECT_EQ(found("simnet/env/a.cc", "#include \"simnet/world.h\"\n"), 0u);
-  EXPECT_EQ(found("traces/cli/a.cc", "#include \"properties/evidence/property.h\"\n"), 0u);
+  EXPECT_EQ(found("traces/lottery/a.cc", "#include \"properties/evidence/property.h\"\n"), 0u);
+  EXPECT_EQ(found("traces/cli/main/a.cc", "#include \"traces/lottery/bundle.h\"\n"), 0u);
   EXPECT_EQ(found("tests/simnet/a.cc", "#include \"system/env/env.h\"\n"), 0u);
   EXPECT_EQ(found("system/raft/a.h", "#include <vector>\n"), 0u);
 }

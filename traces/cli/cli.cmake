@@ -1,10 +1,5 @@
-# The program `drawproof`. All but its main() is a library, which the program with the planted bugs and the
-# property tests link too.
+# The program `drawproof`. All but its main() is a library, which the program with the planted bugs links too.
 file(GLOB cli_sources CONFIGURE_DEPENDS ${PROJECT_SOURCE_DIR}/traces/cli/*.cc)
-file(GLOB lottery_sources CONFIGURE_DEPENDS ${PROJECT_SOURCE_DIR}/traces/lottery/*.cc)
-file(GLOB bugs_sources CONFIGURE_DEPENDS ${PROJECT_SOURCE_DIR}/traces/lottery/bugs/*.cc)
-file(GLOB load_sources CONFIGURE_DEPENDS ${PROJECT_SOURCE_DIR}/traces/lottery/operators/*.cc)
-file(GLOB prove_sources CONFIGURE_DEPENDS ${PROJECT_SOURCE_DIR}/traces/lottery/prove/*.cc)
 set(version_source ${PROJECT_BINARY_DIR}/generated/version.cc)
 add_custom_target(drawproof_commit BYPRODUCTS ${version_source}
   COMMAND ${CMAKE_COMMAND} -DSOURCE=${PROJECT_SOURCE_DIR} -DOUT=${version_source}
@@ -14,14 +9,18 @@ add_custom_target(drawproof_commit BYPRODUCTS ${version_source}
 set_source_files_properties(${version_source} PROPERTIES
   GENERATED ON SKIP_UNITY_BUILD_INCLUSION ON)
 
-file(GLOB main_sources CONFIGURE_DEPENDS ${PROJECT_SOURCE_DIR}/traces/cli/main/*.cc)
-add_library(drawproof_main OBJECT ${main_sources})
-
-target_sources(drawproof_cli PRIVATE ${cli_sources} ${lottery_sources} ${bugs_sources} ${load_sources}
-  ${prove_sources} ${version_source})
+target_sources(drawproof_cli PRIVATE ${cli_sources} ${version_source})
 add_dependencies(drawproof_cli drawproof_commit)
-drawproof_link(drawproof_cli PUBLIC commands compose purchases)
+drawproof_link(drawproof_cli PUBLIC commands)
 drawproof_compile_quickly(drawproof_cli)
+
+if(DRAWPROOF_LOTTERY)
+  add_library(drawproof_main OBJECT ${PROJECT_SOURCE_DIR}/traces/cli/main/main.cc)
+  set(top_library lottery_cli)
+else()
+  add_library(drawproof_main OBJECT ${PROJECT_SOURCE_DIR}/traces/cli/main/without_lottery.cc)
+  set(top_library cli)
+endif()
 if(NOT DRAWPROOF_SANITIZE)
   # Universes allocate all the time, and calls into a shared library are dearer: 2 % less time.
   target_link_options(drawproof_main INTERFACE -static-libstdc++ -static-libgcc)
@@ -31,7 +30,7 @@ if(NOT DRAWPROOF_SANITIZE)
     target_link_libraries(drawproof_cli PUBLIC ${JEMALLOC_LIBRARY} ${CMAKE_DL_LIBS})
   endif()
 endif()
-target_link_libraries(drawproof_main INTERFACE drawproof::cli)
+target_link_libraries(drawproof_main INTERFACE drawproof::${top_library})
 add_executable(drawproof)
 target_link_libraries(drawproof PRIVATE drawproof_main)
-drawproof_optimised_first(drawproof cli)
+drawproof_optimised_first(drawproof ${top_library})

@@ -27,10 +27,14 @@ set(CPACK_GENERATOR DEB)
 set(CPACK_COMPONENTS_ALL program)
 set(CPACK_DEB_COMPONENT_INSTALL ON)
 set(CPACK_PACKAGE_CONTACT "The drawproof developers")
-set(CPACK_PACKAGE_DESCRIPTION_SUMMARY "deterministic simulation of an online lottery")
-set(CPACK_DEBIAN_PROGRAM_DESCRIPTION "drawproof runs a lottery on a simulated network, clock and disk, injects
-faults, checks properties, and shrinks and explains each failure. It also
-serves the lottery for real, and stands in for a payment provider.")
+set(CPACK_PACKAGE_DESCRIPTION_SUMMARY "deterministic simulation testing of services")
+set(CPACK_DEBIAN_PROGRAM_DESCRIPTION "drawproof runs the services of a Compose file on a simulated network, clock
+and disk, injects faults, and shrinks and explains each failure. It also
+stands in for a payment provider.")
+if(DRAWPROOF_LOTTERY)
+  string(APPEND CPACK_DEBIAN_PROGRAM_DESCRIPTION "
+It includes an online lottery, which it simulates or serves for real.")
+endif()
 set(CPACK_DEBIAN_PROGRAM_PACKAGE_NAME drawproof)
 set(CPACK_DEBIAN_FILE_NAME DEB-DEFAULT)
 set(CPACK_DEBIAN_PACKAGE_SECTION devel)

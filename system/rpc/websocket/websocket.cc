@@ -106,10 +106,6 @@ void WebSocket::expect_life(env::Env& env, env::Duration within) {
 
 void WebSocket::cut() { connection_->socket.next_layer().cancel(); }
 
-bool wants_websocket(const HttpRequest& request) {
-  return request.method == "GET" && boost::beast::iequals(request.header("upgrade"), "websocket");
-}
-
 env::awaitable<env::Result<WebSocket>> accept_websocket(env::Stream stream, HttpRequest request) {
   http::request<http::empty_body> message(http::verb::get, request.target, 11);
   for (const auto& [name, value] : request.headers) {
