@@ -20,7 +20,8 @@ rpc::HttpResponse answer_as_the_sign_in_ends(rpc::HttpRequest asked) {
     });
   });
   world.run_for(seconds(1));
-  const std::string cookie = "session-" + crypto::Signer("secret").sign("cookies").substr(0, 8) + "=ada.1";
+  const std::string cookie =
+      "session-" + crypto::Signer("secret").sign("cookies").substr(0, 8) + "=ada.1";
   asked.headers.emplace("cookie", cookie);
   return world.request("edge", std::move(asked));
 }
