@@ -57,7 +57,10 @@ void save_text(const std::string& text, const std::string& path, bool replace,
   check_can_save(path, replace, option);
   std::error_code error;
   const bool in_place = fs::is_symlink(path, error) || fs::is_other(path, error);  // a pipe, say
-  const std::string half = in_place ? path : path + ".part";
+  std::string half = in_place ? path : path + ".part";
+  while (!in_place && fs::is_regular_file(half, error)) {  // it may be somebody else's
+    half += ".part";
+  }
   error.clear();
   std::ofstream file(half, std::ios::binary | std::ios::trunc);
   file << text;
@@ -66,7 +69,9 @@ void save_text(const std::string& text, const std::string& path, bool replace,
     fs::rename(half, path, error);
   }
   if (!file || error) {
-    fs::remove(path + ".part", error);
+    if (!in_place) {
+      fs::remove(half, error);
+    }
     throw InputError(option + ": " + path + " cannot be written");
   }
 }

@@ -15,6 +15,8 @@ void add_test(CLI::App& program, Choice& choice, Action& action) {
                               "Without --seed or --seeds: the seeds 1 to 100, until one fails");
   choice.require_file(test);
   commands::add_run_options(test, *options);
+  commands::add_recipe_options(test, *options);
+  test.get_option("--stop-on")->allow_extra_args(false);  // FILE may follow it
   test.get_option("--workload")
       ->description(
           "A JSON file as --print-workload prints it. It has no steps, because the\n"

@@ -38,8 +38,10 @@ int merge(const CampaignOptions& options) {
   if (fs::exists(options.db, error)) {
     throw faults::InputError(options.db + ": exists already; name a file that does not");
   }
-  const std::string half = options.db + ".part";
-  fs::remove(half, error);
+  std::string half = options.db + ".part";
+  while (fs::exists(half, error)) {  // it may be somebody else's
+    half += ".part";
+  }
   std::uint64_t different = 0;
   std::string text;  // printed only if everything succeeds
   try {

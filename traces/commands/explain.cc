@@ -200,6 +200,7 @@ std::string keep_trace(const System& system, const traces::Trace& trace,
       folder / scenario.filename() / system.trace_name(what, trace.seed);
   std::error_code error;
   std::filesystem::create_directories(file.parent_path(), error);  // save() says what is wrong
+  check_place_of_finding(system, file);
   traces::save(trace, file, true, "--findings");
   return file;
 }
@@ -231,6 +232,7 @@ std::string keep_and_explain(const System& system, const std::vector<std::string
       if (small && (!smallest || size_of(*small) < size_of(*smallest))) {
         smallest = small;
         best = small_file(file);
+        check_place_of_finding(system, best);
         traces::save(small->trace, best, true, "--findings");
       }
     }

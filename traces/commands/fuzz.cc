@@ -9,6 +9,7 @@
 #include "traces/commands/checks.h"
 #include "traces/commands/fuzz_options.h"
 #include "traces/commands/known_findings.h"
+#include "traces/commands/own_files.h"
 #include "traces/commands/review.h"
 #include "traces/commands/shrink.h"
 #include "traces/commands/systems.h"
@@ -84,6 +85,7 @@ class Teller {
     try {
       std::error_code error;
       std::filesystem::create_directories(folder, error);
+      check_place_of_finding(options_.system, file);
       traces::save_text(trace, file, true, "--findings");
       if (!replaced.empty() && replaced != file) {
         std::filesystem::remove(replaced, error);
@@ -240,7 +242,8 @@ void tell_findings(const FuzzOptions& options, const fuzz::Overview& overview) {
     traces::say(out, "{}{}", finding.explanation.empty() ? "" : "\n", finding.explanation);
   }
   print_statuses(out, overview);
-  traces::say(out, "Details        {} campaign show {}\n", options.system.name, options.db);
+  traces::say(out, "Details        {} campaign show {}\n", options.system.name,
+              commands::quoted(options.db));
   std::fflush(out);
 }
 
@@ -367,7 +370,7 @@ void add_options(CLI::App& fuzz, FuzzArguments& options) {
   fuzz.add_option("--junit", options.junit, "Write the result to this file as JUnit XML");
   fuzz.add_option("--sarif", options.sarif, "Write the findings to this file as SARIF 2.1.0");
   fuzz.add_flag("--force", options.force,
-                "Replace those two files even if they are not reports of this program");
+                "Replace the files of --junit and --sarif even if another program wrote them");
   fuzz.add_option("--summary", options.summary, kSummaryHelp);
   fuzz.add_flag("--annotations", options.annotations,
                 "Print the findings as annotations for GitHub Actions");

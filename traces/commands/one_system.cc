@@ -93,6 +93,7 @@ int run_program_of(System& system, const Chosen& chosen, const std::string& abou
   RunOptions options;
   CLI::App& run = *program.add_subcommand("run", "Try seeds. Each gives one universe");
   add_run_options(run, options);
+  add_recipe_options(run, options);
   when_chosen(run, action, [&] { return run_seeds(chosen, options); });
   add_live(replay_command(program, always(chosen), options.shown, action), options.shown);
   add_explain(program, system, action);

@@ -68,6 +68,13 @@ bool may_renew(const System& system, const std::string& path, FileKind kind, boo
   return force || system.conventions().replaces_files || is_own_file(path, kind);
 }
 
+void check_place_of_finding(const System& system, const std::string& path) {
+  if (!may_renew(system, path, FileKind::trace, false)) {
+    throw faults::InputError("--findings: " + path +
+                             " exists and is no trace; move it, or name another folder");
+  }
+}
+
 bool may_replace(const System& system, const std::string& path, FileKind kind, bool force) {
   const Conventions conventions = system.conventions();
   return force || conventions.replaces_files ||

@@ -18,6 +18,9 @@ bool is_own_file(const std::string& path, FileKind kind);
 // For files that each call of a command writes anew, such as a JUnit report.
 bool may_renew(const System& system, const std::string& path, FileKind kind, bool force);
 
+// For a trace in the folder of findings, which no option forces. Errors: faults::InputError.
+void check_place_of_finding(const System& system, const std::string& path);
+
 // For the file of -o.
 bool may_replace(const System& system, const std::string& path, FileKind kind, bool force);
 

@@ -246,7 +246,9 @@ CLI::App& shrink_command(CLI::App& program, const Choose& choose, Action& action
       ->add_option("--jobs", command->search.jobs,
                    "How many runs to make at the same time; default: one per processor")
       ->check(CLI::Range(1, 1024));
-  shrink->add_flag("--force", command->force, "Replace the file for the small trace if it exists");
+  shrink->add_flag("--force", command->force,
+                   "Replace the file for the small trace if it exists. For a Compose file or a "
+                   "trial, an\nearlier trace is replaced anyway");
   const auto work = [shrink, command](const Chosen& chosen) {
     if (shrink->count("--budget") == 0) {
       command->budget = chosen.system->shrink_budget;

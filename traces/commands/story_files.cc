@@ -104,7 +104,9 @@ CLI::App* add_story_command(CLI::App& program, const char* name, const std::stri
   command->add_option("TRACE", options.file, "A trace that this program has written")->required();
   command->add_option("-o,--output", options.output,
                       "The file to write; default: beside the trace, in place of an older one");
-  command->add_flag("--force", options.force, "Replace the file if it exists");
+  command->add_flag("--force", options.force,
+                    "Replace the file if it exists. For a Compose file or a trial, an earlier "
+                    "result of this\ncommand is replaced anyway");
   return command;
 }
 

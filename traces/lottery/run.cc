@@ -43,6 +43,9 @@ void add_lottery_options(CLI::App& run, LotteryOptions& own, commands::RunOption
   run.add_flag("--list", own.lists_scenarios,
                "Do not run. Print the shipped scenarios, and what happens in them");
   commands::add_common_run_options(run, options);
+  commands::add_recipe_options(run, options);
+  run.get_option("--print-scenario")
+      ->description("Do not run. Print the scenario with all its fields, as JSON for --scenario");
   run.add_option("--digests", options.digests_file,
                  "Sweep: write the seed and the digest of each run as a line to this file");
   run.add_option("--quota", own.quota_file,

@@ -28,7 +28,7 @@ constexpr std::array kBankMisbehaviours{
     Misbehaviour{"bank.forget_ppm", 100'000, 900'000},
 };
 
-// bank/api/troubles.h explains them.
+// system/bank/troubles.h explains them.
 constexpr auto kPaymentsMisbehaviours = [] {
   std::array<Misbehaviour, bank::kTroubles.size() + 1> all{
       Misbehaviour{bank::kListLag, 1000, 30'000}};

@@ -25,7 +25,7 @@ enum class Role : std::uint8_t {
   beacon,
   provider,
   ledger,
-  payments  // a stand-in for a payment provider, which is in bank/api
+  payments  // a stand-in for a payment provider, which is in system/bank
 };
 
 // What a server's disk holds. It decides which damage to the disk the system must survive.

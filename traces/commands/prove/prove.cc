@@ -86,6 +86,10 @@ int prove(const System& system, Prover& prover, const ProveOptions& options) {
       });
     }
   }
+  if (system.is_trial && options.only == "orders") {
+    throw faults::InputError(
+        "--only: expected faults, because only the lottery has a search of orders");
+  }
   if (searches.empty() && how.shard.count == 1) {
     throw faults::InputError("prove: these options leave nothing to search");
   }
@@ -149,8 +153,7 @@ CLI::App& prove_command(CLI::App& program, const Choose& choose, const std::stri
   add("--shard", options->shard, "Do part i of n, written i/n and counted from 0");
   add("--findings", options->findings, "The folder for counterexamples");
   add("--junit", options->junit, "Write a JUnit report to this file");
-  command.add_flag("--force", options->force,
-                   "Replace that file even if it is no report of this program");
+  command.add_flag("--force", options->force, "Replace that file even if another program wrote it");
   command.add_flag("--json", options->json, "Print the report as one JSON object");
   const auto check_and_choose = [&command, options, choose] {
     for (const CLI::Option* const given : command.parse_order()) {

@@ -8,34 +8,15 @@
 namespace commands {
 namespace {
 
-void add_recipe_options(CLI::App& command, RunOptions& options) {
+void add_seed_options(CLI::App& command, RunOptions& options) {
   command
       .add_option("--seed", options.seed,
                   "Run this one seed, which determines the whole run. It runs in this process,\n"
                   "so that a debugger can follow it")
       ->capture_default_str();
-  CLI::Option* const seeds = command.add_option(
-      "--seeds", options.seeds, "Run a sweep over all seeds from A to B, written A..B");
-  command.add_option("--plan", options.plan_file,
-                     "A JSON file with the faults to inject, instead of those that the seed draws");
-  command.add_option("--workload", options.workload_file,
-                     "A JSON file with what the users do, instead of what the seed draws");
+  command.add_option("--seeds", options.seeds,
+                     "Run a sweep over all seeds from A to B, written A..B");
   command.add_flag("--no-faults", options.has_no_faults, "Inject no faults");
-  CLI::Option* const plan =
-      command
-          .add_flag("--print-plan", options.prints_plan,
-                    "Do not run. Print the faults that would be injected, as JSON for --plan")
-          ->excludes(seeds);
-  command
-      .add_flag("--print-workload", options.prints_workload,
-                "Do not run. Print what the users would do, as JSON for --workload")
-      ->excludes(seeds)
-      ->excludes(plan);
-  command
-      .add_flag("--print-scenario", options.prints_scenario,
-                "Do not run. Print the scenario with all its fields, as JSON")
-      ->excludes(seeds)
-      ->excludes(plan);
 }
 
 // A number without a unit is seconds.
@@ -54,8 +35,9 @@ void add_hang_after(CLI::App& command, SweepOptions& sweep) {
       .add_option_function<std::string>(
           "--hang-after", set,
           "Sweep: a run that takes more processor time than this fails; such as 90s or 10m")
-      ->default_str(usual_s % 60 == 0 ? fmt::format("{}m", usual_s / 60)
-                                      : fmt::format("{}s", usual_s));
+      ->default_str(usual_s % 3600 == 0 ? fmt::format("{}h", usual_s / 3600)
+                    : usual_s % 60 == 0 ? fmt::format("{}m", usual_s / 60)
+                                        : fmt::format("{}s", usual_s));
 }
 
 void add_sweep_options(CLI::App& command, RunOptions& options) {
@@ -66,21 +48,17 @@ void add_sweep_options(CLI::App& command, RunOptions& options) {
       ->capture_default_str();
   command.add_flag("--stop-at-first", options.stops_at_first,
                    "Sweep: stop at the first seed that fails");
-  command.add_option("--stop-on", options.stop_on,
-                     "Sweep: stop at the first seed that violates one of these properties");
   command
       .add_option("--jobs", options.sweep.jobs,
                   "Sweep: how many runs to make at the same time; default: one per processor")
       ->check(CLI::Range(1, 1024));
   add_hang_after(command, options.sweep);
-  command.add_option("--save-traces", options.traces_folder,
-                     "Sweep: write a trace of each failing seed to this folder");
 }
 
 }  // namespace
 
 void add_common_run_options(CLI::App& command, RunOptions& options) {
-  add_recipe_options(command, options);
+  add_seed_options(command, options);
   command.add_flag("--repeat-check", options.repeats_all,
                    "Run each seed twice. The exit code is 4 if the two runs differ");
   add_sweep_options(command, options);
@@ -109,6 +87,32 @@ void add_run_options(CLI::App& command, RunOptions& options) {
       ->excludes("--json");
   add_shown(command, options.shown);
   add_live(command, options.shown);
+}
+
+void add_recipe_options(CLI::App& command, RunOptions& options) {
+  command.add_option("--plan", options.plan_file,
+                     "A JSON file with the faults to inject, instead of those that the seed draws");
+  command.add_option("--workload", options.workload_file,
+                     "A JSON file with what the users do, instead of what the seed draws");
+  CLI::Option* const plan =
+      command
+          .add_flag("--print-plan", options.prints_plan,
+                    "Do not run. Print the faults that would be injected, as JSON for --plan")
+          ->excludes("--seeds");
+  command
+      .add_flag("--print-workload", options.prints_workload,
+                "Do not run. Print what the users would do, as JSON for --workload")
+      ->excludes("--seeds")
+      ->excludes(plan);
+  command
+      .add_flag("--print-scenario", options.prints_scenario,
+                "Do not run. Print the scenario with all its fields, as JSON")
+      ->excludes("--seeds")
+      ->excludes(plan);
+  command.add_option("--stop-on", options.stop_on,
+                     "Sweep: stop at the first seed that violates one of these properties");
+  command.add_option("--save-traces", options.traces_folder,
+                     "Sweep: write a trace of each failing seed to this folder");
 }
 
 }  // namespace commands

@@ -44,6 +44,10 @@ class SweepCommand {
       throw faults::InputError("--digests: " + options_.digests_file +
                                " could not be written completely");
     }
+    if (!options_.stop_on.empty() && failed_ != 0 && !has_met_awaited_) {
+      traces::say(stderr, "{}: --stop-on: seeds have failed, but none has violated \"{}\"\n",
+                  system_.name, fmt::join(options_.stop_on, "\" or \""));
+    }
     const int code = exit_code_of(swept);
     runner_.report(swept,
                    {.code = code, .seeds_asked = range_.count(), .took_s = line_.elapsed_s()});
@@ -92,10 +96,9 @@ class SweepCommand {
       save_trace(run.first, failures.front());
     }
     (void)std::fflush(stdout);
-    const bool is_awaited =
-        result &&
-        std::ranges::find_first_of(result->violated, options_.stop_on) != result->violated.end();
-    return !options_.stops_at_first && !is_awaited;
+    has_met_awaited_ = result && std::ranges::find_first_of(result->violated, options_.stop_on) !=
+                                     result->violated.end();
+    return !options_.stops_at_first && !has_met_awaited_;
   }
 
   void write_digest(const std::string& line) {
@@ -153,6 +156,7 @@ class SweepCommand {
   std::ofstream digests_;
   std::uint64_t failed_ = 0;  // seeds
   bool has_begun_ = false;
+  bool has_met_awaited_ = false;  // a property of --stop-on
 };
 
 }  // namespace
