@@ -7,6 +7,7 @@
 #include "traces/compose/origin.h"
 #include "traces/fuzz/campaign_file.h"
 #include "traces/trial/runner.h"
+#include "traces/version.h"
 
 namespace cli {
 namespace {
@@ -122,11 +123,15 @@ commands::Chosen Choice::choose(const commands::Clues& clues) const {
     return choose_lottery(clues);
   }
   refuse_given(of_lottery_, "it is only for the lottery, and this is a Compose file", call.file);
+  compose::refuse_other_traces(clues.traces);
   if (call.file.empty() && origin && clues.need != commands::Need::words_only) {
     call.file = compose::find_file(*origin);
   }
   try {
-    return trial::chosen_of(compose_trial(clues, call), called_as_);
+    // With a commit, a campaign in CI would choose another seed base than in earlier releases.
+    const bool names_version = clues.need == commands::Need::words_only;
+    return trial::chosen_of(compose_trial(clues, call), called_as_,
+                            names_version ? traces::MadeBy{version(), commit()} : traces::MadeBy());
   } catch (const faults::Json::exception&) {
     if (!origin) {
       throw;

@@ -5,7 +5,6 @@
 #include "traces/commands/words.h"
 #include "traces/compose/baseline.h"
 #include "traces/compose/files.h"
-#include "traces/compose/secrets.h"
 #include "traces/compose/suspects.h"
 #include "traces/story/json.h"
 #include "traces/text.h"
@@ -201,11 +200,14 @@ trial::Trial trial_for_trace(const Call& call) {
 trial::Trial trial_for_words(const Json& scenario, const std::string& called_as) {
   const Json noted = noted_in(scenario);
   const Values secrets = noted.value("secrets", Values());
+  // Release 0.3.0, which noted no such time, has stored secrets among the variables. Without the
+  // project they cannot be told from the others.
+  const bool may_have_secrets = !noted.contains("faults_from_ms");
   const Json variables = noted.value("variables", Json::object());
   std::string command;
   for (const auto& [name, value] : variables.items()) {
     if (value.is_string()) {
-      command += assignment(name, value, may_hold_secret(name, value));
+      command += assignment(name, value, may_have_secrets);
     }
   }
   for (const auto& [name, stand_in] : secrets) {

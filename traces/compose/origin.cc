@@ -15,19 +15,18 @@ std::optional<Origin> origin_in(const std::string& file, const faults::Json& sce
   return names_file ? std::optional(Origin{file, scenario}) : std::nullopt;
 }
 
-std::optional<Origin> origin_of_trace(const std::string& trace) {
+// Null: the file has none, or cannot be read. `mark`: a text without which it is not parsed.
+faults::Json scenario_in(const std::string& trace, std::string_view mark) {
   if (std::error_code error; !std::filesystem::is_regular_file(trace, error)) {
-    return std::nullopt;  // a pipe can be read only once
+    return {};  // a pipe can be read only once
   }
   try {
     const std::string text = input::read_text_file(trace, input::kInputLimit_bytes);
-    if (text.find(kScenarioMember) == std::string::npos) {
-      return std::nullopt;  // and a large trace is not parsed twice
-    }
-    const faults::Json json = input::parse_json(text, trace);
-    return json.contains("scenario") ? origin_in(trace, json.at("scenario")) : std::nullopt;
+    const faults::Json json =
+        text.find(mark) == std::string::npos ? faults::Json() : input::parse_json(text, trace);
+    return json.contains("scenario") ? json.at("scenario") : faults::Json();
   } catch (const faults::InputError&) {
-    return std::nullopt;
+    return {};
   }
 }
 
@@ -35,7 +34,7 @@ std::optional<Origin> origin_of_trace(const std::string& trace) {
 
 std::optional<Origin> origin_of_traces(const std::vector<std::string>& traces) {
   for (const std::string& trace : traces) {
-    if (std::optional<Origin> origin = origin_of_trace(trace)) {
+    if (std::optional<Origin> origin = origin_in(trace, scenario_in(trace, kScenarioMember))) {
       return origin;
     }
   }
@@ -54,19 +53,32 @@ std::optional<Origin> origin_of_campaign(const std::string& database) {
   }
 }
 
-std::string find_file(const Origin& origin) {
-  const std::string noted = origin.scenario.at(kScenarioMember).at("file");
-  std::filesystem::path folder = std::filesystem::absolute(origin.stored_in);
-  for (std::filesystem::path file = noted;; file = folder / noted) {
-    if (std::filesystem::exists(file)) {
-      return file;
+void refuse_other_traces(const std::vector<std::string>& traces) {
+  for (const std::string& trace : traces) {
+    const faults::Json scenario = scenario_in(trace, "");
+    if (scenario.is_object() && !scenario.contains(kScenarioMember)) {
+      throw faults::InputError(trace +
+                               ": expected the trace of a Compose file, got one of another system");
     }
-    if (folder == folder.parent_path()) {
-      throw faults::InputError(origin.stored_in + ": it was made with " + noted +
-                               ", which is not there; name the file with --compose");
-    }
-    folder = folder.parent_path();
   }
+}
+
+std::string find_file(const Origin& origin) {
+  namespace fs = std::filesystem;
+  std::string noted = origin.scenario.at(kScenarioMember).at("file");
+  if (fs::exists(noted)) {
+    return noted;
+  }
+  for (const fs::path& start : {fs::absolute(origin.stored_in), fs::current_path()}) {
+    for (fs::path folder = start; folder != folder.parent_path();) {
+      folder = folder.parent_path();
+      if (fs::exists(folder / noted)) {
+        return folder / noted;
+      }
+    }
+  }
+  throw faults::InputError(origin.stored_in + ": it was made with " + noted +
+                           ", which is not there; name the file with --compose");
 }
 
 }  // namespace compose

@@ -20,7 +20,11 @@ std::optional<Origin> origin_of_traces(const std::vector<std::string>& traces);
 // Of the latest campaign in the database.
 std::optional<Origin> origin_of_campaign(const std::string& database);
 
-// Looks from the working folder, and then from each folder above the trace or database. Errors:
+// Errors: faults::InputError if one of the files is a trace of another kind of system.
+void refuse_other_traces(const std::vector<std::string>& traces);
+
+// Looks from the working folder, from each folder above the trace or database, and then from each
+// above the working folder. Errors:
 // faults::InputError.
 std::string find_file(const Origin& origin);
 

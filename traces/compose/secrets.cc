@@ -9,6 +9,7 @@
 #include <span>
 #include <sstream>
 
+#include "traces/calls/bytes.h"
 #include "traces/text.h"
 #include "traces/writer.h"
 
@@ -22,15 +23,10 @@ constexpr std::array<std::string_view, 7> kKeyPrefixes{
 constexpr std::size_t kDistinctive_bytes = 8;
 constexpr std::size_t kShortestInBase64_bytes = 6;
 
-std::string lower_case(std::string text) {
-  std::ranges::transform(text, text.begin(), [](unsigned char c) { return std::tolower(c); });
-  return text;
-}
-
 // A switch or a small count, which a replay needs as it was.
 bool is_setting(const std::string& value) {
   static const std::set<std::string> kSwitches{"yes", "no", "true", "false", "on", "off", "none"};
-  return kSwitches.contains(lower_case(value)) ||
+  return kSwitches.contains(calls::lower_case(value)) ||
          (value.size() <= 3 && value.find_first_not_of("0123456789") == std::string::npos);
 }
 
@@ -84,7 +80,8 @@ void add_named_passwords(const std::string& value, Words& passwords) {
     const std::size_t end =
         quote != '\0' ? value.find(quote, begin) : value.find_first_of(" ;&", begin);
     if (const std::string password = value.substr(begin, end - begin);
-        is_secret_name(lower_case(name)) && !is_setting(password) && (!is_json || quote != '\0')) {
+        is_secret_name(calls::lower_case(name)) && !is_setting(password) &&
+        (!is_json || quote != '\0')) {
       passwords.push_back(password);
     }
   }
@@ -177,7 +174,7 @@ bool is_plain_word(const std::string& value) {
 }  // namespace
 
 bool is_secret_name(const std::string& name) {
-  std::string words = "_" + lower_case(name) + "_";
+  std::string words = "_" + calls::lower_case(name) + "_";
   std::ranges::replace_if(words, [](unsigned char c) { return std::isalnum(c) == 0; }, '_');
   const auto has = [&](const char* part) { return words.find(part) != std::string::npos; };
   const auto ends_with = [&](const char* word) {
@@ -192,10 +189,6 @@ bool is_secret_name(const std::string& name) {
                                    "timeout", "ttl",  "length", "enabled", "domain", "prefix"};
   return name != "PWD" && std::ranges::any_of(kOfSecrets, has) && !has("_public_") &&
          !has("_publishable_") && std::ranges::none_of(kOfSettings, ends_with);
-}
-
-bool may_hold_secret(const std::string& name, const std::string& value) {
-  return is_secret(name, value, {}) || !passwords_in(value).empty();
 }
 
 std::vector<Secret> find_secrets(const Variables& variables, const SecretNames& listed,

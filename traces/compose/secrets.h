@@ -19,8 +19,6 @@ struct SecretNames {
 };
 
 bool is_secret_name(const std::string& name);
-// Whether a variable is a secret or has one in it, as far as can be told without its project.
-bool may_hold_secret(const std::string& name, const std::string& value);
 
 std::vector<Secret> find_secrets(const Variables& variables, const SecretNames& listed,
                                  const std::vector<Service>& services);

@@ -33,7 +33,7 @@ class TrialRunner final : public commands::Runner {
       trial_.plan.reset();
     }
     if (!options.plan_file.empty()) {
-      trial_.plan = read_plan(options.plan_file, recipe_json(1).at("scenario"));
+      trial_.plan = read_plan(options.plan_file, recipe_json(first_seed()).at("scenario"));
     }
     if (!options.workload_file.empty()) {
       use_workload(options.workload_file);
@@ -96,6 +96,14 @@ class TrialRunner final : public commands::Runner {
   }
 
  private:
+  // The machines may depend on the seed.
+  std::uint64_t first_seed() const {
+    if (!options_.seeds.empty()) {
+      return commands::parse_range(options_.seeds, "--seeds").first;
+    }
+    return options_.seed.empty() ? 1 : commands::natural(options_.seed, "--seed");
+  }
+
   Json recipe_json(std::uint64_t seed) const {
     const auto draw = [&] { return story::dumped(to_json(recipe_of(trial_, {.seed = seed}))); };
     const std::optional<std::string> text = traces::Apart(draw).wait();
@@ -148,13 +156,16 @@ commands::Chosen hooks_of(const Trial& trial, const commands::System& system) {
           }};
 }
 
-commands::Chosen chosen_of(Trial trial, const std::string& called_as) {
+commands::Chosen chosen_of(Trial trial, const std::string& called_as,
+                           const traces::MadeBy& program) {
   struct Owned {
     Trial trial;
     std::unique_ptr<commands::System> system;
   };
   const auto owned = std::make_shared<Owned>(Owned{std::move(trial), nullptr});
   owned->system = system_of(owned->trial, called_as);
+  owned->system->version = program.version;
+  owned->system->commit = program.commit;
   commands::Chosen chosen = hooks_of(owned->trial, *owned->system);
   chosen.system = {owned, owned->system.get()};
   return chosen;

@@ -27,6 +27,8 @@ TEST_F(SystemChoice, AComposeFileMayFollowAnyOption) {
   expect({"fuzz", "--runs", "1", "--scenario", "compose.yaml"}, 0, {"fuzz  shop"});
   expect({"fuzz", "--runs", "1", "--scenario", "shop", "compose.yaml"}, 0, {"fuzz  shop"});
   expect({"prove", "--memory", "100", "compose.yaml", "--shard", "0/100"}, 0);
+  expect({"prove", "compose.yaml", "--only", "orders", "--shard", "0/2"}, 2,
+         {"--only: expected faults"});
   expect({"prove", "compose.yaml", "--buyers", "2"}, 2, {"--buyers: it is only for the lottery"});
 }
 
@@ -89,6 +91,22 @@ TEST_F(SystemChoice, ASummaryOfACampaignNamesItsComposeFileAndNeedsNone) {
   EXPECT_EQ(shown.code, 0) << shown.err;
   EXPECT_TRUE(has(shown.out, R"(WORD='two words' API_TOKEN="${API_TOKEN?}" )")) << shown.out;
   EXPECT_TRUE(has(shown.out, " test compose.yaml --seed ")) << shown.out;
+  const Ended json = expect({"campaign", "show", "campaign.db", "--json"}, 0);
+  EXPECT_NE(input::parse_json(json.out, "output").at("program"), "");
+}
+
+TEST_F(SystemChoice, NeitherAFindingNorATemporaryFileReplacesAFileOfSomebodyElse) {
+  top_ = "name: shop\n";
+  client("a", "exit 1");
+  std::filesystem::create_directories(folder_.file("findings/shop"));
+  folder_.write("findings/shop/seed-1.json", "mine");
+  expect({"test", "compose.yaml"}, 2, {"seed-1.json exists and is no trace"});
+  EXPECT_EQ(read("findings/shop/seed-1.json"), "mine");
+  folder_.write("trace.json.part", "mine");
+  expect({"test", "compose.yaml", "--seed", "1", "--save-trace", "trace.json"}, 1);
+  EXPECT_EQ(read("trace.json.part"), "mine");
+  const std::string of_lottery = DRAWPROOF_SOURCE_DIR "/tests/e2e/released/580e893b/trace.json";
+  expect({"diff", "trace.json", of_lottery}, 2, {"expected the trace of a Compose file"});
 }
 
 }  // namespace
