@@ -88,7 +88,7 @@ int prove(const System& system, Prover& prover, const ProveOptions& options) {
   }
   if (system.is_trial && options.only == "orders") {
     throw faults::InputError(
-        "--only: expected faults, because only the lottery has a search of orders");
+        "--only: expected faults, because this system has no search of orders");
   }
   if (searches.empty() && how.shard.count == 1) {
     throw faults::InputError("prove: these options leave nothing to search");
