@@ -54,7 +54,7 @@ class NotYet final : public Property {
         }
         const std::int64_t early_us = too_early_us(at, draw->numbers_at_us(), *evidence.outside);
         expect(early_us <= 0, at, [&] {
-          return "entry " + std::to_string(folded.entry.index) + " gives " + step->draw +
+          return "entry " + as_entry(folded.entry.index) + " gives " + step->draw +
                  " its numbers " + std::to_string((early_us + 999) / 1000) + " ms before round " +
                  std::to_string(draw->beacon.round) + " of the beacon is due";
         });

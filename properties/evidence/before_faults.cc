@@ -14,16 +14,17 @@ void BeforeFaults::on_event(simnet::Time at, const env::EventRef& event, const E
   }
   while (!deadlines_.empty() && deadlines_.begin()->first < at) {
     const std::string duty = deadlines_.begin()->second;
-    violated(at, "it takes more than " + in_ms(duties_.at(duty).within) + " to " + duty +
+    const Duty& late = duties_.at(duty);
+    violated(at, "it takes more than " + in_ms(late.within) + " to " + late.name +
                      ", although no fault has struck");
     done(duty);
   }
   judge(at, event, evidence);
 }
 
-void BeforeFaults::owe(const std::string& duty, simnet::Time at, simnet::Duration within) {
-  if (duties_.try_emplace(duty, Duty{at + within, within}).second) {
-    deadlines_.emplace(at + within, duty);
+void BeforeFaults::owe(const Sentence& duty, simnet::Time at, simnet::Duration within) {
+  if (duties_.try_emplace(duty.text, Duty{at + within, within, duty}).second) {
+    deadlines_.emplace(at + within, duty.text);
   }
 }
 

@@ -38,7 +38,7 @@ class BeforeFaults : public OccasionalProperty {
 
   // From `at` on, somebody has so much time for a duty. Its name completes the sentence "It takes
   // more than 3000 ms to ...". A duty that is open already keeps its deadline.
-  void owe(const std::string& duty, simnet::Time at, simnet::Duration within);
+  void owe(const Sentence& duty, simnet::Time at, simnet::Duration within);
   void done(const std::string& duty);
   void stop_judging() { is_over_ = true; }
 
@@ -46,6 +46,7 @@ class BeforeFaults : public OccasionalProperty {
   struct Duty {
     simnet::Time until;
     simnet::Duration within;
+    Sentence name;
   };
 
   bool is_over_ = false;

@@ -12,6 +12,7 @@
 #include <vector>
 
 #include "properties/evidence/book_rows.h"
+#include "properties/evidence/sentence.h"
 #include "properties/catalogue.h"
 #include "simnet/time.h"
 #include "system/env/event.h"
@@ -27,6 +28,7 @@ struct Violation {
   std::string property;  // "S3"
   simnet::Time at;       // virtual time of the check that failed
   std::string what;      // one sentence with the ids and figures involved
+  Mentions mentions = {};
 };
 
 // What one replica of the ledger left on its disk.
@@ -101,7 +103,7 @@ class Property {
   std::uint64_t violation_count() const { return violation_count_; }        // all
 
   // Keeps the first violations and counts the rest.
-  void violated(simnet::Time at, std::string what);
+  void violated(simnet::Time at, Sentence what);
 
  protected:
   void checked(std::uint64_t count = 1) { checks_ += count; }
@@ -116,7 +118,7 @@ class Property {
   template <class... Values>
   void expect(bool good, simnet::Time at, fmt::format_string<const Values&...> sentence,
               const Values&... values) {
-    expect(good, at, [&] { return fmt::vformat(sentence, fmt::make_format_args(values...)); });
+    expect(good, at, [&] { return sentence_of<Values...>(sentence, values...); });
   }
 
  private:

@@ -54,10 +54,17 @@ class Monitor : public OccasionalProperty {
   // `about`: the request or file that the step concerns, if any.
   void require(const Context& context, bool is_kept, std::string_view rule,
                std::string_view about = {}) {
-    expect(is_kept, context.at, [&] {
-      return context.host.name() + " breaks the rule that " + std::string(rule) +
-             (about.empty() ? "" : " (" + std::string(about) + ")");
-    });
+    if (is_kept) {
+      checked();
+    } else {
+      report(context, rule, std::string(about));
+    }
+  }
+  // A check that has failed.
+  void report(const Context& context, std::string_view rule, const Sentence& about) {
+    checked();
+    violated(context.at, context.host.name() + " breaks the rule that " + std::string(rule) +
+                             (about.text.empty() ? about : " (" + about + ")"));
   }
 };
 

@@ -84,7 +84,7 @@ std::int64_t Reference::kept_after_crash(std::int64_t applied) {
   return applied < kTogether ? applied : applied - applied % kTogether;
 }
 
-void Reference::breach(std::string_view property, std::string what) {
+void Reference::breach(std::string_view property, Sentence what) {
   breaches_.push_back({std::string(property), std::move(what)});
 }
 
@@ -92,7 +92,7 @@ void Reference::on_committed(const lottery::EntryCommitted& event) {
   const auto known = log_.find(event.index);
   if (known != log_.end()) {
     if (known->second != event.payload) {
-      breach("S9", "entry " + std::to_string(event.index) + " was committed as " +
+      breach("S9", "entry " + as_entry(event.index) + " was committed as " +
                        lottery::entry_text(known->second) + " and later as " +
                        lottery::entry_text(event.payload));
       known->second = event.payload;
@@ -101,8 +101,8 @@ void Reference::on_committed(const lottery::EntryCommitted& event) {
     return;
   }
   if (event.index != committed_index_ + 1) {
-    breach("S9", "entry " + std::to_string(event.index) + " was committed after entry " +
-                     std::to_string(committed_index_));
+    breach("S9", "entry " + as_entry(event.index) + " was committed after entry " +
+                     as_entry(committed_index_));
   }
   committed_index_ = std::max(committed_index_, event.index);
   log_.emplace_hint(log_.end(), event.index, event.payload);
@@ -118,7 +118,7 @@ void Reference::index_commands(std::int64_t index) {
     entry = payload.empty() ? lottery::Entry{} : lottery::decode_entry(payload);
     entry.index = index;
   } catch (const std::exception& error) {
-    breach("S9", "entry " + std::to_string(index) + " does not decode: " + error.what());
+    breach("S9", "entry " + as_entry(index) + " does not decode: " + error.what());
   }
   std::int64_t position = 0;
   for (const lottery::Command& command : entry.commands) {
@@ -145,8 +145,8 @@ void Reference::index_commands(std::int64_t index) {
 void Reference::on_applied(const lottery::EntryApplied& event) {
   std::int64_t& applied = replicas_[event.node];
   if (event.index != applied + 1) {
-    breach("S5", "entry " + std::to_string(event.index) + " was applied to books of node " +
-                     std::to_string(event.node) + " that held " + std::to_string(applied) +
+    breach("S5", "entry " + as_entry(event.index) + " was applied to books of node " +
+                     as_node(event.node) + " that held " + std::to_string(applied) +
                      " entries");
   }
   applied = event.index;
@@ -159,8 +159,8 @@ void Reference::on_recovered(const lottery::LedgerRecovered& event) {
   std::int64_t& applied = replicas_[event.node];
   const std::int64_t before = std::exchange(applied, event.applied_index);
   if (event.applied_index < kept_after_crash(before)) {
-    breach("S5", "the books of node " + std::to_string(event.node) + " went back from entry " +
-                     std::to_string(before) + " to " + std::to_string(event.applied_index) +
+    breach("S5", "the books of node " + as_node(event.node) + " went back from entry " +
+                     as_entry(before) + " to " + std::to_string(event.applied_index) +
                      " in a restart");
     if (furthest() < applied_index_) {
       rewind(furthest());
@@ -173,8 +173,8 @@ void Reference::on_restored(const lottery::LedgerRestored& event) {
   std::int64_t& applied = replicas_[event.node];
   const std::int64_t before = std::exchange(applied, event.applied_index);
   if (event.applied_index < before) {
-    breach("S10", "a snapshot took node " + std::to_string(event.node) + " back from entry " +
-                      std::to_string(before) + " to " + std::to_string(event.applied_index));
+    breach("S10", "a snapshot took node " + as_node(event.node) + " back from entry " +
+                      as_entry(before) + " to " + std::to_string(event.applied_index));
   }
   fold_to(event.applied_index);
 }
@@ -197,7 +197,7 @@ void Reference::fold(std::int64_t index) {
   applied_index_ = index;
   if (!pending_.contains(index)) {
     if (!log_.contains(index)) {
-      breach("S9", "entry " + std::to_string(index) + " is in the books but was never committed");
+      breach("S9", "entry " + as_entry(index) + " is in the books but was never committed");
       return;
     }
     index_commands(index);

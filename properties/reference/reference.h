@@ -18,6 +18,7 @@
 #include <utility>
 #include <vector>
 
+#include "properties/evidence/sentence.h"
 #include "properties/reference/ledger.h"
 #include "system/env/event.h"
 #include "system/env/lookup.h"
@@ -28,7 +29,7 @@ namespace properties {
 // The ledger emitted an event that contradicts earlier ones.
 struct Breach {
   std::string property;  // id of the property that it violates
-  std::string what;
+  Sentence what;
 };
 
 // An entry folded because of the current event.
@@ -182,7 +183,7 @@ class Reference {
   void fold_to(std::int64_t index);
   void fold(std::int64_t index);
   void rewind(std::int64_t index);
-  void breach(std::string_view property, std::string what);
+  void breach(std::string_view property, Sentence what);
 
   std::map<std::int64_t, std::string> log_;
   std::map<std::int64_t, lottery::Entry> pending_;  // decoded, not folded yet

@@ -120,10 +120,10 @@ void FreshReads::judge(simnet::Time at, const lottery::ClientSaw& saw, const Ref
   }
   const auto [target, not_before] = look->second;
   looks_.erase(look);
-  const std::string who =
-      "user " + saw.user + " read " + target + " at entry " + std::to_string(saw.index);
+  const Sentence who =
+      "user " + saw.user + " read " + target + " at entry " + as_entry(saw.index);
   expect(saw.index >= not_before, at, "{}, but entry {} had been acknowledged before", who,
-         not_before);
+         as_entry(not_before));
   expect(saw.index <= reference.applied_index(), at, "{}, which no replica has applied", who);
   if (target.starts_with(kBalance)) {
     versions_[target].try_emplace(0, rpc::encode(lottery::BalanceView{saw.user, 0, 0}));

@@ -40,8 +40,8 @@ void LogTime::on_event(simnet::Time at, const env::EventRef& event, const Eviden
     const bool may_not_know = set_back_at_ && at < *set_back_at_ + kNoticed &&
                               now_us < most_us_ - base_us_ + base_before_us_ + kAhead_us;
     expect(creeps || may_not_know || now_us < most_us_ + kAhead_us, at, [&] {
-      return fmt::format("entry {} is {} s ahead of the clocks of most ledgers", folded.entry.index,
-                         (now_us - most_us_) / kSecond_us);
+      return sentence_of("entry {} is {} s ahead of the clocks of most ledgers",
+                         as_entry(folded.entry.index), (now_us - most_us_) / kSecond_us);
     });
     log_us_ = std::max(log_us_, now_us);
   }

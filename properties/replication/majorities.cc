@@ -105,8 +105,10 @@ class Majorities final : public OccasionalProperty {
       Voters different;
       std::ranges::set_symmetric_difference(before, voters, std::back_inserter(different));
       expect(different.size() <= 1, at, [&, index = index] {
-        return fmt::format("entry {} of node {} changes the voters from {} to {} at once", index,
-                           event.node, fmt::join(before, ", "), fmt::join(voters, ", "));
+        return sentence_of("entry {} of node {} changes the voters from {} to {} at once",
+                           as_entry(index), as_node(event.node),
+                           fmt::to_string(fmt::join(before, ", ")),
+                           fmt::to_string(fmt::join(voters, ", ")));
       });
       replica.changes.emplace(index, std::move(voters));
     }
@@ -125,8 +127,8 @@ class Majorities final : public OccasionalProperty {
       return vote != voter.votes.end() ? vote->second == event.node : voter.term > event.term;
     });
     expect(2 * votes > std::ssize(voters), at, [&] {
-      return fmt::format("node {} leads term {}, although {} have voted for it", event.node,
-                         event.term, share_of(votes, voters));
+      return sentence_of("node {} leads term {}, although {} have voted for it",
+                         as_node(event.node), as_term(event.term), share_of(votes, voters));
     });
   }
 
@@ -150,7 +152,8 @@ class Majorities final : public OccasionalProperty {
       return 2 * holders(change.second) > std::ssize(change.second);
     });
     expect(good, at, [&] {
-      return fmt::format("node {} commits entry {}, although {} have it", event.node, event.index,
+      return sentence_of("node {} commits entry {}, although {} have it", as_node(event.node),
+                         as_entry(event.index),
                          share_of(holders(in_force->second), in_force->second));
     });
   }

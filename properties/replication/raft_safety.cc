@@ -32,8 +32,8 @@ void RaftSafety::kept(simnet::Time at, std::uint64_t id, std::uint64_t term, std
   const Node& node = nodes_[id];
   const bool same_term = term == node.term;
   const bool good = term > node.term || (same_term && (node.vote == 0 || vote == node.vote));
-  expect(good, at, "node {} has term {} and vote {} on its disk after term {} and vote {}", id,
-         term, vote, node.term, node.vote);
+  expect(good, at, "node {} has term {} and vote {} on its disk after term {} and vote {}",
+         as_node(id), as_term(term), vote, as_term(node.term), node.vote);
 }
 
 // Power may be cut between a write and its event, so the disk may be ahead of the events. When a
@@ -57,7 +57,7 @@ void RaftSafety::opened(simnet::Time at, const replica::Opened& event, bool lost
         continue;
       }
       expect(!was_committed, at, "node {} lost entry {}, which is committed, in a restart",
-             event.node, it->first);
+             as_node(event.node), as_entry(it->first));
     }
   }
   node.term = event.term;
@@ -83,8 +83,8 @@ void RaftSafety::explain_missing(simnet::Time at, const replica::LogAppended& ev
     const auto said = node.log.find(event.first_index + i);
     replaced |= said != node.log.end() && !(said->second == Entry{event.terms[i], event.hashes[i]});
   }
-  expect(replaced, at, "node {} lost entry {}, which is committed, in a restart", event.node,
-         *node.missing);
+  expect(replaced, at, "node {} lost entry {}, which is committed, in a restart",
+         as_node(event.node), as_entry(*node.missing));
   node.missing.reset();
 }
 
@@ -98,14 +98,15 @@ void RaftSafety::appended(simnet::Time at, const replica::LogAppended& event) {
     const Entry entry{event.terms[i], event.hashes[i]};
     const auto [known, fresh] = hashes_.emplace(std::pair{index, entry.term}, entry.hash);
     expect(fresh || known->second == entry.hash, at,
-           "node {} holds another entry {} of term {} than others do", event.node, index,
-           entry.term);
+           "node {} holds another entry {} of term {} than others do", as_node(event.node),
+           as_entry(index), as_term(entry.term));
     const auto done = committed_.find(index);
     const bool contradicts = done != committed_.end() && !(done->second.entry == entry) &&
                              entry.term >= done->second.in_term;
     expect(!contradicts, at, [&] {
-      return fmt::format("node {} took entry {} of term {} although that of term {} is committed",
-                         event.node, index, entry.term, done->second.entry.term);
+      return sentence_of("node {} took entry {} of term {} although that of term {} is committed",
+                         as_node(event.node), as_entry(index), as_term(entry.term),
+                         as_term(done->second.entry.term));
     });
     node.log.insert_or_assign(index, entry);
   }
@@ -115,7 +116,7 @@ void RaftSafety::appended(simnet::Time at, const replica::LogAppended& event) {
 void RaftSafety::elected(simnet::Time at, const replica::Elected& event) {
   const auto [leader, fresh] = leaders_.emplace(event.term, event.node);
   expect(fresh || leader->second == event.node, at, "term {} has two leaders: node {} and node {}",
-         event.term, leader->second, event.node);
+         as_term(event.term), as_node(leader->second), as_node(event.node));
   const Node& node = nodes_[event.node];
   for (auto it = committed_.rbegin(); it != committed_.rend(); ++it) {
     const auto held = node.log.find(it->first);
@@ -126,8 +127,8 @@ void RaftSafety::elected(simnet::Time at, const replica::Elected& event) {
       continue;
     }
     expect(held != node.log.end() && held->second == it->second.entry, at,
-           "node {} leads term {} without entry {}, committed in term {}", event.node, event.term,
-           it->first, it->second.in_term);
+           "node {} leads term {} without entry {}, committed in term {}", as_node(event.node),
+           as_term(event.term), as_entry(it->first), as_term(it->second.in_term));
     if (held != node.log.end()) {
       break;  // log matching covers the entries before
     }
@@ -145,8 +146,9 @@ void RaftSafety::commit(simnet::Time at, const replica::CommitAdvanced& event) {
     }
     const auto [known, fresh] = committed_.emplace(index, Committed{it->second, event.term});
     expect(fresh || known->second.entry == it->second, at,
-           "entry {} is committed as of term {} and, by node {}, as of term {}", it->first,
-           known->second.entry.term, event.node, it->second.term);
+           "entry {} is committed as of term {} and, by node {}, as of term {}",
+           as_entry(it->first), as_term(known->second.entry.term), as_node(event.node),
+           as_term(it->second.term));
     if (!fresh) {
       known->second.in_term = std::min(known->second.in_term, event.term);
       break;
@@ -158,10 +160,11 @@ void RaftSafety::snapshot(simnet::Time at, const replica::SnapshotInstalled& eve
   Node& node = nodes_[event.node];
   const auto done = committed_.find(event.index);
   expect(done == committed_.end() || done->second.entry.term == event.term, at, [&] {
-    return fmt::format(
+    return sentence_of(
         "node {} took a snapshot that ends with entry {} of term {}, but that of term {} is "
         "committed",
-        event.node, event.index, event.term, done->second.entry.term);
+        as_node(event.node), as_entry(event.index), as_term(event.term),
+        as_term(done->second.entry.term));
   });
   // The event does not say whether entries after the snapshot were kept, so they stay known here
   // until an append replaces them.

@@ -113,8 +113,8 @@ void add(std::string& text, const PurchaseRow& row) {
 // Between two commits the pages say nothing yet.
 constexpr std::uint64_t kNothingWritten = 0;
 
-std::string place(std::int64_t node, std::int64_t index) {
-  return "node " + std::to_string(node) + " at entry " + std::to_string(index);
+Sentence place(std::int64_t node, std::int64_t index) {
+  return "node " + as_node(node) + " at entry " + as_entry(index);
 }
 
 }  // namespace
@@ -170,7 +170,7 @@ void ReplicaAgreement::again(simnet::Time at, const lottery::EntryApplied& appli
                              Footprint& known) {
   expect(known.replies == hash_of(applied.replies), at, [&] {
     return place(applied.node, applied.index) + " answered otherwise than node " +
-           std::to_string(known.node);
+           as_node(known.node);
   });
   const std::optional<std::uint64_t> pages = pages_of(applied);
   const bool equal = pages && pages == known.pages;
@@ -195,7 +195,7 @@ void ReplicaAgreement::again(simnet::Time at, const lottery::EntryApplied& appli
   }
   expect(known.rows == hash_of(text), at, [&] {
     return place(applied.node, applied.index) + " has other rows than node " +
-           std::to_string(known.node) + " had there";
+           as_node(known.node) + " had there";
   });
 }
 
@@ -280,7 +280,7 @@ void ReplicaAgreement::at_end(const FinalState& final, const Reference&) {
     }
     expect(known->second.books.equal(*replica.books), final.at, [&] {
       return place(replica.node, replica.applied_index) + " ended with other books than node " +
-             std::to_string(known->second.node);
+             as_node(known->second.node);
     });
   }
 }

@@ -21,7 +21,7 @@ void ReplicasConverge::at_end(const FinalState& final, const Reference& referenc
                                      ? replica.applied_index
                                      : std::min(found->second, replica.applied_index);
     expect(applied >= reference.committed_index(), final.at, "node {} ended at entry {} of {}",
-           replica.node, applied, reference.committed_index());
+           as_node(replica.node), as_entry(applied), reference.committed_index());
   }
 }
 

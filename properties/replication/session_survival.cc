@@ -67,7 +67,7 @@ void SessionSurvival::applied(simnet::Time at, const Folded& folded,
     }
     expect(stored == before || stored == before + 1, at,
            "session {} went from version {} to {} in entry {}", put->session, before, stored,
-           folded.entry.index);
+           as_entry(folded.entry.index));
     before = stored;
   }
 }

@@ -56,12 +56,12 @@ void VotersVote::at_end(const FinalState& final, const Reference&) {
     expect(replica.may_vote || replica.excused, final.at,
            "node {} lost its vote for good, although its disk kept its promises or was lost as a "
            "whole",
-           replica.node);
+           as_node(replica.node));
     const auto doubted = doubted_at_.find(replica.node);
     const bool is_doubted = doubted != doubted_at_.end();
     expect(!is_doubted, is_doubted ? doubted->second : final.at,
            "node {} started without its vote, although no fault had damaged its disk",
-           replica.node);
+           as_node(replica.node));
   }
 }
 

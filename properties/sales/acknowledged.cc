@@ -80,11 +80,12 @@ void Acknowledged::at_end(const FinalState& final, const Reference& reference) {
     const auto found = replica.log.find(index);
     if (found == replica.log.end()) {
       const bool in_books = index < replica.log_first && index <= replica.applied_index;
-      expect(in_books, final.at, "entry {} was committed but is not in the final log", index);
+      expect(in_books, final.at, "entry {} was committed but is not in the final log",
+             as_entry(index));
       continue;
     }
     expect(found->second == payload, final.at, [&, &index = index, &payload = payload] {
-      return "entry " + std::to_string(index) + " was committed as " +
+      return "entry " + as_entry(index) + " was committed as " +
              lottery::entry_text(payload) + " and is in the final log as " +
              lottery::entry_text(found->second);
     });

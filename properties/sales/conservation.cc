@@ -54,7 +54,7 @@ void Conservation::grown(simnet::Time at, std::string_view id, const Account& be
 void Conservation::row(simnet::Time at, const AccountRow& row, const Reference& reference) {
   const Account& now = row.account;
   const std::string wrong = difference(row.id, now, reference.state().books().account(row.id));
-  expect(wrong.empty(), at, "after entry {} {}", reference.applied_index(), wrong);
+  expect(wrong.empty(), at, "after entry {} {}", as_entry(reference.applied_index()), wrong);
   Account& before = last_[row.id];
   grown(at, row.id, before, now);
   Sums& sums = sums_[now.ledger.empty() ? before.ledger : now.ledger];
@@ -69,7 +69,7 @@ void Conservation::balances(simnet::Time at, const Reference& reference) {
   for (const auto& [ledger, sums] : sums_) {
     expect(sums.pending == 0 && sums.posted == 0, at,
            "after entry {} the {} ledger is out of balance by {} posted and {} pending",
-           reference.applied_index(), ledger, sums.posted, sums.pending);
+           as_entry(reference.applied_index()), ledger, sums.posted, sums.pending);
   }
 }
 
@@ -81,7 +81,7 @@ void Conservation::whole(simnet::Time at, store::Database& recent, const Referen
   const auto report = [&](const Differences& differences) {
     checked(differences.compared);
     for (const std::string& sentence : differences.first) {
-      violated(at, "at entry " + std::to_string(reference.applied_index()) + " " + sentence);
+      violated(at, "at entry " + as_entry(reference.applied_index()) + " " + sentence);
     }
   };
   report(compare_accounts(rows, reference.state().books()));
@@ -124,7 +124,7 @@ void Conservation::on_event(simnet::Time at, const env::EventRef& event, const E
   balances(at, reference);
   for (const PurchaseRow& purchase : evidence.purchases) {
     const std::string wrong = difference(purchase, reference.state().purchase(purchase.id));
-    expect(wrong.empty(), at, "after entry {} {}", reference.applied_index(), wrong);
+    expect(wrong.empty(), at, "after entry {} {}", as_entry(reference.applied_index()), wrong);
   }
   if (!reference.folded().empty() &&
       comparisons_.due(reference.applied_index(), reference.commands())) {
@@ -139,8 +139,8 @@ void Conservation::at_end(const FinalState& final, const Reference& reference) {
     const auto applied = reference.replicas().find(replica.node);
     if (replica.durable_index && !replica.excused && applied != reference.replicas().end()) {
       expect(*replica.durable_index >= Reference::kept_after_crash(applied->second), final.at,
-             "node {} had applied {} entries, and committed its books after {}", replica.node,
-             applied->second, *replica.durable_index);
+             "node {} had applied {} entries, and committed its books after {}",
+             as_node(replica.node), applied->second, *replica.durable_index);
     }
   }
   const std::vector<AccountRow> rows = read_accounts(*final.furthest().books);

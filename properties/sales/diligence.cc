@@ -31,8 +31,8 @@ constexpr auto kToAcknowledge = std::chrono::seconds(9);
 std::string to_call(const std::string& key) { return "call the bank under " + key; }
 std::string to_hear(const std::string& worker) { return "end a bank call of " + worker; }
 std::string to_record(const std::string& key) { return "record the bank's answer to " + key; }
-std::string to_settle(std::int64_t row) {
-  return "settle row " + std::to_string(row) + " of the bank's journal";
+Sentence to_settle(std::int64_t row) {
+  return "settle row " + as_bank_row(row) + " of the bank's journal";
 }
 std::string to_report(const std::string& row) { return "report " + row + " to staff"; }
 std::string to_read(const std::string& row) { return "read " + row + " in the provider's list"; }
@@ -225,7 +225,7 @@ class Diligence final : public BeforeFaults {
 
   void watch_journals(simnet::Time at, const ReferenceLedger& state) {
     while (settled_ < state.settled_sequence()) {
-      done(to_settle(++settled_));
+      done(to_settle(++settled_).text);
     }
     while (announced_ < state.outbox().told()) {
       owe(to_acknowledge(++announced_), at, kToAcknowledge);

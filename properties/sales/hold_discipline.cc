@@ -99,7 +99,7 @@ void HoldDiscipline::row(simnet::Time at, const PurchaseRow& row, const Referenc
     expect(from_balance || step_allowed(before, *state) ||
                path_allowed(row.id, before, *state, reference),
            at, "purchase {} went from {} to {} in entry {}", row.id, name(before), row.state,
-           reference.applied_index());
+           as_entry(reference.applied_index()));
   }
 }
 

@@ -52,14 +52,14 @@ void Idempotency::remember(simnet::Time at, const UserKey& key, const lottery::R
 void Idempotency::entry(simnet::Time at, const lottery::EntryApplied& applied,
                         const Folded& folded) {
   expect(applied.replies.size() == folded.replies.size(), at,
-         "entry {} has {} commands but got {} replies", applied.index, folded.replies.size(),
-         applied.replies.size());
+         "entry {} has {} commands but got {} replies", as_entry(applied.index),
+         folded.replies.size(), applied.replies.size());
   const std::size_t count = std::min(applied.replies.size(), folded.replies.size());
   for (std::size_t i = 0; i < count; ++i) {
     const lottery::Reply reply{static_cast<int>(applied.replies[i].status),
                                applied.replies[i].body};
     expect(same_reply(reply, folded.replies[i]), at, [&] {
-      return "entry " + std::to_string(applied.index) + ", command " + std::to_string(i) +
+      return "entry " + as_entry(applied.index) + ", command " + std::to_string(i) +
              ": the ledger answered " + reply_difference(reply, folded.replies[i]);
     });
     if (const auto key = key_of(folded.entry.commands[i])) {

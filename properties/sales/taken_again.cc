@@ -69,13 +69,13 @@ void TakenAgain::at_end(const FinalState& final, const Reference& reference) {
     const bool is_unread =  // and L1 reports that
         row > reference.state().settled_sequence() && !final.unfinished.empty();
     expect(back == amount || (back == 0 && is_unread), final.at, [&] {
-      return "the bank took " + lottery::money(amount) + " twice (row " + std::to_string(row) +
+      return "the bank took " + lottery::money(amount) + " twice (row " + as_bank_row(row) +
              " of its journal), and the ledger gave back " + lottery::money(back);
     });
   }
   for (const auto& [row, amount] : given_back) {
     expect(reference.taken_again().contains(row), final.at, [&] {
-      return "the ledger gave back " + lottery::money(amount) + " for row " + std::to_string(row) +
+      return "the ledger gave back " + lottery::money(amount) + " for row " + as_bank_row(row) +
              " of the bank's journal, which was no charge too many";
     });
   }

@@ -206,7 +206,7 @@ const Module kModules[] = {
     // ledger.
     {"properties/reference",
      {"system/lottery/protocol", kCodec, kParse, "system/env/event.h", "system/env/lookup.h",
-      "properties/evidence/table_rows.h"},
+      "properties/evidence/table_rows.h", "properties/evidence/sentence.h"},
      {"openssl"}},
     {"properties/evidence",
      {"properties/catalogue.h", "properties/reference", "system/lottery/protocol", "system/env",

@@ -17,6 +17,7 @@
 #include <cstdint>
 #include <memory>
 #include <optional>
+#include <set>
 #include <string>
 #include <string_view>
 #include <vector>
@@ -160,6 +161,14 @@ struct Step {
   std::size_t index = 0;  // in Story::events, Story::messages or Story::spans
 };
 
+// The numbers in the message of a violation that stand for a part of a replicated log or of a bank.
+struct Mentions {
+  std::set<std::int64_t> nodes;  // ids in Raft
+  std::set<std::int64_t> terms;
+  std::set<std::int64_t> entries;
+  std::set<std::int64_t> bank_rows;  // BankRow::sequence
+};
+
 struct Violation {
   Time_us at_us = 0;
   std::string property;
@@ -173,6 +182,8 @@ struct Violation {
   std::vector<HostIndex> hosts;  // the hosts in its text
   std::vector<Step> steps;       // what led to it, in the order of time
   std::string label = {};        // of the property, for people; empty: `property`
+  // Null: the system's author has written only `what`, and these are read from their words.
+  std::optional<Mentions> mentions = {};
 };
 
 struct Recipe {

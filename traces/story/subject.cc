@@ -3,6 +3,8 @@
 #include <algorithm>
 #include <charconv>
 
+#include "traces/story/released/labels.h"
+
 namespace story {
 namespace {
 
@@ -73,10 +75,11 @@ Nodes nodes_of(const Story& story) {
 Subject subject_of(const Story& story, const Nodes& nodes, const Violation& violation) {
   Subject subject;
   subject.ids = ids_of(story, violation);
-  subject.terms = numbers_after(violation.what, "term ");
-  subject.entries = numbers_after(violation.what, "entry ");
+  const Mentions mentions = released::mentions_of(violation);
+  subject.terms = mentions.terms;
+  subject.entries = mentions.entries;
   subject.reads = narration_of(story).about_reads.contains(violation.property);
-  for (const std::int64_t node : numbers_after(violation.what, "node ")) {
+  for (const std::int64_t node : mentions.nodes) {
     if (const auto host = nodes.find(node); host != nodes.end()) {
       subject.hosts.insert(host->second);
     }

@@ -1,5 +1,5 @@
-// Finds the subject of a violation in its text: ids, hosts, and terms and entries of the log. The
-// system may add ids that belong to them (Narration::follow).
+// Finds the subject of a violation: the ids and hosts that its text names, and the nodes, terms and
+// entries of Violation::mentions. The system may add ids that belong to them (Narration::follow).
 #pragma once
 
 #include <cstdint>

@@ -33,8 +33,9 @@ class RaftProtocol final : public Monitor {
         checked();
         return;
       }
-      require(context, false, step_.broken,
-              fmt::format("term {}, last entry {}", step_.after.term, step_.after.end.index));
+      report(context, step_.broken,
+             sentence_of("term {}, last entry {}", as_term(step_.after.term),
+                         as_entry(step_.after.end.index)));
       nodes_.erase(returned->core.id());
     }
   }

@@ -83,6 +83,17 @@ TEST(Subject, NodesTermsAndEntriesOfTheLog) {
   EXPECT_EQ(subject.terms, (std::set<std::int64_t>{3, 4}));
 }
 
+TEST(Subject, MentionsCountAndNotTheNumbersInTheText) {
+  const Story story = paper_story();
+  Violation violation;
+  violation.what = "node 1 took entry 5 of term 4";
+  violation.mentions = Mentions{.nodes = {2}, .terms = {}, .entries = {9}, .bank_rows = {}};
+  const Subject subject = subject_of(story, nodes_of(story), violation);
+  EXPECT_EQ(subject.hosts, std::set<HostIndex>{kLedger2});
+  EXPECT_EQ(subject.entries, std::set<std::int64_t>{9});
+  EXPECT_TRUE(subject.terms.empty());
+}
+
 TEST(Slice, TellsWhatConcernsThePurchaseUpToTheViolation) {
   const Story story = told("the bank captured 1000 for purchase p5.0");
   // The second replica says nothing new, looking changes nothing, and p50.0 is another purchase.

@@ -180,6 +180,11 @@ void Collector::add_violations(const properties::Report& report) {
       told.statement = property.statement;
       told.label = properties::label_of(property.id);
       told.what = found.first->what;
+      const properties::Mentions& mentions = found.first->mentions;
+      told.mentions = story::Mentions{.nodes = mentions.nodes,
+                                      .terms = mentions.terms,
+                                      .entries = mentions.entries,
+                                      .bank_rows = mentions.bank_rows};
       story_.violations.push_back(std::move(told));
     }
   }
@@ -190,6 +195,7 @@ void Collector::add_violations(const properties::Report& report) {
       told.property = "abort";
       told.statement = "no process of the system ends by itself";
       told.what = abort.host + " ended by itself: " + abort.what;
+      told.mentions.emplace();
       story_.violations.push_back(std::move(told));
     }
   }

@@ -16,4 +16,14 @@ bool is_read(const Message& message) {
          message.label.find("GET ") != std::string::npos;
 }
 
+Mentions mentions_of(const Violation& violation) {
+  if (violation.mentions) {
+    return *violation.mentions;
+  }
+  return {.nodes = numbers_after(violation.what, "node "),
+          .terms = numbers_after(violation.what, "term "),
+          .entries = numbers_after(violation.what, "entry "),
+          .bank_rows = numbers_after(violation.what, "row ")};
+}
+
 }  // namespace story::released

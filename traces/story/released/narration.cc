@@ -6,6 +6,7 @@
 #include <optional>
 #include <utility>
 
+#include "traces/story/released/labels.h"
 #include "traces/story/subject.h"
 #include "traces/story/words.h"
 
@@ -69,7 +70,7 @@ void follow_purchases(std::vector<std::string>& ids, const Story& story,
     }
   }
   named = ids;
-  const std::set<std::int64_t> rows = numbers_after(violation.what, "row ");
+  const std::set<std::int64_t> rows = mentions_of(violation).bank_rows;
   for (const BankRow& row : story.bank) {
     if (std::ranges::count(named, row.purchase) + std::ranges::count(named, row.key) > 0 ||
         rows.contains(row.sequence)) {
