@@ -111,9 +111,9 @@ commands::Chosen Choice::choose_lottery(const commands::Clues& clues) const {
 }
 
 commands::Chosen Choice::choose(const commands::Clues& clues) const {
-  const std::optional<compose::Origin> origin = clues.campaign.empty()
-                                                    ? compose::origin_of_traces(clues.traces)
-                                                    : compose::origin_of_campaign(clues.campaign);
+  const std::optional<compose::Origin> origin =
+      clues.campaign.empty() ? compose::origin_of_traces(clues.traces)
+                             : compose::origin_of_campaign(clues.campaign, clues.scenario);
   compose::Call call{.file = named_file(),
                      .called_as = called_as_,
                      .environment = from_environment,

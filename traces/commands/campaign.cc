@@ -19,13 +19,24 @@ struct CampaignOptions {
   bool json = false;
 };
 
-int show(const System& system, const CampaignOptions& options) {
+int show(const Choose& choose, const CampaignOptions& options) {
+  Clues clues{.need = Need::words_only, .campaign = options.db};
+  const Chosen latest = choose(clues);
   fuzz::CampaignFile file(options.db, fuzz::Access::read);
   const fuzz::Overview overview = fuzz::overview(file.database());
+  std::map<std::string, Chosen> by_scenario;
+  const auto system_of = [&](const fuzz::FindingView& finding) -> const System& {
+    clues.scenario = finding.smallest.scenario;
+    Chosen& chosen = by_scenario[clues.scenario];
+    if (!chosen.system) {
+      chosen = choose(clues);
+    }
+    return *chosen.system;
+  };
   if (options.json) {
-    traces::say("{}", traces::indented(overview_json(system, overview)));
+    traces::say("{}", traces::indented(overview_json(*latest.system, overview, system_of)));
   } else {
-    print_overview(system, overview);
+    print_overview(*latest.system, overview, system_of);
   }
   return kHolds;
 }
@@ -79,9 +90,7 @@ CLI::App& campaign_command(CLI::App& program, const Choose& choose, Action& acti
   shown->add_option("db", options->db, "The database")->required();
   shown->add_flag("--json", options->json, "Print them as JSON");
   shown->callback([choose, options, &action] {
-    action = [&] {
-      return show(*choose({.need = Need::words_only, .campaign = options->db}).system, *options);
-    };
+    action = [&] { return show(choose, *options); };
   });
   CLI::App* merged = campaign->add_subcommand(
       "merge",

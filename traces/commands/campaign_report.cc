@@ -3,6 +3,7 @@
 #include <filesystem>
 
 #include "traces/commands/fuzz_options.h"
+#include "traces/commands/systems.h"
 #include "traces/commands/words.h"
 #include "traces/fuzz/kinship.h"
 #include "traces/text.h"
@@ -175,6 +176,11 @@ void print_statuses(std::FILE* out, const fuzz::Overview& overview) {
 }
 
 void print_overview(const System& system, const fuzz::Overview& overview) {
+  print_overview(system, overview, [&](const FindingView&) -> const System& { return system; });
+}
+
+void print_overview(const System& system, const fuzz::Overview& overview,
+                    const SystemOfFinding& system_of) {
   double wall_s = 0;
   for (const fuzz::CampaignRow& campaign : overview.campaigns) {
     wall_s += static_cast<double>(campaign.wall_ms) / 1000;
@@ -204,10 +210,18 @@ void print_overview(const System& system, const fuzz::Overview& overview) {
     system.print_probes(overview.probes);
   }
   traces::say("Findings       {}\n", overview.findings.size());
-  print_findings(stdout, system, overview.findings);
+  for (const FindingView& finding : overview.findings) {
+    print_findings(stdout, system_of(finding), {finding});
+  }
 }
 
 Json overview_json(const System& system, const fuzz::Overview& overview) {
+  return overview_json(system, overview,
+                       [&](const FindingView&) -> const System& { return system; });
+}
+
+Json overview_json(const System& system, const fuzz::Overview& overview,
+                   const SystemOfFinding& system_of) {
   const fuzz::ScenarioTotals sum = sum_of(overview);
   Json json;
   json["version"] = 1;
@@ -225,9 +239,9 @@ Json overview_json(const System& system, const fuzz::Overview& overview) {
                     {"probes", overview.search.features[0]},
                     {"pairs", overview.search.features[1]},
                     {"states", overview.search.features[2]}};
-  json["findings"] =
-      json_list(overview.findings, [&](const auto& it) { return json_of(system, it); });
-  json["fixed"] = json_list(overview.fixed, [&](const auto& it) { return json_of(system, it); });
+  const auto finding_json = [&](const FindingView& it) { return json_of(system_of(it), it); };
+  json["findings"] = json_list(overview.findings, finding_json);
+  json["fixed"] = json_list(overview.fixed, finding_json);
   return json;
 }
 

@@ -28,6 +28,7 @@ struct Clues {
   Need need = Need::runs_of_traces;
   std::vector<std::string> traces = {};  // files
   std::string campaign = {};             // the database whose latest campaign is meant; empty: none
+  std::string scenario = {};             // in `campaign`: meant in place of the latest campaign
   bool has_faults = true;                // false: the user wants none in new runs
 };
 
@@ -77,6 +78,13 @@ CLI::App& replay_command(CLI::App& program, const Choose& choose, Shown& shown, 
 // `about` begins its help. The caller adds the options of the provers.
 CLI::App& prove_command(CLI::App& program, const Choose& choose, const std::string& about,
                         Action& action);
+
+// As in campaign_report.h, for a database that may have findings of several systems.
+using SystemOfFinding = std::function<const System&(const fuzz::FindingView&)>;
+void print_overview(const System& system, const fuzz::Overview& overview,
+                    const SystemOfFinding& system_of);
+faults::Json overview_json(const System& system, const fuzz::Overview& overview,
+                           const SystemOfFinding& system_of);
 
 // Adds --live, for systems whose machines print.
 CLI::Option* add_live(CLI::App& command, Shown& shown);

@@ -17,8 +17,8 @@ struct Origin {
 // Of the first trace that has one. A file that cannot be read has none: the command that needs it
 // says what is wrong.
 std::optional<Origin> origin_of_traces(const std::vector<std::string>& traces);
-// Of the latest campaign in the database.
-std::optional<Origin> origin_of_campaign(const std::string& database);
+// Of the scenario of that name in the database; without a name, of the latest campaign.
+std::optional<Origin> origin_of_campaign(const std::string& database, const std::string& scenario);
 
 // Errors: faults::InputError if one of the files is a trace of another kind of system.
 void refuse_other_traces(const std::vector<std::string>& traces);

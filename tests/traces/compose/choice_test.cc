@@ -95,6 +95,14 @@ TEST_F(SystemChoice, ASummaryOfACampaignNamesItsComposeFileAndNeedsNone) {
   EXPECT_NE(input::parse_json(json.out, "output").at("program"), "");
 }
 
+TEST_F(SystemChoice, EachFindingOfADatabaseGetsTheCommandOfItsOwnSystem) {
+  add_fragile_server();
+  expect({"fuzz", "compose.yaml", "--seed-base", "1", "--stop-at-first", "--shrink", "0"}, 1);
+  expect({"fuzz", "--scenario", "quick", "--seed-base", "1", "--runs", "1"}, 0);
+  expect({"campaign", "show", "campaign.db"}, 0, {" test compose.yaml --seed "});
+  expect({"campaign", "show", "campaign.db", "--json"}, 0, {" test compose.yaml --seed "});
+}
+
 TEST_F(SystemChoice, NeitherAFindingNorATemporaryFileReplacesAFileOfSomebodyElse) {
   top_ = "name: shop\n";
   client("a", "exit 1");
