@@ -84,8 +84,9 @@ class World {
   World(const World&) = delete;
   World& operator=(const World&) = delete;
 
-  // The world that was created last; null if that one is gone.
+  // The world that was created or made current last; null if that one is gone.
   static World* current() { return current_; }
+  void make_current() { current_ = this; }
 
   std::uint64_t seed() const { return seed_; }
   Time now() const { return now_; }

@@ -101,6 +101,8 @@ class Started {
   // called if the guest ends first.
   virtual void execute(std::vector<std::string> command, simnet::Duration patience,
                        OnEnd on_end) = 0;
+  // Draws again how often its threads take turns, which is otherwise drawn once for each start.
+  virtual void redraw_scheduling() {}
 };
 
 // For a task of the host, which keeps the result until it stops. `restart` has no effect. Errors:

@@ -32,6 +32,7 @@ class Kernel final : public Started {
   ~Kernel() override;
 
   void execute(Texts command, Duration patience, OnEnd on_end) override;
+  void redraw_scheduling() override { scheduler.draw_gaps(); }
   const std::string& hostname() const;
 
   // Tells Program::on_gap, once for each text.

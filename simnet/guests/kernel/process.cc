@@ -91,7 +91,9 @@ void Process::keep_only(Thread& thread) {
 
 void Process::execute(Thread& thread, const Executable& executable) {
   std::shared_ptr<Memory> fresh =
-      memory.use_count() == 1 ? memory : std::make_shared<Memory>(Calls::all().hints());
+      memory.use_count() == 1
+          ? memory
+          : std::make_shared<Memory>(StubGroup::of(machine.host().world()), Calls::all().hints());
   if (memory) {
     keep_only(thread);
   }

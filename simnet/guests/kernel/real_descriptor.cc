@@ -5,22 +5,25 @@
 #include <unistd.h>
 
 #include "simnet/guests/kernel/failure.h"
+#include "simnet/guests/real_state.h"
 
 namespace guests::kernel {
 
 RealDescriptor::RealDescriptor(int result) : number_(result) {
-  if (result >= 0 && result <= STDERR_FILENO) {  // a stub gets others under these numbers
-    number_ = ::fcntl(result, F_DUPFD_CLOEXEC, STDERR_FILENO + 1);
+  if (result >= 0 && result <= kLastReservedDescriptor) {  // stubs and workers get others there
+    number_ = ::fcntl(result, F_DUPFD_CLOEXEC, kLastReservedDescriptor + 1);
     ::close(result);
   }
   if (number_ < 0 && (errno == EMFILE || errno == ENFILE)) {
     throw Refusal{"for more real files than `ulimit -n` allows all guests together"};
   }
   require(number_ >= 0, errno);
+  real_descriptors().insert(number_);
 }
 
 RealDescriptor::~RealDescriptor() {
   if (number_ >= 0) {
+    real_descriptors().erase(number_);
     ::close(number_);
   }
 }

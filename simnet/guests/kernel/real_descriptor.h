@@ -12,9 +12,13 @@ class RealDescriptor {
   // `result`: of the real call that has made it. Errors: the Failure of that call, or a Refusal.
   explicit RealDescriptor(int result);
   RealDescriptor(RealDescriptor&& other) noexcept : number_(std::exchange(other.number_, -1)) {}
+  RealDescriptor& operator=(RealDescriptor&& other) noexcept {
+    std::swap(number_, other.number_);
+    return *this;
+  }
   ~RealDescriptor();
 
-  int number() const { return number_; }  // above 2
+  int number() const { return number_; }  // above kLastReservedDescriptor
   std::string path() const { return "/proc/self/fd/" + std::to_string(number_); }
 
  private:

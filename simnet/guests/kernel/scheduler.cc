@@ -27,10 +27,14 @@ std::int64_t Scheduler::draw(std::int64_t bound) const {
 
 void Scheduler::start() {
   runs_ = true;
+  draw_gaps();
+  counters_.calls_until_pause = kCallsPerPause;
+}
+
+void Scheduler::draw_gaps() {
   longest_gap_ = std::int64_t{16} << draw(8);
   points_until_change_ = 1 + draw(longest_gap_);
   points_until_delay_ = 1 + draw(kChangesPerDelay * longest_gap_);
-  counters_.calls_until_pause = kCallsPerPause;
 }
 
 Duration Scheduler::time_stamp() {

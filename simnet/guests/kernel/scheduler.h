@@ -17,6 +17,8 @@ class Scheduler {
   void start();
   void stop() { runs_ = false; }
   void add(Thread& thread);
+  // How many points lie between two changes of priority.
+  void draw_gaps();
   void remove(Thread& thread) { std::erase(threads_, &thread); }
   const std::vector<Thread*>& threads() const { return threads_; }
   void can_run(Thread& thread);

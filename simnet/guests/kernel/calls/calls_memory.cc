@@ -41,9 +41,11 @@ Address map_memory(Process& process, Address at, std::size_t bytes, int protecti
 long advise(Process& process, Address at, std::size_t bytes, unsigned advice) {
   require(advice <= MADV_PAGEOUT && at % kPage == 0, EINVAL);
   require(process.memory->has(at, bytes), ENOMEM);
-  const bool changes_content =
-      advice == MADV_DONTNEED || advice == MADV_WIPEONFORK || advice == MADV_KEEPONFORK;
-  return changes_content ? process.memory->stub().call(SYS_madvise, {at, bytes, advice}) : 0;
+  if (advice == MADV_WIPEONFORK || advice == MADV_KEEPONFORK) {
+    process.memory->set_wiped_on_fork(at, bytes, advice == MADV_WIPEONFORK);
+  }
+  return advice == MADV_DONTNEED ? process.memory->stub().call(SYS_madvise, {at, bytes, advice})
+                                 : 0;
 }
 
 long sync_mapping(Process& process, Address at, std::size_t bytes, int flags) {

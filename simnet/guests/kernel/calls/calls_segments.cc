@@ -12,7 +12,8 @@ int get_segment(Process& process, key_t key, std::size_t bytes, int flags) {
   wanted.shm_perm.mode = static_cast<mode_t>(flags) & ACCESSPERMS;
   wanted.shm_segsz = bytes;
   wanted.shm_cpid = process.id;
-  return process.kernel.segments.get(wanted, flags, process.kernel.next_id());
+  return process.kernel.segments.get(wanted, flags, process.kernel.next_id(),
+                                     process.memory->stub().group());
 }
 
 Address attach_segment(Process& process, int id, Address at, int flags) {

@@ -72,7 +72,8 @@ long DiskFile::read_at(std::span<char> into, off_t offset) {
 }
 
 Backing DiskFile::backing() {
-  const std::shared_ptr<MappedFile> mapped = mount_.mappings.add(shared_from_this());
+  const std::shared_ptr<MappedFile> mapped =
+      mount_.mappings.add(shared_from_this(), mount_.machine.host().world());
   return {mapped, mapped->descriptor.number()};
 }
 

@@ -10,8 +10,8 @@
 
 namespace guests::kernel {
 
-MappedFile::MappedFile(std::shared_ptr<DiskFile> of, RealDescriptor copy)
-    : MemoryFile(of->handle.name(), std::move(copy)),
+MappedFile::MappedFile(std::shared_ptr<DiskFile> of, std::shared_ptr<StubGroup> group)
+    : SharedFile(std::move(group), of->handle.name(), 0),
       file(std::move(of)),
       bytes_(static_cast<std::byte*>(::mmap(nullptr, kLargestFile, PROT_READ | PROT_WRITE,
                                             MAP_SHARED, descriptor.number(), 0))) {
@@ -23,6 +23,13 @@ MappedFile::~MappedFile() {
   const Observed in_the_cache(file->disk());
   store(0, kLargestFile);
   ::munmap(bytes_, kLargestFile);
+}
+
+void MappedFile::switch_to_copy() {
+  SharedFile::switch_to_copy();
+  require(::mmap(bytes_, kLargestFile, PROT_READ | PROT_WRITE, MAP_SHARED | MAP_FIXED,
+                 descriptor.number(), 0) != MAP_FAILED,
+          ENOMEM);
 }
 
 simnet::DiskStatus MappedFile::store(std::size_t from, std::size_t bytes) const {
@@ -65,13 +72,14 @@ void SharedMappings::store_all() const {
   }
 }
 
-std::shared_ptr<MappedFile> SharedMappings::add(const std::shared_ptr<DiskFile>& file) {
+std::shared_ptr<MappedFile> SharedMappings::add(const std::shared_ptr<DiskFile>& file,
+                                                const simnet::World& world) {
   std::shared_ptr<MappedFile> mapped = find(&file->handle.image());
   if (!mapped) {
     // Others may map it longer than the first one, whose locks must not live on with that.
     const auto own = std::static_pointer_cast<DiskFile>(file->reopen(O_RDWR));
     std::erase_if(all_, [](const auto& each) { return each.expired(); });
-    all_.push_back(mapped = std::make_shared<MappedFile>(own, memory_file(0)));
+    all_.push_back(mapped = std::make_shared<MappedFile>(own, StubGroup::of(world)));
     mapped->load(0, kLargestFile);
   }
   return mapped;

@@ -4,13 +4,16 @@
 #pragma once
 
 #include "simnet/guests/kernel/files/files.h"
+#include "simnet/guests/kernel/memory/shared_file.h"
 
 namespace guests::kernel {
 
-class MappedFile final : public MemoryFile {
+class MappedFile final : public SharedFile {
  public:
-  MappedFile(std::shared_ptr<DiskFile> of, RealDescriptor copy);
+  MappedFile(std::shared_ptr<DiskFile> of, std::shared_ptr<StubGroup> group);
   ~MappedFile() override;
+
+  void switch_to_copy() override;
 
   // From the copy to the file, and back.
   simnet::DiskStatus store(std::size_t from, std::size_t bytes) const;
@@ -24,7 +27,8 @@ class MappedFile final : public MemoryFile {
 
 class SharedMappings {
  public:
-  std::shared_ptr<MappedFile> add(const std::shared_ptr<DiskFile>& file);
+  std::shared_ptr<MappedFile> add(const std::shared_ptr<DiskFile>& file,
+                                  const simnet::World& world);
   // Null: it is not mapped.
   std::shared_ptr<MappedFile> find(const simnet::FileImage* image) const;
   void store_all() const;

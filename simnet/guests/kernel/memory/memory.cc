@@ -1,8 +1,11 @@
 #include "simnet/guests/kernel/memory/memory.h"
 
 #include <sys/syscall.h>
+#include <unistd.h>
 
 #include <algorithm>
+
+#include "simnet/guests/kernel/memory/shared_file.h"
 
 namespace guests::kernel {
 namespace {
@@ -13,11 +16,24 @@ void require_done(long result) { require(result >= 0, static_cast<int>(-result))
 
 }  // namespace
 
+Memory::Memory(std::shared_ptr<StubGroup> group, const Hints& hints)
+    : stub_(std::move(group), hints) {
+  stub_.group()->memories.push_back(this);
+}
+
 Memory::Memory(Memory& parent)
     : areas_(parent.areas_),
+      wiped_on_fork_(parent.wiped_on_fork_),
       stub_(parent.stub_),
       heap_begin_(parent.heap_begin_),
-      heap_end_(parent.heap_end_) {}
+      heap_end_(parent.heap_end_) {
+  for (const auto& [at, end] : wiped_on_fork_) {
+    stub_.call(SYS_madvise, {at, end - at, MADV_DONTNEED});
+  }
+  stub_.group()->memories.push_back(this);
+}
+
+Memory::~Memory() { std::erase(stub_.group()->memories, this); }
 
 const Memory::Area* Memory::area_at(Address at) const {
   auto found = areas_.upper_bound(at);
@@ -67,6 +83,76 @@ Memory::Areas::iterator Memory::split_at(Address at) {
 void Memory::forget(Address at, std::size_t bytes) {
   const auto first = split_at(at);
   areas_.erase(first, split_at(at + bytes));
+  keep_on_fork(at, at + bytes);
+}
+
+void Memory::keep_on_fork(Address at, Address end) {
+  for (const auto& [first, last] : std::exchange(wiped_on_fork_, {})) {
+    if (first < at) {
+      wiped_on_fork_.emplace(first, std::min(last, at));
+    }
+    if (last > end) {
+      wiped_on_fork_.emplace(std::max(first, end), last);
+    }
+  }
+}
+
+void Memory::set_wiped_on_fork(Address at, std::size_t bytes, bool is_wiped) {
+  const Address end = at + whole_pages(bytes);
+  for (Address next = at; is_wiped && next < end; next = area_at(next)->end) {
+    require(!area_at(next)->object, EINVAL);  // it is only for private, anonymous memory
+  }
+  keep_on_fork(at, end);
+  if (is_wiped && at < end) {
+    wiped_on_fork_.emplace(at, end);
+  }
+}
+
+void Memory::map_shared_files_again() {
+  for (const auto& [at, area] : areas_) {
+    const auto* const file = dynamic_cast<const SharedFile*>(area.object.get());
+    if (file == nullptr || stub_.process() == 0) {
+      continue;
+    }
+    if (area.is_shared) {
+      require_done(stub_.map_file(file->descriptor.number(),
+                                  {at, area.end - at, static_cast<unsigned>(area.protection),
+                                   MAP_SHARED | MAP_NORESERVE | MAP_FIXED, 0, at - area.origin}));
+    } else {
+      map_private_again(at, area, *file);
+    }
+  }
+}
+
+// A private mapping shows later changes of its file, except in the pages that the guest has written
+// to. Those are taken to be the pages that differ from the file.
+void Memory::map_private_again(Address at, const Area& area, const SharedFile& file) {
+  constexpr unsigned kWritable = PROT_READ | PROT_WRITE;
+  constexpr std::size_t kPart_bytes = sizeof(Copies::bytes);
+  const std::size_t bytes = area.end - at;
+  const Address end_of_file = std::min(area.end, area.origin + whole_pages(file.size()));
+  require_done(stub_.call(SYS_mprotect, {at, bytes, kWritable}));
+  std::map<Address, std::string> written;
+  for (Address part = at; part < end_of_file; part += kPart_bytes) {
+    std::string mapped(std::min(kPart_bytes, end_of_file - part), '\0');
+    std::string stored = mapped;
+    require(
+        stub_.read(part, mapped) && ::pread(file.descriptor.number(), stored.data(), stored.size(),
+                                            static_cast<off_t>(part - area.origin)) >= 0,
+        EIO);
+    for (std::size_t page = 0; page < mapped.size(); page += kPage) {
+      if (mapped.compare(page, kPage, stored, page, kPage) != 0) {
+        written.emplace(part + page, mapped.substr(page, kPage));
+      }
+    }
+  }
+  require_done(stub_.map_file(
+      file.descriptor.number(),
+      {at, bytes, kWritable, MAP_PRIVATE | MAP_NORESERVE | MAP_FIXED, 0, at - area.origin}));
+  for (const auto& [page, content] : written) {
+    stub_.write(page, content);
+  }
+  require_done(stub_.call(SYS_mprotect, {at, bytes, static_cast<unsigned>(area.protection)}));
 }
 
 void Memory::join_at(Address at) {
@@ -99,6 +185,10 @@ Address Memory::map(Address at, std::size_t bytes, int protection, Backing backi
   at = at == 0 ? free_place(bytes) : at;
   require(is_inside(at, bytes), at < kLowest ? EPERM : ENOMEM);
   protection &= kAnyAccess;
+  if (is_shared && backing.real_descriptor < 0) {
+    const auto zeros = std::make_shared<SharedFile>(stub_.group(), "/dev/zero (deleted)", bytes);
+    backing = {zeros, zeros->descriptor.number()};
+  }
   const bool has_file = backing.real_descriptor >= 0;
   const unsigned flags = (is_shared ? MAP_SHARED : MAP_PRIVATE) | MAP_NORESERVE | MAP_FIXED |
                          (has_file ? 0 : MAP_ANONYMOUS);
@@ -106,9 +196,6 @@ Address Memory::map(Address at, std::size_t bytes, int protection, Backing backi
   const Stub::Arguments arguments{at, bytes, static_cast<unsigned>(protection), flags, 0, offset};
   require_done(has_file ? stub_.map_file(backing.real_descriptor, arguments)
                         : stub_.call(SYS_mmap, arguments));
-  if (is_shared && !backing.object) {
-    backing.object = std::make_shared<MemoryObject>("/dev/zero (deleted)");
-  }
   note(at, {at + bytes, protection, is_shared, std::move(backing.object), at - offset});
   return at;
 }
@@ -156,10 +243,13 @@ Address Memory::resize(Address at, std::size_t bytes, std::size_t new_bytes, boo
   require_done(stub_.call(
       SYS_mremap,
       {at, bytes, new_bytes, stays ? 0U : MREMAP_MAYMOVE | MREMAP_FIXED, stays ? 0 : to}));
+  const auto later = wiped_on_fork_.upper_bound(at);
+  const bool is_wiped = later != wiped_on_fork_.begin() && at < std::prev(later)->second;
   forget(at, bytes);
   area.end = to + new_bytes;
   area.origin += to - at;
   note(to, std::move(area));
+  set_wiped_on_fork(to, new_bytes, is_wiped);
   return to;
 }
 

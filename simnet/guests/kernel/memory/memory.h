@@ -61,9 +61,11 @@ class Memory {
   };
   using Areas = std::map<Address, Area>;  // by their first address
 
-  explicit Memory(const Hints& hints) : stub_(hints) {}
+  Memory(std::shared_ptr<StubGroup> group, const Hints& hints);
   // As fork(2).
   explicit Memory(Memory& parent);
+  ~Memory();
+  Memory& operator=(const Memory&) = delete;
 
   // `at`: 0 for any place. What is there is replaced.
   Address map(Address at, std::size_t bytes, int protection, Backing backing = {},
@@ -72,6 +74,11 @@ class Memory {
   void unmap(Address at, std::size_t bytes);
   // `to`: 0 for any place.
   Address resize(Address at, std::size_t bytes, std::size_t new_bytes, bool may_move, Address to);
+  // As MADV_WIPEONFORK and MADV_KEEPONFORK. Linux is not told, because it would also wipe these
+  // pages when the stub is copied for a snapshot.
+  void set_wiped_on_fork(Address at, std::size_t bytes, bool is_wiped);
+  // After SharedFile::switch_to_copy().
+  void map_shared_files_again();
   void start_heap(Address at) { heap_begin_ = heap_end_ = at; }
   Address move_heap_end(Address to);  // brk(2)
 
@@ -120,8 +127,11 @@ class Memory {
   void forget(Address at, std::size_t bytes);
   void note(Address at, Area area);
   void join_at(Address at);
+  void keep_on_fork(Address at, Address end);
+  void map_private_again(Address at, const Area& area, const SharedFile& file);
 
   Areas areas_;
+  std::map<Address, Address> wiped_on_fork_;  // ranges: the end, by the first address
   Stub stub_;  // which ends first, so that nothing changes an object after its last mapping
   Address heap_begin_ = 0;
   Address heap_end_ = 0;

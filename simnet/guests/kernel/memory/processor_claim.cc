@@ -13,10 +13,13 @@ namespace guests::kernel {
 
 ProcessorClaim::ProcessorClaim() : socket_(::socket(AF_UNIX, SOCK_STREAM | SOCK_CLOEXEC, 0)) {
   if (::sched_getaffinity(0, sizeof allowed_, &allowed_) == 0) {
-    cpu_set_t one{};
-    CPU_SET(choose(), &one);
-    ::sched_setaffinity(0, sizeof one, &one);
+    CPU_SET(choose(), &chosen_);
+    share_with(0);
   }
+}
+
+void ProcessorClaim::share_with(pid_t process) const {
+  ::sched_setaffinity(process, sizeof chosen_, &chosen_);
 }
 
 ProcessorClaim::~ProcessorClaim() {

@@ -14,6 +14,9 @@ class ProcessorClaim {
   ProcessorClaim(const ProcessorClaim&) = delete;
   ProcessorClaim& operator=(const ProcessorClaim&) = delete;
 
+  // Moves a process that was started before the claim to the same processor.
+  void share_with(pid_t process) const;
+
   // Call this once for each turn. Yielding hands the processor over a third faster than sleeping,
   // unless another process wants it too, which would get a whole time slice each time.
   bool may_yield();
@@ -23,6 +26,7 @@ class ProcessorClaim {
   bool take(int processor, int rank) const;
 
   cpu_set_t allowed_{};
+  cpu_set_t chosen_{};
   long latest_tick_ns_ = 0;
   int slowness_ = 0;
   int turns_without_yield_ = 0;

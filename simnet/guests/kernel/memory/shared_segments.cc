@@ -2,7 +2,8 @@
 
 namespace guests::kernel {
 
-int SharedSegments::get(const shmid_ds& wanted, int flags, int new_id) {
+int SharedSegments::get(const shmid_ds& wanted, int flags, int new_id,
+                        std::shared_ptr<StubGroup> group) {
   constexpr std::size_t kMostSegments = 4096;  // SHMMNI
   const key_t key = wanted.shm_perm.__key;
   for (const auto& [id, segment] : kept_) {
@@ -17,7 +18,7 @@ int SharedSegments::get(const shmid_ds& wanted, int flags, int new_id) {
   require((flags & SHM_HUGETLB) == 0, ENOMEM);
   require(kept_.size() < kMostSegments, ENOSPC);
   const auto segment =
-      std::make_shared<Segment>("/SYSV", memory_file(whole_pages(wanted.shm_segsz)));
+      std::make_shared<Segment>(std::move(group), "/SYSV", whole_pages(wanted.shm_segsz));
   segment->status = wanted;
   all_[new_id] = kept_[new_id] = segment;
   return new_id;

@@ -3,12 +3,12 @@
 
 #include <sys/shm.h>
 
-#include "simnet/guests/kernel/memory/memory.h"
+#include "simnet/guests/kernel/memory/shared_file.h"
 
 namespace guests::kernel {
 
-struct Segment : MemoryFile {
-  using MemoryFile::MemoryFile;
+struct Segment : SharedFile {
+  using SharedFile::SharedFile;
   shmid_ds status{};  // without shm_nattch
 };
 
@@ -16,7 +16,7 @@ struct Segment : MemoryFile {
 class SharedSegments {
  public:
   // As shmget(2). `wanted`: what a new one would be.
-  int get(const shmid_ds& wanted, int flags, int new_id);
+  int get(const shmid_ds& wanted, int flags, int new_id, std::shared_ptr<StubGroup> group);
   std::shared_ptr<Segment> at(int id) const;
   // It lives on while it is attached.
   void remove(int id);

@@ -2,7 +2,7 @@
 
 #include <asm/hwcap2.h>
 #include <linux/futex.h>
-#include <pthread.h>
+#include <poll.h>
 #include <spawn.h>
 #include <sys/auxv.h>
 #include <sys/mman.h>
@@ -17,7 +17,6 @@
 
 #include "simnet/guests/kernel/failure.h"
 #include "simnet/guests/kernel/memory/images.h"
-#include "simnet/guests/kernel/memory/processor_claim.h"
 #include "simnet/guests/kernel/memory/spin_loop.h"
 #include "simnet/guests/kernel/real_descriptor.h"
 #include "simnet/guests/kernel/stub/system_call.h"
@@ -33,8 +32,6 @@ constexpr timespec kBetweenLooks{0, 100'000'000};  // at a stub that does not an
 // Each later slice is as long as all before it, so that a long computation is seldom disturbed.
 constexpr std::chrono::milliseconds kFirstSlice(50);
 constexpr greg_t kTrapFlag = 0x100;  // the processor traps after each instruction
-
-unsigned forks_of_simulator = 0;
 
 bool is_step(const siginfo_t& signal) {
   return signal.si_signo == SIGTRAP && signal.si_code == TRAP_TRACE;
@@ -52,6 +49,10 @@ void require_process(long result) {
   }
 }
 
+RealDescriptor pidfd_of(pid_t process) {
+  return RealDescriptor(static_cast<int>(::syscall(SYS_pidfd_open, process, 0)));
+}
+
 std::chrono::nanoseconds processor_time_of(pid_t process) {
   clockid_t clock{};
   timespec time{};
@@ -63,36 +64,15 @@ std::chrono::nanoseconds processor_time_of(pid_t process) {
 
 }  // namespace
 
-// Of all stubs of one real thread. Only one of them runs at a time, so one socket is enough.
-struct Stub::Shared {
-  static std::shared_ptr<Shared> of_this_thread() {
-    [[maybe_unused]] static const int counts =
-        ::pthread_atfork(nullptr, nullptr, [] { ++forks_of_simulator; });
-    thread_local std::weak_ptr<Shared> latest;
-    std::shared_ptr<Shared> shared = latest.lock();
-    if (!shared || shared->is_inherited()) {
-      std::array<int, 2> ends{-1, -1};
-      ::socketpair(AF_UNIX, SOCK_DGRAM | SOCK_CLOEXEC, 0, ends.data());
-      latest = shared = std::make_shared<Shared>(ends);
-    }
-    return shared;
-  }
-  explicit Shared(std::array<int, 2> ends) : own_end(ends[0]), end_of_stubs(ends[1]) {}
-  bool is_inherited() const { return forks != forks_of_simulator; }
-
-  const unsigned forks = forks_of_simulator;
-  const RealDescriptor own_end;
-  const RealDescriptor end_of_stubs;
-  ProcessorClaim processor;
-};
-
-Stub::Stub(const Hints& hints) : shared_(Shared::of_this_thread()) {
+Stub::Stub(std::shared_ptr<StubGroup> group, const Hints& hints)
+    : group_(std::move(group)), parent_(::getpid()) {
+  group_->claim_processor();
   const RealDescriptor memory = memory_file(sizeof(Channel));
-  open_channel(memory.number(), hints);
+  channel_ = open_channel(memory, hints);
   const RealDescriptor program = sealed_file(content_of(Image::stub));
   posix_spawn_file_actions_t actions;
   ::posix_spawn_file_actions_init(&actions);
-  ::posix_spawn_file_actions_adddup2(&actions, shared_->end_of_stubs.number(), kStubSocket);
+  ::posix_spawn_file_actions_adddup2(&actions, group_->links().end_of_stubs.number(), kStubSocket);
   ::posix_spawn_file_actions_adddup2(&actions, memory.number(), kFirstChannel);
   std::string name = "drawproof-stub";
   const std::array<char*, 2> words{name.data(), nullptr};
@@ -110,9 +90,13 @@ Stub::Stub(const Hints& hints) : shared_(Shared::of_this_thread()) {
   }
 }
 
-Stub::Stub(Stub& parent) : shared_(parent.shared_) {
+Stub::Stub(Stub& parent) : group_(parent.group_), parent_(parent.parent_) {
+  if (parent.foreign_) {
+    become_foreign_fork_of(parent, group_->links());
+    return;
+  }
   const RealDescriptor memory = memory_file(sizeof(Channel));
-  open_channel(memory.number(), parent.channel().hints);
+  channel_ = open_channel(memory, parent.channel().hints);
   parent.send(memory.number());
   const long child = parent.order(Channel::Order::fork) ? parent.channel().result : -ESRCH;
   siginfo_t ignored{};
@@ -122,27 +106,88 @@ Stub::Stub(Stub& parent) : shared_(parent.shared_) {
   }
 }
 
-Stub::~Stub() {
-  if (process_ != 0 && !shared_->is_inherited()) {
+// `parent` may be this stub, which then changes over to the new process.
+void Stub::become_foreign_fork_of(Stub& parent, const StubGroup::Links& links) {
+  const RealDescriptor memory = memory_file(sizeof(Channel));
+  MappedChannel of_child = open_channel(memory, parent.channel().hints);
+  // Opened anew, because each open file has only one process to signal.
+  const RealDescriptor lifeline(
+      ::open(links.lifeline.path().c_str(), O_RDONLY | O_NONBLOCK | O_CLOEXEC));
+  for (const RealDescriptor* const each : {&memory, &links.end_of_stubs, &lifeline}) {
+    parent.send(each->number());
+  }
+  parent.channel().arguments[0] = static_cast<std::uintptr_t>(group_->process_group());
+  const long child = parent.order(Channel::Order::fork_for) ? parent.channel().result : -ESRCH;
+  require_process(child);
+  channel_ = std::move(of_child);
+  process_ = static_cast<pid_t>(child);
+  foreign_ = pidfd_of(process_);
+  channel_->call = SYS_getppid;
+  if (!order(Channel::Order::call) || ::getpgid(process_) != group_->process_group()) {
+    process_ = 0;  // the guest may have made the number up
+    require_process(-ESRCH);
+  }
+  ::fcntl(lifeline.number(), F_SETOWN, process_);
+  ::fcntl(lifeline.number(), F_SETSIG, SIGKILL);
+  ::fcntl(lifeline.number(), F_SETFL, O_ASYNC | O_NONBLOCK);
+}
+
+void Stub::borrow() {
+  if (process_ != 0) {
+    foreign_ = pidfd_of(process_);
+    system_call(SYS_futex, {address_of(&channel().turn), FUTEX_WAKE, 1});
+    await_turn({}, {});
+    require(process_ != 0, ESRCH);
+  }
+}
+
+void Stub::switch_to_copy(const StubGroup::Links& links) {
+  if (process_ != 0) {
+    become_foreign_fork_of(*this, links);
+  } else {
+    channel_ = open_channel(memory_file(sizeof(Channel)), channel().hints);
+  }
+}
+
+// A foreign stub is reaped by its parent. It sleeps now, so it changes no memory any more.
+void Stub::end() {
+  if (process_ == 0 || group_->is_inherited()) {
+    return;
+  }
+  if (foreign_) {
+    system_call(SYS_pidfd_send_signal, {static_cast<unsigned>(foreign_->number()), SIGKILL});
+  } else {
     ::kill(process_, SIGKILL);
     while (::waitpid(process_, nullptr, 0) < 0 && errno == EINTR) {
     }
   }
+  process_ = 0;
+}
+
+Stub::~Stub() { end(); }
+
+bool Stub::is_dead() const {
+  if (!foreign_) {
+    return ::waitpid(process_, nullptr, WNOHANG) != 0;
+  }
+  pollfd ended{foreign_->number(), POLLIN, 0};
+  return ::poll(&ended, 1, 0) > 0;
 }
 
 void Stub::Unmap::operator()(Channel* channel) const { ::munmap(channel, sizeof *channel); }
 
-void Stub::open_channel(int descriptor, const Hints& hints) {
+Stub::MappedChannel Stub::open_channel(const RealDescriptor& memory, const Hints& hints) const {
   void* const place =
-      ::mmap(nullptr, sizeof(Channel), PROT_READ | PROT_WRITE, MAP_SHARED, descriptor, 0);
+      ::mmap(nullptr, sizeof(Channel), PROT_READ | PROT_WRITE, MAP_SHARED, memory.number(), 0);
   require_process(place == MAP_FAILED ? -errno : 0);
-  channel_.reset(static_cast<Channel*>(place));
-  channel_->simulator = ::getpid();
-  channel_->hints = hints;
+  MappedChannel mapped(static_cast<Channel*>(place));
+  mapped->parent = parent_;
+  mapped->hints = hints;
+  return mapped;
 }
 
 Channel& Stub::channel() const {
-  invariant(!shared_->is_inherited(), "a guest does not go on in a fork of its simulator");
+  invariant(!group_->is_inherited(), "a guest does not go on in a fork of its simulator");
   return *channel_;
 }
 
@@ -150,8 +195,9 @@ void Stub::send(int descriptor) const {
   PassedDescriptor control{.number = descriptor};
   msghdr message{nullptr, 0, nullptr, 0, &control, sizeof control, 0};
   if (process_ != 0) {
-    require_process(system_call(SYS_sendmsg, {static_cast<unsigned>(shared_->own_end.number()),
-                                              address_of(&message), MSG_DONTWAIT}));
+    require_process(
+        system_call(SYS_sendmsg, {static_cast<unsigned>(group_->links().own_end.number()),
+                                  address_of(&message), MSG_DONTWAIT}));
   }
 }
 
@@ -160,7 +206,7 @@ bool Stub::order(Channel::Order order, std::chrono::nanoseconds slice,
   Channel& both = channel();
   invariant(writes_ <= both.written.pieces.size(), "what is written fits into the channel");
   both.order = order;
-  both.yields = shared_->processor.may_yield();
+  both.yields = group_->may_yield();
   both.written.count = std::exchange(writes_, 0);
   written_bytes_ = 0;
   if (both.give_turn(Channel::kStub)) {
@@ -182,10 +228,10 @@ void Stub::await_turn(std::chrono::nanoseconds slice, std::chrono::nanoseconds p
         (channel_->turn & Channel::kStub) == 0) {
       continue;
     }
-    if (::waitpid(process_, nullptr, WNOHANG) != 0) {
+    if (is_dead()) {
       process_ = 0;
       // The next stub must not get a descriptor that was meant for this one.
-      ::recv(shared_->end_of_stubs.number(), nullptr, 0, MSG_DONTWAIT);
+      group_->empty_socket();
     } else if (slice.count() > 0) {
       const std::chrono::nanoseconds used = processor_time_of(process_);
       begin = begin.value_or(used);
@@ -245,6 +291,7 @@ Trap::Kind Stub::run_until_trap(std::chrono::seconds patience, bool has_spun) {
 
 Trap Stub::run(Registers& registers, Counters& counters, int patience_s, bool has_spun) {
   Channel& both = channel();
+  group_->claim_processor();
   both.registers = registers;
   both.counters = counters;
   both.granted_count = 0;

@@ -3,14 +3,17 @@
 // Decisions:
 // - The stub copies from and to the guest's memory. process_vm_readv(2) would need the right to
 //   trace, which some containers deny, and a system call for each argument.
-// - Every stub is a child of the thread that runs the world, and Linux kills it when that ends.
+// - A stub is a child of the thread that runs the world, and Linux kills it when that ends. For the
+//   stubs of a world that goes on in a fork, see stub_group.h.
 #pragma once
 
 #include <chrono>
 #include <memory>
+#include <optional>
 #include <span>
 #include <string_view>
 
+#include "simnet/guests/kernel/memory/stub_group.h"
 #include "simnet/guests/kernel/stub/channel.h"
 
 namespace guests::kernel {
@@ -35,7 +38,7 @@ class Stub {
   using Arguments = decltype(Channel::arguments);
 
   // Without any memory of a guest. Errors: Refusal if the real machine cannot start it.
-  explicit Stub(const Hints& hints);
+  Stub(std::shared_ptr<StubGroup> group, const Hints& hints);
   // As fork(2). Errors: the same.
   explicit Stub(Stub& parent);
   ~Stub();
@@ -56,11 +59,25 @@ class Stub {
   // Call this when another process may change memory that this one shares.
   void forget_reads() { has_reads_ = false; }
 
+  const std::shared_ptr<StubGroup>& group() const { return group_; }
+  pid_t process() const { return process_; }
+  // The two steps with which a fork of the simulator gets its own stub. borrow() waits until the
+  // frozen one has no order. `links`: of that fork. Errors: Failure, Refusal.
+  void borrow();
+  void switch_to_copy(const StubGroup::Links& links);
+  // Kills the real process.
+  void end();
+
  private:
-  struct Shared;
+  struct Unmap {
+    void operator()(Channel* channel) const;
+  };
+  using MappedChannel = std::unique_ptr<Channel, Unmap>;
 
   Channel& channel() const;
-  void open_channel(int descriptor, const Hints& hints);
+  MappedChannel open_channel(const RealDescriptor& memory, const Hints& hints) const;
+  void become_foreign_fork_of(Stub& parent, const StubGroup::Links& links);
+  bool is_dead() const;
   void send(int descriptor) const;
   Trap::Kind run_until_trap(std::chrono::seconds patience, bool has_spun);
   bool step(std::chrono::seconds patience);
@@ -71,13 +88,11 @@ class Stub {
   void await_turn(std::chrono::nanoseconds slice, std::chrono::nanoseconds patience);
   std::string_view copy_at(Address at) const;
 
-  struct Unmap {
-    void operator()(Channel* channel) const;
-  };
-
-  const std::shared_ptr<Shared> shared_;
-  std::unique_ptr<Channel, Unmap> channel_;
-  pid_t process_ = 0;  // 0: it is lost
+  const std::shared_ptr<StubGroup> group_;
+  const pid_t parent_;  // of the real process
+  MappedChannel channel_;
+  pid_t process_ = 0;                      // 0: it is lost
+  std::optional<RealDescriptor> foreign_;  // its pidfd, if it is no child of this process
   std::size_t writes_ = 0;
   std::size_t written_bytes_ = 0;
   bool has_reads_ = false;  // Channel::read is what the memory has

@@ -21,6 +21,10 @@
 // maps that descriptor as its Channel, and waits as after step 2. While it waits, the simulator
 // checks ten times a second whether the stub is dead, or has computed for so long that it should be
 // interrupted (memory/spin_loop.h).
+//
+// `fork_for` makes a stub for another simulator than the one that is the parent of both stubs
+// (memory/stub_group.h). Three descriptors go over the socket: the child's Channel, its socket, and
+// its lifeline, which it only keeps open. The child joins the process group `arguments[0]`.
 #pragma once
 
 #include <fcntl.h>
@@ -57,6 +61,7 @@ enum class StubError : std::uint8_t {
   no_seccomp,
   no_descriptor,  // the socket did not have the one that the order needs
   own_fault,      // in the stub's code
+  no_process_group,
 };
 
 // The registers from x87 to AVX-512, as XSAVE stores them.
@@ -145,6 +150,7 @@ struct Channel {
     call,      // a real system call; seccomp allows only a few
     map_file,  // the same for mmap(2), with the descriptor that the socket has
     fork,      // the socket has the channel of the child
+    fork_for,  // the same, for another simulator
   };
 
   // Returns whether the other side must be woken.
@@ -158,8 +164,8 @@ struct Channel {
 
   std::atomic<std::uint32_t> turn;  // a futex
   Order order;
-  bool yields;  // each side tries sched_yield(2) before it sleeps
-  pid_t simulator;
+  bool yields;   // each side tries sched_yield(2) before it sleeps
+  pid_t parent;  // of the stub
   Counters counters;
   Copies::Piece wanted;
   long call;

@@ -14,6 +14,7 @@
 
 #include <algorithm>
 #include <cstddef>
+#include <utility>
 
 #include "simnet/guests/kernel/stub/channel.h"
 #include "simnet/guests/kernel/stub/system_call.h"
@@ -62,6 +63,10 @@ namespace guests::kernel {
 namespace {
 
 static_assert(offsetof(Registers, thread_pointer) == 184 && offsetof(Registers, vectors) == 192);
+
+constexpr std::uintptr_t kNoDescriptor = UINT32_MAX;
+std::uintptr_t own_socket = kStubSocket;
+std::uintptr_t own_lifeline = kNoDescriptor;
 
 void require(bool condition, StubError error) {
   if (!condition) {
@@ -140,7 +145,7 @@ void store_written(Copies& written) {
 std::uintptr_t receive_descriptor() {
   PassedDescriptor control;
   msghdr message{nullptr, 0, nullptr, 0, &control, sizeof control, 0};
-  const long result = system_call(SYS_recvmsg, {kStubSocket, address_of(&message), MSG_DONTWAIT});
+  const long result = system_call(SYS_recvmsg, {own_socket, address_of(&message), MSG_DONTWAIT});
   require(result >= 0 && control.number >= 0, StubError::no_descriptor);
   return static_cast<std::uintptr_t>(control.number);
 }
@@ -152,8 +157,34 @@ void attach(std::uintptr_t channel) {
           StubError::no_channel);
   system_call(SYS_close, {channel});
   require(system_call(SYS_prctl, {PR_SET_PDEATHSIG, SIGKILL}) == 0 &&
-              system_call(SYS_getppid, {}) == own_channel().simulator,
+              system_call(SYS_getppid, {}) == own_channel().parent,
           StubError::parent_changed);
+}
+
+// False: this is the child.
+bool fork_stub(Channel& channel) {
+  const bool is_for_other = channel.order == Channel::Order::fork_for;
+  const std::uintptr_t process_group = channel.arguments[0];
+  const std::uintptr_t of_child = receive_descriptor();
+  const std::uintptr_t socket = is_for_other ? receive_descriptor() : kNoDescriptor;
+  const std::uintptr_t lifeline = is_for_other ? receive_descriptor() : kNoDescriptor;
+  const long child = system_call(SYS_clone, {CLONE_PARENT | SIGCHLD});
+  if (child != 0) {
+    system_call(SYS_close, {of_child});
+    if (is_for_other) {
+      system_call(SYS_close, {socket});
+      system_call(SYS_close, {lifeline});
+    }
+    channel.result = child;
+    return true;
+  }
+  if (is_for_other) {
+    require(system_call(SYS_setpgid, {0, process_group}) == 0, StubError::no_process_group);
+    system_call(SYS_close, {std::exchange(own_socket, socket)});
+    system_call(SYS_close, {std::exchange(own_lifeline, lifeline)});
+  }
+  attach(of_child);
+  return false;
 }
 
 // False: this is the child of a fork, which has had no order yet.
@@ -171,14 +202,7 @@ bool carry_out(Channel& channel) {
     channel.result = system_call(SYS_mmap, channel.arguments);
     system_call(SYS_close, {channel.arguments[4]});
   } else {
-    const std::uintptr_t of_child = receive_descriptor();
-    const long child = system_call(SYS_clone, {CLONE_PARENT | SIGCHLD});
-    if (child == 0) {
-      attach(of_child);
-      return false;
-    }
-    system_call(SYS_close, {of_child});
-    channel.result = child;
+    return fork_stub(channel);
   }
   return true;
 }
@@ -291,10 +315,10 @@ void drop_inheritance() {
 // Only the stub's own code makes real calls, and only such as reach nothing outside this process.
 // So a guest that jumps there cannot open a file or a socket either.
 constexpr auto filter() {
-  constexpr std::array kAllowed{SYS_futex,      SYS_sched_yield, SYS_mmap,    SYS_munmap,
-                                SYS_mprotect,   SYS_mremap,      SYS_madvise, SYS_recvmsg,
-                                SYS_close,      SYS_clone,       SYS_prctl,   SYS_getppid,
-                                SYS_exit_group, SYS_rt_sigreturn};
+  constexpr std::array kAllowed{SYS_futex,      SYS_sched_yield,  SYS_mmap,    SYS_munmap,
+                                SYS_mprotect,   SYS_mremap,       SYS_madvise, SYS_recvmsg,
+                                SYS_close,      SYS_clone,        SYS_prctl,   SYS_getppid,
+                                SYS_exit_group, SYS_rt_sigreturn, SYS_setpgid};
   constexpr std::uint16_t kLoad = BPF_LD | BPF_W | BPF_ABS;
   constexpr std::uint16_t kIfEqual = BPF_JMP | BPF_JEQ | BPF_K;
   constexpr std::uint32_t kPlace = offsetof(seccomp_data, instruction_pointer);

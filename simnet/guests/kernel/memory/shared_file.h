@@ -1,0 +1,27 @@
+// Real memory that several stubs, and the simulator, can map and change: anonymous shared memory, a
+// segment of System V, or a mapped file of the simulated disk.
+#pragma once
+
+#include "simnet/guests/kernel/memory/memory.h"
+
+namespace guests::kernel {
+
+// Errors everywhere: Failure, Refusal.
+class SharedFile : public MemoryFile {
+ public:
+  SharedFile(std::shared_ptr<StubGroup> group, std::string shown, std::size_t bytes);
+  ~SharedFile() override;
+  SharedFile(const SharedFile&) = delete;
+  SharedFile& operator=(const SharedFile&) = delete;
+
+  // Puts a copy under the number of `descriptor`. Mappings that exist keep showing the original.
+  virtual void switch_to_copy();
+
+  std::size_t size() const;
+  std::size_t used_bytes() const;  // without the pages that nobody has touched
+
+ private:
+  const std::shared_ptr<StubGroup> group_;
+};
+
+}  // namespace guests::kernel

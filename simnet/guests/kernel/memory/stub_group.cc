@@ -1,0 +1,147 @@
+#include "simnet/guests/kernel/memory/stub_group.h"
+
+#include <fcntl.h>
+#include <pthread.h>
+#include <sys/socket.h>
+#include <unistd.h>
+
+#include <array>
+
+#include "simnet/guests/kernel/memory/memory.h"
+#include "simnet/guests/kernel/memory/shared_file.h"
+
+namespace guests::kernel {
+namespace {
+
+// Unlike getpid(), it costs no system call.
+unsigned& forks_of_simulator() {
+  static unsigned forks = 0;
+  [[maybe_unused]] static const int counts = ::pthread_atfork(nullptr, nullptr, [] { ++forks; });
+  return forks;
+}
+
+StubGroup::Links make_links() {
+  std::array<int, 2> ends{-1, -1};
+  ::socketpair(AF_UNIX, SOCK_DGRAM | SOCK_CLOEXEC, 0, ends.data());
+  RealDescriptor own_end(ends[0]);
+  RealDescriptor end_of_stubs(ends[1]);
+  if (::pipe2(ends.data(), O_CLOEXEC) != 0) {
+    ends = {-1, -1};
+  }
+  return {.own_end = std::move(own_end),
+          .end_of_stubs = std::move(end_of_stubs),
+          .lifeline = RealDescriptor(ends[0]),
+          .writer_of_lifeline = RealDescriptor(ends[1]),
+          .lock = memory_file(0)};
+}
+
+// The lock ends when this process closes the file, or dies.
+void lock_whole(const RealDescriptor& file) {
+  struct flock whole{};
+  whole.l_type = F_WRLCK;
+  while (::fcntl(file.number(), F_SETLKW, &whole) != 0) {
+    require(errno == EINTR, errno);
+  }
+}
+
+}  // namespace
+
+std::shared_ptr<StubGroup> StubGroup::of(const simnet::World& world) {
+  auto* const group = dynamic_cast<StubGroup*>(RealState::of(world));
+  return group == nullptr || group->is_inherited() ? std::make_shared<StubGroup>(world)
+                                                   : group->shared_from_this();
+}
+
+StubGroup::StubGroup(const simnet::World& world)
+    : RealState(world), forks_(forks_of_simulator()), links_(make_links()) {}
+
+bool StubGroup::is_inherited() const { return forks_ != forks_of_simulator(); }
+
+void StubGroup::claim_processor() {
+  if (!processor_) {
+    processor_.emplace();
+    for (const pid_t process : processes()) {
+      processor_->share_with(process);
+    }
+  }
+}
+
+void StubGroup::empty_socket() const {
+  while (::recv(links_.end_of_stubs.number(), nullptr, 0, MSG_DONTWAIT) >= 0) {
+  }
+}
+
+// With the claim, all forks of this process would stay on its processor.
+void StubGroup::freeze() {
+  for (Memory* const memory : memories) {
+    memory->stub().flush();
+    memory->stub().forget_reads();
+  }
+  processor_.reset();
+}
+
+// Another fork may have been killed in the middle of this, with an order under way.
+void StubGroup::copy_stubs() {
+  Links own = make_links();
+  lock_whole(links_.lock);
+  for (Memory* const memory : memories) {
+    memory->stub().borrow();
+  }
+  empty_socket();
+  for (Memory* const memory : memories) {
+    memory->stub().switch_to_copy(own);
+  }
+  links_ = std::move(own);
+}
+
+bool StubGroup::adopt(pid_t process_group) {
+  if (!is_inherited()) {
+    return true;
+  }
+  const unsigned of_owner = std::exchange(forks_, forks_of_simulator());
+  process_group_ = process_group;
+  try {
+    copy_stubs();
+    claim_processor();
+    for (SharedFile* const file : files) {
+      file->switch_to_copy();
+    }
+    for (Memory* const memory : memories) {
+      memory->map_shared_files_again();
+    }
+    return true;
+  } catch (const Failure&) {
+    forks_ = of_owner;
+  } catch (const Refusal&) {
+    forks_ = of_owner;
+  }
+  links_ = make_links();  // which unlocks the frozen stubs, and kills the copies
+  processor_.reset();
+  return false;
+}
+
+void StubGroup::discard() {
+  for (Memory* const memory : memories) {
+    memory->stub().end();
+  }
+}
+
+std::vector<pid_t> StubGroup::processes() const {
+  std::vector<pid_t> all;
+  for (Memory* const memory : memories) {
+    if (memory->stub().process() != 0) {
+      all.push_back(memory->stub().process());
+    }
+  }
+  return all;
+}
+
+std::uint64_t StubGroup::shared_bytes() const {
+  std::uint64_t bytes = 0;
+  for (const SharedFile* const file : files) {
+    bytes += file->used_bytes();
+  }
+  return bytes;
+}
+
+}  // namespace guests::kernel
