@@ -19,6 +19,7 @@
 
 #include "faults/input.h"
 #include "traces/hang_watch.h"
+#include "traces/snapshot.h"
 
 namespace traces {
 namespace {
@@ -141,7 +142,7 @@ std::optional<std::string> output_of(std::vector<std::string> command, int limit
 }
 
 double processor_spent_s() {
-  double spent_s = 0;
+  double spent_s = copied_guests_spent_s();
   for (const int who : {RUSAGE_SELF, RUSAGE_CHILDREN}) {
     rusage usage{};
     getrusage(who, &usage);

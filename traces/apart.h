@@ -31,7 +31,7 @@ void send_answer(int answer, std::string_view bytes);
 // such program.
 std::optional<std::string> output_of(std::vector<std::string> command, int limit_s = 0);
 
-// The processor time of this process and of the children that it has waited for.
+// The processor time of this process and of the children that it has waited for, with their guests.
 double processor_spent_s();
 
 class Apart {

@@ -76,6 +76,23 @@ std::vector<pid_t> proc_children(pid_t process) {
   return children;
 }
 
+// The copies of guests (snapshot.h) are no descendants of their simulator, but it has their pidfds.
+std::vector<pid_t> proc_copied_guests(pid_t simulator) {
+  constexpr std::string_view kField = "\nPid:";
+  const std::string folder = proc_folder(simulator) + "/fdinfo/";
+  std::vector<pid_t> guests;
+  for (const pid_t descriptor : proc_ids(folder)) {
+    const std::string text = proc_text(folder + std::to_string(descriptor));
+    if (const std::size_t at = text.find(kField); at != std::string::npos) {
+      const auto guest = static_cast<pid_t>(std::strtol(&text[at + kField.size()], nullptr, 10));
+      if (guest > 0 && getpgid(guest) != getpgid(simulator)) {
+        guests.push_back(guest);
+      }
+    }
+  }
+  return guests;
+}
+
 std::vector<pid_t> proc_family(pid_t process) {
   std::vector<pid_t> family{process};
   for (std::size_t i = 0; i < family.size(); ++i) {
@@ -139,7 +156,11 @@ bool HangWatch::hangs(std::int64_t now_us) {
       std::min(now_us - std::exchange(looked_us_, now_us), 2 * between_us);
   std::map<pid_t, std::int64_t> used_us;
   bool asleep = true;
-  for (const pid_t member : proc_family(process_)) {
+  std::vector<pid_t> members = proc_family(process_);
+  for (const pid_t simulator : std::vector(members)) {
+    std::ranges::copy(proc_copied_guests(simulator), std::back_inserter(members));
+  }
+  for (const pid_t member : members) {
     used_us[member] = processor_us_of(member);
     if (member != process_ && used_us[member] >= limit_us_) {
       return true;

@@ -6,14 +6,22 @@
 #include <unistd.h>
 
 #include <cerrno>
+#include <chrono>
 #include <csignal>
 #include <cstdlib>
 #include <ctime>
 
 #include "simnet/world.h"
+#include "traces/snapshot.h"
 
 namespace traces {
 namespace {
+
+using RealTime = std::chrono::steady_clock;  // it only decides where snapshots are made
+
+// A brief move lasts a few times as long as it took to fork its process, but at least this long.
+constexpr std::chrono::milliseconds kShortestMove(50);
+constexpr int kMovePerFork = 4;
 
 // Tells when some files of a disk have changed.
 class FileWatch {
@@ -71,23 +79,27 @@ class PausedRun {
  private:
   bool must_pause() {
     return position_.events >= stop_.events || position_.next >= stop_.before ||
-           (watch_ && watch_->has_changed());
+           (watch_ && watch_->has_changed()) ||
+           (brief_until_ && position_.events > moved_from_ && RealTime::now() > *brief_until_);
   }
 
   // Returns with an order to go on.
   void pause(const LiveRun& run) {
     watch_.reset();
+    brief_until_.reset();
     reply({});
     for (;;) {
       Channel of_copy;
       const std::optional<std::string> text = channel_.receive(&of_copy);
       if (!text) {
-        leave();
+        leave(run);
       }
       const Json order = Json::parse(*text);
       limit_time();
       if (order.contains("fork")) {
-        fork_to(std::move(of_copy));
+        fork_to(run, std::move(of_copy));
+      } else if (order.contains("measure")) {
+        reply(std::to_string(private_bytes(run.world)));
       } else if (order.contains("ask")) {
         reply(options_.answer(run, order.at("ask")));
       } else {
@@ -101,6 +113,11 @@ class PausedRun {
     stop_ = {};
     if (order.contains("go")) {
       stop_ = {order.at("go"), simnet::Time(simnet::Duration(order.at("before")))};
+      if (order.at("briefly")) {
+        moved_from_ = position_.events;
+        brief_until_ =
+            RealTime::now() + std::max<RealTime::duration>(kShortestMove, kMovePerFork * forking_);
+      }
     } else if (order.contains("change")) {
       watch_.emplace(*run.world.find(order.at("change").get<std::string>()), order.at("prefix"));
     } else {
@@ -109,7 +126,9 @@ class PausedRun {
     }
   }
 
-  void fork_to(Channel of_copy) {
+  void fork_to(const LiveRun& run, Channel of_copy) {
+    const RealTime::time_point began = RealTime::now();
+    make_snapshot(run.world);
     std::erase_if(copies_, [](pid_t copy) { return waitpid(copy, nullptr, WNOHANG) != 0; });
     if (const pid_t copy = fork(); copy > 0) {
       copies_.push_back(copy);
@@ -118,11 +137,16 @@ class PausedRun {
       prctl(PR_SET_PDEATHSIG, SIGKILL);
       channel_ = std::move(of_copy);
       reported_ = 0;
+      if (!resume_snapshot(run.world)) {
+        std::_Exit(EXIT_FAILURE);
+      }
+      forking_ = RealTime::now() - began;
     }
   }
 
-  // Its copies would die with it. Its other children, the stubs of guests, end only then.
-  [[noreturn]] void leave() const {
+  // Its copies would die with it.
+  [[noreturn]] void leave(const LiveRun& run) const {
+    discard_snapshot(run.world);
     for (const pid_t copy : copies_) {
       while (waitpid(copy, nullptr, 0) < 0 && errno == EINTR) {
       }
@@ -150,6 +174,9 @@ class PausedRun {
   Position position_;
   Stop stop_{.events = 0};
   std::optional<FileWatch> watch_;
+  std::optional<RealTime::time_point> brief_until_;
+  std::uint64_t moved_from_ = 0;  // events
+  RealTime::duration forking_{};
   bool is_finishing_ = false;
   std::clock_t reported_ = 0;
 };

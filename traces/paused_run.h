@@ -1,8 +1,8 @@
 // The side of Replays (replays.h) that lives in the process of a run.
 //
-// An order is a JSON object with one of the members "fork", "go", "change", "ask" and "finish". But
-// for "fork", which hands over the channel of the copy, each gets a reply: a line of JSON with the
-// position and the processor time, and then a text.
+// An order is a JSON object with one of the members "fork", "go", "change", "ask", "measure" and
+// "finish". But for "fork", which hands over the channel of the copy, each gets a reply: a line of
+// JSON with the position and the processor time, and then a text.
 #pragma once
 
 #include "traces/channel.h"

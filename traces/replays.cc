@@ -5,6 +5,8 @@
 
 #include <algorithm>
 #include <cerrno>
+#include <chrono>
+#include <cmath>
 
 #include "traces/apart.h"
 #include "traces/paused_run.h"
@@ -13,6 +15,7 @@ namespace traces {
 namespace {
 
 constexpr std::size_t kPausedMax = 24;  // processes
+constexpr double kNear_s = 0.1;  // processes within so much work of the present are equally near
 
 bool has_reached(const Position& position, const Stop& stop) {
   return position.events >= stop.events || position.next >= stop.before;
@@ -39,12 +42,30 @@ void Replays::drop(std::list<Process>::iterator process) {
   paused_.erase(process);
 }
 
-void Replays::start() {
+void Replays::start(const Options& options) {
   std::pair<Channel, Channel> ends = Channel::make();
-  const Child child = start_child([&](int) { serve_paused_run(options_, std::move(ends.second)); });
+  const Child child = start_child([&](int) { serve_paused_run(options, std::move(ends.second)); });
   close(child.answer);
   children_.push_back(child.pid);
   paused_.push_front({std::move(ends.first), {}, true});
+}
+
+// A run may begin at a snapshot of its start-up, which is too late for some stops.
+bool Replays::start(const Stop& stop) {
+  start(options_);
+  if (!order({})) {
+    return false;
+  }
+  if (!may_have_passed(position(), stop)) {
+    return true;
+  }
+  if (!options_.forks) {
+    drop(paused_.begin());
+  }
+  Options whole = options_;
+  whole.how.from_second_0 = true;
+  start(whole);
+  return order({}).has_value();
 }
 
 void Replays::leave_kept() {
@@ -54,9 +75,59 @@ void Replays::leave_kept() {
   std::pair<Channel, Channel> ends = Channel::make();
   paused_.front().channel.send(Json{{"fork", true}}.dump(), &ends.second);
   paused_.push_front({std::move(ends.first), position()});
-  if (paused_.size() > kPausedMax) {
-    drop(std::prev(paused_.end()));
+}
+
+// The next process in the run takes over the work and the pages of the one that goes, which it may
+// still share.
+void Replays::drop_least_useful() {
+  std::vector<std::list<Process>::iterator> in_order;
+  for (auto process = paused_.begin(); process != paused_.end(); ++process) {
+    in_order.push_back(process);
   }
+  std::ranges::sort(in_order, {}, [](const auto& process) { return process->position.events; });
+  std::vector<double> at_s;
+  double present_s = 0;
+  for (const auto& process : in_order) {
+    at_s.push_back((at_s.empty() ? 0 : at_s.back()) + process->work_s);
+    present_s = process == paused_.begin() ? at_s.back() : present_s;
+  }
+  std::size_t least = 0;
+  double least_use = INFINITY;
+  for (std::size_t i = 1; i < in_order.size(); ++i) {
+    const double use = in_order[i]->work_s / (std::abs(at_s[i] - present_s) + kNear_s);
+    if (in_order[i] != paused_.begin() && use < least_use) {
+      least = i;
+      least_use = use;
+    }
+  }
+  if (least + 1 < in_order.size()) {
+    Process& next = *in_order[least + 1];
+    next.work_s += in_order[least]->work_s;
+    next.bytes = std::max(next.bytes, in_order[least]->bytes);
+  }
+  drop(in_order[least]);
+}
+
+bool Replays::keep() {
+  Process& process = paused_.front();
+  if (!std::exchange(process.is_kept, true) && options_.forks && paused_.size() > 1) {
+    const std::optional<std::string> bytes = order({{"measure", true}});
+    if (!bytes) {
+      return false;
+    }
+    process.bytes = std::stoull(*bytes);
+  }
+  const auto bytes = [this] {
+    std::uint64_t sum = 0;
+    for (const Process& each : paused_) {
+      sum += each.bytes;
+    }
+    return sum;
+  };
+  while (paused_.size() > 2 && bytes() > options_.memory_bytes) {
+    drop_least_useful();
+  }
+  return true;
 }
 
 // A null order is not sent: a new process replies unasked.
@@ -89,19 +160,31 @@ bool Replays::go(const Stop& stop, bool keeps) {
     if (!options_.forks && !paused_.empty()) {
       drop(paused_.begin());
     }
-    start();
-    if (!order({})) {
+    if (!start(stop)) {
       return false;
     }
   }
-  if (!has_reached(position(), stop)) {
+  while (!has_reached(position(), stop)) {
+    if (options_.keeps_on_the_way && paused_.front().work_s > 2 * kNear_s && !keep()) {
+      return false;
+    }
     leave_kept();
-    if (!order({{"go", stop.events}, {"before", stop.before.time_since_epoch().count()}})) {
+    const auto began = std::chrono::steady_clock::now();
+    if (!order({{"go", stop.events},
+                {"before", stop.before.time_since_epoch().count()},
+                {"briefly", options_.forks && options_.keeps_on_the_way}})) {
       return false;
     }
+    paused_.front().work_s +=
+        std::chrono::duration<double>(std::chrono::steady_clock::now() - began).count();
+    if (!has_reached(position(), stop) && !keep()) {
+      return false;
+    }
+    while (paused_.size() > kPausedMax) {
+      drop_least_useful();
+    }
   }
-  paused_.front().is_kept |= keeps;
-  return true;
+  return !keeps || keep();
 }
 
 bool Replays::go_to_change(const std::string& host, const std::string& prefix) {

@@ -1,8 +1,8 @@
 // One recipe, run in processes that pause between two events. A moment is reached from the latest
-// paused process before it. Replaying from the start defines the result; fork() only saves time.
+// paused process before it (snapshot.h). When there are too many, or they take too much memory, the
+// one goes that is cheapest to make again for its distance from the present moment.
 //
-// Limits: guests cannot be forked, because their system calls would no longer be intercepted. Such
-// a run has one process, and going back starts it again.
+// Limits: a run that cannot be forked has one process, and going back starts it again.
 #pragma once
 
 #include <sys/types.h>
@@ -40,6 +40,9 @@ class Replays {
     unsigned limit_s = 600;  // of processor time, for one move
     // Called in the paused process, for ask() and finish().
     std::function<std::string(const LiveRun&, const Json& question)> answer;
+    std::uint64_t memory_bytes = UINT64_MAX;  // for the processes that are kept, beside the first
+    // With forks: go() leaves processes on its way, so that a step back is short.
+    bool keeps_on_the_way = false;
   };
 
   explicit Replays(Options options) : options_(std::move(options)) {}
@@ -69,9 +72,14 @@ class Replays {
     Channel channel;
     Position position = {};
     bool is_kept = false;
+    double work_s = 0;        // to get here from the process before it
+    std::uint64_t bytes = 0;  // that it does not share with that one; 0: not measured
   };
 
-  void start();
+  bool start(const Stop& stop);
+  void start(const Options& options);
+  bool keep();
+  void drop_least_useful();
   // Puts a copy before the first process if that one is kept.
   void leave_kept();
   // Gives an order to the first process, and forgets the process if it has died.

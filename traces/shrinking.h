@@ -27,6 +27,7 @@ struct RunHow {
   std::int64_t turn_at_s = 0;
   std::uint64_t future = 0;  // 0: it does not
   Between between = {};
+  bool from_second_0 = false;  // although there is a snapshot of the system's start-up
 };
 
 struct ShrinkingOptions {

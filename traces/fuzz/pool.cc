@@ -33,6 +33,9 @@ bool drain(int file, const Take& take) {
 }  // namespace
 
 void Pool::start(const Task& task) {
+  if (subject_.prepare) {
+    subject_.prepare(task);
+  }
   Running running;
   running.task = task;
   running.started_us = clock_();

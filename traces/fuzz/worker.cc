@@ -10,7 +10,9 @@
 #include <cstring>
 #include <iostream>
 #include <stdexcept>
+#include <utility>
 
+#include "simnet/guests/real_state.h"
 #include "traces/apart.h"
 #include "traces/fuzz/crash_report.h"
 #include "traces/fuzz/heap.h"
@@ -50,8 +52,8 @@ int memory_file(const std::string& text) {
 }
 
 // Sets up standard input, output and error and the descriptor for the answer, and closes all others
-// of the parent, above all its database. First copies them to higher numbers, because each may have
-// one of the four target numbers now.
+// of the parent, above all its database, except those of its snapshots. First copies them to higher
+// numbers, because each may have one of the four target numbers now.
 void arrange_descriptors(int input, int output, int answer_end) {
   const int in = fcntl(input, F_DUPFD, 10);
   const int out = fcntl(output, F_DUPFD, 10);
@@ -60,7 +62,15 @@ void arrange_descriptors(int input, int output, int answer_end) {
   dup2(out, STDOUT_FILENO);
   dup2(out, STDERR_FILENO);
   dup2(back, kAnswer);
-  close_range(kAnswer + 1, ~0U, 0);
+  static_assert(kAnswer <= guests::kLastReservedDescriptor);
+  unsigned first = kAnswer + 1;
+  for (const int kept : guests::real_descriptors()) {
+    if (std::cmp_less(first, kept)) {
+      close_range(first, static_cast<unsigned>(kept) - 1, 0);
+    }
+    first = static_cast<unsigned>(kept) + 1;
+  }
+  close_range(first, ~0U, 0);
 }
 
 // Starts this program again. Allocated memory is filled with another value, so that a read of

@@ -28,6 +28,8 @@ struct Subject {
   bool forks = false;  // `run` honours Task::forks
   // The trace of a branch whose process died; empty: there can be none.
   std::function<std::string(const Task&, const std::string& message)> trace_of_dead = {};
+  // Called in this process before the fork for a task, which inherits what it does. May be empty.
+  std::function<void(const Task&)> prepare = {};
 };
 
 // The body of a process that was started with Subject::program. Changes the memory layout, calls

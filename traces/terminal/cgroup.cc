@@ -9,8 +9,8 @@
 namespace terminal {
 namespace {
 
-bool lists_cpu(const std::string& list) {
-  return ("," + list + ",").find(",cpu,") != std::string::npos;
+bool lists_controller(const std::string& list, const std::string& controller) {
+  return ("," + list + ",").find("," + controller + ",") != std::string::npos;
 }
 
 // The kernel writes a space in a path as \040.
@@ -35,7 +35,7 @@ struct CgroupMount {
 };
 
 // proc_pid_mountinfo(5).
-std::vector<CgroupMount> cgroup_mounts(const std::string& root) {
+std::vector<CgroupMount> cgroup_mounts(const std::string& root, const std::string& controller) {
   std::vector<CgroupMount> mounts;
   std::ifstream file(root + "/proc/self/mountinfo");
   for (std::string line; std::getline(file, line);) {
@@ -45,7 +45,7 @@ std::vector<CgroupMount> cgroup_mounts(const std::string& root) {
     while (fields >> skipped && skipped != "-") {
     }
     fields >> type >> skipped >> options;
-    if (type == "cgroup2" || (type == "cgroup" && lists_cpu(options))) {
+    if (type == "cgroup2" || (type == "cgroup" && lists_controller(options, controller))) {
       mounts.push_back({type == "cgroup2", mount_path(group), root + mount_path(folder)});
     }
   }
@@ -53,12 +53,13 @@ std::vector<CgroupMount> cgroup_mounts(const std::string& root) {
 }
 
 // The path of this process's group below the mount's folder. Null: it is not seen there.
-std::optional<std::string> own_cgroup(const std::string& root, const CgroupMount& mount) {
+std::optional<std::string> own_cgroup(const std::string& root, const CgroupMount& mount,
+                                      const std::string& controller) {
   std::ifstream file(root + "/proc/self/cgroup");
   for (std::string id, controllers, path; std::getline(file, id, ':') &&
                                           std::getline(file, controllers, ':') &&
                                           std::getline(file, path);) {
-    if ((mount.unified ? controllers.empty() : lists_cpu(controllers)) &&
+    if ((mount.unified ? controllers.empty() : lists_controller(controllers, controller)) &&
         (path + "/").starts_with(mount.group + "/") && !(path + "/").starts_with("/../")) {
       return path.substr(mount.group.size());
     }
@@ -82,20 +83,37 @@ std::optional<std::size_t> cgroup_quota(const std::string& folder, bool unified)
   return static_cast<std::size_t>((quota_us - 1) / period_us + 1);
 }
 
-}  // namespace
+// A group without a limit has "max", or a number near 2^63.
+std::optional<std::uint64_t> cgroup_memory(const std::string& folder, bool unified) {
+  std::uint64_t bytes = 0;
+  std::ifstream(folder + (unified ? "/memory.max" : "/memory.limit_in_bytes")) >> bytes;
+  return bytes == 0 ? std::nullopt : std::optional(bytes);
+}
 
-std::optional<std::size_t> cgroup_processors(const std::string& root) {
-  std::optional<std::size_t> least;
-  for (const CgroupMount& mount : cgroup_mounts(root)) {
-    std::optional<std::string> group = own_cgroup(root, mount);
+template <class Limit>
+std::optional<Limit> least_limit(const std::string& root, const std::string& controller,
+                                 std::optional<Limit> (*limit_in)(const std::string&, bool)) {
+  std::optional<Limit> least;
+  for (const CgroupMount& mount : cgroup_mounts(root, controller)) {
+    std::optional<std::string> group = own_cgroup(root, mount, controller);
     while (group) {
-      if (const auto quota = cgroup_quota(mount.folder + *group, mount.unified)) {
-        least = std::min(*quota, least.value_or(*quota));
+      if (const auto limit = limit_in(mount.folder + *group, mount.unified)) {
+        least = std::min(*limit, least.value_or(*limit));
       }
       group = group->empty() ? std::nullopt : std::optional(group->substr(0, group->rfind('/')));
     }
   }
   return least;
+}
+
+}  // namespace
+
+std::optional<std::size_t> cgroup_processors(const std::string& root) {
+  return least_limit(root, "cpu", cgroup_quota);
+}
+
+std::optional<std::uint64_t> cgroup_memory_bytes(const std::string& root) {
+  return least_limit(root, "memory", cgroup_memory);
 }
 
 }  // namespace terminal

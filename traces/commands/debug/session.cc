@@ -7,15 +7,11 @@
 #include "traces/commands/disks.h"
 #include "traces/commands/temporary_folder.h"
 #include "traces/terminal/interrupt.h"
+#include "traces/terminal/snapshot_memory.h"
 #include "traces/text.h"
 
 namespace commands::debug {
 namespace {
-
-// A process is kept at each multiple of so many events before a moment that is shown, so that a
-// step back replays no more than that. A long run has wider gaps, and no more than kKeptMax.
-constexpr std::uint64_t kKeptEvery = 8192;
-constexpr std::uint64_t kKeptMax = 16;
 
 template <class Result>
 Result unless_dead(std::optional<Result> result) {
@@ -29,15 +25,21 @@ Result unless_dead(std::optional<Result> result) {
 
 void unless_dead(bool lives) { unless_dead(lives ? std::optional(0) : std::nullopt); }
 
+Rerun first_run(const System& system, const traces::Trace& recipe) {
+  system.prepare_runs_of(recipe);
+  return unless_dead(rerun(system, recipe));
+}
+
 }  // namespace
 
 Session::Session(const System& system, const traces::Trace& recipe)
-    : run_(unless_dead(rerun(system, recipe))),
+    : run_(first_run(system, recipe)),
       lines_(run_.story),
       replays_({.run = std::bind_front(&System::run_of, &system, std::cref(run_.trace)),
                 .forks = system.may_fork,
-                .answer = answer}),
-      forks_(system.may_fork) {}
+                .answer = answer,
+                .memory_bytes = terminal::snapshot_memory_bytes(),
+                .keeps_on_the_way = true}) {}
 
 void Session::go_to_line(std::size_t passed) {
   passed_ = passed;
@@ -51,13 +53,7 @@ void Session::go_to_time(story::Time_us at_us) {
   passed_ = lines_.count_before(stop_);
 }
 
-void Session::reach() {
-  if (forks_ && stop_.events != UINT64_MAX) {
-    const std::uint64_t gap = std::max(kKeptEvery, run_.trace.checkpoints.back().events / kKeptMax);
-    unless_dead(replays_.go({.events = stop_.events / gap * gap}, true));
-  }
-  unless_dead(replays_.go(stop_));
-}
+void Session::reach() { unless_dead(replays_.go(stop_)); }
 
 std::string Session::ask(const faults::Json& question) {
   reach();

@@ -47,7 +47,6 @@ class Session {
   const Rerun run_;
   Lines lines_;
   traces::Replays replays_;
-  const bool forks_;
   std::size_t passed_ = 0;
   story::Time_us now_us_ = 0;
   traces::Stop stop_{.events = 0};

@@ -7,11 +7,13 @@
 #include <algorithm>
 #include <cerrno>
 #include <csignal>
+#include <cstdlib>
 #include <map>
 #include <utility>
 
 #include "faults/nemesis.h"
 #include "traces/fuzz/worker.h"
+#include "traces/snapshot.h"
 
 namespace fuzz {
 namespace {
@@ -61,6 +63,7 @@ void Forks::before_event(const traces::LiveRun& run, simnet::Time next) {
 void Forks::fork(const traces::LiveRun& run) {
   all_.events = run.world.digest().events();
   auto [ours, theirs] = traces::Channel::make();
+  traces::make_snapshot(run.world);
   const pid_t child = ::fork();
   if (child == 0) {
     become_fork(run, std::move(theirs));
@@ -84,6 +87,9 @@ void Forks::fork(const traces::LiveRun& run) {
 
 void Forks::become_fork(const traces::LiveRun& run, traces::Channel parent) {
   prctl(PR_SET_PDEATHSIG, SIGKILL);
+  if (!traces::resume_snapshot(run.world)) {
+    _exit(EXIT_FAILURE);
+  }
   parent_ = std::move(parent);
   const Point& point = task_.forks[number()];
   for (std::size_t i = 0; i < owners_.size(); ++i) {
