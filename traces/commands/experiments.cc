@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "faults/nemesis.h"
+#include "traces/terminal/snapshot_memory.h"
 
 namespace commands {
 namespace {
@@ -54,7 +55,8 @@ Experiments::Experiments(const System& system, const traces::Trace& trace, Budge
                 .how = how_,
                 .forks = true,
                 .limit_s = limit_s_,
-                .answer = withdraw}) {}
+                .answer = withdraw,
+                .memory_bytes = terminal::snapshot_memory_bytes()}) {}
 
 std::optional<std::string> Experiments::run_without(const traces::Kept& removed,
                                                     const traces::Kept& faults) {
@@ -95,6 +97,9 @@ std::optional<std::vector<traces::Verdict>> check_causes(const System& system,
   if (trace.verdict.outcome == traces::Outcome::holds ||
       trace.verdict.outcome == traces::Outcome::interrupted) {
     return std::nullopt;
+  }
+  if (!trace.plan.faults.empty()) {
+    system.prepare_runs_of(trace);
   }
   Budget budget(search_of("faults", ""), trace);
   Experiments experiments(system, trace, budget);

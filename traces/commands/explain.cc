@@ -34,6 +34,7 @@ struct ExplainOptions {
   std::size_t jobs = 0;
   bool with_text = false;  // see explained_with_text()
   bool force = false;
+  bool tries_faults = true;  // runs the trace without each fault, unless shrinking has done so
 };
 
 // What is known about the faults, and the command that goes further.
@@ -82,7 +83,9 @@ std::optional<std::string> why(const System& system, const traces::Trace& trace,
                          : "Not supported: " + terminal::harmless(message)) +
            "\n";
   }
-  const auto without = small ? small->without : check_causes(system, trace);
+  const auto without = small                  ? small->without
+                       : options.tries_faults ? check_causes(system, trace)
+                                              : std::nullopt;
   const bool has_futures = !options.brief && !(system.has_slow_runs && options.budget == "faults");
   const std::vector<Moment> moments =
       futures_of(system, trace, kMoments,
@@ -151,6 +154,7 @@ int run_explain(const System& system, ExplainOptions options) {
   const Search search = search_of(options.budget, "--budget", options.jobs);
   const traces::Outcome outcome = system.read(options.file).verdict.outcome;
   const bool holds = outcome == traces::Outcome::holds;
+  options.tries_faults = search.budget_s > 0 || !system.has_slow_runs;
   if (search.budget_s > 0 && !(holds && options.json) && outcome != traces::Outcome::unsupported) {
     const std::string out = options.out.empty() ? small_file(options.file) : options.out;
     const bool replaces = may_renew(system, out, FileKind::trace, options.force);
@@ -236,7 +240,11 @@ std::string keep_and_explain(const System& system, const std::vector<std::string
         traces::save(small->trace, best, true, "--findings");
       }
     }
-    return why(system, system.read(best), {best, json, true}, smallest);
+    const ExplainOptions options{.file = best,
+                                 .json = json,
+                                 .brief = true,
+                                 .tries_faults = search.budget_s > 0 || !system.has_slow_runs};
+    return why(system, system.read(best), options, smallest);
   });
 }
 

@@ -13,9 +13,14 @@ std::vector<Moment> futures_of(const System& system, const traces::Trace& trace,
   constexpr unsigned kFutures = 8;    // of one moment
   constexpr unsigned kLimit_s = 600;  // of processor time, for one future
   const std::int64_t last_s = trace.verdict.at_us / 1'000'000;
-  std::vector<Moment> moments(1);
-  for (std::int64_t step = 1, steps = std::min(count - 1, last_s); step <= steps; ++step) {
-    moments.push_back({last_s * step / steps, 0, 0});
+  // A start-up that seeds share has no other futures.
+  const std::int64_t start_up_ms =
+      trace.scenario.value(faults::Json::json_pointer("/boot/until_ms"), std::int64_t{0});
+  const std::int64_t first_s = (start_up_ms + 999) / 1000;
+  std::vector<Moment> moments{{first_s, 0, 0}};
+  for (std::int64_t step = 1, steps = std::min(count - 1, last_s - first_s); step <= steps;
+       ++step) {
+    moments.push_back({first_s + (last_s - first_s) * step / steps, 0, 0});
   }
   std::deque<std::pair<std::unique_ptr<traces::Apart>, Moment*>> running;
   const auto finish_until = [&](std::size_t left) {

@@ -169,6 +169,7 @@ std::size_t parts_of(const traces::Trace& trace) {
 
 std::optional<Small> make_small(const System& system, traces::Trace trace, const Search& search) {
   const terminal::ProgressLine clock(true);
+  system.prepare_runs_of(trace);
   const double before_s = traces::processor_spent_s();
   const std::optional<traces::Trace> again = run_again(system, trace);
   if (!again || !again->verdict.whole || !same_failure(again->verdict, trace.verdict)) {

@@ -53,7 +53,7 @@ struct System {
   traces::ScenarioReader reader;
   std::string shrink_budget = "auto";  // see search_of()
   bool is_trial = false;               // chooses the conventions()
-  bool may_fork = false;  // a run lives in one process and shares no memory or file with its forks
+  bool may_fork = false;       // a run can go on in a fork of its process (traces/snapshot.h)
   bool has_slow_runs = false;  // of seconds, so commands make as few as they can unless asked
   // Failures have a signature (traces::Verdict), so findings with different ones are never merged.
   bool has_signatures = false;
@@ -88,6 +88,8 @@ struct System {
   // A text that changes when the scenario does.
   virtual std::string content_of(const std::string& scenario) const = 0;
   virtual fuzz::Subject subject(const std::vector<std::string>& chosen) const = 0;
+  // Call it before several runs like that of this trace. It may do once what they have in common.
+  virtual void prepare_runs_of(const traces::Trace& /*trace*/) const {}
   // The work of running a trace again (apart.h). It returns the new trace as text, or nothing if
   // the trace does not fit this program.
   virtual std::function<std::string()> run_of(const traces::Trace& trace,

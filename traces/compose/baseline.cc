@@ -7,6 +7,7 @@
 #include "traces/fuzz/quota_names.h"
 #include "traces/story/json.h"
 #include "traces/text.h"
+#include "traces/trial/boots.h"
 #include "traces/trial/run_progress.h"
 
 namespace compose {
@@ -58,21 +59,8 @@ Words checks_of(const Project& project, const Scene::Observed& observed, bool ha
   return checks;
 }
 
-// Returns what it has shown, with times in milliseconds.
-Json run_without_faults(const Project& project, const MakeTrial& make_trial) {
-  trial::RunProgress progress("a first run, without faults");
-  Scene::Observed observed;
-  observed.on_failure = [&](const std::string& what, const std::string& lines) {
-    progress.clear();
-    traces::say(stderr, "drawproof: note: {}{}{}\n{}", kInBaseline, what,
-                lines.empty() ? "" : ". Its last lines:", lines);
-  };
-  trial::Trial calm = make_trial({}, &observed);
-  calm.kinds.emplace();
-  calm.lasts = has_clients(project) ? seconds(1) : kWithoutClients;
-  trial::Play how;
-  progress.watch(how);
-  const trial::Played played = play(calm, how);
+// What the run has shown, with times in milliseconds.
+Json seen_in(const Project& project, const Scene::Observed& observed, const trial::Played& played) {
   const bool has_history = played.situations.contains(kHistoryIsDecided);
   Json seen{{"error", observed.cannot_start},
             {"expected", Json::array()},
@@ -99,6 +87,50 @@ Json run_without_faults(const Project& project, const MakeTrial& make_trial) {
   return seen;
 }
 
+// The start-up runs in this process, so that it stays as a snapshot. The rest runs in a fork.
+// Null: it has died or hung.
+std::optional<Json> run_without_faults(const Project& project, const MakeTrial& make_trial,
+                                       const std::shared_ptr<const Scene::Plan>& plan) {
+  constexpr unsigned kLimit_s = 600;
+  trial::RunProgress progress("a first run, without faults");
+  const auto observed = std::make_shared<Scene::Observed>();
+  observed->on_failure = [&](const std::string& what, const std::string& lines) {
+    progress.clear();
+    traces::say(stderr, "drawproof: note: {}{}{}\n{}", kInBaseline, what,
+                lines.empty() ? "" : ". Its last lines:", lines);
+  };
+  trial::Trial calm = make_trial(plan, observed);
+  calm.kinds.emplace();
+  calm.lasts = has_clients(project) ? seconds(1) : kWithoutClients;
+  trial::Play how;
+  progress.watch(how);
+  if (trial::Boots& boots = *calm.source->boots; !project.has_faults_in_start_up) {
+    trial::Trial starting = calm;
+    if (has_clients(project)) {
+      starting.lasts += std::exchange(starting.calm, {});
+    }
+    trial::Play limited = how;
+    limited.interrupted = [] { return traces::processor_spent_s() > kLimit_s; };
+    if (const auto whole = boots.find_start_up(starting, limited, project.seeds_per_boot)) {
+      return whole->trace.verdict.whole ? std::optional(seen_in(project, *observed, *whole))
+                                        : std::nullopt;
+    }
+    const milliseconds until = boots.boot_of(calm, how).value_or(trial::Boot()).until;
+    calm.lasts = std::max(calm.lasts, std::chrono::floor<seconds>(until) + seconds(1));
+  }
+  const auto rest = [&] {
+    if (!calm.source->boots->has_snapshots()) {  // it starts up again
+      *observed = {.on_failure = observed->on_failure};
+    }
+    const trial::Played played = play(calm, how);
+    progress.clear();
+    return story::dumped(seen_in(project, *observed, played));
+  };
+  const std::optional<std::string> text = traces::Apart(rest, kLimit_s).wait();
+  observed->on_failure = [](const std::string&, const std::string&) {};
+  return text ? std::optional(Json::parse(*text)) : std::nullopt;
+}
+
 // Decides from when faults strike, and for how long.
 void plan_faults(const Project& project, const Json& seen, Baseline& baseline) {
   const auto time = [&](const char* name, milliseconds otherwise) {
@@ -106,14 +138,16 @@ void plan_faults(const Project& project, const Json& seen, Baseline& baseline) {
   };
   const milliseconds end =
       has_clients(project) ? time("last", milliseconds::max()) : kWithoutClients;
-  Scene::Plan& plan = baseline.plan;
-  plan.awaits_setup = time("setup", end) < end;
-  if (seen.contains("setup") && !plan.awaits_setup) {
+  Scene::Plan& plan = *baseline.plan;
+  plan.awaits_setup = time("setup", end) < end && !project.has_faults_in_start_up;
+  if (seen.contains("setup") && time("setup", end) >= end) {
     print_note(
         project,
         "faults do not wait for antithesis_setup, because it comes when the clients are done");
   }
-  const milliseconds from = time(plan.awaits_setup ? "setup" : "first", {});
+  const milliseconds from = project.has_faults_in_start_up
+                                ? milliseconds(1)
+                                : time(plan.awaits_setup ? "setup" : "first", {});
   plan.faults_from = simnet::Time(from);
   if (!project.duration && seen.contains("first") && !seen.contains("last") &&
       !seen.at("is_cut_short")) {
@@ -131,18 +165,16 @@ void plan_faults(const Project& project, const Json& seen, Baseline& baseline) {
 }  // namespace
 
 Baseline run_baseline(const Project& project, const MakeTrial& make_trial) {
-  constexpr unsigned kLimit_s = 600;
-  const auto run = [&] { return story::dumped(run_without_faults(project, make_trial)); };
-  const std::optional<std::string> text = traces::Apart(run, kLimit_s).wait();
-  if (!text) {
+  Baseline baseline;
+  const std::optional<Json> run = run_without_faults(project, make_trial, baseline.plan);
+  if (!run) {
     throw faults::InputError(project.file +
                              ": a run without faults has died, or has taken more than ten minutes");
   }
-  const Json seen = Json::parse(*text);
+  const Json& seen = *run;
   if (const std::string error = seen.at("error"); !error.empty()) {
     throw faults::InputError(error);
   }
-  Baseline baseline;
   baseline.files = seen.at("files");
   baseline.checks = seen.at("checks").get<Words>();
   for (const std::string name : seen.at("failed_servers")) {
@@ -158,9 +190,9 @@ Baseline run_baseline(const Project& project, const MakeTrial& make_trial) {
     baseline.faults_last = kWithoutClients;
     return baseline;
   }
-  baseline.plan.expected = seen.at("expected").get<std::set<std::string>>();
+  baseline.plan->expected = seen.at("expected").get<std::set<std::string>>();
   if (project.history) {
-    baseline.plan.expected.insert(kHistoryIsDecided);
+    baseline.plan->expected.insert(kHistoryIsDecided);
     if (!seen.at("has_history")) {
       print_note(project, kInBaseline + ("nobody writes results to " + project.history->path) +
                               ", or they cannot be judged");

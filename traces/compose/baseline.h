@@ -1,5 +1,5 @@
 // The run without faults that comes before all seeds. It tells when faults should strike, what the
-// project checks, and whether it starts at all.
+// project checks, and whether it starts at all. Its start-up is that of the first block of seeds.
 #pragma once
 
 #include "traces/compose/scene.h"
@@ -7,7 +7,7 @@
 namespace compose {
 
 struct Baseline {
-  Scene::Plan plan;
+  std::shared_ptr<Scene::Plan> plan = std::make_shared<Scene::Plan>();
   std::chrono::milliseconds faults_last{};  // from Plan::faults_from on
   faults::Json files;                       // see hashes_of()
   Words checks;                             // see trial::Source
@@ -15,10 +15,12 @@ struct Baseline {
   std::optional<trial::Violation> set_up_failure;
 };
 
-// Makes the trial of a plan. `observed` is for its scenes.
-using MakeTrial = std::function<trial::Trial(const Scene::Plan& plan, Scene::Observed* observed)>;
+// Makes the trial of a plan. `observed` is for its scenes, and may be null. All its trials have the
+// same Source::boots.
+using MakeTrial = std::function<trial::Trial(std::shared_ptr<const Scene::Plan> plan,
+                                             std::shared_ptr<Scene::Observed> observed)>;
 
-// Runs in another process, and prints its progress and notes on standard error. Errors:
+// Prints its progress and notes on standard error. Errors:
 // faults::InputError if a program cannot be started, or the run dies.
 Baseline run_baseline(const Project& project, const MakeTrial& make_trial);
 

@@ -6,8 +6,11 @@
 #include "traces/compose/baseline.h"
 #include "traces/compose/files.h"
 #include "traces/compose/suspects.h"
+#include "traces/snapshot.h"
 #include "traces/story/json.h"
+#include "traces/terminal/snapshot_memory.h"
 #include "traces/text.h"
+#include "traces/trial/boots.h"
 #include "traces/trial/fault_plan.h"
 #include "traces/writer.h"
 
@@ -74,25 +77,32 @@ trial::Source source_of(const Project& project, const Scene::Plan& plan,
           .on_read = std::bind_front(remove_secrets, project.redactor, noted)};
 }
 
+std::shared_ptr<trial::Boots> new_boots() {
+  return std::make_shared<trial::Boots>(terminal::snapshot_memory_bytes());
+}
+
 trial::Trial trial_of(const SharedProject& project, const std::string& called_as,
-                      const Scene::Plan& plan, Scene::Observed* observed) {
-  const auto begin = [project, plan = std::make_shared<Scene::Plan>(plan),
-                      observed](trial::Run& run) {
-    return std::make_unique<Scene>(run, *project, *plan, observed);
+                      const std::shared_ptr<trial::Boots>& boots,
+                      const std::shared_ptr<const Scene::Plan>& plan,
+                      const std::shared_ptr<Scene::Observed>& observed) {
+  const auto begin = [project, plan, observed](trial::Run& run) {
+    return std::make_unique<Scene>(run, *project, *plan, observed.get());
   };
   trial::Trial trial{.name = project->name,
                      .about = "The services of " + traces::legible(project->file),
                      .begin = begin,
                      .calm = project->grace,
                      .kinds = project->faults};
-  for (const std::string& situation : plan.expected) {
+  for (const std::string& situation : plan->expected) {
     trial.sometimes.push_back({situation, situation == kHistoryIsDecided ? 50U : 0U});
   }
   trial.narration.describe = [](const story::Event& event) {
     return event.name == "history.witness" ? "| " + member_of(event, "text") : "";
   };
   trial.narration.choose = steps_to_show;
-  trial.source = source_of(*project, plan, called_as, {});
+  trial.may_fork = terminal::snapshot_memory_bytes() > 0 && traces::can_snapshot_guests();
+  trial.source = source_of(*project, *plan, called_as, {});
+  trial.source->boots = boots;
   return trial;
 }
 
@@ -153,19 +163,24 @@ void check_named_faults(const Project& project, trial::Trial trial) {
 
 trial::Trial trial_for_seeds(const Call& call) {
   const SharedProject project = std::make_shared<Project>(project_of(call));
-  const MakeTrial make_trial = std::bind_front(trial_of, project, call.called_as);
+  const std::shared_ptr<trial::Boots> boots = new_boots();
+  const MakeTrial make_trial = std::bind_front(trial_of, project, call.called_as, boots);
   for (const std::string& text : project->notes) {
     print_note(*project, text);
   }
   if (call.has_faults) {
-    check_named_faults(*project, make_trial({}, nullptr));
+    check_named_faults(*project, make_trial(std::make_shared<Scene::Plan>(), nullptr));
   }
   const Baseline baseline = run_baseline(*project, make_trial);
   trial::Trial trial = make_trial(baseline.plan, nullptr);
   trial.faults_from =
-      std::chrono::duration_cast<milliseconds>(baseline.plan.faults_from.time_since_epoch());
+      std::chrono::duration_cast<milliseconds>(baseline.plan->faults_from.time_since_epoch());
+  if (const std::optional<trial::Boot> boot = boots->boot_of(trial, {})) {
+    trial.faults_from = std::max(trial.faults_from, boot->until);
+  }
   trial.lasts = std::chrono::ceil<std::chrono::seconds>(trial.faults_from + baseline.faults_last);
-  trial.source = source_of(*project, baseline.plan, call.called_as, baseline.files);
+  trial.source = source_of(*project, *baseline.plan, call.called_as, baseline.files);
+  trial.source->boots = boots;
   trial.source->checks = baseline.checks;
   trial.source->warnings = baseline.warnings;
   trial.source->set_up_failure = baseline.set_up_failure;
@@ -193,8 +208,10 @@ trial::Trial trial_for_trace(const Call& call) {
   constexpr std::int64_t kDay_ms = 86'400'000;
   const milliseconds faults_from(
       std::clamp<std::int64_t>(noted.value("faults_from_ms", std::int64_t{0}), 0, kDay_ms));
-  const Scene::Plan plan{{}, noted.value("awaits_setup", false), simnet::Time(faults_from)};
-  return trial_of(std::make_shared<Project>(std::move(project)), call.called_as, plan, nullptr);
+  const auto plan = std::make_shared<Scene::Plan>(
+      Scene::Plan{{}, noted.value("awaits_setup", false), simnet::Time(faults_from)});
+  return trial_of(std::make_shared<Project>(std::move(project)), call.called_as, new_boots(), plan,
+                  nullptr);
 }
 
 trial::Trial trial_for_words(const Json& scenario, const std::string& called_as) {

@@ -173,8 +173,8 @@ class ProjectReader {
   }
 
   void read_settings(const Value& keys) {
-    keys.allow(
-        {"duration", "grace", "faults", "history", "root", "caches", "secrets", "not_secrets"});
+    keys.allow({"duration", "grace", "faults", "history", "root", "caches", "secrets",
+                "not_secrets", "seeds_per_boot", "faults_in_start_up"});
     for (const auto& [key, names] : {std::pair("secrets", &reading_.listed.secret),
                                      {"not_secrets", &reading_.listed.not_secret}}) {
       for (const Value& item : keys[key].items()) {
@@ -190,6 +190,13 @@ class ProjectReader {
     };
     project_.duration = keys["duration"] ? std::optional(seconds(keys["duration"])) : std::nullopt;
     project_.grace = keys["grace"] ? seconds(keys["grace"]) : project_.grace;
+    project_.has_faults_in_start_up = keys["faults_in_start_up"].is_true();
+    if (keys["seeds_per_boot"]) {
+      if (project_.has_faults_in_start_up) {
+        keys["seeds_per_boot"].fail("with faults_in_start_up, each seed has its own start-up");
+      }
+      project_.seeds_per_boot = keys["seeds_per_boot"].number(1, UINT32_MAX);
+    }
     project_.faults = drawn_ =
         keys["faults"] ? read_faults(keys["faults"], usual_faults()) : usual_faults();
     if (const std::string overlay = reading_.variables.find(kOverlayVariable).value_or("");

@@ -53,6 +53,8 @@ struct Project {
   Kinds faults = {};
   std::optional<std::chrono::seconds> duration = {};
   std::chrono::seconds grace{300};
+  std::uint64_t seeds_per_boot = 100;   // that share one start-up
+  bool has_faults_in_start_up = false;  // then no seeds do
   std::optional<History> history = {};
   std::map<std::string, std::optional<std::string>> variables = {};  // as they came from outside
   Words files = {};                                       // that were read, beside the Compose file

@@ -28,13 +28,16 @@ std::uint64_t changes_of(const simnet::Disk& disk) {
 }  // namespace
 
 Scene::Scene(trial::Run& run, const Project& project, const Plan& plan, Observed* observed)
-    : run_(run), project_(project), observed_(observed), reports_(run, project, plan.expected) {
+    : run_(run),
+      project_(project),
+      plan_(plan),
+      observed_(observed),
+      reports_(run, project, plan.expected) {
   // All that is written before the faults begin is made durable: a real set-up is long past then.
-  run.hold_faults(plan.awaits_setup);
-  if (plan.awaits_setup) {
-    reports_.on_setup = [this] {
-      run_.world().at(run_.world().now(), [this] { write_back_everything(); });
-    };
+  if (run.is_starting_up()) {
+    reports_.on_setup = [this] { run_.ready(); };
+  } else if (plan.awaits_setup) {
+    await_setup();
   } else if (plan.faults_from > simnet::Time()) {
     run.world().at(plan.faults_from - simnet::Duration(1), [this] { write_back_everything(); });
   }
@@ -87,6 +90,29 @@ void Scene::write_back_everything() {
   for (const Replica& replica : replicas_) {
     replica.host->write_back_everything();
   }
+}
+
+void Scene::await_setup() {
+  run_.hold_faults(true);
+  reports_.on_setup = [this] {
+    run_.world().at(run_.world().now(), [this] { write_back_everything(); });
+  };
+}
+
+void Scene::start_up_ends() { write_back_everything(); }
+
+void Scene::seed_begins() {
+  if (plan_.awaits_setup && !reports_.setup_at) {
+    await_setup();
+  }
+  run_.world().at(run_.world().now() + simnet::Duration(1), [this] {
+    for (const Replica& replica : replicas_) {
+      if (const auto guest = replica.guest.lock(); guest && *guest) {
+        (*guest)->redraw_scheduling();
+      }
+    }
+    update();
+  });
 }
 
 void Scene::boot(Replica& replica) {
@@ -346,6 +372,10 @@ void Scene::update() {
   for (Replica& replica : replicas_) {
     if (replica.may_start || (replica.service.role == Role::final && !is_settled_) ||
         !obstacle(replica).empty()) {
+      continue;
+    }
+    if (replica.service.role == Role::client && run_.is_starting_up()) {
+      run_.ready();
       continue;
     }
     replica.may_start = true;

@@ -11,10 +11,10 @@ class Scene final : public trial::Scene {
  public:
   // What a run without faults tells about all others.
   struct Observed {
-    std::optional<simnet::Time> setup, first_client, last_client;
-    std::string cannot_start;  // an error of the file
-    std::optional<trial::Violation> crash_loop;
-    Words failed_servers;  // that are not started again
+    std::optional<simnet::Time> setup = {}, first_client = {}, last_client = {};
+    std::string cannot_start = {};  // an error of the file
+    std::optional<trial::Violation> crash_loop = {};
+    Words failed_servers = {};  // that are not started again
     std::size_t assertions = 0;
     bool bank_was_called = false;
     // Called when a server fails. `lines`: its last ones, if it is not started again.
@@ -31,6 +31,8 @@ class Scene final : public trial::Scene {
   // `observed`: of this run; may be null. Ownership: all outlive it.
   Scene(trial::Run& run, const Project& project, const Plan& plan, Observed* observed);
 
+  void start_up_ends() override;
+  void seed_begins() override;
   void calm_begins() override;
   void end() override;
   faults::Json files() const override;
@@ -43,6 +45,7 @@ class Scene final : public trial::Scene {
   void on_exit(Replica& replica, int code);
   void note_failure(Replica& replica, int code, bool restarts);
   void write_back_everything();
+  void await_setup();
   void end_for_good(Replica& replica, int code);
   void on_ended(Replica& replica, int code);
   void report(const std::string& property, Failure failure);
@@ -57,6 +60,7 @@ class Scene final : public trial::Scene {
 
   trial::Run& run_;
   const Project& project_;
+  const Plan& plan_;  // a shared start-up runs before it is known
   Observed* const observed_;
   Reports reports_;
   Replicas replicas_;

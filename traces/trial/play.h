@@ -37,6 +37,11 @@ struct Play {
   fuzz::Coverage* coverage = nullptr;  // is told what the run reaches
   std::function<void(const std::string&)> on_announced = {};  // see Run::announce()
   std::function<void(simnet::Time)> on_second = {};           // after each virtual one
+  // True: it does not go on from a snapshot of the start-up, so the hooks above see all of it.
+  bool from_second_0 = false;
+  // Without `recipe`: makes the plan, from a function that draws the plan of any branch of the
+  // seed.
+  std::function<faults::Plan(const std::function<faults::Plan(const fuzz::Branch&)>&)> plan = {};
 };
 
 struct Played {

@@ -139,6 +139,7 @@ commands::Replayed play_and_print(const Trial& trial, Play how, const commands::
   terminal::wants_colour(shown.color);  // refuses a wrong word before the run
   Stopper stopper(shown);
   how.tells = true;
+  how.from_second_0 = shown.verify || shown.live || !shown.break_at.empty();
   if (shown.live) {
     how.on_told = [](const std::string& host, const Told& told) {
       traces::say(stderr, "{:9.3f} s  {}  {}\n", traces::seconds(told.at), host,

@@ -5,6 +5,7 @@
 
 #include "traces/story/json.h"
 #include "traces/text.h"
+#include "traces/trial/boots.h"
 #include "traces/trial/recipe.h"
 
 namespace trial {
@@ -29,6 +30,12 @@ class TrialProver final : public commands::Prover {
     space.recipe.made_by = {system_.name, ""};
     space.recipe.seed = how.seed;
     space.recipe.scenario = machines.at("scenario");
+    if (trial_.source && trial_.source->boots) {
+      if (const auto boot = trial_.source->boots->boot_of(trial_, {.seed = how.seed})) {
+        space.recipe.scenario[kBootMember] = to_json(*boot);
+        prepare_start_up(trial_, {.seed = how.seed});
+      }
+    }
     space.recipe.workload = workload_of(steps);
     space.bounds =
         fmt::format("{}, {} step{}", trial_.name, steps.size(), steps.size() == 1 ? "" : "s");

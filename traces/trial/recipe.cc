@@ -2,6 +2,8 @@
 
 #include <algorithm>
 
+#include "traces/trial/boot.h"
+
 namespace trial {
 namespace {
 
@@ -29,6 +31,10 @@ traces::Names read_scenario(const Trial& trial, const Json& json, const std::str
   }
   if (trial.source) {
     fields.object(trial.source->member.c_str());
+    if (fields.has(kBootMember)) {
+      fields.object(kBootMember);
+      boot_in(json, where);
+    }
   }
   fields.finish();
   names.workload = [](const Json& workload, const std::string& place) {

@@ -87,6 +87,11 @@ class Run {
   // by Trial::begin.
   void hold_faults(bool are_held) { holds_faults_ = are_held; }
 
+  // True while the run does what several seeds have in common. No fault strikes meanwhile.
+  bool is_starting_up() const { return is_starting_up_; }
+  // Call this when the start-up could end.
+  void ready() { is_ready_ = true; }
+
   // Whether no fault can have struck so far.
   bool is_before_faults() const { return holds_faults_ || world_.now() < first_fault_at_; }
 
@@ -106,6 +111,8 @@ class Run {
 
   // For whoever carries the run out.
   void set_first_fault(simnet::Time at) { first_fault_at_ = at; }
+  void set_starting_up(bool is_starting_up) { is_starting_up_ = is_starting_up; }
+  bool is_ready() const { return is_ready_; }
   traces::Redactor& redactor() { return redactor_; }
   void on_announced(std::function<void(const std::string&)> show) { announced_ = std::move(show); }
   bool holds_faults() const { return holds_faults_; }
@@ -141,6 +148,8 @@ class Run {
   std::function<void(std::uint64_t)> on_state_;
   bool holds_faults_ = false;
   bool is_finished_ = false;
+  bool is_starting_up_ = false;
+  bool is_ready_ = false;
 };
 
 }  // namespace trial

@@ -5,6 +5,7 @@
 #include "traces/apart.h"
 #include "traces/commands/words.h"
 #include "traces/story/json.h"
+#include "traces/trial/boots.h"
 #include "traces/trial/print_run.h"
 #include "traces/trial/prover.h"
 #include "traces/trial/recipe.h"
@@ -54,6 +55,7 @@ class TrialRunner final : public commands::Runner {
     const auto first = std::make_shared<traces::Trace>();
     const bool is_given_a_plan = !options_.plan_file.empty();
     if (!options_.save_as.empty() || options_.repeats_all || is_given_a_plan) {
+      prepare_start_up(trial_, {.seed = seed});
       const auto text_of_run = [&] { return traces::to_text(play(trial_, {.seed = seed}).trace); };
       const std::optional<std::string> text = traces::Apart(text_of_run).wait();
       if (!text) {

@@ -4,7 +4,9 @@
 
 #include "traces/apart.h"
 #include "traces/fuzz/quota_names.h"
+#include "traces/fuzz/search/forks.h"
 #include "traces/text.h"
+#include "traces/trial/boots.h"
 #include "traces/trial/parting.h"
 #include "traces/trial/play.h"
 #include "traces/writer.h"
@@ -12,11 +14,44 @@
 namespace trial {
 namespace {
 
-fuzz::Result run(const Trial& trial, const fuzz::Task& task) {
+// A fork goes on to its end, because most failures of programs are only seen there.
+fuzz::Result run_forks(const Trial& trial, fuzz::Task task) {
+  task.forks_last_ms = 0;
+  fuzz::Coverage coverage;
+  std::optional<fuzz::Forks> forks;
+  Play how{.seed = task.seed, .stop_when_violated = true, .branch = task.branch};
+  if (const std::optional<Boot> boot = trial.source->boots->boot_of(trial, how)) {
+    for (fuzz::Point& point : task.forks) {
+      point.at_ms = std::max<std::int64_t>(point.at_ms, boot->until.count());
+    }
+  }
+  how.coverage = task.coverage_from_ms ? &coverage : nullptr;
+  how.plan = [&](const fuzz::Forks::PlanOf& plan_of) {
+    return forks.emplace(task, plan_of, coverage).plan();
+  };
+  how.between = [&](const traces::LiveRun& run, simnet::Time next) {
+    if (next != simnet::Time::max()) {
+      forks->before_event(run, next);
+    }
+  };
+  const Played played = play(trial, how);
+  fuzz::Result result;
+  result.outcome = played.trace.verdict.outcome;
+  result.digest = played.trace.verdict.digest;
+  result.events = played.events;
+  return forks->finish(result);
+}
+
+// `repeats_from_second_0`: the second run of a seed uses no snapshot.
+fuzz::Result run(const Trial& trial, bool repeats_from_second_0, const fuzz::Task& task) {
+  if (!task.forks.empty()) {
+    return run_forks(trial, task);
+  }
   fuzz::Coverage coverage(task.coverage_from_ms.value_or(0));
   const Played played = play(trial, {.seed = task.seed,
                                      .branch = task.branch,
-                                     .coverage = task.coverage_from_ms ? &coverage : nullptr});
+                                     .coverage = task.coverage_from_ms ? &coverage : nullptr,
+.from_second_0 = task.second && repeats_from_second_0});
   const traces::Verdict& verdict = played.trace.verdict;
   commands::Counted counted{played.events, verdict.at_us, played.struck, played.situations,
                             {}, played.trace.checkpoints};
@@ -40,14 +75,25 @@ std::string dead_trace(const Trial& trial, const fuzz::Task& task, const std::st
   return traces::Apart(begin, kLimit_s).wait().value_or("");
 }
 
-}  // namespace
+// A branch may belong to any block of seeds, which is not worth a snapshot for one run.
+void prepare(const Trial& trial, const fuzz::Task& task) {
+  if (task.branch.empty() && task.forks.empty() && !task.second) {
+    prepare_start_up(trial, {.seed = task.seed});
+  }
+}
 
-fuzz::Subject subject_of(const Trial& trial) {
-  return {.run = [&trial](const fuzz::Task& task) { return run(trial, task); },
+fuzz::Subject subject_for(const Trial& trial, bool repeats_from_second_0) {
+  return {.run = std::bind_front(run, std::cref(trial), repeats_from_second_0),
           .program = {},
           .request = {},
-          .trace_of_dead = std::bind_front(dead_trace, std::cref(trial))};
+          .forks = trial.may_fork && trial.source && trial.source->boots,
+          .trace_of_dead = std::bind_front(dead_trace, std::cref(trial)),
+          .prepare = std::bind_front(prepare, std::cref(trial))};
 }
+
+}  // namespace
+
+fuzz::Subject subject_of(const Trial& trial) { return subject_for(trial, false); }
 
 Swept sweep(const Trial& trial, const SweepOptions& options) { return sweep(trial, options, {}); }
 
@@ -60,7 +106,8 @@ Swept sweep(const Trial& trial, const SweepOptions& options, const commands::OnR
     }
     return !on_run || on_run(done, failures);
   };
-  Swept swept = commands::sweep_seeds(subject_of(trial), options, reword);
+  Swept swept =
+      commands::sweep_seeds(subject_for(trial, options.repeat_percent == 100), options, reword);
   fuzz::Counts reached = swept.reached;
   std::vector<Sometimes> wanted = trial.sometimes;
   for (const auto& [name, seeds] : swept.reached) {

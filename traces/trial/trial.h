@@ -49,6 +49,11 @@ class Scene {
   virtual void calm_begins() {}
   // For Trial::source: the hashes of the files that have run so far, by their paths.
   virtual faults::Json files() const { return {}; }
+  // For a run whose start-up is shared by several seeds (Run::is_starting_up()). The first is its
+  // last event. The second comes right after it, and is the first thing that may depend on the
+  // seed.
+  virtual void start_up_ends() {}
+  virtual void seed_begins() {}
 };
 
 // A situation without which a sweep proves little (Run::reached).
@@ -56,6 +61,8 @@ struct Sometimes {
   std::string situation;
   unsigned percent = 0;  // of the seeds that must reach it; in any case one
 };
+
+class Boots;
 
 // Where a trial comes from that `drawproof` has read from files.
 struct Source {
@@ -72,6 +79,7 @@ struct Source {
   std::string member = "compose";
   std::string place_of_kinds = {};  // where its files list the kinds of faults, for messages
   std::function<void(traces::Trace&)> on_read = {};  // may change a trace after it is read
+  std::shared_ptr<Boots> boots = {};  // null: each run starts up by itself
 };
 
 struct Trial {
@@ -93,7 +101,7 @@ struct Trial {
   // The words for its events (Run::happened) and properties, and the tables beside its timeline.
   story::Narration narration = {};
   // True: a run may be resumed in a fork() of its process, which makes explanations and the
-  // debugger faster. Not for a scene with guests, threads or real files.
+  // debugger faster. Guests are copied along. Not for a scene with modules, threads or real files.
   bool may_fork = false;
   // Where SARIF reports place its findings: by default, where its braces stand.
   std::source_location defined_at = std::source_location::current();

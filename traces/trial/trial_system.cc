@@ -8,6 +8,7 @@
 #include "traces/terminal/interrupt.h"
 #include "traces/terminal/this_program.h"
 #include "traces/text.h"
+#include "traces/trial/boots.h"
 #include "traces/trial/parting.h"
 #include "traces/trial/play.h"
 #include "traces/trial/recipe.h"
@@ -48,6 +49,9 @@ struct TrialSystem final : commands::System {
   fuzz::Subject subject(const std::vector<std::string>&) const override {
     return subject_of(trial);
   }
+  void prepare_runs_of(const traces::Trace& trace) const override {
+    prepare_start_up(trial, {.recipe = &trace});
+  }
   std::function<std::string()> run_of(const traces::Trace& trace,
                                       const traces::RunHow& how) const override {
     return [this, trace, how] {
@@ -57,7 +61,8 @@ struct TrialSystem final : commands::System {
                          .interrupted = how.heeds_interrupts ? terminal::interrupted : nullptr,
                          .turn_at_s = how.turn_at_s,
                          .future = how.future,
-                         .between = how.between};
+                         .between = how.between,
+                         .from_second_0 = how.from_second_0};
         return traces::to_text(play(trial, again).trace);
       } catch (const faults::InputError&) {  // it is a trace of other machines
         return std::string();

@@ -1,0 +1,26 @@
+// The start-up that a block of seeds shares. It runs without faults and takes all its random
+// choices from a boot seed. The seed of a run decides only what comes after it.
+#pragma once
+
+#include <chrono>
+#include <cstdint>
+#include <optional>
+#include <string>
+
+#include "faults/input.h"
+
+namespace trial {
+
+struct Boot {
+  std::uint64_t seed = 0;
+  std::chrono::milliseconds until{};  // the first moment that belongs to the run's own seed
+  bool operator==(const Boot&) const = default;
+};
+
+inline constexpr const char* kBootMember = "boot";  // of a scenario
+
+faults::Json to_json(const Boot& boot);
+// Null: the scenario has none. Errors: faults::InputError.
+std::optional<Boot> boot_in(const faults::Json& scenario, const std::string& where = "scenario");
+
+}  // namespace trial

@@ -1,0 +1,137 @@
+#include "traces/trial/boots.h"
+
+#include <unistd.h>
+
+#include <algorithm>
+
+#include "traces/snapshot.h"
+#include "traces/terminal/interrupt.h"
+#include "traces/terminal/snapshot_memory.h"
+#include "traces/text.h"
+#include "traces/trial/player.h"
+#include "traces/trial/run_progress.h"
+
+namespace trial {
+namespace {
+
+constexpr std::size_t kSnapshotsMax = 4;  // each makes every fork of this process slower
+
+// Whether the run begins exactly as every other one with this boot.
+bool has_plain_start_up(const Boot& boot, const Play& how) {
+  const auto is_later = [&](const simnet::Tape::Entry& entry) {
+    return simnet::Tape::is_reseed(entry) &&
+           std::cmp_greater_equal(entry.occurrence, boot.until.count());
+  };
+  const bool turns_early = how.future != 0 && std::chrono::seconds(how.turn_at_s) < boot.until;
+  return !how.from_second_0 && how.journal == nullptr && !turns_early &&
+         (how.recipe == nullptr || std::ranges::all_of(how.recipe->tape, is_later));
+}
+
+}  // namespace
+
+Boots::Boots(std::uint64_t memory_bytes)
+    : memory_bytes_(traces::can_snapshot_guests() ? memory_bytes : 0) {}
+
+Boots::~Boots() {
+  while (!snapshots_.empty()) {
+    drop_oldest();
+  }
+}
+
+std::optional<Played> Boots::find_start_up(const Trial& trial, const Play& how,
+                                           std::uint64_t seeds_per_boot) {
+  auto player = std::make_unique<Player>(trial, how, Player::ForSnapshot{.seed = 1});
+  if (!player->find_end_of_start_up()) {
+    return player->go_without_seed();
+  }
+  seeds_per_boot_ = seeds_per_boot;
+  until_ = player->boot().until;
+  keep(std::move(player));
+  return std::nullopt;
+}
+
+std::optional<Boot> Boots::boot_of(const Trial& trial, const Play& how) const {
+  if (how.recipe != nullptr) {
+    return boot_in(how.recipe->scenario);
+  }
+  const auto is_early = [&](const faults::Fault& fault) { return fault.at_ms < until_.count(); };
+  if (seeds_per_boot_ == 0 || (trial.plan && std::ranges::any_of(trial.plan->faults, is_early))) {
+    return std::nullopt;
+  }
+  return Boot{.seed = ((how.seed - 1) / seeds_per_boot_) + 1, .until = until_};
+}
+
+std::list<Boots::Snapshot>::iterator Boots::find(const Boot& boot) {
+  return std::ranges::find(snapshots_, boot, &Snapshot::boot);
+}
+
+void Boots::prepare(const Trial& trial, const Play& how) {
+  const std::optional<Boot> boot = boot_of(trial, how);
+  if (!boot || memory_bytes_ == 0 || !has_plain_start_up(*boot, how)) {
+    return;
+  }
+  if (const auto found = find(*boot); found != snapshots_.end()) {
+    snapshots_.splice(snapshots_.begin(), snapshots_, found);
+    return;
+  }
+  while (!snapshots_.empty() && (snapshots_.size() >= kSnapshotsMax ||
+                                 (snapshots_.size() + 1) * largest_bytes_ > memory_bytes_)) {
+    drop_oldest();
+  }
+  RunProgress progress("starting up");
+  Play watched{.interrupted = terminal::interrupted};
+  progress.watch(watched);
+  auto player = std::make_unique<Player>(
+      trial, watched, Player::ForSnapshot{.seed = boot->seed, .until = boot->until});
+  if (player->start_up()) {
+    keep(std::move(player));
+  }
+}
+
+void Boots::keep(std::unique_ptr<Player> player) {
+  if (memory_bytes_ == 0) {
+    return;
+  }
+  player->stand_still();
+  if (snapshots_.empty()) {  // otherwise the others would be measured too
+    largest_bytes_ = std::max(largest_bytes_, traces::private_bytes(player->world()));
+  }
+  if (largest_bytes_ > memory_bytes_) {
+    traces::say(stderr,
+                "drawproof: note: a snapshot of the start-up takes {} MB, and {} MB are allowed "
+                "({}), so each run starts up again\n",
+                largest_bytes_ >> 20, memory_bytes_ >> 20, terminal::kSnapshotMemoryVariable);
+    memory_bytes_ = 0;
+    return;
+  }
+  snapshots_.push_front({.boot = player->boot(), .player = std::move(player), .owner = getpid()});
+}
+
+// The guests are killed first, because a fork may be giving them orders.
+void Boots::drop_oldest() {
+  Snapshot& oldest = snapshots_.back();
+  if (oldest.owner == getpid()) {
+    traces::discard_snapshot(oldest.player->world());
+  } else {
+    Player::abandon(std::move(oldest.player));
+  }
+  snapshots_.pop_back();
+}
+
+std::unique_ptr<Player> Boots::take(const Trial& trial, const Play& how) {
+  const std::optional<Boot> boot = boot_of(trial, how);
+  const auto found = boot && has_plain_start_up(*boot, how) ? find(*boot) : snapshots_.end();
+  if (found == snapshots_.end()) {
+    return nullptr;
+  }
+  std::unique_ptr<Player> player = std::move(found->player);
+  snapshots_.erase(found);
+  if (!traces::resume_snapshot(player->world())) {
+    Player::abandon(std::move(player));
+    return nullptr;
+  }
+  player->resume(trial, how);
+  return player;
+}
+
+}  // namespace trial

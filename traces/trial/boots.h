@@ -1,0 +1,61 @@
+// Pays for a start-up (boot.h) once. A start-up runs in this process and then stands still, as a
+// snapshot (traces/snapshot.h). Each run is a fork of this process anyway, so play() finds the
+// snapshot there and goes on from it. Without one it runs from second 0, with the same result.
+#pragma once
+
+#include <sys/types.h>
+
+#include <list>
+#include <memory>
+
+#include "traces/trial/boot.h"
+#include "traces/trial/play.h"
+
+namespace trial {
+
+class Player;
+
+class Boots {
+ public:
+  // `memory_bytes`: for all snapshots; those that were used longest ago go first.
+  explicit Boots(std::uint64_t memory_bytes);
+  ~Boots();
+  Boots(const Boots&) = delete;
+  Boots& operator=(const Boots&) = delete;
+
+  // Runs seed 1 until its scene is ready (Run::ready()). From then on, each block of
+  // `seeds_per_boot` seeds shares a start-up of that length. Returns the whole run instead if the
+  // scene is not ready within Trial::lasts.
+  std::optional<Played> find_start_up(const Trial& trial, const Play& how,
+                                      std::uint64_t seeds_per_boot);
+
+  bool has_snapshots() const { return !snapshots_.empty(); }
+  // Null: this run has no shared start-up.
+  std::optional<Boot> boot_of(const Trial& trial, const Play& how) const;
+  // Makes the snapshot for this run, unless it exists or does not fit into the memory.
+  void prepare(const Trial& trial, const Play& how);
+  // The snapshot for this run, ready to go on. Null: there is none.
+  std::unique_ptr<Player> take(const Trial& trial, const Play& how);
+
+ private:
+  struct Snapshot {
+    Boot boot;
+    std::unique_ptr<Player> player;
+    pid_t owner = 0;
+  };
+
+  std::list<Snapshot>::iterator find(const Boot& boot);
+  void keep(std::unique_ptr<Player> player);
+  void drop_oldest();
+
+  std::uint64_t memory_bytes_;
+  std::uint64_t largest_bytes_ = 0;   // of a snapshot so far
+  std::uint64_t seeds_per_boot_ = 0;  // 0: new runs share no start-up
+  std::chrono::milliseconds until_{};
+  std::list<Snapshot> snapshots_;  // the one that was used last comes first
+};
+
+// Boots::prepare(), if the trial has Source::boots. Call it before several forks make such runs.
+void prepare_start_up(const Trial& trial, const Play& how);
+
+}  // namespace trial

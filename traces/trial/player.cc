@@ -1,0 +1,379 @@
+#include "traces/trial/player.h"
+
+#include <algorithm>
+#include <utility>
+
+#include "traces/snapshot.h"
+#include "traces/story/call_messages.h"
+#include "traces/story/json.h"
+#include "traces/text.h"
+#include "traces/trial/branch_steps.h"
+#include "traces/trial/fault_plan.h"
+#include "traces/trial/recipe.h"
+
+namespace trial {
+namespace {
+
+using std::chrono::milliseconds;
+
+simnet::Time time_of(const faults::Fault& fault) { return simnet::Time(milliseconds(fault.at_ms)); }
+
+// The end of a slice, after which somebody may end the run.
+simnet::Time next_second(simnet::Time now) {
+  return std::chrono::floor<std::chrono::seconds>(now) + std::chrono::seconds(1);
+}
+
+// As World::root_key() of a world with this seed.
+simnet::StreamKey key_of(std::uint64_t seed) { return simnet::StreamKey(0).child(seed); }
+
+std::uint64_t seed_of(const Play& how) {
+  return how.recipe == nullptr ? how.seed : how.recipe->seed;
+}
+
+}  // namespace
+
+Player::Player(const Trial& trial, const Play& how, std::optional<Boot> boot,
+               std::uint64_t world_seed)
+    : trial_(&trial),
+      how_(&how),
+      boot_(boot),
+      begin_(trial.begin),
+      world_(world_seed),
+      run_(world_),
+      recorder_([this](std::string_view bytes, std::uint16_t, bool) {
+        return story::as_text(bytes, run_.redactor());
+      }) {
+  if (trial.source) {
+    run_.redactor() = trial.source->redactor;
+  }
+  run_.set_starting_up(boot.has_value());
+  run_.on_announced(how.on_announced);
+  world_.set_journal(how.journal);
+  if (how.coverage != nullptr && !boot) {
+    cover(*how.coverage);
+  }
+  scene_ = boot ? begin_(run_) : trial.begin(run_);
+}
+
+Player::Player(const Trial& trial, const Play& how, const std::optional<Boot>& boot)
+    : Player(trial, how, boot, boot ? boot->seed : seed_of(how)) {
+  set_recipe();
+  if (how.tells) {
+    record();
+  }
+  listen();
+}
+
+Player::Player(const Trial& trial, const Play& how, const ForSnapshot& boot)
+    : Player(trial, how, Boot{.seed = boot.seed, .until = boot.until}, boot.seed) {
+  nemesis_.emplace(world_, faults::Plan());
+  record();
+}
+
+// Processes may report until they end.
+Player::~Player() {
+  probes_.watch_all({});  // a hit after the world has ended must not read it
+  world_.make_current();
+  for (const auto& host : world_.hosts()) {
+    host->stop(simnet::StopKind::process);
+  }
+  world_.set_tap(nullptr);
+}
+
+void Player::abandon(std::unique_ptr<Player> player) {
+  static auto* const abandoned = new std::vector<std::unique_ptr<Player>>;
+  abandoned->push_back(std::move(player));
+}
+
+void Player::draw_recipe() {
+  trace_.made_by = {trial_->name, ""};
+  trace_.seed = how_->seed;
+  trace_.scenario = scenario_of(*trial_, world_);
+  const simnet::StreamKey key = key_of(trace_.seed);
+  const auto plan_of = [&](const fuzz::Branch& branch) {
+    return draw_faults(*trial_, run_, key.child("faults"), branch);
+  };
+  trace_.plan = how_->plan ? how_->plan(plan_of) : plan_of(how_->branch);
+  simnet::Random random(key.child("steps"));
+  trace_.workload = workload_of(branch_steps(
+      *trial_, trial_->steps ? trial_->steps(random) : std::vector<Step>(), how_->branch));
+  trace_.tape = fuzz::branch_tape(how_->branch);
+  if (boot_) {
+    trace_.scenario[kBootMember] = to_json(*boot_);
+    for (simnet::Tape::Entry& reseed : trace_.tape) {  // a branch shares the start-up too
+      reseed.occurrence = std::max<std::uint64_t>(reseed.occurrence, boot_->until.count());
+    }
+  }
+}
+
+void Player::set_recipe() {
+  if (how_->recipe == nullptr) {
+    draw_recipe();
+  } else {
+    trace_ = *how_->recipe;
+    trace_.checkpoints.clear();
+    if (trace_.scenario.at("hosts") != scenario_of(*trial_, world_).at("hosts")) {
+      throw faults::InputError("scenario.hosts: expected those of this program");
+    }
+  }
+  const std::vector<faults::Fault>& faults = trace_.plan.faults;
+  const simnet::Time first_fault =
+      faults.empty() ? simnet::Time::max()
+                     : time_of(std::ranges::min(faults, {}, &faults::Fault::at_ms));
+  if (!boot_) {
+    run_.set_first_fault(first_fault);
+  } else if (first_fault < simnet::Time(boot_->until)) {
+    throw faults::InputError(
+        fmt::format("plan: expected no fault before {} ms, because the start-up has none; without "
+                    "scenario.boot, a fault may strike at any time",
+                    boot_->until.count()));
+  } else {
+    const auto until_ms = static_cast<std::uint64_t>(boot_->until.count());
+    world_.tape().replay({simnet::Tape::reseed_at(until_ms, key_of(trace_.seed).at(1))});
+  }
+  world_.tape().replay(trace_.tape);
+  nemesis_.emplace(world_, trace_.plan);
+}
+
+void Player::cover(fuzz::Coverage& coverage) {
+  const auto reached = [&](std::string_view name) { coverage.reached(world_, name); };
+  probes_.watch_all(reached);
+  run_.on_reached(reached);
+  run_.on_state([&](std::uint64_t state) { coverage.in_state(world_, state); });
+}
+
+// With a boot, the scene learns of the first fault only when that strikes. So a run from which a
+// fault is withdrawn equals the run without it.
+void Player::listen() {
+  run_.on_announced(how_->on_announced);
+  run_.on_leads([this](const std::string& host) { nemesis_->leads(host); });
+  if (how_->tells) {
+    run_.on_violated(how_->on_violation);
+  }
+  nemesis_->set_observer([this](const faults::Fault& fault, bool strikes) {
+    if (boot_) {
+      run_.set_first_fault(simnet::Time());
+    }
+    if (is_recording_) {
+      recorder_.add_fault(world_.now(), fault, strikes);
+    }
+  });
+  if (how_->between || boot_) {
+    world_.set_between([this](simnet::Time next) { between_events(next); });
+  }
+}
+
+void Player::record() {
+  is_recording_ = true;
+  for (const auto& host : world_.hosts()) {
+    const auto machine = run_.machines().find(host->name());
+    const bool client = machine != run_.machines().end() && machine->second.client;
+    recorder_.add_host({host->name(), client ? "user" : "server", host->region()});
+  }
+  recorder_.watch(world_, *nemesis_);
+  recorder_.record_calls(calls_,
+                         [this](story::Story& story) { describe_calls(story, run_.redactor()); });
+  story::Narration& narration = recorder_.story().narration = trial_->narration;
+  if (!narration.kind) {  // a scene reports only what matters
+    narration.kind = [](std::string_view) {
+      return story::EventKind{.weight = 7, .decides = true};
+    };
+  }
+  run_.on_told([this](Told told) {
+    const bool is_named = !told.fields.is_null();
+    recorder_.add_event(told.at, told.host - 1, is_named ? told.what : "trial.told",
+                        story::dumped(is_named ? told.fields : Json{{"text", told.what}}));
+    if (how_->on_event) {
+      how_->on_event(told.at, world_.host(told.host).name(), recorder_.story().events.back().name);
+    }
+    if (how_->on_told) {
+      told.what = words_of(recorder_.story(), recorder_.story().events.back());
+      how_->on_told(world_.hosts()[told.host - 1]->name(), told);
+    }
+  });
+}
+
+void Player::stand_still() {
+  static const Play kNobody;
+  how_ = &kNobody;
+  trial_ = nullptr;
+  run_.on_announced({});
+  recording_.reset();
+  traces::make_snapshot(world_);
+}
+
+void Player::resume(const Trial& trial, const Play& how) {
+  trial_ = &trial;
+  how_ = &how;
+  recording_.emplace(probes_);
+  set_recipe();
+  is_recording_ = how.tells;
+  if (is_recording_) {
+    recorder_.watch(world_, *nemesis_);
+  } else {
+    world_.set_tap(nullptr);
+    run_.on_told({});
+  }
+  listen();
+}
+
+void Player::between_events(simnet::Time next) {
+  const std::vector<faults::Fault>& faults = trace_.plan.faults;
+  if (how_->between) {
+    how_->between({.world = world_, .nemesis = *nemesis_}, next);
+  }
+  // Unlike withdraw_held_faults(), this leaves no event for a fault that was withdrawn before.
+  for (; boot_ && due_faults_ < faults.size() && time_of(faults[due_faults_]) <= next;
+       ++due_faults_) {
+    if (run_.holds_faults()) {
+      nemesis_->withdraw(due_faults_);
+    }
+  }
+}
+
+void Player::withdraw_held_faults() {
+  for (std::size_t i = 0; run_.holds_faults() && i < trace_.plan.faults.size(); ++i) {
+    const auto decide = [this, i] {
+      if (run_.holds_faults()) {
+        nemesis_->withdraw(i);
+      }
+    };
+    if (const simnet::Time at = time_of(trace_.plan.faults[i]); at == simnet::Time()) {
+      decide();
+    } else {
+      world_.at(at - simnet::Duration(1), decide);
+    }
+  }
+}
+
+void Player::begin_faults_and_steps() {
+  nemesis_->start();
+  if (!boot_) {
+    withdraw_held_faults();
+  }
+  for (const Step& step : steps_from(trace_.workload, "workload")) {
+    world_.at(simnet::Time(milliseconds(step.at_ms)), [this, step] { scene_->act(step); });
+  }
+}
+
+void Player::boot_machines() {
+  has_booted_machines_ = true;
+  for (const auto& [name, machine] : run_.machines()) {
+    if (machine.boots) {
+      world_.find(name)->boot();
+    }
+  }
+}
+
+bool Player::start_up() {
+  const simnet::Time last = simnet::Time(boot().until) - simnet::Duration(1);
+  if (!has_booted_machines_) {
+    boot_machines();
+  }
+  if (!advance(last)) {
+    return false;
+  }
+  if (world_.now() == last) {
+    world_.at(last, [this] { scene_->start_up_ends(); });
+    world_.run_until(last);
+  }
+  run_.set_starting_up(false);
+  return true;
+}
+
+// The end is set between two events, from which on this is the same as start_up().
+bool Player::find_end_of_start_up() {
+  boot_machines();
+  while (world_.now() < simnet::Time(trial_->lasts) && !is_stuck() && !run_.is_finished()) {
+    const simnet::Time slice_end = next_second(world_.now());
+    while (!run_.is_ready() && !world_.queue().empty() && world_.queue().next_time() <= slice_end) {
+      world_.step();
+    }
+    if (run_.is_ready()) {
+      const auto now = std::chrono::floor<milliseconds>(world_.now().time_since_epoch());
+      boot_ = Boot{.seed = world_.seed(), .until = now + milliseconds(1)};
+      world_.run_until(std::min(slice_end, simnet::Time(boot().until) - simnet::Duration(1)));
+      return start_up();
+    }
+    world_.run_until(slice_end);
+    if (!end_slice()) {
+      return false;
+    }
+  }
+  return false;
+}
+
+Played Player::go_without_seed() {
+  boot_.reset();
+  trace_.scenario = scenario_of(*trial_, world_);
+  return go_to_end(true);
+}
+
+Played Player::go() {
+  if (!boot_) {
+    begin_faults_and_steps();
+    boot_machines();
+    return go_to_end(true);
+  }
+  if (run_.is_starting_up() && !start_up()) {
+    return go_to_end(false);
+  }
+  if (how_->coverage != nullptr) {
+    cover(*how_->coverage);
+  }
+  begin_faults_and_steps();
+  scene_->seed_begins();
+  return go_to_end(true);
+}
+
+Played Player::go_to_end(bool is_whole) {
+  const simnet::Time repaired(lasts(trace_.scenario));
+  is_whole = is_whole && advance(repaired);
+  if (is_whole) {
+    heal();
+    scene_->calm_begins();
+    is_whole = advance(repaired + calm(trace_.scenario));
+  }
+  if (is_whole && !is_stuck()) {
+    scene_->end();
+  }
+  if (how_->between) {
+    how_->between({.world = world_, .nemesis = *nemesis_}, simnet::Time::max());
+  }
+  return result(is_whole);
+}
+
+// Machines that the scene has not booted yet stay off.
+void Player::heal() {
+  nemesis_->release();
+  for (const auto& host : world_.hosts()) {
+    if (host->incarnation() > 0) {
+      host->boot();
+    }
+  }
+}
+
+// False: somebody has ended the run.
+bool Player::advance(simnet::Time until) {
+  while (world_.now() < until && !is_stuck() && !run_.is_finished()) {
+    if (world_.now() >= simnet::Time(std::chrono::seconds(how_->turn_at_s))) {
+      world_.tape().turn(how_->future);
+    }
+    world_.run_until(std::min(until, next_second(world_.now())));
+    if (!end_slice()) {
+      return false;
+    }
+  }
+  return true;
+}
+
+// A snapshot knows nothing of stop_when_violated, so that waits until the start-up is over.
+bool Player::end_slice() {
+  if (how_->on_second) {
+    how_->on_second(world_.now());
+  }
+  return !(how_->interrupted && how_->interrupted()) &&
+         !(how_->stop_when_violated && !run_.is_starting_up() && !violations().empty());
+}
+
+}  // namespace trial

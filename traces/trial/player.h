@@ -1,0 +1,100 @@
+// One run of a trial: its world, scene and faults. A run with a boot (boot.h) has two parts. Its
+// start-up must not look at the recipe, because a snapshot of it serves many recipes.
+#pragma once
+
+#include <memory>
+#include <optional>
+#include <vector>
+
+#include "faults/nemesis.h"
+#include "system/probe/probe.h"
+#include "traces/calls/log.h"
+#include "traces/story/recorder.h"
+#include "traces/trial/boot.h"
+#include "traces/trial/play.h"
+
+namespace trial {
+
+// Ownership: each `trial` and `how` outlives the calls that follow, up to stand_still().
+// Errors: faults::InputError if the recipe does not fit the trial.
+class Player {
+ public:
+  struct ForSnapshot {
+    std::uint64_t seed = 0;
+    std::chrono::milliseconds until{};  // 0: find_end_of_start_up() will tell
+  };
+
+  // A whole run.
+  Player(const Trial& trial, const Play& how, const std::optional<Boot>& boot);
+  // Only a start-up. It is always recorded, since the run that resumes it may want a story.
+  Player(const Trial& trial, const Play& how, const ForSnapshot& boot);
+  ~Player();
+  Player(const Player&) = delete;
+  Player& operator=(const Player&) = delete;
+  // For one whose guests belong to another process, so that it must not be destroyed.
+  static void abandon(std::unique_ptr<Player> player);
+
+  simnet::World& world() { return world_; }
+  const traces::Trace& recipe() const { return trace_; }
+  Boot boot() const { return boot_.value_or(Boot()); }
+
+  // False: Play::interrupted has ended it.
+  bool start_up();
+  // The same, up to the next millisecond after Run::ready(). False: that does not come.
+  bool find_end_of_start_up();
+  // After that has failed: the rest of the run, without faults.
+  Played go_without_seed();
+  void stand_still();
+  void resume(const Trial& trial, const Play& how);
+
+  // The rest of the run.
+  Played go();
+
+ private:
+  Player(const Trial& trial, const Play& how, std::optional<Boot> boot, std::uint64_t world_seed);
+
+  // player.cc
+  void set_recipe();
+  void draw_recipe();
+  void listen();
+  void record();
+  void cover(fuzz::Coverage& coverage);
+  void begin_faults_and_steps();
+  void withdraw_held_faults();
+  void between_events(simnet::Time next);
+  void boot_machines();
+  Played go_to_end(bool is_whole);
+  void heal();
+  bool advance(simnet::Time until);
+  bool end_slice();
+
+  // player_result.cc
+  bool is_stuck();
+  const simnet::Abort* unsupported();
+  Violation violation_of(const simnet::Abort& death) const;
+  std::string words_for(const simnet::Abort& death) const;
+  std::vector<Violation> violations();
+  traces::Verdict verdict(bool whole);
+  Played result(bool whole);
+  story::Story tell();
+
+  const Trial* trial_;
+  const Play* how_;
+  std::optional<Boot> boot_;
+  probe::Counts probes_;
+  std::optional<probe::Recording> recording_{std::in_place, probes_};
+  // What the scene refers to may belong to the trial that has made it.
+  const decltype(Trial::begin) begin_;
+  simnet::World world_;
+  Run run_;
+  calls::Log calls_;
+  story::Recorder recorder_;
+  std::unique_ptr<Scene> scene_;
+  traces::Trace trace_;
+  std::optional<faults::Nemesis> nemesis_;
+  bool is_recording_ = false;
+  bool has_booted_machines_ = false;
+  std::size_t due_faults_ = 0;  // those of the plan whose time has come
+};
+
+}  // namespace trial
