@@ -38,10 +38,11 @@ bool has_exited(const Child& child) {
 }
 
 // All that the child writes. Null: it hung, and was killed. `limit_s`: 0 is no limit.
-std::optional<std::string> read_all(const Child& child, unsigned limit_s) {
+std::optional<std::string> read_all(const Child& child, unsigned limit_s,
+                                    const std::function<bool()>& gives_up = {}) {
   HangWatch watch(child.pid, std::int64_t{limit_s} * 1'000'000, watch_clock_us());
   const auto killed = [&] {
-    const bool hangs = limit_s != 0 && watch.hangs(watch_clock_us());
+    const bool hangs = (limit_s != 0 && watch.hangs(watch_clock_us())) || (gives_up && gives_up());
     if (hangs) {
       kill_family(child.pid);
     }
@@ -51,7 +52,7 @@ std::optional<std::string> read_all(const Child& child, unsigned limit_s) {
   char buffer[1 << 16];
   for (;;) {
     pollfd file{child.answer, POLLIN, 0};
-    if (limit_s == 0 || poll(&file, 1, kWatchEvery_ms) > 0) {
+    if ((limit_s == 0 && !gives_up) || poll(&file, 1, kWatchEvery_ms) > 0) {
       const ssize_t got = read(child.answer, buffer, sizeof buffer);
       if (got > 0) {
         text.append(buffer, static_cast<std::size_t>(got));
@@ -168,8 +169,10 @@ Apart::~Apart() {
   }
 }
 
-std::optional<std::string> Apart::wait() {
-  std::optional<std::string> text = read_all(child_, limit_s_);
+std::optional<std::string> Apart::wait() { return wait_unless({}); }
+
+std::optional<std::string> Apart::wait_unless(const std::function<bool()>& gives_up) {
+  std::optional<std::string> text = read_all(child_, limit_s_, gives_up);
   return end_of(std::exchange(child_, {})) == 0 ? std::move(text) : std::nullopt;
 }
 

@@ -46,6 +46,8 @@ class Apart {
 
   // Waits for the text. Null: the process crashed or was killed. REQUIRES: called only once.
   std::optional<std::string> wait();
+  // The same, but kills the process as soon as `gives_up` returns true.
+  std::optional<std::string> wait_unless(const std::function<bool()>& gives_up);
 
  private:
   Child child_;  // without a pid: it has ended

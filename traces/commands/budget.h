@@ -19,6 +19,7 @@ struct Search {
   std::function<bool()> interrupted = {};  // empty: by Ctrl-C
   bool is_scaled = false;                  // long runs get fewer than runs_max
   bool is_for_faults = false;              // only faults are removed
+  bool trusts_verdict = false;             // the trace was just made, so it is not run again first
 };
 
 // For --help: the forms of the text of search_of().

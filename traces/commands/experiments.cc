@@ -47,7 +47,8 @@ Experiments::Experiments(const System& system, const traces::Trace& trace, Budge
     : system_(system),
       trace_(trace),
       budget_(budget),
-      how_{.stop_when_unsafe = true, .heeds_interrupts = false},
+      // Programs mostly fail at the end of a run, and a whole one need not be made again.
+      how_{.stop_when_unsafe = !system.has_slow_runs, .heeds_interrupts = false},
       limit_s_(spent_s == 0
                    ? kUnknownRun_s
                    : static_cast<unsigned>(std::max(kPatienceLeast_s, kPatience * spent_s))),
@@ -87,9 +88,22 @@ std::optional<traces::Verdict> Experiments::operator()(const traces::Kept& fault
     }
   }
   const std::string text = run_without(removed, faults).value_or("");
-  traces::Verdict died;
-  died.outcome = traces::Outcome::interrupted;
-  return text.empty() ? died : system_.parse(text).verdict;
+  if (text.empty()) {
+    traces::Verdict died;
+    died.outcome = traces::Outcome::interrupted;
+    return died;
+  }
+  traces::Trace run = system_.parse(text);
+  run.note = trace_.note;
+  if (system_.has_slow_runs && run.verdict.whole && run.plan.faults.size() == faults.size()) {
+    whole_runs_.insert_or_assign(faults, run);
+  }
+  return run.verdict;
+}
+
+std::optional<traces::Trace> Experiments::whole_run_with(const traces::Kept& faults) const {
+  const auto run = whole_runs_.find(faults);
+  return run == whole_runs_.end() ? std::nullopt : std::optional(run->second);
 }
 
 std::optional<std::vector<traces::Verdict>> check_causes(const System& system,

@@ -1,6 +1,7 @@
 // Runs a trace with only some of its faults (traces/causes.h), one run at a time.
 #pragma once
 
+#include <map>
 #include <optional>
 #include <vector>
 
@@ -26,6 +27,9 @@ class Experiments {
 
   // A traces::Experiment.
   std::optional<traces::Verdict> operator()(const traces::Kept& faults);
+  // The trace of the experiment with these faults. Null: there was none, or it did not run from its
+  // own recipe to its end.
+  std::optional<traces::Trace> whole_run_with(const traces::Kept& faults) const;
 
  private:
   std::optional<std::string> run_without(const traces::Kept& removed, const traces::Kept& faults);
@@ -36,6 +40,7 @@ class Experiments {
   const traces::RunHow how_;
   const unsigned limit_s_;
   traces::Replays replays_;  // of the whole trace
+  std::map<traces::Kept, traces::Trace> whole_runs_;
 };
 
 // The verdict without each fault of a trace. Null: it does not fail, or not all are needed.

@@ -142,14 +142,19 @@ std::string as_an_extra(const System& system, const std::string& file, bool json
       return excuse(error.what(), json);
     }
   };
-  return traces::Apart(guarded, kOwnRun_s)
-      .wait()
-      .value_or(excuse("Its runs die or take too long. Without a limit: " + quoted(system.program) +
-                           " explain " + quoted(file),
-                       json));
+  if (auto text = traces::Apart(guarded, kOwnRun_s).wait_unless(terminal::terminated)) {
+    return std::move(*text);
+  }
+  return excuse((terminal::terminated() ? "SIGTERM has ended it. To go on: "
+                                        : "Its runs die or take too long. Without a limit: ") +
+                    quoted(system.program) + " explain " + quoted(file),
+                json);
 }
 
 int run_explain(const System& system, ExplainOptions options) {
+  if (system.has_slow_runs) {  // each of the runs that would still follow takes seconds
+    terminal::exit_at_sigterm(kInterrupted);
+  }
   std::optional<Small> small;
   const Search search = search_of(options.budget, "--budget", options.jobs);
   const traces::Outcome outcome = system.read(options.file).verdict.outcome;
@@ -228,6 +233,7 @@ std::string keep_and_explain(const System& system, const std::vector<std::string
   std::string best = files.front();
   return as_an_extra(system, best, json, [&] {
     search = share_of(search, texts.size());
+    search.trusts_verdict = system.has_slow_runs;
     const auto size_of = [](const Small& it) { return std::pair(!it.without, parts_of(it.trace)); };
     std::optional<Small> smallest;
     for (const std::string& file : files) {

@@ -50,10 +50,13 @@ void remove_faults(const System& system, const Search& search, double spent_s, S
   });
   shrunk.runs += budget.runs();
   shrunk.without.reset();
-  const auto whole =
+  std::optional<traces::Trace> whole =
       needed.faults.size() == trace.plan.faults.size() && trace.verdict.whole
           ? trace
-          : run_again(system, with_only(trace, needed.faults), {.heeds_interrupts = false});
+          : experiments.whole_run_with(needed.faults);
+  if (!whole) {
+    whole = run_again(system, with_only(trace, needed.faults), {.heeds_interrupts = false});
+  }
   if (whole && alike(whole->verdict, trace.verdict)) {
     shrunk.trace = *whole;
     shrunk.without = needed.without;
@@ -171,7 +174,8 @@ std::optional<Small> make_small(const System& system, traces::Trace trace, const
   const terminal::ProgressLine clock(true);
   system.prepare_runs_of(trace);
   const double before_s = traces::processor_spent_s();
-  const std::optional<traces::Trace> again = run_again(system, trace);
+  const std::optional<traces::Trace> again =
+      search.trusts_verdict && trace.verdict.whole ? trace : run_again(system, trace);
   if (!again || !again->verdict.whole || !same_failure(again->verdict, trace.verdict)) {
     return std::nullopt;
   }

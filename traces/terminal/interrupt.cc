@@ -1,14 +1,18 @@
 #include "traces/terminal/interrupt.h"
 
 #include <csignal>
+#include <cstdlib>
 
 namespace terminal {
 namespace {
 
 volatile std::sig_atomic_t caught = 0;
+volatile std::sig_atomic_t code_at_sigterm = 0;
+
+extern "C" void exit_at_signal(int /*signal*/) { std::_Exit(code_at_sigterm); }
 
 extern "C" void on_signal(int signal) {
-  caught = 1;
+  caught = signal;
   std::signal(signal, SIG_DFL);
 }
 
@@ -25,5 +29,12 @@ void catch_next_ctrl_c() {
 }
 
 bool interrupted() { return caught != 0; }
+
+bool terminated() { return caught == SIGTERM; }
+
+void exit_at_sigterm(int code) {
+  code_at_sigterm = code;
+  std::signal(SIGTERM, exit_at_signal);
+}
 
 }  // namespace terminal

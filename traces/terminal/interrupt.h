@@ -7,6 +7,9 @@ namespace terminal {
 
 void catch_interrupts();
 bool interrupted();
+bool terminated();  // the signal was SIGTERM
+// From now on SIGTERM ends the process at once, with this exit code.
+void exit_at_sigterm(int code);
 // For a program that goes on after Ctrl-C. SIGTERM ends it.
 void catch_next_ctrl_c();
 

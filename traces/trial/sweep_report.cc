@@ -24,7 +24,10 @@ std::string explanation_of(const Trial& trial, const commands::System& system,
                            std::vector<std::string> traces, const RunOptions& options) {
   if (trial.source && !traces.empty()) {
     terminal::ProgressLine line(false);
-    line.announce(0, 0, "explaining the failure, which takes a run for each fault");
+    const bool shrinks = commands::search_of(options.budget, "--explain").budget_s > 0;
+    line.announce(0, 0,
+                  shrinks ? "explaining the failure, which takes a run for each fault"
+                          : "running the failure again, for its timeline");
     traces = {*std::ranges::min_element(traces, {}, [&](const std::string& text) {
       return system.parse(text).plan.faults.size();
     })};

@@ -60,7 +60,8 @@ void add_sweep_options(CLI::App& command, RunOptions& options) {
 void add_common_run_options(CLI::App& command, RunOptions& options) {
   add_seed_options(command, options);
   command.add_flag("--repeat-check", options.repeats_all,
-                   "Run each seed twice. The exit code is 4 if the two runs differ");
+                   "Run each seed twice, the second time from second 0 without any snapshot. The\n"
+                   "exit code is 4 if the two runs differ");
   add_sweep_options(command, options);
   command
       .add_option("--save-trace", options.save_as,
