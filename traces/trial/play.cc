@@ -1,5 +1,6 @@
 #include "traces/trial/play.h"
 
+#include "traces/snapshot.h"
 #include "traces/trial/boots.h"
 #include "traces/trial/player.h"
 
@@ -17,8 +18,17 @@ Player from_second_0(const Trial& trial, const Play& how) {
 
 Played play(const Trial& trial, const Play& how) {
   Boots* const boots = boots_of(trial);
-  const std::unique_ptr<Player> resumed = boots == nullptr ? nullptr : boots->take(trial, how);
-  return resumed ? resumed->go() : from_second_0(trial, how).go();
+  std::unique_ptr<Player> resumed = boots == nullptr ? nullptr : boots->take(trial, how);
+  if (!resumed) {
+    return from_second_0(trial, how).go();
+  }
+  Played played = resumed->go();
+  // Freeing the world would copy each page that it still shares with the snapshot, and a process
+  // resumes only one run.
+  resumed->stand_still();
+  traces::discard_snapshot(resumed->world());
+  Player::abandon(std::move(resumed));
+  return played;
 }
 
 traces::Trace recipe_of(const Trial& trial, const Play& how) {

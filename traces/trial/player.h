@@ -31,7 +31,7 @@ class Player {
   ~Player();
   Player(const Player&) = delete;
   Player& operator=(const Player&) = delete;
-  // For one whose guests belong to another process, so that it must not be destroyed.
+  // Keeps it until the process ends, for instance because its guests belong to another process.
   static void abandon(std::unique_ptr<Player> player);
 
   simnet::World& world() { return world_; }

@@ -72,17 +72,19 @@ const LowerFiles::Real& LowerFiles::real(const std::string& path) {
   }
   // One root may have a folder where another has a link to one, as Debian has for /lib. It is then
   // a folder with the files of both.
-  const auto folder = std::ranges::find_if(candidates, [](const std::string& place) {
+  const auto is_folder = [](const std::string& place) {
     struct stat there{};
     return ::lstat(place.c_str(), &there) == 0 && S_ISDIR(there.st_mode);
-  });
+  };
   for (const std::string& place : candidates) {
     struct stat there{};
     if (::lstat(place.c_str(), &there) != 0) {
       continue;
     }
     std::vector<std::string> places{place};
-    if (S_ISLNK(there.st_mode) && folder != candidates.end()) {
+    if (const auto folder =
+            S_ISLNK(there.st_mode) ? std::ranges::find_if(candidates, is_folder) : candidates.end();
+        folder != candidates.end()) {
       if (std::vector<std::string> behind = folders_behind(path, place); !behind.empty()) {
         places = std::move(behind);
         ::lstat(folder->c_str(), &there);
