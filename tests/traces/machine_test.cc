@@ -20,6 +20,7 @@ class Cgroups : public testing::Test {
     root_.write(path, text + "\n");
   }
   std::size_t quota() const { return terminal::cgroup_processors(root_.path()).value_or(0); }
+  std::uint64_t memory() const { return terminal::cgroup_memory_bytes(root_.path()).value_or(0); }
 
  private:
   support::Folder root_;
@@ -54,6 +55,19 @@ TEST_F(Cgroups, AContainerOfVersionOneSeesOnlyItsOwnPart) {
   EXPECT_EQ(quota(), 2U);
   put("proc/self/cgroup", "2:cpu,cpuacct:/boxes");
   EXPECT_EQ(quota(), 0U);
+}
+
+TEST_F(Cgroups, TheSmallestLimitOfMemoryCountsInBothVersions) {
+  put("proc/self/mountinfo",
+      "30 1 0:26 / /two rw - cgroup2 cgroup2 rw\n"
+      "31 1 0:27 / /one rw - cgroup cgroup rw,memory");
+  put("proc/self/cgroup", "2:memory:/job\n0::/a/b");
+  put("two/a/b/memory.max", "max");
+  EXPECT_EQ(memory(), 0U);
+  put("two/a/memory.max", "8000000000");
+  EXPECT_EQ(memory(), 8'000'000'000U);
+  put("one/job/memory.limit_in_bytes", "5000000000");
+  EXPECT_EQ(memory(), 5'000'000'000U);
 }
 
 TEST_F(Cgroups, WhatCannotBeReadIsNoQuota) {

@@ -1,0 +1,160 @@
+// Runs that go on from a snapshot: of a start-up that seeds share, or of any later moment.
+#include <sys/prctl.h>
+#include <sys/wait.h>
+
+#include <csignal>
+#include <set>
+
+#include "tests/traces/compose/compose_command.h"
+#include "traces/compose/compose.h"
+#include "traces/replays.h"
+#include "traces/text.h"
+#include "traces/trial/play.h"
+#include "traces/trial/trial_system.h"
+#include "traces/writer.h"
+
+namespace compose_command_test {
+namespace {
+
+using std::chrono::milliseconds;
+
+class Snapshots : public ComposeCommand {
+ protected:
+  // The client starts after a second, and `setup` prints a random number before that.
+  void add_late_client(const std::string& script) {
+    add("setup", "echo setup $(od -An -N8 -tx8 /dev/urandom); sleep 1");
+    add("client", script,
+        "x-drawproof: {role: client}, "
+        "depends_on: {setup: {condition: service_completed_successfully}}");
+  }
+  void add_sharer() {
+    top_ = "x-drawproof: {faults: [pause], duration: 3s}\n";
+    services_ = "  sharer: {command: ['" DRAWPROOF_BINARY_DIR "/sharer']}\n";
+    add_late_client("sleep 4");
+  }
+
+  std::string digests(const std::string& seeds, const std::string& jobs) {
+    expect({"test", "compose.yaml", "--seeds", seeds, "--jobs", jobs, "--digests", "digests"}, 0);
+    return read("digests");
+  }
+  // What follows `word` in the line that a service prints.
+  std::string printed(const std::string& word, int seed) {
+    const Ended ended = expect({"test", "compose.yaml", "--seed", std::to_string(seed)}, 0);
+    const std::size_t at = ended.out.find("prints \"" + word);
+    EXPECT_NE(at, std::string::npos) << ended.out;
+    return ended.out.substr(at, ended.out.find('\n', at) - at);
+  }
+  faults::Json trace_of(const std::string& seed) {
+    expect({"test", "compose.yaml", "--seed", seed, "--save-trace", "trace.json", "--force"}, 0);
+    return input::parse_json(read("trace.json"), "trace.json");
+  }
+};
+
+TEST_F(Snapshots, NoRunSeesWhatAnotherWritesToSharedMemoryOrMappedFiles) {
+  add_sharer();
+  expect({"test", "compose.yaml", "--seeds", "1..8", "--jobs", "3", "--repeat-check"}, 0);
+  EXPECT_NE(printed("all memory is right", 1), printed("all memory is right", 2));
+}
+
+TEST_F(Snapshots, ChangeNoDigest) {
+  add_late_client("od -An -N8 -tx8 /dev/urandom; sleep 5");
+  add("server", "while :; do date >>/log; sync; sleep 1; done", "restart: always");
+  top_ = "x-drawproof: {seeds_per_boot: 2}\n";
+  const std::string with_snapshots = digests("1..11", "2");
+  EXPECT_EQ(cli_test::lines_in(with_snapshots), 11U);
+  const Variable none("DRAWPROOF_SNAPSHOT_MB", "0");
+  EXPECT_EQ(digests("1..11", "1"), with_snapshots);
+}
+
+TEST_F(Snapshots, ABlockOfSeedsSharesItsStartUpAndNothingAfterIt) {
+  top_ = "x-drawproof: {faults: [], seeds_per_boot: 2}\n";
+  add_late_client("echo client $(od -An -N8 -tx8 /dev/urandom)");
+  EXPECT_EQ(printed("setup", 1), printed("setup", 2));
+  EXPECT_NE(printed("setup", 2), printed("setup", 3));
+  EXPECT_NE(printed("client", 1), printed("client", 2));
+  const faults::Json trace = trace_of("4");
+  EXPECT_EQ(trace.at("seed"), 4);
+  EXPECT_EQ(trace.at("scenario").at("boot").at("seed"), 2);
+  EXPECT_GE(trace.at("scenario").at("boot").at("until_ms"), 1000);
+  expect({"replay", "trace.json", "--verify"}, 0);
+}
+
+TEST_F(Snapshots, FaultsStrikeInTheStartUpOnlyIfSomebodyAsks) {
+  add_late_client("sleep 1");
+  add("server", "sleep 999", "restart: always");
+  folder_.write("plan.json", R"({"version": 1, "faults": [
+      {"kind": "crash", "at_ms": 200, "for_ms": 100, "hosts": ["server"]}]})");
+  expect({"test", "compose.yaml", "--seed", "1", "--plan", "plan.json"}, 0, {"0.2 s  FAULT"});
+
+  top_ = "x-drawproof: {faults: []}\n";
+  faults::Json trace = trace_of("1");
+  trace["plan"] = input::parse_json(read("plan.json"), "plan.json");
+  folder_.write("early.json", trace.dump());
+  expect({"replay", "early.json"}, 2, {"early.json: plan: expected no fault before "});
+
+  top_ = "x-drawproof: {faults: [crash], faults_in_start_up: true, duration: 900ms}\n";
+  trace = trace_of("1");
+  EXPECT_FALSE(trace.at("scenario").contains("boot"));
+  EXPECT_LT(trace.at("plan").at("faults").at(0).at("at_ms"), 1000);
+}
+
+TEST_F(Snapshots, OneThatIsLargerThanTheBudgetIsNotKept) {
+  add_sharer();
+  {
+    const Variable little("DRAWPROOF_SNAPSHOT_MB", "1");
+    expect({"test", "compose.yaml", "--seeds", "1..2"}, 0, {"1 MB are allowed", "HOLDS"});
+  }
+  const Variable wrong("DRAWPROOF_SNAPSHOT_MB", "2G");
+  expect({"test", "compose.yaml"}, 2, {"DRAWPROOF_SNAPSHOT_MB: expected a number of megabytes"});
+}
+
+TEST_F(Snapshots, ARunGoesOnFromAnyMomentWithItsDigest) {
+  add_sharer();
+  const faults::Json saved = trace_of("1");
+  const auto nothing = [](const std::string&) { return std::optional<std::string>(); };
+  const trial::Trial trial = compose::trial_for_trace({.file = folder_.file("compose.yaml"),
+                                                       .called_as = "drawproof",
+                                                       .environment = nothing,
+                                                       .scenario = saved.at("scenario")});
+  const auto system = trial::system_of(trial, "drawproof");
+  const traces::Trace trace = system->read(folder_.file("trace.json"));
+  system->prepare_runs_of(trace);
+  for (const std::uint64_t memory_bytes : {UINT64_MAX, std::uint64_t{1}}) {
+    traces::Replays replays(
+        {.run = [&](const traces::RunHow& how) { return system->run_of(trace, how); },
+         .forks = true,
+         .answer = [](const traces::LiveRun&, const faults::Json&) { return std::string(); },
+         .memory_bytes = memory_bytes});
+    for (const int at_ms : {1500, 2500, 3500, 2200, 500, 2500}) {
+      ASSERT_TRUE(replays.go({.before = simnet::Time(milliseconds(at_ms))}, true)) << at_ms;
+      EXPECT_LT(replays.position().now, simnet::Time(milliseconds(at_ms)));
+      const std::string text = replays.finish({}).value_or("");
+      EXPECT_EQ(system->parse(text).verdict, trace.verdict) << at_ms;
+    }
+  }
+}
+
+// As their subreaper, this process inherits all that the command leaves behind.
+TEST_F(Snapshots, NothingOutlivesACommandThatIsKilled) {
+  add_sharer();
+  digests("1..1", "1");
+  ASSERT_EQ(prctl(PR_SET_CHILD_SUBREAPER, 1), 0);
+  const Ended killed = cli_test::run_program(
+      cli_test::drawproof(), {"test", "compose.yaml", "--seeds", "1..100000", "--jobs", "2"},
+      SIGKILL, milliseconds(1500), {folder_.path(), ""});
+  EXPECT_EQ(killed.signal, SIGKILL);
+  int orphans = 0;
+  while (wait(nullptr) > 0) {  // a survivor makes the test time out
+    ++orphans;
+  }
+  prctl(PR_SET_CHILD_SUBREAPER, 0);
+  EXPECT_GT(orphans, 0);
+}
+
+TEST_F(Snapshots, WithoutABudgetAnExplanationMakesNoExperiments) {
+  add_fragile_server();
+  expect({"test", "compose.yaml", "--explain", "0"}, 1, {"Cause          not known"});
+}
+
+}  // namespace
+}  // namespace compose_command_test
