@@ -5,13 +5,13 @@
 # The name, the budget in minutes on two processors, and what it does. tests/schedule_test keeps the sum within four
 # hours. A stage of at most ten minutes is also part of a slice, so with SEED=1 it must not depend on chance.
 stages=(
-  "unit             8 half of the slowest unit tests, and 75 seeds in two environments"
+  "unit             7 half of the slowest unit tests, and 75 seeds in two environments"
   "other_unit      10 the other half, and 500 generated universes"
   "sweeps           5 sweeps of the scenarios of the core, with their quotas of rare situations"
   "feature_sweeps   4 the same for payments, limits, the archive and the website, and a seed of each other scenario"
   "planted          4 every planted bug is caught"
   "prove            4 prove with its default bounds"
-  "docs             5 the commands of the README, the tutorials and the guides"
+  "docs             4 the commands of the README, the tutorials and the guides"
   "properties       4 every RapidCheck property, with a fresh seed"
   "decoders         2 libFuzzer on the decoders of HTTP, PostgreSQL, MySQL and Redis"
   "fuzz             5 300 fresh seeds of the scenario mixed, and two of every scenario"
@@ -20,14 +20,14 @@ stages=(
   "causes           6 explanations name exactly the faults that are needed, for half of the planted bugs that need one"
   "proofs          14 larger bounds of prove, a share of the pairs of faults, and the planted bugs that it must find"
   "generated_bugs   5 the generated universes alone catch each planted bug of S1 to S4"
-  "demos            5 tests/demo with a crash, non-determinism, a bug that only its scenario shows, and a wrong id"
+  "demos            4 tests/demo with a crash, non-determinism, a bug that only its scenario shows, and a wrong id"
   "release          2 ten universes with the installed program on twelve simulated machines"
-  "release_bugs    10 bugs that only the real program has"
+  "release_bugs     9 bugs that only the real program has"
   "mishaps          7 40 fresh universes in which folders are emptied and backups are restored"
   "upgrades         7 the traces of upgrades, and fresh upgrades from each release with and without faults"
-  "reality          4 more rounds with real processes, and fresh seeds"
+  "reality          3 more rounds with real processes, and fresh seeds"
   "operations       5 real lotteries are installed, backed up, restored, reconfigured, and opened from released data"
-  "website          9 all browser suites of the lottery's website"
+  "website          8 all browser suites of the lottery's website"
   "timeline         2 the timeline page in a browser"
   "consumer         8 the installed package, and FetchContent"
   "other_boost      2 the installed package with another version of Boost"
@@ -36,12 +36,13 @@ stages=(
   "slurm            1 a campaign on Debian's Slurm, with this machine as the cluster"
   "subjects         3 Debian's servers, and published bugs of libraries"
   "programs         7 shells, Python, Node, nginx, PostgreSQL, Redis and etcd under faults"
-  "compose          5 drawproof test: the example shop, a failover of Redis and PostgreSQL's isolation levels"
-  "correct          4 correct shops in Python, PHP, Node and Ruby hold under default faults; with --large for 100 seeds each"
+  "compose          3 drawproof test: the example shop, a failover of Redis and PostgreSQL's isolation levels"
+  "correct          4 correct shops in Python, PHP, Node, Ruby and Java hold under default faults; with --large for 100 seeds each"
   "mongodb          2 the same for a shop on MongoDB, which needs micromamba"
-  "search           2 the benchmark of the search runs; with --large it gives figures"
+  "boot            11 the benchmark of snapshots beside release 580e893b runs; with --large it gives figures, also for Vendure"
+  "search           1 the benchmark of the search runs; with --large it gives figures"
   "instructions     1 a universe stays within the instructions of properties/budget.json"
-  "gallery         11 a quarter of the published programs as guests; the seed chooses it"
+  "gallery          9 a quarter of the published programs as guests; the seed chooses it"
   "sanitizers      11 ASan and UBSan: the same digests, a quarter of the fast unit tests, 50,000 damaged traces, 20 generated universes"
   "matrix          14 the same digests with clang++, and with g++ -O0 and sanitizers; clang++ replays a quarter of the planted bugs"
 )
@@ -202,7 +203,7 @@ package() { tests/e2e/reality/package "$build"; }
 subjects() { tests/simnet/subjects/run "$build" "$(size 20 100)"; }
 programs() { tests/simnet/programs/run "$build" "$(size 6 100)"; }
 compose() { tests/traces/compose/run "$build" "$(size 10 500)"; }
-correct() { tests/traces/compose/correct/run "$build" "$(fresh_seeds 8 100)" tickets django php node puma; }
+correct() { tests/traces/compose/correct/run "$build" "$(fresh_seeds 8 100)" tickets django php node puma sqlite etcd java; }
 mongodb() { tests/traces/compose/correct/run "$build" "$(fresh_seeds 8 100)" mongodb; }
 gallery() { tests/simnet/gallery/run "$build" "$(size 10 50)" "$(size "$((SEED % 4))/4" 0/1)"; }
 
@@ -216,6 +217,8 @@ search() {
     CAMPAIGNS=1 LIMIT=30s tests/bench/search/run "$build" libraft
   fi
 }
+
+boot() { tests/bench/boot/run "$build" "$(size small large)"; }
 
 instructions() {
   tests/setup bench
