@@ -6,7 +6,6 @@
 #include <unistd.h>
 
 #include <cerrno>
-#include <chrono>
 #include <csignal>
 #include <cstdlib>
 #include <ctime>
@@ -17,10 +16,8 @@
 namespace traces {
 namespace {
 
-using RealTime = std::chrono::steady_clock;  // it only decides where snapshots are made
-
 // A brief move lasts a few times as long as it took to fork its process, but at least this long.
-constexpr std::chrono::milliseconds kShortestMove(50);
+constexpr std::int64_t kShortestMove_us = 50'000;
 constexpr int kMovePerFork = 4;
 
 // Tells when some files of a disk have changed.
@@ -77,16 +74,18 @@ class PausedRun {
   }
 
  private:
+  std::int64_t now_us() const { return options_.clock_us ? options_.clock_us() : 0; }
+
   bool must_pause() {
     return position_.events >= stop_.events || position_.next >= stop_.before ||
            (watch_ && watch_->has_changed()) ||
-           (brief_until_ && position_.events > moved_from_ && RealTime::now() > *brief_until_);
+           (brief_until_us_ && position_.events > moved_from_ && now_us() > *brief_until_us_);
   }
 
   // Returns with an order to go on.
   void pause(const LiveRun& run) {
     watch_.reset();
-    brief_until_.reset();
+    brief_until_us_.reset();
     reply({});
     for (;;) {
       Channel of_copy;
@@ -115,8 +114,7 @@ class PausedRun {
       stop_ = {order.at("go"), simnet::Time(simnet::Duration(order.at("before")))};
       if (order.at("briefly")) {
         moved_from_ = position_.events;
-        brief_until_ =
-            RealTime::now() + std::max<RealTime::duration>(kShortestMove, kMovePerFork * forking_);
+        brief_until_us_ = now_us() + std::max(kShortestMove_us, kMovePerFork * forking_us_);
       }
     } else if (order.contains("change")) {
       watch_.emplace(*run.world.find(order.at("change").get<std::string>()), order.at("prefix"));
@@ -127,7 +125,7 @@ class PausedRun {
   }
 
   void fork_to(const LiveRun& run, Channel of_copy) {
-    const RealTime::time_point began = RealTime::now();
+    const std::int64_t began_us = now_us();
     make_snapshot(run.world);
     std::erase_if(copies_, [](pid_t copy) { return waitpid(copy, nullptr, WNOHANG) != 0; });
     if (const pid_t copy = fork(); copy > 0) {
@@ -140,7 +138,7 @@ class PausedRun {
       if (!resume_snapshot(run.world)) {
         std::_Exit(EXIT_FAILURE);
       }
-      forking_ = RealTime::now() - began;
+      forking_us_ = now_us() - began_us;
     }
   }
 
@@ -174,9 +172,9 @@ class PausedRun {
   Position position_;
   Stop stop_{.events = 0};
   std::optional<FileWatch> watch_;
-  std::optional<RealTime::time_point> brief_until_;
+  std::optional<std::int64_t> brief_until_us_;
   std::uint64_t moved_from_ = 0;  // events
-  RealTime::duration forking_{};
+  std::int64_t forking_us_ = 0;
   bool is_finishing_ = false;
   std::clock_t reported_ = 0;
 };

@@ -5,7 +5,6 @@
 
 #include <algorithm>
 #include <cerrno>
-#include <chrono>
 #include <cmath>
 
 #include "traces/apart.h"
@@ -108,6 +107,10 @@ void Replays::drop_least_useful() {
   drop(in_order[least]);
 }
 
+double Replays::clock_s() const {
+  return options_.clock_us ? static_cast<double>(options_.clock_us()) / 1e6 : spent_s_;
+}
+
 bool Replays::keep() {
   Process& process = paused_.front();
   if (!std::exchange(process.is_kept, true) && options_.forks && paused_.size() > 1) {
@@ -165,18 +168,17 @@ bool Replays::go(const Stop& stop, bool keeps) {
     }
   }
   while (!has_reached(position(), stop)) {
-    if (options_.keeps_on_the_way && paused_.front().work_s > 2 * kNear_s && !keep()) {
+    if (options_.clock_us && paused_.front().work_s > 2 * kNear_s && !keep()) {
       return false;
     }
     leave_kept();
-    const auto began = std::chrono::steady_clock::now();
+    const double began_s = clock_s();
     if (!order({{"go", stop.events},
                 {"before", stop.before.time_since_epoch().count()},
-                {"briefly", options_.forks && options_.keeps_on_the_way}})) {
+                {"briefly", options_.forks && options_.clock_us}})) {
       return false;
     }
-    paused_.front().work_s +=
-        std::chrono::duration<double>(std::chrono::steady_clock::now() - began).count();
+    paused_.front().work_s += clock_s() - began_s;
     if (!has_reached(position(), stop) && !keep()) {
       return false;
     }

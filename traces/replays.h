@@ -41,8 +41,9 @@ class Replays {
     // Called in the paused process, for ask() and finish().
     std::function<std::string(const LiveRun&, const Json& question)> answer;
     std::uint64_t memory_bytes = UINT64_MAX;  // for the processes that are kept, beside the first
-    // With forks: go() leaves processes on its way, so that a step back is short.
-    bool keeps_on_the_way = false;
+    // Real time, which only decides where go() leaves processes on its way, so that a step back is
+    // short. Empty, or without forks: it leaves none.
+    std::function<std::int64_t()> clock_us = {};
   };
 
   explicit Replays(Options options) : options_(std::move(options)) {}
@@ -79,6 +80,7 @@ class Replays {
   bool start(const Stop& stop);
   void start(const Options& options);
   bool keep();
+  double clock_s() const;
   void drop_least_useful();
   // Puts a copy before the first process if that one is kept.
   void leave_kept();

@@ -7,6 +7,7 @@
 #include "traces/commands/disks.h"
 #include "traces/commands/temporary_folder.h"
 #include "traces/terminal/interrupt.h"
+#include "traces/terminal/machine.h"
 #include "traces/terminal/snapshot_memory.h"
 #include "traces/text.h"
 
@@ -39,7 +40,7 @@ Session::Session(const System& system, const traces::Trace& recipe)
                 .forks = system.may_fork,
                 .answer = answer,
                 .memory_bytes = terminal::snapshot_memory_bytes(),
-                .keeps_on_the_way = true}) {}
+                .clock_us = terminal::monotonic_us}) {}
 
 void Session::go_to_line(std::size_t passed) {
   passed_ = passed;

@@ -54,6 +54,7 @@ void Forks::before_event(const traces::LiveRun& run, simnet::Time next) {
          next.time_since_epoch() >= std::chrono::milliseconds(task_.forks[number()].at_ms)) {
     fork(run);
     if (number() == task_.forks.size()) {
+      traces::discard_snapshot(run.world);
       answer_now(all_);
     }
   }

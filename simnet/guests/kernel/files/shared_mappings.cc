@@ -25,8 +25,8 @@ MappedFile::~MappedFile() {
   ::munmap(bytes_, kLargestFile);
 }
 
-void MappedFile::switch_to_copy() {
-  SharedFile::switch_to_copy();
+void MappedFile::switch_to(const RealDescriptor& other) {
+  SharedFile::switch_to(other);
   require(::mmap(bytes_, kLargestFile, PROT_READ | PROT_WRITE, MAP_SHARED | MAP_FIXED,
                  descriptor.number(), 0) != MAP_FAILED,
           ENOMEM);

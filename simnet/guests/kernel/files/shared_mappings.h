@@ -13,7 +13,7 @@ class MappedFile final : public SharedFile {
   MappedFile(std::shared_ptr<DiskFile> of, std::shared_ptr<StubGroup> group);
   ~MappedFile() override;
 
-  void switch_to_copy() override;
+  void switch_to(const RealDescriptor& other) override;
 
   // From the copy to the file, and back.
   simnet::DiskStatus store(std::size_t from, std::size_t bytes) const;

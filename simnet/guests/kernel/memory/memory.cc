@@ -125,7 +125,8 @@ void Memory::map_shared_files_again() {
 }
 
 // A private mapping shows later changes of its file, except in the pages that the guest has written
-// to. Those are taken to be the pages that differ from the file.
+// to. Those are taken to be the pages that differ from the file. So a page that was overwritten
+// with the same bytes follows the file in the copy, and not in the original.
 void Memory::map_private_again(Address at, const Area& area, const SharedFile& file) {
   constexpr unsigned kWritable = PROT_READ | PROT_WRITE;
   constexpr std::size_t kPart_bytes = sizeof(Copies::bytes);

@@ -43,7 +43,11 @@ void SharedFile::switch_to_copy() {
     }
   }
   require(errno == ENXIO, EIO);  // there is no more data
-  require(::dup3(copy.number(), original, O_CLOEXEC) == original, EIO);
+  switch_to(copy);
+}
+
+void SharedFile::switch_to(const RealDescriptor& other) {
+  require(::dup3(other.number(), descriptor.number(), O_CLOEXEC) >= 0, EIO);
 }
 
 }  // namespace guests::kernel

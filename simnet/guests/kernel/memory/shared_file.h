@@ -14,8 +14,10 @@ class SharedFile : public MemoryFile {
   SharedFile(const SharedFile&) = delete;
   SharedFile& operator=(const SharedFile&) = delete;
 
-  // Puts a copy under the number of `descriptor`. Mappings that exist keep showing the original.
-  virtual void switch_to_copy();
+  // Puts another file under the number of `descriptor`. The mappings of stubs keep showing the
+  // original.
+  virtual void switch_to(const RealDescriptor& other);
+  void switch_to_copy();
 
   std::size_t size() const;
   std::size_t used_bytes() const;  // without the pages that nobody has touched

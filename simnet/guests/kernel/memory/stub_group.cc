@@ -7,6 +7,7 @@
 
 #include <array>
 
+#include "simnet/guests/kernel/memory/counter_ban.h"
 #include "simnet/guests/kernel/memory/memory.h"
 #include "simnet/guests/kernel/memory/shared_file.h"
 
@@ -103,6 +104,7 @@ bool StubGroup::adopt(pid_t process_group) {
   try {
     copy_stubs();
     claim_processor();
+    prepare_counter_ban();
     for (SharedFile* const file : files) {
       file->switch_to_copy();
     }
@@ -123,6 +125,13 @@ bool StubGroup::adopt(pid_t process_group) {
 void StubGroup::discard() {
   for (Memory* const memory : memories) {
     memory->stub().end();
+  }
+  try {
+    for (SharedFile* const file : files) {
+      file->switch_to(memory_file(file->size()));
+    }
+  } catch (const Failure&) {  // NOLINT(bugprone-empty-catch): the memory is then freed later
+  } catch (const Refusal&) {  // NOLINT(bugprone-empty-catch): the same
   }
 }
 

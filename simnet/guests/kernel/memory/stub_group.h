@@ -64,7 +64,7 @@ class StubGroup final : public RealState, public std::enable_shared_from_this<St
  private:
   void copy_stubs();
 
-  unsigned forks_;  // that lie between the first simulator and the owner of the stubs
+  unsigned forks_;  // the count of forks in the process that owns the stubs; each fork adds one
   Links links_;
   pid_t process_group_ = 0;
   std::optional<ProcessorClaim> processor_;
