@@ -174,12 +174,13 @@ std::optional<Small> make_small(const System& system, traces::Trace trace, const
   const terminal::ProgressLine clock(true);
   system.prepare_runs_of(trace);
   const double before_s = traces::processor_spent_s();
-  const std::optional<traces::Trace> again =
-      search.trusts_verdict && trace.verdict.whole ? trace : run_again(system, trace);
+  const bool is_known = search.trusts_verdict && trace.verdict.whole;
+  const std::optional<traces::Trace> again = is_known ? trace : run_again(system, trace);
   if (!again || !again->verdict.whole || !same_failure(again->verdict, trace.verdict)) {
     return std::nullopt;
   }
-  const Shrunk shrunk = shrunk_from(system, *again, search, traces::processor_spent_s() - before_s);
+  const double spent_s = is_known ? 0 : traces::processor_spent_s() - before_s;
+  const Shrunk shrunk = shrunk_from(system, *again, search, spent_s);
   const traces::Trace& small = shrunk.trace;
   const std::string sizes =
       system.sizes(traces::size_of(to_json(*again)), traces::size_of(to_json(small)), shrunk.whole);

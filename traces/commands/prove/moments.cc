@@ -47,6 +47,10 @@ Occasion occasion_in(const faults::Json& list) {
 class Counter {
  public:
   Counter(simnet::World& world, const FaultSpace& space) : world_(world), space_(space) {
+    for (const auto& host : world.hosts()) {  // the run may begin after a start-up
+      const simnet::Disk* const disk = host->used_disk();
+      hosts_[host->id()].all_calls = disk == nullptr ? 0 : disk->stats().calls;
+    }
     world.set_journal(&journal_);
     world.network().before_messages(
         [this](const simnet::Link& link, const simnet::Packet& packet) { count(link, packet); });
