@@ -17,6 +17,8 @@
 
 #include "simnet/guests/real_state.h"
 #include "simnet/world.h"
+#include "traces/apart.h"
+#include "traces/hang_watch.h"
 
 namespace traces {
 namespace {
@@ -25,8 +27,8 @@ namespace {
 struct CopiedGuests {
   pid_t process_group = 0;                        // 0: there has been no snapshot with guests
   std::atomic<std::int64_t>* spent_us = nullptr;  // in memory that the forks share
-  std::atomic<pid_t> reaper = 0;                  // a fork inherits the next member
-  std::atomic<std::int64_t> reaped_us = 0;
+  std::atomic<pid_t> reaper = 0;                  // the process that `reaped_us` is about
+  std::atomic<std::int64_t> reaped_us = 0;  // the part of `spent_us` that is in its getrusage(2)
 };
 
 CopiedGuests& copied_guests() {
@@ -127,6 +129,16 @@ std::uint64_t private_bytes(const simnet::World& world) {
     }
   }
   return bytes;
+}
+
+double processor_spent_s(const simnet::World& world) {
+  double spent_s = processor_spent_s();
+  if (const guests::RealState* const guests = guests::RealState::of(world)) {
+    for (const pid_t process : guests->processes()) {
+      spent_s += static_cast<double>(processor_us_of(process)) / 1e6;
+    }
+  }
+  return spent_s;
 }
 
 double copied_guests_spent_s() {

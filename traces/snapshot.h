@@ -23,12 +23,17 @@ void make_snapshot(simnet::World& world);
 // Call it before the world goes on in a fork. False: its guests could not be copied, and the world
 // must neither go on nor be destroyed in this process.
 bool resume_snapshot(simnet::World& world);
-// Kills the guests. A fork that has not copied them yet then fails to.
+// Kills the guests and frees their shared memory. A fork that has not copied them yet then fails
+// to.
 void discard_snapshot(simnet::World& world);
 
 // The memory that only this process and the world's guests have: what they have written since they
 // were forked, if they have not been forked since.
 std::uint64_t private_bytes(const simnet::World& world);
+
+// The processor time of this process, of the children that it has waited for, and of the world's
+// guests that still run.
+double processor_spent_s(const simnet::World& world);
 
 // The processor time of copied guests that have ended, which getrusage(2) does not count for this
 // process. It includes those of its relatives, so only differences mean something.

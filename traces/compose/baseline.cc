@@ -109,9 +109,7 @@ std::optional<Json> run_without_faults(const Project& project, const MakeTrial& 
     if (has_clients(project)) {
       starting.lasts += std::exchange(starting.calm, {});
     }
-    trial::Play limited = how;
-    limited.interrupted = [] { return traces::processor_spent_s() > kLimit_s; };
-    if (const auto whole = boots.find_start_up(starting, limited, project.seeds_per_boot)) {
+    if (const auto whole = boots.find_start_up(starting, how, project.seeds_per_boot)) {
       return whole->trace.verdict.whole ? std::optional(seen_in(project, *observed, *whole))
                                         : std::nullopt;
     }

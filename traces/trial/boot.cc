@@ -1,8 +1,17 @@
 #include "traces/trial/boot.h"
 
+#include <algorithm>
+
 #include "faults/fault.h"
 
 namespace trial {
+
+fuzz::Branch after_start_up(fuzz::Branch branch, const std::optional<Boot>& boot) {
+  for (fuzz::Point& point : branch) {
+    point.at_ms = std::max<std::int64_t>(point.at_ms, boot.value_or(Boot()).until.count());
+  }
+  return branch;
+}
 
 faults::Json to_json(const Boot& boot) {
   return {{"seed", boot.seed}, {"until_ms", boot.until.count()}};

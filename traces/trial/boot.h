@@ -8,6 +8,7 @@
 #include <string>
 
 #include "faults/input.h"
+#include "traces/fuzz/search/branch.h"
 
 namespace trial {
 
@@ -18,6 +19,9 @@ struct Boot {
 };
 
 inline constexpr const char* kBootMember = "boot";  // of a scenario
+
+// A branch shares the start-up too, so its points within that are moved to the end of it.
+fuzz::Branch after_start_up(fuzz::Branch branch, const std::optional<Boot>& boot);
 
 faults::Json to_json(const Boot& boot);
 // Null: the scenario has none. Errors: faults::InputError.

@@ -16,6 +16,11 @@ namespace {
 
 constexpr std::size_t kSnapshotsMax = 4;  // each makes every fork of this process slower
 
+// A start-up is given up after so much processor time, or so many times that of the first one.
+constexpr double kStartUpLimit_s = 600;
+constexpr double kShortestLimit_s = 60;
+constexpr double kPatience = 5;
+
 // Whether the run begins exactly as every other one with this boot.
 bool has_plain_start_up(const Boot& boot, const Play& how) {
   const auto is_later = [&](const simnet::Tape::Entry& entry) {
@@ -27,10 +32,17 @@ bool has_plain_start_up(const Boot& boot, const Play& how) {
          (how.recipe == nullptr || std::ranges::all_of(how.recipe->tape, is_later));
 }
 
+// Returns the processor time since this call.
+std::function<double()> stopwatch_of(const simnet::World& world) {
+  return [&world, before_s = traces::processor_spent_s(world)] {
+    return traces::processor_spent_s(world) - before_s;
+  };
+}
+
 }  // namespace
 
 Boots::Boots(std::uint64_t memory_bytes)
-    : memory_bytes_(traces::can_snapshot_guests() ? memory_bytes : 0) {}
+    : memory_bytes_(traces::can_snapshot_guests() ? memory_bytes : 0), limit_s_(kStartUpLimit_s) {}
 
 Boots::~Boots() {
   while (!snapshots_.empty()) {
@@ -40,10 +52,14 @@ Boots::~Boots() {
 
 std::optional<Played> Boots::find_start_up(const Trial& trial, const Play& how,
                                            std::uint64_t seeds_per_boot) {
-  auto player = std::make_unique<Player>(trial, how, Player::ForSnapshot{.seed = 1});
+  Play limited = how;
+  auto player = std::make_unique<Player>(trial, limited, Player::ForSnapshot{.seed = 1});
+  const auto spent_s = stopwatch_of(player->world());
+  limited.interrupted = [&] { return spent_s() > kStartUpLimit_s; };
   if (!player->find_end_of_start_up()) {
-    return player->go_without_seed();
+    return player->go_without_seed(!limited.interrupted());
   }
+  limit_s_ = std::clamp(kPatience * spent_s(), kShortestLimit_s, kStartUpLimit_s);
   seeds_per_boot_ = seeds_per_boot;
   until_ = player->boot().until;
   keep(std::move(player));
@@ -67,7 +83,8 @@ std::list<Boots::Snapshot>::iterator Boots::find(const Boot& boot) {
 
 void Boots::prepare(const Trial& trial, const Play& how) {
   const std::optional<Boot> boot = boot_of(trial, how);
-  if (!boot || memory_bytes_ == 0 || !has_plain_start_up(*boot, how)) {
+  if (!boot || memory_bytes_ == 0 || given_up_.contains(boot->seed) ||
+      !has_plain_start_up(*boot, how)) {
     return;
   }
   if (const auto found = find(*boot); found != snapshots_.end()) {
@@ -79,12 +96,16 @@ void Boots::prepare(const Trial& trial, const Play& how) {
     drop_oldest();
   }
   RunProgress progress("starting up");
-  Play watched{.interrupted = terminal::interrupted};
+  Play watched;
   progress.watch(watched);
   auto player = std::make_unique<Player>(
       trial, watched, Player::ForSnapshot{.seed = boot->seed, .until = boot->until});
+  const auto spent_s = stopwatch_of(player->world());
+  watched.interrupted = [&] { return terminal::interrupted() || spent_s() > limit_s_; };
   if (player->start_up()) {
     keep(std::move(player));
+  } else if (!terminal::interrupted()) {
+    given_up_.insert(boot->seed);
   }
 }
 

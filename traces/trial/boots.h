@@ -1,12 +1,14 @@
 // Pays for a start-up (boot.h) once. A start-up runs in this process and then stands still, as a
-// snapshot (traces/snapshot.h). Each run is a fork of this process anyway, so play() finds the
-// snapshot there and goes on from it. Without one it runs from second 0, with the same result.
+// snapshot (traces/snapshot.h). Sweeps and experiments make each run in a fork of this process,
+// where play() finds the snapshot and goes on from it. In this process itself, play() uses the
+// snapshot up. Without one it runs from second 0, with the same result.
 #pragma once
 
 #include <sys/types.h>
 
 #include <list>
 #include <memory>
+#include <set>
 
 #include "traces/trial/boot.h"
 #include "traces/trial/play.h"
@@ -25,7 +27,7 @@ class Boots {
 
   // Runs seed 1 until its scene is ready (Run::ready()). From then on, each block of
   // `seeds_per_boot` seeds shares a start-up of that length. Returns the whole run instead if the
-  // scene is not ready within Trial::lasts.
+  // scene is not ready within Trial::lasts; it is interrupted after ten minutes of processor time.
   std::optional<Played> find_start_up(const Trial& trial, const Play& how,
                                       std::uint64_t seeds_per_boot);
 
@@ -52,6 +54,9 @@ class Boots {
   std::uint64_t largest_bytes_ = 0;   // of a snapshot so far
   std::uint64_t seeds_per_boot_ = 0;  // 0: new runs share no start-up
   std::chrono::milliseconds until_{};
+  double limit_s_;  // of processor time, for a start-up
+  std::set<std::uint64_t>
+      given_up_;                   // boot seeds; their runs begin at second 0, and may hang there
   std::list<Snapshot> snapshots_;  // the one that was used last comes first
 };
 

@@ -54,6 +54,10 @@ std::string parting(const Trial& trial, const Play& one, const Play& other) {
 
 std::string parting(const Trial& trial, std::uint64_t seed) {
   const std::string found = parting(trial, Play{.seed = seed}, Play{.seed = seed});
+  if (found.empty() && trial.source && trial.source->boots) {
+    return "two runs of one seed differed, but not when both were made again from second 0. If a "
+           "snapshot is the cause, DRAWPROOF_SNAPSHOT_MB=0 turns them off";
+  }
   return found.empty() ? "two runs of one seed differed, but not when they were made again"
                        : "two runs of one seed differ from here on: " + found;
 }

@@ -91,18 +91,20 @@ void Player::draw_recipe() {
   trace_.scenario = scenario_of(*trial_, world_);
   const simnet::StreamKey key = key_of(trace_.seed);
   const auto plan_of = [&](const fuzz::Branch& branch) {
-    return draw_faults(*trial_, run_, key.child("faults"), branch);
+    return draw_faults(*trial_, run_, key.child("faults"), after_start_up(branch, boot_));
   };
   trace_.plan = how_->plan ? how_->plan(plan_of) : plan_of(how_->branch);
   simnet::Random random(key.child("steps"));
   trace_.workload = workload_of(branch_steps(
       *trial_, trial_->steps ? trial_->steps(random) : std::vector<Step>(), how_->branch));
-  trace_.tape = fuzz::branch_tape(how_->branch);
+  for (simnet::Tape::Entry& reseed : fuzz::branch_tape(after_start_up(how_->branch, boot_))) {
+    if (!trace_.tape.empty() && trace_.tape.back().occurrence == reseed.occurrence) {
+      trace_.tape.pop_back();  // a trace has each choice once, and the later one counts
+    }
+    trace_.tape.push_back(std::move(reseed));
+  }
   if (boot_) {
     trace_.scenario[kBootMember] = to_json(*boot_);
-    for (simnet::Tape::Entry& reseed : trace_.tape) {  // a branch shares the start-up too
-      reseed.occurrence = std::max<std::uint64_t>(reseed.occurrence, boot_->until.count());
-    }
   }
 }
 
@@ -287,6 +289,9 @@ bool Player::find_end_of_start_up() {
   while (world_.now() < simnet::Time(trial_->lasts) && !is_stuck() && !run_.is_finished()) {
     const simnet::Time slice_end = next_second(world_.now());
     while (!run_.is_ready() && !world_.queue().empty() && world_.queue().next_time() <= slice_end) {
+      if (is_start_up_given_up()) {
+        return false;
+      }
       world_.step();
     }
     if (run_.is_ready()) {
@@ -303,10 +308,10 @@ bool Player::find_end_of_start_up() {
   return false;
 }
 
-Played Player::go_without_seed() {
+Played Player::go_without_seed(bool is_whole) {
   boot_.reset();
   trace_.scenario = scenario_of(*trial_, world_);
-  return go_to_end(true);
+  return go_to_end(is_whole);
 }
 
 Played Player::go() {
@@ -359,12 +364,24 @@ bool Player::advance(simnet::Time until) {
     if (world_.now() >= simnet::Time(std::chrono::seconds(how_->turn_at_s))) {
       world_.tape().turn(how_->future);
     }
-    world_.run_until(std::min(until, next_second(world_.now())));
+    const simnet::Time slice_end = std::min(until, next_second(world_.now()));
+    while (!world_.run_until(slice_end, run_.is_starting_up() ? 1 : UINT64_MAX)) {
+      if (is_start_up_given_up()) {
+        return false;
+      }
+    }
     if (!end_slice()) {
       return false;
     }
   }
   return true;
+}
+
+// A snapshot is made in the process of the command, which nobody watches. So its caller is also
+// asked between the slices, in case virtual time hardly passes.
+bool Player::is_start_up_given_up() {
+  constexpr std::uint64_t kEventsPerQuestion = 256;
+  return ++start_up_steps_ % kEventsPerQuestion == 0 && how_->interrupted && how_->interrupted();
 }
 
 // A snapshot knows nothing of stop_when_violated, so that waits until the start-up is over.

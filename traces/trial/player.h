@@ -42,8 +42,8 @@ class Player {
   bool start_up();
   // The same, up to the next millisecond after Run::ready(). False: that does not come.
   bool find_end_of_start_up();
-  // After that has failed: the rest of the run, without faults.
-  Played go_without_seed();
+  // After that has failed: the rest of the run, without faults; nothing if it is not to be whole.
+  Played go_without_seed(bool is_whole);
   void stand_still();
   void resume(const Trial& trial, const Play& how);
 
@@ -66,6 +66,7 @@ class Player {
   Played go_to_end(bool is_whole);
   void heal();
   bool advance(simnet::Time until);
+  bool is_start_up_given_up();
   bool end_slice();
 
   // player_result.cc
@@ -94,6 +95,7 @@ class Player {
   std::optional<faults::Nemesis> nemesis_;
   bool is_recording_ = false;
   bool has_booted_machines_ = false;
+  std::uint64_t start_up_steps_ = 0;
   std::size_t due_faults_ = 0;  // those of the plan whose time has come
 };
 

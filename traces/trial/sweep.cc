@@ -20,11 +20,7 @@ fuzz::Result run_forks(const Trial& trial, fuzz::Task task) {
   fuzz::Coverage coverage;
   std::optional<fuzz::Forks> forks;
   Play how{.seed = task.seed, .stop_when_violated = true, .branch = task.branch};
-  if (const std::optional<Boot> boot = trial.source->boots->boot_of(trial, how)) {
-    for (fuzz::Point& point : task.forks) {
-      point.at_ms = std::max<std::int64_t>(point.at_ms, boot->until.count());
-    }
-  }
+  task.forks = after_start_up(task.forks, trial.source->boots->boot_of(trial, how));
   how.coverage = task.coverage_from_ms ? &coverage : nullptr;
   how.plan = [&](const fuzz::Forks::PlanOf& plan_of) {
     return forks.emplace(task, plan_of, coverage).plan();
@@ -42,8 +38,7 @@ fuzz::Result run_forks(const Trial& trial, fuzz::Task task) {
   return forks->finish(result);
 }
 
-// `repeats_from_second_0`: the second run of a seed uses no snapshot.
-fuzz::Result run(const Trial& trial, bool repeats_from_second_0, const fuzz::Task& task) {
+fuzz::Result run(const Trial& trial, bool from_second_0, const fuzz::Task& task) {
   if (!task.forks.empty()) {
     return run_forks(trial, task);
   }
@@ -51,7 +46,7 @@ fuzz::Result run(const Trial& trial, bool repeats_from_second_0, const fuzz::Tas
   const Played played = play(trial, {.seed = task.seed,
                                      .branch = task.branch,
                                      .coverage = task.coverage_from_ms ? &coverage : nullptr,
-.from_second_0 = task.second && repeats_from_second_0});
+                                     .from_second_0 = from_second_0});
   const traces::Verdict& verdict = played.trace.verdict;
   commands::Counted counted{played.events, verdict.at_us, played.struck, played.situations,
                             {}, played.trace.checkpoints};
@@ -75,20 +70,43 @@ std::string dead_trace(const Trial& trial, const fuzz::Task& task, const std::st
   return traces::Apart(begin, kLimit_s).wait().value_or("");
 }
 
-// A branch may belong to any block of seeds, which is not worth a snapshot for one run.
-void prepare(const Trial& trial, const fuzz::Task& task) {
-  if (task.branch.empty() && task.forks.empty() && !task.second) {
-    prepare_start_up(trial, {.seed = task.seed});
-  }
-}
+// Decides where a worker begins, just before it is forked.
+class Starts {
+ public:
+  Starts(const Trial& trial, bool repeats_all_from_second_0)
+      : trial_(trial), repeats_all_from_second_0_(repeats_all_from_second_0) {}
 
-fuzz::Subject subject_for(const Trial& trial, bool repeats_from_second_0) {
-  return {.run = std::bind_front(run, std::cref(trial), repeats_from_second_0),
+  // The first repeat of each block of seeds begins at second 0, which checks their start-up. A
+  // branch may belong to any block, which is not worth a snapshot for one run.
+  void prepare(const fuzz::Task& task) {
+    const Play how{.seed = task.seed};
+    const std::optional<Boot> boot = trial_.source && trial_.source->boots
+                                         ? trial_.source->boots->boot_of(trial_, how)
+                                         : std::nullopt;
+    from_second_0_ = boot && task.second &&
+                     (checked_.insert(boot->seed).second || repeats_all_from_second_0_);
+    if (task.branch.empty() && task.forks.empty() && !task.second) {
+      prepare_start_up(trial_, how);
+    }
+  }
+  bool from_second_0() const { return from_second_0_; }
+
+ private:
+  const Trial& trial_;
+  const bool repeats_all_from_second_0_;
+  std::set<std::uint64_t> checked_;  // boot seeds
+  bool from_second_0_ = false;
+};
+
+fuzz::Subject subject_for(const Trial& trial, bool repeats_all_from_second_0) {
+  const auto starts = std::make_shared<Starts>(trial, repeats_all_from_second_0);
+  return {.run = [&trial, starts](
+                     const fuzz::Task& task) { return run(trial, starts->from_second_0(), task); },
           .program = {},
           .request = {},
           .forks = trial.may_fork && trial.source && trial.source->boots,
           .trace_of_dead = std::bind_front(dead_trace, std::cref(trial)),
-          .prepare = std::bind_front(prepare, std::cref(trial))};
+          .prepare = std::bind_front(&Starts::prepare, starts)};
 }
 
 }  // namespace

@@ -34,8 +34,9 @@ class Snapshots : public ComposeCommand {
   }
 
   std::string digests(const std::string& seeds, const std::string& jobs) {
-    expect({"test", "compose.yaml", "--seeds", seeds, "--jobs", jobs, "--digests", "digests"}, 0);
-    return read("digests");
+    const std::string out =
+        expect({"test", "compose.yaml", "--seeds", seeds, "--jobs", jobs, "--digests"}, 0).out;
+    return out.substr(0, out.find("Seeds"));
   }
   // What follows `word` in the line that a service prints.
   std::string printed(const std::string& word, int seed) {
@@ -92,10 +93,17 @@ TEST_F(Snapshots, FaultsStrikeInTheStartUpOnlyIfSomebodyAsks) {
   folder_.write("early.json", trace.dump());
   expect({"replay", "early.json"}, 2, {"early.json: plan: expected no fault before "});
 
-  top_ = "x-drawproof: {faults: [crash], faults_in_start_up: true, duration: 900ms}\n";
-  trace = trace_of("1");
-  EXPECT_FALSE(trace.at("scenario").contains("boot"));
-  EXPECT_LT(trace.at("plan").at("faults").at(0).at("at_ms"), 1000);
+  top_ = "x-drawproof: {faults: [crash], faults_in_start_up: true, duration: 3s}\n";
+  EXPECT_FALSE(trace_of("1").at("scenario").contains("boot"));
+  int early_faults = 0;
+  for (const char* const seed : {"1", "2", "3", "4", "5", "6"}) {
+    const Ended ended = expect({"test", "compose.yaml", "--seed", seed, "--print-plan"}, 0);
+    const faults::Json plan = input::parse_json(ended.out, "plan");
+    for (const faults::Json& fault : plan.at("faults")) {
+      early_faults += fault.at("at_ms") < 1000 ? 1 : 0;
+    }
+  }
+  EXPECT_GT(early_faults, 0);
 }
 
 TEST_F(Snapshots, OneThatIsLargerThanTheBudgetIsNotKept) {
@@ -110,6 +118,7 @@ TEST_F(Snapshots, OneThatIsLargerThanTheBudgetIsNotKept) {
 
 TEST_F(Snapshots, ARunGoesOnFromAnyMomentWithItsDigest) {
   add_sharer();
+  top_ = "x-drawproof: {faults: []}\n";
   const faults::Json saved = trace_of("1");
   const auto nothing = [](const std::string&) { return std::optional<std::string>(); };
   const trial::Trial trial = compose::trial_for_trace({.file = folder_.file("compose.yaml"),
@@ -127,7 +136,8 @@ TEST_F(Snapshots, ARunGoesOnFromAnyMomentWithItsDigest) {
          .memory_bytes = memory_bytes});
     for (const int at_ms : {1500, 2500, 3500, 2200, 500, 2500}) {
       ASSERT_TRUE(replays.go({.before = simnet::Time(milliseconds(at_ms))}, true)) << at_ms;
-      EXPECT_LT(replays.position().now, simnet::Time(milliseconds(at_ms)));
+      EXPECT_GE(replays.position().next, simnet::Time(milliseconds(at_ms)));
+      EXPECT_LT(replays.position().now, simnet::Time(milliseconds(at_ms + 1000)));
       const std::string text = replays.finish({}).value_or("");
       EXPECT_EQ(system->parse(text).verdict, trace.verdict) << at_ms;
     }
@@ -149,6 +159,49 @@ TEST_F(Snapshots, NothingOutlivesACommandThatIsKilled) {
   }
   prctl(PR_SET_CHILD_SUBREAPER, 0);
   EXPECT_GT(orphans, 0);
+}
+
+TEST_F(Snapshots, ProveCountsOnlyTheDiskCallsAfterTheStartUp) {
+  top_ = "x-drawproof: {faults: [power_cut]}\n";
+  add("server", "echo a >/a; sync; sleep 1.5; echo b >/b; sleep 999", "restart: always");
+  add_late_client("sleep 2");
+  const auto proof = [&] { return expect({"prove", "compose.yaml", "--json"}, 0).out; };
+  const auto runs_in = [](const std::string& json) {
+    const faults::Json flat = input::parse_json(json, "output").flatten();
+    std::int64_t runs = 0;
+    for (const auto& [path, value] : flat.items()) {
+      runs += path.ends_with("/runs") ? value.get<std::int64_t>() : 0;
+    }
+    return runs;
+  };
+  const std::int64_t with_snapshots = runs_in(proof());
+  EXPECT_GT(with_snapshots, 2);
+  const Variable none("DRAWPROOF_SNAPSHOT_MB", "0");
+  EXPECT_EQ(runs_in(proof()), with_snapshots);
+}
+
+// Its features lie right after the start-up, so the search also chooses points before that end.
+TEST_F(Snapshots, BranchesOfACampaignLeaveTracesThatReplay) {
+  top_ = "x-drawproof: {faults: [pause], duration: 2s}\n";
+  add_late_client(asserts("reachability", R"("must_hit": true)") +
+                  "sleep 1; [ $(od -An -N1 -tu1 /dev/urandom) -gt 12 ]");
+  expect({"fuzz", "compose.yaml", "--runs", "40", "--search", "guided", "--seed-base", "1",
+          "--shrink", "0"},
+         1);
+  const faults::Json campaign =
+      input::parse_json(expect({"campaign", "show", "campaign.db", "--json"}, 0).out, "output");
+  EXPECT_GT(campaign.at("search").at("branches"), 0);
+  expect({"replay", campaign.at("findings").at(0).at("trace"), "--verify"}, 1);
+}
+
+TEST_F(Snapshots, SigtermEndsAnExplanationAtOnce) {
+  client("client", "i=0; while [ $i -lt 300000 ]; do i=$((i + 1)); done; exit 1");
+  expect({"test", "compose.yaml", "--seed", "1", "--save-trace", "trace.json"}, 1);
+  const Ended ended = cli_test::run_program(cli_test::drawproof(),
+                                            {"explain", "trace.json", "--budget", "1000runs"},
+                                            SIGTERM, milliseconds(1000), {folder_.path(), ""});
+  EXPECT_EQ(ended.code, 130) << ended.err;
+  EXPECT_EQ(ended.out, "");
 }
 
 TEST_F(Snapshots, WithoutABudgetAnExplanationMakesNoExperiments) {
