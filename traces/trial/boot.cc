@@ -13,6 +13,11 @@ fuzz::Branch after_start_up(fuzz::Branch branch, const std::optional<Boot>& boot
   return branch;
 }
 
+bool has_fault_before(const faults::Plan& plan, std::chrono::milliseconds until) {
+  return std::ranges::any_of(
+      plan.faults, [&](const faults::Fault& fault) { return fault.at_ms < until.count(); });
+}
+
 faults::Json to_json(const Boot& boot) {
   return {{"seed", boot.seed}, {"until_ms", boot.until.count()}};
 }

@@ -8,6 +8,7 @@
 #include <string>
 
 #include "faults/input.h"
+#include "faults/plan.h"
 #include "traces/fuzz/search/branch.h"
 
 namespace trial {
@@ -22,6 +23,9 @@ inline constexpr const char* kBootMember = "boot";  // of a scenario
 
 // A branch shares the start-up too, so its points within that are moved to the end of it.
 fuzz::Branch after_start_up(fuzz::Branch branch, const std::optional<Boot>& boot);
+
+// A run with such a fault cannot share its start-up, although that still has the boot seed.
+bool has_fault_before(const faults::Plan& plan, std::chrono::milliseconds until);
 
 faults::Json to_json(const Boot& boot);
 // Null: the scenario has none. Errors: faults::InputError.

@@ -22,13 +22,16 @@ constexpr double kShortestLimit_s = 60;
 constexpr double kPatience = 5;
 
 // Whether the run begins exactly as every other one with this boot.
-bool has_plain_start_up(const Boot& boot, const Play& how) {
+bool has_plain_start_up(const Boot& boot, const Trial& trial, const Play& how) {
   const auto is_later = [&](const simnet::Tape::Entry& entry) {
     return simnet::Tape::is_reseed(entry) &&
            std::cmp_greater_equal(entry.occurrence, boot.until.count());
   };
   const bool turns_early = how.future != 0 && std::chrono::seconds(how.turn_at_s) < boot.until;
-  return !how.from_second_0 && how.journal == nullptr && !turns_early &&
+  const bool has_early_faults = how.recipe != nullptr
+                                    ? has_fault_before(how.recipe->plan, boot.until)
+                                    : trial.plan && has_fault_before(*trial.plan, boot.until);
+  return !how.from_second_0 && how.journal == nullptr && !turns_early && !has_early_faults &&
          (how.recipe == nullptr || std::ranges::all_of(how.recipe->tape, is_later));
 }
 
@@ -56,25 +59,55 @@ std::optional<Played> Boots::find_start_up(const Trial& trial, const Play& how,
   auto player = std::make_unique<Player>(trial, limited, Player::ForSnapshot{.seed = 1});
   const auto spent_s = stopwatch_of(player->world());
   limited.interrupted = [&] { return spent_s() > kStartUpLimit_s; };
-  if (!player->find_end_of_start_up()) {
+  if (!player->find_end_of_start_up(simnet::Time(trial.lasts))) {
     return player->go_without_seed(!limited.interrupted());
   }
   limit_s_ = std::clamp(kPatience * spent_s(), kShortestLimit_s, kStartUpLimit_s);
   seeds_per_boot_ = seeds_per_boot;
   until_ = player->boot().until;
+  start_ups_[1] = {.until = until_};
   keep(std::move(player));
   return std::nullopt;
 }
 
-std::optional<Boot> Boots::boot_of(const Trial& trial, const Play& how) const {
+Boots::StartUp Boots::start_up_of(const Trial& trial, std::uint64_t boot_seed) {
+  if (const auto known = start_ups_.find(boot_seed); known != start_ups_.end()) {
+    return known->second;
+  }
+  StartUp found{.until = until_};
+  found.gets_ready = make(trial, {.seed = boot_seed, .until = until_}, [&](Player& player) {
+    const bool is_ready = player.find_end_of_start_up(simnet::Time(until_ + trial.calm));
+    found.until = player.boot().until;
+    return is_ready;
+  });
+  if (!terminal::interrupted()) {
+    start_ups_.emplace(boot_seed, found);
+  }
+  return found;
+}
+
+std::optional<Boot> Boots::boot_of(const Trial& trial, const Play& how) {
   if (how.recipe != nullptr) {
     return boot_in(how.recipe->scenario);
   }
-  const auto is_early = [&](const faults::Fault& fault) { return fault.at_ms < until_.count(); };
-  if (seeds_per_boot_ == 0 || (trial.plan && std::ranges::any_of(trial.plan->faults, is_early))) {
+  if (seeds_per_boot_ == 0 || (trial.plan && has_fault_before(*trial.plan, until_))) {
     return std::nullopt;
   }
-  return Boot{.seed = ((how.seed - 1) / seeds_per_boot_) + 1, .until = until_};
+  const std::uint64_t boot_seed = ((how.seed - 1) / seeds_per_boot_) + 1;
+  return Boot{.seed = boot_seed, .until = start_up_of(trial, boot_seed).until};
+}
+
+Trial Boots::fitted_to_start_up(Trial trial, const Play& how) {
+  const std::optional<Boot> boot = how.recipe == nullptr ? boot_of(trial, how) : std::nullopt;
+  if (boot) {
+    trial.faults_from += boot->until - until_;
+    trial.lasts += std::chrono::ceil<std::chrono::seconds>(boot->until - until_);
+    if (const auto known = start_ups_.find(boot->seed);
+        known != start_ups_.end() && !known->second.gets_ready) {
+      trial.kinds.emplace();
+    }
+  }
+  return trial;
 }
 
 std::list<Boots::Snapshot>::iterator Boots::find(const Boot& boot) {
@@ -84,13 +117,17 @@ std::list<Boots::Snapshot>::iterator Boots::find(const Boot& boot) {
 void Boots::prepare(const Trial& trial, const Play& how) {
   const std::optional<Boot> boot = boot_of(trial, how);
   if (!boot || memory_bytes_ == 0 || given_up_.contains(boot->seed) ||
-      !has_plain_start_up(*boot, how)) {
+      !has_plain_start_up(*boot, trial, how)) {
     return;
   }
   if (const auto found = find(*boot); found != snapshots_.end()) {
     snapshots_.splice(snapshots_.begin(), snapshots_, found);
     return;
   }
+  make(trial, *boot, &Player::start_up);
+}
+
+bool Boots::make(const Trial& trial, const Boot& boot, const std::function<bool(Player&)>& work) {
   while (!snapshots_.empty() && (snapshots_.size() >= kSnapshotsMax ||
                                  (snapshots_.size() + 1) * largest_bytes_ > memory_bytes_)) {
     drop_oldest();
@@ -99,14 +136,17 @@ void Boots::prepare(const Trial& trial, const Play& how) {
   Play watched;
   progress.watch(watched);
   auto player = std::make_unique<Player>(
-      trial, watched, Player::ForSnapshot{.seed = boot->seed, .until = boot->until});
+      trial, watched, Player::ForSnapshot{.seed = boot.seed, .until = boot.until});
   const auto spent_s = stopwatch_of(player->world());
   watched.interrupted = [&] { return terminal::interrupted() || spent_s() > limit_s_; };
-  if (player->start_up()) {
+  if (work(*player)) {
     keep(std::move(player));
-  } else if (!terminal::interrupted()) {
-    given_up_.insert(boot->seed);
+    return true;
   }
+  if (spent_s() > limit_s_) {
+    given_up_.insert(boot.seed);
+  }
+  return false;
 }
 
 void Boots::keep(std::unique_ptr<Player> player) {
@@ -141,7 +181,7 @@ void Boots::drop_oldest() {
 
 std::unique_ptr<Player> Boots::take(const Trial& trial, const Play& how) {
   const std::optional<Boot> boot = boot_of(trial, how);
-  const auto found = boot && has_plain_start_up(*boot, how) ? find(*boot) : snapshots_.end();
+  const auto found = boot && has_plain_start_up(*boot, trial, how) ? find(*boot) : snapshots_.end();
   if (found == snapshots_.end()) {
     return nullptr;
   }

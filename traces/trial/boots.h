@@ -7,6 +7,7 @@
 #include <sys/types.h>
 
 #include <list>
+#include <map>
 #include <memory>
 #include <set>
 
@@ -26,14 +27,19 @@ class Boots {
   Boots& operator=(const Boots&) = delete;
 
   // Runs seed 1 until its scene is ready (Run::ready()). From then on, each block of
-  // `seeds_per_boot` seeds shares a start-up of that length. Returns the whole run instead if the
-  // scene is not ready within Trial::lasts; it is interrupted after ten minutes of processor time.
+  // `seeds_per_boot` seeds shares a start-up of at least that length. Returns the whole run instead
+  // if the scene is not ready within Trial::lasts; it is interrupted after ten minutes of processor
+  // time.
   std::optional<Played> find_start_up(const Trial& trial, const Play& how,
                                       std::uint64_t seeds_per_boot);
 
   bool has_snapshots() const { return !snapshots_.empty(); }
-  // Null: this run has no shared start-up.
-  std::optional<Boot> boot_of(const Trial& trial, const Play& how) const;
+  // Null: this run has no shared start-up. For a new run, this and the next function run the
+  // start-up if its length is not known yet.
+  std::optional<Boot> boot_of(const Trial& trial, const Play& how);
+  // The trial from which this run draws its recipe. Its faults come later if the start-up is slower
+  // than the first one. It has none if the scene does not get ready, because they could hide that.
+  Trial fitted_to_start_up(Trial trial, const Play& how);
   // Makes the snapshot for this run, unless it exists or does not fit into the memory.
   void prepare(const Trial& trial, const Play& how);
   // The snapshot for this run, ready to go on. Null: there is none.
@@ -46,15 +52,24 @@ class Boots {
     pid_t owner = 0;
   };
 
+  struct StartUp {
+    std::chrono::milliseconds until{};
+    bool gets_ready = true;
+  };
+
+  StartUp start_up_of(const Trial& trial, std::uint64_t boot_seed);
+  // Runs a start-up with `work`, and keeps its snapshot if that returns true. False: it has not.
+  bool make(const Trial& trial, const Boot& boot, const std::function<bool(Player&)>& work);
   std::list<Snapshot>::iterator find(const Boot& boot);
   void keep(std::unique_ptr<Player> player);
   void drop_oldest();
 
   std::uint64_t memory_bytes_;
-  std::uint64_t largest_bytes_ = 0;   // of a snapshot so far
-  std::uint64_t seeds_per_boot_ = 0;  // 0: new runs share no start-up
-  std::chrono::milliseconds until_{};
-  double limit_s_;  // of processor time, for a start-up
+  std::uint64_t largest_bytes_ = 0;             // of a snapshot so far
+  std::uint64_t seeds_per_boot_ = 0;            // 0: new runs share no start-up
+  std::chrono::milliseconds until_{};           // of the first start-up
+  std::map<std::uint64_t, StartUp> start_ups_;  // of new runs, by boot seed
+  double limit_s_;                              // of processor time, for a start-up
   std::set<std::uint64_t>
       given_up_;                   // boot seeds; their runs begin at second 0, and may hang there
   std::list<Snapshot> snapshots_;  // the one that was used last comes first

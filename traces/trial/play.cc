@@ -10,7 +10,7 @@ namespace {
 Boots* boots_of(const Trial& trial) { return trial.source ? trial.source->boots.get() : nullptr; }
 
 Player from_second_0(const Trial& trial, const Play& how) {
-  const Boots* const boots = boots_of(trial);
+  Boots* const boots = boots_of(trial);
   return {trial, how, boots == nullptr ? std::nullopt : boots->boot_of(trial, how)};
 }
 
@@ -18,9 +18,13 @@ Player from_second_0(const Trial& trial, const Play& how) {
 
 Played play(const Trial& trial, const Play& how) {
   Boots* const boots = boots_of(trial);
-  std::unique_ptr<Player> resumed = boots == nullptr ? nullptr : boots->take(trial, how);
-  if (!resumed) {
+  if (boots == nullptr) {
     return from_second_0(trial, how).go();
+  }
+  const Trial fitted = boots->fitted_to_start_up(trial, how);
+  std::unique_ptr<Player> resumed = boots->take(fitted, how);
+  if (!resumed) {
+    return from_second_0(fitted, how).go();
   }
   Played played = resumed->go();
   // Freeing the world would copy each page that it still shares with the snapshot, and a process
@@ -32,7 +36,9 @@ Played play(const Trial& trial, const Play& how) {
 }
 
 traces::Trace recipe_of(const Trial& trial, const Play& how) {
-  return from_second_0(trial, how).recipe();
+  Boots* const boots = boots_of(trial);
+  return boots == nullptr ? from_second_0(trial, how).recipe()
+                          : from_second_0(boots->fitted_to_start_up(trial, how), how).recipe();
 }
 
 void prepare_start_up(const Trial& trial, const Play& how) {

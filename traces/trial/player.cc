@@ -124,11 +124,6 @@ void Player::set_recipe() {
                      : time_of(std::ranges::min(faults, {}, &faults::Fault::at_ms));
   if (!boot_) {
     run_.set_first_fault(first_fault);
-  } else if (first_fault < simnet::Time(boot_->until)) {
-    throw faults::InputError(
-        fmt::format("plan: expected no fault before {} ms, because the start-up has none; without "
-                    "scenario.boot, a fault may strike at any time",
-                    boot_->until.count()));
   } else {
     const auto until_ms = static_cast<std::uint64_t>(boot_->until.count());
     world_.tape().replay({simnet::Tape::reseed_at(until_ms, key_of(trace_.seed).at(1))});
@@ -284,9 +279,9 @@ bool Player::start_up() {
 }
 
 // The end is set between two events, from which on this is the same as start_up().
-bool Player::find_end_of_start_up() {
+bool Player::find_end_of_start_up(simnet::Time limit) {
   boot_machines();
-  while (world_.now() < simnet::Time(trial_->lasts) && !is_stuck() && !run_.is_finished()) {
+  while (world_.now() < limit && !is_stuck() && !run_.is_finished()) {
     const simnet::Time slice_end = next_second(world_.now());
     while (!run_.is_ready() && !world_.queue().empty() && world_.queue().next_time() <= slice_end) {
       if (is_start_up_given_up()) {
@@ -296,7 +291,7 @@ bool Player::find_end_of_start_up() {
     }
     if (run_.is_ready()) {
       const auto now = std::chrono::floor<milliseconds>(world_.now().time_since_epoch());
-      boot_ = Boot{.seed = world_.seed(), .until = now + milliseconds(1)};
+      boot_ = Boot{.seed = world_.seed(), .until = std::max(boot().until, now + milliseconds(1))};
       world_.run_until(std::min(slice_end, simnet::Time(boot().until) - simnet::Duration(1)));
       return start_up();
     }
@@ -320,13 +315,21 @@ Played Player::go() {
     boot_machines();
     return go_to_end(true);
   }
+  // Events of equal time run in the order in which they were scheduled. So a run that could go on
+  // from a snapshot schedules its faults only after the start-up, as it would there.
+  const bool has_early_faults = has_fault_before(trace_.plan, boot_->until);
+  if (has_early_faults) {
+    begin_faults_and_steps();
+  }
   if (run_.is_starting_up() && !start_up()) {
     return go_to_end(false);
   }
   if (how_->coverage != nullptr) {
     cover(*how_->coverage);
   }
-  begin_faults_and_steps();
+  if (!has_early_faults) {
+    begin_faults_and_steps();
+  }
   scene_->seed_begins();
   return go_to_end(true);
 }

@@ -21,7 +21,7 @@ class Player {
  public:
   struct ForSnapshot {
     std::uint64_t seed = 0;
-    std::chrono::milliseconds until{};  // 0: find_end_of_start_up() will tell
+    std::chrono::milliseconds until{};  // find_end_of_start_up() may make it later
   };
 
   // A whole run.
@@ -40,8 +40,9 @@ class Player {
 
   // False: Play::interrupted has ended it.
   bool start_up();
-  // The same, up to the next millisecond after Run::ready(). False: that does not come.
-  bool find_end_of_start_up();
+  // The same, but at least up to the next millisecond after Run::ready(). False: that has not come
+  // by `limit`.
+  bool find_end_of_start_up(simnet::Time limit);
   // After that has failed: the rest of the run, without faults; nothing if it is not to be whole.
   Played go_without_seed(bool is_whole);
   void stand_still();

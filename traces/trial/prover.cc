@@ -30,8 +30,12 @@ class TrialProver final : public commands::Prover {
     space.recipe.made_by = {system_.name, ""};
     space.recipe.seed = how.seed;
     space.recipe.scenario = machines.at("scenario");
-    if (trial_.source && trial_.source->boots) {
-      if (const auto boot = trial_.source->boots->boot_of(trial_, {.seed = how.seed})) {
+    std::chrono::milliseconds faults_from = trial_.faults_from;
+    if (Boots* const boots = trial_.source ? trial_.source->boots.get() : nullptr) {
+      if (const auto boot = boots->boot_of(trial_, {.seed = how.seed})) {
+        const Trial fitted = boots->fitted_to_start_up(trial_, {.seed = how.seed});
+        faults_from = fitted.faults_from;
+        space.recipe.scenario["duration_s"] = fitted.lasts.count();
         space.recipe.scenario[kBootMember] = to_json(*boot);
         prepare_start_up(trial_, {.seed = how.seed});
       }
@@ -46,10 +50,10 @@ class TrialProver final : public commands::Prover {
       space.scope.checked = {fmt::format("{}.", fmt::join(*checks, "; "))};
     }
     space.scope.real = {"The programs of the trial's machines."};
-    space.allows = [this, struck = machines.at("struck")](const faults::Fault& fault) {
+    space.allows = [this, faults_from, struck = machines.at("struck")](const faults::Fault& fault) {
       const Json& kinds = struck.at(fault.hosts.front());
       return (!trial_.kinds || std::ranges::count(*trial_.kinds, fault.kind) != 0) &&
-             fault.at_ms >= trial_.faults_from.count() &&
+             fault.at_ms >= faults_from.count() &&
              std::find(kinds.begin(), kinds.end(), to_string(fault.kind)) != kinds.end();
     };
     if (trial_.source) {

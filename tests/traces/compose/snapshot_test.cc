@@ -88,10 +88,9 @@ TEST_F(Snapshots, FaultsStrikeInTheStartUpOnlyIfSomebodyAsks) {
   expect({"test", "compose.yaml", "--seed", "1", "--plan", "plan.json"}, 0, {"0.2 s  FAULT"});
 
   top_ = "x-drawproof: {faults: []}\n";
-  faults::Json trace = trace_of("1");
-  trace["plan"] = input::parse_json(read("plan.json"), "plan.json");
-  folder_.write("early.json", trace.dump());
-  expect({"replay", "early.json"}, 2, {"early.json: plan: expected no fault before "});
+  ASSERT_TRUE(trace_of("1").at("scenario").contains("boot"));
+  expect({"debug", "trace.json", "-c", "add crash:server@0.2+0.1", "-c", "go 0.25", "-c", "list"},
+         0, {"holds", "0.200000 s", "FAULT"});
 
   top_ = "x-drawproof: {faults: [crash], faults_in_start_up: true, duration: 3s}\n";
   EXPECT_FALSE(trace_of("1").at("scenario").contains("boot"));
@@ -104,6 +103,35 @@ TEST_F(Snapshots, FaultsStrikeInTheStartUpOnlyIfSomebodyAsks) {
     }
   }
   EXPECT_GT(early_faults, 0);
+}
+
+// Of its blocks, each start-up lasts from 1 to 16 seconds.
+TEST_F(Snapshots, FaultsWaitForASlowerStartUp) {
+  top_ = "x-drawproof: {faults: [crash], seeds_per_boot: 1, duration: 5s}\n";
+  add("setup", "sleep $((1 + $(od -An -N1 -tu1 /dev/urandom) % 16))");
+  add("client", "sleep 4",
+      "x-drawproof: {role: client}, "
+      "depends_on: {setup: {condition: service_completed_successfully}}");
+  std::set<std::int64_t> ends_ms;
+  for (const char* const seed : {"1", "2", "3", "4", "5", "6", "7", "8"}) {
+    const Ended ended = expect(
+        {"test", "compose.yaml", "--seed", seed, "--save-trace", "trace.json", "--force"}, 0);
+    EXPECT_LT(ended.out.find("setup      ends with code 0"), ended.out.find("FAULT")) << ended.out;
+    const faults::Json trace = input::parse_json(read("trace.json"), "trace.json");
+    ends_ms.insert(trace.at("scenario").at("boot").at("until_ms").get<std::int64_t>());
+  }
+  EXPECT_GT(ends_ms.size(), 1U);
+}
+
+// A crash would start the set-up again, with another chance.
+TEST_F(Snapshots, NoFaultHidesAStartUpThatHangsForSomeBootSeeds) {
+  top_ = "x-drawproof: {faults: [crash], seeds_per_boot: 1, grace: 20s}\n";
+  add("setup", "[ $(od -An -N1 -tu1 /dev/urandom) -gt 40 ] || sleep 999; sleep 1");
+  add("client", "sleep 9",
+      "x-drawproof: {role: client}, "
+      "depends_on: {setup: {condition: service_completed_successfully}}");
+  expect({"test", "compose.yaml", "--seeds", "1..20"}, 1,
+         {"client still waits for setup", "It fails without faults"});
 }
 
 TEST_F(Snapshots, OneThatIsLargerThanTheBudgetIsNotKept) {
