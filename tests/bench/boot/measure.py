@@ -199,12 +199,13 @@ def memory_mb(root):
 def campaign():
     """With the budget that a machine with 8 GB has by default."""
     Path("campaign.db").unlink(missing_ok=True)
+    shutil.rmtree("findings", ignore_errors=True)
     fuzz = subprocess.Popen(
         [
             PROGRAM,
             "fuzz",
             "vendure/compose.yaml",
-            "--for",
+            "--time",
             "30m",
             "--jobs",
             "2",
@@ -218,7 +219,9 @@ def campaign():
     while fuzz.poll() is None:
         most_mb = max(most_mb, memory_mb(fuzz.pid))
         time.sleep(2)
-    print(f"Vendure, a campaign of 30 minutes: at most {most_mb} MB, exit code {fuzz.returncode}")
+    if fuzz.returncode not in (0, 1):
+        sys.exit(f"the campaign has ended with {fuzz.returncode}")
+    print(f"Vendure, a campaign of 30 minutes: at most {most_mb} MB")
 
 
 ALL = {
