@@ -380,8 +380,8 @@ bool Player::advance(simnet::Time until) {
   return true;
 }
 
-// A snapshot is made in the process of the command, which nobody watches. So its caller is also
-// asked between the slices, in case virtual time hardly passes.
+// A start-up may run in the process of the command, which has no hang detection. So it also polls
+// Play::interrupted within a slice, in case virtual time hardly passes.
 bool Player::is_start_up_given_up() {
   constexpr std::uint64_t kEventsPerQuestion = 256;
   return ++start_up_steps_ % kEventsPerQuestion == 0 && how_->interrupted && how_->interrupted();

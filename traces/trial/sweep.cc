@@ -76,8 +76,8 @@ class Starts {
   Starts(const Trial& trial, bool repeats_all_from_second_0)
       : trial_(trial), repeats_all_from_second_0_(repeats_all_from_second_0) {}
 
-  // The first repeat of each block of seeds begins at second 0, which checks their start-up. A
-  // branch may belong to any block, which is not worth a snapshot for one run.
+  // The first repeat of each block of seeds begins at second 0, which checks their start-up.
+  // A dropped snapshot is made again only for a seed, because branches jump between blocks.
   void prepare(const fuzz::Task& task) {
     const Play how{.seed = task.seed};
     const std::optional<Boot> boot = trial_.source && trial_.source->boots
