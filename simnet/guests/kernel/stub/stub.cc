@@ -272,6 +272,9 @@ void on_signal(int number, const siginfo_t* signal, ucontext_t* context) {
       stub_enter(&channel.registers);
     }
     fetch_arguments(channel, static_cast<std::size_t>(signal->si_syscall));
+  } else if (number == SIGSEGV) {  // mostly an instruction that the simulator emulates
+    constexpr std::size_t kLongestEmulated_bytes = 3;
+    fetch(channel.read, static_cast<Address>(place), kLongestEmulated_bytes);
   }
   give_turn(channel);
   serve(channel);
