@@ -84,6 +84,9 @@ struct Program {
   std::function<void(simnet::Host&, const std::string& gap)> on_gap = {};
   // Called when it makes or accepts a connection, or sends a datagram. May be empty.
   std::function<void(simnet::Host&)> on_network_use = {};
+  // Asked before a thread opens an Internet socket. While it returns true, the thread waits, and it
+  // is asked again each millisecond. May be empty.
+  std::function<bool(simnet::Host&)> holds_sockets = {};
 };
 
 // Whether this entry of World::aborts() is about a guest that had to be stopped.

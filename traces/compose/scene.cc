@@ -14,8 +14,6 @@
 namespace compose {
 namespace {
 
-// Between the end of faults and clients, and the final services.
-constexpr simnet::Duration kSettling = std::chrono::seconds(5);
 constexpr simnet::Duration kRestartDelay = std::chrono::seconds(1);
 constexpr const char* kAllStart = "every service starts";
 constexpr const char* kAllRecover = "every server recovers";
@@ -32,7 +30,8 @@ Scene::Scene(trial::Run& run, const Project& project, const Plan& plan, Observed
       project_(project),
       plan_(plan),
       observed_(observed),
-      reports_(run, project, plan.expected) {
+      reports_(run, project, plan.expected),
+      head_start_(run) {
   // All that is written before the faults begin is made durable: a real set-up is long past then.
   if (run.is_starting_up()) {
     reports_.on_setup = [this] { run_.ready(); };
@@ -102,6 +101,7 @@ void Scene::await_setup() {
 void Scene::start_up_ends() { write_back_everything(); }
 
 void Scene::seed_begins() {
+  head_start_.clients_start();
   if (plan_.awaits_setup && !reports_.setup_at) {
     await_setup();
   }
@@ -144,6 +144,9 @@ void Scene::start(Replica& replica) {
   if (replica.starts++ == 0 && replica.service.role == Role::client && observed_ != nullptr) {
     observed_->first_client = observed_->first_client.value_or(run_.world().now());
   }
+  if (replica.service.role == Role::server) {
+    head_start_.server_starts(replica.host->id());
+  }
   try {
     *guest = guests::start_program(*replica.host, program_of(replica));
     replica.disk_changes_before = changes_of(replica.host->disk());
@@ -179,6 +182,11 @@ guests::Program Scene::program_of(Replica& replica) {
       observed_->bank_was_called = true;
     }
   };
+  if (service.role == Role::server) {
+    program.holds_sockets = [this](simnet::Host& host) {
+      return head_start_.holds_sockets_of(host.id());
+    };
+  }
   if (!service.is_bank) {
     program.environment->insert(
         program.environment->begin(),
@@ -191,6 +199,7 @@ guests::Program Scene::program_of(Replica& replica) {
 
 // As in a container, all processes end with the first one.
 void Scene::on_exit(Replica& replica, int code) {
+  head_start_.server_ends(replica.host->id());
   const Service& service = replica.service;
   const bool restarts = service.role == Role::server && replica.restarts < service.most_restarts &&
                         (service.restart == guests::Restart::always ||
@@ -270,124 +279,6 @@ void Scene::on_ended(Replica& replica, int code) {
 
 void Scene::report(const std::string& property, Failure failure) {
   run_.violated_with_signature(property, std::move(failure.what), std::move(failure.signature));
-}
-
-// Only while somebody waits for the result.
-void Scene::check_health(Replica& replica) {
-  if (std::exchange(replica.is_checked, true)) {
-    return;
-  }
-  const HealthCheck& health = *replica.service.health;
-  const auto on_end = [this, &replica](int code, const std::string& output) {
-    replica.is_checked = false;
-    replica.is_healthy = code == 0;
-    const bool is_first = replica.last_check.empty();
-    replica.last_check = fmt::format(" (its check ends with code {}: {})", code,
-                                     run_.cleaned(output.substr(0, output.find('\n'))));
-    if (constexpr int kNotFound = 127; code == kNotFound && is_first && observed_ != nullptr) {
-      observed_->on_failure(
-          replica.host->name() + " cannot run its healthcheck" + replica.last_check, "");
-    }
-    if (replica.is_healthy) {
-      run_.tell(*replica.host, "is healthy");
-    }
-    update_soon();
-  };
-  run_.world().at(run_.world().now() + health.interval, [&health, weak = replica.guest, on_end] {
-    if (const auto guest = weak.lock(); guest && *guest) {
-      (*guest)->execute(health.command, health.timeout, on_end);
-    }
-  });
-}
-
-std::string Scene::obstacle(Replica& replica, Condition condition) {
-  const std::string& name = replica.host->name();
-  if (condition == Condition::completed) {
-    return replica.code == 0 ? "" : name + " to end with code 0";
-  }
-  if (replica.starts == 0) {
-    return name + " to start";
-  }
-  if (condition == Condition::started || !replica.service.health ||
-      (replica.is_healthy && replica.host->up())) {
-    return "";
-  }
-  check_health(replica);
-  return name + " to be healthy" + replica.last_check;
-}
-
-std::string Scene::obstacle(const Replica& dependent) {
-  std::string first;
-  for (Replica& other : replicas_) {
-    if (const auto wanted = dependent.service.depends_on.find(other.service.name);
-        wanted != dependent.service.depends_on.end()) {
-      const std::string why = obstacle(other, wanted->second);
-      if (!why.empty() && other.code && !run_.is_finished()) {
-        run_.finish();  // it would wait for ever
-      }
-      first = first.empty() ? why : first;
-    }
-  }
-  return first;
-}
-
-bool Scene::have_ended(Role role) const {
-  return std::ranges::all_of(replicas_, [role](const Replica& replica) {
-    return replica.service.role != role || replica.code;
-  });
-}
-
-void Scene::calm_begins() {
-  is_calm_ = true;
-  for (Replica& replica : replicas_) {
-    replica.is_healthy = false;
-  }
-  update_soon();
-}
-
-// Waits until all servers run and are healthy.
-void Scene::settle() {
-  bool is_ready = true;
-  for (Replica& replica : replicas_) {
-    if (replica.service.role == Role::server && !replica.code) {
-      is_ready = obstacle(replica, Condition::healthy).empty() && is_ready;
-    }
-  }
-  if (is_ready && !std::exchange(is_settling_, true)) {
-    run_.world().at(run_.world().now() + kSettling, [this] {
-      is_settled_ = true;
-      update();
-    });
-  }
-}
-
-void Scene::update_soon() {
-  run_.world().at(run_.world().now(), [this] { update(); });
-}
-
-void Scene::update() {
-  if (is_calm_ && !is_settling_ && have_ended(Role::client)) {
-    settle();
-  }
-  for (Replica& replica : replicas_) {
-    if (replica.may_start || (replica.service.role == Role::final && !is_settled_) ||
-        !obstacle(replica).empty()) {
-      continue;
-    }
-    if (replica.service.role == Role::client && run_.is_starting_up()) {
-      run_.ready();
-      continue;
-    }
-    replica.may_start = true;
-    if (replica.host->up()) {
-      const auto work = [this, &replica] { start(replica); };
-      replica.host->context().schedule(
-          run_.world().now(), std::make_unique<simnet::FunctionTask<decltype(work)>>(work));
-    }
-  }
-  if (is_settled_ && have_ended(Role::final)) {
-    run_.finish();
-  }
 }
 
 void Scene::end() {

@@ -1,6 +1,7 @@
 // One run of a project: it starts the services in their order, and judges how they end.
 #pragma once
 
+#include "traces/compose/head_start.h"
 #include "traces/compose/replica.h"
 #include "traces/compose/reports.h"
 #include "traces/trial/trial.h"
@@ -38,6 +39,7 @@ class Scene final : public trial::Scene {
   faults::Json files() const override;
 
  private:
+  // scene.cc
   void add(const Service& service);
   void boot(Replica& replica);
   void start(Replica& replica);
@@ -49,6 +51,8 @@ class Scene final : public trial::Scene {
   void end_for_good(Replica& replica, int code);
   void on_ended(Replica& replica, int code);
   void report(const std::string& property, Failure failure);
+
+  // scene_order.cc
   void check_health(Replica& replica);
   // Why the dependent must wait for this replica; empty: it need not.
   std::string obstacle(Replica& replica, Condition condition);
@@ -63,6 +67,7 @@ class Scene final : public trial::Scene {
   const Plan& plan_;  // a shared start-up runs before it is known
   Observed* const observed_;
   Reports reports_;
+  HeadStart head_start_;
   Replicas replicas_;
   std::set<std::string> opened_;  // real files
   bool is_calm_ = false;

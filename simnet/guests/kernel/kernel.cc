@@ -90,6 +90,11 @@ void Kernel::note_network_use() const {
   }
 }
 
+bool Kernel::holds_sockets() const {
+  lift_counter_ban();
+  return program->holds_sockets && program->holds_sockets(machine.host());
+}
+
 // As execvp(3).
 Executable Kernel::executable_of(Texts command) {
   const Texts environment = program->environment ? *program->environment : real_environment();

@@ -38,6 +38,7 @@ class Kernel final : public Started {
   // Tells Program::on_gap, once for each text.
   void note_gap(const std::string& gap);
   void note_network_use() const;
+  bool holds_sockets() const;
 
   int next_id() { return next_id_++; }  // of a process, a thread or a segment
   Process* find(int id);                // null: none, not even a zombie

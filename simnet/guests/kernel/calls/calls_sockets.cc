@@ -27,7 +27,8 @@ int open_netlink(Process& process, int flags, int protocol) {
   return process.descriptors.add(make_netlink_socket(process.kernel, type), flags);
 }
 
-int open_socket(Process& process, int family, int flags, int protocol) {
+int open_socket(Thread& thread, int family, int flags, int protocol) {
+  Process& process = thread.process;
   if (family == AF_NETLINK) {
     return open_netlink(process, flags, protocol);
   }
@@ -40,6 +41,11 @@ int open_socket(Process& process, int family, int flags, int protocol) {
   require(
       type != SOCK_SEQPACKET && (protocol == 0 || protocol == (tcp ? IPPROTO_TCP : IPPROTO_UDP)),
       EPROTONOSUPPORT);
+  // A thread that is killed does not wait, and so leaves the loop.
+  for (Time next; next <= process.machine.now() && process.kernel.holds_sockets();) {
+    next = process.machine.after(std::chrono::milliseconds(1));
+    thread.wait_unless_killed(next, [] { return false; });
+  }
   return process.descriptors.add((tcp ? make_tcp_socket : make_udp_socket)(process.kernel, family),
                                  flags);
 }
