@@ -29,6 +29,8 @@ void add_test(CLI::App& program, Choice& choice, Action& action) {
     if (options->seed.empty() && options->seeds.empty() && !options->prints_recipe()) {
       options->seeds = "1..100";
       options->stops_at_first = options->stop_on.empty() || options->stops_at_first;
+      options->is_free_search = options->stop_on.empty() && options->plan_file.empty() &&
+                                !options->prints_digests && !options->repeats_all;
     }
     commands::check_run_options(*options);  // before the choice, which takes a whole run
     return choice.choose({.need = commands::Need::new_runs, .has_faults = !options->has_no_faults});

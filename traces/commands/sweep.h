@@ -62,6 +62,7 @@ struct Swept {
   // A sentence for each of Trial::sometimes that too few seeds have reached.
   std::vector<std::string> missed = {};
   fuzz::Counts reached = {};  // in how many seeds each probe or situation was
+  std::string found_by = {};  // the run that has failed, in words, if it is not that of a seed
 };
 
 // Sees each run, in the order of the seeds, and may reword its failures. False ends the sweep.

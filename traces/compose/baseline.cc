@@ -9,6 +9,7 @@
 #include "traces/text.h"
 #include "traces/trial/boots.h"
 #include "traces/trial/run_progress.h"
+#include "traces/trial/sweep.h"
 
 namespace compose {
 namespace {
@@ -87,6 +88,13 @@ Json seen_in(const Project& project, const Scene::Observed& observed, const tria
   return seen;
 }
 
+// Whether this run has failed as a seed would. Seeds have more time, and only they keep to
+// `duration`.
+bool is_finding(const Project& project, const trial::Trial& calm, const traces::Verdict& verdict) {
+  return verdict.outcome == traces::Outcome::safety_violated && has_clients(project) &&
+         !project.duration && std::chrono::microseconds(verdict.at_us) < calm.lasts + calm.calm;
+}
+
 // The start-up runs in this process, so that it stays as a snapshot. The rest runs in a fork.
 // Null: it has died or hung.
 std::optional<Json> run_without_faults(const Project& project, const MakeTrial& make_trial,
@@ -122,7 +130,11 @@ std::optional<Json> run_without_faults(const Project& project, const MakeTrial& 
     }
     const trial::Played played = play(calm, how);
     progress.clear();
-    return story::dumped(seen_in(project, *observed, played));
+    Json seen = seen_in(project, *observed, played);
+    if (is_finding(project, calm, played.trace.verdict)) {
+      seen["failure"] = fuzz::to_text(trial::result_of(played, false));
+    }
+    return story::dumped(seen);
   };
   const std::optional<std::string> text = traces::Apart(rest, kLimit_s).wait();
   observed->on_failure = [](const std::string&, const std::string&) {};
@@ -188,6 +200,7 @@ Baseline run_baseline(const Project& project, const MakeTrial& make_trial) {
     baseline.faults_last = kWithoutClients;
     return baseline;
   }
+  baseline.failed_run = seen.value("failure", "");
   baseline.plan->expected = seen.at("expected").get<std::set<std::string>>();
   if (project.history) {
     baseline.plan->expected.insert(kHistoryIsDecided);

@@ -13,6 +13,7 @@ struct Baseline {
   Words checks;                             // see trial::Source
   Words warnings;                           // see trial::Source
   std::optional<trial::Violation> set_up_failure;
+  std::string failed_run;  // see trial::Source
 };
 
 // Makes the trial of a plan. `observed` is for its scenes, and may be null. All its trials have the

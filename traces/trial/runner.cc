@@ -23,6 +23,14 @@ Swept failed_set_up(const Violation& failure) {
   return {.seeds = 1, .findings = {{cause, failure.what, 1, 1, {}}}};
 }
 
+Swept sweep_of_known_run(const std::string& result, const commands::OnRun& on_run) {
+  const auto run = [&](const fuzz::Task&) { return fuzz::result_from_text(result).value(); };
+  Swept swept = commands::sweep_seeds({.run = run, .program = {}, .request = {}},
+                                      {.repeat_percent = 0}, on_run);
+  swept.found_by = "the first run, without faults";
+  return swept;
+}
+
 // What is printed, saved or compared comes from other processes, because a scene may keep something
 // in static variables.
 class TrialRunner final : public commands::Runner {
@@ -81,6 +89,9 @@ class TrialRunner final : public commands::Runner {
     commands::check_folder_can_be_made(options_.findings, "--findings");
     if (trial_.source && trial_.source->set_up_failure) {
       return failed_set_up(*trial_.source->set_up_failure);
+    }
+    if (options_.is_free_search && trial_.source && !trial_.source->failed_run.empty()) {
+      return sweep_of_known_run(trial_.source->failed_run, on_run);
     }
     return trial::sweep(trial_, how, on_run);
   }

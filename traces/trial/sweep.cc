@@ -47,12 +47,7 @@ fuzz::Result run(const Trial& trial, bool from_second_0, const fuzz::Task& task)
                                      .branch = task.branch,
                                      .coverage = task.coverage_from_ms ? &coverage : nullptr,
                                      .from_second_0 = from_second_0});
-  const traces::Verdict& verdict = played.trace.verdict;
-  commands::Counted counted{played.events, verdict.at_us, played.struck, played.situations,
-                            {}, played.trace.checkpoints};
-  counted.violated.assign(played.violated.begin(), played.violated.end());
-  fuzz::Result result =
-      commands::result_of(verdict, counted, task.compared, [&] { return played.trace; });
+  fuzz::Result result = result_of(played, task.compared);
   result.features = coverage.features();
   return result;
 }
@@ -110,6 +105,14 @@ fuzz::Subject subject_for(const Trial& trial, bool repeats_all_from_second_0) {
 }
 
 }  // namespace
+
+fuzz::Result result_of(const Played& played, bool compared) {
+  const traces::Verdict& verdict = played.trace.verdict;
+  commands::Counted counted{played.events, verdict.at_us, played.struck, played.situations,
+                            {}, played.trace.checkpoints};
+  counted.violated.assign(played.violated.begin(), played.violated.end());
+  return commands::result_of(verdict, counted, compared, [&] { return played.trace; });
+}
 
 fuzz::Subject subject_of(const Trial& trial) { return subject_for(trial, false); }
 

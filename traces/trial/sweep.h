@@ -2,6 +2,7 @@
 #pragma once
 
 #include "traces/commands/sweep.h"
+#include "traces/trial/play.h"
 #include "traces/trial/trial.h"
 
 namespace trial {
@@ -10,6 +11,9 @@ using commands::Finding;
 using commands::kTracesMax;
 using commands::SweepOptions;
 using commands::Swept;
+
+// What the process of a run hands over. `compared`: see fuzz::Task.
+fuzz::Result result_of(const Played& played, bool compared);
 
 // How a campaign makes runs of the trial, which must outlive it.
 fuzz::Subject subject_of(const Trial& trial);

@@ -55,8 +55,11 @@ faults::Json report_findings(const Trial& trial, const commands::System& system,
     const std::string property =
         finding.cause.property.empty() ? "" : finding.cause.property + ": ";
     if (!options.shown.json) {
-      traces::say("{} of {} seeds, the first is {}: {}\n\n", finding.seeds, swept.seeds,
-                  finding.first, terminal::harmless(property + finding.message));
+      const std::string where = swept.found_by.empty()
+                                    ? fmt::format("{} of {} seeds, the first is {}", finding.seeds,
+                                                  swept.seeds, finding.first)
+                                    : "Found by " + swept.found_by;
+      traces::say("{}: {}\n\n", where, terminal::harmless(property + finding.message));
     }
     (void)std::fflush(stdout);
     std::string file = keep_trace_of_dead(trial, system, finding, options);
@@ -77,6 +80,9 @@ faults::Json report_findings(const Trial& trial, const commands::System& system,
                    {"seeds", finding.seeds},
                    {"first", finding.first},
                    {"explanation", explained.is_object() ? explained : faults::Json()}});
+    if (!swept.found_by.empty()) {
+      all.back()["found_by"] = swept.found_by;
+    }
     if (!file.empty()) {
       all.back()["trace"] = file;
     }

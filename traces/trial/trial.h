@@ -80,6 +80,8 @@ struct Source {
   std::string place_of_kinds = {};  // where its files list the kinds of faults, for messages
   std::function<void(traces::Trace&)> on_read = {};  // may change a trace after it is read
   std::shared_ptr<Boots> boots = {};  // null: each run starts up by itself
+  // The fuzz::Result, as text, of a run without faults that has already failed. Empty: none has.
+  std::string failed_run = {};
 };
 
 struct Trial {

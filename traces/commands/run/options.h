@@ -34,6 +34,8 @@ struct RunOptions {
   std::vector<std::string> stop_on = {};  // properties
   std::string digests_file = {};
   std::string traces_folder = {};  // for the trace of each failing seed; empty: none
+  // Nobody has named seeds, so any run may be the one that fails.
+  bool is_free_search = false;
 
   bool prints_recipe() const { return prints_plan || prints_workload || prints_scenario; }
 };
