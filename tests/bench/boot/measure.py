@@ -76,8 +76,12 @@ def vendure():
     then = further_seed(RELEASED, 6)
     print(f"Vendure, a further seed: {now:.1f} s, without faults {calm:.1f} s")
     print(f"Vendure, a further seed, released: {then:.1f} s")
+
+
+def vendure_default():
     default, trace = find_failure("vendure")
-    boot = timed([PROGRAM, "replay", "--quiet", trace], code=1)[0] - calm
+    whole_run = timed([PROGRAM, "replay", "--quiet", trace], code=1)[0]
+    boot = whole_run - further_seed(PROGRAM, 6, "--no-faults")
     print(
         f"Vendure, the default command: {default:.0f} s, {default / boot:.2f} boots of {boot:.0f} s"
     )
@@ -228,6 +232,7 @@ ALL = {
     "shop": shop,
     "shop-debug": lambda: steps_back("shop", "db"),
     "vendure": vendure,
+    "vendure-default": vendure_default,
     "vendure-debug": lambda: steps_back("vendure", "db"),
     "real": real,
     "campaign": campaign,
