@@ -188,6 +188,14 @@ std::size_t Network::shorten_by_chance(Link& link, std::size_t size) {
   return 1 + world_.tape().below(label(kShortSize, link, number), size - 1);
 }
 
+void Network::before_messages(Watcher watcher) {
+  before_packets([watcher = std::move(watcher)](const Link& link, const Packet& packet) {
+    if (is_message(packet)) {
+      watcher(link, packet);
+    }
+  });
+}
+
 void Network::send(Link& link, Packet&& packet) {
   if (!world_.host(link.from).tcp().powered()) {
     return;
@@ -197,9 +205,7 @@ void Network::send(Link& link, Packet&& packet) {
     world_.tap()->on_sent(world_.now(), link.from, link.to, packet);
   }
   for (const Watcher& watcher : watchers_) {
-    if (is_message(packet)) {
-      watcher(link, packet);
-    }
+    watcher(link, packet);
   }
   Tape& tape = world_.tape();
   const std::uint64_t number = link.packets++;

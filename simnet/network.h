@@ -71,7 +71,9 @@ class Network {
   // From now on `watcher` is called before each message leaves: a datagram, a request to connect,
   // or a segment with data, also when it is sent again. A rule that it adds applies to that message.
   using Watcher = std::function<void(const Link&, const Packet&)>;
-  void before_messages(Watcher watcher) { watchers_.push_back(std::move(watcher)); }
+  void before_messages(Watcher watcher);
+  // The same for packets of every type.
+  void before_packets(Watcher watcher) { watchers_.push_back(std::move(watcher)); }
 
   Link& link(std::uint32_t from, std::uint32_t to);
   void send(Link& link, Packet&& packet);

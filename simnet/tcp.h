@@ -135,6 +135,11 @@ class TcpEnd {
   void probe();
   bool all_acknowledged() const { return unacknowledged_.empty(); }
 
+  // For faults. Until as many calls of release_input(), segments are acknowledged but do not reach
+  // the program, as behind a proxy that stalls.
+  void hold_input() { ++input_holds_; }
+  void release_input();
+
   // Called by the stack.
   void accept_from_syn();
   // Returns false if the segment was answered by a reset. It then counts as not received, so that
@@ -184,6 +189,7 @@ class TcpEnd {
   void retransmit(std::uint64_t sequence);
   // Returns false if the segment was answered by a reset.
   bool take_in_order(const Packet& segment);
+  bool take_early_segments();
   void continue_read();
   bool readable() const { return unread_bytes_ > 0 || received_fin_ || error_ || no_receive_; }
   std::size_t consume(const ReadBuffers& into);
@@ -218,6 +224,7 @@ class TcpEnd {
   bool is_in_call_ = false;  // it has written since it last received
   bool loses_answer_ = false;
   bool is_silent_ = false;  // no data passes, and a reset will follow
+  std::uint32_t input_holds_ = 0;
   Duration stall_{};
   PortWatcher* watcher_ = nullptr;
   Duration user_timeout_ = kUserTimeout;

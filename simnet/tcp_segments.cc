@@ -29,16 +29,25 @@ bool TcpEnd::receive(const Packet& segment) {
   if (segment.sequence < next_receive_) {
     return true;  // a duplicate
   }
-  if (segment.sequence > next_receive_) {
+  if (segment.sequence > next_receive_ || input_holds_ > 0) {
     if (early_.emplace(segment.sequence, segment).second) {
       early_bytes_ += segment.size();
     }
     return true;
   }
-  if (!take_in_order(segment)) {
-    return false;
+  return take_in_order(segment) && take_early_segments();
+}
+
+void TcpEnd::release_input() {
+  const TcpEndPtr keep(this);
+  if (--input_holds_ == 0) {
+    take_early_segments();
   }
-  while (stack_ != nullptr && !early_.empty() && early_.begin()->first == next_receive_) {
+}
+
+bool TcpEnd::take_early_segments() {
+  while (stack_ != nullptr && input_holds_ == 0 && !early_.empty() &&
+         early_.begin()->first == next_receive_) {
     const Packet next = std::move(early_.begin()->second);
     early_.erase(early_.begin());
     invariant(early_bytes_ >= next.size(), "segments that came early are counted");
