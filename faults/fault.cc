@@ -152,6 +152,10 @@ bool may_wait_for_a_task(Kind kind) {
   return kind == Kind::crash || kind == Kind::power_loss || kind == Kind::pause;
 }
 
+bool may_wait_for_a_call(Kind kind) {
+  return shape_of(kind).hosts && !shape_of(kind).aimed && kind != Kind::power_cut_when;
+}
+
 std::string_view to_string(Family family) {
   switch (family) {
     case Family::machine:

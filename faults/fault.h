@@ -78,6 +78,33 @@ enum class Kind : std::uint8_t {
 enum class Family : std::uint8_t { machine, network, clock, disk, service };
 std::string_view to_string(Family family);
 
+enum class CallMoment : std::uint8_t {
+  request,  // its last bytes are about to leave the caller
+  answer,   // its first bytes are about to leave the callee
+};
+
+// Names one call by its site, which survives most edits of a program.
+struct AtCall {
+  std::vector<std::string> callers;
+  std::vector<std::string> callees;
+  std::string operation;
+  // The operation of the call that the caller is serving. Empty: it serves none. Null: any.
+  std::optional<std::string> serving = std::nullopt;
+  std::int64_t number = 1;  // of the call among those of the site
+  CallMoment moment = CallMoment::request;
+  std::int64_t after_us = 0;  // from that moment to the strike
+
+  bool operator==(const AtCall&) const = default;
+};
+
+// What a call_error does to the request or answer that its `at_call` names.
+enum class CallEffect : std::uint8_t {
+  lose,              // the connection is silent while the fault lasts, and is then reset
+  hold,              // it arrives when the fault ends
+  repeat,            // a copy of the request goes to the same callee, on a new connection
+  repeat_elsewhere,  // the same, to the next of the callees
+};
+
 struct Fault {
   Kind kind = Kind::crash;
   std::int64_t at_ms = 0;
@@ -109,9 +136,19 @@ struct Fault {
   // Above 0, the fault waits from at_ms on for its trigger, and for_ms counts from there.
   std::int64_t at_message = 0;  // the n-th that `hosts` send to `peers`, before it leaves
   std::int64_t after_task = 0;  // the n-th that one of `hosts` runs
+  std::optional<AtCall> at_call = std::nullopt;
+  CallEffect effect = CallEffect::lose;  // call_error with at_call only
 
   bool operator==(const Fault&) const = default;
 };
+
+inline bool strikes_one_call(const Fault& fault) {
+  return fault.kind == Kind::call_error && fault.at_call;
+}
+inline bool repeats(const Fault& fault) {
+  return strikes_one_call(fault) &&
+         (fault.effect == CallEffect::repeat || fault.effect == CallEffect::repeat_elsewhere);
+}
 
 // An integer field of a fault.
 struct Number {
@@ -155,9 +192,10 @@ struct Shape {
 inline constexpr std::int64_t kDay_ms = 86'400'000;
 
 const Shape& shape_of(Kind kind);
-// Whether a fault of this kind may have `at_message`, or `after_task`.
+// Whether a fault of this kind may have `at_message`, `after_task`, or `at_call`.
 bool may_wait_for_a_message(Kind kind);
 bool may_wait_for_a_task(Kind kind);
+bool may_wait_for_a_call(Kind kind);
 std::string_view to_string(Kind kind);
 // In the order of the enumeration.
 const std::vector<Kind>& all_kinds();

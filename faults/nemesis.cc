@@ -4,6 +4,7 @@
 #include <utility>
 
 #include "faults/network.h"
+#include "faults/struck_call.h"
 
 namespace faults {
 namespace {
@@ -84,6 +85,50 @@ void Nemesis::strike_at_trigger(std::size_t index) {
   } else {
     world_.at(world_.now(), [this, index] { strike(index); });
   }
+}
+
+// A call_error that loses or holds must act before the bytes leave. All other faults are a later
+// event, because the sender is in the middle of a task.
+void Nemesis::passes(const PassingCall& call) {
+  if (triggers_ == nullptr) {
+    return;
+  }
+  for (const std::size_t index : triggers_->due_at(call)) {
+    const Fault& fault = acts_[index];
+    if (strikes_one_call(fault) && !repeats(fault)) {
+      strike_at_call(index, call);
+    } else if (!repeats(fault) || !call.request.empty()) {
+      world_.at(world_.now() + std::chrono::microseconds(fault.at_call->after_us),
+                [this, index, call] { strike_at_call(index, call); });
+    }
+  }
+}
+
+// Of the replicas that the plan names, the fault strikes the one that takes part in the call. One
+// with peers strikes all, so that it meets the retries too.
+void Nemesis::strike_at_call(std::size_t index, const PassingCall& call) {
+  if (released_) {
+    return;
+  }
+  Fault& act = acts_[index];
+  act.at_ms = to_ms(world_.now());
+  if (strikes_one_call(act)) {
+    struck_calls_[index] = std::make_shared<StruckCall>(act, call, world_);
+    act.hosts = {call.caller};
+  } else if (act.peers.empty() && (on(act, call.callee) || on(act, call.caller))) {
+    act.hosts = {on(act, call.callee) ? call.callee : call.caller};
+  }
+  act.at_call->callers = {call.caller};
+  act.at_call->callees = {call.callee};
+  strike(index);
+  if (shape_of(act.kind).lasts) {
+    world_.at(to_time(act.at_ms + act.for_ms), [this, index] { end(index); });
+  }
+}
+
+bool Nemesis::has_made(simnet::EndId end) const {
+  return std::ranges::any_of(struck_calls_,
+                             [end](const auto& call) { return call.second->sends_from(end); });
 }
 
 void Nemesis::leads(const std::string& host) { aim(aim_.leads(host)); }
@@ -218,6 +263,9 @@ void Nemesis::end(std::size_t index) {
   }
   if (!fault.calls.empty()) {
     calls_.at(index).end();
+  }
+  if (strikes_one_call(fault)) {
+    struck_calls_.at(index)->end();
   }
   spoil_names(fault, world_, false);
   for (const std::string& name : fault.hosts) {

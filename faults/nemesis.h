@@ -29,6 +29,8 @@
 
 namespace faults {
 
+class StruckCall;
+
 class Nemesis {
  public:
   // REQUIRES: every host of the plan exists in the world. The nemesis lives as long as the world
@@ -52,6 +54,11 @@ class Nemesis {
   // Call this when the system reaches `probe` while a task of `host` runs. Without it, faults that
   // wait for a probe never strike.
   void reached(std::string_view probe, const std::string& host);
+  // Call this for each call between two hosts, at both of its moments. Without it, faults with
+  // `at_call` never strike.
+  void passes(const PassingCall& call);
+  // Whether a fault has made the connection with this end, to repeat a request.
+  bool has_made(simnet::EndId end) const;
 
   // Called when a fault strikes (`strikes` is true) and when a fault with a duration ends (false).
   using Observer = std::function<void(const Fault&, bool strikes)>;
@@ -92,6 +99,7 @@ class Nemesis {
   void schedule_end(std::size_t index);
   void wait_for_trigger(std::size_t index);
   void strike_at_trigger(std::size_t index);
+  void strike_at_call(std::size_t index, const PassingCall& call);
   void aim(const Aim::Targets& targets);
   void strike_leader(const Aim::Target& target);
   void strike(std::size_t index);
@@ -123,6 +131,7 @@ class Nemesis {
   std::set<std::size_t> active_;
   std::map<std::size_t, std::vector<simnet::Network::RuleId>> rules_;
   std::map<std::size_t, FailingCalls> calls_;
+  std::map<std::size_t, std::shared_ptr<StruckCall>> struck_calls_;
   std::shared_ptr<Triggers> triggers_;  // null: no fault has one
 };
 

@@ -7,6 +7,8 @@ namespace faults {
 namespace {
 
 constexpr std::int64_t kTriggerMax = 1'000'000'000;
+constexpr std::string_view kCallMoments[] = {"request", "answer"};
+constexpr std::string_view kCallEffects[] = {"lose", "hold", "repeat", "repeat_elsewhere"};
 
 std::vector<std::string> read_names(Fields& fields, const char* name, std::string_view of_what,
                                     const std::set<std::string>* known) {
@@ -82,6 +84,44 @@ std::int64_t read_variant(Fields& fields, const Variants& variants) {
   return found - variants.words.begin();
 }
 
+AtCall read_at_call(Fields fields, const PlanNames& names) {
+  AtCall call;
+  call.callers = read_names(fields, "callers", "host", &names.hosts);
+  call.callees = read_names(fields, "callees", "host", &names.hosts);
+  call.operation = fields.text("operation");
+  if (fields.has("serving")) {
+    call.serving = fields.text_or("serving", "");
+  }
+  call.number = fields.integer_or("number", 1, 1, kTriggerMax);
+  call.moment = static_cast<CallMoment>(read_variant(fields, {"moment", kCallMoments}));
+  call.after_us = fields.integer_or("after_us", 0, 0, kTriggerMax);
+  fields.finish();
+  return call;
+}
+
+Json json_of(const AtCall& call) {
+  Json json{{"callers", call.callers}, {"callees", call.callees}, {"operation", call.operation}};
+  if (call.serving) {
+    json["serving"] = *call.serving;
+  }
+  json["number"] = call.number;
+  json["moment"] = kCallMoments[static_cast<std::size_t>(call.moment)];
+  if (call.after_us != 0) {
+    json["after_us"] = call.after_us;
+  }
+  return json;
+}
+
+void read_effect(Fields& fields, Fault& fault) {
+  fault.effect = static_cast<CallEffect>(read_variant(fields, {"effect", kCallEffects}));
+  if (fault.at_call->after_us != 0 && !repeats(fault)) {
+    fields.fail("at_call", "no after_us, because what has passed cannot be lost or held");
+  }
+  if (repeats(fault) && fault.at_call->operation.find(" /") == std::string::npos) {
+    fields.fail("effect", "lose or hold, because only a request of HTTP can be repeated");
+  }
+}
+
 Fault read_fault(Fields fields, const PlanNames& names) {
   Fault fault;
   fault.kind = kind_from(fields, "kind", fields.text("kind"));
@@ -107,6 +147,14 @@ Fault read_fault(Fields fields, const PlanNames& names) {
     fault.name = fields.text("name");
     check_name(fields, fault, names);
   }
+  if (may_wait_for_a_call(fault.kind) && fields.has("at_call")) {
+    fault.at_call = read_at_call(Fields(fields.object("at_call"), fields.path("at_call")), names);
+  }
+  if (strikes_one_call(fault)) {
+    read_effect(fields, fault);
+    fields.finish();
+    return fault;
+  }
   for (const Number& number : shape.numbers) {
     fault.*number.member = read_number(fields, number);
   }
@@ -117,10 +165,10 @@ Fault read_fault(Fields fields, const PlanNames& names) {
     read_calls(fields, fault);
   }
   fault.variant = read_variant(fields, shape.variants);
-  if (may_wait_for_a_message(fault.kind)) {
+  if (may_wait_for_a_message(fault.kind) && !fault.at_call) {
     fault.at_message = fields.integer_or("at_message", 0, 1, kTriggerMax);
   }
-  if (may_wait_for_a_task(fault.kind)) {
+  if (may_wait_for_a_task(fault.kind) && !fault.at_call) {
     fault.after_task = fields.integer_or("after_task", 0, 1, kTriggerMax);
   }
   fields.finish();
@@ -158,6 +206,13 @@ Json to_json(const Fault& fault) {
   }
   if (shape.named) {
     json["name"] = fault.name;
+  }
+  if (fault.at_call) {
+    json["at_call"] = json_of(*fault.at_call);
+  }
+  if (strikes_one_call(fault)) {
+    json["effect"] = kCallEffects[static_cast<std::size_t>(fault.effect)];
+    return json;
   }
   for (const Number& number : shape.numbers) {
     json[std::string(number.name)] = fault.*number.member;

@@ -4,6 +4,15 @@
 #include <utility>
 
 namespace faults {
+namespace {
+
+bool is_of(const AtCall& site, const PassingCall& call) {
+  return site.operation == call.operation && (!site.serving || *site.serving == call.serving) &&
+         std::ranges::count(site.callers, call.caller) != 0 &&
+         std::ranges::count(site.callees, call.callee) != 0;
+}
+
+}  // namespace
 
 Triggers::Triggers(simnet::World& world, std::function<void(std::size_t)> strike)
     : world_(world), strike_(std::move(strike)) {
@@ -22,7 +31,25 @@ Triggers::Triggers(simnet::World& world, std::function<void(std::size_t)> strike
 }
 
 void Triggers::arm(std::size_t number, const Fault& fault) {
-  armed_[number] = {&fault, std::max(fault.at_message, fault.after_task)};
+  armed_[number] = {
+      &fault, fault.at_call ? fault.at_call->number : std::max(fault.at_message, fault.after_task)};
+}
+
+std::vector<std::size_t> Triggers::due_at(const PassingCall& call) {
+  std::vector<std::size_t> due;
+  for (auto& [number, armed] : armed_) {
+    const std::optional<AtCall>& site = armed.fault->at_call;
+    if (site && call.moment == CallMoment::request && is_of(*site, call) && --armed.left == 0) {
+      armed.call = call.id;
+    }
+    if (armed.call == call.id && site->moment == call.moment) {
+      due.push_back(number);
+    }
+  }
+  for (const std::size_t number : due) {
+    armed_.erase(number);
+  }
+  return due;
 }
 
 void Triggers::count(const std::function<bool(const Fault&)>& is_for) {

@@ -1,15 +1,32 @@
-// Counts messages and tasks for the faults that name one (Fault::at_message, Fault::after_task).
+// Counts messages, tasks and calls for the faults that name one (Fault::at_message, after_task and
+// at_call).
 #pragma once
 
 #include <cstddef>
 #include <cstdint>
 #include <functional>
 #include <map>
+#include <optional>
+#include <string>
 
 #include "faults/fault.h"
 #include "simnet/world.h"
 
 namespace faults {
+
+// A request or an answer that is about to leave its sender.
+struct PassingCall {
+  std::uint64_t id = 0;  // equal for both moments of a call
+  CallMoment moment = CallMoment::request;
+  std::string caller;
+  std::string callee;
+  std::string operation;
+  std::string serving;
+  simnet::EndId caller_end = 0;
+  simnet::EndId callee_end = 0;
+  std::uint16_t port = 0;    // of the callee
+  std::string request = {};  // its bytes, if it can be repeated
+};
 
 class Triggers {
  public:
@@ -20,15 +37,20 @@ class Triggers {
   Triggers& operator=(const Triggers&) = delete;
   ~Triggers() = default;
 
-  static bool waits(const Fault& fault) { return fault.at_message != 0 || fault.after_task != 0; }
+  static bool waits(const Fault& fault) {
+    return fault.at_message != 0 || fault.after_task != 0 || fault.at_call;
+  }
 
   // Counts from now on. REQUIRES: waits(fault), and the fault outlives this.
   void arm(std::size_t number, const Fault& fault);
+  // Returns the numbers of the faults for which this is the moment. `strike` is not called.
+  std::vector<std::size_t> due_at(const PassingCall& call);
 
  private:
   struct Armed {
     const Fault* fault = nullptr;
     std::int64_t left = 0;
+    std::optional<std::uint64_t> call = {};  // whose answer it waits for
   };
 
   void count(const std::function<bool(const Fault&)>& is_for);

@@ -44,6 +44,20 @@ function calls_text(kind, f, all) {
     (f.then ? ", and then of " + f.then.join(" or ") : "");
 }
 
+var EFFECTS = { lose: "loses the ", hold: "holds the " };
+function at_call_text(kind, f, all) {
+  var call = f.at_call, step = (f.value > 0 ? "+" : "") + f.value / 1000 + " s";
+  var site = names_of(call.callers, 2, all) + " → " + names_of(call.callees, 2, all) + " " + shortened(call.operation, 80) +
+    " (call " + call.number + (call.serving ? " for " + shortened(call.serving, 60) : "") + ")";
+  if (kind !== "call_error") {
+    var where = f.peers ? " between " + names_of(f.hosts, 3, all) + " and " + names_of(f.peers, 3, all) : " on " + names_of(f.hosts, 3, all);
+    return kind.replace(/_/g, " ") + (kind === "clock_jump" ? " of " + step : "") + where + ", at the " + call.moment + " of " + site;
+  }
+  if (EFFECTS[f.effect]) return "the network " + EFFECTS[f.effect] + call.moment + " of " + site;
+  return "a proxy repeats " + site + (f.effect === "repeat" ? "" : " at the next replica") +
+    (call.moment === "answer" ? ", after its answer" : call.after_us ? ", " + lasting(call.after_us) + " later" : ", at once");
+}
+
 // Describes a span: what a fault does to which hosts, who leads, or the state of something.
 // `setting`: the system's words for the setting that a fault changes; may be empty.
 function span_text(family, kind, detail, all, setting) {
@@ -53,6 +67,7 @@ function span_text(family, kind, detail, all, setting) {
   if (family === "leader") return "leads " + kind;
   if (family !== "fault") return detail + " is " + kind;
   if (!f) return words;
+  if (f.at_call) return at_call_text(kind, f, all);
   if (f.peers) return words + " between " + names_of(f.hosts, 3, all) + " and " + names_of(f.peers, 3, all);
   if (f.regions) return words + " " + f.regions.join(", ");
   if (kind === "power_cut_when") return "power cut on " + names_of(f.hosts, 3, all) + ", " + counted(f.value, "disk call") + " after " + f.name;
@@ -75,7 +90,9 @@ function tell(text) {
     line.who = step.family === "fault" ? "FAULT" : line.who;
     line.what = span_text(step.family, step.kind, step.detail, step.all, step.words);
     var armed = step.kind.indexOf("power_cut") === 0;  // it strikes a disk call in this time
-    line.more = step.took_us > 0 && step.kind !== "restart" && step.family !== "disk" ? (armed ? "within " : "for ") + lasting(step.took_us) : "";
+    // The length of a repeat only bounds the wait for its answer, and that of a loss may be the least there is.
+    var at_once = step.detail.indexOf('"effect":"repeat') >= 0 || (step.kind === "call_error" && step.took_us <= 1000);
+    line.more = step.took_us > 0 && !at_once && step.kind !== "restart" && step.family !== "disk" ? (armed ? "within " : "for ") + lasting(step.took_us) : "";
   }
   return JSON.stringify(line);
 }

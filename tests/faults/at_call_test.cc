@@ -1,0 +1,87 @@
+// Faults that name a call: their form in a plan, and how their calls are counted.
+#include <gtest/gtest.h>
+
+#include "tests/faults/stage.h"
+
+namespace faults {
+namespace {
+
+Plan plan_with(const std::string& members, const std::string& of_call = "") {
+  const std::string text = R"({"version": 1, "faults": [{"at_ms": 5, "for_ms": 100, )" + members +
+                           R"(, "at_call": {"callers": ["a"], "callees": ["b", "c"],
+                                "operation": "PUT /seats/{id}")" +
+                           of_call + "}}]}";
+  return plan_from_json(parse_json(text, "plan"), "plan", {.hosts = {"a", "b", "c"}});
+}
+
+std::string error_of(const std::string& members, const std::string& of_call = "") {
+  try {
+    plan_with(members, of_call);
+  } catch (const InputError& error) {
+    return error.what();
+  }
+  return "no error";
+}
+
+constexpr const char* kCrash = R"("kind": "crash", "hosts": ["b", "c"])";
+constexpr const char* kCallError = R"("kind": "call_error", "hosts": ["a"])";
+
+TEST(AtCallInAPlan, IsReadAsItWasWritten) {
+  const std::string repeat = std::string(kCallError) + R"(, "effect": "repeat_elsewhere")";
+  for (const Plan& plan :
+       {plan_with(kCrash), plan_with(kCrash, R"(, "serving": "", "moment": "answer")"),
+        plan_with(repeat, R"(, "serving": "GET /", "number": 7, "after_us": 30)")}) {
+    EXPECT_EQ(plan_from_json(to_json(plan), "plan", {.hosts = {"a", "b", "c"}}), plan);
+  }
+  EXPECT_NE(plan_with(kCrash), plan_with(kCrash, R"(, "serving": "")"));
+}
+
+TEST(AtCallInAPlan, IsRefusedWithThePlaceOfAMistake) {
+  const std::string crash = kCrash;
+  const std::string call_error = kCallError;
+  for (const auto& [error, part] : std::vector<std::pair<std::string, std::string>>{
+           {error_of(crash, R"(, "number": 0)"), "at_call.number"},
+           {error_of(crash, R"(, "moment": "soon")"), "answer, request"},
+           {error_of(crash + R"(, "after_task": 1)"), "after_task"},
+           {error_of(crash + R"(, "effect": "hold")"), "effect"},
+           {error_of(call_error + R"(, "calls": ["GET /"])"), "calls"},
+           {error_of(call_error, R"(, "after_us": 1)"), "after_us"},
+           {error_of(R"("kind": "crash_leader", "hosts": ["a"])"), "at_call"}}) {
+    EXPECT_NE(error.find(part), std::string::npos) << error;
+  }
+}
+
+class AtCallOnStage : public Stage {
+ protected:
+  void pass(std::uint64_t id, CallMoment moment, const char* callee, const char* operation,
+            const char* serving = "") {
+    nemesis_->passes({.id = id,
+                      .moment = moment,
+                      .caller = "a",
+                      .callee = callee,
+                      .operation = operation,
+                      .serving = serving});
+    world_.run_until(world_.now() + std::chrono::milliseconds(1));
+  }
+};
+
+TEST_F(AtCallOnStage, OnlyCallsOfItsSiteCountAndItWaitsForTheAnswerOfThatCall) {
+  using enum CallMoment;
+  start(plan_with(kCrash, R"(, "serving": "", "number": 2, "moment": "answer")").faults);
+  pass(1, request, "b", "PUT /seats/{id}");  // before at_ms
+  run_to(10);
+  pass(2, request, "b", "GET /seats/{id}");
+  pass(3, request, "b", "PUT /seats/{id}", "POST /orders");
+  pass(4, request, "b", "PUT /seats/{id}");
+  pass(5, request, "c", "PUT /seats/{id}");
+  pass(4, answer, "b", "PUT /seats/{id}");
+  EXPECT_EQ(nemesis_->idle().size(), 1U);
+  pass(5, answer, "c", "PUT /seats/{id}");
+  EXPECT_TRUE(host("b").up());
+  EXPECT_FALSE(host("c").up());
+  run_to(120);
+  EXPECT_TRUE(host("c").up());
+}
+
+}  // namespace
+}  // namespace faults
