@@ -41,6 +41,8 @@ class Log {
 
   // REQUIRES: each byte of a connection is added once, in the order in which it was sent.
   void add(const Endpoints& endpoints, const Message& message);
+  // In the order in which their requests were complete. No time of arrival is set yet.
+  std::vector<Call>& calls_so_far() { return calls_; }
   // The calls in the order in which they were sent. Call it once.
   std::vector<Call> finish(const std::function<Delivery(std::size_t message)>& delivery_of);
 

@@ -1,0 +1,128 @@
+#include "traces/calls/live.h"
+
+#include <utility>
+
+#include "traces/trace.h"
+
+namespace calls {
+namespace {
+
+bool leaves_transaction_open(const Call& call) {
+  return call.transaction != 0 && call.committed_us == kNever && call.answer &&
+         !call.answer->has_failed && call.answer->status != "ROLLBACK";
+}
+
+}  // namespace
+
+Live::Live(simnet::World& world, Observer observer)
+    : world_(world), observer_(std::move(observer)) {
+  world.network().before_packets([this](const simnet::Link& link, const simnet::Packet& packet) {
+    if (!is_stopped_ && link.from != link.to) {
+      on_packet(link, packet);
+    }
+  });
+}
+
+std::int64_t Live::closed_us(std::size_t index) const {
+  const auto found = closed_us_.find(index);
+  return found == closed_us_.end() ? kNever : found->second;
+}
+
+std::int64_t Live::now_us() const { return traces::microseconds(world_.now()); }
+
+void Live::on_packet(const simnet::Link& link, const simnet::Packet& packet) {
+  using enum simnet::Packet::Type;
+  if (packet.type == syn) {
+    connections_.try_emplace(packet.source, Connection{.endpoints = {.connection = packet.source,
+                                                                     .caller = link.from,
+                                                                     .callee = link.to,
+                                                                     .port = packet.port},
+                                                       .callee_end = packet.destination});
+  }
+  const bool is_of_caller = connections_.contains(packet.source);
+  const auto found = connections_.find(is_of_caller ? packet.source : packet.destination);
+  if (found == connections_.end() || packet.type == datagram) {
+    return;
+  }
+  Connection& connection = found->second;
+  if (is_of_caller && (packet.type == fin || packet.type == reset)) {
+    closed_us_.try_emplace(connection.latest, now_us());
+  }
+  std::uint64_t& next = is_of_caller ? connection.next_of_caller : connection.next_of_callee;
+  if (packet.type != data || packet.size() == 0 || packet.sequence < next) {
+    return;
+  }
+  next = packet.sequence + 1;
+  if (is_of_caller) {
+    on_request_bytes(connection, packet.bytes->view());
+  } else {
+    on_answer_bytes(connection, packet.bytes->view());
+  }
+}
+
+void Live::on_request_bytes(Connection& connection, std::string_view bytes) {
+  const std::size_t first = calls_.size();
+  log_.add(connection.endpoints,
+           {.number = messages_++, .sent_us = now_us(), .side = Side::caller, .bytes = bytes});
+  if (connection.request.size() <= kRequestLimit_bytes) {
+    connection.request += bytes;
+  }
+  if (calls_.size() == first) {
+    return;
+  }
+  const bool can_repeat = calls_.size() == first + 1 && calls_[first].protocol == Protocol::http &&
+                          connection.unanswered.empty() &&
+                          connection.request.size() <= kRequestLimit_bytes;
+  connection.whole_request = can_repeat ? connection.request : "";
+  connection.request = {};
+  take_new_calls(connection, first);
+}
+
+// A protocol may be recognised only now, and so its first request.
+void Live::on_answer_bytes(Connection& connection, std::string_view bytes) {
+  const std::size_t first = calls_.size();
+  log_.add(connection.endpoints,
+           {.number = messages_++, .sent_us = now_us(), .side = Side::callee, .bytes = bytes});
+  take_new_calls(connection, first);
+  std::deque<std::size_t>& unanswered = connection.unanswered;
+  // The bytes begin the oldest answer that has not begun, and all that they complete.
+  for (bool is_oldest = true; !unanswered.empty(); is_oldest = false) {
+    Call& call = calls_[unanswered.front()];
+    if (call.request.awaits_answer && (is_oldest || call.answer) &&
+        !std::exchange(connection.has_answer_begun, true)) {
+      tell(connection, unanswered.front(), true);
+    }
+    if (!call.answer && call.request.awaits_answer) {
+      return;
+    }
+    call.answer_transfer.arrived_us = now_us();
+    unanswered.pop_front();
+    connection.has_answer_begun = false;
+    connection.whole_request = {};
+  }
+}
+
+void Live::take_new_calls(Connection& connection, std::size_t first) {
+  for (std::size_t index = first; index < calls_.size(); ++index) {
+    Transfer& transfer = calls_[index].request_transfer;
+    transfer.sent_us = transfer.arrived_us = now_us();
+    const std::size_t earlier = std::exchange(connection.latest, index);
+    parents_.add(index,
+                 earlier != kNone && leaves_transaction_open(calls_[earlier]) ? earlier : kNone);
+    if (calls_[index].request.awaits_answer) {
+      connection.unanswered.push_back(index);
+    }
+    tell(connection, index, false);
+  }
+}
+
+void Live::tell(const Connection& connection, std::size_t index, bool is_answer) const {
+  observer_({.index = index,
+             .is_answer = is_answer,
+             .caller_end = connection.endpoints.connection,
+             .callee_end = connection.callee_end,
+             .port = connection.endpoints.port,
+             .request = connection.whole_request});
+}
+
+}  // namespace calls

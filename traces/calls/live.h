@@ -1,0 +1,77 @@
+// Finds the calls between the hosts of a world while it runs, before their bytes leave the sender.
+// It changes nothing in the run.
+//
+// Limit: it sees no arrivals, so for Call::parent each message counts as arrived when it is sent.
+#pragma once
+
+#include <deque>
+#include <functional>
+#include <map>
+#include <string>
+
+#include "simnet/world.h"
+#include "traces/calls/log.h"
+#include "traces/calls/parents.h"
+
+namespace calls {
+
+class Live {
+ public:
+  static constexpr std::size_t kRequestLimit_bytes = std::size_t{1} << 20;
+
+  struct Passing {
+    std::size_t index = 0;   // in calls()
+    bool is_answer = false;  // its first bytes; else the last bytes of the request
+    simnet::EndId caller_end = 0;
+    simnet::EndId callee_end = 0;
+    std::uint16_t port = 0;
+    // Of a request of HTTP, as it was sent. Empty if it is too long, or shares a segment with
+    // another.
+    std::string_view request;
+  };
+  using Observer = std::function<void(const Passing&)>;
+
+  // Sees the connections that are made from now on. REQUIRES: this lives as long as the world runs.
+  Live(simnet::World& world, Observer observer);
+  Live(const Live&) = delete;
+  Live& operator=(const Live&) = delete;
+  ~Live() = default;
+
+  // It sees nothing more.
+  void stop() { is_stopped_ = true; }
+  const std::vector<Call>& calls() const { return calls_; }
+  // When the caller closed the connection on which this was its last call. kNever: it has not.
+  std::int64_t closed_us(std::size_t index) const;
+
+ private:
+  struct Connection {
+    Endpoints endpoints;
+    simnet::EndId callee_end = 0;
+    std::uint64_t next_of_caller = 0;  // sequence numbers; lower ones are sent again
+    std::uint64_t next_of_callee = 0;
+    std::string request = {};        // what the caller has sent since its last whole request
+    std::string whole_request = {};  // that one, if it can be repeated
+    std::deque<std::size_t> unanswered = {};
+    bool has_answer_begun = false;  // of the first of those
+    std::size_t latest = kNone;
+  };
+
+  void on_packet(const simnet::Link& link, const simnet::Packet& packet);
+  void on_request_bytes(Connection& connection, std::string_view bytes);
+  void on_answer_bytes(Connection& connection, std::string_view bytes);
+  void take_new_calls(Connection& connection, std::size_t first);
+  void tell(const Connection& connection, std::size_t index, bool is_answer) const;
+  std::int64_t now_us() const;
+
+  simnet::World& world_;
+  Observer observer_;
+  Log log_;
+  std::vector<Call>& calls_ = log_.calls_so_far();
+  Parents parents_{calls_};
+  std::map<simnet::EndId, Connection> connections_;  // by the caller's end
+  std::map<std::size_t, std::int64_t> closed_us_;
+  std::size_t messages_ = 0;
+  bool is_stopped_ = false;
+};
+
+}  // namespace calls
