@@ -138,6 +138,7 @@ drawproof_library(linearizability properties/linearizability ROOMS transactions 
 drawproof_add_library(tools STATIC)
 drawproof_compile_quickly(drawproof_tools)
 drawproof_library(calls      traces/calls    INTO tools DEPS traces simnet)
+drawproof_library(aim        traces/aim      INTO tools DEPS traces calls faults)
 drawproof_library(fuzz       traces/fuzz     INTO tools ROOMS search DEPS traces SQLite::SQLite3)
 drawproof_library(story      traces/story    INTO tools ROOMS released DEPS traces calls script)
 drawproof_library(terminal   traces/terminal INTO tools DEPS story fuzz)
@@ -147,7 +148,7 @@ drawproof_library(model      properties/model INTO tools DEPS simnet)
 drawproof_library(exhaustive traces/exhaustive INTO tools DEPS traces model)
 drawproof_library(commands   traces/commands INTO tools ROOMS debug prove run
   DEPS fuzz terminal view exports CLI11::CLI11 ${CMAKE_DL_LIBS})
-drawproof_library(trial      traces/trial COLD DEPS commands fuzz terminal view probe)
+drawproof_library(trial      traces/trial COLD DEPS aim commands fuzz terminal view probe)
 drawproof_add_library(cli STATIC)  # traces/cli/cli.cmake has the rest
 drawproof_library(bank_command system/bank/command INTO cli DEPS bank real input CLI11::CLI11)
 drawproof_library(compose    traces/compose INTO cli DEPS trial kernel linearizability OpenSSL::Crypto ${YAML_LIBRARY})

@@ -1,0 +1,260 @@
+#include "traces/aim/aims.h"
+
+#include <fnmatch.h>
+
+#include <algorithm>
+#include <array>
+#include <set>
+
+#include "traces/text.h"
+
+namespace aim {
+namespace {
+
+using faults::CallEffect;
+using faults::CallMoment;
+using faults::Kind;
+
+constexpr std::int64_t kAtOnce_ms = 1;
+constexpr std::int64_t kBrief_ms = 800;  // below the usual time limits
+constexpr std::int64_t kDown_ms = 1000;
+constexpr std::int64_t kClockStep_ms = 30'000;
+// Each lies beyond a usual time limit: 10 s, a minute, 10 minutes, an hour, and all that is
+// allowed.
+constexpr std::array<std::int64_t, 5> kLadder_ms{11'000, 70'000, 660'000, 3'900'000,
+                                                 faults::kDay_ms};
+constexpr std::int64_t kLong_ms = kLadder_ms.front();
+
+constexpr int kNot = -1;
+struct Ranks {
+  int payment;
+  int write;
+  int read;
+  int other;
+};
+
+enum class On : std::uint8_t { call, caller, callee, link };
+
+struct Action {
+  const char* what;
+  Ranks ranks;
+  std::size_t most_calls;  // of the site, in one run
+  CallMoment moment;
+  Kind kind;
+  On on;
+  std::int64_t length_ms;  // of a clock jump: its size
+  CallEffect effect = CallEffect::lose;
+  bool waits_half_the_call = false;
+};
+
+// A lost answer makes a caller repeat what has been done. A held answer makes what it has read
+// stale. A held request arrives after its own retry. A callee that is cut off fails the retries
+// too.
+// clang-format off
+constexpr std::array kActions{
+    Action{"lose the answer",                  {0, 1, 5, 7},       2, CallMoment::answer,  Kind::call_error, On::call,   kAtOnce_ms, CallEffect::lose},
+    Action{"repeat at once",                   {4, 1, 8, kNot},    3, CallMoment::request, Kind::call_error, On::call,   kLong_ms,   CallEffect::repeat},
+    Action{"repeat at another replica",        {4, 3, 8, kNot},    3, CallMoment::request, Kind::call_error, On::call,   kLong_ms,   CallEffect::repeat_elsewhere},
+    Action{"repeat while it is served",        {6, 5, kNot, kNot}, 3, CallMoment::request, Kind::call_error, On::call,   kLong_ms,   CallEffect::repeat_elsewhere, true},
+    Action{"repeat after the answer",          {6, 2, kNot, kNot}, 3, CallMoment::answer,  Kind::call_error, On::call,   kLong_ms,   CallEffect::repeat},
+    Action{"hold the answer briefly",          {1, 4, 1, 6},       8, CallMoment::answer,  Kind::call_error, On::call,   kBrief_ms,  CallEffect::hold},
+    Action{"hold the answer long",             {2, 4, 2, 7},       2, CallMoment::answer,  Kind::call_error, On::call,   kLong_ms,   CallEffect::hold},
+    Action{"hold the request briefly",         {4, 4, 6, 8},       6, CallMoment::request, Kind::call_error, On::call,   kBrief_ms,  CallEffect::hold},
+    Action{"hold the request long",            {2, 3, 7, 8},       4, CallMoment::request, Kind::call_error, On::call,   kLong_ms,   CallEffect::hold},
+    Action{"lose the request",                 {4, 5, 6, 7},       2, CallMoment::request, Kind::call_error, On::call,   kAtOnce_ms, CallEffect::lose},
+    Action{"cut off the callee",               {2, 5, 7, 9},       1, CallMoment::request, Kind::partition,  On::link,   kLong_ms},
+    Action{"crash the caller after",           {2, 3, 6, 8},       1, CallMoment::answer,  Kind::crash,      On::caller, kDown_ms},
+    Action{"crash the callee before",          {5, 6, 8, 9},       1, CallMoment::request, Kind::crash,      On::callee, kDown_ms},
+    Action{"crash the callee after",           {4, 5, 9, 9},       1, CallMoment::answer,  Kind::crash,      On::callee, kDown_ms},
+    Action{"cut the caller's power after",     {5, 7, 9, 9},       1, CallMoment::answer,  Kind::power_loss, On::caller, kDown_ms},
+    Action{"cut the callee's power before",    {7, 8, 9, 9},       1, CallMoment::request, Kind::power_loss, On::callee, kDown_ms},
+    Action{"cut the callee's power after",     {2, 2, 9, 9},       1, CallMoment::answer,  Kind::power_loss, On::callee, kDown_ms},
+    Action{"pause the caller after",           {4, 6, 3, 9},       1, CallMoment::answer,  Kind::pause,      On::caller, kLong_ms},
+    Action{"pause the callee before",          {5, 6, 8, 9},       1, CallMoment::request, Kind::pause,      On::callee, kLong_ms},
+    Action{"step the callee's clock back",     {2, 2, 9, kNot},    1, CallMoment::request, Kind::clock_jump, On::callee, -kClockStep_ms},
+    Action{"step the callee's clock forward",  {3, 3, 9, kNot},    1, CallMoment::request, Kind::clock_jump, On::callee, kClockStep_ms},
+};
+// clang-format on
+
+int rank_of(const Ranks& ranks, const SeenSite& seen, const Targets& targets) {
+  if (seen.access == Access::write) {
+    const bool is_payment = targets.services[seen.site.callee].is_bank;
+    return is_payment ? ranks.payment : ranks.write;
+  }
+  return seen.access == Access::read ? ranks.read : ranks.other;
+}
+
+// A provider says that it may deliver an event twice.
+bool may_repeat(const SeenSite& seen, const Targets& targets) {
+  const Service& caller = targets.services[seen.site.caller];
+  const bool is_excepted = std::ranges::any_of(targets.never_repeated, [&](const std::string& it) {
+    return it == seen.site.operation || ::fnmatch(it.c_str(), seen.site.operation.c_str(), 0) == 0;
+  });
+  const bool may_repeat_post = caller.is_bank || (caller.is_client && targets.may_repeat_posts);
+  return targets.may_repeat && !is_excepted &&
+         (seen.repeat == Repeat::safely || (seen.repeat == Repeat::as_post && may_repeat_post));
+}
+
+// A fault of a call needs a service at either end that must survive its like on the network.
+bool is_allowed(const Action& action, const SeenSite& seen, const Targets& targets) {
+  const Service& caller = targets.services[seen.site.caller];
+  const Service& callee = targets.services[seen.site.callee];
+  if (action.on == On::link) {
+    return &caller != &callee && (caller.takes(action.kind) || callee.takes(action.kind));
+  }
+  if (action.on != On::call) {
+    return (action.on == On::caller ? caller : callee).takes(action.kind);
+  }
+  const Kind like = action.effect == CallEffect::hold ? Kind::partition : Kind::reset;
+  if (!caller.takes(like) && !callee.takes(like)) {
+    return false;
+  }
+  if (action.effect == CallEffect::lose || action.effect == CallEffect::hold) {
+    return true;
+  }
+  const bool is_as_at_once = action.effect == CallEffect::repeat_elsewhere &&
+                             callee.machines.size() == 1 && !action.waits_half_the_call;
+  return may_repeat(seen, targets) && !is_as_at_once;
+}
+
+// The indices of the first call with each outcome, and of further ones at even distances.
+std::set<std::size_t> calls_to_strike(const Action& action, const SeenSite& seen) {
+  constexpr std::size_t kMostOutcomes = 3;
+  std::vector<std::size_t> possible;
+  for (std::size_t i = 0; i < seen.calls.size(); ++i) {
+    if (action.moment == CallMoment::request || seen.calls[i].took_us >= 0) {
+      possible.push_back(i);
+    }
+  }
+  std::set<std::size_t> chosen;
+  std::set<std::string> outcomes;
+  for (const std::size_t i : possible) {
+    if (outcomes.size() < kMostOutcomes && outcomes.insert(seen.calls[i].outcome).second) {
+      chosen.insert(i);
+    }
+  }
+  const std::size_t count = std::min(action.most_calls, possible.size());
+  for (std::size_t i = 1; i < count && chosen.size() < count; ++i) {
+    chosen.insert(possible[i * possible.size() / count]);
+  }
+  return chosen;
+}
+
+faults::Fault fault_of(const Action& action, const SeenSite& seen, std::size_t call,
+                       const Targets& targets) {
+  const Service& caller = targets.services[seen.site.caller];
+  const Service& callee = targets.services[seen.site.callee];
+  faults::Fault fault;
+  fault.kind = action.kind;
+  fault.hosts = (action.on == On::callee ? callee : caller).machines;
+  if (action.on == On::link) {
+    fault.peers = callee.machines;
+  }
+  fault.effect = action.effect;
+  if (action.kind == Kind::clock_jump) {
+    fault.value = action.length_ms;
+  } else {
+    fault.for_ms = std::min(action.length_ms, targets.longest_hold.count());
+  }
+  fault.variant = action.kind == Kind::power_loss ? faults::kLosesUnsynced : 0;
+  const std::int64_t half_us = std::max<std::int64_t>(seen.calls[call].took_us, 0) / 2;
+  fault.at_call = {.callers = caller.machines,
+                   .callees = callee.machines,
+                   .operation = seen.site.operation,
+                   .serving = seen.site.serving,
+                   .number = static_cast<std::int64_t>(call) + 1,
+                   .moment = action.moment,
+                   .after_us = action.waits_half_the_call ? half_us : 0};
+  return fault;
+}
+
+// A copy of the aim whose faults hold for so long.
+Aim holding_for(Aim aim, std::int64_t length_ms, const std::string& what, int more_rank) {
+  for (faults::Fault& fault : aim.faults) {
+    fault.for_ms = length_ms;
+  }
+  aim.what = what;
+  aim.rank += more_rank;
+  return aim;
+}
+
+// After how long the caller has given up on a held call. 0: it has not.
+std::int64_t time_limit_ms(const Aim& tried, const SeenSite& seen) {
+  for (const faults::Fault& fault : tried.faults) {
+    const auto call = static_cast<std::size_t>(fault.at_call.value_or(faults::AtCall()).number - 1);
+    const std::int64_t after_ms =
+        call < seen.calls.size() ? seen.calls[call].closed_after_us / 1000 : 0;
+    if (after_ms > 0 && after_ms < fault.for_ms - 1) {
+      return after_ms;
+    }
+  }
+  return 0;
+}
+
+}  // namespace
+
+std::vector<Aim> aims_at(const SeenSite& seen, const Targets& targets) {
+  std::vector<Aim> aims;
+  for (const Action& action : kActions) {
+    Aim aim{.site = seen.site,
+            .what = action.what,
+            .rank = rank_of(action.ranks, seen, targets),
+            .faults = {}};
+    if (aim.rank == kNot || !is_allowed(action, seen, targets)) {
+      continue;
+    }
+    for (const std::size_t call : calls_to_strike(action, seen)) {
+      aim.faults.push_back(fault_of(action, seen, call, targets));
+    }
+    if (!aim.faults.empty()) {
+      aims.push_back(std::move(aim));
+    }
+  }
+  return aims;
+}
+
+std::vector<Aim> aims_after(const Aim& tried, const SeenSite& seen, const Targets& targets) {
+  const faults::Fault& fault = tried.faults.front();
+  if (!fault.at_call || fault.effect != CallEffect::hold ||
+      std::ranges::count(kLadder_ms, fault.for_ms) == 0) {
+    return {};
+  }
+  const bool is_of_answer = fault.at_call->moment == CallMoment::answer;
+  const std::string hold = is_of_answer ? "hold the answer" : "hold the request";
+  const std::int64_t limit_ms = time_limit_ms(tried, seen);
+  std::vector<Aim> aims;
+  if (is_of_answer && limit_ms * 9 / 10 > kBrief_ms) {
+    const auto* const brief = std::ranges::find(kActions, kBrief_ms, &Action::length_ms);
+    Aim all = tried;
+    all.faults.clear();
+    for (const std::size_t call : calls_to_strike(*brief, seen)) {
+      all.faults.push_back(fault_of(*brief, seen, call, targets));
+    }
+    if (!all.faults.empty()) {
+      aims.push_back(holding_for(all, limit_ms * 9 / 10, hold + " up to the time limit", 0));
+    }
+  } else if (!is_of_answer && limit_ms > 0 && limit_ms * 3 / 2 < fault.for_ms) {
+    aims.push_back(holding_for(tried, limit_ms * 3 / 2, hold + " just beyond the time limit", 2));
+  }
+  const std::int64_t longer_ms =
+      std::min(*std::ranges::upper_bound(kLadder_ms, fault.for_ms), targets.longest_hold.count());
+  // Nobody reads an answer after the time limit, but a request still has its effect.
+  const bool may_matter = limit_ms == 0 || (!is_of_answer && seen.access == Access::write);
+  if (may_matter && longer_ms > fault.for_ms) {
+    constexpr int kRankOfARung = 5;
+    Aim first = tried;
+    first.faults.resize(1);
+    aims.push_back(holding_for(first, longer_ms, fmt::format("{} for {} s", hold, longer_ms / 1000),
+                               kRankOfARung));
+  }
+  return aims;
+}
+
+std::string words_of(const Aim& aim, const Targets& targets) {
+  const Site& site = aim.site;
+  return fmt::format("{}: {} -> {} {}{}{}", aim.what, targets.services[site.caller].name,
+                     targets.services[site.callee].name, site.operation,
+                     site.serving.empty() ? "" : ", for ", site.serving);
+}
+
+}  // namespace aim

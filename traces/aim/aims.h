@@ -1,0 +1,30 @@
+// An aim is one kind of fault at one call site. This decides which kinds a site gets, how promising
+// each is, and at which of its calls it strikes.
+#pragma once
+
+#include <string>
+#include <vector>
+
+#include "faults/fault.h"
+#include "traces/aim/seen.h"
+#include "traces/aim/targets.h"
+
+namespace aim {
+
+struct Aim {
+  Site site;
+  std::string what;                   // in words, such as "lose the answer"
+  int rank = 0;                       // the lowest is tried first
+  std::vector<faults::Fault> faults;  // the same fault at several calls; `at_ms` is not set
+};
+
+std::vector<Aim> aims_at(const SeenSite& seen, const Targets& targets);
+
+// What follows from a run with this aim: holds that end just before and after the time limit of the
+// caller, or a longer one if it has shown none. `seen`: its site in that run.
+std::vector<Aim> aims_after(const Aim& tried, const SeenSite& seen, const Targets& targets);
+
+// "lose the answer: shop -> bank POST /v1/refunds, for POST /return/{id}"
+std::string words_of(const Aim& aim, const Targets& targets);
+
+}  // namespace aim

@@ -1,0 +1,198 @@
+#include "traces/aim/search.h"
+
+#include <algorithm>
+#include <numeric>
+
+#include "traces/text.h"
+
+namespace aim {
+namespace {
+
+constexpr std::size_t kMostFaults = 8;  // of the aims in one run
+constexpr int kDeepest = 2;             // so a third fault is the last
+constexpr int kRankOfALevel = 2;
+constexpr int kLastRankOfFurtherSeeds = 2;
+// Early rounds are small, because what they reveal may be more promising than what is known.
+constexpr std::uint64_t kSmallestRound = 4;
+constexpr std::uint64_t kLargestRound = 32;
+
+// With concurrent requests `serving` is a guess, so other timing alone would make new sites.
+Site without_serving(Site site) {
+  site.serving.clear();
+  return site;
+}
+
+}  // namespace
+
+Search::Search(const Targets& targets, std::int64_t from_ms, std::uint64_t most_runs)
+    : targets_(targets), from_ms_(from_ms), most_runs_(most_runs) {
+  for (std::uint64_t seed = 1; seed <= targets.seeds; ++seed) {
+    paths_.push_back({.seed = seed, .faults = {}});
+  }
+}
+
+std::vector<std::size_t> Search::by_rank() const {
+  std::vector<std::size_t> order(entries_.size());
+  std::iota(order.begin(), order.end(), std::size_t{0});
+  std::ranges::sort(order, {},
+                    [this](std::size_t i) { return std::pair(entries_[i].aim.rank, i); });
+  return order;
+}
+
+Search::Run Search::pack(const std::vector<std::size_t>& order) {
+  Run run;
+  std::size_t count = 0;
+  std::set<Site> sites;
+  for (const std::size_t index : order) {
+    Entry& entry = entries_[index];
+    const bool is_alone = entry.state == State::waiting_alone;
+    const bool fits = entry.state == State::waiting && entry.path == run.path &&
+                      count + entry.aim.faults.size() <= kMostFaults &&
+                      !sites.contains(entry.aim.site);
+    if (run.entries.empty() ? !is_alone && entry.state != State::waiting : !fits) {
+      continue;
+    }
+    entry.state = State::planned;
+    run.path = entry.path;
+    run.entries.push_back(index);
+    sites.insert(entry.aim.site);
+    count += entry.aim.faults.size();
+    if (is_alone) {
+      break;
+    }
+  }
+  std::vector<faults::Fault>& faults = run.plan.faults = paths_[run.path].faults;
+  for (const std::size_t index : run.entries) {
+    faults.insert(faults.end(), entries_[index].aim.faults.begin(),
+                  entries_[index].aim.faults.end());
+  }
+  for (faults::Fault& fault : faults) {
+    fault.at_ms = from_ms_;
+  }
+  return run;
+}
+
+std::vector<Planned> Search::next_round() {
+  round_.clear();
+  const std::uint64_t size = std::min(std::clamp(planned_runs_ / 2, kSmallestRound, kLargestRound),
+                                      most_runs_ - planned_runs_);
+  // Another seed is of no use to a project whose first run shows no site.
+  const std::uint64_t calm_runs = planned_runs_ == 0 ? 1 : sites_ > 0 ? targets_.seeds : 0;
+  for (std::uint64_t path = planned_runs_; path < calm_runs && round_.size() < size; ++path) {
+    round_.push_back({.path = path, .entries = {}, .plan = {}});
+  }
+  for (const std::vector<std::size_t> order = by_rank(); round_.size() < size;) {
+    Run run = pack(order);
+    if (run.entries.empty()) {
+      break;
+    }
+    round_.push_back(std::move(run));
+  }
+  planned_runs_ += round_.size();
+  std::vector<Planned> runs;
+  runs.reserve(round_.size());
+  for (const Run& run : round_) {
+    runs.push_back({.seed = paths_[run.path].seed, .plan = run.plan});
+  }
+  return runs;
+}
+
+void Search::learn(std::size_t run, const Seen& seen) {
+  ++runs_;
+  learn_of_aims(round_.at(run), seen);
+  learn_of_sites(round_.at(run), seen);
+}
+
+std::vector<Planned> Search::single_faults_of(std::size_t run) const {
+  const std::vector<faults::Fault>& all = round_.at(run).plan.faults;
+  const std::vector<faults::Fault>& path = paths_[round_[run].path].faults;
+  std::vector<Planned> plans;
+  for (std::size_t i = path.size(); i < all.size() && all.size() > path.size() + 1; ++i) {
+    plans.push_back({.seed = paths_[round_[run].path].seed, .plan = {path}});
+    plans.back().plan.faults.push_back(all[i]);
+  }
+  return plans;
+}
+
+// Another aim of the run may have kept the call from being made.
+void Search::learn_of_aims(const Run& run, const Seen& seen) {
+  std::size_t fault = paths_[run.path].faults.size();
+  for (const std::size_t index : run.entries) {
+    const Aim aim = entries_[index].aim;
+    bool has_struck = false;
+    for (const std::size_t end = fault + aim.faults.size(); fault < end; ++fault) {
+      has_struck = has_struck || seen.struck_us.at(fault) >= 0;
+    }
+    if (!has_struck) {
+      entries_[index].state = run.entries.size() > 1 ? State::waiting_alone : State::missed;
+      continue;
+    }
+    entries_[index].state = State::tried;
+    if (const auto site = std::ranges::find(seen.sites, aim.site, &SeenSite::site);
+        site != seen.sites.end()) {
+      add(aims_after(aim, *site, targets_), run.path, 0);
+    }
+  }
+}
+
+void Search::learn_of_sites(const Run& run, const Seen& seen) {
+  const bool has_faults = !run.entries.empty();
+  const int depth = has_faults ? paths_[run.path].depth + 1 : 0;
+  const std::set<Site> known = operations_;
+  for (const SeenSite& site : seen.sites) {
+    if (!known.contains(without_serving(site.site)) && depth <= kDeepest) {
+      operations_.insert(without_serving(site.site));
+      ++sites_;
+      add(aims_at(site, targets_), path_to(site, run, seen), depth * kRankOfALevel);
+    } else if (!has_faults) {
+      std::vector<Aim> again = aims_at(site, targets_);
+      std::erase_if(again, [](const Aim& aim) { return aim.rank > kLastRankOfFurtherSeeds; });
+      add(std::move(again), run.path, static_cast<int>(paths_[run.path].seed) - 1);
+    }
+  }
+}
+
+// The faults of the run that have struck before the first call of the site.
+std::size_t Search::path_to(const SeenSite& site, const Run& run, const Seen& seen) {
+  Path path{.seed = paths_[run.path].seed, .faults = {}, .depth = paths_[run.path].depth + 1};
+  for (std::size_t i = 0; i < run.plan.faults.size(); ++i) {
+    if (seen.struck_us.at(i) >= 0 && seen.struck_us[i] <= site.calls.front().at_us) {
+      path.faults.push_back(run.plan.faults[i]);
+    }
+  }
+  const auto same = std::ranges::find_if(
+      paths_, [&](const Path& it) { return it.seed == path.seed && it.faults == path.faults; });
+  if (same != paths_.end()) {
+    return static_cast<std::size_t>(same - paths_.begin());
+  }
+  paths_.push_back(std::move(path));
+  return paths_.size() - 1;
+}
+
+// Much of what a fault does to a whole machine is the same at every site, so each further one
+// promises less.
+void Search::add(std::vector<Aim> aims, std::size_t path, int more_rank) {
+  constexpr int kMostForRepetition = 3;
+  for (Aim& aim : aims) {
+    aim.rank += more_rank;
+    if (const faults::Fault& fault = aim.faults.front(); !strikes_one_call(fault)) {
+      aim.rank += std::min(on_machines_[{path, aim.what, fault.hosts}]++, kMostForRepetition);
+    }
+    entries_.push_back({.aim = std::move(aim), .path = path});
+  }
+}
+
+Coverage Search::coverage() const {
+  Coverage coverage{.sites = sites_, .aims = entries_.size(), .tried = 0, .runs = runs_};
+  for (const std::size_t index : by_rank()) {
+    if (entries_[index].state == State::tried) {
+      ++coverage.tried;
+    } else {
+      coverage.left.push_back(fmt::format("seed {}, {}", paths_[entries_[index].path].seed,
+                                          words_of(entries_[index].aim, targets_)));
+    }
+  }
+  return coverage;
+}
+
+}  // namespace aim

@@ -1,0 +1,90 @@
+// Decides which aimed faults each run gets. It makes no runs itself, and its plans depend only on
+// the results of earlier rounds, so the number of jobs changes nothing.
+//
+// The first runs have no faults, and show the call sites of a few seeds. The first seed gets all
+// aims. The others get the most promising ones again, because the seed decides what the clients do.
+// Each later run tries several aims at
+// different sites, the most promising first: most of them strike different requests, and a run
+// costs the same for one as for several. Shrinking tells afterwards which were needed. A site that
+// only a fault reveals gets its own aims, on top of the faults that have led there.
+#pragma once
+
+#include <cstdint>
+#include <map>
+#include <set>
+#include <string>
+#include <tuple>
+#include <vector>
+
+#include "faults/plan.h"
+#include "traces/aim/aims.h"
+
+namespace aim {
+
+struct Coverage {
+  std::uint64_t sites = 0;
+  std::uint64_t aims = 0;
+  std::uint64_t tried = 0;  // aims of which a fault has struck
+  std::uint64_t runs = 0;
+  std::vector<std::string> left = {};  // the other aims in words, the most promising first
+};
+
+struct Planned {
+  std::uint64_t seed = 1;
+  faults::Plan plan;
+};
+
+class Search {
+ public:
+  // Faults count their calls from `from_ms` on. Ownership: `targets` outlives it.
+  Search(const Targets& targets, std::int64_t from_ms, std::uint64_t most_runs);
+
+  // Runs that may be made at the same time. Empty: the search is over.
+  std::vector<Planned> next_round();
+  // Call it for the runs of that round, in their order.
+  void learn(std::size_t run, const Seen& seen);
+  // For a run of that round: a plan for each of its aimed faults alone. Empty: it has only one.
+  std::vector<Planned> single_faults_of(std::size_t run) const;
+  Coverage coverage() const;
+
+ private:
+  // What leads to a site.
+  struct Path {
+    std::uint64_t seed = 1;
+    std::vector<faults::Fault> faults;
+    int depth = 0;  // 0: there are none
+  };
+  enum class State : std::uint8_t { waiting, waiting_alone, planned, tried, missed };
+  struct Entry {
+    Aim aim;
+    std::size_t path = 0;
+    State state = State::waiting;
+  };
+  struct Run {
+    std::size_t path = 0;
+    std::vector<std::size_t> entries;
+    faults::Plan plan;
+  };
+
+  std::vector<std::size_t> by_rank() const;
+  Run pack(const std::vector<std::size_t>& order);
+  void learn_of_aims(const Run& run, const Seen& seen);
+  void learn_of_sites(const Run& run, const Seen& seen);
+  std::size_t path_to(const SeenSite& site, const Run& run, const Seen& seen);
+  void add(std::vector<Aim> aims, std::size_t path, int more_rank);
+
+  const Targets& targets_;
+  const std::int64_t from_ms_;
+  const std::uint64_t most_runs_;
+  std::vector<Path> paths_;
+  std::vector<Entry> entries_;
+  std::set<Site> operations_;  // the sites, without `serving`
+  // How many aims strike a whole machine, by their path, kind and machines.
+  std::map<std::tuple<std::size_t, std::string, std::vector<std::string>>, int> on_machines_;
+  std::vector<Run> round_;
+  std::uint64_t sites_ = 0;
+  std::uint64_t planned_runs_ = 0;
+  std::uint64_t runs_ = 0;
+};
+
+}  // namespace aim

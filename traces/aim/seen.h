@@ -1,0 +1,56 @@
+// What one run has shown of its call sites. It goes through a pipe, so it is plain data.
+#pragma once
+
+#include <compare>
+#include <cstddef>
+#include <cstdint>
+#include <string>
+#include <vector>
+
+namespace aim {
+
+struct Site {
+  std::size_t caller = 0;  // indices in Targets::services
+  std::size_t callee = 0;
+  std::string operation;
+  std::string serving;  // empty: the caller serves no call
+
+  auto operator<=>(const Site&) const = default;
+};
+
+enum class Access : std::uint8_t { write, read, other };
+
+// Which requests may be sent twice.
+enum class Repeat : std::uint8_t {
+  never,
+  safely,  // by the rules of HTTP, or with an idempotency key
+  as_post,
+};
+
+struct SeenCall {
+  std::int64_t at_us = 0;
+  std::int64_t took_us = -1;          // until the answer was sent; -1: none was
+  std::int64_t closed_after_us = -1;  // the caller closed the connection then; -1: it did not
+  std::string outcome = {};           // equal for answers of one kind, such as "404" or "nothing"
+};
+
+struct SeenSite {
+  Site site;
+  Access access = Access::other;
+  Repeat repeat = Repeat::never;
+  std::vector<SeenCall> calls = {};  // the first kCallsLimit, in their order
+};
+
+inline constexpr std::size_t kSitesLimit = 1000;
+inline constexpr std::size_t kCallsLimit = 64;
+
+struct Seen {
+  std::vector<SeenSite> sites;          // the first kSitesLimit, in the order of their first calls
+  std::vector<std::int64_t> struck_us;  // for each fault of the plan; -1: it has not struck
+};
+
+std::string to_text(const Seen& seen);
+// REQUIRES: to_text() has written it.
+Seen seen_from_text(const std::string& text);
+
+}  // namespace aim

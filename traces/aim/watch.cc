@@ -1,0 +1,166 @@
+#include "traces/aim/watch.h"
+
+#include <algorithm>
+#include <map>
+#include <optional>
+
+#include "simnet/digest.h"
+#include "simnet/host.h"
+#include "traces/plain_text.h"
+#include "traces/text.h"
+#include "traces/trace.h"
+
+namespace aim {
+namespace {
+
+constexpr std::size_t kOperationLimit_bytes = 400;
+
+std::string short_hash(std::string_view text) {
+  return fmt::format("{:08x}", static_cast<std::uint32_t>(simnet::hash_bytes(text)));
+}
+
+Access access_of(const calls::Request& request) {
+  const bool commits = request.operation == "COMMIT" || request.operation == "EXEC";
+  if (commits || !request.writes.empty()) {
+    return Access::write;
+  }
+  return request.reads.empty() ? Access::other : Access::read;
+}
+
+Repeat repeat_of(const calls::Call& call) {
+  if (call.protocol != calls::Protocol::http) {
+    return Repeat::never;
+  }
+  const std::string& operation = call.request.operation;
+  if (!call.request.idempotency_key.empty()) {
+    return Repeat::safely;
+  }
+  for (const char* const method : {"GET ", "HEAD ", "OPTIONS ", "PUT ", "DELETE "}) {
+    if (operation.starts_with(method)) {
+      return Repeat::safely;
+    }
+  }
+  return operation.starts_with("CONNECT ") ? Repeat::never : Repeat::as_post;
+}
+
+// A caller mostly takes another path for each of these.
+std::string outcome_of(const calls::Call& call) {
+  if (!call.answer) {
+    return "none";
+  }
+  const calls::Answer& answer = *call.answer;
+  if (call.protocol == calls::Protocol::http) {
+    return traces::plain_text(answer.status.substr(0, answer.status.find(' ')));
+  }
+  if (answer.has_failed) {
+    return "error";
+  }
+  const bool has_value = std::ranges::any_of(answer.rows, [](const calls::Row& row) {
+    return std::ranges::any_of(row, [](const calls::Value& value) { return value.has_value(); });
+  });
+  return has_value ? "values" : answer.status.ends_with(" 0") ? "nothing" : "done";
+}
+
+}  // namespace
+
+Watch::Watch(simnet::World& world, const traces::Redactor& redactor)
+    : world_(world),
+      redactor_(redactor),
+      live_(world, [this](const calls::Live::Passing& passing) { pass(passing); }) {}
+
+// A trace stores it, so it is short and has no secrets. Each script of Redis is an operation of its
+// own, as each statement of SQL is.
+std::string Watch::operation_of(std::size_t call) const {
+  if (call == calls::kNone) {
+    return {};
+  }
+  const calls::Request& request = live_.calls()[call].request;
+  std::string operation = redactor_.redacted(request.operation);
+  if (operation.size() > kOperationLimit_bytes) {
+    operation = operation.substr(0, kOperationLimit_bytes) + "... " + short_hash(operation);
+  }
+  const bool runs_script = live_.calls()[call].protocol == calls::Protocol::redis &&
+                           (operation.starts_with("EVAL") || operation.starts_with("FCALL"));
+  if (runs_script && !request.parameters.empty()) {
+    operation += " " + short_hash(redactor_.redacted(request.parameters[0].value.value_or("")));
+  }
+  operation = traces::plain_text(operation);
+  return operation.empty() ? "?" : operation;
+}
+
+void Watch::pass(const calls::Live::Passing& passing) {
+  if (nemesis_ == nullptr || nemesis_->has_made(passing.caller_end)) {
+    return;
+  }
+  if (!passing.is_answer) {
+    passed_.push_back(passing.index);
+  }
+  const calls::Call& call = live_.calls()[passing.index];
+  nemesis_->passes(
+      {.id = passing.index,
+       .moment = passing.is_answer ? faults::CallMoment::answer : faults::CallMoment::request,
+       .caller = world_.host(call.caller).name(),
+       .callee = world_.host(call.callee).name(),
+       .operation = operation_of(passing.index),
+       .serving = operation_of(call.parent),
+       .caller_end = passing.caller_end,
+       .callee_end = passing.callee_end,
+       .port = passing.port,
+       .request = std::string(passing.request)});
+}
+
+SeenCall Watch::seen_call(std::size_t call) const {
+  const calls::Call& it = live_.calls()[call];
+  const std::int64_t at_us = it.request_transfer.sent_us;
+  const auto after = [at_us](std::int64_t us) { return us == calls::kNever ? -1 : us - at_us; };
+  return {.at_us = at_us,
+          .took_us = after(it.answer_transfer.sent_us),
+          .closed_after_us = after(live_.closed_us(call)),
+          .outcome = outcome_of(it)};
+}
+
+Seen Watch::seen(const Targets& targets, simnet::Time from, simnet::Time until) const {
+  std::map<simnet::HostId, std::size_t> services;
+  for (std::size_t i = 0; i < targets.services.size(); ++i) {
+    for (const std::string& machine : targets.services[i].machines) {
+      services[world_.find(machine)->id()] = i;
+    }
+  }
+  Seen seen;
+  std::map<Site, std::size_t> places;
+  for (const std::size_t index : passed_) {
+    const calls::Call& call = live_.calls()[index];
+    const simnet::Time at(std::chrono::microseconds(call.request_transfer.sent_us));
+    if (at < from || at >= until || !services.contains(call.caller) ||
+        !services.contains(call.callee)) {
+      continue;
+    }
+    const Site site{.caller = services[call.caller],
+                    .callee = services[call.callee],
+                    .operation = operation_of(index),
+                    .serving = operation_of(call.parent)};
+    if (!places.contains(site) && places.size() < kSitesLimit) {
+      places.emplace(site, seen.sites.size());
+      seen.sites.push_back(
+          {.site = site, .access = access_of(call.request), .repeat = repeat_of(call)});
+    }
+    const auto place = places.find(site);
+    if (place == places.end()) {
+      continue;
+    }
+    SeenSite& known = seen.sites[place->second];
+    if (known.repeat == Repeat::safely) {  // each of its calls must allow that
+      known.repeat = repeat_of(call);
+    }
+    if (known.calls.size() < kCallsLimit) {
+      known.calls.push_back(seen_call(index));
+    }
+  }
+  seen.struck_us.assign(nemesis_->plan().faults.size(), -1);
+  nemesis_->for_each_spell([&](const faults::Fault& fault, simnet::Time began, simnet::Time) {
+    seen.struck_us[nemesis_->index_of(fault)] = traces::microseconds(began);
+  });
+  return seen;
+}
+
+}  // namespace aim

@@ -1,0 +1,39 @@
+// Names the calls of a running world by their sites. It tells the nemesis of each, so that faults
+// with `at_call` strike, and afterwards says what it has seen.
+#pragma once
+
+#include <string>
+#include <vector>
+
+#include "faults/nemesis.h"
+#include "traces/aim/seen.h"
+#include "traces/aim/targets.h"
+#include "traces/calls/live.h"
+#include "traces/redactor.h"
+
+namespace aim {
+
+class Watch {
+ public:
+  // Make it before the first connection. Ownership: the arguments outlive it.
+  Watch(simnet::World& world, const traces::Redactor& redactor);
+
+  // Calls before this have passed without a fault.
+  void report_to(faults::Nemesis& nemesis) { nemesis_ = &nemesis; }
+  void stop() { live_.stop(); }
+  // The calls between `from` and `until`. REQUIRES: after report_to() and Nemesis::release().
+  Seen seen(const Targets& targets, simnet::Time from, simnet::Time until) const;
+
+ private:
+  void pass(const calls::Live::Passing& passing);
+  std::string operation_of(std::size_t call) const;
+  SeenCall seen_call(std::size_t call) const;
+
+  simnet::World& world_;
+  const traces::Redactor& redactor_;
+  faults::Nemesis* nemesis_ = nullptr;
+  calls::Live live_;
+  std::vector<std::size_t> passed_;  // the calls of which the nemesis was told
+};
+
+}  // namespace aim
