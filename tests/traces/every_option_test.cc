@@ -103,6 +103,7 @@ std::map<std::string, std::string> common_samples() {
       {"--summary", "new.yml"},
       {"--only", "faults"},
       {"--faults", "1"},
+      {"--aim", "2" + of_sweep},
       {"--memory", "100"},
       {"--lasts", "1s"},
       {"--output", "new.out"},

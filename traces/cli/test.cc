@@ -4,15 +4,18 @@
 
 namespace cli {
 
+constexpr std::uint64_t kUsualAimedRuns = 200;
+
 void add_test(CLI::App& program, Choice& choice, Action& action) {
   const auto options = std::make_shared<commands::RunOptions>();
   options->budget = "faults";
   options->sweep.hang_after_s = 600;
-  CLI::App& test =
-      *program.add_subcommand("test",
-                              "Run the services of a Compose file in the simulation, under faults "
-                              "(docs/reference/compose.md).\n"
-                              "Without --seed or --seeds: the seeds 1 to 100, until one fails");
+  CLI::App& test = *program.add_subcommand(
+      "test",
+      "Run the services of a Compose file in the simulation, under faults "
+      "(docs/reference/compose.md).\n"
+      "Without --seed or --seeds: faults aimed at each call site, then the\n"
+      "seeds 1 to 100, until a run fails");
   choice.require_file(test);
   commands::add_run_options(test, *options);
   commands::add_recipe_options(test, *options);
@@ -25,12 +28,22 @@ void add_test(CLI::App& program, Choice& choice, Action& action) {
     CLI::Option* const option = test.get_option(name);
     option->description(option->get_description() + ".\nA run of --seed is shown, not explained");
   }
-  const auto choose = [&choice, options] {
+  const CLI::Option* const aim =
+      test.add_option(
+              "--aim", options->aimed_runs,
+              "At most so many runs with faults aimed at calls, before the seeds. Default:\n"
+              "200, but 0 with --seeds, --stop-on, --digests or --repeat-check")
+          ->check(CLI::Range(0, 1'000'000))
+          ->excludes("--seed", "--plan", "--no-faults");
+  const auto choose = [&choice, options, aim] {
     if (options->seed.empty() && options->seeds.empty() && !options->prints_recipe()) {
       options->seeds = "1..100";
       options->stops_at_first = options->stop_on.empty() || options->stops_at_first;
       options->is_free_search = options->stop_on.empty() && options->plan_file.empty() &&
                                 !options->prints_digests && !options->repeats_all;
+    }
+    if (aim->count() == 0 && options->is_free_search && !options->has_no_faults) {
+      options->aimed_runs = kUsualAimedRuns;
     }
     commands::check_run_options(*options);  // before the choice, which takes a whole run
     return choice.choose({.need = commands::Need::new_runs, .has_faults = !options->has_no_faults});

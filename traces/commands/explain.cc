@@ -123,7 +123,7 @@ std::optional<std::string> why(const System& system, const traces::Trace& trace,
                                 : options.brief                         ? kSmallest
                                                                         : "";
     return opening + to_text(explanation, terminal::paper_width(), colour) +
-           closing(system, options, explanation, small.has_value());
+           closing(system, options, explanation, small.has_value()) + system.advice_for(trace);
   });
 }
 

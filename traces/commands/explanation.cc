@@ -136,8 +136,13 @@ void blame(const System& system, Retold& retold, const traces::Trace& trace,
   }
   std::vector<story::Cause> causes;
   for (std::size_t i = 0; i < without->size(); ++i) {
-    causes.push_back(
-        {story::span_of(trace.plan.faults[i], story.hosts), without_text(system, (*without)[i])});
+    // The plan does not say when a call comes, nor which replicas take part in it.
+    const faults::Fault& planned = trace.plan.faults[i];
+    const auto struck = std::ranges::find(story.spans, i + 1, &story::Span::number);
+    causes.push_back({planned.at_call && struck != story.spans.end()
+                          ? *struck
+                          : story::span_of(planned, story.hosts),
+                      without_text(system, (*without)[i])});
   }
   story::blame(story, story.violations[most_telling(story, trace.verdict.property)],
                std::move(causes));

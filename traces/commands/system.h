@@ -99,6 +99,8 @@ struct System {
   virtual std::optional<std::string> retold(const traces::Trace& trace, const std::string& file,
                                             const Retelling& write) const = 0;
   virtual story::Narration narration() const { return {}; }
+  // Lines to print after the explanation of this trace. May be empty.
+  virtual std::string advice_for(const traces::Trace& /*trace*/) const { return {}; }
   // What people read for the id of a property.
   virtual std::string label_of(const std::string& property) const { return property; }
   // Who made the trace, as a clause that begins with "; ". Empty: this very program.

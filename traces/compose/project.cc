@@ -21,12 +21,6 @@ bool is_plain(char c) {
   return std::isalnum(static_cast<unsigned char>(c)) != 0 || c == '-' || c == '_';
 }
 
-Kinds usual_faults() {
-  using enum faults::Kind;
-  return {crash,     restart, pause, power_loss, power_cut,
-          partition, one_way, reset, degrade,    disk_slow};
-}
-
 // `all`: what that word stands for.
 Kinds read_faults(const Value& given, const Kinds& all) {
   Words words{"none", "network", "all"};
@@ -174,7 +168,8 @@ class ProjectReader {
 
   void read_settings(const Value& keys) {
     keys.allow({"duration", "grace", "faults", "history", "root", "caches", "secrets",
-                "not_secrets", "seeds_per_boot", "faults_in_start_up"});
+                "not_secrets", "seeds_per_boot", "faults_in_start_up", "longest_hold",
+                "repeat_posts", "never_repeat"});
     for (const auto& [key, names] : {std::pair("secrets", &reading_.listed.secret),
                                      {"not_secrets", &reading_.listed.not_secret}}) {
       for (const Value& item : keys[key].items()) {
@@ -190,6 +185,10 @@ class ProjectReader {
     };
     project_.duration = keys["duration"] ? std::optional(seconds(keys["duration"])) : std::nullopt;
     project_.grace = keys["grace"] ? seconds(keys["grace"]) : project_.grace;
+    if (keys["longest_hold"]) {
+      project_.longest_hold = seconds(keys["longest_hold"]);
+    }
+    read_repeats(keys);
     project_.has_faults_in_start_up = keys["faults_in_start_up"].is_true();
     if (keys["seeds_per_boot"]) {
       if (project_.has_faults_in_start_up) {
@@ -206,6 +205,18 @@ class ProjectReader {
     roots_ = read_roots(keys["root"], roots_);
     if (keys["history"]) {
       read_history(keys["history"]);
+    }
+  }
+
+  void read_repeats(const Value& keys) {
+    if (keys["repeat_posts"]) {
+      project_.repeats_posts = keys["repeat_posts"].is_true();
+    }
+    for (const Value& item : keys["never_repeat"].items()) {
+      const std::string& pattern = project_.never_repeated.emplace_back(item.text());
+      if (pattern.find(" /") == std::string::npos && pattern.find('*') == std::string::npos) {
+        item.expected("a method and a route, such as \"POST /orders/{id}\", or a pattern with *");
+      }
     }
   }
 
@@ -422,6 +433,12 @@ class ProjectReader {
 };
 
 }  // namespace
+
+Kinds usual_faults() {
+  using enum faults::Kind;
+  return {crash,     restart, pause, power_loss, power_cut,
+          partition, one_way, reset, degrade,    disk_slow};
+}
 
 Project read_project(const std::string& file, const Variables::Lookup& outside,
                      const Values& stand_ins) {

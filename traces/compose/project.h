@@ -56,6 +56,10 @@ struct Project {
   std::uint64_t seeds_per_boot = 100;   // that share one start-up
   bool has_faults_in_start_up = false;  // then no seeds do
   std::optional<History> history = {};
+  // For the aimed search.
+  std::optional<std::chrono::seconds> longest_hold = {};
+  std::optional<bool> repeats_posts = {};
+  Words never_repeated = {};
   std::map<std::string, std::optional<std::string>> variables = {};  // as they came from outside
   Words files = {};                                       // that were read, beside the Compose file
   Words notes = {};                                       // about what is ignored
@@ -64,6 +68,9 @@ struct Project {
   Values secret_variables = {};  // those with a secret, and what a replay can use in their place
   std::set<std::string> stood_in = {};  // secret variables whose values are made up
 };
+
+// What `all` stands for, unless the file lists other kinds.
+Kinds usual_faults();
 
 // A folder that is laid over the real machine, for the services without a root of their own.
 inline constexpr const char* kOverlayVariable = "DRAWPROOF_OVERLAY";

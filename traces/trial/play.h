@@ -14,6 +14,10 @@
 #include "traces/trace.h"
 #include "traces/trial/trial.h"
 
+namespace aim {
+struct Seen;
+}
+
 namespace trial {
 
 struct Play {
@@ -42,6 +46,9 @@ struct Play {
   // Without `recipe`: makes the plan, from a function that draws the plan of any branch of the
   // seed.
   std::function<faults::Plan(const std::function<faults::Plan(const fuzz::Branch&)>&)> plan = {};
+  aim::Seen* seen = nullptr;  // gets the call sites of the run; needs Source::targets
+  // True: nobody keeps the trace if the run holds, so it then lacks the hashes of its files.
+  bool drops_trace_that_holds = false;
 };
 
 struct Played {

@@ -61,6 +61,9 @@ Player::Player(const Trial& trial, const Play& how, const std::optional<Boot>& b
   if (how.tells) {
     record();
   }
+  if (needs_calls()) {
+    watch_.emplace(world_, run_.redactor());
+  }
   listen();
 }
 
@@ -68,6 +71,7 @@ Player::Player(const Trial& trial, const Play& how, const ForSnapshot& boot)
     : Player(trial, how, Boot{.seed = boot.seed, .until = boot.until}, boot.seed) {
   nemesis_.emplace(world_, faults::Plan());
   record();
+  watch_.emplace(world_, run_.redactor());
 }
 
 // Processes may report until they end.
@@ -139,6 +143,12 @@ void Player::cover(fuzz::Coverage& coverage) {
   run_.on_state([&](std::uint64_t state) { coverage.in_state(world_, state); });
 }
 
+bool Player::needs_calls() const {
+  return how_->seen != nullptr ||
+         std::ranges::any_of(trace_.plan.faults,
+                             [](const faults::Fault& fault) { return fault.at_call.has_value(); });
+}
+
 // With a boot, the scene learns of the first fault only when that strikes. So a run from which a
 // fault is withdrawn equals the run without it.
 void Player::listen() {
@@ -155,6 +165,11 @@ void Player::listen() {
       recorder_.add_fault(world_.now(), fault, strikes);
     }
   });
+  if (watch_ && needs_calls()) {
+    watch_->report_to(*nemesis_);
+  } else if (watch_) {
+    watch_->stop();
+  }
   if (how_->between || boot_) {
     world_.set_between([this](simnet::Time next) { between_events(next); });
   }

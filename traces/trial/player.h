@@ -8,6 +8,7 @@
 
 #include "faults/nemesis.h"
 #include "system/probe/probe.h"
+#include "traces/aim/watch.h"
 #include "traces/calls/log.h"
 #include "traces/story/recorder.h"
 #include "traces/trial/boot.h"
@@ -26,7 +27,8 @@ class Player {
 
   // A whole run.
   Player(const Trial& trial, const Play& how, const std::optional<Boot>& boot);
-  // Only a start-up. It is always recorded, since the run that resumes it may want a story.
+  // Only a start-up. It is always recorded and watched, since the run that resumes it may need
+  // that.
   Player(const Trial& trial, const Play& how, const ForSnapshot& boot);
   ~Player();
   Player(const Player&) = delete;
@@ -59,6 +61,7 @@ class Player {
   void draw_recipe();
   void listen();
   void record();
+  bool needs_calls() const;
   void cover(fuzz::Coverage& coverage);
   void begin_faults_and_steps();
   void withdraw_held_faults();
@@ -94,6 +97,7 @@ class Player {
   std::unique_ptr<Scene> scene_;
   traces::Trace trace_;
   std::optional<faults::Nemesis> nemesis_;
+  std::optional<aim::Watch> watch_;
   bool is_recording_ = false;
   bool has_booted_machines_ = false;
   std::uint64_t start_up_steps_ = 0;

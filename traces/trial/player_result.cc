@@ -7,6 +7,7 @@
 #include "traces/fuzz/quota_names.h"
 #include "traces/fuzz/signature.h"
 #include "traces/trial/player.h"
+#include "traces/trial/recipe.h"
 #include "traces/writer.h"
 
 namespace trial {
@@ -107,7 +108,9 @@ Played Player::result(bool whole) {
   trace_.verdict = verdict(whole);
   if (trial_->source) {
     faults::Json& noted = trace_.scenario[trial_->source->member] = trial_->source->noted;
-    noted["files"].update(scene_->files());
+    if (!how_->drops_trace_that_holds || trace_.verdict.outcome != traces::Outcome::holds) {
+      noted["files"].update(scene_->files());
+    }
   }
   const simnet::Digest& digest = world_.digest();
   const std::vector<traces::Checkpoint> all = traces::with_end(
@@ -117,6 +120,10 @@ Played Player::result(bool whole) {
     played.compared = traces::compare(*how_->recipe, {trace_.verdict, all, world_.now(), whole});
   }
   nemesis_->release();
+  if (how_->seen != nullptr && watch_ && trial_->source) {
+    *how_->seen = watch_->seen(*trial_->source->targets, simnet::Time(trial_->faults_from),
+                               simnet::Time(lasts(trace_.scenario)));
+  }
   played.trace = trace_;
   played.events = world_.digest().events();
   played.struck = nemesis_->struck();

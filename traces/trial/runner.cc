@@ -3,6 +3,7 @@
 #include <stdexcept>
 
 #include "traces/apart.h"
+#include "traces/commands/budget.h"
 #include "traces/commands/words.h"
 #include "traces/story/json.h"
 #include "traces/trial/boots.h"
@@ -93,7 +94,19 @@ class TrialRunner final : public commands::Runner {
     if (options_.is_free_search && trial_.source && !trial_.source->failed_run.empty()) {
       return sweep_of_known_run(trial_.source->failed_run, on_run);
     }
-    return trial::sweep(trial_, how, on_run);
+    if (options_.aimed_runs == 0 || !trial_.source || !trial_.source->targets) {
+      return trial::sweep(trial_, how, on_run);
+    }
+    const bool shrinks = commands::search_of(options_.budget, "--explain").budget_s > 0;
+    aimed_ =
+        sweep_aimed(trial_, {.most_runs = options_.aimed_runs, .simplifies = shrinks}, how, on_run);
+    if (!aimed_->swept.findings.empty()) {
+      return aimed_->swept;
+    }
+    Swept swept = trial::sweep(trial_, how, on_run);
+    swept.events += aimed_->swept.events;
+    swept.faults += aimed_->swept.faults;
+    return swept;
   }
 
   std::string trace_of_dead(std::uint64_t seed, const std::string& message) override {
@@ -105,7 +118,7 @@ class TrialRunner final : public commands::Runner {
   }
 
   void report(const Swept& swept, const commands::SweepEnd& end) override {
-    report_sweep(trial_, system_, options_, swept, end);
+    report_sweep(trial_, system_, options_, swept, end, aimed_);
   }
 
  private:
@@ -147,6 +160,7 @@ class TrialRunner final : public commands::Runner {
   Trial trial_;
   const commands::System& system_;
   const commands::RunOptions& options_;
+  std::optional<AimedSweep> aimed_;
 };
 
 }  // namespace

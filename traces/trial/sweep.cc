@@ -21,6 +21,7 @@ fuzz::Result run_forks(const Trial& trial, fuzz::Task task) {
   std::optional<fuzz::Forks> forks;
   Play how{.seed = task.seed, .stop_when_violated = true, .branch = task.branch};
   task.forks = after_start_up(task.forks, trial.source->boots->boot_of(trial, how));
+  how.drops_trace_that_holds = true;
   how.coverage = task.coverage_from_ms ? &coverage : nullptr;
   how.plan = [&](const fuzz::Forks::PlanOf& plan_of) {
     return forks.emplace(task, plan_of, coverage).plan();
@@ -46,7 +47,8 @@ fuzz::Result run(const Trial& trial, bool from_second_0, const fuzz::Task& task)
   const Played played = play(trial, {.seed = task.seed,
                                      .branch = task.branch,
                                      .coverage = task.coverage_from_ms ? &coverage : nullptr,
-                                     .from_second_0 = from_second_0});
+                                     .from_second_0 = from_second_0,
+                                     .drops_trace_that_holds = !task.compared});
   fuzz::Result result = result_of(played, task.compared);
   result.features = coverage.features();
   return result;

@@ -4,6 +4,7 @@
 
 #include "traces/commands/checks.h"
 #include "traces/commands/explain.h"
+#include "traces/story/json.h"
 #include "traces/terminal/interrupt.h"
 #include "traces/terminal/paper.h"
 #include "traces/terminal/progress.h"
@@ -39,17 +40,20 @@ std::string explanation_of(const Trial& trial, const commands::System& system,
 
 // Its run would hang or crash again, so it is not explained. Returns the file; empty: none.
 std::string keep_trace_of_dead(const Trial& trial, const commands::System& system,
-                               const Finding& finding, const RunOptions& options) {
+                               const Finding& finding, const RunOptions& options,
+                               const std::optional<AimedSweep>& aimed) {
   if (finding.cause.kind != fuzz::Kind::hung && finding.cause.kind != fuzz::Kind::crashed) {
     return {};
   }
   const std::string text =
-      subject_of(trial).trace_of_dead({.seed = finding.first}, finding.message);
+      aimed && !aimed->swept.findings.empty()
+          ? aimed->trace_of_dead
+          : subject_of(trial).trace_of_dead({.seed = finding.first}, finding.message);
   return text.empty() ? "" : keep_trace(system, system.parse(text), options.findings);
 }
 
 faults::Json report_findings(const Trial& trial, const commands::System& system, const Swept& swept,
-                             const RunOptions& options) {
+                             const RunOptions& options, const std::optional<AimedSweep>& aimed) {
   faults::Json all = faults::Json::array();
   for (const Finding& finding : swept.findings) {
     const std::string property =
@@ -62,7 +66,7 @@ faults::Json report_findings(const Trial& trial, const commands::System& system,
       traces::say("{}: {}\n\n", where, terminal::harmless(property + finding.message));
     }
     (void)std::fflush(stdout);
-    std::string file = keep_trace_of_dead(trial, system, finding, options);
+    std::string file = keep_trace_of_dead(trial, system, finding, options, aimed);
     std::string why;
     if (all.size() < kExplained && finding.cause.kind != fuzz::Kind::unsupported) {
       why = explanation_of(trial, system, finding.traces, options);
@@ -90,6 +94,35 @@ faults::Json report_findings(const Trial& trial, const commands::System& system,
   return all;
 }
 
+faults::Json json_of(const aim::Coverage& coverage) {
+  return {{"sites", coverage.sites},
+          {"faults", coverage.aims},
+          {"tried", coverage.tried},
+          {"runs", coverage.runs},
+          {"left", coverage.left}};
+}
+
+// What is left matters only if nothing has failed.
+std::string rows_of(const aim::Coverage& coverage, bool has_failed) {
+  constexpr std::size_t kNamed = 3;
+  constexpr std::size_t kWidth = 160;
+  if (coverage.sites == 0) {
+    return "Aimed          no call between two services was seen\n";
+  }
+  std::string rows = fmt::format(
+      "Aimed          {} site{}, {} of {} aimed faults tried, in {} runs\n", coverage.sites,
+      coverage.sites == 1 ? "" : "s", coverage.tried, coverage.aims, coverage.runs);
+  for (std::size_t i = 0; !has_failed && i < std::min(kNamed, coverage.left.size()); ++i) {
+    rows += fmt::format("{:15}{}\n", i == 0 ? "Left" : "",
+                        terminal::harmless(story::shortened(coverage.left[i], kWidth)));
+  }
+  if (!has_failed && coverage.left.size() > kNamed) {
+    rows +=
+        fmt::format("{:15}and {} more, which --json lists\n", "", coverage.left.size() - kNamed);
+  }
+  return rows;
+}
+
 const char* verdict_of_sweep(const Swept& swept, int code) {
   if (!swept.findings.empty()) {
     return terminal::verdict_of_failure(code);
@@ -102,8 +135,9 @@ const char* verdict_of_sweep(const Swept& swept, int code) {
 }  // namespace
 
 void report_sweep(const Trial& trial, const commands::System& system, const RunOptions& options,
-                  const Swept& swept, const commands::SweepEnd& end) {
-  const faults::Json findings = report_findings(trial, system, swept, options);
+                  const Swept& swept, const commands::SweepEnd& end,
+                  const std::optional<AimedSweep>& aimed) {
+  const faults::Json findings = report_findings(trial, system, swept, options, aimed);
   std::optional<commands::Checks> checks;
   if (system.checks && !(trial.source && trial.source->set_up_failure)) {
     checks = {*system.checks, swept.faults, end.code == kHolds && !options.has_no_faults,
@@ -113,6 +147,9 @@ void report_sweep(const Trial& trial, const commands::System& system, const RunO
     faults::Json json{{"seeds", swept.seeds}, {"events", swept.events},   {"faults", swept.faults},
                       {"findings", findings}, {"too_rare", swept.missed}, {"exit_code", end.code}};
     json.update(checks ? json_of(*checks) : faults::Json::object());
+    if (aimed) {
+      json["aimed"] = json_of(aimed->coverage);
+    }
     traces::say("{}", traces::indented(json));
     return;
   }
@@ -122,6 +159,9 @@ void report_sweep(const Trial& trial, const commands::System& system, const RunO
                                  : "";
   if (end.code == kQuotaMissed) {
     traces::say("Too rare       {}\n", fmt::join(swept.missed, "\n               "));
+  }
+  if (aimed) {
+    traces::say("{}", rows_of(aimed->coverage, !swept.findings.empty()));
   }
   traces::say("Seeds          {}{} in {:.1f} s; {} events, {} faults\n{}Verdict        {}\n",
               swept.seeds, of_all, end.took_s, swept.events, swept.faults,

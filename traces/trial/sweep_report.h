@@ -3,12 +3,13 @@
 
 #include "traces/commands/run/runner.h"
 #include "traces/commands/system.h"
+#include "traces/trial/aimed_sweep.h"
 #include "traces/trial/trial.h"
 
 namespace trial {
 
 void report_sweep(const Trial& trial, const commands::System& system,
                   const commands::RunOptions& options, const commands::Swept& swept,
-                  const commands::SweepEnd& end);
+                  const commands::SweepEnd& end, const std::optional<AimedSweep>& aimed);
 
 }  // namespace trial

@@ -27,6 +27,10 @@
 #include "traces/trace.h"
 #include "traces/trial/run.h"
 
+namespace aim {
+struct Targets;
+}
+
 namespace trial {
 
 // What a user or an operator does at some moment.
@@ -82,6 +86,7 @@ struct Source {
   std::shared_ptr<Boots> boots = {};  // null: each run starts up by itself
   // The fuzz::Result, as text, of a run without faults that has already failed. Empty: none has.
   std::string failed_run = {};
+  std::shared_ptr<const aim::Targets> targets = {};  // of the aimed search; null: it has none
 };
 
 struct Trial {

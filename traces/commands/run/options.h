@@ -36,6 +36,7 @@ struct RunOptions {
   std::string traces_folder = {};  // for the trace of each failing seed; empty: none
   // Nobody has named seeds, so any run may be the one that fails.
   bool is_free_search = false;
+  std::uint64_t aimed_runs = 0;  // at most so many runs with aimed faults come before the seeds
 
   bool prints_recipe() const { return prints_plan || prints_workload || prints_scenario; }
 };

@@ -1,0 +1,35 @@
+#include "traces/compose/targets.h"
+
+#include <algorithm>
+
+namespace compose {
+
+aim::Targets targets_of(const Project& project) {
+  aim::Targets targets;
+  for (const Service& service : project.services) {
+    if (service.role == Role::final || service.machines.empty()) {
+      continue;
+    }
+    aim::Service& target =
+        targets.services.emplace_back(aim::Service{.name = service.name,
+                                                   .machines = service.machines,
+                                                   .kinds = service.faults,
+                                                   .is_client = service.role == Role::client,
+                                                   .is_bank = service.is_bank});
+    // Seeds draw no clock faults by default, because that would change the run of each seed.
+    if (std::ranges::all_of(usual_faults(), [&](faults::Kind it) { return target.takes(it); })) {
+      target.kinds.push_back(faults::Kind::clock_jump);
+    }
+  }
+  targets.longest_hold = project.longest_hold.value_or(aim::kUsualLongestHold);
+  targets.seeds = std::min(targets.seeds, project.seeds_per_boot);
+  targets.may_prolong_faults = !project.duration;
+  // A history lacks the copy of a write, so the effect of that copy would count as an anomaly.
+  targets.may_repeat = !project.history;
+  targets.may_repeat_posts =
+      project.repeats_posts.value_or(std::ranges::any_of(project.services, &Service::is_bank));
+  targets.never_repeated = project.never_repeated;
+  return targets;
+}
+
+}  // namespace compose

@@ -1,0 +1,11 @@
+// What the aimed search may strike in a project.
+#pragma once
+
+#include "traces/aim/targets.h"
+#include "traces/compose/project.h"
+
+namespace compose {
+
+aim::Targets targets_of(const Project& project);
+
+}  // namespace compose

@@ -1,0 +1,162 @@
+#include "traces/trial/aimed_sweep.h"
+
+#include <algorithm>
+
+#include "traces/terminal/progress.h"
+#include "traces/text.h"
+#include "traces/trial/boots.h"
+#include "traces/trial/sweep.h"
+
+namespace trial {
+namespace {
+
+// Workers and webhooks go on for a while after the last client.
+constexpr std::chrono::seconds kAfterClients{3};
+
+Trial with_plan(Trial trial, const aim::Targets& targets, const faults::Plan& plan) {
+  std::chrono::milliseconds longest{};
+  for (const faults::Fault& fault : plan.faults) {
+    longest = std::max(longest, std::chrono::milliseconds(repeats(fault) ? 0 : fault.for_ms));
+  }
+  if (targets.may_prolong_faults) {
+    trial.lasts += kAfterClients + std::chrono::ceil<std::chrono::seconds>(longest);
+  }
+  trial.plan = plan;
+  return trial;
+}
+
+fuzz::Result run_aimed(const Trial& trial, std::uint64_t seed, bool compared) {
+  aim::Seen seen;
+  fuzz::Result result = result_of(
+      play(trial, {.seed = seed, .seen = &seen, .drops_trace_that_holds = !compared}), compared);
+  result.more = to_text(seen);
+  return result;
+}
+
+class AimedRuns {
+ public:
+  AimedRuns(const Trial& trial, const aim::Targets& targets, const AimedOptions& aimed,
+            const commands::OnRun& on_failure)
+      : trial_(trial),
+        targets_(targets),
+        on_failure_(on_failure),
+        simplifies_(aimed.simplifies),
+        search_(targets, trial.faults_from.count(), aimed.most_runs) {}
+
+  AimedSweep make(commands::SweepOptions options) {
+    options.progress = [this](std::uint64_t) { show_progress(); };
+    const auto goes_on = [&] {
+      return all_.swept.findings.empty() && !(options.interrupted && options.interrupted());
+    };
+    while (goes_on() && !(round_ = search_.next_round()).empty()) {
+      add(make_round(options, std::bind_front(&AimedRuns::take, this)), options);
+      first_of_round_ += round_.size();
+    }
+    line_.clear();
+    all_.coverage = search_.coverage();
+    return std::move(all_);
+  }
+
+ private:
+  // In a round, the "seed" of a task is the number of its run.
+  const aim::Planned& planned(std::uint64_t run) const { return round_.at(run - first_of_round_); }
+  Trial trial_of(const fuzz::Task& task) const {
+    return with_plan(trial_, targets_, planned(task.seed).plan);
+  }
+
+  commands::Swept make_round(commands::SweepOptions options, const commands::OnRun& on_run) const {
+    options.first = first_of_round_;
+    options.last = first_of_round_ + round_.size() - 1;
+    const fuzz::Subject subject{
+        .run =
+            [this](const fuzz::Task& task) {
+              return run_aimed(trial_of(task), planned(task.seed).seed, task.compared);
+            },
+        .program = {},
+        .request = {},
+        .prepare = [this](const fuzz::Task&) { prepare_start_up(trial_, {}); }};
+    return commands::sweep_seeds(subject, options, on_run);
+  }
+
+  // The faults of a run change each other's timing. So shrinking, which only removes some of them,
+  // may end with several although another one is enough.
+  void simplify(Finding& finding, commands::SweepOptions options) {
+    round_ = search_.single_faults_of(finding.first - first_of_round_);
+    if (round_.empty()) {
+      return;
+    }
+    options.repeat_percent = 0;
+    make_round(options, [&](const fuzz::Done& done, std::vector<fuzz::Failure>& failures) {
+      if (failures.empty() || failures.front().cause != finding.cause || !done.first.result) {
+        return true;
+      }
+      finding.traces = {done.first.result->trace};
+      finding.message = failures.front().message;
+      return false;
+    });
+  }
+
+  void add(commands::Swept swept, const commands::SweepOptions& options) {
+    all_.swept.events += swept.events;
+    all_.swept.faults += swept.faults;
+    for (Finding& finding : swept.findings) {
+      all_.swept.found_by = fmt::format("run {} of the aimed search", finding.first);
+      const std::uint64_t seed = planned(finding.first).seed;
+      if (simplifies_ && swept.findings.size() == 1 && !finding.traces.empty()) {
+        simplify(finding, options);
+      }
+      finding.first = seed;
+      all_.swept.findings.push_back(std::move(finding));
+    }
+  }
+
+  bool take(const fuzz::Done& done, std::vector<fuzz::Failure>& failures) {
+    if (const std::optional<fuzz::Result>& result = done.first.result) {
+      search_.learn(done.first.task.seed - first_of_round_, aim::seen_from_text(result->more));
+      so_far_ = search_.coverage();
+    }
+    if (failures.empty()) {
+      return true;
+    }
+    line_.clear();
+    const std::uint64_t seed = planned(done.first.task.seed).seed;
+    if (!done.first.result) {
+      const Trial dead = trial_of(done.first.task);
+      all_.trace_of_dead = subject_of(dead).trace_of_dead({.seed = seed}, failures.front().message);
+      return false;
+    }
+    fuzz::Done of_seed = done;
+    of_seed.first.task.seed = seed;
+    on_failure_(of_seed, failures);
+    return false;
+  }
+
+  void show_progress() {
+    if (so_far_.aims > 0) {
+      line_.show(so_far_.tried, so_far_.aims,
+                 fmt::format("{} call sites, {} of {} aimed faults tried", so_far_.sites,
+                             so_far_.tried, so_far_.aims));
+    }
+  }
+
+  const Trial& trial_;
+  const aim::Targets& targets_;
+  const commands::OnRun& on_failure_;
+  const bool simplifies_;
+  aim::Search search_;
+  std::vector<aim::Planned> round_;
+  std::uint64_t first_of_round_ = 1;
+  aim::Coverage so_far_;
+  terminal::ProgressLine line_{false};
+  AimedSweep all_;
+};
+
+}  // namespace
+
+AimedSweep sweep_aimed(const Trial& trial, const AimedOptions& aimed,
+                       commands::SweepOptions options, const commands::OnRun& on_failure) {
+  const aim::Targets& targets = *trial.source.value().targets;
+  return AimedRuns(trial, targets, aimed, on_failure).make(std::move(options));
+}
+
+}  // namespace trial
