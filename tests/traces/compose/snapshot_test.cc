@@ -80,6 +80,22 @@ TEST_F(Snapshots, ABlockOfSeedsSharesItsStartUpAndNothingAfterIt) {
   expect({"replay", "trace.json", "--verify"}, 0);
 }
 
+// The server takes 100 ms to load, and its client does not wait for it.
+TEST_F(Snapshots, AServerLoadsInTheStartUpButListensNoEarlierForItsClients) {
+  top_ = "x-drawproof: {faults: []}\n";
+  add("server", R"sh(exec /usr/bin/python3 -uS -c 'import os, socket, time
+print("loads", os.urandom(8).hex()); time.sleep(0.1)
+listener = socket.create_server(("", 80)); print("listens", os.urandom(8).hex()); time.sleep(99)')sh");
+  add("client", R"sh(exec /usr/bin/python3 -S -c 'import socket, time
+began = time.monotonic()
+while socket.socket().connect_ex(("server", 80)): time.sleep(0.01)
+assert 0.05 < time.monotonic() - began < 0.15')sh",
+      "x-drawproof: {role: client}, depends_on: [server]");
+  EXPECT_EQ(printed("loads", 1), printed("loads", 2));
+  EXPECT_NE(printed("listens", 1), printed("listens", 2));
+  expect({"test", "compose.yaml", "--seeds", "1..3", "--repeat-check"}, 0);
+}
+
 TEST_F(Snapshots, FaultsStrikeInTheStartUpOnlyIfSomebodyAsks) {
   add_late_client("sleep 1");
   add("server", "sleep 999", "restart: always");

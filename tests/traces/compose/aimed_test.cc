@@ -1,0 +1,230 @@
+// Faults that name a call, and the search that aims them.
+#include "tests/traces/compose/compose_command.h"
+
+namespace compose_command_test {
+namespace {
+
+// It prints each request when it has arrived, and answers after `WORK` seconds.
+constexpr const char* kServer = R"(import os, socket, _thread, time
+def serve(peer):
+    stream = peer.makefile("rb")
+    first = stream.readline().decode().split()
+    while stream.readline().strip(): pass
+    if first:
+        print(f"serves {first[0]} {first[1]} in second {int(time.monotonic() - began)}\n", end="", flush=True)
+        exec(os.environ.get("ACT", ""))
+        time.sleep(float(os.environ.get("WORK", 0)))
+        peer.sendall(b"HTTP/1.1 200 OK\r\nContent-Length: 2\r\n\r\nok")
+    stream.close(); peer.close()
+seen = []
+began = time.monotonic()
+listener = socket.create_server(("", 80))
+while True: _thread.start_new_thread(serve, (listener.accept()[0],))
+)";
+
+constexpr const char* kAsk = R"(import socket, sys, time
+def ask(request, limit=5, host="shop-1", headers=""):
+    began = time.monotonic()
+    try:
+        with socket.create_connection((host.encode(), 80), limit) as peer:
+            peer.sendall(f"{request} HTTP/1.1\r\n{headers}Content-Length: 0\r\n\r\n".encode())
+            result = "answered" if peer.recv(999) else "closed"
+    except OSError as error:
+        result = type(error).__name__
+    print(f"{request} is {result} after {time.monotonic() - began:.0f} s", flush=True)
+    return result == "answered"
+time.sleep(1.2)
+)";
+
+class Aimed : public ComposeCommand {
+ protected:
+  // `variables`: for the two replicas of the server.
+  void add_shop(const std::string& buyer, const std::string& variables = "") {
+    folder_.write("server.py", kServer);
+    folder_.write("buyer.py", kAsk + buyer);
+    services_.clear();
+    add("shop", "exec /usr/bin/python3 -S /app/server.py",
+        "scale: 2, restart: always, environment: {" + variables + "}");
+    add("buyer", "exec /usr/bin/python3 -S /app/buyer.py",
+        "depends_on: [shop], x-drawproof: {role: client}");
+  }
+  void add_three_orders() {
+    top_ = "x-drawproof: {duration: 20s}\n";
+    add_shop("for n in 1, 2, 3: ask(f'POST /orders/{n}'); ask('GET /orders')");
+  }
+  // The shop ends with a failed assertion if it gets an order twice.
+  void add_shop_that_minds_repeats(const std::string& buyer) {
+    folder_.write("twice.py", R"(seen.append(first[1])
+if seen.count(first[1]) > 1:
+    with open(os.environ["ANTITHESIS_OUTPUT_DIR"] + "/sdk.jsonl", "a") as out:
+        out.write('{"antithesis_assert": {"message": "once", "assert_type": "reachability", "must_hit": false}}\n')
+)");
+    add_shop(buyer, "ACT: \"exec(open('/app/twice.py').read())\"");
+  }
+
+  // A fault at the second order.
+  void write_plan(const std::string& members, const std::string& moment) {
+    folder_.write("plan.json", R"({"version": 1, "faults": [{"at_ms": 1000, )" + members + R"(,
+        "at_call": {"callers": ["buyer"], "callees": ["shop-1", "shop-2"], "number": 2,
+                    "operation": "POST /orders/{id}", "moment": ")" +
+                                   moment + "\"}}]}");
+  }
+  std::string run_with(const std::string& members, const std::string& moment,
+                       const std::vector<std::string>& texts) {
+    write_plan(members, moment);
+    return expect({"test", "compose.yaml", "--seed", "1", "--plan", "plan.json", "--repeat-check"},
+                  0, texts)
+        .out;
+  }
+  static std::string call_error(const std::string& effect, int for_ms) {
+    return R"("kind": "call_error", "hosts": ["buyer"], "effect": ")" + effect +
+           R"(", "for_ms": )" + std::to_string(for_ms);
+  }
+  faults::Json search(int code, const std::string& runs = "200") {
+    const Ended ended =
+        expect({"test", "compose.yaml", "--seeds", "1..1", "--aim", runs, "--json"}, code);
+    return input::parse_json(ended.out, "report");
+  }
+};
+
+TEST_F(Aimed, ALostAnswerHasHadItsEffect) {
+  add_three_orders();
+  run_with(call_error("lose", 2000), "answer",
+           {"/orders/1 is answered", "serves POST /orders/2", "loses the answer of buyer → shop-1",
+            "/orders/2 is ConnectionResetError after 2 s", "/orders/3 is answered"});
+}
+
+TEST_F(Aimed, ALostRequestHasNone) {
+  add_three_orders();
+  const std::string out =
+      run_with(call_error("lose", 1), "request", {"/orders/2 is ConnectionResetError after 0 s"});
+  EXPECT_FALSE(has(out, "serves POST /orders/2")) << out;
+}
+
+TEST_F(Aimed, AHeldAnswerArrivesLate) {
+  add_three_orders();
+  run_with(call_error("hold", 3000), "answer",
+           {"serves POST /orders/2 in second 1", "/orders/2 is answered after 3 s"});
+}
+
+TEST_F(Aimed, AHeldRequestArrivesAfterItsCallerHasGivenUp) {
+  add_three_orders();
+  run_with(call_error("hold", 9000), "request",
+           {"/orders/2 is TimeoutError after 5 s", "serves POST /orders/3 in second 6",
+            "serves POST /orders/2 in second 10"});
+}
+
+TEST_F(Aimed, ARequestIsRepeatedAtTheSameReplicaOrTheNext) {
+  add_three_orders();
+  const std::string second = "prints \"serves POST /orders/2";
+  const std::string out = run_with(call_error("repeat", 1000), "answer", {second + " in", second});
+  EXPECT_NE(out.find(second), out.rfind(second)) << out;
+  EXPECT_FALSE(has(out, "shop-2     " + second)) << out;
+  run_with(call_error("repeat_elsewhere", 1000), "request", {"shop-2     " + second});
+}
+
+TEST_F(Aimed, AFaultStrikesOnlyTheReplicaThatTakesPart) {
+  add_three_orders();
+  run_with(R"("kind": "pause", "hosts": ["shop-1", "shop-2"], "for_ms": 2000)", "request",
+           {"pause on shop-1, at the request of", "/orders/2 is answered after 2 s"});
+}
+
+TEST_F(Aimed, APlanWhoseCallNeverComesIsAnError) {
+  add_shop("ask('POST /orders/1')");
+  write_plan(call_error("lose", 1), "answer");
+  expect({"test", "compose.yaml", "--seed", "1", "--plan", "plan.json"}, 2, {"none of its"});
+}
+
+TEST_F(Aimed, TheSearchFindsABlindRetryAndItsTraceSurvivesAnEdit) {
+  const std::string buyer = "while not ask('POST /orders/1'): time.sleep(1)\n";
+  add_shop_that_minds_repeats(buyer);
+  expect({"test", "compose.yaml"}, 1,
+         {"Found by run 4 of the aimed search", "1 fault is enough", "loses the answer", "Aimed"});
+  const std::string trace = "findings/" + folder_.path().filename().string() + "/seed-1.small.json";
+  expect({"replay", trace, "--verify"}, 1);
+  folder_.write("buyer.py", std::string(kAsk) + "ask('GET /news'); time.sleep(0.7)\n" + buyer);
+  expect({"replay", trace}, 1, {"loses the answer", "once"});
+}
+
+TEST_F(Aimed, APlainPostIsRepeatedOnlyIfTheProjectDemandsIt) {
+  add_shop_that_minds_repeats("ask('POST /orders/1')");
+  expect({"test", "compose.yaml", "--seeds", "1..1", "--aim", "200"}, 0, {"1 site,"});
+  services_ += "  bank: {x-drawproof: {builtin: bank}}\n";
+  const std::string line = R"(never_repeat: ["POST /orders/{id}"])";
+  expect({"test", "compose.yaml"}, 1, {"a proxy repeats", line});
+  top_ = "x-drawproof: {" + line + "}\n";
+  search(0);
+  top_ = "x-drawproof: {repeat_posts: false}\n";
+  search(0);
+  add_shop_that_minds_repeats("ask('POST /orders/1', headers='Idempotency-Key: 7\\r\\n')");
+  search(1);
+}
+
+TEST_F(Aimed, ASiteThatOnlyAFaultRevealsGetsFaultsToo) {
+  top_ = "x-drawproof: {faults: [reset]}\n";
+  add_shop("if not ask('POST /orders/1') and not ask('POST /cancel/1'): sys.exit('stuck')");
+  expect({"test", "compose.yaml"}, 1, {"2 faults are enough", "POST /orders/", "POST /cancel/"});
+}
+
+TEST_F(Aimed, AnAnswerIsHeldUpToTheTimeLimitOfItsCaller) {
+  top_ = "x-drawproof: {faults: [partition]}\n";
+  add_shop(R"(began = time.monotonic()
+if ask('GET /lease', limit=4) and time.monotonic() - began > 3: sys.exit('the lease is over'))");
+  expect({"test", "compose.yaml"}, 1, {"aimed search", "holds the answer", "for 3.60 s"});
+}
+
+TEST_F(Aimed, HoldsGrowUpToTheLongestThatIsAllowed) {
+  const std::string buyer = R"(began = time.monotonic()
+ask('GET /lease', limit=None)
+if time.monotonic() - began > 600: sys.exit('the lease is over'))";
+  add_shop(buyer);
+  top_ = "x-drawproof: {faults: [partition]}\n";
+  search(0);
+  top_ = "x-drawproof: {faults: [partition], longest_hold: 1h}\n";
+  expect({"test", "compose.yaml"}, 1, {"for 660.0 s"});
+}
+
+TEST_F(Aimed, TheReportSaysWhatIsLeftAndDoesNotDependOnTheJobs) {
+  add_three_orders();
+  const faults::Json all = search(0).at("aimed");
+  EXPECT_EQ(all.at("sites"), 2);
+  EXPECT_EQ(all.at("tried"), all.at("faults"));
+  const faults::Json some = search(0, "4");
+  const faults::Json& aimed = some.at("aimed");
+  EXPECT_EQ(aimed.at("runs"), 4);
+  EXPECT_GT(aimed.at("tried"), 0);
+  EXPECT_EQ(aimed.at("left").size() + aimed.at("tried").get<std::size_t>(), aimed.at("faults"));
+  const Ended alone =
+      expect({"test", "compose.yaml", "--seeds", "1..1", "--aim", "4", "--json", "--jobs", "1"}, 0);
+  EXPECT_EQ(input::parse_json(alone.out, "report"), some);
+}
+
+TEST_F(Aimed, OnlyTheKindsOfTheProjectAreAimed) {
+  top_ = "x-drawproof: {faults: [crash]}\n";
+  add_shop("ask('POST /orders/1')");
+  const faults::Json left = search(0, "1").at("aimed").at("left");
+  ASSERT_FALSE(left.empty());
+  for (const std::string aim : left) {
+    EXPECT_TRUE(aim.starts_with("seed 1, crash the callee")) << aim;
+  }
+}
+
+TEST_F(Aimed, AFirstRunThatFailsIsTheFinding) {
+  add_shop("sys.exit('no fault is needed for this')");
+  const Ended ended = expect({"test", "compose.yaml"}, 1,
+                             {"Found by the first run, without faults", "It fails without faults"});
+  EXPECT_FALSE(has(ended.out, "Aimed"));
+  expect({"replay", "findings/" + folder_.path().filename().string() + "/seed-1.json", "--verify"},
+         1);
+}
+
+TEST_F(Aimed, BadKeysAreRefused) {
+  add_shop("");
+  top_ = "x-drawproof: {never_repeat: [orders]}\n";
+  expect({"test", "compose.yaml"}, 2, {"compose.yaml:1:", "never_repeat", "a method and a route"});
+  top_ = "x-drawproof: {longest_hold: soon}\n";
+  expect({"test", "compose.yaml"}, 2, {"compose.yaml:1:", "longest_hold"});
+}
+
+}  // namespace
+}  // namespace compose_command_test
