@@ -24,8 +24,7 @@ Site without_serving(Site site) {
 
 }  // namespace
 
-Search::Search(const Targets& targets, std::int64_t from_ms, std::uint64_t most_runs)
-    : targets_(targets), from_ms_(from_ms), most_runs_(most_runs) {
+Search::Search(const Targets& targets, const Share& share) : targets_(targets), share_(share) {
   for (std::uint64_t seed = 1; seed <= targets.seeds; ++seed) {
     paths_.push_back({.seed = seed, .faults = {}});
   }
@@ -67,7 +66,7 @@ Search::Run Search::pack(const std::vector<std::size_t>& order) {
                   entries_[index].aim.faults.end());
   }
   for (faults::Fault& fault : faults) {
-    fault.at_ms = from_ms_;
+    fault.at_ms = targets_.from.count();
   }
   return run;
 }
@@ -75,13 +74,15 @@ Search::Run Search::pack(const std::vector<std::size_t>& order) {
 std::vector<Planned> Search::next_round() {
   round_.clear();
   const std::uint64_t size = std::min(std::clamp(planned_runs_ / 2, kSmallestRound, kLargestRound),
-                                      most_runs_ - planned_runs_);
-  // Another seed is of no use to a project whose first run shows no site.
+                                      share_.most_runs - planned_runs_);
+  // Another seed is of no use to a project whose first run shows no site. These runs are a round of
+  // their own, so that all shards know the same when they deal the aims.
   const std::uint64_t calm_runs = planned_runs_ == 0 ? 1 : sites_ > 0 ? targets_.seeds : 0;
   for (std::uint64_t path = planned_runs_; path < calm_runs && round_.size() < size; ++path) {
     round_.push_back({.path = path, .entries = {}, .plan = {}});
   }
-  for (const std::vector<std::size_t> order = by_rank(); round_.size() < size;) {
+  const bool is_calm = !round_.empty();
+  for (const std::vector<std::size_t> order = by_rank(); !is_calm && round_.size() < size;) {
     Run run = pack(order);
     if (run.entries.empty()) {
       break;
@@ -97,10 +98,13 @@ std::vector<Planned> Search::next_round() {
   return runs;
 }
 
-void Search::learn(std::size_t run, const Seen& seen) {
+void Search::learn(std::size_t run, const std::string& seen) {
   ++runs_;
-  learn_of_aims(round_.at(run), seen);
-  learn_of_sites(round_.at(run), seen);
+  const Run& made = round_.at(run);
+  if (const auto read = seen_from_text(seen, targets_.services.size(), made.plan.faults.size())) {
+    learn_of_aims(made, *read);
+    learn_of_sites(made, *read);
+  }
 }
 
 std::vector<Planned> Search::single_faults_of(std::size_t run) const {
@@ -143,11 +147,13 @@ void Search::learn_of_sites(const Run& run, const Seen& seen) {
     if (!known.contains(without_serving(site.site)) && depth <= kDeepest) {
       operations_.insert(without_serving(site.site));
       ++sites_;
-      add(aims_at(site, targets_), path_to(site, run, seen), depth * kRankOfALevel);
+      std::vector<Aim> aims = aims_at(site, targets_);
+      add(has_faults ? std::move(aims) : own_share_of(std::move(aims)), path_to(site, run, seen),
+          depth * kRankOfALevel);
     } else if (!has_faults) {
       std::vector<Aim> again = aims_at(site, targets_);
       std::erase_if(again, [](const Aim& aim) { return aim.rank > kLastRankOfFurtherSeeds; });
-      add(std::move(again), run.path, static_cast<int>(paths_[run.path].seed) - 1);
+      add(own_share_of(std::move(again)), run.path, static_cast<int>(paths_[run.path].seed) - 1);
     }
   }
 }
@@ -167,6 +173,16 @@ std::size_t Search::path_to(const SeenSite& site, const Run& run, const Seen& se
   }
   paths_.push_back(std::move(path));
   return paths_.size() - 1;
+}
+
+std::vector<Aim> Search::own_share_of(std::vector<Aim> aims) {
+  std::vector<Aim> own;
+  for (Aim& aim : aims) {
+    if (dealt_++ % share_.shards == share_.shard) {
+      own.push_back(std::move(aim));
+    }
+  }
+  return own;
 }
 
 // Much of what a fault does to a whole machine is the same at every site, so each further one

@@ -18,16 +18,9 @@
 
 #include "faults/plan.h"
 #include "traces/aim/aims.h"
+#include "traces/aim/coverage.h"
 
 namespace aim {
-
-struct Coverage {
-  std::uint64_t sites = 0;
-  std::uint64_t aims = 0;
-  std::uint64_t tried = 0;  // aims of which a fault has struck
-  std::uint64_t runs = 0;
-  std::vector<std::string> left = {};  // the other aims in words, the most promising first
-};
 
 struct Planned {
   std::uint64_t seed = 1;
@@ -36,13 +29,21 @@ struct Planned {
 
 class Search {
  public:
-  // Faults count their calls from `from_ms` on. Ownership: `targets` outlives it.
-  Search(const Targets& targets, std::int64_t from_ms, std::uint64_t most_runs);
+  struct Share {
+    std::uint64_t most_runs = UINT64_MAX;
+    // Of the aims that the runs without faults show. What follows from one belongs to its shard.
+    std::uint64_t shard = 0;
+    std::uint64_t shards = 1;
+  };
+
+  // Ownership: `targets` outlives it.
+  Search(const Targets& targets, const Share& share);
 
   // Runs that may be made at the same time. Empty: the search is over.
   std::vector<Planned> next_round();
-  // Call it for the runs of that round, in their order.
-  void learn(std::size_t run, const Seen& seen);
+  // Call it for the runs of that round, in their order. `seen`: to_text() of what the run has
+  // shown; empty: it has died.
+  void learn(std::size_t run, const std::string& seen);
   // For a run of that round: a plan for each of its aimed faults alone. Empty: it has only one.
   std::vector<Planned> single_faults_of(std::size_t run) const;
   Coverage coverage() const;
@@ -71,11 +72,11 @@ class Search {
   void learn_of_aims(const Run& run, const Seen& seen);
   void learn_of_sites(const Run& run, const Seen& seen);
   std::size_t path_to(const SeenSite& site, const Run& run, const Seen& seen);
+  std::vector<Aim> own_share_of(std::vector<Aim> aims);
   void add(std::vector<Aim> aims, std::size_t path, int more_rank);
 
   const Targets& targets_;
-  const std::int64_t from_ms_;
-  const std::uint64_t most_runs_;
+  const Share share_;
   std::vector<Path> paths_;
   std::vector<Entry> entries_;
   std::set<Site> operations_;  // the sites, without `serving`
@@ -83,6 +84,7 @@ class Search {
   std::map<std::tuple<std::size_t, std::string, std::vector<std::string>>, int> on_machines_;
   std::vector<Run> round_;
   std::uint64_t sites_ = 0;
+  std::uint64_t dealt_ = 0;  // aims, to all shards
   std::uint64_t planned_runs_ = 0;
   std::uint64_t runs_ = 0;
 };

@@ -1,8 +1,33 @@
 #include "traces/aim/seen.h"
 
+#include <algorithm>
+
 #include "faults/input.h"
 
 namespace aim {
+namespace {
+
+Seen parsed(const std::string& text) {
+  const auto json = faults::Json::parse(text);
+  Seen seen{.sites = {}, .struck_us = json.at("struck_us").get<std::vector<std::int64_t>>()};
+  for (const faults::Json& each : json.at("sites")) {
+    SeenSite& site = seen.sites.emplace_back(SeenSite{.site = {.caller = each.at("caller"),
+                                                               .callee = each.at("callee"),
+                                                               .operation = each.at("operation"),
+                                                               .serving = each.at("serving")},
+                                                      .access = each.at("access"),
+                                                      .repeat = each.at("repeat")});
+    for (const faults::Json& row : each.at("calls")) {
+      site.calls.push_back({.at_us = row.at(0),
+                            .took_us = row.at(1),
+                            .closed_after_us = row.at(2),
+                            .outcome = row.at(3)});
+    }
+  }
+  return seen;
+}
+
+}  // namespace
 
 std::string to_text(const Seen& seen) {
   using faults::Json;
@@ -23,24 +48,20 @@ std::string to_text(const Seen& seen) {
   return Json{{"sites", sites}, {"struck_us", seen.struck_us}}.dump();
 }
 
-Seen seen_from_text(const std::string& text) {
-  const auto json = faults::Json::parse(text);
-  Seen seen{.sites = {}, .struck_us = json.at("struck_us").get<std::vector<std::int64_t>>()};
-  for (const faults::Json& each : json.at("sites")) {
-    SeenSite& site = seen.sites.emplace_back(SeenSite{.site = {.caller = each.at("caller"),
-                                                               .callee = each.at("callee"),
-                                                               .operation = each.at("operation"),
-                                                               .serving = each.at("serving")},
-                                                      .access = each.at("access"),
-                                                      .repeat = each.at("repeat")});
-    for (const faults::Json& row : each.at("calls")) {
-      site.calls.push_back({.at_us = row.at(0),
-                            .took_us = row.at(1),
-                            .closed_after_us = row.at(2),
-                            .outcome = row.at(3)});
+std::optional<Seen> seen_from_text(const std::string& text, std::size_t services,
+                                   std::size_t faults) {
+  const auto fits = [services](const SeenSite& it) {
+    return it.site.caller < services && it.site.callee < services && !it.calls.empty();
+  };
+  try {
+    Seen seen = parsed(text);
+    if (seen.struck_us.size() == faults && std::ranges::all_of(seen.sites, fits)) {
+      return seen;
     }
+    return std::nullopt;
+  } catch (const faults::Json::exception&) {
+    return std::nullopt;
   }
-  return seen;
 }
 
 }  // namespace aim

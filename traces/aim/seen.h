@@ -4,6 +4,7 @@
 #include <compare>
 #include <cstddef>
 #include <cstdint>
+#include <optional>
 #include <string>
 #include <vector>
 
@@ -50,7 +51,8 @@ struct Seen {
 };
 
 std::string to_text(const Seen& seen);
-// REQUIRES: to_text() has written it.
-Seen seen_from_text(const std::string& text);
+// Null: to_text() has not written it for so many services and faults.
+std::optional<Seen> seen_from_text(const std::string& text, std::size_t services,
+                                   std::size_t faults);
 
 }  // namespace aim

@@ -26,7 +26,8 @@ inline constexpr std::chrono::seconds kUsualLongestHold{70};
 inline constexpr std::uint64_t kUsualSeeds = 3;
 
 struct Targets {
-  std::vector<Service> services;  // the calls of other machines are left alone
+  std::vector<Service> services;     // the calls of other machines are left alone
+  std::chrono::milliseconds from{};  // when faults begin, and with them the count of calls
   std::chrono::milliseconds longest_hold = kUsualLongestHold;
   std::uint64_t seeds = kUsualSeeds;  // the runs have the seeds from 1 to this
   bool may_prolong_faults = true;     // so that a long one has its full length

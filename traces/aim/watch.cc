@@ -119,7 +119,7 @@ SeenCall Watch::seen_call(std::size_t call) const {
           .outcome = outcome_of(it)};
 }
 
-Seen Watch::seen(const Targets& targets, simnet::Time from, simnet::Time until) const {
+Seen Watch::seen(const Targets& targets, simnet::Time until) const {
   std::map<simnet::HostId, std::size_t> services;
   for (std::size_t i = 0; i < targets.services.size(); ++i) {
     for (const std::string& machine : targets.services[i].machines) {
@@ -131,7 +131,7 @@ Seen Watch::seen(const Targets& targets, simnet::Time from, simnet::Time until) 
   for (const std::size_t index : passed_) {
     const calls::Call& call = live_.calls()[index];
     const simnet::Time at(std::chrono::microseconds(call.request_transfer.sent_us));
-    if (at < from || at >= until || !services.contains(call.caller) ||
+    if (at < simnet::Time(targets.from) || at >= until || !services.contains(call.caller) ||
         !services.contains(call.callee)) {
       continue;
     }

@@ -21,8 +21,8 @@ class Watch {
   // Calls before this have passed without a fault.
   void report_to(faults::Nemesis& nemesis) { nemesis_ = &nemesis; }
   void stop() { live_.stop(); }
-  // The calls between `from` and `until`. REQUIRES: after report_to() and Nemesis::release().
-  Seen seen(const Targets& targets, simnet::Time from, simnet::Time until) const;
+  // The calls from Targets::from to `until`. REQUIRES: after report_to() and Nemesis::release().
+  Seen seen(const Targets& targets, simnet::Time until) const;
 
  private:
   void pass(const calls::Live::Passing& passing);

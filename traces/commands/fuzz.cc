@@ -5,6 +5,7 @@
 #include <filesystem>
 #include <memory>
 
+#include "traces/aim/coverage.h"
 #include "traces/commands/campaign_report.h"
 #include "traces/commands/checks.h"
 #include "traces/commands/fuzz_options.h"
@@ -107,8 +108,9 @@ class Teller {
 
   void progress(const Totals& totals, std::int64_t elapsed_us) {
     const double rate = static_cast<double>(totals.runs) / traces::seconds(elapsed_us + 1);
+    const std::string aimed = totals.aimed ? words_of(*totals.aimed) + "  " : "";
     const std::string text =
-        fmt::format("{} runs  {:.1f} runs/s  {}{} faults  {} findings", totals.runs, rate,
+        aimed + fmt::format("{} runs  {:.1f} runs/s  {}{} faults  {} findings", totals.runs, rate,
                     totals.branches == 0 ? "" : std::to_string(totals.branches) + " branches  ",
                     totals.faults, totals.findings.size());
     const std::string probes =
@@ -134,6 +136,9 @@ class Teller {
       traces::say(out_, "Branches       {}\n",
                   totals.branches > 0 ? std::to_string(totals.branches) + ", beside these runs"
                                       : "none; they begin when seeds reach little that is new");
+    }
+    if (totals.aimed) {
+      traces::say(out_, "{}", rows_of(*totals.aimed, true));
     }
     if (totals.skipped > 0) {
       traces::say(out_, "Skipped        {} runs that the database had already\n", totals.skipped);
@@ -313,6 +318,9 @@ int run_fuzz(FuzzOptions& options) {
     if (const std::optional<Checks> checks = checks_of(options.system, totals)) {
       json.update(json_of(*checks));
     }
+    if (totals.aimed) {
+      json["aimed"] = json_of(*totals.aimed);
+    }
     traces::say("{}", traces::indented(json));
   }
   fuzz::ReportContext context = report_context(options.system, overview);
@@ -340,8 +348,9 @@ void add_options(CLI::App& fuzz, FuzzArguments& options) {
                   "each time");
   fuzz.add_option("--search", options.search,
                   "seeds: one seed after the other. branches: also continue runs from any moment\n"
-                  "with other faults. guided: continue them from their rare moments. Default:\n"
-                  "seeds with --runs or --seed-base, else guided");
+                  "with other faults. guided: continue them from their rare moments. aimed, for a\n"
+                  "Compose file: faults at each call site first, then guided. Default: seeds with\n"
+                  "--runs or --seed-base, else aimed if possible, else guided");
   fuzz.add_flag("--stop-at-first", options.stops_at_first, "End the campaign at its first failure");
   fuzz.add_option("--findings", options.findings, "The folder for the traces of findings")
       ->capture_default_str();

@@ -37,12 +37,12 @@ void FuzzOptions::check() {
     fuzzer.time_us = fuzz::parse_duration(time.empty() ? kTimeDefault : time, "--time");
   }
   const bool names_seeds = !runs.empty() || !seed_base.empty();
-  const std::optional<fuzz::SearchMode> mode = fuzz::search_mode_from(!search.empty() ? search
-                                                                      : names_seeds   ? "seeds"
-                                                                                      : "guided");
-  if (!mode) {
-    throw faults::InputError("--search: expected guided, branches or seeds, got \"" + search +
-                             "\"");
+  const char* const usual = names_seeds ? "seeds" : system.can_aim ? "aimed" : "guided";
+  const auto mode = fuzz::search_mode_from(search.empty() ? usual : search);
+  if (!mode || (mode == fuzz::SearchMode::aimed && !system.can_aim)) {
+    throw faults::InputError(
+        fmt::format("--search: expected {}guided, branches or seeds, got \"{}\"",
+                    system.can_aim ? "aimed, " : "", search));
   }
   fuzzer.search = *mode;
   fuzzer.stops_at_first = stops_at_first;

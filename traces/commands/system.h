@@ -61,6 +61,7 @@ struct System {
   std::optional<std::vector<std::string>> checks = {};
   std::vector<std::string> warnings = {};  // reasons not to trust it when it holds
   bool keeps_files_of_others = false;      // although it is a trial
+  bool can_aim = false;                    // its subject() has `targets`
 
   Conventions conventions() const {
     return {.replaces_files = is_trial && !keeps_files_of_others,

@@ -185,7 +185,7 @@ trial::Trial trial_for_seeds(const Call& call) {
   trial.source->checks = baseline.checks;
   trial.source->warnings = baseline.warnings;
   trial.source->set_up_failure = baseline.set_up_failure;
-  trial.source->targets = std::make_shared<aim::Targets>(targets_of(*project));
+  trial.source->targets = std::make_shared<aim::Targets>(targets_of(*project, trial.faults_from));
   trial.source->failed_run = baseline.failed_run;
   if (baseline.set_up_failure) {  // faults would only hide it, and make each run longer
     trial.kinds.emplace();

@@ -4,8 +4,9 @@
 
 namespace compose {
 
-aim::Targets targets_of(const Project& project) {
+aim::Targets targets_of(const Project& project, std::chrono::milliseconds faults_from) {
   aim::Targets targets;
+  targets.from = faults_from;
   for (const Service& service : project.services) {
     if (service.role == Role::final || service.machines.empty()) {
       continue;

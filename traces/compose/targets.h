@@ -6,6 +6,6 @@
 
 namespace compose {
 
-aim::Targets targets_of(const Project& project);
+aim::Targets targets_of(const Project& project, std::chrono::milliseconds faults_from);
 
 }  // namespace compose

@@ -163,6 +163,22 @@ void Campaign::save_search(const std::string& mode, std::vector<Corpus>& corpora
   }
 }
 
+// Those of other builds are of no more use.
+void Campaign::add_aimed_run(const Task& task, const std::string& seen) {
+  begin();
+  database_.run("DELETE FROM aimed_runs WHERE build <> ?1", build_);
+  database_.run("INSERT OR REPLACE INTO aimed_runs VALUES (?1, ?2, ?3, ?4, ?5)", build_,
+                scenarios_[task.scenario], task.seed, branch_text(task.branch), seen);
+}
+
+std::string Campaign::seen_in_aimed_run(const Task& task) {
+  Rows rows = database_.query(
+      "SELECT seen FROM aimed_runs WHERE build = ?1 AND scenario = ?2 AND seed = ?3 AND points = "
+      "?4",
+      build_, scenarios_[task.scenario], task.seed, branch_text(task.branch));
+  return rows.next() ? rows.text(0) : std::string();
+}
+
 std::set<std::int64_t> Campaign::findings() {
   std::set<std::int64_t> ids;
   Rows rows = database_.query("SELECT id FROM findings");

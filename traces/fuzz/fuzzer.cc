@@ -2,6 +2,8 @@
 
 #include <algorithm>
 
+#include "traces/fuzz/search/aimed_rounds.h"
+
 namespace fuzz {
 namespace {
 
@@ -48,13 +50,16 @@ Fuzzer::Fuzzer(const FuzzerOptions& options, Subject subject, Campaign& campaign
       campaign_(campaign),
       around_(std::move(around)),
       started_us_(around_.clock()),
+      targets_(subject.targets),
       runs_(subject, options.pool, around_.clock) {
   if (options.search != SearchMode::seeds) {
     Campaign::Searched before = campaign_.begin_search(std::string(to_string(options.search)));
     suspects_.assign(before.suspects.begin(), before.suspects.end());
     const ScheduleOptions& schedule = options.schedule;
     const std::uint64_t seed = simnet::StreamKey(schedule.seed_base).at(schedule.shard);
-    guide_.emplace(Guide::Options{options.search, seed, schedule.repeat_percent, before.spent_us,
+    const bool is_aimed = options.search == SearchMode::aimed;
+    const SearchMode mode = is_aimed ? SearchMode::guided : options.search;
+    guide_.emplace(Guide::Options{mode, seed, schedule.repeat_percent, before.spent_us,
                                   subject.forks},
                    std::move(before.corpora), std::move(before.earlier));
   }
@@ -63,15 +68,53 @@ Fuzzer::Fuzzer(const FuzzerOptions& options, Subject subject, Campaign& campaign
 // A fork may fail after the last run has started. Suspects are still run then, until one fails; the
 // others wait for the next campaign.
 void Fuzzer::run() {
+  if (options_.search == SearchMode::aimed && targets_) {
+    aim_faults(*targets_);
+  }
   do {
     runs_.make([this] { return next(); }, [this](const Done& done) { take(done); },
-               [this] {
-                 flush(false);
-                 around_.progress(totals_, elapsed_us());
-                 return !is_stopped();
-               });
+               [this] { return goes_on(); });
   } while (has_suspects() && !is_stopped());
   flush(true);
+}
+
+bool Fuzzer::goes_on() {
+  flush(false);
+  around_.progress(totals_, elapsed_us());
+  return !is_stopped();
+}
+
+// Seeds keep a quarter of the time or of the runs, because they find other failures.
+void Fuzzer::aim_faults(const aim::Targets& targets) {
+  const ScheduleOptions& schedule = options_.schedule;
+  const std::optional<std::uint64_t> most = Schedule(schedule).count();
+  const auto may_start = [&] {
+    return !is_stopped() && (options_.time_us == 0 || elapsed_us() < options_.time_us / 4 * 3) &&
+           (!most || totals_.started < *most - (*most / 4));
+  };
+  AimedRounds rounds(targets, {.shard = schedule.shard, .shards = schedule.shards}, campaign_);
+  const auto next = [&] {
+    std::optional<Task> task = may_start() ? rounds.next() : std::nullopt;
+    if (task) {
+      task->compared = chosen_for_repeat(0, ++totals_.started, schedule.repeat_percent);
+    }
+    return task;
+  };
+  const auto take = [&](const Done& done) {
+    const std::vector<Failure> failures = failures_of(done);
+    const RunRow row = row_of(done, failures);
+    for (const Failure& failure : failures) {
+      fail(row, failure, done.first.result ? done.first.result->trace : "");
+    }
+    totals_.repeated += done.second ? 1 : 0;
+    count_events(row);
+    rounds.take(done, !failures.empty());
+  };
+  while (may_start() && rounds.begin_round()) {
+    runs_.make(next, take, [this] { return goes_on(); });
+    rounds.end_round();
+    totals_.aimed = std::make_shared<aim::Coverage>(rounds.coverage());
+  }
 }
 
 bool Fuzzer::time_is_over() const {
@@ -144,6 +187,10 @@ void Fuzzer::take(const Done& done) {
 void Fuzzer::complete(const RunRow& row) {
   campaign_.add(row);
   ++totals_.runs;
+  count_events(row);
+}
+
+void Fuzzer::count_events(const RunRow& row) {
   totals_.events += row.events;
   for (const auto& [kind, count] : row.faults) {
     totals_.faults += count;

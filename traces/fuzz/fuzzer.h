@@ -6,6 +6,7 @@
 #include <deque>
 #include <functional>
 #include <map>
+#include <memory>
 #include <optional>
 #include <string>
 #include <vector>
@@ -14,6 +15,10 @@
 #include "traces/fuzz/runs.h"
 #include "traces/fuzz/schedule.h"
 #include "traces/fuzz/search/guide.h"
+
+namespace aim {
+struct Coverage;
+}
 
 namespace fuzz {
 
@@ -28,6 +33,7 @@ struct Totals {
   std::map<std::int64_t, Kind> findings;  // by id; including those of skipped runs
   std::uint64_t branches = 0;             // `runs` does not count them
   std::uint64_t started = 0;              // processes for seeds or branches
+  std::shared_ptr<const aim::Coverage> aimed = {};  // null: the search was not aimed
 };
 
 // A failing run that is already in the database.
@@ -76,10 +82,13 @@ class Fuzzer {
   bool time_is_over() const;
   bool is_stopped() const;
   bool has_suspects() const { return !suspects_.empty() && !has_failed_late_; }
+  bool goes_on();
+  void aim_faults(const aim::Targets& targets);
   std::optional<Task> next();
   std::optional<Task> next_seed();
   void take(const Done& done);
   void complete(const RunRow& row);
+  void count_events(const RunRow& row);
   void fail(const RunRow& row, const Failure& failure, const std::string& trace);
   void flush(bool now);
   std::int64_t elapsed_us() const { return around_.clock() - started_us_; }
@@ -89,6 +98,7 @@ class Fuzzer {
   Campaign& campaign_;
   const Surroundings around_;
   const std::int64_t started_us_;
+  const std::shared_ptr<const aim::Targets> targets_;
   Runs runs_;
   Totals totals_;
   std::int64_t flushed_us_ = 0;

@@ -31,6 +31,9 @@ struct Task {
   // and later than those of `branch`.
   std::vector<Point> forks = {};
   std::int64_t forks_last_ms = 0;  // 0: they run to their end
+  // Of a run of the aimed search, in place of the faults that the seed draws. Result::more then has
+  // its call sites (aim::Seen), and `branch` only tells it from other runs of the seed.
+  std::optional<faults::Plan> aimed = std::nullopt;
   bool operator==(const Task&) const = default;
 };
 

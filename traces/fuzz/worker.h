@@ -7,10 +7,15 @@
 
 #include <cstdint>
 #include <functional>
+#include <memory>
 #include <string>
 #include <vector>
 
 #include "traces/fuzz/ending.h"
+
+namespace aim {
+struct Targets;
+}
 
 namespace fuzz {
 
@@ -30,6 +35,8 @@ struct Subject {
   std::function<std::string(const Task&, const std::string& message)> trace_of_dead = {};
   // Called in this process before the fork for a task, which inherits what it does. May be empty.
   std::function<void(const Task&)> prepare = {};
+  // Not null: `run` honours Task::aimed.
+  std::shared_ptr<const aim::Targets> targets = {};
 };
 
 // The body of a process that was started with Subject::program. Changes the memory layout, calls

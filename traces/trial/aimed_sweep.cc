@@ -1,47 +1,20 @@
 #include "traces/trial/aimed_sweep.h"
 
-#include <algorithm>
-
 #include "traces/terminal/progress.h"
 #include "traces/text.h"
-#include "traces/trial/boots.h"
 #include "traces/trial/sweep.h"
 
 namespace trial {
 namespace {
 
-// Workers and webhooks go on for a while after the last client.
-constexpr std::chrono::seconds kAfterClients{3};
-
-Trial with_plan(Trial trial, const aim::Targets& targets, const faults::Plan& plan) {
-  std::chrono::milliseconds longest{};
-  for (const faults::Fault& fault : plan.faults) {
-    longest = std::max(longest, std::chrono::milliseconds(repeats(fault) ? 0 : fault.for_ms));
-  }
-  if (targets.may_prolong_faults) {
-    trial.lasts += kAfterClients + std::chrono::ceil<std::chrono::seconds>(longest);
-  }
-  trial.plan = plan;
-  return trial;
-}
-
-fuzz::Result run_aimed(const Trial& trial, std::uint64_t seed, bool compared) {
-  aim::Seen seen;
-  fuzz::Result result = result_of(
-      play(trial, {.seed = seed, .seen = &seen, .drops_trace_that_holds = !compared}), compared);
-  result.more = to_text(seen);
-  return result;
-}
-
 class AimedRuns {
  public:
   AimedRuns(const Trial& trial, const aim::Targets& targets, const AimedOptions& aimed,
             const commands::OnRun& on_failure)
-      : trial_(trial),
-        targets_(targets),
+      : subject_(subject_of(trial)),
         on_failure_(on_failure),
         simplifies_(aimed.simplifies),
-        search_(targets, trial.faults_from.count(), aimed.most_runs) {}
+        search_(targets, {.most_runs = aimed.most_runs}) {}
 
   AimedSweep make(commands::SweepOptions options) {
     options.progress = [this](std::uint64_t) { show_progress(); };
@@ -60,21 +33,20 @@ class AimedRuns {
  private:
   // In a round, the "seed" of a task is the number of its run.
   const aim::Planned& planned(std::uint64_t run) const { return round_.at(run - first_of_round_); }
-  Trial trial_of(const fuzz::Task& task) const {
-    return with_plan(trial_, targets_, planned(task.seed).plan);
+  fuzz::Task task_of(fuzz::Task task) const {
+    task.aimed = planned(task.seed).plan;
+    task.seed = planned(task.seed).seed;
+    return task;
   }
 
   commands::Swept make_round(commands::SweepOptions options, const commands::OnRun& on_run) const {
     options.first = first_of_round_;
     options.last = first_of_round_ + round_.size() - 1;
     const fuzz::Subject subject{
-        .run =
-            [this](const fuzz::Task& task) {
-              return run_aimed(trial_of(task), planned(task.seed).seed, task.compared);
-            },
+        .run = [this](const fuzz::Task& task) { return subject_.run(task_of(task)); },
         .program = {},
         .request = {},
-        .prepare = [this](const fuzz::Task&) { prepare_start_up(trial_, {}); }};
+        .prepare = [this](const fuzz::Task& task) { subject_.prepare(task_of(task)); }};
     return commands::sweep_seeds(subject, options, on_run);
   }
 
@@ -112,35 +84,31 @@ class AimedRuns {
 
   bool take(const fuzz::Done& done, std::vector<fuzz::Failure>& failures) {
     if (const std::optional<fuzz::Result>& result = done.first.result) {
-      search_.learn(done.first.task.seed - first_of_round_, aim::seen_from_text(result->more));
+      search_.learn(done.first.task.seed - first_of_round_, result->more);
       so_far_ = search_.coverage();
     }
     if (failures.empty()) {
       return true;
     }
     line_.clear();
-    const std::uint64_t seed = planned(done.first.task.seed).seed;
     if (!done.first.result) {
-      const Trial dead = trial_of(done.first.task);
-      all_.trace_of_dead = subject_of(dead).trace_of_dead({.seed = seed}, failures.front().message);
+      all_.trace_of_dead =
+          subject_.trace_of_dead(task_of(done.first.task), failures.front().message);
       return false;
     }
     fuzz::Done of_seed = done;
-    of_seed.first.task.seed = seed;
+    of_seed.first.task = task_of(done.first.task);
     on_failure_(of_seed, failures);
     return false;
   }
 
   void show_progress() {
     if (so_far_.aims > 0) {
-      line_.show(so_far_.tried, so_far_.aims,
-                 fmt::format("{} call sites, {} of {} aimed faults tried", so_far_.sites,
-                             so_far_.tried, so_far_.aims));
+      line_.show(so_far_.tried, so_far_.aims, words_of(so_far_));
     }
   }
 
-  const Trial& trial_;
-  const aim::Targets& targets_;
+  const fuzz::Subject subject_;
   const commands::OnRun& on_failure_;
   const bool simplifies_;
   aim::Search search_;

@@ -121,8 +121,7 @@ Played Player::result(bool whole) {
   }
   nemesis_->release();
   if (how_->seen != nullptr && watch_ && trial_->source) {
-    *how_->seen = watch_->seen(*trial_->source->targets, simnet::Time(trial_->faults_from),
-                               simnet::Time(lasts(trace_.scenario)));
+    *how_->seen = watch_->seen(*trial_->source->targets, simnet::Time(lasts(trace_.scenario)));
   }
   played.trace = trace_;
   played.events = world_.digest().events();

@@ -2,6 +2,8 @@
 
 #include <algorithm>
 
+#include "traces/aim/seen.h"
+#include "traces/aim/targets.h"
 #include "traces/apart.h"
 #include "traces/fuzz/quota_names.h"
 #include "traces/fuzz/search/forks.h"
@@ -39,7 +41,37 @@ fuzz::Result run_forks(const Trial& trial, fuzz::Task task) {
   return forks->finish(result);
 }
 
+// Workers and webhooks go on for a while after the last client.
+constexpr std::chrono::seconds kAfterClients{3};
+
+// The trial whose faults are those of the task, if that has any.
+Trial trial_for(Trial trial, const fuzz::Task& task) {
+  if (!task.aimed || !trial.source) {
+    return trial;
+  }
+  std::chrono::milliseconds longest{};
+  for (const faults::Fault& fault : task.aimed->faults) {
+    longest = std::max(longest, std::chrono::milliseconds(repeats(fault) ? 0 : fault.for_ms));
+  }
+  if (trial.source->targets->may_prolong_faults) {
+    trial.lasts += kAfterClients + std::chrono::ceil<std::chrono::seconds>(longest);
+  }
+  trial.plan = task.aimed;
+  return trial;
+}
+
+fuzz::Result run_aimed(const Trial& trial, const fuzz::Task& task) {
+  aim::Seen seen;
+  const Play how{.seed = task.seed, .seen = &seen, .drops_trace_that_holds = !task.compared};
+  fuzz::Result result = result_of(play(trial_for(trial, task), how), task.compared);
+  result.more = to_text(seen);
+  return result;
+}
+
 fuzz::Result run(const Trial& trial, bool from_second_0, const fuzz::Task& task) {
+  if (task.aimed) {
+    return run_aimed(trial, task);
+  }
   if (!task.forks.empty()) {
     return run_forks(trial, task);
   }
@@ -58,7 +90,9 @@ fuzz::Result run(const Trial& trial, bool from_second_0, const fuzz::Task& task)
 std::string dead_trace(const Trial& trial, const fuzz::Task& task, const std::string& message) {
   constexpr unsigned kLimit_s = 60;
   const auto begin = [&] {
-    traces::Trace trace = recipe_of(trial, {.seed = task.seed, .branch = task.branch});
+    traces::Trace trace =
+        recipe_of(trial_for(trial, task),
+                  {.seed = task.seed, .branch = task.aimed ? fuzz::Branch() : task.branch});
     trace.verdict.outcome = traces::Outcome::aborted;
     trace.verdict.message = traces::legible(message);
     trace.verdict.whole = false;
@@ -80,7 +114,7 @@ class Starts {
     const std::optional<Boot> boot = trial_.source && trial_.source->boots
                                          ? trial_.source->boots->boot_of(trial_, how)
                                          : std::nullopt;
-    from_second_0_ = boot && task.second &&
+    from_second_0_ = boot && task.second && !task.aimed &&
                      (checked_.insert(boot->seed).second || repeats_all_from_second_0_);
     if (task.branch.empty() && task.forks.empty() && !task.second) {
       prepare_start_up(trial_, how);
@@ -103,7 +137,8 @@ fuzz::Subject subject_for(const Trial& trial, bool repeats_all_from_second_0) {
           .request = {},
           .forks = trial.may_fork && trial.source && trial.source->boots,
           .trace_of_dead = std::bind_front(dead_trace, std::cref(trial)),
-          .prepare = std::bind_front(&Starts::prepare, starts)};
+          .prepare = std::bind_front(&Starts::prepare, starts),
+          .targets = trial.source ? trial.source->targets : nullptr};
 }
 
 }  // namespace

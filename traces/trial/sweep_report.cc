@@ -4,7 +4,6 @@
 
 #include "traces/commands/checks.h"
 #include "traces/commands/explain.h"
-#include "traces/story/json.h"
 #include "traces/terminal/interrupt.h"
 #include "traces/terminal/paper.h"
 #include "traces/terminal/progress.h"
@@ -94,35 +93,6 @@ faults::Json report_findings(const Trial& trial, const commands::System& system,
   return all;
 }
 
-faults::Json json_of(const aim::Coverage& coverage) {
-  return {{"sites", coverage.sites},
-          {"faults", coverage.aims},
-          {"tried", coverage.tried},
-          {"runs", coverage.runs},
-          {"left", coverage.left}};
-}
-
-// What is left matters only if nothing has failed.
-std::string rows_of(const aim::Coverage& coverage, bool has_failed) {
-  constexpr std::size_t kNamed = 3;
-  constexpr std::size_t kWidth = 160;
-  if (coverage.sites == 0) {
-    return "Aimed          no call between two services was seen\n";
-  }
-  std::string rows = fmt::format(
-      "Aimed          {} site{}, {} of {} aimed faults tried, in {} runs\n", coverage.sites,
-      coverage.sites == 1 ? "" : "s", coverage.tried, coverage.aims, coverage.runs);
-  for (std::size_t i = 0; !has_failed && i < std::min(kNamed, coverage.left.size()); ++i) {
-    rows += fmt::format("{:15}{}\n", i == 0 ? "Left" : "",
-                        terminal::harmless(story::shortened(coverage.left[i], kWidth)));
-  }
-  if (!has_failed && coverage.left.size() > kNamed) {
-    rows +=
-        fmt::format("{:15}and {} more, which --json lists\n", "", coverage.left.size() - kNamed);
-  }
-  return rows;
-}
-
 const char* verdict_of_sweep(const Swept& swept, int code) {
   if (!swept.findings.empty()) {
     return terminal::verdict_of_failure(code);
@@ -161,7 +131,7 @@ void report_sweep(const Trial& trial, const commands::System& system, const RunO
     traces::say("Too rare       {}\n", fmt::join(swept.missed, "\n               "));
   }
   if (aimed) {
-    traces::say("{}", rows_of(aimed->coverage, !swept.findings.empty()));
+    traces::say("{}", rows_of(aimed->coverage, swept.findings.empty()));
   }
   traces::say("Seeds          {}{} in {:.1f} s; {} events, {} faults\n{}Verdict        {}\n",
               swept.seeds, of_all, end.took_s, swept.events, swept.faults,

@@ -200,6 +200,7 @@ std::unique_ptr<commands::System> system_of(const Trial& trial, const std::strin
   system->scenarios = {trial.name};
   system->reader = scenario_reader(trial);
   system->may_fork = trial.may_fork;
+  system->can_aim = trial.source && trial.source->targets;
   system->is_trial = true;
   system->keeps_files_of_others = trial.source.has_value();
   return system;

@@ -1,4 +1,6 @@
 // Faults that name a call, and the search that aims them.
+#include <set>
+
 #include "tests/traces/compose/compose_command.h"
 
 namespace compose_command_test {
@@ -207,6 +209,36 @@ TEST_F(Aimed, OnlyTheKindsOfTheProjectAreAimed) {
   for (const std::string aim : left) {
     EXPECT_TRUE(aim.starts_with("seed 1, crash the callee")) << aim;
   }
+}
+
+TEST_F(Aimed, ACampaignAimsFirstAndKeepsATraceThatReplays) {
+  add_shop_that_minds_repeats("while not ask('POST /orders/1'): time.sleep(1)\n");
+  const Ended ended = expect({"fuzz", "compose.yaml", "--stop-at-first", "--json"}, 1,
+                             {"--search aimed", "branch of seed 1", "loses the answer"});
+  const faults::Json report = input::parse_json(ended.out, "report");
+  expect({"replay", report.at("findings").at(0).at("trace"), "--verify"}, 1);
+}
+
+TEST_F(Aimed, ShardsShareTheAimsAndACampaignGoesOnWhereItHasEnded) {
+  add_three_orders();
+  const auto campaign = [this](const std::string& runs, const std::string& shard) {
+    const Ended ended =
+        expect({"fuzz", "compose.yaml", "--search", "aimed", "--runs", runs, "--shard", shard,
+                "--db", shard.substr(0, 1) + shard.substr(2) + ".db", "--json", "--jobs", "2"},
+               0);
+    return input::parse_json(ended.out, "report").at("aimed");
+  };
+  const auto aims_of = [&](const std::string& runs, const std::string& shard) {
+    const faults::Json aimed = campaign(runs, shard);
+    EXPECT_EQ(aimed.at("runs"), 3) << "only those without faults";
+    return aimed.at("left").get<std::multiset<std::string>>();
+  };
+  std::multiset<std::string> parts = aims_of("8", "0/2");
+  EXPECT_FALSE(parts.empty());
+  parts.merge(aims_of("8", "1/2"));
+  EXPECT_EQ(parts, aims_of("4", "0/1"));
+  EXPECT_EQ(campaign("4", "0/1").at("runs"), 6);
+  EXPECT_EQ(campaign("4", "0/1").at("runs"), 9);
 }
 
 TEST_F(Aimed, AFirstRunThatFailsIsTheFinding) {

@@ -26,6 +26,10 @@ CREATE TABLE IF NOT EXISTS failed_branches (
   scenario INTEGER NOT NULL REFERENCES scenarios, seed INTEGER NOT NULL, points TEXT NOT NULL,
   UNIQUE (finding, build, scenario, seed, points));
 CREATE TABLE IF NOT EXISTS branched (finding INTEGER PRIMARY KEY REFERENCES findings);
+CREATE TABLE IF NOT EXISTS aimed_runs (
+  build INTEGER NOT NULL REFERENCES builds, scenario INTEGER NOT NULL REFERENCES scenarios,
+  seed INTEGER NOT NULL, points TEXT NOT NULL, seen TEXT NOT NULL,
+  UNIQUE (build, scenario, seed, points));
 )sql";
 
 bool has_corpus(Sqlite& database) {

@@ -8,7 +8,7 @@
 namespace fuzz {
 namespace {
 
-constexpr std::array<std::string_view, 3> kModeNames{"seeds", "branches", "guided"};
+constexpr std::array<std::string_view, 4> kModeNames{"seeds", "branches", "guided", "aimed"};
 
 constexpr std::size_t kPlacesPerRun = 6;  // at which a run forks
 constexpr std::size_t kForksPerPlace = 2;

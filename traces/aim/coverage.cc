@@ -1,0 +1,47 @@
+#include "traces/aim/coverage.h"
+
+#include <algorithm>
+
+#include "traces/plain_text.h"
+#include "traces/text.h"
+
+namespace aim {
+
+std::string words_of(const Coverage& coverage) {
+  return fmt::format("{} site{}, {} of {} aimed faults tried", coverage.sites,
+                     coverage.sites == 1 ? "" : "s", coverage.tried, coverage.aims);
+}
+
+std::string rows_of(const Coverage& coverage, bool names_left) {
+  constexpr std::size_t kNamed = 3;
+  constexpr std::size_t kLongest_bytes = 160;
+  if (coverage.sites == 0) {
+    return coverage.runs == 0 ? "" : "Aimed          no call between two services was seen\n";
+  }
+  std::string rows = fmt::format("Aimed          {}, in {} run{}\n", words_of(coverage),
+                                 coverage.runs, coverage.runs == 1 ? "" : "s");
+  if (!names_left) {
+    return rows;
+  }
+  for (std::size_t i = 0; i < std::min(kNamed, coverage.left.size()); ++i) {
+    const std::string& left = coverage.left[i];
+    rows += fmt::format("{:15}{}{}\n", i == 0 ? "Not tried" : "",
+                        traces::plain_text(left.substr(0, kLongest_bytes)),
+                        left.size() > kLongest_bytes ? "..." : "");
+  }
+  if (coverage.left.size() > kNamed) {
+    rows +=
+        fmt::format("{:15}and {} more, which --json lists\n", "", coverage.left.size() - kNamed);
+  }
+  return rows;
+}
+
+faults::Json json_of(const Coverage& coverage) {
+  return {{"sites", coverage.sites},
+          {"faults", coverage.aims},
+          {"tried", coverage.tried},
+          {"runs", coverage.runs},
+          {"left", coverage.left}};
+}
+
+}  // namespace aim

@@ -1,0 +1,26 @@
+// How far an aimed search has come, and how reports show that.
+#pragma once
+
+#include <cstdint>
+#include <string>
+#include <vector>
+
+#include "faults/input.h"
+
+namespace aim {
+
+struct Coverage {
+  std::uint64_t sites = 0;
+  std::uint64_t aims = 0;
+  std::uint64_t tried = 0;  // aims of which a fault has struck
+  std::uint64_t runs = 0;
+  std::vector<std::string> left = {};  // the other aims in words, the most promising first
+};
+
+// "41 sites, 312 of 330 aimed faults tried"
+std::string words_of(const Coverage& coverage);
+// The rows of a summary. `names_left`: with the first few aims that were not tried.
+std::string rows_of(const Coverage& coverage, bool names_left);
+faults::Json json_of(const Coverage& coverage);
+
+}  // namespace aim

@@ -1,0 +1,62 @@
+#include "traces/fuzz/search/aimed_rounds.h"
+
+#include <utility>
+
+#include "simnet/digest.h"
+
+namespace fuzz {
+
+AimedRounds::AimedRounds(const aim::Targets& targets, const aim::Search::Share& share,
+                         Campaign& campaign)
+    : targets_(targets), campaign_(campaign), search_(targets, share) {}
+
+bool AimedRounds::begin_round() {
+  round_.clear();
+  waiting_.clear();
+  for (aim::Planned& run : search_.next_round()) {
+    const Point label{.at_ms = targets_.from.count(),
+                      .future = simnet::hash_bytes(to_json(run.plan).dump()) | 1U};
+    const std::size_t index = round_.size();
+    const std::size_t faults = run.plan.faults.size();
+    const Task& task = round_.emplace_back(
+        Task{.seed = run.seed, .branch = {label}, .aimed = std::move(run.plan)});
+    const std::string seen = campaign_.seen_in_aimed_run(task);
+    if (aim::seen_from_text(seen, targets_.services.size(), faults)) {
+      seen_[index] = seen;
+    } else {
+      waiting_.push_back(index);
+    }
+  }
+  return !round_.empty();
+}
+
+std::optional<Task> AimedRounds::next() {
+  if (waiting_.empty()) {
+    return std::nullopt;
+  }
+  const std::size_t index = waiting_.front();
+  waiting_.pop_front();
+  return round_[index];
+}
+
+// A run that has failed is not kept, so that the next campaign reports it again.
+void AimedRounds::take(const Done& done, bool has_failed) {
+  const Task& task = done.first.task;
+  const std::string seen = done.first.result ? done.first.result->more : "";
+  for (std::size_t i = 0; i < round_.size(); ++i) {
+    if (round_[i].seed == task.seed && round_[i].branch == task.branch) {
+      seen_[i] = seen;
+    }
+  }
+  if (!has_failed && done.complete()) {
+    campaign_.add_aimed_run(task, seen);
+  }
+}
+
+void AimedRounds::end_round() {
+  for (const auto& [index, seen] : std::exchange(seen_, {})) {
+    search_.learn(index, seen);
+  }
+}
+
+}  // namespace fuzz
