@@ -22,12 +22,12 @@ stages=(
   "generated_bugs   5 the generated universes alone catch each planted bug of S1 to S4"
   "demos            4 tests/demo with a crash, non-determinism, a bug that only its scenario shows, and a wrong id"
   "release          2 ten universes with the installed program on twelve simulated machines"
-  "release_bugs     9 bugs that only the real program has"
+  "release_bugs     8 bugs that only the real program has"
   "mishaps          7 40 fresh universes in which folders are emptied and backups are restored"
   "upgrades         7 the traces of upgrades, and fresh upgrades from each release with and without faults"
   "reality          3 more rounds with real processes, and fresh seeds"
   "operations       5 real lotteries are installed, backed up, restored, reconfigured, and opened from released data"
-  "website          8 all browser suites of the lottery's website"
+  "website          7 all browser suites of the lottery's website"
   "timeline         2 the timeline page in a browser"
   "consumer         8 the installed package, and FetchContent"
   "other_boost      2 the installed package with another version of Boost"
@@ -37,6 +37,7 @@ stages=(
   "subjects         3 Debian's servers, and published bugs of libraries"
   "programs         7 shells, Python, Node, nginx, PostgreSQL, Redis and etcd under faults"
   "compose          3 drawproof test: the example shop, a failover of Redis and PostgreSQL's isolation levels"
+  "aimed            2 the aimed search finds half of the usual mistakes of a shop, and does not accuse it without them"
   "correct          4 correct shops in Python, PHP, Node, Ruby and Java hold under default faults; with --large for 100 seeds each"
   "mongodb          2 the same for a shop on MongoDB, which needs micromamba"
   "boot            11 the benchmark of snapshots beside release 580e893b runs; with --large it gives figures, also for Vendure"
@@ -203,8 +204,9 @@ package() { tests/e2e/reality/package "$build"; }
 subjects() { tests/simnet/subjects/run "$build" "$(size 20 100)"; }
 programs() { tests/simnet/programs/run "$build" "$(size 6 100)"; }
 compose() { tests/traces/compose/run "$build" "$(size 10 500)"; }
-correct() { tests/traces/compose/correct/run "$build" "$(fresh_seeds 8 100)" tickets django php node puma sqlite etcd java; }
-mongodb() { tests/traces/compose/correct/run "$build" "$(fresh_seeds 8 100)" mongodb; }
+aimed() { tests/traces/compose/aimed "$build" "$(size 30 200)" "$(size "$((SEED % 2))/2" 0/1)"; }
+correct() { AIM="$(size 0 200)" tests/traces/compose/correct/run "$build" "$(fresh_seeds 8 100)" tickets django php node puma sqlite etcd java; }
+mongodb() { AIM="$(size 0 200)" tests/traces/compose/correct/run "$build" "$(fresh_seeds 8 100)" mongodb; }
 gallery() { tests/simnet/gallery/run "$build" "$(size 10 50)" "$(size "$((SEED % 4))/4" 0/1)"; }
 
 search() {

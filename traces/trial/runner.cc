@@ -28,6 +28,7 @@ Swept sweep_of_known_run(const std::string& result, const commands::OnRun& on_ru
   const auto run = [&](const fuzz::Task&) { return fuzz::result_from_text(result).value(); };
   Swept swept = commands::sweep_seeds({.run = run, .program = {}, .request = {}},
                                       {.repeat_percent = 0}, on_run);
+  swept.seeds = 0;
   swept.found_by = "the first run, without faults";
   return swept;
 }
