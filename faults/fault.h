@@ -93,6 +93,7 @@ struct AtCall {
   std::int64_t number = 1;  // of the call among those of the site
   CallMoment moment = CallMoment::request;
   std::int64_t after_us = 0;  // from that moment to the strike
+  bool prefers_caller = false;  // if the fault's hosts have both ends of the call
 
   bool operator==(const AtCall&) const = default;
 };

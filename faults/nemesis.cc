@@ -87,19 +87,19 @@ void Nemesis::strike_at_trigger(std::size_t index) {
   }
 }
 
-// A call_error that loses or holds must act before the bytes leave. All other faults are a later
-// event, because the sender is in the middle of a task.
+// A call_error must act before the bytes leave. All other faults are a later event, because the
+// sender is in the middle of a task.
 void Nemesis::passes(const PassingCall& call) {
   if (triggers_ == nullptr) {
     return;
   }
   for (const std::size_t index : triggers_->due_at(call)) {
     const Fault& fault = acts_[index];
-    if (strikes_one_call(fault) && !repeats(fault)) {
-      strike_at_call(index, call);
-    } else if (!repeats(fault) || !call.request.empty()) {
+    if (!strikes_one_call(fault)) {
       world_.at(world_.now() + std::chrono::microseconds(fault.at_call->after_us),
                 [this, index, call] { strike_at_call(index, call); });
+    } else if (!repeats(fault) || !call.request.empty()) {
+      strike_at_call(index, call);
     }
   }
 }
@@ -116,7 +116,9 @@ void Nemesis::strike_at_call(std::size_t index, const PassingCall& call) {
     struck_calls_[index] = std::make_shared<StruckCall>(act, call, world_);
     act.hosts = {call.caller};
   } else if (act.peers.empty() && (on(act, call.callee) || on(act, call.caller))) {
-    act.hosts = {on(act, call.callee) ? call.callee : call.caller};
+    const bool is_caller =
+        on(act, call.caller) && (act.at_call->prefers_caller || !on(act, call.callee));
+    act.hosts = {is_caller ? call.caller : call.callee};
   }
   act.at_call->callers = {call.caller};
   act.at_call->callees = {call.callee};

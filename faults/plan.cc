@@ -95,6 +95,7 @@ AtCall read_at_call(Fields fields, const PlanNames& names) {
   call.number = fields.integer_or("number", 1, 1, kTriggerMax);
   call.moment = static_cast<CallMoment>(read_variant(fields, {"moment", kCallMoments}));
   call.after_us = fields.integer_or("after_us", 0, 0, kTriggerMax);
+  call.prefers_caller = fields.boolean_or("prefers_caller", false);
   fields.finish();
   return call;
 }
@@ -106,6 +107,9 @@ Json json_of(const AtCall& call) {
   }
   json["number"] = call.number;
   json["moment"] = kCallMoments[static_cast<std::size_t>(call.moment)];
+  if (call.prefers_caller) {
+    json["prefers_caller"] = true;
+  }
   if (call.after_us != 0) {
     json["after_us"] = call.after_us;
   }

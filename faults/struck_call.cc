@@ -11,10 +11,13 @@ namespace faults {
 StruckCall::StruckCall(const Fault& fault, PassingCall call, simnet::World& world)
     : world_(world), effect_(fault.effect), call_(std::move(call)) {
   if (!repeats(fault)) {
-    if (simnet::TcpEnd* const held = receiver()) {
-      held->hold_input();
-    }
+    hold(call_.moment == CallMoment::request ? call_.callee_end : call_.caller_end);
     return;
+  }
+  // HTTP allows a second PUT or DELETE only while the first has no answer. A later one could undo
+  // the caller's next request.
+  if (call_.operation.starts_with("PUT ") || call_.operation.starts_with("DELETE ")) {
+    hold(call_.caller_end);
   }
   std::string callee = call_.callee;
   if (effect_ == CallEffect::repeat_elsewhere && fault.at_call) {
@@ -22,7 +25,12 @@ StruckCall::StruckCall(const Fault& fault, PassingCall call, simnet::World& worl
     const auto called = static_cast<std::size_t>(std::ranges::find(all, callee) - all.begin());
     callee = all.at((called + 1) % all.size());
   }
-  connect_to(*world.find(callee));
+  const std::chrono::microseconds later(fault.at_call.value_or(AtCall()).after_us);
+  world.at(world.now() + later, [this, host = world.find(callee)] {
+    if (!has_ended_) {
+      connect_to(*host);
+    }
+  });
 }
 
 StruckCall::~StruckCall() {
@@ -31,10 +39,22 @@ StruckCall::~StruckCall() {
   }
 }
 
-// Null: the connection has gone.
-simnet::TcpEnd* StruckCall::receiver() const {
-  return world_.network().ends().find(call_.moment == CallMoment::request ? call_.callee_end
-                                                                          : call_.caller_end);
+void StruckCall::hold(simnet::EndId end) {
+  if (simnet::TcpEnd* const found = world_.network().ends().find(end)) {
+    found->hold_input();
+    held_ = end;
+  }
+}
+
+// By a later event, because the caller's host may be in the middle of taking a packet.
+void StruckCall::release() {
+  if (const std::optional<simnet::EndId> held = std::exchange(held_, std::nullopt)) {
+    world_.at(world_.now(), [&network = world_.network(), end = *held] {
+      if (simnet::TcpEnd* const found = network.ends().find(end)) {
+        found->release_input();
+      }
+    });
+  }
 }
 
 // The copy comes from the caller's machine, but its program knows nothing of it.
@@ -54,6 +74,9 @@ void StruckCall::port_changed(bool only_room) {
     const simnet::WriteBytes bytes{simnet::Payload::copy_of(call_.request)};
     call_.request.erase(0, copy_->write_now(bytes, ignored));
   }
+  if (!only_room && (copy_->available() > 0 || copy_->ended())) {
+    release();
+  }
   if (only_room || copy_->available() == 0) {
     return;
   }
@@ -67,14 +90,15 @@ void StruckCall::port_changed(bool only_room) {
 }
 
 void StruckCall::end() {
+  has_ended_ = true;
   if (copy_) {
     copy_->watch(nullptr);
     copy_->close(false);
-  } else if (effect_ == CallEffect::lose) {
-    simnet::TcpStack::break_connection(world_.network(), call_.caller_end, call_.callee_end);
-  } else if (simnet::TcpEnd* const held = receiver()) {
-    held->release_input();
   }
+  if (effect_ == CallEffect::lose) {
+    simnet::TcpStack::break_connection(world_.network(), call_.caller_end, call_.callee_end);
+  }
+  release();
 }
 
 }  // namespace faults

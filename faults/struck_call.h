@@ -1,6 +1,7 @@
 // Applies a call_error to the one call that its `at_call` names (CallEffect).
 #pragma once
 
+#include <optional>
 #include <string>
 
 #include "faults/fault.h"
@@ -23,13 +24,16 @@ class StruckCall final : private simnet::PortWatcher {
   bool sends_from(simnet::EndId end) const { return copy_ && copy_->id() == end; }
 
  private:
-  simnet::TcpEnd* receiver() const;
+  void hold(simnet::EndId end);
+  void release();
   void connect_to(const simnet::Host& callee);
   void port_changed(bool only_room) override;
 
   simnet::World& world_;
   const CallEffect effect_;
-  PassingCall call_;        // its `request` is what is still to be sent
+  PassingCall call_;  // its `request` is what is still to be sent
+  std::optional<simnet::EndId> held_;
+  bool has_ended_ = false;
   simnet::TcpEndPtr copy_;  // the connection for the copy of a request
 };
 

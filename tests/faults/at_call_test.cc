@@ -14,7 +14,7 @@ Plan plan_with(const std::string& members, const std::string& of_call = "") {
   return plan_from_json(parse_json(text, "plan"), "plan", {.hosts = {"a", "b", "c"}});
 }
 
-std::string error_of(const std::string& members, const std::string& of_call = "") {
+std::string at_call_error(const std::string& members, const std::string& of_call = "") {
   try {
     plan_with(members, of_call);
   } catch (const InputError& error) {
@@ -30,7 +30,9 @@ TEST(AtCallInAPlan, IsReadAsItWasWritten) {
   const std::string repeat = std::string(kCallError) + R"(, "effect": "repeat_elsewhere")";
   for (const Plan& plan :
        {plan_with(kCrash), plan_with(kCrash, R"(, "serving": "", "moment": "answer")"),
-        plan_with(repeat, R"(, "serving": "GET /", "number": 7, "after_us": 30)")}) {
+        plan_with(
+            repeat,
+            R"(, "serving": "GET /", "number": 7, "after_us": 30, "prefers_caller": true)")}) {
     EXPECT_EQ(plan_from_json(to_json(plan), "plan", {.hosts = {"a", "b", "c"}}), plan);
   }
   EXPECT_NE(plan_with(kCrash), plan_with(kCrash, R"(, "serving": "")"));
@@ -40,13 +42,13 @@ TEST(AtCallInAPlan, IsRefusedWithThePlaceOfAMistake) {
   const std::string crash = kCrash;
   const std::string call_error = kCallError;
   for (const auto& [error, part] : std::vector<std::pair<std::string, std::string>>{
-           {error_of(crash, R"(, "number": 0)"), "at_call.number"},
-           {error_of(crash, R"(, "moment": "soon")"), "answer, request"},
-           {error_of(crash + R"(, "after_task": 1)"), "after_task"},
-           {error_of(crash + R"(, "effect": "hold")"), "effect"},
-           {error_of(call_error + R"(, "calls": ["GET /"])"), "calls"},
-           {error_of(call_error, R"(, "after_us": 1)"), "after_us"},
-           {error_of(R"("kind": "crash_leader", "hosts": ["a"])"), "at_call"}}) {
+           {at_call_error(crash, R"(, "number": 0)"), "at_call.number"},
+           {at_call_error(crash, R"(, "moment": "soon")"), "answer, request"},
+           {at_call_error(crash + R"(, "after_task": 1)"), "after_task"},
+           {at_call_error(crash + R"(, "effect": "hold")"), "effect"},
+           {at_call_error(call_error + R"(, "calls": ["GET /"])"), "calls"},
+           {at_call_error(call_error, R"(, "after_us": 1)"), "after_us"},
+           {at_call_error(R"("kind": "crash_leader", "hosts": ["a"])"), "at_call"}}) {
     EXPECT_NE(error.find(part), std::string::npos) << error;
   }
 }
@@ -81,6 +83,15 @@ TEST_F(AtCallOnStage, OnlyCallsOfItsSiteCountAndItWaitsForTheAnswerOfThatCall) {
   EXPECT_FALSE(host("c").up());
   run_to(120);
   EXPECT_TRUE(host("c").up());
+}
+
+TEST_F(AtCallOnStage, ItMayPreferTheCaller) {
+  const char* const of_all = R"("kind": "crash", "hosts": ["a", "b", "c"])";
+  start(plan_with(of_all, R"(, "prefers_caller": true)").faults);
+  run_to(10);
+  pass(1, CallMoment::request, "b", "PUT /seats/{id}");
+  EXPECT_FALSE(host("a").up());
+  EXPECT_TRUE(host("b").up());
 }
 
 }  // namespace
