@@ -155,10 +155,9 @@ void plan_faults(const Project& project, const Json& seen, Baseline& baseline) {
         project,
         "faults do not wait for antithesis_setup, because it comes when the clients are done");
   }
-  // Faults whose time comes before antithesis_setup are left out, also within its millisecond.
-  const milliseconds from = project.has_faults_in_start_up ? milliseconds(1)
-                            : plan.awaits_setup            ? time("setup", {}) + milliseconds(1)
-                                                           : time("first", {});
+  const milliseconds from = project.has_faults_in_start_up
+                                ? milliseconds(1)
+                                : time(plan.awaits_setup ? "setup" : "first", {});
   plan.faults_from = simnet::Time(from);
   if (!project.duration && seen.contains("first") && !seen.contains("last") &&
       !seen.at("is_cut_short")) {

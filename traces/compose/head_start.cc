@@ -14,6 +14,8 @@ constexpr simnet::Duration kLongestHeadStart = std::chrono::milliseconds(250);
 void HeadStart::server_starts(simnet::HostId server) {
   if (run_.is_starting_up() && !began_) {
     loading_[server].reset();
+  } else {
+    loading_.erase(server);
   }
 }
 
@@ -28,12 +30,13 @@ bool HeadStart::holds_sockets_of(simnet::HostId server) {
     return false;
   }
   const simnet::Time now = run_.world().now();
-  if (began_ && (found->second || !clients_started_)) {
+  if (began_) {
     const simnet::Duration took = found->second.value_or(now - *began_);
     found->second = took;
     end_if_all_wait();
     // The clients of a fast start-up wait until it has lasted as long as the first one.
-    if (now < clients_started_.value_or(*began_ + kLongestHeadStart) + took) {
+    const simnet::Time end = std::min(clients_started_, *began_ + kLongestHeadStart);
+    if (now < end + took) {
       return true;
     }
   }
@@ -41,13 +44,17 @@ bool HeadStart::holds_sockets_of(simnet::HostId server) {
   return false;
 }
 
-void HeadStart::clients_could_start() {
+bool HeadStart::clients_could_start() {
   if (began_) {
-    return;
+    return false;
+  }
+  for (const auto& [server, took] : loading_) {
+    ahead_.insert(server);
   }
   began_ = run_.world().now();
   run_.world().at(*began_ + kLongestHeadStart, [this] { run_.ready(); });
   end_if_all_wait();
+  return true;
 }
 
 void HeadStart::clients_start() { clients_started_ = run_.world().now(); }

@@ -9,6 +9,7 @@
 
 #include <map>
 #include <optional>
+#include <set>
 
 #include "simnet/world.h"
 #include "traces/trial/run.h"
@@ -24,8 +25,10 @@ class HeadStart {
   void server_ends(simnet::HostId server);
   // For guests::Program::holds_sockets.
   bool holds_sockets_of(simnet::HostId server);
-  // Calls Run::ready() now, or when the servers have loaded.
-  void clients_could_start();
+  // Calls Run::ready() now, or when the servers have loaded. False: this is not the first call.
+  bool clients_could_start();
+  // Whether the server was still loading at that call.
+  bool is_ahead(simnet::HostId server) const { return ahead_.contains(server); }
   void clients_start();
 
  private:
@@ -35,7 +38,8 @@ class HeadStart {
   // The servers that have opened no socket, with the time that they took to come to the first one.
   std::map<simnet::HostId, std::optional<simnet::Duration>> loading_;
   std::optional<simnet::Time> began_;
-  std::optional<simnet::Time> clients_started_;
+  std::set<simnet::HostId> ahead_;
+  simnet::Time clients_started_ = simnet::Time::max();
 };
 
 }  // namespace compose

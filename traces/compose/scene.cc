@@ -98,7 +98,14 @@ void Scene::await_setup() {
   };
 }
 
-void Scene::start_up_ends() { write_back_everything(); }
+// Without its head start, a server would have written that while faults strike.
+void Scene::start_up_ends() {
+  for (const Replica& replica : replicas_) {
+    if (!head_start_.is_ahead(replica.host->id()) || reports_.setup_at) {
+      replica.host->write_back_everything();
+    }
+  }
+}
 
 void Scene::seed_begins() {
   head_start_.clients_start();

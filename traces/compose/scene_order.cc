@@ -116,7 +116,9 @@ void Scene::update() {
       continue;
     }
     if (replica.service.role == Role::client && run_.is_starting_up()) {
-      head_start_.clients_could_start();
+      if (head_start_.clients_could_start()) {
+        write_back_everything();
+      }
       continue;
     }
     replica.may_start = true;

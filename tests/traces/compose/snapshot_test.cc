@@ -96,6 +96,22 @@ assert 0.05 < time.monotonic() - began < 0.15')sh",
   expect({"test", "compose.yaml", "--seeds", "1..3", "--repeat-check"}, 0);
 }
 
+TEST_F(Snapshots, AServerThatLoadsForLongGainsNoTimeAndNoDurability) {
+  top_ = "x-drawproof: {duration: 5s}\n";
+  add("server", R"sh([ ! -e /begun ] || { echo "finds $(wc -c </data) bytes"; sleep 99; }
+: >/begun; : >/data; sync; sleep 0.1; echo unsynced >/data
+exec /usr/bin/python3 -uS -c 'import socket, time
+time.sleep(0.3); listener = socket.create_server(("", 80)); time.sleep(99)')sh");
+  add("client", R"sh(exec /usr/bin/python3 -S -c 'import socket, time
+began = time.monotonic()
+while socket.socket().connect_ex(("server", 80)): time.sleep(0.01)
+assert time.monotonic() - began > 0.35')sh",
+      "x-drawproof: {role: client}, depends_on: [server]");
+  folder_.write("plan.json", R"({"version": 1, "faults": [{"kind": "power_loss", "at_ms": 2000,
+      "for_ms": 100, "hosts": ["server"], "unsynced": "lost"}]})");
+  expect({"test", "compose.yaml", "--seed", "1", "--plan", "plan.json"}, 0, {"finds 0 bytes"});
+}
+
 TEST_F(Snapshots, FaultsStrikeInTheStartUpOnlyIfSomebodyAsks) {
   add_late_client("sleep 1");
   add("server", "sleep 999", "restart: always");
