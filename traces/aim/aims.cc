@@ -119,7 +119,8 @@ bool is_allowed(const Action& action, const SeenSite& seen, const Targets& targe
 
 // The indices of the first call with each outcome, and of further ones at even distances.
 std::set<std::size_t> calls_to_strike(const Action& action, const SeenSite& seen) {
-  constexpr std::size_t kMostOutcomes = 3;
+  // Steps of a clock would add up.
+  const std::size_t most_outcomes = action.kind == Kind::clock_jump ? 1 : 3;
   std::vector<std::size_t> possible;
   for (std::size_t i = 0; i < seen.calls.size(); ++i) {
     if (action.moment == CallMoment::request || seen.calls[i].took_us >= 0) {
@@ -129,7 +130,7 @@ std::set<std::size_t> calls_to_strike(const Action& action, const SeenSite& seen
   std::set<std::size_t> chosen;
   std::set<std::string> outcomes;
   for (const std::size_t i : possible) {
-    if (outcomes.size() < kMostOutcomes && outcomes.insert(seen.calls[i].outcome).second) {
+    if (outcomes.size() < most_outcomes && outcomes.insert(seen.calls[i].outcome).second) {
       chosen.insert(i);
     }
   }
@@ -164,7 +165,8 @@ faults::Fault fault_of(const Action& action, const SeenSite& seen, std::size_t c
                    .serving = seen.site.serving,
                    .number = static_cast<std::int64_t>(call) + 1,
                    .moment = action.moment,
-                   .after_us = action.waits_half_the_call ? half_us : 0};
+                   .after_us = action.waits_half_the_call ? half_us : 0,
+                   .prefers_caller = action.on == On::caller && &caller == &callee};
   return fault;
 }
 

@@ -2,13 +2,15 @@
 
 #include <algorithm>
 
+#include "traces/aim/seen.h"
 #include "traces/plain_text.h"
 #include "traces/text.h"
 
 namespace aim {
 
 std::string words_of(const Coverage& coverage) {
-  return fmt::format("{} site{}, {} of {} aimed faults tried", coverage.sites,
+  return fmt::format("{}{} site{}, {} of {} aimed faults tried",
+                     coverage.sites == kSitesLimit ? "only the first " : "", coverage.sites,
                      coverage.sites == 1 ? "" : "s", coverage.tried, coverage.aims);
 }
 

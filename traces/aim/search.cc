@@ -22,6 +22,11 @@ Site without_serving(Site site) {
   return site;
 }
 
+// Steps of a clock are never undone, so a run has at most one.
+bool steps_a_clock(const std::vector<faults::Fault>& faults) {
+  return std::ranges::count(faults, faults::Kind::clock_jump, &faults::Fault::kind) != 0;
+}
+
 }  // namespace
 
 Search::Search(const Targets& targets, const Share& share) : targets_(targets), share_(share) {
@@ -42,12 +47,14 @@ Search::Run Search::pack(const std::vector<std::size_t>& order) {
   Run run;
   std::size_t count = 0;
   std::set<Site> sites;
+  bool has_step = false;
   for (const std::size_t index : order) {
     Entry& entry = entries_[index];
     const bool is_alone = entry.state == State::waiting_alone;
     const bool fits = entry.state == State::waiting && entry.path == run.path &&
                       count + entry.aim.faults.size() <= kMostFaults &&
-                      !sites.contains(entry.aim.site);
+                      !sites.contains(entry.aim.site) &&
+                      !(has_step && steps_a_clock(entry.aim.faults));
     if (run.entries.empty() ? !is_alone && entry.state != State::waiting : !fits) {
       continue;
     }
@@ -55,6 +62,7 @@ Search::Run Search::pack(const std::vector<std::size_t>& order) {
     run.path = entry.path;
     run.entries.push_back(index);
     sites.insert(entry.aim.site);
+    has_step = has_step || steps_a_clock(entry.aim.faults);
     count += entry.aim.faults.size();
     if (is_alone) {
       break;
@@ -132,6 +140,7 @@ void Search::learn_of_aims(const Run& run, const Seen& seen) {
       continue;
     }
     entries_[index].state = State::tried;
+    ++tried_;
     if (const auto site = std::ranges::find(seen.sites, aim.site, &SeenSite::site);
         site != seen.sites.end()) {
       add(aims_after(aim, *site, targets_), run.path, 0);
@@ -144,6 +153,9 @@ void Search::learn_of_sites(const Run& run, const Seen& seen) {
   const int depth = has_faults ? paths_[run.path].depth + 1 : 0;
   const std::set<Site> known = operations_;
   for (const SeenSite& site : seen.sites) {
+    if (sites_ == kSitesLimit) {
+      return;
+    }
     if (!known.contains(without_serving(site.site)) && depth <= kDeepest) {
       operations_.insert(without_serving(site.site));
       ++sites_;
@@ -190,6 +202,9 @@ std::vector<Aim> Search::own_share_of(std::vector<Aim> aims) {
 void Search::add(std::vector<Aim> aims, std::size_t path, int more_rank) {
   constexpr int kMostForRepetition = 3;
   for (Aim& aim : aims) {
+    if (steps_a_clock(aim.faults) && steps_a_clock(paths_[path].faults)) {
+      continue;
+    }
     aim.rank += more_rank;
     if (const faults::Fault& fault = aim.faults.front(); !strikes_one_call(fault)) {
       aim.rank += std::min(on_machines_[{path, aim.what, fault.hosts}]++, kMostForRepetition);
@@ -198,12 +213,14 @@ void Search::add(std::vector<Aim> aims, std::size_t path, int more_rank) {
   }
 }
 
+Coverage Search::counts() const {
+  return {.sites = sites_, .aims = entries_.size(), .tried = tried_, .runs = runs_};
+}
+
 Coverage Search::coverage() const {
-  Coverage coverage{.sites = sites_, .aims = entries_.size(), .tried = 0, .runs = runs_};
+  Coverage coverage = counts();
   for (const std::size_t index : by_rank()) {
-    if (entries_[index].state == State::tried) {
-      ++coverage.tried;
-    } else {
+    if (entries_[index].state != State::tried) {
       coverage.left.push_back(fmt::format("seed {}, {}", paths_[entries_[index].path].seed,
                                           words_of(entries_[index].aim, targets_)));
     }

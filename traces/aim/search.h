@@ -47,6 +47,7 @@ class Search {
   // For a run of that round: a plan for each of its aimed faults alone. Empty: it has only one.
   std::vector<Planned> single_faults_of(std::size_t run) const;
   Coverage coverage() const;
+  Coverage counts() const;  // without `left`
 
  private:
   // What leads to a site.
@@ -86,6 +87,7 @@ class Search {
   std::uint64_t sites_ = 0;
   std::uint64_t dealt_ = 0;  // aims, to all shards
   std::uint64_t planned_runs_ = 0;
+  std::uint64_t tried_ = 0;
   std::uint64_t runs_ = 0;
 };
 

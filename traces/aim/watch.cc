@@ -6,6 +6,7 @@
 
 #include "simnet/digest.h"
 #include "simnet/host.h"
+#include "traces/calls/http_request.h"
 #include "traces/plain_text.h"
 #include "traces/text.h"
 #include "traces/trace.h"
@@ -76,6 +77,14 @@ std::string Watch::operation_of(std::size_t call) const {
   }
   const calls::Request& request = live_.calls()[call].request;
   std::string operation = redactor_.redacted(request.operation);
+  if (live_.calls()[call].protocol == calls::Protocol::http &&
+      redactor_.redacted(request.text) != request.text) {  // a route may keep parts of a secret
+    const std::size_t begin = request.text.find(' ') + 1;
+    const std::string target = request.text.substr(begin, request.text.find(' ', begin) - begin);
+    operation = redactor_.redacted(calls::http_request(request.text.substr(0, begin - 1),
+                                                       redactor_.redacted(target), request.body)
+                                       .operation);
+  }
   if (operation.size() > kOperationLimit_bytes) {
     operation = operation.substr(0, kOperationLimit_bytes) + "... " + short_hash(operation);
   }
@@ -89,7 +98,7 @@ std::string Watch::operation_of(std::size_t call) const {
 }
 
 void Watch::pass(const calls::Live::Passing& passing) {
-  if (nemesis_ == nullptr || nemesis_->has_made(passing.caller_end)) {
+  if (nemesis_ == nullptr || is_spared_() || nemesis_->has_made(passing.caller_end)) {
     return;
   }
   if (!passing.is_answer) {

@@ -2,7 +2,9 @@
 // with `at_call` strike, and afterwards says what it has seen.
 #pragma once
 
+#include <functional>
 #include <string>
+#include <utility>
 #include <vector>
 
 #include "faults/nemesis.h"
@@ -18,8 +20,11 @@ class Watch {
   // Make it before the first connection. Ownership: the arguments outlive it.
   Watch(simnet::World& world, const traces::Redactor& redactor);
 
-  // Calls before this have passed without a fault.
-  void report_to(faults::Nemesis& nemesis) { nemesis_ = &nemesis; }
+  // Calls before this, and while `is_spared` returns true, do not count.
+  void report_to(faults::Nemesis& nemesis, std::function<bool()> is_spared) {
+    nemesis_ = &nemesis;
+    is_spared_ = std::move(is_spared);
+  }
   void stop() { live_.stop(); }
   // The calls from Targets::from to `until`. REQUIRES: after report_to() and Nemesis::release().
   Seen seen(const Targets& targets, simnet::Time until) const;
@@ -32,6 +37,7 @@ class Watch {
   simnet::World& world_;
   const traces::Redactor& redactor_;
   faults::Nemesis* nemesis_ = nullptr;
+  std::function<bool()> is_spared_;
   calls::Live live_;
   std::vector<std::size_t> passed_;  // the calls of which the nemesis was told
 };

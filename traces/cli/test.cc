@@ -31,10 +31,11 @@ void add_test(CLI::App& program, Choice& choice, Action& action) {
   const CLI::Option* const aim =
       test.add_option(
               "--aim", options->aimed_runs,
-              "At most so many runs with faults aimed at calls, before the seeds. Default:\n"
-              "200, but 0 with --seeds, --stop-on, --digests or --repeat-check")
+              "At most so many runs with faults aimed at calls. They come before the\n"
+              "seeds, and the first that fails ends the command. Default: 200, but 0 with --seeds\n"
+              "or --repeat-check")
           ->check(CLI::Range(0, 1'000'000))
-          ->excludes("--seed", "--plan", "--no-faults");
+          ->excludes("--seed", "--plan", "--no-faults", "--stop-on", "--digests");
   const auto choose = [&choice, options, aim] {
     if (options->seed.empty() && options->seeds.empty() && !options->prints_recipe()) {
       options->seeds = "1..100";

@@ -11,7 +11,7 @@ class AimedRuns {
  public:
   AimedRuns(const Trial& trial, const aim::Targets& targets, const AimedOptions& aimed,
             const commands::OnRun& on_failure)
-      : subject_(subject_of(trial)),
+      : subject_(subject_for(trial, aimed.repeats_all)),
         on_failure_(on_failure),
         simplifies_(aimed.simplifies),
         search_(targets, {.most_runs = aimed.most_runs}) {}
@@ -85,7 +85,7 @@ class AimedRuns {
   bool take(const fuzz::Done& done, std::vector<fuzz::Failure>& failures) {
     if (const std::optional<fuzz::Result>& result = done.first.result) {
       search_.learn(done.first.task.seed - first_of_round_, result->more);
-      so_far_ = search_.coverage();
+      so_far_ = search_.counts();
     }
     if (failures.empty()) {
       return true;

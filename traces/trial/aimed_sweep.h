@@ -11,7 +11,8 @@ namespace trial {
 
 struct AimedOptions {
   std::uint64_t most_runs = 0;
-  bool simplifies = true;  // a run that fails is followed by one for each of its faults
+  bool simplifies = true;    // a run that fails is followed by one for each of its faults
+  bool repeats_all = false;  // and from second 0
 };
 
 struct AimedSweep {

@@ -166,7 +166,7 @@ void Player::listen() {
     }
   });
   if (watch_ && needs_calls()) {
-    watch_->report_to(*nemesis_);
+    watch_->report_to(*nemesis_, [this] { return run_.holds_faults(); });
   } else if (watch_) {
     watch_->stop();
   }
@@ -237,7 +237,7 @@ void Player::between_events(simnet::Time next) {
   // Unlike withdraw_held_faults(), this leaves no event for a fault that was withdrawn before.
   for (; boot_ && due_faults_ < faults.size() && time_of(faults[due_faults_]) <= next;
        ++due_faults_) {
-    if (run_.holds_faults()) {
+    if (run_.holds_faults() && !faults[due_faults_].at_call) {
       nemesis_->withdraw(due_faults_);
     }
   }
@@ -246,7 +246,7 @@ void Player::between_events(simnet::Time next) {
 void Player::withdraw_held_faults() {
   for (std::size_t i = 0; run_.holds_faults() && i < trace_.plan.faults.size(); ++i) {
     const auto decide = [this, i] {
-      if (run_.holds_faults()) {
+      if (run_.holds_faults() && !trace_.plan.faults[i].at_call) {
         nemesis_->withdraw(i);
       }
     };

@@ -99,8 +99,11 @@ class TrialRunner final : public commands::Runner {
       return trial::sweep(trial_, how, on_run);
     }
     const bool shrinks = commands::search_of(options_.budget, "--explain").budget_s > 0;
-    aimed_ =
-        sweep_aimed(trial_, {.most_runs = options_.aimed_runs, .simplifies = shrinks}, how, on_run);
+    aimed_ = sweep_aimed(trial_,
+                         {.most_runs = options_.aimed_runs,
+                          .simplifies = shrinks,
+                          .repeats_all = how.repeat_percent == 100},
+                         how, on_run);
     if (!aimed_->swept.findings.empty()) {
       return aimed_->swept;
     }

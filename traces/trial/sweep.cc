@@ -60,9 +60,12 @@ Trial trial_for(Trial trial, const fuzz::Task& task) {
   return trial;
 }
 
-fuzz::Result run_aimed(const Trial& trial, const fuzz::Task& task) {
+fuzz::Result run_aimed(const Trial& trial, bool from_second_0, const fuzz::Task& task) {
   aim::Seen seen;
-  const Play how{.seed = task.seed, .seen = &seen, .drops_trace_that_holds = !task.compared};
+  const Play how{.seed = task.seed,
+                 .from_second_0 = from_second_0,
+                 .seen = &seen,
+                 .drops_trace_that_holds = !task.compared};
   fuzz::Result result = result_of(play(trial_for(trial, task), how), task.compared);
   result.more = to_text(seen);
   return result;
@@ -70,7 +73,7 @@ fuzz::Result run_aimed(const Trial& trial, const fuzz::Task& task) {
 
 fuzz::Result run(const Trial& trial, bool from_second_0, const fuzz::Task& task) {
   if (task.aimed) {
-    return run_aimed(trial, task);
+    return run_aimed(trial, from_second_0, task);
   }
   if (!task.forks.empty()) {
     return run_forks(trial, task);
@@ -114,8 +117,9 @@ class Starts {
     const std::optional<Boot> boot = trial_.source && trial_.source->boots
                                          ? trial_.source->boots->boot_of(trial_, how)
                                          : std::nullopt;
-    from_second_0_ = boot && task.second && !task.aimed &&
-                     (checked_.insert(boot->seed).second || repeats_all_from_second_0_);
+    from_second_0_ =
+        boot && task.second &&
+        (repeats_all_from_second_0_ || (!task.aimed && checked_.insert(boot->seed).second));
     if (task.branch.empty() && task.forks.empty() && !task.second) {
       prepare_start_up(trial_, how);
     }
@@ -129,6 +133,16 @@ class Starts {
   bool from_second_0_ = false;
 };
 
+}  // namespace
+
+fuzz::Result result_of(const Played& played, bool compared) {
+  const traces::Verdict& verdict = played.trace.verdict;
+  commands::Counted counted{played.events, verdict.at_us, played.struck, played.situations,
+                            {}, played.trace.checkpoints};
+  counted.violated.assign(played.violated.begin(), played.violated.end());
+  return commands::result_of(verdict, counted, compared, [&] { return played.trace; });
+}
+
 fuzz::Subject subject_for(const Trial& trial, bool repeats_all_from_second_0) {
   const auto starts = std::make_shared<Starts>(trial, repeats_all_from_second_0);
   return {.run = [&trial, starts](
@@ -139,16 +153,6 @@ fuzz::Subject subject_for(const Trial& trial, bool repeats_all_from_second_0) {
           .trace_of_dead = std::bind_front(dead_trace, std::cref(trial)),
           .prepare = std::bind_front(&Starts::prepare, starts),
           .targets = trial.source ? trial.source->targets : nullptr};
-}
-
-}  // namespace
-
-fuzz::Result result_of(const Played& played, bool compared) {
-  const traces::Verdict& verdict = played.trace.verdict;
-  commands::Counted counted{played.events, verdict.at_us, played.struck, played.situations,
-                            {}, played.trace.checkpoints};
-  counted.violated.assign(played.violated.begin(), played.violated.end());
-  return commands::result_of(verdict, counted, compared, [&] { return played.trace; });
 }
 
 fuzz::Subject subject_of(const Trial& trial) { return subject_for(trial, false); }

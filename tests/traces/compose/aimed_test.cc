@@ -1,4 +1,5 @@
 // Faults that name a call, and the search that aims them.
+#include <filesystem>
 #include <set>
 
 #include "tests/traces/compose/compose_command.h"
@@ -82,7 +83,10 @@ if seen.count(first[1]) > 1:
     return R"("kind": "call_error", "hosts": ["buyer"], "effect": ")" + effect +
            R"(", "for_ms": )" + std::to_string(for_ms);
   }
-  faults::Json search(int code, const std::string& runs = "200") {
+  std::string findings() const {
+    return std::filesystem::directory_iterator(folder_.file("findings"))->path();
+  }
+  input::Json search(int code, const std::string& runs = "200") {
     const Ended ended =
         expect({"test", "compose.yaml", "--seeds", "1..1", "--aim", runs, "--json"}, code);
     return input::parse_json(ended.out, "report");
@@ -125,6 +129,43 @@ TEST_F(Aimed, ARequestIsRepeatedAtTheSameReplicaOrTheNext) {
   run_with(call_error("repeat_elsewhere", 1000), "request", {"shop-2     " + second});
 }
 
+TEST_F(Aimed, TheCopyOfAPutIsOverBeforeItsCallerGoesOn) {
+  top_ = "x-drawproof: {duration: 20s}\n";
+  add_shop(R"(began = time.monotonic()
+ask('PUT /seats/1'); assert time.monotonic() - began > 1.9)",
+           "WORK: 1");
+  folder_.write("plan.json", R"({"version": 1, "faults": [{"at_ms": 1000, )" +
+                                 call_error("repeat", 5000) + R"(, "at_call": {"callers": ["buyer"],
+      "callees": ["shop-1"], "operation": "PUT /seats/{id}", "moment": "answer"}}]})");
+  expect({"test", "compose.yaml", "--seed", "1", "--plan", "plan.json"}, 0, {"after 2 s"});
+}
+
+TEST_F(Aimed, NoPartOfASecretInAPathNamesASite) {
+  const Variable token("API_TOKEN", "T01/B02/AbCdEfGh");
+  add_shop("ask('POST /hooks/T01/B02/AbCdEfGh')", "API_TOKEN: '${API_TOKEN}'");
+  const std::string left = search(0, "1").at("aimed").at("left").dump();
+  EXPECT_TRUE(has(left, "POST /hooks/")) << left;
+  EXPECT_FALSE(has(left, "AbCdEfGh")) << left;
+}
+
+TEST_F(Aimed, CallsCountFromTheSetUpOfTheirOwnSeed) {
+  top_ = "x-drawproof: {faults: [reset]}\n";
+  add_shop(R"(import os
+ask('POST /set-up'); time.sleep(os.urandom(1)[0] / 100)
+with open(os.environ['ANTITHESIS_OUTPUT_DIR'] + '/sdk.jsonl', 'a') as out:
+    out.write('{"antithesis_setup": {"status": "complete"}}\n')
+time.sleep(3); ask('POST /orders/1'); time.sleep(3))");
+  const input::Json aimed = search(0).at("aimed");
+  EXPECT_EQ(aimed.at("sites"), 1);
+  EXPECT_EQ(aimed.at("left"), input::Json::array());
+}
+
+TEST_F(Aimed, EachRunOfTheSearchHasItsDigestFromSecond0) {
+  add_three_orders();
+  expect({"test", "compose.yaml", "--seeds", "1..1", "--aim", "7", "--repeat-check"}, 0,
+         {"in 7 runs"});
+}
+
 TEST_F(Aimed, AFaultStrikesOnlyTheReplicaThatTakesPart) {
   add_three_orders();
   run_with(R"("kind": "pause", "hosts": ["shop-1", "shop-2"], "for_ms": 2000)", "request",
@@ -142,21 +183,22 @@ TEST_F(Aimed, TheSearchFindsABlindRetryAndItsTraceSurvivesAnEdit) {
   add_shop_that_minds_repeats(buyer);
   expect({"test", "compose.yaml"}, 1,
          {"Found by run 4 of the aimed search", "1 fault is enough", "loses the answer", "Aimed"});
-  const std::string trace = "findings/" + folder_.path().filename().string() + "/seed-1.small.json";
+  const std::string trace = findings() + "/seed-1.small.json";
   expect({"replay", trace, "--verify"}, 1);
   folder_.write("buyer.py", std::string(kAsk) + "ask('GET /news'); time.sleep(0.7)\n" + buyer);
   expect({"replay", trace}, 1, {"loses the answer", "once"});
 }
 
 TEST_F(Aimed, APlainPostIsRepeatedOnlyIfTheProjectDemandsIt) {
+  top_ = "x-drawproof: {faults: [reset]}\n";
   add_shop_that_minds_repeats("ask('POST /orders/1')");
   expect({"test", "compose.yaml", "--seeds", "1..1", "--aim", "200"}, 0, {"1 site,"});
   services_ += "  bank: {x-drawproof: {builtin: bank}}\n";
   const std::string line = R"(never_repeat: ["POST /orders/{id}"])";
   expect({"test", "compose.yaml"}, 1, {"a proxy repeats", line});
-  top_ = "x-drawproof: {" + line + "}\n";
+  top_ = "x-drawproof: {faults: [reset], " + line + "}\n";
   search(0);
-  top_ = "x-drawproof: {repeat_posts: false}\n";
+  top_ = "x-drawproof: {faults: [reset], repeat_posts: false}\n";
   search(0);
   add_shop_that_minds_repeats("ask('POST /orders/1', headers='Idempotency-Key: 7\\r\\n')");
   search(1);
@@ -183,16 +225,17 @@ if time.monotonic() - began > 600: sys.exit('the lease is over'))";
   top_ = "x-drawproof: {faults: [partition]}\n";
   search(0);
   top_ = "x-drawproof: {faults: [partition], longest_hold: 1h}\n";
-  expect({"test", "compose.yaml"}, 1, {"for 660.0 s"});
+  expect({"test", "compose.yaml"}, 1, {"is answered after 660 s"});
 }
 
 TEST_F(Aimed, TheReportSaysWhatIsLeftAndDoesNotDependOnTheJobs) {
   add_three_orders();
-  const faults::Json all = search(0).at("aimed");
+  top_ = "x-drawproof: {faults: [reset]}\n";
+  const input::Json all = search(0).at("aimed");
   EXPECT_EQ(all.at("sites"), 2);
   EXPECT_EQ(all.at("tried"), all.at("faults"));
-  const faults::Json some = search(0, "4");
-  const faults::Json& aimed = some.at("aimed");
+  const input::Json some = search(0, "4");
+  const input::Json& aimed = some.at("aimed");
   EXPECT_EQ(aimed.at("runs"), 4);
   EXPECT_GT(aimed.at("tried"), 0);
   EXPECT_EQ(aimed.at("left").size() + aimed.at("tried").get<std::size_t>(), aimed.at("faults"));
@@ -204,7 +247,7 @@ TEST_F(Aimed, TheReportSaysWhatIsLeftAndDoesNotDependOnTheJobs) {
 TEST_F(Aimed, OnlyTheKindsOfTheProjectAreAimed) {
   top_ = "x-drawproof: {faults: [crash]}\n";
   add_shop("ask('POST /orders/1')");
-  const faults::Json left = search(0, "1").at("aimed").at("left");
+  const input::Json left = search(0, "1").at("aimed").at("left");
   ASSERT_FALSE(left.empty());
   for (const std::string aim : left) {
     EXPECT_TRUE(aim.starts_with("seed 1, crash the callee")) << aim;
@@ -215,7 +258,7 @@ TEST_F(Aimed, ACampaignAimsFirstAndKeepsATraceThatReplays) {
   add_shop_that_minds_repeats("while not ask('POST /orders/1'): time.sleep(1)\n");
   const Ended ended = expect({"fuzz", "compose.yaml", "--stop-at-first", "--json"}, 1,
                              {"--search aimed", "branch of seed 1", "loses the answer"});
-  const faults::Json report = input::parse_json(ended.out, "report");
+  const input::Json report = input::parse_json(ended.out, "report");
   expect({"replay", report.at("findings").at(0).at("trace"), "--verify"}, 1);
 }
 
@@ -229,7 +272,7 @@ TEST_F(Aimed, ShardsShareTheAimsAndACampaignGoesOnWhereItHasEnded) {
     return input::parse_json(ended.out, "report").at("aimed");
   };
   const auto aims_of = [&](const std::string& runs, const std::string& shard) {
-    const faults::Json aimed = campaign(runs, shard);
+    const input::Json aimed = campaign(runs, shard);
     EXPECT_EQ(aimed.at("runs"), 3) << "only those without faults";
     return aimed.at("left").get<std::multiset<std::string>>();
   };
@@ -246,16 +289,16 @@ TEST_F(Aimed, AFirstRunThatFailsIsTheFinding) {
   const Ended ended = expect({"test", "compose.yaml"}, 1,
                              {"Found by the first run, without faults", "It fails without faults"});
   EXPECT_FALSE(has(ended.out, "Aimed"));
-  expect({"replay", "findings/" + folder_.path().filename().string() + "/seed-1.json", "--verify"},
-         1);
+  expect({"replay", findings() + "/seed-1.json", "--verify"}, 1);
 }
 
 TEST_F(Aimed, BadKeysAreRefused) {
   add_shop("");
   top_ = "x-drawproof: {never_repeat: [orders]}\n";
-  expect({"test", "compose.yaml"}, 2, {"compose.yaml:1:", "never_repeat", "a method and a route"});
+  expect({"test", "compose.yaml"}, 2,
+         {"compose.yaml: line 1", "never_repeat", "a method and a route"});
   top_ = "x-drawproof: {longest_hold: soon}\n";
-  expect({"test", "compose.yaml"}, 2, {"compose.yaml:1:", "longest_hold"});
+  expect({"test", "compose.yaml"}, 2, {"compose.yaml: line 1", "longest_hold"});
 }
 
 }  // namespace

@@ -3,6 +3,7 @@
 #include <utility>
 
 #include "simnet/digest.h"
+#include "simnet/random.h"
 
 namespace fuzz {
 
@@ -14,8 +15,10 @@ bool AimedRounds::begin_round() {
   round_.clear();
   waiting_.clear();
   for (aim::Planned& run : search_.next_round()) {
-    const Point label{.at_ms = targets_.from.count(),
-                      .future = simnet::hash_bytes(to_json(run.plan).dump()) | 1U};
+    const Point label{
+        .at_ms = targets_.from.count(),
+        .future =
+            simnet::StreamKey(simnet::hash_bytes(to_json(run.plan).dump())).at(planned_++) | 1U};
     const std::size_t index = round_.size();
     const std::size_t faults = run.plan.faults.size();
     const Task& task = round_.emplace_back(

@@ -32,6 +32,7 @@ class AimedRounds {
   const aim::Targets& targets_;
   Campaign& campaign_;
   aim::Search search_;
+  std::uint64_t planned_ = 0;  // runs; two of them may have the same plan
   std::vector<Task> round_;
   std::deque<std::size_t> waiting_;          // indices in the round
   std::map<std::size_t, std::string> seen_;  // of the runs that have ended
