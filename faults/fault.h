@@ -104,6 +104,8 @@ enum class CallEffect : std::uint8_t {
   hold,              // it arrives when the fault ends
   repeat,            // a copy of the request goes to the same callee, on a new connection
   repeat_elsewhere,  // the same, to the next of the callees
+  error,             // it is lost, and the caller gets the HTTP status `value` in its place
+  error_and_hold,    // the same, but the request still arrives when the fault ends
 };
 
 struct Fault {
@@ -149,6 +151,10 @@ inline bool strikes_one_call(const Fault& fault) {
 inline bool repeats(const Fault& fault) {
   return strikes_one_call(fault) &&
          (fault.effect == CallEffect::repeat || fault.effect == CallEffect::repeat_elsewhere);
+}
+inline bool answers_with_error(const Fault& fault) {
+  return strikes_one_call(fault) &&
+         (fault.effect == CallEffect::error || fault.effect == CallEffect::error_and_hold);
 }
 
 // An integer field of a fault.

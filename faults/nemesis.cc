@@ -98,7 +98,7 @@ void Nemesis::passes(const PassingCall& call) {
     if (!strikes_one_call(fault)) {
       world_.at(world_.now() + std::chrono::microseconds(fault.at_call->after_us),
                 [this, index, call] { strike_at_call(index, call); });
-    } else if (!repeats(fault) || !call.request.empty()) {
+    } else if (!(repeats(fault) || answers_with_error(fault)) || !call.request.empty()) {
       strike_at_call(index, call);
     }
   }

@@ -8,7 +8,8 @@ namespace {
 
 constexpr std::int64_t kTriggerMax = 1'000'000'000;
 constexpr std::string_view kCallMoments[] = {"request", "answer"};
-constexpr std::string_view kCallEffects[] = {"lose", "hold", "repeat", "repeat_elsewhere"};
+constexpr std::string_view kCallEffects[] = {"lose",  "hold",          "repeat", "repeat_elsewhere",
+                                             "error", "error_and_hold"};
 
 std::vector<std::string> read_names(Fields& fields, const char* name, std::string_view of_what,
                                     const std::set<std::string>* known) {
@@ -121,8 +122,15 @@ void read_effect(Fields& fields, Fault& fault) {
   if (fault.at_call->after_us != 0 && !repeats(fault)) {
     fields.fail("at_call", "no after_us, because what has passed cannot be lost or held");
   }
-  if (repeats(fault) && fault.at_call->operation.find(" /") == std::string::npos) {
-    fields.fail("effect", "lose or hold, because only a request of HTTP can be repeated");
+  if ((repeats(fault) || answers_with_error(fault)) &&
+      fault.at_call->operation.find(" /") == std::string::npos) {
+    fields.fail("effect", "lose or hold, because the other effects need a request of HTTP");
+  }
+  if (fault.effect == CallEffect::error_and_hold && fault.at_call->moment != CallMoment::request) {
+    fields.fail("effect", "error, because at its answer the request has already arrived");
+  }
+  if (answers_with_error(fault)) {
+    fault.value = fields.integer_or("status", 500, 400, 599);
   }
 }
 
@@ -216,6 +224,9 @@ Json to_json(const Fault& fault) {
   }
   if (strikes_one_call(fault)) {
     json["effect"] = kCallEffects[static_cast<std::size_t>(fault.effect)];
+    if (answers_with_error(fault)) {
+      json["status"] = fault.value;
+    }
     return json;
   }
   for (const Number& number : shape.numbers) {

@@ -7,9 +7,30 @@
 #include "simnet/host.h"
 
 namespace faults {
+namespace {
+
+// As from a provider's own servers, or for 502 to 504 from a gateway in front of them.
+std::string error_answer(std::int64_t status) {
+  const bool is_of_gateway = status >= 502 && status <= 504;
+  const std::string body =
+      is_of_gateway ? "<html><body>The gateway has no answer.</body></html>"
+                    : R"({"error": {"type": "api_error", "message": "Please try again later."}})";
+  return "HTTP/1.1 " + std::to_string(status) + " Error\r\nConnection: close\r\nContent-Type: " +
+         (is_of_gateway ? "text/html" : "application/json") +
+         "\r\nContent-Length: " + std::to_string(body.size()) + "\r\n\r\n" + body;
+}
+
+}  // namespace
 
 StruckCall::StruckCall(const Fault& fault, PassingCall call, simnet::World& world)
     : world_(world), effect_(fault.effect), call_(std::move(call)) {
+  if (answers_with_error(fault)) {
+    if (call_.moment == CallMoment::request) {
+      hold(call_.callee_end);
+    }
+    world.at(world.now(), [this, status = fault.value] { answer_with(status); });
+    return;
+  }
   if (!repeats(fault)) {
     hold(call_.moment == CallMoment::request ? call_.callee_end : call_.caller_end);
     return;
@@ -57,6 +78,26 @@ void StruckCall::release() {
   }
 }
 
+// These segments take the place of the callee's own, which then never reach the program.
+void StruckCall::answer_with(std::int64_t status) {
+  const simnet::TcpEndPtr caller(world_.network().ends().find(call_.caller_end));
+  if (!caller) {
+    return;
+  }
+  simnet::Packet segment{.type = simnet::Packet::Type::data,
+                         .source = call_.callee_end,
+                         .destination = call_.caller_end,
+                         .sequence = call_.answer_sequence,
+                         .bytes = simnet::Payload::copy_of(error_answer(status))};
+  if (caller->receive(segment)) {
+    segment.type = simnet::Packet::Type::fin;
+    segment.bytes = nullptr;
+    ++segment.sequence;
+    caller->receive(segment);
+    caller->hold_input();
+  }
+}
+
 // The copy comes from the caller's machine, but its program knows nothing of it.
 void StruckCall::connect_to(const simnet::Host& callee) {
   simnet::Host& caller = *world_.find(call_.caller);
@@ -95,7 +136,7 @@ void StruckCall::end() {
     copy_->watch(nullptr);
     copy_->close(false);
   }
-  if (effect_ == CallEffect::lose) {
+  if (effect_ == CallEffect::lose || effect_ == CallEffect::error) {
     simnet::TcpStack::break_connection(world_.network(), call_.caller_end, call_.callee_end);
   }
   release();

@@ -24,8 +24,9 @@ struct PassingCall {
   std::string serving;
   simnet::EndId caller_end = 0;
   simnet::EndId callee_end = 0;
-  std::uint16_t port = 0;    // of the callee
-  std::string request = {};  // its bytes, if it can be repeated
+  std::uint16_t port = 0;             // of the callee
+  std::string request = {};           // its bytes, if it is one of HTTP and alone on its connection
+  std::uint64_t answer_sequence = 0;  // of the segment with which its answer begins
 };
 
 class Triggers {

@@ -29,7 +29,9 @@ constexpr const char* kCallError = R"("kind": "call_error", "hosts": ["a"])";
 TEST(AtCallInAPlan, IsReadAsItWasWritten) {
   const std::string repeat = std::string(kCallError) + R"(, "effect": "repeat_elsewhere")";
   for (const Plan& plan :
-       {plan_with(kCrash), plan_with(kCrash, R"(, "serving": "", "moment": "answer")"),
+       {plan_with(kCrash),
+        plan_with(std::string(kCallError) + R"(, "effect": "error", "status": 429)"),
+        plan_with(kCrash, R"(, "serving": "", "moment": "answer")"),
         plan_with(
             repeat,
             R"(, "serving": "GET /", "number": 7, "after_us": 30, "prefers_caller": true)")}) {

@@ -45,6 +45,7 @@ struct Action {
   std::int64_t length_ms;  // of a clock jump: its size
   CallEffect effect = CallEffect::lose;
   bool waits_half_the_call = false;
+  int status = 0;  // of an error that the bank answers with
 };
 
 // A lost answer makes a caller repeat what has been done. A held answer makes what it has read
@@ -53,6 +54,11 @@ struct Action {
 // clang-format off
 constexpr std::array kActions{
     Action{"lose the answer",                  {0, 1, 5, 7},       2, CallMoment::answer,  Kind::call_error, On::call,   kAtOnce_ms, CallEffect::lose},
+    Action{"answer 500 after it is done",      {0, 0, 6, kNot},    2, CallMoment::answer,  Kind::call_error, On::call,   kDown_ms,   CallEffect::error, false, 500},
+    Action{"answer 500, and do nothing",       {3, 3, kNot, kNot}, 2, CallMoment::request, Kind::call_error, On::call,   kDown_ms,   CallEffect::error, false, 500},
+    Action{"answer 500, and do it later",      {2, 2, kNot, kNot}, 2, CallMoment::request, Kind::call_error, On::call,   kLong_ms,   CallEffect::error_and_hold, false, 500},
+    Action{"answer 502 after it is done",      {4, 4, 7, kNot},    1, CallMoment::answer,  Kind::call_error, On::call,   kDown_ms,   CallEffect::error, false, 502},
+    Action{"answer 429",                       {3, 3, 7, kNot},    2, CallMoment::request, Kind::call_error, On::call,   kDown_ms,   CallEffect::error, false, 429},
     Action{"repeat at once",                   {4, 1, 8, kNot},    3, CallMoment::request, Kind::call_error, On::call,   kLong_ms,   CallEffect::repeat},
     Action{"repeat at another replica",        {4, 3, 8, kNot},    3, CallMoment::request, Kind::call_error, On::call,   kLong_ms,   CallEffect::repeat_elsewhere},
     Action{"repeat while it is served",        {6, 5, kNot, kNot}, 3, CallMoment::request, Kind::call_error, On::call,   kLong_ms,   CallEffect::repeat_elsewhere, true},
@@ -112,6 +118,9 @@ bool is_allowed(const Action& action, const SeenSite& seen, const Targets& targe
   if (action.effect == CallEffect::lose || action.effect == CallEffect::hold) {
     return true;
   }
+  if (action.status != 0) {  // only of the bank is it known which errors it may give
+    return callee.is_bank && seen.repeat != Repeat::never;
+  }
   const bool is_as_at_once = action.effect == CallEffect::repeat_elsewhere &&
                              callee.machines.size() == 1 && !action.waits_half_the_call;
   return may_repeat(seen, targets) && !is_as_at_once;
@@ -152,6 +161,7 @@ faults::Fault fault_of(const Action& action, const SeenSite& seen, std::size_t c
     fault.peers = callee.machines;
   }
   fault.effect = action.effect;
+  fault.value = action.status;
   if (action.kind == Kind::clock_jump) {
     fault.value = action.length_ms;
   } else {

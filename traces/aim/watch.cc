@@ -115,7 +115,8 @@ void Watch::pass(const calls::Live::Passing& passing) {
        .caller_end = passing.caller_end,
        .callee_end = passing.callee_end,
        .port = passing.port,
-       .request = std::string(passing.request)});
+       .request = std::string(passing.request),
+       .answer_sequence = passing.answer_sequence});
 }
 
 SeenCall Watch::seen_call(std::size_t call) const {

@@ -49,10 +49,13 @@ void Live::on_packet(const simnet::Link& link, const simnet::Packet& packet) {
     closed_us_.try_emplace(connection.latest, now_us());
   }
   std::uint64_t& next = is_of_caller ? connection.next_of_caller : connection.next_of_callee;
-  if (packet.type != data || packet.size() == 0 || packet.sequence < next) {
+  if (packet.type != data || packet.sequence < next) {
     return;
   }
   next = packet.sequence + 1;
+  if (packet.size() == 0) {  // a probe
+    return;
+  }
   if (is_of_caller) {
     on_request_bytes(connection, packet.bytes->view());
   } else {
@@ -122,7 +125,8 @@ void Live::tell(const Connection& connection, std::size_t index, bool is_answer)
              .caller_end = connection.endpoints.connection,
              .callee_end = connection.callee_end,
              .port = connection.endpoints.port,
-             .request = connection.whole_request});
+             .request = connection.whole_request,
+             .answer_sequence = connection.next_of_callee - (is_answer ? 1 : 0)});
 }
 
 }  // namespace calls

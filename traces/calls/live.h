@@ -28,6 +28,8 @@ class Live {
     // Of a request of HTTP, as it was sent. Empty if it is too long, or shares a segment with
     // another.
     std::string_view request;
+    std::uint64_t answer_sequence =
+        0;  // of the callee's next segment, or of the one that is leaving
   };
   using Observer = std::function<void(const Passing&)>;
 
@@ -48,9 +50,9 @@ class Live {
     Endpoints endpoints;
     simnet::EndId callee_end = 0;
     std::uint64_t next_of_caller = 0;  // sequence numbers; lower ones are sent again
-    std::uint64_t next_of_callee = 0;
-    std::string request = {};        // what the caller has sent since its last whole request
-    std::string whole_request = {};  // that one, if it can be repeated
+    std::uint64_t next_of_callee = 1;  // its first segment accepts the connection
+    std::string request = {};          // what the caller has sent since its last whole request
+    std::string whole_request = {};    // that one, if it can be repeated
     std::deque<std::size_t> unanswered = {};
     bool has_answer_begun = false;  // of the first of those
     std::size_t latest = kNone;

@@ -54,6 +54,10 @@ function at_call_text(kind, f, all) {
     return kind.replace(/_/g, " ") + (kind === "clock_jump" ? " of " + step : "") + where + ", at the " + call.moment + " of " + site;
   }
   if (EFFECTS[f.effect]) return "the network " + EFFECTS[f.effect] + call.moment + " of " + site;
+  if (f.status) {
+    return "error " + f.status + " for " + site +
+      (f.effect !== "error" ? ", which is carried out later" : call.moment === "answer" ? ", which was carried out" : ", which is not carried out");
+  }
   return "a proxy repeats " + site + (f.effect === "repeat" ? "" : " at the next replica") +
     (call.moment === "answer" ? ", after its answer" : call.after_us ? ", " + lasting(call.after_us) + " later" : ", at once");
 }
@@ -90,8 +94,8 @@ function tell(text) {
     line.who = step.family === "fault" ? "FAULT" : line.who;
     line.what = span_text(step.family, step.kind, step.detail, step.all, step.words);
     var armed = step.kind.indexOf("power_cut") === 0;  // it strikes a disk call in this time
-    // The length of a repeat only bounds the wait for its answer, and that of a loss may be the least there is.
-    var at_once = step.detail.indexOf('"effect":"repeat') >= 0 || (step.kind === "call_error" && step.took_us <= 1000);
+    // The length of a repeat or an error only says when its connection is closed, and that of a loss may be the least there is.
+    var at_once = /"effect":"(repeat|error")/.test(step.detail) || (step.kind === "call_error" && step.took_us <= 1000);
     line.more = step.took_us > 0 && !at_once && step.kind !== "restart" && step.family !== "disk" ? (armed ? "within " : "for ") + lasting(step.took_us) : "";
   }
   return JSON.stringify(line);

@@ -31,7 +31,8 @@ def ask(request, limit=5, host="shop-1", headers=""):
     try:
         with socket.create_connection((host.encode(), 80), limit) as peer:
             peer.sendall(f"{request} HTTP/1.1\r\n{headers}Content-Length: 0\r\n\r\n".encode())
-            result = "answered" if peer.recv(999) else "closed"
+            answer = peer.recv(999)
+            result = "answered" if b" 200 " in answer else answer.decode()[9:12] or "closed"
     except OSError as error:
         result = type(error).__name__
     print(f"{request} is {result} after {time.monotonic() - began:.0f} s", flush=True)
@@ -118,6 +119,29 @@ TEST_F(Aimed, AHeldRequestArrivesAfterItsCallerHasGivenUp) {
   run_with(call_error("hold", 9000), "request",
            {"/orders/2 is TimeoutError after 5 s", "serves POST /orders/3 in second 6",
             "serves POST /orders/2 in second 10"});
+}
+
+TEST_F(Aimed, AnErrorSaysNothingOfWhetherTheRequestIsCarriedOut) {
+  add_three_orders();
+  const std::string failed = "/orders/2 is 500 after 0 s";
+  const std::string served = "serves POST /orders/2";
+  EXPECT_FALSE(has(run_with(call_error("error", 1000), "request", {failed}), served));
+  run_with(call_error("error", 1000) + R"(, "status": 502)", "answer",
+           {served, "which was carried out", "/orders/2 is 502", "/orders/3 is answered"});
+  run_with(call_error("error_and_hold", 4000), "request", {failed, served + " in second 5"});
+}
+
+TEST_F(Aimed, TheBankAnswersWithAnErrorAfterItHasCharged) {
+  services_ = "  bank: {x-drawproof: {builtin: bank}}\n";
+  client("shop", R"(sleep 1; key=1
+while :; do
+  status=$(curl -s -o /dev/null -w '%{http_code}' -u sk_test_1: -H "Idempotency-Key: $key" \
+    -d 'amount=900&currency=eur&payment_method=pm_card_visa&confirm=true' \
+    -d 'metadata[order]=1' http://bank:12111/v1/payment_intents)
+  case $status in 200) exit ;; 500) key=$((key + 1)) ;; esac
+  sleep 1
+done)");
+  expect({"test", "compose.yaml"}, 1, {"aimed search: nobody pays twice", "error 500 for"});
 }
 
 TEST_F(Aimed, ARequestIsRepeatedAtTheSameReplicaOrTheNext) {
