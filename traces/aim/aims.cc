@@ -150,6 +150,16 @@ std::set<std::size_t> calls_to_strike(const Action& action, const SeenSite& seen
   return chosen;
 }
 
+// A power loss is to take what the callee has confirmed, so all of the answer must have left.
+std::int64_t delay_us(const Action& action, const SeenCall& call) {
+  constexpr std::int64_t kWholeAnswer_us = 2000;
+  if (action.waits_half_the_call) {
+    return std::max<std::int64_t>(call.took_us, 0) / 2;
+  }
+  const bool follows_answer = action.on == On::callee && action.moment == CallMoment::answer;
+  return action.kind == Kind::power_loss && follows_answer ? kWholeAnswer_us : 0;
+}
+
 faults::Fault fault_of(const Action& action, const SeenSite& seen, std::size_t call,
                        const Targets& targets) {
   const Service& caller = targets.services[seen.site.caller];
@@ -168,14 +178,13 @@ faults::Fault fault_of(const Action& action, const SeenSite& seen, std::size_t c
     fault.for_ms = std::min(action.length_ms, targets.longest_hold.count());
   }
   fault.variant = action.kind == Kind::power_loss ? faults::kLosesUnsynced : 0;
-  const std::int64_t half_us = std::max<std::int64_t>(seen.calls[call].took_us, 0) / 2;
   fault.at_call = {.callers = caller.machines,
                    .callees = callee.machines,
                    .operation = seen.site.operation,
                    .serving = seen.site.serving,
                    .number = static_cast<std::int64_t>(call) + 1,
                    .moment = action.moment,
-                   .after_us = action.waits_half_the_call ? half_us : 0,
+                   .after_us = delay_us(action, seen.calls[call]),
                    .prefers_caller = action.on == On::caller && &caller == &callee};
   return fault;
 }

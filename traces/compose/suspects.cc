@@ -7,6 +7,7 @@
 #include "traces/calls/conflicts.h"
 #include "traces/story/slice.h"
 #include "traces/story/steps.h"
+#include "traces/story/struck_calls.h"
 #include "traces/story/subject.h"
 
 namespace compose {
@@ -35,6 +36,7 @@ class Suspects {
           story_.recipe.faults <= story::kFewFaults) {
         chosen_.emplace(step.of, step.index);
         const story::Span& fault = story_.spans[step.index];
+        add_struck_call(fault);
         add_last_lines(fault.from_us, fault.until_us + kAftermath_us, lines / 2, {});
       }
     }
@@ -81,6 +83,21 @@ class Suspects {
     chosen_.emplace(Step::Of::message, call.request_transfer.first_message);
     if (call.answer && call.answer_transfer.sent_us <= violation_.at_us) {
       chosen_.emplace(Step::Of::message, call.answer_transfer.first_message);
+    }
+  }
+
+  // Also the next call with the same request, which is its retry or its copy.
+  void add_struck_call(const story::Span& fault) {
+    const calls::Call* const struck = story::call_struck_by(story_, fault);
+    if (struck == nullptr) {
+      return;
+    }
+    add_call(*struck);
+    add_origin(*struck);
+    const auto later = calls_.subspan(static_cast<std::size_t>(struck - calls_.data()) + 1);
+    const auto again = std::ranges::find(later, struck->request, &calls::Call::request);
+    if (again != later.end() && again->request_transfer.sent_us <= violation_.at_us) {
+      add_call(*again);
     }
   }
 

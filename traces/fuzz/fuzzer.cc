@@ -108,12 +108,15 @@ void Fuzzer::aim_faults(const aim::Targets& targets) {
     }
     totals_.repeated += done.second ? 1 : 0;
     count_events(row);
-    rounds.take(done, !failures.empty());
+    rounds.take(done);
   };
   while (may_start() && rounds.begin_round()) {
     runs_.make(next, take, [this] { return goes_on(); });
     rounds.end_round();
     totals_.aimed = std::make_shared<aim::Coverage>(rounds.coverage());
+  }
+  for (const std::uint64_t seed : rounds.skipped_seeds()) {
+    totals_.findings.merge(campaign_.findings_of({.seed = seed}));
   }
 }
 

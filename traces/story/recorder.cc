@@ -7,6 +7,7 @@
 #include "traces/story/in_order.h"
 #include "traces/story/json.h"
 #include "traces/story/slice.h"
+#include "traces/story/struck_calls.h"
 #include "traces/trace.h"
 
 namespace story {
@@ -109,6 +110,7 @@ Story Recorder::finish(Recipe recipe, simnet::Time end) {
   for (Span& span : story_.spans) {
     span.until_us = span.until_us == kNever ? story_.end_us : span.until_us;
   }
+  mark_struck_messages(story_);
   in_order(story_.spans, &Span::from_us);
   for (Violation& violation : story_.violations) {
     violation.at_end = violation.at_us >= story_.end_us;

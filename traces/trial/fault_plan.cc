@@ -4,6 +4,7 @@
 #include <set>
 
 #include "faults/swarm.h"
+#include "traces/aim/targets.h"
 
 namespace trial {
 namespace {
@@ -83,6 +84,22 @@ std::vector<faults::Kind> idle_kinds(const Trial& trial) {
     }
   }
   return idle;
+}
+
+Trial with_aimed_plan(Trial trial, const faults::Plan& plan) {
+  using std::chrono::milliseconds;
+  // Workers and webhooks go on for a while after the last client.
+  constexpr std::chrono::seconds kAfterClients{3};
+  milliseconds longest{};
+  for (const faults::Fault& fault : plan.faults) {
+    longest = std::max(longest, milliseconds(repeats(fault) ? 0 : fault.for_ms));
+  }
+  if (trial.source && trial.source->targets && trial.source->targets->may_prolong_faults) {
+    trial.lasts = std::chrono::ceil<std::chrono::seconds>(std::min<milliseconds>(
+        trial.lasts + kAfterClients + longest, milliseconds(faults::kDay_ms)));
+  }
+  trial.plan = plan;
+  return trial;
 }
 
 }  // namespace trial

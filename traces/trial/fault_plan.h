@@ -15,4 +15,8 @@ faults::Plan draw_faults(const Trial& trial, const Run& run, simnet::StreamKey r
 // them. Of the trial it calls only `begin`.
 std::vector<faults::Kind> idle_kinds(const Trial& trial);
 
+// The trial with this plan, and with time for its longest fault even if that strikes at the last
+// call of a client.
+Trial with_aimed_plan(Trial trial, const faults::Plan& plan);
+
 }  // namespace trial

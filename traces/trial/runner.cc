@@ -1,5 +1,6 @@
 #include "traces/trial/runner.h"
 
+#include <algorithm>
 #include <stdexcept>
 
 #include "traces/apart.h"
@@ -7,6 +8,7 @@
 #include "traces/commands/words.h"
 #include "traces/story/json.h"
 #include "traces/trial/boots.h"
+#include "traces/trial/fault_plan.h"
 #include "traces/trial/print_run.h"
 #include "traces/trial/prover.h"
 #include "traces/trial/recipe.h"
@@ -44,7 +46,12 @@ class TrialRunner final : public commands::Runner {
       trial_.plan.reset();
     }
     if (!options.plan_file.empty()) {
-      trial_.plan = read_plan(options.plan_file, recipe_json(first_seed()).at("scenario"));
+      const faults::Plan plan =
+          read_plan(options.plan_file, recipe_json(first_seed()).at("scenario"));
+      trial_.plan = plan;
+      if (std::ranges::any_of(plan.faults, [](const auto& it) { return it.at_call.has_value(); })) {
+        trial_ = with_aimed_plan(std::move(trial_), plan);
+      }
     }
     if (!options.workload_file.empty()) {
       use_workload(options.workload_file);

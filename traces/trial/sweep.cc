@@ -3,12 +3,12 @@
 #include <algorithm>
 
 #include "traces/aim/seen.h"
-#include "traces/aim/targets.h"
 #include "traces/apart.h"
 #include "traces/fuzz/quota_names.h"
 #include "traces/fuzz/search/forks.h"
 #include "traces/text.h"
 #include "traces/trial/boots.h"
+#include "traces/trial/fault_plan.h"
 #include "traces/trial/parting.h"
 #include "traces/trial/play.h"
 #include "traces/writer.h"
@@ -41,23 +41,9 @@ fuzz::Result run_forks(const Trial& trial, fuzz::Task task) {
   return forks->finish(result);
 }
 
-// Workers and webhooks go on for a while after the last client.
-constexpr std::chrono::seconds kAfterClients{3};
-
 // The trial whose faults are those of the task, if that has any.
-Trial trial_for(Trial trial, const fuzz::Task& task) {
-  if (!task.aimed || !trial.source) {
-    return trial;
-  }
-  std::chrono::milliseconds longest{};
-  for (const faults::Fault& fault : task.aimed->faults) {
-    longest = std::max(longest, std::chrono::milliseconds(repeats(fault) ? 0 : fault.for_ms));
-  }
-  if (trial.source->targets->may_prolong_faults) {
-    trial.lasts += kAfterClients + std::chrono::ceil<std::chrono::seconds>(longest);
-  }
-  trial.plan = task.aimed;
-  return trial;
+Trial trial_for(const Trial& trial, const fuzz::Task& task) {
+  return task.aimed ? with_aimed_plan(trial, *task.aimed) : trial;
 }
 
 fuzz::Result run_aimed(const Trial& trial, bool from_second_0, const fuzz::Task& task) {

@@ -154,7 +154,6 @@ TEST_F(Aimed, ARequestIsRepeatedAtTheSameReplicaOrTheNext) {
 }
 
 TEST_F(Aimed, TheCopyOfAPutIsOverBeforeItsCallerGoesOn) {
-  top_ = "x-drawproof: {duration: 20s}\n";
   add_shop(R"(began = time.monotonic()
 ask('PUT /seats/1'); assert time.monotonic() - began > 1.9)",
            "WORK: 1");
@@ -206,7 +205,8 @@ TEST_F(Aimed, TheSearchFindsABlindRetryAndItsTraceSurvivesAnEdit) {
   const std::string buyer = "while not ask('POST /orders/1'): time.sleep(1)\n";
   add_shop_that_minds_repeats(buyer);
   expect({"test", "compose.yaml"}, 1,
-         {"Found by run 4 of the aimed search", "1 fault is enough", "loses the answer", "Aimed"});
+         {"Found by run 4 of the aimed search", "1 fault is enough", "loses the answer",
+          "200 OK to POST /orders/1, lost", "asks POST /orders/1", "Aimed"});
   const std::string trace = findings() + "/seed-1.small.json";
   expect({"replay", trace, "--verify"}, 1);
   folder_.write("buyer.py", std::string(kAsk) + "ask('GET /news'); time.sleep(0.7)\n" + buyer);
@@ -226,6 +226,20 @@ TEST_F(Aimed, APlainPostIsRepeatedOnlyIfTheProjectDemandsIt) {
   search(0);
   add_shop_that_minds_repeats("ask('POST /orders/1', headers='Idempotency-Key: 7\\r\\n')");
   search(1);
+}
+
+TEST_F(Aimed, APowerLossTakesWhatAnAnswerInTwoPartsHasConfirmed) {
+  top_ = "x-drawproof: {faults: [power_loss]}\n";
+  add("shop", R"sh(exec /usr/bin/python3 -S -c 'import os, socket, time
+listener = socket.create_server(("", 80))
+while True:
+    peer = listener.accept()[0]
+    if peer.recv(999).startswith(b"POST"): open("/order", "w").close()
+    peer.send(b"HTTP/1.1 200 OK\r\nContent-Length: 1\r\n\r\n"); time.sleep(0.001)
+    peer.send(b"%d" % os.path.exists("/order")); peer.close()')sh");
+  client("buyer", "sleep 1; until curl -sfm 1 -d x shop/orders; do sleep 1; done");
+  add("audit", "[ $(curl -s shop/orders) = 1 ]", "x-drawproof: {role: final}");
+  expect({"test", "compose.yaml"}, 1, {"aimed search", "power loss on shop"});
 }
 
 TEST_F(Aimed, ASiteThatOnlyAFaultRevealsGetsFaultsToo) {
@@ -284,6 +298,10 @@ TEST_F(Aimed, ACampaignAimsFirstAndKeepsATraceThatReplays) {
                              {"--search aimed", "branch of seed 1", "loses the answer"});
   const input::Json report = input::parse_json(ended.out, "report");
   expect({"replay", report.at("findings").at(0).at("trace"), "--verify"}, 1);
+  const Ended resumed = expect(
+      {"fuzz", "compose.yaml", "--search", "aimed", "--runs", "2", "--shrink", "0", "--json"}, 1);
+  EXPECT_GE(input::parse_json(resumed.out, "report").at("aimed").at("runs"),
+            report.at("aimed").at("runs").get<int>() + 2);
 }
 
 TEST_F(Aimed, ShardsShareTheAimsAndACampaignGoesOnWhereItHasEnded) {

@@ -26,6 +26,7 @@ bool AimedRounds::begin_round() {
     const std::string seen = campaign_.seen_in_aimed_run(task);
     if (aim::seen_from_text(seen, targets_.services.size(), faults)) {
       seen_[index] = seen;
+      skipped_seeds_.insert(task.seed);
     } else {
       waiting_.push_back(index);
     }
@@ -42,8 +43,7 @@ std::optional<Task> AimedRounds::next() {
   return round_[index];
 }
 
-// A run that has failed is not kept, so that the next campaign reports it again.
-void AimedRounds::take(const Done& done, bool has_failed) {
+void AimedRounds::take(const Done& done) {
   const Task& task = done.first.task;
   const std::string seen = done.first.result ? done.first.result->more : "";
   for (std::size_t i = 0; i < round_.size(); ++i) {
@@ -51,7 +51,7 @@ void AimedRounds::take(const Done& done, bool has_failed) {
       seen_[i] = seen;
     }
   }
-  if (!has_failed && done.complete()) {
+  if (done.complete()) {
     campaign_.add_aimed_run(task, seen);
   }
 }
