@@ -62,6 +62,22 @@ Json::json_pointer in_sample(std::string at) {
   return Json::json_pointer(at);
 }
 
+// The sample, in which there is an object at this place.
+Json sample_with(const std::string& at, const Trace& trace = sample()) {
+  Json json = to_json(trace);
+  if (at.ends_with("/at_call")) {
+    faults::Fault fault = trace.plan.faults.front();
+    fault.at_call = {.callers = fault.hosts,
+                     .callees = fault.hosts,
+                     .operation = "GET /",
+                     .serving = "",
+                     .after_us = 1,
+                     .prefers_caller = true};
+    json.at(in_sample(at).parent_pointer()) = to_json(fault);
+  }
+  return json;
+}
+
 TEST(TraceSchema, WhatIsWrittenFits) {
   EXPECT_EQ(problem_of(schema(), to_json(sample())), "");
   Trace plain = sample();
@@ -83,7 +99,7 @@ TEST(TraceSchema, WhatIsWrittenFits) {
 TEST(TraceSchema, EveryObjectIsClosedAndNamesWhatIsWritten) {
   std::map<std::string, Json> objects;
   collect_objects(schema(), "", objects);
-  EXPECT_EQ(objects.size(), 17u);
+  EXPECT_EQ(objects.size(), 19u);
   for (const auto& [at, object] : objects) {
     EXPECT_EQ(object["additionalProperties"], false) << at;
     if (at.ends_with("/faults/-")) {
@@ -118,7 +134,7 @@ TEST(TraceSchema, EveryObjectIsClosedAndNamesWhatIsWritten) {
     }
     traces::Trace written = sample();
     written.verdict.signature = "which is written only if there is one";
-    EXPECT_EQ(described, names_of(to_json(written).at(in_sample(at)))) << at;
+    EXPECT_EQ(described, names_of(sample_with(at, written).at(in_sample(at)))) << at;
   }
 }
 
@@ -129,8 +145,8 @@ TEST(TraceSchema, RequiredIsWhatTheReaderAsksFor) {
   objects.erase("/scenario/faults/-");
   for (const auto& [at, object] : objects) {
     std::set<std::string> asked;
-    for (const std::string& name : names_of(to_json(sample()).at(in_sample(at)))) {
-      Json json = to_json(sample());
+    for (const std::string& name : names_of(sample_with(at).at(in_sample(at)))) {
+      Json json = sample_with(at);
       json.at(in_sample(at)).erase(name);
       if (name == "press_again_ms") {
         json.at(in_sample(at)).erase("other_cart");  // which needs it
@@ -154,13 +170,13 @@ TEST(TraceSchema, TypesAndLimitsAreThoseOfTheReader) {
   collect_objects(schema(), "", objects);
   int tried = 0;
   for (const auto& [at, object] : objects) {
-    const Json written = to_json(sample()).at(in_sample(at));
+    const Json written = sample_with(at).at(in_sample(at));
     for (const auto& [name, value] : written.items()) {
       for (const Json& other :
            {Json(nullptr), Json(true), Json(-1), Json(0), Json(1), Json(1.5), Json(10'001),
             Json(UINT64_MAX), Json("x"), Json(""), Json("0123456789abcdef"), Json::array(),
             Json::array({1}), Json::object()}) {
-        Json json = to_json(sample());
+        Json json = sample_with(at);
         json.at(in_sample(at))[name] = other;
         const bool fits = problem_of(schema(), json).empty();
         const bool read = accepted(json);
@@ -200,7 +216,7 @@ TEST(TraceSchema, FaultsHaveTheMembersOfTheirTable) {
   std::set<std::string> kinds;
   std::set<std::string> names = {"kind",    "at_ms", "for_ms",   "hosts", "peers", "bridges",
                                  "regions", "name",  "checksum", "calls", "then",
-                                 "at_message", "after_task"};
+                                 "at_message", "after_task", "at_call", "effect", "status"};
   std::map<std::string, std::pair<std::int64_t, std::int64_t>> limits;
   for (const faults::Kind kind : faults::all_kinds()) {
     kinds.emplace(faults::to_string(kind));

@@ -45,7 +45,7 @@ struct Action {
   std::int64_t length_ms;  // of a clock jump: its size
   CallEffect effect = CallEffect::lose;
   bool waits_half_the_call = false;
-  int status = 0;  // of an error that the bank answers with
+  int status = 0;  // of an error that the provider answers with
 };
 
 // A lost answer makes a caller repeat what has been done. A held answer makes what it has read
@@ -84,7 +84,7 @@ constexpr std::array kActions{
 
 int rank_of(const Ranks& ranks, const SeenSite& seen, const Targets& targets) {
   if (seen.access == Access::write) {
-    const bool is_payment = targets.services[seen.site.callee].is_bank;
+    const bool is_payment = targets.services[seen.site.callee].is_provider;
     return is_payment ? ranks.payment : ranks.write;
   }
   return seen.access == Access::read ? ranks.read : ranks.other;
@@ -96,7 +96,7 @@ bool may_repeat(const SeenSite& seen, const Targets& targets) {
   const bool is_excepted = std::ranges::any_of(targets.never_repeated, [&](const std::string& it) {
     return it == seen.site.operation || ::fnmatch(it.c_str(), seen.site.operation.c_str(), 0) == 0;
   });
-  const bool may_repeat_post = caller.is_bank || (caller.is_client && targets.may_repeat_posts);
+  const bool may_repeat_post = caller.is_provider || (caller.is_client && targets.may_repeat_posts);
   return targets.may_repeat && !is_excepted &&
          (seen.repeat == Repeat::safely || (seen.repeat == Repeat::as_post && may_repeat_post));
 }
@@ -118,8 +118,8 @@ bool is_allowed(const Action& action, const SeenSite& seen, const Targets& targe
   if (action.effect == CallEffect::lose || action.effect == CallEffect::hold) {
     return true;
   }
-  if (action.status != 0) {  // only of the bank is it known which errors it may give
-    return callee.is_bank && seen.repeat != Repeat::never;
+  if (action.status != 0) {  // only of the provider is it known which errors it may give
+    return callee.is_provider && seen.repeat != Repeat::never;
   }
   const bool is_as_at_once = action.effect == CallEffect::repeat_elsewhere &&
                              callee.machines.size() == 1 && !action.waits_half_the_call;

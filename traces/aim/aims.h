@@ -24,7 +24,7 @@ std::vector<Aim> aims_at(const SeenSite& seen, const Targets& targets);
 // caller, or a longer one if it has shown none. `seen`: its site in that run.
 std::vector<Aim> aims_after(const Aim& tried, const SeenSite& seen, const Targets& targets);
 
-// "lose the answer: shop -> bank POST /v1/refunds, for POST /return/{id}"
+// "lose the answer: app -> db COMMIT, for POST /orders/{id}"
 std::string words_of(const Aim& aim, const Targets& targets);
 
 }  // namespace aim

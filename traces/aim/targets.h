@@ -17,7 +17,7 @@ struct Service {
   std::vector<std::string> machines;
   std::vector<faults::Kind> kinds = {};  // of the faults that it must survive
   bool is_client = false;
-  bool is_bank = false;
+  bool is_provider = false;  // of payments
 
   bool takes(faults::Kind kind) const { return std::ranges::count(kinds, kind) != 0; }
 };

@@ -75,7 +75,8 @@ trial::Source source_of(const Project& project, const Scene::Plan& plan,
           .redactor = project.redactor,
           .member = kScenarioMember,
           .place_of_kinds = "x-drawproof",
-          .on_read = std::bind_front(remove_secrets, project.redactor, noted)};
+          .on_read = std::bind_front(remove_secrets, project.redactor, noted),
+          .advice = advice_on_repeats};
 }
 
 std::shared_ptr<trial::Boots> new_boots() {

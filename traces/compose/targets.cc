@@ -1,6 +1,9 @@
 #include "traces/compose/targets.h"
 
 #include <algorithm>
+#include <set>
+
+#include "system/input/options.h"
 
 namespace compose {
 
@@ -16,7 +19,7 @@ aim::Targets targets_of(const Project& project, std::chrono::milliseconds faults
                                                    .machines = service.machines,
                                                    .kinds = service.faults,
                                                    .is_client = service.role == Role::client,
-                                                   .is_bank = service.is_bank});
+                                                   .is_provider = service.is_bank});
     // Seeds draw no clock faults by default, because that would change the run of each seed.
     if (std::ranges::all_of(usual_faults(), [&](faults::Kind it) { return target.takes(it); })) {
       target.kinds.push_back(faults::Kind::clock_jump);
@@ -31,6 +34,20 @@ aim::Targets targets_of(const Project& project, std::chrono::milliseconds faults
       project.repeats_posts.value_or(std::ranges::any_of(project.services, &Service::is_bank));
   targets.never_repeated = project.never_repeated;
   return targets;
+}
+
+std::string advice_on_repeats(const traces::Trace& trace) {
+  std::set<std::string> repeated;
+  for (const faults::Fault& fault : trace.plan.faults) {
+    if (fault.at_call && repeats(fault)) {
+      repeated.insert(fault.at_call->operation);
+    }
+  }
+  if (repeated.empty()) {
+    return {};
+  }
+  return "Repeats        if nobody can send that twice, write under x-drawproof:  never_repeat: " +
+         input::harmless(faults::Json(repeated).dump()) + "\n";
 }
 
 }  // namespace compose

@@ -3,9 +3,13 @@
 
 #include "traces/aim/targets.h"
 #include "traces/compose/project.h"
+#include "traces/trace.h"
 
 namespace compose {
 
 aim::Targets targets_of(const Project& project, std::chrono::milliseconds faults_from);
+
+// The line that exempts the requests which the trace repeats. Empty: it repeats none.
+std::string advice_on_repeats(const traces::Trace& trace);
 
 }  // namespace compose

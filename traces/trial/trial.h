@@ -87,6 +87,7 @@ struct Source {
   // The fuzz::Result, as text, of a run without faults that has already failed. Empty: none has.
   std::string failed_run = {};
   std::shared_ptr<const aim::Targets> targets = {};  // of the aimed search; null: it has none
+  std::function<std::string(const traces::Trace&)> advice = {};  // see System::advice_for()
 };
 
 struct Trial {

@@ -6,7 +6,6 @@
 #include "traces/commands/words.h"
 #include "traces/fuzz/kinship.h"
 #include "traces/terminal/interrupt.h"
-#include "traces/terminal/paper.h"
 #include "traces/terminal/this_program.h"
 #include "traces/text.h"
 #include "traces/trial/boots.h"
@@ -101,17 +100,7 @@ struct TrialSystem final : commands::System {
     return own;
   }
   std::string advice_for(const traces::Trace& trace) const override {
-    std::set<std::string> repeated;
-    for (const faults::Fault& fault : trace.plan.faults) {
-      if (repeats(fault) && trial.source) {
-        repeated.insert(fault.at_call->operation);
-      }
-    }
-    return repeated.empty() ? ""
-                            : fmt::format(
-                                  "Repeats        if nobody can send that twice, write under "
-                                  "x-drawproof:  never_repeat: {}\n",
-                                  terminal::harmless(Json(repeated).dump()));
+    return trial.source && trial.source->advice ? trial.source->advice(trace) : "";
   }
   // For a trial, Subject::trace_of_dead makes it.
   std::string trace_of_dead(const std::string&, std::uint64_t, const std::string&) const override {

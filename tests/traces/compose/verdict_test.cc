@@ -58,7 +58,8 @@ TEST_F(Verdict, ShrinkingDoesNotTurnOneFindingIntoAnother) {
       "if [ -e /begun ]; then echo it has crashed; else : >/begun; sleep 20; echo it is late; fi; "
       "exit 1",
       "x-drawproof: {role: client, faults: all}");
-  expect({"test", "compose.yaml"}, 1, {"it has crashed", "1 fault is enough", "it has crashed"});
+  expect({"test", "compose.yaml", "--seeds", "1..100", "--stop-at-first"}, 1,
+         {"it has crashed", "1 fault is enough", "it has crashed"});
 }
 
 TEST_F(Verdict, ARunThatHangsKeepsATraceWithItsFaults) {
