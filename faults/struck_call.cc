@@ -127,7 +127,7 @@ void StruckCall::port_changed(bool only_room) {
   into.assign(simnet::asio::buffer(dropped));
   while (copy_->read_now(into, ignored) > 0) {
   }
-  copy_->shutdown(false, true);
+  ignored = copy_->shutdown(false, true);
 }
 
 void StruckCall::end() {

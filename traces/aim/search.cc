@@ -1,6 +1,7 @@
 #include "traces/aim/search.h"
 
 #include <algorithm>
+#include <functional>
 #include <numeric>
 
 #include "traces/text.h"
@@ -20,6 +21,14 @@ constexpr std::uint64_t kLargestRound = 32;
 Site without_serving(Site site) {
   site.serving.clear();
   return site;
+}
+
+// What a delay brings about depends on what other clients do meanwhile, and so on the seed.
+bool is_worth_further_seeds(const Aim& aim) {
+  const faults::Fault& fault = aim.faults.front();
+  const bool delays = fault.effect == faults::CallEffect::hold ||
+                      fault.kind == faults::Kind::partition || fault.kind == faults::Kind::pause;
+  return delays && aim.rank <= kLastRankOfFurtherSeeds;
 }
 
 // Steps of a clock are never undone, so a run has at most one.
@@ -164,7 +173,7 @@ void Search::learn_of_sites(const Run& run, const Seen& seen) {
           depth * kRankOfALevel);
     } else if (!has_faults) {
       std::vector<Aim> again = aims_at(site, targets_);
-      std::erase_if(again, [](const Aim& aim) { return aim.rank > kLastRankOfFurtherSeeds; });
+      std::erase_if(again, std::not_fn(is_worth_further_seeds));
       add(own_share_of(std::move(again)), run.path, static_cast<int>(paths_[run.path].seed) - 1);
     }
   }

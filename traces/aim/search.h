@@ -2,11 +2,11 @@
 // the results of earlier rounds, so the number of jobs changes nothing.
 //
 // The first runs have no faults, and show the call sites of a few seeds. The first seed gets all
-// aims. The others get the most promising ones again, because the seed decides what the clients do.
-// Each later run tries several aims at
-// different sites, the most promising first: most of them strike different requests, and a run
-// costs the same for one as for several. Shrinking tells afterwards which were needed. A site that
-// only a fault reveals gets its own aims, on top of the faults that have led there.
+// aims. The others get the most promising delays again, because the seed decides what the clients
+// do. Each later run tries several aims at different sites, the most promising first: most of them
+// strike different requests, and a run costs the same for one as for several. Shrinking tells
+// afterwards which were needed. A site that only a fault reveals gets its own aims, on top of the
+// faults that have led there.
 #pragma once
 
 #include <cstdint>
