@@ -204,7 +204,12 @@ package() { tests/e2e/reality/package "$build"; }
 subjects() { tests/simnet/subjects/run "$build" "$(size 20 100)"; }
 programs() { tests/simnet/programs/run "$build" "$(size 6 100)"; }
 compose() { tests/traces/compose/run "$build" "$(size 10 500)"; }
-aimed() { tests/traces/compose/aimed "$build" "$(size 30 200)" "$(size "$((SEED % 2))/2" 0/1)"; }
+
+aimed() {
+  tests/traces/compose/aimed "$build" tickets "$(size 30 200)" "$(size "$((SEED % 2))/2" 0/1)"
+  ((!is_large)) || tests/traces/compose/aimed "$build" giftshop 200
+}
+
 correct() { AIM="$(size 0 200)" tests/traces/compose/correct/run "$build" "$(fresh_seeds 8 100)" tickets django php node puma sqlite etcd java; }
 mongodb() { AIM="$(size 0 200)" tests/traces/compose/correct/run "$build" "$(fresh_seeds 8 100)" mongodb; }
 gallery() { tests/simnet/gallery/run "$build" "$(size 10 50)" "$(size "$((SEED % 4))/4" 0/1)"; }
