@@ -101,7 +101,8 @@ bool may_repeat(const SeenSite& seen, const Targets& targets) {
          (seen.repeat == Repeat::safely || (seen.repeat == Repeat::as_post && may_repeat_post));
 }
 
-// A fault of a call needs a service at either end that must survive its like on the network.
+// A fault of a call needs a service at either end that must survive the similar fault of the
+// network: a partition for a hold, otherwise a reset.
 bool is_allowed(const Action& action, const SeenSite& seen, const Targets& targets) {
   const Service& caller = targets.services[seen.site.caller];
   const Service& callee = targets.services[seen.site.callee];

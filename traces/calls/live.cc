@@ -88,7 +88,8 @@ void Live::on_answer_bytes(Connection& connection, std::string_view bytes) {
            {.number = messages_++, .sent_us = now_us(), .side = Side::callee, .bytes = bytes});
   take_new_calls(connection, first);
   std::deque<std::size_t>& unanswered = connection.unanswered;
-  // The bytes begin the oldest answer that has not begun, and all that they complete.
+  // Reports the start of the oldest pending answer, and of each later one that these bytes
+  // complete.
   for (bool is_oldest = true; !unanswered.empty(); is_oldest = false) {
     Call& call = calls_[unanswered.front()];
     if (call.request.awaits_answer && (is_oldest || call.answer) &&

@@ -5,8 +5,8 @@
 namespace compose {
 namespace {
 
-// Of virtual time, in which a program makes 250,000 system calls. It bounds the wait of a server,
-// which may have set itself a deadline.
+// In virtual time; that is enough for 250,000 system calls. It also limits how long a server is
+// held, because the server may have set itself a deadline.
 constexpr simnet::Duration kLongestHeadStart = std::chrono::milliseconds(250);
 
 }  // namespace
