@@ -3,8 +3,9 @@
 // Oracle: the provider's journal, and what simulated staff have made there behind the ledger's back
 // (protocol/restore_events.h). A payout is taken from the balance of the user whom it names, before
 // the restore is confirmed. A charge goes back to the card, by a refund or a dispute, or else to a
-// balance. No checkout stays open. Another lottery's payments are left alone. Blind: a refund of
-// the lost lottery that is still on its way; whose payout a clerk says it was.
+// balance. No checkout stays open. Another lottery's payments are left alone. A ledger that is
+// empty beside such payments does not begin. Blind: a refund of the lost lottery that is still on
+// its way; whose payout a clerk says it was.
 #include <map>
 #include <set>
 #include <string>
@@ -21,7 +22,12 @@ class LossesSettled final : public OccasionalProperty {
     if (evidence.reference.lost().empty()) {
       return;
     }
+    if (has_older_payments_) {
+      expect(evidence.reference.committed_index() == 0, at,
+             "an empty ledger has begun although there are payments of an earlier one");
+    }
     if (const auto* lost = event.as<lottery::PaymentLost>()) {
+      has_older_payments_ = has_older_payments_ || evidence.reference.committed_index() == 0;
       if (lost->kind == "refund") {
         refunded_.insert(lost->reference);
       } else if (!lost->user.empty()) {
@@ -91,6 +97,7 @@ class LossesSettled final : public OccasionalProperty {
            "the restore is confirmed, and {} lost checkouts can still be paid", ended.open_pages);
   }
 
+  bool has_older_payments_ = false;           // than the first entry of the log
   std::map<std::string, std::string> users_;  // by lost payout
   std::set<std::string> by_clerks_;           // movements
   std::set<std::string> refunded_;            // purchases

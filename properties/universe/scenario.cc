@@ -2,6 +2,7 @@
 
 #include "faults/nearest.h"
 #include "properties/universe/game_json.h"
+#include "properties/universe/scene_json.h"
 #include "properties/universe/shipped_scenarios.h"
 #include "system/lottery/backoffice/calendar.h"
 #include "system/lottery/protocol/messages.h"
@@ -244,6 +245,9 @@ Scenario read(const faults::Json& json, const std::string& where) {
   }
   read_ledger(fields, s);
   read_thresholds(fields, where, s);
+  if (fields.has("scene")) {
+    s.scene = scene_from_json(fields.object("scene"), where + ": scene", s);
+  }
   fields.finish();
   check_times(fields, s);
   check_intents(fields, s);
@@ -378,6 +382,9 @@ faults::Json to_json(const Scenario& s) {
   json["appends_in_flight_max"] = s.appends_in_flight_max;
   if (!s.thresholds.empty()) {
     json["thresholds"] = s.thresholds;
+  }
+  if (s.scene) {
+    json["scene"] = to_json(*s.scene);
   }
   return json;
 }

@@ -14,6 +14,7 @@
 #include "faults/swarm.h"
 #include "system/lottery/deployment/sites.h"
 #include "system/lottery/protocol/game.h"
+#include "system/lottery/simulated/staff/drill_kind.h"
 #include "system/probe/threshold.h"
 
 namespace properties {
@@ -26,6 +27,16 @@ struct Mood {
   std::string host;
   std::string setting;  // see `drawproof sites`
   std::int64_t value = 0;
+};
+
+inline constexpr const char* kDrillHost = "office";
+
+// What makes a scenario a scene: its people follow one path of the money on purpose.
+struct Scene {
+  faults::Json workload;        // in place of the one that the seed would draw
+  std::int64_t aim_from_s = 0;  // the aimed search leaves earlier calls alone
+  lottery::DrillKind drill = lottery::DrillKind::none;
+  std::int64_t drill_at_s = 0;
 };
 
 struct Scenario {
@@ -88,6 +99,7 @@ struct Scenario {
   bool has_garbled_input = false;     // inspector.h and garbled_replay.h
   bool has_backups = false;           // backups.h
   bool guards_bootstrap = false;      // as in a cluster (ledger/bootstrap_guard.h)
+  std::optional<Scene> scene;
   lottery::DeploymentSize size;
   probe::ThresholdValues thresholds;  // the others have their usual value
   // Of the ledger.
@@ -95,6 +107,7 @@ struct Scenario {
   std::int64_t append_bytes_max = 0;       // of entries that one message carries
   std::int64_t appends_in_flight_max = 0;  // messages, per follower
 
+  lottery::DrillKind drill() const { return scene ? scene->drill : lottery::DrillKind::none; }
   // `number`: from 1. With players, the name is the one that the calendar of the website has.
   std::string draw_name(std::int64_t number) const;
   std::int64_t draw_closes_at_s(std::int64_t number) const {

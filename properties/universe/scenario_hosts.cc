@@ -92,6 +92,9 @@ std::set<std::string> Scenario::hosts() const {
   if (has_garbled_input) {
     result.insert(kInspectorHost);
   }
+  if (drill() != lottery::DrillKind::none) {
+    result.insert(kDrillHost);
+  }
   return result;
 }
 

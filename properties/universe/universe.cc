@@ -53,6 +53,7 @@ Universe::Universe(const Scenario& scenario, std::uint64_t seed, faults::Plan pl
   add_curious();
   add_players();
   add_inspector();
+  add_drill();
   for (const std::string& name : nemesis_.awaited()) {
     probes_.watch(name, [this, name] {
       if (const simnet::Host* host = world_.running_host()) {
@@ -219,7 +220,7 @@ Report Universe::run(const std::function<bool(const Progress&)>& keep_going) {
   if (going) {
     nemesis_.heal();
   }
-  while (going && world_.now() < end_of_grace && !(settled_ = unfinished().empty())) {
+  while (going && !has_old_records_ && world_.now() < end_of_grace && !(settled_ = unfinished().empty())) {
     going = advance(world_.now() + std::chrono::seconds(1), keep_going);
   }
   before_the_end_();
@@ -232,7 +233,7 @@ Report Universe::run(const std::function<bool(const Progress&)>& keep_going) {
   if (going && !settled_ && waits_.empty()) {
     waits_ = waits();
   }
-  judge_the_end(going);
+  judge_the_end(going && !has_old_records_);
   Report result = report(!going);
   result.hosts = hosts;
   result.cost = spent;
@@ -359,6 +360,11 @@ Report Universe::report(bool interrupted) {
   bool liveness = false;
   bool safety = false;
   for (const auto& property : oracle_.properties()) {
+    if (has_old_records_ && property->id().front() == 'L') {  // no work may get done
+      report.properties.push_back(
+          {std::string(property->id()), std::string(property->statement()), 0, {}, false});
+      continue;
+    }
     report.properties.push_back({std::string(property->id()), std::string(property->statement()),
                                  property->checks(), property->violations(), judges(*property)});
     const bool violated = !property->violations().empty();
@@ -366,7 +372,8 @@ Report Universe::report(bool interrupted) {
   }
   report.aborts = world_.aborts();
   for (const simnet::Abort& stop : world_.fail_stops()) {
-    if (nemesis_.excuses_stop(stop.host, stop.at)) {
+    const bool is_refusal = has_old_records_ && std::ranges::count(voters_, stop.host, &simnet::Host::name) != 0;
+    if (is_refusal || nemesis_.excuses_stop(stop.host, stop.at)) {
       ++report.excused_stops;
     } else {
       report.fail_stops.push_back(stop);

@@ -146,6 +146,8 @@ class Universe {
   void add_curious();
   void add_players();
   void add_inspector();
+  void add_drill();
+  void start_ledgers();
   void watch_drops(simnet::Host& host);
   std::shared_ptr<void> start_server(simnet::Host& host, env::Env& env, const lottery::Site& site);
   void set_links();
@@ -196,6 +198,9 @@ class Universe {
   std::uint64_t sqlite_steps_before_ = 0;  // of this process
   faults::Nemesis nemesis_;
   StruckWorld outside_;
+  // Such a ledger must refuse to begin, so nothing ever comes to rest.
+  const bool has_old_records_ = scenario_.drill() == lottery::DrillKind::old_records;
+  bool awaits_old_records_ = has_old_records_;
   bool settled_ = false;
   bool keeps_draw_records_ = false;
   std::vector<DrawRecord> draw_records_;

@@ -14,6 +14,7 @@
 #include "system/lottery/simulated/player/holder.h"
 #include "system/lottery/simulated/player/player.h"
 #include "system/lottery/simulated/player/tester.h"
+#include "system/lottery/simulated/staff/drill.h"
 
 namespace properties {
 namespace {
@@ -59,6 +60,9 @@ void Universe::watch_drops(simnet::Host& host) {
 
 std::shared_ptr<void> Universe::start_server(simnet::Host& host, env::Env& env,
                                              const lottery::Site& site) {
+  if (awaits_old_records_ && site.role == lottery::Role::ledger) {
+    return std::make_shared<Nobody>();
+  }
   delete_files_by_mishap(host, env);
   if (host.setting(kLogDowngraded, 0) != 0) {
     host.disk().on_drop({});  // S53 judges the order in which a server drops its files
@@ -233,6 +237,37 @@ void Universe::add_inspector() {
       return start_inspector(env, deployment_.sites);
     });
     host.boot();
+  }
+}
+
+void Universe::add_drill() {
+  if (!scenario_.scene || scenario_.scene->drill == lottery::DrillKind::none) {
+    return;
+  }
+  lottery::DrillOptions options{
+      .kind = scenario_.scene->drill,
+      .begins_after = std::chrono::seconds(scenario_.scene->drill_at_s),
+      .ledger = lottery::ledger_members(deployment_.sites),
+      .desks = lottery::http_endpoints(deployment_.sites, lottery::Role::app),
+      .bank = lottery::http_endpoints(deployment_.sites, lottery::Role::bank).front(),
+      .payments = deployment_.payments,
+      .customer = scenario_.clients().front(),
+      .on_old_records = [this] { world_.at(world_.now(), [this] { start_ledgers(); }); }};
+  for (env::Endpoint& desk : options.desks) {
+    desk.port = lottery::kDeskPort;
+  }
+  simnet::Host& host = world_.add_host({kDrillHost, deployment_.sites.front().region});
+  host.set_program([&env = make_env(host), options](simnet::Host&) {
+    return std::make_shared<lottery::Drill>(env, options);
+  });
+  host.boot();
+}
+
+void Universe::start_ledgers() {
+  if (std::exchange(awaits_old_records_, false)) {
+    for (const lottery::LedgerMember& member : lottery::ledger_members(deployment_.sites)) {
+      world_.find(member.host)->stop_until(simnet::StopKind::process, world_.now());
+    }
   }
 }
 

@@ -117,6 +117,9 @@ std::size_t Workload::intents() const {
 }
 
 Workload draw_workload(const Scenario& scenario, std::uint64_t seed) {
+  if (scenario.scene) {
+    return workload_from_json(scenario.scene->workload, scenario.name, scenario);
+  }
   const StreamKey randomness = StreamKey(0).child(seed).child("workload");
   Workload workload;
   for (const std::string& name : scenario.clients()) {

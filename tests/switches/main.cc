@@ -1,11 +1,12 @@
 // add_switches CATALOGUE FOLDER FILE=SOURCE...: writes FOLDER/FILE, a copy of SOURCE with a switch
-// for each bug that the catalogue plants in FILE. A copy that is right already is not touched.
+// for each bug or guard that the catalogue has in FILE. A copy that is right already is not touched.
 #include <filesystem>
 #include <fstream>
 #include <iostream>
 #include <nlohmann/json.hpp>
 #include <sstream>
 
+#include "tests/switches/guards.h"
 #include "tests/switches/switches.h"
 
 namespace {
@@ -16,15 +17,27 @@ std::string text_of(const std::filesystem::path& file) {
   return text.str();
 }
 
-void write_copy(const nlohmann::json& bugs, const std::string& file, const std::string& source,
-                const std::filesystem::path& copy) {
+std::string copy_of(const nlohmann::json& catalogue, const std::string& file,
+                    const std::string& source) {
+  if (catalogue.contains("guards")) {
+    std::vector<switches::Guard> guards;
+    for (const nlohmann::json& guard : catalogue.at("guards")) {
+      if (guard.at("file") == file) {
+        guards.push_back({guard.at("id"), guard.at("code"), guard.at("acts_if")});
+      }
+    }
+    return switches::with_guards(source, text_of(source), guards);
+  }
   std::vector<switches::Change> changes;
-  for (const nlohmann::json& bug : bugs) {
+  for (const nlohmann::json& bug : catalogue.at("bugs")) {
     if (bug.at("file") == file) {
       changes.push_back({bug.at("id"), bug.at("search"), bug.at("replace")});
     }
   }
-  const std::string text = switches::with_switches(source, text_of(source), changes);
+  return switches::with_switches(source, text_of(source), changes);
+}
+
+void write_copy(const std::string& text, const std::filesystem::path& copy) {
   std::filesystem::create_directories(copy.parent_path());
   if (text != text_of(copy) && !(std::ofstream(copy, std::ios::binary) << text << std::flush)) {
     throw std::runtime_error(copy.string() + " cannot be written");
@@ -39,10 +52,10 @@ int main(int argc, char** argv) {
     return 2;
   }
   try {
-    const nlohmann::json bugs = nlohmann::json::parse(text_of(argv[1])).at("bugs");
+    const nlohmann::json catalogue = nlohmann::json::parse(text_of(argv[1]));
     for (const std::string& pair : std::vector<std::string>(argv + 3, argv + argc)) {
       const std::string file = pair.substr(0, pair.find('='));
-      write_copy(bugs, file, pair.substr(file.size() + 1),
+      write_copy(copy_of(catalogue, file, pair.substr(file.size() + 1)),
                  std::filesystem::path(argv[2]) / (file.ends_with(".cc") ? file : file + ".cc"));
     }
   } catch (const std::exception& error) {

@@ -265,6 +265,7 @@ const Module kModules[] = {
       "system/rpc/frame.h",
       "system/lottery/simulated/client",
       "system/lottery/simulated/player",
+      "system/lottery/simulated/staff",
       "system/lottery/web",
       kLedgerClient,
       "system/lottery/backoffice/calendar.h",

@@ -82,20 +82,28 @@ constexpr std::array kActions{
 };
 // clang-format on
 
+bool matches(const std::vector<std::string>& patterns, const std::string& operation) {
+  return std::ranges::any_of(patterns, [&](const std::string& it) {
+    return it == operation || ::fnmatch(it.c_str(), operation.c_str(), 0) == 0;
+  });
+}
+
+// What a caller reads at the provider decides whether money moves, so it counts almost as a write.
 int rank_of(const Ranks& ranks, const SeenSite& seen, const Targets& targets) {
+  const bool is_payment = targets.services[seen.site.callee].is_provider;
   if (seen.access == Access::write) {
-    const bool is_payment = targets.services[seen.site.callee].is_provider;
     return is_payment ? ranks.payment : ranks.write;
   }
-  return seen.access == Access::read ? ranks.read : ranks.other;
+  if (seen.access == Access::read) {
+    return is_payment ? std::min(ranks.read, ranks.write + 1) : ranks.read;
+  }
+  return ranks.other;
 }
 
 // A provider says that it may deliver an event twice.
 bool may_repeat(const SeenSite& seen, const Targets& targets) {
   const Service& caller = targets.services[seen.site.caller];
-  const bool is_excepted = std::ranges::any_of(targets.never_repeated, [&](const std::string& it) {
-    return it == seen.site.operation || ::fnmatch(it.c_str(), seen.site.operation.c_str(), 0) == 0;
-  });
+  const bool is_excepted = matches(targets.never_repeated, seen.site.operation);
   const bool may_repeat_post = caller.is_provider || (caller.is_client && targets.may_repeat_posts);
   return targets.may_repeat && !is_excepted &&
          (seen.repeat == Repeat::safely || (seen.repeat == Repeat::as_post && may_repeat_post));
@@ -127,16 +135,32 @@ bool is_allowed(const Action& action, const SeenSite& seen, const Targets& targe
   return may_repeat(seen, targets) && !is_as_at_once;
 }
 
-// The indices of the first call with each outcome, and of further ones at even distances.
-std::set<std::size_t> calls_to_strike(const Action& action, const SeenSite& seen) {
-  // Steps of a clock would add up.
-  const std::size_t most_outcomes = action.kind == Kind::clock_jump ? 1 : 3;
+std::vector<std::size_t> possible_calls(const Action& action, const SeenSite& seen) {
   std::vector<std::size_t> possible;
   for (std::size_t i = 0; i < seen.calls.size(); ++i) {
     if (action.moment == CallMoment::request || seen.calls[i].took_us >= 0) {
       possible.push_back(i);
     }
   }
+  return possible;
+}
+
+std::set<std::size_t> every_call_to_strike(const Action& action, const SeenSite& seen) {
+  std::set<std::size_t> chosen;
+  std::set<std::string> outcomes;
+  for (const std::size_t i : possible_calls(action, seen)) {
+    if (outcomes.insert(seen.calls[i].outcome).second || seen.access == Access::write) {
+      chosen.insert(i);
+    }
+  }
+  return chosen;
+}
+
+// The indices of the first call with each outcome, and of further ones at even distances.
+std::set<std::size_t> calls_to_strike(const Action& action, const SeenSite& seen) {
+  // Steps of a clock would add up.
+  const std::size_t most_outcomes = action.kind == Kind::clock_jump ? 1 : 3;
+  const std::vector<std::size_t> possible = possible_calls(action, seen);
   std::set<std::size_t> chosen;
   std::set<std::string> outcomes;
   for (const std::size_t i : possible) {
@@ -182,7 +206,7 @@ faults::Fault fault_of(const Action& action, const SeenSite& seen, std::size_t c
   fault.at_call = {.callers = caller.machines,
                    .callees = callee.machines,
                    .operation = seen.site.operation,
-                   .serving = seen.site.serving,
+                   .serving = targets.has_serving ? std::optional(seen.site.serving) : std::nullopt,
                    .number = static_cast<std::int64_t>(call) + 1,
                    .moment = action.moment,
                    .after_us = delay_us(action, seen.calls[call]),
@@ -213,29 +237,102 @@ std::int64_t time_limit_ms(const Aim& tried, const SeenSite& seen) {
   return 0;
 }
 
-}  // namespace
+using ChooseCalls = std::set<std::size_t> (*)(const Action&, const SeenSite&);
 
-std::vector<Aim> aims_at(const SeenSite& seen, const Targets& targets) {
-  std::vector<Aim> aims;
-  for (const Action& action : kActions) {
-    Aim aim{.site = seen.site,
-            .what = action.what,
-            .rank = rank_of(action.ranks, seen, targets),
-            .faults = {}};
-    if (aim.rank == kNot || !is_allowed(action, seen, targets)) {
-      continue;
-    }
-    for (const std::size_t call : calls_to_strike(action, seen)) {
+Aim aim_of(const Action& action, ChooseCalls choose, const SeenSite& seen, const Targets& targets) {
+  Aim aim{.site = seen.site,
+          .what = action.what,
+          .rank = rank_of(action.ranks, seen, targets),
+          .faults = {}};
+  if (aim.rank != kNot && is_allowed(action, seen, targets)) {
+    for (const std::size_t call : choose(action, seen)) {
       aim.faults.push_back(fault_of(action, seen, call, targets));
     }
-    if (!aim.faults.empty()) {
-      aims.push_back(std::move(aim));
+  }
+  return aim;
+}
+
+Aim aim_of(const Misbehaviour& way, ChooseCalls choose, const SeenSite& seen,
+           const Targets& targets) {
+  const Action action{.what = "",
+                      .ranks = {},
+                      .most_calls = 2,
+                      .moment = CallMoment::request,
+                      .kind = Kind::setting,
+                      .on = On::callee,
+                      .length_ms = way.for_ms};
+  Aim aim{.site = seen.site, .what = way.what, .rank = way.rank, .faults = {}};
+  if (matches(way.operations, seen.site.operation)) {
+    for (const std::size_t call : choose(action, seen)) {
+      faults::Fault& fault = aim.faults.emplace_back(fault_of(action, seen, call, targets));
+      fault.name = way.setting;
+      fault.value = way.value;
     }
   }
+  return aim;
+}
+
+std::vector<Aim> all_aims(ChooseCalls choose, const SeenSite& seen, const Targets& targets) {
+  const Service& callee = targets.services[seen.site.callee];
+  const std::optional<int> demotion =
+      targets.demotion ? targets.demotion(targets.services[seen.site.caller], callee, seen) : 0;
+  std::vector<Aim> aims;
+  const auto add = [&](const auto& kinds) {
+    for (const auto& kind : kinds) {
+      if (Aim aim = aim_of(kind, choose, seen, targets); demotion && !aim.faults.empty()) {
+        aim.rank += *demotion;
+        aims.push_back(std::move(aim));
+      }
+    }
+  };
+  add(kActions);
+  add(callee.misbehaviours);
   return aims;
 }
 
+// One pause or partition that outlasts every time limit. Nothing shows these limits to the search,
+// because they are those of leases and keys.
+std::optional<Aim> longest_outage_after(const Aim& tried, const Targets& targets) {
+  const faults::Fault& fault = tried.faults.front();
+  const std::int64_t longest_ms = targets.longest_outage.count();
+  if ((fault.kind != Kind::pause && fault.kind != Kind::partition) || fault.for_ms >= longest_ms) {
+    return std::nullopt;
+  }
+  return holding_for(tried, longest_ms, fmt::format("{}, for {} s", tried.what, longest_ms / 1000),
+                     targets.rank_of_a_rung);
+}
+
+}  // namespace
+
+std::vector<Aim> aims_at(const SeenSite& seen, const Targets& targets) {
+  return all_aims(calls_to_strike, seen, targets);
+}
+
+std::vector<Aim> every_aim_at(const SeenSite& seen, const Targets& targets) {
+  const bool is_at_provider = targets.services[seen.site.callee].is_provider;
+  const std::int64_t longest_ms = targets.longest_hold.count();
+  std::vector<Aim> singles;
+  for (const Aim& aim : all_aims(every_call_to_strike, seen, targets)) {
+    for (const faults::Fault& fault : aim.faults) {
+      const Aim single{.site = aim.site, .what = aim.what, .rank = aim.rank, .faults = {fault}};
+      singles.push_back(single);
+      if (std::optional<Aim> outage = longest_outage_after(single, targets)) {
+        singles.push_back(std::move(*outage));
+      } else if (is_at_provider && fault.effect == CallEffect::hold && fault.for_ms == kLong_ms &&
+                 fault.at_call.value_or(faults::AtCall()).moment == CallMoment::request &&
+                 longest_ms > kLong_ms) {
+        singles.push_back(holding_for(
+            single, longest_ms, fmt::format("hold the request for {} s", longest_ms / 1000), 0));
+      }
+    }
+  }
+  return singles;
+}
+
 std::vector<Aim> aims_after(const Aim& tried, const SeenSite& seen, const Targets& targets) {
+  if (std::optional<Aim> outage = longest_outage_after(tried, targets)) {
+    return {std::move(*outage)};
+  }
   const faults::Fault& fault = tried.faults.front();
   if (!fault.at_call || fault.effect != CallEffect::hold ||
       std::ranges::count(kLadder_ms, fault.for_ms) == 0) {
@@ -263,13 +360,16 @@ std::vector<Aim> aims_after(const Aim& tried, const SeenSite& seen, const Target
   // Nobody reads an answer after the time limit, but a request still has its effect.
   const bool may_matter = limit_ms == 0 || (!is_of_answer && seen.access == Access::write);
   if (may_matter && longer_ms > fault.for_ms) {
-    constexpr int kRankOfARung = 5;
     Aim first = tried;
     first.faults.resize(1);
     aims.push_back(holding_for(first, longer_ms, fmt::format("{} for {} s", hold, longer_ms / 1000),
-                               kRankOfARung));
+                               targets.rank_of_a_rung));
   }
   return aims;
+}
+
+std::int64_t seconds_needed_by(const faults::Fault& fault) {
+  return repeats(fault) ? 0 : fault.for_ms / 1000;
 }
 
 std::string words_of(const Aim& aim, const Targets& targets) {

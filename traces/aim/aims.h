@@ -18,11 +18,19 @@ struct Aim {
   std::vector<faults::Fault> faults;  // the same fault at several calls; `at_ms` is not set
 };
 
+// Each strikes a few calls of the site.
 std::vector<Aim> aims_at(const SeenSite& seen, const Targets& targets);
 
+// The same kinds at their usual and their longest length, for each call that writes, and else for
+// the first call with each outcome. Each has one fault.
+std::vector<Aim> every_aim_at(const SeenSite& seen, const Targets& targets);
+
 // What follows from a run with this aim: holds that end just before and after the time limit of the
-// caller, or a longer one if it has shown none. `seen`: its site in that run.
+// caller, or a longer one if it has shown none; the longest pause or partition. `seen`: its site in that run.
 std::vector<Aim> aims_after(const Aim& tried, const SeenSite& seen, const Targets& targets);
+
+// By how much the time of faults must grow, for this one to have its whole length.
+std::int64_t seconds_needed_by(const faults::Fault& fault);
 
 // "lose the answer: app -> db COMMIT, for POST /orders/{id}"
 std::string words_of(const Aim& aim, const Targets& targets);

@@ -38,10 +38,23 @@ bool steps_a_clock(const std::vector<faults::Fault>& faults) {
 
 }  // namespace
 
-Search::Search(const Targets& targets, const Share& share) : targets_(targets), share_(share) {
-  for (std::uint64_t seed = 1; seed <= targets.seeds; ++seed) {
-    paths_.push_back({.seed = seed, .faults = {}});
+Search::Search(std::span<const Targets> scenes, const Share& share)
+    : scenes_(scenes), share_(share), operations_(scenes.size()) {
+  for (std::size_t scene = 0; scene < scenes.size(); ++scene) {
+    for (std::uint64_t seed = 0; seed < scenes[scene].seeds; ++seed) {
+      paths_.push_back({.scene = scene, .seed = seed, .faults = {}});
+    }
   }
+  std::ranges::stable_sort(paths_, {}, &Path::seed);
+  calm_paths_ = paths_.size();
+}
+
+// No two scenes have the same seed, or their users would make the same choices.
+Planned Search::planned(std::size_t path, faults::Plan plan) const {
+  const std::size_t scene = paths_[path].scene;
+  return {.seed = share_.first_seed + (paths_[path].seed * scenes_.size()) + scene,
+          .plan = std::move(plan),
+          .scene = scene};
 }
 
 std::vector<std::size_t> Search::by_rank() const {
@@ -83,7 +96,7 @@ Search::Run Search::pack(const std::vector<std::size_t>& order) {
                   entries_[index].aim.faults.end());
   }
   for (faults::Fault& fault : faults) {
-    fault.at_ms = targets_.from.count();
+    fault.at_ms = targets_of(run.path).from.count();
   }
   return run;
 }
@@ -94,7 +107,7 @@ std::vector<Planned> Search::next_round() {
                                       share_.most_runs - planned_runs_);
   // Another seed is of no use to a project whose first run shows no site. These runs are a round of
   // their own, so that all shards know the same when they deal the aims.
-  const std::uint64_t calm_runs = planned_runs_ == 0 ? 1 : sites_ > 0 ? targets_.seeds : 0;
+  const std::uint64_t calm_runs = planned_runs_ < scenes_.size() ? scenes_.size() : sites_ > 0 ? calm_paths_ : 0;
   for (std::uint64_t path = planned_runs_; path < calm_runs && round_.size() < size; ++path) {
     round_.push_back({.path = path, .entries = {}, .plan = {}});
   }
@@ -110,7 +123,7 @@ std::vector<Planned> Search::next_round() {
   std::vector<Planned> runs;
   runs.reserve(round_.size());
   for (const Run& run : round_) {
-    runs.push_back({.seed = paths_[run.path].seed, .plan = run.plan});
+    runs.push_back(planned(run.path, run.plan));
   }
   return runs;
 }
@@ -118,7 +131,7 @@ std::vector<Planned> Search::next_round() {
 void Search::learn(std::size_t run, const std::string& seen) {
   ++runs_;
   const Run& made = round_.at(run);
-  if (const auto read = seen_from_text(seen, targets_.services.size(), made.plan.faults.size())) {
+  if (const auto read = seen_from_text(seen, targets_of(made.path).services.size(), made.plan.faults.size())) {
     learn_of_aims(made, *read);
     learn_of_sites(made, *read);
   }
@@ -129,7 +142,7 @@ std::vector<Planned> Search::single_faults_of(std::size_t run) const {
   const std::vector<faults::Fault>& path = paths_[round_[run].path].faults;
   std::vector<Planned> plans;
   for (std::size_t i = path.size(); i < all.size() && all.size() > path.size() + 1; ++i) {
-    plans.push_back({.seed = paths_[round_[run].path].seed, .plan = {path}});
+    plans.push_back(planned(round_[run].path, {path}));
     plans.back().plan.faults.push_back(all[i]);
   }
   return plans;
@@ -152,7 +165,7 @@ void Search::learn_of_aims(const Run& run, const Seen& seen) {
     ++tried_;
     if (const auto site = std::ranges::find(seen.sites, aim.site, &SeenSite::site);
         site != seen.sites.end()) {
-      add(aims_after(aim, *site, targets_), run.path, 0);
+      add(aims_after(aim, *site, targets_of(run.path)), run.path, 0);
     }
   }
 }
@@ -160,35 +173,55 @@ void Search::learn_of_aims(const Run& run, const Seen& seen) {
 void Search::learn_of_sites(const Run& run, const Seen& seen) {
   const bool has_faults = !run.entries.empty();
   const int depth = has_faults ? paths_[run.path].depth + 1 : 0;
-  const std::set<Site> known = operations_;
+  const Targets& targets = targets_of(run.path);
+  std::set<Site>& operations = operations_[paths_[run.path].scene];
+  const std::set<Site> known = operations;
   for (const SeenSite& site : seen.sites) {
-    if (sites_ == kSitesLimit) {
+    if (sites_ == kSitesLimit * scenes_.size()) {
       return;
     }
     if (!known.contains(without_serving(site.site)) && depth <= kDeepest) {
-      operations_.insert(without_serving(site.site));
-      ++sites_;
-      std::vector<Aim> aims = aims_at(site, targets_);
+      std::vector<Aim> aims = aims_at(site, targets);
+      operations.insert(without_serving(site.site));
+      sites_ += targets.demotion && aims.empty() ? 0 : 1;
       add(has_faults ? std::move(aims) : own_share_of(std::move(aims)), path_to(site, run, seen),
-          depth * kRankOfALevel);
+          (depth * kRankOfALevel) + rank_for_repetition(site, targets));
     } else if (!has_faults) {
-      std::vector<Aim> again = aims_at(site, targets_);
+      std::vector<Aim> again = aims_at(site, targets);
       std::erase_if(again, std::not_fn(is_worth_further_seeds));
-      add(own_share_of(std::move(again)), run.path, static_cast<int>(paths_[run.path].seed) - 1);
+      add(own_share_of(std::move(again)), run.path, static_cast<int>(paths_[run.path].seed));
     }
   }
 }
 
+// A payment is worth as much in each scene, because it meets another state there.
+int Search::rank_for_repetition(const SeenSite& site, const Targets& targets) {
+  constexpr int kMost = 4;
+  const Service& callee = targets.services[site.site.callee];
+  if (scenes_.size() == 1 || (callee.is_provider && site.access == Access::write)) {
+    return 0;
+  }
+  std::set<std::string> outcomes;
+  int fewest = kMost;
+  for (const SeenCall& call : site.calls) {
+    if (outcomes.insert(call.outcome).second) {
+      fewest = std::min(fewest, scenes_with_[{targets.services[site.site.caller].name, callee.name,
+                                              site.site.operation, call.outcome}]++);
+    }
+  }
+  return fewest;
+}
+
 // The faults of the run that have struck before the first call of the site.
 std::size_t Search::path_to(const SeenSite& site, const Run& run, const Seen& seen) {
-  Path path{.seed = paths_[run.path].seed, .faults = {}, .depth = paths_[run.path].depth + 1};
+  Path path{.scene = paths_[run.path].scene, .seed = paths_[run.path].seed, .faults = {}, .depth = paths_[run.path].depth + 1};
   for (std::size_t i = 0; i < run.plan.faults.size(); ++i) {
     if (seen.struck_us.at(i) >= 0 && seen.struck_us[i] <= site.calls.front().at_us) {
       path.faults.push_back(run.plan.faults[i]);
     }
   }
   const auto same = std::ranges::find_if(
-      paths_, [&](const Path& it) { return it.seed == path.seed && it.faults == path.faults; });
+      paths_, [&](const Path& it) { return it.scene == path.scene && it.seed == path.seed && it.faults == path.faults; });
   if (same != paths_.end()) {
     return static_cast<std::size_t>(same - paths_.begin());
   }
@@ -215,7 +248,7 @@ void Search::add(std::vector<Aim> aims, std::size_t path, int more_rank) {
       continue;
     }
     aim.rank += more_rank;
-    if (const faults::Fault& fault = aim.faults.front(); !strikes_one_call(fault)) {
+    if (const faults::Fault& fault = aim.faults.front(); !strikes_one_call(fault) && fault.kind != faults::Kind::setting) {
       aim.rank += std::min(on_machines_[{path, aim.what, fault.hosts}]++, kMostForRepetition);
     }
     entries_.push_back({.aim = std::move(aim), .path = path});
@@ -230,8 +263,11 @@ Coverage Search::coverage() const {
   Coverage coverage = counts();
   for (const std::size_t index : by_rank()) {
     if (entries_[index].state != State::tried) {
-      coverage.left.push_back(fmt::format("seed {}, {}", paths_[entries_[index].path].seed,
-                                          words_of(entries_[index].aim, targets_)));
+      const std::size_t path = entries_[index].path;
+      const std::string& scene = targets_of(path).scene;
+      coverage.left.push_back(fmt::format("{}{}seed {}, {}", scene, scene.empty() ? "" : ", ",
+                                          planned(path, {}).seed,
+                                          words_of(entries_[index].aim, targets_of(path))));
     }
   }
   return coverage;

@@ -7,11 +7,16 @@
 // strike different requests, and a run costs the same for one as for several. Shrinking tells
 // afterwards which were needed. A site that only a fault reveals gets its own aims, on top of the
 // faults that have led there.
+//
+// A system may have several scenes. Their aims are tried in one order, in which a site counts less
+// each time that another scene shows it with the same kinds of answers.
 #pragma once
 
+#include <array>
 #include <cstdint>
 #include <map>
 #include <set>
+#include <span>
 #include <string>
 #include <tuple>
 #include <vector>
@@ -25,6 +30,7 @@ namespace aim {
 struct Planned {
   std::uint64_t seed = 1;
   faults::Plan plan;
+  std::size_t scene = 0;
 };
 
 class Search {
@@ -34,10 +40,11 @@ class Search {
     // Of the aims that the runs without faults show. What follows from one belongs to its shard.
     std::uint64_t shard = 0;
     std::uint64_t shards = 1;
+    std::uint64_t first_seed = 1;
   };
 
-  // Ownership: `targets` outlives it.
-  Search(const Targets& targets, const Share& share);
+  // Ownership: `scenes` outlive it.
+  Search(std::span<const Targets> scenes, const Share& share);
 
   // Runs that may be made at the same time. Empty: the search is over.
   std::vector<Planned> next_round();
@@ -52,7 +59,8 @@ class Search {
  private:
   // What leads to a site.
   struct Path {
-    std::uint64_t seed = 1;
+    std::size_t scene = 0;
+    std::uint64_t seed = 0;  // counted from Share::first_seed
     std::vector<faults::Fault> faults;
     int depth = 0;  // 0: there are none
   };
@@ -68,6 +76,9 @@ class Search {
     faults::Plan plan;
   };
 
+  const Targets& targets_of(std::size_t path) const { return scenes_[paths_[path].scene]; }
+  Planned planned(std::size_t path, faults::Plan plan) const;
+  int rank_for_repetition(const SeenSite& site, const Targets& targets);
   std::vector<std::size_t> by_rank() const;
   Run pack(const std::vector<std::size_t>& order);
   void learn_of_aims(const Run& run, const Seen& seen);
@@ -76,11 +87,14 @@ class Search {
   std::vector<Aim> own_share_of(std::vector<Aim> aims);
   void add(std::vector<Aim> aims, std::size_t path, int more_rank);
 
-  const Targets& targets_;
+  const std::span<const Targets> scenes_;
   const Share share_;
-  std::vector<Path> paths_;
+  std::vector<Path> paths_;  // those without faults come first
+  std::size_t calm_paths_ = 0;
   std::vector<Entry> entries_;
-  std::set<Site> operations_;  // the sites, without `serving`
+  std::vector<std::set<Site>> operations_;  // of each scene: the sites, without `serving`
+  // In how many scenes an answer was seen, by caller, callee, operation and outcome.
+  std::map<std::array<std::string, 4>, int> scenes_with_;
   // How many aims strike a whole machine, by their path, kind and machines.
   std::map<std::tuple<std::size_t, std::string, std::vector<std::string>>, int> on_machines_;
   std::vector<Run> round_;

@@ -64,10 +64,11 @@ std::string outcome_of(const calls::Call& call) {
 
 }  // namespace
 
-Watch::Watch(simnet::World& world, const traces::Redactor& redactor)
+Watch::Watch(simnet::World& world, const traces::Redactor& redactor, Options options)
     : world_(world),
       redactor_(redactor),
-      live_(world, [this](const calls::Live::Passing& passing) { pass(passing); }) {}
+      kind_of_(std::move(options.kind_of)),
+      live_(world, [this](const calls::Live::Passing& passing) { pass(passing); }, std::move(options.calls)) {}
 
 // A trace stores it, so it is short and has no secrets. Each script of Redis is an operation of its
 // own, as each statement of SQL is.
@@ -126,7 +127,7 @@ SeenCall Watch::seen_call(std::size_t call) const {
   return {.at_us = at_us,
           .took_us = after(it.answer_transfer.sent_us),
           .closed_after_us = after(live_.closed_us(call)),
-          .outcome = outcome_of(it)};
+          .outcome = outcome_of(it) + (kind_of_ && it.answer ? kind_of_(*it.answer) : "")};
 }
 
 Seen Watch::seen(const Targets& targets, simnet::Time until) const {
@@ -148,7 +149,7 @@ Seen Watch::seen(const Targets& targets, simnet::Time until) const {
     const Site site{.caller = services[call.caller],
                     .callee = services[call.callee],
                     .operation = operation_of(index),
-                    .serving = operation_of(call.parent)};
+                    .serving = targets.has_serving ? operation_of(call.parent) : ""};
     if (!places.contains(site) && places.size() < kSitesLimit) {
       places.emplace(site, seen.sites.size());
       seen.sites.push_back(

@@ -17,8 +17,14 @@ namespace aim {
 
 class Watch {
  public:
-  // Make it before the first connection. Ownership: the arguments outlive it.
-  Watch(simnet::World& world, const traces::Redactor& redactor);
+  struct Options {
+    calls::Live::Options calls;
+    // Tells apart answers that have the same status (SeenCall::outcome). May be empty.
+    std::function<std::string(const calls::Answer&)> kind_of;
+  };
+
+  // Make it before the first connection. Ownership: `world` and `redactor` outlive it.
+  Watch(simnet::World& world, const traces::Redactor& redactor, Options options = {});
 
   // Calls before this, and while `is_spared` returns true, do not count.
   void report_to(faults::Nemesis& nemesis, std::function<bool()> is_spared) {
@@ -38,6 +44,7 @@ class Watch {
   const traces::Redactor& redactor_;
   faults::Nemesis* nemesis_ = nullptr;
   std::function<bool()> is_spared_;
+  std::function<std::string(const calls::Answer&)> kind_of_;
   calls::Live live_;
   std::vector<std::size_t> passed_;  // the calls of which the nemesis was told
 };

@@ -14,8 +14,11 @@ bool leaves_transaction_open(const Call& call) {
 
 }  // namespace
 
-Live::Live(simnet::World& world, Observer observer)
-    : world_(world), observer_(std::move(observer)) {
+Live::Live(simnet::World& world, Observer observer, Options options)
+    : world_(world),
+      observer_(std::move(observer)),
+      ports_(std::move(options.ports)),
+      log_(std::move(options.own_protocols)) {
   world.network().before_packets([this](const simnet::Link& link, const simnet::Packet& packet) {
     if (!is_stopped_ && link.from != link.to) {
       on_packet(link, packet);
@@ -32,7 +35,7 @@ std::int64_t Live::now_us() const { return traces::microseconds(world_.now()); }
 
 void Live::on_packet(const simnet::Link& link, const simnet::Packet& packet) {
   using enum simnet::Packet::Type;
-  if (packet.type == syn) {
+  if (packet.type == syn && (ports_.empty() || ports_.contains(packet.port))) {
     connections_.try_emplace(packet.source, Connection{.endpoints = {.connection = packet.source,
                                                                      .caller = link.from,
                                                                      .callee = link.to,

@@ -7,6 +7,7 @@
 #include <deque>
 #include <functional>
 #include <map>
+#include <set>
 #include <string>
 
 #include "simnet/world.h"
@@ -33,8 +34,13 @@ class Live {
   };
   using Observer = std::function<void(const Passing&)>;
 
+  struct Options {
+    Log::OwnProtocols own_protocols;
+    std::set<std::uint16_t> ports;  // of the callees whose calls it finds; empty: all
+  };
+
   // Sees the connections that are made from now on. REQUIRES: this lives as long as the world runs.
-  Live(simnet::World& world, Observer observer);
+  Live(simnet::World& world, Observer observer, Options options = {});
   Live(const Live&) = delete;
   Live& operator=(const Live&) = delete;
   ~Live() = default;
@@ -67,6 +73,7 @@ class Live {
 
   simnet::World& world_;
   Observer observer_;
+  const std::set<std::uint16_t> ports_;
   Log log_;
   std::vector<Call>& calls_ = log_.calls_so_far();
   Parents parents_{calls_};

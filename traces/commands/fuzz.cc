@@ -16,6 +16,7 @@
 #include "traces/commands/systems.h"
 #include "traces/commands/words.h"
 #include "traces/fuzz/notes.h"
+#include "traces/fuzz/search/aimed_rounds.h"
 #include "traces/terminal/interrupt.h"
 #include "traces/terminal/machine.h"
 #include "traces/terminal/progress.h"
@@ -64,7 +65,7 @@ class Teller {
     const std::string kind(to_string(run.failure.cause.kind));
     const bool is_branch = !run.task.branch.empty();
     traces::say(out_, "{} {}seed {}: {}{}{}: {}\n{}", scenario_name(run),
-                is_branch ? "branch of " : "", run.task.seed, kind, property.empty() ? "" : " ",
+                is_branch ? origin_of(run.task) : "", run.task.seed, kind, property.empty() ? "" : " ",
                 input::harmless(options_.system.label_of(property)), input::harmless(message),
                 is_branch ? "" : "  " + reproduce_line(run) + "\n");
     if (run.recorded.nth == kToldPerFinding) {
@@ -154,6 +155,13 @@ class Teller {
  private:
   const std::string& scenario_name(const FailedRun& run) const {
     return options_.scenario_names[run.task.scenario];
+  }
+  std::string origin_of(const fuzz::Task& branch) const {
+    if (!branch.aimed) {
+      return "branch of ";
+    }
+    const std::string& scene = subject_.aiming->scenes[branch.scene].scene;
+    return scene.empty() ? "aimed run of " : "aimed run of the scene " + scene + ", ";
   }
   std::string trace_of_dead(const FailedRun& run) const {
     if (run.task.branch.empty() && !options_.system.is_trial) {
@@ -320,6 +328,7 @@ int run_fuzz(FuzzOptions& options) {
     }
     if (totals.aimed) {
       json["aimed"] = json_of(*totals.aimed);
+      json["aimed"]["probes"] = totals.probes;
     }
     traces::say("{}", traces::indented(json));
   }
@@ -348,9 +357,9 @@ void add_options(CLI::App& fuzz, FuzzArguments& options) {
                   "each time");
   fuzz.add_option("--search", options.search,
                   "seeds: one seed after the other. branches: also continue runs from any moment\n"
-                  "with other faults. guided: continue them from their rare moments. aimed, for a\n"
-                  "Compose file: faults at each call site first, then guided. Default: seeds with\n"
-                  "--runs or --seed-base, else aimed if possible, else guided");
+                  "with other faults. guided: continue them from their rare moments. aimed: faults at\n"
+                  "each call site, beside guided. Default: seeds with --runs or --seed-base; else\n"
+                  "aimed for a Compose file, a mixed scenario or a scene; else guided");
   fuzz.add_flag("--stop-at-first", options.stops_at_first, "End the campaign at its first failure");
   fuzz.add_option("--findings", options.findings, "The folder for the traces of findings")
       ->capture_default_str();

@@ -36,8 +36,13 @@ void FuzzOptions::check() {
   if (runs.empty() || !time.empty()) {
     fuzzer.time_us = fuzz::parse_duration(time.empty() ? kTimeDefault : time, "--time");
   }
+  if (scenario_names.empty()) {
+    scenario_names = system.scenarios;
+  }
+  const bool aims = std::ranges::all_of(
+      scenario_names, [this](const std::string& name) { return system.prefers_to_aim(name); });
   const bool names_seeds = !runs.empty() || !seed_base.empty();
-  const char* const usual = names_seeds ? "seeds" : system.can_aim ? "aimed" : "guided";
+  const char* const usual = names_seeds ? "seeds" : aims ? "aimed" : "guided";
   const auto mode = fuzz::search_mode_from(search.empty() ? usual : search);
   if (!mode || (mode == fuzz::SearchMode::aimed && !system.can_aim)) {
     throw faults::InputError(
@@ -57,9 +62,6 @@ void FuzzOptions::check() {
     const Shard part = parse_shard(shard, "--shard");
     schedule.shard = part.index;
     schedule.shards = part.count;
-  }
-  if (scenario_names.empty()) {
-    scenario_names = system.scenarios;
   }
   for (const std::string& name : scenario_names) {
     if (std::ranges::count(scenario_names, name) > 1) {

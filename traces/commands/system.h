@@ -61,7 +61,7 @@ struct System {
   std::optional<std::vector<std::string>> checks = {};
   std::vector<std::string> warnings = {};  // reasons not to trust it when it holds
   bool keeps_files_of_others = false;      // although it is a trial
-  bool can_aim = false;                    // its subject() has `targets`
+  bool can_aim = false;                    // its subject() has `aiming`
 
   Conventions conventions() const {
     return {.replaces_files = is_trial && !keeps_files_of_others,
@@ -89,6 +89,8 @@ struct System {
   // A text that changes when the scenario does.
   virtual std::string content_of(const std::string& scenario) const = 0;
   virtual fuzz::Subject subject(const std::vector<std::string>& chosen) const = 0;
+  // Whether a campaign of this scenario is aimed unless the user chooses another search.
+  virtual bool prefers_to_aim(const std::string& /*scenario*/) const { return can_aim; }
   // Call it before several runs like that of this trace. It may do once what they have in common.
   virtual void prepare_runs_of(const traces::Trace& /*trace*/) const {}
   // The work of running a trace again (apart.h). It returns the new trace as text, or nothing if

@@ -8,6 +8,7 @@ namespace fuzz {
 namespace {
 
 constexpr std::int64_t kFlushEvery_us = 1'000'000;
+constexpr std::uint64_t kAimedPerOtherEvent = 1;
 constexpr std::int64_t kSaveCorpusEvery_us = 20'000'000;
 
 // In a search, --runs counts branches too, so Fuzzer::next() applies that limit.
@@ -50,7 +51,7 @@ Fuzzer::Fuzzer(const FuzzerOptions& options, Subject subject, Campaign& campaign
       campaign_(campaign),
       around_(std::move(around)),
       started_us_(around_.clock()),
-      targets_(subject.targets),
+      aiming_(subject.aiming),
       runs_(subject, options.pool, around_.clock) {
   if (options.search != SearchMode::seeds) {
     Campaign::Searched before = campaign_.begin_search(std::string(to_string(options.search)));
@@ -62,19 +63,22 @@ Fuzzer::Fuzzer(const FuzzerOptions& options, Subject subject, Campaign& campaign
     guide_.emplace(Guide::Options{mode, seed, schedule.repeat_percent, before.spent_us,
                                   subject.forks},
                    std::move(before.corpora), std::move(before.earlier));
+    if (is_aimed && aiming_) {
+      rounds_ = std::make_shared<AimedRounds>(*aiming_, schedule, campaign_);
+    }
   }
 }
 
 // A fork may fail after the last run has started. Suspects are still run then, until one fails; the
 // others wait for the next campaign.
 void Fuzzer::run() {
-  if (options_.search == SearchMode::aimed && targets_) {
-    aim_faults(*targets_);
-  }
   do {
     runs_.make([this] { return next(); }, [this](const Done& done) { take(done); },
                [this] { return goes_on(); });
-  } while (has_suspects() && !is_stopped());
+  } while ((has_suspects() || waits_for_round_) && !is_stopped());
+  if (rounds_) {
+    end_aiming();
+  }
   flush(true);
 }
 
@@ -85,38 +89,44 @@ bool Fuzzer::goes_on() {
 }
 
 // Seeds keep a quarter of the time or of the runs, because they find other failures.
-void Fuzzer::aim_faults(const aim::Targets& targets) {
-  const ScheduleOptions& schedule = options_.schedule;
-  const std::optional<std::uint64_t> most = Schedule(schedule).count();
-  const auto may_start = [&] {
-    return !is_stopped() && (options_.time_us == 0 || elapsed_us() < options_.time_us / 4 * 3) &&
-           (!most || totals_.started < *most - (*most / 4));
-  };
-  AimedRounds rounds(targets, {.shard = schedule.shard, .shards = schedule.shards}, campaign_);
-  const auto next = [&] {
-    std::optional<Task> task = may_start() ? rounds.next() : std::nullopt;
-    if (task) {
-      task->compared = chosen_for_repeat(0, ++totals_.started, schedule.repeat_percent);
-    }
-    return task;
-  };
-  const auto take = [&](const Done& done) {
-    const std::vector<Failure> failures = failures_of(done);
-    const RunRow row = row_of(done, failures);
-    for (const Failure& failure : failures) {
-      fail(row, failure, done.first.result ? done.first.result->trace : "");
-    }
-    totals_.repeated += done.second ? 1 : 0;
-    count_events(row);
-    rounds.take(done);
-  };
-  while (may_start() && rounds.begin_round()) {
-    runs_.make(next, take, [this] { return goes_on(); });
-    rounds.end_round();
-    totals_.aimed = std::make_shared<aim::Coverage>(rounds.coverage());
+bool Fuzzer::may_aim() const {
+  if (!rounds_ || rounds_->is_over() || is_stopped()) {
+    return false;
   }
-  for (const std::uint64_t seed : rounds.skipped_seeds()) {
-    totals_.findings.merge(campaign_.findings_of({.seed = seed}));
+  const std::optional<std::uint64_t> most = Schedule(options_.schedule).count();
+  if (aiming_->is_beside_seeds) {
+    return !time_is_over() && (!most || totals_.started < *most) &&
+           aimed_events_ <= kAimedPerOtherEvent * other_events_;
+  }
+  return (options_.time_us == 0 || elapsed_us() < options_.time_us / 4 * 3) &&
+         (!most || totals_.started < *most - (*most / 4));
+}
+
+std::optional<Task> Fuzzer::next_aimed() {
+  std::optional<Task> task = may_aim() ? rounds_->next() : std::nullopt;
+  if (task) {
+    task->compared = chosen_for_repeat(0, ++totals_.started, options_.schedule.repeat_percent);
+    totals_.aimed = std::make_shared<aim::Coverage>(rounds_->counts());
+  }
+  return task;
+}
+
+void Fuzzer::take_aimed(const Done& done) {
+  const std::vector<Failure> failures = failures_of(done);
+  const RunRow row = row_of(done, failures);
+  for (const Failure& failure : failures) {
+    fail(row, failure, done.first.result ? done.first.result->trace : "");
+  }
+  totals_.repeated += done.second ? 1 : 0;
+  aimed_events_ += row.events;
+  count_events(row);
+  rounds_->take(done);
+}
+
+void Fuzzer::end_aiming() {
+  totals_.aimed = std::make_shared<aim::Coverage>(rounds_->finish());
+  for (const auto& [scenario, seed] : rounds_->skipped()) {
+    totals_.findings.merge(campaign_.findings_of({.scenario = scenario, .seed = seed}));
   }
 }
 
@@ -131,6 +141,13 @@ bool Fuzzer::is_stopped() const {
 std::optional<Task> Fuzzer::next() {
   if (!guide_) {
     return next_seed();
+  }
+  if (std::optional<Task> aimed = next_aimed()) {
+    return aimed;
+  }
+  waits_for_round_ = may_aim() && !aiming_->is_beside_seeds;
+  if (waits_for_round_) {
+    return std::nullopt;
   }
   if (has_suspects()) {
     Task suspect = std::move(suspects_.front());
@@ -158,6 +175,13 @@ std::optional<Task> Fuzzer::next_seed() {
 }
 
 void Fuzzer::take(const Done& done) {
+  if (done.first.task.aimed) {
+    take_aimed(done);
+    return;
+  }
+  if (const std::optional<Result>& result = done.first.result) {
+    other_events_ += result->events;
+  }
   if (guide_) {
     for (Task& suspect : guide_->take(done)) {
       campaign_.set_suspect(suspect, true);

@@ -22,6 +22,8 @@ struct Coverage;
 
 namespace fuzz {
 
+class AimedRounds;
+
 struct Totals {
   std::uint64_t runs = 0;     // completed by this process
   std::uint64_t skipped = 0;  // the database had them already
@@ -83,7 +85,10 @@ class Fuzzer {
   bool is_stopped() const;
   bool has_suspects() const { return !suspects_.empty() && !has_failed_late_; }
   bool goes_on();
-  void aim_faults(const aim::Targets& targets);
+  bool may_aim() const;
+  std::optional<Task> next_aimed();
+  void take_aimed(const Done& done);
+  void end_aiming();
   std::optional<Task> next();
   std::optional<Task> next_seed();
   void take(const Done& done);
@@ -98,7 +103,11 @@ class Fuzzer {
   Campaign& campaign_;
   const Surroundings around_;
   const std::int64_t started_us_;
-  const std::shared_ptr<const aim::Targets> targets_;
+  const std::shared_ptr<const Aiming> aiming_;
+  std::shared_ptr<AimedRounds> rounds_;  // null: the search is not aimed
+  bool waits_for_round_ = false;
+  std::uint64_t aimed_events_ = 0;
+  std::uint64_t other_events_ = 0;
   Runs runs_;
   Totals totals_;
   std::int64_t flushed_us_ = 0;

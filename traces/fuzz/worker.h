@@ -13,11 +13,9 @@
 
 #include "traces/fuzz/ending.h"
 
-namespace aim {
-struct Targets;
-}
-
 namespace fuzz {
+
+struct Aiming;
 
 // How to make runs.
 struct Subject {
@@ -36,7 +34,7 @@ struct Subject {
   // Called in this process before the fork for a task, which inherits what it does. May be empty.
   std::function<void(const Task&)> prepare = {};
   // Not null: `run` honours Task::aimed.
-  std::shared_ptr<const aim::Targets> targets = {};
+  std::shared_ptr<const Aiming> aiming = {};
 };
 
 // The body of a process that was started with Subject::program. Changes the memory layout, calls

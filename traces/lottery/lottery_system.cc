@@ -81,6 +81,10 @@ struct Lottery final : commands::System {
     }
     return universe_subject(all, program);
   }
+  bool prefers_to_aim(const std::string& name) const override {
+    const properties::Scenario scenario = loaded(name).scenario;
+    return scenario.is_mixed || scenario.scene;
+  }
   std::function<std::string()> run_of(const traces::Trace& trace,
                                       const traces::RunHow& how) const override {
     return std::bind_front(trace_of_run, recipe_of(trace, "recipe", "").recipe(trace.seed), how);
@@ -170,6 +174,7 @@ std::unique_ptr<commands::System> lottery_system(const std::string& called_as) {
   system->reader = read_scenario;
   system->scenarios = {"mixed"};
   system->may_fork = true;
+  system->can_aim = true;
   return system;
 }
 

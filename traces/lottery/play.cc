@@ -1,12 +1,21 @@
 #include "traces/lottery/play.h"
 
+#include <algorithm>
+
+#include "traces/lottery/aim/call_watch.h"
 #include "traces/terminal/interrupt.h"
 #include "traces/terminal/progress.h"
 
 namespace cli {
 
 Played play(const Recipe& recipe, const Playing& how) {
+  std::optional<CallWatch> watch;
   properties::Universe universe(recipe.scenario, recipe.seed, recipe.plan, recipe.workload);
+  if (how.targets != nullptr || std::ranges::any_of(recipe.plan.faults, [](const auto& fault) {
+        return fault.at_call.has_value();
+      })) {
+    watch.emplace(universe);
+  }
   universe.replay(recipe.tape);
   if (how.records) {
     universe.record();
@@ -27,7 +36,9 @@ Played play(const Recipe& recipe, const Playing& how) {
   if (how.after) {
     how.after(universe);
   }
-  return {std::move(report), universe.host_names(), universe.recording()};
+  return {std::move(report), universe.host_names(), universe.recording(),
+          watch && how.targets != nullptr ? watch->calls().seen(*how.targets, how.sees_until)
+                                          : aim::Seen()};
 }
 
 std::string parting(const Played& a, const Played& b) {

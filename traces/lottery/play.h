@@ -6,6 +6,7 @@
 #include <vector>
 
 #include "properties/universe/universe.h"
+#include "traces/aim/targets.h"
 
 namespace cli {
 
@@ -29,12 +30,16 @@ struct Playing {
   std::function<bool(properties::Universe&, const properties::Progress&)> go_on = {};
   // Called after the run.
   std::function<void(properties::Universe&)> after = {};
+  // Not null: Played::seen has the calls of these services, until this time.
+  const aim::Targets* targets = nullptr;
+  simnet::Time sees_until = simnet::Time::max();
 };
 
 struct Played {
   properties::Report report;
   std::vector<std::string> host_names;
   simnet::Recording recording;  // with Playing::records
+  aim::Seen seen = {};          // with Playing::targets
 };
 
 Played play(const Recipe& recipe, const Playing& how = {});

@@ -8,7 +8,10 @@
 #include "system/lottery/simulated/client/page.h"
 #include "system/rpc/codec.h"
 #include "traces/commands/sweep.h"
+#include "traces/fuzz/search/aimed_rounds.h"
 #include "traces/fuzz/search/forks.h"
+#include "traces/lottery/aim/scenes.h"
+#include "traces/lottery/aim/targets.h"
 #include "traces/lottery/run_tally.h"
 #include "traces/lottery/trace_of.h"
 #include "traces/story/json.h"
@@ -79,6 +82,26 @@ fuzz::Result run_forks(Recipe recipe, const fuzz::Task& task) {
   return forks.finish(result);
 }
 
+// Only the faults of the search count for it, not the scenario's own.
+fuzz::Result run_aimed(const properties::Scenario& scene, const fuzz::Task& task,
+                       const faults::Plan& aimed) {
+  const Recipe recipe = aimed_recipe(scene, task.seed, aimed);
+  const aim::Targets targets = targets_of(scene, Sites::all);
+  Played played = play(recipe, {.heeds_interrupts = false,
+                                .targets = &targets,
+                                .sees_until = simnet::Time(std::chrono::seconds(recipe.scenario.duration_s))});
+  const std::vector<std::int64_t> struck_us = std::exchange(played.seen.struck_us, {});
+  for (std::size_t i = 0; i < struck_us.size(); ++i) {
+    const std::size_t next = played.seen.struck_us.size();
+    if (next < aimed.faults.size() && recipe.plan.faults[i] == aimed.faults[next]) {
+      played.seen.struck_us.push_back(struck_us[i]);
+    }
+  }
+  fuzz::Result result = result_of(recipe, played.report, task.compared);
+  result.more = aim::to_text(played.seen);
+  return result;
+}
+
 std::string dead_trace(const Recipe& recipe, const std::string& message) {
   traces::Trace trace;
   trace.made_by = {version(), commit()};
@@ -128,19 +151,36 @@ fuzz::Result run_universe(const RunOptions& options, const fuzz::Task& task) {
 fuzz::Subject universe_subject(const std::vector<RunOptions>& scenarios,
                                const std::string& program) {
   prepare_workers();
+  std::vector<properties::Scenario> scenes;
+  fuzz::Aiming aiming{.scenes = {}, .is_beside_seeds = true};
+  for (std::size_t i = 0; i < scenarios.size(); ++i) {
+    for (properties::Scenario& scene : scenes_of(scenarios[i].scenario)) {
+      aiming.scenes.emplace_back(targets_of(scene, Sites::all)).scenario = i;
+      scenes.push_back(std::move(scene));
+    }
+  }
   fuzz::Subject subject;
-  subject.run = [scenarios](const fuzz::Task& task) {
-    return run_universe(scenarios[task.scenario], task);
+  subject.aiming = std::make_shared<fuzz::Aiming>(std::move(aiming));
+  subject.run = [scenarios, scenes](const fuzz::Task& task) {
+    return task.aimed ? run_aimed(scenes[task.scene], task, *task.aimed)
+                      : run_universe(scenarios[task.scenario], task);
   };
   subject.program = {program, kWorkerCommand};
-  subject.request = [scenarios](const fuzz::Task& task) {
+  subject.request = [scenarios, scenes](const fuzz::Task& task) {
+    if (task.aimed) {
+      return story::dumped({{"scenario", to_json(scenes[task.scene])},
+                            {"seed", task.seed},
+                            {"aimed", to_json(*task.aimed)}});
+    }
     return story::dumped({{"scenario", to_json(scenarios[task.scenario].scenario)},
                           {"seed", task.seed},
                           {"branch", fuzz::branch_text(task.branch)}});
   };
   subject.forks = true;
-  subject.trace_of_dead = [scenarios](const fuzz::Task& task, const std::string& message) {
-    return dead_trace(recipe_of_task(scenarios[task.scenario], task), message);
+  subject.trace_of_dead = [scenarios, scenes](const fuzz::Task& task, const std::string& message) {
+    return dead_trace(task.aimed ? aimed_recipe(scenes[task.scene], task.seed, *task.aimed)
+                                 : recipe_of_task(scenarios[task.scenario], task),
+                      message);
   };
   return subject;
 }
@@ -152,6 +192,11 @@ void serve_universe() {
     RunOptions options;
     options.scenario = properties::scenario_from_json(fields.object("scenario"), "request");
     fuzz::Task task{0, fields.natural("seed"), true};
+    if (fields.has("aimed")) {
+      return run_aimed(options.scenario, task,
+                       faults::plan_from_json(fields.object("aimed"), "request",
+                                              options.scenario.plan_names()));
+    }
     const std::optional<fuzz::Branch> branch =
         fields.has("branch") ? fuzz::branch_from_text(fields.text("branch")) : fuzz::Branch();
     if (!branch) {

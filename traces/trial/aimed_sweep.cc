@@ -14,7 +14,7 @@ class AimedRuns {
       : subject_(subject_for(trial, aimed.repeats_all)),
         on_failure_(on_failure),
         simplifies_(aimed.simplifies),
-        search_(targets, {.most_runs = aimed.most_runs}) {}
+        search_({&targets, 1}, {.most_runs = aimed.most_runs}) {}
 
   AimedSweep make(commands::SweepOptions options) {
     options.progress = [this](std::uint64_t) { show_progress(); };

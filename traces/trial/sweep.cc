@@ -5,6 +5,7 @@
 #include "traces/aim/seen.h"
 #include "traces/apart.h"
 #include "traces/fuzz/quota_names.h"
+#include "traces/fuzz/search/aimed_rounds.h"
 #include "traces/fuzz/search/forks.h"
 #include "traces/text.h"
 #include "traces/trial/boots.h"
@@ -138,7 +139,7 @@ fuzz::Subject subject_for(const Trial& trial, bool repeats_all_from_second_0) {
           .forks = trial.may_fork && trial.source && trial.source->boots,
           .trace_of_dead = std::bind_front(dead_trace, std::cref(trial)),
           .prepare = std::bind_front(&Starts::prepare, starts),
-          .targets = trial.source ? trial.source->targets : nullptr};
+          .aiming = trial.source && trial.source->targets ? std::make_shared<fuzz::Aiming>(fuzz::Aiming{.scenes = {*trial.source->targets}}) : nullptr};
 }
 
 fuzz::Subject subject_of(const Trial& trial) { return subject_for(trial, false); }

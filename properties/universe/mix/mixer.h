@@ -17,6 +17,7 @@ class Mixer {
 
   Scenario mixed() && {
     s_.is_mixed = false;
+    s_.scene.reset();  // it was written for other times and draws
     mix_servers();
     mix_people();
     mix_money();

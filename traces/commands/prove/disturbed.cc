@@ -44,7 +44,14 @@ std::function<std::string()> run_noting_strikes(const System& system, const trac
 
 }  // namespace
 
+traces::Trace prolonged(traces::Trace recipe, std::int64_t more_s) {
+  faults::Json& duration_s = recipe.scenario.at("duration_s");
+  duration_s = std::min(duration_s.get<std::int64_t>() + more_s, faults::kDay_ms / 1000);
+  return recipe;
+}
+
 traces::Trace disturbed(traces::Trace recipe, const Disturbance& by) {
+  recipe = prolonged(std::move(recipe), by.more_s);
   if (by.fault) {
     faults::insert(recipe.plan, *by.fault);
   } else {
@@ -59,7 +66,7 @@ std::optional<std::size_t> first_to_fail(const System& system, const traces::Tra
                                          std::span<const Disturbance* const> all,
                                          unsigned limit_s) {
   const traces::RunHow how{.stop_when_unsafe = true, .heeds_interrupts = false};
-  traces::Trace with_all = recipe;
+  traces::Trace with_all = prolonged(recipe, all.empty() ? 0 : all.front()->more_s);
   for (const Disturbance* const each : all) {
     if (each->fault) {
       with_all.plan.faults.push_back(*each->fault);

@@ -6,6 +6,7 @@
 
 #include "traces/commands/experiments.h"
 #include "traces/commands/explain.h"
+#include "traces/commands/prove/call_census.h"
 #include "traces/commands/prove/disturbed.h"
 #include "traces/fuzz/pool.h"
 #include "traces/terminal/machine.h"
@@ -41,7 +42,7 @@ class FaultSearch {
       return proof_;
     }
     const double before_s = traces::processor_spent_s();
-    std::optional<Census> census = take_census(system_, space_, space_.recipe, how_, has_pairs_);
+    std::optional<Census> census = census_of(space_.recipe, how_);
     limit_s_ = static_cast<unsigned>(
         std::max(kSlowestRunLeast_s, kSlowestRun * (traces::processor_spent_s() - before_s)));
     if (!census || census->trace.verdict.outcome != traces::Outcome::holds) {
@@ -50,7 +51,7 @@ class FaultSearch {
     }
     all_ = std::move(census->faults);
     if (all_.empty()) {
-      proof_.code = has_pairs_ ? kHolds : kInternalError;
+      proof_.code = has_pairs_ || space_.calls ? kHolds : kInternalError;
       proof_.message = fmt::format("in this time the run has nothing {}",
                                    has_pairs_ ? "on a causal path" : "that a fault may strike");
       return proof_;
@@ -75,7 +76,32 @@ class FaultSearch {
   }
 
  private:
+  std::optional<Census> census_of(const traces::Trace& recipe, const Proving& how) const {
+    return space_.calls ? take_census_of_calls(system_, *space_.calls, recipe, how, has_pairs_)
+                        : take_census(system_, space_, recipe, how, has_pairs_);
+  }
+
+  void describe_calls() {
+    proof_.title = has_pairs_ ? "every pair of aimed faults" : "every single aimed fault";
+    proof_.bounds = fmt::format("{}, seed {}", space_.bounds, how_.seed);
+    proof_.bounds_json = space_.bounds_json;
+    proof_.bounds_json.update({{"seed", how_.seed}, {"faults", has_pairs_ ? 2 : 1}});
+    if (how_.from_ms > 0 || how_.until_ms < INT64_MAX) {
+      proof_.bounds += ", within --from and --until";
+      proof_.bounds_json.update({{"from_ms", how_.from_ms}, {"until_ms", how_.until_ms}});
+    }
+    proof_.scope = space_.scope;
+    proof_.scope.modelled.emplace_back(
+        "Network, clocks and disks. Each kind of aimed fault strikes each call that writes, and of "
+        "the others the first with each kind of answer, among the first 64 of their site.");
+    proof_.scope.assumed.emplace_back("The seed makes all other choices.");
+  }
+
   void describe() {
+    if (space_.calls) {
+      describe_calls();
+      return;
+    }
     proof_.title = has_pairs_ ? "every pair of faults on the causal paths" : "every single fault";
     const bool has_window = how_.from_ms > 0 || how_.until_ms < INT64_MAX;
     const std::int64_t until_ms =
@@ -122,10 +148,14 @@ class FaultSearch {
     return (batches_ + how_.shard.count - 1 - how_.shard.index) / how_.shard.count;
   }
 
-  Batch try_each(const traces::Trace& recipe, const std::vector<const Disturbance*>& some) const {
+  // Runs of one length share their beginning.
+  Batch try_each(const traces::Trace& recipe, std::vector<const Disturbance*> some) const {
+    std::ranges::stable_sort(some, {}, &Disturbance::more_s);
     Batch batch;
-    for (std::size_t from = 0; from < some.size() && batch.words.empty(); from += kRunsPerBatch) {
-      const auto part = std::span(some).subspan(from, std::min(kRunsPerBatch, some.size() - from));
+    for (std::span rest(some); !rest.empty() && batch.words.empty();) {
+      const auto alike = std::ranges::count(rest, rest.front()->more_s, &Disturbance::more_s);
+      const auto part = rest.first(std::min(kRunsPerBatch, static_cast<std::size_t>(alike)));
+      rest = rest.subspan(part.size());
       const std::optional<std::size_t> failed = first_to_fail(system_, recipe, part, limit_s_);
       for (const Disturbance* const each : part.first(failed ? *failed + 1 : part.size())) {
         ++batch.runs[each->kind];
@@ -151,7 +181,7 @@ class FaultSearch {
     const traces::Trace recipe = disturbed(space_.recipe, first);
     Proving later = how_;
     later.from_ms = first.fault ? first.fault->at_ms : how_.from_ms;
-    const std::optional<Census> census = take_census(system_, space_, recipe, later, true);
+    const std::optional<Census> census = census_of(recipe, later);
     if (!census || census->trace.verdict.outcome != traces::Outcome::holds) {
       return {{{first.kind, 1}}, first.words, traces::to_text(recipe)};
     }

@@ -16,6 +16,7 @@ struct Disturbance {
   std::string words;
   std::optional<faults::Fault> fault = {};
   const faults::Json* workload = nullptr;  // in place of a fault
+  std::int64_t more_s = 0;                 // by which the time of faults grows
 };
 
 struct Census {

@@ -1,5 +1,6 @@
 // The command `prove`: its options, and the order of its searches.
 #include <algorithm>
+#include <iterator>
 
 #include "traces/commands/own_files.h"
 #include "traces/commands/prove/every_fault.h"
@@ -64,9 +65,9 @@ int prove(const System& system, Prover& prover, const ProveOptions& options) {
   if (how.faults == 2 && options.only == "orders") {
     throw faults::InputError("--faults: it is about faults, and these options try none");
   }
-  const bool has_faults = how.faults > 0 && options.only != "orders";
-  const std::vector<FaultSpace> spaces =
-      has_faults ? prover.universes(how) : std::vector<FaultSpace>();
+  const auto has = [&](const char* search) { return options.only.empty() || options.only == search; };
+  std::vector<FaultSpace> spaces =
+      how.faults > 0 && has("faults") ? prover.universes(how) : std::vector<FaultSpace>();
   for (const FaultSpace& space : spaces) {
     if (const std::int64_t end_s = space.recipe.scenario.at("duration_s");
         how.from_ms >= end_s * 1000) {
@@ -75,8 +76,11 @@ int prove(const System& system, Prover& prover, const ProveOptions& options) {
                       end_s, options.from));
     }
   }
+  if (how.faults > 0 && has("calls")) {
+    std::ranges::move(prover.scenes(how, !options.only.empty()), std::back_inserter(spaces));
+  }
   std::vector<std::function<Proof()>> searches;
-  if (options.only != "faults") {
+  if (has("orders")) {
     searches = prover.orders(how);
   }
   for (unsigned faults = 1; faults <= how.faults; ++faults) {
@@ -86,9 +90,9 @@ int prove(const System& system, Prover& prover, const ProveOptions& options) {
       });
     }
   }
-  if (system.is_trial && options.only == "orders") {
-    throw faults::InputError(
-        "--only: expected faults, because this system has no search of orders");
+  if (system.is_trial && !has("faults")) {
+    throw faults::InputError("--only: expected faults, because this system has no search of " +
+                             options.only);
   }
   if (searches.empty() && how.shard.count == 1) {
     throw faults::InputError("prove: these options leave nothing to search");
@@ -133,11 +137,11 @@ CLI::App& prove_command(CLI::App& program, const Choose& choose, const std::stri
   const auto add = [&](const char* name, std::string& value, const char* help) {
     return command.add_option(name, value, help)->capture_default_str();
   };
-  add("--only", options->only, "Search only the orders of events, or only the faults")
-      ->check(CLI::IsMember({"orders", "faults"}));
+  add("--only", options->only, "Search only the orders of events, the faults at each message and task, or the faults\nthat are aimed at calls")
+      ->check(CLI::IsMember({"orders", "faults", "calls"}));
   add("--faults", options->faults,
       "1: every single fault. 2: then every pair of faults along the paths of the users'\n"
-      "requests. 0: leave this search out");
+      "requests, and at the calls about payments. 0: leave these searches out");
   add("--seed", options->seed, "Of the run that the faults strike")->group(kOfFaults);
   add("--lasts", options->lasts, "How long a delay, a partition or an outage lasts")
       ->group(kOfFaults);

@@ -4,6 +4,7 @@
 #include <cstdint>
 #include <functional>
 #include <memory>
+#include <optional>
 #include <string>
 #include <string_view>
 #include <vector>
@@ -11,6 +12,11 @@
 #include "traces/commands/prove/proof.h"
 #include "traces/commands/system.h"
 #include "traces/commands/words.h"
+
+namespace aim {
+struct Seen;
+struct Targets;
+}  // namespace aim
 
 namespace commands {
 
@@ -46,6 +52,14 @@ struct FaultSpace {
   std::function<bool(std::string_view bytes)> is_causal = {};
   // Workloads in which one submission is repeated, each after its description.
   std::vector<std::pair<std::string, faults::Json>> repeats = {};
+  // For aimed faults, in place of those at each message and task. `watch` makes a run, and returns
+  // its trace as text; `seen` gets its calls.
+  struct Calls {
+    std::shared_ptr<const aim::Targets> targets;
+    std::shared_ptr<const aim::Targets> for_pairs;
+    std::function<std::string(const traces::Trace&, const aim::Targets&, aim::Seen& seen)> watch;
+  };
+  std::optional<Calls> calls = std::nullopt;
 };
 
 // Errors everywhere: faults::InputError.
@@ -60,6 +74,10 @@ struct Prover {
   // The searches through all orders of events, if the system has a model.
   virtual std::vector<std::function<Proof()>> orders(const Proving& /*how*/) { return {}; }
   virtual std::vector<FaultSpace> universes(const Proving& how) = 0;
+  // Those with FaultSpace::calls. `is_asked_for`: by --only calls, and not by default.
+  virtual std::vector<FaultSpace> scenes(const Proving& /*how*/, bool /*is_asked_for*/) {
+    return {};
+  }
 };
 
 void add_prove(CLI::App& program, const System& system, std::shared_ptr<Prover> prover,

@@ -7,34 +7,42 @@
 
 namespace fuzz {
 
-AimedRounds::AimedRounds(const aim::Targets& targets, const aim::Search::Share& share,
-                         Campaign& campaign)
-    : targets_(targets), campaign_(campaign), search_(targets, share) {}
+AimedRounds::AimedRounds(const Aiming& aiming, const ScheduleOptions& schedule, Campaign& campaign)
+    : aiming_(aiming),
+      campaign_(campaign),
+      search_(aiming.scenes, {.shard = schedule.shard,
+                              .shards = schedule.shards,
+                              .first_seed = aiming.is_beside_seeds ? schedule.seed_base : 1}) {}
 
-bool AimedRounds::begin_round() {
+void AimedRounds::begin_round() {
   round_.clear();
   waiting_.clear();
   for (aim::Planned& run : search_.next_round()) {
+    const aim::Targets& targets = aiming_.scenes[run.scene];
     const Point label{
-        .at_ms = targets_.from.count(),
+        .at_ms = targets.from.count(),
         .future =
             simnet::StreamKey(simnet::hash_bytes(to_json(run.plan).dump())).at(planned_++) | 1U};
     const std::size_t index = round_.size();
     const std::size_t faults = run.plan.faults.size();
     const Task& task = round_.emplace_back(
-        Task{.seed = run.seed, .branch = {label}, .aimed = std::move(run.plan)});
+        Task{.scenario = targets.scenario, .seed = run.seed, .branch = {label}, .aimed = std::move(run.plan), .scene = run.scene});
     const std::string seen = campaign_.seen_in_aimed_run(task);
-    if (aim::seen_from_text(seen, targets_.services.size(), faults)) {
+    if (aim::seen_from_text(seen, targets.services.size(), faults)) {
       seen_[index] = seen;
-      skipped_seeds_.insert(task.seed);
+      skipped_.emplace(task.scenario, task.seed);
     } else {
       waiting_.push_back(index);
     }
   }
-  return !round_.empty();
+  is_over_ = round_.empty();
 }
 
 std::optional<Task> AimedRounds::next() {
+  while (!is_over_ && seen_.size() == round_.size()) {
+    end_round();
+    begin_round();
+  }
   if (waiting_.empty()) {
     return std::nullopt;
   }
@@ -60,6 +68,11 @@ void AimedRounds::end_round() {
   for (const auto& [index, seen] : std::exchange(seen_, {})) {
     search_.learn(index, seen);
   }
+}
+
+aim::Coverage AimedRounds::finish() {
+  end_round();
+  return search_.coverage();
 }
 
 }  // namespace fuzz

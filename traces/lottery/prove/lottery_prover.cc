@@ -1,9 +1,12 @@
 // The lottery, for the command `prove`: its bounds, and which searches they make.
 #include <algorithm>
 
+#include "properties/universe/mix/mix.h"
 #include "system/lottery/protocol/messages.h"
+#include "traces/lottery/aim/scenes.h"
 #include "traces/lottery/commands.h"
 #include "traces/lottery/prove/orders.h"
+#include "traces/lottery/prove/scene_space.h"
 #include "traces/lottery/prove/tiny_universe.h"
 
 namespace cli {
@@ -84,6 +87,32 @@ class LotteryProver final : public commands::Prover {
          paths_.empty() ? decltype(providers){std::nullopt} : providers) {
       bounds.has_provider = has_provider;
       spaces.push_back(fault_space_of(bounds, how.seed));
+    }
+    return spaces;
+  }
+
+  std::vector<commands::FaultSpace> scenes(const commands::Proving& how,
+                                           bool is_asked_for) override {
+    const bool has_bounds = !chosen_bounds().empty();
+    if (is_asked_for && (has_bounds || command_->count("--lasts") != 0)) {
+      throw faults::InputError(
+          "--only calls: a scene has its own buyers and payments, and aimed faults their own "
+          "lengths; choose a scene with --scenario");
+    }
+    const bool has_scenario = command_->count("--scenario") != 0;
+    std::vector<properties::Scenario> chosen;
+    if (has_scenario) {
+      chosen = {properties::scenario_of_seed(properties::load_scenario(universe_.scenario), how.seed)};
+    } else {
+      chosen = shipped_scenes();
+    }
+    std::vector<commands::FaultSpace> spaces;
+    for (const properties::Scenario& scene : chosen) {
+      if (is_asked_for || (scene.scene && !has_bounds)) {
+        for (const properties::Scenario& variant : with_silent_variant(scene)) {
+          spaces.push_back(scene_space_of(variant, how.seed));
+        }
+      }
     }
     return spaces;
   }

@@ -10,6 +10,9 @@
 namespace lottery {
 namespace {
 
+constexpr std::array<std::string_view, 4> kNeighboursCards{"acct_other", kAtProvider,
+                                                           "pm_card_visa", "pm_card_createDispute"};
+
 PaymentOptions of_neighbour(PaymentOptions options) {
   options.lottery = "another-" + options.lottery;
   return options;
@@ -45,29 +48,65 @@ env::awaitable<void> LostPayments::make_some(std::string user) {
   for (std::uint64_t left = 1 + env_.random("lost.count") % 4; left > 0; --left) {
     const std::uint64_t choice = env_.random("lost.kind") % 7;
     if (choice < 4) {
-      co_await charge(choice == 0);
+      co_await charge(choice == 0, std::string());
     } else if (choice == 4) {
-      PaymentView checkout = announce("charge", "");
-      checkout.card = kAtProvider;
-      const Standing made = co_await provider_.make(checkout);
-      checkout.object = made.object;
-      if (made.is == Standing::Is::waiting) {
-        checkouts_.push_back(std::move(checkout));
-      }
+      co_await open_checkout();
     } else {
-      PaymentView payout = announce("payout", choice == 5 ? user : "");  // 9323a4c names none
-      payout.card = "acct_lost";
-      const Standing made = co_await provider_.make(payout);
-      if (made.is == Standing::Is::succeeded) {
-        payouts_.push_back(payout.reference);
-      }
+      std::string named = choice == 5 ? user : "";  // 9323a4c names none
+      co_await pay_out(std::move(named));
     }
   }
 }
 
-env::awaitable<void> LostPayments::charge(bool is_refunded) {
+env::awaitable<void> LostPayments::make_all(std::string user) {
+  for (const bool is_refunded : {false, true}) {
+    for (const char* const name : {"pm_card_visa", "pm_refundFail", "pm_card_createDispute"}) {
+      std::string card = name;
+      co_await charge(is_refunded, std::move(card));
+    }
+  }
+  co_await open_checkout();
+  co_await pay_out(std::move(user));
+  co_await pay_out(std::string());
+  for (const std::string_view name : kNeighboursCards) {
+    std::string card(name);
+    co_await pay_as_neighbour(std::move(card));
+  }
+}
+
+env::awaitable<bool> LostPayments::leave_a_record(bool is_of_neighbour) {
   PaymentView payment = announce("charge", "");
-  payment.card = env_.random("lost.card") % 5 == 0 ? "pm_refundFail" : "pm_card_visa";
+  payment.card = "pm_card_visa";
+  Stripe& account = is_of_neighbour ? neighbour_ : provider_;
+  const Standing made = co_await account.make(payment);
+  co_return made.is == Standing::Is::unconfirmed;
+}
+
+env::awaitable<void> LostPayments::open_checkout() {
+  PaymentView checkout = announce("charge", "");
+  checkout.card = kAtProvider;
+  const Standing made = co_await provider_.make(checkout);
+  checkout.object = made.object;
+  if (made.is == Standing::Is::waiting) {
+    checkouts_.push_back(std::move(checkout));
+  }
+}
+
+env::awaitable<void> LostPayments::pay_out(std::string user) {
+  PaymentView payout = announce("payout", std::move(user));
+  payout.card = "acct_lost";
+  const Standing made = co_await provider_.make(payout);
+  if (made.is == Standing::Is::succeeded) {
+    payouts_.push_back(payout.reference);
+  }
+}
+
+env::awaitable<void> LostPayments::charge(bool is_refunded, std::string card) {
+  PaymentView payment = announce("charge", "");
+  if (card.empty()) {
+    card = env_.random("lost.card") % 5 == 0 ? "pm_refundFail" : "pm_card_visa";
+  }
+  payment.card = std::move(card);
   Standing standing = co_await provider_.make(payment);
   if (standing.is != Standing::Is::unconfirmed) {
     co_return;
@@ -87,11 +126,13 @@ env::awaitable<void> LostPayments::charge(bool is_refunded) {
 }
 
 env::awaitable<void> LostPayments::let_neighbour_pay() {
-  constexpr std::array<std::string_view, 4> kCards{"acct_other", kAtProvider, "pm_card_visa",
-                                                   "pm_card_createDispute"};
-  const std::size_t choice = env_.random("lost.neighbour") % kCards.size();
-  PaymentView payment = invent_payment(env_, choice == 0 ? "payout" : "charge");
-  payment.card = kCards.at(choice);
+  return pay_as_neighbour(
+      std::string(kNeighboursCards.at(env_.random("lost.neighbour") % kNeighboursCards.size())));
+}
+
+env::awaitable<void> LostPayments::pay_as_neighbour(std::string card) {
+  PaymentView payment = invent_payment(env_, card.starts_with("acct_") ? "payout" : "charge");
+  payment.card = std::move(card);
   const NeighbourPays pays{payment.reference};
   env_.emit(pays);
   const Standing made = co_await neighbour_.make(payment);
@@ -111,14 +152,16 @@ env::awaitable<void> LostPayments::report_confirmed() {
   env_.emit(ended);
 }
 
-env::awaitable<void> lose_charge_at_bank(env::Env* env, traffic::HttpCaller* bank) {
+env::awaitable<bool> lose_charge_at_bank(env::Env* env, traffic::HttpCaller* bank) {
   const PaymentView charge = invent_payment(*env, "charge");
   const PaymentLost lost{charge.kind, charge.reference, ""};
   env->emit(lost);
   rpc::HttpRequest request{"POST", "/v1/charges"};
   request.headers.emplace(kKeyHeader, charge.payment);
   request.body = rpc::encode(BankRequest{charge.reference, charge.amount, "tok_visa"});
-  co_await bank->ask(0, std::move(request), env->now() + std::chrono::seconds(5));
+  const traffic::HttpCaller::Outcome outcome =
+      co_await bank->ask(0, std::move(request), env->now() + std::chrono::seconds(5));
+  co_return outcome.response&& outcome.response->status == 200;
 }
 
 }  // namespace lottery

@@ -18,13 +18,21 @@ class LostPayments {
 
   // A few, once each: what the provider does not answer may or may not exist.
   env::awaitable<void> make_some(std::string user);
+  // One in each state that a payment can have at the provider. `user`: who gets a payout.
+  env::awaitable<void> make_all(std::string user);
   env::awaitable<void> let_neighbour_pay();
+  // An unpaid intent, of this lottery or its neighbour. False: the provider has not made it.
+  env::awaitable<bool> leave_a_record(bool is_of_neighbour);
   // Tells the oracle what the confirmation must have dealt with.
   env::awaitable<void> report_confirmed();
 
  private:
   PaymentView announce(const std::string& kind, std::string user);
-  env::awaitable<void> charge(bool is_refunded);
+  // `card`: empty for a random one.
+  env::awaitable<void> charge(bool is_refunded, std::string card);
+  env::awaitable<void> open_checkout();
+  env::awaitable<void> pay_out(std::string user);
+  env::awaitable<void> pay_as_neighbour(std::string card);
 
   env::Env& env_;
   Stripe provider_;
@@ -34,6 +42,7 @@ class LostPayments {
 };
 
 // Makes a charge at the built-in bank that the ledger does not know. L14 demands its report.
-env::awaitable<void> lose_charge_at_bank(env::Env* env, traffic::HttpCaller* bank);
+// False: the bank has not confirmed it.
+env::awaitable<bool> lose_charge_at_bank(env::Env* env, traffic::HttpCaller* bank);
 
 }  // namespace lottery

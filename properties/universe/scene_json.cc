@@ -1,0 +1,40 @@
+#include "properties/universe/scene_json.h"
+
+#include <algorithm>
+
+#include "properties/universe/workload.h"
+
+namespace properties {
+
+Scene scene_from_json(const faults::Json& json, const std::string& where,
+                      const Scenario& scenario) {
+  using enum lottery::DrillKind;
+  faults::Fields fields(json, where);
+  Scene scene;
+  scene.workload = fields.object("workload");
+  workload_from_json(scene.workload, where + ": workload", scenario);
+  scene.aim_from_s = fields.integer_or("aim_from_s", 0, 0, faults::kDay_ms / 1000);
+  scene.drill_at_s = fields.integer_or("drill_at_s", 0, 0, faults::kDay_ms / 1000);
+  const auto* const name = std::ranges::find(lottery::kDrillNames, fields.text_or("drill", "none"));
+  if (name == lottery::kDrillNames.end()) {
+    fields.fail("drill", "none, refunds, restore or old_records");
+  }
+  scene.drill = static_cast<lottery::DrillKind>(name - lottery::kDrillNames.begin());
+  if ((scene.drill == refunds || scene.drill == restore) && !scenario.size.payments) {
+    fields.fail("drill", "none or old_records, because provider is not true");
+  }
+  if (scene.drill == old_records && !scenario.guards_bootstrap) {
+    fields.fail("drill", "another one, because guards_bootstrap is not true");
+  }
+  fields.finish();
+  return scene;
+}
+
+faults::Json to_json(const Scene& scene) {
+  return {{"aim_from_s", scene.aim_from_s},
+          {"drill", lottery::kDrillNames.at(static_cast<std::size_t>(scene.drill))},
+          {"drill_at_s", scene.drill_at_s},
+          {"workload", scene.workload}};
+}
+
+}  // namespace properties

@@ -1,0 +1,20 @@
+// The jobs that the staff of a scene can have (drill.h).
+#pragma once
+
+#include <array>
+#include <cstdint>
+#include <string_view>
+
+namespace lottery {
+
+enum class DrillKind : std::uint8_t {
+  none,
+  refunds,      // both clerks refund each confirmed purchase
+  restore,      // they settle what a restore has lost, in opposite ways, and confirm it
+  old_records,  // the bank or provider has a payment before the first start of the ledger
+};
+
+inline constexpr std::array<std::string_view, 4> kDrillNames{"none", "refunds", "restore",
+                                                             "old_records"};
+
+}  // namespace lottery

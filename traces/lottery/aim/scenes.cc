@@ -1,0 +1,64 @@
+#include "traces/lottery/aim/scenes.h"
+
+#include <algorithm>
+#include <iterator>
+
+#include "properties/universe/shipped_scenarios.h"
+#include "system/bank/troubles.h"
+#include "traces/aim/aims.h"
+
+namespace cli {
+
+std::vector<properties::Scenario> shipped_scenes() {
+  std::vector<properties::Scenario> scenes;
+  for (const auto& [name, text] : properties::shipped_scenarios()) {
+    if (properties::Scenario scenario = properties::load_scenario(name); scenario.scene) {
+      scenes.push_back(std::move(scenario));
+    }
+  }
+  return scenes;
+}
+
+std::vector<properties::Scenario> with_silent_variant(const properties::Scenario& scene) {
+  constexpr std::int64_t kLag_ms = 30'000;
+  if (!scene.scene || scene.drill() == lottery::DrillKind::old_records) {
+    return {scene};
+  }
+  properties::Scenario silent = scene;
+  silent.name += "_silent";
+  if (scene.size.payments) {
+    silent.moods.push_back({"payments", std::string(bank::kEventLost.setting), 1'000'000});
+    silent.moods.push_back({"payments", std::string(bank::kListLag), kLag_ms});
+  } else {
+    silent.moods.push_back({"bank", "bank.settlement_lag_ms", kLag_ms});
+  }
+  return {silent, scene};
+}
+
+std::vector<properties::Scenario> scenes_of(const properties::Scenario& scenario) {
+  std::vector<properties::Scenario> all;
+  for (const properties::Scenario& scene :
+       scenario.is_mixed ? shipped_scenes() : std::vector{scenario}) {
+    std::ranges::move(with_silent_variant(scene), std::back_inserter(all));
+  }
+  return all;
+}
+
+Recipe aimed_recipe(properties::Scenario scenario, std::uint64_t seed, const faults::Plan& aimed) {
+  std::int64_t more_s = 0;
+  for (const faults::Fault& fault : aimed.faults) {
+    more_s = std::max(more_s, aim::seconds_needed_by(fault));
+  }
+  scenario.duration_s = std::min(scenario.duration_s + more_s, faults::kDay_ms / 1000);
+  faults::Plan plan = properties::with_own_faults(scenario, {});
+  for (const faults::Fault& fault : aimed.faults) {
+    faults::insert(plan, fault);
+  }
+  properties::Workload workload = properties::draw_workload(scenario, seed);
+  return {.scenario = std::move(scenario),
+          .seed = seed,
+          .plan = std::move(plan),
+          .workload = std::move(workload)};
+}
+
+}  // namespace cli

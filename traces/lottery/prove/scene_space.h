@@ -1,0 +1,12 @@
+// A scene, for the search of every aimed fault.
+#pragma once
+
+#include "properties/universe/scenario.h"
+#include "traces/commands/prove/prover.h"
+
+namespace cli {
+
+// REQUIRES: the scenario is not mixed.
+commands::FaultSpace scene_space_of(const properties::Scenario& scene, std::uint64_t seed);
+
+}  // namespace cli
