@@ -1,11 +1,13 @@
 #include "properties/universe/garbled_replay.h"
 
 #include <algorithm>
+#include <functional>
 
 #include "properties/evidence/book_comparison.h"
 #include "properties/evidence/reply_difference.h"
 #include "properties/reference/replies.h"
 #include "properties/universe/garbler.h"
+#include "properties/universe/stray_facts.h"
 #include "system/lottery/ledger/ledger_reads.h"
 #include "system/lottery/protocol/entry_codec.h"
 #include "system/lottery/rules/ledger_state.h"
@@ -149,12 +151,18 @@ std::string read_difference(const lottery::Entry& entry, lottery::LedgerState& l
 }
 
 // Empty: there is none.
-std::string first_difference(std::vector<lottery::Entry>& entries, std::uint64_t& compared) {
+// `add_to` may append commands to an entry, given the state before it.
+std::string first_difference(
+    std::vector<lottery::Entry>& entries, std::uint64_t& compared,
+    const std::function<void(lottery::Entry&, const ReferenceLedger&)>& add_to = {}) {
   store::Database books({":memory:", ""});
   lottery::LedgerState ledger(books);
   ReferenceLedger reference;
   for (lottery::Entry& entry : entries) {
     entry.index = ledger.applied_index() + 1;
+    if (add_to && entry.now_us != 0) {
+      add_to(entry, reference);
+    }
     const std::vector<lottery::Reply> replies = ledger.apply(entry);
     const std::vector<lottery::Reply> right = reference.apply(entry);
     for (std::size_t i = 0; i < replies.size(); ++i, ++compared) {
@@ -180,6 +188,37 @@ std::string first_difference(std::vector<lottery::Entry>& entries, std::uint64_t
   return {};
 }
 
+std::vector<lottery::Entry> entries_of(const std::map<std::int64_t, std::string>& log) {
+  std::vector<lottery::Entry> entries;
+  entries.reserve(log.size());
+  for (const auto& [index, payload] : log) {
+    entries.push_back(payload.empty() ? lottery::Entry() : lottery::decode_entry(payload));
+  }
+  return entries;
+}
+
+// The facts begin at a random entry, because one that is accepted may make the rest of the log
+// meaningless. Minutes pass between the last entries, so that leases and keys run out.
+std::string difference_with_stray_facts(std::vector<lottery::Entry> entries, simnet::StreamKey key,
+                                        std::uint64_t& compared) {
+  constexpr int kEntriesBehind = 40;
+  constexpr std::int64_t kFactsPerEntry = 4;
+  simnet::Random random(key.child("places"));
+  StrayFacts facts(key.child("facts"));
+  const auto first = static_cast<std::int64_t>(random.below(entries.size()));
+  entries.resize(std::min(entries.size(), static_cast<std::size_t>(first) + random.below(30) + 1));
+  std::int64_t now_us = std::ranges::max(entries, {}, &lottery::Entry::now_us).now_us;
+  for (int i = 0; i < kEntriesBehind; ++i) {
+    now_us += random.between(1, i < kEntriesBehind / 2 ? 100'000 : 20'000'000);
+    entries.emplace_back().now_us = now_us;
+  }
+  return first_difference(entries, compared, [&](lottery::Entry& entry, const auto& state) {
+    while (entry.index > first && std::ssize(entry.commands) < kFactsPerEntry) {
+      entry.commands.push_back(facts.about(state));
+    }
+  });
+}
+
 }  // namespace
 
 GarbledReplay replay_garbled(const std::map<std::int64_t, std::string>& log,
@@ -188,10 +227,7 @@ GarbledReplay replay_garbled(const std::map<std::int64_t, std::string>& log,
   Garbler garbler(key.child("values"));
   GarbledReplay result;
   try {
-    std::vector<lottery::Entry> entries;
-    for (const auto& [index, payload] : log) {
-      entries.push_back(payload.empty() ? lottery::Entry() : lottery::decode_entry(payload));
-    }
+    std::vector<lottery::Entry> entries = entries_of(log);
     if (random.ratio(1, 2)) {  // so that the last commands meet purchases and jobs that are open
       entries.resize(random.below(entries.size() + 1));
     }
@@ -201,6 +237,22 @@ GarbledReplay replay_garbled(const std::map<std::int64_t, std::string>& log,
     }
     garble_behind(entries, garbler, random);
     result.difference = first_difference(entries, result.commands);
+  } catch (const std::exception& error) {
+    result.difference = std::string("an entry cannot be applied: ") + error.what();
+  }
+  return result;
+}
+
+GarbledReplay replay_with_stray_facts(const std::map<std::int64_t, std::string>& log,
+                                      simnet::StreamKey key) {
+  constexpr std::uint64_t kRounds = 6;
+  GarbledReplay result = replay_garbled(log, key);
+  try {
+    const std::vector<lottery::Entry> entries = entries_of(log);
+    for (std::uint64_t round = 0; round < kRounds && result.difference.empty() && !log.empty();
+         ++round) {
+      result.difference = difference_with_stray_facts(entries, key.child(round), result.commands);
+    }
   } catch (const std::exception& error) {
     result.difference = std::string("an entry cannot be applied: ") + error.what();
   }

@@ -12,5 +12,8 @@ namespace properties {
 
 // `log`: all committed entries by index. It stops at the first difference.
 GarbledReplay replay_garbled(const std::map<std::int64_t, std::string>& log, simnet::StreamKey key);
+// The same, and then several passes with the commands of stray_facts.h.
+GarbledReplay replay_with_stray_facts(const std::map<std::int64_t, std::string>& log,
+                                      simnet::StreamKey key);
 
 }  // namespace properties

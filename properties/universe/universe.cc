@@ -234,6 +234,11 @@ Report Universe::run(const std::function<bool(const Progress&)>& keep_going) {
     waits_ = waits();
   }
   judge_the_end(going && !has_old_records_);
+  for (const auto& [name, hits] : probes_.by_name()) {
+    if (name.starts_with("guard.")) {  // tests/guards counts those of the garbled commands too
+      probes[name] = hits;
+    }
+  }
   Report result = report(!going);
   result.hosts = hosts;
   result.cost = spent;
@@ -345,9 +350,14 @@ void Universe::judge_the_end(bool healed) {
     return;
   }
   final.excusing_faults = outside_.faults_that_lose_data();
-  if (scenario_.has_garbled_input && healed) {
-    final.garbled = replay_garbled(oracle_.reference().log(),
-                                   simnet::StreamKey(0).child(world_.seed()).child("garbled"));
+  // The many runs of a scene with aimed faults would all have much the same log.
+  const bool has_stray_facts =
+      scenario_.scene && std::ranges::none_of(nemesis_.plan().faults, [](const auto& fault) {
+        return fault.at_call.has_value();
+      });
+  if ((scenario_.has_garbled_input || has_stray_facts) && healed) {
+    final.garbled = (has_stray_facts ? replay_with_stray_facts : replay_garbled)(
+        oracle_.reference().log(), simnet::StreamKey(0).child(world_.seed()).child("garbled"));
   }
   oracle_.finish(final);
   if (keeps_draw_records_) {

@@ -4,6 +4,7 @@
 
 #include <algorithm>
 #include <array>
+#include <iterator>
 #include <set>
 
 #include "traces/text.h"
@@ -290,6 +291,25 @@ std::vector<Aim> all_aims(ChooseCalls choose, const SeenSite& seen, const Target
   return aims;
 }
 
+// An aim for each of the first outcomes. `turn` chooses among the calls that have it.
+std::vector<Aim> one_call_per_outcome(const Aim& aim, const SeenSite& seen, std::size_t turn) {
+  constexpr std::size_t kMostOutcomes = 4;
+  std::vector<Aim> aims;
+  for (const faults::Fault& fault : aim.faults) {
+    const auto number = static_cast<std::size_t>(fault.at_call.value_or(faults::AtCall()).number);
+    const std::string& outcome = seen.calls[number - 1].outcome;
+    if (const auto same = std::ranges::find(aims, outcome, &Aim::outcome); same != aims.end()) {
+      same->faults.push_back(fault);
+    } else if (aims.size() < kMostOutcomes) {
+      aims.push_back({aim.site, aim.what, aim.rank, {fault}, outcome});
+    }
+  }
+  for (Aim& each : aims) {
+    each.faults = {each.faults[turn % each.faults.size()]};
+  }
+  return aims;
+}
+
 // One pause or partition that outlasts every time limit. Nothing shows these limits to the search,
 // because they are those of leases and keys.
 std::optional<Aim> longest_outage_after(const Aim& tried, const Targets& targets) {
@@ -305,7 +325,15 @@ std::optional<Aim> longest_outage_after(const Aim& tried, const Targets& targets
 }  // namespace
 
 std::vector<Aim> aims_at(const SeenSite& seen, const Targets& targets) {
-  return all_aims(calls_to_strike, seen, targets);
+  if (!targets.is_small) {
+    return all_aims(calls_to_strike, seen, targets);
+  }
+  std::vector<Aim> singles;
+  std::size_t turn = 0;
+  for (const Aim& aim : all_aims(every_call_to_strike, seen, targets)) {
+    std::ranges::move(one_call_per_outcome(aim, seen, turn++), std::back_inserter(singles));
+  }
+  return singles;
 }
 
 std::vector<Aim> every_aim_at(const SeenSite& seen, const Targets& targets) {

@@ -16,9 +16,10 @@ struct Aim {
   std::string what;                   // in words, such as "lose the answer"
   int rank = 0;                       // the lowest is tried first
   std::vector<faults::Fault> faults;  // the same fault at several calls; `at_ms` is not set
+  std::string outcome = {};           // of its call, in a small scene
 };
 
-// Each strikes a few calls of the site.
+// Each strikes a few calls of the site; in a small scene, one.
 std::vector<Aim> aims_at(const SeenSite& seen, const Targets& targets);
 
 // The same kinds at their usual and their longest length, for each call that writes, and else for

@@ -12,6 +12,7 @@ namespace {
 constexpr std::size_t kMostFaults = 8;  // of the aims in one run
 constexpr int kDeepest = 2;             // so a third fault is the last
 constexpr int kRankOfALevel = 2;
+constexpr int kRankOfARunAlone = 4;
 constexpr int kLastRankOfFurtherSeeds = 2;
 // Early rounds are small, because what they reveal may be more promising than what is known.
 constexpr std::uint64_t kSmallestRound = 4;
@@ -29,6 +30,10 @@ bool is_worth_further_seeds(const Aim& aim) {
   const bool delays = fault.effect == faults::CallEffect::hold ||
                       fault.kind == faults::Kind::partition || fault.kind == faults::Kind::pause;
   return delays && aim.rank <= kLastRankOfFurtherSeeds;
+}
+
+std::int64_t number_in(const Aim& aim) {
+  return aim.faults.front().at_call.value_or(faults::AtCall()).number;
 }
 
 // Steps of a clock are never undone, so a run has at most one.
@@ -68,14 +73,18 @@ std::vector<std::size_t> Search::by_rank() const {
 Search::Run Search::pack(const std::vector<std::size_t>& order) {
   Run run;
   std::size_t count = 0;
-  std::set<Site> sites;
+  std::set<std::pair<Site, std::int64_t>> sites;
   bool has_step = false;
   for (const std::size_t index : order) {
     Entry& entry = entries_[index];
+    if (!run.entries.empty() && (entry.path != run.path || count == kMostFaults)) {
+      continue;
+    }
+    const std::pair site(entry.aim.site, targets_of(entry.path).is_small ? number_in(entry.aim) : 0);
     const bool is_alone = entry.state == State::waiting_alone;
-    const bool fits = entry.state == State::waiting && entry.path == run.path &&
+    const bool fits = entry.state == State::waiting &&
                       count + entry.aim.faults.size() <= kMostFaults &&
-                      !sites.contains(entry.aim.site) &&
+                      !sites.contains(site) &&
                       !(has_step && steps_a_clock(entry.aim.faults));
     if (run.entries.empty() ? !is_alone && entry.state != State::waiting : !fits) {
       continue;
@@ -83,7 +92,7 @@ Search::Run Search::pack(const std::vector<std::size_t>& order) {
     entry.state = State::planned;
     run.path = entry.path;
     run.entries.push_back(index);
-    sites.insert(entry.aim.site);
+    sites.insert(site);
     has_step = has_step || steps_a_clock(entry.aim.faults);
     count += entry.aim.faults.size();
     if (is_alone) {
@@ -159,6 +168,7 @@ void Search::learn_of_aims(const Run& run, const Seen& seen) {
     }
     if (!has_struck) {
       entries_[index].state = run.entries.size() > 1 ? State::waiting_alone : State::missed;
+      entries_[index].aim.rank += targets_of(run.path).is_small ? kRankOfARunAlone : 0;
       continue;
     }
     entries_[index].state = State::tried;
@@ -185,31 +195,13 @@ void Search::learn_of_sites(const Run& run, const Seen& seen) {
       operations.insert(without_serving(site.site));
       sites_ += targets.demotion && aims.empty() ? 0 : 1;
       add(has_faults ? std::move(aims) : own_share_of(std::move(aims)), path_to(site, run, seen),
-          (depth * kRankOfALevel) + rank_for_repetition(site, targets));
+          depth * kRankOfALevel);
     } else if (!has_faults) {
       std::vector<Aim> again = aims_at(site, targets);
       std::erase_if(again, std::not_fn(is_worth_further_seeds));
       add(own_share_of(std::move(again)), run.path, static_cast<int>(paths_[run.path].seed));
     }
   }
-}
-
-// A payment is worth as much in each scene, because it meets another state there.
-int Search::rank_for_repetition(const SeenSite& site, const Targets& targets) {
-  constexpr int kMost = 4;
-  const Service& callee = targets.services[site.site.callee];
-  if (scenes_.size() == 1 || (callee.is_provider && site.access == Access::write)) {
-    return 0;
-  }
-  std::set<std::string> outcomes;
-  int fewest = kMost;
-  for (const SeenCall& call : site.calls) {
-    if (outcomes.insert(call.outcome).second) {
-      fewest = std::min(fewest, scenes_with_[{targets.services[site.site.caller].name, callee.name,
-                                              site.site.operation, call.outcome}]++);
-    }
-  }
-  return fewest;
 }
 
 // The faults of the run that have struck before the first call of the site.
@@ -239,6 +231,19 @@ std::vector<Aim> Search::own_share_of(std::vector<Aim> aims) {
   return own;
 }
 
+// An aim counts less for each scene that has it already, and less again if the call had the same
+// outcome there.
+int Search::rank_for_repetition(const Aim& aim, const Targets& targets) {
+  constexpr int kMost = 4;
+  if (!targets.is_small) {
+    return 0;
+  }
+  const std::string words = words_of(aim, targets);
+  const int at_all = repetitions_[{words, ""}]++;
+  const int with_outcome = repetitions_[{words, aim.outcome}]++;
+  return std::min(at_all, 1) + std::min(2 * with_outcome, kMost);
+}
+
 // Much of what a fault does to a whole machine is the same at every site, so each further one
 // promises less.
 void Search::add(std::vector<Aim> aims, std::size_t path, int more_rank) {
@@ -247,8 +252,8 @@ void Search::add(std::vector<Aim> aims, std::size_t path, int more_rank) {
     if (steps_a_clock(aim.faults) && steps_a_clock(paths_[path].faults)) {
       continue;
     }
-    aim.rank += more_rank;
-    if (const faults::Fault& fault = aim.faults.front(); !strikes_one_call(fault) && fault.kind != faults::Kind::setting) {
+    aim.rank += more_rank + rank_for_repetition(aim, targets_of(path));
+    if (const faults::Fault& fault = aim.faults.front(); !strikes_one_call(fault) && !targets_of(path).is_small) {
       aim.rank += std::min(on_machines_[{path, aim.what, fault.hosts}]++, kMostForRepetition);
     }
     entries_.push_back({.aim = std::move(aim), .path = path});

@@ -8,11 +8,10 @@
 // afterwards which were needed. A site that only a fault reveals gets its own aims, on top of the
 // faults that have led there.
 //
-// A system may have several scenes. Their aims are tried in one order, in which a site counts less
-// each time that another scene shows it with the same kinds of answers.
+// A system may have several scenes. Their aims are tried in one order, in which an aim counts less
+// if another scene has it already.
 #pragma once
 
-#include <array>
 #include <cstdint>
 #include <map>
 #include <set>
@@ -78,7 +77,7 @@ class Search {
 
   const Targets& targets_of(std::size_t path) const { return scenes_[paths_[path].scene]; }
   Planned planned(std::size_t path, faults::Plan plan) const;
-  int rank_for_repetition(const SeenSite& site, const Targets& targets);
+  int rank_for_repetition(const Aim& aim, const Targets& targets);
   std::vector<std::size_t> by_rank() const;
   Run pack(const std::vector<std::size_t>& order);
   void learn_of_aims(const Run& run, const Seen& seen);
@@ -93,8 +92,7 @@ class Search {
   std::size_t calm_paths_ = 0;
   std::vector<Entry> entries_;
   std::vector<std::set<Site>> operations_;  // of each scene: the sites, without `serving`
-  // In how many scenes an answer was seen, by caller, callee, operation and outcome.
-  std::map<std::array<std::string, 4>, int> scenes_with_;
+  std::map<std::pair<std::string, std::string>, int> repetitions_;  // of aims: words, outcome
   // How many aims strike a whole machine, by their path, kind and machines.
   std::map<std::tuple<std::size_t, std::string, std::vector<std::string>>, int> on_machines_;
   std::vector<Run> round_;

@@ -57,6 +57,9 @@ struct Targets {
   Demotion demotion;                       // empty: all sites are alike
   // False for services that call mostly on their own, for which Site::serving would be arbitrary.
   bool has_serving = true;
+  // Its few clients do the same independently. So an aim strikes one call, and a run has different
+  // aims at the calls of one site.
+  bool is_small = false;
   bool may_prolong_faults = true;     // so that a long one has its full length
   bool may_repeat = true;
   bool may_repeat_posts = false;                 // those of clients that have no idempotency key

@@ -1,6 +1,5 @@
 // The command `prove`: its options, and the order of its searches.
 #include <algorithm>
-#include <iterator>
 
 #include "traces/commands/own_files.h"
 #include "traces/commands/prove/every_fault.h"
@@ -76,8 +75,8 @@ int prove(const System& system, Prover& prover, const ProveOptions& options) {
                       end_s, options.from));
     }
   }
-  if (how.faults > 0 && has("calls")) {
-    std::ranges::move(prover.scenes(how, !options.only.empty()), std::back_inserter(spaces));
+  if (how.faults > 0 && options.only == "calls") {
+    spaces = prover.scenes(how);
   }
   std::vector<std::function<Proof()>> searches;
   if (has("orders")) {
@@ -137,7 +136,7 @@ CLI::App& prove_command(CLI::App& program, const Choose& choose, const std::stri
   const auto add = [&](const char* name, std::string& value, const char* help) {
     return command.add_option(name, value, help)->capture_default_str();
   };
-  add("--only", options->only, "Search only the orders of events, the faults at each message and task, or the faults\nthat are aimed at calls")
+  add("--only", options->only, "Search only the orders of events, or only the faults at each message and task. Or\nsearch the faults that are aimed at the calls of scenes, which is no part of the default")
       ->check(CLI::IsMember({"orders", "faults", "calls"}));
   add("--faults", options->faults,
       "1: every single fault. 2: then every pair of faults along the paths of the users'\n"

@@ -74,8 +74,8 @@ struct Prover {
   // The searches through all orders of events, if the system has a model.
   virtual std::vector<std::function<Proof()>> orders(const Proving& /*how*/) { return {}; }
   virtual std::vector<FaultSpace> universes(const Proving& how) = 0;
-  // Those with FaultSpace::calls. `is_asked_for`: by --only calls, and not by default.
-  virtual std::vector<FaultSpace> scenes(const Proving& /*how*/, bool /*is_asked_for*/) {
+  // Those with FaultSpace::calls.
+  virtual std::vector<FaultSpace> scenes(const Proving& /*how*/) {
     return {};
   }
 };

@@ -29,6 +29,10 @@ std::vector<properties::Scenario> with_silent_variant(const properties::Scenario
   if (scene.size.payments) {
     silent.moods.push_back({"payments", std::string(bank::kEventLost.setting), 1'000'000});
     silent.moods.push_back({"payments", std::string(bank::kListLag), kLag_ms});
+    for (const char* const page :
+         {"cashier.movements_per_page", "cashier.objects_per_page", "ledger.matters_per_read"}) {
+      silent.thresholds.emplace(page, 2);
+    }
   } else {
     silent.moods.push_back({"bank", "bank.settlement_lag_ms", kLag_ms});
   }

@@ -12,7 +12,7 @@ namespace cli {
 std::vector<properties::Scenario> shipped_scenes();
 
 // The scene, and a variant of it in which the bank or provider tells nothing unasked. There a fault
-// at a call is not made up for by an event or the next list.
+// at a call is not made up for by an event or the next list. Its lists have short pages.
 std::vector<properties::Scenario> with_silent_variant(const properties::Scenario& scene);
 
 // The shipped scenes for a mixed scenario, each with its variant. Any other is its own scene.

@@ -155,6 +155,7 @@ aim::Targets targets_of(const properties::Scenario& scenario, Sites sites) {
   targets.seeds = 1;
   targets.demotion = std::bind_front(demotion_of, sites);
   targets.has_serving = false;
+  targets.is_small = scenario.scene.has_value();
   return targets;
 }
 

@@ -91,27 +91,20 @@ class LotteryProver final : public commands::Prover {
     return spaces;
   }
 
-  std::vector<commands::FaultSpace> scenes(const commands::Proving& how,
-                                           bool is_asked_for) override {
-    const bool has_bounds = !chosen_bounds().empty();
-    if (is_asked_for && (has_bounds || command_->count("--lasts") != 0)) {
+  std::vector<commands::FaultSpace> scenes(const commands::Proving& how) override {
+    if (!chosen_bounds().empty() || command_->count("--lasts") != 0) {
       throw faults::InputError(
           "--only calls: a scene has its own buyers and payments, and aimed faults their own "
           "lengths; choose a scene with --scenario");
     }
-    const bool has_scenario = command_->count("--scenario") != 0;
-    std::vector<properties::Scenario> chosen;
-    if (has_scenario) {
+    std::vector<properties::Scenario> chosen = shipped_scenes();
+    if (command_->count("--scenario") != 0) {
       chosen = {properties::scenario_of_seed(properties::load_scenario(universe_.scenario), how.seed)};
-    } else {
-      chosen = shipped_scenes();
     }
     std::vector<commands::FaultSpace> spaces;
     for (const properties::Scenario& scene : chosen) {
-      if (is_asked_for || (scene.scene && !has_bounds)) {
-        for (const properties::Scenario& variant : with_silent_variant(scene)) {
-          spaces.push_back(scene_space_of(variant, how.seed));
-        }
+      for (const properties::Scenario& variant : with_silent_variant(scene)) {
+        spaces.push_back(scene_space_of(variant, how.seed));
       }
     }
     return spaces;

@@ -54,6 +54,9 @@ env::awaitable<void> Drill::refund_all() {
       for (std::size_t desk = 0; row.kind == "confirmed" && desk < kClerks; ++desk) {
         work_.spawn(refund(desk, rpc::decode<PurchaseView>(row.payload).purchase));
       }
+      if (row.kind == "confirmed") {  // so that a fault at one refund spares the next
+        co_await env::sleep_for(env_, kDrillPause);
+      }
     }
     co_await env::sleep_for(env_, kReconcileEvery);
   }
