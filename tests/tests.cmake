@@ -177,6 +177,8 @@ drawproof_tests(traces/fuzz DEPS fuzz)
 drawproof_tests(tidy DEPS nlohmann_json::nlohmann_json Boost::headers)
 target_sources(tests_tidy PRIVATE ${PROJECT_SOURCE_DIR}/tests/switches/switches.cc)
 target_sources(tests_tidy PRIVATE ${PROJECT_SOURCE_DIR}/tests/switches/switches_test.cc)
+target_sources(tests_tidy PRIVATE ${PROJECT_SOURCE_DIR}/tests/switches/guards.cc)
+target_sources(tests_tidy PRIVATE ${PROJECT_SOURCE_DIR}/tests/switches/guards_test.cc)
 drawproof_tests(toolchain DEPS Boost::headers)
 if(TARGET tests_toolchain AND CMAKE_CXX_COMPILER_ID STREQUAL "GNU")
   # Without separately compiled Asio, so that the sanitizer sees all of it.

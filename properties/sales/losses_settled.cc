@@ -3,12 +3,14 @@
 // Oracle: the provider's journal, and what simulated staff have made there behind the ledger's back
 // (protocol/restore_events.h). A payout is taken from the balance of the user whom it names, before
 // the restore is confirmed. A charge goes back to the card, by a refund or a dispute, or else to a
-// balance. No checkout stays open. Another lottery's payments are left alone. A ledger that is
+// balance. Each such charge is on record by then. No checkout stays open. Another lottery's payments are left alone. A ledger that is
 // empty beside such payments does not begin. Blind: a refund of the lost lottery that is still on
 // its way; whose payout a clerk says it was.
+#include <algorithm>
 #include <map>
 #include <set>
 #include <string>
+#include <utility>
 
 #include "properties/evidence/property.h"
 #include "system/lottery/protocol/player_events.h"
@@ -35,6 +37,7 @@ class LossesSettled final : public OccasionalProperty {
       }
     } else if (const auto* ended = event.as<lottery::RestoreEnded>()) {
       on_ended(at, *ended);
+      judge_charges(at, evidence.reference);
     } else if (const auto* asked = event.as<lottery::ClerkAsked>()) {
       by_clerks_.insert(asked->id);
     } else if (const auto* moved = event.as<lottery::BankMoved>()) {
@@ -51,6 +54,7 @@ class LossesSettled final : public OccasionalProperty {
     }
     for (const Folded& folded : evidence.reference.folded()) {
       for (std::size_t i = 0; i < folded.replies.size(); ++i) {
+        note(folded.entry.commands[i], folded.replies[i].status, evidence.reference);
         const auto* command = std::get_if<lottery::SettleStray>(&folded.entry.commands[i]);
         if (command != nullptr && folded.replies[i].status == 200) {
           on_settled(at, *command, evidence.reference);
@@ -60,6 +64,37 @@ class LossesSettled final : public OccasionalProperty {
   }
 
  private:
+  void note(const lottery::Command& command, int status, const Reference& reference) {
+    constexpr int kUnmatched = 404;
+    if (std::holds_alternative<lottery::MarkRestored>(command)) {
+      for (const auto& [movement, row] : reference.provider_rows()) {
+        if (row.kind == "charge" && reference.lost().contains(row.reference) &&
+            !reference.is_neighbours(row.reference)) {
+          charges_to_find_.insert(movement);
+        }
+      }
+    } else if (const auto* stray = std::get_if<lottery::RecordStray>(&command);
+               stray != nullptr && status == 200) {
+      on_record_.insert(stray->movement);
+    } else if (const auto* row = std::get_if<lottery::RecordMovement>(&command);
+               row != nullptr && status == kUnmatched) {
+      on_record_.insert(row->movement);
+    }
+  }
+
+  // A desk looks for charges that the list lacks only among the newest ten pages, and a scenario
+  // may make a page as short as two.
+  void judge_charges(simnet::Time at, const Reference& reference) {
+    constexpr std::ptrdiff_t kAlwaysSearched = 20;
+    const auto charges = std::ranges::count_if(
+        reference.provider_rows(), [](const auto& row) { return row.second.kind == "charge"; });
+    for (const std::string& movement : std::exchange(charges_to_find_, {})) {
+      expect(on_record_.contains(movement) || charges > kAlwaysSearched, at,
+             "the restore is confirmed, and the ledger has no record of the lost charge for {}",
+             reference.provider_rows().at(movement).reference);
+    }
+  }
+
   void on_settled(simnet::Time at, const lottery::SettleStray& command,
                   const Reference& reference) {
     const auto found = reference.provider_rows().find(command.movement);
@@ -99,6 +134,8 @@ class LossesSettled final : public OccasionalProperty {
 
   bool has_older_payments_ = false;           // than the first entry of the log
   std::map<std::string, std::string> users_;  // by lost payout
+  std::set<std::string> charges_to_find_;     // movements from before the latest restore
+  std::set<std::string> on_record_;           // movements
   std::set<std::string> by_clerks_;           // movements
   std::set<std::string> refunded_;            // purchases
   std::set<std::string> credited_;            // purchases

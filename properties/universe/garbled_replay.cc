@@ -101,6 +101,17 @@ std::string garbled_text(const lottery::Command& command) {
   return lottery::entry_text(lottery::encode_entry(alone)).substr(0, kShown_bytes);
 }
 
+std::vector<lottery::LedgerQuery> queries_of_rows(const lottery::Entry& entry) {
+  std::vector<lottery::LedgerQuery> all;
+  for (const lottery::Command& command : entry.commands) {
+    if (const auto* row = std::get_if<lottery::RecordMovement>(&command)) {
+      all.push_back({"unbooked", rpc::encode(lottery::MovementRows{{*row}}), "", "stale", 0,
+                     entry.index % 3 / 2});
+    }
+  }
+  return all;
+}
+
 // Each kind of read, about the purchases and movements of the entry, a payout and a draw.
 std::vector<lottery::LedgerQuery> queries_after(const lottery::Entry& entry,
                                                 const ReferenceLedger& state) {
@@ -124,11 +135,7 @@ std::vector<lottery::LedgerQuery> queries_after(const lottery::Entry& entry,
     add({"payout", "money"}, payout.text, entry.index % 3 == 0 ? "stranger" : payout.user);
     add({"history"}, "", payout.user);
   }
-  for (const lottery::Command& command : entry.commands) {
-    if (const auto* row = std::get_if<lottery::RecordMovement>(&command)) {
-      add({"unbooked"}, rpc::encode(lottery::MovementRows{{*row}}), "");
-    }
-  }
+  std::ranges::move(queries_of_rows(entry), std::back_inserter(all));
   if (!state.draws().empty()) {
     const std::string& draw =
         std::next(state.draws().begin(), entry.index % std::ssize(state.draws()))->first;
@@ -137,9 +144,9 @@ std::vector<lottery::LedgerQuery> queries_after(const lottery::Entry& entry,
   return all;
 }
 
-std::string read_difference(const lottery::Entry& entry, lottery::LedgerState& ledger,
-                            const ReferenceLedger& reference) {
-  for (const lottery::LedgerQuery& query : queries_after(entry, reference)) {
+std::string read_difference(const std::vector<lottery::LedgerQuery>& queries,
+                            lottery::LedgerState& ledger, const ReferenceLedger& reference) {
+  for (const lottery::LedgerQuery& query : queries) {
     const lottery::Reply reply = lottery::read_state(ledger, query, reference.now_us());
     const std::optional<lottery::Reply> right = reference.read(query, reference.now_us());
     if (right && !same_reply(reply, *right)) {
@@ -151,7 +158,8 @@ std::string read_difference(const lottery::Entry& entry, lottery::LedgerState& l
 }
 
 // Empty: there is none.
-// `add_to` may append commands to an entry, given the state before it.
+// `add_to` may add commands to an entry, given the state before it. The rows of the provider among
+// them are then also read before they are booked.
 std::string first_difference(
     std::vector<lottery::Entry>& entries, std::uint64_t& compared,
     const std::function<void(lottery::Entry&, const ReferenceLedger&)>& add_to = {}) {
@@ -162,6 +170,10 @@ std::string first_difference(
     entry.index = ledger.applied_index() + 1;
     if (add_to && entry.now_us != 0) {
       add_to(entry, reference);
+      if (std::string difference = read_difference(queries_of_rows(entry), ledger, reference);
+          !difference.empty()) {
+        return difference;
+      }
     }
     const std::vector<lottery::Reply> replies = ledger.apply(entry);
     const std::vector<lottery::Reply> right = reference.apply(entry);
@@ -175,7 +187,7 @@ std::string first_difference(
     if (entry.index % kEntriesPerRead != 0) {
       continue;
     }
-    if (std::string difference = read_difference(entry, ledger, reference); !difference.empty()) {
+    if (std::string difference = read_difference(queries_after(entry, reference), ledger, reference); !difference.empty()) {
       return difference;
     }
   }
@@ -213,6 +225,11 @@ std::string difference_with_stray_facts(std::vector<lottery::Entry> entries, sim
     entries.emplace_back().now_us = now_us;
   }
   return first_difference(entries, compared, [&](lottery::Entry& entry, const auto& state) {
+    if (const auto* const report =
+            entry.commands.size() == 1 ? std::get_if<lottery::RecordWins>(entry.commands.data())
+                                       : nullptr) {
+      entry.commands.insert(entry.commands.begin(), facts.with_mistake(*report));
+    }
     while (entry.index > first && std::ssize(entry.commands) < kFactsPerEntry) {
       entry.commands.push_back(facts.about(state));
     }

@@ -46,6 +46,9 @@ std::string StrayFacts::one_of(std::initializer_list<const char*> words) {
 lottery::Command StrayFacts::about(const ReferenceLedger& state) {
   constexpr std::int64_t kMostMembers = 4;
   right_members_ = random_.between(0, kMostMembers);
+  if (!state.draws().empty() && random_.ratio(1, 6)) {
+    return new_order(state);
+  }
   const std::uint64_t subject = random_.below(8);
   if (subject < 3 && !state.payments().empty()) {
     const auto& [key, payment] = any_of(state.payments(), random_);
@@ -58,6 +61,42 @@ lottery::Command StrayFacts::about(const ReferenceLedger& state) {
     return about_purchase(state, any_of(state.purchases(), random_).second);
   }
   return about_the_books(state);
+}
+
+// Most other commands end a purchase, so new ones must begin.
+lottery::Command StrayFacts::new_order(const ReferenceLedger& state) {
+  for (const PurchaseId& id : state.open_purchases()) {
+    const Purchase& purchase = state.purchases().at(id);
+    if (purchase.state == PurchaseState::held) {
+      if (state.balance_of(purchase.user) >= purchase.price && purchase.attempt > 0) {
+        return lottery::Spend{purchase.user, new_id("key-"), purchase.text};
+      }
+      return lottery::Pay{purchase.user, new_id("key-"), purchase.text, "tok_visa"};
+    }
+  }
+  const auto& [name, draw] = any_of(state.draws(), random_);
+  lottery::Hold hold;
+  hold.user = "user-1";
+  hold.key = new_id("key-");
+  hold.draw = name;
+  hold.sku = draw.game.kind == lottery::kSpecial ? draw.sku : std::string(lottery::kLucky);
+  hold.count = 1;
+  return hold;
+}
+
+lottery::RecordWins StrayFacts::with_mistake(lottery::RecordWins report) {
+  const std::uint64_t mistake = random_.below(4);
+  if (mistake == 0 || report.wins.empty()) {
+    report.last = 0;
+    report.wins.clear();
+  } else if (mistake == 1) {
+    report.wins.push_back(report.wins.back());
+  } else if (mistake == 2) {
+    report.last = report.wins.back().ticket - 1;
+  } else {
+    ++report.last;
+  }
+  return report;
 }
 
 // Mostly the next row of the bank, and else one that the ledger has had.
@@ -146,7 +185,7 @@ lottery::Command StrayFacts::about_the_books(const ReferenceLedger& state) {
       return lottery::ConfirmRestore{kClerk, kWhy};
     case 3:
     case 4:
-      return lottery::CorrectBalance{user, id, nearly(std::int64_t{1000}), kClerk, kWhy};
+      return lottery::CorrectBalance{random_.ratio(1, 2) ? user : "user-1", id, nearly(std::int64_t{1000}), kClerk, kWhy};
     case 5:
       return lottery::RecordStray{id, one_of({"charge", "payout"}), "", "", 100};
     case 6:

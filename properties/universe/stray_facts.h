@@ -17,12 +17,15 @@ class StrayFacts {
   explicit StrayFacts(simnet::StreamKey key) : random_(key) {}
 
   lottery::Command about(const ReferenceLedger& state);
+  // A worker's report of winners with one mistake.
+  lottery::RecordWins with_mistake(lottery::RecordWins report);
 
  private:
   lottery::Command about_purchase(const ReferenceLedger& state, const Purchase& purchase);
   lottery::Command about_payout(const ReferenceLedger& state, const Payout& payout);
   lottery::Command about_payment(const ReferenceLedger& state, const std::string& key,
                                  const Payment& payment);
+  lottery::Command new_order(const ReferenceLedger& state);
   lottery::Command about_the_books(const ReferenceLedger& state);
   lottery::Command settlement(const ReferenceLedger& state, lottery::RecordSettlement row);
   // The value, or now and then another one. Only one call for each command changes anything.

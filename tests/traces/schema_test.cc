@@ -125,6 +125,8 @@ TEST(TraceSchema, EveryObjectIsClosedAndNamesWhatIsWritten) {
         EXPECT_TRUE(name == "like" || (described.erase(name) == 1 && with_more.at(name) == value))
             << name;
       }
+      EXPECT_EQ(described.erase("scene"), 1u);
+      EXPECT_TRUE(to_json(properties::load_scenario("refund")).contains("scene"));
       const Json with_provider = to_json(properties::load_scenario("checkout"));
       for (const char* name :
            {"provider", "provider_keys_kept_s", "confirm_within_s", "provider_from_s"}) {

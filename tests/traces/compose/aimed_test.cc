@@ -295,7 +295,7 @@ TEST_F(Aimed, OnlyTheKindsOfTheProjectAreAimed) {
 TEST_F(Aimed, ACampaignAimsFirstAndKeepsATraceThatReplays) {
   add_shop_that_minds_repeats("while not ask('POST /orders/1'): time.sleep(1)\n");
   const Ended ended = expect({"fuzz", "compose.yaml", "--stop-at-first", "--json"}, 1,
-                             {"--search aimed", "branch of seed 1", "loses the answer"});
+                             {"--search aimed", "aimed run of seed 1", "loses the answer"});
   const input::Json report = input::parse_json(ended.out, "report");
   expect({"replay", report.at("findings").at(0).at("trace"), "--verify"}, 1);
   const Ended resumed = expect(

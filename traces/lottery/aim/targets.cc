@@ -152,7 +152,8 @@ aim::Targets targets_of(const properties::Scenario& scenario, Sites sites) {
   }
   targets.longest_outage = kLongestOutage;
   targets.rank_of_a_rung = 0;
-  targets.seeds = 1;
+  // In that drill the seed decides whose records they are, and a run costs little.
+  targets.seeds = scenario.drill() == lottery::DrillKind::old_records ? 4 : 1;
   targets.demotion = std::bind_front(demotion_of, sites);
   targets.has_serving = false;
   targets.is_small = scenario.scene.has_value();

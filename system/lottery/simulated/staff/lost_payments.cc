@@ -53,7 +53,7 @@ env::awaitable<void> LostPayments::make_some(std::string user) {
       co_await open_checkout();
     } else {
       std::string named = choice == 5 ? user : "";  // 9323a4c names none
-      co_await pay_out(std::move(named));
+      co_await pay_out(std::move(named), true);
     }
   }
 }
@@ -66,8 +66,9 @@ env::awaitable<void> LostPayments::make_all(std::string user) {
     }
   }
   co_await open_checkout();
-  co_await pay_out(std::move(user));
-  co_await pay_out(std::string());
+  for (const bool is_named : {true, false}) {
+    co_await pay_out(user, is_named);
+  }
   for (const std::string_view name : kNeighboursCards) {
     std::string card(name);
     co_await pay_as_neighbour(std::move(card));
@@ -92,8 +93,9 @@ env::awaitable<void> LostPayments::open_checkout() {
   }
 }
 
-env::awaitable<void> LostPayments::pay_out(std::string user) {
+env::awaitable<void> LostPayments::pay_out(std::string user, bool is_named) {
   PaymentView payout = announce("payout", std::move(user));
+  payout.user = is_named ? payout.user : "";
   payout.card = "acct_lost";
   const Standing made = co_await provider_.make(payout);
   if (made.is == Standing::Is::succeeded) {

@@ -31,7 +31,8 @@ class LostPayments {
   // `card`: empty for a random one.
   env::awaitable<void> charge(bool is_refunded, std::string card);
   env::awaitable<void> open_checkout();
-  env::awaitable<void> pay_out(std::string user);
+  // `is_named`: whether the provider is told who `user` is.
+  env::awaitable<void> pay_out(std::string user, bool is_named);
   env::awaitable<void> pay_as_neighbour(std::string card);
 
   env::Env& env_;

@@ -1,0 +1,67 @@
+// tests/guards compiles and runs such copies.
+#include "tests/switches/guards.h"
+
+#include <gtest/gtest.h>
+
+#include <fstream>
+#include <map>
+#include <nlohmann/json.hpp>
+#include <set>
+#include <sstream>
+
+namespace guards_test {
+namespace {
+
+constexpr const char* kTill = "void pay() {\n  if (is_paid || !is_open) return;\n}\n";
+
+std::string error_of(const std::vector<switches::Guard>& guards) {
+  try {
+    switches::with_guards("till.cc", kTill, guards);
+  } catch (const std::runtime_error& error) {
+    return error.what();
+  }
+  return {};
+}
+
+TEST(Guards, EachConditionIsWrappedInItsLine) {
+  EXPECT_EQ(
+      switches::with_guards("till.cc", kTill,
+                            {{"closed", "!@is_open@)", false}, {"paid", "(@is_paid@ ||", true}}),
+      "#include \"tests/switches/guard.h\"\n#line 1 \"till.cc\"\nvoid pay() {\n"
+      "  if (::switches::guard<\"guard.paid\">(static_cast<bool>(is_paid), true) || "
+      "!::switches::guard<\"guard.closed\">(static_cast<bool>(is_open), false)) return;\n}\n");
+}
+
+TEST(Guards, OneThatDoesNotFitIsRefusedByItsName) {
+  EXPECT_EQ(error_of({{"a", "is_paid"}}), "guard a: expected two @ in its code");
+  EXPECT_EQ(error_of({{"a", "@is_gone@"}}), "guard a: expected its code exactly once in till.cc");
+  EXPECT_EQ(error_of({{"a", "@is_@"}}), "guard a: expected its code exactly once in till.cc");
+  EXPECT_EQ(error_of({{"a", "@is_paid || !is_open@"}, {"b", "@is_open@"}}),
+            "guard b: its condition overlaps another in till.cc");
+}
+
+// The program with these guards is built only by tests/nightly, so an edit that outdates the list
+// would otherwise go unnoticed.
+TEST(Guards, ThoseOfTheLotteryFitItsSources) {
+  const std::string root = DRAWPROOF_SOURCE_DIR "/";
+  const auto all = nlohmann::json::parse(std::ifstream(root + "properties/guards.json"));
+  std::map<std::string, std::vector<switches::Guard>> by_file;
+  std::set<std::string> ids;
+  for (const nlohmann::json& guard : all.at("guards")) {
+    by_file[guard.at("file")].push_back({guard.at("id"), guard.at("code"), guard.at("acts_if")});
+    EXPECT_TRUE(ids.insert(guard.at("id")).second) << guard;
+  }
+  for (const nlohmann::json& guard : all.at("guards")) {
+    for (const nlohmann::json& other : guard.value("covered_by", nlohmann::json::array())) {
+      EXPECT_TRUE(ids.contains(other)) << guard;
+    }
+  }
+  for (const auto& [file, guards] : by_file) {
+    std::ostringstream source;
+    source << std::ifstream(root + file).rdbuf();
+    EXPECT_NO_THROW(switches::with_guards(file, source.str(), guards)) << file;
+  }
+}
+
+}  // namespace
+}  // namespace guards_test

@@ -1,0 +1,158 @@
+// The scenes of the lottery, and the faults that are aimed at their calls.
+#include "traces/lottery/aim/scenes.h"
+
+#include <gtest/gtest.h>
+
+#include <algorithm>
+#include <map>
+
+#include "tests/traces/program.h"
+#include "traces/aim/aims.h"
+#include "traces/lottery/aim/targets.h"
+
+namespace scenes_test {
+namespace {
+
+using cli_test::Ended;
+using cli_test::run_drawproof;
+
+cli::Played play_scene(const std::string& name, const faults::Plan& aimed = {}) {
+  const properties::Scenario scene = properties::load_scenario(name);
+  const aim::Targets targets = cli::targets_of(scene, cli::Sites::all);
+  return cli::play(cli::aimed_recipe(scene, 1, aimed), {.targets = &targets});
+}
+
+const aim::SeenSite& site_in(const cli::Played& played, const std::string& operation) {
+  const auto found = std::ranges::find(played.seen.sites, operation,
+                                       [](const auto& seen) { return seen.site.operation; });
+  if (found == played.seen.sites.end()) {
+    throw std::runtime_error("the run has no call " + operation);
+  }
+  return *found;
+}
+
+// The fault of the first aim with these words at this operation.
+faults::Plan plan_of(const std::string& scene, const std::string& operation,
+                     const std::string& what) {
+  const aim::Targets targets = cli::targets_of(properties::load_scenario(scene), cli::Sites::all);
+  const cli::Played calm = play_scene(scene);
+  for (aim::Aim& aim : aim::every_aim_at(site_in(calm, operation), targets)) {
+    if (aim.what == what) {
+      aim.faults.front().at_ms = targets.from.count();
+      return {aim.faults};
+    }
+  }
+  throw std::runtime_error("there is no aim to " + what);
+}
+
+TEST(Scenes, EachHoldsAndReachesItsPathOfTheMoney) {
+  const std::map<std::string, std::vector<std::string>> probes{
+      {"purchase_bank", {"saga.sold_out", "saga.second_payment_while_charging"}},
+      {"purchase_provider", {"cashier.told_by_an_event", "saga.second_payment_while_charging"}},
+      {"expiry_bank", {"bank_lane.captured_after_it_was_given_up", "saga.hold_ran_out"}},
+      {"expiry_provider", {"bank_lane.captured_after_it_was_given_up"}},
+      {"refund", {"provider_lane.told_after_the_end"}},
+      {"failed_refund", {"provider_lane.refund_failed"}},
+      {"dispute", {"stripe.refund_waits_for_a_dispute"}},
+      {"payout_bank", {"client.won"}},
+      {"payout_provider", {"client.won"}},
+      {"restore", {"drill.restore_confirmed", "desk.stray_charge_refunded", "client.won"}},
+      {"old_records_bank", {}},
+      {"old_records_provider", {}}};
+  EXPECT_EQ(cli::shipped_scenes().size(), probes.size());
+  for (const auto& [name, wanted] : probes) {
+    const properties::Report report = play_scene(name).report;
+    EXPECT_EQ(report.verdict, properties::Verdict::holds) << name;
+    for (const std::string& probe : wanted) {
+      EXPECT_GT(report.probes.at(probe), 0U) << name << ": " << probe;
+    }
+    if (wanted.empty()) {
+      EXPECT_GT(report.excused_stops, 0U) << name;
+      EXPECT_EQ(report.cost.log_entries, 0U) << name;
+    }
+  }
+}
+
+TEST(Scenes, WatchingTheCallsChangesNoDigest) {
+  const cli::Recipe recipe = cli::aimed_recipe(properties::load_scenario("refund"), 1, {});
+  EXPECT_EQ(cli::play(recipe).report.digest, play_scene("refund").report.digest);
+}
+
+TEST(Scenes, AStoredErrorMakesTheCashierTakeTheNextKey) {
+  const std::string refunds = "POST /v1/refunds";
+  const cli::Played played =
+      play_scene("refund", plan_of("refund", refunds, "do nothing, and store a 500"));
+  EXPECT_EQ(played.report.verdict, properties::Verdict::holds);
+  EXPECT_TRUE(site_in(played, refunds).calls.front().outcome.starts_with("500"));
+  EXPECT_GT(played.report.probes.at("bank_api.error_repeated_under_its_key"), 0U);
+}
+
+TEST(Scenes, ALongPauseOutlastsTheKeysOfTheProvider) {
+  const cli::Played played =
+      play_scene("payout_provider", plan_of("payout_provider", "GET /v1/transfers",
+                                            "pause the caller after, for 100 s"));
+  EXPECT_EQ(played.report.verdict, properties::Verdict::holds);
+  const std::int64_t struck_us = played.seen.struck_us.at(0);
+  EXPECT_GT(struck_us, 0);
+  EXPECT_GE(played.report.last_fault.time_since_epoch(),
+            std::chrono::microseconds(struck_us) + std::chrono::seconds(99));
+}
+
+TEST(Scenes, MistakesInTheirFilesAreNamed) {
+  const cli_test::Folder folder;
+  const auto expect_refused = [&](const std::string& scene, const std::string& words) {
+    const std::string file = folder.write("s.json", R"({"like": "tiny", "scene": )" + scene + "}");
+    cli_test::expect_refused({"run", "--scenario", file}, words);
+  };
+  const std::string nobody = R"("workload": {"version": 1, "users": []})";
+  expect_refused("{}", "scene: workload");
+  expect_refused("{" + nobody + R"(, "drill": "fire"})", "none, refunds, restore or old_records");
+  expect_refused("{" + nobody + R"(, "drill": "restore"})", "provider is not true");
+  expect_refused("{" + nobody + R"(, "drill": "old_records"})", "guards_bootstrap is not true");
+}
+
+TEST(Scenes, ACampaignAimsBesideItsSeedsAndGoesOnWhereItHasEnded) {
+  const cli_test::Folder folder;
+  const auto campaign = [&] {
+    const Ended ended =
+        run_drawproof({"fuzz", "--scenario", "purchase_bank", "--search", "aimed", "--seed-base",
+                       "7", "--runs", "12", "--repeat", "30", "--jobs", "1", "--json", "--db",
+                       folder.path() + "/c.db", "--findings", folder.path()});
+    EXPECT_EQ(ended.code, 0) << ended.err;
+    EXPECT_FALSE(cli_test::after(ended.err, "Runs           ").starts_with("0 ")) << ended.err;
+    return faults::parse_json(ended.out, "report").at("aimed");
+  };
+  const faults::Json first = campaign();
+  EXPECT_GT(first.at("tried").get<int>(), 10);
+  EXPECT_NE(first.at("left").dump().find("purchase_bank_silent, seed 7, "), std::string::npos);
+  EXPECT_GT(campaign().at("tried").get<int>(), first.at("tried").get<int>());
+}
+
+TEST(Scenes, TheDefaultCampaignHasThemAll) {
+  const cli_test::Folder folder;
+  const Ended ended = run_drawproof({"fuzz", "--time", "1ms", "--db", folder.path() + "/c.db",
+                                     "--findings", folder.path()});
+  EXPECT_NE(ended.out.find("--search aimed"), std::string::npos) << ended.out;
+  const std::vector<properties::Scenario> scenes =
+      cli::scenes_of(properties::load_scenario("mixed"));
+  for (const properties::Scenario& scene : cli::shipped_scenes()) {
+    EXPECT_EQ(std::ranges::count(scenes, scene.name, &properties::Scenario::name), 1);
+  }
+}
+
+TEST(Scenes, ProveTriesEachKindOfAimedFault) {
+  const cli_test::Folder folder;
+  const Ended ended = run_drawproof({"prove", "--only", "calls", "--scenario", "old_records_bank",
+                                     "--until", "2.2", "--json", "--findings",
+                                     folder.path()});
+  EXPECT_EQ(ended.code, 0) << ended.out << ended.err;
+  const faults::Json searches = faults::parse_json(ended.out, "report").at("searches");
+  ASSERT_EQ(searches.size(), 1U);
+  for (const char* const kind : {"losses", "delays", "other answers", "faults of machines"}) {
+    EXPECT_GT(searches.at(0).at("counts").value(kind, 0), 0) << kind;
+  }
+  cli_test::expect_refused({"prove", "--only", "calls", "--buyers", "1"}, "with --scenario");
+}
+
+}  // namespace
+}  // namespace scenes_test
