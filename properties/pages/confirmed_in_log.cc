@@ -1,6 +1,6 @@
 // S84: what a page confirms is in the log at that moment, whether or not anybody relies on it
-// later: an account, a password, a second factor, recovery codes, a limit, a break and a payout. S9 and
-// S52 do the same for purchases, and S58 for staff.
+// later: an account, a password, a second factor, recovery codes, a limit, a break and a payout. S9
+// and S52 do the same for purchases, and S58 for staff.
 //
 // Oracle: the commands that the ledger has accepted since the form was sent. Blind: whether the
 // stored password, key and limit are the right ones, which S54 to S57 judge; sign-outs.
@@ -73,8 +73,8 @@ class ConfirmedInLog final : public OccasionalProperty {
   void on_page(simnet::Time at, const lottery::PlayerRead& read) {
     const auto known = is_in_log_.find({read.user, read.order});
     const std::string news = page_text::between(read.text, "Status: ");
-    if ((read.order == "/limits" || read.order == "/breaks" || read.order == "/payouts") && known != is_in_log_.end() &&
-        news.starts_with("Your ")) {
+    if ((read.order == "/limits" || read.order == "/breaks" || read.order == "/payouts") &&
+        known != is_in_log_.end() && news.starts_with("Your ")) {
       expect(known->second, at, "{} says \"{}\", and that is not in the log",
              page_text::name_of(read), news);
     }

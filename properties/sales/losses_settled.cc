@@ -3,9 +3,9 @@
 // Oracle: the provider's journal, and what simulated staff have made there behind the ledger's back
 // (protocol/restore_events.h). A payout is taken from the balance of the user whom it names, before
 // the restore is confirmed. A charge goes back to the card, by a refund or a dispute, or else to a
-// balance. Each such charge is on record by then. No checkout stays open. Another lottery's payments are left alone. A ledger that is
-// empty beside such payments does not begin. Blind: a refund of the lost lottery that is still on
-// its way; whose payout a clerk says it was.
+// balance. Each such charge is on record by then. No checkout stays open. Another lottery's
+// payments are left alone. A ledger that is empty beside such payments does not begin. Blind: a
+// refund of the lost lottery that is still on its way; whose payout a clerk says it was.
 #include <algorithm>
 #include <map>
 #include <set>

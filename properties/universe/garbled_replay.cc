@@ -187,7 +187,9 @@ std::string first_difference(
     if (entry.index % kEntriesPerRead != 0) {
       continue;
     }
-    if (std::string difference = read_difference(queries_after(entry, reference), ledger, reference); !difference.empty()) {
+    if (std::string difference =
+            read_difference(queries_after(entry, reference), ledger, reference);
+        !difference.empty()) {
       return difference;
     }
   }
@@ -225,8 +227,8 @@ std::string difference_with_stray_facts(std::vector<lottery::Entry> entries, sim
     entries.emplace_back().now_us = now_us;
   }
   return first_difference(entries, compared, [&](lottery::Entry& entry, const auto& state) {
-    if (const auto* const report =
-            entry.commands.size() == 1 ? std::get_if<lottery::RecordWins>(entry.commands.data())
+    if (const auto* const report = entry.commands.size() == 1
+                                       ? std::get_if<lottery::RecordWins>(entry.commands.data())
                                        : nullptr) {
       entry.commands.insert(entry.commands.begin(), facts.with_mistake(*report));
     }

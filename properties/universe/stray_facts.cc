@@ -185,7 +185,8 @@ lottery::Command StrayFacts::about_the_books(const ReferenceLedger& state) {
       return lottery::ConfirmRestore{kClerk, kWhy};
     case 3:
     case 4:
-      return lottery::CorrectBalance{random_.ratio(1, 2) ? user : "user-1", id, nearly(std::int64_t{1000}), kClerk, kWhy};
+      return lottery::CorrectBalance{random_.ratio(1, 2) ? user : "user-1", id,
+                                     nearly(std::int64_t{1000}), kClerk, kWhy};
     case 5:
       return lottery::RecordStray{id, one_of({"charge", "payout"}), "", "", 100};
     case 6:

@@ -1,5 +1,6 @@
 // add_switches CATALOGUE FOLDER FILE=SOURCE...: writes FOLDER/FILE, a copy of SOURCE with a switch
-// for each bug or guard that the catalogue has in FILE. A copy that is right already is not touched.
+// for each bug or guard that the catalogue has in FILE. A copy that is right already is not
+// touched.
 #include <filesystem>
 #include <fstream>
 #include <iostream>

@@ -88,9 +88,9 @@ TEST(Scenes, AStoredErrorMakesTheCashierTakeTheNextKey) {
 }
 
 TEST(Scenes, ALongPauseOutlastsTheKeysOfTheProvider) {
-  const cli::Played played =
-      play_scene("payout_provider", plan_of("payout_provider", "GET /v1/transfers",
-                                            "pause the caller after, for 100 s"));
+  const cli::Played played = play_scene(
+      "payout_provider",
+      plan_of("payout_provider", "GET /v1/transfers", "pause the caller after, for 100 s"));
   EXPECT_EQ(played.report.verdict, properties::Verdict::holds);
   const std::int64_t struck_us = played.seen.struck_us.at(0);
   EXPECT_GT(struck_us, 0);
@@ -130,8 +130,8 @@ TEST(Scenes, ACampaignAimsBesideItsSeedsAndGoesOnWhereItHasEnded) {
 
 TEST(Scenes, TheDefaultCampaignHasThemAll) {
   const cli_test::Folder folder;
-  const Ended ended = run_drawproof({"fuzz", "--time", "1ms", "--db", folder.path() + "/c.db",
-                                     "--findings", folder.path()});
+  const Ended ended = run_drawproof(
+      {"fuzz", "--time", "1ms", "--db", folder.path() + "/c.db", "--findings", folder.path()});
   EXPECT_NE(ended.out.find("--search aimed"), std::string::npos) << ended.out;
   const std::vector<properties::Scenario> scenes =
       cli::scenes_of(properties::load_scenario("mixed"));
@@ -143,8 +143,7 @@ TEST(Scenes, TheDefaultCampaignHasThemAll) {
 TEST(Scenes, ProveTriesEachKindOfAimedFault) {
   const cli_test::Folder folder;
   const Ended ended = run_drawproof({"prove", "--only", "calls", "--scenario", "old_records_bank",
-                                     "--until", "2.2", "--json", "--findings",
-                                     folder.path()});
+                                     "--until", "2.2", "--json", "--findings", folder.path()});
   EXPECT_EQ(ended.code, 0) << ended.out << ended.err;
   const faults::Json searches = faults::parse_json(ended.out, "report").at("searches");
   ASSERT_EQ(searches.size(), 1U);

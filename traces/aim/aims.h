@@ -27,7 +27,8 @@ std::vector<Aim> aims_at(const SeenSite& seen, const Targets& targets);
 std::vector<Aim> every_aim_at(const SeenSite& seen, const Targets& targets);
 
 // What follows from a run with this aim: holds that end just before and after the time limit of the
-// caller, or a longer one if it has shown none; the longest pause or partition. `seen`: its site in that run.
+// caller, or a longer one if it has shown none; the longest pause or partition. `seen`: its site in
+// that run.
 std::vector<Aim> aims_after(const Aim& tried, const SeenSite& seen, const Targets& targets);
 
 // By how much the time of faults must grow, for this one to have its whole length.

@@ -80,11 +80,11 @@ Search::Run Search::pack(const std::vector<std::size_t>& order) {
     if (!run.entries.empty() && (entry.path != run.path || count == kMostFaults)) {
       continue;
     }
-    const std::pair site(entry.aim.site, targets_of(entry.path).is_small ? number_in(entry.aim) : 0);
+    const std::pair site(entry.aim.site,
+                         targets_of(entry.path).is_small ? number_in(entry.aim) : 0);
     const bool is_alone = entry.state == State::waiting_alone;
     const bool fits = entry.state == State::waiting &&
-                      count + entry.aim.faults.size() <= kMostFaults &&
-                      !sites.contains(site) &&
+                      count + entry.aim.faults.size() <= kMostFaults && !sites.contains(site) &&
                       !(has_step && steps_a_clock(entry.aim.faults));
     if (run.entries.empty() ? !is_alone && entry.state != State::waiting : !fits) {
       continue;
@@ -116,7 +116,9 @@ std::vector<Planned> Search::next_round() {
                                       share_.most_runs - planned_runs_);
   // Another seed is of no use to a project whose first run shows no site. These runs are a round of
   // their own, so that all shards know the same when they deal the aims.
-  const std::uint64_t calm_runs = planned_runs_ < scenes_.size() ? scenes_.size() : sites_ > 0 ? calm_paths_ : 0;
+  const std::uint64_t calm_runs = planned_runs_ < scenes_.size() ? scenes_.size()
+                                  : sites_ > 0                   ? calm_paths_
+                                                                 : 0;
   for (std::uint64_t path = planned_runs_; path < calm_runs && round_.size() < size; ++path) {
     round_.push_back({.path = path, .entries = {}, .plan = {}});
   }
@@ -140,7 +142,8 @@ std::vector<Planned> Search::next_round() {
 void Search::learn(std::size_t run, const std::string& seen) {
   ++runs_;
   const Run& made = round_.at(run);
-  if (const auto read = seen_from_text(seen, targets_of(made.path).services.size(), made.plan.faults.size())) {
+  if (const auto read =
+          seen_from_text(seen, targets_of(made.path).services.size(), made.plan.faults.size())) {
     learn_of_aims(made, *read);
     learn_of_sites(made, *read);
   }
@@ -206,14 +209,18 @@ void Search::learn_of_sites(const Run& run, const Seen& seen) {
 
 // The faults of the run that have struck before the first call of the site.
 std::size_t Search::path_to(const SeenSite& site, const Run& run, const Seen& seen) {
-  Path path{.scene = paths_[run.path].scene, .seed = paths_[run.path].seed, .faults = {}, .depth = paths_[run.path].depth + 1};
+  Path path{.scene = paths_[run.path].scene,
+            .seed = paths_[run.path].seed,
+            .faults = {},
+            .depth = paths_[run.path].depth + 1};
   for (std::size_t i = 0; i < run.plan.faults.size(); ++i) {
     if (seen.struck_us.at(i) >= 0 && seen.struck_us[i] <= site.calls.front().at_us) {
       path.faults.push_back(run.plan.faults[i]);
     }
   }
-  const auto same = std::ranges::find_if(
-      paths_, [&](const Path& it) { return it.scene == path.scene && it.seed == path.seed && it.faults == path.faults; });
+  const auto same = std::ranges::find_if(paths_, [&](const Path& it) {
+    return it.scene == path.scene && it.seed == path.seed && it.faults == path.faults;
+  });
   if (same != paths_.end()) {
     return static_cast<std::size_t>(same - paths_.begin());
   }
@@ -253,7 +260,8 @@ void Search::add(std::vector<Aim> aims, std::size_t path, int more_rank) {
       continue;
     }
     aim.rank += more_rank + rank_for_repetition(aim, targets_of(path));
-    if (const faults::Fault& fault = aim.faults.front(); !strikes_one_call(fault) && !targets_of(path).is_small) {
+    if (const faults::Fault& fault = aim.faults.front();
+        !strikes_one_call(fault) && !targets_of(path).is_small) {
       aim.rank += std::min(on_machines_[{path, aim.what, fault.hosts}]++, kMostForRepetition);
     }
     entries_.push_back({.aim = std::move(aim), .path = path});

@@ -60,7 +60,7 @@ struct Targets {
   // Its few clients do the same independently. So an aim strikes one call, and a run has different
   // aims at the calls of one site.
   bool is_small = false;
-  bool may_prolong_faults = true;     // so that a long one has its full length
+  bool may_prolong_faults = true;  // so that a long one has its full length
   bool may_repeat = true;
   bool may_repeat_posts = false;                 // those of clients that have no idempotency key
   std::vector<std::string> never_repeated = {};  // patterns of operations, as for fnmatch(3)

@@ -68,7 +68,9 @@ Watch::Watch(simnet::World& world, const traces::Redactor& redactor, Options opt
     : world_(world),
       redactor_(redactor),
       kind_of_(std::move(options.kind_of)),
-      live_(world, [this](const calls::Live::Passing& passing) { pass(passing); }, std::move(options.calls)) {}
+      live_(
+          world, [this](const calls::Live::Passing& passing) { pass(passing); },
+          std::move(options.calls)) {}
 
 // A trace stores it, so it is short and has no secrets. Each script of Redis is an operation of its
 // own, as each statement of SQL is.

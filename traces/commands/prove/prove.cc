@@ -64,7 +64,9 @@ int prove(const System& system, Prover& prover, const ProveOptions& options) {
   if (how.faults == 2 && options.only == "orders") {
     throw faults::InputError("--faults: it is about faults, and these options try none");
   }
-  const auto has = [&](const char* search) { return options.only.empty() || options.only == search; };
+  const auto has = [&](const char* search) {
+    return options.only.empty() || options.only == search;
+  };
   std::vector<FaultSpace> spaces =
       how.faults > 0 && has("faults") ? prover.universes(how) : std::vector<FaultSpace>();
   for (const FaultSpace& space : spaces) {
@@ -136,7 +138,9 @@ CLI::App& prove_command(CLI::App& program, const Choose& choose, const std::stri
   const auto add = [&](const char* name, std::string& value, const char* help) {
     return command.add_option(name, value, help)->capture_default_str();
   };
-  add("--only", options->only, "Search only the orders of events, or only the faults at each message and task. Or\nsearch the faults that are aimed at the calls of scenes, which is no part of the default")
+  add("--only", options->only,
+      "Search only the orders of events, or only the faults at each message and task. Or\nsearch "
+      "the faults that are aimed at the calls of scenes, which is no part of the default")
       ->check(CLI::IsMember({"orders", "faults", "calls"}));
   add("--faults", options->faults,
       "1: every single fault. 2: then every pair of faults along the paths of the users'\n"

@@ -75,9 +75,7 @@ struct Prover {
   virtual std::vector<std::function<Proof()>> orders(const Proving& /*how*/) { return {}; }
   virtual std::vector<FaultSpace> universes(const Proving& how) = 0;
   // Those with FaultSpace::calls.
-  virtual std::vector<FaultSpace> scenes(const Proving& /*how*/) {
-    return {};
-  }
+  virtual std::vector<FaultSpace> scenes(const Proving& /*how*/) { return {}; }
 };
 
 void add_prove(CLI::App& program, const System& system, std::shared_ptr<Prover> prover,

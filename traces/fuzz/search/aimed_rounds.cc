@@ -25,8 +25,11 @@ void AimedRounds::begin_round() {
             simnet::StreamKey(simnet::hash_bytes(to_json(run.plan).dump())).at(planned_++) | 1U};
     const std::size_t index = round_.size();
     const std::size_t faults = run.plan.faults.size();
-    const Task& task = round_.emplace_back(
-        Task{.scenario = targets.scenario, .seed = run.seed, .branch = {label}, .aimed = std::move(run.plan), .scene = run.scene});
+    const Task& task = round_.emplace_back(Task{.scenario = targets.scenario,
+                                                .seed = run.seed,
+                                                .branch = {label},
+                                                .aimed = std::move(run.plan),
+                                                .scene = run.scene});
     const std::string seen = campaign_.seen_in_aimed_run(task);
     if (aim::seen_from_text(seen, targets.services.size(), faults)) {
       seen_[index] = seen;

@@ -25,7 +25,8 @@ std::vector<aim::Misbehaviour> misbehaviours_of_provider() {
   const Patterns refunds{"POST /v1/refunds"};
   const Patterns transfers{"POST /v1/transfers"};
   const Patterns moves{"POST */confirm", "POST /pay/*", "POST /v1/refunds", "POST /v1/transfers"};
-  const auto way = [](const char* what, const bank::Trouble& trouble, const Patterns& at, int rank) {
+  const auto way = [](const char* what, const bank::Trouble& trouble, const Patterns& at,
+                      int rank) {
     return aim::Misbehaviour{.what = what,
                              .setting = std::string(trouble.setting),
                              .value = kAlways_ppm,
@@ -62,21 +63,20 @@ std::vector<aim::Misbehaviour> misbehaviours_of_bank() {
                              .operations = {"POST /v1/*"},
                              .rank = rank};
   };
-  return {
-      way("carry it out, fail, and send an event", "bank.fail_after_ppm", kAlways_ppm,
-          2 * kOneCall_ms, 0),
-      way("carry it out slowly", "bank.latency_ms", kLag_ms, kOneCall_ms, 1),
-      way("forget its key", "bank.forget_ppm", kAlways_ppm, 2 * kOneCall_ms, 2),
-      way("hide its outcome", "bank.query_lag_ms", kLag_ms, kLag_ms, 3),
-      way("list its row late", "bank.settlement_lag_ms", kLag_ms, kLag_ms, 3)};
+  return {way("carry it out, fail, and send an event", "bank.fail_after_ppm", kAlways_ppm,
+              2 * kOneCall_ms, 0),
+          way("carry it out slowly", "bank.latency_ms", kLag_ms, kOneCall_ms, 1),
+          way("forget its key", "bank.forget_ppm", kAlways_ppm, 2 * kOneCall_ms, 2),
+          way("hide its outcome", "bank.query_lag_ms", kLag_ms, kLag_ms, 3),
+          way("list its row late", "bank.settlement_lag_ms", kLag_ms, kLag_ms, 3)};
 }
 
 bool is_about_money(const std::string& operation) {
   static const Patterns kOperations{
-      "*hold*",         "*pay*",         "*cancel*",      "*spend*",       "*withdraw*",
-      "*record_*",      "*bank*",        "*refund*",      "*settle*",      "*restore*",
-      "*dispute*",      "*prizes*",      "*close_draw*",  "read money",    "read matters",
-      "read provider",  "read due",      "read unbooked", "GET /records"};
+      "*hold*",        "*pay*",    "*cancel*",      "*spend*",     "*withdraw*",
+      "*record_*",     "*bank*",   "*refund*",      "*settle*",    "*restore*",
+      "*dispute*",     "*prizes*", "*close_draw*",  "read money",  "read matters",
+      "read provider", "read due", "read unbooked", "GET /records"};
   return std::ranges::any_of(kOperations, [&](const std::string& pattern) {
     return ::fnmatch(pattern.c_str(), operation.c_str(), 0) == 0;
   });

@@ -99,7 +99,8 @@ class LotteryProver final : public commands::Prover {
     }
     std::vector<properties::Scenario> chosen = shipped_scenes();
     if (command_->count("--scenario") != 0) {
-      chosen = {properties::scenario_of_seed(properties::load_scenario(universe_.scenario), how.seed)};
+      chosen = {
+          properties::scenario_of_seed(properties::load_scenario(universe_.scenario), how.seed)};
     }
     std::vector<commands::FaultSpace> spaces;
     for (const properties::Scenario& scene : chosen) {

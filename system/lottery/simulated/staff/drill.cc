@@ -123,7 +123,8 @@ env::awaitable<void> Drill::settle(std::size_t desk, StrayView stray) {
   if (stray.kind == "charge" && (way >> (1 + (2 * desk))) % 4 == 0) {
     co_return;
   }
-  const std::string customer = stray.kind == "payout" || (way + desk) % 2 == 0 ? options_.customer : "";
+  const std::string customer =
+      stray.kind == "payout" || (way + desk) % 2 == 0 ? options_.customer : "";
   std::string target = "/settle";
   std::string body = rpc::encode(SettleStray{stray.movement, customer, clerk_at(desk), "a drill"});
   co_await insist(desk, std::move(target), std::move(body));
