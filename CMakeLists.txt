@@ -178,7 +178,8 @@ if(DRAWPROOF_LOTTERY)
   include(system/lottery/page/page.cmake)
   drawproof_library(serve      system/serve   COLD ROOMS backup watch DEPS real lottery input ${SODIUM_LIBRARY})
   drawproof_library(properties properties
-    ROOMS evidence sales draws replication traffic pages accounts monitors monitors/raft reference universe universe/mix
+    ROOMS evidence sales draws replication traffic pages accounts monitors monitors/raft reference universe universe/garbled
+      universe/mix
     DEPS lottery sim_env faults linearizability)
   set_source_files_properties(${PROJECT_SOURCE_DIR}/properties/catalogue.cc  # it only declares the classes
     PROPERTIES SKIP_UNITY_BUILD_INCLUSION ON)

@@ -19,7 +19,7 @@ stages=(
   "bugs            16 each stored seed holds without its bug; bugs do not show without their faults; most explanations show them"
   "causes           6 explanations name exactly the faults that are needed, for half of the planted bugs that need one"
   "proofs          14 larger bounds of prove, a share of the pairs of faults, and the planted bugs that it must find"
-  "generated_bugs   5 the generated universes alone catch each planted bug of S1 to S4"
+  "generated_bugs   5 the generated universes alone catch each planted bug of S1 to S4; with --large, fuzz catches missing guards"
   "demos            4 tests/demo with a crash, non-determinism, a bug that only its scenario shows, and a wrong id"
   "release          2 ten universes with the installed program on twelve simulated machines"
   "release_bugs     8 bugs that only the real program has"
@@ -132,7 +132,7 @@ causes() {
 
 proofs() {
   local parts=(orders_bugs faults_bugs trials large faults)
-  ((!is_large)) || parts+=(largest)
+  ((!is_large)) || parts+=(largest calls)
   tests/proofs "$build" "${parts[@]}"
 }
 
@@ -141,6 +141,11 @@ generated_bugs() {
   local seeds
   mapfile -t seeds < <(seq "$(size 1 3)")
   tests/generated_bugs "$build" "${seeds[@]}"
+  if ((is_large)); then
+    build_targets guards
+    tests/guards "$build" --count
+    tests/guards "$build"
+  fi
 }
 
 demos() {

@@ -11,9 +11,9 @@
 #include <type_traits>
 #include <vector>
 
+#include "properties/catalogue.h"
 #include "properties/evidence/book_rows.h"
 #include "properties/evidence/sentence.h"
-#include "properties/catalogue.h"
 #include "simnet/time.h"
 #include "system/env/event.h"
 #include "system/input/format.h"
@@ -51,7 +51,7 @@ struct Span {
   simnet::Time until;
 };
 
-// See universe/garbled_replay.h.
+// See universe/garbled/garbled_replay.h.
 struct GarbledReplay {
   std::uint64_t commands = 0;  // whose replies were compared
   std::string difference;      // between ledger and reference; empty: there is none

@@ -1,7 +1,7 @@
 // S60: the ledger's rules treat garbled commands as specified, and none of them stops the ledger.
 //
-// Oracle: the reference, in a second pass over the log (universe/garbled_replay.h). Blind: the
-// archive, which a ledger in memory lacks; what services make of the replies.
+// Oracle: the reference, in a second pass over the log (universe/garbled/garbled_replay.h). Blind:
+// the archive, which a ledger in memory lacks; what services make of the replies.
 #include "properties/evidence/property.h"
 
 namespace properties {

@@ -35,6 +35,8 @@ class LossesSettled final : public OccasionalProperty {
       } else if (!lost->user.empty()) {
         users_[lost->reference] = lost->user;
       }
+    } else if (event.as<lottery::NeighbourPays>() != nullptr) {
+      ++of_neighbours_;
     } else if (const auto* ended = event.as<lottery::RestoreEnded>()) {
       on_ended(at, *ended);
       judge_charges(at, evidence.reference);
@@ -86,8 +88,10 @@ class LossesSettled final : public OccasionalProperty {
   // may make a page as short as two.
   void judge_charges(simnet::Time at, const Reference& reference) {
     constexpr std::ptrdiff_t kAlwaysSearched = 20;
-    const auto charges = std::ranges::count_if(
-        reference.provider_rows(), [](const auto& row) { return row.second.kind == "charge"; });
+    const auto charges =
+        of_neighbours_ + std::ranges::count_if(reference.provider_rows(), [](const auto& row) {
+          return row.second.kind == "charge";
+        });
     for (const std::string& movement : std::exchange(charges_to_find_, {})) {
       expect(on_record_.contains(movement) || charges > kAlwaysSearched, at,
              "the restore is confirmed, and the ledger has no record of the lost charge for {}",
@@ -133,6 +137,7 @@ class LossesSettled final : public OccasionalProperty {
   }
 
   bool has_older_payments_ = false;           // than the first entry of the log
+  std::ptrdiff_t of_neighbours_ = 0;          // payments
   std::map<std::string, std::string> users_;  // by lost payout
   std::set<std::string> charges_to_find_;     // movements from before the latest restore
   std::set<std::string> on_record_;           // movements

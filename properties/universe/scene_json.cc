@@ -26,6 +26,10 @@ Scene scene_from_json(const faults::Json& json, const std::string& where,
   if (scene.drill == old_records && !scenario.guards_bootstrap) {
     fields.fail("drill", "another one, because guards_bootstrap is not true");
   }
+  // Then the ledger begins beside another lottery, or its app servers do not know the provider.
+  if (scene.drill == old_records && (scenario.has_limits || scenario.provider_from_s > 0)) {
+    fields.fail("drill", "another one, because the scenario has limits or provider_from_s");
+  }
   fields.finish();
   return scene;
 }

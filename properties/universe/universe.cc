@@ -6,7 +6,7 @@
 #include "properties/replication/log_time.h"
 #include "properties/universe/deployment.h"
 #include "properties/universe/final_disk.h"
-#include "properties/universe/garbled_replay.h"
+#include "properties/universe/garbled/garbled_replay.h"
 #include "properties/universe/steady.h"
 #include "system/lottery/protocol/player_events.h"
 #include "system/replica/events.h"

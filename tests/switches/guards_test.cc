@@ -9,6 +9,10 @@
 #include <set>
 #include <sstream>
 
+#include "tests/switches/guard.h"
+
+bool switches::bug_is_on(std::string_view id) { return id == "forgotten" || id == kNoBug; }
+
 namespace guards_test {
 namespace {
 
@@ -40,8 +44,18 @@ TEST(Guards, OneThatDoesNotFitIsRefusedByItsName) {
             "guard b: its condition overlaps another in till.cc");
 }
 
-// The program with these guards is built only by tests/nightly, so an edit that outdates the list
-// would otherwise go unnoticed.
+TEST(Guards, OneThatIsOffNeverActsAndTheOthersAreCountedWhenTheyDo) {
+  probe::Counts counts;
+  const probe::Recording recording(counts);
+  EXPECT_FALSE(switches::guard<"guard.forgotten">(true, true));
+  EXPECT_TRUE(switches::guard<"guard.forgotten">(false, false));
+  EXPECT_TRUE(switches::guard<"guard.kept">(true, false));
+  EXPECT_FALSE(switches::guard<"guard.kept">(false, false));
+  EXPECT_EQ(counts.by_name().at("guard.kept"), 1U);
+}
+
+// The program with these guards is built only by `tests/nightly --large`, so an edit that outdates
+// the list would otherwise go unnoticed.
 TEST(Guards, ThoseOfTheLotteryFitItsSources) {
   const std::string root = DRAWPROOF_SOURCE_DIR "/";
   const auto all = nlohmann::json::parse(std::ifstream(root + "properties/guards.json"));

@@ -119,7 +119,7 @@ TEST(Scenes, ACampaignAimsBesideItsSeedsAndGoesOnWhereItHasEnded) {
                        "7", "--runs", "12", "--repeat", "30", "--jobs", "1", "--json", "--db",
                        folder.path() + "/c.db", "--findings", folder.path()});
     EXPECT_EQ(ended.code, 0) << ended.err;
-    EXPECT_FALSE(cli_test::after(ended.err, "Runs           ").starts_with("0 ")) << ended.err;
+    EXPECT_GT(std::stoi(cli_test::after(ended.err, "Runs           ")), 0) << ended.err;
     return faults::parse_json(ended.out, "report").at("aimed");
   };
   const faults::Json first = campaign();
@@ -128,15 +128,23 @@ TEST(Scenes, ACampaignAimsBesideItsSeedsAndGoesOnWhereItHasEnded) {
   EXPECT_GT(campaign().at("tried").get<int>(), first.at("tried").get<int>());
 }
 
-TEST(Scenes, TheDefaultCampaignHasThemAll) {
+TEST(Scenes, TheDefaultCampaignIsAimed) {
   const cli_test::Folder folder;
   const Ended ended = run_drawproof(
       {"fuzz", "--time", "1ms", "--db", folder.path() + "/c.db", "--findings", folder.path()});
+  EXPECT_EQ(ended.code, 0) << ended.err;
   EXPECT_NE(ended.out.find("--search aimed"), std::string::npos) << ended.out;
-  const std::vector<properties::Scenario> scenes =
-      cli::scenes_of(properties::load_scenario("mixed"));
+}
+
+TEST(Scenes, ACampaignOfMixedHasThemAll) {
+  const cli_test::Folder folder;
+  const Ended ended =
+      run_drawproof({"fuzz", "--search", "aimed", "--seed-base", "1", "--runs", "30", "--jobs", "1",
+                     "--json", "--db", folder.path() + "/c.db", "--findings", folder.path()});
+  EXPECT_EQ(ended.code, 0) << ended.err;
+  const std::string left = faults::parse_json(ended.out, "report").at("aimed").at("left").dump();
   for (const properties::Scenario& scene : cli::shipped_scenes()) {
-    EXPECT_EQ(std::ranges::count(scenes, scene.name, &properties::Scenario::name), 1);
+    EXPECT_NE(left.find('"' + scene.name + ", seed "), std::string::npos) << scene.name;
   }
 }
 
@@ -151,6 +159,7 @@ TEST(Scenes, ProveTriesEachKindOfAimedFault) {
     EXPECT_GT(searches.at(0).at("counts").value(kind, 0), 0) << kind;
   }
   cli_test::expect_refused({"prove", "--only", "calls", "--buyers", "1"}, "with --scenario");
+  cli_test::expect_refused({"prove", "--only", "calls", "--from", "1000"}, "--from: expected less");
 }
 
 }  // namespace

@@ -314,7 +314,13 @@ std::vector<Aim> one_call_per_outcome(const Aim& aim, const SeenSite& seen, std:
 // because they are those of leases and keys.
 std::optional<Aim> longest_outage_after(const Aim& tried, const Targets& targets) {
   const faults::Fault& fault = tried.faults.front();
-  const std::int64_t longest_ms = targets.longest_outage.count();
+  // Requests wait for a paused provider, so for them its pause is a hold.
+  const Service& callee = targets.services[tried.site.callee];
+  const bool holds_payments = callee.is_provider && fault.hosts == callee.machines;
+  const std::int64_t longest_ms =
+      std::min(targets.longest_outage,
+               holds_payments ? targets.longest_hold : targets.longest_outage)
+          .count();
   if ((fault.kind != Kind::pause && fault.kind != Kind::partition) || fault.for_ms >= longest_ms) {
     return std::nullopt;
   }

@@ -109,6 +109,15 @@ void judge_known(KnownTrace& known, const std::optional<traces::Trace>& result) 
   }
 }
 
+// Such a run has a scene or a longer scenario, whose own faults are settings.
+bool is_of_aimed_search(const traces::Trace& trace) {
+  const auto is_aimed = [](const faults::Fault& fault) { return fault.at_call.has_value(); };
+  return (trace.scenario.contains("scene") || std::ranges::any_of(trace.plan.faults, is_aimed)) &&
+         std::ranges::all_of(trace.plan.faults, [&](const faults::Fault& fault) {
+           return is_aimed(fault) || fault.kind == faults::Kind::setting;
+         });
+}
+
 // Whether a campaign with these scenarios could make the run. `run` keeps its traces in the same
 // folder, also those with a plan that nothing has to survive.
 bool is_of_scenarios(const System& system, const std::string& file, const std::string& folder,
@@ -121,8 +130,8 @@ bool is_of_scenarios(const System& system, const std::string& file, const std::s
       const traces::Trace whole = traces::read_trace_file(whole_file(file), system.reader);
       const traces::Trace drawn = system.parse(system.trace_of_dead(scenario, whole.seed, "dead"));
       const bool is_branch = std::ranges::any_of(whole.tape, simnet::Tape::is_reseed);
-      return whole.scenario == drawn.scenario &&
-             (is_branch || whole.plan.faults == drawn.plan.faults);
+      return is_of_aimed_search(whole) || (whole.scenario == drawn.scenario &&
+             (is_branch || whole.plan.faults == drawn.plan.faults));
     } catch (const faults::InputError&) {
       return false;
     }

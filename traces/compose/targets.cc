@@ -26,7 +26,7 @@ aim::Targets targets_of(const Project& project, std::chrono::milliseconds faults
     }
   }
   targets.longest_hold = project.longest_hold.value_or(aim::kUsualLongestHold);
-  targets.longest_outage = targets.longest_hold;
+  targets.longest_outage = std::min(targets.longest_outage, targets.longest_hold);
   targets.seeds = std::min(targets.seeds, project.seeds_per_boot);
   targets.may_prolong_faults = !project.duration;
   // A history lacks the copy of a write, so the effect of that copy would count as an anomaly.

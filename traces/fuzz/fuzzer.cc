@@ -8,7 +8,6 @@ namespace fuzz {
 namespace {
 
 constexpr std::int64_t kFlushEvery_us = 1'000'000;
-constexpr std::uint64_t kAimedPerOtherEvent = 1;
 constexpr std::int64_t kSaveCorpusEvery_us = 20'000'000;
 
 // In a search, --runs counts branches too, so Fuzzer::next() applies that limit.
@@ -88,7 +87,8 @@ bool Fuzzer::goes_on() {
   return !is_stopped();
 }
 
-// Seeds keep a quarter of the time or of the runs, because they find other failures.
+// Seeds find other failures. So they get half of the work beside small scenes, counted in events so
+// that it is reproducible. Otherwise they get the last quarter of the time or of the runs.
 bool Fuzzer::may_aim() const {
   if (!rounds_ || rounds_->is_over() || is_stopped()) {
     return false;
@@ -96,7 +96,7 @@ bool Fuzzer::may_aim() const {
   const std::optional<std::uint64_t> most = Schedule(options_.schedule).count();
   if (aiming_->is_beside_seeds) {
     return !time_is_over() && (!most || totals_.started < *most) &&
-           aimed_events_ <= kAimedPerOtherEvent * other_events_;
+           aimed_events_ <= other_events_;
   }
   return (options_.time_us == 0 || elapsed_us() < options_.time_us / 4 * 3) &&
          (!most || totals_.started < *most - (*most / 4));

@@ -51,7 +51,7 @@ class FaultSearch {
     }
     all_ = std::move(census->faults);
     if (all_.empty()) {
-      proof_.code = has_pairs_ || space_.calls ? kHolds : kInternalError;
+      proof_.code = has_pairs_ ? kHolds : kInternalError;
       proof_.message = fmt::format("in this time the run has nothing {}",
                                    has_pairs_ ? "on a causal path" : "that a fault may strike");
       return proof_;

@@ -69,6 +69,9 @@ int prove(const System& system, Prover& prover, const ProveOptions& options) {
   };
   std::vector<FaultSpace> spaces =
       how.faults > 0 && has("faults") ? prover.universes(how) : std::vector<FaultSpace>();
+  if (how.faults > 0 && options.only == "calls") {
+    spaces = prover.scenes(how);
+  }
   for (const FaultSpace& space : spaces) {
     if (const std::int64_t end_s = space.recipe.scenario.at("duration_s");
         how.from_ms >= end_s * 1000) {
@@ -76,9 +79,6 @@ int prove(const System& system, Prover& prover, const ProveOptions& options) {
           fmt::format("--from: expected less than {} s, after which no fault strikes, got {}",
                       end_s, options.from));
     }
-  }
-  if (how.faults > 0 && options.only == "calls") {
-    spaces = prover.scenes(how);
   }
   std::vector<std::function<Proof()>> searches;
   if (has("orders")) {
@@ -144,7 +144,8 @@ CLI::App& prove_command(CLI::App& program, const Choose& choose, const std::stri
       ->check(CLI::IsMember({"orders", "faults", "calls"}));
   add("--faults", options->faults,
       "1: every single fault. 2: then every pair of faults along the paths of the users'\n"
-      "requests, and at the calls about payments. 0: leave these searches out");
+      "requests, or with --only calls at the calls to those who move the money.\n"
+      "0: leave these searches out");
   add("--seed", options->seed, "Of the run that the faults strike")->group(kOfFaults);
   add("--lasts", options->lasts, "How long a delay, a partition or an outage lasts")
       ->group(kOfFaults);

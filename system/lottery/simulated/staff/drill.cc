@@ -14,6 +14,7 @@ namespace {
 constexpr env::Duration kDrillPause = std::chrono::milliseconds(500);
 constexpr env::Duration kReconcileEvery = std::chrono::seconds(3);
 constexpr env::Duration kDeskTimeout = std::chrono::seconds(10);
+constexpr env::Duration kRivalWaits = std::chrono::seconds(6);
 constexpr std::size_t kClerks = 2;
 
 std::string clerk_at(std::size_t desk) { return "clerk-" + std::to_string(desk + 1); }
@@ -90,9 +91,11 @@ env::awaitable<void> Drill::restore() {
   }
 }
 
-// The confirmation books the payouts that name their user. Only the others are settled by hand.
+// The confirmation books the payouts that name their user. Only the others are settled by hand. The
+// second clerk confirms only when the first takes long, or would make up for each of its failures.
 env::awaitable<void> Drill::reconcile(std::size_t desk) {
   constexpr int kUnsettledPayouts = 409;
+  const env::Instant confirms_from = env_.now() + (desk == 0 ? env::Duration() : kRivalWaits);
   for (bool has_named_payouts = true;;) {
     const std::optional<MattersView> read = co_await all_strays(&ledger_);
     const MattersView matters = read.value_or(MattersView());
@@ -101,7 +104,7 @@ env::awaitable<void> Drill::reconcile(std::size_t desk) {
         co_await settle(desk, stray);
       }
     }
-    if (matters.restored_us != 0) {
+    if (matters.restored_us != 0 && env_.now() >= confirms_from) {
       std::string target = "/confirm-restore";
       std::string body = rpc::encode(ConfirmRestore{clerk_at(desk), "a drill"});
       const Reply reply = co_await insist(desk, std::move(target), std::move(body));

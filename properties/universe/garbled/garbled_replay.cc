@@ -1,4 +1,4 @@
-#include "properties/universe/garbled_replay.h"
+#include "properties/universe/garbled/garbled_replay.h"
 
 #include <algorithm>
 #include <functional>
@@ -6,8 +6,8 @@
 #include "properties/evidence/book_comparison.h"
 #include "properties/evidence/reply_difference.h"
 #include "properties/reference/replies.h"
-#include "properties/universe/garbler.h"
-#include "properties/universe/stray_facts.h"
+#include "properties/universe/garbled/garbler.h"
+#include "properties/universe/garbled/stray_facts.h"
 #include "system/lottery/ledger/ledger_reads.h"
 #include "system/lottery/protocol/entry_codec.h"
 #include "system/lottery/rules/ledger_state.h"

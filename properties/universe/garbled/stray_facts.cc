@@ -1,4 +1,4 @@
-#include "properties/universe/stray_facts.h"
+#include "properties/universe/garbled/stray_facts.h"
 
 #include <iterator>
 

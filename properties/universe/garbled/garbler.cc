@@ -1,4 +1,4 @@
-#include "properties/universe/garbler.h"
+#include "properties/universe/garbled/garbler.h"
 
 #include <algorithm>
 #include <array>
