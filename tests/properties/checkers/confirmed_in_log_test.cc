@@ -17,7 +17,7 @@ bool holds_for_account(const char* deed, const std::vector<lottery::Command>& st
   Stage stage;
   stage.emit(lottery::AccountAsked{"ada", 0, deed});
   for (const lottery::Command& command : stored) {
-    stage.commit({command});
+    stage.apply({command});
   }
   stage.emit(lottery::AccountAnswered{"ada", 0, "", "a-login", {"ab-cd"}});
   return stage.oracle.property("S84").holds();
@@ -28,7 +28,7 @@ bool holds_for_page(const char* form, const char* news,
   Stage stage;
   stage.emit(lottery::PlayerOrdered{"ada", form, ""});
   for (const lottery::Command& command : stored) {
-    stage.commit({command});
+    stage.apply({command});
   }
   stage.emit(
       lottery::PlayerRead{"ada", "/limits", 200, form, "key", std::string("Status: ") + news});
