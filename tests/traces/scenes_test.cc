@@ -105,7 +105,7 @@ TEST(Scenes, MistakesInTheirFilesAreNamed) {
     cli_test::expect_refused({"run", "--scenario", file}, words);
   };
   const std::string nobody = R"("workload": {"version": 1, "users": []})";
-  expect_refused("{}", "scene: workload");
+  expect_refused("{}", "scene.workload: expected");
   expect_refused("{" + nobody + R"(, "drill": "fire"})", "none, refunds, restore or old_records");
   expect_refused("{" + nobody + R"(, "drill": "restore"})", "provider is not true");
   expect_refused("{" + nobody + R"(, "drill": "old_records"})", "guards_bootstrap is not true");

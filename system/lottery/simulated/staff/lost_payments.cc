@@ -3,9 +3,9 @@
 #include <array>
 #include <utility>
 
+#include "system/lottery/protocol/events.h"
 #include "system/lottery/protocol/restore_events.h"
 #include "system/rpc/codec.h"
-#include "system/rpc/event.h"
 
 namespace lottery {
 namespace {
