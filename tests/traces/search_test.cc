@@ -103,7 +103,7 @@ TEST(LotterySearch, ABranchIsRepeatedInAnotherProgram) {
 
 TEST(LotterySearch, BadOptionsAreRefused) {
   expect_refused({"fuzz", "--search", "deep"},
-                 "--search: expected guided, branches or seeds, got \"deep\"");
+                 "--search: expected aimed, guided, branches or seeds, got \"deep\"");
   expect_refused({"load", "--pause", "1ms"}, "--pause: expected at least 100ms, got \"1ms\"");
 }
 
