@@ -109,7 +109,8 @@ void judge_known(KnownTrace& known, const std::optional<traces::Trace>& result) 
   }
 }
 
-// Such a run has a scene or a longer scenario, whose own faults are settings.
+// An aimed run cannot be compared with what its seed draws: its scenario is a scene, or lasts
+// longer. It is known by its faults, which are aimed ones and the scenario's own settings.
 bool is_of_aimed_search(const traces::Trace& trace) {
   const auto is_aimed = [](const faults::Fault& fault) { return fault.at_call.has_value(); };
   return (trace.scenario.contains("scene") || std::ranges::any_of(trace.plan.faults, is_aimed)) &&
@@ -131,7 +132,7 @@ bool is_of_scenarios(const System& system, const std::string& file, const std::s
       const traces::Trace drawn = system.parse(system.trace_of_dead(scenario, whole.seed, "dead"));
       const bool is_branch = std::ranges::any_of(whole.tape, simnet::Tape::is_reseed);
       return is_of_aimed_search(whole) || (whole.scenario == drawn.scenario &&
-             (is_branch || whole.plan.faults == drawn.plan.faults));
+                                           (is_branch || whole.plan.faults == drawn.plan.faults));
     } catch (const faults::InputError&) {
       return false;
     }

@@ -12,7 +12,7 @@
 namespace cli {
 namespace {
 
-// Adds the words without a digit, and without the underscore of an id such as "pi_abc".
+// Leaves out numbers and ids: words with a digit, or with a short prefix as in "pi_abc".
 void add_plain_words(std::string_view text, std::set<std::string_view>& words) {
   constexpr std::size_t kLongestPrefix = 4;
   const auto is_in_word = [](char c) {

@@ -92,7 +92,8 @@ env::awaitable<void> Drill::restore() {
 }
 
 // The confirmation books the payouts that name their user. Only the others are settled by hand. The
-// second clerk confirms only when the first takes long, or would make up for each of its failures.
+// second clerk waits before confirming. Otherwise that confirmation would do whatever a fault has
+// made the first one leave out, and hide the mistake.
 env::awaitable<void> Drill::reconcile(std::size_t desk) {
   constexpr int kUnsettledPayouts = 409;
   const env::Instant confirms_from = env_.now() + (desk == 0 ? env::Duration() : kRivalWaits);
