@@ -32,11 +32,29 @@ Pulse::Second& Pulse::at(simnet::Time time) {
   return seconds_[second];
 }
 
+void Pulse::note_read(simnet::Time now, const std::string& user, std::int64_t number) {
+  if (const auto earlier = looking_.find(user); earlier != looking_.end()) {
+    ++at(now).failed;
+    overtaken_[{user, earlier->second}] = now;
+  }
+  looking_[user] = number;
+}
+
+// A browser has several reads under way at once.
+void Pulse::note_answer(const std::string& user, std::int64_t number) {
+  if (const auto latest = looking_.find(user);
+      latest != looking_.end() && latest->second == number) {
+    looking_.erase(latest);
+  } else if (const auto earlier = overtaken_.extract({user, number})) {
+    --at(earlier.mapped()).failed;
+  }
+}
+
 void Pulse::observe(simnet::Time now, const env::EventRef& event) {
   if (const auto* looked = event.as<lottery::ClientLooked>()) {
-    at(now).failed += looking_.insert(looked->user).second ? 0 : 1;
+    note_read(now, looked->user, looked->look);
   } else if (const auto* saw = event.as<lottery::ClientSaw>()) {
-    looking_.erase(saw->user);
+    note_answer(saw->user, saw->look);
     ++at(now).answered;
   } else if (const auto* intent = event.as<lottery::UserIntent>()) {
     at(now).wishes += wished_.insert(intent->user + " " + intent->key).second ? 1 : 0;

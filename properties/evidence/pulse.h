@@ -1,13 +1,14 @@
 // What users ask for and get, second by second: the curves of a report, and the oracle of L6.
 //
-// A request fails when the browser has to repeat it because it got no definite answer in time, or
-// when a read gets no answer before the next one.
+// A request fails when the browser has to repeat it because it got no definite answer in time. A
+// read fails if it never gets an answer, and counts in the second of the user's next read.
 #pragma once
 
 #include <cstdint>
 #include <map>
 #include <set>
 #include <string>
+#include <utility>
 #include <vector>
 
 #include "simnet/time.h"
@@ -39,10 +40,14 @@ class Pulse {
 
  private:
   Second& at(simnet::Time time);
+  void note_read(simnet::Time now, const std::string& user, std::int64_t number);
+  void note_answer(const std::string& user, std::int64_t number);
 
   std::vector<Second> seconds_;
-  std::set<std::string> looking_;  // users whose read has no answer yet
-  std::set<std::string> wished_;   // keys of the holds that were announced
+  std::map<std::string, std::int64_t> looking_;  // by user, the latest read, if it has no answer
+  // By user and number, the earlier reads without an answer, with the second in which they count.
+  std::map<std::pair<std::string, std::int64_t>, simnet::Time> overtaken_;
+  std::set<std::string> wished_;  // keys of the holds that were announced
   std::set<std::string> servers_;
   std::map<std::size_t, std::int64_t> counts_;  // of servers, from that second on
 };

@@ -57,6 +57,18 @@ TEST_F(PulseTest, CountsWishesAnswersAndWhatNobodyAnswered) {
   EXPECT_EQ(pulse.between(0, 99).answered, 3);
 }
 
+TEST_F(PulseTest, ReadsThatOverlapAndAreAnsweredHaveNotFailed) {
+  tell(900, lottery::ClientLooked{"bob", 1, "/v1/balance", "session", 0});
+  tell(910, lottery::ClientLooked{"bob", 2, "/v1/purchases/p1.0", "session", 0});
+  tell(920, lottery::ClientLooked{"bob", 3, "/v1/balance", "session", 0});
+  tell(1010, lottery::ClientSaw{"bob", 3, 200, "{}", 2});
+  tell(1020, lottery::ClientSaw{"bob", 1, 200, "{}", 2});
+  EXPECT_EQ(pulse.between(0, 99).failed, 1) << "the second one";
+  tell(1030, lottery::ClientSaw{"bob", 2, 200, "{}", 2});
+  EXPECT_EQ(pulse.between(0, 99).failed, 0);
+  EXPECT_EQ(pulse.between(0, 99).answered, 3);
+}
+
 TEST_F(PulseTest, AfterTwentySecondsNineOfTenHaveToBeServed) {
   ask(0, 50, 5);
   ask(50, 100, 9);
