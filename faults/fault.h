@@ -106,6 +106,7 @@ enum class CallEffect : std::uint8_t {
   repeat_elsewhere,  // the same, to the next of the callees
   error,             // it is lost, and the caller gets the HTTP status `value` in its place
   error_and_hold,    // the same, but the request still arrives when the fault ends
+  stall,             // the answer arrives, and the guest's thread that reads it stops meanwhile
 };
 
 struct Fault {

@@ -9,7 +9,7 @@ namespace {
 constexpr std::int64_t kTriggerMax = 1'000'000'000;
 constexpr std::string_view kCallMoments[] = {"request", "answer"};
 constexpr std::string_view kCallEffects[] = {"lose",  "hold",          "repeat", "repeat_elsewhere",
-                                             "error", "error_and_hold"};
+                                             "error", "error_and_hold", "stall"};
 
 std::vector<std::string> read_names(Fields& fields, const char* name, std::string_view of_what,
                                     const std::set<std::string>* known) {
@@ -124,10 +124,13 @@ void read_effect(Fields& fields, Fault& fault) {
   }
   if ((repeats(fault) || answers_with_error(fault)) &&
       fault.at_call->operation.find(" /") == std::string::npos) {
-    fields.fail("effect", "lose or hold, because the other effects need a request of HTTP");
+    fields.fail("effect", "lose, hold or stall, because the other effects need a request of HTTP");
   }
   if (fault.effect == CallEffect::error_and_hold && fault.at_call->moment != CallMoment::request) {
     fields.fail("effect", "error, because at its answer the request has already arrived");
+  }
+  if (fault.effect == CallEffect::stall && fault.at_call->moment != CallMoment::answer) {
+    fields.fail("effect", "hold, because a thread is stalled only when it reads an answer");
   }
   if (answers_with_error(fault)) {
     fault.value = fields.integer_or("status", 500, 400, 599);

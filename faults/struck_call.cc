@@ -31,6 +31,10 @@ StruckCall::StruckCall(const Fault& fault, PassingCall call, simnet::World& worl
     world.at(world.now(), [this, status = fault.value] { answer_with(status); });
     return;
   }
+  if (effect_ == CallEffect::stall) {
+    stall_until(world.now() + std::chrono::milliseconds(fault.for_ms));
+    return;
+  }
   if (!repeats(fault)) {
     hold(call_.moment == CallMoment::request ? call_.callee_end : call_.caller_end);
     return;
@@ -64,6 +68,12 @@ void StruckCall::hold(simnet::EndId end) {
   if (simnet::TcpEnd* const found = world_.network().ends().find(end)) {
     found->hold_input();
     held_ = end;
+  }
+}
+
+void StruckCall::stall_until(simnet::Time until) {
+  if (simnet::TcpEnd* const caller = world_.network().ends().find(call_.caller_end)) {
+    caller->stall_reader_until(until);
   }
 }
 
@@ -135,6 +145,9 @@ void StruckCall::end() {
   if (copy_) {
     copy_->watch(nullptr);
     copy_->close(false);
+  }
+  if (effect_ == CallEffect::stall) {
+    stall_until(world_.now());
   }
   if (effect_ == CallEffect::lose || effect_ == CallEffect::error) {
     simnet::TcpStack::break_connection(world_.network(), call_.caller_end, call_.callee_end);

@@ -26,6 +26,7 @@ class StruckCall final : private simnet::PortWatcher {
  private:
   void hold(simnet::EndId end);
   void release();
+  void stall_until(simnet::Time until);
   void answer_with(std::int64_t status);
   void connect_to(const simnet::Host& callee);
   void port_changed(bool only_room) override;

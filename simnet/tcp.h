@@ -139,6 +139,9 @@ class TcpEnd {
   // the program, as behind a proxy that stalls.
   void hold_input() { ++input_holds_; }
   void release_input();
+  // For faults. A guest's thread that has read from this end does not go on before that time.
+  void stall_reader_until(Time until) { reader_resumes_ = until; }
+  Time reader_resumes() const { return reader_resumes_; }
 
   // Called by the stack.
   void accept_from_syn();
@@ -225,6 +228,7 @@ class TcpEnd {
   bool loses_answer_ = false;
   bool is_silent_ = false;  // no data passes, and a reset will follow
   std::uint32_t input_holds_ = 0;
+  Time reader_resumes_{};
   Duration stall_{};
   PortWatcher* watcher_ = nullptr;
   Duration user_timeout_ = kUserTimeout;

@@ -77,6 +77,7 @@ constexpr std::array kActions{
     Action{"cut the callee's power before",    {7, 8, 9, 9},       1, CallMoment::request, Kind::power_loss, On::callee, kDown_ms},
     Action{"cut the callee's power after",     {2, 2, 9, 9},       1, CallMoment::answer,  Kind::power_loss, On::callee, kDown_ms},
     Action{"pause the caller after",           {4, 6, 3, 9},       1, CallMoment::answer,  Kind::pause,      On::caller, kLong_ms},
+    Action{"stall the calling thread after",   {5, 7, 5, 9},       1, CallMoment::answer,  Kind::call_error, On::call,   kLong_ms,   CallEffect::stall},
     Action{"pause the callee before",          {5, 6, 8, 9},       1, CallMoment::request, Kind::pause,      On::callee, kLong_ms},
     Action{"step the callee's clock back",     {2, 2, 9, kNot},    1, CallMoment::request, Kind::clock_jump, On::callee, -kClockStep_ms},
     Action{"step the callee's clock forward",  {3, 3, 9, kNot},    1, CallMoment::request, Kind::clock_jump, On::callee, kClockStep_ms},
@@ -120,6 +121,9 @@ bool is_allowed(const Action& action, const SeenSite& seen, const Targets& targe
   }
   if (action.on != On::call) {
     return (action.on == On::caller ? caller : callee).takes(action.kind);
+  }
+  if (action.effect == CallEffect::stall) {
+    return targets.has_threads && caller.takes(Kind::pause);
   }
   const Kind like = action.effect == CallEffect::hold ? Kind::partition : Kind::reset;
   if (!caller.takes(like) && !callee.takes(like)) {

@@ -60,6 +60,9 @@ struct Targets {
   // Its few clients do the same independently. So an aim strikes one call, and a run has different
   // aims at the calls of one site.
   bool is_small = false;
+  // Its own faults strike at random. It gets no aims, but a share of each round for new seeds.
+  bool is_random = false;
+  bool has_threads = false;  // the services are guests, whose threads can be stalled one by one
   bool may_prolong_faults = true;  // so that a long one has its full length
   bool may_repeat = true;
   bool may_repeat_posts = false;                 // those of clients that have no idempotency key

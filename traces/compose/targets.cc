@@ -10,6 +10,7 @@ namespace compose {
 aim::Targets targets_of(const Project& project, std::chrono::milliseconds faults_from) {
   aim::Targets targets;
   targets.from = faults_from;
+  targets.has_threads = true;
   for (const Service& service : project.services) {
     if (service.role == Role::final || service.machines.empty()) {
       continue;

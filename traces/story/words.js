@@ -54,6 +54,7 @@ function at_call_text(kind, f, all) {
     return kind.replace(/_/g, " ") + (kind === "clock_jump" ? " of " + step : "") + where + ", at the " + call.moment + " of " + site;
   }
   if (EFFECTS[f.effect]) return "the network " + EFFECTS[f.effect] + call.moment + " of " + site;
+  if (f.effect === "stall") return "the thread stops that reads the answer of " + site;
   if (f.status) {
     return "error " + f.status + " for " + site +
       (f.effect !== "error" ? ", which is carried out later" : call.moment === "answer" ? ", which was carried out" : ", which is not carried out");

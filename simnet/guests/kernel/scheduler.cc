@@ -74,6 +74,11 @@ Thread* Scheduler::next() const {
   return best;
 }
 
+bool Scheduler::is_held_up_by_a_fault() const {
+  return std::ranges::any_of(kernel_.processes, &Process::pauses) ||
+         std::ranges::any_of(threads_, &Thread::is_stalled);
+}
+
 bool Scheduler::must_pause() const {
   const simnet::Host& host = kernel_.machine.host();
   return host.dying() || host.busy_until() > kernel_.machine.now() + kNoticeable;
@@ -166,9 +171,7 @@ void Scheduler::after_call(Thread& thread) {
     counters_.calls_until_pause = kCallsPerPause;
     kernel_.machine.host().spend(kPauseAfterCalls);
     put_last(thread);
-    // It may well wait in a loop for a process that a fault has paused.
-    calls_without_rest_ +=
-        std::ranges::any_of(kernel_.processes, &Process::pauses) ? 0 : kCallsPerPause;
+    calls_without_rest_ += is_held_up_by_a_fault() ? 0 : kCallsPerPause;
     if (calls_without_rest_ >= kCallsWithoutRest) {
       kernel_.abort(thread, "it spins: " + std::to_string(kCallsWithoutRest) +
                                 " calls of the system without waiting, the last one " +

@@ -29,6 +29,8 @@ class Scheduler {
   // Lets the time pass that so many readings of a clock take.
   void count_readings(Process& process, long readings);
   void wait_for_disk(Duration length);
+  // Whether a process is paused or a thread stalled. Then others may well wait for it in a loop.
+  bool is_held_up_by_a_fault() const;
   Thread* running() const { return running_; }
   Counters& counters();  // for the thread that goes on now
   // For RDTSC: the steady clock, but never the same twice.

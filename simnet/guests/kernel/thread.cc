@@ -64,9 +64,8 @@ void Thread::wait_while_spinning() {
     kernel.computes_for_ever(*this);
   }
   const Duration length = std::clamp<Duration>(spun_ / 2, 10us, 100ms);
-  spun_ = std::ranges::any_of(kernel.processes, &Process::pauses)
-              ? std::min<Duration>(spun_ + length, 1s)
-              : spun_ + length;
+  spun_ = kernel.scheduler.is_held_up_by_a_fault() ? std::min<Duration>(spun_ + length, 1s)
+                                                   : spun_ + length;
   wait(process.machine.after(length));
 }
 
@@ -176,6 +175,14 @@ bool Thread::wait(Time until) {
 void Thread::wait_unless_killed(Time until, const std::function<bool()>& is_over) {
   while (!is_over() && !is_killed() && wait(until)) {
   }
+}
+
+void Thread::stall_until(const std::function<Time()>& until) {
+  constexpr Duration kLookAgain = std::chrono::milliseconds(100);
+  is_stalled = true;
+  while (!is_killed() && wait(std::min(until(), process.machine.now() + kLookAgain))) {
+  }
+  is_stalled = false;
 }
 
 void Thread::yield() {

@@ -45,6 +45,8 @@ class Thread {
   // False: that time has come already.
   bool wait(Time until);
   void wait_unless_killed(Time until, const std::function<bool()>& is_over);
+  // A fault: as if the host's scheduler forgot it. The fault may end sooner than planned.
+  void stall_until(const std::function<Time()>& until);
   void wake();
   // Lets the scheduler choose who runs.
   void yield();
@@ -68,6 +70,7 @@ class Thread {
   std::int64_t priority = 0;
   long call = -1;                 // the latest
   bool waits_for_thread = false;  // of its host, without a time-out
+  bool is_stalled = false;
 
  private:
   void live();

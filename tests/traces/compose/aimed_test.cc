@@ -114,6 +114,20 @@ TEST_F(Aimed, AHeldAnswerArrivesLate) {
            {"serves POST /orders/2 in second 1", "/orders/2 is answered after 3 s"});
 }
 
+// Unlike a held answer it meets no time limit, and unlike a pause it spares the other threads.
+TEST_F(Aimed, AStalledThreadGetsItsAnswerLateWhileOthersGoOn) {
+  top_ = "x-drawproof: {duration: 20s}\n";
+  add_shop(R"(import _thread
+def later(): time.sleep(2); ask('GET /orders')
+_thread.start_new_thread(later, ())
+for n in 1, 2: ask(f'POST /orders/{n}'))");
+  run_with(
+      call_error("stall", 9000), "answer",
+      {"the thread stops", "GET /orders is answered after 0 s", "/orders/2 is answered after 9 s"});
+  write_plan(call_error("stall", 9000), "request");
+  expect({"test", "compose.yaml", "--seed", "1", "--plan", "plan.json"}, 2, {"reads an answer"});
+}
+
 TEST_F(Aimed, AHeldRequestArrivesAfterItsCallerHasGivenUp) {
   add_three_orders();
   run_with(call_error("hold", 9000), "request",

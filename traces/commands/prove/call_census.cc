@@ -22,7 +22,8 @@ const char* kind_of(const faults::Fault& fault) {
   if (repeats(fault)) {
     return "repeated requests";
   }
-  return fault.effect == faults::CallEffect::hold ? "delays" : "losses";
+  using enum faults::CallEffect;
+  return fault.effect == hold || fault.effect == stall ? "delays" : "losses";
 }
 
 // The fault is armed in the millisecond of its call, so that its run can be a fork of the one

@@ -104,6 +104,9 @@ long move_bytes(Thread& thread, int number, Transfer& transfer, Events event, bo
 long receive(Thread& thread, int number, Transfer& into) {
   const long got = move_bytes(thread, number, into, POLLIN,
                               (into.flags & (MSG_WAITALL | MSG_PEEK)) == MSG_WAITALL);
+  if (got > 0 && into.resumes) {
+    thread.stall_until(into.resumes);
+  }
   return got + ((into.flags & MSG_TRUNC) != 0 ? static_cast<long>(into.cut_off) : 0);
 }
 

@@ -32,6 +32,8 @@ struct Transfer {
   std::string address = {};  // of the sender or the receiver, as a sockaddr
   std::size_t cut_off = 0;   // of a datagram that did not fit
   PassedFiles files = {};
+  // Set if a fault stalls the thread that has read the bytes. It tells until when, as of now.
+  std::function<Time()> resumes = {};
 };
 
 // Hears of changes of a file, as long as both live.

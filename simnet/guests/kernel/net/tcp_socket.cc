@@ -67,6 +67,9 @@ class TcpSocket final : public InternetSocket {
       rest.assign(all + done);
       done += end_->read_now(rest, error);
     } while (done < all.size() && end_->available() > 0);
+    if (end_->reader_resumes() != Time()) {
+      into.resumes = [end = end_] { return end->reader_resumes(); };
+    }
     const bool at_end =
         error == boost::asio::error::eof || (reading_shut_ && error.value() == EAGAIN);
     return !error || at_end ? static_cast<long>(done) : -number_of(error);
