@@ -69,8 +69,8 @@ T run_client(const Responder& responder, const Call& call) {
   while (!result && world.aborts().empty() && world.step()) {
   }
   if (!result) {
-    throw std::runtime_error(world.aborts().empty() ? "the client for the provider does not end"
-                                                    : world.aborts().front().what);
+    throw ClientFailed(world.aborts().empty() ? "the client for the provider does not end"
+                                              : world.aborts().front().what);
   }
   return std::move(*result);
 }
@@ -79,7 +79,7 @@ T run_client(const Responder& responder, const Call& call) {
 
 Progress progress_of(const lottery::PaymentStep& step, const std::vector<Answer>& answers) {
   if (answers.size() > kRequestsMax) {
-    throw std::runtime_error("one call of the provider makes requests without end");
+    throw ClientFailed("one call of the provider makes requests without end");
   }
   Progress progress;
   std::size_t asked = 0;

@@ -6,6 +6,7 @@
 
 #include <functional>
 #include <optional>
+#include <stdexcept>
 #include <vector>
 
 #include "properties/purchases/messages.h"
@@ -14,6 +15,12 @@
 namespace purchases {
 
 using Responder = std::function<Answer(const Request&)>;
+
+// The client has aborted, or does not end. All functions here may throw it.
+class ClientFailed : public std::runtime_error {
+ public:
+  using std::runtime_error::runtime_error;
+};
 
 // One call of the provider, so far.
 struct Progress {

@@ -2,7 +2,9 @@
 
 #include <algorithm>
 
+#include "properties/purchases/adapter.h"
 #include "properties/purchases/terms.h"
+#include "system/probe/invariant.h"
 
 namespace purchases {
 namespace {
@@ -12,6 +14,21 @@ const std::string kTooLate = "after the deadline of the payment";
 
 bool has(const Sent& sorted, const Known<Message>* message) {
   return std::ranges::binary_search(sorted, message->id, {}, &Known<Message>::id);
+}
+
+// Runs the real code of a worker. If that fails, the result is the one event of its abort, so that
+// the search has a path to it.
+template <class Event, class Work>
+std::vector<Event> unless_aborted(const Work& work) {
+  Message end{"a worker aborts"};
+  try {
+    return work();
+  } catch (const probe::BrokenInvariant& broken) {
+    end.abort = broken.what();
+  } catch (const ClientFailed& failure) {
+    end.abort = failure.what();
+  }
+  return {Event{std::move(end)}};
 }
 
 }  // namespace
@@ -59,7 +76,9 @@ const std::vector<Move>& Buyers::offered(const Situation& situation) {
   const auto compute = [&] {
     const Books& books = books_of(situation.rows);
     std::vector<Offer> all = offers_of_people(books, bounds_);
-    std::ranges::move(payer_->offers(books, situation.outside->value), std::back_inserter(all));
+    std::ranges::move(
+        unless_aborted<Offer>([&] { return payer_->offers(books, situation.outside->value); }),
+        std::back_inserter(all));
     Offers offers;
     offers.all.reserve(all.size());
     offers.moves.reserve(all.size());
@@ -82,8 +101,10 @@ const std::vector<Move>& Buyers::offered(const Situation& situation) {
 }
 
 const Sent& Buyers::resumed(const Known<Message>* message, const Known<Answer>* answer) {
-  return *resumed_.of(message->id, answer->id,
-                      [&] { return &kept(payer_->resume(message->value, answer->value)); });
+  return *resumed_.of(message->id, answer->id, [&] {
+    return &kept(
+        unless_aborted<Message>([&] { return payer_->resume(message->value, answer->value); }));
+  });
 }
 
 void Buyers::add_entry_moves(const Situation& situation, const Known<Message>* message,
@@ -117,6 +138,10 @@ void Buyers::add_entry_moves(const Situation& situation, const Known<Message>* m
 
 void Buyers::add_moves(const Situation& situation, const Known<Message>* message,
                        std::vector<Move>& moves) {
+  if (!message->value.abort.empty()) {
+    moves.push_back({message, nullptr, nullptr, nullptr, 0, situation.outside});
+    return;
+  }
   const Request& request = message->value.request;
   if (request.method.empty()) {
     add_entry_moves(situation, message, moves);

@@ -58,8 +58,9 @@ struct Message {
   std::string task = {};    // packed: how its sender goes on with the answer; empty: it does not
   std::string charge = {};  // the payment that an entry is about, if its deadline matters
   bool is_twin = false;     // it names the second of two objects for that charge
+  std::string abort = {};   // if not empty, it is no message: its sender has aborted with this text
 };
-BOOST_DESCRIBE_STRUCT(Message, (), (words, entry, request, task, charge, is_twin))
+BOOST_DESCRIBE_STRUCT(Message, (), (words, entry, request, task, charge, is_twin, abort))
 
 // An entry that nobody waits for.
 Message message_of(const lottery::Proposals& commands);

@@ -127,6 +127,9 @@ std::string Purchases::failed(const Failure& failure) {
 std::string Purchases::successor(std::string_view state, const Whole& whole, std::size_t buyer,
                                  const Move& move, const Applied* applied) {
   const bool changes = applied != nullptr && !applied->changed.empty();
+  if (const std::string& abort = move.message->value.abort; !abort.empty()) {
+    return failed({"", "a worker stops: " + abort});
+  }
   // Both texts are the same for every buyer, so that symmetric failures are one state.
   if (applied != nullptr && !applied->error.empty()) {
     return failed({"", "the ledger stops: " + renamed(applied->error, buyer, 1)});
