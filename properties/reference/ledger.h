@@ -359,6 +359,7 @@ class ReferenceLedger {
   const lottery::DisputeView& note_dispute(const Payment& charge, const std::string& id,
                                            std::int64_t amount, const std::string& state);
   bool movement_fits(const lottery::RecordMovement& row);
+  bool has_booked(const lottery::RecordMovement& row) const;
   void read_payments(store::Database& books);
   TableRows provider_rows(std::string_view table) const;
 

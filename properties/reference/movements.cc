@@ -94,6 +94,29 @@ bool ReferenceLedger::movement_fits(const lottery::RecordMovement& row) {
   return fits;
 }
 
+// It moves nothing, is on record as a stray, or has the transfer that movement_fits() posts for it.
+bool ReferenceLedger::has_booked(const lottery::RecordMovement& row) const {
+  if (row.kind == "other" || row.amount == 0 || strays_.contains(row.movement) ||
+      sessions_.all().contains("settled/" + row.movement)) {
+    return true;
+  }
+  if (row.kind.starts_with("dispute")) {
+    return books_.transfer("moved:" + row.movement) != nullptr;
+  }
+  const auto found = payments_.find(row.payment);
+  if (found == payments_.end() || found->second.since_us != row.since_us) {
+    return false;
+  }
+  const Payment& payment = found->second;
+  if (row.kind == "refund_failure" && payment.kind == "refund") {
+    return row.object == payment.object &&
+           books_.transfer("settle:failed-" + row.payment) != nullptr;
+  }
+  return row.kind == payment.kind &&
+         row.object == (row.kind == "charge" ? payment.intent : payment.object) &&
+         books_.transfer("settle:" + row.payment) != nullptr;
+}
+
 lottery::Reply ReferenceLedger::run(const lottery::RecordMovement& row) {
   constexpr std::int64_t kMost = 1'000'000'000'000'000;
   if (row.movement.empty() || std::max(row.movement.size(), row.object.size()) > 255 ||

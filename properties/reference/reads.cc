@@ -137,6 +137,16 @@ std::optional<lottery::Reply> ReferenceLedger::read(const lottery::LedgerQuery& 
     view.is_due = view.is_due && house_rules().restored_us == 0;
     return found_view(view);
   }
+  if (what == "unbooked") {
+    auto listed = rpc::try_decode_known<lottery::MovementRows>(query.id);
+    if (!listed) {
+      return refusal(400, "bad_request");
+    }
+    // The ledger may also return a booked row, if its purchase is archived. That does no harm.
+    const auto is_booked = [this](const auto& row) { return has_booked(row); };
+    return std::ranges::any_of(listed->rows, is_booked) ? std::nullopt
+                                                        : std::optional(found_view(*listed));
+  }
   if (what == "figures") {
     const auto in = [this](std::string_view id) { return books_.account(id).balance(); };
     return found_view(lottery::FiguresView{in(account::kHouse), -in(account::kSettled), -in("FEES"),
@@ -287,6 +297,9 @@ lottery::Reply ReferenceLedger::money(const std::string& reference) const {
   for (const auto& [key, payment] : payments_) {
     if (payment.place == place) {
       view.payments.push_back(payment_view(key));
+      if (payment.kind == "payout" && payment.sends > 0 && open_payments_.contains(key)) {
+        view.returnable_from_us = payment.until_us + provider_.keys_kept_us / 2;
+      }
     }
   }
   for (const auto& [id, dispute] : disputes_) {

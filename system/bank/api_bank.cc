@@ -11,6 +11,7 @@
 #include "system/crypto/sha256.h"
 #include "system/env/async.h"
 #include "system/probe/probe.h"
+#include "system/rpc/http_text.h"
 
 namespace bank {
 namespace {
@@ -113,6 +114,7 @@ env::awaitable<rpc::HttpResponse> ApiBank::pass_gateway(rpc::HttpRequest request
     co_return co_await handle(std::move(request), true);
   }
   const bool fails_again = env_.now() < std::exchange(shaky_until_, {}) && luck_.strikes(kAgain);
+  const bool is_dated = options_.dates_transfers && request.target.starts_with("/v1/transfers?");
   rpc::HttpResponse response;
   if (fails_again ? luck_.below("payments.again", 2) == 0 : luck_.strikes(kTurnedAway)) {
     response = response_of(turned_away(luck_));
@@ -129,6 +131,9 @@ env::awaitable<rpc::HttpResponse> ApiBank::pass_gateway(rpc::HttpRequest request
   }
   if (response.status >= 400 && !fails_again) {
     shaky_until_ = env_.now() + kRightAfter;
+  }
+  if (is_dated) {
+    response.headers.emplace("date", rpc::http_date(env::to_unix_us(env_.wall_now()) / 1'000'000));
   }
   co_return response;
 }

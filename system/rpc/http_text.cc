@@ -1,6 +1,7 @@
 #include "system/rpc/http_text.h"
 
 #include <boost/beast/http/status.hpp>
+#include <charconv>
 #include <chrono>
 #include <string_view>
 
@@ -73,6 +74,8 @@ std::string text_of(const HttpResponse& response, bool keep_alive, Asker asker) 
   return text;
 }
 
+constexpr std::string_view kMonths = "JanFebMarAprMayJunJulAugSepOctNovDec";
+
 std::string http_date(std::int64_t unix_s) {
   const std::chrono::sys_days day(std::chrono::days(unix_s / 86'400));
   const std::chrono::year_month_day date(day);
@@ -82,9 +85,29 @@ std::string http_date(std::int64_t unix_s) {
   };
   return three("SunMonTueWedThuFriSat", std::chrono::weekday(day).c_encoding()) + ", " +
          two(static_cast<unsigned>(date.day())) + " " +
-         three("JanFebMarAprMayJunJulAugSepOctNovDec", static_cast<unsigned>(date.month()) - 1) +
+         three(kMonths, static_cast<unsigned>(date.month()) - 1) +
          " " + std::to_string(static_cast<int>(date.year())) + " " + two(unix_s / 3600 % 24) + ":" +
          two(unix_s / 60 % 60) + ":" + two(unix_s % 60) + " GMT";
+}
+
+std::optional<std::int64_t> unix_s_of_http_date(const std::string& text) {
+  if (text.size() != http_date(0).size()) {
+    return std::nullopt;
+  }
+  const auto number = [&](std::size_t at) {
+    unsigned value = 0;
+    std::from_chars(text.data() + at, text.data() + std::min(at + 4, text.size()), value);
+    return static_cast<int>(value);
+  };
+  const auto month = static_cast<int>(kMonths.find(text.substr(8, 3)) / 3 % 12) + 1;
+  const std::chrono::year_month_day date = std::chrono::year(number(12)) / month / number(5);
+  if (!date.ok() || date.year() < std::chrono::year(1970)) {
+    return std::nullopt;
+  }
+  const auto time = std::chrono::sys_days(date) + std::chrono::hours(number(17)) +
+                    std::chrono::minutes(number(20)) + std::chrono::seconds(number(23));
+  const std::int64_t unix_s = time.time_since_epoch().count();
+  return http_date(unix_s) == text ? std::optional(unix_s) : std::nullopt;
 }
 
 }  // namespace rpc

@@ -7,6 +7,7 @@
 // 304) are written without one.
 #pragma once
 
+#include <optional>
 #include <string>
 
 #include "system/rpc/http.h"
@@ -25,5 +26,7 @@ std::string text_of(const HttpResponse& response, bool keep_alive, Asker asker =
 
 // "Sun, 06 Nov 1994 08:49:37 GMT" (RFC 9110, 5.6.7).
 std::string http_date(std::int64_t unix_s);
+// The reverse. Null: the text has another form.
+std::optional<std::int64_t> unix_s_of_http_date(const std::string& text);
 
 }  // namespace rpc

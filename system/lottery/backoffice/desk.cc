@@ -8,6 +8,7 @@
 #include "system/lottery/accounts/guard.h"
 #include "system/lottery/protocol/events.h"
 #include "system/lottery/web/forms.h"
+#include "system/probe/probe.h"
 #include "system/rpc/event.h"
 #include "system/rpc/parse.h"
 
@@ -356,6 +357,12 @@ env::awaitable<rpc::HttpResponse> Desk::return_payout(ReturnPayout command) {
   }
   if (standing.is != Standing::Is::absent) {
     co_return desk_error(409, "paid", "The provider has made this payout: " + standing.object);
+  }
+  // The ledger checks this too, but by its own clocks, which may have jumped ahead.
+  if (standing.as_of_s && *standing.as_of_s * 1'000'000 < view.returnable_from_us) {
+    probe::hit<"desk.payout_may_be_on_its_way">();
+    co_return desk_error(409, "payment_in_progress",
+                         "By the provider's clock, this payout may still be on its way.");
   }
   Command returning = std::move(command);
   const env::Result<LedgerReply> reply = co_await ledger_.propose(std::move(returning));

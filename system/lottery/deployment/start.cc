@@ -158,6 +158,7 @@ OperatorOptions operator_options(const Deployment& deployment) {
 bank::BankOptions stand_in_options(const Deployment& deployment, const Site& site) {
   bank::BankOptions options{"http://" + site.name, http_endpoints(deployment.sites, Role::edge),
                            std::string(kPaymentEventsPath), deployment.payments->event_secret};
+  options.dates_transfers = true;
   options.keys_kept = std::chrono::microseconds(deployment.payments->terms.keys_kept_us);
   options.requests_per_s = 100;
   return options;

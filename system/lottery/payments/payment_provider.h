@@ -47,6 +47,8 @@ struct Standing {
   bool is_unfunded = false;   // a payout has failed because the operator's balance is too low
   // Of a refund that was asked for: under so many of its first keys none was made, or will be.
   std::int32_t spent_keys = 0;
+  // Of one that is absent: what the provider's clock showed, if it has told that.
+  std::optional<std::int64_t> as_of_s = {};
 };
 
 // The same as a fact for the ledger. REQUIRES: it is neither unknown nor absent.

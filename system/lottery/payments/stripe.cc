@@ -8,6 +8,7 @@
 #include "system/lottery/protocol/protocol.h"
 #include "system/lottery/web/forms.h"
 #include "system/probe/probe.h"
+#include "system/rpc/http_text.h"
 #include "system/rpc/parse.h"
 
 namespace lottery {
@@ -130,6 +131,7 @@ env::awaitable<Stripe::Said> Stripe::send(rpc::HttpRequest request) {
     said.status = response->status;
     said.body = rpc::try_parse(response->body);
     said.is_repeated = response->header("idempotent-replayed") == "true";
+    said.date_s = rpc::unix_s_of_http_date(response->header("date"));
   }
   judge(asked, said, response ? env::error_code() : response.error());
   co_return said;
@@ -269,6 +271,7 @@ env::awaitable<Standing> Stripe::look(PaymentView payment) {
                            : "/v1/transfers?" + parameter("transfer_group", name_of(payment));
   const Said said = co_await get(std::move(target));
   Standing standing{said.is_list() ? Standing::Is::absent : Standing::Is::unknown};
+  standing.as_of_s = said.date_s;
   for (const rpc::Json& object : said.rows()) {  // the oldest comes last
     const Standing found = standing_of(object);
     // A whole refund that somebody has made by hand stands for ours, unless it has failed.

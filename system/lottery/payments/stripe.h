@@ -47,7 +47,8 @@ class Stripe : public PaymentProvider {
   struct Said {
     int status = 0;  // 0: no answer
     rpc::Json body;
-    bool is_repeated = false;  // it was stored under the idempotency key
+    bool is_repeated = false;                 // it was stored under the idempotency key
+    std::optional<std::int64_t> date_s = {};  // by the provider's clock
     // It has understood the request and does not want it.
     bool is_refusal() const;
     bool is_list() const;

@@ -202,6 +202,7 @@ BOOST_DESCRIBE_STRUCT(MattersView, (), (disputes, doubts, strays, restored_us))
 
 // The money of a purchase or payout, for staff.
 struct MoneyView {
+  static constexpr std::size_t kFirstMembers = 7;
   std::string reference;
   std::string user;
   std::string state;
@@ -209,9 +210,12 @@ struct MoneyView {
   bool is_refunded_by_staff = false;
   std::vector<PaymentView> payments;
   std::vector<DisputeView> disputes;
+  // Of a payout that was sent and has no outcome: from when on staff may return it.
+  std::int64_t returnable_from_us = 0;
 };
 BOOST_DESCRIBE_STRUCT(MoneyView, (),
-                      (reference, user, state, amount, is_refunded_by_staff, payments, disputes))
+                      (reference, user, state, amount, is_refunded_by_staff, payments, disputes,
+                       returnable_from_us))
 
 // What an app server knows of payments, as the body at kProviderHealthPath.
 struct PaymentHealth {

@@ -54,6 +54,9 @@ std::optional<MoneyView> LedgerState::money(const std::string& reference) {
     MoneyView view{reference, payout->user, payout->state, payout->amount, false, {}, {}};
     for (const Payment& payment : payments_.of(reference)) {
       view.payments.push_back(provider_lane_.view(payment, last_now_us_));
+      if (payment.is_open() && payment.sends > 0) {
+        view.returnable_from_us = payment.until_us + payments_.provider().keys_kept_us / 2;
+      }
     }
     return view;
   }

@@ -60,6 +60,9 @@ TEST(HttpText, NotModifiedHasNoLength) {
 
 TEST(HttpText, TheDateIsThatOfTheStandardsExample) {
   EXPECT_EQ(rpc::http_date(784'111'777), "Sun, 06 Nov 1994 08:49:37 GMT");
+  EXPECT_EQ(rpc::unix_s_of_http_date("Sun, 06 Nov 1994 08:49:37 GMT"), 784'111'777);
+  EXPECT_EQ(rpc::unix_s_of_http_date("Sun, 06 Nov 1994 08:49:37 CET"), std::nullopt);
+  EXPECT_EQ(rpc::unix_s_of_http_date(""), std::nullopt);
 }
 
 TEST(HttpText, LeavesOutWhatWouldBeAnotherHeader) {
