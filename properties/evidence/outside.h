@@ -54,6 +54,8 @@ class Outside {
   virtual simnet::Duration clock_of(std::string_view host) const = 0;
   // Whether a fault has struck that makes the bank forget keys.
   virtual bool bank_may_forget() const = 0;
+  // Whether a fault has struck that makes the provider's lists lag.
+  virtual bool lists_may_lag() const { return false; }
   // Whether an operator has moved the folder of a replica, or deleted its log or database.
   virtual bool folder_had_mishap() const { return false; }
   virtual Setup setup() const = 0;

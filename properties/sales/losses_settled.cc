@@ -2,10 +2,11 @@
 //
 // Oracle: the provider's journal, and what simulated staff have made there behind the ledger's back
 // (protocol/restore_events.h). A payout is taken from the balance of the user whom it names, before
-// the restore is confirmed. A charge goes back to the card, by a refund or a dispute, or else to a
-// balance. Each such charge is on record by then. No checkout stays open. Another lottery's
-// payments are left alone. A ledger that is empty beside such payments does not begin. Blind: a
-// refund of the lost lottery that is still on its way; whose payout a clerk says it was.
+// the restore is confirmed, and one that the books have is not taken again. A charge goes back to
+// the card, by a refund or a dispute, or else to a balance. Each such charge is on record by then.
+// No checkout stays open. Another lottery's payments are left alone. A ledger that is empty beside
+// such payments does not begin. Blind: a refund of the lost lottery that is still on its way; whose
+// payout a clerk says it was.
 #include <algorithm>
 #include <map>
 #include <set>
@@ -35,15 +36,18 @@ class LossesSettled final : public OccasionalProperty {
       } else if (!lost->user.empty()) {
         users_[lost->reference] = lost->user;
       }
-    } else if (event.as<lottery::NeighbourPays>() != nullptr) {
+    } else if (const auto* foreign = event.as<lottery::NeighbourPays>()) {
       ++of_neighbours_;
+      if (!foreign->may_undo_it) {
+        left_alone_.insert(foreign->reference);
+      }
     } else if (const auto* ended = event.as<lottery::RestoreEnded>()) {
       on_ended(at, *ended);
       judge_charges(at, evidence.reference);
     } else if (const auto* asked = event.as<lottery::ClerkAsked>()) {
       by_clerks_.insert(asked->id);
     } else if (const auto* moved = event.as<lottery::BankMoved>()) {
-      expect(moved->kind != "refund" || !evidence.reference.is_neighbours(moved->reference), at,
+      expect(moved->kind != "refund" || !left_alone_.contains(moved->reference), at,
              "{} is another lottery's, and was refunded", moved->reference);
       if (moved->kind == "refund" && moved->key != "refund-" + moved->reference) {  // by a desk
         refunded_.insert(moved->reference);
@@ -51,7 +55,7 @@ class LossesSettled final : public OccasionalProperty {
                "the lost charge for {} is on a balance, and is refunded too", moved->reference);
       }
     } else if (const auto* closed = event.as<lottery::BankDeclined>()) {
-      expect(!evidence.reference.is_neighbours(closed->reference), at,
+      expect(!left_alone_.contains(closed->reference), at,
              "{} is another lottery's, and was canceled", closed->reference);
     }
     for (const Folded& folded : evidence.reference.folded()) {
@@ -107,6 +111,9 @@ class LossesSettled final : public OccasionalProperty {
     }
     const lottery::BankMoved& row = found->second;
     const auto total = reference.lost().find(row.reference);
+    expect(total != reference.lost().end() || row.kind != "payout" || command.customer.empty(), at,
+           "the payout {} is in the books, and is taken from the balance of {} again",
+           row.reference, command.customer);
     // The ledger answers a repeated command, and books nothing.
     if (total == reference.lost().end() || (row.kind != "charge" && row.kind != "payout") ||
         !settled_.insert(row.reference).second) {
@@ -142,6 +149,7 @@ class LossesSettled final : public OccasionalProperty {
   std::set<std::string> charges_to_find_;     // movements from before the latest restore
   std::set<std::string> on_record_;           // movements
   std::set<std::string> by_clerks_;           // movements
+  std::set<std::string> left_alone_;          // payments of neighbours
   std::set<std::string> refunded_;            // purchases
   std::set<std::string> credited_;            // purchases
   std::set<std::string> settled_;             // purchases and payouts

@@ -37,6 +37,8 @@ struct Scene {
   std::int64_t aim_from_s = 0;  // the aimed search leaves earlier calls alone
   lottery::DrillKind drill = lottery::DrillKind::none;
   std::int64_t drill_at_s = 0;
+  // The scenario's own faults strike at random, so the search gives it new seeds and no aims.
+  bool is_random = false;
 };
 
 struct Scenario {

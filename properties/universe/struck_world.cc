@@ -35,10 +35,14 @@ bool StruckWorld::folder_had_mishap() const {
                              [&](const auto& site) { return had_mishap(nemesis_, site.name); });
 }
 
-bool StruckWorld::bank_may_forget() const {
+bool StruckWorld::bank_may_forget() const { return has_changed("bank.forget_ppm"); }
+
+bool StruckWorld::lists_may_lag() const { return has_changed("payments.list_lag_ms"); }
+
+bool StruckWorld::has_changed(std::string_view setting) const {
   bool found = false;
   nemesis_.for_each_spell([&](const faults::Fault& fault, simnet::Time, simnet::Time) {
-    found = found || fault.name == "bank.forget_ppm";
+    found = found || fault.name == setting;
   });
   return found;
 }

@@ -26,6 +26,7 @@ class StruckWorld final : public Outside {
   bool folder_had_mishap() const override;
   simnet::Duration clock_of(std::string_view host) const override;
   bool bank_may_forget() const override;
+  bool lists_may_lag() const override;
   Setup setup() const override { return setup_; }
   const simnet::Host* running_host() const override { return world_.running_host(); }
   std::string region_of(std::string_view server) const override;
@@ -33,6 +34,7 @@ class StruckWorld final : public Outside {
 
   // In words, the faults that can take from replicas what they have stored. Call it at the end.
   std::vector<std::string> faults_that_lose_data() const;
+  bool has_changed(std::string_view setting) const;  // a fault, so far
 
  private:
   simnet::World& world_;

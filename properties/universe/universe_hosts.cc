@@ -15,6 +15,7 @@
 #include "system/lottery/simulated/player/player.h"
 #include "system/lottery/simulated/player/tester.h"
 #include "system/lottery/simulated/staff/drill.h"
+#include "system/lottery/simulated/staff/provider_contract.h"
 
 namespace properties {
 namespace {
@@ -257,7 +258,11 @@ void Universe::add_drill() {
     desk.port = lottery::kDeskPort;
   }
   simnet::Host& host = world_.add_host({kDrillHost, deployment_.sites.front().region});
-  host.set_program([&env = make_env(host), options](simnet::Host&) {
+  host.set_program([&env = make_env(host), options](simnet::Host&) -> std::shared_ptr<void> {
+    if (options.kind == lottery::DrillKind::contract && options.payments) {
+      return std::make_shared<lottery::ProviderContract>(env, *options.payments,
+                                                         options.begins_after);
+    }
     return std::make_shared<lottery::Drill>(env, options);
   });
   host.boot();

@@ -112,7 +112,7 @@ TEST(Report, JsonHasTheDocumentedMembers) {
                                     "L7",  "L9",  "L12", "L13", "S37", "S40", "S41", "S44", "L14",
                                     "L16", "L17", "S47", "S48", "S50", "S51", "S52", "S54", "S55",
                                     "S57", "S58", "S59", "S60", "S73", "S76", "S78", "S79", "S82",
-                                    "S83", "S84"};
+                                    "S83", "S84", "S85"};
   for (const auto& [probe, count] : json["probes"].items()) {
     if (probe.starts_with("excuse.") && count > 0) {
       other_cases.erase("S41");  // which judges excuses

@@ -5,9 +5,11 @@
 
 #include <algorithm>
 #include <map>
+#include <set>
 
 #include "tests/traces/program.h"
 #include "traces/aim/aims.h"
+#include "traces/aim/search.h"
 #include "traces/lottery/aim/targets.h"
 
 namespace scenes_test {
@@ -57,6 +59,9 @@ TEST(Scenes, EachHoldsAndReachesItsPathOfTheMoney) {
       {"payout_bank", {"client.won"}},
       {"payout_provider", {"client.won"}},
       {"restore", {"drill.restore_confirmed", "desk.stray_charge_refunded", "client.won"}},
+      {"many_restores", {"drill.restore_confirmed", "desk.stray_charge_refunded"}},
+      {"payout_doubt", {"cashier.outcome_unknown"}},
+      {"provider_contract", {"contract.refunded_by_hand", "contract.list_read_backwards"}},
       {"old_records_bank", {}},
       {"old_records_provider", {}}};
   EXPECT_EQ(cli::shipped_scenes().size(), probes.size());
@@ -98,6 +103,45 @@ TEST(Scenes, ALongPauseOutlastsTheKeysOfTheProvider) {
             std::chrono::microseconds(struck_us) + std::chrono::seconds(99));
 }
 
+// The transfers reach the provider only after 20 s. Meanwhile the ledger's clock jumps past the
+// life of their keys, and staff find none at the provider.
+TEST(Scenes, StaffReturnNoPayoutWhileTheLedgersClockIsAhead) {
+  faults::Plan plan = plan_of("payout_provider", "POST /v1/transfers", "hold the request for 20 s");
+  faults::Fault jump = plan.faults.front();
+  jump.kind = faults::Kind::clock_jump;
+  jump.effect = {};
+  jump.for_ms = 0;
+  jump.hosts = {"ledger-1"};
+  jump.value = 150'000;
+  plan.faults.push_back(jump);
+  const properties::Report report = play_scene("payout_provider", plan).report;
+  EXPECT_EQ(report.verdict, properties::Verdict::holds);
+  EXPECT_GT(report.probes.at("desk.payout_may_be_on_its_way"), 0U);
+}
+
+TEST(Scenes, OneWithRandomFaultsGetsNewSeedsInEachShard) {
+  const std::vector targets{
+      cli::targets_of(properties::load_scenario("refund"), cli::Sites::all),
+      cli::targets_of(properties::load_scenario("payout_doubt"), cli::Sites::all)};
+  const std::string seen = aim::to_text(play_scene("refund").seen);
+  std::multiset<std::uint64_t> seeds;
+  for (const std::uint64_t shard : {0U, 1U}) {
+    aim::Search search(targets, {.shard = shard, .shards = 2});
+    ASSERT_EQ(search.next_round().size(), 2U);
+    search.learn(0, seen);
+    for (int round = 0; round < 3; ++round) {
+      for (const aim::Planned& run : search.next_round()) {
+        EXPECT_EQ(run.plan.faults.empty(), run.scene == 1);
+        if (run.scene == 1) {
+          seeds.insert(run.seed);
+        }
+      }
+    }
+  }
+  EXPECT_EQ(seeds.size(), 6U);
+  EXPECT_EQ(std::set(seeds.begin(), seeds.end()).size(), seeds.size());
+}
+
 TEST(Scenes, MistakesInTheirFilesAreNamed) {
   const cli_test::Folder folder;
   const auto expect_refused = [&](const std::string& scene, const std::string& words) {
@@ -106,7 +150,8 @@ TEST(Scenes, MistakesInTheirFilesAreNamed) {
   };
   const std::string nobody = R"("workload": {"version": 1, "users": []})";
   expect_refused("{}", "scene.workload: expected");
-  expect_refused("{" + nobody + R"(, "drill": "fire"})", "none, refunds, restore or old_records");
+  expect_refused("{" + nobody + R"(, "drill": "fire"})",
+                 "restore, many_restores, contract or old_records");
   expect_refused("{" + nobody + R"(, "drill": "restore"})", "provider is not true");
   expect_refused("{" + nobody + R"(, "drill": "old_records"})", "guards_bootstrap is not true");
 }
@@ -139,12 +184,13 @@ TEST(Scenes, TheDefaultCampaignIsAimed) {
 TEST(Scenes, ACampaignOfMixedHasThemAll) {
   const cli_test::Folder folder;
   const Ended ended =
-      run_drawproof({"fuzz", "--search", "aimed", "--seed-base", "1", "--runs", "30", "--jobs", "1",
+      run_drawproof({"fuzz", "--search", "aimed", "--seed-base", "1", "--runs", "36", "--jobs", "1",
                      "--json", "--db", folder.path() + "/c.db", "--findings", folder.path()});
   EXPECT_EQ(ended.code, 0) << ended.err;
   const std::string left = faults::parse_json(ended.out, "report").at("aimed").at("left").dump();
   for (const properties::Scenario& scene : cli::shipped_scenes()) {
-    EXPECT_NE(left.find('"' + scene.name + ", seed "), std::string::npos) << scene.name;
+    const bool has_aims = left.find('"' + scene.name + ", seed ") != std::string::npos;
+    EXPECT_EQ(has_aims, !cli::targets_of(scene, cli::Sites::all).is_random) << scene.name;
   }
 }
 

@@ -17,6 +17,7 @@ constexpr int kLastRankOfFurtherSeeds = 2;
 // Early rounds are small, because what they reveal may be more promising than what is known.
 constexpr std::uint64_t kSmallestRound = 4;
 constexpr std::uint64_t kLargestRound = 32;
+constexpr std::uint64_t kRunsPerRandomRun = 4;
 
 // With concurrent requests `serving` is a guess, so other timing alone would make new sites.
 Site without_serving(Site site) {
@@ -48,6 +49,9 @@ Search::Search(std::span<const Targets> scenes, const Share& share)
   for (std::size_t scene = 0; scene < scenes.size(); ++scene) {
     for (std::uint64_t seed = 0; seed < scenes[scene].seeds; ++seed) {
       paths_.push_back({.scene = scene, .seed = seed, .faults = {}});
+    }
+    if (scenes[scene].is_random) {
+      random_scenes_.push_back(scene);
     }
   }
   std::ranges::stable_sort(paths_, {}, &Path::seed);
@@ -110,6 +114,17 @@ Search::Run Search::pack(const std::vector<std::size_t>& order) {
   return run;
 }
 
+void Search::add_random_runs(std::uint64_t count) {
+  for (; count > 0; --count, ++random_runs_) {
+    const std::size_t scene = random_scenes_[random_runs_ % random_scenes_.size()];
+    const std::uint64_t turn = random_runs_ / random_scenes_.size();
+    round_.push_back({.path = paths_.size(), .entries = {}, .plan = {}});
+    paths_.push_back({.scene = scene,
+                      .seed = scenes_[scene].seeds + (turn * share_.shards) + share_.shard,
+                      .faults = {}});
+  }
+}
+
 std::vector<Planned> Search::next_round() {
   round_.clear();
   const std::uint64_t size = std::min(std::clamp(planned_runs_ / 2, kSmallestRound, kLargestRound),
@@ -123,12 +138,17 @@ std::vector<Planned> Search::next_round() {
     round_.push_back({.path = path, .entries = {}, .plan = {}});
   }
   const bool is_calm = !round_.empty();
-  for (const std::vector<std::size_t> order = by_rank(); !is_calm && round_.size() < size;) {
+  const std::uint64_t random = random_scenes_.empty() ? 0 : size / kRunsPerRandomRun;
+  for (const std::vector<std::size_t> order = by_rank();
+       !is_calm && round_.size() + random < size;) {
     Run run = pack(order);
     if (run.entries.empty()) {
       break;
     }
     round_.push_back(std::move(run));
+  }
+  if (!is_calm && !round_.empty()) {
+    add_random_runs(random);
   }
   planned_runs_ += round_.size();
   std::vector<Planned> runs;
@@ -142,6 +162,9 @@ std::vector<Planned> Search::next_round() {
 void Search::learn(std::size_t run, const std::string& seen) {
   ++runs_;
   const Run& made = round_.at(run);
+  if (targets_of(made.path).is_random) {
+    return;
+  }
   if (const auto read =
           seen_from_text(seen, targets_of(made.path).services.size(), made.plan.faults.size())) {
     learn_of_aims(made, *read);

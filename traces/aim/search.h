@@ -9,7 +9,8 @@
 // faults that have led there.
 //
 // A system may have several scenes. Their aims are tried in one order, in which an aim counts less
-// if another scene has it already.
+// if another scene has it already. Scenes with random faults get new seeds instead of aims, as long
+// as the others have aims left.
 #pragma once
 
 #include <cstdint>
@@ -80,6 +81,7 @@ class Search {
   int rank_for_repetition(const Aim& aim, const Targets& targets);
   std::vector<std::size_t> by_rank() const;
   Run pack(const std::vector<std::size_t>& order);
+  void add_random_runs(std::uint64_t count);
   void learn_of_aims(const Run& run, const Seen& seen);
   void learn_of_sites(const Run& run, const Seen& seen);
   std::size_t path_to(const SeenSite& site, const Run& run, const Seen& seen);
@@ -90,6 +92,8 @@ class Search {
   const Share share_;
   std::vector<Path> paths_;  // those without faults come first
   std::size_t calm_paths_ = 0;
+  std::vector<std::size_t> random_scenes_;
+  std::uint64_t random_runs_ = 0;  // beyond those of the first paths
   std::vector<Entry> entries_;
   std::vector<std::set<Site>> operations_;  // of each scene: the sites, without `serving`
   std::map<std::pair<std::string, std::string>, int> repetitions_;  // of aims: words, outcome

@@ -1,4 +1,4 @@
-// What simulated staff tell the oracle about a rehearsed restore (backoffice/lost_payments.h).
+// What simulated staff tell the oracle about a rehearsed restore (simulated/staff/lost_payments.h).
 #pragma once
 
 #include <boost/describe.hpp>
@@ -6,6 +6,8 @@
 #include <string>
 #include <string_view>
 #include <vector>
+
+#include "system/rpc/event.h"
 
 namespace lottery {
 
@@ -23,8 +25,9 @@ BOOST_DESCRIBE_STRUCT(PaymentLost, (), (kind, reference, user))
 struct NeighbourPays {
   static constexpr std::string_view kEventName = "restore.neighbour_pays";
   std::string reference;
+  bool may_undo_it = false;  // that lottery may also cancel or refund it
 };
-BOOST_DESCRIBE_STRUCT(NeighbourPays, (), (reference))
+BOOST_DESCRIBE_STRUCT(NeighbourPays, (), (reference, may_undo_it))
 
 // A desk has answered that this very request has confirmed the restore.
 struct RestoreEnded {
@@ -33,5 +36,8 @@ struct RestoreEnded {
   std::int64_t open_pages = 0;       // lost checkouts at which somebody could still pay
 };
 BOOST_DESCRIBE_STRUCT(RestoreEnded, (), (payouts, open_pages))
+
+using rpc::describe_event;
+using rpc::encode_event;
 
 }  // namespace lottery

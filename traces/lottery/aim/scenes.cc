@@ -21,7 +21,9 @@ std::vector<properties::Scenario> shipped_scenes() {
 
 std::vector<properties::Scenario> with_silent_variant(const properties::Scenario& scene) {
   constexpr std::int64_t kLag_ms = 30'000;
-  if (!scene.scene || scene.drill() == lottery::DrillKind::old_records) {
+  const bool is_silent =
+      std::ranges::count(scene.moods, bank::kEventLost.setting, &properties::Mood::setting) != 0;
+  if (!scene.scene || scene.drill() == lottery::DrillKind::old_records || is_silent) {
     return {scene};
   }
   properties::Scenario silent = scene;

@@ -157,6 +157,7 @@ aim::Targets targets_of(const properties::Scenario& scenario, Sites sites) {
   targets.demotion = std::bind_front(demotion_of, sites);
   targets.has_serving = false;
   targets.is_small = scenario.scene.has_value();
+  targets.is_random = scenario.scene && scenario.scene->is_random;
   return targets;
 }
 

@@ -98,6 +98,7 @@ class LotteryProver final : public commands::Prover {
           "lengths; choose a scene with --scenario");
     }
     std::vector<properties::Scenario> chosen = shipped_scenes();
+    std::erase_if(chosen, [](const auto& it) { return it.scene && it.scene->is_random; });
     if (command_->count("--scenario") != 0) {
       chosen = {
           properties::scenario_of_seed(properties::load_scenario(universe_.scenario), how.seed)};

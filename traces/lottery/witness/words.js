@@ -15,5 +15,8 @@ add_words(EVENT_WORDS, {
   "restore.payment_lost": function (f) { return "rehearses a restore that loses the " + f.kind + " for " + f.reference; },
   "restore.neighbour_pays": function (f) { return "makes " + f.reference + " for another lottery with the same account"; },
   "restore.ended": function () { return "is told that the restore is confirmed"; },
+  "contract.call_began": function (f) { return "calls the provider's client for " + f.reference; },
+  "contract.call_ended": function (f) { return "learns from " + f.call + " that " + f.key + " is " + f.standing; },
+  "contract.list_read": function (f) { return "has read the provider's list " + f.direction + " to its end"; },
   "tester.got": function (f) { return "gets a " + f.status + " for " + f.request; },
 });

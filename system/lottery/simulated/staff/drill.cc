@@ -16,6 +16,7 @@ constexpr env::Duration kReconcileEvery = std::chrono::seconds(3);
 constexpr env::Duration kDeskTimeout = std::chrono::seconds(10);
 constexpr env::Duration kRivalWaits = std::chrono::seconds(6);
 constexpr std::size_t kClerks = 2;
+constexpr int kRestores = 6;
 
 std::string clerk_at(std::size_t desk) { return "clerk-" + std::to_string(desk + 1); }
 
@@ -37,6 +38,9 @@ Drill::Drill(env::Env& env, DrillOptions options)
 env::awaitable<void> Drill::work() {
   if (options_.kind == DrillKind::refunds) {
     return refund_all();
+  }
+  if (options_.kind == DrillKind::many_restores) {
+    return restore_often();
   }
   return options_.kind == DrillKind::restore ? restore() : leave_old_records();
 }
@@ -69,16 +73,15 @@ env::awaitable<void> Drill::refund(std::size_t desk, std::string purchase) {
   co_await insist(desk, std::move(target), std::move(body));
 }
 
-env::awaitable<void> Drill::restore() {
+env::awaitable<void> Drill::wait_for_the_provider() {
   for (bool is_used = false; !is_used;) {
     co_await env::sleep_for(env_, kDrillPause);
     const env::Result<ProviderView> used = co_await ledger_.provider();
     is_used = used && used->since_us != 0;
   }
-  if (lost_) {
-    co_await lost_->make_all(options_.customer);
-  }
-  co_await wait_for_the_start();
+}
+
+env::awaitable<void> Drill::mark_restored() {
   for (bool is_marked = false; !is_marked;) {
     Command mark = MarkRestored{};
     const env::Result<LedgerReply> reply = co_await ledger_.propose(std::move(mark));
@@ -86,19 +89,43 @@ env::awaitable<void> Drill::restore() {
     co_await env::sleep_for(env_, kDrillPause);
   }
   ways_ = env_.random("drill.ways");
-  for (std::size_t desk = 0; desk < kClerks; ++desk) {
-    work_.spawn(reconcile(desk));
+}
+
+env::awaitable<void> Drill::restore() {
+  co_await wait_for_the_provider();
+  if (lost_) {
+    co_await lost_->make_all(options_.customer);
   }
+  co_await wait_for_the_start();
+  co_await mark_restored();
+  for (std::size_t desk = 0; desk < kClerks; ++desk) {
+    work_.spawn(reconcile(desk, Until::for_ever));
+  }
+}
+
+// Without a rival, nobody makes up for what a confirmation has left out.
+env::awaitable<void> Drill::restore_often() {
+  co_await wait_for_the_provider();
+  co_await wait_for_the_start();
+  for (int round = 0; lost_ && round < kRestores; ++round) {
+    co_await lost_->make_one_of_each(options_.customer);
+    co_await mark_restored();
+    co_await reconcile(0, Until::confirmed);
+  }
+  co_await reconcile(0, Until::for_ever);
 }
 
 // The confirmation books the payouts that name their user. Only the others are settled by hand. The
 // second clerk waits before confirming. Otherwise that confirmation would do whatever a fault has
 // made the first one leave out, and hide the mistake.
-env::awaitable<void> Drill::reconcile(std::size_t desk) {
+env::awaitable<void> Drill::reconcile(std::size_t desk, Until until) {
   constexpr int kUnsettledPayouts = 409;
   const env::Instant confirms_from = env_.now() + (desk == 0 ? env::Duration() : kRivalWaits);
   for (bool has_named_payouts = true;;) {
     const std::optional<MattersView> read = co_await all_strays(&ledger_);
+    if (until == Until::confirmed && read && read->restored_us == 0) {
+      co_return;
+    }
     const MattersView matters = read.value_or(MattersView());
     for (const StrayView& stray : matters.strays) {
       if (stray.kind == "charge" || (stray.kind == "payout" && !has_named_payouts)) {

@@ -16,12 +16,12 @@
 namespace lottery {
 
 struct DrillOptions {
-  DrillKind kind = DrillKind::none;
+  DrillKind kind = DrillKind::none;  // REQUIRES: neither none nor contract
   env::Duration begins_after{};
   LedgerMembers ledger;
   std::vector<env::Endpoint> desks;
   env::Endpoint bank;
-  std::optional<PaymentOptions> payments;  // REQUIRES: the refunds and the restore have them
+  std::optional<PaymentOptions> payments;  // REQUIRES: the refunds and the restores have them
   std::string customer;                    // to whose balance a lost payment may be booked
   std::function<void()> on_old_records;    // called when they exist, so that the ledger may start
 };
@@ -32,11 +32,16 @@ class Drill {
   Drill(env::Env& env, DrillOptions options);
 
  private:
+  enum class Until : std::uint8_t { confirmed, for_ever };
+
   env::awaitable<void> work();
   env::awaitable<void> refund_all();
   env::awaitable<void> refund(std::size_t desk, std::string purchase);
   env::awaitable<void> restore();
-  env::awaitable<void> reconcile(std::size_t desk);
+  env::awaitable<void> restore_often();
+  env::awaitable<void> wait_for_the_provider();
+  env::awaitable<void> mark_restored();
+  env::awaitable<void> reconcile(std::size_t desk, Until until);
   env::awaitable<void> settle(std::size_t desk, StrayView stray);
   env::awaitable<void> leave_old_records();
   env::awaitable<void> wait_for_the_start();

@@ -18,6 +18,8 @@ PaymentOptions of_neighbour(PaymentOptions options) {
   return options;
 }
 
+}  // namespace
+
 // No log has an entry 0.
 PaymentView invent_payment(env::Env& env, const std::string& kind) {
   const bool is_payout = kind == "payout";
@@ -30,8 +32,6 @@ PaymentView invent_payment(env::Env& env, const std::string& kind) {
   payment.amount = 50 + static_cast<std::int64_t>(env.random("lost.amount") % 200);
   return payment;
 }
-
-}  // namespace
 
 LostPayments::LostPayments(env::Env& env, const PaymentOptions& options)
     : env_(env), provider_(env, options), neighbour_(env, of_neighbour(options)) {}
@@ -56,6 +56,13 @@ env::awaitable<void> LostPayments::make_some(std::string user) {
       co_await pay_out(std::move(named), true);
     }
   }
+}
+
+env::awaitable<void> LostPayments::make_one_of_each(std::string user) {
+  const std::uint64_t choice = env_.random("lost.kind");
+  co_await charge(choice % 4 == 0, std::string());
+  co_await open_checkout();
+  co_await pay_out(std::move(user), choice / 4 % 4 != 0);
 }
 
 env::awaitable<void> LostPayments::make_all(std::string user) {

@@ -18,6 +18,8 @@ class LostPayments {
 
   // A few, once each: what the provider does not answer may or may not exist.
   env::awaitable<void> make_some(std::string user);
+  // A charge, a checkout and a payout.
+  env::awaitable<void> make_one_of_each(std::string user);
   // One in each state that a payment can have at the provider. `user`: who gets a payout.
   env::awaitable<void> make_all(std::string user);
   env::awaitable<void> let_neighbour_pay();
@@ -41,6 +43,9 @@ class LostPayments {
   std::vector<std::string> payouts_;  // that the provider has made
   std::vector<PaymentView> checkouts_;
 };
+
+// A charge or payout with a random amount, whose id no entry of the log has.
+PaymentView invent_payment(env::Env& env, const std::string& kind);
 
 // Makes a charge at the built-in bank that the ledger does not know. L14 demands its report.
 // False: the bank has not confirmed it.
