@@ -82,6 +82,10 @@ constexpr std::array kActions{
     Action{"step the callee's clock back",     {2, 2, 9, kNot},    1, CallMoment::request, Kind::clock_jump, On::callee, -kClockStep_ms},
     Action{"step the callee's clock forward",  {3, 3, 9, kNot},    1, CallMoment::request, Kind::clock_jump, On::callee, kClockStep_ms},
 };
+constexpr std::array kEventActions{
+    Action{"send each event twice",            {1, 1, 1, 1},       0, CallMoment::answer,  Kind::call_error, On::call,   kLong_ms,   CallEffect::repeat},
+    Action{"send each event late",             {1, 1, 1, 1},       0, CallMoment::request, Kind::call_error, On::call,   kLong_ms,   CallEffect::hold},
+};
 // clang-format on
 
 bool matches(const std::vector<std::string>& patterns, const std::string& operation) {
@@ -178,6 +182,11 @@ std::set<std::size_t> calls_to_strike(const Action& action, const SeenSite& seen
     chosen.insert(possible[i * possible.size() / count]);
   }
   return chosen;
+}
+
+std::set<std::size_t> all_calls(const Action& action, const SeenSite& seen) {
+  const std::vector<std::size_t> possible = possible_calls(action, seen);
+  return {possible.begin(), possible.end()};
 }
 
 // A power loss is to take what the callee has confirmed, so all of the answer must have left.
@@ -295,6 +304,18 @@ std::vector<Aim> all_aims(ChooseCalls choose, const SeenSite& seen, const Target
   return aims;
 }
 
+// All events of a provider come to one route and get the same answer, although a shop ignores most
+// and treats the others differently. So a few of them are no sample, and each one is struck.
+std::vector<Aim> aims_at_every_event(const SeenSite& seen, const Targets& targets) {
+  std::vector<Aim> aims;
+  for (const Action& action : kEventActions) {
+    if (Aim aim = aim_of(action, all_calls, seen, targets); !aim.faults.empty()) {
+      aims.push_back(std::move(aim));
+    }
+  }
+  return aims;
+}
+
 // An aim for each of the first outcomes. `turn` chooses among the calls that have it.
 std::vector<Aim> one_call_per_outcome(const Aim& aim, const SeenSite& seen, std::size_t turn) {
   constexpr std::size_t kMostOutcomes = 4;
@@ -336,7 +357,11 @@ std::optional<Aim> longest_outage_after(const Aim& tried, const Targets& targets
 
 std::vector<Aim> aims_at(const SeenSite& seen, const Targets& targets) {
   if (!targets.is_small) {
-    return all_aims(calls_to_strike, seen, targets);
+    std::vector<Aim> aims = all_aims(calls_to_strike, seen, targets);
+    if (targets.services[seen.site.caller].is_provider) {
+      std::ranges::move(aims_at_every_event(seen, targets), std::back_inserter(aims));
+    }
+    return aims;
   }
   std::vector<Aim> singles;
   std::size_t turn = 0;

@@ -158,6 +158,28 @@ done)");
   expect({"test", "compose.yaml"}, 1, {"aimed search: nobody pays twice", "error 500 for"});
 }
 
+// The bank sends some twenty events, and the shop answers all alike.
+TEST_F(Aimed, EachEventOfTheBankIsSentTwice) {
+  folder_.write("server.py", kServer);
+  folder_.write("once.py", R"(event = stream.read1(99999)
+if b"payment_intent.succeeded" in event and b"700006" in event:
+    if event in seen:
+        with open(os.environ["ANTITHESIS_OUTPUT_DIR"] + "/sdk.jsonl", "a") as out:
+            out.write('{"antithesis_assert": {"message": "once", "assert_type": "reachability", "must_hit": false}}\n')
+    seen.append(event)
+)");
+  services_ = "  bank: {command: --events http://shop/events, x-drawproof: {builtin: bank}}\n";
+  add("shop", "exec /usr/bin/python3 -S /app/server.py",
+      R"yaml(restart: always, environment: {ACT: "exec(open('/app/once.py').read())"})yaml");
+  client("buyer", R"(sleep 1
+for n in 1 2 3 4 5 6 7; do
+  curl -s -o /dev/null -u sk_test_1: -H "Idempotency-Key: $n" -d "amount=70000$n&currency=eur" \
+    -d 'payment_method=pm_card_visa&confirm=true' http://bank:12111/v1/payment_intents || true
+done; sleep 5)");
+  const input::Json report = search(1, "12");
+  EXPECT_TRUE(has(report.at("findings").dump(), "once")) << report;
+}
+
 TEST_F(Aimed, ARequestIsRepeatedAtTheSameReplicaOrTheNext) {
   add_three_orders();
   const std::string second = "prints \"serves POST /orders/2";
