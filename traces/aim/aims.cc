@@ -220,7 +220,9 @@ faults::Fault fault_of(const Action& action, const SeenSite& seen, std::size_t c
   fault.at_call = {.callers = caller.machines,
                    .callees = callee.machines,
                    .operation = seen.site.operation,
-                   .serving = targets.has_serving ? std::optional(seen.site.serving) : std::nullopt,
+                   .serving = targets.has_serving_at(seen.site.caller)
+                                  ? std::optional(seen.site.serving)
+                                  : std::nullopt,
                    .number = static_cast<std::int64_t>(call) + 1,
                    .moment = action.moment,
                    .after_us = delay_us(action, seen.calls[call]),

@@ -67,6 +67,11 @@ struct Targets {
   bool may_repeat = true;
   bool may_repeat_posts = false;                 // those of clients that have no idempotency key
   std::vector<std::string> never_repeated = {};  // patterns of operations, as for fnmatch(3)
+
+  // A provider sends its events on its own.
+  bool has_serving_at(std::size_t caller) const {
+    return has_serving && !services[caller].is_provider;
+  }
 };
 
 }  // namespace aim

@@ -148,10 +148,11 @@ Seen Watch::seen(const Targets& targets, simnet::Time until) const {
         !services.contains(call.callee)) {
       continue;
     }
-    const Site site{.caller = services[call.caller],
-                    .callee = services[call.callee],
-                    .operation = operation_of(index),
-                    .serving = targets.has_serving ? operation_of(call.parent) : ""};
+    const Site site{
+        .caller = services[call.caller],
+        .callee = services[call.callee],
+        .operation = operation_of(index),
+        .serving = targets.has_serving_at(services[call.caller]) ? operation_of(call.parent) : ""};
     if (!places.contains(site) && places.size() < kSitesLimit) {
       places.emplace(site, seen.sites.size());
       seen.sites.push_back(

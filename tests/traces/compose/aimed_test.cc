@@ -158,15 +158,16 @@ done)");
   expect({"test", "compose.yaml"}, 1, {"aimed search: nobody pays twice", "error 500 for"});
 }
 
-// The bank sends some twenty events, and the shop answers all alike.
+// The bank sends some twenty events, and the shop answers all alike. It fails only if those of all
+// seven payments have come twice.
 TEST_F(Aimed, EachEventOfTheBankIsSentTwice) {
   folder_.write("server.py", kServer);
   folder_.write("once.py", R"(event = stream.read1(99999)
-if b"payment_intent.succeeded" in event and b"700006" in event:
-    if event in seen:
+if b"payment_intent.succeeded" in event:
+    seen.append(event)
+    if len(seen) - len(set(seen)) == 7:
         with open(os.environ["ANTITHESIS_OUTPUT_DIR"] + "/sdk.jsonl", "a") as out:
             out.write('{"antithesis_assert": {"message": "once", "assert_type": "reachability", "must_hit": false}}\n')
-    seen.append(event)
 )");
   services_ = "  bank: {command: --events http://shop/events, x-drawproof: {builtin: bank}}\n";
   add("shop", "exec /usr/bin/python3 -S /app/server.py",
@@ -176,7 +177,11 @@ for n in 1 2 3 4 5 6 7; do
   curl -s -o /dev/null -u sk_test_1: -H "Idempotency-Key: $n" -d "amount=70000$n&currency=eur" \
     -d 'payment_method=pm_card_visa&confirm=true' http://bank:12111/v1/payment_intents || true
 done; sleep 5)");
-  const input::Json report = search(1, "12");
+  const input::Json report = input::parse_json(
+      expect({"test", "compose.yaml", "--seeds", "1..1", "--aim", "20", "--explain", "0", "--json"},
+             1)
+          .out,
+      "report");
   EXPECT_TRUE(has(report.at("findings").dump(), "once")) << report;
 }
 
