@@ -34,7 +34,8 @@ class StruckWorld final : public Outside {
 
   // In words, the faults that can take from replicas what they have stored. Call it at the end.
   std::vector<std::string> faults_that_lose_data() const;
-  bool has_changed(std::string_view setting) const;  // a fault, so far
+  // Whether a fault has changed this setting so far.
+  bool has_changed(std::string_view setting) const;
 
  private:
   simnet::World& world_;

@@ -39,7 +39,7 @@ struct BankOptions {
   std::string api_version = "2026-12-16.endive";   // of events
   // What the merchant keeps in the account for transfers, in each currency. Null: always enough.
   std::optional<std::int64_t> funds = {};
-  // Lists of transfers have the header Date also for callers to whom the HTTP server gives none.
+  // Adds the header Date to lists of transfers. A simulated HTTP server sends none by itself.
   bool dates_transfers = false;
   // Called with a line when something looks paid twice, or a forged event is accepted.
   std::function<void(const std::string& line)> on_finding = {};

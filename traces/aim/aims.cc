@@ -307,7 +307,7 @@ std::vector<Aim> all_aims(ChooseCalls choose, const SeenSite& seen, const Target
 }
 
 // All events of a provider come to one route and get the same answer, although a shop ignores most
-// and treats the others differently. So a few of them are no sample, and each one is struck.
+// and treats the others differently. A sample would miss the one that matters, so all are struck.
 std::vector<Aim> aims_at_every_event(const SeenSite& seen, const Targets& targets) {
   std::vector<Aim> aims;
   for (const Action& action : kEventActions) {

@@ -45,7 +45,7 @@ class Thread {
   // False: that time has come already.
   bool wait(Time until);
   void wait_unless_killed(Time until, const std::function<bool()>& is_over);
-  // A fault: as if the host's scheduler forgot it. The fault may end sooner than planned.
+  // Suspends the thread for a fault. `until` is polled, because the fault may end early.
   void stall_until(const std::function<Time()>& until);
   void wake();
   // Lets the scheduler choose who runs.

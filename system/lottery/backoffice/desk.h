@@ -13,7 +13,8 @@
 //   POST /correct            Correction                                           manager
 //   POST /decide             DecideDispute, not of his own                        manager
 //   POST /return             ReturnPayout, not of his own; refused unless the     manager
-//                            provider has none, late enough by its own clock
+//                            provider has none, and its clock says that
+//                            none can still be on its way
 //   POST /balance            CorrectBalance, not of his own                       manager
 //   POST /settle             SettleStray, not to his own balance                  manager
 //   POST /reset              AccountReset, not of the staff; answers a ResetCode  manager

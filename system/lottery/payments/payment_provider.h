@@ -47,7 +47,7 @@ struct Standing {
   bool is_unfunded = false;   // a payout has failed because the operator's balance is too low
   // Of a refund that was asked for: under so many of its first keys none was made, or will be.
   std::int32_t spent_keys = 0;
-  // Of one that is absent: what the provider's clock showed, if it has told that.
+  // With `absent`: the provider's Unix time of the answer, if the answer has one.
   std::optional<std::int64_t> as_of_s = {};
 };
 
