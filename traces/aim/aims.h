@@ -1,5 +1,5 @@
-// An aim is one kind of fault at one call site. This decides which kinds a site gets, how promising
-// each is, and at which of its calls it strikes.
+// An aim is one kind of fault at one call site. This decides at which of the site's calls it
+// strikes, and which longer faults follow from it.
 #pragma once
 
 #include <string>

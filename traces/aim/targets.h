@@ -21,7 +21,7 @@ struct Misbehaviour {
   std::int64_t value = 0;
   std::int64_t for_ms = 0;              // from the request on
   std::vector<std::string> operations;  // on which it has an effect; patterns as for fnmatch(3)
-  int rank = 0;                         // as in aims.cc, where 0 is first and 9 is last
+  int rank = 0;                         // as in actions.cc, where 0 is first and 9 is last
 };
 
 // Machines that run the same program.
