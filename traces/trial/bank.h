@@ -4,6 +4,7 @@
 //   trial::add_bank(run, "/usr/local/bin/drawproof", {"--faults", "charged_then_silent"});
 #pragma once
 
+#include <algorithm>
 #include <string>
 #include <vector>
 
@@ -13,13 +14,22 @@ namespace trial {
 
 inline constexpr const char* kNobodyPaysTwice = "nobody pays twice";
 
-// `options`: more of `drawproof bank`. Its seed follows from that of the run. The run fails as soon
-// as something looks paid twice.
+// `options`: more of `drawproof bank`. Unless they say otherwise, its seed follows from that of the
+// run. The run fails as soon as something looks paid twice.
 inline guests::Program bank_program(Run& run, simnet::Host& host, const std::string& drawproof,
                                     std::vector<std::string> options) {
-  options.insert(options.begin(), {"bank", "--listen", "0.0.0.0:12111", "--public-url",
-                                   "http://" + host.name() + ":12111", "--seed",
-                                   std::to_string(host.random("bank.seed"))});
+  const auto by_default = [&options](const std::string& name, const std::string& value) {
+    const auto sets_it = [&](const std::string& it) {
+      return it == name || it.starts_with(name + "=");
+    };
+    if (std::ranges::none_of(options, sets_it)) {
+      options.insert(options.begin(), {name, value});
+    }
+  };
+  by_default("--seed", std::to_string(host.random("bank.seed")));
+  by_default("--public-url", "http://" + host.name() + ":12111");
+  by_default("--listen", "0.0.0.0:12111");
+  options.insert(options.begin(), "bank");
   const auto judge = [&run](simnet::Host&, const std::string& line) {
     if (line.starts_with("Paid twice") || line.starts_with("Refunded twice")) {
       run.violated(kNobodyPaysTwice, run.cleaned(line));

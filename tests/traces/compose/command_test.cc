@@ -231,6 +231,14 @@ TEST_F(ComposeCommand, TheBankReportsADoubleCharge) {
           "POST /v1/payment_intents, key try-2"});
 }
 
+TEST_F(ComposeCommand, TheBanksOptionsReplaceItsDefaults) {
+  services_ =
+      "  bank: {command: --public-url http://pay.example --seed=5 --listen 0.0.0.0:80, "
+      "x-drawproof: {builtin: bank}}\n";
+  client("shop", "sleep 1; curl --silent --fail --output /dev/null http://bank/");
+  expect_calm(0, {"The bank is open at http://pay.example"});
+}
+
 TEST_F(ComposeCommand, TheBankIsHealthyWhateverItsCheckSays) {
   services_ = "  bank: {healthcheck: {test: 'false'}, x-drawproof: {builtin: bank}}\n";
   add("a", "echo begins",
