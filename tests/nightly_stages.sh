@@ -214,6 +214,7 @@ aimed() {
   tests/traces/compose/aimed "$build" tickets "$(size 30 200)" "$(size "$((SEED % 2))/2" 0/1)"
   ((!is_large)) || tests/traces/compose/aimed "$build" giftshop 200
   ((!is_large)) || tests/traces/compose/aimed "$build" studio 200
+  ((!is_large)) || tests/traces/compose/aimed "$build" ferry 200
 }
 
 correct() { AIM="$(size 0 200)" tests/traces/compose/correct/run "$build" "$(fresh_seeds 8 100)" tickets django php node puma sqlite etcd java; }
