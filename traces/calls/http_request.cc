@@ -81,7 +81,10 @@ std::optional<GraphQlOperation> find_operation(std::string_view document, std::s
     for (int depth = 0; !token.empty() && (token != "{" || depth > 0); token = tokens.next()) {
       depth += static_cast<int>(token == "(") - static_cast<int>(token == ")");
     }
-    const std::string_view field = token = tokens.next();
+    std::string_view field = token = tokens.next();
+    if (GraphQlTokens ahead = tokens; ahead.next() == ":") {  // that was an alias
+      field = ahead.next();
+    }
     if (kind != "fragment" && GraphQlTokens::is_name(name.empty() ? field : name) &&
         !field.empty() && (wanted.empty() || wanted == name)) {
       return GraphQlOperation{kept_value(name.empty() ? field : name), kind == "mutation"};

@@ -84,14 +84,15 @@ class Tables {
   struct Level {
     bool is_query = false;   // a FROM elsewhere belongs to a function such as EXTRACT
     Role list = Role::none;  // of the table after the next comma
+    std::string name = {};   // that WITH gives it
   };
   static constexpr std::size_t kDepthLimit = 256;
 
   static bool is_name(const Token& token, const std::string& word) {
     return token.kind == Token::Kind::quoted_name ||
-           (!word.empty() &&
-            !is_among(word, {"ONLY", "LATERAL", "TABLE", "INTO", "IF", "NOT", "EXISTS", "IGNORE",
-                             "LOW_PRIORITY", "HIGH_PRIORITY", "DELAYED", "SELECT", "VALUES"}));
+           (!word.empty() && !is_among(word, {"ONLY", "LATERAL", "TABLE", "INTO", "IF", "NOT",
+                                              "EXISTS", "IGNORE", "LOW_PRIORITY", "HIGH_PRIORITY",
+                                              "DELAYED", "SELECT", "VALUES", "WITH"}));
   }
 
   std::string name_of(const Token& token) const {
@@ -108,13 +109,20 @@ class Tables {
   }
 
   void add_symbol(std::string_view symbol) {
+    // As in FROM (a JOIN b ON ...). After USING, a parenthesis has columns.
+    const bool opens_tables = symbol == "(" && role_ == Role::read && previous_ != "USING";
     role_ = symbol == "," ? levels_.back().list : Role::none;
-    if (symbol == "(" && previous_ == "AS") {
-      keep(subqueries_, before_previous_);
-    }
-    if (symbol == "(" && levels_.size() < kDepthLimit) {
-      levels_.emplace_back();
+    if (opens_tables && levels_.size() < kDepthLimit) {
+      levels_.push_back({.is_query = true, .list = Role::read});
+      role_ = Role::read;
+    } else if (symbol == "(" && levels_.size() < kDepthLimit) {
+      levels_.push_back({.name = previous_ == "AS" ? before_previous_ : ""});
     } else if (symbol == ")" && levels_.size() > 1) {
+      // A subquery that reads its own name reads the table of that name.
+      if (const std::string& name = levels_.back().name;
+          !name.empty() && (is_recursive_ || !request_.reads.contains(name))) {
+        keep(subqueries_, name);
+      }
       levels_.pop_back();
     } else if (symbol == ";") {
       levels_.assign(1, {});
@@ -131,11 +139,14 @@ class Tables {
     // Elsewhere they are functions, or parts of FOR UPDATE, ON DELETE, DO UPDATE and the like.
     const bool begins_statement = is_first || (previous_.empty() && verb_ == "WITH");
     if (word == "SELECT") {
-      level = {.is_query = true};
+      level = {.is_query = true, .name = level.name};
       role_ = Role::none;
+    } else if (word == "RECURSIVE") {
+      is_recursive_ = true;
     } else if (begins_statement && is_among(word, {"INSERT", "UPDATE", "DELETE", "MERGE"})) {
-      level = {.is_query = true};
+      level = {.is_query = true, .name = level.name};
       role_ = word == "DELETE" ? Role::none : Role::written;
+      level.list = word == "UPDATE" ? Role::written : Role::none;
     } else if (is_first && is_among(word, {"REPLACE", "TRUNCATE", "COPY"})) {
       role_ = word == "COPY" ? Role::read : Role::written;
       level.list = word == "TRUNCATE" ? Role::written : Role::none;
@@ -163,6 +174,7 @@ class Tables {
   Role role_ = Role::none;            // of the next name
   std::optional<std::string> name_;   // a table, unless the next token says otherwise
   std::set<std::string> subqueries_;  // that WITH has named
+  bool is_recursive_ = false;
 };
 
 }  // namespace

@@ -1,8 +1,8 @@
 // What an SQL statement does, as far as its tokens tell.
 //
 // Limits: it knows no schema. So it misses the tables behind views, triggers, functions and foreign
-// keys, and takes equal names in two schemas for one table. Of MySQL's UPDATE and DELETE with
-// several tables, only the first counts as written.
+// keys, and takes equal names in two schemas for one table. Of the tables that MySQL's UPDATE and
+// DELETE join, only the first counts as written.
 #pragma once
 
 #include <string_view>

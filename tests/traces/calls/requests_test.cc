@@ -95,6 +95,7 @@ TEST(HttpRequest, GraphQlHasTheNameOfItsOperation) {
               "POST /g pay"},
              {R"({"query": "query A { a(s: \"}\") } query B { b }", "operationName": "B"})",
               "POST /g B"},
+             {R"({"query": "mutation { result: pay { id } }"})", "POST /g pay"},
              {R"({"query": "query string of a search"})", "POST /g"},
              {R"({"query": {"match": 1}})", "POST /g"},
              {R"(["query"])", "POST /g"}}) {
