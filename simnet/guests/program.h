@@ -5,10 +5,12 @@
 #include <cstdint>
 #include <functional>
 #include <map>
+#include <memory>
 #include <optional>
 #include <string>
 #include <vector>
 
+#include "simnet/guests/lock_attempt.h"
 #include "simnet/host.h"
 
 namespace guests {
@@ -87,6 +89,8 @@ struct Program {
   // Asked before a thread opens an Internet socket. While it returns true, the thread waits, and it
   // is asked again each millisecond. May be empty.
   std::function<bool(simnet::Host&)> holds_sockets = {};
+  // Called before a process tries to take a record lock. May be empty.
+  std::function<void(simnet::Host&, const std::shared_ptr<LockAttempt>&)> before_lock = {};
 };
 
 // Whether this entry of World::aborts() is about a guest that had to be stopped.

@@ -29,7 +29,8 @@ enum class Protocol : std::uint8_t {
   postgres,
   mysql,
   redis,
-  rpc,  // a system's own
+  rpc,     // a system's own
+  sqlite,  // a lock of a database file (sqlite_locks.h); the caller is also the callee
 };
 
 using Value = std::optional<std::string>;  // without a value: NULL, or nil
@@ -103,6 +104,7 @@ struct Call {
     return protocol == Protocol::postgres || protocol == Protocol::mysql ||
            protocol == Protocol::redis;
   }
+  bool is_at_store() const { return is_to_database() || protocol == Protocol::sqlite; }
 };
 
 }  // namespace calls

@@ -64,6 +64,7 @@ std::unique_ptr<Decoder> decoder_for(Protocol protocol, Listener& listener) {
       return redis_decoder(listener);
     case Protocol::unknown:
     case Protocol::rpc:
+    case Protocol::sqlite:
       break;
   }
   return nullptr;

@@ -71,7 +71,7 @@ std::unique_ptr<Decoder> redis_decoder(Listener& listener);
 // The protocol of a connection on which `side` has begun with these bytes. Without a value: more
 // bytes are needed, which is never the case from eight on.
 std::optional<Protocol> recognise(Side side, std::string_view first_bytes);
-// Null for Protocol::unknown and Protocol::rpc.
+// Null for a protocol without a decoder above.
 std::unique_ptr<Decoder> decoder_for(Protocol protocol, Listener& listener);
 
 }  // namespace calls

@@ -31,6 +31,29 @@ std::int64_t Live::closed_us(std::size_t index) const {
   return found == closed_us_.end() ? kNever : found->second;
 }
 
+void Live::add_lock(const simnet::Host& host, const std::shared_ptr<guests::LockAttempt>& attempt) {
+  std::optional<Request> request =
+      is_stopped_ ? std::nullopt : sqlite_[host.id()].request_for(*attempt);
+  if (!request) {
+    return;
+  }
+  const std::uint64_t process =
+      (std::uint64_t{host.id()} << 32U) | static_cast<std::uint32_t>(attempt->process);
+  calls_.push_back({.caller = host.id(),
+                    .callee = host.id(),
+                    .connection = ~process,  // so that it is no id of an end
+                    .protocol = Protocol::sqlite,
+                    .request = std::move(*request),
+                    .request_transfer = {.sent_us = now_us(), .arrived_us = now_us()}});
+  parents_.add(calls_.size() - 1, kNone);
+  observer_({.index = calls_.size() - 1, .request = {}, .lock = attempt});
+}
+
+bool Live::has_unseen_locks(simnet::HostId host) const {
+  const auto found = sqlite_.find(host);
+  return found != sqlite_.end() && found->second.are_unseen();
+}
+
 std::int64_t Live::now_us() const { return traces::microseconds(world_.now()); }
 
 void Live::on_packet(const simnet::Link& link, const simnet::Packet& packet) {

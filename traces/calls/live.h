@@ -13,6 +13,7 @@
 #include "simnet/world.h"
 #include "traces/calls/log.h"
 #include "traces/calls/parents.h"
+#include "traces/calls/sqlite_locks.h"
 
 namespace calls {
 
@@ -31,6 +32,7 @@ class Live {
     std::string_view request;
     std::uint64_t answer_sequence =
         0;  // of the callee's next segment, or of the one that is leaving
+    std::shared_ptr<guests::LockAttempt> lock = {};  // for Protocol::sqlite, in place of the ends
   };
   using Observer = std::function<void(const Passing&)>;
 
@@ -44,6 +46,12 @@ class Live {
   Live(const Live&) = delete;
   Live& operator=(const Live&) = delete;
   ~Live() = default;
+
+  // For guests::Program::before_lock. The locks of SQLite become calls, and the process that takes
+  // them counts as their connection.
+  void add_lock(const simnet::Host& host, const std::shared_ptr<guests::LockAttempt>& attempt);
+  // Whether a single process uses SQLite on this host. Its locks are not among the calls.
+  bool has_unseen_locks(simnet::HostId host) const;
 
   // It sees nothing more.
   void stop() { is_stopped_ = true; }
@@ -79,6 +87,7 @@ class Live {
   Parents parents_{calls_};
   std::map<simnet::EndId, Connection> connections_;  // by the caller's end
   std::map<std::size_t, std::int64_t> closed_us_;
+  std::map<simnet::HostId, SqliteLocks> sqlite_;
   std::size_t messages_ = 0;
   bool is_stopped_ = false;
 };

@@ -199,6 +199,7 @@ guests::Program Scene::program_of(Replica& replica) {
         program.environment->begin(),
         "HOSTNAME=" + (program.hostname.empty() ? replica.host->name() : program.hostname));
     program.on_real_file = [this](const std::string& path) { opened_.insert(path); };
+    program.before_lock = std::bind_front(&trial::Run::tries_lock, &run_);
     reports_.connect(service, program);
   }
   return program;

@@ -5,6 +5,7 @@
 #include <functional>
 #include <initializer_list>
 #include <map>
+#include <memory>
 #include <string>
 #include <string_view>
 #include <vector>
@@ -13,6 +14,10 @@
 #include "faults/input.h"
 #include "simnet/world.h"
 #include "traces/redactor.h"
+
+namespace guests {
+struct LockAttempt;
+}
 
 namespace trial {
 
@@ -103,6 +108,14 @@ class Run {
   static constexpr std::chrono::seconds kRecent{5};  // for a gap that may have led to a failure
   // The latest gaps that this host has met in this time, as a clause that begins with "; ". Empty: none.
   std::string gaps_of(const std::string& host, simnet::Time from, simnet::Time until) const;
+  // For guests::Program::before_lock, so that the locks of SQLite count as calls.
+  using LockObserver =
+      std::function<void(const simnet::Host&, const std::shared_ptr<guests::LockAttempt>&)>;
+  void tries_lock(const simnet::Host& host, const std::shared_ptr<guests::LockAttempt>& attempt) {
+    if (on_lock_) {
+      on_lock_(host, attempt);
+    }
+  }
   // Tells a person who waits for the run what is going on, such as "starting db".
   void announce(const std::string& step) const;
 
@@ -125,6 +138,7 @@ class Run {
   void on_violated(std::function<void(simnet::Time)> observer) { violated_ = std::move(observer); }
   void on_reached(std::function<void(std::string_view)> tell) { reached_ = std::move(tell); }
   void on_state(std::function<void(std::uint64_t)> observer) { on_state_ = std::move(observer); }
+  void on_lock(LockObserver observer) { on_lock_ = std::move(observer); }
 
  private:
   struct Gap {
@@ -146,6 +160,7 @@ class Run {
   std::function<void(simnet::Time)> violated_;
   std::function<void(std::string_view)> reached_;
   std::function<void(std::uint64_t)> on_state_;
+  LockObserver on_lock_;
   bool holds_faults_ = false;
   bool is_finished_ = false;
   bool is_starting_up_ = false;

@@ -2,6 +2,8 @@
 #include <sys/file.h>
 
 #include "simnet/guests/kernel/calls/calls.h"
+#include "simnet/guests/kernel/memory/counter_ban.h"
+#include "simnet/guests/lock_attempt.h"
 
 namespace guests::kernel {
 namespace {
@@ -23,6 +25,31 @@ long take_lock(Thread& thread, const Lock& wanted, bool waits) {
   const std::unique_ptr<const Lock, decltype(leave)> listed(locks.awaited.emplace_back(&wanted),
                                                             leave);
   return thread.retry_for_thread(attempt);
+}
+
+// For F_SETLK. Program::before_lock may delay it.
+long try_record_lock(Thread& thread, OpenFile& file, const Lock& wanted) {
+  Process& process = thread.process;
+  const auto& tell = process.kernel.program->before_lock;
+  if (!tell || wanted.type == F_UNLCK) {
+    return take_lock(thread, wanted, false);
+  }
+  const auto attempt =
+      std::make_shared<LockAttempt>(LockAttempt{.file = file.description(),
+                                                .process = process.id,
+                                                .is_exclusive = wanted.type == F_WRLCK,
+                                                .first_byte = wanted.begin,
+                                                .is_alone = process.kernel.processes.size() == 1});
+  lift_counter_ban();
+  tell(process.machine.host(), attempt);
+  // A thread that is killed does not wait, and so leaves the loop.
+  for (Time next; attempt->waits && next <= process.machine.now();) {
+    next = process.machine.after(std::chrono::milliseconds(1));
+    thread.wait_unless_killed(next, [] { return false; });
+  }
+  const long result = take_lock(thread, wanted, false);
+  attempt->was_refused = result != 0;
+  return result;
 }
 
 // It lasts until the last descriptor of the open file is closed.
@@ -78,7 +105,8 @@ long lock_records(Thread& thread, int number, int command, Address at) {
                                 process.kernel.locks.has_all(&process) &&
                                 process.kernel.locks.awaited.empty();
     process.uncontested_descriptor = is_uncontested ? number : -1;
-    return take_lock(thread, wanted, command == F_SETLKW || command == F_OFD_SETLKW);
+    return command == F_SETLKW || command == F_OFD_SETLKW ? take_lock(thread, wanted, true)
+                                                          : try_record_lock(thread, *file, wanted);
   }
   const Lock* const held = process.kernel.locks.obstacle(wanted);
   asked.l_type = held == nullptr ? short{F_UNLCK} : held->type;
