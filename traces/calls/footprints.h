@@ -1,0 +1,56 @@
+// The footprint of each call of a run. That of a COMMIT or an EXEC depends on the earlier calls of
+// its connection, but none depends on its own answer, so it is known before the call takes effect.
+//
+// A trigger or view is known if the run creates it over the network. It may touch any table.
+//
+// Assumptions: tables are transactional, and have the default isolation level of their database
+// unless a statement names another. Tables of equal name are one, also on different servers,
+// because one may replicate the other.
+#pragma once
+
+#include <deque>
+#include <map>
+#include <set>
+
+#include "traces/calls/sql_effects.h"
+#include "traces/calls/touch.h"
+
+namespace calls {
+
+class Footprints {
+ public:
+  // `providers`: the hosts that take payments, with Stripe's API. Ownership: `calls` outlives it,
+  // and may grow.
+  explicit Footprints(const std::vector<Call>& calls, std::set<std::uint32_t> providers = {})
+      : calls_(calls), providers_(std::move(providers)) {}
+
+  // The result is valid as long as this object.
+  const Footprint& of(std::size_t call);
+
+ private:
+  struct Session {
+    // What the open transaction has touched, by call. Redis: what it watches and has queued.
+    std::map<std::size_t, Footprint> pending;
+    std::map<std::string, std::map<std::string, std::string>> latest_rows;  // by table
+    bool is_in_transaction = false;
+    bool commits_each_statement = true;
+    bool has_snapshot = false;
+    bool has_other_isolation = false;
+  };
+
+  Footprint work_out(std::size_t index);
+  Footprint of_http(std::size_t index) const;
+  static Footprint of_redis(const Request& request, std::size_t index, Session& session);
+  Footprint of_sql(std::size_t index, Session& session);
+  Footprint of_statement(const SqlEffect& effect, Protocol store, Session& session) const;
+  static Footprint end_transaction(Session& session);
+
+  const std::vector<Call>& calls_;
+  const std::set<std::uint32_t> providers_;
+  std::deque<Footprint> known_;
+  std::map<std::uint64_t, Session> sessions_;  // by connection
+  std::set<std::string> triggered_tables_;
+  std::set<std::string> views_;
+};
+
+}  // namespace calls

@@ -1,0 +1,46 @@
+// What the statements of a call do to their transaction and to the rows of their tables. Whatever
+// is not understood has the effect `anything`.
+//
+// Limits: those of sql.h.
+#pragma once
+
+#include <map>
+#include <optional>
+#include <set>
+#include <string>
+#include <vector>
+
+#include "traces/calls/call.h"
+#include "traces/calls/sql_tokens.h"
+
+namespace calls {
+
+struct SqlEffect {
+  enum class Kind : std::uint8_t {
+    nothing,  // such as SET
+    begin,
+    end,  // COMMIT or ROLLBACK
+    read,
+    lock,  // SELECT ... FOR UPDATE and the like
+    insert,
+    update,
+    remove,
+    anything,
+  };
+
+  Kind kind = Kind::anything;
+  std::set<std::string> tables = {};  // in lower case
+  // As Touch::row. Only a statement on one table, whose condition is a conjunction, has any.
+  std::map<std::string, std::string> row = {};
+  // Of an INSERT of one row that names no columns: its values, in the form of those in `row`.
+  std::vector<std::string> unnamed_values = {};
+  bool changes_isolation = false;  // to a level in which Mode does not hold
+  std::optional<bool> sets_autocommit = {};
+  std::string triggered_table = {};  // of CREATE TRIGGER
+  std::string view = {};             // of CREATE VIEW
+};
+
+// One for each statement. REQUIRES: it is a statement of PostgreSQL or MySQL.
+std::vector<SqlEffect> sql_effects(const Request& request, Dialect dialect);
+
+}  // namespace calls

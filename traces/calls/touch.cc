@@ -1,0 +1,78 @@
+#include "traces/calls/touch.h"
+
+#include <algorithm>
+
+namespace calls {
+namespace {
+
+bool is_whole_number(const std::string& value) {
+  return value.find_first_not_of("0123456789") == std::string::npos;
+}
+
+// A database may convert a text to a number, so those two tell nothing.
+bool rows_differ(const Touch& a, const Touch& b) {
+  return std::ranges::any_of(a.row, [&](const auto& own) {
+    const auto other = b.row.find(own.first);
+    return other != b.row.end() && other->second != own.second &&
+           is_whole_number(other->second) == is_whole_number(own.second);
+  });
+}
+
+bool modes_commute(Mode a, Mode b) {
+  const auto [low, high] = std::minmax(a, b);
+  return (low == Mode::read && high <= Mode::lock) || (low == Mode::commit && high == Mode::commit);
+}
+
+}  // namespace
+
+bool overlap(const Touch& a, const Touch& b, Grain grain) {
+  if (a.store != b.store) {
+    return a.store == Protocol::unknown || b.store == Protocol::unknown;
+  }
+  if (a.name != b.name) {
+    return a.name.empty() || b.name.empty();
+  }
+  const bool are_writers = a.mode != Mode::read && b.mode != Mode::read;
+  const bool writers_meet = a.meets_all_writers || b.meets_all_writers || (a.inserts && b.inserts);
+  return grain == Grain::tables || (are_writers && writers_meet) || !rows_differ(a, b);
+}
+
+bool conflict(const Footprint& a, const Footprint& b, Grain grain) {
+  return std::ranges::any_of(a, [&](const Touch& own) {
+    return std::ranges::any_of(b, [&](const Touch& other) {
+      return !modes_commute(own.mode, other.mode) && overlap(own, other, grain);
+    });
+  });
+}
+
+bool changes_data(const Footprint& footprint) {
+  return std::ranges::any_of(footprint, [](const Touch& it) { return it.mode != Mode::read; });
+}
+
+bool names_data(const Footprint& footprint) {
+  return std::ranges::any_of(footprint, [](const Touch& it) { return !it.name.empty(); });
+}
+
+bool is_plain_read(const Footprint& footprint) {
+  return names_data(footprint) && !changes_data(footprint);
+}
+
+bool looks_at_changes(const Footprint& other, const Footprint& writer) {
+  return std::ranges::any_of(other, [&](const Touch& look) {
+    const bool is_snapshot = look.mode == Mode::read && look.name.empty() && other.size() > 1;
+    return look.mode != Mode::commit && !is_snapshot &&
+           std::ranges::any_of(writer, [&](const Touch& change) {
+             return change.mode != Mode::read && overlap(look, change, Grain::rows);
+           });
+  });
+}
+
+void add_touches(Footprint& to, const Footprint& more) {
+  for (const Touch& touch : more) {
+    if (std::ranges::find(to, touch) == to.end()) {
+      to.push_back(touch);
+    }
+  }
+}
+
+}  // namespace calls

@@ -1,0 +1,54 @@
+// What a call reads and changes, and whether the order of two calls can matter.
+#pragma once
+
+#include <map>
+#include <string>
+#include <vector>
+
+#include "traces/calls/call.h"
+
+namespace calls {
+
+// A database hides the changes of a transaction from plain reads until it commits. So a read does
+// not conflict with a `lock`, but with the `commit` that follows it.
+enum class Mode : std::uint8_t {
+  read,
+  lock,    // it locks or changes rows within a transaction
+  commit,  // the transaction that has locked them ends
+  write,   // both at once
+};
+
+struct Touch {
+  Protocol store = Protocol::unknown;  // unknown: every store
+  std::string name = {};               // of a table, key or file; empty: all of the store
+  Mode mode = Mode::write;
+  // Columns, and the value that all its rows have there, before and afterwards.
+  std::map<std::string, std::string> row = {};
+  // Two inserts meet in unique indexes and sequences, whatever their values are.
+  bool inserts = false;
+  // It may meet writers of other rows too: it frees unique values, or locks the gaps of an index.
+  bool meets_all_writers = false;
+
+  bool operator==(const Touch&) const = default;
+};
+
+using Footprint = std::vector<Touch>;  // empty: the call commutes with all others
+
+enum class Grain : std::uint8_t { rows, tables };
+
+// Whether they may concern the same data, whatever they do with it.
+bool overlap(const Touch& a, const Touch& b, Grain grain);
+bool conflict(const Footprint& a, const Footprint& b, Grain grain);
+
+bool changes_data(const Footprint& footprint);
+// False if it only may touch anything.
+bool names_data(const Footprint& footprint);
+bool is_plain_read(const Footprint& footprint);
+// Whether `other` looks at data that `writer` changes. The snapshot of a transaction does not
+// count, or each of them would meet all others.
+bool looks_at_changes(const Footprint& other, const Footprint& writer);
+
+// Adds those that `to` lacks.
+void add_touches(Footprint& to, const Footprint& more);
+
+}  // namespace calls
