@@ -45,7 +45,9 @@ std::string closing(const System& system, const ExplainOptions& options,
     return fmt::format("{} {} {}", quoted(system.program), name, quoted(options.file));
   };
   if (explanation.causes) {
+    const bool has_race = !explanation.race.columns.empty();
     const std::string faults = count == 0   ? "no fault is needed"
+                               : has_race   ? "a delay is enough"
                                : count == 1 ? "one fault is enough"
                                             : fmt::format("{} faults are needed", count);
     const std::string fewer =
@@ -118,7 +120,8 @@ std::optional<std::string> why(const System& system, const traces::Trace& trace,
       }
       return traces::indented(json);
     }
-    const std::string opening = !small                                  ? ""
+    const bool has_race = !explanation.race.columns.empty();
+    const std::string opening = !small || has_race                      ? ""
                                 : system.conventions().opens_with_sizes ? small->sizes + "\n"
                                 : options.brief                         ? kSmallest
                                                                         : "";

@@ -7,6 +7,7 @@
 #include "traces/story/recorder.h"
 #include "traces/story/slice.h"
 #include "traces/story/steps.h"
+#include "traces/terminal/columns.h"
 #include "traces/terminal/paper.h"
 #include "traces/terminal/telling.h"
 #include "traces/text.h"
@@ -163,6 +164,7 @@ Explanation explanation_of(const story::Story& story, const std::string& propert
   explanation.faults = story.recipe.faults;
   explanation.at_us = violation.at_us;
   explanation.at_end = violation.at_end;
+  explanation.race = story.race;
   for (const story::Step& step : steps_to(violation, story, most)) {
     explanation.steps.push_back({words.line(step), event_of(story, step)});
     for (std::string& host : hosts_of(story, step)) {
@@ -187,6 +189,12 @@ std::string to_text(const Explanation& explanation, std::size_t width, bool colo
                fmt::format("{}{}, {}seed {}", named ? "" : label + " in ", explanation.scenario,
                            explanation.is_branch ? "branch of " : "", explanation.seed),
                explanation.what);
+  if (!explanation.race.columns.empty()) {
+    telling.add(explanation.faults == 0
+                    ? "No fault is needed, only this order of calls:\n\n"
+                    : "No fault is needed but a delay, which gives the calls this order:\n\n");
+    telling.add(terminal::race_text(explanation.race, width) + "\n");
+  }
   for (const ExplainedStep& step : explanation.steps) {
     telling.step(step.line, decides(step.line, turn));
   }
@@ -220,12 +228,21 @@ faults::Json to_json(const Explanation& explanation) {
   for (const Moment& moment : explanation.moments) {
     moments.push_back({{"at_s", moment.at_s}, {"failed", moment.failed}, {"tried", moment.tried}});
   }
-  return {{"property", explanation.property}, {"headline", explanation.headline},
-          {"what", explanation.what},         {"scenario", explanation.scenario},
-          {"seed", explanation.seed},         {"faults", explanation.faults},
-          {"at_us", explanation.at_us},       {"steps", std::move(steps)},
-          {"futures", std::move(moments)},    {"waits", explanation.waits},
-          {"causes", std::move(causes)}};
+  faults::Json json{{"property", explanation.property}, {"headline", explanation.headline},
+                    {"what", explanation.what},         {"scenario", explanation.scenario},
+                    {"seed", explanation.seed},         {"faults", explanation.faults},
+                    {"at_us", explanation.at_us},       {"steps", std::move(steps)},
+                    {"futures", std::move(moments)},    {"waits", explanation.waits},
+                    {"causes", std::move(causes)}};
+  if (const story::Race& race = explanation.race; !race.columns.empty()) {
+    const auto row_json = [](const story::Race::Row& row) -> faults::Json {
+      return {{"column", row.column}, {"call", row.call}, {"answer", row.answer}};
+    };
+    json["race"] = {{"columns", race.columns},
+                    {"rows", traces::json_list(race.rows, row_json)},
+                    {"left_out", race.left_out}};
+  }
+  return json;
 }
 
 }  // namespace commands

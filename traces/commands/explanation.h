@@ -42,6 +42,7 @@ struct Explanation {
   std::optional<std::vector<ExplainedCause>> causes = {};
   bool at_end = false;  // story::Violation::at_end
   bool is_branch = false;  // story::Recipe::is_branch
+  story::Race race = {};
 };
 
 // All events and faults, in the order of time.

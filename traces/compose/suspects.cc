@@ -26,10 +26,10 @@ class Suspects {
 
   std::vector<Step> steps(std::size_t most) {
     const bool has_witness = add_witness();
-    if (!has_witness && !add_changes_of_named_objects()) {
+    if (!has_witness && !add_changes_of_named_objects() && story_.race.columns.empty()) {
       add_lost_update();
     }
-    const bool has_suspects = !chosen_.empty();
+    const bool has_suspects = !chosen_.empty() || !story_.race.columns.empty();
     const std::size_t lines = most > 10 ? 4 : 2;
     for (const Step& step : violation_.steps) {
       if (step.of == Step::Of::span && story_.spans[step.index].family == "fault" &&
@@ -89,7 +89,7 @@ class Suspects {
   // Also the next call with the same request, which is its retry or its copy.
   void add_struck_call(const story::Span& fault) {
     const calls::Call* const struck = story::call_struck_by(story_, fault);
-    if (struck == nullptr) {
+    if (struck == nullptr || (struck->is_to_database() && !story_.race.columns.empty())) {
       return;
     }
     add_call(*struck);

@@ -23,6 +23,7 @@
 #include <vector>
 
 #include "traces/story/narration.h"
+#include "traces/story/race.h"
 
 namespace calls {
 struct Call;
@@ -234,6 +235,8 @@ struct Story {
   std::optional<std::vector<Cause>> causes = {};
   // The requests and answers in `messages` (traces/calls, which is not installed). May be null.
   std::shared_ptr<const std::vector<::calls::Call>> calls = {};
+  // Of a run that has no faults, but delays that have put calls into a certain order.
+  Race race = {};
 };
 
 }  // namespace story

@@ -9,6 +9,7 @@
 #include "traces/story/json.h"
 #include "traces/story/steps.h"
 #include "traces/terminal/colour.h"
+#include "traces/terminal/columns.h"
 #include "traces/terminal/exit_code.h"
 #include "traces/terminal/interrupt.h"
 #include "traces/terminal/paper.h"
@@ -110,6 +111,9 @@ void print_lines(const story::Story& story, const commands::Shown& shown, comman
     } else if (it.has_text) {
       telling.whole_step(it.line);
     }
+  }
+  if (!shown.json && shown.follow.empty() && !story.race.columns.empty()) {
+    telling.add("\n" + terminal::race_text(story.race, telling.width()));
   }
   traces::say("{}", telling.take());
 }
