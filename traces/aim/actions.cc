@@ -94,7 +94,7 @@ int rank_of(const Ranks& ranks, const SeenSite& seen, const Targets& targets) {
   if (seen.access == Access::read) {
     return is_payment ? std::min(ranks.read, ranks.write + 1) : ranks.read;
   }
-  return ranks.other;
+  return seen.access == Access::lock ? kNot : ranks.other;
 }
 
 // A fault of a call needs a service at either end that must survive the similar fault of the

@@ -224,6 +224,9 @@ std::vector<Aim> every_aim_at(const SeenSite& seen, const Targets& targets) {
 }
 
 std::vector<Aim> aims_after(const Aim& tried, const SeenSite& seen, const Targets& targets) {
+  if (tried.is_race) {
+    return {};
+  }
   if (std::optional<Aim> outage = longest_outage_after(tried, targets)) {
     return {std::move(*outage)};
   }

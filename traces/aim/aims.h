@@ -17,6 +17,9 @@ struct Aim {
   int rank = 0;                       // the lowest is tried first
   std::vector<faults::Fault> faults;  // the same fault at several calls; `at_ms` is not set
   std::string outcome = {};           // of its call, in a small scene
+  bool is_race = false;               // see races.h
+  std::int64_t from_us = 0;           // of a race: when it delays calls
+  std::int64_t until_us = 0;
 };
 
 // Each strikes a few calls of the site; in a small scene, one.

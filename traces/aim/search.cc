@@ -4,6 +4,7 @@
 #include <functional>
 #include <numeric>
 
+#include "traces/aim/races.h"
 #include "traces/text.h"
 
 namespace aim {
@@ -69,8 +70,9 @@ Planned Search::planned(std::size_t path, faults::Plan plan) const {
 std::vector<std::size_t> Search::by_rank() const {
   std::vector<std::size_t> order(entries_.size());
   std::iota(order.begin(), order.end(), std::size_t{0});
-  std::ranges::sort(order, {},
-                    [this](std::size_t i) { return std::pair(entries_[i].aim.rank, i); });
+  std::ranges::sort(order, {}, [this](std::size_t i) {
+    return std::tuple(entries_[i].aim.rank, !entries_[i].aim.is_race, i);
+  });
   return order;
 }
 
@@ -79,6 +81,7 @@ Search::Run Search::pack(const std::vector<std::size_t>& order) {
   std::size_t count = 0;
   std::set<std::pair<Site, std::int64_t>> sites;
   bool has_step = false;
+  bool has_race = false;
   for (const std::size_t index : order) {
     Entry& entry = entries_[index];
     if (!run.entries.empty() && (entry.path != run.path || count == kMostFaults)) {
@@ -87,7 +90,13 @@ Search::Run Search::pack(const std::vector<std::size_t>& order) {
     const std::pair site(entry.aim.site,
                          targets_of(entry.path).is_small ? number_in(entry.aim) : 0);
     const bool is_alone = entry.state == State::waiting_alone;
-    const bool fits = entry.state == State::waiting &&
+    // One delay would move the calls from whose times the other was planned.
+    const auto delays_at_the_same_time = [&](std::size_t other) {
+      const Aim& aim = entries_[other].aim;
+      return aim.from_us < entry.aim.until_us && entry.aim.from_us < aim.until_us;
+    };
+    const bool fits = entry.state == State::waiting && entry.aim.is_race == has_race &&
+                      std::ranges::none_of(run.entries, delays_at_the_same_time) &&
                       count + entry.aim.faults.size() <= kMostFaults && !sites.contains(site) &&
                       !(has_step && steps_a_clock(entry.aim.faults));
     if (run.entries.empty() ? !is_alone && entry.state != State::waiting : !fits) {
@@ -98,6 +107,7 @@ Search::Run Search::pack(const std::vector<std::size_t>& order) {
     run.entries.push_back(index);
     sites.insert(site);
     has_step = has_step || steps_a_clock(entry.aim.faults);
+    has_race = entry.aim.is_race;
     count += entry.aim.faults.size();
     if (is_alone) {
       break;
@@ -168,6 +178,7 @@ void Search::learn(std::size_t run, const std::string& seen) {
   if (const auto read =
           seen_from_text(seen, targets_of(made.path).services.size(), made.plan.faults.size())) {
     learn_of_aims(made, *read);
+    learn_of_races(made, *read);
     learn_of_sites(made, *read);
   }
 }
@@ -230,6 +241,14 @@ void Search::learn_of_sites(const Run& run, const Seen& seen) {
   }
 }
 
+// In the further seeds, other requests meet. Only the most promising kinds are tried there.
+void Search::learn_of_races(const Run& run, const Seen& seen) {
+  const std::uint64_t seed = paths_[run.path].seed;
+  std::vector<Aim> aims = aims_at_races(seen, targets_of(run.path));
+  std::erase_if(aims, [seed](const Aim& aim) { return seed > 0 && aim.rank > 0; });
+  add(own_share_of(std::move(aims)), run.path, 0);
+}
+
 // The faults of the run that have struck before the first call of the site.
 std::size_t Search::path_to(const SeenSite& site, const Run& run, const Seen& seen) {
   Path path{.scene = paths_[run.path].scene,
@@ -284,7 +303,7 @@ void Search::add(std::vector<Aim> aims, std::size_t path, int more_rank) {
     }
     aim.rank += more_rank + rank_for_repetition(aim, targets_of(path));
     if (const faults::Fault& fault = aim.faults.front();
-        !strikes_one_call(fault) && !targets_of(path).is_small) {
+        !strikes_one_call(fault) && !targets_of(path).is_small && !aim.is_race) {
       aim.rank += std::min(on_machines_[{path, aim.what, fault.hosts}]++, kMostForRepetition);
     }
     entries_.push_back({.aim = std::move(aim), .path = path});

@@ -8,6 +8,8 @@
 // afterwards which were needed. A site that only a fault reveals gets its own aims, on top of the
 // faults that have led there.
 //
+// Races (races.h) share a run only with each other, so that what they find needs no other fault.
+//
 // A system may have several scenes. Their aims are tried in one order, in which an aim counts less
 // if another scene has it already. Scenes with random faults get new seeds instead of aims, as long
 // as the others have aims left.
@@ -84,6 +86,7 @@ class Search {
   void add_random_runs(std::uint64_t count);
   void learn_of_aims(const Run& run, const Seen& seen);
   void learn_of_sites(const Run& run, const Seen& seen);
+  void learn_of_races(const Run& run, const Seen& seen);
   std::size_t path_to(const SeenSite& site, const Run& run, const Seen& seen);
   std::vector<Aim> own_share_of(std::vector<Aim> aims);
   void add(std::vector<Aim> aims, std::size_t path, int more_rank);

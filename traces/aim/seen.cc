@@ -24,7 +24,28 @@ Seen parsed(const std::string& text) {
                             .outcome = row.at(3)});
     }
   }
+  for (const faults::Json& each : json.value("races", faults::Json::array())) {
+    SeenRace& race = seen.races.emplace_back(SeenRace{.kind = each.at("kind"),
+                                                      .site = each.at("site"),
+                                                      .rival = each.at("rival"),
+                                                      .has_later_commit = each.at("commit")});
+    for (const faults::Json& row : each.at("delays")) {
+      race.delays.push_back(
+          {.call = row.at(0), .until_rival_us = row.at(1), .rival_call = row.at(2)});
+    }
+  }
   return seen;
+}
+
+bool names_known_calls(const SeenRace& race, const std::vector<SeenSite>& sites) {
+  return race.site < sites.size() && race.rival < sites.size() &&
+         race.kind <= SeenRace::Kind::unknown &&
+         std::ranges::all_of(
+             race.delays,
+             [&](const SeenRace::Delay& delay) {
+               return delay.call < sites[race.site].calls.size() &&
+                      delay.rival_call < sites[race.rival].calls.size();
+             });
 }
 
 }  // namespace
@@ -45,7 +66,19 @@ std::string to_text(const Seen& seen) {
                      {"repeat", repeat},
                      {"calls", rows}});
   }
-  return Json{{"sites", sites}, {"struck_us", seen.struck_us}}.dump();
+  Json races = Json::array();
+  for (const SeenRace& race : seen.races) {
+    Json rows = Json::array();
+    for (const SeenRace::Delay& delay : race.delays) {
+      rows.push_back(Json::array({delay.call, delay.until_rival_us, delay.rival_call}));
+    }
+    races.push_back({{"kind", race.kind},
+                     {"site", race.site},
+                     {"rival", race.rival},
+                     {"commit", race.has_later_commit},
+                     {"delays", rows}});
+  }
+  return Json{{"sites", sites}, {"struck_us", seen.struck_us}, {"races", races}}.dump();
 }
 
 std::optional<Seen> seen_from_text(const std::string& text, std::size_t services,
@@ -55,7 +88,9 @@ std::optional<Seen> seen_from_text(const std::string& text, std::size_t services
   };
   try {
     Seen seen = parsed(text);
-    if (seen.struck_us.size() == faults && std::ranges::all_of(seen.sites, fits)) {
+    const auto is_known = [&](const SeenRace& it) { return names_known_calls(it, seen.sites); };
+    if (seen.struck_us.size() == faults && std::ranges::all_of(seen.sites, fits) &&
+        std::ranges::all_of(seen.races, is_known)) {
       return seen;
     }
     return std::nullopt;

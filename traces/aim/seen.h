@@ -19,7 +19,7 @@ struct Site {
   auto operator<=>(const Site&) const = default;
 };
 
-enum class Access : std::uint8_t { write, read, other };
+enum class Access : std::uint8_t { write, read, other, lock };  // lock: of SQLite
 
 // Which requests may be sent twice.
 enum class Repeat : std::uint8_t {
@@ -42,12 +42,40 @@ struct SeenSite {
   std::vector<SeenCall> calls = {};  // the first kCallsLimit, in their order
 };
 
+// Calls of one site that can be delayed so that they meet those of another request or job.
+struct SeenRace {
+  // The most promising come first.
+  enum class Kind : std::uint8_t {
+    stale_check,     // its client has read the data, and another reads it in the same way
+    early_event,     // an event of the provider reads what it writes
+    background_job,  // it comes between a read and a write of data that a background job changes
+    stale_answer,    // it is that read of the first kind, and its answer is delayed
+    duplicate,       // its request has read the data, and may be sent twice
+    similar_check,   // as the first, but the later request reads with other parameters
+    late_write,      // any other call reads what it writes
+    late_read,       // it reads what a later call writes
+    unknown,         // nothing is known of the data of either call
+  };
+  struct Delay {
+    std::size_t call = 0;  // an index in SeenSite::calls
+    std::int64_t until_rival_us = 0;
+    std::size_t rival_call = 0;
+  };
+
+  Kind kind = Kind::unknown;
+  std::size_t site = 0;   // an index in Seen::sites
+  std::size_t rival = 0;  // likewise. Of a duplicate: the site of the request
+  bool has_later_commit = false;
+  std::vector<Delay> delays = {};
+};
+
 inline constexpr std::size_t kSitesLimit = 1000;
 inline constexpr std::size_t kCallsLimit = 64;
 
 struct Seen {
   std::vector<SeenSite> sites;          // the first kSitesLimit, in the order of their first calls
   std::vector<std::int64_t> struck_us;  // for each fault of the plan; -1: it has not struck
+  std::vector<SeenRace> races = {};     // only of a run without faults
 };
 
 std::string to_text(const Seen& seen);

@@ -6,6 +6,7 @@
 
 #include "simnet/digest.h"
 #include "simnet/host.h"
+#include "traces/aim/race_finder.h"
 #include "traces/calls/http_request.h"
 #include "traces/plain_text.h"
 #include "traces/text.h"
@@ -20,7 +21,11 @@ std::string short_hash(std::string_view text) {
   return fmt::format("{:08x}", static_cast<std::uint32_t>(simnet::hash_bytes(text)));
 }
 
-Access access_of(const calls::Request& request) {
+Access access_of(const calls::Call& call) {
+  if (call.protocol == calls::Protocol::sqlite) {
+    return Access::lock;
+  }
+  const calls::Request& request = call.request;
   const bool commits = request.operation == "COMMIT" || request.operation == "EXEC";
   if (commits || !request.writes.empty()) {
     return Access::write;
@@ -63,6 +68,11 @@ std::string outcome_of(const calls::Call& call) {
 }
 
 }  // namespace
+
+bool only_delays(const faults::Fault& fault) {
+  return fault.at_call && (fault.kind == faults::Kind::clog ||
+                           (strikes_one_call(fault) && fault.effect == faults::CallEffect::hold));
+}
 
 Watch::Watch(simnet::World& world, const traces::Redactor& redactor, Options options)
     : world_(world),
@@ -108,6 +118,7 @@ void Watch::pass(const calls::Live::Passing& passing) {
     passed_.push_back(passing.index);
   }
   const calls::Call& call = live_.calls()[passing.index];
+  latest_ = {.call = passing.index, .is_answer = passing.is_answer, .lock = passing.lock};
   nemesis_->passes(
       {.id = passing.index,
        .moment = passing.is_answer ? faults::CallMoment::answer : faults::CallMoment::request,
@@ -120,6 +131,34 @@ void Watch::pass(const calls::Live::Passing& passing) {
        .port = passing.port,
        .request = std::string(passing.request),
        .answer_sequence = passing.answer_sequence});
+  if (other_observer_) {
+    other_observer_(passing);
+  }
+}
+
+// A hold strikes at the moment of its call, so that call is the latest. A clog is a later event.
+void Watch::on_fault(const faults::Fault& fault, bool strikes) {
+  if (!only_delays(fault)) {
+    return;
+  }
+  if (strikes) {
+    Delayed& added = delayed_.emplace_back(latest_);
+    added.fault = &fault;
+    const auto is_its_call = [&](std::size_t call) {
+      return operation_of(call) == fault.at_call->operation;
+    };
+    if (const auto call = std::find_if(passed_.rbegin(), passed_.rend(), is_its_call);
+        !strikes_one_call(fault) && call != passed_.rend()) {
+      added = {.call = *call, .fault = &fault};
+    }
+  }
+  const auto own = std::ranges::find(delayed_, &fault, &Delayed::fault);
+  if (!strikes) {
+    own->until_us = traces::microseconds(world_.now());
+  }
+  if (own->lock && strikes_one_call(fault)) {
+    own->lock->waits = strikes;
+  }
 }
 
 SeenCall Watch::seen_call(std::size_t call) const {
@@ -141,6 +180,7 @@ Seen Watch::seen(const Targets& targets, simnet::Time until) const {
   }
   Seen seen;
   std::map<Site, std::size_t> places;
+  std::vector<PlacedCall> placed;
   for (const std::size_t index : passed_) {
     const calls::Call& call = live_.calls()[index];
     const simnet::Time at(std::chrono::microseconds(call.request_transfer.sent_us));
@@ -155,8 +195,7 @@ Seen Watch::seen(const Targets& targets, simnet::Time until) const {
         .serving = targets.has_serving_at(services[call.caller]) ? operation_of(call.parent) : ""};
     if (!places.contains(site) && places.size() < kSitesLimit) {
       places.emplace(site, seen.sites.size());
-      seen.sites.push_back(
-          {.site = site, .access = access_of(call.request), .repeat = repeat_of(call)});
+      seen.sites.push_back({.site = site, .access = access_of(call), .repeat = repeat_of(call)});
     }
     const auto place = places.find(site);
     if (place == places.end()) {
@@ -167,8 +206,12 @@ Seen Watch::seen(const Targets& targets, simnet::Time until) const {
       known.repeat = repeat_of(call);
     }
     if (known.calls.size() < kCallsLimit) {
+      placed.push_back({.call = index, .site = place->second, .number = known.calls.size()});
       known.calls.push_back(seen_call(index));
     }
+  }
+  if (nemesis_->plan().faults.empty()) {
+    seen.races = find_races(live_.calls(), placed, seen.sites, targets);
   }
   seen.struck_us.assign(nemesis_->plan().faults.size(), -1);
   nemesis_->for_each_spell([&](const faults::Fault& fault, simnet::Time began, simnet::Time) {
