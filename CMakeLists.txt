@@ -146,9 +146,10 @@ drawproof_library(exports    traces/exports  INTO tools DEPS story)
 drawproof_library(view       traces/view     INTO tools DEPS story ZLIB::ZLIB OpenSSL::Crypto)
 drawproof_library(model      properties/model INTO tools DEPS simnet)
 drawproof_library(exhaustive traces/exhaustive INTO tools DEPS traces model)
+drawproof_library(orders     traces/orders   INTO tools DEPS aim calls story exhaustive)
 drawproof_library(commands   traces/commands INTO tools ROOMS debug prove run
   DEPS fuzz terminal view exports CLI11::CLI11 ${CMAKE_DL_LIBS})
-drawproof_library(trial      traces/trial COLD DEPS aim commands fuzz terminal view probe)
+drawproof_library(trial      traces/trial COLD DEPS aim orders commands fuzz terminal view probe)
 drawproof_add_library(cli STATIC)  # traces/cli/cli.cmake has the rest
 drawproof_library(bank_command system/bank/command INTO cli DEPS bank real input CLI11::CLI11)
 drawproof_library(compose    traces/compose INTO cli DEPS trial kernel linearizability OpenSSL::Crypto ${YAML_LIBRARY})

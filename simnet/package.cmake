@@ -26,7 +26,7 @@ install(CODE [[
 
 # What `trial` needs, and with it every part that is of use by itself.
 set(drawproof_installed simnet kernel guests probe input faults traces calls aim tools fuzz script story terminal view exports
-  model exhaustive commands trial)
+  model exhaustive orders commands trial)
 
 # XXHASH_LIBRARY and the like are paths of the machine that builds. The installed package uses
 # targets from drawproofConfig.cmake instead.

@@ -18,6 +18,10 @@ namespace aim {
 struct Seen;
 }
 
+namespace orders {
+struct Steering;
+}
+
 namespace trial {
 
 struct Play {
@@ -49,6 +53,7 @@ struct Play {
   aim::Seen* seen = nullptr;  // gets the call sites of the run; needs Source::targets
   // True: nobody keeps the trace if the run holds, so it then lacks the hashes of its files.
   bool drops_trace_that_holds = false;
+  orders::Steering* steering = nullptr;  // for a recipe with an order; gets its record
 };
 
 struct Played {

@@ -62,7 +62,7 @@ Player::Player(const Trial& trial, const Play& how, const std::optional<Boot>& b
     record();
   }
   if (needs_calls()) {
-    watch_.emplace(world_, run_.redactor());
+    watch_calls();
   }
   listen();
 }
@@ -71,7 +71,7 @@ Player::Player(const Trial& trial, const Play& how, const ForSnapshot& boot)
     : Player(trial, how, Boot{.seed = boot.seed, .until = boot.until}, boot.seed) {
   nemesis_.emplace(world_, faults::Plan());
   record();
-  watch_.emplace(world_, run_.redactor());
+  watch_calls();
 }
 
 // Processes may report until they end.
@@ -144,9 +144,40 @@ void Player::cover(fuzz::Coverage& coverage) {
 }
 
 bool Player::needs_calls() const {
-  return how_->seen != nullptr ||
+  return how_->seen != nullptr || trace_.scenario.contains(orders::kOrderMember) ||
          std::ranges::any_of(trace_.plan.faults,
                              [](const faults::Fault& fault) { return fault.at_call.has_value(); });
+}
+
+void Player::watch_calls() {
+  watch_.emplace(world_, run_.redactor());
+  run_.on_lock(std::bind_front(&calls::Live::add_lock, &watch_->live()));
+}
+
+// A snapshot of the start-up has no gate, so that part must not meet one.
+void Player::set_up_gate(orders::Order order) {
+  const auto is_final = [this, clients = order.clients](simnet::HostId id) {
+    const std::string& host = world_.host(id).name();
+    return run_.machines().at(host).client && std::ranges::count(clients, host) == 0;
+  };
+  if (how_->steering != nullptr && !how_->tells) {
+    run_.on_told([this, is_final](const Told& told) {
+      if (is_final(told.host)) {
+        final_state_ +=
+            (final_state_.empty() ? "" : "; ") + world_.host(told.host).name() + " " + told.what;
+      }
+    });
+  }
+  gate_.emplace(world_, *watch_, run_.redactor(), std::move(order),
+                how_->steering == nullptr ? orders::Steering() : *how_->steering);
+  watch_->also_tell([this, is_final](const calls::Live::Passing& passing) {
+    if (is_final(watch_->live().calls()[passing.index].caller)) {
+      gate_->on_final_check();
+    }
+    if (!run_.is_starting_up()) {
+      gate_->on_call(passing);
+    }
+  });
 }
 
 // With a boot, the scene learns of the first fault only when that strikes. So a run from which a
@@ -164,11 +195,17 @@ void Player::listen() {
     if (is_recording_) {
       recorder_.add_fault(world_.now(), fault, strikes);
     }
+    if (watch_) {
+      watch_->on_fault(fault, strikes);
+    }
   });
   if (watch_ && needs_calls()) {
     watch_->report_to(*nemesis_, [this] { return run_.holds_faults(); });
   } else if (watch_) {
     watch_->stop();
+  }
+  if (std::optional<orders::Order> order = orders::order_in(trace_.scenario)) {
+    set_up_gate(std::move(*order));
   }
   if (how_->between || boot_) {
     world_.set_between([this](simnet::Time next) { between_events(next); });
@@ -407,7 +444,7 @@ bool Player::end_slice() {
   if (how_->on_second) {
     how_->on_second(world_.now());
   }
-  return !(how_->interrupted && how_->interrupted()) &&
+  return !(how_->interrupted && how_->interrupted()) && !(gate_ && gate_->is_redundant()) &&
          !(how_->stop_when_violated && !run_.is_starting_up() && !violations().empty());
 }
 

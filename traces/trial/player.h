@@ -10,6 +10,7 @@
 #include "system/probe/probe.h"
 #include "traces/aim/watch.h"
 #include "traces/calls/log.h"
+#include "traces/orders/gate.h"
 #include "traces/story/recorder.h"
 #include "traces/trial/boot.h"
 #include "traces/trial/play.h"
@@ -59,7 +60,9 @@ class Player {
   // player.cc
   void set_recipe();
   void draw_recipe();
+  void watch_calls();
   void listen();
+  void set_up_gate(orders::Order order);
   void record();
   bool needs_calls() const;
   void cover(fuzz::Coverage& coverage);
@@ -98,6 +101,8 @@ class Player {
   traces::Trace trace_;
   std::optional<faults::Nemesis> nemesis_;
   std::optional<aim::Watch> watch_;
+  std::optional<orders::Gate> gate_;
+  std::string final_state_;  // for orders::Record
   bool is_recording_ = false;
   bool has_booted_machines_ = false;
   std::uint64_t start_up_steps_ = 0;

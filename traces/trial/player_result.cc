@@ -6,6 +6,7 @@
 #include "traces/fuzz/finding.h"
 #include "traces/fuzz/quota_names.h"
 #include "traces/fuzz/signature.h"
+#include "traces/trial/delay_race.h"
 #include "traces/trial/player.h"
 #include "traces/trial/recipe.h"
 #include "traces/writer.h"
@@ -123,6 +124,11 @@ Played Player::result(bool whole) {
   if (how_->seen != nullptr && watch_ && trial_->source) {
     *how_->seen = watch_->seen(*trial_->source->targets, simnet::Time(lasts(trace_.scenario)));
   }
+  if (gate_ && how_->steering != nullptr) {
+    how_->steering->record = gate_->record();
+    how_->steering->record.final_state = final_state_;
+    trace_.scenario[orders::kOrderMember] = to_json(gate_->order());
+  }
   played.trace = trace_;
   played.events = world_.digest().events();
   played.struck = nemesis_->struck();
@@ -158,6 +164,11 @@ story::Story Player::tell() {
     if (span.family == "disk") {  // it has the name of a file
       span.detail = run_.cleaned(span.detail);
     }
+  }
+  if (const std::vector<faults::Fault>& faults = trace_.plan.faults; gate_ && faults.empty()) {
+    recorder_.story().race = gate_->race();
+  } else if (watch_ && std::ranges::all_of(faults, aim::only_delays)) {
+    recorder_.story().race = race_of_delays(*watch_, world_, run_.redactor());
   }
   story::Recipe recipe;
   recipe.scenario = trial_->name;

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "traces/orders/order.h"
 #include "traces/trial/boot.h"
 
 namespace trial {
@@ -34,6 +35,10 @@ traces::Names read_scenario(const Trial& trial, const Json& json, const std::str
     if (fields.has(kBootMember)) {
       fields.object(kBootMember);
       boot_in(json, where);
+    }
+    if (fields.has(orders::kOrderMember)) {
+      fields.object(orders::kOrderMember);
+      orders::order_in(json, where);
     }
   }
   fields.finish();

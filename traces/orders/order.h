@@ -1,0 +1,41 @@
+// An order says which requests of a run meet, and in which order their steps take effect. It is the
+// member `order` of a trace's scenario. docs/explanation/orders.md explains the terms.
+#pragma once
+
+#include <cstdint>
+#include <optional>
+#include <string>
+#include <vector>
+
+#include "faults/input.h"
+
+namespace orders {
+
+inline constexpr const char* kOrderMember = "order";
+inline constexpr std::size_t kMostMembers = 4;
+inline constexpr std::size_t kMostTurns = 5000;
+
+// A request that takes part.
+struct Member {
+  std::string operation;
+  std::int64_t number = 1;  // among the requests with this operation that Order::only lets through
+
+  bool operator==(const Member&) const = default;
+};
+
+struct Order {
+  // The machines whose calls are requests.
+  std::vector<std::string> clients;
+  std::vector<std::string> providers = {};
+  // Patterns as for fnmatch(3), for the operation, the text or the sender of a request. Empty: all.
+  std::vector<std::string> only = {};
+  std::vector<Member> members = {};     // empty: all requests run one at a time
+  std::int64_t wait_ms = 0;             // from the first member on, for the others
+  std::vector<std::size_t> turns = {};  // indices in `members`; the gate chooses any further ones
+};
+
+faults::Json to_json(const Order& order);
+// Null: the scenario has none. Errors: faults::InputError.
+std::optional<Order> order_in(const faults::Json& scenario, const std::string& where = "scenario");
+
+}  // namespace orders
