@@ -6,6 +6,7 @@
 #include "simnet/random.h"
 #include "system/bank/command/command.h"
 #include "traces/cli/command.h"
+#include "traces/commands/prove/order_options.h"
 #include "traces/text.h"
 #include "traces/version.h"
 
@@ -90,14 +91,22 @@ class CommandLine {
 
   void add_prove() {
     const std::string of_compose =
-        "With a Compose file: run one seed once for each single fault that its services take.";
+        "With a Compose file: run one seed once for each single fault that its services take, or\n"
+        "with --only orders once for each order of the database calls of concurrent requests.";
     CLI::App& prove = commands::prove_command(
         program_, choose_,
         lottery_ == nullptr ? of_compose : lottery_->prover->about() + "\n" + of_compose, action_);
     choice_.offer_file(prove);
-    for (const char* const name : {"--only", "--memory"}) {
+    for (const auto& [name, note] :
+         {std::pair("--only", "A Compose file has faults, which is its default, and orders"),
+          {"--faults", "The orders of a Compose file have no fault, unless 1 is given"},
+          {"--seed", "For a Compose file, also of the run whose requests are put in every order"},
+          {"--memory", "It has no effect for a Compose file"}}) {
       CLI::Option* const option = prove.get_option(name);
-      option->description(option->get_description() + ".\nA Compose file has no search of orders");
+      option->description(option->get_description() + ".\n" + note);
+    }
+    for (CLI::Option* const option : commands::add_order_options(prove)) {
+      choice_.only_for_compose(option);
     }
     if (lottery_ != nullptr) {
       const std::size_t common = prove.get_options().size();

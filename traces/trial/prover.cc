@@ -6,6 +6,7 @@
 #include "traces/story/json.h"
 #include "traces/text.h"
 #include "traces/trial/boots.h"
+#include "traces/trial/every_order.h"
 #include "traces/trial/recipe.h"
 
 namespace trial {
@@ -20,6 +21,13 @@ class TrialProver final : public commands::Prover {
     return "Take the steps of one seed, and run them once for each single fault: each message is\n"
            "lost, doubled or delayed, or begins a partition, each machine crashes after each\n"
            "task, and the power fails in each disk call, as far as the trial has these kinds.";
+  }
+
+  std::vector<std::function<commands::Proof()>> orders(const commands::Proving& how) override {
+    if (!how.orders.is_asked || !system_.can_aim) {
+      return {};
+    }
+    return searches_of_orders(trial_, system_, how, universes(how).front());
   }
 
   std::vector<commands::FaultSpace> universes(const commands::Proving& how) override {
@@ -58,6 +66,7 @@ class TrialProver final : public commands::Prover {
     };
     if (trial_.source) {
       space.scope.left_out.emplace_back("faults that a machine does not take");
+      space.scope.left_out.emplace_back("other orders of concurrent requests (--only orders)");
     } else {
       add_repeats(steps, space);
       space.scope.left_out.emplace_back("crashes of machines that are spared or boot later");

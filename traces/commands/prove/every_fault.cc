@@ -1,12 +1,10 @@
 #include "traces/commands/prove/every_fault.h"
 
 #include <algorithm>
-#include <filesystem>
 #include <stdexcept>
 
-#include "traces/commands/experiments.h"
-#include "traces/commands/explain.h"
 #include "traces/commands/prove/call_census.h"
+#include "traces/commands/prove/counterexample.h"
 #include "traces/commands/prove/disturbed.h"
 #include "traces/fuzz/pool.h"
 #include "traces/terminal/machine.h"
@@ -239,31 +237,8 @@ class FaultSearch {
     return std::nullopt;
   }
 
-  // The run is made again from its start, as `replay` will make it.
   void fail(const std::string& when, const traces::Trace& recipe) {
-    const std::optional<traces::Trace> trace = run_again(system_, recipe, {});
-    if (how_.stops(proof_) && proof_.code == kInterrupted) {
-      return;
-    }
-    const traces::Verdict verdict = trace.value_or(recipe).verdict;
-    const bool repeats = !trace || verdict.outcome != traces::Outcome::holds;
-    proof_.code = !trace    ? int{kAborted}
-                  : repeats ? terminal::exit_code(verdict.outcome)
-                            : int{kNonDeterminism};
-    proof_.property = trace ? verdict.property : "";
-    proof_.message = when + ": " +
-                     (!trace    ? "the run dies"
-                      : repeats ? verdict.message
-                                : "the run has failed once, and holds when it is made again");
-    const std::string folder = how_.findings + "/prove";
-    make_folder(folder, "--findings");
-    proof_.file = fmt::format("{}/{}-{}.json", folder, has_pairs_ ? "pair" : "fault",
-                              traces::hex(simnet::hash_bytes(proof_.bounds + when)).substr(0, 8));
-    traces::save(trace.value_or(recipe), proof_.file, true, "--findings");
-    proof_.explanation = trace && repeats ? explained(system_, *trace, proof_.file) : "";
-    proof_.explanation +=
-        fmt::format("Replay         {} replay {}\n", commands::quoted(system_.program),
-                    commands::quoted(proof_.file));
+    add_counterexample(system_, how_, {recipe, when, has_pairs_ ? "pair" : "fault"}, proof_);
   }
 
   const System& system_;

@@ -32,6 +32,10 @@ const char* verdict_word(int code) {
                                           : "does not hold";
 }
 
+const char* verdict_word(const Proof& proof) {
+  return proof.is_skipped ? "skipped" : verdict_word(proof.code);
+}
+
 std::string with_commas(std::uint64_t number) {
   std::string digits = std::to_string(number);
   for (std::size_t end = digits.size(); end > 3; end -= 3) {
@@ -100,6 +104,9 @@ std::string joint_scope_text(const Proofs& proofs, const std::string& title) {
 }  // namespace
 
 int Proofs::exit_code() const {
+  if (!all.empty() && shard.empty() && std::ranges::all_of(all, &Proof::is_skipped)) {
+    return terminal::kInternalError;
+  }
   int code = terminal::kHolds;
   for (const Proof& proof : all) {
     code = code == terminal::kHolds ? proof.code : terminal::worse(code, proof.code);
@@ -112,7 +119,7 @@ std::string line_of(const Proof& proof, bool is_first) {
       proof.memory_bytes == 0 ? ""
                               : fmt::format(", {} MB", with_commas(proof.memory_bytes / 1'000'000));
   return (is_first ? "\nSearch: " + proof.title + "\n" : "") +
-         labelled(verdict_word(proof.code), proof.bounds) +
+         labelled(verdict_word(proof), proof.bounds) +
          (proof.counts.empty() ? ""
                                : labelled("", fmt::format("{}; {:.1f} s{}", counts_of(proof),
                                                           proof.wall_s, memory))) +
@@ -131,7 +138,9 @@ std::string conclusion_of(const Proofs& proofs) {
     text += proof.explanation.empty() ? "" : "\n" + proof.explanation;
   }
   if (proofs.all.empty()) {
-    return "Shard " + proofs.shard + " has nothing to search: a search of orders is not divided\n";
+    return "Shard " + proofs.shard +
+           " has nothing to search: a search of orders is not divided, and there are fewer than "
+           "shards\n";
   }
   const int code = proofs.exit_code();
   return text + "\n" +
@@ -146,7 +155,7 @@ faults::Json to_json(const Proofs& proofs) {
   const auto search = [&](const Proof& proof) {
     faults::Json json{{"search", proof.title},
                       {"bounds", proof.bounds_json},
-                      {"verdict", verdict_word(proof.code)},
+                      {"verdict", verdict_word(proof)},
                       {"counts", faults::Json::object()},
                       {"wall_s", proof.wall_s}};
     for (const auto& [name, count] : proof.counts) {
@@ -154,6 +163,9 @@ faults::Json to_json(const Proofs& proofs) {
     }
     if (proof.memory_bytes != 0) {
       json["memory_bytes"] = proof.memory_bytes;
+    }
+    if (!proof.final_states.empty()) {
+      json["final_states"] = proof.final_states;
     }
     for (const auto& [name, text] : {std::pair("property", &proof.property),
                                      {"message", &proof.message},
@@ -190,6 +202,9 @@ std::string junit_of(const Proofs& proofs, const std::string& program) {
           "      <{0} type=\"{1}\" message=\"{2}\">{3}</{0}>\n", is_error ? "error" : "failure",
           xml_text(proof.property.empty() ? verdict_word(proof.code) : proof.property),
           xml_text(proof.message), xml_text(proof.explanation));
+    }
+    if (proof.is_skipped) {
+      cases += fmt::format("      <skipped message=\"{}\"/>\n", xml_text(proof.message));
     }
     cases += fmt::format("      <system-out>{}</system-out>\n    </testcase>\n",
                          xml_text(counts_of(proof) + "\n" + scope_text(proof.scope)));

@@ -33,7 +33,9 @@ struct Proof {
   std::string explanation = {};  // of the failure, with line breaks
   std::string file = {};         // that `replay` opens
   double wall_s = 0;
-  std::uint64_t memory_bytes = 0;  // 0: not measured
+  std::uint64_t memory_bytes = 0;              // 0: not measured
+  bool is_skipped = false;                     // there was nothing to search, as `message` says
+  std::vector<std::string> final_states = {};  // that the runs have reached, if it tells them apart
 };
 
 struct Proofs {

@@ -3,6 +3,7 @@
 
 #include "traces/commands/own_files.h"
 #include "traces/commands/prove/every_fault.h"
+#include "traces/commands/prove/order_options.h"
 #include "traces/commands/systems.h"
 #include "traces/fuzz/duration.h"
 #include "traces/story/json.h"
@@ -29,6 +30,7 @@ struct ProveOptions {
   std::string junit;
   bool force = false;
   bool json = false;
+  OrderBounds orders;
 };
 
 Proving proving_of(const System& system, const ProveOptions& options) {
@@ -51,6 +53,7 @@ Proving proving_of(const System& system, const ProveOptions& options) {
   const Period period(options.from, options.until);
   how.from_ms = traces::microseconds(period.from) / 1000;
   how.until_ms = options.until.empty() ? INT64_MAX : traces::microseconds(period.until) / 1000;
+  how.orders = options.orders;
   check_folder_can_be_made(options.findings, "--findings");
   if (!options.junit.empty()) {
     traces::check_can_save(
@@ -59,10 +62,25 @@ Proving proving_of(const System& system, const ProveOptions& options) {
   return how;
 }
 
+void refuse_faults_in_vain(const CLI::App& command, const ProveOptions& options,
+                           const std::string& except) {
+  for (const CLI::Option* const given : command.parse_order()) {
+    if (given->get_group() == kOfFaults && given->get_name() != except &&
+        (options.only == "orders" || options.faults == "0")) {
+      throw faults::InputError(given->get_name() +
+                               (options.orders.is_asked && options.orders.has_faults
+                                    ? ": it is only for --only faults"
+                                    : ": it is about faults, and these options try none"));
+    }
+  }
+}
+
 int prove(const System& system, Prover& prover, const ProveOptions& options) {
   const Proving how = proving_of(system, options);
   if (how.faults == 2 && options.only == "orders") {
-    throw faults::InputError("--faults: it is about faults, and these options try none");
+    throw faults::InputError(system.is_trial
+                                 ? "--faults: expected 0 or 1 with --only orders, got 2"
+                                 : "--faults: it is about faults, and these options try none");
   }
   const auto has = [&](const char* search) {
     return options.only.empty() || options.only == search;
@@ -91,9 +109,10 @@ int prove(const System& system, Prover& prover, const ProveOptions& options) {
       });
     }
   }
-  if (system.is_trial && !has("faults")) {
-    throw faults::InputError("--only: expected faults, because this system has no search of " +
-                             options.only);
+  if (system.is_trial && !has("faults") && !(system.can_aim && has("orders"))) {
+    throw faults::InputError(
+        fmt::format("--only: expected faults{}, because this system has no search of {}",
+                    system.can_aim ? " or orders" : "", options.only));
   }
   if (searches.empty() && how.shard.count == 1) {
     throw faults::InputError("prove: these options leave nothing to search");
@@ -164,14 +183,19 @@ CLI::App& prove_command(CLI::App& program, const Choose& choose, const std::stri
   command.add_flag("--force", options->force, "Replace that file even if another program wrote it");
   command.add_flag("--json", options->json, "Print the report as one JSON object");
   const auto check_and_choose = [&command, options, choose] {
+    options->orders = order_bounds_in(command);
+    // The seed also decides which requests the clients of a Compose file send.
+    refuse_faults_in_vain(command, *options, "--seed");
+    Chosen chosen = choose({.need = Need::new_runs});
+    if (!chosen.system->is_trial) {
+      refuse_faults_in_vain(command, *options, "");
+    }
     for (const CLI::Option* const given : command.parse_order()) {
-      if (given->get_group() == kOfFaults &&
-          (options->only == "orders" || options->faults == "0")) {
-        throw faults::InputError(given->get_name() +
-                                 ": it is about faults, and these options try none");
+      if (given->get_group() == kOfRequests && !options->orders.is_asked) {
+        throw faults::InputError(given->get_name() + ": it needs --only orders");
       }
     }
-    return choose({.need = Need::new_runs});
+    return chosen;
   };
   when_chosen(command, action, check_and_choose, [options](const Chosen& chosen) {
     return prove(*chosen.system, *chosen.prover, *options);

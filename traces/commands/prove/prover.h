@@ -23,6 +23,18 @@ namespace commands {
 // The group in --help of the options that only the search of faults has.
 inline constexpr const char* kOfFaults = "Faults";
 
+enum class Reduction : std::uint8_t { rows, tables, none };
+
+// Of a search through the orders of a Compose file's requests.
+struct OrderBounds {
+  bool is_asked = false;                   // it is no part of the default
+  std::vector<std::string> requests = {};  // patterns; empty: all
+  std::size_t at_once = 2;
+  std::optional<std::size_t> most_preemptions = {};
+  Reduction reduction = Reduction::rows;
+  bool has_faults = false;
+};
+
 // The options of the command.
 struct Proving {
   std::size_t jobs = 1;
@@ -36,6 +48,7 @@ struct Proving {
   std::int64_t lasts_ms = 0;  // of a delay, a partition or an outage
   std::int64_t from_ms = 0;   // faults begin in this time
   std::int64_t until_ms = INT64_MAX;
+  OrderBounds orders = {};
 
   // Sets code and message of `proof` if the time is over, or the user has interrupted.
   bool stops(Proof& proof) const;

@@ -1,0 +1,37 @@
+#include "traces/commands/prove/counterexample.h"
+
+#include "traces/commands/experiments.h"
+#include "traces/commands/explain.h"
+#include "traces/text.h"
+#include "traces/writer.h"
+
+namespace commands {
+
+void add_counterexample(const System& system, const Proving& how, const Counterexample& found,
+                        Proof& proof) {
+  const auto& [recipe, when, kind] = found;
+  const std::optional<traces::Trace> trace = run_again(system, recipe, {});
+  if (how.stops(proof) && proof.code == kInterrupted) {
+    return;
+  }
+  const traces::Verdict verdict = trace.value_or(recipe).verdict;
+  const bool repeats = !trace || verdict.outcome != traces::Outcome::holds;
+  proof.code = !trace    ? int{kAborted}
+               : repeats ? terminal::exit_code(verdict.outcome)
+                         : int{kNonDeterminism};
+  proof.property = trace ? verdict.property : "";
+  proof.message = when + ": " +
+                  (!trace    ? "the run dies"
+                   : repeats ? verdict.message
+                             : "the run has failed once, and holds when it is made again");
+  const std::string folder = how.findings + "/prove";
+  make_folder(folder, "--findings");
+  proof.file = fmt::format("{}/{}-{}.json", folder, kind,
+                           traces::hex(simnet::hash_bytes(proof.bounds + when)).substr(0, 8));
+  traces::save(trace.value_or(recipe), proof.file, true, "--findings");
+  proof.explanation = trace && repeats ? explained(system, *trace, proof.file) : "";
+  proof.explanation += fmt::format("Replay         {} replay {}\n",
+                                   commands::quoted(system.program), commands::quoted(proof.file));
+}
+
+}  // namespace commands

@@ -1,0 +1,297 @@
+#include "traces/trial/every_order.h"
+
+#include <algorithm>
+
+#include "traces/aim/targets.h"
+#include "traces/commands/prove/counterexample.h"
+#include "traces/commands/prove/every_fault.h"
+#include "traces/orders/groups.h"
+#include "traces/terminal/progress.h"
+#include "traces/text.h"
+#include "traces/trial/order_runs.h"
+#include "traces/trial/order_scope.h"
+#include "traces/trial/play.h"
+#include "traces/writer.h"
+
+namespace trial {
+namespace {
+
+using commands::Proof;
+
+// The later members may come later than in the run that has shown them.
+constexpr std::int64_t kWaitBeyondSpan_ms = 1000;
+
+// What the searches of one command share.
+struct OrderSpace {
+  const Trial& trial;
+  const commands::System& system;
+  const commands::Proving& how;
+  OrderRuns runs;
+  orders::Order order;  // without members
+  Proof blank;          // with the title and the scope
+};
+
+void mark_incomplete(Proof& proof, const std::set<std::string>& reasons) {
+  proof.code = commands::kInternalError;
+  proof.message = fmt::format("{}", fmt::join(reasons, "; "));
+}
+
+class GroupSearch {
+ public:
+  GroupSearch(const OrderSpace& space, const orders::Group& group)
+      : space_(space), bounds_(space.how.orders), order_(space.order), proof_(space.blank) {
+    order_.members = group.members;
+    order_.wait_ms = group.span_ms + kWaitBeyondSpan_ms;
+    name_requests(proof_, group.names, space.how);
+  }
+
+  Proof run() {
+    const terminal::ProgressLine clock(true);
+    const bool is_whole = space_.runs.make(order_, options_for(bounds_.most_preemptions), proof_,
+                                           std::bind_front(&GroupSearch::take, this));
+    if (proof_.is_skipped) {
+      return proof_;
+    }
+    proof_.counts = {{"orders", complete_.size()},
+                     {"redundant runs", redundant_},
+                     {"most steps", most_steps_},
+                     {"final states", final_states_.size()}};
+    proof_.final_states.assign(final_states_.begin(), final_states_.end());
+    if (failed_) {
+      report_shortest_failure();
+    } else if (is_whole && proof_.code == commands::kHolds && bounds_.has_faults) {
+      try_faults();
+    }
+    if (proof_.code == commands::kHolds && !gaps_.empty()) {
+      mark_incomplete(proof_, gaps_);
+    }
+    if (has_background_calls_) {
+      proof_.scope.left_out.emplace_back(
+          "other orders of the calls that background jobs made meanwhile");
+    }
+    proof_.wall_s = clock.elapsed_s();
+    return proof_;
+  }
+
+ private:
+  struct Complete {
+    std::vector<std::size_t> turns;
+    std::int64_t from_ms = 0;
+    std::int64_t until_ms = 0;
+  };
+
+  exhaustive::Interleavings::Options options_for(std::optional<std::size_t> preemptions) const {
+    return {.reduces = bounds_.reduction != commands::Reduction::none,
+            .most_preemptions = preemptions};
+  }
+
+  bool take(OrderRun& run) {
+    const orders::Record& record = run.record;
+    std::vector<std::size_t> turns;
+    std::ranges::transform(record.turns, std::back_inserter(turns), &exhaustive::Turn::process);
+    const bool have_all_come = !record.names.empty() && std::ranges::count(record.names, "") == 0;
+    if (run.schedule.turns.empty() && have_all_come) {
+      name_requests(proof_, record.names, space_.how);
+    }
+    if (run.failing) {
+      complete_.push_back({turns});
+      most_steps_ = std::max(most_steps_, turns.size());
+      final_states_.insert(record.final_state);
+      failed_ = std::move(run);
+      return false;
+    }
+    if (run.schedule.turns.empty() && !have_all_come) {
+      proof_.is_skipped = true;
+      proof_.message =
+          "they are never under way together: one is sent only when another is answered";
+      return false;
+    }
+    if (std::ranges::mismatch(run.schedule.turns, turns).in1 != run.schedule.turns.end()) {
+      proof_.code = commands::kNonDeterminism;
+      proof_.message = "two runs with the same first steps differ";
+      return false;
+    }
+    gaps_.insert(record.gaps.begin(), record.gaps.end());
+    has_background_calls_ = has_background_calls_ || record.background_calls > 0;
+    most_steps_ = std::max(most_steps_, turns.size());
+    if (record.is_redundant) {
+      ++redundant_;
+    } else {
+      final_states_.insert(record.final_state);
+      complete_.push_back({std::move(turns), record.from_ms, record.until_ms});
+    }
+    return true;
+  }
+
+  // Searches again with each smaller bound on preemptions.
+  void report_shortest_failure() {
+    OrderRun best = std::move(failed_).value();
+    Proof shortening;
+    for (std::size_t bound = 0; bound < exhaustive::preemptions_in(best.record.turns); ++bound) {
+      space_.runs.make(order_, options_for(bound), shortening, [&best](OrderRun& run) {
+        const bool fails = run.failing.has_value();
+        if (fails) {
+          best = std::move(run);
+        }
+        return !fails;
+      });
+    }
+    const std::size_t count = exhaustive::preemptions_in(best.record.turns);
+    const std::string when =
+        fmt::format("in an order with {} preemption{}{}", count, count == 1 ? "" : "s",
+                    shortening.code == commands::kHolds ? "" : " (not all with fewer were tried)");
+    add_counterexample(space_.system, space_.how,
+                       {.recipe = best.failing.value(),
+                        .when = best.record.turns.empty() ? "in some order" : when,
+                        .kind = space_.trial.name + "-order"},
+                       proof_);
+  }
+
+  commands::FaultSpace fault_space_of(const Complete& complete) const {
+    orders::Order order = order_;
+    order.turns = complete.turns;
+    commands::FaultSpace faults;
+    faults.recipe = with_order(space_.runs.recipe(), order);
+    faults.bounds = fmt::format("{}, turns {}", proof_.bounds, fmt::join(order.turns, ""));
+    faults.bounds_json = faults::Json::object();
+    const Trial& trial = space_.trial;
+    const auto watch = [&trial](const traces::Trace& recipe, const aim::Targets&, aim::Seen& seen) {
+      return traces::to_text(play(trial, {.recipe = &recipe, .seen = &seen}).trace);
+    };
+    const std::shared_ptr<const aim::Targets>& targets = trial.source.value().targets;
+    faults.calls = {.targets = targets, .for_pairs = targets, .watch = watch};
+    return faults;
+  }
+
+  void try_faults() {
+    std::uint64_t runs = 0;
+    for (const Complete& complete : complete_) {
+      commands::Proving how = space_.how;
+      how.shard = {};
+      how.from_ms = complete.from_ms;
+      how.until_ms = complete.until_ms;
+      const Proof tried = try_every_fault(space_.system, fault_space_of(complete), how);
+      runs += tried.counts.empty() ? 0 : tried.counts.front().second;
+      if (tried.code != commands::kHolds) {
+        proof_.code = tried.code;
+        proof_.property = tried.property;
+        proof_.message = tried.message;
+        proof_.explanation = tried.explanation;
+        proof_.file = tried.file;
+        break;
+      }
+    }
+    proof_.counts.emplace_back("runs with a fault", runs);
+  }
+
+  const OrderSpace& space_;
+  const commands::OrderBounds& bounds_;
+  orders::Order order_;
+  Proof proof_;
+  std::vector<Complete> complete_;
+  std::optional<OrderRun> failed_;
+  std::set<std::string> final_states_;
+  std::set<std::string> gaps_;
+  std::size_t redundant_ = 0;
+  std::size_t most_steps_ = 0;
+  bool has_background_calls_ = false;
+};
+
+orders::Order order_without_members(const aim::Targets& targets,
+                                    const commands::OrderBounds& bounds) {
+  orders::Order order{.clients = {}, .only = bounds.requests};
+  for (const aim::Service& service : targets.services) {
+    if (service.is_client || service.is_provider) {
+      std::ranges::copy(service.machines,
+                        std::back_inserter(service.is_client ? order.clients : order.providers));
+    }
+  }
+  return order;
+}
+
+std::string why_no_group(const orders::Record& record, const commands::OrderBounds& bounds) {
+  if (record.first_operation.empty()) {
+    return "no service with the role client sends a request";
+  }
+  if (record.requests >= bounds.at_once) {
+    return fmt::format("among the {} requests, no {} have calls that conflict", record.requests,
+                       bounds.at_once);
+  }
+  const std::string too_few =
+      fmt::format("expected at least {} requests, got {}", bounds.at_once, record.requests);
+  return bounds.requests.empty()
+             ? too_few
+             : fmt::format("{}; a pattern of --requests must match a whole operation, such as '{}'",
+                           too_few, record.first_operation);
+}
+
+// Null: it has nothing to add to the searches of the groups.
+std::optional<Proof> look_at_requests(const OrderSpace& space, std::vector<orders::Group>& groups) {
+  Proof proof = space.blank;
+  proof.bounds = fmt::format("a first run of seed {}, in which the requests pass one at a time",
+                             space.how.seed);
+  proof.bounds_json = {{"seed", space.how.seed}};
+  OrderRun seen;
+  const auto take = [&seen](OrderRun& run) {
+    seen = std::move(run);
+    return false;
+  };
+  if (!space.runs.make(space.order, {}, proof, take)) {
+    return proof;
+  }
+  if (seen.failing) {
+    add_counterexample(
+        space.system, space.how,
+        {.recipe = *seen.failing, .when = "without any race", .kind = space.trial.name + "-order"},
+        proof);
+    return proof;
+  }
+  groups = std::move(seen.record.groups);
+  if (groups.size() > orders::kMostGroups) {
+    throw faults::InputError(fmt::format(
+        "--only orders: expected at most {} groups of requests; choose some with --requests",
+        orders::kMostGroups));
+  }
+  if (!groups.empty()) {
+    return std::nullopt;
+  }
+  seen.record.gaps.insert(why_no_group(seen.record, space.how.orders));
+  mark_incomplete(proof, seen.record.gaps);
+  return proof;
+}
+
+}  // namespace
+
+std::vector<std::function<Proof()>> searches_of_orders(const Trial& trial,
+                                                       const commands::System& system,
+                                                       const commands::Proving& how,
+                                                       const commands::FaultSpace& space) {
+  const aim::Targets& targets = *trial.source.value().targets;
+  const bool has_rows = how.orders.reduction == commands::Reduction::rows;
+  const orders::Steering steering{
+      .grain = has_rows ? calls::Grain::rows : calls::Grain::tables,
+      .at_once = how.orders.at_once,
+      .groups_need_conflicts = how.orders.reduction != commands::Reduction::none,
+      .longest_hold_ms = targets.longest_hold.count()};
+  const auto shared = std::make_shared<OrderSpace>(
+      OrderSpace{.trial = trial,
+                 .system = system,
+                 .how = how,
+                 .runs = OrderRuns(trial, system, how, space.recipe, steering),
+                 .order = order_without_members(targets, how.orders),
+                 .blank = {.title = "every order of concurrent requests",
+                           .bounds = "",
+                           .scope = scope_of_orders(space.scope.checked, how.orders)}});
+  std::vector<orders::Group> groups;
+  if (const std::optional<Proof> proof = look_at_requests(*shared, groups)) {
+    return {[proof = *proof] { return proof; }};
+  }
+  std::vector<std::function<Proof()>> searches;
+  for (std::size_t i = how.shard.index; i < groups.size(); i += how.shard.count) {
+    searches.emplace_back(
+        [shared, group = groups[i]] { return GroupSearch(*shared, group).run(); });
+  }
+  return searches;
+}
+
+}  // namespace trial
