@@ -38,9 +38,10 @@ stages=(
   "programs         7 shells, Python, Node, nginx, PostgreSQL, Redis and etcd under faults"
   "compose          3 drawproof test: the example shop, a failover of Redis and PostgreSQL's isolation levels"
   "aimed            2 the aimed search finds half of the usual mistakes of a shop, and does not accuse it without them"
+  "orders           2 prove finds the races of a third of the small checkouts on four databases, and proves their fixes"
   "correct          4 correct shops in Python, PHP, Node, Ruby and Java hold under default faults; with --large for 100 seeds each"
   "mongodb          2 the same for a shop on MongoDB, which needs micromamba"
-  "boot            11 the benchmark of snapshots beside release 580e893b runs; with --large it gives figures, also for Vendure"
+  "boot             9 the benchmark of snapshots beside release 580e893b runs; with --large it gives figures, also for Vendure"
   "search           1 the benchmark of the search runs; with --large it gives figures"
   "instructions     1 a universe stays within the instructions of properties/budget.json"
   "gallery          9 a quarter of the published programs as guests; the seed chooses it"
@@ -217,6 +218,7 @@ aimed() {
   ((!is_large)) || tests/traces/compose/aimed "$build" ferry 200
 }
 
+orders() { tests/traces/compose/orders "$build" "$(size "$((SEED % 3))/3" 0/1)"; }
 correct() { AIM="$(size 0 200)" tests/traces/compose/correct/run "$build" "$(fresh_seeds 8 100)" tickets django php node puma sqlite etcd java; }
 mongodb() { AIM="$(size 0 200)" tests/traces/compose/correct/run "$build" "$(fresh_seeds 8 100)" mongodb; }
 gallery() { tests/simnet/gallery/run "$build" "$(size 10 50)" "$(size "$((SEED % 4))/4" 0/1)"; }

@@ -1,0 +1,99 @@
+"""Checkouts on Redis. Each is wrong unless FIX names one of its fixes."""
+
+import os
+import time
+
+import redis
+
+FIX = os.environ["FIX"]
+store = redis.Redis("db", decode_responses=True)
+
+
+def watch(pipe, *keys):
+    """Returns what to read with."""
+    if FIX != "watch":
+        return store
+    pipe.watch(*keys)
+    return pipe
+
+
+def sell(pipe, buyer, *command):
+    pipe.multi()
+    pipe.execute_command(*command)
+    pipe.rpush("orders", buyer)
+    pipe.execute()
+    return "sold"
+
+
+def lost_update(pipe, buyer):
+    free = int(watch(pipe, "free").get("free"))
+    return sell(pipe, buyer, "SET", "free", free - 1) if free > 0 else "sold out"
+
+
+def check_then_insert(pipe, buyer):
+    if store.exists("seat") or not store.set("seat", buyer, nx=FIX == "unique"):
+        return "taken"
+    store.rpush("orders", buyer)
+    return "sold"
+
+
+def write_skew(pipe, buyer):
+    fares = watch(pipe, "fare:ann", "fare:bob").mget("fare:ann", "fare:bob")
+    return "sold out" if any(fares) else sell(pipe, buyer, "INCR", f"fare:{buyer}")
+
+
+def voucher(pipe, buyer):
+    is_valid = watch(pipe, "vouchers").sismember("vouchers", "GIFT")
+    return sell(pipe, buyer, "SREM", "vouchers", "GIFT") if is_valid else "used"
+
+
+def cart(pipe, buyer):
+    """Ann checks out, and Bob puts another item into the same cart."""
+    if buyer != "ann":
+        store.rpush("cart", 500)
+        return "added"
+    total = sum(map(int, watch(pipe, "cart").lrange("cart", 0, -1)))
+    pipe.multi()
+    pipe.set("paid", total)
+    pipe.rename("cart", "sent")
+    pipe.execute()
+    return "sold"
+
+
+def early_unlock(pipe, buyer):
+    while not store.set("lock", buyer, nx=True, ex=60):
+        time.sleep(0.05)
+    free = int(store.get("free"))
+    if FIX != "late_unlock":
+        store.delete("lock")
+    result = sell(pipe, buyer, "SET", "free", free - 1) if free > 0 else "sold out"
+    if FIX == "late_unlock":
+        store.delete("lock")
+    return result
+
+
+def run(checkout, buyer):
+    while True:
+        try:
+            with store.pipeline() as pipe:
+                return checkout(pipe, buyer)
+        except redis.WatchError:
+            pass
+
+
+def audit(case):
+    if case == "cart":
+        paid, sent = int(store.get("paid")), sum(map(int, store.lrange("sent", 0, -1)))
+        return paid == sent, f"{paid} paid for items worth {sent}"
+    orders = store.lrange("orders", 0, -1)
+    return len(orders) == 1, f"{len(orders)} of 1 sold, to {min(orders)}"
+
+
+def set_up():
+    try:
+        if store.set("free", 1, nx=True):
+            store.sadd("vouchers", "GIFT")
+            store.rpush("cart", 10)
+    except redis.ConnectionError:
+        return False
+    return True
