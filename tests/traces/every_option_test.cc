@@ -215,7 +215,9 @@ class EveryOption : public testing::Test {
                                                                         << ended.err;
       return;
     }
-    EXPECT_EQ(ended.code, 0) << line << "\n" << ended.out << ended.err;
+    // The Compose project has no requests, so a search of their orders is incomplete.
+    const bool orders_requests = line.find("--only orders") != std::string::npos;
+    EXPECT_EQ(ended.code, orders_requests ? 6 : 0) << line << "\n" << ended.out << ended.err;
     for (const std::string& word : words_of(line)) {
       if (word.starts_with("new")) {
         EXPECT_GT(std::filesystem::remove_all(folder_.file(word)), 0U) << line;
