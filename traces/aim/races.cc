@@ -120,11 +120,12 @@ std::vector<Aim> aims_at_race(const SeenRace& race, const Seen& seen, const Targ
     return {aim_at_race(race, all.last(1), seen, targets)};
   }
   std::vector aims{aim_at_race(race, all, seen, targets)};
-  // The last write takes the last item. After delays of the earlier ones it may not happen.
-  if (race.kind == SeenRace::Kind::stale_check && all.size() > 1) {
+  // The last write takes the last item. After delays of the earlier ones it may not happen. And one
+  // early event gives a simpler failure than many.
+  if (race.kind <= SeenRace::Kind::early_event && all.size() > 1) {
     aims.front().rank += kRankOfAllWrites;
     aims.insert(aims.begin(), aim_at_race(race, all.last(1), seen, targets));
-    aims.front().what = "let an equal check overtake the last write";
+    aims.front().what += " that comes last";
   }
   return aims;
 }
