@@ -7,6 +7,7 @@
 #include <map>
 #include <memory>
 #include <optional>
+#include <span>
 #include <string>
 #include <vector>
 
@@ -110,6 +111,22 @@ class Started {
                        OnEnd on_end) = 0;
   // Draws again how often its threads take turns, which is otherwise drawn once for each start.
   virtual void redraw_scheduling() {}
+
+  // The standard streams of a process that a person talks to.
+  struct Streams {
+    // Returns how many bytes it has put there; 0 at the end of the input, and -EAGAIN while there
+    // is none. It is called without room to ask which of these applies.
+    std::function<long(std::span<char> into)> read;
+    std::function<void(std::string_view text)> write;
+  };
+  // As execute(), without a time limit. Call the result when there is new input.
+  virtual std::function<void()> attach(std::vector<std::string> /*command*/, Streams /*streams*/,
+                                       std::function<void(int code)> on_end) {
+    on_end(127);
+    return [] {};
+  }
+  // A line for each process, and below it the system call and functions in which its threads stand.
+  virtual std::vector<std::string> threads() const { return {}; }
 };
 
 // For a task of the host, which keeps the result until it stops. `restart` has no effect. Errors:

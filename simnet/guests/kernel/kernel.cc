@@ -124,42 +124,6 @@ Executable Kernel::executable_of(Texts command) {
   throw BadProgram{{ENOENT}, "there is no program " + name + " in PATH=" + path};
 }
 
-void Kernel::execute(Texts command, Duration patience, OnEnd on_end) {
-  machine.at(machine.now(),
-             [this, command = std::move(command), patience, on_end = std::move(on_end)] {
-               try {
-                 if (find(first_id_) != nullptr) {
-                   start_beside(command, patience, on_end);
-                 }
-               } catch (const BadProgram& bad) {
-                 on_end(127, bad.why);
-               } catch (const Failure& failure) {
-                 on_end(127, ::strerror(failure.error));
-               }
-             });
-}
-
-void Kernel::start_beside(const Texts& command, Duration patience, const OnEnd& on_end) {
-  constexpr std::size_t kOutput_bytes = 4096;
-  const Observed unhindered(machine.disk());
-  const Executable executable = executable_of(command);
-  const auto output = std::make_shared<std::string>();
-  const Device::Behaviour keeper{[](std::span<char>) { return 0; },
-                                 [output](std::string_view text) {
-                                   output->append(text.substr(0, kOutput_bytes - output->size()));
-                                 }};
-  const auto device = std::make_shared<Device>(keeper, "/dev/null", files.status("/dev/null"));
-  Process& process = processes.emplace_back(*this);
-  while (!process.descriptors.has(STDERR_FILENO)) {
-    process.descriptors.add(device, 0);
-  }
-  executed_[process.id] = [on_end, output](int code) { on_end(code, *output); };
-  machine.at(machine.now() + patience, [this, group = process.id] {
-    send_signal(*this, nullptr, -group, signal_from(nullptr, SIGKILL));
-  });
-  process.execute(process.add_thread(process.id, {}), executable);
-}
-
 void Kernel::start() {
   const Observed unhindered(machine.disk());
   Texts command = program->arguments;

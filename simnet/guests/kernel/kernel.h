@@ -23,6 +23,7 @@
 
 namespace guests::kernel {
 
+class Device;
 class Socket;
 
 class Kernel final : public Started {
@@ -33,6 +34,9 @@ class Kernel final : public Started {
 
   void execute(Texts command, Duration patience, OnEnd on_end) override;
   void redraw_scheduling() override { scheduler.draw_gaps(); }
+  std::function<void()> attach(Texts command, Streams streams,
+                               std::function<void(int code)> on_end) override;
+  Texts threads() const override;
   const std::string& hostname() const;
 
   // Tells Program::on_gap, once for each text.
@@ -77,7 +81,10 @@ class Kernel final : public Started {
  private:
   void start();
   Executable executable_of(Texts command);
-  void start_beside(const Texts& command, Duration patience, const OnEnd& on_end);
+  // In beside.cc.
+  std::shared_ptr<Device> device_of(Streams streams, bool can_wait);
+  void start_beside(Texts command, const std::shared_ptr<Device>& streams,
+                    std::optional<Duration> patience, std::function<void(int code)> on_end);
   void terminate();
   void strike(simnet::ProcessFault fault, std::uint64_t choice);
   std::string with_place(Thread& thread, const std::string& text) const;
