@@ -25,7 +25,7 @@ install(CODE [[
   endif()]] ALL_COMPONENTS)
 
 # What `trial` needs, and with it every part that is of use by itself.
-set(drawproof_installed simnet kernel guests probe input faults traces calls aim tools fuzz script story terminal view exports
+set(drawproof_installed simnet kernel guests probe input faults traces calls aim tools fuzz script story run_diff terminal view exports
   model exhaustive orders commands trial)
 
 # XXHASH_LIBRARY and the like are paths of the machine that builds. The installed package uses

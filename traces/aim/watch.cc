@@ -4,22 +4,14 @@
 #include <map>
 #include <optional>
 
-#include "simnet/digest.h"
 #include "simnet/host.h"
 #include "traces/aim/race_finder.h"
-#include "traces/calls/http_request.h"
+#include "traces/calls/words.h"
 #include "traces/plain_text.h"
-#include "traces/text.h"
 #include "traces/trace.h"
 
 namespace aim {
 namespace {
-
-constexpr std::size_t kOperationLimit_bytes = 400;
-
-std::string short_hash(std::string_view text) {
-  return fmt::format("{:08x}", static_cast<std::uint32_t>(simnet::hash_bytes(text)));
-}
 
 Access access_of(const calls::Call& call) {
   if (call.protocol == calls::Protocol::sqlite) {
@@ -82,32 +74,8 @@ Watch::Watch(simnet::World& world, const traces::Redactor& redactor, Options opt
           world, [this](const calls::Live::Passing& passing) { pass(passing); },
           std::move(options.calls)) {}
 
-// A trace stores it, so it is short and has no secrets. Each script of Redis is an operation of its
-// own, as each statement of SQL is.
 std::string Watch::operation_of(std::size_t call) const {
-  if (call == calls::kNone) {
-    return {};
-  }
-  const calls::Request& request = live_.calls()[call].request;
-  std::string operation = redactor_.redacted(request.operation);
-  if (live_.calls()[call].protocol == calls::Protocol::http &&
-      redactor_.redacted(request.text) != request.text) {  // a route may keep parts of a secret
-    const std::size_t begin = request.text.find(' ') + 1;
-    const std::string target = request.text.substr(begin, request.text.find(' ', begin) - begin);
-    operation = redactor_.redacted(calls::http_request(request.text.substr(0, begin - 1),
-                                                       redactor_.redacted(target), request.body)
-                                       .operation);
-  }
-  if (operation.size() > kOperationLimit_bytes) {
-    operation = operation.substr(0, kOperationLimit_bytes) + "... " + short_hash(operation);
-  }
-  const bool runs_script = live_.calls()[call].protocol == calls::Protocol::redis &&
-                           (operation.starts_with("EVAL") || operation.starts_with("FCALL"));
-  if (runs_script && !request.parameters.empty()) {
-    operation += " " + short_hash(redactor_.redacted(request.parameters[0].value.value_or("")));
-  }
-  operation = traces::plain_text(operation);
-  return operation.empty() ? "?" : operation;
+  return call == calls::kNone ? "" : site_operation(live_.calls()[call], redactor_);
 }
 
 void Watch::pass(const calls::Live::Passing& passing) {

@@ -2,7 +2,10 @@
 
 #include <algorithm>
 
+#include "simnet/digest.h"
 #include "system/input/format.h"
+#include "traces/calls/http_request.h"
+#include "traces/plain_text.h"
 
 namespace calls {
 namespace {
@@ -33,6 +36,10 @@ std::string row_words(const Row& row, const traces::Redactor& redactor) {
     values.push_back(value_words(value, redactor));
   }
   return fmt::format("({})", fmt::join(values, ", "));
+}
+
+std::string short_hash(std::string_view text) {
+  return fmt::format("{:08x}", static_cast<std::uint32_t>(simnet::hash_bytes(text)));
 }
 
 }  // namespace
@@ -75,6 +82,30 @@ std::string answer_words(const Call& call, const traces::Redactor& redactor) {
     return call.request.reads.empty() ? "OK" : "no rows";
   }
   return fmt::format("{}", fmt::join(parts, ", "));
+}
+
+std::string site_operation(const Call& call, const traces::Redactor& redactor) {
+  constexpr std::size_t kLimit_bytes = 400;
+  const Request& request = call.request;
+  std::string operation = redactor.redacted(request.operation);
+  if (call.protocol == Protocol::http &&
+      redactor.redacted(request.text) != request.text) {  // a route may keep parts of a secret
+    const std::size_t begin = request.text.find(' ') + 1;
+    const std::string target = request.text.substr(begin, request.text.find(' ', begin) - begin);
+    operation = redactor.redacted(
+        http_request(request.text.substr(0, begin - 1), redactor.redacted(target), request.body)
+            .operation);
+  }
+  if (operation.size() > kLimit_bytes) {
+    operation = operation.substr(0, kLimit_bytes) + "... " + short_hash(operation);
+  }
+  const bool runs_script = call.protocol == Protocol::redis &&
+                           (operation.starts_with("EVAL") || operation.starts_with("FCALL"));
+  if (runs_script && !request.parameters.empty()) {
+    operation += " " + short_hash(redactor.redacted(request.parameters[0].value.value_or("")));
+  }
+  operation = traces::plain_text(operation);
+  return operation.empty() ? "?" : operation;
 }
 
 }  // namespace calls

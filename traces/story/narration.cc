@@ -19,8 +19,8 @@ std::string text_of_hook(const Hook& hook, const Arguments&... arguments) {
 bool has_narration(const Story& story) {
   const Narration& own = story.narration;
   return own.describe || own.headline || own.setting || own.tables || own.kind || own.follow ||
-         own.choose || !own.about_reads.empty() || !own.about_log.empty() || !own.sources.empty() ||
-         !own.states.empty() || !own.regions.empty();
+         own.choose || own.is_told_by_calls || !own.about_reads.empty() || !own.about_log.empty() ||
+         !own.sources.empty() || !own.states.empty() || !own.regions.empty();
 }
 
 const Narration& narration_of(const Story& story) {

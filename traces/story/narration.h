@@ -68,6 +68,8 @@ struct Narration {
   // The steps that explain a violation, about `most`, in place of those that drawproof would
   // choose.
   std::function<std::vector<Step>(const Story&, const Violation&, std::size_t most)> choose = {};
+  // Its events are only what programs print, so its calls explain a violation.
+  bool is_told_by_calls = false;
 };
 
 // Whether any member of the story's narration is set.

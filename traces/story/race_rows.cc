@@ -56,17 +56,26 @@ class RaceRows {
       const std::string answer = it.was_refused ? "busy" : brief_answer(call, redactor);
       const std::int64_t answered_us = std::max(call.answer_transfer.sent_us, it.at_us);
       const bool has_waited = call.is_to_database() && answered_us - it.at_us > kLockWait_us;
+      using Kind = Race::Row::Kind;
+      const auto add = [&](Kind kind, const std::string& left, const std::string& right) {
+        by_time.emplace(kind == Kind::call || kind == Kind::waits ? it.at_us : answered_us,
+                        Race::Row{.column = it.column,
+                                  .call = left,
+                                  .answer = right,
+                                  .kind = kind,
+                                  .sent_us = call.request_transfer.sent_us});
+      };
       if (it.is_request) {
         if (call.answer) {
-          by_time.emplace(answered_us, Race::Row{it.column, "answers " + answer, ""});
+          add(Kind::answers, "answers " + answer, "");
         }
       } else if (has_waited) {
-        by_time.emplace(it.at_us, Race::Row{it.column, brief_request(call, redactor), "waits"});
-        by_time.emplace(answered_us, Race::Row{it.column, "goes on", answer});
+        add(Kind::waits, brief_request(call, redactor), "waits");
+        add(Kind::goes_on, "goes on", answer);
       } else {
         const std::string words = brief_request(call, redactor);
         const bool is_echo = !answer.empty() && words.starts_with(answer);  // as for COMMIT
-        by_time.emplace(it.at_us, Race::Row{it.column, words, is_echo ? "" : answer});
+        add(Kind::call, words, is_echo ? "" : answer);
       }
     }
     std::vector<Race::Row> all;

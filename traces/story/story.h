@@ -28,6 +28,12 @@
 namespace calls {
 struct Call;
 }
+namespace run_diff {
+struct Timeline;
+}
+namespace traces {
+class Redactor;
+}
 
 namespace story {
 
@@ -51,6 +57,7 @@ struct Event {
   std::string name;    // such as "raft.elected"
   std::string fields;  // a JSON object
   Place place = kNoPlace;
+  std::optional<std::string> printed = {};  // the line, if the event is that a guest has printed it
 };
 
 inline constexpr std::size_t kNobody = SIZE_MAX;
@@ -237,6 +244,9 @@ struct Story {
   std::shared_ptr<const std::vector<::calls::Call>> calls = {};
   // Of a run that has no faults, but delays that have put calls into a certain order.
   Race race = {};
+  std::shared_ptr<const traces::Redactor> redactor = {};  // of the secrets in `calls`; may be null
+  // What sets the run apart from its nearest passing one. Null: nobody has asked.
+  std::shared_ptr<const run_diff::Timeline> timeline = {};
 };
 
 }  // namespace story

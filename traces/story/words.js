@@ -47,11 +47,13 @@ function calls_text(kind, f, all) {
 var EFFECTS = { lose: "loses the ", hold: "holds the " };
 function at_call_text(kind, f, all) {
   var call = f.at_call, step = (f.value > 0 ? "+" : "") + f.value / 1000 + " s";
-  var named = shortened(call.operation, 80) + " (call " + call.number + (call.serving ? " for " + shortened(call.serving, 60) : "") + ")";
+  var named = shortened(call.operation, 80) +
+    (call.number ? " (call " + call.number + (call.serving ? " for " + shortened(call.serving, 60) : "") + ")" : "");
   var site = names_of(call.callers, 2, all) + " → " + names_of(call.callees, 2, all) + " " + named;
   if (kind !== "call_error") {
     var where = f.peers ? " between " + names_of(f.hosts, 3, all) + " and " + names_of(f.peers, 3, all) : " on " + names_of(f.hosts, 3, all);
-    return kind.replace(/_/g, " ") + (kind === "clock_jump" ? " of " + step : "") + where + ", at the " + call.moment + " of " + site;
+    return kind.replace(/_/g, " ") + (kind === "clock_jump" ? " of " + step : "") + where +
+      (call.after_us > 2000 ? ", " + lasting(call.after_us) + " after the " : ", at the ") + call.moment + " of " + site;
   }
   var is_lock = call.callers[0] === call.callees[0] && /^(read|write|commit) \//.test(call.operation);
   if (f.effect === "hold" && is_lock) return "a process of " + call.callers[0] + " is slow to take SQLite's lock to " + named;
