@@ -5,11 +5,15 @@
 #include <functional>
 #include <set>
 #include <string>
+#include <string_view>
 
 #include "simnet/time.h"
 
 namespace simnet {
 class World;
+}
+namespace guests {
+class Started;
 }
 namespace faults {
 class Nemesis;
@@ -22,6 +26,10 @@ struct LiveRun {
   faults::Nemesis& nemesis;
   // What the tasks of these hosts (none: of all) wait for, in at most so many lines. May be empty.
   std::function<std::string(const std::set<std::string>& hosts, std::size_t most)> waits = {};
+  // The guest that runs on this host; null: none does. Empty for a system without guests.
+  std::function<guests::Started*(const std::string& host)> guest_of = {};
+  // What a guest has written, as one line without secrets. Set if `guest_of` is.
+  std::function<std::string(std::string_view text)> cleaned = {};
 };
 
 // Called before each event with its time, and with Time::max() after the last one.

@@ -99,6 +99,9 @@ class PausedRun {
         fork_to(run, std::move(of_copy));
       } else if (order.contains("measure")) {
         reply(std::to_string(private_bytes(run.world)));
+      } else if (order.contains("branch")) {
+        is_finishing_ = true;  // so the events that an answer runs do not pause it again
+        reply({});
       } else if (order.contains("ask")) {
         reply(options_.answer(run, order.at("ask")));
       } else {

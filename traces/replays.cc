@@ -196,6 +196,22 @@ bool Replays::go_to_change(const std::string& host, const std::string& prefix) {
 
 std::optional<std::string> Replays::ask(const Json& question) { return order({{"ask", question}}); }
 
+bool Replays::begin_branch() {
+  if (!keep()) {
+    return false;
+  }
+  leave_kept();
+  with_branch_ = paused_.size();
+  return order({{"branch", true}}).has_value();
+}
+
+// A branch that has died is gone already.
+void Replays::end_branch() {
+  if (std::exchange(with_branch_, 0) == paused_.size() && !paused_.empty()) {
+    drop(paused_.begin());
+  }
+}
+
 std::optional<std::string> Replays::finish(const Json& question) {
   leave_kept();
   std::optional<std::string> text = order({{"finish", question}});

@@ -64,6 +64,10 @@ class Replays {
   // Asks, and lets the run go on to its end. Returns the text of its work. A process that is kept
   // stays as it was.
   std::optional<std::string> finish(const Json& question);
+  // Until end_branch(), questions go to a copy of the run, whose answers may change its world and
+  // run its events. REQUIRES: nothing but ask() is called meanwhile.
+  bool begin_branch();
+  void end_branch();
 
   // The processor time that the processes have reported.
   double spent_s() const { return spent_s_; }
@@ -92,6 +96,7 @@ class Replays {
   std::list<Process> paused_;  // the one that was used last comes first
   std::vector<pid_t> children_;
   double spent_s_ = 0;
+  std::size_t with_branch_ = 0;  // how many processes there are while a branch lives
 };
 
 }  // namespace traces

@@ -84,6 +84,9 @@ std::map<std::string, std::string> common_samples() {
       {"--from", "1"},
       {"--until", "2"},
       {"--color", "never"},
+      {"--request", "POST"},
+      {"--site", "POST"},
+      {"--regressions", "folder"},
       {"--compose", "compose.yaml"},
       {"fuzz --compose", "compose.yaml ! compose.yaml"},
       {"prove --compose", "compose.yaml ! compose.yaml"},
@@ -121,7 +124,7 @@ std::map<std::string, std::string> common_samples() {
   for (const char* const flag :
        {"--no-faults", "--print-plan", "--print-workload", "--print-scenario", "--repeat-check",
         "--force", "--json", "--quiet", "--live", "--verify", "--brief", "--no-run",
-        "--annotations"}) {
+        "--annotations", "--calls", "--no-calls"}) {
     samples[flag] = "";
   }
   return samples;
@@ -240,6 +243,7 @@ TEST_F(EveryOption, WorksForTheLottery) {
                   {"--quota", "quota.json --seeds 1..1 ! --seed"},
                   {"--save-draws", "new.json"},
                   {"--follow", "app-1"},
+                  {"--service", "app-1"},
                   {"--with", "crash:app-1@1+1"},
                   {"--buyers", "1"},
                   {"--tickets", "1"},
@@ -263,13 +267,15 @@ TEST_F(EveryOption, WorksForTheLottery) {
 }
 
 TEST_F(EveryOption, WorksForATrial) {
-  tried_ = {
-      .program = DRAWPROOF_BINARY_DIR "/shop_trial",
-      .other_system = "Only for",
-      .commands = {{"run", {"", {"--seed 1"}}},
-                   {"fuzz", {"", {"--runs 1"}}},
-                   {"prove", {"", {"--shard 0/100"}}}},
-      .samples = {{"--scenario", "shop"}, {"--follow", "shop"}, {"--with", "pause:shop@1+1"}}};
+  tried_ = {.program = DRAWPROOF_BINARY_DIR "/shop_trial",
+            .other_system = "Only for",
+            .commands = {{"run", {"", {"--seed 1"}}},
+                         {"fuzz", {"", {"--runs 1"}}},
+                         {"prove", {"", {"--shard 0/100"}}}},
+            .samples = {{"--scenario", "shop"},
+                        {"--follow", "shop"},
+                        {"--service", "shop"},
+                        {"--with", "pause:shop@1+1"}}};
   folder_.write("spoilt.json", R"({"version": 1, "steps": [{"at_ms": 1, "what": "spoil"}]})");
   prepare("run --seed 1 --print-plan", 0, "plan.json");
   prepare("run --seed 1 --print-workload", 0, "workload.json");
@@ -288,6 +294,7 @@ TEST_F(EveryOption, WorksForAComposeFile) {
                          {"prove", {"", {"compose.yaml", "--shard 0/100"}}}},
             .samples = {{"--scenario", "shop"},
                         {"--follow", "server"},
+                        {"--service", "server"},
                         {"--with", "pause:server@1+1"},
                         {"--buyers", "1"},
                         {"--tickets", "1"},

@@ -130,7 +130,9 @@ commands::Chosen Choice::choose(const commands::Clues& clues) const {
   try {
     // With a commit, a campaign in CI would choose another seed base than in earlier releases.
     const bool names_version = clues.need == commands::Need::words_only;
-    return trial::chosen_of(compose_trial(clues, call), called_as_,
+    trial::Trial trial = compose_trial(clues, call);
+    trial.source->version = std::string(version()) + " (" + commit() + ")";
+    return trial::chosen_of(std::move(trial), called_as_,
                             names_version ? traces::MadeBy{version(), commit()} : traces::MadeBy());
   } catch (const faults::Json::exception&) {
     if (!origin) {

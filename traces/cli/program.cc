@@ -133,6 +133,7 @@ class CommandLine {
 
   void add_trace_commands() {
     CLI::App& replay = commands::replay_command(program_, choose_, shown_, action_);
+    commands::add_call_filters(replay, shown_);
     choice_.offer_moved_file(replay);
     choice_.only_for_compose(commands::add_live(replay, shown_));
     if (lottery_ != nullptr) {

@@ -14,11 +14,18 @@ void add_test(CLI::App& program, Choice& choice, Action& action) {
       "test",
       "Run the services of a Compose file in the simulation, under faults "
       "(docs/reference/compose.md).\n"
-      "Without --seed or --seeds: faults aimed at each call site, then the\n"
-      "seeds 1 to 100, until a run fails");
+      "Without --seed or --seeds: the stored traces, faults aimed at each call\n"
+      "site, then the seeds 1 to 100, until a run fails");
   choice.require_file(test);
   commands::add_run_options(test, *options);
   commands::add_recipe_options(test, *options);
+  commands::add_call_filters(test, options->shown);
+  test.add_option(
+          "--regressions", options->regressions,
+          "The folder of stored traces, which are replayed before any search; '' for none.\n"
+          "Default: drawproof-regressions beside FILE, if it exists")
+      ->type_name("FOLDER")
+      ->excludes("--seed", "--plan", "--no-faults", "--digests");
   test.get_option("--stop-on")->allow_extra_args(false);  // FILE may follow it
   test.get_option("--workload")
       ->description(

@@ -55,11 +55,20 @@ std::string day(std::int64_t seconds) {
 // The steps that led to the failure, as a table. `told`: what `explain --json` prints.
 std::string steps_of(const Json& told) {
   std::string rows;
+  const Json race = told.value("race", Json::object());
+  for (const Json& row : race.value("rows", Json::array())) {
+    const std::string answer = row.at("answer");
+    rows += element(
+        "tr", cell("race") + cell(race.at("columns").at(row.at("column").get<std::size_t>())) +
+                  cell(row.at("call").get<std::string>() + (answer.empty() ? "" : " → " + answer)));
+  }
   for (const Json& step : told.at("steps")) {
     const std::string at = fmt::format("{:.1f} s", step.at("at_us").get<double>() / 1e6);
     const std::string more = step.at("more");
+    const std::string mark = step.value("mark", "");
     rows += element(
-        "tr", element("td class=n", at) + cell(step.at("who")) +
+        "tr", element("td class=n", at) +
+                  cell((mark.empty() ? "" : mark + " ") + step.at("who").get<std::string>()) +
                   cell(step.at("what").get<std::string>() + (more.empty() ? "" : ", " + more)));
   }
   for (const Json& cause : told.at("causes")) {
@@ -71,7 +80,12 @@ std::string steps_of(const Json& told) {
   const char* const note = told.at("causes").is_null() ? "Which faults it needs is not known."
                            : told.at("causes").empty() ? "It needs no fault."
                                                        : "Its trace has no other faults.";
-  return element("div class=wide", element("table", rows)) + element("p class=soft", note);
+  std::string stacks;
+  for (const Json& trace : told.value("stack_traces", Json::array())) {
+    const std::vector<std::string> lines = trace.at("lines");
+    stacks += element("pre", html_text(fmt::format("{}", fmt::join(lines, "\n"))));
+  }
+  return element("div class=wide", element("table", rows) + stacks) + element("p class=soft", note);
 }
 
 std::string companions_of(const FindingView& finding) {
@@ -98,9 +112,11 @@ std::string merged_of(const FindingView& finding) {
 std::string statuses_of(const fuzz::Overview& overview) {
   std::string rows;
   for (const FindingView* finding : by_status(overview)) {
-    const char* const tag = finding->status == fuzz::Status::fixed     ? "td class=good"
-                            : finding->status == fuzz::Status::unknown ? "td class=soft"
-                                                                       : "td class=bad";
+    const char* const tag = finding->status == fuzz::Status::fixed ? "td class=good"
+                            : finding->status == fuzz::Status::unknown ||
+                                    finding->status == fuzz::Status::not_reproduced
+                                ? "td class=soft"
+                                : "td class=bad";
     rows += element("tr", element(tag, title_of(finding->status)) + cell(finding->name) +
                               element("td", element("code", html_text(best_trace(*finding)))));
   }
@@ -118,7 +134,9 @@ std::string article_of(const System& system, const FindingView& finding,
   std::string text = element("h3", html_text(fails ? told.at("headline").get<std::string>()
                                                    : finding.message.substr(0, 200)));
   text += element("p", html_text(fails ? told.at("what").get<std::string>() : finding.message));
-  text += fails   ? steps_of(told)
+  text += !finding.retried.empty()
+              ? element(fixed ? "p class=good" : "p class=soft", html_text(retried_text(finding)))
+          : fails ? steps_of(told)
           : holds ? element("p class=good", "Its trace holds with this program.")
           : kept  ? element("p class=soft", "This program cannot run its trace.")
                   : element("p class=soft", "There is no trace to run again.");

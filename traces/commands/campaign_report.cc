@@ -79,7 +79,11 @@ Json json_of(const System& system, const FindingView& finding) {
   json["status"] = finding.status == fuzz::Status::is_new          ? Json("new")
                    : finding.status == fuzz::Status::still_failing ? Json("still_failing")
                    : finding.status == fuzz::Status::fixed         ? Json("fixed")
-                                                                   : Json();
+                   : finding.status == fuzz::Status::not_reproduced ? Json("not_reproduced")
+                                                                    : Json();
+  if (!finding.retried.empty()) {
+    json["retried"] = retried_text(finding);
+  }
   json["small_trace"] = finding.small;
   json["branch"] = finding.is_branch;
   json["properties"] = properties_of(finding);
@@ -169,6 +173,9 @@ void print_statuses(std::FILE* out, const fuzz::Overview& overview) {
   traces::say(out, "{}", all.empty() ? "" : "\n");
   for (const FindingView* finding : all) {
     print(title_of(finding->status), *finding);
+    if (!finding->retried.empty()) {
+      traces::say(out, "{:14} {}\n", "", input::harmless(retried_text(*finding)));
+    }
     for (const FindingView& other : finding->merged) {
       print("  same cause", other);
     }
@@ -242,6 +249,7 @@ Json overview_json(const System& system, const fuzz::Overview& overview,
   const auto finding_json = [&](const FindingView& it) { return json_of(system_of(it), it); };
   json["findings"] = json_list(overview.findings, finding_json);
   json["fixed"] = json_list(overview.fixed, finding_json);
+  json["not_reproduced"] = json_list(overview.not_reproduced, finding_json);
   return json;
 }
 

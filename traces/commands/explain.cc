@@ -5,6 +5,8 @@
 #include "traces/commands/experiments.h"
 #include "traces/commands/explanation.h"
 #include "traces/commands/own_files.h"
+#include "traces/commands/regression/passing_run.h"
+#include "traces/commands/regression/stored_traces.h"
 #include "traces/commands/systems.h"
 #include "traces/commands/words.h"
 #include "traces/story/slice.h"
@@ -37,6 +39,10 @@ struct ExplainOptions {
   bool tries_faults = true;  // runs the trace without each fault, unless shrinking has done so
 };
 
+bool has_certain_race(const Explanation& explanation) {
+  return !explanation.race.columns.empty() && !explanation.race.is_suspected;
+}
+
 // What is known about the faults, and the command that goes further.
 std::string closing(const System& system, const ExplainOptions& options,
                     const Explanation& explanation, bool was_searched) {
@@ -45,7 +51,7 @@ std::string closing(const System& system, const ExplainOptions& options,
     return fmt::format("{} {} {}", quoted(system.program), name, quoted(options.file));
   };
   if (explanation.causes) {
-    const bool has_race = !explanation.race.columns.empty();
+    const bool has_race = has_certain_race(explanation);
     const std::string faults = count == 0   ? "no fault is needed"
                                : has_race   ? "a delay is enough"
                                : count == 1 ? "one fault is enough"
@@ -92,11 +98,14 @@ std::optional<std::string> why(const System& system, const traces::Trace& trace,
   const std::vector<Moment> moments =
       futures_of(system, trace, kMoments,
                  search_of(has_futures ? options.budget : "0", "--budget", options.jobs));
+  const std::optional<PassingRun> passing =
+      options.tries_faults || small ? nearest_passing_run(system, trace, without) : std::nullopt;
   return system.retold(trace, options.file, [&](Retold& retold) -> std::string {
     if (retold.story.violations.empty()) {
       return options.json ? "{\"holds\": true, \"steps\": []}\n" : "";
     }
     blame(system, retold, trace, without);
+    compare_with(passing, retold.story, retold.trace.verdict.property);
     Explanation explanation = explanation_of(retold.story, retold.trace.verdict.property,
                                              options.brief ? kBriefly : kAtLength);
     explanation.moments = moments;
@@ -120,13 +129,17 @@ std::optional<std::string> why(const System& system, const traces::Trace& trace,
       }
       return traces::indented(json);
     }
-    const bool has_race = !explanation.race.columns.empty();
+    const bool has_race = has_certain_race(explanation);
+    const std::string store = explanation.causes && !options.file.empty()
+                                  ? command_to_store(system, trace, options.file)
+                                  : "";
     const std::string opening = !small || has_race                      ? ""
                                 : system.conventions().opens_with_sizes ? small->sizes + "\n"
                                 : options.brief                         ? kSmallest
                                                                         : "";
     return opening + to_text(explanation, terminal::paper_width(), colour) +
-           closing(system, options, explanation, small.has_value()) + system.advice_for(trace);
+           closing(system, options, explanation, small.has_value()) +
+           (store.empty() ? "" : "Keep it        " + store + "\n") + system.advice_for(trace);
   });
 }
 

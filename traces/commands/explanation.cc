@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "traces/causes.h"
+#include "traces/run_diff/timeline.h"
 #include "traces/story/gist.h"
 #include "traces/story/recorder.h"
 #include "traces/story/slice.h"
@@ -10,6 +11,7 @@
 #include "traces/terminal/columns.h"
 #include "traces/terminal/paper.h"
 #include "traces/terminal/telling.h"
+#include "traces/terminal/timeline.h"
 #include "traces/text.h"
 
 namespace commands {
@@ -58,8 +60,6 @@ std::string moments_text(const std::vector<Moment>& moments, const std::optional
   return "\n" + terminal::wrapped(line, width, 15, 0) + "\n";
 }
 
-// The first violation of the property. Of those that the final check finds, the first one that
-// names something to follow.
 std::size_t most_telling(const story::Story& story, const std::string& property) {
   const auto best = std::ranges::max_element(story.violations, {}, [&](const auto& violation) {
     return std::tuple(violation.property == (property.empty() ? "abort" : property),
@@ -72,6 +72,9 @@ std::size_t most_telling(const story::Story& story, const std::string& property)
 std::vector<story::Step> steps_to(const story::Violation& violation, const story::Story& story,
                                   std::size_t most) {
   constexpr std::size_t kFew = 40;
+  if (story.timeline && story.timeline->is_whole_story) {
+    return {};
+  }
   if (story.narration.choose) {
     return story.narration.choose(story, violation, most);
   }
@@ -115,6 +118,38 @@ void tell_causes(terminal::Telling& telling, const Explanation& explanation) {
   }
 }
 
+// An event is told once.
+std::shared_ptr<const run_diff::Timeline> without_steps(run_diff::Timeline timeline,
+                                                        const std::vector<story::Step>& steps) {
+  std::erase_if(timeline.rows, [&](const run_diff::Timeline::Row& row) {
+    return row.steps.size() == 1 && std::ranges::any_of(steps, [&](const story::Step& step) {
+             return step.of == story::Step::Of::event && step.of == row.steps.front().of &&
+                    step.index == row.steps.front().index;
+           });
+  });
+  return std::make_shared<run_diff::Timeline>(std::move(timeline));
+}
+
+void add_timeline(const run_diff::Timeline& timeline, faults::Json& json) {
+  const auto row_json = [](const run_diff::Timeline::Row& row) -> faults::Json {
+    const bool is_marked = row.mark != run_diff::Timeline::Mark::none;
+    return {{"at_us", row.at_us},
+            {"event", row.kind},
+            {"who", row.who},
+            {"what", row.what},
+            {"more", row.more},
+            {"request", row.request},
+            {"mark", is_marked ? sign_of(row.mark) : ""}};
+  };
+  const auto trace_json = [](const run_diff::Timeline::StackTrace& it) -> faults::Json {
+    return {{"at_us", it.at_us}, {"host", it.host}, {"lines", it.lines}};
+  };
+  json[timeline.is_whole_story ? "steps" : "differences"] =
+      traces::json_list(timeline.rows, row_json);
+  json["passing_run"] = timeline.passing_run;
+  json["stack_traces"] = traces::json_list(timeline.stack_traces, trace_json);
+}
+
 }  // namespace
 
 std::vector<story::Step> all_steps(const story::Story& story) {
@@ -149,9 +184,14 @@ void blame(const System& system, Retold& retold, const traces::Trace& trace,
                std::move(causes));
 }
 
+const story::Violation& explained_violation(const story::Story& story,
+                                            const std::string& property) {
+  return story.violations[most_telling(story, property)];
+}
+
 Explanation explanation_of(const story::Story& story, const std::string& property,
                            std::size_t most) {
-  const story::Violation& violation = story.violations[most_telling(story, property)];
+  const story::Violation& violation = explained_violation(story, property);
   story::Words words(story);
   Explanation explanation;
   explanation.property = violation.property;
@@ -165,7 +205,9 @@ Explanation explanation_of(const story::Story& story, const std::string& propert
   explanation.at_us = violation.at_us;
   explanation.at_end = violation.at_end;
   explanation.race = story.race;
-  for (const story::Step& step : steps_to(violation, story, most)) {
+  const std::vector<story::Step> steps = steps_to(violation, story, most);
+  explanation.timeline = story.timeline ? without_steps(*story.timeline, steps) : nullptr;
+  for (const story::Step& step : steps) {
     explanation.steps.push_back({words.line(step), event_of(story, step)});
     for (std::string& host : hosts_of(story, step)) {
       explanation.hosts.insert(std::move(host));
@@ -190,7 +232,9 @@ std::string to_text(const Explanation& explanation, std::size_t width, bool colo
                            explanation.is_branch ? "branch of " : "", explanation.seed),
                explanation.what);
   if (!explanation.race.columns.empty()) {
-    telling.add(explanation.faults == 0
+    telling.add(explanation.race.is_suspected
+                    ? "Two requests have read the same data, and then both have changed it:\n\n"
+                : explanation.faults == 0
                     ? "No fault is needed, only this order of calls:\n\n"
                     : "No fault is needed but a delay, which gives the calls this order:\n\n");
     telling.add(terminal::race_text(explanation.race, width) + "\n");
@@ -198,8 +242,16 @@ std::string to_text(const Explanation& explanation, std::size_t width, bool colo
   for (const ExplainedStep& step : explanation.steps) {
     telling.step(step.line, decides(step.line, turn));
   }
-  if (explanation.at_end) {
+  const run_diff::Timeline* const timeline = explanation.timeline.get();
+  const bool is_told_by_calls = timeline != nullptr && timeline->is_whole_story;
+  if (explanation.at_end && !is_told_by_calls) {
     telling.step({explanation.at_us, "END", "the run is over, and the final check finds this", ""});
+  }
+  if (timeline != nullptr && !timeline->rows.empty()) {
+    telling.add((is_told_by_calls ? "" : "\n") + terminal::timeline_text(*timeline, width, colour));
+  }
+  if (is_told_by_calls && !timeline->has_suspects) {
+    telling.add("\nNothing stands out among the calls and log lines; `replay` prints them all.\n");
   }
   tell_causes(telling, explanation);
   telling.add(moments_text(explanation.moments, turn, width));
@@ -234,13 +286,17 @@ faults::Json to_json(const Explanation& explanation) {
                     {"at_us", explanation.at_us},       {"steps", std::move(steps)},
                     {"futures", std::move(moments)},    {"waits", explanation.waits},
                     {"causes", std::move(causes)}};
+  if (explanation.timeline) {
+    add_timeline(*explanation.timeline, json);
+  }
   if (const story::Race& race = explanation.race; !race.columns.empty()) {
     const auto row_json = [](const story::Race::Row& row) -> faults::Json {
       return {{"column", row.column}, {"call", row.call}, {"answer", row.answer}};
     };
     json["race"] = {{"columns", race.columns},
                     {"rows", traces::json_list(race.rows, row_json)},
-                    {"left_out", race.left_out}};
+                    {"left_out", race.left_out},
+                    {"suspected", race.is_suspected}};
   }
   return json;
 }

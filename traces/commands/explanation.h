@@ -43,6 +43,7 @@ struct Explanation {
   bool at_end = false;  // story::Violation::at_end
   bool is_branch = false;  // story::Recipe::is_branch
   story::Race race = {};
+  std::shared_ptr<const run_diff::Timeline> timeline = {};  // story::Story::timeline
 };
 
 // All events and faults, in the order of time.
@@ -52,6 +53,10 @@ std::vector<story::Step> all_steps(const story::Story& story);
 // the run that is told lacks the failure of the trace.
 void blame(const System& system, Retold& retold, const traces::Trace& trace,
            const std::optional<std::vector<traces::Verdict>>& without);
+
+// The first violation of the property. Of those that the final check finds, the first one that names
+// something to follow. REQUIRES: the story has one.
+const story::Violation& explained_violation(const story::Story& story, const std::string& property);
 
 // Explains the first violation of `property`, in at most `most` steps. REQUIRES: the story has one.
 Explanation explanation_of(const story::Story& story, const std::string& property,

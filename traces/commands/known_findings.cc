@@ -8,6 +8,7 @@
 #include <set>
 
 #include "traces/apart.h"
+#include "traces/commands/regression/retry.h"
 #include "traces/commands/sweep.h"
 #include "traces/commands/words.h"
 #include "traces/fuzz/reports.h"
@@ -15,6 +16,7 @@
 #include "traces/terminal/interrupt.h"
 #include "traces/terminal/this_program.h"
 #include "traces/text.h"
+#include "traces/writer.h"
 
 namespace commands {
 namespace {
@@ -157,10 +159,31 @@ std::optional<fuzz::Cause> cause_of(const traces::Verdict& verdict) {
   return failure ? std::optional(failure->cause) : std::nullopt;
 }
 
+void retry_known(const System& system, const traces::Trace& trace, std::size_t jobs,
+                 KnownFinding& known) {
+  fuzz::FindingView& finding = known.examined.finding;
+  const Retried now = retry(system, trace, jobs);
+  if (now.result != Retried::Result::fails) {
+    finding.retried = now.why;
+    known.now = now.result == Retried::Result::fixed            ? KnownFinding::Now::holds
+                : now.result == Retried::Result::not_reproduced ? KnownFinding::Now::not_reproduced
+                                                                : KnownFinding::Now::untried;
+    return;
+  }
+  known.now = KnownFinding::Now::fails;
+  set_failure(finding, cause_of(now.trace.verdict).value_or(finding.cause),
+              now.trace.verdict.message);
+  try {
+    traces::save(now.trace, best_trace(finding), true, "--findings");
+  } catch (const faults::InputError&) {
+    // It is reported all the same, and `replay` finds that run again.
+  }
+}
+
 std::set<std::string> KnownFindings::outdated() const {
   std::set<std::string> files;
   for (const KnownFinding& each : all) {
-    if (each.now == KnownFinding::Now::holds) {
+    if (each.now == KnownFinding::Now::holds || each.now == KnownFinding::Now::not_reproduced) {
       files.insert({each.examined.finding.trace, whole_file(each.examined.finding.trace)});
     }
   }
@@ -175,12 +198,18 @@ KnownFindings try_known_findings(const System& system, const std::string& folder
     KnownTrace first = std::move(running.front());
     running.pop_front();
     const std::optional<std::string> text = first.run->wait();
-    if (terminal::interrupted() || text == "") {
+    const bool is_of_other_hosts = text == "";
+    if (terminal::interrupted() || (is_of_other_hosts && !system.retries_traces)) {
       return;
     }
-    judge_known(first, text ? std::optional(system.parse(*text)) : std::nullopt);
+    if (!is_of_other_hosts) {
+      judge_known(first, text ? std::optional(system.parse(*text)) : std::nullopt);
+    }
+    if (system.retries_traces && first.finding.now != KnownFinding::Now::fails) {
+      retry_known(system, first.trace, jobs, first.finding);
+    }
     ++known.tried;
-    if (known.all.emplace_back(first.finding).now == KnownFinding::Now::holds) {
+    if (known.all.emplace_back(first.finding).now != KnownFinding::Now::fails) {
       return;
     }
     const fuzz::FindingView& failing = known.failing.emplace_back(first.finding.examined.finding);

@@ -18,7 +18,7 @@
 namespace commands {
 
 struct KnownFinding {
-  enum class Now { fails, holds, untried };
+  enum class Now { fails, holds, untried, not_reproduced };
 
   fuzz::Examined examined;  // how it fails now, or else how it failed
   Now now = Now::untried;
@@ -46,6 +46,11 @@ struct KnownChoice {
 // the same time. REQUIRES: this process has never made a universe.
 KnownFindings try_known_findings(const System& system, const std::string& folder, std::size_t jobs,
                                  std::FILE* out, const KnownChoice& choice = {});
+
+// For a trace that holds now, of a system that retries them (regression/retry.h). Sets `known.now`.
+// If a run near it fails, that run replaces the file.
+void retry_known(const System& system, const traces::Trace& trace, std::size_t jobs,
+                 KnownFinding& known);
 
 // The build, and the commit in CI, because the build of a trial does not cover its guests.
 std::string fixer_of(const System& system);

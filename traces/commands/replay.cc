@@ -5,10 +5,13 @@
 #include "traces/commands/break_at.h"
 #include "traces/commands/disks.h"
 #include "traces/commands/fault_words.h"
+#include "traces/commands/regression/retry.h"
 #include "traces/commands/rerun.h"
+#include "traces/commands/run/listing.h"
 #include "traces/commands/systems.h"
 #include "traces/commands/words.h"
 #include "traces/story/json.h"
+#include "traces/terminal/machine.h"
 #include "traces/terminal/paper.h"
 #include "traces/text.h"
 #include "traces/writer.h"
@@ -109,6 +112,39 @@ std::string tape_note(std::size_t given, std::size_t unmatched) {
                      unmatched * 100 / given);
 }
 
+// Makes `trace` the run that is to be shown, and returns lines about it. Null: it was interrupted.
+std::optional<std::string> retry_after_edit(const System& system, const WhatIf& what_if, bool json,
+                                            traces::Trace& trace) {
+  const Retried now = retry(system, trace, terminal::processors());
+  if (now.result == Retried::Result::interrupted) {
+    return std::nullopt;
+  }
+  if (!now.has_run) {
+    throw faults::InputError(what_if.file + ": " + now.words());
+  }
+  trace = now.trace;
+  if (json) {
+    traces::say("{}\n", story::dumped(
+                            {{"type", "retry"}, {"status", now.status()}, {"words", now.words()}}));
+  }
+  const bool has_moved = now.result == Retried::Result::fails && !now.why.empty();
+  return note_line("Now", now.words()) +
+         (has_moved && what_if.save_as.empty()
+              ? "\n" +
+                    note_line("", "--save-trace FILE writes this run, for explain, view and debug")
+              : "");
+}
+
+// A trial prints its calls itself, from the same run as its events.
+bool list_calls(const System& system, const traces::Trace& trace, const std::string& file,
+                const Shown& shown) {
+  const std::optional<std::string> text = system.retold(trace, file, [&](const Retold& retold) {
+    return listing_of(retold.story, shown, retold.story.end_us);
+  });
+  traces::say("{}", text.value_or(""));
+  return text.has_value();
+}
+
 int run_replay(const Chosen& chosen, const WhatIf& what_if, Shown& shown) {
   const System& system = *chosen.system;
   traces::Trace trace = system.read(what_if.file);
@@ -124,7 +160,14 @@ int run_replay(const Chosen& chosen, const WhatIf& what_if, Shown& shown) {
     check_folder_for_disks(shown.disks);
   }
   std::vector<std::string> notes{note_line("Recorded", verdict_text(trace.verdict))};
-  if (what_if.changes() || !save_as.empty()) {
+  if (system.retries_traces && system.has_changed && is_failure(trace.verdict) &&
+      !what_if.changes() && !shown.verify && shown.break_at.empty()) {
+    const std::optional<std::string> now = retry_after_edit(system, what_if, shown.json, trace);
+    if (!now) {
+      return kInterrupted;
+    }
+    notes.push_back(*now);
+  } else if (what_if.changes() || !save_as.empty()) {
     const std::optional<std::string> changed = change(system, what_if, shown.json, trace);
     if (!changed) {
       return not_retold(system, what_if.file);
@@ -135,6 +178,12 @@ int run_replay(const Chosen& chosen, const WhatIf& what_if, Shown& shown) {
   if (!save_as.empty()) {
     traces::save(trace, save_as, what_if.force, "--save-trace");
     notes.push_back(note_line("Trace", save_as));
+  }
+  if (!system.is_trial && !shown.quiet && (shown.calls || shown.filters_calls())) {
+    if (!list_calls(system, trace, what_if.file, shown)) {
+      return not_retold(system, what_if.file);
+    }
+    shown.quiet = true;
   }
   Replayed replayed = chosen.replay(trace, save_as.empty() ? what_if.file : save_as, shown);
   if (!trace.note.empty()) {
@@ -215,6 +264,29 @@ void add_shown(CLI::App& command, Shown& shown) {
                   "NO_COLOR is set")
       ->capture_default_str();
   command.add_flag("--quiet", shown.quiet, "Print only the report, no events and faults");
+}
+
+void add_call_filters(CLI::App& command, Shown& shown) {
+  CLI::Option* const calls = command.add_flag(
+      "--calls", shown.calls,
+      "Print each request with its answer and whole bodies. For a Compose file, replay\n"
+      "prints them anyway, with the main fields of each body");
+  CLI::Option* const service =
+      command
+          .add_option(
+              "--service", shown.services,
+              "Print only the calls and log lines of this service or machine; may be repeated")
+          ->allow_extra_args(false);
+  CLI::Option* const request = command.add_option(
+      "--request", shown.request,
+      "Print only the requests with this text, such as 'POST /orders/7', with the calls\n"
+      "that were made for them and what was logged meanwhile");
+  CLI::Option* const site =
+      command.add_option("--site", shown.site,
+                         "Print only the calls whose site has this text. A site reads as in\n"
+                         "'shop -> db COMMIT, for POST /orders'");
+  command.add_flag("--no-calls", shown.no_calls, "Print only log lines, events and faults")
+      ->excludes(calls, service, request, site);
 }
 
 CLI::Option* add_live(CLI::App& command, Shown& shown) {

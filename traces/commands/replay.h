@@ -30,6 +30,14 @@ struct Shown {
   bool json = false;
   // The options that have changed the trace, for a command line. Empty: a file has this very run.
   std::string changes = {};
+  bool calls = false;     // requests and answers too, with whole bodies
+  bool no_calls = false;  // not even where they are the default
+  // Only what concerns one of these services, and only the calls and requests that match.
+  std::vector<std::string> services = {};
+  std::string request = {};
+  std::string site = {};
+
+  bool filters_calls() const { return !services.empty() || !request.empty() || !site.empty(); }
 };
 
 // A run whose events have been printed.
@@ -57,6 +65,9 @@ std::vector<std::string> stop_notes(const std::string& program, const std::strin
 // The last line of --json. `compared` may be null.
 faults::Json end_json(std::int64_t at_us, const traces::Verdict& verdict, std::size_t tape,
                       std::size_t unmatched, const traces::Comparison* compared);
+
+// The options for `calls` and the members after it.
+void add_call_filters(CLI::App& command, Shown& shown);
 
 // The options for `from`, `until`, `follow`, `color` and `quiet`.
 void add_shown(CLI::App& command, Shown& shown);

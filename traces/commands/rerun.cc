@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <tuple>
 
+#include "traces/story/call_rows.h"
 #include "traces/story/json.h"
 #include "traces/story/words.h"
 #include "traces/terminal/difference.h"
@@ -26,28 +27,48 @@ auto members(story::Span& it) {
                   it.number);
 }
 auto members(story::Violation& it) { return std::tie(it.at_us, it.property, it.what, it.label); }
-
-auto lists_of(story::Story& it) {
-  return std::tie(it.hosts, it.events, it.messages, it.spans, it.violations);
+auto members(story::CallRow& it) {
+  return std::tie(it.caller, it.callee, it.protocol, it.access, it.connection, it.transaction,
+                  it.parent, it.request_message, it.answer_message, it.sent_us, it.arrived_us,
+                  it.answered_us, it.returned_us, it.operation, it.request, it.answer,
+                  it.request_values, it.answer_values, it.data, it.row_count, it.awaits_answer,
+                  it.has_failed, it.committed_us);
 }
 
-std::string packed(Retold& retold) {
+auto lists_of(story::Story& it, std::vector<story::CallRow>& calls) {
+  return std::tie(it.hosts, it.events, it.messages, it.spans, it.violations, calls);
+}
+
+std::string packed(bool with_calls, Retold& retold) {
+  std::map<std::size_t, std::string> printed;
+  for (std::size_t i = 0; i < retold.story.events.size(); ++i) {
+    if (const std::optional<std::string>& line = retold.story.events[i].printed) {
+      printed.emplace(i, *line);
+    }
+  }
+  std::vector<story::CallRow> calls;
+  if (with_calls) {
+    calls = story::call_rows(retold.story);
+  }
   faults::Json json =
-      faults::Json::array({traces::to_json(retold.trace), retold.warning, retold.story.end_us});
+      faults::Json::array({traces::to_json(retold.trace), retold.warning, retold.story.end_us,
+                           printed, retold.story.race.columns});
   const auto add = [&](auto& things) {
     faults::Json& list = json.emplace_back(faults::Json::array());
     for (auto& thing : things) {
       list.emplace_back(members(thing));
     }
   };
-  std::apply([&](auto&... lists) { (add(lists), ...); }, lists_of(retold.story));
+  std::apply([&](auto&... lists) { (add(lists), ...); }, lists_of(retold.story, calls));
   return story::dumped(json);
 }
 
 Rerun unpacked(const System& system, const faults::Json& json) {
   Rerun run{traces::trace_from_json(json.at(0), "trace", system.reader), {}, json.at(1)};
   run.story.end_us = json.at(2);
-  std::size_t next = 3;
+  json.at(4).get_to(run.story.race.columns);
+  const auto calls = std::make_shared<std::vector<story::CallRow>>();
+  std::size_t next = 5;
   const auto take = [&](auto& things) {
     for (const faults::Json& row : json.at(next++)) {
       std::size_t column = 0;
@@ -55,16 +76,20 @@ Rerun unpacked(const System& system, const faults::Json& json) {
                  members(things.emplace_back()));
     }
   };
-  std::apply([&](auto&... lists) { (take(lists), ...); }, lists_of(run.story));
+  std::apply([&](auto&... lists) { (take(lists), ...); }, lists_of(run.story, *calls));
+  for (auto& [index, line] : json.at(3).get<std::map<std::size_t, std::string>>()) {
+    run.story.events.at(index).printed = std::move(line);
+  }
+  run.calls = calls;
   run.story.narration = system.narration();
   return run;
 }
 
-}  // namespace
-
-std::optional<Rerun> rerun(const System& system, const traces::Trace& trace) {
+std::optional<Rerun> run_apart(const System& system, const traces::Trace& trace, bool with_calls) {
   constexpr unsigned kLimit_s = 600;  // of processor time
-  const auto work = [&] { return system.retold(trace, "trace", packed).value_or(""); };
+  const auto work = [&] {
+    return system.retold(trace, "trace", std::bind_front(packed, with_calls)).value_or("");
+  };
   const std::string text = traces::Apart(work, kLimit_s).wait().value_or("");
   if (text.empty()) {
     return std::nullopt;
@@ -72,6 +97,16 @@ std::optional<Rerun> rerun(const System& system, const traces::Trace& trace) {
   Rerun run = unpacked(system, faults::Json::parse(text));
   run.trace.note = trace.note;
   return run;
+}
+
+}  // namespace
+
+std::optional<Rerun> rerun(const System& system, const traces::Trace& trace) {
+  return run_apart(system, trace, false);
+}
+
+std::optional<Rerun> rerun_with_calls(const System& system, const traces::Trace& trace) {
+  return run_apart(system, trace, true);
 }
 
 std::string verdict_text(const traces::Verdict& verdict) {

@@ -6,16 +6,23 @@
 
 #include "traces/commands/system.h"
 
+namespace story {
+struct CallRow;
+}
+
 namespace commands {
 
 struct Rerun {
   traces::Trace trace;  // with the verdict of this run
-  story::Story story;   // only hosts, events, messages, spans, violations and the narration
-  std::string warning;  // Retold::warning
+  story::Story
+      story;  // only hosts, events, messages, spans, violations, narration and race.columns
+  std::string warning;                                            // Retold::warning
+  std::shared_ptr<const std::vector<story::CallRow>> calls = {};  // empty unless they are asked for
 };
 
 // Null: the run died, hung or was interrupted, or the trace is not for this program.
 std::optional<Rerun> rerun(const System& system, const traces::Trace& trace);
+std::optional<Rerun> rerun_with_calls(const System& system, const traces::Trace& trace);
 
 // Such as "holds" or "safety_violated S3 at 12.346 s: ...".
 std::string verdict_text(const traces::Verdict& verdict);

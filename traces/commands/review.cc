@@ -8,6 +8,7 @@
 #include "traces/commands/explain.h"
 #include "traces/commands/words.h"
 #include "traces/terminal/interrupt.h"
+#include "traces/terminal/machine.h"
 #include "traces/terminal/progress.h"
 
 namespace commands {
@@ -52,7 +53,20 @@ class Review {
   }
 
   void add_failing(fuzz::Examined examined) { failing_.push_back(std::move(examined)); }
-  void add_holding(fuzz::Examined examined) { holding_.push_back(std::move(examined)); }
+  void add_holding(fuzz::Examined examined) {
+    KnownFinding known{std::move(examined), KnownFinding::Now::holds};
+    const std::string file = best_trace(known.examined.finding);
+    if (system_.retries_traces) {
+      retry_known(system_, system_.read(file), terminal::processors(), known);
+    }
+    if (known.now == KnownFinding::Now::fails) {
+      explanations_.erase(file);
+      known.examined.finding.status = fuzz::Status::still_failing;
+      failing_.push_back(examine(std::move(known.examined)));
+    } else {
+      (known.now == KnownFinding::Now::holds ? holding_ : lost_).push_back(known.examined);
+    }
+  }
 
   // What the folder says about a finding. Null: nothing.
   std::optional<fuzz::Status> remembered(const fuzz::Examined& examined) const {
@@ -76,7 +90,9 @@ class Review {
     failing_.assign(worst_first.begin(), worst_first.end());
     const auto merge = system_.has_signatures ? fuzz::merge_same_causes : fuzz::merge_kin;
     overview.findings = merge(failing_);
-    overview.fixed = merge(fixed());
+    add_known_passes();
+    overview.fixed = merge(unless_failing(holding_, fuzz::Status::fixed));
+    overview.not_reproduced = merge(unless_failing(lost_, fuzz::Status::not_reproduced));
     return std::move(explanations_);
   }
 
@@ -122,32 +138,39 @@ class Review {
     }
   }
 
-  std::vector<fuzz::Examined> fixed() {
+  void add_known_passes() {
     const std::string build = fixer_of(system_);
     for (const KnownFinding& each : known_.all) {
       if (each.now == KnownFinding::Now::holds &&
           (each.fixed_by.empty() || each.fixed_by == build)) {
         holding_.push_back(each.examined);
+      } else if (each.now == KnownFinding::Now::not_reproduced && each.fixed_by.empty()) {
+        lost_.push_back(each.examined);
       }
     }
-    std::vector<fuzz::Examined> fixed;
-    for (fuzz::Examined& examined : holding_) {
+  }
+
+  std::vector<fuzz::Examined> unless_failing(std::vector<fuzz::Examined> passing,
+                                             fuzz::Status status) const {
+    std::vector<fuzz::Examined> kept;
+    for (fuzz::Examined& examined : passing) {
       const bool fails = std::ranges::any_of(failing_, [&](const fuzz::Examined& other) {
         return other.finding.status != fuzz::Status::unknown && share_a_cause(examined, other);
       });
       if (!fails) {
         examined.finding.name = name_of(system_, examined.finding);
-        examined.finding.status = fuzz::Status::fixed;
-        fixed.push_back(std::move(examined));
+        examined.finding.status = status;
+        kept.push_back(std::move(examined));
       }
     }
-    return fixed;
+    return kept;
   }
 
   const System& system_;
   const KnownFindings& known_;
   std::vector<fuzz::Examined> failing_;
   std::vector<fuzz::Examined> holding_;
+  std::vector<fuzz::Examined> lost_;  // whose faults no longer strike
   Explanations explanations_;
 };
 

@@ -3,6 +3,7 @@
 #include "traces/commands/experiments.h"
 #include "traces/commands/explain.h"
 #include "traces/commands/own_files.h"
+#include "traces/commands/regression/aim_faults.h"
 #include "traces/commands/systems.h"
 #include "traces/commands/words.h"
 #include "traces/story/slice.h"
@@ -130,6 +131,21 @@ Shrunk shrunk_from(const System& system, const traces::Trace& trace, Search sear
   return size_of(other) <= size_of(shrunk) ? other : shrunk;
 }
 
+// With what is left of the budget. The result stays as it is unless the new one is as well known.
+void aim_faults(const System& system, const Search& search, double spent_s, Shrunk& shrunk) {
+  Budget budget(search, shrunk.trace);
+  const std::optional<traces::Trace> aimed = with_aimed_faults(system, shrunk.trace, budget);
+  shrunk.runs += budget.runs();
+  if (const std::optional<Search> rest = budget.rest(); aimed && rest) {
+    Shrunk other = shrunk;
+    other.trace = *aimed;
+    remove_faults(system, *rest, spent_s, other);
+    other.whole = shrunk.whole || (search.is_for_faults && other.without);
+    shrunk.runs = other.runs;
+    shrunk = other.without || !shrunk.without ? other : shrunk;
+  }
+}
+
 // Where a failure is hard to make small, another run of it may be easy, so they share the budget.
 int run_shrink(const System& system, ShrinkCommand command) {
   if (command.files.size() > 1 && !command.out.empty()) {
@@ -180,7 +196,12 @@ std::optional<Small> make_small(const System& system, traces::Trace trace, const
     return std::nullopt;
   }
   const double spent_s = is_known ? 0 : traces::processor_spent_s() - before_s;
-  const Shrunk shrunk = shrunk_from(system, *again, search, spent_s);
+  Budget budget(search, *again);
+  Shrunk shrunk = shrunk_from(system, *again, search, spent_s);
+  budget.count(shrunk.runs);
+  if (const std::optional<Search> rest = budget.rest()) {
+    aim_faults(system, *rest, spent_s, shrunk);
+  }
   const traces::Trace& small = shrunk.trace;
   const std::string sizes =
       system.sizes(traces::size_of(to_json(*again)), traces::size_of(to_json(small)), shrunk.whole);

@@ -5,6 +5,7 @@
 #include "traces/commands/explanation.h"
 #include "traces/commands/futures.h"
 #include "traces/commands/own_files.h"
+#include "traces/commands/regression/passing_run.h"
 #include "traces/commands/systems.h"
 #include "traces/commands/words.h"
 #include "traces/exports/formats.h"
@@ -75,9 +76,13 @@ int run_view(const System& system, StoryOptions options) {
   }
   const std::vector<Moment> moments = futures_of(system, trace, kPoints, search);
   const auto without = check_causes(system, trace);
+  const std::optional<PassingRun> passing = nearest_passing_run(system, trace, without);
   return deliver(system, options, trace, [&](Retold& retold) {
     blame(system, retold, trace, without);
     story::Story& story = retold.story;
+    if (!story.violations.empty()) {
+      compare_with(passing, story, retold.trace.verdict.property);
+    }
     for (const Moment& moment : moments) {
       story.futures.push_back({moment.at_s * 1'000'000, moment.failed, moment.tried});
     }

@@ -62,6 +62,11 @@ struct System {
   std::vector<std::string> warnings = {};  // reasons not to trust it when it holds
   bool keeps_files_of_others = false;      // although it is a trial
   bool can_aim = false;                    // its subject() has `aiming`
+  // People edit its programs and keep its traces. So shrinking names each fault by a call, and a
+  // trace that has come to hold is tried again (regression/retry.h).
+  bool retries_traces = false;
+  bool has_changed = false;      // its files, since the trace was made for which it was chosen
+  std::string regressions = {};  // the folder whose traces `test` replays first; empty: none
 
   Conventions conventions() const {
     return {.replaces_files = is_trial && !keeps_files_of_others,
@@ -135,6 +140,10 @@ struct System {
                                           const CLI::App& /*command*/) const {
     return std::nullopt;
   }
+  // From when on the calls of a site are counted, for a fault that is added to this trace.
+  virtual std::int64_t start_of_faults_ms(const traces::Trace& /*trace*/) const { return 0; }
+  // The hosts that its runs have now, as in a scenario. Null: they are those of any trace.
+  virtual faults::Json present_hosts() const { return {}; }
 };
 
 // Carries out the command that the user chose, and returns the exit code.

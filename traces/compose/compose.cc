@@ -1,11 +1,12 @@
 #include "traces/compose/compose.h"
 
 #include <algorithm>
+#include <filesystem>
 
 #include "traces/commands/words.h"
 #include "traces/compose/baseline.h"
 #include "traces/compose/files.h"
-#include "traces/compose/suspects.h"
+#include "traces/compose/places.h"
 #include "traces/compose/targets.h"
 #include "traces/snapshot.h"
 #include "traces/story/json.h"
@@ -67,16 +68,19 @@ trial::Source source_of(const Project& project, const Scene::Plan& plan,
   if (!project.secret_variables.empty()) {
     noted["secrets"] = project.secret_variables;
   }
-  return {.noted = noted,
-          .file = project.file,
-          .content = story::dumped(
-              {{kScenarioMember, noted}, {"files", files}, {"quotas", plan.expected}}),
-          .command = command + test_command(called_as, project.file),
-          .redactor = project.redactor,
-          .member = kScenarioMember,
-          .place_of_kinds = "x-drawproof",
-          .on_read = std::bind_front(remove_secrets, project.redactor, noted),
-          .advice = advice_on_repeats};
+  return {
+      .noted = noted,
+      .file = project.file,
+      .content =
+          story::dumped({{kScenarioMember, noted}, {"files", files}, {"quotas", plan.expected}}),
+      .command = command + test_command(called_as, project.file),
+      .redactor = project.redactor,
+      .member = kScenarioMember,
+      .place_of_kinds = "x-drawproof",
+      .on_read = std::bind_front(remove_secrets, project.redactor, noted),
+      .advice = advice_on_repeats,
+      .regressions = std::filesystem::path(project.file).replace_filename("drawproof-regressions"),
+      .place_of = std::bind_front(place_of_finding, project)};
 }
 
 std::shared_ptr<trial::Boots> new_boots() {
@@ -101,7 +105,7 @@ trial::Trial trial_of(const SharedProject& project, const std::string& called_as
   trial.narration.describe = [](const story::Event& event) {
     return event.name == "history.witness" ? "| " + member_of(event, "text") : "";
   };
-  trial.narration.choose = steps_to_show;
+  trial.narration.is_told_by_calls = true;
   trial.may_fork = terminal::snapshot_memory_bytes() > 0 && traces::can_snapshot_guests();
   trial.source = source_of(*project, *plan, called_as, {});
   trial.source->boots = boots;
@@ -214,8 +218,10 @@ trial::Trial trial_for_trace(const Call& call) {
       std::clamp<std::int64_t>(noted.value("faults_from_ms", std::int64_t{0}), 0, kDay_ms));
   const auto plan = std::make_shared<Scene::Plan>(
       Scene::Plan{{}, noted.value("awaits_setup", false), simnet::Time(faults_from)});
-  return trial_of(std::make_shared<Project>(std::move(project)), call.called_as, new_boots(), plan,
-                  nullptr);
+  trial::Trial trial = trial_of(std::make_shared<Project>(std::move(project)), call.called_as,
+                                new_boots(), plan, nullptr);
+  trial.source->has_changed = !changed.empty();
+  return trial;
 }
 
 trial::Trial trial_for_words(const Json& scenario, const std::string& called_as) {

@@ -161,6 +161,9 @@ class ProjectReader {
     }
     for (Service& service : project_.services) {
       read_dependencies(top["services"][service.name]["depends_on"], service);
+      for (const auto& [name, keys] : top["services"].node.members) {
+        service.line = name->text == service.name ? name->line : service.line;
+      }
     }
     refuse_cycles(top["services"]);
     check_secret_names(top["x-drawproof"]);

@@ -37,8 +37,9 @@ struct Service {
   std::uint64_t most_restarts = UINT64_MAX;
   std::optional<HealthCheck> health = {};
   std::map<std::string, Condition> depends_on = {};
-  Kinds faults = {};  // that may be aimed at it
-  Words caches = {};  // patterns of the paths whose content no power loss damages
+  Kinds faults = {};       // that may be aimed at it
+  Words caches = {};       // patterns of the paths whose content no power loss damages
+  std::uint32_t line = 1;  // of its name in the file
 };
 
 struct History {

@@ -123,6 +123,12 @@ void Reports::take_assertion(simnet::Host& host, const faults::Json& assertion) 
       (details.empty()
            ? ""
            : ", with " + traces::legible(run_.cleaned(story::dumped(details)).substr(0, 400)));
+  if (has_place && run_.violations().empty()) {
+    first_failure = {
+        {"machine", host.name()},
+        {"file", run_.cleaned(place.at("file").get<std::string>())},
+        {"line", place.at("begin_line").is_number() ? place.at("begin_line") : faults::Json(1)}};
+  }
   run_.tell(host, "asserts \"" + name + "\", and " + what);
   const simnet::Time now = run_.world().now();
   const std::string message = host.name() + " " + what;

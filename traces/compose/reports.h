@@ -21,6 +21,9 @@ class Reports {
   std::set<std::string> assertions;      // that can fail, and were declared or reached
   std::optional<simnet::Time> setup_at;  // of the first antithesis_setup
   std::function<void()> on_setup;        // called then; may be empty
+  // The machine, file and line of the assertion that is the run's first violation. Null: it is
+  // none.
+  faults::Json first_failure;
 
  private:
   std::string error_in(const std::string& line, const faults::InputError& error) const;

@@ -6,6 +6,7 @@
 #include "traces/compose/caches.h"
 #include "traces/compose/failures.h"
 #include "traces/compose/files.h"
+#include "traces/compose/places.h"
 #include "traces/terminal/this_program.h"
 #include "traces/text.h"
 #include "traces/trial/bank.h"
@@ -331,5 +332,20 @@ void Scene::end() {
 }
 
 faults::Json Scene::files() const { return hashes_of(project_, opened_); }
+
+faults::Json Scene::notes() const {
+  return reports_.first_failure.is_null()
+             ? faults::Json()
+             : faults::Json{{kAssertionMember, reports_.first_failure}};
+}
+
+guests::Started* Scene::guest_of(const std::string& machine) {
+  for (const Replica& replica : replicas_) {
+    if (const auto guest = replica.guest.lock(); guest && replica.host->name() == machine) {
+      return guest->get();
+    }
+  }
+  return nullptr;
+}
 
 }  // namespace compose

@@ -37,6 +37,8 @@ class Scene final : public trial::Scene {
   void calm_begins() override;
   void end() override;
   faults::Json files() const override;
+  faults::Json notes() const override;
+  guests::Started* guest_of(const std::string& machine) override;
 
  private:
   // scene.cc

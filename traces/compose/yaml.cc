@@ -47,8 +47,10 @@ class YamlReader {
     return text == nullptr ? "" : reinterpret_cast<const char*>(text);
   }
   Node at(const yaml_mark_t& mark) const {
-    return {Node::Kind::null, file_ + ": line " + std::to_string(mark.line + 1) + ", column " +
-                                  std::to_string(mark.column + 1)};
+    return {.kind = Node::Kind::null,
+            .place = file_ + ": line " + std::to_string(mark.line + 1) + ", column " +
+                     std::to_string(mark.column + 1),
+            .line = static_cast<std::uint32_t>(mark.line + 1)};
   }
   Node here() const { return at(event_.start_mark); }
 

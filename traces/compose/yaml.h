@@ -2,6 +2,7 @@
 // anchors and merge keys. Scalars stay text, as Compose treats most of them.
 #pragma once
 
+#include <cstdint>
 #include <memory>
 #include <string>
 #include <vector>
@@ -22,6 +23,7 @@ struct Node {
   std::vector<std::pair<Ptr, Ptr>> members = {};  // the keys are scalars, and differ
   std::size_t size = 1;                           // nodes and bytes, with aliases written out
   std::size_t depth = 1;
+  std::uint32_t line = 1;
 };
 
 inline constexpr std::size_t kLargestFile_bytes = 1 << 20;

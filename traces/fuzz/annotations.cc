@@ -4,12 +4,15 @@
 
 namespace fuzz {
 
-// GitHub's runner expects percent signs and line breaks escaped everywhere. In the title, colons
-// and commas are escaped too, because they would end it.
+// GitHub's runner expects percent signs and line breaks escaped everywhere. In a property, such as
+// the title, colons and commas are escaped too, because they would end it.
 std::string annotations(const Overview& overview, const ReportContext& context) {
   const auto escaped = [](const std::string& text) {
     return traces::inert(
         traces::plain_text(traces::escaped(text, {{'%', "%25"}, {'\r', "%0D"}, {'\n', "%0A"}})));
+  };
+  const auto property = [&](const std::string& text) {
+    return traces::escaped(escaped(text), {{':', "%3A"}, {',', "%2C"}});
   };
   std::string lines;
   for (const std::string& warning : context.warnings) {
@@ -23,8 +26,12 @@ std::string annotations(const Overview& overview, const ReportContext& context) 
                                 " runs; to reproduce: " + context.reproduce(finding) +
                                 merged_text(finding) +
                                 (finding.explanation.empty() ? "" : "\n\n" + finding.explanation);
-    lines += "::error title=" + traces::escaped(escaped(title), {{':', "%3A"}, {',', "%2C"}}) +
-             "::" + escaped(message) + "\n";
+    lines += "::error title=" + property(title);
+    if (context.place_of) {
+      const SourcePlace place = context.place_of(finding);
+      lines += fmt::format(",file={},line={}", property(place.file), place.line);
+    }
+    lines += "::" + escaped(message) + "\n";
   }
   return lines;
 }

@@ -173,13 +173,14 @@ void add_quotas(Sqlite& database, Overview& all) {
 }  // namespace
 
 const char* title_of(Status status) {
-  constexpr const char* kTitles[] = {"New", "Still failing", "Not tried", "Fixed"};
+  constexpr const char* kTitles[] = {"New", "Still failing", "Not tried", "Fixed",
+                                     "Not reproduced"};
   return kTitles[static_cast<std::size_t>(status)];
 }
 
 std::vector<const FindingView*> by_status(const Overview& overview) {
   std::list<const FindingView*> all;  // clang warns about libstdc++ 12's std::stable_sort
-  for (const auto* list : {&overview.findings, &overview.fixed}) {
+  for (const auto* list : {&overview.findings, &overview.fixed, &overview.not_reproduced}) {
     for (const FindingView& finding : *list) {
       all.push_back(&finding);
     }

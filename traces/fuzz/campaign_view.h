@@ -28,7 +28,7 @@ struct Companion {
   double usual = 0;        // the share of all runs of the same scenarios that it struck
 };
 
-enum class Status { is_new, still_failing, unknown, fixed };
+enum class Status { is_new, still_failing, unknown, fixed, not_reproduced };
 
 // For people, such as "Still failing".
 const char* title_of(Status status);
@@ -58,6 +58,9 @@ struct FindingView {
   // theirs.
   std::vector<FindingView> merged = {};
   bool is_branch = false;  // of the seed `smallest`; only its trace reproduces it
+  // Why it counts as fixed or as not reproduced, such as "the faults struck and it holds". Empty:
+  // nothing was tried but its trace.
+  std::string retried = {};
 };
 
 inline const std::string& best_trace(const FindingView& finding) {
@@ -111,6 +114,8 @@ struct Overview {
   // The situations that the scenarios name themselves, as those of Compose files do. Null: the
   // probes of the program count.
   std::optional<std::set<std::string>> quotas = {};
+  // As `fixed`, but their faults no longer strike, so it says nothing that their traces hold.
+  std::vector<FindingView> not_reproduced = {};
 };
 
 // All findings, the fixed ones too, in the order of Status.

@@ -15,6 +15,11 @@ struct Rule {
   std::string statement;  // what must hold
 };
 
+struct SourcePlace {
+  std::string file;
+  std::uint32_t line = 1;
+};
+
 struct ReportContext {
   std::string program_version;
   std::vector<Rule> properties;
@@ -29,6 +34,8 @@ struct ReportContext {
   std::uint32_t line = 1;
   bool has_case_per_finding = false;       // in JUnit, also if several break one rule
   std::vector<std::string> warnings = {};  // about how little the campaign has shown
+  // The place of a finding in the user's files, which replaces `source` and `line`. May be empty.
+  std::function<SourcePlace(const FindingView&)> place_of = {};
 };
 
 // The id of the rule that a finding breaks: the violated property, or else the name of its kind.
@@ -42,6 +49,9 @@ std::vector<Rule> all_rules(const Overview& overview, const ReportContext& conte
 // A line for each finding that was merged into this one, after a line break; empty: there is none.
 std::string merged_text(const FindingView& finding);
 
+// Such as "fixed: the faults struck and it holds". Empty: FindingView::retried is.
+std::string retried_text(const FindingView& finding);
+
 // Such as "1 new, 2 still failing, 0 fixed".
 std::string tally_of(const Overview& overview);
 
@@ -52,7 +62,8 @@ std::string summary(const Overview& overview, const ReportContext& context);
 // A property that had nothing to judge is skipped.
 std::string junit(const Overview& overview, const ReportContext& context);
 
-// SARIF 2.1.0 (OASIS): one result per finding. Its location is the file of the scenario.
+// SARIF 2.1.0 (OASIS): one result per finding. Its location is ReportContext::place_of, or else the
+// file of the scenario.
 Json sarif(const Overview& overview, const ReportContext& context);
 
 // One workflow command of GitHub Actions per finding, each on its own line.

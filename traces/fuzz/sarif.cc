@@ -29,7 +29,10 @@ std::string uri_of(const std::string& path) {
 Json location_of(const FindingView& finding, const ReportContext& context) {
   const std::string& name = finding.smallest.scenario;
   const std::string& folder = context.folder;
-  const std::string& file = context.source.empty() ? finding.trace : context.source;
+  const auto [file, line] =
+      context.place_of
+          ? context.place_of(finding)
+          : SourcePlace{context.source.empty() ? finding.trace : context.source, context.line};
   Json physical;
   if (folder.empty() && !file.empty()) {
     physical["artifactLocation"]["uri"] = (file.starts_with('/') ? "file://" : "") + uri_of(file);
@@ -37,7 +40,7 @@ Json location_of(const FindingView& finding, const ReportContext& context) {
     physical["artifactLocation"]["uri"] =
         uri_of(folder.empty() || name.ends_with(".json") ? name : folder + "/" + name + ".json");
   }
-  physical["region"]["startLine"] = context.line;
+  physical["region"]["startLine"] = line;
   return {{"physicalLocation", std::move(physical)}};
 }
 

@@ -50,7 +50,9 @@ std::string named_with_trace(const FindingView& finding) {
 std::string summary_item(const FindingView& finding, const ReportContext& context) {
   std::string text = fmt::format("- **{}**: {}\n  - {}\n", title_of(finding.status),
                                  named_with_trace(finding), code_span(finding.message));
-  if (finding.status != Status::fixed) {
+  if (!finding.retried.empty()) {
+    text += "  - " + code_span(retried_text(finding)) + "\n";
+  } else if (finding.status != Status::fixed) {
     text += fmt::format("  - in {} runs; to reproduce: {}\n", finding.count,
                         code_span(context.reproduce(finding)));
   }
@@ -69,13 +71,21 @@ std::string summary_details(const FindingView& finding) {
 
 }  // namespace
 
+std::string retried_text(const FindingView& finding) {
+  const char* const title =
+      finding.status == Status::fixed ? "fixed: " : "could not be reproduced: ";
+  return finding.retried.empty() ? "" : title + finding.retried;
+}
+
 std::string tally_of(const Overview& overview) {
   const auto count = [&](Status status) {
     return std::ranges::count(overview.findings, status, &FindingView::status);
   };
   const auto unknown = count(Status::unknown);
-  return fmt::format("{} new, {} still failing, {} fixed{}", count(Status::is_new),
+  const std::size_t lost = overview.not_reproduced.size();
+  return fmt::format("{} new, {} still failing, {} fixed{}{}", count(Status::is_new),
                      count(Status::still_failing), overview.fixed.size(),
+                     lost == 0 ? "" : fmt::format(", {} could not be reproduced", lost),
                      unknown == 0 ? "" : fmt::format(", {} not tried", unknown));
 }
 

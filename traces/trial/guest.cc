@@ -36,7 +36,7 @@ class Lines {
   }
 
   void tell(simnet::Host& host, const std::string& line, const OnLine& then) {
-    run_.tell(host, "prints \"" + run_.cleaned(line) + "\"");
+    run_.tell_printed(host, line);
     if (then) {
       then(host, line);
     }

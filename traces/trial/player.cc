@@ -232,6 +232,7 @@ void Player::record() {
     const bool is_named = !told.fields.is_null();
     recorder_.add_event(told.at, told.host - 1, is_named ? told.what : "trial.told",
                         story::dumped(is_named ? told.fields : Json{{"text", told.what}}));
+    recorder_.story().events.back().printed = told.printed;
     if (how_->on_event) {
       how_->on_event(told.at, world_.host(told.host).name(), recorder_.story().events.back().name);
     }
@@ -266,10 +267,19 @@ void Player::resume(const Trial& trial, const Play& how) {
   listen();
 }
 
+traces::LiveRun Player::live_run() {
+  traces::LiveRun live{.world = world_, .nemesis = *nemesis_};
+  if (trial_->source) {
+    live.guest_of = [this](const std::string& host) { return scene_->guest_of(host); };
+    live.cleaned = [this](std::string_view text) { return run_.cleaned(text); };
+  }
+  return live;
+}
+
 void Player::between_events(simnet::Time next) {
   const std::vector<faults::Fault>& faults = trace_.plan.faults;
   if (how_->between) {
-    how_->between({.world = world_, .nemesis = *nemesis_}, next);
+    how_->between(live_run(), next);
   }
   // Unlike withdraw_held_faults(), this leaves no event for a fault that was withdrawn before.
   for (; boot_ && due_faults_ < faults.size() && time_of(faults[due_faults_]) <= next;
@@ -398,7 +408,7 @@ Played Player::go_to_end(bool is_whole) {
     scene_->end();
   }
   if (how_->between) {
-    how_->between({.world = world_, .nemesis = *nemesis_}, simnet::Time::max());
+    how_->between(live_run(), simnet::Time::max());
   }
   return result(is_whole);
 }

@@ -68,6 +68,7 @@ class Player {
   void cover(fuzz::Coverage& coverage);
   void begin_faults_and_steps();
   void withdraw_held_faults();
+  traces::LiveRun live_run();
   void between_events(simnet::Time next);
   void boot_machines();
   Played go_to_end(bool is_whole);

@@ -112,6 +112,9 @@ Played Player::result(bool whole) {
     if (!how_->drops_trace_that_holds || trace_.verdict.outcome != traces::Outcome::holds) {
       noted["files"].update(scene_->files());
     }
+    if (const faults::Json notes = scene_->notes(); notes.is_object()) {
+      noted.update(notes);
+    }
   }
   const simnet::Digest& digest = world_.digest();
   const std::vector<traces::Checkpoint> all = traces::with_end(
@@ -170,6 +173,7 @@ story::Story Player::tell() {
   } else if (watch_ && std::ranges::all_of(faults, aim::only_delays)) {
     recorder_.story().race = race_of_delays(*watch_, world_, run_.redactor());
   }
+  recorder_.story().redactor = std::make_shared<traces::Redactor>(run_.redactor());
   story::Recipe recipe;
   recipe.scenario = trial_->name;
   recipe.about = trace_.verdict.outcome == traces::Outcome::unsupported ? trace_.verdict.message

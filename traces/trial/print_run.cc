@@ -4,6 +4,7 @@
 #include "traces/commands/checks.h"
 #include "traces/commands/disks.h"
 #include "traces/commands/explanation.h"
+#include "traces/commands/run/listing.h"
 #include "traces/commands/words.h"
 #include "traces/story/in_order.h"
 #include "traces/story/json.h"
@@ -98,9 +99,15 @@ std::vector<Printed> lines_of(const story::Story& story) {
   return lines;
 }
 
-void print_lines(const story::Story& story, const commands::Shown& shown, commands::Period period) {
+// A listing has all lines as text, but only the calls as JSON.
+void print_lines(const story::Story& story, const commands::Shown& shown, commands::Period period,
+                 bool has_calls) {
   terminal::Telling telling(terminal::paper_width(), terminal::wants_colour(shown.color));
-  for (const Printed& it : lines_of(story)) {
+  if (has_calls) {
+    telling.add(listing_of(story, shown, traces::microseconds(period.until)));
+  }
+  const bool is_listed = has_calls && (!shown.json || shown.filters_calls());
+  for (const Printed& it : is_listed ? std::vector<Printed>() : lines_of(story)) {
     const simnet::Time at{std::chrono::microseconds(it.at_us)};
     if (at < period.from || at > period.until ||
         (it.line.who + " " + it.line.what).find(shown.follow) == std::string::npos) {
@@ -112,7 +119,8 @@ void print_lines(const story::Story& story, const commands::Shown& shown, comman
       telling.whole_step(it.line);
     }
   }
-  if (!shown.json && shown.follow.empty() && !story.race.columns.empty()) {
+  if (!shown.json && shown.follow.empty() && !shown.filters_calls() &&
+      !story.race.columns.empty()) {
     telling.add("\n" + terminal::race_text(story.race, telling.width()));
   }
   traces::say("{}", telling.take());
@@ -163,7 +171,10 @@ commands::Replayed play_and_print(const Trial& trial, Play how, const commands::
   progress.clear();
   period.until = std::min(period.until, stopper.stopped_at().value_or(period.until));
   if (!shown.quiet) {
-    print_lines(*played.story, shown, period);
+    const bool has_usual_calls =
+        trial.source && !shown.json && !shown.no_calls && (!file.empty() || !shown.follow.empty());
+    print_lines(*played.story, shown, period,
+                has_usual_calls || shown.calls || shown.filters_calls());
   }
   const traces::Verdict& verdict = played.trace.verdict;
   const std::optional<commands::Checks> checks = checks_of(trial, played);

@@ -33,6 +33,15 @@ void Run::tell(const simnet::Host& host, std::string what) {
   }
 }
 
+void Run::tell_printed(const simnet::Host& host, std::string_view line) {
+  std::string shown = cleaned(line);
+  std::string what = "prints \"" + shown + "\"";
+  world_.note(host.id(), simnet::EventKind::emit, simnet::hash_bytes(what));
+  if (observer_) {
+    observer_({world_.now(), host.id(), std::move(what), {}, std::move(shown)});
+  }
+}
+
 void Run::happened(const simnet::Host& host, std::string name, const faults::Json& fields) {
   const faults::Json object = fields.is_object() ? fields : faults::Json::object();
   world_.note(host.id(), simnet::EventKind::emit, simnet::hash_bytes(name + story::dumped(object)));

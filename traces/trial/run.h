@@ -52,6 +52,7 @@ struct Told {
   simnet::HostId host = 0;
   std::string what;
   faults::Json fields = {};  // not null: `what` is the name of an event with these members
+  std::optional<std::string> printed = {};  // see Run::tell_printed()
 };
 
 class Run {
@@ -65,6 +66,8 @@ class Run {
   // Adds a line to the story of the run: what `host` does, as a predicate, such as "counts the vote
   // of ada". The digest includes it.
   void tell(const simnet::Host& host, std::string what);
+  // The same for a line that a guest has printed, which is cleaned() first.
+  void tell_printed(const simnet::Host& host, std::string_view line);
   // The same for an event with a name, such as "vote.counted", and members. Trial::narration turns
   // it into words and tables.
   void happened(const simnet::Host& host, std::string name, const faults::Json& fields);

@@ -1,12 +1,15 @@
 #include "traces/trial/runner.h"
 
 #include <algorithm>
+#include <filesystem>
 #include <stdexcept>
 
 #include "traces/apart.h"
 #include "traces/commands/budget.h"
+#include "traces/commands/known_findings.h"
 #include "traces/commands/words.h"
 #include "traces/story/json.h"
+#include "traces/terminal/machine.h"
 #include "traces/trial/boots.h"
 #include "traces/trial/fault_plan.h"
 #include "traces/trial/print_run.h"
@@ -102,6 +105,9 @@ class TrialRunner final : public commands::Runner {
     if (options_.is_free_search && trial_.source && !trial_.source->failed_run.empty()) {
       return sweep_of_known_run(trial_.source->failed_run, on_run);
     }
+    if (std::optional<Swept> regression = replay_stored_traces(how)) {
+      return *regression;
+    }
     if (options_.aimed_runs == 0 || !trial_.source || !trial_.source->targets) {
       return trial::sweep(trial_, how, on_run);
     }
@@ -129,10 +135,38 @@ class TrialRunner final : public commands::Runner {
   }
 
   void report(const Swept& swept, const commands::SweepEnd& end) override {
-    report_sweep(trial_, system_, options_, swept, end, aimed_);
+    report_sweep(trial_, system_, options_, swept, end, aimed_, stored_);
   }
 
  private:
+  // By default they come only before a search, and not before seeds that somebody has named. Null:
+  // none of them fails.
+  std::optional<Swept> replay_stored_traces(const SweepOptions& how) {
+    std::error_code error;
+    const bool has_usual = options_.is_free_search && !options_.has_no_faults &&
+                           std::filesystem::exists(system_.regressions, error);
+    const std::string folder = options_.regressions.value_or(has_usual ? system_.regressions : "");
+    if (folder.empty()) {
+      return std::nullopt;
+    }
+    stored_ =
+        retry_stored_traces(system_, folder, how.jobs == 0 ? terminal::processors() : how.jobs,
+                            options_.shown.json ? stderr : stdout);
+    for (const auto& [file, now] : stored_) {
+      if (const std::optional<fuzz::Cause> cause = commands::cause_of(now.trace.verdict);
+          cause && now.result == commands::Retried::Result::fails) {
+        Swept swept{.findings = {{*cause,
+                                  now.trace.verdict.message,
+                                  1,
+                                  now.trace.seed,
+                                  {traces::to_text(now.trace)}}}};
+        swept.found_by = "the stored trace " + file;
+        return swept;
+      }
+    }
+    return std::nullopt;
+  }
+
   // The machines may depend on the seed.
   std::uint64_t first_seed() const {
     if (!options_.seeds.empty()) {
@@ -172,6 +206,7 @@ class TrialRunner final : public commands::Runner {
   const commands::System& system_;
   const commands::RunOptions& options_;
   std::optional<AimedSweep> aimed_;
+  std::vector<commands::StoredTrace> stored_;
 };
 
 }  // namespace

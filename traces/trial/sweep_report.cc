@@ -106,7 +106,8 @@ const char* verdict_of_sweep(const Swept& swept, int code) {
 
 void report_sweep(const Trial& trial, const commands::System& system, const RunOptions& options,
                   const Swept& swept, const commands::SweepEnd& end,
-                  const std::optional<AimedSweep>& aimed) {
+                  const std::optional<AimedSweep>& aimed,
+                  const std::vector<commands::StoredTrace>& stored) {
   const faults::Json findings = report_findings(trial, system, swept, options, aimed);
   std::optional<commands::Checks> checks;
   if (system.checks && !(trial.source && trial.source->set_up_failure)) {
@@ -120,6 +121,9 @@ void report_sweep(const Trial& trial, const commands::System& system, const RunO
     if (aimed) {
       json["aimed"] = json_of(aimed->coverage);
     }
+    if (!stored.empty()) {
+      json["stored"] = commands::json_of(stored);
+    }
     traces::say("{}", traces::indented(json));
     return;
   }
@@ -129,6 +133,14 @@ void report_sweep(const Trial& trial, const commands::System& system, const RunO
                                  : "";
   if (end.code == kQuotaMissed) {
     traces::say("Too rare       {}\n", fmt::join(swept.missed, "\n               "));
+  }
+  if (!stored.empty()) {
+    using Result = commands::Retried::Result;
+    const auto count = [&](Result result) {
+      return std::ranges::count(stored, result, [](const auto& it) { return it.now.result; });
+    };
+    traces::say("Stored traces  {} still failing, {} fixed, {} could not be reproduced\n",
+                count(Result::fails), count(Result::fixed), count(Result::not_reproduced));
   }
   if (aimed) {
     traces::say("{}", rows_of(aimed->coverage, swept.findings.empty()));

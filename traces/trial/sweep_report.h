@@ -1,6 +1,7 @@
 // Prints how the sweep of a trial has ended, and explains its findings.
 #pragma once
 
+#include "traces/commands/regression/stored_traces.h"
 #include "traces/commands/run/runner.h"
 #include "traces/commands/system.h"
 #include "traces/trial/aimed_sweep.h"
@@ -10,6 +11,7 @@ namespace trial {
 
 void report_sweep(const Trial& trial, const commands::System& system,
                   const commands::RunOptions& options, const commands::Swept& swept,
-                  const commands::SweepEnd& end, const std::optional<AimedSweep>& aimed);
+                  const commands::SweepEnd& end, const std::optional<AimedSweep>& aimed,
+                  const std::vector<commands::StoredTrace>& stored);
 
 }  // namespace trial

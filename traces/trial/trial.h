@@ -30,6 +30,13 @@
 namespace aim {
 struct Targets;
 }
+namespace fuzz {
+struct FindingView;
+struct SourcePlace;
+}
+namespace guests {
+class Started;
+}
 
 namespace trial {
 
@@ -58,6 +65,10 @@ class Scene {
   // seed.
   virtual void start_up_ends() {}
   virtual void seed_begins() {}
+  // For the debugger: the guest that runs on this machine now. Null: none.
+  virtual guests::Started* guest_of(const std::string& /*machine*/) { return nullptr; }
+  // For Trial::source: further members that the trace of a failure notes. Null: none.
+  virtual faults::Json notes() const { return {}; }
 };
 
 // A situation without which a sweep proves little (Run::reached).
@@ -88,6 +99,11 @@ struct Source {
   std::string failed_run = {};
   std::shared_ptr<const aim::Targets> targets = {};  // of the aimed search; null: it has none
   std::function<std::string(const traces::Trace&)> advice = {};  // see System::advice_for()
+  std::string version = {};       // of drawproof
+  bool has_changed = false;       // since the trace was made that the trial is for
+  std::string regressions = {};   // the folder whose traces a sweep replays first, by default
+  // Where reports place a finding. `trace`: its trace; null: it has none.
+  std::function<fuzz::SourcePlace(const fuzz::FindingView&, const traces::Trace* trace)> place_of = {};
 };
 
 struct Trial {

@@ -5,6 +5,7 @@
 #include "system/probe/probe.h"
 #include "traces/commands/words.h"
 #include "traces/fuzz/kinship.h"
+#include "traces/story/json.h"
 #include "traces/terminal/interrupt.h"
 #include "traces/terminal/this_program.h"
 #include "traces/text.h"
@@ -102,6 +103,13 @@ struct TrialSystem final : commands::System {
   std::string advice_for(const traces::Trace& trace) const override {
     return trial.source && trial.source->advice ? trial.source->advice(trace) : "";
   }
+  std::int64_t start_of_faults_ms(const traces::Trace& trace) const override {
+    return boot_in(trace.scenario).value_or(Boot()).until.count();
+  }
+  faults::Json present_hosts() const override {
+    const auto draw = [this] { return story::dumped(recipe_of(trial, {}).scenario.at("hosts")); };
+    return faults::Json::parse(traces::Apart(draw).wait().value_or("null"));
+  }
   // For a trial, Subject::trace_of_dead makes it.
   std::string trace_of_dead(const std::string&, std::uint64_t, const std::string&) const override {
     return {};
@@ -124,6 +132,21 @@ struct TrialSystem final : commands::System {
           context.properties.push_back({id, about});
         }
       }
+    }
+    if (trial.source) {
+      context.program_version = trial.source->version;
+    } else if (context.program_version.empty()) {
+      context.program_version = traces::hex(terminal::hash_of_this_program());
+    }
+    if (trial.source && trial.source->place_of) {
+      context.place_of = [this](const fuzz::FindingView& finding) {
+        try {
+          const traces::Trace trace = read(best_trace(finding));
+          return trial.source->place_of(finding, &trace);
+        } catch (const faults::InputError&) {
+          return trial.source->place_of(finding, nullptr);
+        }
+      };
     }
     context.has_case_per_finding = has_signatures;
     context.source = source_of(trial);
@@ -191,6 +214,9 @@ std::unique_ptr<commands::System> system_of(const Trial& trial, const std::strin
   system->may_fork = trial.may_fork;
   system->can_aim = trial.source && trial.source->targets;
   system->is_trial = true;
+  system->retries_traces = trial.source.has_value();
+  system->has_changed = trial.source && trial.source->has_changed;
+  system->regressions = trial.source ? trial.source->regressions : "";
   system->keeps_files_of_others = trial.source.has_value();
   return system;
 }

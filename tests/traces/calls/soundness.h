@@ -4,7 +4,6 @@
 #include <algorithm>
 
 #include "tests/traces/calls/conversation.h"
-#include "traces/calls/conflicts.h"
 
 namespace calls_test {
 
@@ -54,12 +53,11 @@ inline const char* broken_rule(const Conversation& conversation) {
         (!call.answer || call.committed_us < call.answer_transfer.sent_us)) {
       return "a call is answered before it is committed";
     }
-    request_words(call, {});  // for the sanitizers, as the two below
+    request_words(call, {});  // for the sanitizers, as the one below
     if (call.answer) {
       answer_words(call, {});
     }
   }
-  find_lost_update(all, INT64_MAX);
   return nullptr;
 }
 

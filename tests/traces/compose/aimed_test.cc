@@ -246,8 +246,9 @@ TEST_F(Aimed, TheSearchFindsABlindRetryAndItsTraceSurvivesAnEdit) {
   const std::string buyer = "while not ask('POST /orders/1'): time.sleep(1)\n";
   add_shop_that_minds_repeats(buyer);
   expect({"test", "compose.yaml"}, 1,
-         {"Found by run 4 of the aimed search", "1 fault is enough", "loses the answer",
-          "200 OK to POST /orders/1, lost", "asks POST /orders/1", "Aimed"});
+         {"Found by run 4 of the aimed search", "1 fault is enough",
+          "POST /orders/1 → 200 {ok} (the answer is lost)", "loses the answer", "\n+ ",
+          "POST /orders/1", "Aimed"});
   const std::string trace = findings() + "/seed-1.small.json";
   expect({"replay", trace, "--verify"}, 1);
   folder_.write("buyer.py", std::string(kAsk) + "ask('GET /news'); time.sleep(0.7)\n" + buyer);
@@ -304,7 +305,7 @@ if time.monotonic() - began > 600: sys.exit('the lease is over'))";
   top_ = "x-drawproof: {faults: [partition]}\n";
   search(0);
   top_ = "x-drawproof: {faults: [partition], longest_hold: 1h}\n";
-  expect({"test", "compose.yaml"}, 1, {"is answered after 660 s"});
+  expect({"test", "compose.yaml"}, 1, {"the answer arrives 660.00 s late"});
 }
 
 TEST_F(Aimed, TheReportSaysWhatIsLeftAndDoesNotDependOnTheJobs) {

@@ -37,6 +37,8 @@ struct RunOptions {
   // Nobody has named seeds, so any run may be the one that fails.
   bool is_free_search = false;
   std::uint64_t aimed_runs = 0;  // at most so many runs with aimed faults come before the seeds
+  // The folder of traces that are replayed before all else. Null: the system's usual one, if any.
+  std::optional<std::string> regressions = {};
 
   bool prints_recipe() const { return prints_plan || prints_workload || prints_scenario; }
 };

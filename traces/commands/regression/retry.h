@@ -1,0 +1,35 @@
+// Decides whether the failure of a trace is gone after the program was edited.
+//
+// That the trace holds says little, because its faults may now strike other calls, or none. So they
+// are aimed again, and the runs near it are tried (neighbours.h).
+//
+// Limit: "fixed" is about these runs. The mistake may still show under another fault.
+#pragma once
+
+#include "traces/commands/system.h"
+
+namespace commands {
+
+struct Retried {
+  enum class Result : std::uint8_t { fails, fixed, not_reproduced, interrupted };
+
+  Result result = Result::interrupted;
+  // The run that fails, or else the one with the faults aimed again. If it could not be made: the
+  // trace as it was.
+  traces::Trace trace;
+  std::string why;  // what was changed to make it fail, or what was tried; may be empty
+  bool has_run = false;
+
+  // Such as "fixed: the faults struck and it holds, also in 20 runs near it".
+  std::string words() const;
+  // For JSON, as `fuzz` has it.
+  const char* status() const;
+};
+
+bool is_failure(const traces::Verdict& verdict);
+
+// `jobs`: how many runs it makes at the same time, which changes no result. REQUIRES: the verdict
+// of the trace is a failure.
+Retried retry(const System& system, const traces::Trace& trace, std::size_t jobs);
+
+}  // namespace commands

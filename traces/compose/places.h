@@ -1,0 +1,18 @@
+// Where reports for CI place a finding: at the assertion that has failed, or at its service.
+#pragma once
+
+#include "traces/compose/project.h"
+#include "traces/fuzz/reports.h"
+#include "traces/trace.h"
+
+namespace compose {
+
+// The member of `scenario.compose` with the machine, file and line of the first failed assertion.
+inline constexpr const char* kAssertionMember = "assertion";
+
+// `trace`: of the finding; may be null. Paths are relative to the working folder if they are below
+// it.
+fuzz::SourcePlace place_of_finding(const Project& project, const fuzz::FindingView& finding,
+                                   const traces::Trace* trace);
+
+}  // namespace compose
