@@ -25,15 +25,16 @@ struct DebugOptions {
 
 // libedit is loaded only here, so that programs which link this library do not need it. Without it,
 // the terminal's own editing remains. Null: the input has ended.
-std::optional<std::string> typed_line() {
+std::optional<std::string> typed_line(const std::string& prompt) {
   static void* const kLibrary = dlopen("libedit.so.2", RTLD_NOW);
   if (kLibrary == nullptr) {
-    traces::say("{}", kPrompt);
+    traces::say("{}", prompt);
     std::fflush(stdout);
     std::string line;
     return std::getline(std::cin, line) ? std::optional(line) : std::nullopt;
   }
-  char* const read = reinterpret_cast<char* (*)(const char*)>(dlsym(kLibrary, "readline"))(kPrompt);
+  char* const read =
+      reinterpret_cast<char* (*)(const char*)>(dlsym(kLibrary, "readline"))(prompt.c_str());
   if (read == nullptr) {
     return std::nullopt;
   }
@@ -59,7 +60,7 @@ class Console {
   void echo(const std::string& command, const std::string& place) {
     const auto [name, arguments] = debug::first_word(command);
     if (!name.empty() && !debugger_.is_over()) {
-      traces::say("{}{}{}{}\n", kPrompt, input::harmless(name), arguments.empty() ? "" : " ",
+      traces::say("{}{}{}{}\n", prompt(), input::harmless(name), arguments.empty() ? "" : " ",
                   input::harmless(arguments));
       attempt(place, [&] { debugger_.execute(command); });
     }
@@ -77,7 +78,12 @@ class Console {
     traces::say("Type help for the commands.\n");
     while (!debugger_.is_over()) {
       terminal::catch_next_ctrl_c();
-      const std::optional<std::string> line = typed_line();
+      const std::optional<std::string> line = typed_line(prompt());
+      if (!line && !debugger_.attached_to().empty()) {
+        traces::say("\n");
+        end_input();
+        continue;
+      }
       if (!line && !terminal::interrupted()) {
         return;
       }
@@ -87,7 +93,18 @@ class Console {
     }
   }
 
+  // Of a command of `exec`, if one still waits for it.
+  void end_input() {
+    if (!debugger_.attached_to().empty()) {
+      attempt("", [&] { debugger_.detach(); });
+    }
+  }
+
  private:
+  std::string prompt() const {
+    return debugger_.attached_to().empty() ? kPrompt : debugger_.attached_to() + "> ";
+  }
+
   void attempt(const std::string& place, const std::function<void()>& work) {
     try {
       work();
@@ -119,6 +136,7 @@ int run_debug(const System& system, const DebugOptions& options) {
     }
     console.read(std::cin, "standard input");
   }
+  console.end_input();
   return console.has_erred() ? kUsage : kHolds;
 }
 
@@ -130,7 +148,8 @@ CLI::App& debug_command(CLI::App& program, const Choose& choose, Action& action)
       "debug",
       "Step through the run of a trace, forwards and backwards; look at hosts, messages, files "
       "and\n"
-      "databases; add or remove faults. Its command `help` lists the others. Without -c and -x it\n"
+      "databases; run programs in services; add or remove faults. Its command `help` lists the "
+      "others. Without -c and -x it\n"
       "reads standard input. The exit code is 2 if the trace or a command of a script was wrong");
   debug->add_option("TRACE", options->file, "A trace that this program has written")->required();
   debug->add_option("-c,--command", options->commands, "Carry out this command; may be repeated")

@@ -35,18 +35,21 @@ const std::vector<Debugger::Command>& Debugger::commands() {
       {"go", "WHERE",
        "to SECONDS, #EVENT, HOST:NAME[:N] (a line's [NAME]), violation, start or end",
        &Debugger::go},
-      {"step", "[N] [TEXT]", "forwards by N lines, or by N that contain TEXT, such as fault",
+      {"step", "[N] [TEXT]", "forwards by N lines, or by N with TEXT; also fault, or call [TEXT]",
        &Debugger::step},
       {"back", "[N] [TEXT]", "the same backwards", &Debugger::back},
       {"list", "[N]", "the N lines on each side of the cursor", &Debugger::list},
       {"hosts", "", "which hosts run, and their clocks", &Debugger::hosts},
       {"messages", "[HOST]", "the messages in flight; one that never arrives, for a second",
        &Debugger::messages},
-      {"tasks", "[HOST]", "what tasks wait for", &Debugger::tasks},
+      {"tasks", "[HOST]", "what tasks wait for, or where a guest's threads stand",
+       &Debugger::tasks},
       {"files", "HOST", "the files on its disk, and what is not synced", &Debugger::files},
       {"sql", "HOST[:FILE] QUERY", "ask an SQLite database as it is on the disk now",
        &Debugger::sql},
-      {"watch", "HOST[:FILE] QUERY", "go to the first moment at which the answer changes",
+      {"exec", "SERVICE COMMAND", "run psql, cat or sh there now, in a branch that is thrown away",
+       &Debugger::exec},
+      {"watch", "HOST[:FILE] QUERY", "go to where the answer first changes; or SERVICE COMMAND",
        &Debugger::watch},
       {"faults", "", "the plan, with numbers", &Debugger::plan},
       {"remove", "[FAULT]", "N, KIND[:HOST][@SECONDS], all, or the fault at the cursor",
@@ -66,6 +69,10 @@ const std::vector<Debugger::Command>& Debugger::commands() {
 
 // Of the commands that begin alike, the first is meant.
 void Debugger::execute(const std::string& line) {
+  if (!attached_to_.empty()) {
+    talk_to_command(faults::Json::array({"input", attached_to_, line + "\n"}));
+    return;
+  }
   const auto [name, arguments] = first_word(line);
   if (name.empty() || name.starts_with('#')) {
     return;

@@ -17,6 +17,11 @@ class Debugger {
   void execute(const std::string& line);
   void load(const std::string& file);
   bool is_over() const { return is_over_; }
+  // The machine on which a command of `exec` waits for input, which execute() then gives it. Empty:
+  // none does.
+  const std::string& attached_to() const { return attached_to_; }
+  // Ends the input of that command.
+  void detach();
 
  private:
   struct Command {
@@ -43,6 +48,10 @@ class Debugger {
   void watch(const std::string& arguments);
   void plan(const std::string&);
   void gdb(const std::string& arguments);
+  // In exec.cc.
+  void exec(const std::string& arguments);
+  void watch_command(const std::string& arguments);
+  void talk_to_command(const faults::Json& question);
   // In debugger.cc.
   void why(const std::string&);
   void shrink(const std::string& budget);
@@ -59,6 +68,7 @@ class Debugger {
   const System& system_;
   std::unique_ptr<Session> session_;
   bool is_over_ = false;
+  std::string attached_to_;
 };
 
 // The first word of a text, and the rest, both without the white space around them.

@@ -4,6 +4,7 @@
 #include <cctype>
 
 #include "traces/commands/explanation.h"
+#include "traces/run_diff/call_words.h"
 #include "traces/story/in_order.h"
 #include "traces/story/json.h"
 #include "traces/story/steps.h"
@@ -21,6 +22,34 @@ Lines::Lines(const story::Story& story) : story_(story), words_(story) {
   }
   for (std::size_t i = 0; i < story.violations.size(); ++i) {
     lines_.push_back({story.violations[i].at_us, story::kNoPlace, std::nullopt, i});
+  }
+  story::in_order(lines_, &Line::at_us);
+}
+
+Lines::Lines(const Rerun& run) : Lines(run.story) {
+  if (!run.calls || run.calls->empty()) {
+    return;
+  }
+  const run_diff::Run calls(run.story, *run.calls);
+  for (std::size_t i = 0; i < calls.calls.size(); ++i) {
+    const story::CallRow& call = calls.calls[i];
+    const std::string& caller = story_.hosts[call.caller].name;
+    const std::string& callee = story_.hosts[call.callee].name;
+    const std::string request = brief_request(calls, i, {});
+    lines_.push_back({.at_us = call.sent_us,
+                      .step = story::Step{story::Step::Of::message, call.request_message},
+                      .words = story::Line{call.sent_us, caller + " → " + callee, "asks " + request,
+                                           run_diff::fate_of(call)},
+                      .call = &call});
+    if (call.answer_message != story::kNobody) {
+      const std::string answer = brief_answer(calls, i);
+      const std::string what = "answers " + answer + (answer == request ? "" : " to " + request);
+      lines_.push_back({.at_us = call.answered_us,
+                        .step = story::Step{story::Step::Of::message, call.answer_message},
+                        .words = story::Line{call.answered_us, callee + " → " + caller, what, ""},
+                        .call = &call,
+                        .is_answer = true});
+    }
   }
   story::in_order(lines_, &Line::at_us);
 }

@@ -1,5 +1,5 @@
 // The lines of a run that the debugger steps through: events, faults, what disks lose, processes
-// that end, and violations.
+// that end, and violations. Where calls tell the story, each request and each answer is one too.
 #pragma once
 
 #include <cstddef>
@@ -17,6 +17,7 @@ class Lines {
  public:
   // `story` must outlive this object.
   explicit Lines(const story::Story& story);
+  explicit Lines(const Rerun& run);
 
   std::size_t size() const { return lines_.size(); }
   story::Time_us time_of(std::size_t line) const { return lines_[line].at_us; }
@@ -28,6 +29,8 @@ class Lines {
   // Null: the line is something else.
   const story::Event* event_of(std::size_t line) const;
   const story::Span* fault_of(std::size_t line) const;
+  const story::CallRow* call_of(std::size_t line) const { return lines_[line].call; }
+  bool is_answer(std::size_t line) const { return lines_[line].is_answer; }
   bool is_violation(std::size_t line) const { return !lines_[line].step; }
   // The number of the last event up to the line, as `replay --break` counts them; 0: there is none.
   std::size_t last_event(std::size_t line) const;
@@ -45,6 +48,8 @@ class Lines {
     std::optional<story::Step> step;  // null: a violation
     std::size_t violation = 0;
     std::optional<story::Line> words = {};  // made when they are first needed
+    const story::CallRow* call = nullptr;
+    bool is_answer = false;
   };
 
   const story::Line& words_of(std::size_t line);

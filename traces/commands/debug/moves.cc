@@ -30,6 +30,15 @@ std::size_t line_of(Session& session, const BreakAt& wanted, const std::string& 
           : fmt::format("{} is not among the {} events of the run", text, story.events.size()));
 }
 
+bool is_wanted(Session& session, std::size_t line, const std::string& text) {
+  Lines& lines = session.lines();
+  if (const auto [kind, rest] = first_word(text);
+      kind == "call" && session.run().story.narration.is_told_by_calls) {
+    return lines.call_of(line) != nullptr && (rest.empty() || lines.has(line, rest));
+  }
+  return text == "fault" ? lines.fault_of(line) != nullptr : lines.has(line, text);
+}
+
 }  // namespace
 
 void Debugger::show_cursor() {
@@ -71,7 +80,7 @@ void Debugger::go(const std::string& target) {
 }
 
 // Without a text it stops at either end. The text "fault" means faults, and not lines with the
-// word.
+// word; "call" means requests and answers, and may have a text behind it.
 void Debugger::move(const std::string& arguments, bool forwards) {
   Session& run = session();
   Lines& lines = run.lines();
@@ -86,9 +95,7 @@ void Debugger::move(const std::string& arguments, bool forwards) {
   }
   while (count > 0 && (forwards ? passed < lines.size() : passed > 0)) {
     forwards ? ++passed : --passed;
-    const bool fits =
-        text.empty() || (passed > 0 && (text == "fault" ? lines.fault_of(passed - 1) != nullptr
-                                                        : lines.has(passed - 1, text)));
+    const bool fits = text.empty() || (passed > 0 && is_wanted(run, passed - 1, text));
     count -= fits ? 1 : 0;
   }
   if (count > 0 && !text.empty()) {

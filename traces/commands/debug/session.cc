@@ -6,6 +6,7 @@
 #include "traces/commands/debug/state.h"
 #include "traces/commands/disks.h"
 #include "traces/commands/temporary_folder.h"
+#include "traces/story/call_rows.h"
 #include "traces/terminal/interrupt.h"
 #include "traces/terminal/machine.h"
 #include "traces/terminal/snapshot_memory.h"
@@ -28,14 +29,15 @@ void unless_dead(bool lives) { unless_dead(lives ? std::optional(0) : std::nullo
 
 Rerun first_run(const System& system, const traces::Trace& recipe) {
   system.prepare_runs_of(recipe);
-  return unless_dead(rerun(system, recipe));
+  return unless_dead(system.narration().is_told_by_calls ? rerun_with_calls(system, recipe)
+                                                         : rerun(system, recipe));
 }
 
 }  // namespace
 
 Session::Session(const System& system, const traces::Trace& recipe)
     : run_(first_run(system, recipe)),
-      lines_(run_.story),
+      lines_(run_),
       replays_({.run = std::bind_front(&System::run_of, &system, std::cref(run_.trace)),
                 .forks = system.may_fork,
                 .answer = answer,
@@ -59,6 +61,23 @@ void Session::reach() { unless_dead(replays_.go(stop_)); }
 std::string Session::ask(const faults::Json& question) {
   reach();
   return unless_dead(replays_.ask(question));
+}
+
+void Session::begin_branch() {
+  reach();
+  unless_dead(replays_.begin_branch());
+}
+
+std::string Session::ask_branch(const faults::Json& question) {
+  return unless_dead(replays_.ask(question));
+}
+
+std::string Session::machine_of(const std::string& name) const {
+  const std::vector<story::Host>& hosts = run_.story.hosts;
+  const auto replica = std::ranges::find(
+      hosts, name, [](const story::Host& host) { return story::service_of(host.name); });
+  const bool is_machine = std::ranges::count(hosts, name, &story::Host::name) != 0;
+  return is_machine || replica == hosts.end() ? checked_host(name) : replica->name;
 }
 
 const std::string& Session::checked_host(const std::string& name) const {

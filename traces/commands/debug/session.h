@@ -37,6 +37,13 @@ class Session {
   // none, and the cursor has stayed.
   std::optional<Answer> go_to_change(const std::string& host, const std::string& file,
                                      const std::string& sql);
+  // The machine with this name, or the first replica of this service.
+  std::string machine_of(const std::string& name) const;
+  // Begins a branch at the cursor, which ask_branch() then asks. No other question may come, and
+  // the cursor may not move, until end_branch().
+  void begin_branch();
+  std::string ask_branch(const faults::Json& question);
+  void end_branch() { replays_.end_branch(); }
   // Errors: if there is no such host.
   const std::string& checked_host(const std::string& name) const;
 

@@ -2,7 +2,9 @@
 
 #include <algorithm>
 
+#include "simnet/guests/program.h"
 #include "simnet/world.h"
+#include "traces/commands/debug/guest_command.h"
 #include "traces/commands/disks.h"
 #include "traces/story/json.h"
 #include "traces/text.h"
@@ -40,7 +42,15 @@ std::string tasks_text(const traces::LiveRun& run, const std::string& name) {
   }
   std::string text;
   for (const auto& host : run.world.hosts()) {
-    if (host->up() && (name.empty() || name == host->name())) {
+    if (!host->up() || (!name.empty() && name != host->name())) {
+      continue;
+    }
+    if (const guests::Started* const guest = run.guest_of ? run.guest_of(host->name()) : nullptr) {
+      text += "  " + input::harmless(host->name()) + "\n";
+      for (const std::string& line : guest->threads()) {
+        text += "    " + run.cleaned(line) + "\n";
+      }
+    } else {
       const auto waiting = [&](simnet::EventKind kind) {
         return std::ranges::count_if(host->context().tasks(), [&](const simnet::Task* task) {
           return !task->spent() && task->kind == kind;
@@ -81,6 +91,9 @@ std::string answer(const traces::LiveRun& run, const faults::Json& question) {
   const std::string name = question.at(1);
   if (what == "hosts" || what == "tasks") {
     return what == "hosts" ? hosts_text(run.world) : tasks_text(run, name);
+  }
+  if (what == "exec" || what == "input") {
+    return answer_of_command(run, question);
   }
   const simnet::Host& host = *run.world.find(name);
   if (what == "files") {

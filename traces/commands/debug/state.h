@@ -11,6 +11,7 @@ namespace commands::debug {
 // A question is [WHAT, HOST, ...]. Lines for people answer "hosts", "tasks" (of all hosts if HOST
 // is empty) and "files". "databases" gives the names of the host's SQLite files, as a JSON list.
 // ["copy", HOST, PREFIX, FOLDER] writes files (disks.h), and gives the error if there is one.
+// guest_command.h has "exec" and "input".
 std::string answer(const traces::LiveRun& run, const faults::Json& question);
 
 }  // namespace commands::debug

@@ -4,6 +4,7 @@
 #include <unistd.h>
 
 #include <algorithm>
+#include <cctype>
 #include <cerrno>
 #include <csignal>
 
@@ -50,6 +51,17 @@ std::pair<std::string, std::string> with_query(const std::string& arguments) {
                             " SELECT name FROM sqlite_schema");
   }
   return words;
+}
+
+// It begins as a statement that SQLite answers with rows.
+bool is_query(const std::string& text) {
+  std::string word = text.substr(std::min(text.find_first_not_of("\"( "), text.size()));
+  word.resize(static_cast<std::size_t>(
+      std::ranges::find_if_not(word, [](unsigned char c) { return std::isalpha(c) != 0; }) -
+      word.begin()));
+  std::ranges::transform(word, word.begin(), [](unsigned char c) { return std::toupper(c); });
+  return std::set<std::string>{"SELECT", "WITH", "VALUES", "PRAGMA", "EXPLAIN"}.contains(word) ||
+         text.starts_with("/*");
 }
 
 // Ctrl-C is for that program. False: it cannot be started.
@@ -129,6 +141,11 @@ void Debugger::sql(const std::string& arguments) {
 
 // An error such as "no such table" is an answer too, because it may change.
 void Debugger::watch(const std::string& arguments) {
+  if (const auto [first, rest] = first_word(arguments);
+      session().run().story.narration.is_told_by_calls && !rest.empty() && !is_query(rest)) {
+    watch_command(first == "exec" ? rest : arguments);
+    return;
+  }
   const auto [database, text] = with_query(arguments);
   const auto [host, file] = session().database(database);
   const Answer before = session().query_at_cursor(host, file, text);
