@@ -2,7 +2,7 @@
 # scripts are joined in the order of this list: each may use what the earlier ones define.
 set(view_folder ${PROJECT_SOURCE_DIR}/traces/view)
 set(view_scripts data format filter lanes scale colours draw_bands draw_marks draw hit tables detail
-  curves panel story overview select find keys pointer main)
+  curves panel difference story overview select find keys pointer main)
 
 # Appends the text of traces/view/<file> to the variable `out`, as a C++ string literal. The text
 # must not contain the end mark of that literal.

@@ -88,7 +88,7 @@ const state = {
   from: 0, until: end_us,       // the visible time
   cursor: 0,                    // the moment for which the State tab shows its tables
   hover: null, selected: null,  // [of, index]
-  violation: violations.length > 0 ? 0 : -1,
+  violation: violations.length === 0 ? -1 : raw.timeline && raw.timeline.is_whole_story ? raw.timeline.violation : 0,
   story: { events: new Set(), messages: new Set(), spans: new Set() },
   spotlight: violations.length > 0,
   only: false, matches: null,

@@ -31,4 +31,5 @@ function init() {
 init();
 
 // For the tests of the page: what it shows, and how long drawing takes.
-window.drawproof = { state, frames, events, messages, violations, shown, show_range, draw_now, thing_at, x_of, lane_y, end_us };
+const unfolded = () => hosts.filter((_, index) => lanes.own[index]).map((host) => host.name);
+window.drawproof = { unfolded, state, frames, events, messages, violations, shown, show_range, draw_now, thing_at, x_of, lane_y, end_us };

@@ -9,6 +9,7 @@
 #include "traces/story/json.h"
 #include "traces/text.h"
 #include "traces/view/page.h"
+#include "traces/view/timeline_data.h"
 
 namespace view {
 namespace {
@@ -173,7 +174,7 @@ Json violations_of(const Story& story) {
             {"at_end", violation.at_end},
             {"named", violation.named},
             {"hosts", violation.hosts},
-            {"steps", steps_of(violation.steps)},
+            {"steps", steps_of(shown_steps(story, violation))},
             {"short", steps_of(story::gist_of(story, violation, kInShort))}};
   });
 }
@@ -204,6 +205,7 @@ std::string page_data(const Story& story) {
   data["states"] = narration_of(story).states;
   data["regions"] = narration_of(story).regions;
   data["violations"] = violations_of(story);
+  data["timeline"] = timeline_data(story);
   data["curves"] = {{"slice_s", story.slice_s}, {"list", json_list(story.curves, curve)}};
   data["futures"] = json_list(story.futures, future);
   data["texts"] = texts.take();

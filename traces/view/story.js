@@ -9,7 +9,7 @@ function show_violation(index) {
   if (index >= 0) {
     for (const [of, i] of violations[index].steps) (of === OF_EVENT ? state.story.events : of === OF_MESSAGE ? state.story.messages : state.story.spans).add(i);
     violations[index].named.forEach((name) => state.story.named.add(name));
-    state.cursor = violations[index].at;
+    state.cursor = is_told_by_calls() ? raw.timeline.parts_at : violations[index].at;
   }
   apply_filter();
   place_lanes();
@@ -37,9 +37,15 @@ function fill_headline() {
   by_id("rule").textContent = violation.statement === violation.property ? "" : "Must hold (" + violation.property + "): " + violation.statement + ".";
 }
 
-// Shows the time from the first step of the story to the violation.
+// Shows the time from the first step of the story to the violation. A final check may find it long
+// after the calls that tell the story, so then it shows only those.
 function show_story_range() {
   if (state.violation < 0) { show_range(0, end_us); return; }
+  if (is_told_by_calls() && raw.timeline.has_suspects) {
+    const margin = Math.max(2000, (raw.timeline.until - raw.timeline.from) * 0.08);
+    show_range(raw.timeline.from - margin, raw.timeline.until + margin);
+    return;
+  }
   const violation = violations[state.violation], steps = violation.steps.filter(([of]) => of !== OF_SPAN);
   const first = steps.length > 0 ? time_of(steps[0]) : violation.at - 2e6;
   const width = Math.max(20000, violation.at - first);
@@ -113,11 +119,13 @@ function fill_story() {
   const end = element("button", { type: "button", class: "end", onclick: () => { state.cursor = violation.at; show_moment(); } },
     element("time", { text: seconds(violation.at) }), element("span", {}, element("span", { class: "bad", text: violation.property + " violated " }), shortened(violation.what, 260)));
   list.append(element("li", {}, end));
+  const end_again = end.cloneNode(true);
+  end_again.addEventListener("click", () => end.click());
+  const in_short = is_told_by_calls() ? []
+    : [element("h2", { text: "In short" }), element("ol", { class: "steps" }, ...violation.short.map((thing) => step_line(thing, -1)), element("li", {}, end_again))];
   pane.replaceChildren(
     element("div", { class: "chips", "aria-label": "Named by the violation" }, ...chips),
-    element("h2", { text: "In short" }), element("ol", { class: "steps" }, ...violation.short.map((thing) => step_line(thing, -1)), element("li", {}, end.cloneNode(true))),
-    ...needed(), ...decided(), all_steps(steps.length, list));
-  pane.querySelector("button.end").addEventListener("click", () => end.click());
+    ...in_short, ...difference_parts(), ...needed(), ...decided(), all_steps(steps.length, list));
   pane.scrollTop = 0;
 }
 

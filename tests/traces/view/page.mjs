@@ -1,6 +1,7 @@
 // Uses the page as a person would and holds what it shows against what it knows.
 import { chromium } from "playwright-core";
 import assert from "node:assert/strict";
+import { existsSync } from "node:fs";
 import { join } from "node:path";
 
 const folder = process.argv[2];
@@ -222,6 +223,40 @@ await check("hostile texts stay texts", async () => {
   assert.deepEqual(hostile.trouble, []);
   await hostile.close();
 });
+
+if (existsSync(join(folder, "race.html"))) {
+  const unfolded = (shop) => shop.evaluate(() => window.drawproof.unfolded());
+  await check("a race opens at its calls, in two columns, with its services unfolded", async () => {
+    const shop = await open("race.html");
+    const { from, until, cursor } = await state(shop);
+    assert.ok(from < cursor && cursor < until && until - from < 1e5, "it shows " + from + ".." + until);
+    assert.ok(until + 5e6 < await shop.evaluate(() => window.drawproof.violations[0].at));
+    for (const column of [1, 2]) {
+      assert.match((await shop.locator(`#race td:nth-child(${column})`).allTextContents()).join(" "), /SELECT seats FROM concert → \(3\).*UPDATE concert SET seats = 2/);
+    }
+    const hosts = await unfolded(shop);
+    for (const host of ["shop-1", "shop-2", "db"]) assert.ok(hosts.includes(host), host + " among " + hosts);
+    await shop.click("#race td:nth-child(2) button >> nth=0");
+    assert.ok((await state(shop)).selected);
+    await settle(shop);
+    await shop.screenshot({ path: join(folder, "race.png") });
+    assert.deepEqual(shop.trouble, []);
+    await shop.close();
+  });
+  await check("a retry opens where the runs part, and marks what only the failing run has", async () => {
+    const shop = await open("retry.html");
+    const lines = await shop.locator("#difference li").allTextContents();
+    const charges = lines.filter((line) => line.includes("POST /v1/payment_intents, key"));
+    assert.deepEqual(charges.map((line) => line.includes("s+ ")), [false, true]);
+    const parts_at = Number.parseFloat(lines.find((line) => /s[-+~] |FAULT/.test(line))) * 1e6;
+    assert.ok(Math.abs((await state(shop)).cursor - parts_at) < 1000);
+    assert.ok((await unfolded(shop)).includes("bank"));
+    await settle(shop);
+    await shop.screenshot({ path: join(folder, "retry.png") });
+    assert.deepEqual(shop.trouble, []);
+    await shop.close();
+  });
+}
 
 await check("draws 100,000 events", async () => {
   const rush = await open("rush.html");
