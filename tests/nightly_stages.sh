@@ -11,7 +11,7 @@ stages=(
   "feature_sweeps   4 the same for payments, limits, the archive and the website, and a seed of each other scenario"
   "planted          4 every planted bug is caught"
   "prove            4 prove with its default bounds"
-  "docs             4 the commands of the README, the tutorials and the guides"
+  "docs             4 the commands of the README, the tutorials and the guides; the linters of the CI templates"
   "properties       4 every RapidCheck property, with a fresh seed"
   "decoders         2 libFuzzer on the decoders of HTTP, PostgreSQL, MySQL and Redis"
   "fuzz             5 300 fresh seeds of the scenario mixed, and two of every scenario"
@@ -26,7 +26,7 @@ stages=(
   "mishaps          7 40 fresh universes in which folders are emptied and backups are restored"
   "upgrades         7 the traces of upgrades, and fresh upgrades from each release with and without faults"
   "reality          3 more rounds with real processes, and fresh seeds"
-  "operations       5 real lotteries are installed, backed up, restored, reconfigured, and opened from released data"
+  "operations       4 real lotteries are installed, backed up, restored, reconfigured, and opened from released data"
   "website          7 all browser suites of the lottery's website"
   "timeline         2 the timeline page in a browser"
   "consumer         8 the installed package, and FetchContent"
@@ -37,7 +37,7 @@ stages=(
   "subjects         3 Debian's servers, and published bugs of libraries"
   "programs         7 shells, Python, Node, nginx, PostgreSQL, Redis and etcd under faults"
   "compose          3 drawproof test: the example shop, a failover of Redis and PostgreSQL's isolation levels"
-  "aimed            2 the aimed search finds half of the usual mistakes of a shop, and does not accuse it without them"
+  "aimed            3 half of the usual mistakes of a shop are found, explained, and replayed after edits; the correct shop holds"
   "orders           2 prove finds the races of a third of the small checkouts on four databases, and proves their fixes"
   "correct          4 correct shops in Python, PHP, Node, Ruby and Java hold under default faults; with --large for 100 seeds each"
   "mongodb          2 the same for a shop on MongoDB, which needs micromamba"
@@ -89,7 +89,12 @@ feature_sweeps() {
 
 planted() { planted_bugs --caught-only; }
 prove() { "$build/drawproof" prove --findings "$build/findings"; }
-docs() { tests/readme "$build"; }
+
+docs() {
+  tests/linters/workflows "$build" || (($? == 77))
+  tests/readme "$build"
+}
+
 properties() { tests/property_seeds "$SEED" "$((SEED + $(size 0 2)))"; }
 decoders() { tests/traces/calls/fuzzer/run "$build" "$((SEED + 1))" "$(size 100000 20000000)"; }  # seed 0 would be random
 
