@@ -141,6 +141,14 @@ bool is_of_scenarios(const System& system, const std::string& file, const std::s
   });
 }
 
+void replace_trace(const fuzz::FindingView& finding, const traces::Trace& trace) {
+  try {
+    traces::save(trace, best_trace(finding), true, "--findings");
+  } catch (const faults::InputError&) {
+    // It is reported all the same, and `replay` finds that run again.
+  }
+}
+
 }  // namespace
 
 std::string folder_of(const std::string& findings, const std::string& scenario) {
@@ -159,8 +167,8 @@ std::optional<fuzz::Cause> cause_of(const traces::Verdict& verdict) {
   return failure ? std::optional(failure->cause) : std::nullopt;
 }
 
-void retry_known(const System& system, const traces::Trace& trace, std::size_t jobs,
-                 KnownFinding& known) {
+std::optional<traces::Trace> retry_known(const System& system, const traces::Trace& trace,
+                                         std::size_t jobs, KnownFinding& known) {
   fuzz::FindingView& finding = known.examined.finding;
   const Retried now = retry(system, trace, jobs);
   if (now.result != Retried::Result::fails) {
@@ -168,16 +176,12 @@ void retry_known(const System& system, const traces::Trace& trace, std::size_t j
     known.now = now.result == Retried::Result::fixed            ? KnownFinding::Now::holds
                 : now.result == Retried::Result::not_reproduced ? KnownFinding::Now::not_reproduced
                                                                 : KnownFinding::Now::untried;
-    return;
+    return std::nullopt;
   }
   known.now = KnownFinding::Now::fails;
   set_failure(finding, cause_of(now.trace.verdict).value_or(finding.cause),
               now.trace.verdict.message);
-  try {
-    traces::save(now.trace, best_trace(finding), true, "--findings");
-  } catch (const faults::InputError&) {
-    // It is reported all the same, and `replay` finds that run again.
-  }
+  return now.trace;
 }
 
 std::set<std::string> KnownFindings::outdated() const {
@@ -206,7 +210,9 @@ KnownFindings try_known_findings(const System& system, const std::string& folder
       judge_known(first, text ? std::optional(system.parse(*text)) : std::nullopt);
     }
     if (system.retries_traces && first.finding.now != KnownFinding::Now::fails) {
-      retry_known(system, first.trace, jobs, first.finding);
+      if (const auto failing = retry_known(system, first.trace, jobs, first.finding)) {
+        replace_trace(first.finding.examined.finding, *failing);
+      }
     }
     ++known.tried;
     if (known.all.emplace_back(first.finding).now != KnownFinding::Now::fails) {

@@ -48,9 +48,9 @@ KnownFindings try_known_findings(const System& system, const std::string& folder
                                  std::FILE* out, const KnownChoice& choice = {});
 
 // For a trace that holds now, of a system that retries them (regression/retry.h). Sets `known.now`.
-// If a run near it fails, that run replaces the file.
-void retry_known(const System& system, const traces::Trace& trace, std::size_t jobs,
-                 KnownFinding& known);
+// Returns the run near it that fails, if there is one.
+std::optional<traces::Trace> retry_known(const System& system, const traces::Trace& trace,
+                                         std::size_t jobs, KnownFinding& known);
 
 // The build, and the commit in CI, because the build of a trial does not cover its guests.
 std::string fixer_of(const System& system);

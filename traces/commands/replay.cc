@@ -119,9 +119,6 @@ std::optional<std::string> retry_after_edit(const System& system, const WhatIf& 
   if (now.result == Retried::Result::interrupted) {
     return std::nullopt;
   }
-  if (!now.has_run) {
-    throw faults::InputError(what_if.file + ": " + now.words());
-  }
   trace = now.trace;
   if (json) {
     traces::say("{}\n", story::dumped(
@@ -269,8 +266,8 @@ void add_shown(CLI::App& command, Shown& shown) {
 void add_call_filters(CLI::App& command, Shown& shown) {
   CLI::Option* const calls = command.add_flag(
       "--calls", shown.calls,
-      "Print each request with its answer and whole bodies. For a Compose file, replay\n"
-      "prints them anyway, with the main fields of each body");
+      "Print each request with its answer and up to 120 fields of each body. For a Compose\n"
+      "file, replay prints them anyway, with the main fields");
   CLI::Option* const service =
       command
           .add_option(

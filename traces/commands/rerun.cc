@@ -50,9 +50,12 @@ std::string packed(bool with_calls, Retold& retold) {
   if (with_calls) {
     calls = story::call_rows(retold.story);
   }
-  faults::Json json =
-      faults::Json::array({traces::to_json(retold.trace), retold.warning, retold.story.end_us,
-                           printed, retold.story.race.columns});
+  std::set<std::size_t> racers;
+  for (const story::Race::Row& row : retold.story.race.rows) {
+    racers.insert(row.column);
+  }
+  faults::Json json = faults::Json::array(
+      {traces::to_json(retold.trace), retold.warning, retold.story.end_us, printed, racers});
   const auto add = [&](auto& things) {
     faults::Json& list = json.emplace_back(faults::Json::array());
     for (auto& thing : things) {
@@ -66,7 +69,7 @@ std::string packed(bool with_calls, Retold& retold) {
 Rerun unpacked(const System& system, const faults::Json& json) {
   Rerun run{traces::trace_from_json(json.at(0), "trace", system.reader), {}, json.at(1)};
   run.story.end_us = json.at(2);
-  json.at(4).get_to(run.story.race.columns);
+  json.at(4).get_to(run.racers);
   const auto calls = std::make_shared<std::vector<story::CallRow>>();
   std::size_t next = 5;
   const auto take = [&](auto& things) {

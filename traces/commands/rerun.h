@@ -2,6 +2,7 @@
 #pragma once
 
 #include <optional>
+#include <set>
 #include <string>
 
 #include "traces/commands/system.h"
@@ -14,10 +15,10 @@ namespace commands {
 
 struct Rerun {
   traces::Trace trace;  // with the verdict of this run
-  story::Story
-      story;  // only hosts, events, messages, spans, violations, narration and race.columns
-  std::string warning;                                            // Retold::warning
+  story::Story story;   // only hosts, events, messages, spans, violations and the narration
+  std::string warning;  // Retold::warning
   std::shared_ptr<const std::vector<story::CallRow>> calls = {};  // empty unless they are asked for
+  std::set<std::size_t> racers = {};  // the columns of Story::race that have a row
 };
 
 // Null: the run died, hung or was interrupted, or the trace is not for this program.

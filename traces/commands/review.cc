@@ -59,10 +59,13 @@ class Review {
     if (system_.retries_traces) {
       retry_known(system_, system_.read(file), terminal::processors(), known);
     }
-    if (known.now == KnownFinding::Now::fails) {
-      explanations_.erase(file);
-      known.examined.finding.status = fuzz::Status::still_failing;
-      failing_.push_back(examine(std::move(known.examined)));
+    if (known.now == KnownFinding::Now::fails || known.now == KnownFinding::Now::untried) {
+      fuzz::FindingView& finding = known.examined.finding;
+      explanations_.erase(file);  // it is that of a run that holds
+      finding.explanation = "Its trace holds now; `replay` tries the runs near it.\n";
+      finding.status = known.now == KnownFinding::Now::fails ? fuzz::Status::still_failing
+                                                             : fuzz::Status::unknown;
+      failing_.push_back(std::move(known.examined));
     } else {
       (known.now == KnownFinding::Now::holds ? holding_ : lost_).push_back(known.examined);
     }

@@ -39,6 +39,7 @@ class CallRanker {
       : compared_(comparison),
         race_(race),
         run_(comparison.failing),
+        keys_(story::keys_of(run_.calls, &story::CallRow::sent_us)),
         is_about_(calls_about(run_, comparison.subject)) {
     classify_sites();
     find_struck_groups();
@@ -70,8 +71,7 @@ class CallRanker {
 
  private:
   bool is_in_race(std::size_t call) const {
-    return std::ranges::count(race_.rows, run_.calls[call].sent_us, &story::Race::Row::sent_us) !=
-           0;
+    return std::ranges::count(race_.rows, keys_[call], &story::Race::Row::key) != 0;
   }
 
   // A call may be given to the wrong group, so the majority decides what a site is.
@@ -174,7 +174,7 @@ class CallRanker {
       }
     }
     for (const auto& [site, call] : jobs) {
-      extra_[call] = kForCause;
+      extra_[call] = 2 * kForCause;  // before the retries that the wait has caused
     }
   }
 
@@ -362,6 +362,7 @@ class CallRanker {
   const Comparison& compared_;
   const story::Race& race_;
   const Run& run_;
+  const std::vector<story::CallKey> keys_;
   std::vector<bool> is_about_;
   std::set<std::size_t> struck_groups_;
   std::set<std::string> requests_;    // the sites at which calls are requests

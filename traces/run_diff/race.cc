@@ -27,6 +27,7 @@ std::string title_of_group(const Run& run, std::size_t call) {
 Race race_of_groups(const Run& run, const LostUpdate& reads) {
   Race race;
   race.is_suspected = true;
+  const std::vector<story::CallKey> keys = story::keys_of(run.calls, &story::CallRow::sent_us);
   std::multimap<story::Time_us, Race::Row> by_time;
   for (const std::size_t read : reads) {
     const bool has_request = run.is_request(run.group_of(read));
@@ -39,8 +40,7 @@ Race race_of_groups(const Run& run, const LostUpdate& reads) {
       if (call.is_to_database() && (run.group_of(i) == run.group_of(read) || is_of_job)) {
         by_time.emplace(
             run.time_of(i),
-            Race::Row{
-                .column = race.columns.size(), .call = {}, .answer = {}, .sent_us = call.sent_us});
+            Race::Row{.column = race.columns.size(), .call = {}, .answer = {}, .key = keys[i]});
       }
     }
     race.columns.push_back(title_of_group(run, read));
@@ -83,8 +83,8 @@ class RaceTrimmer {
  public:
   RaceTrimmer(const Comparison& compared, Race race)
       : run_(compared.failing), race_(std::move(race)) {
-    for (std::size_t i = 0; i < run_.calls.size(); ++i) {
-      by_time_.emplace(run_.calls[i].sent_us, i);
+    for (const story::CallKey& key : story::keys_of(run_.calls, &story::CallRow::sent_us)) {
+      indexes_.emplace(key, indexes_.size());
     }
   }
 
@@ -124,8 +124,8 @@ class RaceTrimmer {
 
   // kNobody for a lock of SQLite.
   std::size_t index_of(const Race::Row& row) const {
-    const auto found = by_time_.find(row.sent_us);
-    return found == by_time_.end() ? kNobody : found->second;
+    const auto found = indexes_.find(row.key);
+    return found == indexes_.end() ? kNobody : found->second;
   }
   const story::CallRow* call_of(const Race::Row& row) const {
     return index_of(row) == kNobody ? nullptr : &run_.calls[index_of(row)];
@@ -172,7 +172,7 @@ class RaceTrimmer {
   template <class Test>
   bool any_other(const Race::Row& own, bool in_same_column, const Test& test) const {
     return std::ranges::any_of(race_.rows, [&](const Race::Row& other) {
-      return (other.column == own.column) == in_same_column && other.sent_us != own.sent_us &&
+      return (other.column == own.column) == in_same_column && other.key != own.key &&
              other.kind != RowKind::answers && call_of(other) != nullptr && test(*call_of(other));
     });
   }
@@ -259,7 +259,7 @@ class RaceTrimmer {
 
   const Run& run_;
   Race race_;
-  std::map<story::Time_us, std::size_t> by_time_;  // calls, by when they were sent
+  std::map<story::CallKey, std::size_t> indexes_;  // of the calls
 };
 
 }  // namespace

@@ -182,8 +182,8 @@ class TimelineMaker {
     std::set<story::Time_us> times;
     std::set<story::Time_us> differences;
     for (const story::Race::Row& row : timeline_.race.rows) {
-      times.insert(row.sent_us);
-      differences.insert(row.sent_us);
+      times.insert(row.key.sent_us);
+      differences.insert(row.key.sent_us);
     }
     for (const Row& row : timeline_.rows) {
       const bool is_fault = row.who == "FAULT";

@@ -114,11 +114,13 @@ class RowMaker {
     }
   }
 
-  void add_body(std::vector<NamedValue>& values, const std::string& body) const {
+  // Decoding changes a secret that was sent as it is, so they are replaced before and after.
+  void add_body(std::vector<NamedValue>& values, const std::string& sent) const {
+    const std::string body = redactor_.redacted_piece(sent);
     const faults::Json json = faults::Json::parse(body, nullptr, false);
     if (json.is_structured()) {
       add_json(values, json);
-    } else if (is_form(body)) {
+    } else if (is_form(sent)) {
       for (std::size_t at = 0; at < body.size();) {
         const std::size_t end = std::min(body.find('&', at), body.size());
         const std::string_view field = std::string_view(body).substr(at, end - at);

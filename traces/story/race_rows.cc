@@ -50,6 +50,8 @@ class RaceRows {
   }
 
   std::vector<Race::Row> rows(const traces::Redactor& redactor) const {
+    const std::vector<CallKey> keys =
+        keys_of(calls_, [](const calls::Call& it) { return it.request_transfer.sent_us; });
     std::multimap<std::int64_t, Race::Row> by_time;
     for (const RacingCall& it : racing_) {
       const calls::Call& call = calls_[it.call];
@@ -63,7 +65,7 @@ class RaceRows {
                                   .call = left,
                                   .answer = right,
                                   .kind = kind,
-                                  .sent_us = call.request_transfer.sent_us});
+                                  .key = keys[it.call]});
       };
       if (it.is_request) {
         if (call.answer) {

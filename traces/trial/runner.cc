@@ -40,6 +40,18 @@ Swept sweep_of_known_run(const std::string& result, const commands::OnRun& on_ru
 
 // What is printed, saved or compared comes from other processes, because a scene may keep something
 // in static variables.
+// Source files in one folder share the folder of their traces.
+bool is_of_sibling_file(const Source& source, const faults::Json& scenario) {
+  const faults::Json::json_pointer member("/" + std::string(source.member) + "/file");
+  if (!scenario.contains(member) || !scenario.at(member).is_string()) {
+    return false;
+  }
+  const std::filesystem::path own = source.file;
+  const auto name = std::filesystem::path(scenario.at(member).get<std::string>()).filename();
+  std::error_code error;
+  return name != own.filename() && std::filesystem::exists(own.parent_path() / name, error);
+}
+
 class TrialRunner final : public commands::Runner {
  public:
   TrialRunner(Trial trial, const commands::System& system, const commands::RunOptions& options)
@@ -146,12 +158,12 @@ class TrialRunner final : public commands::Runner {
     const bool has_usual = options_.is_free_search && !options_.has_no_faults &&
                            std::filesystem::exists(system_.regressions, error);
     const std::string folder = options_.regressions.value_or(has_usual ? system_.regressions : "");
-    if (folder.empty()) {
+    if (folder.empty() || !trial_.source) {
       return std::nullopt;
     }
-    stored_ =
-        retry_stored_traces(system_, folder, how.jobs == 0 ? terminal::processors() : how.jobs,
-                            options_.shown.json ? stderr : stdout);
+    stored_ = retry_stored_traces(
+        system_, folder, how.jobs == 0 ? terminal::processors() : how.jobs,
+        options_.shown.json ? stderr : stdout, std::bind_front(is_of_sibling_file, *trial_.source));
     for (const auto& [file, now] : stored_) {
       if (const std::optional<fuzz::Cause> cause = commands::cause_of(now.trace.verdict);
           cause && now.result == commands::Retried::Result::fails) {

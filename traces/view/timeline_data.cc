@@ -19,8 +19,9 @@ std::vector<Step> steps_of_row(const story::Story& story, const story::Race::Row
   if (!story.calls) {
     return steps;
   }
-  const auto call = std::ranges::find(
-      *story.calls, row.sent_us, [](const calls::Call& it) { return it.request_transfer.sent_us; });
+  const std::vector<story::CallKey> keys = story::keys_of(
+      *story.calls, [](const calls::Call& it) { return it.request_transfer.sent_us; });
+  const auto call = story.calls->begin() + (std::ranges::find(keys, row.key) - keys.begin());
   if (call != story.calls->end()) {
     steps.push_back({Step::Of::message, call->request_transfer.first_message});
     if (call->answer) {

@@ -67,6 +67,14 @@ TEST_F(StoredTraces, TestReplaysThemFirstAlsoWithAnotherNameAndAFurtherService) 
   EXPECT_EQ(read(kStored), before);
 }
 
+TEST_F(StoredTraces, ThoseOfAnotherFileInTheFolderAreSkipped) {
+  folder_.write("other.yaml", read("compose.yaml"));
+  const Ended ended = expect({"test", "other.yaml", "--seeds", "1..1", "--regressions",
+                              "drawproof-regressions", "--explain", "0"},
+                             0);
+  EXPECT_FALSE(has(ended.out, "Stored trace"));
+}
+
 TEST_F(StoredTraces, NamedSeedsReplayThemOnlyIfAsked) {
   add_shop(kSellsOnce, kOneBuyer);
   const std::vector<std::string> seeds{"test", "compose.yaml", "--seeds", "1..1", "--json"};
@@ -111,9 +119,26 @@ TEST_F(TimedFaults, ShrinkingNamesThemByACall) {
   const input::Json faults = input::Json::parse(read("t.small.json")).at("plan").at("faults");
   ASSERT_EQ(faults.size(), 1U);
   EXPECT_EQ(faults.at(0).at("at_call").at("operation"), "POST /buy/{id}") << faults;
+
+  // The same mistake, but the buyer comes when the crash is over.
+  add_shop("def buy(name):\n    sell(name); time.sleep(1)",
+           std::string("time.sleep(5); ") + kOneBuyer);
+  expect({"replay", "t.json", "--quiet"}, 0,
+         {"could not be reproduced: its faults strike at fixed times"});
+  expect({"replay", "t.small.json", "--quiet"}, 1, {"still fails"});
 }
 
 using StoredOrders = RacingShop;
+
+TEST_F(StoredOrders, PipelinedCallsKeepTheirOwnRows) {
+  add_shop(R"py(def buy(name):
+    if store('GET', 'sold') > 0: return
+    with socket.create_connection((b"store", 6379)) as peer, peer.makefile("rb") as answers:
+        peer.sendall(command("SET", "owner", len(name)) + command("INCR", "sold"))
+        answers.readline(); answers.readline())py");
+  expect({"prove", "compose.yaml", "--only", "orders"}, 1,
+         {"No fault is needed", "SET owner", "INCR sold → (1)", "INCR sold → (2)"});
+}
 
 TEST_F(StoredOrders, AnOrderOfProveSurvivesAFurtherQuery) {
   top_ = "name: shop\n";
@@ -127,6 +152,9 @@ TEST_F(StoredOrders, AnOrderOfProveSurvivesAFurtherQuery) {
   expect({"replay", trace, "--quiet"}, 1, {"still fails"});
   add_shop(kAtomic);
   expect({"replay", trace, "--quiet"}, 0, {"fixed: the requests met and it holds"});
+  add_shop(kCheckThenAct, "apart('/buy/ann1')");
+  expect({"replay", trace, "--quiet"}, 0,
+         {"could not be reproduced: this request no longer happens"});
 }
 
 }  // namespace

@@ -68,6 +68,16 @@ TEST_F(Secrets, NoOutputReportTraceOrDatabaseHasThem) {
   }
 }
 
+TEST_F(Secrets, DecodingAFormDoesNotRevealOne) {
+  const Variable key("API_KEY", "first+second%41&third");
+  add("server", "exec /usr/bin/python3 -S -m http.server 80");
+  add("a", R"(sleep 1; curl -s -o /dev/null -d "key=$API_KEY&n=1" server; true)",
+      "environment: [API_KEY], x-drawproof: {role: client}");
+  const Ended ended = expect({"test", "compose.yaml", "--seed", "1", "--no-faults", "--calls"}, 0,
+                             {"{key=${API_KEY}, n=1}"});
+  EXPECT_FALSE(has(ended.out, "second"));
+}
+
 TEST_F(Secrets, AReplayTakesThemFromTheEnvironmentOrSaysThatItCannot) {
   add("a", "echo $(printf %s \"$DB_PASSWORD\" | wc -c) bytes; exit 1",
       "environment: {DB_PASSWORD: '${DB_PASSWORD:?}'}, x-drawproof: {role: client}");

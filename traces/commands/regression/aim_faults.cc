@@ -14,10 +14,6 @@ namespace {
 
 using run_diff::Disturbance;
 
-bool is_timed(const faults::Fault& fault) {
-  return !fault.at_call && fault.kind != faults::Kind::setting;
-}
-
 class FaultAimer {
  public:
   FaultAimer(const System& system, const Rerun& failing, Budget& budget)

@@ -35,6 +35,10 @@ double similarity_of(const std::string& a, const std::string& b) {
 
 }  // namespace
 
+bool is_timed(const faults::Fault& fault) {
+  return !fault.at_call && fault.kind != faults::Kind::setting;
+}
+
 std::vector<std::string> replicas_of(const story::Story& story, story::HostIndex host) {
   std::vector<std::string> names;
   for (const story::Host& other : story.hosts) {

@@ -6,6 +6,9 @@
 
 namespace commands {
 
+// Whether it strikes at a time, and not at a call.
+bool is_timed(const faults::Fault& fault);
+
 // The machines of the host's service.
 std::vector<std::string> replicas_of(const story::Story& story, story::HostIndex host);
 

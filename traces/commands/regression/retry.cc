@@ -8,6 +8,7 @@
 #include "traces/commands/regression/call_sites.h"
 #include "traces/commands/regression/neighbours.h"
 #include "traces/orders/order.h"
+#include "traces/run_diff/disturbed.h"
 #include "traces/terminal/interrupt.h"
 #include "traces/terminal/progress.h"
 #include "traces/text.h"
@@ -39,6 +40,15 @@ Names fitted_names(const Names& list, const Names& before, const Names& now) {
     }
   }
   return fitted;
+}
+
+// An edit may have moved the calls away from them.
+bool has_only_idle_timed_faults(const Rerun& made) {
+  const std::vector<faults::Fault>& all = made.trace.plan.faults;
+  return std::ranges::any_of(all, is_timed) && !made.calls->empty() &&
+         std::ranges::none_of(all,
+                              [](const faults::Fault& it) { return it.at_call.has_value(); }) &&
+         run_diff::disturbances(run_diff::Run(made.story, *made.calls)).empty();
 }
 
 class Retrier {
@@ -80,8 +90,11 @@ class Retrier {
 
  private:
   Retried result(Retried::Result what, const traces::Trace& trace, const std::string& why) const {
-    Retried made{.result = what, .trace = trace, .why = why, .has_run = true};
+    Retried made{.result = what, .trace = trace, .why = why};
     made.trace.note = stored_.note;
+    if (what == Retried::Result::fails && trace.verdict.property != stored_.verdict.property) {
+      made.why = "but in another way";
+    }
     if (!changes_.empty()) {
       made.why += fmt::format("{}with {}", why.empty() ? "" : "; ", fmt::join(changes_, " and "));
     }
@@ -181,10 +194,12 @@ class Retrier {
   Retried try_neighbours(const Rerun& run) {
     constexpr unsigned kOneRun_s = 600;  // of processor time
     const std::optional<orders::Order> order = orders::order_in(run.trace.scenario);
-    if (order && !order->members.empty() && run.trace.plan.faults.empty() &&
-        run.story.race.columns.empty()) {
-      return result(Retried::Result::not_reproduced, run.trace,
-                    "this request no longer happens: " + order->members.back().operation);
+    for (std::size_t i = 0; order && run.trace.plan.faults.empty() && i < order->members.size();
+         ++i) {
+      if (!run.racers.contains(i)) {
+        return result(Retried::Result::not_reproduced, run.trace,
+                      "this request no longer happens: " + order->members[i].operation);
+      }
     }
     const std::vector<Neighbour> all = neighbours_of(run);
     terminal::ProgressLine line(false);
@@ -206,6 +221,14 @@ class Retrier {
         return result(Retried::Result::fails, *made, "");
       }
       held += made && made->verdict.outcome == traces::Outcome::holds ? 1 : 0;
+    }
+    if (held == 0) {
+      return result(Retried::Result::not_reproduced, run.trace,
+                    "it holds, but no run near it ends");
+    }
+    if (has_only_idle_timed_faults(run)) {
+      return result(Retried::Result::not_reproduced, run.trace,
+                    "its faults strike at fixed times, and none of them meets a call now");
     }
     const char* const what = !run.trace.plan.faults.empty() ? "the faults struck and it holds"
                              : order                        ? "the requests met and it holds"

@@ -18,7 +18,6 @@ struct Retried {
   // trace as it was.
   traces::Trace trace;
   std::string why;  // what was changed to make it fail, or what was tried; may be empty
-  bool has_run = false;
 
   // Such as "fixed: the faults struck and it holds, also in 20 runs near it".
   std::string words() const;

@@ -28,8 +28,7 @@ std::set<std::string> json_files_below(const std::string& folder) {
 }
 
 // A project is named after its folder, which differs from checkout to checkout.
-traces::Trace read_stored(const System& system, const std::string& file) {
-  faults::Json json = faults::read_json_file(file);
+traces::Trace read_stored(const System& system, faults::Json json, const std::string& file) {
   if (json.contains("scenario") && json.at("scenario").contains("name")) {
     json["scenario"]["name"] = system.scenarios.front();
   }
@@ -43,11 +42,15 @@ traces::Trace read_stored(const System& system, const std::string& file) {
 
 }  // namespace
 
-std::vector<StoredTrace> retry_stored_traces(const System& system, const std::string& folder,
-                                             std::size_t jobs, std::FILE* out) {
+std::vector<StoredTrace> retry_stored_traces(
+    const System& system, const std::string& folder, std::size_t jobs, std::FILE* out,
+    const std::function<bool(const faults::Json& scenario)>& is_of_another) {
   std::map<std::string, traces::Trace> stored;
   for (const std::string& file : json_files_below(folder)) {
-    stored.emplace(file, read_stored(system, file));
+    faults::Json json = faults::read_json_file(file);
+    if (!json.contains("scenario") || !is_of_another(json.at("scenario"))) {
+      stored.emplace(file, read_stored(system, std::move(json), file));
+    }
   }
   std::vector<StoredTrace> tried;
   for (const auto& [file, trace] : stored) {
