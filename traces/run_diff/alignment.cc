@@ -17,7 +17,9 @@ struct Pattern {
   IdList ids;
 };
 
-Pattern pattern_of(std::string text, const std::vector<story::NamedValue>& values) {
+// Some programs write the members of an object in a random order.
+Pattern pattern_of(std::string text, std::vector<story::NamedValue> values) {
+  std::ranges::stable_sort(values, {}, &story::NamedValue::first);
   for (const auto& [name, value] : values) {
     text.append(" ").append(value);
   }

@@ -58,7 +58,7 @@ std::vector<std::string_view> parts_of_word(std::string_view word) {
 
 // What stands between two words of one text.
 std::string_view gap_between(std::string_view first, std::string_view second) {
-  return {first.data() + first.size(), second.data()};
+  return {std::to_address(first.end()), std::to_address(second.begin())};
 }
 
 // "order" for "metadata[order]" and for "orders.id".
@@ -124,7 +124,7 @@ std::string masked(std::string_view text, const std::function<bool(const std::st
   std::string result;
   const char* copied = text.data();
   for (const std::string_view word : words_in(text)) {
-    result.append(copied, word.data());
+    result.append(copied, std::to_address(word.begin()));
     copied = word.data() + word.size();
     const bool is_of_clock = is_small_number(word) && word.size() == 2 &&
                              (result.ends_with("#:") || result.ends_with("#+") ||

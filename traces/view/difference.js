@@ -1,5 +1,6 @@
 // The part of the Story tab that shows where the run parts from a passing one: the two columns of a
 // race, the calls that differ, and stack traces.
+/* global element, raw, seconds, select, state */
 const SIGN_WORDS = { "+": "only in the failing run", "-": "only in the passing run", "~": "another answer or order" };
 
 // That of the violation on the screen; null: it has none.

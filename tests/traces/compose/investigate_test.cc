@@ -40,6 +40,7 @@ TEST_F(ShopRun, ReplayFiltersByRequestSiteServiceAndWord) {
       has(replayed({"--site", "shop -> store INCR, for POST /buy"}, {"(1)", "(2)"}), "SET owner"));
   EXPECT_FALSE(has(replayed({"--service", "store"}, {"SET owner 4"}), "buyers → shop"));
   EXPECT_FALSE(has(replayed({"--follow", "owner"}, {"SET owner 4", "GET owner"}), "INCR"));
+  replayed({"--request", "POST /nobody"}, {"No call matches the filters."});
   expect({"replay", "t.json", "--service", "stroe"}, 2,
          {"--service: expected", "did you mean store"});
 }

@@ -30,7 +30,7 @@ class StoredTraces : public RacingShop {
 };
 
 TEST_F(StoredTraces, TheExplanationShowsTheRetryAndHowToKeepTheTrace) {
-  std::filesystem::copy(folder_.file(kStored), folder_.file("t.json"));
+  std::filesystem::rename(folder_.file(kStored), folder_.file("t.json"));
   expect({"explain", "t.json"}, 0,
          {"Compared with the run without the fault", "POST /buy/ann1", "INCR sold → (1)", "FAULT",
           "\n+ ", "POST /buy/ann1", "\n+ ", "INCR sold → (2)",
@@ -61,9 +61,11 @@ TEST_F(StoredTraces, TestReplaysThemFirstAlsoWithAnotherNameAndAFurtherService) 
   const std::string before = read(kStored);
   top_ = "name: other\nx-drawproof: {grace: 30s}\n";
   add("cache", "sleep 1000");
-  expect({"test", "compose.yaml"}, 1,
-         {"Stored trace   drawproof-regressions/twice.json", "still fails",
-          "Found by the stored trace", "Stored traces  1 still failing, 0 fixed"});
+  const Ended ended =
+      expect({"test", "compose.yaml"}, 1,
+             {"Stored trace   drawproof-regressions/twice.json", "still fails",
+              "Found by the stored trace", "Stored traces  1 still failing, 0 fixed"});
+  EXPECT_FALSE(has(ended.out, "Keep it"));
   EXPECT_EQ(read(kStored), before);
 }
 
@@ -76,12 +78,16 @@ TEST_F(StoredTraces, ThoseOfAnotherFileInTheFolderAreSkipped) {
 }
 
 TEST_F(StoredTraces, NamedSeedsReplayThemOnlyIfAsked) {
+  std::filesystem::copy(folder_.file(kStored),
+                        folder_.file("drawproof-regressions/twice.small.json"));
   add_shop(kSellsOnce, kOneBuyer);
   const std::vector<std::string> seeds{"test", "compose.yaml", "--seeds", "1..1", "--json"};
   EXPECT_FALSE(input::Json::parse(expect(seeds, 0).out).contains("stored"));
   std::vector<std::string> asked = seeds;
   asked.insert(asked.end(), {"--regressions", "drawproof-regressions"});
-  EXPECT_EQ(input::Json::parse(expect(asked, 0).out).at("stored").at(0).at("status"), "fixed");
+  const input::Json stored = input::Json::parse(expect(asked, 0).out).at("stored");
+  ASSERT_EQ(stored.size(), 1U);
+  EXPECT_EQ(stored.at(0).at("status"), "fixed");
 }
 
 TEST_F(StoredTraces, AFileThatIsNoTraceIsRefused) {

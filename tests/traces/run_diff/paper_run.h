@@ -45,6 +45,12 @@ class PaperRun {
          calls_test::reply("HTTP/1.1 200 OK\r\nContent-Length: " + std::to_string(body.size()) +
                            "\r\n\r\n" + body)});
   }
+  void fetch(const std::string& path, const std::string& body) {
+    recorded_.send({++connections_, kShop, kProvider},
+                   {calls_test::ask(calls_test::post(path, "")),
+                    calls_test::reply("HTTP/1.1 200 OK\r\nContent-Length: " +
+                                      std::to_string(body.size()) + "\r\n\r\n" + body)});
+  }
   // At the end of the run.
   void print(Host host, const Texts& lines) {
     for (const std::string& line : lines) {

@@ -1,4 +1,5 @@
 // Ids, short words for calls, and stack traces.
+#include <gtest/gtest.h>
 #include <rapidcheck/gtest.h>
 
 #include "tests/traces/run_diff/paper_run.h"

@@ -93,6 +93,14 @@ TEST_F(Difference, AnotherAnswerIsNamed) {
             "~  SELECT state FROM carts WHERE owner = 'ann1' → (expired) (passing run: (held))");
 }
 
+TEST_F(Difference, AnotherOrderOfMembersIsNoDifference) {
+  failing_.request("/carts/ann1",
+                   [this] { failing_.fetch("/holds/ann1", R"({"a": "x", "b": "y"})"); });
+  passing_.request("/carts/ann1",
+                   [this] { passing_.fetch("/holds/ann1", R"({"b": "y", "a": "x"})"); });
+  EXPECT_TRUE(rows("ann1 has no seat").back().starts_with("   POST /holds/ann1"));
+}
+
 TEST_F(Difference, WithoutAPassingRunTheIdsAreFollowed) {
   sell(failing_, {"a70b33c9d6"});
   EXPECT_EQ(

@@ -1,6 +1,7 @@
 // The commands of the debugger that run a program in a guest.
 #include <algorithm>
 
+#include "system/input/options.h"
 #include "traces/commands/debug/debugger.h"
 #include "traces/commands/debug/guest_command.h"
 #include "traces/story/call_rows.h"
@@ -146,7 +147,9 @@ void Debugger::watch_command(const std::string& arguments) {
     stay();
     throw;
   }
-  traces::say("{}\n", after ? "Before" : "The output stays the same to the end");
+  traces::say("{}\n", after                          ? "Before"
+                      : before.code.value_or(0) != 0 ? "It fails in the same way to the end"
+                                                     : "The output stays the same to the end");
   say_result(before);
   if (!after) {
     stay();

@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <cctype>
 
+#include "system/input/options.h"
 #include "traces/commands/explanation.h"
 #include "traces/run_diff/call_words.h"
 #include "traces/story/in_order.h"

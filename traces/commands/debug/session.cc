@@ -113,8 +113,10 @@ std::pair<std::string, std::string> Session::database(const std::string& text) {
   if (matching().size() == 1) {
     return {host, matching().front()};
   }
+  const char* const hint =
+      run_.story.narration.is_told_by_calls ? "; exec and watch run a client such as psql" : "";
   throw faults::InputError(
-      all.empty() ? host + " has no SQLite database"
+      all.empty() ? host + " has no SQLite database" + hint
                   : fmt::format("expected {}:FILE with one of {}", host, fmt::join(all, ", ")));
 }
 

@@ -4,6 +4,7 @@
 
 #include "simnet/guests/program.h"
 #include "simnet/world.h"
+#include "system/input/options.h"
 #include "traces/commands/debug/guest_command.h"
 #include "traces/commands/disks.h"
 #include "traces/story/json.h"

@@ -86,7 +86,7 @@ void Debugger::hosts(const std::string&) { say_or_none(session().ask(Json::array
 
 void Debugger::tasks(const std::string& host) {
   say_or_none(
-      session().ask(Json::array({"tasks", host.empty() ? "" : session().checked_host(host)})));
+      session().ask(Json::array({"tasks", host.empty() ? "" : session().machine_of(host)})));
 }
 
 void Debugger::files(const std::string& host) {
@@ -142,7 +142,7 @@ void Debugger::sql(const std::string& arguments) {
 // An error such as "no such table" is an answer too, because it may change.
 void Debugger::watch(const std::string& arguments) {
   if (const auto [first, rest] = first_word(arguments);
-      session().run().story.narration.is_told_by_calls && !rest.empty() && !is_query(rest)) {
+      session().run().story.narration.is_told_by_calls && !is_query(rest)) {
     watch_command(first == "exec" ? rest : arguments);
     return;
   }

@@ -6,6 +6,7 @@
 
 #include "traces/commands/replay.h"
 #include "traces/commands/words.h"
+#include "traces/orders/order.h"
 #include "traces/terminal/interrupt.h"
 #include "traces/text.h"
 
@@ -24,7 +25,34 @@ std::set<std::string> json_files_below(const std::string& folder) {
   if (error) {
     throw faults::InputError(folder + ": expected a folder of traces: " + error.message());
   }
+  // The small trace that `explain` has made of a file stands for it.
+  std::erase_if(files, [&](const std::string& file) { return files.contains(small_file(file)); });
   return files;
+}
+
+// Traces that agree in this test the same, although an edit has changed their runs.
+faults::Json essence_of(const faults::Json& trace) {
+  faults::Json sites = faults::Json::array();
+  for (const faults::Json& fault : trace.at("plan").at("faults")) {
+    faults::Json site = fault.value("at_call", faults::Json::object());
+    site.erase("number");
+    sites.push_back({fault.at("kind"), fault.value("effect", ""), std::move(site)});
+  }
+  return {trace.at("seed"), trace.at("verdict").value("property", faults::Json()), std::move(sites),
+          trace.at("scenario").value(orders::kOrderMember, faults::Json())};
+}
+
+bool is_stored(const traces::Trace& trace, const std::string& folder) {
+  try {
+    const faults::Json own = essence_of(traces::to_json(trace));
+    return std::ranges::any_of(json_files_below(folder), [&](const std::string& file) {
+      return essence_of(faults::read_json_file(file)) == own;
+    });
+  } catch (const faults::InputError&) {
+    return false;
+  } catch (const faults::Json::exception&) {
+    return false;
+  }
 }
 
 // A project is named after its folder, which differs from checkout to checkout.
@@ -77,7 +105,7 @@ std::string command_to_store(const System& system, const traces::Trace& trace,
   constexpr std::size_t kName_bytes = 40;
   constexpr std::size_t kDigest_digits = 6;
   const std::filesystem::path folder = system.regressions;
-  if (folder.empty() || std::filesystem::path(file).parent_path().filename() == folder.filename()) {
+  if (folder.empty() || is_stored(trace, folder)) {
     return {};
   }
   std::string name = trace.verdict.property.empty() ? "abort" : trace.verdict.property;

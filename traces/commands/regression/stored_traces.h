@@ -21,8 +21,8 @@ std::vector<StoredTrace> retry_stored_traces(
 
 faults::Json json_of(const std::vector<StoredTrace>& traces);
 
-// The command that stores the trace in System::regressions. Empty: there is no such folder, or the
-// file is in it.
+// The command that stores the trace in System::regressions. Empty: there is no such folder, or it
+// has a trace of that seed and property with faults at the same sites.
 std::string command_to_store(const System& system, const traces::Trace& trace,
                              const std::string& file);
 

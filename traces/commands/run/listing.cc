@@ -34,12 +34,13 @@ class Listing {
         add_call(i);
       }
     }
+    const bool has_no_call = lines_.empty() && !(shown_.request.empty() && shown_.site.empty());
     if (!shown_.json) {
       add_steps();
     }
     story::in_order(lines_, &ListedLine::at_us);
     const Period period(shown_.from, shown_.until);
-    std::string text;
+    std::string text = has_no_call && !shown_.json ? "No call matches the filters.\n" : "";
     for (const ListedLine& line : lines_) {
       const simnet::Time at{std::chrono::microseconds(line.at_us)};
       text += at >= period.from && at <= period.until && line.at_us <= until_us ? line.text : "";
