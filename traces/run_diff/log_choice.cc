@@ -10,7 +10,7 @@ namespace run_diff {
 namespace {
 
 constexpr std::size_t kMostNewLines = 2;
-constexpr std::size_t kMostNewLinesAlone = 6;  // without any call
+constexpr std::size_t kMostNewLinesAlone = 6;  // without a subject or a race
 constexpr std::size_t kMostStackTraces = 3;
 
 // Equal for lines that differ only in ids and numbers.
@@ -172,7 +172,9 @@ class EventChooser {
 
   void add_new_lines(std::size_t most) {
     std::set<std::string> known = lines_of_passing_run();
-    std::set<std::pair<int, std::size_t>> best_first;
+    // Of many new lines, the short ones leave room for more.
+    const bool prefers_short = compared_.is_whole_story() && most > kMostNewLines;
+    std::set<std::tuple<int, std::size_t, std::size_t>> best_first;
     for (std::size_t i = 0; i < events_.size() && events_[i].at_us <= compared_.violation.at_us;
          ++i) {
       if (in_traces_.contains(i) || is_blank(events_[i]) || is_quoted(events_[i])) {
@@ -182,11 +184,11 @@ class EventChooser {
       const bool is_new = known.insert(line_shape(run_, events_[i]) + subject).second;
       const int points = is_new ? points_of(events_[i], !subject.empty()) : 0;
       if (points > (compared_.is_whole_story() && compared_.passing ? 1 : 0)) {
-        best_first.emplace(-points, i);
+        best_first.emplace(-points, prefers_short ? events_[i].printed.value_or("").size() : 0, i);
       }
     }
     std::set<std::size_t>& chosen = compared_.passing ? chosen_.added : chosen_.others;
-    for (const auto& [points, event] : best_first) {
+    for (const auto& [points, length, event] : best_first) {
       // Beside calls, a further line must be about the subject.
       const bool is_worth_it =
           chosen.empty() || most > kMostNewLines || !subject_in(run_, events_[event]).empty();

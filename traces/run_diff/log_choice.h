@@ -13,7 +13,7 @@ struct ChosenEvents {
   bool has_suspects = false;                           // beyond those last lines
 };
 
-// `has_calls`: calls are shown too, so fewer of the last lines are needed.
+// `has_calls`: more calls are shown than the struck ones, so fewer lines are needed.
 ChosenEvents choose_events(const Comparison& comparison, bool has_calls);
 
 }  // namespace run_diff

@@ -46,8 +46,7 @@ class TimelineMaker {
       constexpr std::size_t kTableRows = 4;
       timeline_.rows = changes_of_named_rows(run_.story, compared_.violation, kTableRows);
     }
-    const bool has_calls =
-        !compared_.struck.empty() || !compared_.subject.empty() || !timeline_.race.rows.empty();
+    const bool has_calls = !compared_.subject.empty() || !timeline_.race.rows.empty();
     const ChosenEvents events = choose_events(compared_, has_calls);
     add_events(events);
     timeline_.has_suspects = add_calls(most) || events.has_suspects || !timeline_.race.rows.empty();

@@ -126,6 +126,14 @@ TEST_F(Difference, OnlyALogLineThatThePassingRunLacksIsShown) {
   EXPECT_EQ(rows("the sum is wrong"), Texts{"+prints \"stock shortfall\""});
 }
 
+TEST_F(Difference, OfManyNewLogLinesAShortOneIsKept) {
+  for (const char* const word : {"link", "cache", "queue", "journal", "clock", "pool", "index"}) {
+    failing_.print(PaperRun::kShop, {std::string("the state of the ") + word + " has changed"});
+  }
+  failing_.print(PaperRun::kShop, {"takes over"});
+  EXPECT_EQ(rows("the sum is wrong").back(), "+prints \"takes over\"");
+}
+
 TEST_F(Difference, AStackTraceThatBothRunsPrintIsNoSuspect) {
   const Texts usual{"Error: old", "    at start (/app/a.js:1:2)"};
   const Texts own{"TypeError: x is null", "    at pay (/app/b.js:3:4)",
