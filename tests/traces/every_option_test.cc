@@ -86,7 +86,7 @@ std::map<std::string, std::string> common_samples() {
       {"--color", "never"},
       {"--request", "POST"},
       {"--site", "POST"},
-      {"--regressions", "folder"},
+      {"--regressions", "folder" + of_sweep},
       {"--compose", "compose.yaml"},
       {"fuzz --compose", "compose.yaml ! compose.yaml"},
       {"prove --compose", "compose.yaml ! compose.yaml"},
