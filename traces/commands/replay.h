@@ -30,7 +30,7 @@ struct Shown {
   bool json = false;
   // The options that have changed the trace, for a command line. Empty: a file has this very run.
   std::string changes = {};
-  bool calls = false;     // requests and answers too, with whole bodies
+  bool calls = false;     // requests and answers too, with the fields of their bodies
   bool no_calls = false;  // not even where they are the default
   // Only what concerns one of these services, and only the calls and requests that match.
   std::vector<std::string> services = {};

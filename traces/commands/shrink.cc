@@ -131,7 +131,7 @@ Shrunk shrunk_from(const System& system, const traces::Trace& trace, Search sear
   return size_of(other) <= size_of(shrunk) ? other : shrunk;
 }
 
-// With what is left of the budget. The result stays as it is unless the new one is as well known.
+// Keeps the old result if only its faults are each known to be needed.
 void aim_faults(const System& system, const Search& search, double spent_s, Shrunk& shrunk) {
   Budget budget(search, shrunk.trace);
   const std::optional<traces::Trace> aimed = with_aimed_faults(system, shrunk.trace, budget);

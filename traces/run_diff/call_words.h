@@ -17,7 +17,7 @@ std::string brief_answer(const Run& run, std::size_t call, const story::CallRow*
 std::string whole_request(const Run& run, std::size_t call);
 std::string whole_answer(const story::CallRow& call);
 
-// What has gone wrong on the way, such as "its answer is lost". Empty: nothing.
+// What has gone wrong on the way, such as "the answer is lost". Empty: nothing.
 std::string fate_of(const story::CallRow& call);
 
 // "shop-1 → db"

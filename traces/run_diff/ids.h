@@ -25,9 +25,8 @@ class IdIndex {
   // Whether the call has many ids of one kind, and so is not about any one of them.
   bool is_list(std::size_t call) const { return is_list_[call]; }
   bool has(const std::string& id) const { return uses_.contains(id); }
-  std::size_t uses_of(const std::string& id) const {
-    return has(id) ? uses_.at(id) : 0;
-  }  // by calls
+  // How many calls have it.
+  std::size_t uses_of(const std::string& id) const { return has(id) ? uses_.at(id) : 0; }
   // False for an id that a large share of the calls has, such as that of the only product.
   bool is_rare(const std::string& id) const;
   // How many bytes of the id tell it from the others, apart from those that begin with all of it.

@@ -38,8 +38,6 @@ Swept sweep_of_known_run(const std::string& result, const commands::OnRun& on_ru
   return swept;
 }
 
-// What is printed, saved or compared comes from other processes, because a scene may keep something
-// in static variables.
 // Source files in one folder share the folder of their traces.
 bool is_of_sibling_file(const Source& source, const faults::Json& scenario) {
   const faults::Json::json_pointer member("/" + std::string(source.member) + "/file");
@@ -52,6 +50,8 @@ bool is_of_sibling_file(const Source& source, const faults::Json& scenario) {
   return name != own.filename() && std::filesystem::exists(own.parent_path() / name, error);
 }
 
+// What is printed, saved or compared comes from other processes, because a scene may keep something
+// in static variables.
 class TrialRunner final : public commands::Runner {
  public:
   TrialRunner(Trial trial, const commands::System& system, const commands::RunOptions& options)

@@ -1,7 +1,7 @@
 // Decides whether the failure of a trace is gone after the program was edited.
 //
-// That the trace holds says little, because its faults may now strike other calls, or none. So they
-// are aimed again, and the runs near it are tried (neighbours.h).
+// The trace may hold only because its faults now strike other calls, or none. So they are aimed
+// again, and the runs near it are tried (neighbours.h).
 //
 // Limit: "fixed" is about these runs. The mistake may still show under another fault.
 #pragma once

@@ -30,7 +30,7 @@ std::set<std::string> json_files_below(const std::string& folder) {
   return files;
 }
 
-// Traces that agree in this test the same, although an edit has changed their runs.
+// Equal for two traces of the same failure, even if an edit has changed their runs.
 faults::Json essence_of(const faults::Json& trace) {
   faults::Json sites = faults::Json::array();
   for (const faults::Json& fault : trace.at("plan").at("faults")) {

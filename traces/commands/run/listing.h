@@ -7,8 +7,7 @@
 namespace commands {
 
 // What `shown` asks for. With Shown::json: JSON lines of the calls only.
-// Errors: faults::InputError if
-// it names a service that the run does not have.
+// Errors: faults::InputError if it names a service that the run does not have.
 std::string listing_of(const story::Story& story, const Shown& shown, story::Time_us until_us);
 
 }  // namespace commands
