@@ -5,11 +5,11 @@
 #include <algorithm>
 #include <array>
 #include <cctype>
-#include <charconv>
 #include <span>
 #include <sstream>
 
 #include "traces/calls/bytes.h"
+#include "traces/percent.h"
 #include "traces/text.h"
 #include "traces/writer.h"
 
@@ -124,19 +124,6 @@ void add_secrets_of_services(const std::vector<Service>& services, const Values&
   }
 }
 
-std::string percent_decoded(const std::string& text) {
-  std::string decoded;
-  for (std::size_t i = 0; i < text.size(); ++i) {
-    unsigned char code = 0;
-    const bool is_escape =
-        text[i] == '%' && i + 2 < text.size() &&
-        std::from_chars(&text[i + 1], &text[i + 3], code, 16).ptr == &text[i + 3];
-    decoded += is_escape ? static_cast<char>(code) : text[i];
-    i += is_escape ? 2 : 0;
-  }
-  return decoded;
-}
-
 // The characters that depend only on the value, when `offset` bytes stand before it.
 std::string in_base64(const std::string& value, std::size_t offset) {
   const std::string bytes = std::string(offset, '\0') + value;
@@ -216,7 +203,7 @@ traces::Redactor redactor_of(const std::vector<Secret>& secrets) {
   traces::Redactor redactor;
   for (const auto& [variable, value, is_part] : secrets) {
     const std::string name = is_part ? "${password of " + variable + "}" : "${" + variable + "}";
-    for (const std::string& plain : {value, is_part ? percent_decoded(value) : value}) {
+    for (const std::string& plain : {value, is_part ? traces::percent_decoded(value) : value}) {
       redactor.add(plain, name);
       for (const std::string& form : encodings_of(plain)) {
         redactor.add(form, name);

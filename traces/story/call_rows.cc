@@ -1,10 +1,10 @@
 #include "traces/story/call_rows.h"
 
 #include <algorithm>
-#include <charconv>
 
 #include "traces/calls/sql_effects.h"
 #include "traces/calls/words.h"
+#include "traces/percent.h"
 #include "traces/plain_text.h"
 #include "traces/story/json.h"
 
@@ -15,20 +15,10 @@ constexpr std::size_t kRowWords_bytes = 4000;
 constexpr std::size_t kRowValue_bytes = 400;
 constexpr std::size_t kRowValues = 120;  // of a request or an answer
 
-std::string url_decoded(std::string_view text) {
-  std::string decoded;
-  for (std::size_t at = 0; at < text.size(); ++at) {
-    unsigned byte = 0;
-    const char* const digits = text.data() + at + 1;
-    if (text[at] == '%' && at + 2 < text.size() &&
-        std::from_chars(digits, digits + 2, byte, 16).ptr == digits + 2) {
-      decoded += static_cast<char>(byte);
-      at += 2;
-    } else {
-      decoded += text[at] == '+' ? ' ' : text[at];
-    }
-  }
-  return decoded;
+std::string form_decoded(std::string_view text) {
+  std::string spaced(text);
+  std::ranges::replace(spaced, '+', ' ');
+  return traces::percent_decoded(spaced);
 }
 
 bool is_form(std::string_view body) {
@@ -125,8 +115,8 @@ class RowMaker {
         const std::size_t end = std::min(body.find('&', at), body.size());
         const std::string_view field = std::string_view(body).substr(at, end - at);
         const std::size_t sign = std::min(field.find('='), field.size());
-        add(values, url_decoded(field.substr(0, sign)),
-            url_decoded(field.substr(std::min(sign + 1, field.size()))));
+        add(values, form_decoded(field.substr(0, sign)),
+            form_decoded(field.substr(std::min(sign + 1, field.size()))));
         at = end + 1;
       }
     } else if (!body.empty()) {
