@@ -19,9 +19,10 @@ std::vector<Step> steps_of_row(const story::Story& story, const story::Race::Row
   if (!story.calls) {
     return steps;
   }
-  const std::vector<story::CallKey> keys = story::keys_of(
-      *story.calls, [](const calls::Call& it) { return it.request_transfer.sent_us; });
-  const auto call = story.calls->begin() + (std::ranges::find(keys, row.key) - keys.begin());
+  std::size_t ordinal = 0;
+  const auto call = std::ranges::find_if(*story.calls, [&](const calls::Call& it) {
+    return it.request_transfer.sent_us == row.key.sent_us && ordinal++ == row.key.ordinal;
+  });
   if (call != story.calls->end()) {
     steps.push_back({Step::Of::message, call->request_transfer.first_message});
     if (call->answer) {
