@@ -14,6 +14,7 @@ namespace {
 constexpr std::array kFramePatterns{
     " *File \"*\", line [0-9]*",   // Python
     " *at [!0-9]*[:(]*[0-9)]*",    // JavaScript, Java, .NET, Rust
+    " *at *.*()",                  // .NET, without a file
     "*.rb:[0-9]*:in [`']*",        // Ruby
     "#[0-9]* /*([0-9]*): *",       // PHP
     "#[0-9]* {main}",              // PHP

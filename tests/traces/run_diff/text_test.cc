@@ -108,6 +108,10 @@ TEST(StackTraces, EachRuntimeHasItsMessageAndAllFrames) {
       {"no seat at a.pl line 3.", " main::pay() called at a.pl line 7"},
       {"panic: no seat", "", "goroutine 1 [running]:", "main.pay(...)", " /app/a.go:3 +0x1d",
        "main.main()", " /app/a.go:7 +0x25"},
+      {"Unhandled exception. System.InvalidOperationException: no seat",
+       "   at Shop.Pay(Int32 order) in /app/Shop.cs:line 12", "   at Program.Main()"},
+      {"no seat", "stack backtrace:", "   0: shop::pay", "             at ./src/main.rs:3:5",
+       "   1: shop::main", "             at ./src/main.rs:7:5"},
   };
   for (const Texts& trace : traces) {
     EXPECT_EQ(stack_trace_among(trace), trace);
