@@ -16,7 +16,7 @@ namespace {
 constexpr std::size_t kShown_bytes = 200;  // of the words for an event
 
 // The members that cross from one process to the other.
-auto members(story::Host& it) { return std::tie(it.name, it.role, it.region); }
+auto members(story::Host& it) { return std::tie(it.name, it.role, it.region, it.is_final_check); }
 auto members(story::Event& it) { return std::tie(it.at_us, it.host, it.name, it.fields, it.place); }
 auto members(story::Message& it) {
   return std::tie(it.from, it.to, it.sent_us, it.arrived_us, it.fate, it.resent, it.kind, it.label,

@@ -77,7 +77,8 @@ void Scene::add(const Service& service) {
                               .program = program,
                               .client = service.role != Role::server,
                               .standing = {.keeps = true},
-                              .kinds = service.faults});
+                              .kinds = service.faults,
+                              .is_final_check = service.role == Role::final});
     replica.host->enable_write_back();
     simnet::DiskOptions disk = replica.host->disk().options();
     disk.sector_writes = simnet::SectorWrites::atomic;

@@ -48,6 +48,7 @@ struct Host {
   std::string name;
   std::string role;  // "user", or what kind of server it is
   std::string region;
+  bool is_final_check = false;  // a user that starts when the others have ended
 };
 
 // A service reported that something had happened.

@@ -60,12 +60,6 @@ class Player {
   // player.cc
   void set_recipe();
   void draw_recipe();
-  void watch_calls();
-  void listen();
-  void set_up_gate(orders::Order order);
-  void record();
-  bool needs_calls() const;
-  void cover(fuzz::Coverage& coverage);
   void begin_faults_and_steps();
   void withdraw_held_faults();
   traces::LiveRun live_run();
@@ -76,6 +70,14 @@ class Player {
   bool advance(simnet::Time until);
   bool is_start_up_given_up();
   bool end_slice();
+
+  // player_observers.cc
+  void cover(fuzz::Coverage& coverage);
+  bool needs_calls() const;
+  void watch_calls();
+  void set_up_gate(orders::Order order);
+  void listen();
+  void record();
 
   // player_result.cc
   bool is_stuck();

@@ -33,6 +33,8 @@ struct Machine {
   faults::Standing standing = {};
   // The only kinds of faults that are aimed at it. Null: any.
   std::optional<std::vector<faults::Kind>> kinds = std::nullopt;
+  // A client that judges the end of the run. An explanation does not suspect its calls.
+  bool is_final_check = false;
 
   bool takes(faults::Kind kind) const;
 };
