@@ -28,11 +28,6 @@ constexpr int kAgainstRoutine = 45;
 constexpr int kAgainstRepetition = 30;  // for each equal call beyond the second
 constexpr int kAgainstConsequence = 3;  // for each differing group that comes earlier
 
-// MySQL answers "OK" if no row has changed, and PostgreSQL "UPDATE 0".
-bool has_changed_rows(const story::CallRow& call) {
-  return !call.has_failed && call.answer != "OK" && !call.answer.ends_with(" 0");
-}
-
 class CallRanker {
  public:
   CallRanker(const Comparison& comparison, const story::Race& race)
@@ -44,6 +39,7 @@ class CallRanker {
     classify_sites();
     find_struck_groups();
     favour_named_ids();
+    favour_ignored_retry();
     for (const std::size_t call :
          race.rows.empty() ? compared_.struck : std::vector<std::size_t>()) {
       favour_stale_reads(call);
@@ -124,6 +120,28 @@ class CallRanker {
     }
   }
 
+  // A request has written a row and then failed. If that row keeps the next try from writing it,
+  // the rest of the work may never be done. The latest such request has decided the final state.
+  void favour_ignored_retry() {
+    for (std::size_t first = run_.calls.size(); first-- > 0;) {
+      const story::CallRow& write = run_.calls[first];
+      const std::size_t request = run_.group_of(first);
+      if (!is_about_[first] || !write.is_sql() || write.access != Access::write ||
+          !run_.is_request(request) || !run_.calls[request].has_failed || write.is_uncommitted() ||
+          !has_changed_rows(write) || compared_.change_of(request) == Change::none) {
+        continue;
+      }
+      for (std::size_t next = first + 1; next < run_.calls.size(); ++next) {
+        if (run_.calls[next].request == write.request &&
+            run_.is_retry(run_.group_of(next), request) && !has_changed_rows(run_.calls[next])) {
+          extra_[first] = extra_[next] = 2 * kForCause;
+          is_about_[next] = true;
+          return;
+        }
+      }
+    }
+  }
+
   // The last write before a power loss is the first that it takes.
   void favour_lost_write(const story::Span& loss) {
     for (std::size_t i = run_.calls.size(); i-- > 0;) {
@@ -180,11 +198,7 @@ class CallRanker {
 
   // For the name of a table or route, and for a value that it writes, such as a state.
   int points_for_words(const story::CallRow& call) const {
-    const auto has_word = [this](const std::string& text) {
-      return std::ranges::any_of(words_in(text), [this](std::string_view word) {
-        return compared_.words.contains(stem_of(word));
-      });
-    };
+    const auto has_word = [this](const std::string& text) { return compared_.has_word_of(text); };
     const bool writes_word =
         call.is_sql() && call.access == Access::write &&
         std::ranges::any_of(call.request_values, has_word, &story::NamedValue::second);

@@ -21,7 +21,7 @@ std::string other_values(const story::CallRow& own, const story::CallRow& other)
   std::vector<std::string> parts;
   for (std::size_t i = 0; i < ours.size() && ours.size() == theirs.size(); ++i) {
     if (parts.size() < kMostValues && masked(ours[i]) != masked(theirs[i])) {
-      parts.push_back(fmt::format("{} for {}", theirs[i], ours[i]));
+      parts.push_back(fmt::format("{} instead of {}", theirs[i], ours[i]));
     }
   }
   if (parts.empty()) {

@@ -4,6 +4,7 @@
 
 #include "traces/run_diff/disturbed.h"
 #include "traces/run_diff/subject.h"
+#include "traces/story/slice.h"
 
 namespace run_diff {
 namespace {
@@ -93,9 +94,8 @@ Comparison::Comparison(const RunWithCalls& failing_run, const story::Violation& 
     alignment = align(failing, passing.emplace(passing_run->story, passing_run->calls));
   }
   // Of many faults, most only set the timing.
-  constexpr std::size_t kFewFaults = 3;
   if (std::ranges::count(failing.story.spans, "fault", &story::Span::family) <=
-      static_cast<std::ptrdiff_t>(kFewFaults)) {
+      static_cast<std::ptrdiff_t>(story::kFewFaults)) {
     struck = aimed_calls(failing, violation.at_us);
   }
   if (struck.empty()) {
@@ -122,6 +122,11 @@ Comparison::Comparison(const RunWithCalls& failing_run, const story::Violation& 
       words.insert(std::move(stem));
     }
   }
+}
+
+bool Comparison::has_word_of(std::string_view text) const {
+  return std::ranges::any_of(
+      words_in(text), [this](std::string_view word) { return words.contains(stem_of(word)); });
 }
 
 }  // namespace run_diff

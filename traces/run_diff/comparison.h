@@ -17,6 +17,8 @@ struct Comparison {
     return passing ? alignment.changes[call] : Alignment::Change::none;
   }
   bool is_whole_story() const { return failing.story.narration.is_told_by_calls; }
+  // Whether the violation's text has one of the words of `text`.
+  bool has_word_of(std::string_view text) const;
 
   const Run failing;
   const story::Violation& violation;

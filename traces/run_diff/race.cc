@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "traces/run_diff/call_words.h"
+#include "traces/run_diff/doubled_effects.h"
 #include "traces/run_diff/lost_update.h"
 #include "traces/run_diff/short_text.h"
 #include "traces/run_diff/subject.h"
@@ -82,7 +83,7 @@ Race race_of_lost_update(const Comparison& compared) {
 class RaceTrimmer {
  public:
   RaceTrimmer(const Comparison& compared, Race race)
-      : run_(compared.failing), race_(std::move(race)) {
+      : compared_(compared), run_(compared.failing), race_(std::move(race)) {
     for (const story::CallKey& key : story::keys_of(run_.calls, &story::CallRow::sent_us)) {
       indexes_.emplace(key, indexes_.size());
     }
@@ -104,6 +105,9 @@ class RaceTrimmer {
       drop([this](const Race::Row& row) { return !is_contested(row); });
     }
     drop_if_long([this](const Race::Row& row) { return is_needless_read(row); });
+    if (!is_of_order) {
+      add_effects_that_fit();
+    }
     if (race_.left_out > 0) {
       drop([this](const Race::Row& row) { return is_idle_commit(row); });
     }
@@ -147,6 +151,15 @@ class RaceTrimmer {
             row.call.starts_with(answer) || (row.call == "COMMIT" && answer == "OK");
         row.answer = is_echo ? "" : answer;
       }
+    }
+  }
+
+  void add_effects_that_fit() {
+    const Race before = race_;
+    if (add_doubled_effects(compared_, race_)) {
+      reword(kLongRow_bytes);
+      drop_if_long([this](const Race::Row& row) { return is_idle_write(row); });
+      race_ = is_long() ? before : race_;
     }
   }
 
@@ -209,6 +222,16 @@ class RaceTrimmer {
            });
   }
 
+  // In no column has this statement changed a row.
+  bool is_idle_write(const Race::Row& row) const {
+    const story::CallRow& own = *call_of(row);
+    return own.is_sql() && own.access == story::CallRow::Access::write && !own.has_failed &&
+           row.kind == RowKind::call && !has_changed_rows(own) &&
+           !any_other(row, false, [&](const story::CallRow& other) {
+             return other.operation == own.operation && has_changed_rows(other);
+           });
+  }
+
   // No other call of its transaction has a row.
   bool is_idle_commit(const Race::Row& row) const {
     const story::CallRow& own = *call_of(row);
@@ -257,6 +280,7 @@ class RaceTrimmer {
     return is_single;
   }
 
+  const Comparison& compared_;
   const Run& run_;
   Race race_;
   std::map<story::CallKey, std::size_t> indexes_;  // of the calls

@@ -130,7 +130,6 @@ Run::Run(const story::Story& told, const Calls& rows) : story(told), calls(rows)
     services_.push_back(story::service_of(host.name));
   }
   find_groups();
-  find_final_checks();
   find_routines();
 }
 
@@ -163,33 +162,6 @@ void Run::find_groups() {
   }
 }
 
-void Run::find_final_checks() {
-  std::map<story::HostIndex, std::pair<Time_us, Time_us>> active;  // clients: from, until
-  for (const CallRow& call : calls) {
-    if (story.hosts[call.caller].role == "user") {
-      active.try_emplace(call.caller, call.sent_us, 0).first->second.second = call.sent_us;
-    }
-  }
-  Time_us last_start_us = 0;
-  for (const auto& [host, time] : active) {
-    last_start_us = std::max(last_start_us, time.first);
-  }
-  constexpr Time_us kTogether_us = 1'000'000;
-  const auto starts_last = [&](const auto& it) {
-    return it.second.first + kTogether_us >= last_start_us;
-  };
-  const auto is_over_by_then = [&](const auto& it) {
-    return starts_last(it) || it.second.second + kTogether_us < last_start_us;
-  };
-  is_final_.resize(story.hosts.size());
-  if (story.narration.is_told_by_calls && std::ranges::all_of(active, is_over_by_then) &&
-      !std::ranges::all_of(active, starts_last)) {
-    for (const auto& it : active) {
-      is_final_[it.first] = starts_last(it);
-    }
-  }
-}
-
 void Run::find_routines() {
   std::map<std::string, std::set<std::size_t>> requests_with;  // by operation
   std::map<std::string, bool> writes;
@@ -218,6 +190,10 @@ void Run::find_routines() {
 bool may_share_data(const CallRow& a, const CallRow& b) {
   return a.callee == b.callee && (a.is_script() || b.is_script() ||
                                   std::ranges::find_first_of(a.data, b.data) != a.data.end());
+}
+
+bool has_changed_rows(const CallRow& call) {
+  return !call.has_failed && call.answer != "OK" && !call.answer.ends_with(" 0");
 }
 
 }  // namespace run_diff

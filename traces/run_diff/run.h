@@ -21,8 +21,9 @@ class Run {
   std::size_t group_of(std::size_t call) const { return groups_[call]; }
   // Whether the group begins with a request, for which its other calls were made.
   bool is_request(std::size_t group) const { return is_request_[group]; }
-  // Whether it is made by a check that starts when all other clients have ended.
-  bool is_of_final_check(std::size_t call) const { return is_final_[calls[group_of(call)].caller]; }
+  bool is_of_final_check(std::size_t call) const {
+    return story.hosts[calls[group_of(call)].caller].is_final_check;
+  }
   // Whether the two calls ask the same of one order or customer, as a retry or a copy does.
   bool is_retry(std::size_t a, std::size_t b) const {
     return calls[a].request == calls[b].request && !ids.in_request(a).empty() &&
@@ -41,17 +42,18 @@ class Run {
 
  private:
   void find_groups();
-  void find_final_checks();
   void find_routines();
 
   std::vector<std::string> services_;  // by host
   std::vector<std::size_t> groups_;
   std::vector<bool> is_request_;
-  std::vector<bool> is_final_;      // by host
   std::set<std::string> routines_;  // operations
 };
 
 // Whether the calls go to one machine, and name a common table or key. A script may touch any key.
 bool may_share_data(const story::CallRow& a, const story::CallRow& b);
+
+// For a write in SQL. MySQL answers "OK" if no row has changed, and PostgreSQL "UPDATE 0".
+bool has_changed_rows(const story::CallRow& call);
 
 }  // namespace run_diff

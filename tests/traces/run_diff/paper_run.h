@@ -23,17 +23,18 @@ class PaperRun {
   }
 
   // `work` makes the calls of the shop for it.
-  void request(const std::string& path, const std::function<void()>& work) {
+  void request(const std::string& path, const std::function<void()>& work,
+               const std::string& answer = calls_test::kHttpOk) {
     const calls::Endpoints ends{.connection = ++connections_, .caller = kUser, .callee = kShop};
     recorded_.send(ends, {calls_test::ask(calls_test::post(path, ""))});
     work();
-    recorded_.send(ends, {calls_test::reply(calls_test::kHttpOk)});
+    recorded_.send(ends, {calls_test::reply(answer)});
   }
   void select(const std::string& statement, const std::string& cell) {
     sql(statement, calls_test::pg::row({cell}));
   }
-  void change(const std::string& statement) {
-    sql(statement, calls_test::pg::complete("UPDATE 1"));
+  void change(const std::string& statement, const std::string& answer = "UPDATE 1") {
+    sql(statement, calls_test::pg::complete(answer));
   }
   void charge(const std::string& order, const std::string& key, const std::string& id) {
     const std::string form = "amount=5&metadata%5Border%5D=" + order;

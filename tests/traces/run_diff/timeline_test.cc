@@ -1,5 +1,6 @@
 #include "traces/terminal/timeline.h"
 #include "tests/traces/run_diff/paper_run.h"
+#include "traces/run_diff/doubled_effects.h"
 
 namespace run_diff_test {
 namespace {
@@ -80,7 +81,7 @@ TEST_F(Difference, AnotherValueIsNamed) {
   sell(passing_, {"a70b33c9d6"});
   EXPECT_EQ(rows("order #7 is charged").back(),
             "~  UPDATE orders SET state = 'cancelled' WHERE id = 7 → UPDATE 1 (the passing run has "
-            "paid for cancelled)");
+            "paid instead of cancelled)");
 }
 
 TEST_F(Difference, AnotherAnswerIsNamed) {
@@ -91,6 +92,57 @@ TEST_F(Difference, AnotherAnswerIsNamed) {
   }
   EXPECT_EQ(rows("ann1 has no seat").back(),
             "~  SELECT state FROM carts WHERE owner = 'ann1' → (expired) (passing run: (held))");
+}
+
+TEST_F(Difference, ARetryThatItsFirstTryHasBlockedOutranksOtherCalls) {
+  const std::string mark = "INSERT INTO seen VALUES ('evt_91c4') ON CONFLICT DO NOTHING";
+  const auto deliver = [&](PaperRun& run, const std::string& answer) {
+    const auto work = [&] {
+      for (char table = 'a'; table <= 'z'; ++table) {
+        run.change(std::string("UPDATE orders_") + table + " SET n = 1 WHERE id = 'ann1'");
+      }
+      run.change(mark, "INSERT 0 1");
+    };
+    run.request("/events/evt_91c4", work, answer);
+  };
+  deliver(passing_, calls_test::kHttpOk);
+  deliver(failing_, "HTTP/1.1 503 Busy\r\nContent-Length: 0\r\n\r\n");
+  failing_.request("/events/evt_91c4", [&] { failing_.change(mark, "INSERT 0 0"); });
+  const Texts found = rows("the order of ann1 is not paid");
+  EXPECT_EQ(std::ranges::count(found, "   " + mark + " → INSERT 0 1"), 1);
+  EXPECT_EQ(found.back(), "+  " + mark + " → INSERT 0 0");
+}
+
+TEST_F(Difference, ARaceGetsTheWriteThatIsDoubled) {
+  const auto fulfil = [](PaperRun& run, const std::string& path) {
+    run.request(path, [&] {
+      run.select("SELECT state FROM orders WHERE id = 7", "held");
+      run.change("INSERT INTO audit VALUES (7)");
+      run.change("INSERT INTO tickets VALUES (7)");
+    });
+  };
+  fulfil(passing_, "/orders/7/pay");
+  fulfil(failing_, "/orders/7/pay");
+  fulfil(failing_, "/orders/7/confirm");
+  const run_diff::RunWithCalls failing = failing_.finish();
+  story::Violation violation;
+  violation.what = "order 7 has 2 tickets";
+  const auto keys = story::keys_of(failing.calls, &story::CallRow::sent_us);
+  story::Race race{.columns = {"pay", "confirm"}, .rows = {}, .left_out = 4};
+  std::map<story::CallKey, std::string> statements;
+  for (std::size_t i = 0; i < keys.size(); ++i) {
+    statements[keys[i]] = failing.calls[i].request;
+    if (failing.calls[i].request.starts_with("SELECT")) {
+      race.rows.push_back({.column = race.rows.size(), .call = {}, .answer = {}, .key = keys[i]});
+    }
+  }
+  ASSERT_TRUE(run_diff::add_doubled_effects({failing, violation, passing_.finish()}, race));
+  ASSERT_EQ(race.rows.size(), 4U);
+  for (const std::size_t column : {0, 1}) {
+    EXPECT_EQ(race.rows[(2 * column) + 1].column, column);
+    EXPECT_EQ(statements[race.rows[(2 * column) + 1].key], "INSERT INTO tickets VALUES (7)");
+  }
+  EXPECT_EQ(race.left_out, 2U);
 }
 
 TEST_F(Difference, AnotherOrderOfMembersIsNoDifference) {
