@@ -46,7 +46,7 @@ function difference_parts() {
     : signs.length === 0 ? "" : "Compared with " + timeline.passing_run + ", which passes: " + signs.map((sign) => sign + " " + SIGN_WORDS[sign]).join(", ") + ".";
   const stack = (trace) => [element("h2", { text: "Stack trace of " + trace.host + " at " + seconds(trace.at) }),
     element("pre", { class: "stack", tabindex: "0", text: trace.lines.join("\n") })];
-  return [...race_table(timeline), element("h2", { text: signs.length > 0 ? "Where the runs part" : "What it concerns" }),
+  return [...race_table(timeline), element("h2", { text: signs.length > 0 ? "Where the runs diverge" : "What it concerns" }),
     note ? element("p", { class: "quiet", text: note }) : "",
     element("ol", { id: "difference", class: "steps" }, ...timeline.rows.map(difference_line)), ...timeline.stack_traces.flatMap(stack)];
 }

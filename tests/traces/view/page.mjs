@@ -243,7 +243,7 @@ if (existsSync(join(folder, "race.html"))) {
     assert.deepEqual(shop.trouble, []);
     await shop.close();
   });
-  await check("a retry opens where the runs part, and marks what only the failing run has", async () => {
+  await check("a retry opens where the runs diverge, and marks what only the failing run has", async () => {
     const shop = await open("retry.html");
     const lines = await shop.locator("#difference li").allTextContents();
     const charges = lines.filter((line) => line.includes("POST /v1/payment_intents, key"));
