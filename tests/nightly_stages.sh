@@ -11,7 +11,8 @@ stages=(
   "feature_sweeps   4 the same for payments, limits, the archive and the website, and a seed of each other scenario"
   "planted          4 every planted bug is caught"
   "prove            4 prove with its default bounds"
-  "docs             4 the commands of the README, the tutorials and the guides; the linters of the CI templates"
+  "docs             4 the commands of the README, the tutorials and the guides"
+  "workflows        1 the linters of the CI templates, which need micromamba"
   "properties       4 every RapidCheck property, with a fresh seed"
   "decoders         2 libFuzzer on the decoders of HTTP, PostgreSQL, MySQL and Redis"
   "fuzz             5 300 fresh seeds of the scenario mixed, and two of every scenario"
@@ -41,7 +42,7 @@ stages=(
   "orders           2 prove finds the races of a third of the small checkouts on four databases, and proves their fixes"
   "correct          4 correct shops in Python, PHP, Node, Ruby and Java hold under default faults; with --large for 100 seeds each"
   "mongodb          2 the same for a shop on MongoDB, which needs micromamba"
-  "boot             9 the benchmark of snapshots beside release 580e893b runs; with --large it gives figures, also for Vendure"
+  "boot             8 the benchmark of snapshots beside release 580e893b runs; with --large it gives figures, also for Vendure"
   "search           1 the benchmark of the search runs; with --large it gives figures"
   "instructions     1 a universe stays within the instructions of properties/budget.json"
   "gallery          9 a quarter of the published programs as guests; the seed chooses it"
@@ -90,10 +91,8 @@ feature_sweeps() {
 planted() { planted_bugs --caught-only; }
 prove() { "$build/drawproof" prove --findings "$build/findings"; }
 
-docs() {
-  tests/linters/workflows "$build" || (($? == 77))
-  tests/readme "$build"
-}
+docs() { tests/readme "$build"; }
+workflows() { tests/linters/workflows "$build"; }
 
 properties() { tests/property_seeds "$SEED" "$((SEED + $(size 0 2)))"; }
 decoders() { tests/traces/calls/fuzzer/run "$build" "$((SEED + 1))" "$(size 100000 20000000)"; }  # seed 0 would be random
