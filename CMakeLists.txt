@@ -153,7 +153,7 @@ drawproof_library(commands   traces/commands INTO tools ROOMS debug prove regres
 drawproof_library(trial      traces/trial COLD DEPS aim orders commands fuzz terminal view probe)
 drawproof_add_library(cli STATIC)  # traces/cli/cli.cmake has the rest
 drawproof_library(bank_command system/bank/command INTO cli DEPS bank real input CLI11::CLI11)
-drawproof_library(compose    traces/compose INTO cli DEPS trial kernel linearizability OpenSSL::Crypto ${YAML_LIBRARY})
+drawproof_library(compose    traces/compose INTO cli ROOMS project DEPS trial kernel linearizability OpenSSL::Crypto ${YAML_LIBRARY})
 if(PROJECT_IS_TOP_LEVEL)
   if(NOT DRAWPROOF_SANITIZE)  # whose runtime replaces the same functions of the C library as guests
     include(traces/trial/examples/examples.cmake)

@@ -2,7 +2,7 @@
 // Errors: faults::InputError.
 #pragma once
 
-#include "traces/compose/variables.h"
+#include "traces/compose/project/variables.h"
 #include "traces/trial/trial.h"
 
 namespace compose {

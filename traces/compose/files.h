@@ -2,7 +2,7 @@
 #pragma once
 
 #include "faults/input.h"
-#include "traces/compose/project.h"
+#include "traces/compose/project/project.h"
 
 namespace compose {
 

@@ -1,7 +1,7 @@
 // Where reports for CI place a finding: at the assertion that has failed, or at its service.
 #pragma once
 
-#include "traces/compose/project.h"
+#include "traces/compose/project/project.h"
 #include "traces/fuzz/reports.h"
 #include "traces/trace.h"
 

@@ -5,7 +5,7 @@
 
 #include "traces/compose/crash_loop.h"
 #include "traces/compose/last_lines.h"
-#include "traces/compose/project.h"
+#include "traces/compose/project/project.h"
 
 namespace compose {
 

@@ -1,7 +1,7 @@
 // What services write for drawproof: assertions in the format of Antithesis's SDKs, and a history.
 #pragma once
 
-#include "traces/compose/project.h"
+#include "traces/compose/project/project.h"
 #include "traces/trial/run.h"
 
 namespace compose {

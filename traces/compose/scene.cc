@@ -3,10 +3,10 @@
 #include <algorithm>
 #include <utility>
 
-#include "traces/compose/caches.h"
 #include "traces/compose/failures.h"
 #include "traces/compose/files.h"
 #include "traces/compose/places.h"
+#include "traces/compose/project/caches.h"
 #include "traces/terminal/this_program.h"
 #include "traces/text.h"
 #include "traces/trial/bank.h"

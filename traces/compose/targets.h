@@ -2,7 +2,7 @@
 #pragma once
 
 #include "traces/aim/targets.h"
-#include "traces/compose/project.h"
+#include "traces/compose/project/project.h"
 #include "traces/trace.h"
 
 namespace compose {

@@ -1,5 +1,5 @@
 // Reading Compose files.
-#include "traces/compose/project.h"
+#include "traces/compose/project/project.h"
 
 #include <gtest/gtest.h>
 #include <rapidcheck.h>

@@ -1,4 +1,4 @@
-#include "traces/compose/container.h"
+#include "traces/compose/project/container.h"
 
 #include <algorithm>
 #include <filesystem>
@@ -6,7 +6,7 @@
 #include <sstream>
 
 #include "system/input/options.h"
-#include "traces/compose/first_process.h"
+#include "traces/compose/project/first_process.h"
 #include "traces/text.h"
 
 namespace compose {

@@ -1,4 +1,4 @@
-#include "traces/compose/temporary_files.h"
+#include "traces/compose/project/temporary_files.h"
 
 #include <algorithm>
 #include <cstdio>

@@ -5,7 +5,7 @@
 // Those stay visible, as they would be anywhere else.
 #pragma once
 
-#include "traces/compose/project.h"
+#include "traces/compose/project/project.h"
 
 namespace compose {
 

@@ -1,4 +1,4 @@
-#include "traces/compose/secrets.h"
+#include "traces/compose/project/secrets.h"
 
 #include <openssl/evp.h>
 

@@ -1,7 +1,7 @@
 // The keys of a service that make its program: command, environment, user, volumes and root.
 #pragma once
 
-#include "traces/compose/value.h"
+#include "traces/compose/project/value.h"
 
 namespace compose {
 

@@ -1,4 +1,4 @@
-#include "traces/compose/project.h"
+#include "traces/compose/project/project.h"
 
 #include <algorithm>
 #include <filesystem>
@@ -6,10 +6,10 @@
 #include "properties/linearizability/input_error.h"
 #include "system/input/nearest.h"
 #include "system/input/options.h"
-#include "traces/compose/caches.h"
-#include "traces/compose/container.h"
-#include "traces/compose/service_keys.h"
-#include "traces/compose/temporary_files.h"
+#include "traces/compose/project/caches.h"
+#include "traces/compose/project/container.h"
+#include "traces/compose/project/service_keys.h"
+#include "traces/compose/project/temporary_files.h"
 #include "traces/text.h"
 
 namespace compose {

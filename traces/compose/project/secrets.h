@@ -2,7 +2,7 @@
 // rules.
 #pragma once
 
-#include "traces/compose/project.h"
+#include "traces/compose/project/project.h"
 
 namespace compose {
 

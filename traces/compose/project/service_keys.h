@@ -1,7 +1,7 @@
 // The keys that a service can have in a Compose file.
 #pragma once
 
-#include "traces/compose/project.h"
+#include "traces/compose/project/project.h"
 
 namespace compose {
 

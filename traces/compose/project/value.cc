@@ -1,4 +1,4 @@
-#include "traces/compose/value.h"
+#include "traces/compose/project/value.h"
 
 #include <algorithm>
 #include <charconv>

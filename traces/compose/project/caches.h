@@ -3,7 +3,7 @@
 // starting. The program's authors cannot fix that, so by default the simulation does not do it.
 #pragma once
 
-#include "traces/compose/project.h"
+#include "traces/compose/project/project.h"
 
 namespace compose {
 

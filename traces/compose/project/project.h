@@ -7,7 +7,7 @@
 #include "faults/fault.h"
 #include "properties/linearizability/judge.h"
 #include "simnet/guests/program.h"
-#include "traces/compose/variables.h"
+#include "traces/compose/project/variables.h"
 #include "traces/redactor.h"
 
 namespace compose {

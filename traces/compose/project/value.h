@@ -2,9 +2,9 @@
 // key.
 #pragma once
 
-#include "traces/compose/project.h"
-#include "traces/compose/secrets.h"
-#include "traces/compose/yaml.h"
+#include "traces/compose/project/project.h"
+#include "traces/compose/project/secrets.h"
+#include "traces/compose/project/yaml.h"
 
 namespace compose {
 

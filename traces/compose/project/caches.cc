@@ -1,4 +1,4 @@
-#include "traces/compose/caches.h"
+#include "traces/compose/project/caches.h"
 
 #include <fnmatch.h>
 

@@ -1,4 +1,4 @@
-#include "traces/compose/yaml.h"
+#include "traces/compose/project/yaml.h"
 
 #include <yaml.h>
 

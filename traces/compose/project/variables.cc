@@ -1,12 +1,12 @@
-#include "traces/compose/variables.h"
+#include "traces/compose/project/variables.h"
 
 #include <algorithm>
 #include <utility>
 
 #include "faults/input.h"
 #include "system/input/not_json.h"
-#include "traces/compose/secrets.h"
-#include "traces/compose/yaml.h"
+#include "traces/compose/project/secrets.h"
+#include "traces/compose/project/yaml.h"
 
 namespace compose {
 namespace {

@@ -1,7 +1,7 @@
 // The keys of a service that are about its first process: init, stop_signal, cap_add and cap_drop.
 #pragma once
 
-#include "traces/compose/value.h"
+#include "traces/compose/project/value.h"
 
 namespace compose {
 

@@ -1,4 +1,4 @@
-#include "traces/compose/first_process.h"
+#include "traces/compose/project/first_process.h"
 
 #include <algorithm>
 #include <cctype>
