@@ -37,6 +37,10 @@ Answer Account::post(const std::string& path, const Parameters& given, const std
       {"/v1/payment_intents/*/confirm", "payment_intent", &Account::confirm_intent},
       {"/v1/payment_intents/*/capture", "payment_intent", &Account::capture_intent},
       {"/v1/payment_intents/*/cancel", "payment_intent", &Account::cancel_intent},
+      {"/v1/setup_intents", "", &Account::create_setup},
+      {"/v1/setup_intents/*", "setup_intent", &Account::update_setup},
+      {"/v1/setup_intents/*/confirm", "setup_intent", &Account::confirm_setup},
+      {"/v1/setup_intents/*/cancel", "setup_intent", &Account::cancel_setup},
       {"/v1/checkout/sessions", "", &Account::create_session},
       {"/v1/checkout/sessions/*/expire", "checkout.session", &Account::expire_session},
       {"/v1/refunds", "", &Account::create_refund},
@@ -131,7 +135,12 @@ std::string Account::book(const char* type, const char* category, const Json& so
     vault_.hide(text_in(row, "id"), luck_.later_us());
     probe::tracepoint(RowListedLate{text_in(row, "id")});
   }
-  if (!vault_.database().query("SELECT 1 FROM tasks WHERE what = 'payout'").step()) {
+  bool is_planned = false;
+  for (store::Query task = vault_.database().query("SELECT id FROM tasks WHERE what = 'payout'");
+       !is_planned && task.step();) {
+    is_planned = vault_.account_of(task.view(0)) == vault_.account();
+  }
+  if (!is_planned) {
     plan("payout", row, 3 * luck_.later_us());
   }
   return text_in(row, "id");
@@ -145,14 +154,23 @@ void Account::write(const char* kind, const Json& of, const Json& object, std::s
 
 void Account::announce(const char* type, const Json& object) {
   const Json request{{"id", nullptr}, {"idempotency_key", key_.empty() ? Json() : Json(key_)}};
-  const Json event = vault_.add("evt", "event",
-                                {{"api_version", options_.api_version},
-                                 {"data", Json{{"object", object}}},
-                                 {"livemode", false},
-                                 {"pending_webhooks", options_.delivers ? 1 : 0},
-                                 {"request", request},
-                                 {"type", type}});
-  if (!options_.delivers) {
+  Json event = vault_.add("evt", "event",
+                          {{"api_version", options_.api_version},
+                           {"data", Json{{"object", object}}},
+                           {"livemode", false},
+                           {"pending_webhooks", options_.delivers ? 1 : 0},
+                           {"request", request},
+                           {"type", type}});
+  if (!vault_.account().empty()) {
+    event["account"] = vault_.account();
+    vault_.save(event);
+  }
+  const auto is_this_type = [type = std::string_view(type)](std::string_view wanted) {
+    return wanted.ends_with('*') ? type.starts_with(wanted.substr(0, wanted.size() - 1))
+                                 : type == wanted;
+  };
+  if (!options_.delivers ||
+      (!options_.event_types.empty() && std::ranges::none_of(options_.event_types, is_this_type))) {
     return;
   }
   if (luck_.strikes(kEventLost)) {

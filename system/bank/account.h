@@ -1,8 +1,8 @@
 // A merchant's account at the bank: what each request, each step of a customer and the passing of
 // time do to its objects. It has no network; the caller opens a transaction around each call.
 // intents.cc has the requests about payment intents, charges.cc their attempts to pay, sessions.cc
-// the bank's own payment page, customers.cc and products.cc those, and afterwards.cc refunds,
-// disputes, transfers and payouts.
+// the bank's own payment page, customers.cc, products.cc and setup_intents.cc those, and
+// afterwards.cc refunds, disputes, transfers and payouts.
 //
 // Errors everywhere: Invalid before anything has changed; store::Error.
 #pragma once
@@ -30,7 +30,9 @@ struct AccountOptions {
   std::string pages;      // the address under which customers reach the bank
   bool delivers = false;  // events
   std::string api_version;
-  std::optional<std::int64_t> funds;  // see BankOptions
+  std::optional<std::int64_t> funds;  // see BankOptions, also for the next two
+  bool has_brief_answers = true;
+  std::vector<std::string> event_types = {};
 };
 
 class Account {
@@ -65,6 +67,10 @@ class Account {
   Answer confirm_intent(Json intent, const Parameters& given);
   Answer capture_intent(Json intent, const Parameters& given);
   Answer cancel_intent(Json intent, const Parameters& given);
+  Answer create_setup(Json, const Parameters& given);
+  Answer update_setup(Json setup, const Parameters& given);
+  Answer confirm_setup(Json setup, const Parameters& given);
+  Answer cancel_setup(Json setup, const Parameters& given);
   Answer create_session(Json, const Parameters& given);
   Answer expire_session(Json session, const Parameters& given);
   Answer create_refund(Json, const Parameters& given);
@@ -88,11 +94,18 @@ class Account {
   void ask_customer(Json& intent, const Presence& presence);
   void take_money(Json& intent);
   Json new_charge(Json& intent);
+  Json details_of_charge(const Json& intent);
   void authorise(Json& intent);
   void succeed(Json& intent, std::int64_t amount);
   void fail(Json& intent, const Decline& why);
   void cancel(Json& intent, const Json& reason);
   void change(Json& object, const char* status, const char* event);
+
+  void describe_setup(Json& setup, const Parameters& given);
+  Answer attempt_setup(Json& setup, const Parameters& given);
+  void save_card(Json& setup);
+  void fail_setup(Json& setup, const Decline& why);
+  std::string authenticate_setup(Json setup, bool agrees);
 
   Json customer_in(const Parameters& given);  // its id; null: none is given
   Json new_method(const std::string& name);
@@ -135,5 +148,13 @@ inline const std::string kAboutIntent =
     below("shipping", kShipping);
 inline constexpr const char* kMethodTypes =
     " payment_method_types[] allowed_payment_method_types[] ";
+// ... and what names the payment method of a payment intent or a setup intent.
+inline const std::string kOfMethod =
+    std::string(kMethodTypes) +
+    "payment_method payment_method_configuration payment_method_data[type] "
+    "payment_method_data[card][token] payment_method_options[card][request_three_d_secure] ";
+
+// Null when the request names none.
+Json method_in(const Parameters& given);
 
 }  // namespace bank

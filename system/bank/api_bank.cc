@@ -64,6 +64,15 @@ std::string api_key_of(const rpc::HttpRequest& request) {
   return plain.substr(0, plain.find(':'));
 }
 
+std::string account_in(const rpc::HttpRequest& request) {
+  std::string account = request.header("stripe-account");
+  if (!account.empty() && (!account.starts_with("acct_") || has_word(account, "declined"))) {
+    throw Invalid("account_invalid", "", "The key has no access to the account '" + account + "'.",
+                  403);
+  }
+  return account;
+}
+
 }  // namespace
 
 ApiBank::ApiBank(env::Env& env, BankOptions options)
@@ -76,7 +85,8 @@ ApiBank::ApiBank(env::Env& env, BankOptions options)
       journal_(vault_),
       luck_(env, options_.random, options_.later),
       account_(vault_, journal_, luck_,
-               {options_.pages, !options_.listeners.empty(), options_.api_version, options_.funds}),
+               {options_.pages, !options_.listeners.empty(), options_.api_version, options_.funds,
+                options_.has_brief_answers, options_.event_types}),
       signature_(options_.event_secret) {
   if (!options_.listeners.empty()) {
     merchant_.emplace(env, traffic::equals(options_.listeners));
@@ -132,6 +142,12 @@ env::awaitable<rpc::HttpResponse> ApiBank::pass_gateway(rpc::HttpRequest request
   if (response.status >= 400 && !fails_again) {
     shaky_until_ = env_.now() + kRightAfter;
   }
+  if (!options_.has_brief_answers) {
+    const std::string source =
+        std::to_string(options_.seed) + " request " + std::to_string(++requests_);
+    response.headers.emplace("request-id",
+                             "req_" + crypto::hex_of(crypto::sha256(source)).substr(0, 14));
+  }
   if (is_dated) {
     response.headers.emplace("date", rpc::http_date(env::to_unix_us(env_.wall_now()) / 1'000'000));
   }
@@ -149,6 +165,7 @@ env::awaitable<rpc::HttpResponse> ApiBank::handle(rpc::HttpRequest request, bool
     if (const std::optional<Answer> refusal = refusal_of(request)) {
       co_return response_of(*refusal);
     }
+    vault_.choose_account(account_in(request));
     const std::string form = request.target.substr(std::min(query + 1, request.target.size()));
     Parameters given(request.body.empty() ? form : request.body + "&" + form);
     if (request.method == "POST" || request.method == "DELETE") {
@@ -206,7 +223,9 @@ env::awaitable<rpc::HttpResponse> ApiBank::post(std::string path, Parameters giv
   if (key.size() > kKeyLongest) {
     throw Invalid("", "", "An Idempotency-Key has at most 255 characters.");
   }
-  if (under_way_.contains(key)) {
+  const std::string account = vault_.account();
+  const std::string own_key = account + "\n" + key;
+  if (under_way_.contains(own_key)) {
     probe::hit<"bank_api.key_in_use">();
     co_return response_of(
         error_answer(409, "idempotency_error", "idempotency_key_in_use",
@@ -224,7 +243,7 @@ env::awaitable<rpc::HttpResponse> ApiBank::post(std::string path, Parameters giv
   std::vector<JournalRow> rows;
   if (!is_replay) {
     if (!key.empty()) {
-      under_way_.insert(key);
+      under_way_.insert(own_key);
     }
     const bool is_slow = luck_.strikes(kSlow);
     const std::int64_t waits_since = is_slow ? journal_.last_sequence() : INT64_MAX;
@@ -232,7 +251,8 @@ env::awaitable<rpc::HttpResponse> ApiBank::post(std::string path, Parameters giv
                                               ? 1'000'000 + luck_.below("payments.slow", 11'000'000)
                                               : 5'000 + luck_.below("payments.latency", 95'000));
     co_await env::sleep_for(env_, takes);
-    under_way_.erase(key);
+    under_way_.erase(own_key);
+    vault_.choose_account(account);
     journal_.note_wait(waits_since);
     answer = execute(path, given, key, request, rows);
   }
@@ -293,6 +313,7 @@ rpc::HttpResponse ApiBank::page(const rpc::HttpRequest& request, const std::stri
     throw Invalid("", "", "There is nothing here", 404);
   }
   const std::string id = path.substr(path.rfind('/') + 1);
+  vault_.choose_account(vault_.account_of(id));
   if (request.method != "POST") {
     return html_response(200, pays ? session_page(vault_, id) : confirmation_page(vault_, id));
   }
@@ -323,6 +344,11 @@ std::vector<JournalRow> ApiBank::commit(const std::function<void()>& work) {
       options_.on_finding(finding_of(journal_, row));
     }
   }
+  for (const std::string& doubt : journal_.take_new_doubts()) {
+    if (options_.on_finding) {
+      options_.on_finding(doubt);
+    }
+  }
   for (Task& task : effects.tasks) {
     env::spawn(env_, do_when_due(std::move(task)));
   }
@@ -348,6 +374,7 @@ env::awaitable<void> ApiBank::do_when_due(Task task) {
     }
     commit([&] {
       journal_.note_wait(INT64_MAX);
+      vault_.choose_account(vault_.account_of(task.id));
       account_.carry_out(task);
       vault_.strike(task);
     });
@@ -359,6 +386,7 @@ env::awaitable<void> ApiBank::do_when_due(Task task) {
 // Until it is answered with a 2xx, with pauses that double. The stranger tries once.
 env::awaitable<void> ApiBank::deliver(Task task) {
   const bool is_forged = task.what == kForge;
+  vault_.choose_account(vault_.account_of(task.id));
   Json event = vault_.find(task.id);
   if (is_forged) {
     probe::hit<"bank_api.event_forged">();

@@ -43,6 +43,10 @@ struct BankOptions {
   bool dates_transfers = false;
   // Called with a line when something looks paid twice, or a forged event is accepted.
   std::function<void(const std::string& line)> on_finding = {};
+  // True: no header Request-Id, and a charge has only its main members.
+  bool has_brief_answers = true;
+  // The types of the events that are sent; one may end in *. Empty: all.
+  std::vector<std::string> event_types = {};
 };
 
 class ApiBank {
@@ -81,6 +85,7 @@ class ApiBank {
   const EventSignature signature_;
   std::optional<traffic::HttpCaller> merchant_;
   std::size_t deliveries_ = 0;
+  std::uint64_t requests_ = 0;
   std::set<std::string> under_way_;  // idempotency keys
   env::Instant shaky_until_{};       // see kAgain
   env::Instant second_ends_{};

@@ -38,7 +38,12 @@ Answer Account::attempt(Json& intent, const Presence& presence) {
   const Json options = intent.value("payment_method_options", Json());
   const std::string asked =
       options.contains("card") ? text_in(options.at("card"), "request_three_d_secure") : "";
-  const bool must_confirm = card.wants_authentication() || asked == "any" || asked == "challenge";
+  // Its owner has confirmed when it was saved, which is what a setup intent is for.
+  const bool is_set_up =
+      presence.is_away && !card.has("required") &&
+      vault_.child_of(text_in(intent, "payment_method"), "token").contains("is_confirmed");
+  const bool must_confirm =
+      (card.wants_authentication() && !is_set_up) || asked == "any" || asked == "challenge";
   const bool may_pay = card.decline() == nullptr;
   const bool is_gone = must_confirm || (may_pay && luck_.strikes(kCustomerGone));
   const bool is_late = !is_gone && may_pay && luck_.strikes(kCustomerLate);
@@ -73,6 +78,9 @@ void Account::ask_customer(Json& intent, const Presence& presence) {
 }
 
 std::string Account::authenticate(const std::string& intent_id, bool agrees) {
+  if (intent_id.starts_with("seti_")) {
+    return authenticate_setup(vault_.get(intent_id, "setup_intent"), agrees);
+  }
   Json intent = vault_.get(intent_id, "payment_intent");
   if (intent.at("status") != "requires_action") {
     return "/confirm/" + intent_id;
@@ -110,6 +118,36 @@ void Account::take_money(Json& intent) {
   }
 }
 
+// The members that Stripe's reference has for each charge, and that its typed clients read.
+Json Account::details_of_charge(const Json& intent) {
+  const std::string id = text_in(intent, "payment_method");
+  const TestCard card(vault_, id);
+  const Json stored = vault_.find(id, "payment_method");
+  const Json method = stored.is_null() ? card.members() : stored;
+  Json billing{{"address", nullptr}, {"email", nullptr}, {"name", nullptr}, {"phone", nullptr}};
+  if (method.at("billing_details").is_object()) {
+    billing.update(method.at("billing_details"));
+  }
+  const Json outcome{{"network_status", "approved_by_network"},
+                     {"reason", nullptr},
+                     {"risk_level", "normal"},
+                     {"seller_message", "The payment is complete."},
+                     {"type", "authorized"}};
+  Json details{{"billing_details", billing},
+               {"outcome", outcome},
+               {"payment_method_details",
+                Json{{"type", card.type()}, {card.type(), method.at(card.type())}}}};
+  for (const char* const name :
+       {"application", "application_fee", "application_fee_amount",
+        "calculated_statement_descriptor", "failure_balance_transaction", "failure_code",
+        "failure_message", "fraud_details", "on_behalf_of", "receipt_number", "receipt_url",
+        "review", "source", "source_transfer", "statement_descriptor",
+        "statement_descriptor_suffix", "transfer_data"}) {
+    details[name] = intent.value(name, Json());
+  }
+  return details;
+}
+
 Json Account::new_charge(Json& intent) {
   Json members{{"amount_captured", 0},
                {"amount_refunded", 0},
@@ -123,6 +161,9 @@ Json Account::new_charge(Json& intent) {
   for (const char* name : {"amount", "currency", "customer", "description", "metadata",
                            "payment_method", "receipt_email", "shipping", "transfer_group"}) {
     members[name] = intent.value(name, Json());
+  }
+  if (!options_.has_brief_answers) {
+    members.update(details_of_charge(intent));
   }
   Json charge = vault_.add("ch", "charge", members, text_in(intent, "id"));
   intent["latest_charge"] = charge.at("id");

@@ -7,26 +7,7 @@
 namespace bank {
 namespace {
 
-const std::string kOfMethod =
-    std::string(kMethodTypes) +
-    "payment_method payment_method_data[type] payment_method_data[card][token] "
-    "payment_method_options[card][request_three_d_secure] ";
 const std::string kOfAttempt = " error_on_requires_action off_session return_url use_stripe_sdk ";
-
-// Null when the request names none.
-Json method_in(const Parameters& given) {
-  const char* const name =
-      given.has("payment_method") ? "payment_method" : "payment_method_data[card][token]";
-  const std::string method = given.text(name);
-  if (!method.empty() && !is_test_name(method)) {
-    throw Invalid("resource_missing", name,
-                  "No such PaymentMethod: '" + method + "'. Try pm_card_visa.");
-  }
-  if (!given.choice("payment_method_data[type]", "card").empty()) {
-    given.required(name);
-  }
-  return given.text_or_null(name);
-}
 
 bool can_be_paid(const Json& intent) {
   return text_in(intent, "status").starts_with("requires_") &&
@@ -47,6 +28,20 @@ const char* status_before_attempt(const Json& intent) {
 }
 
 }  // namespace
+
+Json method_in(const Parameters& given) {
+  const char* const name =
+      given.has("payment_method") ? "payment_method" : "payment_method_data[card][token]";
+  const std::string method = given.text(name);
+  if (!method.empty() && !is_test_name(method)) {
+    throw Invalid("resource_missing", name,
+                  "No such PaymentMethod: '" + method + "'. Try pm_card_visa.");
+  }
+  if (!given.choice("payment_method_data[type]", "card").empty()) {
+    given.required(name);
+  }
+  return given.text_or_null(name);
+}
 
 void Account::describe_intent(Json& intent, const Parameters& given, const std::string& prefix) {
   const auto name = [&](const char* member) {

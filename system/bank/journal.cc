@@ -73,7 +73,8 @@ bool mentions_attempt(const std::string& text) {
 // Whether metadata of this name tells two tries apart, and not two things to pay for.
 bool is_about_attempt(const std::string& name) {
   constexpr std::string_view kStems =
-      " request span key uu time created createdat host hostname server worker p ";
+      " request span key uu time created createdat host hostname server worker p pod podname "
+      "servedby handledby processedby instance replica node container process thread job ";
   return mentions_attempt(name) || kStems.find(" " + stem_of(name) + " ") != kStems.npos;
 }
 
@@ -184,6 +185,7 @@ Json Journal::purpose_of(const Json& object) {
 
 void Journal::look_for_twin(JournalRow& row, const Json& of, const std::string& likeness,
                             bool is_named) {
+  std::optional<std::pair<JournalRow, Json>> other;  // for the same order, with its metadata
   for (const JournalRow& earlier : journal_rows(vault_.database().query(
            kJournalRows + "WHERE likeness = ?1 AND likeness <> '' ORDER BY sequence DESC LIMIT 100",
            likeness))) {
@@ -193,6 +195,9 @@ void Journal::look_for_twin(JournalRow& row, const Json& of, const std::string& 
       continue;
     }
     const Json first = vault_.find(earlier.object);
+    if (first.is_null()) {
+      continue;  // it is of another account
+    }
     const Json charge = vault_.find(text_in(first, "latest_charge"));
     if ((charge.is_object() && charge.at("refunded") == true) ||
         text_in(first, "status") == "failed") {
@@ -200,8 +205,13 @@ void Journal::look_for_twin(JournalRow& row, const Json& of, const std::string& 
     }
     const std::string before = text_in(first, "description");
     const std::string now = text_in(of, "description");
-    if (purpose_of(first) != purpose_of(of) ||
-        (before != now && !mentions_attempt(before + " " + now))) {
+    if (before != now && !mentions_attempt(before + " " + now)) {
+      continue;
+    }
+    if (const Json purpose = purpose_of(of); purpose_of(first) != purpose) {
+      if (is_named && row.kind == "charge" && purpose_of(first).at(0) == purpose.at(0) && !other) {
+        other = {earlier, purpose_of(first).at(1)};
+      }
       continue;
     }
     row.twin = earlier.sequence;
@@ -209,6 +219,30 @@ void Journal::look_for_twin(JournalRow& row, const Json& of, const std::string& 
     unheard_.erase(earlier.object);
     return;
   }
+  if (other) {
+    doubt(other->first, row, other->second, purpose_of(of).at(1));
+  }
+}
+
+void Journal::doubt(const JournalRow& first, const JournalRow& second, const Json& before,
+                    const Json& now) {
+  Json all = before;
+  all.update(now);
+  std::string names;
+  for (const auto& [name, value] : all.items()) {
+    if (before.value(name, Json()) != now.value(name, Json())) {
+      names += (names.empty() ? "" : ", ") + name;
+    }
+  }
+  std::string& line = doubts_.emplace_back("Perhaps paid twice: " + second.label + ": " +
+                                           mention_of(first) + ", and " + mention_of(second) +
+                                           ". They differ only in the metadata " + names + ".");
+  std::ranges::replace_if(line, [](unsigned char c) { return c < ' ' || c == 0x7f; }, ' ');
+}
+
+std::vector<std::string> Journal::take_new_doubts() {
+  const auto told = static_cast<std::ptrdiff_t>(std::exchange(told_doubts_, doubts_.size()));
+  return {doubts_.begin() + told, doubts_.end()};
 }
 
 void Journal::note_heard(std::string_view body) {

@@ -4,7 +4,8 @@
 // Two charges, refunds or transfers look like that when all that describes them is equal, but for
 // metadata about the attempt, and their metadata names an order; for refunds, a return. Without
 // that they do when they have the same key, or the merchant had not heard of the first when making
-// the second.
+// the second. If two charges for one order differ only in other metadata, they may be instalments.
+// That is a doubt, which is named but not counted.
 #pragma once
 
 #include <map>
@@ -48,6 +49,9 @@ class Journal {
 
   std::vector<JournalRow> latest(std::int64_t most);  // the oldest of them first
   std::vector<JournalRow> paid_twice();
+  // Each in a line. A restart forgets them.
+  const std::vector<std::string>& doubts() const { return doubts_; }
+  std::vector<std::string> take_new_doubts();
   JournalRow row(std::int64_t sequence);
   std::int64_t count(std::string_view kind);
 
@@ -56,7 +60,12 @@ class Journal {
   Json purpose_of(const Json& object);
   void look_for_twin(JournalRow& row, const Json& of, const std::string& likeness, bool is_named);
 
+  void doubt(const JournalRow& first, const JournalRow& second, const Json& before,
+             const Json& now);
+
   Vault& vault_;
+  std::vector<std::string> doubts_;
+  std::size_t told_doubts_ = 0;
   std::int64_t waits_since_ = INT64_MAX;
   std::map<std::string, bool> unheard_;  // by object: whether he got a 500
 };

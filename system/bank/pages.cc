@@ -129,12 +129,13 @@ std::string session_page(Vault& vault, const std::string& id) {
 }
 
 std::string confirmation_page(Vault& vault, const std::string& id) {
-  const Json intent = vault.get(id, "payment_intent");
+  const bool is_setup = id.starts_with("seti_");
+  const Json intent = vault.get(id, is_setup ? "setup_intent" : "payment_intent");
   if (intent.at("status") != "requires_action") {
     return framed("There is nothing to confirm",
                   "<p>The status of this payment is " + text_in(intent, "status") + ".</p>");
   }
-  return framed("Confirm " + price_of(intent, "amount"),
+  return framed(is_setup ? "Save this card" : "Confirm " + price_of(intent, "amount"),
                 "<p>Your bank asks whether this payment is yours.</p><form method=\"post\">"
                 "<button name=\"answer\" value=\"yes\">Confirm</button> "
                 "<button class=\"other\" name=\"answer\" value=\"no\">Refuse</button></form>");
@@ -191,6 +192,9 @@ std::string report_of(Journal& journal) {
                 ? "  and " + std::to_string(rows.size() - kPairsTold) + " more\n"
                 : "";
     text += "What to do: " + advice + "\n";
+  }
+  for (std::size_t i = 0; i < std::min(journal.doubts().size(), kPairsTold); ++i) {
+    text += "\n" + on_one_line(journal.doubts()[i]) + "\n";
   }
   return text;
 }

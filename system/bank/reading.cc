@@ -20,6 +20,7 @@ struct Collection {
 
 constexpr std::array kCollections{
     Collection{"/v1/payment_intents", "payment_intent", "", "customer"},
+    Collection{"/v1/setup_intents", "setup_intent", "", "customer", "payment_method"},
     Collection{"/v1/checkout/sessions", "checkout.session", "", "payment_intent", "status"},
     Collection{"/v1/charges", "charge", "payment_intent", "customer"},
     Collection{"/v1/refunds", "refund", "payment_intent", "charge"},

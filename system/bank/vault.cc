@@ -31,6 +31,11 @@ INSERT INTO running VALUES (0);
   return schema;
 }
 
+std::string account_in(std::string_view stored_kind) {
+  const std::size_t end = stored_kind.find('\n');
+  return std::string(stored_kind.substr(0, end == stored_kind.npos ? 0 : end));
+}
+
 }  // namespace
 
 std::string text_in(const Json& object, const char* name) {
@@ -52,6 +57,15 @@ std::int64_t Vault::now_s() const { return env::to_unix_us(env_.wall_now()) / 1'
 
 void Vault::note_time() { database_.run("UPDATE running SET ran_us = ?1", ran_us()); }
 
+std::string Vault::in_account(std::string_view kind_or_key) const {
+  return (account_.empty() ? "" : account_ + "\n") + std::string(kind_or_key);
+}
+
+std::string Vault::account_of(std::string_view id) {
+  store::Query row = database_.query("SELECT kind FROM objects WHERE id = ?1", id);
+  return row.step() ? account_in(row.view(0)) : std::string();
+}
+
 Json Vault::add(std::string_view prefix, std::string_view kind, const Json& members,
                 std::string_view parent) {
   const std::int64_t number = database_.integer("SELECT coalesce(max(number), 0) FROM objects") + 1;
@@ -61,7 +75,7 @@ Json Vault::add(std::string_view prefix, std::string_view kind, const Json& memb
           .substr(0, 24);
   Json object{{"id", id}, {"object", kind}, {"created", now_s()}};
   object.update(members);
-  database_.run("INSERT INTO objects VALUES (?1, ?2, ?3, ?4, ?5, ?6)", number, id, kind,
+  database_.run("INSERT INTO objects VALUES (?1, ?2, ?3, ?4, ?5, ?6)", number, id, in_account(kind),
                 parent.empty() ? std::string_view("") : parent, ran_us(), rpc::text_of(object));
   return object;
 }
@@ -87,7 +101,10 @@ Json Vault::child_of(std::string parent, std::string kind) {
 
 Json Vault::find(std::string_view id, std::string_view kind) {
   store::Query row = database_.query("SELECT kind, json FROM objects WHERE id = ?1", id);
-  return row.step() && (kind.empty() || row.view(0) == kind) ? rpc::parse(row.view(1)) : Json();
+  return row.step() && (kind.empty() ? account_in(row.view(0)) == account_
+                                     : row.view(0) == in_account(kind))
+             ? rpc::parse(row.view(1))
+             : Json();
 }
 
 Json Vault::get(const std::string& id, std::string_view kind, std::string_view parameter) {
@@ -121,14 +138,14 @@ store::Query Vault::choose(const Choice& choice) {
           "made_us <= ?4 AND ") +
       (choice.parent ? "parent = ?5 AND parent <> ''" : "?5 = ''") + " ORDER BY number" +
       (choice.from_oldest ? "" : " DESC");
-  return database_.query(sql, choice.kind, choice.older_than, choice.newer_than,
+  return database_.query(sql, in_account(choice.kind), choice.older_than, choice.newer_than,
                          choice.made_until_us, choice.parent.value_or(""));
 }
 
 std::optional<KeptAnswer> Vault::answer_under(std::string_view key, std::int64_t kept_us) {
   store::Query row =
       database_.query("SELECT request, status, body FROM answers WHERE key = ?1 AND made_us > ?2",
-                      key, ran_us() - kept_us);
+                      in_account(key), ran_us() - kept_us);
   if (!row.step()) {
     return std::nullopt;
   }
@@ -136,8 +153,8 @@ std::optional<KeptAnswer> Vault::answer_under(std::string_view key, std::int64_t
 }
 
 void Vault::keep(std::string_view key, const KeptAnswer& answer) {
-  database_.run("INSERT OR REPLACE INTO answers VALUES (?1, ?2, ?3, ?4, ?5)", key, answer.request,
-                static_cast<std::int64_t>(answer.status), answer.body, ran_us());
+  database_.run("INSERT OR REPLACE INTO answers VALUES (?1, ?2, ?3, ?4, ?5)", in_account(key),
+                answer.request, static_cast<std::int64_t>(answer.status), answer.body, ran_us());
 }
 
 Task Vault::plan(std::string what, std::string id, std::int64_t after_us) {

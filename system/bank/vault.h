@@ -50,6 +50,13 @@ class Vault {
   std::int64_t now_s() const;  // Unix time
   void note_time();            // in each transaction
 
+  // Objects and keys belong to one account: the merchant's own, whose name is empty, or a connected
+  // one (the header Stripe-Account). All functions below see only those of the chosen one. Choose
+  // it again after each suspension.
+  void choose_account(std::string account) { account_ = std::move(account); }
+  const std::string& account() const { return account_; }
+  std::string account_of(std::string_view id);
+
   // An object with `id`, `object` and `created`, and then `members`. It is stored.
   Json add(std::string_view prefix, std::string_view kind, const Json& members,
            std::string_view parent = {});
@@ -76,6 +83,10 @@ class Vault {
   std::vector<Task> tasks();
 
  private:
+  // As it is stored, which is with the name of a connected account before it.
+  std::string in_account(std::string_view kind_or_key) const;
+
+  std::string account_;
   env::Env& env_;
   store::Database database_;
   const std::uint64_t seed_;

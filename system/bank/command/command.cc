@@ -39,6 +39,8 @@ struct BankChoice {
   std::int64_t funds = 0;
   std::string api_version = BankOptions().api_version;
   bool reports = false;
+  bool has_brief_answers = false;
+  std::vector<std::string> event_types;
 };
 
 std::string list_of_faults() {
@@ -89,6 +91,8 @@ BankOptions bank_options(const BankChoice& choice, real::Network& network) {
   options.requests_per_s = choice.rate;
   options.funds = choice.funds;
   options.api_version = choice.api_version;
+  options.has_brief_answers = choice.has_brief_answers;
+  options.event_types = choice.event_types;
   options.is_durable = !choice.data.empty();
   options.seed = input::natural(choice.seed, "--seed");
   options.random = [random = choice.random, seed = options.seed,
@@ -172,6 +176,11 @@ void add_command(CLI::App& program, SeededChoice random, std::function<int()>& a
   bank->add_flag("--report", choice->reports,
                  "At the end, say what looks paid twice; then the exit code is 1");
   add("--events", choice->events, "URL to which events are sent");
+  bank->add_option("--events-only", choice->event_types,
+                   "Send only events of these types, such as payment_intent.*,charge.refunded")
+      ->delimiter(',');
+  // So that the traces of release 0.3.0 replay.
+  bank->add_flag("--brief-answers", choice->has_brief_answers)->group("");
   add("--events-secret", choice->event_secret, "Signs them")->check([](const std::string& secret) {
     return secret.empty() ? "it is empty" : "";
   });
