@@ -1,5 +1,7 @@
 #include "simnet/address.h"
 
+#include <algorithm>
+
 #include "simnet/host.h"
 #include "simnet/world.h"
 
@@ -14,8 +16,12 @@ HostId host_at(const Host& from, const boost::asio::ip::address& address) {
   }
   const std::uint32_t number = address.to_v4().to_uint();
   const HostId host = number & 0xffffffU;
-  const bool exists = host != 0 && host <= from.world().hosts().size();
-  return (number >> 24) == 10 && exists ? host : 0;
+  const auto& hosts = from.world().hosts();
+  if (host != 0 && host <= hosts.size() && hosts[host - 1]->address() == address.to_v4()) {
+    return host;
+  }
+  const auto found = std::ranges::find(hosts, address.to_v4(), &Host::address);
+  return found == hosts.end() ? 0 : (*found)->id();
 }
 
 bool is_own_address(const Host& host, const boost::asio::ip::address& address) {

@@ -1,5 +1,5 @@
-// Addresses: host number n, from 1, has 10.x.y.z with n = x * 65536 + y * 256 + z. 127.0.0.0/8 is
-// the host itself. IPv4 only.
+// Addresses: host number n, from 1, has 10.x.y.z with n = x * 65536 + y * 256 + z, unless it is
+// given another (Host::set_address). 127.0.0.0/8 is the host itself. IPv4 only.
 #pragma once
 
 #include <netinet/in.h>

@@ -33,6 +33,10 @@ DiskStatus Disk::open(std::string_view file, OpenMode mode, DiskHandle& into) {
     }
   }
   invariant(found->second.live != nullptr, "a handle is of a file that exists");
+  if (detail::StoredFile& stored = *found->second.live; !observed_) {
+    stored.opener = stored.opener == nullptr ? this : stored.opener;
+    stored.has_several_openers = stored.has_several_openers || stored.opener != this;
+  }
   into.close();
   into.disk_ = this;
   into.file_ = found->second.live;
@@ -124,8 +128,12 @@ void Disk::power_loss(const Draw& draw) {
       continue;
     }
     detail::StoredFile& file = *it->second.live;
+    if (file.belongs_to_other_than(*this)) {
+      ++it;
+      continue;
+    }
     file.unsynced_since = 0;
-    if (keeps_content_ && keeps_content_(it->first)) {
+    if (file.has_several_openers || (keeps_content_ && keeps_content_(it->first))) {
       sync_content_of(file);
     }
     for (const std::uint32_t sector :

@@ -67,6 +67,16 @@ class Disk {
     keeps_content_ = std::move(test);
   }
 
+  // For folders that several hosts share. These are no calls: they take no time and never fail.
+  //
+  // Gives `name` durably to the very file that `other` has as `other_name`, or removes the name if
+  // it has none. A power loss takes unsynced data of such a file only if no other disk has opened
+  // it.
+  void adopt(std::string_view name, const Disk& other, std::string_view other_name);
+  void make_names_durable();
+  // A handle of the same file, which no crash of the other disk makes stale.
+  DiskHandle handle_like(const DiskHandle& other);
+
   // Failures. REQUIRES: not called from inside a hook.
   void process_crash();
   void power_loss(const Draw& draw);

@@ -187,8 +187,11 @@ DiskStatus DiskHandle::reserved(bool& answer) {
 }
 
 std::size_t DiskHandle::names() const {
-  return file_->was_linked ? disk_->names_of(*file_).size()
-                           : disk_->image(file_->name) == &file_->image ? 1 : 0;
+  const bool has_latest_name = disk_->image(file_->name) == &file_->image;
+  if (file_->was_linked || (file_->is_shared && !has_latest_name)) {
+    return disk_->names_of(*file_).size();
+  }
+  return has_latest_name ? 1 : 0;
 }
 
 DiskHandle DiskHandle::duplicate() const {

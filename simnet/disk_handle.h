@@ -41,6 +41,14 @@ struct StoredFile {
   std::uint64_t written_in = 0;  // the epoch of the last write
   std::uint64_t unsynced_since = 0;  // the first pass of write-back that found it so; 0: none
   std::weak_ptr<VfsShm> shm;  // lives as long as a handle uses it
+  bool is_shared = false;     // other disks have it too (Disk::adopt)
+  const Disk* opener = nullptr;  // the first through which a process has opened it
+  bool has_several_openers = false;
+
+  // Whether its unsynced data is in the page cache of another disk's host alone.
+  bool belongs_to_other_than(const Disk& disk) const {
+    return is_shared && !has_several_openers && opener != nullptr && opener != &disk;
+  }
 };
 
 }  // namespace detail
@@ -78,6 +86,9 @@ class DiskHandle {
   const std::string& name() const { return file_->name; }  // the latest that it had
   std::size_t names() const;  // how many it has
   DiskHandle duplicate() const;
+  bool is_shared() const { return file_->is_shared; }
+  // Whether a process of another disk's host was the first to open it.
+  bool is_from_other_disk() const { return file_->opener != nullptr && file_->opener != disk_; }
   // The memory that handles of the same file share until a crash; null if this handle is stale.
   std::shared_ptr<VfsShm> shared_memory();
 

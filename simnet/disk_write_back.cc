@@ -18,7 +18,7 @@ void Disk::write_back(unsigned passes) {
     detail::StoredFile* const file = entry.live.get();
     const bool is_unsynced = file != nullptr && (!file->image.has_durable_content() ||
                                                  file->image.has_pending_truncation());
-    if (is_unsynced && is_due(file->unsynced_since)) {
+    if (is_unsynced && !file->belongs_to_other_than(*this) && is_due(file->unsynced_since)) {
       sync_content_of(*file);
     }
   }

@@ -68,7 +68,9 @@ class Host {
   UdpStack& udp() { return udp_; }
   CallFaults& network_calls() { return network_calls_; }
   CallFaults& disk_calls() { return disk_calls_; }  // for DiskFaults::fails
-  asio::ip::address_v4 address() const { return address_of(id_); }
+  asio::ip::address_v4 address() const { return address_; }
+  // In place of address_of(id()). REQUIRES: no process has started, and no other host keeps it.
+  void set_address(asio::ip::address_v4 address) { address_ = address; }
 
   void set_program(Program program) { program_ = std::move(program); }
   // How long the host stays down after its process has ended by itself (request_stop, an
@@ -216,6 +218,7 @@ class Host {
   static constexpr std::size_t kHot_bytes = 320;
 
   const HostOptions options_;
+  asio::ip::address_v4 address_ = address_of(id_);
   Clock clock_;
   std::unique_ptr<Disk> disk_;
   Program program_;

@@ -38,7 +38,7 @@ Names::Addresses Names::from_zone(std::string_view name) const {
     return found->second;
   }
   const Host* host = world_.find(name);
-  return host != nullptr ? Addresses{address_of(host->id())} : Addresses{};
+  return host != nullptr ? Addresses{host->address()} : Addresses{};
 }
 
 Names::Answer Names::look_up(HostId asking, std::string_view name) {

@@ -163,8 +163,7 @@ stream_socket::endpoint_type stream_socket::local_for(const endpoint_type& to) c
   Host& host = context_->host();
   endpoint_type local = bound_ ? *bound_ : endpoint_type(protocol_type::v4(), 0);
   if (local.address().is_unspecified()) {
-    local.address(to.address().is_loopback() ? to.address()
-                                             : asio::ip::address(address_of(host.id())));
+    local.address(to.address().is_loopback() ? to.address() : asio::ip::address(host.address()));
   }
   if (local.port() == 0) {
     local.port(host.tcp().ephemeral_port());

@@ -156,8 +156,8 @@ void UdpStack::receive(std::uint32_t from, Packet&& packet) {
   if (!known->any_address_ && known->loopback_ != packet.loopback) {
     return;
   }
-  const std::uint32_t sender =
-      packet.loopback ? std::uint32_t{INADDR_LOOPBACK} : address_of(from).to_uint();
+  const std::uint32_t sender = packet.loopback ? std::uint32_t{INADDR_LOOPBACK}
+                                               : host().world().host(from).address().to_uint();
   known->arrived({std::move(packet.bytes), {sender, packet.source_port}});
 }
 
