@@ -16,6 +16,11 @@ inline std::string folder_name(const std::string& path) {
 // An empty file with this ending says that a guest has removed a file of the real machine.
 inline constexpr char kRemoved[] = "\x01removed";
 
+// Whether `path` is `folder`, or lies below it.
+inline bool is_within(std::string_view path, std::string_view folder) {
+  return path.starts_with(folder) && (path.size() == folder.size() || path[folder.size()] == '/');
+}
+
 inline std::string parent_of(const std::string& path) {
   return std::filesystem::path(path).parent_path();
 }

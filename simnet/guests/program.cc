@@ -5,6 +5,7 @@
 #include <cstdio>
 
 #ifdef DRAWPROOF_KERNEL
+#include "simnet/guests/kernel/files/shared_folders.h"
 #include "simnet/guests/kernel/kernel.h"
 #include "simnet/guests/kernel/memory/images.h"
 #endif
@@ -38,6 +39,8 @@ std::shared_ptr<Started> start_program(simnet::Host& host, const Program& progra
 
 std::string_view assertion_library() { return content_of(kernel::Image::voidstar); }
 
+std::shared_ptr<SharedFolders> make_shared_folders() { return std::make_shared<SharedFolders>(); }
+
 #else
 
 std::shared_ptr<Started> start_program(simnet::Host& /*host*/, const Program& /*program*/) {
@@ -45,6 +48,8 @@ std::shared_ptr<Started> start_program(simnet::Host& /*host*/, const Program& /*
 }
 
 std::string_view assertion_library() { return {}; }
+
+std::shared_ptr<SharedFolders> make_shared_folders() { return nullptr; }
 
 #endif
 

@@ -7,6 +7,7 @@
 #include <map>
 #include <memory>
 #include <optional>
+#include <set>
 #include <span>
 #include <string>
 #include <vector>
@@ -29,6 +30,35 @@ struct Container {
 
 // Docker's default, with one bit for each of capabilities(7).
 inline constexpr std::uint64_t kDefaultCapabilities = 0xa804'25fb;
+
+// What a guest sees of a real file, in place of what this machine says.
+struct FileAttributes {
+  unsigned user = 0;
+  unsigned group = 0;
+  std::optional<unsigned> permissions = {};  // null: those of the real file
+};
+
+// What the guests of one world need to see each other's files (kernel/files/shared_folders.h).
+class SharedFolders;
+std::shared_ptr<SharedFolders> make_shared_folders();
+
+// Stands between a guest and a connection that it makes, as a proxy on its own machine would. It
+// takes no time.
+class Tunnel {
+ public:
+  struct Output {
+    std::string to_guest;
+    std::string to_peer;
+    std::string failure = {};  // what has gone wrong, for Program::on_gap
+  };
+
+  virtual ~Tunnel() = default;
+  virtual std::uint16_t peer_port() const = 0;  // in place of the one that the guest has named
+  virtual Output from_guest(std::string_view bytes) = 0;
+  // These return bytes for the guest.
+  virtual std::string from_peer(std::string_view bytes) = 0;
+  virtual std::string peer_ends() = 0;
+};
 
 struct Program {
   std::string file;                         // a program, a script, or a module (guest.cmake)
@@ -92,6 +122,21 @@ struct Program {
   std::function<bool(simnet::Host&)> holds_sockets = {};
   // Called before a process tries to take a record lock. May be empty.
   std::function<void(simnet::Host&, const std::shared_ptr<LockAttempt>&)> before_lock = {};
+  // Folders that each start finds empty, as with tmpfs(5).
+  std::set<std::string> memory_folders = {};
+  // Asked for each real file that it looks at. Null: it belongs to `user`. May be empty.
+  std::function<std::optional<FileAttributes>(const std::string& real_path)> attributes_of = {};
+  // Asked for each regular one. Null: it sees the real content. May be empty.
+  std::function<std::optional<std::string>(const std::string& path, const std::string& real_path)>
+      content_of = {};
+  // For some of `mounts`, the name of what is mounted there. It sees the changes of all guests with
+  // the same `shared_folders` that mount this name, or one with "/" and more behind it.
+  std::map<std::string, std::string> shared_mounts = {};
+  std::shared_ptr<SharedFolders> shared_folders = {};
+  // Asked for each connection that it makes. Null: it has none. May be empty.
+  std::function<std::unique_ptr<Tunnel>(simnet::HostId peer, std::uint16_t port)> tunnel_to = {};
+  // Called with each name or address that it asks for, and that no host has. May be empty.
+  std::function<void(const std::string& name)> on_unknown_host = {};
 };
 
 // Whether this entry of World::aborts() is about a guest that had to be stopped.
@@ -121,6 +166,20 @@ class Started {
   };
   // As execute(), without a time limit. Call the result when there is new input.
   virtual std::function<void()> attach(std::vector<std::string> /*command*/, Streams /*streams*/,
+                                       std::function<void(int code)> on_end) {
+    on_end(127);
+    return [] {};
+  }
+  // A further process, and how it differs from the first one.
+  struct Command {
+    std::vector<std::string> words;
+    std::vector<std::string> environment = {};  // further entries
+    std::string folder = {};                    // empty: the same
+    std::optional<std::pair<unsigned, unsigned>> user_and_group = {};
+  };
+  // As attach(), without input. Call the result to kill it and its children.
+  virtual std::function<void()> launch(Command /*command*/,
+                                       std::function<void(std::string_view)> /*on_output*/,
                                        std::function<void(int code)> on_end) {
     on_end(127);
     return [] {};

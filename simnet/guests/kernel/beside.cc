@@ -19,8 +19,8 @@ std::shared_ptr<Device> Kernel::device_of(Streams streams, bool can_wait) {
   return std::make_shared<Device>(behaviour, "/dev/null", files.status("/dev/null"));
 }
 
-void Kernel::start_beside(Texts command, const std::shared_ptr<Device>& streams,
-                          std::optional<Duration> patience, std::function<void(int code)> on_end) {
+int Kernel::start_beside(const Command& command, const std::shared_ptr<Device>& streams,
+                         std::optional<Duration> patience, std::function<void(int code)> on_end) {
   constexpr int kCannotStart = 127;
   const auto fail = [&](const std::string& why) {
     streams->behaviour.write(why);
@@ -28,8 +28,17 @@ void Kernel::start_beside(Texts command, const std::shared_ptr<Device>& streams,
   };
   try {
     const Observed unhindered(machine.disk());
-    const Executable executable = executable_of(std::move(command));
+    const Executable executable = executable_of(command);
+    const std::shared_ptr<Folder> folder =
+        command.folder.empty() ? nullptr : files.open_folder(files.resolve("/", command.folder));
     Process& process = processes.emplace_back(*this);
+    process.working_folder = folder ? folder : process.working_folder;
+    if (command.user_and_group) {
+      const auto [user, group] = *command.user_and_group;
+      process.user = {user, user, user};
+      process.group = {group, group, group};
+      process.other_groups = {group};
+    }
     while (!process.descriptors.has(STDERR_FILENO)) {
       process.descriptors.add(streams, 0);
     }
@@ -40,11 +49,13 @@ void Kernel::start_beside(Texts command, const std::shared_ptr<Device>& streams,
       });
     }
     process.execute(process.add_thread(process.id, {}), executable);
+    return process.id;
   } catch (const BadProgram& bad) {
     fail(bad.why);
   } catch (const Failure& failure) {
     fail(::strerror(failure.error));
   }
+  return 0;
 }
 
 void Kernel::execute(Texts command, Duration patience, OnEnd on_end) {
@@ -59,7 +70,7 @@ void Kernel::execute(Texts command, Duration patience, OnEnd on_end) {
           output->append(text.substr(0, kOutput_bytes - output->size()));
         };
         const Observed unhindered(machine.disk());
-        start_beside(command,
+        start_beside({.words = command},
                      device_of({.read = [](std::span<char>) { return 0; }, .write = keep}, false),
                      patience, [on_end, output](int code) { on_end(code, *output); });
       });
@@ -72,12 +83,31 @@ std::function<void()> Kernel::attach(Texts command, Streams streams,
                              on_end = std::move(on_end), device] {
     const Observed unhindered(machine.disk());
     *device = device_of(streams, true);
-    start_beside(command, *device, std::nullopt, on_end);
+    start_beside({.words = command}, *device, std::nullopt, on_end);
   });
   return [this, device] {
     machine.at(machine.now(), [device] {
       if (*device) {
         (*device)->announce(POLLIN);
+      }
+    });
+  };
+}
+
+std::function<void()> Kernel::launch(Command command,
+                                     std::function<void(std::string_view)> on_output,
+                                     std::function<void(int code)> on_end) {
+  const auto group = std::make_shared<int>(0);
+  machine.at(machine.now(), [this, command = std::move(command), on_output = std::move(on_output),
+                             on_end = std::move(on_end), group] {
+    const Observed unhindered(machine.disk());
+    const Streams streams{.read = [](std::span<char>) { return 0; }, .write = on_output};
+    *group = start_beside(command, device_of(streams, false), std::nullopt, on_end);
+  });
+  return [this, group] {
+    machine.at(machine.now(), [this, group] {
+      if (*group != 0) {
+        send_signal(*this, nullptr, -*group, signal_from(nullptr, SIGKILL));
       }
     });
   };

@@ -90,15 +90,41 @@ void Kernel::note_network_use() const {
   }
 }
 
+void Kernel::note_unknown_host(const std::string& name) const {
+  if (program->on_unknown_host) {
+    lift_counter_ban();
+    program->on_unknown_host(name);
+  }
+}
+
+std::pair<FileLocks&, ino_t> Kernel::locks_of(OpenFile& file) {
+  if (const std::optional<ino_t> number = files.shared_number_of(file)) {
+    return {program->shared_folders->locks, *number};
+  }
+  return {locks, file.status().st_ino};
+}
+
+bool Kernel::has_locks(const void* owner) const {
+  return locks.has_any(owner) ||
+         (program->shared_folders && program->shared_folders->locks.has_any(owner));
+}
+
 bool Kernel::holds_sockets() const {
   lift_counter_ban();
   return program->holds_sockets && program->holds_sockets(machine.host());
 }
 
 // As execvp(3).
-Executable Kernel::executable_of(Texts command) {
-  const Texts environment = program->environment ? *program->environment : real_environment();
-  const std::string folder = files.resolve("/", "/" + program->folder);
+Executable Kernel::executable_of(Command given) {
+  Texts& command = given.words;
+  Texts environment = program->environment ? *program->environment : real_environment();
+  for (const std::string& added : given.environment) {
+    const std::string name = added.substr(0, added.find('=') + 1);
+    std::erase_if(environment, [&](const std::string& entry) { return entry.starts_with(name); });
+    environment.push_back(added);
+  }
+  const std::string folder =
+      files.resolve("/", "/" + (given.folder.empty() ? program->folder : given.folder));
   const auto open = [&](const std::string& path) {
     return files.open(files.resolve(folder, path), O_RDONLY);
   };
@@ -130,7 +156,7 @@ void Kernel::start() {
   command.insert(command.begin(), program->folder.empty()
                                       ? std::filesystem::absolute(program->file).string()
                                       : program->file);
-  const Executable executable = executable_of(std::move(command));
+  const Executable executable = executable_of({.words = std::move(command)});
   Process& first = processes.emplace_back(*this);
   for (const int number : {STDIN_FILENO, STDOUT_FILENO, STDERR_FILENO}) {
     first.descriptors.add(files.open(Console::path_of(number), O_RDWR), 0);

@@ -36,13 +36,20 @@ class Kernel final : public Started {
   void redraw_scheduling() override { scheduler.draw_gaps(); }
   std::function<void()> attach(Texts command, Streams streams,
                                std::function<void(int code)> on_end) override;
+  std::function<void()> launch(Command command, std::function<void(std::string_view)> on_output,
+                               std::function<void(int code)> on_end) override;
   Texts threads() const override;
   const std::string& hostname() const;
 
   // Tells Program::on_gap, once for each text.
   void note_gap(const std::string& gap);
   void note_network_use() const;
+  void note_unknown_host(const std::string& name) const;
   bool holds_sockets() const;
+
+  // The locks among which those of this file are, and its number there.
+  std::pair<FileLocks&, ino_t> locks_of(OpenFile& file);
+  bool has_locks(const void* owner) const;
 
   int next_id() { return next_id_++; }  // of a process, a thread or a segment
   Process* find(int id);                // null: none, not even a zombie
@@ -80,11 +87,12 @@ class Kernel final : public Started {
 
  private:
   void start();
-  Executable executable_of(Texts command);
+  Executable executable_of(Command command);
   // In beside.cc.
   std::shared_ptr<Device> device_of(Streams streams, bool can_wait);
-  void start_beside(Texts command, const std::shared_ptr<Device>& streams,
-                    std::optional<Duration> patience, std::function<void(int code)> on_end);
+  // Returns the id of the process; 0: it cannot start.
+  int start_beside(const Command& command, const std::shared_ptr<Device>& streams,
+                   std::optional<Duration> patience, std::function<void(int code)> on_end);
   void terminate();
   void strike(simnet::ProcessFault fault, std::uint64_t choice);
   std::string with_place(Thread& thread, const std::string& text) const;

@@ -61,8 +61,9 @@ void Process::close_locks_with_files() {
     if (!descriptors.has(uncontested_descriptor)) {
       uncontested_descriptor = -1;
     }
-    if (kernel.locks.has_any(this)) {
-      kernel.locks.release(this, file.status().st_ino);
+    if (kernel.has_locks(this)) {
+      const auto [locks, number] = kernel.locks_of(file);
+      locks.release(this, number);
     }
   };
 }

@@ -8,8 +8,7 @@
 namespace guests::kernel {
 namespace {
 
-long take_lock(Thread& thread, const Lock& wanted, bool waits) {
-  FileLocks& locks = thread.process.kernel.locks;
+long take_lock(Thread& thread, FileLocks& locks, const Lock& wanted, bool waits) {
   const auto attempt = [&]() -> long {
     if (locks.obstacle(wanted) != nullptr) {
       return waits && wanted.process > 0 && locks.would_deadlock(wanted) ? -EDEADLK : -EAGAIN;
@@ -28,11 +27,11 @@ long take_lock(Thread& thread, const Lock& wanted, bool waits) {
 }
 
 // For F_SETLK. Program::before_lock may delay it.
-long try_record_lock(Thread& thread, OpenFile& file, const Lock& wanted) {
+long try_record_lock(Thread& thread, OpenFile& file, FileLocks& locks, const Lock& wanted) {
   Process& process = thread.process;
   const auto& tell = process.kernel.program->before_lock;
   if (!tell || wanted.type == F_UNLCK) {
-    return take_lock(thread, wanted, false);
+    return take_lock(thread, locks, wanted, false);
   }
   const auto attempt =
       std::make_shared<LockAttempt>(LockAttempt{.file = file.description(),
@@ -47,26 +46,27 @@ long try_record_lock(Thread& thread, OpenFile& file, const Lock& wanted) {
     next = process.machine.after(std::chrono::milliseconds(1));
     thread.wait_unless_killed(next, [] { return false; });
   }
-  const long result = take_lock(thread, wanted, false);
+  const long result = take_lock(thread, locks, wanted, false);
   attempt->was_refused = result != 0;
   return result;
 }
 
 // It lasts until the last descriptor of the open file is closed.
-Lock lock_of_open_file(Process& process, OpenFile& file) {
-  file.release_locks = [&locks = process.kernel.locks, &file] { locks.release(&file); };
-  return {file.status().st_ino, &file};
+Lock lock_of_open_file(FileLocks& locks, ino_t number, OpenFile& file) {
+  file.release_locks = [&locks, &file] { locks.release(&file); };
+  return {number, &file};
 }
 
 long lock_whole_file(Thread& thread, int number, int operation) {
   const int kind = operation & ~LOCK_NB;
   require(kind == LOCK_SH || kind == LOCK_EX || kind == LOCK_UN, EINVAL);
   const std::shared_ptr<OpenFile> file = thread.process.descriptors.at(number).file;
-  Lock wanted = lock_of_open_file(thread.process, *file);
+  const auto [locks, inode] = thread.process.kernel.locks_of(*file);
+  Lock wanted = lock_of_open_file(locks, inode, *file);
   wanted.is_flock = true;
-  thread.process.kernel.locks.set(wanted);  // a conversion gives up the old lock first
+  locks.set(wanted);  // a conversion gives up the old lock first
   wanted.type = kind == LOCK_SH ? F_RDLCK : kind == LOCK_EX ? F_WRLCK : F_UNLCK;
-  return take_lock(thread, wanted, (operation & LOCK_NB) == 0);
+  return take_lock(thread, locks, wanted, (operation & LOCK_NB) == 0);
 }
 
 void set_range(Lock& lock, OpenFile& file, const struct flock& asked) {
@@ -92,23 +92,25 @@ long lock_records(Thread& thread, int number, int command, Address at) {
   Process& process = thread.process;
   const std::shared_ptr<OpenFile> file = process.descriptors.at(number).file;
   auto asked = process.memory->read<struct flock>(at);
-  Lock wanted = command >= F_OFD_GETLK ? lock_of_open_file(process, *file)
-                                       : Lock{file->status().st_ino, &process, process.id};
+  const auto [locks, inode] = process.kernel.locks_of(*file);
+  Lock wanted = command >= F_OFD_GETLK ? lock_of_open_file(locks, inode, *file)
+                                       : Lock{inode, &process, process.id};
   set_range(wanted, *file, asked);
   if (command != F_GETLK && command != F_OFD_GETLK) {
     // A read lock needs a descriptor that can read, and a write lock one that can write.
     require(wanted.type == F_UNLCK ||
                 (file->flags & O_ACCMODE) != (wanted.type == F_RDLCK ? O_WRONLY : O_RDONLY),
             EBADF);
-    const bool is_uncontested = command == F_SETLK && (file->flags & O_ACCMODE) == O_RDWR &&
-                                process.kernel.processes.size() == 1 &&
-                                process.kernel.locks.has_all(&process) &&
-                                process.kernel.locks.awaited.empty();
+    const bool is_uncontested =
+        command == F_SETLK && (file->flags & O_ACCMODE) == O_RDWR &&
+        &locks == &process.kernel.locks && process.kernel.processes.size() == 1 &&
+        process.kernel.locks.has_all(&process) && process.kernel.locks.awaited.empty();
     process.uncontested_descriptor = is_uncontested ? number : -1;
-    return command == F_SETLKW || command == F_OFD_SETLKW ? take_lock(thread, wanted, true)
-                                                          : try_record_lock(thread, *file, wanted);
+    return command == F_SETLKW || command == F_OFD_SETLKW
+               ? take_lock(thread, locks, wanted, true)
+               : try_record_lock(thread, *file, locks, wanted);
   }
-  const Lock* const held = process.kernel.locks.obstacle(wanted);
+  const Lock* const held = locks.obstacle(wanted);
   asked.l_type = held == nullptr ? short{F_UNLCK} : held->type;
   if (held != nullptr) {
     asked.l_whence = SEEK_SET;

@@ -56,7 +56,7 @@ long sync_mapping(Process& process, Address at, std::size_t bytes, int flags) {
   require(process.memory->has(at, bytes), ENOMEM);
   const Memory::Area* const area = process.memory->area_at(at);
   const auto mapped = std::dynamic_pointer_cast<MappedFile>(area ? area->object : nullptr);
-  return mapped && (flags & MS_SYNC) != 0 ? mapped->file->sync() : 0;
+  return mapped && (flags & MS_SYNC) != 0 ? mapped->sync() : 0;
 }
 
 }  // namespace

@@ -3,7 +3,9 @@
 #include <elf.h>
 
 #include <climits>
+#include <ranges>
 
+#include "simnet/digest.h"
 #include "simnet/guests/disk_names.h"
 #include "simnet/guests/program.h"
 
@@ -35,10 +37,9 @@ FileSystem::FileSystem(Machine machine, const Program& program, MakeUp make_up,
   options.ordered_names = program.sync_keeps_name;
   disk_.disk.set_options(options);
   lower_.on_open = program.on_real_file;
-  for (const auto& [path, real_path] : program.mounts) {
-    lower_.mount(place_for(path), real_path);
-    known_folders_.clear();
-  }
+  lower_.attributes_of = program.attributes_of;
+  lower_.content_of = program.content_of;
+  mount_all(program);
   for (const auto& [path, sink] : program.sinks) {
     const Device::Behaviour device{.read = [](std::span<char>) { return 0; },
                                    .write = std::bind_front(sink, std::ref(machine.host())),
@@ -58,6 +59,63 @@ FileSystem::FileSystem(Machine machine, const Program& program, MakeUp make_up,
             path.ends_with('/') ? S_IFDIR | 0755 : installed_mode(content));
   }
   install_folder(program.folder + "/");
+}
+
+void FileSystem::mount_all(const Program& program) {
+  std::map<std::string, std::string> mounts = program.mounts;
+  for (const std::string& path : program.memory_folders) {
+    mounts[path].clear();
+  }
+  std::map<std::string, std::string> sources;
+  for (const auto& [written, real_path] : mounts) {
+    const std::string path = place_for(written);
+    lower_.mount(path, real_path);
+    known_folders_.clear();
+    const auto source = program.shared_mounts.find(written);
+    sources[path] = source == program.shared_mounts.end() ? "" : source->second;
+    if (!program.memory_folders.empty()) {
+      is_in_memory_[path] = program.memory_folders.contains(written);
+    }
+    if (program.memory_folders.contains(written)) {
+      install(folder_name(path), "", S_IFDIR | S_ISVTX | 0777);
+    }
+  }
+  if (!program.shared_folders || program.shared_mounts.empty()) {
+    return;
+  }
+  const auto on_change = [this](const std::string& name) {
+    known_folders_.clear();
+    lower_.outdate(name);
+  };
+  inotifies.shared = &shared_.emplace(*program.shared_folders, std::move(sources), disk_.disk,
+                                      inotifies, on_change);
+  disk_.mappings.shared = program.shared_folders.get();
+  known_folders_.clear();
+  for (const auto& [written, real_path] : mounts) {
+    place_for(written);  // a shared folder may lack the way to a mount below it
+  }
+}
+
+void FileSystem::publish(const std::string& path) {
+  if (shared_) {
+    shared_->publish(path);
+  }
+}
+
+std::optional<ino_t> FileSystem::shared_number_of(OpenFile& file) {
+  if (!shared_) {
+    return std::nullopt;
+  }
+  if (auto* const on_disk = dynamic_cast<DiskFile*>(&file)) {
+    return on_disk->handle.is_shared() ? std::optional(on_disk->notes().number) : std::nullopt;
+  }
+  const std::string name = shared_->common_name(file.description());
+  return name.empty() ? std::nullopt : std::optional<ino_t>(simnet::hash_bytes(name));
+}
+
+bool FileSystem::is_of_other_host(const std::string& path) {
+  const Observed observed(disk_.disk);
+  return shared_ && on_disk(path) && open_on_disk(path, false)->handle.is_from_other_disk();
 }
 
 std::string FileSystem::resolve(const std::string& folder, std::string_view path, LastLink last) {
@@ -98,6 +156,11 @@ std::string FileSystem::resolve(const std::string& folder, std::string_view path
 }
 
 Mount& FileSystem::mount_of(const std::string& path) {
+  for (const auto& [folder, is_in_memory] : std::views::reverse(is_in_memory_)) {
+    if (path.size() > folder.size() && is_within(path, folder)) {
+      return is_in_memory ? memory_ : disk_;
+    }
+  }
   return path.starts_with("/dev/shm/") ? memory_ : disk_;
 }
 
@@ -157,12 +220,15 @@ std::vector<std::string> FileSystem::names_in(const std::string& folder) {
 }
 
 // It counts as having been there always: it takes no time, and no fault strikes it.
-void FileSystem::install(const std::string& name, std::string_view content, mode_t mode) {
+void FileSystem::install(const std::string& name, std::string_view content, mode_t mode,
+                         std::optional<Owner> owner) {
   if (!on_disk(name)) {
     const Observed observed(disk_.disk);
     const auto file = open_on_disk(name, true);
     file->write_at(content, 0);
     file->notes().mode = mode;
+    file->notes().user = owner.value_or(disk_.owner).user;
+    file->notes().group = owner.value_or(disk_.owner).group;
     succeed(file->handle.sync());
   }
 }
@@ -188,18 +254,24 @@ std::string FileSystem::place_for(const std::string& written) {
 }
 
 void FileSystem::copy_to_disk(const std::string& path) {
-  const mode_t mode = status(path).st_mode;
-  if (S_ISDIR(mode) || on_disk(path)) {
-    install(S_ISDIR(mode) ? folder_name(path) : path, "", mode);
+  const struct stat found = status(path);
+  const mode_t mode = found.st_mode;
+  const Owner owner{found.st_uid, found.st_gid};
+  if (on_disk(S_ISDIR(mode) ? folder_name(path) : path)) {
+    return;
+  }
+  if (S_ISDIR(mode)) {
+    install(folder_name(path), "", mode, owner);
   } else if (S_ISLNK(mode)) {
-    install(path, lower_.target_of(path), mode);
+    install(path, lower_.target_of(path), mode, owner);
   } else {
     require(S_ISREG(mode), EACCES);
     const auto real = std::static_pointer_cast<RegularFile>(lower_.open(path, O_RDONLY));
     std::string content(real->available(), '\0');
     require(real->read_at(content, 0) == std::ssize(content), EIO);
-    install(path, content, mode);
+    install(path, content, mode, owner);
   }
+  publish(path);
 }
 
 void FileSystem::note_change(const std::string& path) {
@@ -243,6 +315,7 @@ std::shared_ptr<DiskFile> FileSystem::make(const std::string& path, mode_t mode,
     succeed(made->handle.sync_content());
   }
   note_change(path);
+  publish(path);
   inotifies.tell(path, IN_CREATE);
   return made;
 }
@@ -286,6 +359,9 @@ std::shared_ptr<OpenFile> FileSystem::open(const std::string& path, int flags) {
     copy_to_disk(path);
   }
   if (S_ISFIFO(found.st_mode)) {
+    if (is_of_other_host(path)) {
+      throw Refusal{"for a named pipe that another machine has made"};
+    }
     std::weak_ptr<Pipe>& named = named_pipes_[found.st_ino];
     const std::shared_ptr<Pipe> pipe =
         named.expired() ? std::make_shared<Pipe>(found) : named.lock();
@@ -306,6 +382,7 @@ void FileSystem::link(const std::string& from, const std::string& to) {
   copy_to_disk(from);
   succeed(mount_of(to).disk.link(from, to));
   note_change(to);
+  publish(to);
   inotifies.tell(to, IN_CREATE);
 }
 
@@ -321,6 +398,7 @@ void FileSystem::remove(const std::string& path, bool is_folder) {
   }
   mark_removed(path);
   note_change(path);
+  publish(path);
   inotifies.tell_removed(path, removed);
 }
 
@@ -358,6 +436,8 @@ void FileSystem::rename(const std::string& from, const std::string& to) {
   }
   note_change(from);
   note_change(to);
+  publish(from);
+  publish(to);
   inotifies.tell_renamed(from, to, replaced);
 }
 

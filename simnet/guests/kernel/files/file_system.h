@@ -1,7 +1,7 @@
 // The files that the processes of a host see by their names: those of its disk, and below them the
 // lower files, which they can only read. A real file is copied to the disk before it is changed.
-// /dev/shm is a disk of its own, which each start finds empty. Unless a function says otherwise,
-// paths are as resolve() returns them.
+// /dev/shm and Program::memory_folders are a disk of their own, which each start finds empty.
+// Unless a function says otherwise, paths are as resolve() returns them.
 #pragma once
 
 #include <set>
@@ -10,6 +10,7 @@
 #include "simnet/guests/kernel/files/lower_files.h"
 #include "simnet/guests/kernel/files/mount.h"
 #include "simnet/guests/kernel/files/pipe.h"
+#include "simnet/guests/kernel/files/shared_folders.h"
 
 namespace guests {
 struct Program;
@@ -56,17 +57,24 @@ class FileSystem {
   // To change them. Valid until the next call.
   simnet::FileNotes& notes(const std::string& path);
   void sync_all();
+  // Equal on all hosts for one file of a shared folder. Null: it is in none.
+  std::optional<ino_t> shared_number_of(OpenFile& file);
+  // Whether another host has made the socket or named pipe.
+  bool is_of_other_host(const std::string& path);
   // Takes what was stored through mappings into the page cache, without a sync.
   void store_mapped_files() { disk_.mappings.store_all(); }
 
   Inotifies inotifies{[this](const std::string& path) { return find(path); }};
 
  private:
+  void mount_all(const Program& program);
+  void publish(const std::string& path);
   Mount& mount_of(const std::string& path);
   bool on_disk(const std::string& name);
   std::shared_ptr<DiskFile> open_on_disk(const std::string& name, bool create);
   std::optional<struct stat> find_below(const std::string& path);
-  void install(const std::string& name, std::string_view content, mode_t mode);
+  void install(const std::string& name, std::string_view content, mode_t mode,
+               std::optional<Owner> owner = {});
   std::string install_folder(std::string_view written);
   std::string place_for(const std::string& written);
   void copy_to_disk(const std::string& path);
@@ -79,6 +87,9 @@ class FileSystem {
   Mount disk_;
   Mount memory_;
   LowerFiles lower_;
+  // By the path of each mount, whether it is in memory. Empty if none is.
+  std::map<std::string, bool> is_in_memory_;
+  std::optional<SharedView> shared_;
   std::set<std::string> known_folders_;  // which saves resolve() most of its work
   std::vector<std::weak_ptr<Folder>> open_folders_;
   std::map<ino_t, std::weak_ptr<Pipe>> named_pipes_;

@@ -3,6 +3,8 @@
 #include <algorithm>
 #include <numeric>
 
+#include "simnet/guests/kernel/files/shared_folders.h"
+
 namespace guests::kernel {
 
 int Inotify::add_watch(ino_t file, std::uint32_t mask) {
@@ -75,7 +77,7 @@ std::shared_ptr<Inotify> Inotifies::add() {
 
 std::optional<struct stat> Inotifies::find(const std::string& path) const {
   try {
-    return all_.empty() ? std::nullopt : find_(path);
+    return all_.empty() || path.empty() ? std::nullopt : find_(path);
   } catch (const Failure&) {  // the power is cut
     return std::nullopt;
   }
@@ -98,7 +100,7 @@ void Inotifies::tell_folder(const std::string& path, const struct stat& file, st
            std::string_view(path).substr(slash + 1));
 }
 
-void Inotifies::tell(const std::string& path, std::uint32_t event) const {
+void Inotifies::tell_here(const std::string& path, std::uint32_t event) const {
   if (const std::optional<struct stat> file = find(path)) {
     tell_folder(path, *file, event);
     if (event != IN_CREATE) {
@@ -116,13 +118,13 @@ void Inotifies::tell_unlinked(const struct stat& file) const {
   }
 }
 
-void Inotifies::tell_removed(const std::string& path, const struct stat& file) const {
+void Inotifies::tell_removed_here(const std::string& path, const struct stat& file) const {
   tell_unlinked(file);
   tell_folder(path, file, IN_DELETE);
 }
 
-void Inotifies::tell_renamed(const std::string& from, const std::string& to,
-                             const std::optional<struct stat>& replaced) {
+void Inotifies::tell_renamed_here(const std::string& from, const std::string& to,
+                                  const std::optional<struct stat>& replaced) {
   if (const std::optional<struct stat> file = find(to)) {
     tell_folder(from, *file, IN_MOVED_FROM, ++last_cookie_);
     tell_folder(to, *file, IN_MOVED_TO, last_cookie_);
@@ -130,6 +132,36 @@ void Inotifies::tell_renamed(const std::string& from, const std::string& to,
       tell_unlinked(*replaced);
     }
     tell_all(file, IN_MOVE_SELF);
+  }
+}
+
+void Inotifies::tell(const std::string& path, std::uint32_t event) const {
+  tell_here(path, event);
+  if (shared != nullptr) {
+    shared->for_others([&](Inotifies& other, const SharedView::Translate& there) {
+      other.tell_here(there(path), event);
+    });
+  }
+}
+
+void Inotifies::tell_removed(const std::string& path, const struct stat& file) const {
+  tell_removed_here(path, file);
+  if (shared != nullptr) {
+    shared->for_others([&](Inotifies& other, const SharedView::Translate& there) {
+      if (!there(path).empty()) {
+        other.tell_removed_here(there(path), file);
+      }
+    });
+  }
+}
+
+void Inotifies::tell_renamed(const std::string& from, const std::string& to,
+                             const std::optional<struct stat>& replaced) {
+  tell_renamed_here(from, to, replaced);
+  if (shared != nullptr) {
+    shared->for_others([&](Inotifies& other, const SharedView::Translate& there) {
+      other.tell_renamed_here(there(from), there(to), replaced);
+    });
   }
 }
 

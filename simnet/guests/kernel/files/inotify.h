@@ -36,6 +36,8 @@ class Inotify final : public OpenFile {
   std::deque<std::string> queue_;
 };
 
+class SharedView;
+
 // All of one host.
 class Inotifies {
  public:
@@ -44,13 +46,20 @@ class Inotifies {
   explicit Inotifies(Find find) : find_(std::move(find)) {}
   std::shared_ptr<Inotify> add();
   void clear() { all_.clear(); }
-  // They never fail.
+  bool has_any() const { return !all_.empty(); }
+  // They never fail, and also tell the hosts that share the folder.
   void tell(const std::string& path, std::uint32_t event) const;
   void tell_removed(const std::string& path, const struct stat& file) const;
   void tell_renamed(const std::string& from, const std::string& to,
                     const std::optional<struct stat>& replaced);
 
+  const SharedView* shared = nullptr;  // may be null
+
  private:
+  void tell_here(const std::string& path, std::uint32_t event) const;
+  void tell_removed_here(const std::string& path, const struct stat& file) const;
+  void tell_renamed_here(const std::string& from, const std::string& to,
+                         const std::optional<struct stat>& replaced);
   std::optional<struct stat> find(const std::string& path) const;
   void tell_all(const std::optional<struct stat>& file, std::uint32_t event,
                 std::uint32_t cookie = 0, std::string_view name = {}) const;

@@ -107,10 +107,25 @@ const LowerFiles::Real& LowerFiles::real(const std::string& path) {
       !found.is_mounted) {  // Python uses its cached bytecode only if the time fits
     found.status->st_mtim = status.st_mtim;
   }
+  amend(path, found);
   if (std::error_code ignored; S_ISLNK(status.st_mode)) {
     found.target = std::filesystem::read_symlink(std::exchange(found.places, {}).front(), ignored);
   }
   return found;
+}
+
+void LowerFiles::amend(const std::string& path, Real& found) const {
+  struct stat& status = *found.status;
+  if (const auto attributes = attributes_of ? attributes_of(found.places.front()) : std::nullopt) {
+    status.st_uid = attributes->user;
+    status.st_gid = attributes->group;
+    status.st_mode =
+        (status.st_mode & S_IFMT) | (attributes->permissions.value_or(status.st_mode) & ALLPERMS);
+  }
+  if (content_of && S_ISREG(status.st_mode)) {
+    found.content = content_of(path, found.places.front());
+    status.st_size = found.content ? std::ssize(*found.content) : status.st_size;
+  }
 }
 
 // The real places of the folder to which the link at `path` points. Empty: it points to none.
@@ -177,11 +192,12 @@ std::shared_ptr<OpenFile> LowerFiles::open(const std::string& path, int access) 
   if (S_ISCHR(status.st_mode)) {
     return std::make_shared<Device>(made->device, path, status);
   }
-  const auto object = made ? std::make_shared<MemoryFile>(path, sealed_file(made->text))
-                           : std::make_shared<MemoryObject>(path, real(path).places.front());
+  const std::optional<std::string>& content = made ? made->text : real(path).content;
+  const auto object = content ? std::make_shared<MemoryFile>(path, sealed_file(*content))
+                              : std::make_shared<MemoryObject>(path, real(path).places.front());
   auto file = std::make_shared<RealFile>(
       RealDescriptor(::open(object->real_path.c_str(), O_RDONLY | O_CLOEXEC)), object, status);
-  if (!made && on_open) {
+  if (!content && on_open) {
     on_open(object->real_path);
   }
   std::erase_if(readers_, [](const auto& reader) { return reader.expired(); });

@@ -6,6 +6,7 @@
 #include <optional>
 
 #include "simnet/guests/kernel/files/files.h"
+#include "simnet/guests/program.h"
 
 namespace guests::kernel {
 
@@ -39,14 +40,18 @@ class LowerFiles {
   void outdate(const std::string& path) const;
 
   std::function<void(const std::string& real_path)> on_open;  // may be empty
+  decltype(Program::attributes_of) attributes_of;
+  decltype(Program::content_of) content_of;
 
  private:
   struct Real {
     std::optional<struct stat> status;
     std::string target;
-    std::vector<std::string> places;  // real paths; a folder may have several
-    bool is_mounted = false;          // it or a folder above
+    std::vector<std::string> places;          // real paths; a folder may have several
+    bool is_mounted = false;                  // it or a folder above
+    std::optional<std::string> content = {};  // in place of the real one
   };
+  void amend(const std::string& path, Real& found) const;
   const Real& real(const std::string& path);
   std::vector<std::string> folders_behind(const std::string& path, const std::string& real_link);
   std::optional<MadeUpFile> made_up(const std::string& path) const;

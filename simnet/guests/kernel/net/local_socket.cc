@@ -201,7 +201,11 @@ class LocalSocket final : public Socket, public std::enable_shared_from_this<Loc
     return nullptr;
   }
   std::shared_ptr<LocalSocket> find(const std::string& address) const {
-    auto other = owner_of(name_of(written_in(address)));
+    const std::string written = written_in(address);
+    auto other = owner_of(name_of(written));
+    if (!other && written.front() != '\0' && kernel_.files.is_of_other_host(path_of(written))) {
+      throw Refusal{"for a Unix socket that another machine has made"};
+    }
     require(other != nullptr, ECONNREFUSED);
     require(other->type_ == type_, EPROTOTYPE);
     return other;

@@ -36,8 +36,9 @@ std::string with_answer(std::string message, const simnet::Names::Answer& found)
 
 }  // namespace
 
-void ask_name_server(const Machine& machine, std::string query,
+void ask_name_server(Kernel& kernel, std::string query,
                      std::function<void(const std::string&)> answer) {
+  const Machine& machine = kernel.machine;
   std::string name;
   std::size_t at = kDnsHeader;
   for (std::size_t length = 0; at < query.size() && (length = query[at++] & 0xff) != 0;
@@ -55,8 +56,12 @@ void ask_name_server(const Machine& machine, std::string query,
   }
   const simnet::HostId asking = machine.host().id();
   machine.at(machine.now() + world.names().latency(asking, name),
-             [=, &world, answer = std::move(answer)] {
-               answer(with_answer(query, world.names().look_up(asking, name)));
+             [=, &kernel, &world, answer = std::move(answer)] {
+               const simnet::Names::Answer found = world.names().look_up(asking, name);
+               if (found.error == boost::asio::error::host_not_found) {
+                 kernel.note_unknown_host(name);
+               }
+               answer(with_answer(query, found));
              });
 }
 

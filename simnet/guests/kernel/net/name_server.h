@@ -2,12 +2,12 @@
 // resolver finds them: the C library's, and those that programs bring along.
 #pragma once
 
-#include "simnet/guests/kernel/machine.h"
+#include "simnet/guests/kernel/kernel.h"
 
 namespace guests::kernel {
 
 // Calls `answer` when the name service has taken its time, and never for what is no question.
-void ask_name_server(const Machine& machine, std::string query,
+void ask_name_server(Kernel& kernel, std::string query,
                      std::function<void(const std::string&)> answer);
 
 }  // namespace guests::kernel

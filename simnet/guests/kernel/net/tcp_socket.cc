@@ -1,7 +1,9 @@
 // A socket of tcp(7) on the TCP of its host.
 #include <netinet/tcp.h>
 
+#include "simnet/guests/kernel/memory/counter_ban.h"
 #include "simnet/guests/kernel/net/internet_socket.h"
+#include "simnet/guests/kernel/net/tunnel_end.h"
 
 namespace guests::kernel {
 namespace {
@@ -46,9 +48,10 @@ class TcpSocket final : public InternetSocket {
     }
     const bool ended = end_->ended() || reading_shut_;
     const bool has_room = end_->writable();
+    const bool has_bytes = end_->available() > 0 || (tunnel_ && tunnel_->has_unread());
     waits_for_room_ = waits_for_room_ || !has_room;
-    return (ended ? POLLIN | POLLRDHUP : 0) | (end_->available() > 0 ? POLLIN : 0) |
-           (has_room ? POLLOUT : 0) | (end_->failed() || (ended && writing_shut_) ? POLLHUP : 0) |
+    return (ended ? POLLIN | POLLRDHUP : 0) | (has_bytes ? POLLIN : 0) | (has_room ? POLLOUT : 0) |
+           (end_->failed() || (ended && writing_shut_) ? POLLHUP : 0) |
            (end_->has_untold_error() ? POLLERR : 0);
   }
 
@@ -56,6 +59,9 @@ class TcpSocket final : public InternetSocket {
   // read that nothing is left, as epoll(7) allows.
   long read(Transfer& into) override {
     require(end_ != nullptr, ENOTCONN);
+    if (tunnel_ && tunnel_->receive(*end_) > 0) {
+      return tunnel_->read(into);
+    }
     const boost::asio::mutable_buffer all(into.bytes.data(), into.bytes.size());
     if ((into.flags & MSG_PEEK) != 0 && end_->available() > 0) {
       return static_cast<long>(end_->peek(all));
@@ -85,12 +91,24 @@ class TcpSocket final : public InternetSocket {
     }
     const std::string_view part(from.bytes.data(),
                                 std::min(from.bytes.size(), simnet::kWrite_bytes));
+    if (tunnel_ && !end_->failed() && !writing_shut_) {
+      tunnel_->write(*end_, part);
+      if (tunnel_->has_unread()) {
+        announce(POLLIN);
+      }
+      return std::ssize(part);
+    }
     simnet::error_code error;
     const std::size_t sent = end_->write_now({simnet::Payload::copy_of(part)}, error);
     return error ? -number_of(error) : static_cast<long>(sent);
   }
 
-  std::size_t available() override { return end_ ? end_->available() : 0; }
+  std::size_t available() override {
+    if (!end_) {
+      return 0;
+    }
+    return tunnel_ ? tunnel_->receive(*end_) : end_->available();
+  }
   bool is_stream() const override { return true; }
 
   long connect(const std::string& address) override {
@@ -99,9 +117,13 @@ class TcpSocket final : public InternetSocket {
     }
     require(!end_ && !listens_, EISCONN);
     kernel_.note_network_use();
-    const Place to = target_in(address);
+    Place to = target_in(address);
     const simnet::HostId target = host_at(host(), endpoint<tcp>(to).address());
-    require(target != 0, EHOSTUNREACH);
+    if (target == 0) {
+      kernel_.note_unknown_host(endpoint<tcp>(to).address().to_string());
+      return -EHOSTUNREACH;
+    }
+    to.port = open_tunnel(target, to.port);
     choose_address(to);
     choose_port();
     take(host().tcp().make_end(target, endpoint<tcp>(local_), endpoint<tcp>(to)));
@@ -157,7 +179,9 @@ class TcpSocket final : public InternetSocket {
 
   std::string remote() override {
     require(end_ && end_->connected() && !end_->failed(), ENOTCONN);
-    return written(Place::of(end_->remote));
+    Place place = Place::of(end_->remote);
+    place.port = tunnel_ ? tunnel_->named_port() : place.port;
+    return written(place);
   }
 
   // Of a listener, Linux gives the length and the limit of its queue in place of two counters.
@@ -176,6 +200,22 @@ class TcpSocket final : public InternetSocket {
   }
 
  private:
+  // Returns the port to which the connection goes.
+  std::uint16_t open_tunnel(simnet::HostId target, std::uint16_t port) {
+    tunnel_.reset();
+    if (!kernel_.program->tunnel_to) {
+      return port;
+    }
+    lift_counter_ban();
+    std::unique_ptr<Tunnel> tunnel = kernel_.program->tunnel_to(target, port);
+    if (!tunnel) {
+      return port;
+    }
+    const std::uint16_t peer_port = tunnel->peer_port();
+    tunnel_.emplace(kernel_, std::move(tunnel), port);
+    return peer_port;
+  }
+
   std::uint8_t state() const {
     if (listens_) {
       return TCP_LISTEN;
@@ -226,6 +266,9 @@ class TcpSocket final : public InternetSocket {
 
   void port_changed(bool only_room) override {
     if (only_room) {
+      if (tunnel_) {
+        tunnel_->flush(*end_);
+      }
       if (waits_for_room_ && end_->writable()) {
         waits_for_room_ = false;
         announce(POLLOUT);
@@ -279,6 +322,7 @@ class TcpSocket final : public InternetSocket {
   }
 
   simnet::TcpEndPtr end_;
+  std::optional<TunnelEnd> tunnel_;
   std::shared_ptr<simnet::TcpListener> listener_;
   simnet::Fifo<std::shared_ptr<TcpSocket>> earlier_callers_;
   std::size_t backlog_ = 0;  // one more than listen(2) was given

@@ -29,7 +29,7 @@ class UdpSocket final : public InternetSocket, public std::enable_shared_from_th
     open_port();
     kernel_.note_network_use();
     if (to == kNameServer) {
-      ask_name_server(kernel_.machine, std::string(bytes),
+      ask_name_server(kernel_, std::string(bytes),
                       [weak = weak_from_this()](const std::string& answer) {
                         if (const auto self = weak.lock()) {
                           self->arrived(answer, kNameServer);
