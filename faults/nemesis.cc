@@ -107,7 +107,7 @@ void Nemesis::passes(const PassingCall& call) {
 // Of the replicas that the plan names, the fault strikes the one that takes part in the call. One
 // with peers strikes all, so that it meets the retries too.
 void Nemesis::strike_at_call(std::size_t index, const PassingCall& call) {
-  if (released_) {
+  if (!may_strike()) {
     return;
   }
   Fault& act = acts_[index];
@@ -177,7 +177,7 @@ void Nemesis::strike_leader(const Aim::Target& target) {
 }
 
 void Nemesis::strike(std::size_t index) {
-  if (released_) {
+  if (!may_strike()) {
     return;
   }
   const Fault& fault = acts_[index];
@@ -387,6 +387,15 @@ simnet::Time Nemesis::last_end() const {
 void Nemesis::release() {
   released_ = true;
   watching_.clear();
+  end_active();
+}
+
+void Nemesis::pause_until(simnet::Time time) {
+  paused_until_ = time;
+  end_active();
+}
+
+void Nemesis::end_active() {
   const std::set<std::size_t> active = active_;
   for (const std::size_t index : active) {
     end(index);

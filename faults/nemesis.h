@@ -46,6 +46,9 @@ class Nemesis {
   void release();
   // Does the same and boots every host that is down.
   void heal();
+  // Ends all active faults, and leaves out those that would strike before `time`. A later call
+  // replaces that time. REQUIRES: not called from a task of a host.
+  void pause_until(simnet::Time time);
 
   // Call this when `host` becomes leader. Without it, aimed faults never strike.
   void leads(const std::string& host);
@@ -100,6 +103,8 @@ class Nemesis {
   void wait_for_trigger(std::size_t index);
   void strike_at_trigger(std::size_t index);
   void strike_at_call(std::size_t index, const PassingCall& call);
+  bool may_strike() const { return !released_ && world_.now() >= paused_until_; }
+  void end_active();
   void aim(const Aim::Targets& targets);
   void strike_leader(const Aim::Target& target);
   void strike(std::size_t index);
@@ -126,6 +131,7 @@ class Nemesis {
   Knobs knobs_;
   Observer observer_;
   bool released_ = false;
+  simnet::Time paused_until_{};
   std::map<Kind, std::uint64_t> struck_;
   std::map<std::size_t, Spell> spells_;
   std::set<std::size_t> active_;

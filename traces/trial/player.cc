@@ -292,7 +292,8 @@ Played Player::go_to_end(bool is_whole) {
   const simnet::Time repaired(lasts(trace_.scenario));
   is_whole = is_whole && advance(repaired);
   if (is_whole) {
-    heal();
+    nemesis_->release();
+    boot_again();
     scene_->calm_begins();
     is_whole = advance(repaired + calm(trace_.scenario));
   }
@@ -306,8 +307,7 @@ Played Player::go_to_end(bool is_whole) {
 }
 
 // Machines that the scene has not booted yet stay off.
-void Player::heal() {
-  nemesis_->release();
+void Player::boot_again() {
   for (const auto& host : world_.hosts()) {
     if (host->incarnation() > 0) {
       host->boot();

@@ -66,7 +66,7 @@ class Player {
   void between_events(simnet::Time next);
   void boot_machines();
   Played go_to_end(bool is_whole);
-  void heal();
+  void boot_again();
   bool advance(simnet::Time until);
   bool is_start_up_given_up();
   bool end_slice();

@@ -56,6 +56,10 @@ void Player::set_up_gate(orders::Order order) {
 // fault is withdrawn equals the run without it.
 void Player::listen() {
   run_.on_announced(how_->on_announced);
+  run_.on_pause([this](simnet::Time until) {
+    nemesis_->pause_until(until);
+    boot_again();
+  });
   run_.on_leads([this](const std::string& host) { nemesis_->leads(host); });
   if (how_->tells) {
     run_.on_violated(how_->on_violation);
@@ -106,7 +110,7 @@ void Player::record() {
   run_.on_told([this](Told told) {
     const bool is_named = !told.fields.is_null();
     recorder_.add_event(told.at, told.host - 1, is_named ? told.what : "trial.told",
-                        story::dumped(is_named ? told.fields : Json{{"text", told.what}}));
+                        story::dumped(is_named ? told.fields : faults::Json{{"text", told.what}}));
     recorder_.story().events.back().printed = told.printed;
     if (how_->on_event) {
       how_->on_event(told.at, world_.host(told.host).name(), recorder_.story().events.back().name);

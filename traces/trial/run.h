@@ -97,6 +97,15 @@ class Run {
   // by Trial::begin.
   void hold_faults(bool are_held) { holds_faults_ = are_held; }
 
+  // Ends the active faults, starts the machines that are down, and leaves out the faults before
+  // `time`. A later call replaces that time. REQUIRES: not called from a task of a host, nor while
+  // the run is starting up.
+  void pause_faults_until(simnet::Time time) {
+    if (on_pause_) {
+      on_pause_(time);
+    }
+  }
+
   // True while the run does what several seeds have in common. No fault strikes meanwhile.
   bool is_starting_up() const { return is_starting_up_; }
   // Call this when the start-up could end.
@@ -144,6 +153,7 @@ class Run {
   void on_reached(std::function<void(std::string_view)> tell) { reached_ = std::move(tell); }
   void on_state(std::function<void(std::uint64_t)> observer) { on_state_ = std::move(observer); }
   void on_lock(LockObserver observer) { on_lock_ = std::move(observer); }
+  void on_pause(std::function<void(simnet::Time)> pause) { on_pause_ = std::move(pause); }
 
  private:
   struct Gap {
@@ -166,6 +176,7 @@ class Run {
   std::function<void(std::string_view)> reached_;
   std::function<void(std::uint64_t)> on_state_;
   LockObserver on_lock_;
+  std::function<void(simnet::Time)> on_pause_;
   bool holds_faults_ = false;
   bool is_finished_ = false;
   bool is_starting_up_ = false;
