@@ -217,15 +217,19 @@ const Module kModules[] = {
     {"traces/compose",
      {"simnet", "simnet/guests", "faults", "traces", "traces/story", "traces/terminal",
       "traces/calls", "traces/aim", "traces/commands", "traces/fuzz", "traces/trial",
-      "traces/compose/project", "properties/linearizability", "system/input"},
+      "traces/compose/project", "traces/tls", "properties/linearizability", "system/input"},
      {}},
     {"traces/compose/project",
-     {"simnet", "simnet/guests", "faults", "traces", "traces/calls", "properties/linearizability",
-      "system/input"},
+     {"simnet", "simnet/guests", "faults", "traces", "traces/calls", "traces/images",
+      "traces/commands/words.h", "properties/linearizability", "system/input"},
      {"openssl", "yaml.h"}},
+    {"traces/images",
+     {"simnet/guests", "faults", "traces", "system/crypto"},
+     {"openssl", "archive.h", "archive_entry.h"}},
+    {"traces/tls", {"simnet/guests", "traces"}, {"openssl"}},
     {"traces/cli",
      {"simnet", "faults", "traces", "traces/terminal", "traces/commands", "traces/fuzz",
-      "traces/trial", "traces/compose", "properties/linearizability", "system/bank/command",
+      "traces/trial", "traces/compose", "traces/compose/project", "properties/linearizability", "system/bank/command",
       "system/input"},
      {"CLI"}},
     {"traces/cli/main", {"traces/cli", "traces/lottery/bundle.h"}, {}},
@@ -309,7 +313,7 @@ const Module kModules[] = {
 const std::set<std::string_view> kExternals = {
     "boost",        "nlohmann", "openssl", "sqlite3.h", "xxhash.h", "rapidcheck",
     "rapidcheck.h", "CLI",      "gtest",   "duktape.h", "zlib.h",   "sodium.h",
-    "utf8proc.h",   "elfutils", "yaml.h"};
+    "utf8proc.h",   "elfutils", "yaml.h",  "archive.h", "archive_entry.h"};
 
 const Module* find(std::string_view folder) {
   const auto it = std::ranges::find(kModules, folder, &Module::folder);

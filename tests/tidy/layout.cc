@@ -30,6 +30,8 @@ bool is_released(const std::string& path, std::string_view noun) {
       {"traces/trial/bank.h", {"bank"}},
       // `builtin: bank`, which does the same
       {"traces/compose/", {"bank"}},
+      // OpenSSL's name for what resumes a session
+      {"traces/tls/terminator.cc", {"ticket"}},
       // the model of Jepsen's bank workload
       {"properties/linearizability/", {"bank"}}};
   return std::ranges::any_of(kReleased, [&](const ReleasedNouns& released) {
