@@ -104,6 +104,9 @@ include_directories(SYSTEM $<TARGET_PROPERTY:fmt::fmt,INTERFACE_INCLUDE_DIRECTOR
 find_library(XXHASH_LIBRARY xxhash REQUIRED)
 find_library(DUKTAPE_LIBRARY duktape REQUIRED)
 find_library(YAML_LIBRARY yaml REQUIRED)
+# Static if they can be: the shared libarchive loads ten more libraries, also in each run of the bank as a guest.
+find_library(ARCHIVE_LIBRARY NAMES libarchive.a archive REQUIRED)
+find_library(ZSTD_LIBRARY NAMES libzstd.a zstd REQUIRED)
 
 include_directories(${PROJECT_SOURCE_DIR})
 
@@ -153,7 +156,10 @@ drawproof_library(commands   traces/commands INTO tools ROOMS debug prove regres
 drawproof_library(trial      traces/trial COLD DEPS aim orders commands fuzz terminal view probe)
 drawproof_add_library(cli STATIC)  # traces/cli/cli.cmake has the rest
 drawproof_library(bank_command system/bank/command INTO cli DEPS bank real input CLI11::CLI11)
-drawproof_library(compose    traces/compose INTO cli ROOMS project DEPS trial kernel linearizability OpenSSL::Crypto ${YAML_LIBRARY})
+drawproof_library(images     traces/images  INTO cli DEPS traces crypto ${ARCHIVE_LIBRARY} ${ZSTD_LIBRARY} ZLIB::ZLIB)
+drawproof_library(tls        traces/tls     INTO cli DEPS traces OpenSSL::SSL)
+drawproof_library(compose    traces/compose INTO cli ROOMS project
+  DEPS images tls trial kernel linearizability OpenSSL::Crypto ${YAML_LIBRARY})
 if(PROJECT_IS_TOP_LEVEL)
   if(NOT DRAWPROOF_SANITIZE)  # whose runtime replaces the same functions of the C library as guests
     include(traces/trial/examples/examples.cmake)

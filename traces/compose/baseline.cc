@@ -36,6 +36,8 @@ bool has_clients(const Project& project) {
   return !names_of(project, [](const Service& it) { return it.role == Role::client; }).empty();
 }
 
+bool has_test_commands(const Service& service) { return !service.test_commands.empty(); }
+
 Words checks_of(const Project& project, const Scene::Observed& observed, bool has_history) {
   Words checks;
   const auto add = [&](const char* what, const Words& names) {
@@ -47,6 +49,9 @@ Words checks_of(const Project& project, const Scene::Observed& observed, bool ha
       names_of(project, [](const Service& it) { return it.role != Role::server; }));
   add("the health",
       names_of(project, [](const Service& it) { return it.role == Role::server && it.health; }));
+  if (observed.has_run_templates) {
+    add("the test commands", names_of(project, has_test_commands));
+  }
   if (observed.assertions > 0) {
     checks.push_back(
         fmt::format("{} assertion{}", observed.assertions, observed.assertions == 1 ? "" : "s"));
@@ -67,6 +72,8 @@ Json seen_in(const Project& project, const Scene::Observed& observed, const tria
             {"expected", Json::array()},
             {"has_history", has_history},
             {"failed_servers", observed.failed_servers},
+            {"outside_names", observed.outside_names},
+            {"has_run_templates", observed.has_run_templates},
             {"is_cut_short", played.trace.verdict.outcome == traces::Outcome::unsupported},
             {"checks", checks_of(project, observed, has_history)},
             {"files", played.trace.scenario.at("compose").at("files")}};
@@ -191,6 +198,16 @@ Baseline run_baseline(const Project& project, const MakeTrial& make_trial) {
     baseline.warnings.push_back(name +
                                 " fails even without faults. That does not count, because it "
                                 "has no healthcheck");
+  }
+  if (const Words names = seen.at("outside_names"); !names.empty()) {
+    print_note(project,
+               fmt::format("the simulation is offline, so nothing is at {}. To stand in for "
+                           "one, give its name to a service as an alias",
+                           fmt::join(names, ", ")));
+  }
+  if (!seen.at("has_run_templates") && !names_of(project, has_test_commands).empty()) {
+    baseline.warnings.emplace_back(
+        "no test command has run, because no service reports antithesis_setup in time");
   }
   if (seen.contains("crash_loop")) {
     baseline.warnings.emplace_back(

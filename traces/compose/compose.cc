@@ -44,8 +44,54 @@ std::string assignment(const std::string& name, const std::string& value, bool i
   return name + "=" + (is_secret ? "\"${" + name + "?}\"" : commands::quoted(value)) + " ";
 }
 
-std::string test_command(const std::string& called_as, const std::string& file) {
-  return commands::quoted(called_as) + " test " + commands::quoted(file);
+// Of `scenario.compose`. Without it, a trace is of the first format (ReadOptions).
+constexpr int kFormat = 2;
+
+std::string test_command(const std::string& called_as, const std::string& file,
+                         const Words& more_files) {
+  std::string command = commands::quoted(called_as) + " test " + commands::quoted(file);
+  for (const std::string& more : more_files) {
+    command += " -f " + commands::quoted(more);
+  }
+  return command;
+}
+
+// They are noted relative to the first file, so that they move with it.
+Words more_files_in(const Json& noted, const std::string& file) {
+  Words files = noted.value("more_files", Words());
+  for (std::string& more : files) {
+    more = (std::filesystem::path(file).parent_path() / more).lexically_normal();
+  }
+  return files;
+}
+
+void note_files_and_images(const Project& project, Json& noted) {
+  namespace fs = std::filesystem;
+  if (!project.runs_as_first_format) {
+    noted["format"] = kFormat;
+  }
+  for (const std::string& file : project.more_files) {
+    noted["more_files"].push_back(
+        fs::absolute(file)
+            .lexically_normal()
+            .lexically_relative(fs::absolute(project.file).lexically_normal().parent_path())
+            .string());
+  }
+  for (const Service& service : project.services) {
+    if (service.image) {
+      noted["images"][service.name] = {{"name", service.image_name},
+                                       {"digest", service.image->digest}};
+    }
+  }
+}
+
+Values image_digests_in(const Json& noted) {
+  Values digests;
+  const Json images = noted.value("images", Json::object());
+  for (const auto& [service, image] : images.items()) {
+    digests[service] = image.at("digest");
+  }
+  return digests;
 }
 
 // `files`: those that a run has used.
@@ -68,12 +114,13 @@ trial::Source source_of(const Project& project, const Scene::Plan& plan,
   if (!project.secret_variables.empty()) {
     noted["secrets"] = project.secret_variables;
   }
+  note_files_and_images(project, noted);
   return {
       .noted = noted,
       .file = project.file,
       .content =
           story::dumped({{kScenarioMember, noted}, {"files", files}, {"quotas", plan.expected}}),
-      .command = command + test_command(called_as, project.file),
+      .command = command + test_command(called_as, project.file, project.more_files),
       .redactor = project.redactor,
       .member = kScenarioMember,
       .place_of_kinds = "x-drawproof",
@@ -117,7 +164,8 @@ Json noted_in(const Json& scenario) {
   return scenario.is_null() ? Json::object() : scenario.at(kScenarioMember);
 }
 
-Project project_of(const Call& call) {
+// `options`: without what the call says.
+Project project_of(const Call& call, ReadOptions options = {}) {
   const Json noted = noted_in(call.scenario);
   const Json before = noted.value("variables", Json::object());
   const auto outside = [&](const std::string& name) -> std::optional<std::string> {
@@ -127,13 +175,48 @@ Project project_of(const Call& call) {
     const bool was_set = before.contains(name) && before.at(name).is_string();
     return was_set ? std::optional(before.at(name).get<std::string>()) : std::nullopt;
   };
-  Project project = read_project(call.file, outside, noted.value("secrets", Values()));
+  options.more_files = call.more_files.value_or(more_files_in(noted, call.file));
+  options.stand_ins = noted.value("secrets", Values());
+  options.image_digests = image_digests_in(noted);
+  return read_project(call.file, outside, options);
+}
+
+void note_stand_ins(const Project& project) {
   for (const std::string& name : project.stood_in) {
     print_note(project, name +
                             " is a secret, so its value was not stored. It is not set, and a "
                             "stand-in takes its place; the run may differ");
   }
-  return project;
+}
+
+// A trace of the first format is run as it was made, unless its Compose file has changed since.
+Project project_of_trace(const Call& call) {
+  const Json noted = noted_in(call.scenario);
+  if (noted.value("format", 1) > kFormat) {
+    throw faults::InputError(call.file + ": its trace was made by a later release of drawproof");
+  }
+  if (!call.scenario.is_null() && !noted.contains("format") && !call.more_files) {
+    try {
+      Project project = project_of(call, {.is_for_trace = true, .runs_as_first_format = true});
+      const Words changed = changed_files(project, noted.value("files", Json::object()));
+      if (std::ranges::count(changed, std::filesystem::path(call.file).filename().string()) == 0) {
+        return project;
+      }
+    } catch (const faults::InputError&) {
+      return project_of(call, {.is_for_trace = true});
+    }
+  }
+  return project_of(call, {.is_for_trace = true});
+}
+
+Words changed_images(const Project& project, Values before) {
+  Words changed;
+  for (const Service& service : project.services) {
+    if (before[service.name] != (service.image ? service.image->digest : "")) {
+      changed.push_back("the image of " + service.name);
+    }
+  }
+  return changed;
 }
 
 // Some kinds need what only a trial in C++ can name, such as leaders or calls.
@@ -169,6 +252,7 @@ void check_named_faults(const Project& project, trial::Trial trial) {
 
 trial::Trial trial_for_seeds(const Call& call) {
   const SharedProject project = std::make_shared<Project>(project_of(call));
+  note_stand_ins(*project);
   const std::shared_ptr<trial::Boots> boots = new_boots();
   const MakeTrial make_trial = std::bind_front(trial_of, project, call.called_as, boots);
   for (const std::string& text : project->notes) {
@@ -201,8 +285,10 @@ trial::Trial trial_for_seeds(const Call& call) {
 trial::Trial trial_for_trace(const Call& call) {
   const Json noted = noted_in(call.scenario);
   const Json before = noted.value("variables", Json::object());
-  Project project = project_of(call);
+  Project project = project_of_trace(call);
+  note_stand_ins(project);
   Words changed = changed_files(project, noted.value("files", Json::object()));
+  std::ranges::move(changed_images(project, image_digests_in(noted)), std::back_inserter(changed));
   for (const auto& [name, value] : project.variables) {
     if (value && before.contains(name) && before.at(name) != *value) {
       changed.push_back("the variable " + name);
@@ -245,7 +331,7 @@ trial::Trial trial_for_words(const Json& scenario, const std::string& called_as)
   trial.source = {.noted = noted,
                   .file = file,
                   .content = "",
-                  .command = command + test_command(called_as, file)};
+                  .command = command + test_command(called_as, file, more_files_in(noted, file))};
   return trial;
 }
 

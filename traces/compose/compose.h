@@ -17,6 +17,8 @@ struct Call {
   // Of a trace or a campaign, whose variables count where the environment has none. Null: none.
   faults::Json scenario = {};
   bool has_faults = true;  // false: the user wants none
+  // Laid over `file`. Null: those that the scenario has noted, or else none.
+  std::optional<std::vector<std::string>> more_files = {};
 };
 
 // For new runs. It makes one without faults first, which tells when faults should strike.

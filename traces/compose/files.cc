@@ -42,6 +42,13 @@ bool is_mounted(const Project& project, const std::string& path) {
   });
 }
 
+// Its digest stands for all of its files.
+bool is_of_image(const Project& project, const std::string& path) {
+  return std::ranges::any_of(project.services, [&](const Service& service) {
+    return service.image && service.image->attributes_of(path);
+  });
+}
+
 bool is_program(const std::string& path) {
   std::error_code error;
   return (fs::status(path, error).permissions() & fs::perms::owner_exec) != fs::perms::none &&
@@ -57,7 +64,7 @@ faults::Json hashes_of(const Project& project, const std::set<std::string>& open
     paths.insert(fs::weakly_canonical(path));
   }
   std::ranges::copy_if(opened, std::inserter(paths, paths.end()), [&](const std::string& path) {
-    return is_mounted(project, path) || is_program(path);
+    return (is_mounted(project, path) || is_program(path)) && !is_of_image(project, path);
   });
   const std::string folder = main.parent_path() / "";
   faults::Json hashes = faults::Json::object();

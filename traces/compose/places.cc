@@ -78,7 +78,7 @@ fuzz::SourcePlace place_of_finding(const Project& project, const fuzz::FindingVi
     }
   }
   const Service* const service = service_of_finding(project, finding);
-  return {.file = from_working_folder(project.file),
+  return {.file = from_working_folder(service == nullptr ? project.file : service->file),
           .line = service == nullptr ? 1 : service->line};
 }
 

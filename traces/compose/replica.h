@@ -34,6 +34,7 @@ struct Replica {
   bool is_healthy = false;
   bool is_checked = false;
   std::string last_check = {};
+  bool runs_hooks = false;
 };
 
 using Replicas = std::list<Replica>;

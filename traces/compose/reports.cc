@@ -78,6 +78,9 @@ void Reports::take_message(simnet::Host& host, const std::string& line) {
       }
       setup_at = setup_at.value_or(run_.world().now());
       run_.hold_faults(false);
+      if (after_setup) {
+        after_setup();
+      }
     } else if (!message.contains("antithesis_sdk") && !message.contains("antithesis_guidance")) {
       run_.tell(host, "reports " + run_.cleaned(story::dumped(message)));
     }

@@ -21,6 +21,7 @@ class Reports {
   std::set<std::string> assertions;      // that can fail, and were declared or reached
   std::optional<simnet::Time> setup_at;  // of the first antithesis_setup
   std::function<void()> on_setup;        // called then; may be empty
+  std::function<void()> after_setup;     // the same, when faults are no longer held
   // The machine, file and line of the assertion that is the run's first violation. Null: it is
   // none.
   faults::Json first_failure;

@@ -7,9 +7,8 @@
 #include "traces/compose/files.h"
 #include "traces/compose/places.h"
 #include "traces/compose/project/caches.h"
-#include "traces/terminal/this_program.h"
+#include "traces/compose/side_process.h"
 #include "traces/text.h"
-#include "traces/trial/bank.h"
 #include "traces/writer.h"
 
 namespace compose {
@@ -41,25 +40,16 @@ Scene::Scene(trial::Run& run, const Project& project, const Plan& plan, Observed
   } else if (plan.faults_from > simnet::Time()) {
     run.world().at(plan.faults_from - simnet::Duration(1), [this] { write_back_everything(); });
   }
-  std::map<std::string, simnet::Names::Addresses> names;
   for (const Service& service : project.services) {
     add(service);
   }
-  for (const Replica& replica : replicas_) {
-    Words aliases = replica.service.aliases;
-    aliases.push_back(replica.host->name());
-    for (std::string& alias : aliases) {
-      std::ranges::transform(alias, alias.begin(), [](unsigned char c) { return std::tolower(c); });
-      if (std::ranges::count(names[alias], replica.host->address()) == 0) {
-        names[alias].emplace_back(replica.host->address());
-      }
+  set_addresses();
+  set_names();
+  reports_.after_setup = [this] {
+    if (!run_.is_starting_up() && !is_calm_) {
+      composer_.begin();
     }
-  }
-  for (auto& [alias, addresses] : names) {
-    if (run.world().find(alias) == nullptr) {
-      run.world().names().set(alias, std::move(addresses));
-    }
-  }
+  };
   update_soon();
 }
 
@@ -111,6 +101,10 @@ void Scene::start_up_ends() {
 
 void Scene::seed_begins() {
   head_start_.clients_start();
+  quiet_.apply_soon();
+  if (reports_.setup_at) {
+    composer_.begin();
+  }
   if (plan_.awaits_setup && !reports_.setup_at) {
     await_setup();
   }
@@ -126,6 +120,8 @@ void Scene::seed_begins() {
 
 void Scene::boot(Replica& replica) {
   replica.is_asked_to_end = replica.is_healthy = replica.is_checked = false;
+  replica.runs_hooks = false;
+  composer_.replica_stops(replica);
   replica.host->set_restart_delay(kRestartDelay);
   const auto aborts =
       std::ranges::count(run_.world().aborts(), replica.host->name(), &simnet::Abort::host);
@@ -159,6 +155,9 @@ void Scene::start(Replica& replica) {
   try {
     *guest = guests::start_program(*replica.host, program_of(replica));
     replica.disk_changes_before = changes_of(replica.host->disk());
+    if (replica.starts == 1) {
+      run_hook(replica, 0);
+    }
   } catch (const std::runtime_error& error) {
     const std::string why = " cannot start: " + run_.cleaned(error.what());
     if (observed_ != nullptr && observed_->cannot_start.empty()) {
@@ -170,46 +169,28 @@ void Scene::start(Replica& replica) {
   }
 }
 
-guests::Program Scene::program_of(Replica& replica) {
-  const Service& service = replica.service;
-  const auto on_exit = [this, &replica](simnet::Host&, int code) { this->on_exit(replica, code); };
-  const auto keep_line = [this, &replica](simnet::Host&, const std::string& line) {
-    replica.lines.add(run_.cleaned(line));
-  };
-  guests::Program program = service.is_bank
-                                ? trial::bank_program(run_, *replica.host, terminal::this_program(),
-                                                      service.program.arguments)
-                                : trial::told(run_, service.program, keep_line, keep_line);
-  program.on_exit = [on_exit, tell = std::move(program.on_exit)](simnet::Host& host, int code) {
-    tell(host, code);
-    on_exit(host, code);
-  };
-  program.on_terminate = [&replica](simnet::Host&) { replica.is_asked_to_end = true; };
-  program.on_network_use = [this, &replica](simnet::Host&) {
-    replica.has_used_network = true;
-    if (replica.service.is_bank && observed_ != nullptr) {
-      observed_->bank_was_called = true;
+// Compose runs them at `up`, and not when a container restarts.
+void Scene::run_hook(Replica& replica, std::size_t index) {
+  const auto& hooks = replica.service.post_start;
+  const auto on_end = [this, &replica, index](int /*code*/, const std::optional<Failure>& failure) {
+    if (failure && run_.is_before_faults()) {
+      report(kAllStart, *failure);
+      run_.finish();
+    } else {
+      run_hook(replica, index + 1);
     }
+    update_soon();
   };
-  if (service.role == Role::server) {
-    program.holds_sockets = [this](simnet::Host& host) {
-      return head_start_.holds_sockets_of(host.id());
-    };
-  }
-  if (!service.is_bank) {
-    program.environment->insert(
-        program.environment->begin(),
-        "HOSTNAME=" + (program.hostname.empty() ? replica.host->name() : program.hostname));
-    program.on_real_file = [this](const std::string& path) { opened_.insert(path); };
-    program.before_lock = std::bind_front(&trial::Run::tries_lock, &run_);
-    reports_.connect(service, program);
-  }
-  return program;
+  replica.runs_hooks = index < hooks.size() &&
+                       start_side_process(run_, replica, fmt::format("post_start {}", index + 1),
+                                          hooks[index], on_end);
 }
 
 // As in a container, all processes end with the first one.
 void Scene::on_exit(Replica& replica, int code) {
   head_start_.server_ends(replica.host->id());
+  composer_.replica_stops(replica);
+  replica.runs_hooks = false;
   const Service& service = replica.service;
   const bool restarts = service.role == Role::server && replica.restarts < service.most_restarts &&
                         (service.restart == guests::Restart::always ||
@@ -295,9 +276,13 @@ void Scene::end() {
   if (observed_ != nullptr) {
     observed_->setup = reports_.setup_at;
     observed_->assertions = reports_.assertions.size();
+    observed_->has_run_templates = composer_.has_begun();
   }
   reports_.judge_history();
   const bool is_blocked = run_.is_finished();
+  if (!is_blocked) {
+    composer_.end();
+  }
   for (Replica& replica : replicas_) {
     const std::string& name = replica.host->name();
     if (!run_.violations().empty()) {

@@ -1,6 +1,8 @@
 // One run of a project: it starts the services in their order, and judges how they end.
 #pragma once
 
+#include "traces/compose/bank_access.h"
+#include "traces/compose/composer.h"
 #include "traces/compose/head_start.h"
 #include "traces/compose/replica.h"
 #include "traces/compose/reports.h"
@@ -18,6 +20,8 @@ class Scene final : public trial::Scene {
     Words failed_servers = {};  // that are not started again
     std::size_t assertions = 0;
     bool bank_was_called = false;
+    bool has_run_templates = false;
+    std::set<std::string> outside_names = {};  // that services have asked for
     // Called when a server fails. `lines`: its last ones, if it is not started again.
     std::function<void(const std::string& what, const std::string& lines)> on_failure;
   };
@@ -45,7 +49,7 @@ class Scene final : public trial::Scene {
   void add(const Service& service);
   void boot(Replica& replica);
   void start(Replica& replica);
-  guests::Program program_of(Replica& replica);
+  void run_hook(Replica& replica, std::size_t index);
   void on_exit(Replica& replica, int code);
   void note_failure(Replica& replica, int code, bool restarts);
   void write_back_everything();
@@ -53,6 +57,12 @@ class Scene final : public trial::Scene {
   void end_for_good(Replica& replica, int code);
   void on_ended(Replica& replica, int code);
   void report(const std::string& property, Failure failure);
+
+  // scene_machines.cc
+  void set_addresses();
+  void set_names();
+  guests::Program program_of(Replica& replica);
+  void connect_container(const Replica& replica, guests::Program& program);
 
   // scene_order.cc
   void check_health(Replica& replica);
@@ -71,6 +81,10 @@ class Scene final : public trial::Scene {
   Reports reports_;
   HeadStart head_start_;
   Replicas replicas_;
+  BankAccess bank_access_;
+  QuietPeriods quiet_{run_};
+  Composer composer_{run_, replicas_, quiet_, [this] { update_soon(); }};
+  const std::shared_ptr<guests::SharedFolders> shared_folders_ = guests::make_shared_folders();
   std::set<std::string> opened_;  // real files
   bool is_calm_ = false;
   bool is_settling_ = false;

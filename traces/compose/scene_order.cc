@@ -49,6 +49,9 @@ std::string Scene::obstacle(Replica& replica, Condition condition) {
   if (replica.starts == 0) {
     return name + " to start";
   }
+  if (replica.runs_hooks) {
+    return name + " to end its post_start";
+  }
   if (condition == Condition::started || !replica.service.health ||
       (replica.is_healthy && replica.host->up())) {
     return "";
@@ -80,6 +83,7 @@ bool Scene::have_ended(Role role) const {
 
 void Scene::calm_begins() {
   is_calm_ = true;
+  composer_.faults_end();
   for (Replica& replica : replicas_) {
     replica.is_healthy = false;
   }
@@ -97,6 +101,7 @@ void Scene::settle() {
   if (is_ready && !std::exchange(is_settling_, true)) {
     run_.world().at(run_.world().now() + kSettling, [this] {
       is_settled_ = true;
+      composer_.check();
       update();
     });
   }
@@ -107,7 +112,7 @@ void Scene::update_soon() {
 }
 
 void Scene::update() {
-  if (is_calm_ && !is_settling_ && have_ended(Role::client)) {
+  if (is_calm_ && !is_settling_ && have_ended(Role::client) && composer_.have_drivers_ended()) {
     settle();
   }
   for (Replica& replica : replicas_) {
@@ -128,7 +133,7 @@ void Scene::update() {
           run_.world().now(), std::make_unique<simnet::FunctionTask<decltype(work)>>(work));
     }
   }
-  if (is_settled_ && have_ended(Role::final)) {
+  if (is_settled_ && have_ended(Role::final) && composer_.has_ended()) {
     run_.finish();
   }
 }

@@ -127,7 +127,8 @@ TEST_F(ComposeFile, ClientsMeetOnlyFaultsOfTheNetworkUnlessTheyAsk) {
 
 TEST_F(ComposeFile, WhatDoesNotMatterGetsOneNote) {
   EXPECT_EQ(
-      read("services:\n  a: {command: x, image: a, ports: ['1:1'], networks: [n]}\n"
+      read("x-drawproof: {root: /}\nservices:\n  a: {command: x, image: a, ports: ['1:1'], "
+           "networks: [n]}\n"
            "  b: {command: x, ports: ['2:2']}\nnetworks: {n: }\n")
           .notes,
       (Words{"image and build are ignored: programs come from this machine, or from a root folder",
@@ -137,9 +138,15 @@ TEST_F(ComposeFile, WhatDoesNotMatterGetsOneNote) {
 TEST_F(ComposeFile, AMistakeIsNamedWithItsPlace) {
   expect_refused("services:\n  a:\n    comand: x\n", "line 3, column 5: unknown key comand");
   expect_refused("", "got an empty file");
+  expect_refused("include: [compose.yaml]",
+                 "line 1, column 11: include: it leads to files that include each other");
+  expect_refused("services: {a: {command: x, secrets: [s]}}\nsecrets: {s: {external: true}}",
+                 "external: only an engine has its content");
   expect_refused("services:\n\ta: {}\n", "line 2, column 1: not YAML");
   for (const auto& [keys, expected] : std::map<std::string, std::string>{
-           {"image: redis", "docker export"},
+           {"image: redis", "docker pull --platform linux/amd64 redis && mkdir -p"},
+           {"image: redis, x-drawproof: {root: /}", "its image is not read"},
+           {"image: -x", "expected the name of an image"},
            {"command: x, command: y", "given twice"},
            {"command: x, x-drawprof: {}", "x-drawproof"},
            {"command: x, x-drawproof: {role: klient}", "one of server, client, final"},
@@ -147,11 +154,15 @@ TEST_F(ComposeFile, AMistakeIsNamedWithItsPlace) {
            {"command: x, depends_on: [b]", "there is no service b"},
            {"command: x, depends_on: [a]", "wait for each other"},
            {"command: x, depends_on: {a: {condition: service_healthy}}", "expected a healthcheck"},
-           {"command: x, volumes: [./none:/app]", "No such file"},
+           {"command: x, volumes: [{type: bind, source: ./none, target: /app}]", "No such file"},
            {"command: x, volumes: [data:/app]", "not among the volumes"},
            {"command: x, healthcheck: {test: x, interval: 5}", "such as 500ms"},
            {"command: x, deploy: {replicas: 65}", "from 0 to 64"},
-           {"command: x, secrets: [s]", "not supported"},
+           {"command: x, secrets: [s]", "s is not among the secrets"},
+           {"command: x, volumes_from: [a]", "not supported"},
+           {"command: x, extends: a", "extend each other"},
+           {"command: x, extends: b", "there is no service b"},
+           {"command: !other x", "expected !reset or !override"},
            {"command: sh -c 'x", "expected a closing '"}}) {
     expect_refused("services: {a: {" + keys + "}}", expected);
   }

@@ -52,8 +52,7 @@ const Words kCapabilities{"CHOWN",
                           "CHECKPOINT_RESTORE"};
 
 // Docker takes such names in any case, and with or without their prefix.
-std::string bare_name(const Value& given, std::string_view prefix) {
-  std::string name = given.text();
+std::string bare_name(std::string name, std::string_view prefix) {
   std::ranges::transform(name, name.begin(), [](unsigned char c) { return std::toupper(c); });
   return name.substr(name.starts_with(prefix) ? prefix.size() : 0);
 }
@@ -66,7 +65,7 @@ struct NamedCapabilities {
 NamedCapabilities read_capabilities(const Value& list) {
   NamedCapabilities named;
   for (const Value& item : list.items()) {
-    const std::string name = bare_name(item, "CAP_");
+    const std::string name = bare_name(item.text(), "CAP_");
     if (const auto found = std::ranges::find(kCapabilities, name); found != kCapabilities.end()) {
       named.others |= std::uint64_t{1} << (found - kCapabilities.begin());
     } else if (name == "ALL") {
@@ -78,10 +77,11 @@ NamedCapabilities read_capabilities(const Value& list) {
   return named;
 }
 
-int read_signal(const Value& given) {
+int read_signal(const Value& keys, const std::string& of_image) {
+  const Value given = keys["stop_signal"];
   constexpr int kFirstRealTime = 34;
   constexpr int kLast = 64;
-  const std::string name = bare_name(given, "SIG");
+  const std::string name = bare_name(given.text_or(of_image.empty() ? "TERM" : of_image), "SIG");
   for (int signal = 1; signal <= kLast; ++signal) {
     const char* const short_name = ::sigabbrev_np(signal);
     if (name == std::to_string(signal) || (short_name != nullptr && name == short_name) ||
@@ -90,15 +90,18 @@ int read_signal(const Value& given) {
       return signal;
     }
   }
+  if (!given) {
+    keys.fail("expected a signal such as SIGINT as the StopSignal of its image, got " + of_image);
+  }
   given.expected("a signal such as SIGINT");
 }
 
 }  // namespace
 
-void read_first_process(const Value& keys, guests::Program& program) {
-  program.container = {
-      .has_init = keys["init"].is_true(),
-      .stop_signal = keys["stop_signal"] ? read_signal(keys["stop_signal"]) : SIGTERM};
+void read_first_process(const Value& keys, const std::string& image_signal,
+                        guests::Program& program) {
+  program.container = {.has_init = keys["init"].is_true(),
+                       .stop_signal = read_signal(keys, image_signal)};
   const NamedCapabilities added = read_capabilities(keys["cap_add"]);
   const NamedCapabilities dropped = read_capabilities(keys["cap_drop"]);
   if (added.has_all) {

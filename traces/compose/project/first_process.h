@@ -5,7 +5,8 @@
 
 namespace compose {
 
-// Errors: faults::InputError.
-void read_first_process(const Value& keys, guests::Program& program);
+// `image_signal`: the StopSignal of its image; may be empty. Errors: faults::InputError.
+void read_first_process(const Value& keys, const std::string& image_signal,
+                        guests::Program& program);
 
 }  // namespace compose

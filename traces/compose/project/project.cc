@@ -8,14 +8,19 @@
 #include "system/input/options.h"
 #include "traces/compose/project/caches.h"
 #include "traces/compose/project/container.h"
+#include "traces/compose/project/grants.h"
+#include "traces/compose/project/health_check.h"
+#include "traces/compose/project/loader.h"
+#include "traces/compose/project/networks.h"
+#include "traces/compose/project/service_images.h"
 #include "traces/compose/project/service_keys.h"
 #include "traces/compose/project/temporary_files.h"
+#include "traces/compose/project/test_commands.h"
+#include "traces/compose/project/volumes.h"
 #include "traces/text.h"
 
 namespace compose {
 namespace {
-
-constexpr std::size_t kMostMachines = 64;
 
 bool is_plain(char c) {
   return std::isalnum(static_cast<unsigned char>(c)) != 0 || c == '-' || c == '_';
@@ -55,29 +60,6 @@ Words read_roots(const Value& given, Words otherwise) {
   return roots.empty() ? otherwise : roots;
 }
 
-std::optional<HealthCheck> read_health(const Value& keys) {
-  keys.allow(
-      {"test", "interval", "timeout", "disable", "retries", "start_period", "start_interval"});
-  const Value test = keys["test"];
-  Words command = test.is_list() || !test ? test.command() : Words{"CMD-SHELL", test.text()};
-  if (command.empty() || command.front() == "NONE" || keys["disable"].is_true()) {
-    return std::nullopt;
-  }
-  if (command.size() < 2 || (command.front() != "CMD" && command.front() != "CMD-SHELL")) {
-    test.fail("expected a text, or a list that begins with CMD or CMD-SHELL and has a command");
-  }
-  HealthCheck health{{command.begin() + 1, command.end()}};
-  if (command.front() == "CMD-SHELL") {
-    health.command = {"/bin/sh", "-c", fmt::format("{}", fmt::join(health.command, " "))};
-  }
-  for (const auto& [key, time] : {std::pair("interval", &health.interval),
-                                  {"start_interval", &health.interval},
-                                  {"timeout", &health.timeout}}) {
-    *time = keys[key] && keys[key].duration() > simnet::Duration() ? keys[key].duration() : *time;
-  }
-  return health;
-}
-
 void read_restart(const Value& restart, Service& service) {
   const std::string word = restart.text_or("no");
   if (word.starts_with("on-failure:") &&
@@ -90,34 +72,14 @@ void read_restart(const Value& restart, Service& service) {
   }
 }
 
-void read_machines(const Value& keys, Service& service) {
-  const Value deploy = keys["deploy"];
-  deploy.allow({"replicas"}, {"mode", "resources", "placement", "labels", "restart_policy",
-                              "update_config", "rollback_config", "endpoint_mode"});
-  const Value replicas = deploy["replicas"] ? deploy["replicas"] : keys["scale"];
-  const std::uint64_t count = replicas ? replicas.number(0, kMostMachines) : 1;
-  for (std::uint64_t i = 1; i <= count; ++i) {
-    service.machines.push_back(count == 1 ? service.name : fmt::format("{}-{}", service.name, i));
-  }
-  for (const std::string& alias :
-       {service.name, keys["hostname"].text_or(""), keys["container_name"].text_or("")}) {
-    if (!alias.empty()) {
-      service.aliases.push_back(alias);
-    }
-  }
-  for (const Value& network :
-       keys["networks"].is_map() ? keys["networks"].members() : std::vector<Value>()) {
-    for (const Value& alias : network["aliases"].items()) {
-      service.aliases.push_back(alias.text());
-    }
-  }
-}
-
 class ProjectReader {
  public:
-  ProjectReader(Project& project, const Variables::Lookup& outside, const Values& stand_ins)
-      : project_(project), reading_{Variables(outside), project} {
-    reading_.variables.stand_ins = stand_ins;
+  ProjectReader(Project& project, const Variables::Lookup& outside, const ReadOptions& options)
+      : project_(project),
+        outside_(outside),
+        options_(options),
+        reading_{Variables(outside), project} {
+    reading_.variables.stand_ins = options.stand_ins;
   }
 
   void read() {
@@ -129,50 +91,79 @@ class ProjectReader {
     const std::vector<Secret> secrets = reading_.secrets();
     project_.redactor = redactor_of(secrets);
     project_.secret_variables = with_stand_ins(reading_.variables.found, secrets, reading_.listed);
-    project_.stood_in = reading_.variables.stood_in;
+    project_.stood_in.merge(reading_.variables.stood_in);
     project_.variables = reading_.variables.used;
     add_notes();
   }
 
  private:
   void read_file() {
-    const Node::Ptr document =
-        parse_yaml(input::read_text_file(project_.file, kLargestFile_bytes), project_.file);
+    const Node::Ptr document = load_document(reading_);
     const Value top(reading_, *document, "");
-    top.allow({"services", "volumes", "name", "version", "x-drawproof"},
-              {"networks", "secrets", "configs"});
-    const auto folder = std::filesystem::canonical(project_.file).parent_path();
-    if (const auto file = std::filesystem::path(project_.file).parent_path() / ".env";
-        is_regular_file(file)) {
-      reading_.variables.defaults =
-          reading_.variables.read_env_file(project_.files.emplace_back(file));
-    }
+    top.allow(kTopKeys);
     const std::string stem = std::filesystem::path(project_.file).stem();
-    project_.name = top["name"].text_or(folder.filename()) +
-                    (stem == "compose" || stem == "docker-compose" ? "" : "-" + stem);
+    project_.name =
+        project_.written_name + (stem == "compose" || stem == "docker-compose" ? "" : "-" + stem);
     std::ranges::replace_if(project_.name, std::not_fn(is_plain), '-');
     project_.name = project_.name.empty() ? "compose" : project_.name;
     read_settings(top["x-drawproof"]);
+    images_.emplace(top["x-drawproof"]["images"], outside_, options_);
     for (const Value& keys : top["services"].members()) {
-      read_service(keys, top["volumes"]);
+      try {
+        read_service(keys, top);
+      } catch (const faults::InputError& error) {
+        if (!options_.is_survey) {
+          throw;
+        }
+        project_.problems.push_back(redactor_of(reading_.secrets()).redacted(error.what()));
+      }
     }
+    if (options_.is_survey) {
+      return;
+    }
+    refuse_missing_images();
     if (machines_.empty()) {
       top.fail("expected services");
     }
     for (Service& service : project_.services) {
       read_dependencies(top["services"][service.name]["depends_on"], service);
       for (const auto& [name, keys] : top["services"].node.members) {
-        service.line = name->text == service.name ? name->line : service.line;
+        if (name->text == service.name) {
+          service.file = name->place.substr(0, name->place.rfind(": line "));
+          service.line = name->line;
+        }
       }
     }
     refuse_cycles(top["services"]);
-    check_secret_names(top["x-drawproof"]);
+    check_secret_names(top);
+    share_attributes(project_);
+    if (!project_.runs_as_first_format) {
+      share_volumes(project_);
+      add_provider_names(project_);
+    }
+  }
+
+  void refuse_missing_images() const {
+    Words commands;
+    Words names;
+    for (const auto& [name, missing] : project_.missing_images) {
+      if (missing.is_needed) {
+        names.push_back(name);
+        commands.push_back(missing.command);
+      }
+    }
+    if (!names.empty()) {
+      throw faults::InputError(fmt::format(
+          "{}: neither an archive nor Docker or Podman has {}. drawproof pulls and builds nothing; "
+          "run this:  {}",
+          project_.file, fmt::join(names, ", "), fmt::join(commands, " && ")));
+    }
   }
 
   void read_settings(const Value& keys) {
     keys.allow({"duration", "grace", "faults", "history", "root", "caches", "secrets",
                 "not_secrets", "seeds_per_boot", "faults_in_start_up", "longest_hold",
-                "repeat_posts", "never_repeat"});
+                "repeat_posts", "never_repeat", "images"});
     for (const auto& [key, names] : {std::pair("secrets", &reading_.listed.secret),
                                      {"not_secrets", &reading_.listed.not_secret}}) {
       for (const Value& item : keys[key].items()) {
@@ -205,7 +196,7 @@ class ProjectReader {
         !overlay.empty()) {
       roots_.insert(roots_.begin(), std::filesystem::absolute(overlay));
     }
-    roots_ = read_roots(keys["root"], roots_);
+    own_roots_ = read_roots(keys["root"], {});
     if (keys["history"]) {
       read_history(keys["history"]);
     }
@@ -224,8 +215,10 @@ class ProjectReader {
   }
 
   // A misspelt name would leave a secret in the reports.
-  void check_secret_names(const Value& keys) const {
+  void check_secret_names(const Value& top) const {
+    const Value keys = top["x-drawproof"];
     Words known;
+    std::ranges::transform(top["secrets"].members(), std::back_inserter(known), &Value::key);
     for (const auto& [name, value] : reading_.variables.used) {
       known.push_back(name);
     }
@@ -291,10 +284,11 @@ class ProjectReader {
     project_.history = std::move(history);
   }
 
-  void read_service(const Value& keys, const Value& volumes) {
+  void read_service(const Value& keys, const Value& top) {
     for (const std::string& key : kRefusedKeys) {
       if (keys[key]) {
-        keys[key].fail("not supported; write it out, with anchors and bind mounts");
+        keys[key].fail(key == "volumes_from" ? "not supported; give both services a named volume"
+                                             : "not supported");
       }
     }
     keys.allow(kServiceKeys, kIgnoredKeys);
@@ -302,7 +296,7 @@ class ProjectReader {
         !std::ranges::all_of(keys.key, [](char c) { return is_plain(c) || c == '.'; })) {
       keys.fail("expected a name of letters, digits, '-', '_' and '.'");
     }
-    if (!is_in_profile(keys["profiles"])) {
+    if (!is_in_profile(keys)) {
       has_left_out_services_ = true;
       project_.notes.push_back(keys.key +
                                " is left out, because COMPOSE_PROFILES names none of its profiles");
@@ -318,15 +312,25 @@ class ProjectReader {
     set_faults(own["faults"], service);
     read_machines(keys, service);
     read_restart(keys["restart"], service);
-    service.health = service.is_bank ? std::nullopt : read_health(keys["healthcheck"]);
-    for (const std::string& name : read_container(keys, read_roots(own["root"], roots_), service)) {
-      if (std::ranges::count(volumes.members(), name, &Value::key) == 0) {
-        keys["volumes"].fail(name + " is not among the volumes at the top; a path begins with ./");
+    if (options_.is_survey) {
+      service.port = first_port_of(keys);
+      const Value awaited = keys["depends_on"];
+      for (const Value& item : awaited.is_map() ? awaited.members() : awaited.items()) {
+        service.depends_on.try_emplace(awaited.is_map() ? item.key : item.text());
       }
-      const auto [user, is_first] = volume_users_.try_emplace(name, service.name);
-      if (user->second != service.name || service.machines.size() > 1) {
-        keys["volumes"].fail("several machines use " + name + ", but a disk belongs to one");
-      }
+    }
+    const bool can_run = choose_roots(keys, service);
+    read_volumes(keys, top["volumes"], service);
+    read_grants(keys, top, service);
+    if (!service.is_bank) {
+      service.health = read_health(keys["healthcheck"], service.defaults().health);
+    }
+    if (!can_run) {
+      return;
+    }
+    read_container(keys, service);
+    if (!service.is_bank && !project_.runs_as_first_format) {
+      find_test_commands(service, project_);
     }
     service.caches = has_usual_caches_ ? usual_caches(service.program) : Words();
     service.caches.insert(service.caches.end(), caches_.begin(), caches_.end());
@@ -339,12 +343,22 @@ class ProjectReader {
     }
   }
 
-  bool is_in_profile(const Value& profiles) {
-    return profiles.items().empty() ||
-           std::ranges::any_of(profiles.items(), [this](const Value& profile) {
-             return ("," + reading_.variables.find("COMPOSE_PROFILES").value_or("") + ",")
-                        .find("," + profile.text() + ",") != std::string::npos;
-           });
+  // False: its image is missing, and it cannot run without it.
+  bool choose_roots(const Value& keys, Service& service) {
+    Words& roots = service.program.roots = read_roots(keys["x-drawproof"]["root"], own_roots_);
+    const bool has_image = keys["image"] || keys["build"];
+    bool can_run = true;
+    if (has_image && (!roots.empty() || service.is_bank || project_.runs_as_first_format)) {
+      reading_.ignored.insert("image");
+    } else if (has_image && !service.machines.empty()) {
+      can_run = images_->find(keys, service);
+    } else if (has_image) {
+      can_run = names_program(keys);
+    }
+    roots = service.image ? Words{service.image->root} : roots;
+    std::ranges::remove_copy(roots, std::back_inserter(service.image_roots), "/");
+    roots = roots.empty() ? roots_ : roots;
+    return can_run;
   }
 
   void set_faults(const Value& given, Service& service) {
@@ -406,9 +420,29 @@ class ProjectReader {
 
   void add_notes() {
     std::set<std::string>& ignored = reading_.ignored;
-    if (ignored.erase("image") + ignored.erase("build") > 0) {
+    if (ignored.erase("image") > 0) {
       project_.notes.emplace_back(
           "image and build are ignored: programs come from this machine, or from a root folder");
+    }
+    for (const auto& [name, missing] : project_.missing_images) {
+      if (!options_.is_survey) {
+        project_.notes.push_back(
+            fmt::format("the image {} is missing, so the files of this machine stand in for it in "
+                        "{}. To get it:  {}",
+                        name, fmt::join(missing.services, ", "), missing.command));
+      }
+    }
+    if (are_any_isolated(project_)) {
+      ignored.insert("networks");
+    }
+    const auto is_read = [this](const std::string& file) {
+      return std::ranges::any_of(project_.files, [&](const std::string& read) {
+        std::error_code error;
+        return std::filesystem::equivalent(read, file, error);
+      });
+    };
+    if (const std::string file = override_file_of(project_.file); !file.empty() && !is_read(file)) {
+      project_.notes.push_back(file + " is not read, because files are named; add it with -f");
     }
     if (!ignored.empty()) {
       project_.notes.push_back(
@@ -425,17 +459,31 @@ class ProjectReader {
   }
 
   Project& project_;
+  const Variables::Lookup& outside_;
+  const ReadOptions& options_;
   Reading reading_;
-  Words roots_{"/"};
+  std::optional<ServiceImages> images_;
+  Words roots_{"/"};                    // of this machine
+  Words own_roots_;                     // that the top of the file names
   bool has_left_out_services_ = false;  // whose variables are not known
   bool has_usual_caches_ = true;
   Words caches_;
   Kinds drawn_;  // for all services
   std::set<std::string> machines_;
-  Values volume_users_;
 };
 
 }  // namespace
+
+const images::Defaults& Service::defaults() const {
+  static const images::Defaults kNone;
+  return image ? image->defaults : kNone;
+}
+
+void Project::add_note(const std::string& text) {
+  if (std::ranges::count(notes, text) == 0) {
+    notes.push_back(text);
+  }
+}
 
 Kinds usual_faults() {
   using enum faults::Kind;
@@ -444,9 +492,13 @@ Kinds usual_faults() {
 }
 
 Project read_project(const std::string& file, const Variables::Lookup& outside,
-                     const Values& stand_ins) {
-  Project project{{}, file};
-  ProjectReader(project, outside, stand_ins).read();
+                     const ReadOptions& options) {
+  Project project{.name = {},
+                  .file = file,
+                  .more_files = options.more_files,
+                  .is_for_trace = options.is_for_trace,
+                  .runs_as_first_format = options.runs_as_first_format};
+  ProjectReader(project, outside, options).read();
   return project;
 }
 

@@ -8,6 +8,7 @@
 #include "properties/linearizability/judge.h"
 #include "simnet/guests/program.h"
 #include "traces/compose/project/variables.h"
+#include "traces/images/image.h"
 #include "traces/redactor.h"
 
 namespace compose {
@@ -24,7 +25,31 @@ struct HealthCheck {
   simnet::Duration timeout = std::chrono::seconds(30);
 };
 
+inline constexpr const char* kTemplatesFolder = "/opt/antithesis/test/v1";
+
+// A program of a test template (composer.h).
+struct TestCommand {
+  enum class Kind : std::uint8_t {
+    first,
+    parallel,
+    serial,
+    singleton,
+    anytime,
+    eventually,
+    finally
+  };
+
+  std::string title() const { return template_name + "/" + name; }
+  std::string path() const { return std::string(kTemplatesFolder) + "/" + title(); }
+
+  Kind kind = Kind::first;
+  std::string template_name;
+  std::string name;
+};
+
 struct Service {
+  const images::Defaults& defaults() const;  // of its image; empty without one
+
   std::string name;
   std::string place;  // in the file
   Words machines;     // one for each replica
@@ -37,9 +62,21 @@ struct Service {
   std::uint64_t most_restarts = UINT64_MAX;
   std::optional<HealthCheck> health = {};
   std::map<std::string, Condition> depends_on = {};
-  Kinds faults = {};       // that may be aimed at it
-  Words caches = {};       // patterns of the paths whose content no power loss damages
-  std::uint32_t line = 1;  // of its name in the file
+  Kinds faults = {};  // that may be aimed at it
+  Words caches = {};  // patterns of the paths whose content no power loss damages
+  // Where its name stands first.
+  std::string file = {};
+  std::uint32_t line = 1;
+  std::shared_ptr<const images::Image> image =
+      {};  // null: it has a `root`, or this machine's files
+  std::string image_name = {};
+  Words image_roots = {};  // those of its roots that are not this machine's
+  Values sources = {};     // by the target of a named volume or a bind mount, what is mounted there
+  std::set<std::string> networks = {};
+  std::optional<boost::asio::ip::address_v4> address = {};
+  std::string port = {};  // only in a survey: see first_port_of()
+  std::vector<guests::Started::Command> post_start = {};
+  std::vector<TestCommand> test_commands = {};
 };
 
 struct History {
@@ -47,9 +84,23 @@ struct History {
   linearizability::Judging how;
 };
 
+struct MissingImage {
+  Words services;
+  std::string command;     // that provides it
+  bool is_needed = false;  // one of them has no program of its own
+};
+
 struct Project {
+  void add_note(const std::string& text);  // unless it has it
+
   std::string name;
-  std::string file;
+  std::string file;  // the first
+  // As in ReadOptions.
+  Words more_files = {};
+  bool is_for_trace = false;
+  bool runs_as_first_format = false;
+
+  std::string written_name = {};  // `name`, or else that of the folder
   std::vector<Service> services = {};
   Kinds faults = {};
   std::optional<std::chrono::seconds> duration = {};
@@ -67,7 +118,9 @@ struct Project {
   std::map<faults::Kind, std::string> named_faults = {};  // with their places in the file
   traces::Redactor redactor = {};                         // of its secrets
   Values secret_variables = {};  // those with a secret, and what a replay can use in their place
-  std::set<std::string> stood_in = {};  // secret variables whose values are made up
+  std::set<std::string> stood_in = {};  // secret variables and files whose values are made up
+  std::map<std::string, MissingImage> missing_images = {};  // by name
+  Words problems = {};                                      // only in a survey
 };
 
 // What `all` stands for, unless the file lists other kinds.
@@ -76,8 +129,22 @@ Kinds usual_faults();
 // A folder that is laid over the real machine, for the services without a root of their own.
 inline constexpr const char* kOverlayVariable = "DRAWPROOF_OVERLAY";
 
-// `stand_ins`: Project::secret_variables of an earlier run. Errors: faults::InputError.
+struct ReadOptions {
+  Words more_files = {};  // each is laid over those before it
+  // Of an earlier run: Project::secret_variables, and the digest of each service's image.
+  Values stand_ins = {};
+  Values image_digests = {};
+  bool is_for_trace = false;
+  // As release 0.3.0 has run it, so that its traces replay: without images, shared folders, tmpfs,
+  // TLS and test templates.
+  bool runs_as_first_format = false;
+  // What is wrong with a service is no error, but goes into Project::problems. The result cannot
+  // run.
+  bool is_survey = false;
+};
+
+// Errors: faults::InputError.
 Project read_project(const std::string& file, const Variables::Lookup& outside,
-                     const Values& stand_ins = {});
+                     const ReadOptions& options = {});
 
 }  // namespace compose

@@ -199,6 +199,17 @@ std::vector<Secret> find_secrets(const Variables& variables, const SecretNames& 
   return secrets;
 }
 
+std::vector<Secret> secrets_in_file(const std::string& name, const std::string& content) {
+  std::vector<Secret> secrets{{name, content}};
+  std::istringstream lines(traces::escaped(content, {{'\r', ""}}));
+  for (std::string line; std::getline(lines, line);) {
+    for (const std::string& password : passwords_in(line)) {
+      secrets.push_back({name, password, true});
+    }
+  }
+  return secrets;
+}
+
 traces::Redactor redactor_of(const std::vector<Secret>& secrets) {
   traces::Redactor redactor;
   for (const auto& [variable, value, is_part] : secrets) {

@@ -23,6 +23,9 @@ bool is_secret_name(const std::string& name);
 std::vector<Secret> find_secrets(const Variables& variables, const SecretNames& listed,
                                  const std::vector<Service>& services);
 
+// All of the content, and each password within it.
+std::vector<Secret> secrets_in_file(const std::string& name, const std::string& content);
+
 // Replaces each value, also in base64 and in hexadecimal, by the name of its variable.
 traces::Redactor redactor_of(const std::vector<Secret>& secrets);
 

@@ -1,23 +1,23 @@
-// The keys that a service can have in a Compose file.
+// The keys that a Compose file and its services can have.
 #pragma once
 
 #include "traces/compose/project/project.h"
 
 namespace compose {
 
+inline const Words kTopKeys{"services", "volumes", "name",    "version", "x-drawproof",
+                            "networks", "secrets", "configs", "include"};
 inline const Words kServiceKeys{
     "command",  "entrypoint",     "environment", "env_file",    "working_dir", "user",
     "hostname", "container_name", "restart",     "healthcheck", "depends_on",  "deploy",
     "scale",    "volumes",        "profiles",    "x-drawproof", "init",        "stop_signal",
-    "cap_add",  "cap_drop",       "group_add"};
+    "cap_add",  "cap_drop",       "group_add",   "image",       "build",       "networks",
+    "tmpfs",    "secrets",        "configs",     "post_start",  "extends"};
 // They would change what runs.
-inline const Words kRefusedKeys{"extends",    "volumes_from", "secrets",  "configs",
-                                "post_start", "pre_stop",     "provider", "models"};
-inline const Words kIgnoredKeys{"image",
-                                "build",
+inline const Words kRefusedKeys{"volumes_from", "provider", "models"};
+inline const Words kIgnoredKeys{"pre_stop",
                                 "ports",
                                 "expose",
-                                "networks",
                                 "network_mode",
                                 "links",
                                 "external_links",
@@ -40,7 +40,6 @@ inline const Words kIgnoredKeys{"image",
                                 "develop",
                                 "privileged",
                                 "read_only",
-                                "tmpfs",
                                 "shm_size",
                                 "ulimits",
                                 "sysctls",

@@ -65,6 +65,9 @@ bool is_in_a_mount(const guests::Program& program, const std::string& path) {
 
 void mount_temporary_files(Service& service, Project& project) {
   guests::Program& program = service.program;
+  if (service.image) {
+    return;
+  }
   const bool has_volume = !program.mounts.try_emplace(P_tmpdir).second;
   if (has_volume || std::ranges::count(program.roots, "/") == 0) {
     return;

@@ -9,9 +9,9 @@
 
 namespace compose {
 
-// Adds the mounts for that, unless the service has a volume for the folder. Adds a note to the
-// project for each other real file there that the service names.
-// REQUIRES: its command, health check, environment, roots and volumes have been read.
+// Adds the mounts for that, unless the service has an image, or a volume for the folder. Adds a
+// note to the project for each other real file there that the service names. REQUIRES: its command,
+// health check, environment, roots and volumes have been read.
 void mount_temporary_files(Service& service, Project& project);
 
 }  // namespace compose

@@ -3,12 +3,28 @@
 #include <algorithm>
 #include <charconv>
 #include <filesystem>
+#include <sstream>
 
 #include "system/input/nearest.h"
 #include "system/input/options.h"
 #include "traces/text.h"
 
 namespace compose {
+
+std::vector<Secret> Reading::secrets() const {
+  std::vector<Secret> all = secrets_of_files;
+  std::ranges::move(find_secrets(variables, listed, project.services), std::back_inserter(all));
+  return all;
+}
+
+Words split_at(char separator, const std::string& text) {
+  Words parts;
+  std::istringstream in(text);
+  for (std::string part; std::getline(in, part, separator);) {
+    parts.push_back(part);
+  }
+  return parts;
+}
 
 void Value::fail(const std::string& what) const {
   node.fail((key.empty() ? "" : key + ": ") + what);
@@ -33,6 +49,7 @@ std::string Value::text() const {
   if (node.text.find('\0') != node.text.npos) {
     fail("expected a text without a zero byte");
   }
+  const InScope scope(reading.variables, node);
   return reading.variables.interpolated(node.text, node.place);
 }
 
@@ -80,18 +97,29 @@ simnet::Duration Value::duration() const {
   return simnet::Duration(static_cast<std::int64_t>(sum_ns));
 }
 
+std::string Value::path(const std::string& written) const {
+  if (written == "~" || written.starts_with("~/")) {
+    return reading.variables.find("HOME").value_or("") + written.substr(1);
+  }
+  return std::filesystem::path(node.scope ? node.scope->folder : "") / written;
+}
+
 std::string Value::real_path(const std::string& written) const {
-  namespace fs = std::filesystem;
-  const fs::path path =
-      written == "~" || written.starts_with("~/")
-          ? fs::path(reading.variables.find("HOME").value_or("") + written.substr(1))
-          : fs::path(reading.project.file).parent_path() / written;
+  const std::filesystem::path whole = path(written);
   std::error_code error;
-  const fs::path found = fs::canonical(path, error);
+  std::string found = std::filesystem::canonical(whole, error);
   if (error) {
-    fail(path.lexically_normal().string() + ": " + error.message());
+    fail(whole.lexically_normal().string() + ": " + error.message());
   }
   return found;
+}
+
+std::string Value::guest_path(const std::string& written) const {
+  const std::string normal = std::filesystem::path(written).lexically_normal();
+  if (!normal.starts_with('/')) {
+    fail("expected an absolute path in the container, got \"" + written + "\"");
+  }
+  return normal.size() > 1 && normal.ends_with('/') ? normal.substr(0, normal.size() - 1) : normal;
 }
 
 Words Value::command() const {

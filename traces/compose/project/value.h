@@ -8,16 +8,35 @@
 
 namespace compose {
 
-// What all values of one file share.
+// What all values of one project share.
 struct Reading {
   Variables variables;
   Project& project;
   std::set<std::string> ignored = {};  // keys
   SecretNames listed = {};
+  std::vector<Secret> secrets_of_files = {};  // of the key `secrets`
 
-  // Those of the variables that were read so far.
-  std::vector<Secret> secrets() const { return find_secrets(variables, listed, project.services); }
+  // Those of the variables and files that were read so far.
+  std::vector<Secret> secrets() const;
 };
+
+// While it lives, variables are also looked for in the .env of the node's own project.
+class InScope {
+ public:
+  InScope(Variables& variables, const Node& node)
+      : variables_(variables), before_(variables.included) {
+    variables.included = node.scope ? &node.scope->variables : before_;
+  }
+  ~InScope() { variables_.included = before_; }
+  InScope(const InScope&) = delete;
+  InScope& operator=(const InScope&) = delete;
+
+ private:
+  Variables& variables_;
+  const Values* const before_;
+};
+
+Words split_at(char separator, const std::string& text);
 
 class Value {
  public:
@@ -35,8 +54,11 @@ class Value {
   bool is_true() const;                          // null is false
   std::uint64_t number(std::uint64_t low, std::uint64_t high) const;
   simnet::Duration duration() const;  // "1m30s"; at most 12 hours
-  // From the folder of the Compose file; `~` is the home folder.
+  // From the folder of its file (FileScope); `~` is the home folder. The first need not exist.
+  std::string path(const std::string& written) const;
   std::string real_path(const std::string& written) const;
+  // An absolute path in a container, in its normal form.
+  std::string guest_path(const std::string& written) const;
   // A list as it is, a text split as a shell would.
   Words command() const;
 

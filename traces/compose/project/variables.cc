@@ -1,6 +1,8 @@
 #include "traces/compose/project/variables.h"
 
 #include <algorithm>
+#include <initializer_list>
+#include <sstream>
 #include <utility>
 
 #include "faults/input.h"
@@ -35,14 +37,26 @@ std::string_view trimmed(std::string_view text) {
   return text.substr(0, text.find_last_not_of(" \t") + 1);
 }
 
+std::string text_of_env_file(const std::string& path) {
+  std::string text = input::read_text_file(path, kLargestFile_bytes);
+  if (input::is_utf_16(text)) {
+    throw faults::InputError(path + ": the text is UTF-16; save it as UTF-8");
+  }
+  std::erase(text, '\r');
+  return text.substr(text.starts_with("\xEF\xBB\xBF") ? 3 : 0);
+}
+
 }  // namespace
 
 std::optional<std::string> Variables::find(const std::string& name) {
   if (const std::optional<std::string>& value = used[name] = outside_(name)) {
     return found[name] = *value;
   }
-  if (defaults.contains(name)) {
-    return found[name] = defaults.at(name);
+  for (const Values* const values :
+       std::initializer_list<const Values*>{&defaults, included, &of_env_file_, &implied}) {
+    if (values != nullptr && values->contains(name)) {
+      return found[name] = values->at(name);
+    }
   }
   if (stand_ins.contains(name)) {
     stood_in.insert(name);
@@ -148,43 +162,54 @@ std::string Variables::secret_value_in(std::string_view& rest, const std::string
   return value;
 }
 
-Values Variables::read_env_file(const std::string& path) {
-  std::string text = input::read_text_file(path, kLargestFile_bytes);
-  if (input::is_utf_16(text)) {
-    throw faults::InputError(path + ": the text is UTF-16; save it as UTF-8");
-  }
-  std::erase(text, '\r');
-  const Values before = defaults;
-  Values values;
-  std::string_view rest = std::string_view(text).substr(text.starts_with("\xEF\xBB\xBF") ? 3 : 0);
+void Variables::read_env_file(const std::string& path, Values& values, const Values& given) {
+  const std::string text = text_of_env_file(path);
+  of_env_file_ = given;
+  of_env_file_.insert(values.begin(), values.end());
+  std::string_view rest = text;
   for (std::size_t number = 1, bytes = 0; !rest.empty(); ++number) {
     const std::string place = path + ": line " + std::to_string(number);
     const std::string_view line = rest.substr(0, rest.find('\n'));
-    std::string_view name = trimmed(line.substr(0, line.find('=')));
-    name = trimmed(name.substr(name.starts_with("export ") ? 7 : 0));
+    const std::size_t sign = line.find_first_of("=:");
+    std::string_view written = trimmed(line.substr(0, sign));
+    const std::string name(trimmed(written.substr(written.starts_with("export ") ? 7 : 0)));
     const bool is_blank = trimmed(line).empty() || trimmed(line).starts_with('#');
     if (!is_blank && (name.empty() || name.find_first_of(" \t") != name.npos)) {
       throw faults::InputError(place + ": expected NAME=VALUE");
     }
-    if (!is_blank && line.find('=') != line.npos) {
-      rest.remove_prefix(line.find('=') + 1);
+    if (!is_blank && sign != line.npos) {
+      rest.remove_prefix(sign + 1);
       const std::string_view from_value = rest;
-      const bool may_be_secret = is_secret_name(std::string(name)) || line.find("://") != line.npos;
-      const std::string& value = defaults[std::string(name)] = values[std::string(name)] =
+      const bool may_be_secret = is_secret_name(name) || line.find("://") != line.npos;
+      const std::string& value = values[name] =
           may_be_secret ? secret_value_in(rest, place) : value_in(rest, place);
+      of_env_file_[name] = given.contains(name) ? given.at(name) : value;
       of_files.emplace(name, value);
       number += static_cast<std::size_t>(
           std::ranges::count(from_value.substr(0, from_value.size() - rest.size()), '\n'));
       if ((bytes += value.size()) > kLargestFile_bytes) {
         throw faults::InputError(place + ": expected at most 1 MiB with its variables");
       }
-    } else if (const auto value = is_blank ? std::nullopt : find(std::string(name))) {
-      values[std::string(name)] = *value;
+    } else if (const auto value = is_blank ? std::nullopt : find(name)) {
+      values[name] = *value;
     }
     rest = rest.find('\n') == rest.npos ? "" : rest.substr(rest.find('\n') + 1);
   }
-  defaults = before;
-  return values;
+  of_env_file_.clear();
+}
+
+void Variables::read_raw_env_file(const std::string& path, Values& values) {
+  std::istringstream lines(text_of_env_file(path));
+  for (std::string line; std::getline(lines, line);) {
+    line.erase(0, line.find_first_not_of(" \t"));
+    const std::string name = line.substr(0, line.find('='));
+    if (name.empty() || name.starts_with('#')) {
+      continue;
+    }
+    if (const auto value = name == line ? find(name) : line.substr(name.size() + 1)) {
+      of_files.emplace(name, values[name] = *value);
+    }
+  }
 }
 
 }  // namespace compose

@@ -19,14 +19,20 @@ class Variables {
 
   explicit Variables(Lookup outside) : outside_(std::move(outside)) {}
 
-  // From outside, or else from `defaults`, or else from `stand_ins`.
+  // From the first that has it: outside, `defaults`, `included`, the env file that is being read,
+  // `implied`, `stand_ins`.
   std::optional<std::string> find(const std::string& name);
   // $NAME, ${NAME}, $$, and ${NAME-x} with - ? + or :- :? :+. `place`: for errors.
   std::string interpolated(std::string_view text, const std::string& place);
-  // Lines NAME=VALUE; a value may use the earlier ones.
-  Values read_env_file(const std::string& path);
+  // Adds the lines NAME=VALUE or NAME: VALUE to `values`. A value may use those of `given`, and
+  // else the earlier ones.
+  void read_env_file(const std::string& path, Values& values, const Values& given = {});
+  // The same for lines NAME=VALUE whose values are taken as they are.
+  void read_raw_env_file(const std::string& path, Values& values);
 
-  Values defaults;                                         // of .env
+  Values defaults;                   // of .env
+  const Values* included = nullptr;  // FileScope::variables of the value that is being read
+  Values implied;                    // COMPOSE_PROJECT_NAME
   std::map<std::string, std::optional<std::string>> used;  // what was asked of the outside
   std::set<std::string> missing;                           // that have counted as empty
   std::set<std::string> missing_in_secrets;  // the places of such variables, which are not named
@@ -41,6 +47,7 @@ class Variables {
   std::string value_in(std::string_view& rest, const std::string& place);
 
   const Lookup outside_;
+  Values of_env_file_;
   std::size_t depth_ = 0;
 };
 

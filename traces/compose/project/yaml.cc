@@ -13,7 +13,9 @@ namespace {
 
 class YamlReader {
  public:
-  YamlReader(const std::string& text, const std::string& file) : file_(file) {
+  YamlReader(const std::string& text, const std::string& file,
+             std::shared_ptr<const FileScope> scope)
+      : file_(file), scope_(std::move(scope)) {
     yaml_parser_initialize(&parser_);
     yaml_parser_set_input_string(&parser_, reinterpret_cast<const unsigned char*>(text.data()),
                                  text.size());
@@ -50,7 +52,8 @@ class YamlReader {
     return {.kind = Node::Kind::null,
             .place = file_ + ": line " + std::to_string(mark.line + 1) + ", column " +
                      std::to_string(mark.column + 1),
-            .line = static_cast<std::uint32_t>(mark.line + 1)};
+            .line = static_cast<std::uint32_t>(mark.line + 1),
+            .scope = scope_};
   }
   Node here() const { return at(event_.start_mark); }
 
@@ -92,14 +95,18 @@ class YamlReader {
     // The three kinds of events begin alike.
     const std::string anchor = text_of(event_.data.scalar.anchor);
     const std::string tag = text_of(event_.data.scalar.tag);
-    if (tag.starts_with('!')) {
-      made.fail("the tag " + tag + " is not supported");
+    if (tag == "!reset" || tag == "!override") {
+      made.tag = tag == "!reset" ? Node::Tag::reset : Node::Tag::override;
+    } else if (tag.starts_with('!')) {
+      made.fail("the tag " + tag + " is not supported; expected !reset or !override");
     }
     if (event_.type == YAML_SCALAR_EVENT) {
       made.text.assign(reinterpret_cast<const char*>(event_.data.scalar.value),
                        event_.data.scalar.length);
+      made.is_plain = event_.data.scalar.style == YAML_PLAIN_SCALAR_STYLE &&
+                      (tag.empty() || made.tag != Node::Tag::none);
       const bool is_null =
-          event_.data.scalar.style == YAML_PLAIN_SCALAR_STYLE && tag.empty() &&
+          made.is_plain &&
           std::set<std::string_view>{"", "~", "null", "Null", "NULL"}.contains(made.text);
       made.kind = is_null ? Node::Kind::null : Node::Kind::scalar;
       made.size += made.text.size();
@@ -151,6 +158,7 @@ class YamlReader {
   }
 
   const std::string& file_;
+  const std::shared_ptr<const FileScope> scope_;
   yaml_parser_t parser_{};
   yaml_event_t event_{};
   std::map<std::string, Node::Ptr> anchors_;
@@ -160,8 +168,9 @@ class YamlReader {
 
 void Node::fail(const std::string& what) const { throw faults::InputError(place + ": " + what); }
 
-Node::Ptr parse_yaml(const std::string& text, const std::string& file) {
-  return YamlReader(text, file).document();
+Node::Ptr parse_yaml(const std::string& text, const std::string& file,
+                     std::shared_ptr<const FileScope> scope) {
+  return YamlReader(text, file, std::move(scope)).document();
 }
 
 }  // namespace compose

@@ -1,0 +1,144 @@
+#include "traces/compose/project/volumes.h"
+
+#include <algorithm>
+#include <filesystem>
+
+#include "simnet/guests/disk_names.h"
+#include "traces/compose/project/entries.h"
+#include "traces/compose/project/service_files.h"
+#include "traces/text.h"
+
+namespace compose {
+namespace {
+
+// They begin the names in Service::sources.
+constexpr std::string_view kOfVolume = "volume ";
+constexpr std::string_view kOfFolder = "folder ";
+
+// Empty: its image has no folder there.
+std::string folder_in_image(const Service& service, const std::string& path) {
+  const std::string real = find_real(service.image_roots, {}, path).real;
+  std::error_code error;
+  return std::filesystem::is_directory(real, error) ? real : "";
+}
+
+// An engine mounts at the end of a link, such as at /run for /var/run.
+std::string mount_point(const Service& service, const std::string& target) {
+  std::string path = service.image ? find_real(service.image_roots, {}, target).path : target;
+  return path == "/" ? target : path;
+}
+
+void add_bind_mount(const Value& item, const VolumeEntry& entry, Service& service) {
+  std::error_code error;
+  const std::string source = std::filesystem::weakly_canonical(
+      std::filesystem::absolute(item.path(entry.source), error), error);
+  const bool is_missing = !std::filesystem::exists(source, error) && !error && entry.may_be_missing;
+  service.program.mounts[entry.target] = is_missing ? "" : item.real_path(entry.source);
+  service.sources[entry.target] =
+      std::string(kOfFolder) + source.substr(0, source.find_last_not_of('/') + 1);
+  if (is_missing) {
+    item.reading.project.add_note(entry.source + " does not exist, so it is an empty folder");
+  }
+}
+
+void add_volume(const Value& item, const VolumeEntry& entry, const Value& declared,
+                Service& service) {
+  const bool copies = entry.copies_image && !item.reading.project.runs_as_first_format;
+  service.program.mounts[entry.target] = copies ? folder_in_image(service, entry.target) : "";
+  if (entry.source.empty()) {
+    return;
+  }
+  if (std::ranges::count(declared.members(), entry.source, &Value::key) == 0) {
+    item.fail(entry.source + " is not among the volumes at the top; a path begins with ./");
+  }
+  const std::string below = entry.subpath.empty() ? "" : item.guest_path("/" + entry.subpath);
+  service.sources[entry.target] =
+      std::string(kOfVolume) + entry.source + (below == "/" ? "" : below);
+  for (const char* const key : {"external", "driver_opts"}) {
+    if (const Value given = declared[entry.source][key]; given && given.node.text != "false") {
+      item.reading.project.add_note(
+          fmt::format("the volume {} is a new one, although it has `{}`", entry.source, key));
+    }
+  }
+}
+
+void add_tmpfs(const Value& item, const std::string& target, Service& service) {
+  if (!item.reading.project.runs_as_first_format) {
+    service.program.memory_folders.insert(target);
+  }
+}
+
+// Such a volume shows the image's files even below a bind mount. Elsewhere they show anyway.
+void add_volumes_of_image(Service& service) {
+  Mounts& mounts = service.program.mounts;
+  for (const std::string& written : service.defaults().volumes) {
+    const std::string target = mount_point(service, "/" + written);
+    const auto hides_it = [&](const auto& mount) { return guests::is_within(target, mount.first); };
+    if (std::ranges::any_of(mounts, hides_it) || folder_in_image(service, target).empty()) {
+      mounts.try_emplace(target, folder_in_image(service, target));
+    }
+  }
+}
+
+bool overlap(const std::string& a, const std::string& b) {
+  return guests::is_within(a, b) || guests::is_within(b, a);
+}
+
+}  // namespace
+
+void read_volumes(const Value& keys, const Value& declared, Service& service) {
+  for (const Value& item : keys["volumes"].items()) {
+    VolumeEntry entry = volume_entry(item);
+    entry.target = mount_point(service, entry.target);
+    service.sources.erase(entry.target);
+    if (entry.is_read_only) {
+      keys.reading.ignored.insert(item.is_map() ? "read_only" : ":ro");
+    }
+    if (entry.type == VolumeEntry::Type::bind) {
+      add_bind_mount(item, entry, service);
+    } else if (entry.type == VolumeEntry::Type::volume) {
+      add_volume(item, entry, declared, service);
+    } else {
+      service.program.mounts[entry.target].clear();
+      add_tmpfs(item, entry.target, service);
+    }
+  }
+  for (const Value& item : keys["tmpfs"].items()) {
+    const std::string text = item.text();
+    add_tmpfs(item, mount_point(service, item.guest_path(text.substr(0, text.find(':')))), service);
+    if (text.find(':') != std::string::npos) {
+      keys.reading.ignored.insert("the options of tmpfs");
+    }
+  }
+  add_volumes_of_image(service);
+}
+
+// A volume gets its first files from the first service whose image has some.
+void share_volumes(Project& project) {
+  std::vector<std::string> of_machines;
+  Values first_files;
+  for (const Service& service : project.services) {
+    for (const auto& [target, source] : service.sources) {
+      of_machines.insert(of_machines.end(), service.machines.size(), source);
+      std::error_code error;
+      if (const std::string& real = service.program.mounts.at(target);
+          source.starts_with(kOfVolume) && !real.empty() &&
+          (!first_files.contains(source) ||
+           std::filesystem::is_empty(first_files[source], error))) {
+        first_files[source] = real;
+      }
+    }
+  }
+  for (Service& service : project.services) {
+    for (const auto& [target, source] : service.sources) {
+      if (std::ranges::count_if(of_machines, std::bind_front(overlap, source)) > 1) {
+        service.program.shared_mounts[target] = source;
+      }
+      if (first_files.contains(source)) {
+        service.program.mounts[target] = first_files.at(source);
+      }
+    }
+  }
+}
+
+}  // namespace compose
