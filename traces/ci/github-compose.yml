@@ -25,9 +25,9 @@ jobs:
           restore-keys: drawproof-
       - id: install
         run: git clone --depth 1 "$DRAWPROOF" /opt/drawproof && /opt/drawproof/traces/ci/install
-      - run: drawproof test compose.yaml
+      - run: drawproof test .
       - if: ${{ !cancelled() && steps.install.outcome == 'success' }}
-        run: drawproof fuzz compose.yaml --time 10m --sarif drawproof.sarif --annotations --summary "$GITHUB_STEP_SUMMARY"
+        run: drawproof fuzz . --time 10m --sarif drawproof.sarif --annotations --summary "$GITHUB_STEP_SUMMARY"
       - if: always() && hashFiles('drawproof.sarif') != ''
         uses: github/codeql-action/upload-sarif@v4
         with:

@@ -14,8 +14,8 @@ drawproof:
   script:
     - apt-get update && apt-get install -y ca-certificates git postgresql python3-psycopg2
     - git clone --depth 1 "$DRAWPROOF" /opt/drawproof && /opt/drawproof/traces/ci/install
-    - drawproof test compose.yaml || failed=$?
-    - drawproof fuzz compose.yaml --time 10m --junit drawproof.xml
+    - drawproof test . || failed=$?
+    - drawproof fuzz . --time 10m --junit drawproof.xml
     - exit "${failed:-0}"
   artifacts:
     when: always

@@ -2,20 +2,17 @@
 
 #include <algorithm>
 #include <cstdlib>
+#include <filesystem>
 
 #include "traces/compose/compose.h"
 #include "traces/compose/origin.h"
+#include "traces/compose/project/loader.h"
 #include "traces/fuzz/campaign_file.h"
 #include "traces/trial/runner.h"
 #include "traces/version.h"
 
 namespace cli {
 namespace {
-
-std::optional<std::string> from_environment(const std::string& name) {
-  const char* const value = std::getenv(name.c_str());
-  return value == nullptr ? std::nullopt : std::optional<std::string>(value);
-}
 
 bool is_yaml(const std::string& word) { return word.ends_with(".yaml") || word.ends_with(".yml"); }
 
@@ -43,15 +40,35 @@ trial::Trial compose_trial(const commands::Clues& clues, const compose::Call& ca
 
 }  // namespace
 
+std::optional<std::string> from_environment(const std::string& name) {
+  const char* const value = std::getenv(name.c_str());
+  return value == nullptr ? std::nullopt : std::optional<std::string>(value);
+}
+
 void Choice::require_file(CLI::App& command) {
-  command.add_option("FILE", file_, "The Compose file")->required();
+  command.add_option("FILE", file_,
+                     "The Compose file, or a folder; default: this one. A folder stands for its\n"
+                     "compose.yaml, compose.override.yaml and compose.drawproof.yaml");
+  offer_more_files(command);
+  commands_of_compose_.push_back(&command);
+}
+
+void Choice::offer_more_files(CLI::App& command) {
+  command
+      .add_option("-f,--file", more_files_,
+                  "A Compose file that is laid over those before it; may be repeated")
+      ->type_name("FILE")
+      ->allow_extra_args(false);
 }
 
 void Choice::offer_file(CLI::App& command) {
   CLI::Option* const file = command.add_option(
       "FILE", file_,
-      lottery_ == nullptr ? "The Compose file" : "A Compose file to try, in place of the lottery");
+      lottery_ == nullptr
+          ? "The Compose file, or a folder as for `test`"
+          : "A Compose file to try in place of the lottery, or a folder as for `test`");
   command.add_option("--compose", file_, "The same as FILE")->type_name("FILE")->excludes(file);
+  offer_more_files(command);
   commands_with_file_.push_back(&command);
 }
 
@@ -59,6 +76,7 @@ void Choice::offer_moved_file(CLI::App& command) {
   command
       .add_option("--compose", file_, "Where the Compose file is now, if the run was one of `test`")
       ->type_name("FILE");
+  offer_more_files(command);
 }
 
 void Choice::offer_called_as(CLI::App& command) {
@@ -91,6 +109,23 @@ std::string Choice::named_file() const {
   return file_;
 }
 
+std::vector<std::string> Choice::files() const {
+  std::string first = named_file();
+  const auto is_chosen = [](const CLI::App* command) { return command->parsed(); };
+  if (first.empty() && more_files_.empty() &&
+      std::ranges::any_of(commands_of_compose_, is_chosen)) {
+    first = ".";
+  }
+  std::vector<std::string> files;
+  if (std::error_code error; std::filesystem::is_directory(first, error)) {
+    files = compose::default_files(first, from_environment);
+  } else if (!first.empty()) {
+    files = {first};
+  }
+  files.insert(files.end(), more_files_.begin(), more_files_.end());
+  return files;
+}
+
 commands::Chosen Choice::choose_lottery(const commands::Clues& clues) const {
   if (lottery_ != nullptr) {
     refuse_given(of_compose_, "it is only for a Compose file, and this is the lottery");
@@ -114,11 +149,15 @@ commands::Chosen Choice::choose(const commands::Clues& clues) const {
   const std::optional<compose::Origin> origin =
       clues.campaign.empty() ? compose::origin_of_traces(clues.traces)
                              : compose::origin_of_campaign(clues.campaign, clues.scenario);
-  compose::Call call{.file = named_file(),
+  const std::vector<std::string> named = files();
+  compose::Call call{.file = named.empty() ? "" : named.front(),
                      .called_as = called_as_,
                      .environment = from_environment,
                      .scenario = origin ? origin->scenario : faults::Json(),
                      .has_faults = clues.has_faults};
+  if (named.size() > 1) {
+    call.more_files.emplace(named.begin() + 1, named.end());
+  }
   if (call.file.empty() && !origin) {
     return choose_lottery(clues);
   }

@@ -18,6 +18,7 @@ constexpr const char* kAbout =
 
 constexpr const char* kExamples =
     "Examples:\n"
+    "    drawproof init                           prepare the Compose project in this folder\n"
     "    drawproof test compose.yaml              test your services under faults\n"
     "    drawproof fuzz compose.yaml --time 10m   search for failures, for instance in CI\n"
     "    drawproof replay TRACE                   run a failure again\n"
@@ -78,7 +79,9 @@ class CommandLine {
     if (lottery_ != nullptr) {
       lottery_->add_run(program_, action_);
     }
+    cli::add_init(program_, choice_, action_);
     cli::add_test(program_, choice_, action_);
+    cli::add_config(program_, choice_, action_);
     add_prove();
     add_fuzz();
     commands::campaign_command(program_, choose_, action_);
