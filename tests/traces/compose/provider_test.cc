@@ -1,0 +1,103 @@
+// The bank under the name of a provider, and what payment plugins ask of it.
+#include "tests/traces/compose/compose_command.h"
+
+namespace compose_command_test {
+namespace {
+
+class Provider : public ComposeCommand {
+ protected:
+  // In the script, `api PATH OPTION...` asks the bank, and `id` picks the first id of an answer.
+  void shop(const std::string& script) {
+    services_ =
+        "  bank: {x-drawproof: {builtin: bank}, networks: {default: {aliases: [pay.example]}}}\n";
+    client("shop",
+           "set -e; sleep 1\n"
+           "api() { p=$1; shift; curl -sS -m 5 -u sk_test_1: https://api.stripe.com/v1/$p \"$@\"; "
+           "echo; }\n"
+           "id() { grep -o \"$1_[0-9a-f]*\\\"\" | head -n 1 | tr -d '\"'; }\n"
+           "pay='-d amount=1200 -d currency=eur -d confirm=true'\n" +
+               script);
+  }
+};
+
+TEST_F(Provider, ItAnswersTlsUnderItsAliasesAndTheRestIsOffline) {
+  std::string bundle;
+  for (int i = 0; i < 10; ++i) {
+    bundle += "# BEGIN CERTIFICATE-\n";
+  }
+  folder_.write("shipped.crt", bundle);
+  folder_.write("chain.pem", "# BEGIN CERTIFICATE-\n");
+  shop(
+      "api balance -i\n"
+      "curl -sS --tls-max 1.2 --capath /none --cacert /app/shipped.crt "
+      "https://pay.example/v1/balance; echo\n"
+      "echo chain of $(wc -l </app/chain.pem)\n"
+      "curl -sS https://mail.example/ || true; curl -sS 192.0.2.1 || true");
+  const Ended ended = expect_calm(
+      0, {"nothing is at 192.0.2.1, mail.example", "request-id: req_", R"("object":"balance")",
+          "Expected the header", "chain of 1", "Could not resolve host"});
+  EXPECT_FALSE(has(ended.err, "ignored"));
+  EXPECT_EQ(read("shipped.crt"), bundle);
+}
+
+TEST_F(Provider, CallsUnderTlsAreAimedAtAndReplay) {
+  shop(
+      "for try in 1 2 3; do api payment_intents $pay -d payment_method=pm_card_visa "
+      "-d metadata[order]=7 -d metadata[pod]=p$try | grep -q succeeded && break; done");
+  top_ = "name: shop\n";
+  expect({"test", "--aim", "10", "--seeds", "1..1"}, 1,
+         {"nobody pays twice", "shop → bank  POST /v1/payment_intents {amount=1200}"});
+  expect({"replay", "findings/shop/seed-1.json", "--verify"}, 1);
+}
+
+TEST_F(Provider, AClientThatDoesNotTrustItGetsAHint) {
+  shop(
+      "openssl req -x509 -newkey ed25519 -nodes -subj /CN=a -keyout /key -out /own.pem "
+      "2>/dev/null\n"
+      "api balance --capath /none --cacert /own.pem | grep balance");
+  expect_calm(1, {"TLS with the bank fails"});
+}
+
+TEST_F(Provider, ACardIsSavedNowAndChargedLater) {
+  shop(
+      "c=$(api customers -d email=a@shop.example | id cus)\n"
+      "s=$(api setup_intents -d customer=$c -d payment_method=pm_card_threeDSecure2 -d "
+      "confirm=true | id seti)\n"
+      "api setup_intents/$s | grep -o '\"status\":\"[a-z_]*'\n"
+      "curl -sS bank:12111/confirm/$s -d answer=yes\n"
+      "m=$(api customers/$c/payment_methods | id pm)\n"
+      "api setup_intents/$s/cancel -X POST | grep -o setup_intent_unexpected_state\n"
+      "h=$(api payment_intents $pay -d customer=$c -d payment_method=$m -d off_session=true | id "
+      "ch)\n"
+      "api charges/$h | tr , '\\n' | grep -E "
+      "'billing_details|outcome|payment_method_details|paid'\n"
+      "api setup_intents -d payment_method=pm_card_chargeDeclined -d confirm=true | grep -o "
+      "card_declined");
+  expect_calm(
+      0, {"requires_action", "setup_intent_unexpected_state", R"("paid":true)", "billing_details",
+          "outcome", R"("payment_method_details":{"type":"card")", "card_declined"});
+}
+
+TEST_F(Provider, AConnectedAccountHasObjectsAndKeysOfItsOwn) {
+  shop(
+      "other='-H Stripe-Account:acct_1'; key='-H Idempotency-Key:k -d metadata[order]=7 -d "
+      "payment_method=pm_card_visa'\n"
+      "a=$(api payment_intents $pay $key | id pi); b=$(api payment_intents $pay $key $other | id "
+      "pi)\n"
+      "[ $a != $b ]; api payment_intents/$b | grep -o resource_missing\n"
+      "[ $(api payment_intents $other | id pi) = $b ]; [ $(api payment_intents | id pi) = $a ]\n"
+      "api events $other | grep -o '\"account\":\"acct_1\"' | head -n 1\n"
+      "api balance -H Stripe-Account:none | grep -o account_invalid");
+  expect_calm(0, {"resource_missing", R"("account":"acct_1")", "account_invalid"});
+}
+
+TEST_F(Provider, ChargesThatDifferInUnknownMetadataAreNamedButNotCounted) {
+  shop(
+      "for part in 1 2; do api payment_intents $pay -d payment_method=pm_card_visa "
+      "-d metadata[order]=7 -d metadata[instalment]=$part >/dev/null; done");
+  expect_calm(0,
+              {"Perhaps paid twice: 12.00 eur, order 7", "differ only in the metadata instalment"});
+}
+
+}  // namespace
+}  // namespace compose_command_test
