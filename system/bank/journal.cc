@@ -74,7 +74,7 @@ bool mentions_attempt(const std::string& text) {
 bool is_about_attempt(const std::string& name) {
   constexpr std::string_view kStems =
       " request span key uu time created createdat host hostname server worker p pod podname "
-      "servedby handledby processedby instance replica node container process thread job ";
+      "servedby handledby processedby replica ";
   return mentions_attempt(name) || kStems.find(" " + stem_of(name) + " ") != kStems.npos;
 }
 

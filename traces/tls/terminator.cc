@@ -31,7 +31,10 @@ class ServerSession final : public guests::Tunnel {
          SSL_read_ex(session_.get(), plain.data(), plain.size(), &count) == 1;) {
       output.to_peer.append(plain.data(), count);
     }
-    if (SSL_get_error(session_.get(), 0) == SSL_ERROR_SSL) {
+    const int error = SSL_get_error(session_.get(), 0);
+    if (error == SSL_ERROR_ZERO_RETURN) {
+      SSL_shutdown(session_.get());  // a client may wait for this answer to its close_notify
+    } else if (error == SSL_ERROR_SSL) {
       const char* const reason = ERR_reason_error_string(ERR_peek_last_error());
       output.failure = std::string("TLS with the simulated server fails (") +
                        (reason == nullptr ? "no reason" : reason) +

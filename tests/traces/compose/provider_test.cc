@@ -7,11 +7,12 @@ namespace {
 class Provider : public ComposeCommand {
  protected:
   // In the script, `api PATH OPTION...` asks the bank, and `id` picks the first id of an answer.
+  // curl gets only the one certificate, because it reads the system's bundle slowly.
   void shop(const std::string& script) {
     services_ =
         "  bank: {x-drawproof: {builtin: bank}, networks: {default: {aliases: [pay.example]}}}\n";
     client("shop",
-           "set -e; sleep 1\n"
+           "set -e; sleep 1; export CURL_CA_BUNDLE=$NODE_EXTRA_CA_CERTS\n"
            "api() { p=$1; shift; curl -sS -m 5 -u sk_test_1: https://api.stripe.com/v1/$p \"$@\"; "
            "echo; }\n"
            "id() { grep -o \"$1_[0-9a-f]*\\\"\" | head -n 1 | tr -d '\"'; }\n"
@@ -28,7 +29,7 @@ TEST_F(Provider, ItAnswersTlsUnderItsAliasesAndTheRestIsOffline) {
   folder_.write("shipped.crt", bundle);
   folder_.write("chain.pem", "# BEGIN CERTIFICATE-\n");
   shop(
-      "api balance -i\n"
+      "unset CURL_CA_BUNDLE; api balance -i\n"
       "curl -sS --tls-max 1.2 --capath /none --cacert /app/shipped.crt "
       "https://pay.example/v1/balance; echo\n"
       "echo chain of $(wc -l </app/chain.pem)\n"
@@ -55,7 +56,7 @@ TEST_F(Provider, AClientThatDoesNotTrustItGetsAHint) {
       "openssl req -x509 -newkey ed25519 -nodes -subj /CN=a -keyout /key -out /own.pem "
       "2>/dev/null\n"
       "api balance --capath /none --cacert /own.pem | grep balance");
-  expect_calm(1, {"TLS with the bank fails"});
+  expect_calm(1, {"TLS with the simulated server fails"});
 }
 
 TEST_F(Provider, ACardIsSavedNowAndChargedLater) {
@@ -94,9 +95,25 @@ TEST_F(Provider, AConnectedAccountHasObjectsAndKeysOfItsOwn) {
 TEST_F(Provider, ChargesThatDifferInUnknownMetadataAreNamedButNotCounted) {
   shop(
       "for part in 1 2; do api payment_intents $pay -d payment_method=pm_card_visa "
-      "-d metadata[order]=7 -d metadata[instalment]=$part >/dev/null; done");
-  expect_calm(0,
-              {"Perhaps paid twice: 12.00 eur, order 7", "differ only in the metadata instalment"});
+      "-d metadata[order]=7 -d metadata[job_id]=$part >/dev/null; done");
+  expect_calm(0, {"Perhaps paid twice: 12.00 eur, order 7", "differ only in the metadata job_id"});
+}
+
+TEST_F(Provider, AThreadStallsUnderTlsToo) {
+  top_ = "x-drawproof: {duration: 20s}\n";
+  shop("api balance -m 20 >/dev/null; [ $(date +%S) -ge 10 ]");
+  folder_.write("plan.json", R"({"version": 1, "faults": [{"at_ms": 500, "kind": "call_error",
+      "hosts": ["shop"], "effect": "stall", "for_ms": 9000, "at_call": {"callers": ["shop"],
+      "callees": ["bank"], "number": 1, "operation": "GET /v1/balance", "moment": "answer"}}]})");
+  expect({"test", "--seed", "1", "--plan", "plan.json"}, 0, {"the thread stops"});
+}
+
+TEST_F(Provider, ItAnswersACloseNotify) {
+  folder_.write("close.py", R"(import socket, ssl
+plain = socket.create_connection(("api.stripe.com", 443), timeout=1)
+ssl.create_default_context().wrap_socket(plain, server_hostname="api.stripe.com").unwrap())");
+  shop("/usr/bin/python3 /app/close.py");
+  expect_calm(0, {});
 }
 
 }  // namespace

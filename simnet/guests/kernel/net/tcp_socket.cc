@@ -55,11 +55,18 @@ class TcpSocket final : public InternetSocket {
            (end_->has_untold_error() ? POLLERR : 0);
   }
 
+  void note_stall(Transfer& into) const {
+    if (end_->reader_resumes() != Time()) {
+      into.resumes = [end = end_] { return end->reader_resumes(); };
+    }
+  }
+
   // Takes all that has arrived, although simnet can shorten reads. Programs conclude from a short
   // read that nothing is left, as epoll(7) allows.
   long read(Transfer& into) override {
     require(end_ != nullptr, ENOTCONN);
     if (tunnel_ && tunnel_->receive(*end_) > 0) {
+      note_stall(into);
       return tunnel_->read(into);
     }
     const boost::asio::mutable_buffer all(into.bytes.data(), into.bytes.size());
@@ -73,9 +80,7 @@ class TcpSocket final : public InternetSocket {
       rest.assign(all + done);
       done += end_->read_now(rest, error);
     } while (done < all.size() && end_->available() > 0);
-    if (end_->reader_resumes() != Time()) {
-      into.resumes = [end = end_] { return end->reader_resumes(); };
-    }
+    note_stall(into);
     const bool at_end =
         error == boost::asio::error::eof || (reading_shut_ && error.value() == EAGAIN);
     return !error || at_end ? static_cast<long>(done) : -number_of(error);
