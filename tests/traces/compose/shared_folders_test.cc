@@ -85,5 +85,29 @@ TEST_F(SharedFolder, APipeOfAnotherMachineIsAGapOfTheSimulation) {
   expect_calm(8, {"a named pipe that another machine has made"});
 }
 
+TEST_F(SharedFolder, AWorkingFolderInItIsCommonAndAConfigIsNot) {
+  settings_ = "configs: {own: {content: private}}\n";
+  share("first", "/m",
+        "sleep 1; echo sees $(ls /m); sleep 2; echo reads $(cat /m/desk/file) $(ls /m)");
+  share("gate", "/m", "true");
+  share("second", "/m", "sleep 2; echo text >file; chown 5 /m",
+        "working_dir: /m/desk, configs: [{source: own, target: /m/own}], depends_on: {gate: "
+        "{condition: service_completed_successfully}}, x-drawproof: {role: client}");
+  expect_calm(0, {"sees desk\"", "reads text desk\""});
+}
+
+TEST_F(SharedFolder, AReaderOfARealFileGoesOnWhenAnotherMachineReplacesIt) {
+  folder_.write("list", "one\ntwo\n");
+  share("reader", "/m", "exec </app/list; read a; sleep 2; read b; echo $a $b $(cat /app/list)");
+  share("writer", "/m", "sleep 1; chown 5 /app/list; echo new >/app/next; mv /app/next /app/list");
+  expect_calm(0, {"one two new"});
+}
+
+TEST_F(SharedFolder, AWatcherHearsOfWritesUnderAnotherPath) {
+  share("watcher", "/a", ": >/a/log; timeout 2.5 tail -s 60 -f /a/log || true");
+  share("writer", "/b", "sleep 1; exec 3>>/b/log; readlink /proc/self/fd/3 >&3; sleep 5");
+  expect_calm(0, {"prints \"/b/log\""});
+}
+
 }  // namespace
 }  // namespace compose_command_test

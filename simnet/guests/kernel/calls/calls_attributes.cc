@@ -76,7 +76,7 @@ void change_notes(Process& process, int at, Path path, int flags,
   };
   if (const auto file = std::dynamic_pointer_cast<DiskFile>(open)) {
     apply(file->notes());
-    files.inotifies.tell(file->handle.name(), IN_ATTRIB);
+    files.inotifies.tell(file->own_name(), IN_ATTRIB);
   } else if (const std::string whole =
                  open ? open->description() : path_at(process, at, path, flags);
              whole.starts_with('/') && !S_ISCHR(files.status(whole).st_mode)) {

@@ -83,9 +83,16 @@ void FileSystem::mount_all(const Program& program) {
   if (!program.shared_folders || program.shared_mounts.empty()) {
     return;
   }
-  const auto on_change = [this](const std::string& name) {
+  for (const auto& [written, content] : program.files) {
+    if (!written.ends_with('/')) {
+      sources[place_for(written)].clear();  // like a mount of its own
+    }
+  }
+  const auto on_change = [this](const std::string& name, SharedView::Change change) {
     known_folders_.clear();
-    lower_.outdate(name);
+    if (change == SharedView::Change::content) {
+      lower_.outdate(name);
+    }
   };
   inotifies.shared = &shared_.emplace(*program.shared_folders, std::move(sources), disk_.disk,
                                       inotifies, on_change);
@@ -241,6 +248,7 @@ std::string FileSystem::install_folder(std::string_view written) {
     folder = resolve(folder, end == 0 ? "." : written.substr(0, end));
     if (!find(folder)) {
       install(folder_name(folder), "", S_IFDIR | 0755);
+      publish(folder_name(folder));
     }
   }
   return folder;
@@ -357,6 +365,9 @@ std::shared_ptr<OpenFile> FileSystem::open(const std::string& path, int flags) {
     }
     lower_.outdate(path);
     copy_to_disk(path);
+    if (shared_) {
+      shared_->tell_of_write(path);
+    }
   }
   if (S_ISFIFO(found.st_mode)) {
     if (is_of_other_host(path)) {

@@ -95,7 +95,7 @@ void DiskFile::change(std::uint64_t from, std::uint64_t end,
   succeed(status);
   notes().changed = notes().status_changed = mount_.machine.read(CLOCK_REALTIME);
   if (!disk().observed()) {
-    mount_.inotifies.tell(handle.name(), IN_MODIFY);
+    mount_.inotifies.tell(own_name(), IN_MODIFY);
   }
 }
 
@@ -153,8 +153,20 @@ struct stat DiskFile::status() {
   return status;
 }
 
+std::string DiskFile::own_name() {
+  const auto names_it = [this](const std::string& name) {
+    return disk().image(name) == &handle.image();
+  };
+  if (!handle.is_shared() || names_it(handle.name())) {
+    return handle.name();
+  }
+  const std::vector<std::string> names = disk().files();
+  const auto found = std::ranges::find_if(names, names_it);
+  return found == names.end() ? handle.name() : *found;
+}
+
 std::string DiskFile::description() {
-  return handle.names() > 0 ? handle.name() : "deleted:[" + std::to_string(notes().number) + "]";
+  return handle.names() > 0 ? own_name() : "deleted:[" + std::to_string(notes().number) + "]";
 }
 
 std::shared_ptr<OpenFile> DiskFile::reopen(int /*access*/) {

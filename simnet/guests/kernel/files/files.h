@@ -62,6 +62,8 @@ class DiskFile final : public RegularFile, public std::enable_shared_from_this<D
   long sync() override;
   Backing backing() override;
   void require_aligned(std::uint64_t number) const override;
+  // The latest name of a shared file may be that on another host.
+  std::string own_name();
   std::string description() override;
   std::shared_ptr<OpenFile> reopen(int access) override;
   simnet::Disk& disk() const;

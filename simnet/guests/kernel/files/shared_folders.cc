@@ -72,9 +72,17 @@ void SharedView::publish(const std::string& path) {
       for (const std::string& name : view->own_names(common)) {
         if (view != this || name != changed) {
           view->disk_.adopt(name, folders_.disk, common);
-          view->on_change_(name);
+          view->on_change_(name, Change::name);
         }
       }
+    }
+  }
+}
+
+void SharedView::tell_of_write(const std::string& path) const {
+  for (const SharedView* const view : folders_.views) {
+    for (const std::string& name : view->own_names(common_name(path))) {
+      view->on_change_(name, Change::content);
     }
   }
 }

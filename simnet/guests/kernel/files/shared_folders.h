@@ -39,8 +39,9 @@ namespace kernel {
 // mounted (Program::shared_mounts), followed by the rest of the path.
 class SharedView {
  public:
-  // Called with a name that another host has changed.
-  using OnChange = std::function<void(const std::string& name)>;
+  enum class Change : std::uint8_t { name, content };
+  // Called with a name that another host has changed, or whose real file it has opened to write.
+  using OnChange = std::function<void(const std::string& name, Change)>;
   // Gives the other host's path for one of this host. Empty: it has none.
   using Translate = std::function<std::string(const std::string& path)>;
 
@@ -56,6 +57,7 @@ class SharedView {
   std::string common_name(const std::string& name) const;
   // Call this after a change of the names that begin with `path`.
   void publish(const std::string& path);
+  void tell_of_write(const std::string& path) const;
   void for_others(const std::function<void(Inotifies&, const Translate&)>& visit) const;
 
  private:
