@@ -28,6 +28,8 @@ std::string platform_in(const Json& object) {
   return object.value("os", "linux") + "/" + object.value("architecture", "amd64");
 }
 
+constexpr std::size_t kAllDocuments_bytes = 64 << 20;
+
 std::string whole_entry(TarReader& reader, std::string beginning, std::size_t size) {
   std::size_t done = beginning.size();
   beginning.resize(size);
@@ -68,11 +70,12 @@ Bundle::Bundle(std::string path) : path_(std::move(path)), is_folder_(fs::is_dir
 }
 
 void Bundle::scan_archive() {
-  constexpr std::size_t kAllDocuments_bytes = 64 << 20;
   constexpr std::size_t kMostMembers = 100'000;
+  constexpr std::uint64_t kImagesOfArchive = 4;
   const std::unique_ptr<TarReader> reader = TarReader::of_file(path_);
   std::size_t kept_bytes = 0;
   std::size_t members = 0;
+  std::uint64_t all_bytes = 0;
   while (const std::optional<TarEntry> entry = reader->next()) {
     const std::string member = normal_member(entry->path);
     if (entry->kind == TarEntry::Kind::symbolic_link) {
@@ -86,10 +89,12 @@ void Bundle::scan_archive() {
       documents_[member] = whole_entry(*reader, first, entry->size);
     }
     if (kept_bytes > kAllDocuments_bytes || ++members > kMostMembers ||
-        entry->size > Limits().unpacked_bytes) {
-      throw faults::InputError(path_ +
-                               ": expected at most 100,000 members, 16 GiB in one of them, and "
-                               "64 MiB of manifests");
+        entry->size > Limits().unpacked_bytes ||
+        (all_bytes += entry->size) > kImagesOfArchive * Limits().unpacked_bytes) {
+      throw faults::InputError(
+          path_ +
+          ": expected at most 100,000 members, 16 GiB in one of them, 64 GiB in all, and "
+          "64 MiB of manifests");
     }
   }
   is_compressed_ = reader->is_compressed();
@@ -113,15 +118,20 @@ std::optional<std::string> Bundle::document(const std::string& member) const {
   return input::read_text_file(file, kLargestDocument_bytes);
 }
 
-Json Bundle::parsed(const std::string& member) const {
+// Many manifests may name one large document, so each reading counts.
+Json Bundle::parsed(const std::string& member) {
   const std::optional<std::string> text = document(member);
   if (!text) {
     throw faults::InputError(path_ + ": expected JSON of at most 4 MiB in its member " + member);
   }
+  parsed_bytes_ += text->size();
+  if (parsed_bytes_ > kAllDocuments_bytes) {
+    throw faults::InputError(path_ + ": expected at most 64 MiB of manifests and configurations");
+  }
   return input::parse_json(*text, path_ + ": " + member);
 }
 
-ListedImage Bundle::listed(const std::string& configuration) const {
+ListedImage Bundle::listed(const std::string& configuration) {
   const std::string platform = platform_in(parsed(configuration));
   return {.names = {},
           .configuration = document(configuration).value_or(""),
@@ -148,11 +158,10 @@ std::vector<std::string> Bundle::names_in(const Json& descriptor) const {
     names.push_back(notes.at("io.containerd.image.name"));
   } else if (const std::string name = notes.value("org.opencontainers.image.ref.name", "");
              !name.empty()) {
-    const std::string file = fs::path(path_).filename();
-    names.push_back(name);
-    if (name.find_first_of(":/") == std::string::npos) {
-      names.push_back(file.substr(0, is_folder_ ? file.size() : file.rfind(".t")) + ":" + name);
-    }
+    const std::string file = (fs::path(path_) / "").parent_path().filename();
+    const std::string repository = file.substr(0, is_folder_ ? file.size() : file.rfind(".t"));
+    const bool is_tag = name.find_first_of(":/") == std::string::npos && name != repository;
+    names.push_back(is_tag ? repository + ":" + name : name);
   }
   return names;
 }

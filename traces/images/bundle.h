@@ -39,8 +39,8 @@ class Bundle {
   void scan_archive();
   std::string real_member(const std::string& member) const;
   std::optional<std::string> document(const std::string& member) const;
-  faults::Json parsed(const std::string& member) const;
-  ListedImage listed(const std::string& configuration) const;
+  faults::Json parsed(const std::string& member);
+  ListedImage listed(const std::string& configuration);
   void list_saved_images();
   void list_layout(const faults::Json& index, const std::vector<std::string>& names, int depth);
   std::vector<std::string> names_in(const faults::Json& descriptor) const;
@@ -52,6 +52,7 @@ class Bundle {
   // Of an archive, by their names.
   std::map<std::string, std::string> documents_;
   std::map<std::string, std::string> links_;
+  std::size_t parsed_bytes_ = 0;
   std::vector<ListedImage> images_;
 };
 

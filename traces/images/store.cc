@@ -39,27 +39,27 @@ Cache& Store::cache() { return cache_ ? *cache_ : cache_.emplace(options_.cache,
 
 void Store::list_places() {
   namespace fs = std::filesystem;
-  std::set<std::string> bundles;
   for (const std::string& place : options_.places) {
     std::error_code error;
     if (!fs::is_directory(place, error) || Bundle::is_bundle_folder(place)) {
-      bundles.insert(place);
+      list_bundle(place, place);
       continue;
     }
+    std::set<std::string> bundles;
     for (const fs::directory_entry& entry : fs::directory_iterator(place, error)) {
       if (entry.is_directory(error) ? Bundle::is_bundle_folder(entry.path())
                                     : is_archive_name(entry.path())) {
         bundles.insert(entry.path());
       }
     }
-  }
-  for (const std::string& bundle : bundles) {
-    list_bundle(bundle);
+    for (const std::string& bundle : bundles) {
+      list_bundle(bundle, place);
+    }
   }
 }
 
 // To list a compressed archive is to read all of it, so the cache notes what it has.
-void Store::list_bundle(const std::string& path) {
+void Store::list_bundle(const std::string& path, const std::string& place) {
   const bool is_archive = !std::filesystem::is_directory(path);
   const std::string key = key_of_archive(path);
   faults::Json rows = is_archive ? cache().noted(key) : faults::Json();
@@ -77,7 +77,8 @@ void Store::list_bundle(const std::string& path) {
     }
   }
   for (const faults::Json& row : rows) {
-    entries_.push_back({.bundle = path,
+    entries_.push_back({.place = place,
+                        .bundle = path,
                         .names = row.at("names"),
                         .digest = row.at("digest"),
                         .platform = row.at("platform")});
@@ -112,7 +113,8 @@ std::optional<FoundImage> Store::find_in_bundles(const std::string& name) {
     refuse_platform(named.front().bundle, name, named.front().platform);
   }
   for (const Entry& other : named) {
-    if (other.platform == kOwnPlatform && other.digest != found->digest) {
+    if (other.place == found->place && other.platform == kOwnPlatform &&
+        other.digest != found->digest) {
       throw faults::InputError(
           fmt::format("{} and {} have different images with the name {}; expected only one",
                       found->bundle, other.bundle, name));

@@ -34,6 +34,7 @@ class Store {
 
  private:
   struct Entry {
+    std::string place;
     std::string bundle;
     std::vector<std::string> names;
     std::string digest;
@@ -42,7 +43,7 @@ class Store {
 
   Cache& cache();
   void list_places();
-  void list_bundle(const std::string& path);
+  void list_bundle(const std::string& path, const std::string& place);
   std::optional<FoundImage> find_in_bundles(const std::string& name);
   std::optional<FoundImage> find_in_engines(const std::string& name);
   std::shared_ptr<const Image> unpack(Bundle& bundle, const std::string& digest,

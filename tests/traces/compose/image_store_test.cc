@@ -239,5 +239,27 @@ TEST(ImageNames, AreComparedAsEnginesDo) {
   EXPECT_TRUE(images::is_same_image("a:1@sha256:2", "@sha256:2"));
 }
 
+TEST_F(ImageStore, AnEarlierPlaceHidesALaterOne) {
+  const std::string first =
+      folder_.write("z.tar", tar_of(Recipe{.layers = {{{"a", "1"}}}}.saved()));
+  const std::string second =
+      folder_.write("a.tar", tar_of(Recipe{.layers = {{{"a", "2"}}}}.saved()));
+  images::Store store({.cache = folder_.file("cache"), .places = {first, second}, .engines = {}});
+  EXPECT_EQ(store.find({"shop:1"}).value_or(images::FoundImage()).source, first);
+}
+
+TEST_F(ImageStore, ABareTagIsNoNameOfAnImage) {
+  folder_.write("redis.tar", tar_of(Recipe{.layers = {{{"a", "1"}}}, .name = "alpine"}.layout()));
+  EXPECT_TRUE(find("redis:alpine"));
+  EXPECT_FALSE(find("alpine"));
+}
+
+TEST_F(ImageStore, ALargeDocumentThatManyManifestsNameIsRefused) {
+  Layer members = Recipe{.layers = {}, .config = {{"Cmd", {std::string(3 << 20, 'a')}}}}.saved();
+  const faults::Json manifest = faults::Json::parse(members.back().content).at(0);
+  members.back().content = faults::Json(std::vector(1000, manifest)).dump();
+  expect_refused(tar_of(members), "64 MiB of manifests");
+}
+
 }  // namespace
 }  // namespace image_store_test
