@@ -76,7 +76,7 @@ std::string own_file_text(const Project& project, const Service& shop) {
       fmt::arg("buyer", free_name(project, "buyer")),
       fmt::arg("check", free_name(project, "check")),
       fmt::arg("address", "http://" + shop.name + (shop.port.empty() ? "" : ":" + shop.port)),
-      fmt::arg("awaited", fmt::format("{{{}: {{condition: service_{}}}}}", shop.name,
+      fmt::arg("awaited", fmt::format("{{\"{}\": {{condition: service_{}}}}}", shop.name,
                                       shop.health ? "healthy" : "started")));
 }
 

@@ -4,6 +4,7 @@
 
 #include "traces/compose/compose.h"
 #include "traces/fuzz/campaign_file.h"
+#include "traces/text.h"
 
 namespace compose {
 namespace {
@@ -68,16 +69,29 @@ void refuse_other_traces(const std::vector<std::string>& traces) {
 std::string find_file(const Origin& origin) {
   namespace fs = std::filesystem;
   std::string noted = origin.scenario.at(kScenarioMember).at("file");
-  if (fs::exists(noted)) {
-    return noted;
-  }
-  for (const fs::path& start : {fs::absolute(origin.stored_in), fs::current_path()}) {
-    for (fs::path folder = start; folder != folder.parent_path();) {
+  const auto find_above = [&](fs::path folder) -> std::string {
+    while (folder != folder.parent_path()) {
       folder = folder.parent_path();
       if (fs::exists(folder / noted)) {
         return folder / noted;
       }
     }
+    return {};
+  };
+  const std::string near_trace = find_above(fs::absolute(origin.stored_in).lexically_normal());
+  if (fs::exists(noted)) {
+    if (!near_trace.empty() && !fs::equivalent(near_trace, noted)) {
+      traces::say(
+          stderr,
+          "drawproof: note: this runs {} of the current folder. {} lies in another project; "
+          "for that one, add --compose {}\n",
+          input::harmless(noted), origin.stored_in, input::harmless(near_trace));
+    }
+    return noted;
+  }
+  if (std::string found = near_trace.empty() ? find_above(fs::current_path()) : near_trace;
+      !found.empty()) {
+    return found;
   }
   throw faults::InputError(origin.stored_in + ": it was made with " + noted +
                            ", which is not there; name the file with --compose");

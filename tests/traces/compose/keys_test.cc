@@ -124,5 +124,40 @@ TEST_F(ComposeKeys, AFolderStandsForItsFilesAndATraceFindsThemAgain) {
   expect({"config", "-f", "compose.yaml", "-f", "compose.override.yaml"}, 0, {R"("B": "2")"});
 }
 
+TEST_F(ComposeKeys, ConfigHidesSecretsAndRefusesUnknownKeys) {
+  folder_.write("word.txt", "open-sesame\n");
+  const Variable lily("LILY", "tiger-lily");
+  const Variable phrase("DB_PASSWORD", "hunter22 horse99");
+  top_ = "secrets: {word: {file: ./word.txt}, pin: {environment: LILY}}\n";
+  services_ =
+      "  app: {command: 'echo ${DB_PASSWORD}', environment: {A: open-sesame, B: 'x$LILY'}}\n";
+  const std::string printed = expect({"config"}, 0, {"${secret word}", "x${secret pin}"}).out;
+  for (const char* const secret : {"sesame", "tiger", "hunter22", "horse99"}) {
+    EXPECT_FALSE(has(printed, secret)) << printed;
+  }
+  services_ = "  app: {enviroment: {A: b}}\n";
+  expect({"config"}, 2, {"enviroment"});
+}
+
+TEST_F(ComposeKeys, AnOverrideFileMayBeEmpty) {
+  folder_.write("compose.override.yaml", "# nothing yet\n");
+  check("app", "true", "");
+  expect({"test", "--seed", "1", "--no-faults"}, 0);
+}
+
+TEST_F(ComposeKeys, TheFileOfInitIsReadWhereItIsWritten) {
+  write_below("below/own.yaml", "services: {'null': {command: sleep 1}}");
+  const Variable file("COMPOSE_FILE", "below/own.yaml");
+  expect({"init"}, 0, {"below/compose.drawproof.yaml"});
+  expect({"config"}, 0, {R"("buyer")"});
+}
+
+TEST_F(ComposeKeys, ANoteSaysIfATraceLiesInAnotherProject) {
+  check("app", "true", "");
+  write_below("other/compose.yaml", "services: {}");
+  expect({"test", "--seed", "1", "--no-faults", "--save-trace", "other/t.json"}, 0);
+  expect({"replay", "other/t.json"}, 0, {"lies in another project", "other/compose.yaml"});
+}
+
 }  // namespace
 }  // namespace compose_command_test

@@ -92,5 +92,10 @@ TEST_F(TestTemplates, StopFaultsEndsFaultsAndKeepsNewOnesAway) {
   expect_of_seeds(0);
 }
 
+TEST_F(TestTemplates, ANoteNamesAProgramWithAnUnknownPrefix) {
+  command("main/paralel_driver_buy", "exit 1");
+  expect_calm(0, {"main/paralel_driver_buy is left out, because its name begins with none of"});
+}
+
 }  // namespace
 }  // namespace compose_command_test

@@ -77,6 +77,21 @@ void grant(const Value& item, const Value& declared, Service& service) {
 
 }  // namespace
 
+void note_declared_secrets(const Value& top) {
+  Reading& reading = top.reading;
+  for (const Value& keys : top["secrets"].members()) {
+    std::error_code error;
+    if (const Value file = keys["file"];
+        file && std::filesystem::is_regular_file(file.path(file.text()), error)) {
+      note_secret(reading, keys.key,
+                  input::read_text_file(file.path(file.text()), kLargestFile_bytes));
+    } else if (const Value variable = keys["environment"]) {
+      const InScope scope(reading.variables, variable.node);
+      note_secret(reading, keys.key, reading.variables.find(variable.text()).value_or(""));
+    }
+  }
+}
+
 void read_grants(const Value& keys, const Value& top, Service& service) {
   for (const char* const key : {"configs", "secrets"}) {
     for (const Value& item : keys[key].items()) {

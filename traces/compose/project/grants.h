@@ -9,4 +9,7 @@ namespace compose {
 // Errors: faults::InputError.
 void read_grants(const Value& keys, const Value& top, Service& service);
 
+// Only notes the secrets that `top` declares, as far as they can be read.
+void note_declared_secrets(const Value& top);
+
 }  // namespace compose

@@ -74,6 +74,10 @@ class Loader {
                         kMostFiles));
       }
       document = parse_yaml(input::read_text_file(file, kLargestFile_bytes), file, scope);
+      if (!document && file == project_.file) {
+        throw faults::InputError(file + ": expected a map with services, got an empty file");
+      }
+      document = document ? document : parse_yaml("{}", file, scope);
       Value(reading_, *document, "").members();
       if (file != project_.file) {
         project_.files.push_back(file);
@@ -240,7 +244,7 @@ Words default_files(const std::string& folder, const Variables::Lookup& environm
     }
     files.push_back(override_file_of(files.front()));
   }
-  if (const std::string own = first_file_in(folder, {kOwnFile});
+  if (const std::string own = first_file_in(fs::path(files.front()).parent_path(), {kOwnFile});
       std::ranges::count(files, own) == 0) {
     files.push_back(own);
   }

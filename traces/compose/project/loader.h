@@ -15,7 +15,8 @@ bool is_in_profile(const Value& service);
 
 inline constexpr const char* kOwnFile = "compose.drawproof.yaml";
 
-// The files that Compose reads in this folder if none is named, and then kOwnFile if it is there.
+// The files that Compose reads in this folder if none is named, and then kOwnFile if it is beside
+// the first.
 Words default_files(const std::string& folder, const Variables::Lookup& environment);
 
 // The override file beside this file that Compose would read by default. Empty: there is none.

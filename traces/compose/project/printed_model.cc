@@ -5,6 +5,7 @@
 
 #include "traces/compose/project/entries.h"
 #include "traces/compose/project/environment.h"
+#include "traces/compose/project/grants.h"
 #include "traces/compose/project/loader.h"
 #include "traces/compose/project/merge.h"
 #include "traces/compose/project/service_keys.h"
@@ -107,6 +108,9 @@ Json json_of_key(const Value& value) {
 }
 
 Json json_of_service(const Value& keys) {
+  Words others = kIgnoredKeys;
+  others.insert(others.end(), kRefusedKeys.begin(), kRefusedKeys.end());
+  keys.allow(kServiceKeys, others);
   Json json = Json::object();
   for (const Value& member : keys.members()) {
     if (member && std::ranges::count(kServiceKeys, member.key) != 0 && member.key != "env_file" &&
@@ -142,6 +146,7 @@ Json json_of_document(const Value& top) {
       names->insert(item.text());
     }
   }
+  note_declared_secrets(top);
   for (const Value& keys : top["services"].members()) {
     if (is_in_profile(keys)) {
       json["services"][keys.key] = json_of_service(keys);
@@ -164,6 +169,16 @@ Json json_of_document(const Value& top) {
   return json;
 }
 
+void redact(const traces::Redactor& redactor, Json& json) {
+  if (json.is_string()) {
+    json = redactor.redacted(json.get<std::string>());
+  } else if (json.is_structured()) {
+    for (Json& part : json) {
+      redact(redactor, part);
+    }
+  }
+}
+
 }  // namespace
 
 std::string printed_model(const Words& files, const Variables::Lookup& outside) {
@@ -172,9 +187,9 @@ std::string printed_model(const Words& files, const Variables::Lookup& outside) 
   Reading reading{Variables(outside), project};
   try {
     const Node::Ptr document = load_document(reading);
-    const Json json = json_of_document(Value(reading, *document, ""));
-    return redactor_of(reading.secrets())
-        .redacted(json.dump(2, ' ', true, Json::error_handler_t::replace));
+    Json json = json_of_document(Value(reading, *document, ""));
+    redact(redactor_of(reading.secrets()), json);
+    return json.dump(2, ' ', true, Json::error_handler_t::replace);
   } catch (const faults::InputError& error) {
     throw faults::InputError(redactor_of(reading.secrets()).redacted(error.what()));
   }

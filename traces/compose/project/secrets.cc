@@ -158,6 +158,16 @@ bool is_plain_word(const std::string& value) {
          std::ranges::all_of(value, [](unsigned char c) { return std::islower(c) != 0; });
 }
 
+// A command is split at the spaces of a value that stands in it.
+Words long_words_of(const std::string& value) {
+  constexpr std::size_t kShortest_bytes = 6;
+  Words words = value.find('\n') == std::string::npos ? split_at(' ', value) : Words();
+  std::erase_if(words, [&](const std::string& word) {
+    return word.size() < kShortest_bytes || word == value || word == "Bearer";
+  });
+  return words;
+}
+
 }  // namespace
 
 bool is_secret_name(const std::string& name) {
@@ -219,6 +229,9 @@ traces::Redactor redactor_of(const std::vector<Secret>& secrets) {
       for (const std::string& form : encodings_of(plain)) {
         redactor.add(form, name);
       }
+    }
+    for (const std::string& word : long_words_of(value)) {
+      redactor.add(word, name);
     }
   }
   return redactor;

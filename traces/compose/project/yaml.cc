@@ -30,7 +30,7 @@ class YamlReader {
   Node::Ptr document() {
     next();
     if (next() != YAML_DOCUMENT_START_EVENT) {
-      throw faults::InputError(file_ + ": expected a map with services, got an empty file");
+      return nullptr;
     }
     next();
     Node::Ptr root = node(1);
