@@ -49,7 +49,7 @@ services:
         exit 1
 )";
 
-// The shop mostly has a port, and is nobody's dependency.
+// A shop usually has a port, and no other service depends on it.
 const Service* likely_shop(const Project& project) {
   const auto rank = [&](const Service& service) {
     const bool is_awaited = std::ranges::any_of(project.services, [&](const Service& other) {

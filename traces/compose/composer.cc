@@ -77,7 +77,7 @@ void Composer::choose_template() {
       has(Kind::singleton) && (below(2) == 0 || (!has(Kind::parallel) && !has(Kind::serial)));
 }
 
-// False: it has none, or the machine of the chosen one does not run.
+// False: no command is of that kind, or the machine of the chosen one does not run.
 bool Composer::start_one(const std::function<bool(Kind)>& is_wanted) {
   const std::vector<Choice> choices = commands_of(is_wanted);
   if (choices.empty()) {
@@ -115,7 +115,7 @@ void Composer::on_end(std::uint64_t number, int code, const std::optional<Failur
   on_progress_();
 }
 
-// What has set the system up is long past when faults begin.
+// Makes the writes of the `first_` command durable, as a real set-up's are before any fault.
 void Composer::begin_driving() {
   for (const Replica& replica : replicas_) {
     replica.host->write_back_everything();

@@ -9,7 +9,7 @@
 namespace compose {
 namespace {
 
-// Programs drop the line break at its end.
+// Notes it without a final line break, because programs strip that before they use a secret.
 void note_secret(Reading& reading, const std::string& name, std::string content) {
   content.erase(0, content.starts_with("\xEF\xBB\xBF") ? 3 : 0);
   content.erase(content.find_last_not_of(" \r\n") + 1);

@@ -158,7 +158,7 @@ bool is_plain_word(const std::string& value) {
          std::ranges::all_of(value, [](unsigned char c) { return std::islower(c) != 0; });
 }
 
-// A command is split at the spaces of a value that stands in it.
+// A secret with spaces becomes several arguments of a command, so its words are hidden too.
 Words long_words_of(const std::string& value) {
   constexpr std::size_t kShortest_bytes = 6;
   Words words = value.find('\n') == std::string::npos ? split_at(' ', value) : Words();

@@ -73,7 +73,7 @@ std::string ServiceImages::advice_for(const Value& keys, const std::string& name
   if (keys["build"]) {
     command = "docker compose -f " + quoted(project.file);
     for (const std::string& file : project.more_files) {
-      // Docker refuses its services, which have no image.
+      // Docker would refuse our own file, whose services have no image.
       command += std::filesystem::path(file).filename() == kOwnFile ? "" : " -f " + quoted(file);
     }
     command += " build " + keys.key;
