@@ -47,8 +47,7 @@ std::optional<guests::FileAttributes> Image::attributes_of(const std::string& re
   if (!guests::is_within(real_path, root)) {
     return std::nullopt;
   }
-  const std::size_t doubled_slashes = real_path.compare(root.size(), 2, "//") == 0 ? 1 : 0;
-  const auto found = attributes.find(real_path.substr(root.size() + doubled_slashes));
+  const auto found = attributes.find(real_path.substr(root.size()));
   return found == attributes.end() ? guests::FileAttributes() : found->second;
 }
 

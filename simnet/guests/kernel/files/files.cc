@@ -160,9 +160,12 @@ std::string DiskFile::own_name() {
   if (!handle.is_shared() || names_it(handle.name())) {
     return handle.name();
   }
-  const std::vector<std::string> names = disk().files();
-  const auto found = std::ranges::find_if(names, names_it);
-  return found == names.end() ? handle.name() : *found;
+  if (!names_it(own_name_)) {
+    const std::vector<std::string> names = disk().files();
+    const auto found = std::ranges::find_if(names, names_it);
+    own_name_ = found == names.end() ? handle.name() : *found;
+  }
+  return own_name_;
 }
 
 std::string DiskFile::description() {

@@ -80,6 +80,7 @@ class DiskFile final : public RegularFile, public std::enable_shared_from_this<D
               const std::function<simnet::DiskStatus()>& call);
 
   Mount& mount_;
+  std::string own_name_;  // that own_name() has found last
 };
 
 class Folder final : public OpenFile {

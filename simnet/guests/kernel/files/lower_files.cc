@@ -56,7 +56,7 @@ const LowerFiles::Real& LowerFiles::real(const std::string& path) {
     const Real top{{}, {}, path == "/" ? roots_ : std::vector<std::string>()};
     const Real& folder = path == "/" ? top : real(path.substr(0, std::max<std::size_t>(name, 1)));
     for (const std::string& above : folder.places) {
-      candidates.push_back((above == "/" ? "" : above) + path.substr(name));
+      candidates.push_back(above + path.substr(above.ends_with('/') ? name + 1 : name));
     }
     found.is_mounted = folder.is_mounted;
   } else if (mounted->second.empty()) {
