@@ -156,5 +156,8 @@ inline const std::string kOfMethod =
 
 // Null when the request names none.
 Json method_in(const Parameters& given);
+// For both kinds of intents. `deed`: what cannot be done, such as "canceled".
+Answer unexpected_state(const Json& intent, const std::string& deed);
+const char* status_before_attempt(const Json& intent);
 
 }  // namespace bank

@@ -14,11 +14,15 @@ bool can_be_paid(const Json& intent) {
          intent.at("status") != "requires_capture";
 }
 
+}  // namespace
+
 Answer unexpected_state(const Json& intent, const std::string& deed) {
-  Answer answer = error_answer(400, "invalid_request_error", "payment_intent_unexpected_state",
-                               "This PaymentIntent cannot be " + deed + ", because its status is " +
+  const std::string kind = text_in(intent, "object");
+  const std::string title = kind == "setup_intent" ? "SetupIntent" : "PaymentIntent";
+  Answer answer = error_answer(400, "invalid_request_error", kind + "_unexpected_state",
+                               "This " + title + " cannot be " + deed + ", because its status is " +
                                    text_in(intent, "status") + ".");
-  answer.body["error"]["payment_intent"] = intent;
+  answer.body["error"][kind] = intent;
   return answer;
 }
 
@@ -26,8 +30,6 @@ const char* status_before_attempt(const Json& intent) {
   return intent.at("payment_method").is_null() ? "requires_payment_method"
                                                : "requires_confirmation";
 }
-
-}  // namespace
 
 Json method_in(const Parameters& given) {
   const char* const name =

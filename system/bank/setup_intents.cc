@@ -10,18 +10,6 @@ constexpr const char* kOfSetupAttempt = " return_url use_stripe_sdk mandate_data
 
 bool is_open_setup(const Json& setup) { return text_in(setup, "status").starts_with("requires_"); }
 
-Answer unexpected_setup_state(const Json& setup, const std::string& deed) {
-  Answer answer = error_answer(400, "invalid_request_error", "setup_intent_unexpected_state",
-                               "This SetupIntent cannot be " + deed + ", because its status is " +
-                                   text_in(setup, "status") + ".");
-  answer.body["error"]["setup_intent"] = setup;
-  return answer;
-}
-
-const char* setup_status_before_attempt(const Json& setup) {
-  return setup.at("payment_method").is_null() ? "requires_payment_method" : "requires_confirmation";
-}
-
 }  // namespace
 
 void Account::describe_setup(Json& setup, const Parameters& given) {
@@ -57,7 +45,7 @@ Answer Account::create_setup(Json /*none*/, const Parameters& given) {
   }
   Json setup = vault_.add("seti", "setup_intent", members);
   setup["client_secret"] = text_in(setup, "id") + "_secret_test";
-  change(setup, setup_status_before_attempt(setup), "setup_intent.created");
+  change(setup, status_before_attempt(setup), "setup_intent.created");
   return confirms ? attempt_setup(setup, given) : Answer{.status = 200, .body = setup};
 }
 
@@ -65,11 +53,11 @@ Answer Account::update_setup(Json setup, const Parameters& given) {
   given.allow(kOfMethod + kOfSetup);
   const bool changes_card = !method_in(given).is_null() || given.has("customer");
   if (changes_card && !is_open_setup(setup)) {
-    return unexpected_setup_state(setup, "given another customer or payment method");
+    return unexpected_state(setup, "given another customer or payment method");
   }
   describe_setup(setup, given);
   if (changes_card) {
-    setup["status"] = setup_status_before_attempt(setup);
+    setup["status"] = status_before_attempt(setup);
     setup["next_action"] = nullptr;
   }
   vault_.save(setup);
@@ -79,11 +67,11 @@ Answer Account::update_setup(Json setup, const Parameters& given) {
 Answer Account::confirm_setup(Json setup, const Parameters& given) {
   given.allow(kOfMethod + kOfSetupAttempt);
   if (!is_open_setup(setup)) {
-    return unexpected_setup_state(setup, "confirmed");
+    return unexpected_state(setup, "confirmed");
   }
   describe_setup(setup, given);
   return setup.at("payment_method").is_null()
-             ? unexpected_setup_state(setup, "confirmed without a payment method")
+             ? unexpected_state(setup, "confirmed without a payment method")
              : attempt_setup(setup, given);
 }
 
@@ -91,7 +79,7 @@ Answer Account::cancel_setup(Json setup, const Parameters& given) {
   given.allow("cancellation_reason");
   given.choice("cancellation_reason", "abandoned duplicate requested_by_customer");
   if (!is_open_setup(setup)) {
-    return unexpected_setup_state(setup, "canceled");
+    return unexpected_state(setup, "canceled");
   }
   setup["cancellation_reason"] = given.text_or_null("cancellation_reason");
   setup["next_action"] = nullptr;
