@@ -14,6 +14,7 @@ class AimedRuns {
       : subject_(subject_for(trial, aimed.repeats_all)),
         on_failure_(on_failure),
         simplifies_(aimed.simplifies),
+        most_runs_(aimed.most_runs),
         search_({&targets, 1}, {.most_runs = aimed.most_runs}) {}
 
   AimedSweep make(commands::SweepOptions options) {
@@ -104,13 +105,15 @@ class AimedRuns {
 
   void show_progress() {
     if (so_far_.aims > 0) {
-      line_.show(so_far_.tried, so_far_.aims, words_of(so_far_));
+      const aim::Progress progress = progress_of(so_far_, most_runs_);
+      line_.show(progress.done, progress.total, words_of(so_far_));
     }
   }
 
   const fuzz::Subject subject_;
   const commands::OnRun& on_failure_;
   const bool simplifies_;
+  const std::uint64_t most_runs_;
   aim::Search search_;
   std::vector<aim::Planned> round_;
   std::uint64_t first_of_round_ = 1;

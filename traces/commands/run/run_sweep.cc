@@ -22,7 +22,8 @@ class SweepCommand {
         runner_(runner),
         options_(options),
         range_(parse_range(options.seeds, "--seeds")),
-        line_(options.shown.json && !system.has_slow_runs) {
+        line_(
+            std::make_unique<terminal::ProgressLine>(options.shown.json && !system.has_slow_runs)) {
     if (!options.traces_folder.empty()) {
       make_folder(options.traces_folder, "--save-traces");
     }
@@ -39,7 +40,7 @@ class SweepCommand {
     how.interrupted = terminal::interrupted;
     how.progress = std::bind_front(&SweepCommand::show_progress, this);
     const Swept swept = runner_.sweep(how, std::bind_front(&SweepCommand::take, this));
-    line_.clear();
+    line_->clear();
     if (digests_.is_open() && !digests_.flush()) {
       throw faults::InputError("--digests: " + options_.digests_file +
                                " could not be written completely");
@@ -50,7 +51,7 @@ class SweepCommand {
     }
     const int code = exit_code_of(swept);
     runner_.report(swept,
-                   {.code = code, .seeds_asked = range_.count(), .took_s = line_.elapsed_s()});
+                   {.code = code, .seeds_asked = range_.count(), .took_s = clock_.elapsed_s()});
     if (code == kUsage) {
       throw faults::InputError("--plan: " + options_.plan_file + ": none of its faults struck");
     }
@@ -72,16 +73,18 @@ class SweepCommand {
     const std::string text = fmt::format("{} seeds, {} failed; running seed {}", done, failed_,
                                          std::min(range_.first + done, range_.last));
     if (system_.has_slow_runs && !std::exchange(has_begun_, true)) {
-      line_.announce(done, range_.count(), text);
+      // What came before the seeds must not count for their ETA.
+      line_ = std::make_unique<terminal::ProgressLine>(false);
+      line_->announce(done, range_.count(), text);
     } else {
-      line_.show(done, range_.count(), text);
+      line_->show(done, range_.count(), text);
     }
   }
 
   // False ends the sweep.
   bool take(const fuzz::Done& run, const std::vector<fuzz::Failure>& failures) {
     if (!failures.empty() || options_.prints_digests) {
-      line_.clear();
+      line_->clear();
     }
     const std::optional<fuzz::Result>& result = run.first.result;
     if (result) {
@@ -152,7 +155,8 @@ class SweepCommand {
   Runner& runner_;
   const RunOptions& options_;
   const SeedRange range_;
-  terminal::ProgressLine line_;
+  const terminal::ProgressLine clock_{true};
+  std::unique_ptr<terminal::ProgressLine> line_;
   std::ofstream digests_;
   std::uint64_t failed_ = 0;  // seeds
   bool has_begun_ = false;
