@@ -8,4 +8,5 @@ module.exports = defineConfig({
     databaseDriverOptions: { connection: { ssl: false } },
     http: { storeCors: origin, adminCors: origin, authCors: origin, jwtSecret: "only-a-test", cookieSecret: "only-a-test" },
   },
+  modules: require("./settings.json").modules,
 });
