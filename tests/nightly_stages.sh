@@ -42,7 +42,7 @@ stages=(
   "orders           2 prove finds the races of a third of the small checkouts on four databases, and proves their fixes"
   "correct          4 correct shops in Python, PHP, Node, Ruby and Java hold under default faults; with --large for 100 seeds each"
   "mongodb          2 the same for a shop on MongoDB, which needs micromamba"
-  "images           4 images like the official ones run from the .deb, as an ordinary user; the tutorial \"Test your images\""
+  "images           4 images like the official ones run from the .deb, as an ordinary user; one from Podman; the tutorial \"Test your images\""
   "models           1 Compose files are merged as by Compose itself, which needs micromamba"
   "boot             3 the benchmark of snapshots beside release 580e893b runs; with --large it gives figures, also for Vendure"
   "search           1 the benchmark of the search runs; with --large it gives figures"
@@ -227,7 +227,12 @@ aimed() {
 orders() { tests/traces/compose/orders "$build" "$(size "$((SEED % 3))/3" 0/1)"; }
 correct() { AIM="$(size 0 200)" tests/traces/compose/correct/run "$build" "$(fresh_seeds 8 100)" tickets django php node puma sqlite etcd java; }
 mongodb() { AIM="$(size 0 200)" tests/traces/compose/correct/run "$build" "$(fresh_seeds 8 100)" mongodb; }
-images() { tests/traces/compose/images/run "$build" "$(size 4 100)"; }
+
+images() {
+  tests/traces/compose/images/run "$build" "$(size 4 100)"
+  tests/traces/compose/images/podman "$build"
+}
+
 models() { tests/traces/compose/models/run "$build"; }
 gallery() { tests/simnet/gallery/run "$build" "$(size 10 50)" "$(size "$((SEED % 4))/4" 0/1)"; }
 
