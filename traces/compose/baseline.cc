@@ -167,7 +167,7 @@ void plan_faults(const Project& project, const Json& seen, Baseline& baseline) {
                                 : time(plan.awaits_setup ? "setup" : "first", {});
   plan.faults_from = simnet::Time(from);
   if (!project.duration && seen.contains("first") && !seen.contains("last") &&
-      !seen.at("is_cut_short")) {
+      !seen.at("is_cut_short") && !seen.contains("failure")) {
     print_note(
         project,
         fmt::format("without faults the clients do not end in {} s, so faults strike for a minute; "
