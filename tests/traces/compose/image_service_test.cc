@@ -102,5 +102,39 @@ TEST_F(ImageService, InitListsWhatIsMissingAndWritesAFileThatRuns) {
   EXPECT_EQ(read("compose.drawproof.yaml"), "services: {}\n");
 }
 
+TEST_F(ImageService, InitListsEachProblemOfAService) {
+  top_ = "secrets: {one: {external: true}, two: {file: ./two.txt}}\n";
+  services_ =
+      "  db: {image: postgres}\n"
+      "  web: {image: shop, volumes_from: [db], restart: often, secrets: [one, two],\n"
+      "        volumes: ['a:/a', 'b:/b'], env_file: web.env,\n"
+      "        depends_on: {db: {condition: service_healthy}, cache: {}}}\n";
+  const Ended ended = expect(
+      {"init"}, 0,
+      {"the image shop, for web", "volumes_from: not supported", "restart: expected one of",
+       "a is not among the volumes", "b is not among the volumes", "only an engine has its content",
+       "two.txt: No such file", "web.env: No such file", "there is no service cache"});
+  EXPECT_FALSE(has(ended.out, "expected a healthcheck")) << "the missing image may have one";
+  EXPECT_FALSE(has(ended.out, "ignored"));
+}
+
+TEST_F(ImageService, InitListsNoProblemThatOnlyFollowsFromAnother) {
+  services_ =
+      "  db: {command: x, healthcheck: {test: x, interval: 5}, one: 1, other: 2}\n"
+      "  bank: {x-drawproof: {builtin: bank, rol: server}}\n"
+      "  web: {image: shop, deploy: {replica: 2}, depends_on: {db: {condition: service_healthy}},\n"
+      "        volumes: [";
+  for (int i = 0; i < 40; ++i) {
+    services_ += "'${NOT_SET:?}:/a', ";
+  }
+  services_ += "'${NOT_SET:-.}:/b']}\n";
+  const Ended ended = expect({"init"}, 0,
+                             {"the image shop, for web", "unknown key one", "unknown key other",
+                              "such as 500ms", "unknown key rol", "unknown key replica"});
+  for (const char* const text : {"expected a healthcheck", "expected a command", "expected ${"}) {
+    EXPECT_FALSE(has(ended.out, text)) << ended.out;
+  }
+}
+
 }  // namespace
 }  // namespace compose_command_test

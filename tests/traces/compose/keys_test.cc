@@ -98,6 +98,9 @@ TEST_F(ComposeKeys, DependentsWaitForPostStart) {
   expect_calm(0, {"7 a /etc"});
   services_ = "  app: {command: sleep 999, post_start: [{command: ls /none}]}\n";
   expect_calm(1, {"app: post_start 1 ends with code 2, after"});
+  services_.clear();
+  check("buyer", "sleep 9", "post_start: [{command: 'false'}]");
+  EXPECT_FALSE(has(expect_calm(1, {"buyer: post_start 1 ends with code 1"}).err, "do not end"));
 }
 
 TEST_F(ComposeKeys, AFolderStandsForItsFilesAndATraceFindsThemAgain) {
@@ -126,12 +129,13 @@ TEST_F(ComposeKeys, AFolderStandsForItsFilesAndATraceFindsThemAgain) {
 
 TEST_F(ComposeKeys, ConfigHidesSecretsAndRefusesUnknownKeys) {
   folder_.write("word.txt", "open-sesame\n");
-  const Variable lily("LILY", "tiger-lily");
+  const Variable lily("LILY", "tiger\n");
   const Variable phrase("DB_PASSWORD", "hunter22 horse99");
   top_ = "secrets: {word: {file: ./word.txt}, pin: {environment: LILY}}\n";
   services_ =
-      "  app: {command: 'echo ${DB_PASSWORD}', environment: {A: open-sesame, B: 'x$LILY'}}\n";
-  const std::string printed = expect({"config"}, 0, {"${secret word}", "x${secret pin}"}).out;
+      "  app: {command: 'echo ${DB_PASSWORD}', environment: {A: open-sesame, B: 'x$LILY', C: "
+      "tiger}}\n";
+  const std::string printed = expect({"config"}, 0, {"${secret word}", "x${LILY}"}).out;
   for (const char* const secret : {"sesame", "tiger", "hunter22", "horse99"}) {
     EXPECT_FALSE(has(printed, secret)) << printed;
   }

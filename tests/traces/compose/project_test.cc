@@ -135,6 +135,22 @@ TEST_F(ComposeFile, WhatDoesNotMatterGetsOneNote) {
              "ignored in the simulation: networks, ports"}));
 }
 
+TEST_F(ComposeFile, EachDocumentOfAFileIsLaidOverThoseBeforeIt) {
+  const compose::Project project = read(
+      "---\nservices: {a: {command: x, environment: [A=1, B=1]}}\n"
+      "---\nname: second\nservices: {a: {environment: [B=2]}}\n---\n");
+  EXPECT_EQ(project.name, "second");
+  EXPECT_EQ(variable(project.services.at(0), "A"), "1");
+  EXPECT_EQ(variable(project.services.at(0), "B"), "2");
+  std::string many;
+  for (int i = 0; i < 65; ++i) {
+    many += "--- {}\n";
+  }
+  expect_refused(many, "line 65, column 5: expected at most 64 documents");
+  folder_.write("base.yaml", "services: {b: {command: x}}\n--- {}\n");
+  expect_refused("services: {a: {extends: {file: base.yaml, service: b}}}", "one YAML document");
+}
+
 TEST_F(ComposeFile, AMistakeIsNamedWithItsPlace) {
   expect_refused("services:\n  a:\n    comand: x\n", "line 3, column 5: unknown key comand");
   expect_refused("", "got an empty file");

@@ -92,7 +92,7 @@ Environment environment_of(const Value& service) {
   }
   Values of_files;
   for (const Value& item : service["env_file"].items()) {
-    add_env_file(item, given, of_files);
+    service.reading.attempt([&] { add_env_file(item, given, of_files); });
   }
   environment.insert(of_files.begin(), of_files.end());
   return environment;

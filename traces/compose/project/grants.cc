@@ -10,13 +10,31 @@ namespace compose {
 namespace {
 
 // Notes it without a final line break, because programs strip that before they use a secret.
-void note_secret(Reading& reading, const std::string& name, std::string content) {
+void note_secret(Reading& reading, const std::string& name, const std::string& shown_name,
+                 std::string content) {
   content.erase(0, content.starts_with("\xEF\xBB\xBF") ? 3 : 0);
   content.erase(content.find_last_not_of(" \r\n") + 1);
   if (!content.empty() && !reading.listed.not_secret.contains(name)) {
-    std::ranges::move(secrets_in_file("secret " + name, content),
+    std::ranges::move(secrets_in_file(shown_name, content),
                       std::back_inserter(reading.secrets_of_files));
   }
+}
+
+void note_secret_of_file(Reading& reading, const std::string& name, std::string content) {
+  note_secret(reading, name, "secret " + name, std::move(content));
+}
+
+// `keys`: those that declare a secret or a config. Null: its variable is not set.
+std::optional<std::string> value_from_environment(const Value& keys, bool is_secret) {
+  Reading& reading = keys.reading;
+  const Value variable = keys["environment"];
+  const InScope scope(reading.variables, variable.node);
+  std::optional<std::string> value = reading.variables.find(variable.text());
+  if (is_secret && !reading.listed.not_secret.contains(keys.key)) {
+    reading.listed.secret.insert(variable.text());
+    note_secret(reading, keys.key, variable.text(), value.value_or(""));
+  }
+  return value;
 }
 
 // A trace has no secret, and the machine that replays it may lack the file.
@@ -26,7 +44,7 @@ void grant_file(const Value& file, const GrantEntry& entry, bool is_secret, Serv
                              !std::filesystem::exists(file.path(file.text()), error)) {
     project.stood_in.insert(entry.source);
     service.program.files[entry.target] = "stand-in-for-the-secret-value-of-" + entry.source;
-    note_secret(file.reading, entry.source, service.program.files[entry.target]);
+    note_secret_of_file(file.reading, entry.source, service.program.files[entry.target]);
     return;
   }
   const std::string& real = service.program.mounts[entry.target] = file.real_path(file.text());
@@ -36,8 +54,8 @@ void grant_file(const Value& file, const GrantEntry& entry, bool is_secret, Serv
   if (std::error_code error; !std::filesystem::is_regular_file(real, error)) {
     file.expected("a regular file");
   }
-  note_secret(file.reading, entry.source,
-              input::read_text_file(project.files.emplace_back(real), kLargestFile_bytes));
+  note_secret_of_file(file.reading, entry.source,
+                      input::read_text_file(project.files.emplace_back(real), kLargestFile_bytes));
 }
 
 void grant(const Value& item, const Value& declared, Service& service) {
@@ -56,11 +74,7 @@ void grant(const Value& item, const Value& declared, Service& service) {
   if (keys["file"]) {
     grant_file(keys["file"], entry, is_secret, service);
   } else if (const Value variable = keys["environment"]) {
-    const InScope scope(item.reading.variables, variable.node);
-    if (is_secret && !item.reading.listed.not_secret.contains(entry.source)) {
-      item.reading.listed.secret.insert(variable.text());
-    }
-    const std::optional<std::string> value = item.reading.variables.find(variable.text());
+    const std::optional<std::string> value = value_from_environment(keys, is_secret);
     if (!value) {
       variable.fail("the variable " + variable.text() + " must be set");
     }
@@ -78,16 +92,14 @@ void grant(const Value& item, const Value& declared, Service& service) {
 }  // namespace
 
 void note_declared_secrets(const Value& top) {
-  Reading& reading = top.reading;
   for (const Value& keys : top["secrets"].members()) {
     std::error_code error;
     if (const Value file = keys["file"];
         file && std::filesystem::is_regular_file(file.path(file.text()), error)) {
-      note_secret(reading, keys.key,
-                  input::read_text_file(file.path(file.text()), kLargestFile_bytes));
-    } else if (const Value variable = keys["environment"]) {
-      const InScope scope(reading.variables, variable.node);
-      note_secret(reading, keys.key, reading.variables.find(variable.text()).value_or(""));
+      note_secret_of_file(top.reading, keys.key,
+                          input::read_text_file(file.path(file.text()), kLargestFile_bytes));
+    } else if (keys["environment"]) {
+      value_from_environment(keys, true);
     }
   }
 }
@@ -95,7 +107,7 @@ void note_declared_secrets(const Value& top) {
 void read_grants(const Value& keys, const Value& top, Service& service) {
   for (const char* const key : {"configs", "secrets"}) {
     for (const Value& item : keys[key].items()) {
-      grant(item, top[key], service);
+      keys.reading.attempt([&] { grant(item, top[key], service); });
     }
   }
 }

@@ -12,6 +12,7 @@ namespace {
 
 namespace fs = std::filesystem;
 using Scope = std::shared_ptr<const FileScope>;
+using Documents = std::vector<Node::Ptr>;
 
 const Words kUsualFiles{"compose.yaml", "compose.yml", "docker-compose.yml", "docker-compose.yaml"};
 const Words kOverrideFiles{"compose.override.yml", "compose.override.yaml",
@@ -56,7 +57,9 @@ class Loader {
     }
     std::string name = fs::canonical(project_.file).parent_path().filename();
     for (const std::string& file : files) {
-      name = Value(reading_, *parsed(file, scope), "")["name"].text_or(name);
+      for (const Node::Ptr& document : parsed(file, scope)) {
+        name = Value(reading_, *document, "")["name"].text_or(name);
+      }
     }
     project_.written_name = name;
     reading_.variables.implied["COMPOSE_PROJECT_NAME"] = normal_project_name(name);
@@ -64,48 +67,59 @@ class Loader {
   }
 
  private:
-  Node::Ptr parsed(const std::string& file, const Scope& scope) {
+  const Documents& parsed(const std::string& file, const Scope& scope) {
     constexpr std::size_t kMostFiles = 64;
-    Node::Ptr& document = parsed_[{file, scope}];
-    if (!document) {
-      if (parsed_.size() > kMostFiles) {
-        throw faults::InputError(
-            fmt::format("{}: expected at most {} Compose files, with those that are included", file,
-                        kMostFiles));
-      }
-      document = parse_yaml(input::read_text_file(file, kLargestFile_bytes), file, scope);
-      if (!document && file == project_.file) {
-        throw faults::InputError(file + ": expected a map with services, got an empty file");
-      }
-      document = document ? document : parse_yaml("{}", file, scope);
-      Value(reading_, *document, "").members();
-      if (file != project_.file) {
-        project_.files.push_back(file);
-      }
+    const auto [known, is_new] = parsed_.try_emplace({file, scope});
+    Documents& documents = known->second;
+    if (!is_new) {
+      return documents;
     }
-    return document;
+    if (parsed_.size() > kMostFiles) {
+      throw faults::InputError(fmt::format(
+          "{}: expected at most {} Compose files, with those that are included", file, kMostFiles));
+    }
+    documents = parse_yaml(input::read_text_file(file, kLargestFile_bytes), file, scope);
+    if (documents.empty() && file == project_.file) {
+      throw faults::InputError(file + ": expected a map with services, got an empty file");
+    }
+    documents = documents.empty() ? parse_yaml("{}", file, scope) : documents;
+    for (const Node::Ptr& document : documents) {
+      Value(reading_, *document, "").members();
+    }
+    if (file != project_.file) {
+      project_.files.push_back(file);
+    }
+    return documents;
   }
 
+  // `base` may be null.
+  Node::Ptr laid_over(const Node::Ptr& base, const Node::Ptr& document) {
+    return without_tags(base ? merged(reading_, base, document) : document);
+  }
+
+  // Each document of a file counts as a file of its own.
   Node::Ptr document_of(const Words& files, const Scope& scope) {
     Node::Ptr all;
-    const auto add = [&](const Node::Ptr& document) {
-      all = without_tags(all ? merged(reading_, all, document) : document);
-    };
     for (const std::string& file : files) {
-      Node::Ptr document = parsed(file, scope);
-      including_.push_back(fs::weakly_canonical(file));
-      Node::Ptr imported;
-      for (const Value& item : Value(reading_, *document, "")["include"].items()) {
-        const Node::Ptr other = with_member(included(item), "name", nullptr);
-        imported = imported ? merged(reading_, imported, other) : other;
+      for (const Node::Ptr& document : parsed(file, scope)) {
+        const Node::Ptr imported = imports_of(file, document);
+        all = imported ? laid_over(all, imported) : all;
+        all = laid_over(all, with_member(with_bases(document, imported), "include", nullptr));
       }
-      including_.pop_back();
-      if (imported) {
-        add(imported);
-      }
-      add(with_member(with_bases(document, imported), "include", nullptr));
     }
     return all;
+  }
+
+  // Null: it includes nothing.
+  Node::Ptr imports_of(const std::string& file, const Node::Ptr& document) {
+    including_.push_back(fs::weakly_canonical(file));
+    Node::Ptr imported;
+    for (const Value& item : Value(reading_, *document, "")["include"].items()) {
+      const Node::Ptr other = with_member(included(item), "name", nullptr);
+      imported = imported ? merged(reading_, imported, other) : other;
+    }
+    including_.pop_back();
+    return imported;
   }
 
   Node::Ptr included(const Value& item) {
@@ -157,7 +171,7 @@ class Loader {
   }
 
   // `documents`: where a base is looked for if no file is named; some may be null.
-  Node::Ptr extended(const Node::Ptr& keys, std::vector<Node::Ptr> documents, int depth) {
+  Node::Ptr extended(const Node::Ptr& keys, Documents documents, int depth) {
     constexpr int kDeepest = 32;
     const Value extends = Value(reading_, *keys, "")["extends"];
     if (!extends) {
@@ -176,7 +190,10 @@ class Loader {
                   ? scope
                   : std::make_shared<FileScope>(FileScope{.folder = fs::path(path).parent_path(),
                                                           .variables = file.node.scope->variables});
-      documents = {parsed(path, scope)};
+      documents = parsed(path, scope);
+      if (documents.size() > 1) {
+        file.fail("expected a file with one YAML document");
+      }
     }
     if (extends.is_map() && !extends["service"]) {
       extends.fail("expected a service");
@@ -196,7 +213,7 @@ class Loader {
 
   Reading& reading_;
   Project& project_;
-  std::map<std::pair<std::string, Scope>, Node::Ptr> parsed_;
+  std::map<std::pair<std::string, Scope>, Documents> parsed_;
   std::map<std::pair<std::string, Values>, Scope> scopes_of_bases_;
   Words including_;  // real paths
 };

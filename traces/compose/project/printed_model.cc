@@ -9,6 +9,7 @@
 #include "traces/compose/project/loader.h"
 #include "traces/compose/project/merge.h"
 #include "traces/compose/project/service_keys.h"
+#include "traces/compose/project/settings.h"
 
 namespace compose {
 namespace {
@@ -140,12 +141,7 @@ bool is_used(const Json& services, const char* kind, const std::string& name) {
 Json json_of_document(const Value& top) {
   top.allow(kTopKeys);
   Json json{{"name", top.reading.variables.find("COMPOSE_PROJECT_NAME").value_or("")}};
-  for (const auto& [key, names] : {std::pair("secrets", &top.reading.listed.secret),
-                                   {"not_secrets", &top.reading.listed.not_secret}}) {
-    for (const Value& item : top["x-drawproof"][key].items()) {
-      names->insert(item.text());
-    }
-  }
+  read_secret_names(top["x-drawproof"]);
   note_declared_secrets(top);
   for (const Value& keys : top["services"].members()) {
     if (is_in_profile(keys)) {

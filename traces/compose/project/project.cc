@@ -3,74 +3,17 @@
 #include <algorithm>
 #include <filesystem>
 
-#include "properties/linearizability/input_error.h"
 #include "system/input/nearest.h"
-#include "system/input/options.h"
-#include "traces/compose/project/caches.h"
-#include "traces/compose/project/container.h"
-#include "traces/compose/project/grants.h"
-#include "traces/compose/project/health_check.h"
+#include "traces/compose/project/dependencies.h"
 #include "traces/compose/project/loader.h"
 #include "traces/compose/project/networks.h"
-#include "traces/compose/project/service_images.h"
 #include "traces/compose/project/service_keys.h"
-#include "traces/compose/project/temporary_files.h"
-#include "traces/compose/project/test_commands.h"
+#include "traces/compose/project/service_reader.h"
 #include "traces/compose/project/volumes.h"
 #include "traces/text.h"
 
 namespace compose {
 namespace {
-
-bool is_plain(char c) {
-  return std::isalnum(static_cast<unsigned char>(c)) != 0 || c == '-' || c == '_';
-}
-
-// `all`: what that word stands for.
-Kinds read_faults(const Value& given, const Kinds& all) {
-  Words words{"none", "network", "all"};
-  const std::size_t first_kind = words.size();
-  for (const faults::Kind kind : faults::all_kinds()) {
-    words.emplace_back(to_string(kind));
-  }
-  Kinds kinds;
-  for (const Value& item : given.items()) {
-    const std::size_t word = item.choice(words);
-    if (word >= first_kind) {
-      given.reading.project.named_faults.emplace(faults::all_kinds()[word - first_kind],
-                                                 item.node.place);
-    }
-    std::ranges::copy_if(
-        word < first_kind ? all : faults::all_kinds(), std::back_inserter(kinds),
-        [&](faults::Kind kind) {
-          return words[word] == "all" || words[word] == to_string(kind) ||
-                 (words[word] == "network" && shape_of(kind).family == faults::Family::network);
-        });
-  }
-  return kinds;
-}
-
-Words read_roots(const Value& given, Words otherwise) {
-  Words roots;
-  for (const Value& item : given.items()) {
-    if (!std::filesystem::is_directory(roots.emplace_back(item.real_path(item.text())))) {
-      item.expected("a folder");
-    }
-  }
-  return roots.empty() ? otherwise : roots;
-}
-
-void read_restart(const Value& restart, Service& service) {
-  const std::string word = restart.text_or("no");
-  if (word.starts_with("on-failure:") &&
-      input::parse_number(word.substr(11), service.most_restarts)) {
-    service.restart = guests::Restart::on_failure;
-  } else if (word != "no" && word != "false") {
-    service.restart = restart.choice({"no", "on-failure", "always", "unless-stopped"}) == 1
-                          ? guests::Restart::on_failure
-                          : guests::Restart::always;
-  }
-}
 
 class ProjectReader {
  public:
@@ -80,6 +23,7 @@ class ProjectReader {
         options_(options),
         reading_{Variables(outside), project} {
     reading_.variables.stand_ins = options.stand_ins;
+    reading_.is_survey = options.is_survey;
   }
 
   void read() {
@@ -93,6 +37,9 @@ class ProjectReader {
     project_.secret_variables = with_stand_ins(reading_.variables.found, secrets, reading_.listed);
     project_.stood_in.merge(reading_.variables.stood_in);
     project_.variables = reading_.variables.used;
+    std::ranges::transform(
+        project_.problems, project_.problems.begin(),
+        [this](const std::string& text) { return project_.redactor.redacted(text); });
     add_notes();
   }
 
@@ -104,42 +51,40 @@ class ProjectReader {
     const std::string stem = std::filesystem::path(project_.file).stem();
     project_.name =
         project_.written_name + (stem == "compose" || stem == "docker-compose" ? "" : "-" + stem);
-    std::ranges::replace_if(project_.name, std::not_fn(is_plain), '-');
+    std::ranges::replace_if(project_.name, std::not_fn(is_name_character), '-');
     project_.name = project_.name.empty() ? "compose" : project_.name;
-    read_settings(top["x-drawproof"]);
-    images_.emplace(top["x-drawproof"]["images"], outside_, options_);
+    ServiceSettings settings = read_settings(top["x-drawproof"]);
+    ServiceImages images(top["x-drawproof"]["images"], outside_, options_);
+    ServiceReader services(top, std::move(settings), images);
     for (const Value& keys : top["services"].members()) {
-      try {
-        read_service(keys, top);
-      } catch (const faults::InputError& error) {
-        if (!options_.is_survey) {
-          throw;
-        }
-        project_.problems.push_back(redactor_of(reading_.secrets()).redacted(error.what()));
-      }
+      reading_.attempt([&] { services.read(keys); });
     }
     if (options_.is_survey) {
+      read_dependencies(top["services"]);
       return;
     }
     refuse_missing_images();
-    if (machines_.empty()) {
+    if (!services.has_machines()) {
       top.fail("expected services");
     }
+    read_dependencies(top["services"]);
+    note_places(top["services"]);
+    check_secret_names(top, services.has_left_out_any());
+    share_attributes(project_);
+    if (!project_.runs_as_first_format) {
+      share_volumes(project_);
+      add_provider_names(project_);
+    }
+  }
+
+  void note_places(const Value& services) {
     for (Service& service : project_.services) {
-      read_dependencies(top["services"][service.name]["depends_on"], service);
-      for (const auto& [name, keys] : top["services"].node.members) {
+      for (const auto& [name, keys] : services.node.members) {
         if (name->text == service.name) {
           service.file = name->place.substr(0, name->place.rfind(": line "));
           service.line = name->line;
         }
       }
-    }
-    refuse_cycles(top["services"]);
-    check_secret_names(top);
-    share_attributes(project_);
-    if (!project_.runs_as_first_format) {
-      share_volumes(project_);
-      add_provider_names(project_);
     }
   }
 
@@ -160,62 +105,9 @@ class ProjectReader {
     }
   }
 
-  void read_settings(const Value& keys) {
-    keys.allow({"duration", "grace", "faults", "history", "root", "caches", "secrets",
-                "not_secrets", "seeds_per_boot", "faults_in_start_up", "longest_hold",
-                "repeat_posts", "never_repeat", "images"});
-    for (const auto& [key, names] : {std::pair("secrets", &reading_.listed.secret),
-                                     {"not_secrets", &reading_.listed.not_secret}}) {
-      for (const Value& item : keys[key].items()) {
-        names->insert(item.text());
-      }
-    }
-    if (keys["caches"]) {
-      read_caches(keys["caches"]);
-    }
-    const auto seconds = [](const Value& value) {
-      return std::max(std::chrono::ceil<std::chrono::seconds>(value.duration()),
-                      std::chrono::seconds(1));
-    };
-    project_.duration = keys["duration"] ? std::optional(seconds(keys["duration"])) : std::nullopt;
-    project_.grace = keys["grace"] ? seconds(keys["grace"]) : project_.grace;
-    if (keys["longest_hold"]) {
-      project_.longest_hold = seconds(keys["longest_hold"]);
-    }
-    read_repeats(keys);
-    project_.has_faults_in_start_up = keys["faults_in_start_up"].is_true();
-    if (keys["seeds_per_boot"]) {
-      if (project_.has_faults_in_start_up) {
-        keys["seeds_per_boot"].fail("with faults_in_start_up, each seed has its own start-up");
-      }
-      project_.seeds_per_boot = keys["seeds_per_boot"].number(1, UINT32_MAX);
-    }
-    project_.faults = drawn_ =
-        keys["faults"] ? read_faults(keys["faults"], usual_faults()) : usual_faults();
-    if (const std::string overlay = reading_.variables.find(kOverlayVariable).value_or("");
-        !overlay.empty()) {
-      roots_.insert(roots_.begin(), std::filesystem::absolute(overlay));
-    }
-    own_roots_ = read_roots(keys["root"], {});
-    if (keys["history"]) {
-      read_history(keys["history"]);
-    }
-  }
-
-  void read_repeats(const Value& keys) {
-    if (keys["repeat_posts"]) {
-      project_.repeats_posts = keys["repeat_posts"].is_true();
-    }
-    for (const Value& item : keys["never_repeat"].items()) {
-      const std::string& pattern = project_.never_repeated.emplace_back(item.text());
-      if (pattern.find(" /") == std::string::npos && pattern.find('*') == std::string::npos) {
-        item.expected("a method and a route, such as \"POST /orders/{id}\", or a pattern with *");
-      }
-    }
-  }
-
-  // A misspelt name would leave a secret in the reports.
-  void check_secret_names(const Value& top) const {
+  // A misspelt name would leave a secret in the reports. The variables of a service that is left
+  // out are not known.
+  void check_secret_names(const Value& top, bool has_left_out_services) const {
     const Value keys = top["x-drawproof"];
     Words known;
     std::ranges::transform(top["secrets"].members(), std::back_inserter(known), &Value::key);
@@ -235,185 +127,9 @@ class ProjectReader {
       if (reading_.listed.not_secret.contains(name)) {
         item.fail(name + " is in not_secrets too");
       }
-      if (std::ranges::count(known, name) == 0 && !has_left_out_services_) {
+      if (std::ranges::count(known, name) == 0 && !has_left_out_services) {
         item.fail("expected the name of a variable of this project" +
                   input::did_you_mean(name, known));
-      }
-    }
-  }
-
-  void read_caches(const Value& given) {
-    has_usual_caches_ = false;
-    for (const Value& item : given.items()) {
-      const std::string word = item.text();
-      if (word.starts_with('/') || word.starts_with('*')) {
-        caches_.push_back(word);
-      } else if (word == "default") {
-        has_usual_caches_ = true;
-      } else if (word != "none") {
-        item.expected("default, none, or a pattern of paths that begins with / or *");
-      }
-    }
-  }
-
-  void read_history(const Value& keys) {
-    namespace lin = linearizability;
-    keys.allow(
-        {"file", "model", "level", "initial", "key_independent", "allow_negative", "nil_reads"});
-    if (!keys["file"] || !keys["model"] || !keys["file"].text().starts_with('/')) {
-      keys.fail("expected a model, and a file with an absolute path, to which the services append");
-    }
-    const Words models(lin::kModelNames.begin(), lin::kModelNames.end());
-    History history{keys["file"].text(), {models[keys["model"].choice(models)]}};
-    if (keys["level"]) {
-      history.how.level = static_cast<lin::Level>(
-          keys["level"].choice({lin::kLevelNames.begin(), lin::kLevelNames.end()}));
-    }
-    if (keys["nil_reads"]) {
-      history.how.nil_reads = static_cast<lin::NilReads>(
-          keys["nil_reads"].choice({lin::kNilReadsNames.begin(), lin::kNilReadsNames.end()}));
-    }
-    history.how.initial = keys["initial"].text_or("");
-    history.how.key_independent = keys["key_independent"].is_true();
-    history.how.allow_negative = keys["allow_negative"].is_true();
-    try {
-      lin::judge("", history.path, history.how);
-    } catch (const lin::InputError& error) {
-      keys.fail(error.what());
-    }
-    project_.history = std::move(history);
-  }
-
-  void read_service(const Value& keys, const Value& top) {
-    for (const std::string& key : kRefusedKeys) {
-      if (keys[key]) {
-        keys[key].fail(key == "volumes_from" ? "not supported; give both services a named volume"
-                                             : "not supported");
-      }
-    }
-    keys.allow(kServiceKeys, kIgnoredKeys);
-    if (keys.key.empty() ||
-        !std::ranges::all_of(keys.key, [](char c) { return is_plain(c) || c == '.'; })) {
-      keys.fail("expected a name of letters, digits, '-', '_' and '.'");
-    }
-    if (!is_in_profile(keys)) {
-      has_left_out_services_ = true;
-      project_.notes.push_back(keys.key +
-                               " is left out, because COMPOSE_PROFILES names none of its profiles");
-      return;
-    }
-    const Value own = keys["x-drawproof"];
-    own.allow({"role", "faults", "builtin", "root"});
-    Service& service = project_.services.emplace_back(Service{keys.key, keys.node.place, {}});
-    service.role = own["role"]
-                       ? static_cast<Role>(own["role"].choice({"server", "client", "final"}))
-                       : Role::server;
-    service.is_bank = own["builtin"] && own["builtin"].choice({"bank"}) == 0;
-    set_faults(own["faults"], service);
-    read_machines(keys, service);
-    read_restart(keys["restart"], service);
-    if (options_.is_survey) {
-      service.port = first_port_of(keys);
-      const Value awaited = keys["depends_on"];
-      for (const Value& item : awaited.is_map() ? awaited.members() : awaited.items()) {
-        service.depends_on.try_emplace(awaited.is_map() ? item.key : item.text());
-      }
-    }
-    const bool can_run = choose_roots(keys, service);
-    read_volumes(keys, top["volumes"], service);
-    read_grants(keys, top, service);
-    if (!service.is_bank) {
-      service.health = read_health(keys["healthcheck"], service.defaults().health);
-    }
-    if (!can_run) {
-      return;
-    }
-    read_container(keys, service);
-    if (!service.is_bank && !project_.runs_as_first_format) {
-      find_test_commands(service, project_);
-    }
-    service.caches = has_usual_caches_ ? usual_caches(service.program) : Words();
-    service.caches.insert(service.caches.end(), caches_.begin(), caches_.end());
-    mount_temporary_files(service, project_);
-    for (const std::string& machine : service.machines) {
-      if (!machines_.insert(machine).second || machines_.size() > kMostMachines) {
-        keys.fail(fmt::format("expected at most {} machines with different names, got {}",
-                              kMostMachines, machine));
-      }
-    }
-  }
-
-  // False: its image is missing, and it cannot run without it.
-  bool choose_roots(const Value& keys, Service& service) {
-    Words& roots = service.program.roots = read_roots(keys["x-drawproof"]["root"], own_roots_);
-    const bool has_image = keys["image"] || keys["build"];
-    bool can_run = true;
-    if (has_image && (!roots.empty() || service.is_bank || project_.runs_as_first_format)) {
-      reading_.ignored.insert("image");
-    } else if (has_image && !service.machines.empty()) {
-      can_run = images_->find(keys, service);
-    } else if (has_image) {
-      can_run = names_program(keys);
-    }
-    roots = service.image ? Words{service.image->root} : roots;
-    std::ranges::remove_copy(roots, std::back_inserter(service.image_roots), "/");
-    roots = roots.empty() ? roots_ : roots;
-    return can_run;
-  }
-
-  void set_faults(const Value& given, Service& service) {
-    service.faults = given ? read_faults(given, drawn_.empty() ? usual_faults() : drawn_)
-                     : service.role == Role::final ? Kinds()
-                                                   : drawn_;
-    std::erase_if(service.faults, [&](faults::Kind kind) {
-      return !given && (service.role == Role::client || service.is_bank) &&
-             shape_of(kind).family != faults::Family::network;
-    });
-    std::ranges::copy_if(
-        service.faults, std::back_inserter(project_.faults),
-        [this](faults::Kind kind) { return std::ranges::count(project_.faults, kind) == 0; });
-  }
-
-  void read_dependencies(const Value& given, Service& service) const {
-    Words names;
-    std::ranges::transform(project_.services, std::back_inserter(names), &Service::name);
-    for (const Value& item : given.is_map() ? given.members() : given.items()) {
-      const std::string name = given.is_map() ? item.key : item.text();
-      if (given.is_map()) {
-        item.allow({"condition", "required"}, {"restart"});
-      }
-      const auto other = std::ranges::find(project_.services, name, &Service::name);
-      if (other == project_.services.end() && item["required"] && !item["required"].is_true()) {
-        continue;
-      }
-      if (other == project_.services.end()) {
-        item.fail("there is no service " + name + input::did_you_mean(name, names));
-      }
-      const Condition condition = service.depends_on[name] =
-          item["condition"]
-              ? static_cast<Condition>(item["condition"].choice(
-                    {"service_started", "service_healthy", "service_completed_successfully"}))
-              : Condition::started;
-      if (condition == Condition::healthy && !other->health && !other->is_bank) {
-        item.fail("expected a healthcheck in " + name);
-      }
-      if (other->role == Role::final && service.role != Role::final) {
-        item.fail(name + " runs last, so only a final service can wait for it");
-      }
-    }
-  }
-
-  void refuse_cycles(const Value& services) const {
-    std::set<std::string> can_start;
-    for (std::size_t round = 0; round <= project_.services.size(); ++round) {
-      for (const Service& service : project_.services) {
-        if (std::ranges::all_of(service.depends_on,
-                                [&](const auto& it) { return can_start.contains(it.first); })) {
-          can_start.insert(service.name);
-        } else if (round == project_.services.size()) {
-          services[service.name]["depends_on"].fail(
-              "it leads to services that wait for each other");
-        }
       }
     }
   }
@@ -462,14 +178,6 @@ class ProjectReader {
   const Variables::Lookup& outside_;
   const ReadOptions& options_;
   Reading reading_;
-  std::optional<ServiceImages> images_;
-  Words roots_{"/"};                    // of this machine
-  Words own_roots_;                     // that the top of the file names
-  bool has_left_out_services_ = false;  // whose variables are not known
-  bool has_usual_caches_ = true;
-  Words caches_;
-  Kinds drawn_;  // for all services
-  std::set<std::string> machines_;
 };
 
 }  // namespace

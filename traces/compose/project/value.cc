@@ -17,6 +17,21 @@ std::vector<Secret> Reading::secrets() const {
   return all;
 }
 
+void Reading::attempt(const std::function<void()>& read) {
+  try {
+    read();
+  } catch (const faults::InputError& error) {
+    if (!is_survey) {
+      throw;
+    }
+    constexpr std::size_t kMostProblems = 1000;
+    if (project.problems.size() < kMostProblems &&
+        std::ranges::count(project.problems, error.what()) == 0) {
+      project.problems.emplace_back(error.what());
+    }
+  }
+}
+
 Words split_at(char separator, const std::string& text) {
   Words parts;
   std::istringstream in(text);
@@ -195,8 +210,9 @@ void Value::allow(const Words& known, const Words& ignored) const {
       Words all = known;
       all.insert(all.end(), ignored.begin(), ignored.end());
       const std::string meant = input::did_you_mean(word, all);
-      name->fail("unknown key " + word.substr(0, 60) +
-                 (meant.empty() ? fmt::format("; known here: {}", fmt::join(known, ", ")) : meant));
+      const std::string hint =
+          meant.empty() ? fmt::format("; known here: {}", fmt::join(known, ", ")) : meant;
+      reading.attempt([&, &at = *name] { at.fail("unknown key " + word.substr(0, 60) + hint); });
     }
   }
 }

@@ -15,9 +15,12 @@ struct Reading {
   std::set<std::string> ignored = {};  // keys
   SecretNames listed = {};
   std::vector<Secret> secrets_of_files = {};  // of the key `secrets`
+  bool is_survey = false;                     // as in ReadOptions
 
   // Those of the variables and files that were read so far.
   std::vector<Secret> secrets() const;
+  // Calls it. In a survey, its faults::InputError goes into Project::problems instead.
+  void attempt(const std::function<void()>& read);
 };
 
 // While it lives, variables are also looked for in the .env of the node's own project.

@@ -65,14 +65,15 @@ std::optional<std::string> Variables::find(const std::string& name) {
   return std::nullopt;
 }
 
-std::string Variables::expanded(std::string_view inside, const std::string& place) {
+std::string Variables::expanded(std::string_view inside, const std::string& place,
+                                std::size_t depth) {
   constexpr std::size_t kDeepest = 32;
   const std::string name(inside.substr(0, length_of_name(inside)));
   std::string_view rest = inside.substr(name.size());
   const bool needs_text = rest.starts_with(':');
   rest.remove_prefix(needs_text ? 1 : 0);
   const char how = rest.empty() ? '\0' : rest.front();
-  if (name.empty() || ++depth_ > kDeepest ||
+  if (name.empty() || depth >= kDeepest ||
       (how != '-' && how != '+' && how != '?' && (needs_text || !rest.empty()))) {
     throw faults::InputError(place + ": expected ${NAME} or ${NAME:-default}, got ${" +
                              std::string(inside.substr(0, 40)) + "}; a plain $ is written $$");
@@ -86,14 +87,14 @@ std::string Variables::expanded(std::string_view inside, const std::string& plac
   if (how == '\0' && !is_set) {
     missing.insert(name);
   }
-  std::string result = how == (is_set ? '+' : '-') ? interpolated(rest.substr(1), place)
-                       : is_set                    ? *value
-                                                   : "";
-  --depth_;
-  return result;
+  if (how == (is_set ? '+' : '-')) {
+    return interpolated(rest.substr(1), place, depth + 1);
+  }
+  return is_set ? *value : "";
 }
 
-std::string Variables::interpolated(std::string_view text, const std::string& place) {
+std::string Variables::interpolated(std::string_view text, const std::string& place,
+                                    std::size_t depth) {
   std::string result;
   for (std::size_t dollar = 0; (dollar = text.find('$')) != text.npos;) {
     result += text.substr(0, dollar);
@@ -103,9 +104,9 @@ std::string Variables::interpolated(std::string_view text, const std::string& pl
       if ((length = closing_brace(text)) == text.npos) {
         throw faults::InputError(place + ": expected } after ${");
       }
-      result += expanded(text.substr(1, length++ - 1), place);
+      result += expanded(text.substr(1, length++ - 1), place, depth);
     } else if (length > 0) {
-      result += expanded(text.substr(0, length), place);
+      result += expanded(text.substr(0, length), place, depth);
     } else {
       result += '$';
       length = text.starts_with('$') ? 1 : 0;

@@ -22,8 +22,9 @@ class Variables {
   // From the first that has it: outside, `defaults`, `included`, the env file that is being read,
   // `implied`, `stand_ins`.
   std::optional<std::string> find(const std::string& name);
-  // $NAME, ${NAME}, $$, and ${NAME-x} with - ? + or :- :? :+. `place`: for errors.
-  std::string interpolated(std::string_view text, const std::string& place);
+  // $NAME, ${NAME}, $$, and ${NAME-x} with - ? + or :- :? :+. `place`: for errors. `depth`: how
+  // many others it stands in.
+  std::string interpolated(std::string_view text, const std::string& place, std::size_t depth = 0);
   // Adds the lines NAME=VALUE or NAME: VALUE to `values`. A value may use those of `given`, and
   // else the earlier ones.
   void read_env_file(const std::string& path, Values& values, const Values& given = {});
@@ -42,13 +43,12 @@ class Variables {
   std::set<std::pair<std::string, std::string>> of_files;  // all names and values that were read
 
  private:
-  std::string expanded(std::string_view inside, const std::string& place);
+  std::string expanded(std::string_view inside, const std::string& place, std::size_t depth);
   std::string secret_value_in(std::string_view& rest, const std::string& place);
   std::string value_in(std::string_view& rest, const std::string& place);
 
   const Lookup outside_;
   Values of_env_file_;
-  std::size_t depth_ = 0;
 };
 
 }  // namespace compose

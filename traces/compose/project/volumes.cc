@@ -68,6 +68,23 @@ void add_tmpfs(const Value& item, const std::string& target, Service& service) {
   }
 }
 
+void add_mount(const Value& item, const Value& declared, Service& service) {
+  VolumeEntry entry = volume_entry(item);
+  entry.target = mount_point(service, entry.target);
+  service.sources.erase(entry.target);
+  if (entry.is_read_only) {
+    item.reading.ignored.insert(item.is_map() ? "read_only" : ":ro");
+  }
+  if (entry.type == VolumeEntry::Type::bind) {
+    add_bind_mount(item, entry, service);
+  } else if (entry.type == VolumeEntry::Type::volume) {
+    add_volume(item, entry, declared, service);
+  } else {
+    service.program.mounts[entry.target].clear();
+    add_tmpfs(item, entry.target, service);
+  }
+}
+
 // Such a volume shows the image's files even below a bind mount. Elsewhere they show anyway.
 void add_volumes_of_image(Service& service) {
   Mounts& mounts = service.program.mounts;
@@ -88,20 +105,7 @@ bool overlap(const std::string& a, const std::string& b) {
 
 void read_volumes(const Value& keys, const Value& declared, Service& service) {
   for (const Value& item : keys["volumes"].items()) {
-    VolumeEntry entry = volume_entry(item);
-    entry.target = mount_point(service, entry.target);
-    service.sources.erase(entry.target);
-    if (entry.is_read_only) {
-      keys.reading.ignored.insert(item.is_map() ? "read_only" : ":ro");
-    }
-    if (entry.type == VolumeEntry::Type::bind) {
-      add_bind_mount(item, entry, service);
-    } else if (entry.type == VolumeEntry::Type::volume) {
-      add_volume(item, entry, declared, service);
-    } else {
-      service.program.mounts[entry.target].clear();
-      add_tmpfs(item, entry.target, service);
-    }
+    keys.reading.attempt([&] { add_mount(item, declared, service); });
   }
   for (const Value& item : keys["tmpfs"].items()) {
     const std::string text = item.text();

@@ -27,18 +27,23 @@ class YamlReader {
   YamlReader(const YamlReader&) = delete;
   YamlReader& operator=(const YamlReader&) = delete;
 
-  Node::Ptr document() {
+  std::vector<Node::Ptr> documents() {
+    constexpr std::size_t kMostDocuments = 64;
+    std::vector<Node::Ptr> roots;
+    std::size_t size = 0;
     next();
-    if (next() != YAML_DOCUMENT_START_EVENT) {
-      return nullptr;
+    while (next() == YAML_DOCUMENT_START_EVENT) {
+      next();
+      Node::Ptr root = node(1);
+      if ((size += root->size) > kLargest || roots.size() == kMostDocuments) {
+        root->fail("expected at most 64 documents in a file, and 4 MiB in all of them");
+      }
+      if (root->kind != Node::Kind::null) {
+        roots.push_back(std::move(root));
+      }
+      next();
     }
-    next();
-    Node::Ptr root = node(1);
-    next();
-    if (next() != YAML_STREAM_END_EVENT) {
-      here().fail("expected one document, got a second one");
-    }
-    return root;
+    return roots;
   }
 
  private:
@@ -168,9 +173,9 @@ class YamlReader {
 
 void Node::fail(const std::string& what) const { throw faults::InputError(place + ": " + what); }
 
-Node::Ptr parse_yaml(const std::string& text, const std::string& file,
-                     std::shared_ptr<const FileScope> scope) {
-  return YamlReader(text, file, std::move(scope)).document();
+std::vector<Node::Ptr> parse_yaml(const std::string& text, const std::string& file,
+                                  std::shared_ptr<const FileScope> scope) {
+  return YamlReader(text, file, std::move(scope)).documents();
 }
 
 }  // namespace compose

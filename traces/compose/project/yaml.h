@@ -39,9 +39,9 @@ struct Node {
 
 inline constexpr std::size_t kLargestFile_bytes = 1 << 20;
 
-// Null: it has no document.
+// Its documents, without the empty ones.
 // Errors: faults::InputError, also at once for what aliases would make larger than 4 MiB.
-Node::Ptr parse_yaml(const std::string& text, const std::string& file,
-                     std::shared_ptr<const FileScope> scope);
+std::vector<Node::Ptr> parse_yaml(const std::string& text, const std::string& file,
+                                  std::shared_ptr<const FileScope> scope);
 
 }  // namespace compose
