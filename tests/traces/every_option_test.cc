@@ -90,6 +90,7 @@ std::map<std::string, std::string> common_samples() {
       {"--compose", "compose.yaml"},
       {"fuzz --compose", "compose.yaml ! compose.yaml"},
       {"prove --compose", "compose.yaml ! compose.yaml"},
+      {"--file", "compose.yaml --file more.yaml"},
       {"--time", "100ms ! --runs"},
       {"prove --time", "1h"},
       {"--runs", "2"},
@@ -190,7 +191,8 @@ class EveryOption : public testing::Test {
   void try_option(const std::string& command, const Listed& option, const std::string& spelling) {
     // Naming a Compose file makes that the system.
     const bool has_compose_file = std::filesystem::exists(folder_.file("compose.yaml"));
-    if (option.spellings.back() == "--help" || (spelling == "--compose" && !has_compose_file)) {
+    const std::string& name = option.spellings.back();
+    if (name == "--help" || ((name == "--compose" || name == "--file") && !has_compose_file)) {
       return;
     }
     const std::optional<std::string> sample = sample_of(command, option);
@@ -290,6 +292,8 @@ TEST_F(EveryOption, WorksForAComposeFile) {
   tried_ = {.program = cli_test::drawproof(),
             .other_system = "Only for the lottery",
             .commands = {{"test", {"compose.yaml", {"--seed 1"}}},
+                         {"init", {"compose.yaml"}},
+                         {"config", {"compose.yaml"}},
                          {"fuzz", {"", {"compose.yaml", "--runs 1"}}},
                          {"prove", {"", {"compose.yaml", "--shard 0/100"}}}},
             .samples = {{"--scenario", "shop"},
@@ -310,6 +314,7 @@ services:
     environment: {CODE: "${AUDIT_CODE:-0}"}
     x-drawproof: {role: final}
 )");
+  folder_.write("more.yaml", "services: {server: {restart: always}}\n");
   prepare("test compose.yaml --print-plan", 0, "plan.json");
   prepare("test compose.yaml --print-workload", 0, "workload.json");
   ::setenv("AUDIT_CODE", "1", 1);
