@@ -42,14 +42,16 @@ exports.buy = (checkout) => {
 };
 
 // `query` gives a row with `intent` for each payment of an order that the shop takes for paid. These must be the
-// charges of the bank, once its webhooks have had ten minutes.
+// charges that the bank has not refunded, once its webhooks have had ten minutes.
 exports.audit = async (database, query) => {
   const client = new (require("pg").Client)(database);
   await client.connect();
   let wrong = [];
   for (let tries = 0; tries < 20; ++tries) {
     const intents = (await atStripe("payment_intents?limit=100")).body.data;
-    const charged = intents.filter((it) => it.status === "succeeded").map((it) => it.id);
+    const refunds = (await atStripe("refunds?limit=100")).body.data.filter((it) => it.status === "succeeded");
+    const isRefunded = (intent) => refunds.some((it) => it.payment_intent === intent.id && it.amount === intent.amount);
+    const charged = intents.filter((it) => it.status === "succeeded" && !isRefunded(it)).map((it) => it.id);
     const recorded = (await client.query(query)).rows.map((row) => row.intent);
     const count = (id) => recorded.filter((other) => other === id).length;
     wrong = [
