@@ -137,6 +137,8 @@ struct Program {
   std::function<std::unique_ptr<Tunnel>(simnet::HostId peer, std::uint16_t port)> tunnel_to = {};
   // Called with each name or address that it asks for, and that no host has. May be empty.
   std::function<void(const std::string& name)> on_unknown_host = {};
+  // Real paths, without links, that it does not see below one of its `mounts`.
+  std::set<std::string> hidden_paths = {};
 };
 
 // Whether this entry of World::aborts() is about a guest that had to be stopped.

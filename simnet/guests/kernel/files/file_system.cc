@@ -38,6 +38,7 @@ FileSystem::FileSystem(Machine machine, const Program& program, MakeUp make_up,
   lower_.on_open = program.on_real_file;
   lower_.attributes_of = program.attributes_of;
   lower_.content_of = program.content_of;
+  lower_.hidden_paths = program.hidden_paths;
   mount_all(program);
   for (const auto& [path, sink] : program.sinks) {
     const Device::Behaviour device{.read = [](std::span<char>) { return 0; },

@@ -59,6 +59,9 @@ const LowerFiles::Real& LowerFiles::real(const std::string& path) {
       candidates.push_back(above + path.substr(above.ends_with('/') ? name + 1 : name));
     }
     found.is_mounted = folder.is_mounted;
+    std::erase_if(candidates, [&](const std::string& place) {
+      return found.is_mounted && hidden_paths.contains(place);
+    });
   } else if (mounted->second.empty()) {
     found.status = shown(S_IFDIR | 0755, 0, simnet::hash_bytes(path) >> 16);
     return found;

@@ -42,6 +42,7 @@ class LowerFiles {
   std::function<void(const std::string& real_path)> on_open;  // may be empty
   decltype(Program::attributes_of) attributes_of;
   decltype(Program::content_of) content_of;
+  decltype(Program::hidden_paths) hidden_paths;
 
  private:
   struct Real {
