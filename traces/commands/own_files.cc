@@ -11,6 +11,8 @@ namespace {
 
 // A page has its style sheet before its mark.
 constexpr std::size_t kFileHead_bytes = 100'000;
+// Where SQLite's header has fuzz::kApplicationId.
+constexpr std::size_t kApplicationIdAt = 68;
 
 std::string head_of_file(const std::string& path) {
   std::string head(kFileHead_bytes, '\0');
@@ -46,6 +48,8 @@ bool has_mark(std::string_view head, FileKind kind) {
       return has(R"("driver")") && has(R"("name": "drawproof")");
     case FileKind::digests:
       return is_digest_line(head.substr(0, head.find('\n')));
+    case FileKind::campaign:
+      return head.starts_with("SQLite format 3") && head.find("dpf3") == kApplicationIdAt;
   }
   return false;
 }

@@ -9,7 +9,7 @@
 
 namespace commands {
 
-enum class FileKind : std::uint8_t { trace, page, exported, junit, sarif, digests };
+enum class FileKind : std::uint8_t { trace, page, exported, junit, sarif, digests, campaign };
 
 // Whether nothing of anybody else is lost if the path is written: it begins as our files of this
 // kind do, it is empty or missing, or it is a stream such as /dev/stdout.

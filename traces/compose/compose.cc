@@ -6,6 +6,7 @@
 #include "traces/commands/words.h"
 #include "traces/compose/baseline.h"
 #include "traces/compose/files.h"
+#include "traces/compose/own_output.h"
 #include "traces/compose/places.h"
 #include "traces/compose/targets.h"
 #include "traces/snapshot.h"
@@ -115,19 +116,18 @@ trial::Source source_of(const Project& project, const Scene::Plan& plan,
     noted["secrets"] = project.secret_variables;
   }
   note_files_and_images(project, noted);
-  return {
-      .noted = noted,
-      .file = project.file,
-      .content =
-          story::dumped({{kScenarioMember, noted}, {"files", files}, {"quotas", plan.expected}}),
-      .command = command + test_command(called_as, project.file, project.more_files),
-      .redactor = project.redactor,
-      .member = kScenarioMember,
-      .place_of_kinds = "x-drawproof",
-      .on_read = std::bind_front(remove_secrets, project.redactor, noted),
-      .advice = advice_on_repeats,
-      .regressions = std::filesystem::path(project.file).replace_filename("drawproof-regressions"),
-      .place_of = std::bind_front(place_of_finding, project)};
+  return {.noted = noted,
+          .file = project.file,
+          .content = story::dumped(
+              {{kScenarioMember, noted}, {"files", files}, {"quotas", plan.expected}}),
+          .command = command + test_command(called_as, project.file, project.more_files),
+          .redactor = project.redactor,
+          .member = kScenarioMember,
+          .place_of_kinds = "x-drawproof",
+          .on_read = std::bind_front(remove_secrets, project.redactor, noted),
+          .advice = advice_on_repeats,
+          .regressions = std::filesystem::path(project.file).replace_filename(kRegressionsFolder),
+          .place_of = std::bind_front(place_of_finding, project)};
 }
 
 std::shared_ptr<trial::Boots> new_boots() {
@@ -178,7 +178,11 @@ Project project_of(const Call& call, ReadOptions options = {}) {
   options.more_files = call.more_files.value_or(more_files_in(noted, call.file));
   options.stand_ins = noted.value("secrets", Values());
   options.image_digests = image_digests_in(noted);
-  return read_project(call.file, outside, options);
+  Project project = read_project(call.file, outside, options);
+  if (!project.runs_as_first_format) {
+    hide_own_output(project);
+  }
+  return project;
 }
 
 void note_stand_ins(const Project& project) {

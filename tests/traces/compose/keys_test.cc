@@ -65,6 +65,20 @@ TEST_F(ComposeKeys, AMissingSourceIsAnEmptyFolderAndIsNotMade) {
   EXPECT_FALSE(std::filesystem::exists(folder_.file("not-there")));
 }
 
+TEST_F(ComposeKeys, WhatDrawproofWritesIntoAMountedFolderChangesNoRun) {
+  client("app", "echo sees $(ls /app); exit 1");
+  const std::string plain = "sees app.sh compose.yaml\"";
+  expect({"test", "compose.yaml", "--seeds", "1..1"}, 1, {plain});
+  expect({"fuzz", "compose.yaml", "--runs", "1"}, 1);
+  std::filesystem::create_directory(folder_.file("drawproof-regressions"));
+  ASSERT_EQ(folder_.list(), (std::vector<std::string>{"app.sh", "campaign.db", "compose.yaml",
+                                                      "drawproof-regressions", "findings"}));
+  expect_calm(1, {plain});
+  folder_.write("findings/.gitkeep", "");
+  folder_.write("campaign.db", "of the shop");
+  expect_calm(1, {"sees app.sh campaign.db compose.yaml findings\""});
+}
+
 TEST_F(ComposeKeys, VariablesAreThoseOfCompose) {
   folder_.write("first.env", "STORE=db\nDEBUG=yes\nCOLOUR: green\n");
   folder_.write("second.env", "URL=http://${STORE}/${TABLE}\n");
