@@ -19,7 +19,7 @@ struct Coverage {
 
 // "41 sites, 312 of 330 aimed faults tried"
 std::string words_of(const Coverage& coverage);
-// How far a search is that ends when all aims are tried, or after `most_runs`.
+// A search ends when all aims are tried, or after `most_runs`. This counts whichever is nearer.
 struct Progress {
   std::uint64_t done = 0;
   std::uint64_t total = 0;

@@ -8,8 +8,8 @@ namespace compose {
 
 inline constexpr const char* kRegressionsFolder = "drawproof-regressions";
 
-// Hides those files and folders from its services, also if they do not exist yet. What has their
-// name but is somebody else's stays visible.
+// Hides those files and folders from its services, even if they do not exist yet. A `findings` or
+// `campaign.db` with content that drawproof has not written stays visible.
 void hide_own_output(Project& project);
 
 }  // namespace compose

@@ -19,7 +19,8 @@ struct Reading {
 
   // Those of the variables and files that were read so far.
   std::vector<Secret> secrets() const;
-  // Calls it. In a survey, its faults::InputError goes into Project::problems instead.
+  // Calls `read`. For `drawproof init` (is_survey), a faults::InputError is caught and added to
+  // Project::problems, which keeps the first 1,000.
   void attempt(const std::function<void()>& read);
 };
 

@@ -23,7 +23,7 @@ class Variables {
   // `implied`, `stand_ins`.
   std::optional<std::string> find(const std::string& name);
   // $NAME, ${NAME}, $$, and ${NAME-x} with - ? + or :- :? :+. `place`: for errors. `depth`: how
-  // many others it stands in.
+  // many defaults enclose it.
   std::string interpolated(std::string_view text, const std::string& place, std::size_t depth = 0);
   // Adds the lines NAME=VALUE or NAME: VALUE to `values`. A value may use those of `given`, and
   // else the earlier ones.
