@@ -193,7 +193,8 @@ asio::awaitable<void> listen(std::string port, std::string topic, std::string ki
     const std::size_t size =
         co_await socket.async_read_some(asio::buffer(more), asio::use_awaitable);
     text.append(more, size);
-    if (text.ends_with(std::string("\x89\0", 2))) {  // a ping: who stays silent is sent away
+    // The server closes a connection that ignores its pings. Other frames may follow in one read.
+    if (text.find(std::string("\x89\0", 2)) != std::string::npos) {
       co_await asio::async_write(socket, asio::buffer("\x8a\x80\0\0\0\0", 6), asio::use_awaitable);
     }
   }
