@@ -1,7 +1,5 @@
 #include "traces/commands/own_files.h"
 
-#include <algorithm>
-#include <cctype>
 #include <filesystem>
 #include <fstream>
 #include <string_view>
@@ -24,10 +22,22 @@ std::string head_of_file(const std::string& path) {
   return head;
 }
 
-bool has_hash(std::string_view line) {
-  constexpr std::ptrdiff_t kDigits = 16;
-  const auto is_digit = [](unsigned char c, bool) { return std::isxdigit(c) != 0; };
-  return !std::ranges::search_n(line, kDigits, true, is_digit).empty();
+// "7 e92a2710f2b1f12b", as `--digests` writes it, or a line of sha256sum and its like.
+bool is_line_of_digests(std::string_view line) {
+  constexpr std::size_t kFewestDigits = 16;
+  const auto is_hash = [](std::string_view word) {
+    return word.size() >= kFewestDigits && word.find_first_not_of("0123456789abcdef") == word.npos;
+  };
+  const std::size_t space = line.find(' ');
+  if (space == 0 || space == line.npos) {
+    return false;
+  }
+  const std::string_view first = line.substr(0, space);
+  const std::string_view rest = line.substr(space + 1);
+  if (first.find_first_not_of("0123456789") == first.npos && is_hash(rest)) {
+    return true;
+  }
+  return is_hash(first) && (rest.starts_with(' ') || rest.starts_with('*'));
 }
 
 // A report may be damaged, or be in the format of another tool.
@@ -62,7 +72,7 @@ bool has_mark(std::string_view head, FileKind kind) {
     case FileKind::sarif:
       return has(R"("runs")") && (has(R"("driver")") || has("sarif") || has(R"("2.1.0")"));
     case FileKind::digests:
-      return has_hash(head.substr(0, head.find('\n')));
+      return is_line_of_digests(head.substr(0, head.find_first_of("\r\n")));
     case FileKind::campaign:
       return head.starts_with("SQLite format 3") && head.find("dpf3") == kApplicationIdAt;
   }
