@@ -33,6 +33,7 @@ constexpr std::uint64_t kToldPerFinding = 5;  // runs; later ones are only count
 
 fuzz::Evidence evidence_of(const System& system, const Totals& totals) {
   fuzz::Evidence evidence = system.evidence;
+  evidence.set_checks(system.checks, system.warnings);
   traces::add(evidence.blind_spots, totals.blind_spots);
   if (totals.failed == 0 && totals.runs + totals.aimed_runs > 0) {
     evidence.note_faults(totals.faults);
@@ -294,7 +295,7 @@ int run_fuzz(FuzzOptions& options) {
   fuzz::Fuzzer fuzzer(options.fuzzer, subject, campaign, around);
   std::string trouble;
   try {
-    campaign.set_evidence(options.system.evidence);
+    campaign.set_evidence(evidence_of(options.system, {}));
     if (const auto failed = fuzz::result_from_text(options.system.failed_run)) {
       fuzzer.add_failed_run(*failed);
     }

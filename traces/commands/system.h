@@ -70,7 +70,7 @@ struct System {
   bool retries_traces = false;
   bool has_changed = false;      // its files, since the trace was made for which it was chosen
   std::string regressions = {};  // the folder whose traces `test` replays first; empty: none
-  fuzz::Evidence evidence = {};  // what is known before any search, with `checks` and `warnings`
+  fuzz::Evidence evidence = {};  // what else is known before any search
   std::string failed_run = {};   // a fuzz::Result, as text, of a run before any search; empty: none
 
   Conventions conventions() const {

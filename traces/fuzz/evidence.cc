@@ -2,9 +2,27 @@
 
 #include <algorithm>
 
+#include "traces/terminal/paper.h"
 #include "traces/text.h"
 
 namespace fuzz {
+
+void Evidence::set_checks(const std::optional<std::vector<std::string>>& checks,
+                          const std::vector<std::string>& warnings) {
+  using enum traces::BlindSpot::Kind;
+  checked = checks;
+  if (checked) {
+    for (std::string& words : *checked) {
+      words = terminal::harmless(words);
+    }
+    if (checked->empty()) {
+      blind_spots.insert({.kind = no_check});
+    }
+  }
+  for (const std::string& warning : warnings) {
+    blind_spots.insert({.kind = other, .subject = warning});
+  }
+}
 
 void Evidence::set_aimed(const aim::Coverage& coverage) {
   aimed = coverage;
@@ -76,6 +94,7 @@ void add(Evidence& to, const Evidence& more) {
     sum.sites = std::max(sum.sites, more.aimed->sites);
     sum.aims += more.aimed->aims;
     sum.tried += more.aimed->tried;
+    sum.shared += more.aimed->shared;
     sum.runs += more.aimed->runs;
     sum.left.insert(sum.left.end(), more.aimed->left.begin(), more.aimed->left.end());
   }

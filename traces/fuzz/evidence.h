@@ -20,6 +20,9 @@ struct Evidence {
   traces::BlindSpots blind_spots = {};
   std::optional<aim::Coverage> aimed = {};
 
+  // Takes over the members of these names that commands::System and trial::Source have.
+  void set_checks(const std::optional<std::vector<std::string>>& checks,
+                  const std::vector<std::string>& warnings);
   // Adds the blind spots of the search too.
   void set_aimed(const aim::Coverage& coverage);
   // Call this if all runs have held although they were to have faults. `faults`: that took effect.

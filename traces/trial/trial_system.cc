@@ -7,7 +7,6 @@
 #include "traces/fuzz/kinship.h"
 #include "traces/story/json.h"
 #include "traces/terminal/interrupt.h"
-#include "traces/terminal/paper.h"
 #include "traces/terminal/this_program.h"
 #include "traces/text.h"
 #include "traces/trial/boots.h"
@@ -209,23 +208,11 @@ struct TrialSystem final : commands::System {
 }  // namespace
 
 fuzz::Evidence evidence_of(const Trial& trial) {
-  using enum traces::BlindSpot::Kind;
   if (!trial.source) {
     return {};
   }
   fuzz::Evidence evidence = trial.source->evidence;
-  evidence.checked = trial.source->checks;
-  if (evidence.checked) {
-    for (std::string& words : *evidence.checked) {
-      words = terminal::harmless(words);
-    }
-  }
-  for (const std::string& warning : trial.source->warnings) {
-    evidence.blind_spots.insert({.kind = other, .subject = warning});
-  }
-  if (evidence.checked && evidence.checked->empty()) {
-    evidence.blind_spots.insert({.kind = no_check});
-  }
+  evidence.set_checks(trial.source->checks, trial.source->warnings);
   return evidence;
 }
 
