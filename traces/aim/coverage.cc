@@ -28,8 +28,9 @@ Progress progress_of(const Coverage& coverage, std::uint64_t most_runs) {
   const auto share = [](const Progress& it) {
     return it.total == 0 ? 0 : static_cast<double>(it.done) / static_cast<double>(it.total);
   };
-  return std::ranges::max(Progress{.done = coverage.tried, .total = coverage.aims},
-                          Progress{.done = coverage.runs, .total = most_runs}, {}, share);
+  return std::ranges::max(
+      Progress{.done = coverage.tried - coverage.shared, .total = coverage.aims},
+      Progress{.done = coverage.runs, .total = most_runs}, {}, share);
 }
 
 std::string rows_of(const Coverage& coverage, bool names_left) {
@@ -42,6 +43,12 @@ std::string rows_of(const Coverage& coverage, bool names_left) {
                                  coverage.runs, coverage.runs == 1 ? "" : "s");
   if (!names_left) {
     return rows;
+  }
+  if (coverage.shared > 0) {
+    rows += fmt::format(
+        "Not alone      {} of those tried had other faults in the same run, which "
+        "can hide a failure; a longer search tries each alone\n",
+        coverage.shared);
   }
   for (std::size_t i = 0; i < std::min(kNamed, coverage.left.size()); ++i) {
     const std::string& left = coverage.left[i];
@@ -60,6 +67,7 @@ faults::Json json_of(const Coverage& coverage) {
   return {{"sites", coverage.sites},
           {"faults", has_total(coverage) ? faults::Json(coverage.aims) : faults::Json()},
           {"tried", coverage.tried},
+          {"not_alone", coverage.shared},
           {"runs", coverage.runs},
           {"left", coverage.left}};
 }
@@ -68,6 +76,7 @@ Coverage coverage_from(const faults::Json& json) {
   return {.sites = json.at("sites"),
           .aims = json.at("faults"),
           .tried = json.at("tried"),
+          .shared = json.value("not_alone", std::uint64_t{0}),
           .runs = json.at("runs"),
           .left = json.at("left")};
 }

@@ -11,8 +11,9 @@ namespace aim {
 
 struct Coverage {
   std::uint64_t sites = 0;
-  std::uint64_t aims = 0;   // 0 although some were tried: it was not recorded
-  std::uint64_t tried = 0;  // aims of which a fault has taken effect
+  std::uint64_t aims = 0;    // 0 although some were tried: it was not recorded
+  std::uint64_t tried = 0;   // aims of which a fault has taken effect
+  std::uint64_t shared = 0;  // of `tried`: only in runs with other aims, which may have hidden them
   std::uint64_t runs = 0;
   std::vector<std::string> left = {};   // the other aims in words, the most promising first
   traces::BlindSpots blind_spots = {};  // those of `left` that have had a run of their own
@@ -20,7 +21,8 @@ struct Coverage {
 
 // "41 sites, 312 of 330 aimed faults tried"
 std::string words_of(const Coverage& coverage);
-// A search ends when all aims are tried, or after `most_runs`. This counts whichever is nearer.
+// A search ends when all aims are tried alone, or after `most_runs`. This counts whichever is
+// nearer.
 struct Progress {
   std::uint64_t done = 0;
   std::uint64_t total = 0;

@@ -113,6 +113,20 @@ Search::Run Search::pack(const std::vector<std::size_t>& order) {
       break;
     }
   }
+  return run;
+}
+
+Search::Run Search::run_alone(const std::vector<std::size_t>& order) {
+  const auto index =
+      std::ranges::find(order, State::shared, [this](std::size_t i) { return entries_[i].state; });
+  if (index == order.end()) {
+    return {};
+  }
+  entries_[*index].state = State::planned;
+  return {.path = entries_[*index].path, .entries = {*index}, .plan = {}};
+}
+
+void Search::make_plan(Run& run) const {
   std::vector<faults::Fault>& faults = run.plan.faults = paths_[run.path].faults;
   for (const std::size_t index : run.entries) {
     faults.insert(faults.end(), entries_[index].aim.faults.begin(),
@@ -121,7 +135,6 @@ Search::Run Search::pack(const std::vector<std::size_t>& order) {
   for (faults::Fault& fault : faults) {
     fault.at_ms = targets_of(run.path).from.count();
   }
-  return run;
 }
 
 void Search::add_random_runs(std::uint64_t count) {
@@ -153,8 +166,12 @@ std::vector<Planned> Search::next_round() {
        !is_calm && round_.size() + random < size;) {
     Run run = pack(order);
     if (run.entries.empty()) {
+      run = run_alone(order);
+    }
+    if (run.entries.empty()) {
       break;
     }
+    make_plan(run);
     round_.push_back(std::move(run));
   }
   if (!is_calm && !round_.empty()) {
@@ -201,14 +218,22 @@ void Search::learn_of_aims(const Run& run, const Seen& seen) {
     const Aim aim = entries_[index].aim;
     const auto outcomes = std::span(seen.outcomes).subspan(fault, aim.faults.size());
     fault += outcomes.size();
+    if (entries_[index].is_tried) {
+      entries_[index].state = State::done;
+      --shared_;
+      continue;
+    }
     entries_[index].outcome = std::ranges::max(outcomes);
     if (entries_[index].outcome != faults::Outcome::took_effect) {
       entries_[index].state = run.entries.size() > 1 ? State::waiting_alone : State::missed;
       entries_[index].aim.rank += targets_of(run.path).is_small ? kRankOfARunAlone : 0;
       continue;
     }
-    entries_[index].state = State::tried;
+    const bool is_shared = run.entries.size() > 1;
+    entries_[index].state = is_shared ? State::shared : State::done;
+    entries_[index].is_tried = true;
     ++tried_;
+    shared_ += is_shared ? 1 : 0;
     if (const auto site = std::ranges::find(seen.sites, aim.site, &SeenSite::site);
         site != seen.sites.end()) {
       add(aims_after(aim, *site, targets_of(run.path)), run.path, 0);
@@ -313,21 +338,22 @@ void Search::add(std::vector<Aim> aims, std::size_t path, int more_rank) {
 bool Search::has_tried_elsewhere(const Entry& entry) const {
   const std::string words = words_of(entry.aim, targets_of(entry.path));
   return std::ranges::any_of(entries_, [&](const Entry& other) {
-    return other.state == State::tried && other.aim.what == entry.aim.what &&
+    return other.is_tried && other.aim.what == entry.aim.what &&
            other.aim.site.operation == entry.aim.site.operation &&
            words_of(other.aim, targets_of(other.path)) == words;
   });
 }
 
 Coverage Search::counts() const {
-  return {.sites = sites_, .aims = entries_.size(), .tried = tried_, .runs = runs_};
+  return {
+      .sites = sites_, .aims = entries_.size(), .tried = tried_, .shared = shared_, .runs = runs_};
 }
 
 Coverage Search::coverage() const {
   Coverage coverage = counts();
   for (const std::size_t index : by_rank()) {
     const Entry& entry = entries_[index];
-    if (entry.state == State::tried) {
+    if (entry.is_tried) {
       continue;
     }
     const Targets& targets = targets_of(entry.path);

@@ -8,6 +8,10 @@
 // afterwards which were needed. A site that only a fault reveals gets its own aims, on top of the
 // faults that have led there.
 //
+// The faults of one run can hide each other: one may turn the call that another is aimed at into a
+// failing one, or cause a retry that repairs the damage. So when nothing else is left, each aim
+// that has only been tried beside others gets a run of its own.
+//
 // Races (races.h) share a run only with each other, so that what they find needs no other fault.
 //
 // A system may have several scenes. Their aims are tried in one order, in which an aim counts less
@@ -66,11 +70,13 @@ class Search {
     std::vector<faults::Fault> faults;
     int depth = 0;  // 0: there are none
   };
-  enum class State : std::uint8_t { waiting, waiting_alone, planned, tried, missed };
+  // `shared`: it has taken effect, but only in a run with other aims.
+  enum class State : std::uint8_t { waiting, waiting_alone, planned, shared, done, missed };
   struct Entry {
     Aim aim;
     std::size_t path = 0;
     State state = State::waiting;
+    bool is_tried = false;                                    // it has taken effect in some run
     faults::Outcome outcome = faults::Outcome::never_struck;  // of its latest run
   };
   struct Run {
@@ -84,6 +90,8 @@ class Search {
   int rank_for_repetition(const Aim& aim, const Targets& targets);
   std::vector<std::size_t> by_rank() const;
   Run pack(const std::vector<std::size_t>& order);
+  Run run_alone(const std::vector<std::size_t>& order);
+  void make_plan(Run& run) const;
   void add_random_runs(std::uint64_t count);
   void learn_of_aims(const Run& run, const Seen& seen);
   void learn_of_sites(const Run& run, const Seen& seen);
@@ -109,6 +117,7 @@ class Search {
   std::uint64_t dealt_ = 0;  // aims, to all shards
   std::uint64_t planned_runs_ = 0;
   std::uint64_t tried_ = 0;
+  std::uint64_t shared_ = 0;  // of these, the ones that have not had a run of their own
   std::uint64_t runs_ = 0;
 };
 

@@ -92,6 +92,13 @@ TEST_F(FalsePass, TheAimedSearchFindsThatLateRequest) {
   expect({"test", "--aim", "10", "--seeds", "1..1"}, 1, {"of the aimed search", "Paid twice"});
 }
 
+TEST_F(FalsePass, AFaultThatAnotherHasHiddenGetsARunOfItsOwn) {
+  copy("no-fsync");
+  expect({"test", "--aim", "8", "--seeds", "1..1"}, 0, {"Not alone "});
+  expect({"test", "--aim", "200", "--seeds", "1..1"}, 1,
+         {"of the aimed search", "power loss on shop"});
+}
+
 TEST_F(FalsePass, TheLotterysProviderPaysOutLate) {
   copy("late-request");
   expect(
@@ -197,6 +204,19 @@ TEST_F(ReportFiles, ReplaceThoseOfOtherTools) {
   EXPECT_EQ(read("client.sh"), "true");
   folder_.write("pom.xml", "<project/>");
   expect({"fuzz", ".", "--runs", "1", "--junit", "pom.xml"}, 2, {"pom.xml"});
+}
+
+TEST_F(ReportFiles, DigestsReplaceAListOfHashesButNoKey) {
+  const std::string hash(64, 'a');
+  const auto write_over = [&](const std::string& text, int code) {
+    folder_.write("out", text);
+    expect({"run", "--scenario", "tiny", "--seeds", "1..1", "--digests", "out"}, code);
+    EXPECT_EQ(read("out") == text, code != 0) << text;
+  };
+  write_over(hash + "  drawproof.tar.gz\n", 0);
+  write_over(hash + "\n", 2);
+  write_over("API_KEY=" + hash + "\n", 2);
+  write_over("key: " + hash + "\n", 2);
 }
 
 }  // namespace
