@@ -2,7 +2,7 @@
 
 #include <algorithm>
 
-#include "traces/terminal/paper.h"
+#include "traces/plain_text.h"
 #include "traces/text.h"
 
 namespace fuzz {
@@ -11,13 +11,8 @@ void Evidence::set_checks(const std::optional<std::vector<std::string>>& checks,
                           const std::vector<std::string>& warnings) {
   using enum traces::BlindSpot::Kind;
   checked = checks;
-  if (checked) {
-    for (std::string& words : *checked) {
-      words = terminal::harmless(words);
-    }
-    if (checked->empty()) {
-      blind_spots.insert({.kind = no_check});
-    }
+  if (checked && checked->empty()) {
+    blind_spots.insert({.kind = no_check});
   }
   for (const std::string& warning : warnings) {
     blind_spots.insert({.kind = other, .subject = warning});
@@ -39,6 +34,7 @@ std::string rows_of(const Evidence& evidence, bool names_aims_left) {
   std::string rows = evidence.aimed ? rows_of(*evidence.aimed, names_aims_left) : "";
   if (evidence.checked) {
     std::vector<std::string> all = *evidence.checked;
+    std::ranges::transform(all, all.begin(), traces::plain_text);
     all.emplace_back("that no process crashes");
     rows += fmt::format("Checked        {}\n", fmt::join(all, "; "));
   }
