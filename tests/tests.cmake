@@ -134,7 +134,7 @@ target_link_libraries(seat PRIVATE drawproof::exhaustive)
 add_dependencies(tests_traces seat)
 drawproof_tests(traces/calls DEPS calls)
 drawproof_tests(traces/story DEPS witness)
-drawproof_tests(traces/run_diff DEPS run_diff)
+drawproof_tests(traces/explain DEPS run_diff)
 if(NOT DRAWPROOF_SANITIZE)  # guests do not run under it
   drawproof_tests(traces/compose DEPS compose)
 endif()

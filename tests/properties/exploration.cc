@@ -7,9 +7,9 @@
 #include "properties/generators/generators.h"
 #include "simnet/keep_memory.h"
 #include "tests/properties/searched.h"
-#include "traces/apart.h"
 #include "traces/lottery/play.h"
 #include "traces/lottery/trace_of.h"
+#include "traces/runs/processes/apart.h"
 #include "traces/writer.h"
 
 namespace properties {

@@ -1,7 +1,7 @@
 // How far an aimed search is.
 #include <gtest/gtest.h>
 
-#include "traces/aim/coverage.h"
+#include "traces/search/aimed/coverage.h"
 
 namespace {
 

@@ -7,7 +7,7 @@
 #include <filesystem>
 
 #include "tests/support/folder.h"
-#include "traces/apart.h"
+#include "traces/runs/processes/apart.h"
 #include "traces/terminal/cgroup.h"
 
 namespace machine_test {

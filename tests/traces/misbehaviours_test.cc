@@ -12,10 +12,10 @@
 #include <string>
 #include <vector>
 
-#include "traces/aim/aims.h"
-#include "traces/aim/watch.h"
 #include "traces/lottery/aim/scenes.h"
 #include "traces/lottery/aim/targets.h"
+#include "traces/search/aimed/aims.h"
+#include "traces/search/aimed/watch.h"
 
 namespace misbehaviours_test {
 namespace {

@@ -4,8 +4,8 @@
 #include "faults/nemesis.h"
 #include "properties/universe/universe.h"
 #include "tests/traces/sample.h"
-#include "traces/commands/experiments.h"
 #include "traces/lottery/commands.h"
+#include "traces/shrink/driver/experiments.h"
 
 namespace traces_test {
 namespace {

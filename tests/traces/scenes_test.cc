@@ -8,9 +8,9 @@
 #include <set>
 
 #include "tests/traces/program.h"
-#include "traces/aim/aims.h"
-#include "traces/aim/search.h"
 #include "traces/lottery/aim/targets.h"
+#include "traces/search/aimed/aims.h"
+#include "traces/search/aimed/planner.h"
 
 namespace scenes_test {
 namespace {

@@ -6,8 +6,8 @@
 #include <sstream>
 
 #include "tests/traces/program.h"
-#include "traces/fuzz/runs.h"
 #include "traces/lottery/universe_subject.h"
+#include "traces/runs/runs.h"
 #include "traces/terminal/machine.h"
 
 namespace cli_test {

@@ -6,7 +6,7 @@
 
 #include "tests/traces/program.h"
 #include "tests/traces/sample.h"
-#include "traces/shrink.h"
+#include "traces/shrink/shrink.h"
 #include "traces/writer.h"
 
 namespace traces_test {

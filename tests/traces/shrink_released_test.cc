@@ -5,7 +5,7 @@
 #include <memory>
 #include <utility>
 
-#include "traces/shrink.h"
+#include "traces/shrink/shrink.h"
 
 namespace shrink_released_test {
 namespace {

@@ -1,5 +1,5 @@
 // The passes of a shrink, on predicates in place of universes.
-#include "traces/shrink.h"
+#include "traces/shrink/shrink.h"
 
 #include <gtest/gtest.h>
 #include <rapidcheck.h>

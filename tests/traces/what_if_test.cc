@@ -3,7 +3,7 @@
 
 #include "faults/input.h"
 #include "tests/traces/lossy.h"
-#include "traces/commands/rerun.h"
+#include "traces/runs/rerun.h"
 
 namespace cli_test {
 namespace {

@@ -3,8 +3,8 @@
 #include <algorithm>
 #include <limits>
 
-#include "traces/apart.h"
 #include "traces/commands/words.h"
+#include "traces/runs/processes/apart.h"
 #include "traces/terminal/interrupt.h"
 #include "traces/terminal/machine.h"
 

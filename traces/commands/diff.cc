@@ -1,6 +1,6 @@
 // `diff` compares two traces and finds the first event at which their runs differ.
-#include "traces/commands/rerun.h"
 #include "traces/commands/systems.h"
+#include "traces/runs/rerun.h"
 #include "traces/terminal/interrupt.h"
 #include "traces/text.h"
 

@@ -2,15 +2,15 @@
 
 #include <filesystem>
 
-#include "traces/commands/experiments.h"
 #include "traces/commands/explanation.h"
-#include "traces/commands/known_findings.h"
 #include "traces/commands/own_files.h"
-#include "traces/commands/regression/passing_run.h"
-#include "traces/commands/regression/stored_traces.h"
-#include "traces/commands/regression/trace_files.h"
 #include "traces/commands/systems.h"
+#include "traces/commands/trace_files.h"
 #include "traces/commands/words.h"
+#include "traces/explain/passing_run.h"
+#include "traces/search/stored/known_findings.h"
+#include "traces/search/stored/stored_traces.h"
+#include "traces/shrink/driver/experiments.h"
 #include "traces/story/slice.h"
 #include "traces/terminal/colour.h"
 #include "traces/terminal/interrupt.h"

@@ -2,8 +2,8 @@
 
 #include <algorithm>
 
-#include "traces/causes.h"
-#include "traces/run_diff/timeline.h"
+#include "traces/explain/timeline.h"
+#include "traces/shrink/causes.h"
 #include "traces/story/gist.h"
 #include "traces/story/recorder.h"
 #include "traces/story/slice.h"

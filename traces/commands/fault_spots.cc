@@ -4,7 +4,7 @@
 #include <string>
 
 #include "simnet/disk.h"
-#include "traces/aim/seen.h"
+#include "traces/search/aimed/seen.h"
 #include "traces/story/call_rows.h"
 #include "traces/text.h"
 

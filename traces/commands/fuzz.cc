@@ -5,18 +5,18 @@
 #include <filesystem>
 #include <memory>
 
-#include "traces/aim/coverage.h"
 #include "traces/commands/campaign_report.h"
 #include "traces/commands/fuzz_options.h"
-#include "traces/commands/known_findings.h"
-#include "traces/commands/regression/trace_files.h"
 #include "traces/commands/review.h"
 #include "traces/commands/shrink.h"
 #include "traces/commands/systems.h"
+#include "traces/commands/trace_files.h"
 #include "traces/commands/words.h"
 #include "traces/fuzz/duration.h"
 #include "traces/fuzz/notes.h"
-#include "traces/fuzz/search/aimed_rounds.h"
+#include "traces/search/aimed/coverage.h"
+#include "traces/search/aimed/rounds.h"
+#include "traces/search/stored/known_findings.h"
 #include "traces/terminal/interrupt.h"
 #include "traces/terminal/machine.h"
 #include "traces/terminal/progress.h"

@@ -1,11 +1,11 @@
 #include "traces/commands/shrink.h"
 
-#include "traces/commands/experiments.h"
 #include "traces/commands/explain.h"
 #include "traces/commands/own_files.h"
-#include "traces/commands/regression/aim_faults.h"
 #include "traces/commands/systems.h"
 #include "traces/commands/words.h"
+#include "traces/shrink/driver/aim_faults.h"
+#include "traces/shrink/driver/experiments.h"
 #include "traces/story/slice.h"
 #include "traces/terminal/interrupt.h"
 #include "traces/terminal/paper.h"

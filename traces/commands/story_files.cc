@@ -1,15 +1,15 @@
 // `view` and `export` run a trace again, and write its story to a file.
 #include <filesystem>
 
-#include "traces/commands/experiments.h"
 #include "traces/commands/explanation.h"
-#include "traces/commands/futures.h"
 #include "traces/commands/own_files.h"
-#include "traces/commands/regression/passing_run.h"
 #include "traces/commands/systems.h"
 #include "traces/commands/words.h"
+#include "traces/explain/futures.h"
+#include "traces/explain/passing_run.h"
 #include "traces/exports/formats.h"
 #include "traces/exports/shiviz.h"
+#include "traces/shrink/driver/experiments.h"
 #include "traces/story/window.h"
 #include "traces/text.h"
 #include "traces/view/page.h"

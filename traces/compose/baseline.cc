@@ -3,9 +3,9 @@
 #include <algorithm>
 
 #include "system/input/options.h"
-#include "traces/apart.h"
-#include "traces/commands/regression/retry.h"
 #include "traces/fuzz/quota_names.h"
+#include "traces/runs/processes/apart.h"
+#include "traces/search/stored/retry.h"
 #include "traces/story/json.h"
 #include "traces/terminal/snapshot_memory.h"
 #include "traces/text.h"

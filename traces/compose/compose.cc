@@ -9,7 +9,7 @@
 #include "traces/compose/own_output.h"
 #include "traces/compose/places.h"
 #include "traces/compose/targets.h"
-#include "traces/snapshot.h"
+#include "traces/runs/processes/snapshot.h"
 #include "traces/story/json.h"
 #include "traces/text.h"
 #include "traces/trial/boots.h"

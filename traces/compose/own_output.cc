@@ -4,7 +4,7 @@
 #include <filesystem>
 
 #include "traces/commands/own_files.h"
-#include "traces/commands/regression/trace_files.h"
+#include "traces/commands/trace_files.h"
 
 namespace compose {
 namespace {

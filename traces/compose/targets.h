@@ -1,8 +1,8 @@
 // What the aimed search may strike in a project.
 #pragma once
 
-#include "traces/aim/targets.h"
 #include "traces/compose/project/project.h"
+#include "traces/search/aimed/targets.h"
 #include "traces/trace.h"
 
 namespace compose {

@@ -9,8 +9,8 @@
 #include <fstream>
 #include <stdexcept>
 
-#include "traces/apart.h"
 #include "traces/exhaustive/records.h"
+#include "traces/runs/processes/apart.h"
 
 namespace exhaustive {
 namespace {

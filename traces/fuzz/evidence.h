@@ -8,8 +8,8 @@
 #include <string>
 #include <vector>
 
-#include "traces/aim/coverage.h"
 #include "traces/blind_spot.h"
+#include "traces/search/aimed/coverage.h"
 
 namespace fuzz {
 

@@ -6,7 +6,7 @@
 #include <cstring>
 #include <sstream>
 
-#include "traces/fuzz/crash_report.h"
+#include "traces/runs/processes/crash_report.h"
 #include "traces/text.h"
 
 namespace fuzz {

@@ -2,7 +2,7 @@
 
 #include <algorithm>
 
-#include "traces/fuzz/search/aimed_rounds.h"
+#include "traces/search/aimed/rounds.h"
 
 namespace fuzz {
 namespace {

@@ -2,9 +2,9 @@
 
 #include <map>
 
+#include "traces/fuzz/corpus_tables.h"
 #include "traces/fuzz/notes.h"
 #include "traces/fuzz/rows.h"
-#include "traces/fuzz/search/corpus_tables.h"
 
 namespace fuzz {
 namespace {

@@ -6,7 +6,7 @@
 #include <vector>
 
 #include "properties/universe/universe.h"
-#include "traces/aim/targets.h"
+#include "traces/search/aimed/targets.h"
 
 namespace cli {
 

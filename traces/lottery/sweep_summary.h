@@ -8,8 +8,8 @@
 #include <vector>
 
 #include "properties/universe/probes.h"
-#include "traces/fuzz/runs.h"
 #include "traces/lottery/run_options.h"
+#include "traces/runs/runs.h"
 
 namespace cli {
 

@@ -5,7 +5,7 @@
 #include <vector>
 
 #include "traces/lottery/run_options.h"
-#include "traces/fuzz/worker.h"
+#include "traces/runs/worker.h"
 
 namespace cli {
 

@@ -7,7 +7,7 @@
 #include <thread>
 #include <vector>
 
-#include "traces/hang_watch.h"
+#include "traces/runs/processes/hang_watch.h"
 #include "traces/terminal/cgroup.h"
 
 namespace terminal {

@@ -1,4 +1,4 @@
-// How much memory the snapshots of one command may take (traces/snapshot.h).
+// How much memory the snapshots of one command may take (traces/runs/processes/snapshot.h).
 #pragma once
 
 #include <cstdint>

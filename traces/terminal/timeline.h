@@ -3,7 +3,7 @@
 
 #include <string>
 
-#include "traces/run_diff/timeline.h"
+#include "traces/explain/timeline.h"
 
 namespace terminal {
 

@@ -1,10 +1,10 @@
-// Makes the runs of the aimed search (traces/aim/search.h) for a trial, until one fails.
+// Makes the runs of the aimed search (traces/search/aimed/planner.h) for a trial, until one fails.
 #pragma once
 
 #include <functional>
 
-#include "traces/aim/search.h"
-#include "traces/commands/sweep.h"
+#include "traces/search/aimed/planner.h"
+#include "traces/search/seeds/sweep.h"
 #include "traces/trial/trial.h"
 
 namespace trial {

@@ -9,7 +9,7 @@
 
 #include "faults/input.h"
 #include "faults/plan.h"
-#include "traces/fuzz/search/branch.h"
+#include "traces/runs/branch.h"
 
 namespace trial {
 

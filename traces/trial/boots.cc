@@ -4,7 +4,7 @@
 
 #include <algorithm>
 
-#include "traces/snapshot.h"
+#include "traces/runs/processes/snapshot.h"
 #include "traces/terminal/interrupt.h"
 #include "traces/terminal/snapshot_memory.h"
 #include "traces/text.h"

@@ -1,9 +1,9 @@
-// The workload of a branch (traces/fuzz/search/branch.h).
+// The workload of a branch (traces/runs/branch.h).
 #pragma once
 
 #include <vector>
 
-#include "traces/fuzz/search/branch.h"
+#include "traces/runs/branch.h"
 #include "traces/trial/trial.h"
 
 namespace trial {

@@ -2,10 +2,10 @@
 
 #include <algorithm>
 
-#include "traces/aim/targets.h"
 #include "traces/commands/prove/counterexample.h"
 #include "traces/commands/prove/every_fault.h"
-#include "traces/orders/groups.h"
+#include "traces/search/aimed/targets.h"
+#include "traces/search/orders/groups.h"
 #include "traces/terminal/progress.h"
 #include "traces/text.h"
 #include "traces/trial/order_runs.h"

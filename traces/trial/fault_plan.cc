@@ -4,7 +4,7 @@
 #include <set>
 
 #include "faults/swarm.h"
-#include "traces/aim/targets.h"
+#include "traces/search/aimed/targets.h"
 
 namespace trial {
 namespace {

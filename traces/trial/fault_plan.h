@@ -2,7 +2,7 @@
 #pragma once
 
 #include "faults/plan.h"
-#include "traces/fuzz/search/branch.h"
+#include "traces/runs/branch.h"
 #include "traces/trial/trial.h"
 
 namespace trial {

@@ -1,8 +1,8 @@
 #include "traces/trial/findings.h"
 
-#include "traces/commands/experiments.h"
 #include "traces/commands/explanation.h"
 #include "traces/commands/shrink.h"
+#include "traces/shrink/driver/experiments.h"
 #include "traces/trial/trial_system.h"
 #include "traces/view/page.h"
 

@@ -2,8 +2,8 @@
 
 #include <map>
 
-#include "traces/commands/prove/disturbed.h"
-#include "traces/fuzz/pool.h"
+#include "traces/runs/pool.h"
+#include "traces/search/faults/disturbed.h"
 #include "traces/terminal/machine.h"
 #include "traces/terminal/progress.h"
 #include "traces/text.h"

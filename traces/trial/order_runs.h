@@ -5,7 +5,7 @@
 #include <optional>
 
 #include "traces/commands/prove/prover.h"
-#include "traces/orders/record.h"
+#include "traces/search/orders/record.h"
 #include "traces/trial/trial.h"
 
 namespace trial {

@@ -3,8 +3,8 @@
 #include <algorithm>
 #include <optional>
 
-#include "traces/apart.h"
-#include "traces/fuzz/heap.h"
+#include "traces/runs/processes/apart.h"
+#include "traces/runs/processes/heap.h"
 #include "traces/text.h"
 #include "traces/trial/play.h"
 

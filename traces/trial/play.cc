@@ -1,6 +1,6 @@
 #include "traces/trial/play.h"
 
-#include "traces/snapshot.h"
+#include "traces/runs/processes/snapshot.h"
 #include "traces/trial/boots.h"
 #include "traces/trial/player.h"
 

@@ -3,7 +3,7 @@
 #include <algorithm>
 #include <utility>
 
-#include "traces/snapshot.h"
+#include "traces/runs/processes/snapshot.h"
 #include "traces/story/call_messages.h"
 #include "traces/text.h"
 #include "traces/trial/branch_steps.h"

@@ -8,9 +8,9 @@
 
 #include "faults/nemesis.h"
 #include "system/probe/probe.h"
-#include "traces/aim/watch.h"
 #include "traces/calls/log.h"
-#include "traces/orders/gate.h"
+#include "traces/search/aimed/watch.h"
+#include "traces/search/orders/gate.h"
 #include "traces/story/recorder.h"
 #include "traces/trial/boot.h"
 #include "traces/trial/play.h"

@@ -4,10 +4,10 @@
 
 #include "simnet/guests/program.h"
 #include "traces/commands/fault_spots.h"
+#include "traces/explain/delay_race.h"
 #include "traces/fuzz/finding.h"
 #include "traces/fuzz/quota_names.h"
 #include "traces/fuzz/signature.h"
-#include "traces/trial/delay_race.h"
 #include "traces/trial/fault_plan.h"
 #include "traces/trial/player.h"
 #include "traces/trial/recipe.h"

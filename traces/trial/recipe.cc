@@ -2,7 +2,7 @@
 
 #include <algorithm>
 
-#include "traces/orders/order.h"
+#include "traces/search/orders/order.h"
 #include "traces/trial/boot.h"
 
 namespace trial {

@@ -4,12 +4,12 @@
 #include <filesystem>
 #include <stdexcept>
 
-#include "traces/apart.h"
 #include "traces/commands/budget.h"
 #include "traces/commands/explain.h"
-#include "traces/commands/known_findings.h"
-#include "traces/commands/rerun.h"
 #include "traces/commands/words.h"
+#include "traces/runs/processes/apart.h"
+#include "traces/runs/rerun.h"
+#include "traces/search/stored/known_findings.h"
 #include "traces/story/json.h"
 #include "traces/terminal/machine.h"
 #include "traces/text.h"

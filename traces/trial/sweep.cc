@@ -2,11 +2,11 @@
 
 #include <algorithm>
 
-#include "traces/aim/seen.h"
-#include "traces/apart.h"
 #include "traces/fuzz/quota_names.h"
-#include "traces/fuzz/search/aimed_rounds.h"
-#include "traces/fuzz/search/forks.h"
+#include "traces/runs/forks.h"
+#include "traces/runs/processes/apart.h"
+#include "traces/search/aimed/rounds.h"
+#include "traces/search/aimed/seen.h"
 #include "traces/text.h"
 #include "traces/trial/boots.h"
 #include "traces/trial/fault_plan.h"

@@ -1,9 +1,9 @@
 // Prints how the sweep of a trial has ended, and explains its findings.
 #pragma once
 
-#include "traces/commands/regression/stored_traces.h"
 #include "traces/commands/run/runner.h"
 #include "traces/commands/system.h"
+#include "traces/search/stored/stored_traces.h"
 #include "traces/trial/aimed_sweep.h"
 #include "traces/trial/trial.h"
 

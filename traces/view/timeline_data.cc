@@ -3,7 +3,7 @@
 #include <algorithm>
 
 #include "traces/calls/call.h"
-#include "traces/run_diff/timeline.h"
+#include "traces/explain/timeline.h"
 #include "traces/story/steps.h"
 #include "traces/text.h"
 

@@ -10,7 +10,7 @@
 
 #include "simnet/guests/program.h"
 #include "simnet/world.h"
-#include "traces/apart.h"
+#include "traces/runs/processes/apart.h"
 
 namespace guests {
 namespace {

@@ -15,7 +15,7 @@
 
 #include "simnet/guests/kernel/memory/instructions.h"
 #include "tests/simnet/guests/hosts.h"
-#include "traces/apart.h"
+#include "traces/runs/processes/apart.h"
 
 namespace guests_test {
 namespace {

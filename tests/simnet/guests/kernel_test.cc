@@ -8,7 +8,7 @@
 
 #include "simnet/guests/kernel/calls/calls.h"
 #include "tests/simnet/guests/hosts.h"
-#include "traces/apart.h"
+#include "traces/runs/processes/apart.h"
 #include "traces/terminal/exit_code.h"
 #include "traces/trial/guest.h"
 #include "traces/trial/holds.h"

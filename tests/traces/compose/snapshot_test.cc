@@ -7,7 +7,7 @@
 
 #include "tests/traces/compose/compose_command.h"
 #include "traces/compose/compose.h"
-#include "traces/replays.h"
+#include "traces/runs/processes/replays.h"
 #include "traces/text.h"
 #include "traces/trial/play.h"
 #include "traces/trial/trial_system.h"

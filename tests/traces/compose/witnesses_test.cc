@@ -12,9 +12,9 @@
 #include "faults/plan.h"
 #include "system/input/input.h"
 #include "tests/traces/program.h"
-#include "traces/aim/actions.h"
-#include "traces/aim/aims.h"
-#include "traces/aim/races.h"
+#include "traces/search/aimed/actions.h"
+#include "traces/search/aimed/aims.h"
+#include "traces/search/aimed/races.h"
 
 namespace witnesses_test {
 namespace {

@@ -1,4 +1,4 @@
-#include "traces/fuzz/search/branch.h"
+#include "traces/runs/branch.h"
 
 #include <gtest/gtest.h>
 

@@ -3,7 +3,7 @@
 #include <gtest/gtest.h>
 
 #include "tests/traces/fuzz/support.h"
-#include "traces/fuzz/output.h"
+#include "traces/runs/processes/output.h"
 
 namespace fuzz_test {
 namespace {

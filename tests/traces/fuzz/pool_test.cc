@@ -1,5 +1,5 @@
 // Every way in which the process of a run can end is told apart, and none ends the others.
-#include "traces/fuzz/pool.h"
+#include "traces/runs/pool.h"
 
 #include <fcntl.h>
 #include <gtest/gtest.h>
@@ -12,8 +12,8 @@
 #include <iostream>
 #include <stdexcept>
 
-#include "tests/traces/fuzz/support.h"
 #include "tests/support/sanitized.h"
+#include "tests/traces/fuzz/support.h"
 #include "traces/fuzz/finding.h"
 
 namespace fuzz_test {

@@ -1,4 +1,4 @@
-#include "traces/fuzz/schedule.h"
+#include "traces/search/seeds/schedule.h"
 
 #include <gtest/gtest.h>
 

@@ -5,7 +5,7 @@
 
 #include "system/input/options.h"
 #include "traces/commands/explanation.h"
-#include "traces/run_diff/call_words.h"
+#include "traces/explain/call_words.h"
 #include "traces/story/in_order.h"
 #include "traces/story/json.h"
 #include "traces/story/steps.h"

@@ -1,4 +1,4 @@
-// What the debugger asks a paused run (traces/replays.h).
+// What the debugger asks a paused run (traces/runs/processes/replays.h).
 #pragma once
 
 #include <string>

@@ -1,7 +1,7 @@
 #include "traces/commands/prove/counterexample.h"
 
-#include "traces/commands/experiments.h"
 #include "traces/commands/explain.h"
+#include "traces/shrink/driver/experiments.h"
 #include "traces/text.h"
 #include "traces/writer.h"
 

@@ -3,10 +3,10 @@
 #include <algorithm>
 #include <stdexcept>
 
-#include "traces/commands/prove/call_census.h"
 #include "traces/commands/prove/counterexample.h"
-#include "traces/commands/prove/disturbed.h"
-#include "traces/fuzz/pool.h"
+#include "traces/runs/pool.h"
+#include "traces/search/faults/call_census.h"
+#include "traces/search/faults/disturbed.h"
 #include "traces/terminal/machine.h"
 #include "traces/terminal/progress.h"
 #include "traces/text.h"

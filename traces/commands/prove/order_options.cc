@@ -1,6 +1,6 @@
 #include "traces/commands/prove/order_options.h"
 
-#include "traces/orders/order.h"
+#include "traces/search/orders/order.h"
 
 namespace commands {
 

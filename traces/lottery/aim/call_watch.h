@@ -2,7 +2,7 @@
 #pragma once
 
 #include "properties/universe/universe.h"
-#include "traces/aim/watch.h"
+#include "traces/search/aimed/watch.h"
 
 namespace cli {
 

@@ -5,8 +5,8 @@
 
 #include "properties/universe/shipped_scenarios.h"
 #include "system/bank/troubles.h"
-#include "traces/aim/aims.h"
 #include "traces/lottery/aim/targets.h"
+#include "traces/search/aimed/aims.h"
 
 namespace cli {
 

@@ -4,7 +4,7 @@
 #include <cstdint>
 
 #include "properties/universe/scenario.h"
-#include "traces/aim/targets.h"
+#include "traces/search/aimed/targets.h"
 
 namespace cli {
 

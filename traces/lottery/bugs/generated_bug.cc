@@ -9,8 +9,8 @@
 
 #include "faults/input.h"
 #include "system/rpc/parse.h"
-#include "traces/apart.h"
 #include "traces/commands/temporary_folder.h"
+#include "traces/runs/processes/apart.h"
 #include "traces/terminal/interrupt.h"
 #include "traces/terminal/progress.h"
 

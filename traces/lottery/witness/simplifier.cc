@@ -2,7 +2,7 @@
 
 #include <utility>
 
-#include "traces/shrink_released.h"
+#include "traces/shrink/shrink_released.h"
 
 namespace witness {
 namespace {

@@ -1,7 +1,7 @@
 // How the lottery's recipes become simpler.
 #pragma once
 
-#include "traces/shrink.h"
+#include "traces/shrink/shrink.h"
 
 namespace witness {
 

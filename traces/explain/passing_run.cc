@@ -1,0 +1,63 @@
+#include "traces/explain/passing_run.h"
+
+#include <algorithm>
+
+#include "traces/commands/explanation.h"
+#include "traces/explain/timeline.h"
+#include "traces/search/orders/order.h"
+#include "traces/search/stored/retry.h"
+
+namespace commands {
+
+std::optional<PassingRun> nearest_passing_run(
+    const System& system, const traces::Trace& trace,
+    const std::optional<std::vector<traces::Verdict>>& without) {
+  if (!is_failure(trace.verdict)) {
+    return std::nullopt;
+  }
+  traces::Trace recipe = trace;
+  std::vector<faults::Fault>& faults = recipe.plan.faults;
+  std::size_t number = without ? without->size() : 0;
+  while (number > 0 && without && (*without)[number - 1].outcome != traces::Outcome::holds) {
+    --number;
+  }
+  std::string name = faults.size() == 1 ? "the run without the fault" : "the run without faults";
+  if (number > 0 && faults.size() > 1) {
+    faults.erase(faults.begin() + static_cast<std::ptrdiff_t>(number) - 1);
+    name = "the run without fault " + std::to_string(number);
+  } else if (!faults.empty() && (number > 0 || !without || faults.size() > 1)) {
+    faults.clear();
+  } else if (faults.empty() && recipe.scenario.erase(orders::kOrderMember) != 0) {
+    name = "the run without this order";
+  } else {
+    return std::nullopt;
+  }
+  std::optional<Rerun> run = rerun_with_calls(system, recipe);
+  if (!run || run->trace.verdict.outcome != traces::Outcome::holds) {
+    return std::nullopt;
+  }
+  return PassingRun{.run = std::move(*run), .name = name};
+}
+
+void compare_with(const std::optional<PassingRun>& passing, story::Story& story,
+                  const std::string& property) {
+  constexpr std::size_t kLines = 25;
+  constexpr std::size_t kLinesBesideEvents = 16;
+  const story::Violation& violation = explained_violation(story, property);
+  const bool is_told_by_calls = story.narration.is_told_by_calls;
+  const std::vector<story::CallRow> calls = story::call_rows(story);
+  std::optional<run_diff::RunWithCalls> other;
+  if (passing) {
+    other.emplace(
+        run_diff::RunWithCalls{.story = passing->run.story, .calls = *passing->run.calls});
+  }
+  const auto timeline = std::make_shared<run_diff::Timeline>(
+      run_diff::timeline_of({.story = story, .calls = calls}, violation, other,
+                            is_told_by_calls ? kLines : kLinesBesideEvents));
+  timeline->passing_run = passing ? passing->name : "";
+  timeline->violation = static_cast<std::size_t>(&violation - story.violations.data());
+  story.race = timeline->race;
+  story.timeline = timeline;
+}
+
+}  // namespace commands

@@ -1,0 +1,224 @@
+#include "traces/explain/race_rows.h"
+
+#include <algorithm>
+#include <map>
+
+#include "traces/calls/words.h"
+#include "traces/plain_text.h"
+#include "traces/story/json.h"
+
+namespace story {
+namespace {
+
+constexpr std::size_t kRowsOfShortRace = 18;
+constexpr std::size_t kMostRowsOfRace = 24;
+constexpr std::size_t kBriefAnswer_bytes = 90;
+constexpr std::int64_t kLockWait_us = 150'000;  // a database that answers later has waited
+
+std::string brief_answer(const calls::Call& call, const traces::Redactor& redactor) {
+  const std::string words = call.answer ? traces::plain_text(answer_words(call, redactor)) : "";
+  return words == "SELECT 0" ? "no rows" : shortened(words, kBriefAnswer_bytes);
+}
+
+class RaceRows {
+ public:
+  RaceRows(std::vector<RacingCall> racing, const std::vector<calls::Call>& calls,
+           calls::Footprints& footprints)
+      : racing_(std::move(racing)), calls_(calls), footprints_(footprints) {
+    std::ranges::stable_sort(racing_, {}, &RacingCall::at_us);
+  }
+
+  // Returns how many calls it has dropped.
+  std::size_t trim() {
+    const std::size_t before = racing_.size();
+    drop_retries();
+    const std::size_t without_retries = racing_.size();
+    const calls::Footprint contested = read_alike_and_written();
+    keep_if_long([&](const RacingCall& it) { return !follows_the_answer(it); });
+    keep_if_long([&](const RacingCall& it) { return conflicts_with_another_column(it); });
+    if (!contested.empty()) {
+      keep_if_long([&](const RacingCall& it) { return concerns(it, contested); });
+    }
+    if (racing_.size() < without_retries) {
+      keep([&](const RacingCall& it) { return !repeats_an_earlier_read(it); });
+    }
+    if (racing_.size() > kMostRowsOfRace) {
+      constexpr auto kHalf = static_cast<std::ptrdiff_t>(kMostRowsOfRace / 2);
+      racing_.erase(racing_.begin() + kHalf, racing_.end() - kHalf);
+    }
+    return before - racing_.size();
+  }
+
+  std::vector<Race::Row> rows(const traces::Redactor& redactor) const {
+    const std::vector<CallKey> keys =
+        keys_of(calls_, [](const calls::Call& it) { return it.request_transfer.sent_us; });
+    std::multimap<std::int64_t, Race::Row> by_time;
+    for (const RacingCall& it : racing_) {
+      const calls::Call& call = calls_[it.call];
+      const std::string answer = it.was_refused ? "busy" : brief_answer(call, redactor);
+      const std::int64_t answered_us = std::max(call.answer_transfer.sent_us, it.at_us);
+      const bool has_waited = call.is_to_database() && answered_us - it.at_us > kLockWait_us;
+      using Kind = Race::Row::Kind;
+      const auto add = [&](Kind kind, const std::string& left, const std::string& right) {
+        by_time.emplace(kind == Kind::call || kind == Kind::waits ? it.at_us : answered_us,
+                        Race::Row{.column = it.column,
+                                  .call = left,
+                                  .answer = right,
+                                  .kind = kind,
+                                  .key = keys[it.call]});
+      };
+      if (it.is_request) {
+        if (call.answer) {
+          add(Kind::answers, "answers " + answer, "");
+        }
+      } else if (has_waited) {
+        add(Kind::waits, brief_request(call, redactor), "waits");
+        add(Kind::goes_on, "goes on", answer);
+      } else {
+        const std::string words = brief_request(call, redactor);
+        const bool is_echo = !answer.empty() && words.starts_with(answer);  // as for COMMIT
+        add(Kind::call, words, is_echo ? "" : answer);
+      }
+    }
+    std::vector<Race::Row> all;
+    for (auto& [at_us, row] : by_time) {
+      all.push_back(std::move(row));
+    }
+    return all;
+  }
+
+ private:
+  // Such as those of a lock that is busy.
+  void drop_retries() {
+    const auto retries =
+        std::ranges::unique(racing_, [this](const RacingCall& a, const RacingCall& b) {
+          const calls::Call& call = calls_[a.call];
+          return a.column == b.column && a.was_refused == b.was_refused &&
+                 call.request == calls_[b.call].request && call.answer == calls_[b.call].answer &&
+                 (call.protocol == calls::Protocol::sqlite || call.request.only_reads());
+        });
+    racing_.erase(retries.begin(), retries.end());
+  }
+
+  template <class Test>
+  void keep_if_long(const Test& test) {
+    if (racing_.size() > kRowsOfShortRace) {
+      keep(test);
+    }
+  }
+  template <class Test>
+  void keep(const Test& test) {
+    std::vector<RacingCall> kept;
+    std::ranges::copy_if(racing_, std::back_inserter(kept),
+                         [&](const RacingCall& it) { return it.is_request || test(it); });
+    racing_ = std::move(kept);
+  }
+
+  const calls::Footprint& footprint_of(const RacingCall& it) const {
+    static const calls::Footprint kNone;
+    return it.is_request ? kNone : footprints_.of(it.call);
+  }
+
+  // Such a call is often one of a job that the request has woken.
+  bool follows_the_answer(const RacingCall& own) const {
+    return std::ranges::any_of(racing_, [&](const RacingCall& it) {
+      const calls::Call& request = calls_[it.call];
+      return it.is_request && it.column == own.column && request.answer &&
+             request.answer_transfer.sent_us < own.at_us;
+    });
+  }
+
+  bool conflicts_with_another_column(const RacingCall& own) const {
+    return std::ranges::any_of(racing_, [&](const RacingCall& other) {
+      return other.column != own.column &&
+             conflict(footprint_of(own), footprint_of(other), calls::Grain::rows);
+    });
+  }
+
+  bool are_equal_reads(const RacingCall& a, const RacingCall& b) const {
+    const calls::Call& call = calls_[a.call];
+    return call.request.only_reads() && call.request == calls_[b.call].request &&
+           call.answer == calls_[b.call].answer;
+  }
+
+  bool repeats_an_earlier_read(const RacingCall& own) const {
+    return std::ranges::any_of(racing_, [&](const RacingCall& other) {
+      return other.column == own.column && other.call < own.call && are_equal_reads(own, other);
+    });
+  }
+
+  calls::Footprint read_alike_and_written() const {
+    calls::Footprint written;
+    for (const RacingCall& it : racing_) {
+      if (!calls_[it.call].request.writes.empty()) {
+        add_touches(written, footprint_of(it));
+      }
+    }
+    std::erase_if(written, [](const calls::Touch& it) { return it.mode == calls::Mode::read; });
+    calls::Footprint contested;
+    for (const RacingCall& own : racing_) {
+      const auto is_twin = [&](const RacingCall& other) {
+        return other.column > own.column && are_equal_reads(own, other);
+      };
+      if (std::ranges::none_of(racing_, is_twin)) {
+        continue;
+      }
+      for (const calls::Touch& read : footprint_of(own)) {
+        if (!read.name.empty() && concerns({read}, written)) {
+          add_touches(contested, {read});
+        }
+      }
+    }
+    return contested;
+  }
+
+  static bool concerns(const calls::Footprint& footprint, const calls::Footprint& data) {
+    return std::ranges::any_of(footprint, [&](const calls::Touch& touch) {
+      const bool is_snapshot = touch.mode == calls::Mode::read && touch.name.empty();
+      return !is_snapshot && std::ranges::any_of(data, [&](const calls::Touch& other) {
+        return overlap(touch, other, calls::Grain::rows);
+      });
+    });
+  }
+  bool concerns(const RacingCall& it, const calls::Footprint& data) const {
+    return concerns(footprint_of(it), data);
+  }
+
+  std::vector<RacingCall> racing_;
+  const std::vector<calls::Call>& calls_;
+  calls::Footprints& footprints_;
+};
+
+}  // namespace
+
+std::string brief_request(const calls::Call& call, const traces::Redactor& redactor) {
+  constexpr std::size_t kLongestColumns_bytes = 80;
+  constexpr std::size_t kHead_bytes = 130;
+  constexpr std::size_t kTail_bytes = 70;  // the parameters stand at the end
+  std::string words = traces::plain_text(request_words(call, redactor));
+  words.erase(0, words.find_first_not_of(' '));
+  const auto repeated =
+      std::ranges::unique(words, [](char a, char b) { return a == ' ' && b == ' '; });
+  words.erase(repeated.begin(), repeated.end());
+  words.erase(words.find_last_not_of(' ') + 1);
+  if (const std::size_t from = words.find(" FROM ");
+      words.starts_with("SELECT ") && from != std::string::npos && from > kLongestColumns_bytes) {
+    words.replace(0, from, "SELECT ...");
+  }
+  if (words.size() <= kHead_bytes + kTail_bytes) {
+    return words;
+  }
+  // The second cut may fall into a character.
+  return shortened(words, kHead_bytes) +
+         traces::plain_text(words.substr(words.size() - kTail_bytes));
+}
+
+Race race_of(std::vector<std::string> columns, std::vector<RacingCall> racing,
+             const std::vector<calls::Call>& calls, calls::Footprints& footprints,
+             const traces::Redactor& redactor) {
+  RaceRows rows(std::move(racing), calls, footprints);
+  const std::size_t left_out = rows.trim();
+  return {.columns = std::move(columns), .rows = rows.rows(redactor), .left_out = left_out};
+}
+
+}  // namespace story

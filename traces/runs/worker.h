@@ -1,0 +1,58 @@
+// A worker is a process that makes one run. It is a fork of this process, or this program started
+// again, so that addresses differ. It dies with its parent. It sends its result through a pipe, as
+// 8 bytes with the length and then the text. Whatever it prints is kept as diagnostics.
+#pragma once
+
+#include <sys/types.h>
+
+#include <cstdint>
+#include <functional>
+#include <memory>
+#include <string>
+#include <vector>
+
+#include "traces/runs/ending.h"
+
+namespace fuzz {
+
+struct Aiming;
+
+// How to make runs.
+struct Subject {
+  // Makes a run. It is called only in a fork of this process.
+  std::function<Result(const Task&)> run;
+  // The arguments, argv[0] included, with which this program is started again for second runs. It
+  // must then call serve(). Empty: second runs are forks too, with a changed memory layout
+  // (heap.h).
+  std::vector<std::string> program;
+  // Returns what that process reads from its standard input.
+  std::function<std::string(const Task&)> request;
+  // The rest is for the search (search/guide.h).
+  bool forks = false;  // `run` honours Task::forks
+  // The trace of a branch whose process died; empty: there can be none.
+  std::function<std::string(const Task&, const std::string& message)> trace_of_dead = {};
+  // Called in this process before the fork for a task, which inherits what it does. May be empty.
+  std::function<void(const Task&)> prepare = {};
+  // Not null: `run` honours Task::aimed.
+  std::shared_ptr<const Aiming> aiming = {};
+};
+
+// The body of a process that was started with Subject::program. Changes the memory layout, calls
+// `run` with the text from standard input, sends the result to the parent and ends the process.
+[[noreturn]] void serve(const std::function<Result(const std::string& request)>& run);
+
+// In a worker: sends the result and ends the process, without returning from Subject::run.
+[[noreturn]] void answer_now(const Result& result);
+
+// A worker as its parent sees it: the process, and the reading ends of the pipes for its answer and
+// its output. Both are non-blocking.
+struct Worker {
+  pid_t pid = -1;
+  int answer = -1;
+  int output = -1;
+};
+
+// Errors: std::runtime_error if the system cannot provide a process or a pipe.
+Worker start_worker(const Subject& subject, const Task& task);
+
+}  // namespace fuzz

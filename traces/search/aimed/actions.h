@@ -1,0 +1,66 @@
+// The kinds of aimed faults: how promising each is at a site, whether the site may get it, and the
+// fault of a plan that carries it out.
+#pragma once
+
+#include <array>
+#include <cstddef>
+#include <cstdint>
+#include <span>
+#include <string>
+#include <vector>
+
+#include "faults/fault.h"
+#include "traces/search/aimed/seen.h"
+#include "traces/search/aimed/targets.h"
+
+namespace aim {
+
+inline constexpr std::int64_t kBrief_ms = 800;  // below the usual time limits
+// Each lies beyond a usual time limit: 10 s, a minute, 10 minutes, an hour, and all that is
+// allowed.
+inline constexpr std::array<std::int64_t, 5> kLadder_ms{11'000, 70'000, 660'000, 3'900'000,
+                                                        faults::kDay_ms};
+inline constexpr std::int64_t kLong_ms = kLadder_ms.front();
+
+inline constexpr int kNot = -1;  // in place of a rank: it is not tried
+
+// By what the call does. The lowest is tried first.
+struct Ranks {
+  int payment;
+  int write;
+  int read;
+  int other;
+};
+
+enum class On : std::uint8_t { call, caller, callee, link };
+
+struct Action {
+  const char* what;
+  Ranks ranks;
+  std::size_t most_calls;  // of the site, in one run
+  faults::CallMoment moment;
+  faults::Kind kind;
+  On on;
+  std::int64_t length_ms;  // of a clock jump: its size
+  faults::CallEffect effect = faults::CallEffect::lose;
+  bool waits_half_the_call = false;
+  int status = 0;  // of an error that the provider answers with
+};
+
+std::span<const Action> actions();
+
+// Those that strike all events of a provider in one run.
+std::span<const Action> event_actions();
+
+// `patterns`: as for fnmatch(3).
+bool matches(const std::vector<std::string>& patterns, const std::string& operation);
+
+int rank_of(const Ranks& ranks, const SeenSite& seen, const Targets& targets);
+
+bool is_allowed(const Action& action, const SeenSite& seen, const Targets& targets);
+
+// `call`: an index in `seen.calls`.
+faults::Fault fault_of(const Action& action, const SeenSite& seen, std::size_t call,
+                       const Targets& targets);
+
+}  // namespace aim

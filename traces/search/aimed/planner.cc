@@ -1,0 +1,374 @@
+#include "traces/search/aimed/planner.h"
+
+#include <algorithm>
+#include <functional>
+#include <numeric>
+
+#include "traces/search/aimed/races.h"
+#include "traces/text.h"
+
+namespace aim {
+namespace {
+
+constexpr std::size_t kMostFaults = 8;  // of the aims in one run
+constexpr int kDeepest = 2;             // so a third fault is the last
+constexpr int kRankOfALevel = 2;
+constexpr int kRankOfARunAlone = 4;
+constexpr int kLastRankOfFurtherSeeds = 2;
+// Early rounds are small, because what they reveal may be more promising than what is known.
+constexpr std::uint64_t kSmallestRound = 4;
+constexpr std::uint64_t kLargestRound = 32;
+constexpr std::uint64_t kRunsPerRandomRun = 4;
+
+// With concurrent requests `serving` is a guess, so other timing alone would make new sites.
+Site without_serving(Site site) {
+  site.serving.clear();
+  return site;
+}
+
+// What a delay brings about depends on what other clients do meanwhile, and so on the seed.
+bool is_worth_further_seeds(const Aim& aim) {
+  const faults::Fault& fault = aim.faults.front();
+  const bool delays = fault.effect == faults::CallEffect::hold ||
+                      fault.kind == faults::Kind::partition || fault.kind == faults::Kind::pause;
+  return delays && aim.rank <= kLastRankOfFurtherSeeds;
+}
+
+std::int64_t number_in(const Aim& aim) {
+  return aim.faults.front().at_call.value_or(faults::AtCall()).number;
+}
+
+// Steps of a clock are never undone, so a run has at most one.
+bool steps_a_clock(const std::vector<faults::Fault>& faults) {
+  return std::ranges::count(faults, faults::Kind::clock_jump, &faults::Fault::kind) != 0;
+}
+
+}  // namespace
+
+Search::Search(std::span<const Targets> scenes, const Share& share)
+    : scenes_(scenes), share_(share), operations_(scenes.size()) {
+  for (std::size_t scene = 0; scene < scenes.size(); ++scene) {
+    for (std::uint64_t seed = 0; seed < scenes[scene].seeds; ++seed) {
+      paths_.push_back({.scene = scene, .seed = seed, .faults = {}});
+    }
+    if (scenes[scene].is_random) {
+      random_scenes_.push_back(scene);
+    }
+  }
+  std::ranges::stable_sort(paths_, {}, &Path::seed);
+  calm_paths_ = paths_.size();
+}
+
+// No two scenes have the same seed, or their users would make the same choices.
+Planned Search::planned(std::size_t path, faults::Plan plan) const {
+  const std::size_t scene = paths_[path].scene;
+  return {.seed = share_.first_seed + (paths_[path].seed * scenes_.size()) + scene,
+          .plan = std::move(plan),
+          .scene = scene};
+}
+
+std::vector<std::size_t> Search::by_rank() const {
+  std::vector<std::size_t> order(entries_.size());
+  std::iota(order.begin(), order.end(), std::size_t{0});
+  std::ranges::sort(order, {}, [this](std::size_t i) {
+    return std::tuple(entries_[i].aim.rank, !entries_[i].aim.is_race, i);
+  });
+  return order;
+}
+
+Search::Run Search::pack(const std::vector<std::size_t>& order) {
+  Run run;
+  std::size_t count = 0;
+  std::set<std::pair<Site, std::int64_t>> sites;
+  bool has_step = false;
+  bool has_race = false;
+  for (const std::size_t index : order) {
+    Entry& entry = entries_[index];
+    if (!run.entries.empty() && (entry.path != run.path || count == kMostFaults)) {
+      continue;
+    }
+    const std::pair site(entry.aim.site,
+                         targets_of(entry.path).is_small ? number_in(entry.aim) : 0);
+    const bool is_alone = entry.state == State::waiting_alone;
+    // One delay would move the calls from whose times the other was planned.
+    const auto delays_at_the_same_time = [&](std::size_t other) {
+      const Aim& aim = entries_[other].aim;
+      return aim.from_us < entry.aim.until_us && entry.aim.from_us < aim.until_us;
+    };
+    const bool fits = entry.state == State::waiting && entry.aim.is_race == has_race &&
+                      std::ranges::none_of(run.entries, delays_at_the_same_time) &&
+                      count + entry.aim.faults.size() <= kMostFaults && !sites.contains(site) &&
+                      !(has_step && steps_a_clock(entry.aim.faults));
+    if (run.entries.empty() ? !is_alone && entry.state != State::waiting : !fits) {
+      continue;
+    }
+    entry.state = State::planned;
+    run.path = entry.path;
+    run.entries.push_back(index);
+    sites.insert(site);
+    has_step = has_step || steps_a_clock(entry.aim.faults);
+    has_race = entry.aim.is_race;
+    count += entry.aim.faults.size();
+    if (is_alone) {
+      break;
+    }
+  }
+  return run;
+}
+
+Search::Run Search::run_alone(const std::vector<std::size_t>& order) {
+  const auto index =
+      std::ranges::find(order, State::shared, [this](std::size_t i) { return entries_[i].state; });
+  if (index == order.end()) {
+    return {};
+  }
+  entries_[*index].state = State::planned;
+  return {.path = entries_[*index].path, .entries = {*index}, .plan = {}};
+}
+
+void Search::make_plan(Run& run) const {
+  std::vector<faults::Fault>& faults = run.plan.faults = paths_[run.path].faults;
+  for (const std::size_t index : run.entries) {
+    faults.insert(faults.end(), entries_[index].aim.faults.begin(),
+                  entries_[index].aim.faults.end());
+  }
+  for (faults::Fault& fault : faults) {
+    fault.at_ms = targets_of(run.path).from.count();
+  }
+}
+
+void Search::add_random_runs(std::uint64_t count) {
+  for (; count > 0; --count, ++random_runs_) {
+    const std::size_t scene = random_scenes_[random_runs_ % random_scenes_.size()];
+    const std::uint64_t turn = random_runs_ / random_scenes_.size();
+    round_.push_back({.path = paths_.size(), .entries = {}, .plan = {}});
+    paths_.push_back({.scene = scene,
+                      .seed = scenes_[scene].seeds + (turn * share_.shards) + share_.shard,
+                      .faults = {}});
+  }
+}
+
+std::vector<Planned> Search::next_round() {
+  round_.clear();
+  const std::uint64_t size = std::min(std::clamp(planned_runs_ / 2, kSmallestRound, kLargestRound),
+                                      share_.most_runs - planned_runs_);
+  // Another seed is of no use to a project whose first run shows no site. These runs are a round of
+  // their own, so that all shards know the same when they deal the aims.
+  const std::uint64_t calm_runs = planned_runs_ < scenes_.size() ? scenes_.size()
+                                  : sites_ > 0                   ? calm_paths_
+                                                                 : 0;
+  for (std::uint64_t path = planned_runs_; path < calm_runs && round_.size() < size; ++path) {
+    round_.push_back({.path = path, .entries = {}, .plan = {}});
+  }
+  const bool is_calm = !round_.empty();
+  const std::uint64_t random = random_scenes_.empty() ? 0 : size / kRunsPerRandomRun;
+  for (const std::vector<std::size_t> order = by_rank();
+       !is_calm && round_.size() + random < size;) {
+    Run run = pack(order);
+    if (run.entries.empty()) {
+      run = run_alone(order);
+    }
+    if (run.entries.empty()) {
+      break;
+    }
+    make_plan(run);
+    round_.push_back(std::move(run));
+  }
+  if (!is_calm && !round_.empty()) {
+    add_random_runs(random);
+  }
+  planned_runs_ += round_.size();
+  std::vector<Planned> runs;
+  runs.reserve(round_.size());
+  for (const Run& run : round_) {
+    runs.push_back(planned(run.path, run.plan));
+  }
+  return runs;
+}
+
+void Search::learn(std::size_t run, const std::string& seen) {
+  ++runs_;
+  const Run& made = round_.at(run);
+  if (targets_of(made.path).is_random) {
+    return;
+  }
+  if (const auto read =
+          seen_from_text(seen, targets_of(made.path).services.size(), made.plan.faults.size())) {
+    learn_of_aims(made, *read);
+    learn_of_races(made, *read);
+    learn_of_sites(made, *read);
+  }
+}
+
+std::vector<Planned> Search::single_faults_of(std::size_t run) const {
+  const std::vector<faults::Fault>& all = round_.at(run).plan.faults;
+  const std::vector<faults::Fault>& path = paths_[round_[run].path].faults;
+  std::vector<Planned> plans;
+  for (std::size_t i = path.size(); i < all.size() && all.size() > path.size() + 1; ++i) {
+    plans.push_back(planned(round_[run].path, {path}));
+    plans.back().plan.faults.push_back(all[i]);
+  }
+  return plans;
+}
+
+// Another aim of the run may have kept the call from being made.
+void Search::learn_of_aims(const Run& run, const Seen& seen) {
+  std::size_t fault = paths_[run.path].faults.size();
+  for (const std::size_t index : run.entries) {
+    const Aim aim = entries_[index].aim;
+    const auto outcomes = std::span(seen.outcomes).subspan(fault, aim.faults.size());
+    fault += outcomes.size();
+    if (entries_[index].is_tried) {
+      entries_[index].state = State::done;
+      --shared_;
+      continue;
+    }
+    entries_[index].outcome = std::ranges::max(outcomes);
+    if (entries_[index].outcome != faults::Outcome::took_effect) {
+      entries_[index].state = run.entries.size() > 1 ? State::waiting_alone : State::missed;
+      entries_[index].aim.rank += targets_of(run.path).is_small ? kRankOfARunAlone : 0;
+      continue;
+    }
+    const bool is_shared = run.entries.size() > 1;
+    entries_[index].state = is_shared ? State::shared : State::done;
+    entries_[index].is_tried = true;
+    ++tried_;
+    shared_ += is_shared ? 1 : 0;
+    if (const auto site = std::ranges::find(seen.sites, aim.site, &SeenSite::site);
+        site != seen.sites.end()) {
+      add(aims_after(aim, *site, targets_of(run.path)), run.path, 0);
+    }
+  }
+}
+
+void Search::learn_of_sites(const Run& run, const Seen& seen) {
+  const bool has_faults = !run.entries.empty();
+  const int depth = has_faults ? paths_[run.path].depth + 1 : 0;
+  const Targets& targets = targets_of(run.path);
+  std::set<Site>& operations = operations_[paths_[run.path].scene];
+  const std::set<Site> known = operations;
+  for (const SeenSite& site : seen.sites) {
+    if (sites_ == kSitesLimit * scenes_.size()) {
+      return;
+    }
+    if (!known.contains(without_serving(site.site)) && depth <= kDeepest) {
+      std::vector<Aim> aims = aims_at(site, targets);
+      operations.insert(without_serving(site.site));
+      sites_ += targets.demotion && aims.empty() ? 0 : 1;
+      add(has_faults ? std::move(aims) : own_share_of(std::move(aims)), path_to(site, run, seen),
+          depth * kRankOfALevel);
+    } else if (!has_faults) {
+      std::vector<Aim> again = aims_at(site, targets);
+      std::erase_if(again, std::not_fn(is_worth_further_seeds));
+      add(own_share_of(std::move(again)), run.path, static_cast<int>(paths_[run.path].seed));
+    }
+  }
+}
+
+// In the further seeds, other requests meet. Only the most promising kinds are tried there.
+void Search::learn_of_races(const Run& run, const Seen& seen) {
+  const std::uint64_t seed = paths_[run.path].seed;
+  std::vector<Aim> aims = aims_at_races(seen, targets_of(run.path));
+  std::erase_if(aims, [seed](const Aim& aim) { return seed > 0 && aim.rank > 0; });
+  add(own_share_of(std::move(aims)), run.path, 0);
+}
+
+// The faults of the run that have struck before the first call of the site.
+std::size_t Search::path_to(const SeenSite& site, const Run& run, const Seen& seen) {
+  Path path{.scene = paths_[run.path].scene,
+            .seed = paths_[run.path].seed,
+            .faults = {},
+            .depth = paths_[run.path].depth + 1};
+  for (std::size_t i = 0; i < run.plan.faults.size(); ++i) {
+    if (seen.struck_us.at(i) >= 0 && seen.struck_us[i] <= site.calls.front().at_us) {
+      path.faults.push_back(run.plan.faults[i]);
+    }
+  }
+  const auto same = std::ranges::find_if(paths_, [&](const Path& it) {
+    return it.scene == path.scene && it.seed == path.seed && it.faults == path.faults;
+  });
+  if (same != paths_.end()) {
+    return static_cast<std::size_t>(same - paths_.begin());
+  }
+  paths_.push_back(std::move(path));
+  return paths_.size() - 1;
+}
+
+std::vector<Aim> Search::own_share_of(std::vector<Aim> aims) {
+  std::vector<Aim> own;
+  for (Aim& aim : aims) {
+    if (dealt_++ % share_.shards == share_.shard) {
+      own.push_back(std::move(aim));
+    }
+  }
+  return own;
+}
+
+// An aim counts less for each scene that has it already, and less again if the call had the same
+// outcome there.
+int Search::rank_for_repetition(const Aim& aim, const Targets& targets) {
+  constexpr int kMost = 4;
+  if (!targets.is_small) {
+    return 0;
+  }
+  const std::string words = words_of(aim, targets);
+  const int at_all = repetitions_[{words, ""}]++;
+  const int with_outcome = repetitions_[{words, aim.outcome}]++;
+  return std::min(at_all, 1) + std::min(2 * with_outcome, kMost);
+}
+
+// Much of what a fault does to a whole machine is the same at every site, so each further one
+// promises less.
+void Search::add(std::vector<Aim> aims, std::size_t path, int more_rank) {
+  constexpr int kMostForRepetition = 3;
+  for (Aim& aim : aims) {
+    if (steps_a_clock(aim.faults) && steps_a_clock(paths_[path].faults)) {
+      continue;
+    }
+    aim.rank += more_rank + rank_for_repetition(aim, targets_of(path));
+    if (const faults::Fault& fault = aim.faults.front();
+        !strikes_one_call(fault) && !targets_of(path).is_small && !aim.is_race) {
+      aim.rank += std::min(on_machines_[{path, aim.what, fault.hosts}]++, kMostForRepetition);
+    }
+    entries_.push_back({.aim = std::move(aim), .path = path});
+  }
+}
+
+// In another seed or scene, or after other faults.
+bool Search::has_tried_elsewhere(const Entry& entry) const {
+  const std::string words = words_of(entry.aim, targets_of(entry.path));
+  return std::ranges::any_of(entries_, [&](const Entry& other) {
+    return other.is_tried && other.aim.what == entry.aim.what &&
+           other.aim.site.operation == entry.aim.site.operation &&
+           words_of(other.aim, targets_of(other.path)) == words;
+  });
+}
+
+Coverage Search::counts() const {
+  return {
+      .sites = sites_, .aims = entries_.size(), .tried = tried_, .shared = shared_, .runs = runs_};
+}
+
+Coverage Search::coverage() const {
+  Coverage coverage = counts();
+  for (const std::size_t index : by_rank()) {
+    const Entry& entry = entries_[index];
+    if (entry.is_tried) {
+      continue;
+    }
+    const Targets& targets = targets_of(entry.path);
+    const std::string words = words_of(entry.aim, targets);
+    coverage.left.push_back(fmt::format("{}{}seed {}, {}", targets.scene,
+                                        targets.scene.empty() ? "" : ", ",
+                                        planned(entry.path, {}).seed, words));
+    if (entry.state == State::missed && !has_tried_elsewhere(entry)) {
+      traces::add(coverage.blind_spots,
+                  {{.kind = blind_spot_for(entry.outcome),
+                    .services = {targets.services[entry.aim.site.caller].name},
+                    .subject = words}});
+    }
+  }
+  return coverage;
+}
+
+}  // namespace aim

@@ -1,0 +1,124 @@
+// Decides which aimed faults each run gets. It makes no runs itself, and its plans depend only on
+// the results of earlier rounds, so the number of jobs changes nothing.
+//
+// The first runs have no faults, and show the call sites of a few seeds. The first seed gets all
+// aims. The others get the most promising delays again, because the seed decides what the clients
+// do. Each later run tries several aims at different sites, the most promising first: most of them
+// strike different requests, and a run costs the same for one as for several. Shrinking tells
+// afterwards which were needed. A site that only a fault reveals gets its own aims, on top of the
+// faults that have led there.
+//
+// The faults of one run can hide each other: one may turn the call that another is aimed at into a
+// failing one, or cause a retry that repairs the damage. So when nothing else is left, each aim
+// that has only been tried beside others gets a run of its own.
+//
+// Races (races.h) share a run only with each other, so that what they find needs no other fault.
+//
+// A system may have several scenes. Their aims are tried in one order, in which an aim counts less
+// if another scene has it already. Scenes with random faults get new seeds instead of aims, as long
+// as the others have aims left.
+#pragma once
+
+#include <cstdint>
+#include <map>
+#include <set>
+#include <span>
+#include <string>
+#include <tuple>
+#include <vector>
+
+#include "faults/plan.h"
+#include "traces/search/aimed/aims.h"
+#include "traces/search/aimed/coverage.h"
+
+namespace aim {
+
+struct Planned {
+  std::uint64_t seed = 1;
+  faults::Plan plan;
+  std::size_t scene = 0;
+};
+
+class Search {
+ public:
+  struct Share {
+    std::uint64_t most_runs = UINT64_MAX;
+    // Of the aims that the runs without faults show. What follows from one belongs to its shard.
+    std::uint64_t shard = 0;
+    std::uint64_t shards = 1;
+    std::uint64_t first_seed = 1;
+  };
+
+  // Ownership: `scenes` outlive it.
+  Search(std::span<const Targets> scenes, const Share& share);
+
+  // Runs that may be made at the same time. Empty: the search is over.
+  std::vector<Planned> next_round();
+  // Call it for the runs of that round, in their order. `seen`: to_text() of what the run has
+  // shown; empty: it has died.
+  void learn(std::size_t run, const std::string& seen);
+  // For a run of that round: a plan for each of its aimed faults alone. Empty: it has only one.
+  std::vector<Planned> single_faults_of(std::size_t run) const;
+  Coverage coverage() const;
+  Coverage counts() const;  // without `left`
+
+ private:
+  // What leads to a site.
+  struct Path {
+    std::size_t scene = 0;
+    std::uint64_t seed = 0;  // counted from Share::first_seed
+    std::vector<faults::Fault> faults;
+    int depth = 0;  // 0: there are none
+  };
+  // `shared`: it has taken effect, but only in a run with other aims.
+  enum class State : std::uint8_t { waiting, waiting_alone, planned, shared, done, missed };
+  struct Entry {
+    Aim aim;
+    std::size_t path = 0;
+    State state = State::waiting;
+    bool is_tried = false;                                    // it has taken effect in some run
+    faults::Outcome outcome = faults::Outcome::never_struck;  // of its latest run
+  };
+  struct Run {
+    std::size_t path = 0;
+    std::vector<std::size_t> entries;
+    faults::Plan plan;
+  };
+
+  const Targets& targets_of(std::size_t path) const { return scenes_[paths_[path].scene]; }
+  Planned planned(std::size_t path, faults::Plan plan) const;
+  int rank_for_repetition(const Aim& aim, const Targets& targets);
+  std::vector<std::size_t> by_rank() const;
+  Run pack(const std::vector<std::size_t>& order);
+  Run run_alone(const std::vector<std::size_t>& order);
+  void make_plan(Run& run) const;
+  void add_random_runs(std::uint64_t count);
+  void learn_of_aims(const Run& run, const Seen& seen);
+  void learn_of_sites(const Run& run, const Seen& seen);
+  void learn_of_races(const Run& run, const Seen& seen);
+  std::size_t path_to(const SeenSite& site, const Run& run, const Seen& seen);
+  bool has_tried_elsewhere(const Entry& entry) const;
+  std::vector<Aim> own_share_of(std::vector<Aim> aims);
+  void add(std::vector<Aim> aims, std::size_t path, int more_rank);
+
+  const std::span<const Targets> scenes_;
+  const Share share_;
+  std::vector<Path> paths_;  // those without faults come first
+  std::size_t calm_paths_ = 0;
+  std::vector<std::size_t> random_scenes_;
+  std::uint64_t random_runs_ = 0;  // beyond those of the first paths
+  std::vector<Entry> entries_;
+  std::vector<std::set<Site>> operations_;  // of each scene: the sites, without `serving`
+  std::map<std::pair<std::string, std::string>, int> repetitions_;  // of aims: words, outcome
+  // How many aims strike a whole machine, by their path, kind and machines.
+  std::map<std::tuple<std::size_t, std::string, std::vector<std::string>>, int> on_machines_;
+  std::vector<Run> round_;
+  std::uint64_t sites_ = 0;
+  std::uint64_t dealt_ = 0;  // aims, to all shards
+  std::uint64_t planned_runs_ = 0;
+  std::uint64_t tried_ = 0;
+  std::uint64_t shared_ = 0;  // of these, the ones that have not had a run of their own
+  std::uint64_t runs_ = 0;
+};
+
+}  // namespace aim

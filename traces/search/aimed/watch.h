@@ -1,0 +1,78 @@
+// Names the calls of a running world by their sites. It tells the nemesis of each, so that faults
+// with `at_call` strike, and afterwards says what it has seen.
+#pragma once
+
+#include <functional>
+#include <set>
+#include <string>
+#include <utility>
+#include <vector>
+
+#include "faults/nemesis.h"
+#include "traces/calls/live.h"
+#include "traces/redactor.h"
+#include "traces/search/aimed/seen.h"
+#include "traces/search/aimed/targets.h"
+
+namespace aim {
+
+// Whether the fault only makes messages late, from a call on.
+bool only_delays(const faults::Fault& fault);
+
+class Watch {
+ public:
+  struct Options {
+    calls::Live::Options calls;
+    // Tells apart answers that have the same status (SeenCall::outcome). May be empty.
+    std::function<std::string(const calls::Answer&)> kind_of;
+  };
+
+  // A call that a fault has held, or at which it has clogged a link.
+  struct Delayed {
+    std::size_t call = 0;
+    bool is_answer = false;
+    std::int64_t until_us = INT64_MAX;
+    const faults::Fault* fault = nullptr;
+    std::shared_ptr<guests::LockAttempt> lock = {};
+  };
+
+  // Make it before the first connection. Ownership: `world` and `redactor` outlive it.
+  Watch(simnet::World& world, const traces::Redactor& redactor, Options options = {});
+
+  // Calls before this, and while `is_spared` returns true, do not count.
+  void report_to(faults::Nemesis& nemesis, std::function<bool()> is_spared) {
+    nemesis_ = &nemesis;
+    is_spared_ = std::move(is_spared);
+  }
+  void add_provider(simnet::HostId host) { providers_.insert(host); }
+  // From now on `observer` hears of the calls that count, after the nemesis.
+  void also_tell(calls::Live::Observer observer) { other_observer_ = std::move(observer); }
+  // For Nemesis::set_observer(). The nemesis holds only messages, so this holds locks of SQLite.
+  void on_fault(const faults::Fault& fault, bool strikes);
+  void stop() { live_.stop(); }
+
+  calls::Live& live() { return live_; }
+  // As a trace stores it. Empty for calls::kNone.
+  std::string operation_of(std::size_t call) const;
+  const std::vector<Delayed>& delayed() const { return delayed_; }
+  // The calls from Targets::from to `until`. REQUIRES: after report_to() and Nemesis::release().
+  Seen seen(const Targets& targets, simnet::Time until) const;
+
+ private:
+  void pass(const calls::Live::Passing& passing);
+  SeenCall seen_call(std::size_t call) const;
+
+  simnet::World& world_;
+  const traces::Redactor& redactor_;
+  faults::Nemesis* nemesis_ = nullptr;
+  std::function<bool()> is_spared_;
+  std::function<std::string(const calls::Answer&)> kind_of_;
+  std::set<simnet::HostId> providers_;  // of payments
+  calls::Live live_;
+  calls::Live::Observer other_observer_;
+  std::vector<std::size_t> passed_;  // the calls of which the nemesis was told
+  Delayed latest_;                   // of those, as if it were delayed
+  std::vector<Delayed> delayed_;
+};
+
+}  // namespace aim

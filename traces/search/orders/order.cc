@@ -1,0 +1,73 @@
+#include "traces/search/orders/order.h"
+
+#include <algorithm>
+
+#include "faults/fault.h"
+#include "traces/text.h"
+
+namespace orders {
+namespace {
+
+std::vector<std::string> texts_or_none(faults::Fields& fields, const char* name) {
+  return fields.has(name) ? fields.texts(name) : std::vector<std::string>();
+}
+
+void check_machines(const faults::Fields& fields, const char* name,
+                    const std::vector<std::string>& machines, const faults::Json& hosts) {
+  for (const std::string& machine : machines) {
+    if (std::ranges::none_of(hosts, [&](const auto& host) { return host.at("name") == machine; })) {
+      fields.fail(name, "names of hosts; there is no host \"" + machine + "\"");
+    }
+  }
+}
+
+}  // namespace
+
+faults::Json to_json(const Order& order) {
+  faults::Json json = faults::Json::object();
+  for (const auto& [name, texts] : {std::pair("clients", &order.clients),
+                                    {"providers", &order.providers},
+                                    {"only", &order.only}}) {
+    if (!texts->empty()) {
+      json[name] = *texts;
+    }
+  }
+  json["requests"] = traces::json_list(order.members, [](const Member& member) {
+    return faults::Json{{"operation", member.operation}, {"number", member.number}};
+  });
+  json["wait_ms"] = order.wait_ms;
+  json["turns"] = order.turns;
+  return json;
+}
+
+std::optional<Order> order_in(const faults::Json& scenario, const std::string& where) {
+  if (!scenario.contains(kOrderMember)) {
+    return std::nullopt;
+  }
+  faults::Fields fields(scenario.at(kOrderMember), where + "." + kOrderMember);
+  Order order{.clients = texts_or_none(fields, "clients"),
+              .providers = texts_or_none(fields, "providers"),
+              .only = texts_or_none(fields, "only"),
+              .wait_ms = fields.integer("wait_ms", 0, faults::kDay_ms)};
+  check_machines(fields, "clients", order.clients, scenario.at("hosts"));
+  check_machines(fields, "providers", order.providers, scenario.at("hosts"));
+  for (const faults::Json& each : fields.array("requests")) {
+    faults::Fields member(each,
+                          fmt::format("{}[{}]", fields.path("requests"), order.members.size()));
+    order.members.push_back({member.text("operation"), member.integer("number", 1, INT32_MAX)});
+    member.finish();
+  }
+  if (order.members.size() > kMostMembers) {
+    fields.fail("requests", fmt::format("at most {} requests", kMostMembers));
+  }
+  for (const faults::Json& turn : fields.array("turns")) {
+    if (!turn.is_number_unsigned() || turn.get<std::size_t>() >= order.members.size()) {
+      fields.fail("turns", "places in `requests`, counted from 0");
+    }
+    order.turns.push_back(turn.get<std::size_t>());
+  }
+  fields.finish();
+  return order;
+}
+
+}  // namespace orders

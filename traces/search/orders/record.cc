@@ -1,0 +1,68 @@
+#include "traces/search/orders/record.h"
+
+#include "traces/story/json.h"
+#include "traces/text.h"
+
+namespace orders {
+
+std::string to_text(const Record& record) {
+  using faults::Json;
+  const auto group_json = [](const Group& group) {
+    const auto member_json = [](const Member& it) {
+      return Json::array({it.operation, it.number});
+    };
+    return Json::array({traces::json_list(group.members, member_json), group.names, group.span_ms});
+  };
+  const auto turn_json = [](const exhaustive::Turn& turn) {
+    return Json::array({turn.process, turn.enabled.to_ulong(), turn.asleep.to_ulong(),
+                        turn.conflicts, turn.enabled_by ? Json(*turn.enabled_by) : Json(),
+                        turn.surprises});
+  };
+  return story::dumped({{"requests", record.requests},
+                        {"first_operation", record.first_operation},
+                        {"groups", traces::json_list(record.groups, group_json)},
+                        {"turns", traces::json_list(record.turns, turn_json)},
+                        {"names", record.names},
+                        {"is_redundant", record.is_redundant},
+                        {"from_ms", record.from_ms},
+                        {"until_ms", record.until_ms},
+                        {"background_calls", record.background_calls},
+                        {"gaps", record.gaps},
+                        {"has_held_too_long", record.has_held_too_long},
+                        {"final_state", record.final_state}});
+}
+
+Record record_from_text(const std::string& text) {
+  const auto json = faults::Json::parse(text);
+  Record record{.requests = json.at("requests"),
+                .first_operation = json.at("first_operation"),
+                .names = json.at("names").get<std::vector<std::string>>(),
+                .is_redundant = json.at("is_redundant"),
+                .from_ms = json.at("from_ms"),
+                .until_ms = json.at("until_ms"),
+                .background_calls = json.at("background_calls"),
+                .gaps = json.at("gaps").get<std::set<std::string>>(),
+                .has_held_too_long = json.at("has_held_too_long"),
+                .final_state = json.at("final_state")};
+  for (const faults::Json& row : json.at("groups")) {
+    Group& group = record.groups.emplace_back(Group{
+        .members = {}, .names = row.at(1).get<std::vector<std::string>>(), .span_ms = row.at(2)});
+    for (const faults::Json& member : row.at(0)) {
+      group.members.push_back({member.at(0), member.at(1)});
+    }
+  }
+  for (const faults::Json& row : json.at("turns")) {
+    exhaustive::Turn& turn = record.turns.emplace_back(
+        exhaustive::Turn{.process = row.at(0),
+                         .enabled = row.at(1).get<std::uint64_t>(),
+                         .asleep = row.at(2).get<std::uint64_t>(),
+                         .conflicts = row.at(3).get<std::vector<std::size_t>>(),
+                         .surprises = row.at(5).get<std::vector<std::size_t>>()});
+    if (!row.at(4).is_null()) {
+      turn.enabled_by = row.at(4).get<std::size_t>();
+    }
+  }
+  return record;
+}
+
+}  // namespace orders

@@ -1,0 +1,55 @@
+// What a search tells a run beyond its order, and what the run reports. The report goes through a
+// pipe, so it is plain data.
+#pragma once
+
+#include <set>
+#include <string>
+#include <vector>
+
+#include "traces/calls/touch.h"
+#include "traces/exhaustive/interleavings.h"
+#include "traces/search/orders/order.h"
+
+namespace orders {
+
+// Requests whose orders are worth a search.
+struct Group {
+  std::vector<Member> members;
+  std::vector<std::string> names;  // of the members, for people
+  std::int64_t span_ms = 0;        // from the first to the last
+};
+
+struct Record {
+  // Of an order without members.
+  std::size_t requests = 0;          // that Order::only lets through
+  std::string first_operation = {};  // of any request
+  std::vector<Group> groups = {};
+  // Of any other.
+  std::vector<exhaustive::Turn> turns = {};
+  std::vector<std::string> names = {};  // of the members; empty for one that has not come
+  bool is_redundant = false;            // another run covers it, so it has ended early
+  std::int64_t from_ms = 0;             // when the turns were taken
+  std::int64_t until_ms = 0;
+  std::size_t background_calls = 0;  // that touched data meanwhile, for no member
+  // Of both.
+  std::set<std::string> gaps = {};  // why some orders cannot be told apart or brought about
+  // For longer than the project allows, or until its final services ran. A failure then means
+  // nothing.
+  bool has_held_too_long = false;
+  std::string final_state = {};  // what the final services have printed
+};
+
+struct Steering {
+  exhaustive::Processes asleep = {};  // as in exhaustive::Schedule
+  calls::Grain grain = calls::Grain::rows;
+  std::size_t at_once = 2;  // for Record::groups
+  bool groups_need_conflicts = true;
+  std::int64_t longest_hold_ms = 0;
+  Record record = {};  // the run fills it in
+};
+
+std::string to_text(const Record& record);
+// REQUIRES: to_text() has written it.
+Record record_from_text(const std::string& text);
+
+}  // namespace orders

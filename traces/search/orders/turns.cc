@@ -1,0 +1,124 @@
+#include "traces/search/orders/turns.h"
+
+#include <algorithm>
+
+namespace orders {
+namespace {
+
+constexpr std::size_t kLongestPollingLoop = 3;  // steps
+
+}  // namespace
+
+std::optional<std::size_t> Turns::latest_member() const {
+  return steps_.empty() ? std::nullopt : std::optional(steps_.back().turn.process);
+}
+
+std::vector<std::size_t> Turns::conflicts_of(std::size_t step) const {
+  std::vector<std::size_t> earlier;
+  for (std::size_t i = 0; i < step; ++i) {
+    if (steps_[i].turn.process != steps_[step].turn.process &&
+        conflict(steps_[i].footprint, steps_[step].footprint, grain_)) {
+      earlier.push_back(i);
+    }
+  }
+  return earlier;
+}
+
+std::vector<exhaustive::Turn> Turns::all() const {
+  std::vector<exhaustive::Turn> turns;
+  for (std::size_t i = 0; i < steps_.size(); ++i) {
+    exhaustive::Turn& turn = turns.emplace_back(steps_[i].turn);
+    turn.conflicts = conflicts_of(i);
+    std::ranges::copy_if(turn.conflicts, std::back_inserter(turn.surprises), [&](std::size_t it) {
+      return !conflict(steps_[it].offered, steps_[i].offered, grain_);
+    });
+  }
+  return turns;
+}
+
+// The latest round of a member that polls: a lock that was refused, or the same steps for the
+// second time. Empty: it does not poll.
+std::vector<std::size_t> Turns::futile_steps_before(const Offer& offer) const {
+  std::vector<std::size_t> own;
+  for (std::size_t i = 0; i < steps_.size() && offer.follows_pause; ++i) {
+    if (steps_[i].turn.process == offer.member) {
+      own.push_back(i);
+    }
+  }
+  if (!own.empty() && steps_[own.back()].was_refused) {
+    return {own.back()};
+  }
+  const auto text_of = [this](std::size_t step) -> const std::string& { return steps_[step].text; };
+  for (std::size_t length = 1; length <= kLongestPollingLoop && 2 * length <= own.size();
+       ++length) {
+    const auto latest = std::span(own).last(length);
+    const auto before = std::span(own).last(2 * length).first(length);
+    if (!offer.text.empty() && text_of(latest.front()) == offer.text &&
+        std::ranges::equal(latest, before, {}, text_of, text_of)) {
+      return {latest.begin(), latest.end()};
+    }
+  }
+  return {};
+}
+
+// The first step of another member that may give these steps another result. Two members that poll
+// do not count for each other, or they would go on for ever.
+std::optional<std::size_t> Turns::change_since(std::span<const std::size_t> futile) const {
+  for (std::size_t i = futile.front() + 1; i < steps_.size(); ++i) {
+    const Step& step = steps_[i];
+    const auto is_concerned = [&](std::size_t own) {
+      return step.turn.process != steps_[own].turn.process &&
+             conflict(step.footprint, steps_[own].footprint, calls::Grain::tables);
+    };
+    if (!step.is_retry && !step.was_refused && std::ranges::any_of(futile, is_concerned)) {
+      return i;
+    }
+  }
+  return std::nullopt;
+}
+
+// A member that polls counts as blocked until something changes, so that the orders are finite. It
+// goes on anyway when nobody else can, since a lock may also expire.
+std::optional<std::size_t> Turns::take(std::vector<Offer> offers) {
+  exhaustive::Processes enabled;
+  exhaustive::Processes polling;
+  for (Offer& offer : offers) {
+    if (!steps_.empty() && conflict(offer.footprint, steps_.back().footprint, grain_)) {
+      asleep_.reset(offer.member);
+    }
+    const std::vector<std::size_t> futile = futile_steps_before(offer);
+    const std::optional<std::size_t> change = futile.empty() ? std::nullopt : change_since(futile);
+    polling[offer.member] = !futile.empty();
+    enabled[offer.member] = futile.empty() || change.has_value();
+    if (!futile.empty()) {
+      offer.enabled_by = std::max(offer.enabled_by, std::optional(change.value_or(size() - 1)));
+    }
+  }
+  if (enabled.none()) {
+    enabled = polling;
+    if (enabled.count() > 1) {  // they take turns
+      enabled.reset(steps_.back().turn.process);
+    }
+  }
+  if (size() + 1 == prescribed_.size()) {
+    asleep_ = first_asleep_;
+  }
+  const bool is_prescribed = size() < prescribed_.size() && enabled[prescribed_[size()]];
+  const std::optional<std::size_t> chosen =
+      is_prescribed ? prescribed_[size()]
+                    : exhaustive::choose_process(enabled, asleep_, latest_member());
+  if (chosen) {
+    Offer& offer = *std::ranges::find(offers, *chosen, &Offer::member);
+    steps_.push_back({.turn = {.process = *chosen,
+                               .enabled = enabled,
+                               .asleep = asleep_,
+                               .enabled_by = offer.enabled_by},
+                      .offered = offer.footprint,
+                      .footprint = std::move(offer.footprint),
+                      .text = std::move(offer.text),
+                      .is_retry = polling[*chosen]});
+  }
+  return chosen;
+}
+
+}  // namespace orders

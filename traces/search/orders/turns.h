@@ -1,0 +1,61 @@
+// Decides whose step comes next in one run, and notes which steps conflict. It knows nothing of the
+// network or of time.
+#pragma once
+
+#include <optional>
+#include <span>
+
+#include "traces/search/orders/record.h"
+
+namespace orders {
+
+// The next step of a member, which waits at the gate.
+struct Offer {
+  std::size_t member = 0;
+  calls::Footprint footprint;
+  std::string text = {};       // equal for a call and its repetition; empty: that cannot be told
+  bool follows_pause = false;  // the member has slept before it
+  std::optional<std::size_t> enabled_by = {};
+};
+
+class Turns {
+ public:
+  Turns(std::vector<std::size_t> prescribed, const Steering& steering)
+      : prescribed_(std::move(prescribed)),
+        first_asleep_(steering.asleep),
+        grain_(steering.grain) {}
+
+  // Returns the member that goes on. Null: the run is redundant. REQUIRES: there is an offer.
+  std::optional<std::size_t> take(std::vector<Offer> offers);
+
+  // These say what has turned out about the latest step. REQUIRES: there is one.
+  void widen_latest(const calls::Footprint& more) { add_touches(steps_.back().footprint, more); }
+  void mark_latest_as_refused() { steps_.back().was_refused = true; }
+  bool has_latest_a_conflict() const { return !conflicts_of(steps_.size() - 1).empty(); }
+
+  std::size_t size() const { return steps_.size(); }
+  std::optional<std::size_t> latest_member() const;
+  std::vector<exhaustive::Turn> all() const;
+
+ private:
+  struct Step {
+    exhaustive::Turn turn;  // without its conflicts
+    calls::Footprint offered;
+    calls::Footprint footprint;  // with what has turned out since
+    std::string text;
+    bool is_retry = false;
+    bool was_refused = false;
+  };
+
+  std::vector<std::size_t> conflicts_of(std::size_t step) const;
+  std::vector<std::size_t> futile_steps_before(const Offer& offer) const;
+  std::optional<std::size_t> change_since(std::span<const std::size_t> futile) const;
+
+  const std::vector<std::size_t> prescribed_;
+  const exhaustive::Processes first_asleep_;
+  const calls::Grain grain_;
+  exhaustive::Processes asleep_;
+  std::vector<Step> steps_;
+};
+
+}  // namespace orders

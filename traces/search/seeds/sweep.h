@@ -1,0 +1,79 @@
+// Runs many seeds of any system, each in a process of its own, several at the same time.
+#pragma once
+
+#include <cstdint>
+#include <functional>
+#include <map>
+#include <set>
+#include <string>
+#include <vector>
+
+#include "traces/runs/runs.h"
+#include "traces/runs/worker.h"
+#include "traces/trace.h"
+
+namespace commands {
+
+// What a system counts of a run, beside its verdict.
+struct Counted {
+  std::uint64_t events = 0;
+  std::int64_t virtual_us = 0;
+  std::map<faults::Kind, std::uint64_t> struck;
+  fuzz::Counts probes;
+  std::vector<std::string> violated;  // properties
+  std::vector<traces::Checkpoint> checkpoints;
+  std::set<std::string> idle = {};  // properties that had nothing to judge
+};
+
+// What the process of a run hands to its sweep or campaign. `trace` is called only if the run has
+// failed or is `compared` with a second one; it may be null.
+fuzz::Result result_of(const traces::Verdict& verdict, Counted counted, bool compared,
+                       const std::function<traces::Trace()>& trace);
+
+struct SweepOptions {
+  std::uint64_t first = 1;
+  std::uint64_t last = 1;
+  std::size_t jobs = 0;  // processes at the same time; 0: one per processor
+  // How many percent of the seeds run a second time, with another memory layout. Both runs must be
+  // equal, event by event.
+  unsigned repeat_percent = 5;
+  std::int64_t hang_after_s = 60;  // a run that takes longer fails; processor time
+  std::function<bool()> interrupted = {};
+  std::function<void(std::uint64_t seeds)> progress = {};  // called often
+  std::int64_t hang_after_us = 0;                          // not 0: in place of hang_after_s
+};
+
+// Failures with the same cause (traces/fuzz/finding.h).
+inline constexpr std::size_t kTracesMax = 3;
+struct Finding {
+  fuzz::Cause cause;
+  std::string message;      // of the first seed
+  std::uint64_t seeds = 0;  // how many fail in this way
+  std::uint64_t first = 0;  // the smallest of them
+  // Texts of traces, of the first seeds that fail. Empty: their runs died without one.
+  std::vector<std::string> traces;
+  std::string found_by = {};  // the run that has failed, in words, if it is not that of a seed
+};
+
+struct Swept {
+  std::uint64_t seeds = 0;  // that have run
+  std::uint64_t events = 0;
+  std::uint64_t faults = 0;       // that have struck
+  std::vector<Finding> findings;  // by cause
+  // A sentence for each of Trial::sometimes that too few seeds have reached.
+  std::vector<std::string> missed = {};
+  fuzz::Counts reached = {};  // in how many seeds each probe or situation was
+  std::string found_by = {};  // that of the first finding that has one
+  traces::BlindSpots blind_spots = {};
+};
+
+// Sees each run, in the order of the seeds, and may reword its failures. False ends the sweep.
+using OnRun = std::function<bool(const fuzz::Done&, std::vector<fuzz::Failure>&)>;
+
+// Adds the runs of another search. Of two findings with one cause, that of `to` stays.
+void add(Swept& to, Swept more);
+
+// Errors: std::runtime_error if the system cannot start a process.
+Swept sweep_seeds(fuzz::Subject subject, const SweepOptions& options, const OnRun& on_run);
+
+}  // namespace commands

@@ -1,0 +1,289 @@
+#include "traces/search/stored/known_findings.h"
+
+#include <algorithm>
+#include <deque>
+#include <filesystem>
+#include <fstream>
+#include <memory>
+#include <set>
+
+#include "traces/commands/trace_files.h"
+#include "traces/commands/words.h"
+#include "traces/fuzz/reports.h"
+#include "traces/reader.h"
+#include "traces/runs/processes/apart.h"
+#include "traces/search/seeds/sweep.h"
+#include "traces/search/stored/retry.h"
+#include "traces/terminal/interrupt.h"
+#include "traces/terminal/this_program.h"
+#include "traces/text.h"
+#include "traces/writer.h"
+
+namespace commands {
+namespace {
+
+constexpr unsigned kOneTrace_s = 120;  // of processor time, for one trace
+
+void set_failure(fuzz::FindingView& view, const fuzz::Cause& cause, const std::string& message) {
+  view.cause = cause;
+  view.message = message;
+}
+
+// What the trace says of itself. Null: it is of no failure.
+std::optional<KnownFinding> recorded_in(const System& system, const std::string& file,
+                                        const traces::Trace& trace) {
+  KnownFinding known;
+  fuzz::FindingView& view = known.examined.finding;
+  view.earlier = true;
+  view.trace = file;
+  view.build = trace.made_by.version + " " + trace.made_by.commit;
+  view.smallest = {trace.scenario.value("name", std::string()), trace.seed};
+  view.first = {view.smallest};
+  view.scenarios = {view.smallest.scenario};
+  view.count = 1;
+  std::ifstream mark(fixed_mark_of(file));
+  std::getline(mark, known.fixed_by);
+  std::getline(mark, known.fingerprint);
+  const std::string differs(to_string(fuzz::Kind::non_determinism));
+  if (const std::optional<fuzz::Cause> cause = cause_of(trace.verdict)) {
+    set_failure(view, *cause, trace.verdict.message);
+    known.examined.causes.push_back(*cause);
+  } else if (std::filesystem::path(file).filename() == system.trace_name(differs, trace.seed)) {
+    view.cause.kind = fuzz::Kind::non_determinism;
+  } else {
+    return std::nullopt;
+  }
+  if (whole_file(file) != file) {
+    try {
+      const traces::Trace whole = system.read(whole_file(file));
+      if (const std::optional<fuzz::Cause> cause = cause_of(whole.verdict)) {
+        known.examined.causes.push_back(*cause);
+      }
+    } catch (const faults::InputError&) {
+      // Only the small one was kept.
+    }
+  }
+  return known;
+}
+
+struct KnownTrace {
+  KnownFinding finding;
+  traces::Trace trace;
+  std::unique_ptr<traces::Apart> run;
+};
+
+// `result`: null if the run crashed or took too long.
+void judge_known(KnownTrace& known, const std::optional<traces::Trace>& result) {
+  fuzz::Examined& examined = known.finding.examined;
+  const std::optional<fuzz::Cause> cause = result ? cause_of(result->verdict) : std::nullopt;
+  const fuzz::Kind before = examined.finding.cause.kind;
+  known.finding.now = result && !cause ? KnownFinding::Now::holds : KnownFinding::Now::fails;
+  if (cause) {
+    set_failure(examined.finding, *cause, result->verdict.message);
+  } else if (!result && before != fuzz::Kind::crashed && before != fuzz::Kind::hung) {
+    const std::string message = "it crashed or took too long";
+    set_failure(examined.finding, {fuzz::Kind::crashed, "", "", message}, message);
+  } else if (result && whole_file(examined.finding.trace) != examined.finding.trace) {
+    // No run can show any more what it needed. Shrinking has left these.
+    examined.needed = fuzz::kinds_and_roles(known.trace.plan);
+  }
+}
+
+// An aimed run cannot be compared with what its seed draws: its scenario is a scene, or lasts
+// longer. It is known by its faults, which are aimed ones and the scenario's own settings.
+bool is_of_aimed_search(const traces::Trace& trace) {
+  const auto is_aimed = [](const faults::Fault& fault) { return fault.at_call.has_value(); };
+  return (trace.scenario.contains("scene") || std::ranges::any_of(trace.plan.faults, is_aimed)) &&
+         std::ranges::all_of(trace.plan.faults, [&](const faults::Fault& fault) {
+           return is_aimed(fault) || fault.kind == faults::Kind::setting;
+         });
+}
+
+// Whether a campaign with these scenarios could make the run. `run` keeps its traces in the same
+// folder, also those with a plan that nothing has to survive.
+bool is_of_scenarios(const System& system, const std::string& file, const std::string& folder,
+                     const std::vector<std::string>& scenarios) {
+  return std::ranges::any_of(scenarios, [&](const std::string& scenario) {
+    if (std::filesystem::path(file).parent_path() != folder_of(folder, scenario)) {
+      return false;
+    }
+    try {
+      const traces::Trace whole = traces::read_trace_file(whole_file(file), system.reader);
+      const traces::Trace drawn = system.parse(system.trace_of_dead(scenario, whole.seed, "dead"));
+      const bool is_branch = std::ranges::any_of(whole.tape, simnet::Tape::is_reseed);
+      return is_of_aimed_search(whole) || (whole.scenario == drawn.scenario &&
+                                           (is_branch || whole.plan.faults == drawn.plan.faults));
+    } catch (const faults::InputError&) {
+      return false;
+    }
+  });
+}
+
+void replace_trace(const fuzz::FindingView& finding, const traces::Trace& trace) {
+  try {
+    traces::save(trace, best_trace(finding), true, "--findings");
+  } catch (const faults::InputError&) {
+    // It is reported all the same, and `replay` finds that run again.
+  }
+}
+
+}  // namespace
+
+std::string folder_of(const std::string& findings, const std::string& scenario) {
+  // If the scenario is a file, the folder has its name without path and ending.
+  return std::filesystem::path(findings) / std::filesystem::path(scenario).stem();
+}
+
+std::optional<fuzz::Cause> cause_of(const traces::Verdict& verdict) {
+  if (verdict.outcome == traces::Outcome::aborted && !verdict.whole && verdict.digest == 0) {
+    // Its process died (System::trace_of_dead).
+    return fuzz::Cause{fuzz::kind_of_death(verdict), "", "", fuzz::shape_of(verdict.message)};
+  }
+  fuzz::Ending ending;
+  ending.result = result_of(verdict, {}, false, nullptr);
+  const std::optional<fuzz::Failure> failure = failure_of(ending);
+  return failure ? std::optional(failure->cause) : std::nullopt;
+}
+
+std::optional<traces::Trace> retry_known(const System& system, const traces::Trace& trace,
+                                         std::size_t jobs, KnownFinding& known) {
+  fuzz::FindingView& finding = known.examined.finding;
+  const Retried now = retry(system, trace, jobs, known.fingerprint);
+  known.fingerprint = now.fingerprint;
+  if (now.result != Retried::Result::fails) {
+    finding.retried = now.why;
+    known.now = now.result == Retried::Result::fixed            ? KnownFinding::Now::holds
+                : now.result == Retried::Result::not_reproduced ? KnownFinding::Now::not_reproduced
+                                                                : KnownFinding::Now::untried;
+    return std::nullopt;
+  }
+  known.now = KnownFinding::Now::fails;
+  set_failure(finding, cause_of(now.trace.verdict).value_or(finding.cause),
+              now.trace.verdict.message);
+  return now.trace;
+}
+
+std::set<std::string> KnownFindings::outdated() const {
+  std::set<std::string> files;
+  for (const KnownFinding& each : all) {
+    if (each.now == KnownFinding::Now::holds || each.now == KnownFinding::Now::not_reproduced) {
+      files.insert({each.examined.finding.trace, whole_file(each.examined.finding.trace)});
+    }
+  }
+  return files;
+}
+
+KnownFindings try_known_findings(const System& system, const std::string& folder, std::size_t jobs,
+                                 std::FILE* out, const KnownChoice& choice) {
+  KnownFindings known;
+  std::deque<KnownTrace> running;
+  const auto finish_one = [&] {
+    KnownTrace first = std::move(running.front());
+    running.pop_front();
+    // A trace that held last time has no run yet. retry_known() makes its only one.
+    const std::optional<std::string> text = first.run ? first.run->wait() : "";
+    const bool has_no_verdict = text == "";  // also if it is of other hosts
+    if (terminal::interrupted() || (has_no_verdict && !system.retries_traces)) {
+      return;
+    }
+    if (!has_no_verdict) {
+      judge_known(first, text ? std::optional(system.parse(*text)) : std::nullopt);
+    }
+    if (system.retries_traces && first.finding.now != KnownFinding::Now::fails) {
+      if (const auto failing = retry_known(system, first.trace, jobs, first.finding)) {
+        replace_trace(first.finding.examined.finding, *failing);
+      }
+    }
+    ++known.tried;
+    if (known.all.emplace_back(first.finding).now != KnownFinding::Now::fails) {
+      return;
+    }
+    const fuzz::FindingView& failing = known.failing.emplace_back(first.finding.examined.finding);
+    known.code = terminal::worse(terminal::exit_code(failing.cause.kind), known.code);
+    if (out != nullptr) {
+      traces::say(out, "Still fails    {}: {}\n", failing.trace,
+                  text ? fuzz::rule_of(failing) : failing.message);
+    }
+  };
+  std::error_code no_folder;
+  for (const std::string& file : trace_files_below(folder, no_folder)) {
+    if (terminal::interrupted()) {
+      break;
+    }
+    try {
+      traces::Trace trace = system.read(file);
+      const bool is_own = !system.commit.empty() && trace.made_by.commit == system.commit;
+      const std::optional<KnownFinding> finding = recorded_in(system, file, trace);
+      if (!finding || choice.except.contains(whole_file(file))) {
+        continue;
+      }
+      // One run cannot show that two differ, and this commit would only hang again.
+      if (trace.verdict.outcome == traces::Outcome::holds ||
+          (is_own && (finding->examined.finding.cause.kind == fuzz::Kind::hung ||
+                      !is_of_scenarios(system, file, folder, choice.scenarios)))) {
+        known.all.push_back(*finding);
+        continue;
+      }
+      if (running.size() >= jobs) {
+        finish_one();
+      }
+      auto run = system.retries_traces && !finding->fingerprint.empty()
+                     ? nullptr
+                     : std::make_unique<traces::Apart>(system.run_of(trace, {}), kOneTrace_s);
+      running.push_back({*finding, std::move(trace), std::move(run)});
+    } catch (const faults::InputError&) {
+      // Another JSON file, or a trace of an older format.
+    }
+  }
+  while (!running.empty()) {
+    finish_one();
+  }
+  if (known.tried > 0 && out != nullptr) {
+    traces::say(out, "Known findings {} tried again, {} still fail\n", known.tried,
+                known.failing.size());
+    std::fflush(out);
+  }
+  return known;
+}
+
+std::string fixer_of(const System& system) {
+  return input::harmless(system.build() + " " + terminal::commit_in_ci());
+}
+
+// A mark that cannot be written only makes the next campaign report the fix again.
+void remember_fixes(const System& system, const KnownFindings& known,
+                    const fuzz::Overview& overview) {
+  std::error_code error;
+  for (const fuzz::FindingView& failing : known.failing) {
+    std::filesystem::remove(fixed_mark_of(failing.trace), error);
+  }
+  const auto for_traces = [](const std::vector<fuzz::FindingView>& findings, const auto& visit) {
+    for (const fuzz::FindingView& finding : findings) {
+      if (!finding.trace.empty()) {
+        visit(finding.trace);
+      }
+      for (const fuzz::FindingView& other : finding.merged) {
+        if (!other.trace.empty()) {
+          visit(other.trace);
+        }
+      }
+    }
+  };
+  std::map<std::string, std::string> fixers;  // by trace
+  for_traces(overview.fixed, [&](const std::string& file) { fixers[file] = fixer_of(system); });
+  std::map<std::string, std::string> fingerprints;
+  for (const KnownFinding& each : known.all) {
+    if (const std::string& file = each.examined.finding.trace; !each.fingerprint.empty()) {
+      fixers.try_emplace(file, each.fixed_by);
+      fingerprints[file] = each.fingerprint;
+    }
+  }
+  for (const auto& [file, fixer] : fixers) {
+    const std::string& fingerprint = fingerprints[file];
+    std::ofstream(fixed_mark_of(file)) << fixer << "\n" << fingerprint << (fingerprint.empty() ? "" : "\n");
+  }
+  for_traces(overview.findings,
+             [&](const std::string& file) { std::filesystem::remove(fixed_mark_of(file), error); });
+}
+
+}  // namespace commands
