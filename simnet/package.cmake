@@ -25,8 +25,8 @@ install(CODE [[
   endif()]] ALL_COMPONENTS)
 
 # What `trial` needs, and with it every part that is of use by itself.
-set(drawproof_installed simnet kernel guests probe input faults traces calls aim tools fuzz script story run_diff terminal view exports
-  model exhaustive orders commands trial)
+set(drawproof_installed simnet kernel guests probe input faults traces calls runs aim tools fuzz script story run_diff terminal view exports
+  model exhaustive orders search shrink_driver commands trial)
 
 # XXHASH_LIBRARY and the like are paths of the machine that builds. The installed package uses
 # targets from drawproofConfig.cmake instead.
@@ -58,7 +58,16 @@ set_property(DIRECTORY APPEND PROPERTY CMAKE_CONFIGURE_DEPENDS ${CMAKE_CURRENT_L
 file(STRINGS ${CMAKE_CURRENT_LIST_DIR}/installed_headers.txt drawproof_headers REGEX "^[^#]")
 foreach(header ${drawproof_headers})
   cmake_path(GET header PARENT_PATH folder)
-  install(FILES ${PROJECT_SOURCE_DIR}/${header} DESTINATION ${CMAKE_INSTALL_INCLUDEDIR}/${folder} COMPONENT simnet)
+  cmake_path(GET header FILENAME name)
+  # A header that has moved is installed under its released name only, in place of the one that forwards to it.
+  file(STRINGS ${PROJECT_SOURCE_DIR}/${header} first_line LIMIT_COUNT 1)
+  if(first_line MATCHES "^#include \"(.+)\"  // a release has installed it under this name")
+    if(NOT CMAKE_MATCH_1 IN_LIST drawproof_headers)
+      set(header ${CMAKE_MATCH_1})
+    endif()
+  endif()
+  install(FILES ${PROJECT_SOURCE_DIR}/${header} DESTINATION ${CMAKE_INSTALL_INCLUDEDIR}/${folder} RENAME ${name}
+    COMPONENT simnet)
 endforeach()
 install(FILES ${PROJECT_SOURCE_DIR}/simnet/guests/guest.cmake
   DESTINATION ${drawproof_cmake_dir} COMPONENT simnet)

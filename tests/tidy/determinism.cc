@@ -102,7 +102,9 @@ bool applies(Where where, std::string_view path) {
               !starts_with_folder(path, "traces/lottery") &&
               !starts_with_folder(path, "traces/commands") &&
               !starts_with_folder(path, "traces/terminal") &&
-              path != "traces/apart.cc" && path != "traces/hang_watch.cc");  // they watch processes
+              // they watch processes
+              path != "traces/runs/processes/apart.cc" &&
+              path != "traces/runs/processes/hang_watch.cc");
   }
   return false;
 }

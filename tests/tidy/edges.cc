@@ -27,6 +27,24 @@ const std::set<std::string_view> kOfProperties = {
     "system/lottery/web/forms.h", "system/env", "system/probe", "system/raft", "system/store",
     "system/rpc", "system/replica", "system/traffic/events.h", "simnet", "faults"};
 
+std::set<std::string_view> with(std::set<std::string_view> some,
+                                std::initializer_list<std::string_view> more) {
+  some.insert(more);
+  return some;
+}
+
+// Types that releases have declared among the commands, and that the code below them needs too.
+const std::set<std::string_view> kReleasedTypes = {
+    "traces/commands/system.h", "traces/commands/budget.h",      "traces/commands/replay.h",
+    "traces/commands/words.h",  "traces/commands/prove/proof.h", "traces/commands/prove/prover.h"};
+const std::set<std::string_view> kOfSearches =
+    with(kReleasedTypes, {"simnet", "faults", "traces", "traces/runs", "traces/runs/processes",
+                          "traces/search", "traces/terminal"});
+const std::set<std::string_view> kOfScenes = {
+    "simnet",      "simnet/guests",         "faults",             "traces",
+    "traces/runs", "traces/runs/processes", "traces/trial/run.h", "traces/trial/trial.h",
+    "traces/trial/play.h"};
+
 // traces/lottery and tests/ are not listed. They may use everything, except that traces/lottery may
 // not use traces/cli. Of traces/cli only main() knows the lottery, so the rest builds without it.
 const Module kModules[] = {
@@ -171,8 +189,42 @@ const Module kModules[] = {
     {"simnet/env", {"simnet", "system/env"}, {"boost", "sqlite3.h"}},
     {"faults", {"simnet", "system/input"}, {"boost", "nlohmann"}},
     {"traces", {"simnet", "simnet/guests/real_state.h", "faults", "system/input"}, {"nlohmann"}},
+    {"traces/shrink", {"simnet", "faults", "traces", "traces/runs/processes"}, {"nlohmann"}},
+    {"traces/runs/processes",
+     {"simnet", "simnet/guests/real_state.h", "faults", "traces", "traces/shrink/shrinking.h"},
+     {}},
+    // It knows what a run can be asked to report, but no search.
+    {"traces/runs",
+     with(kReleasedTypes,
+          {"simnet", "faults", "traces", "traces/runs/processes", "traces/shrink", "traces/story",
+           "traces/terminal", "traces/fuzz", "traces/search/aimed/seen.h",
+           "traces/search/aimed/targets.h", "traces/search/orders/record.h",
+           "traces/search/seeds/sweep.h"}),
+     {}},
+    {"traces/search", {"traces/runs"}, {}},
+    {"traces/search/seeds", with(kOfSearches, {"traces/fuzz"}), {}},
+    {"traces/search/aimed", with(kOfSearches, {"traces/calls", "traces/search/seeds", "traces/fuzz/finding.h"}), {}},
+    {"traces/search/faults",
+     with(kOfSearches, {"traces/search/aimed", "traces/story", "traces/commands/fault_spots.h"}),
+     {}},
+    {"traces/search/orders",
+     with(kOfSearches, {"traces/calls", "traces/search/aimed", "traces/search/faults", "traces/story",
+                        "traces/explain", "traces/exhaustive", kInvariant}),
+     {}},
+    {"traces/search/stored",
+     with(kOfSearches, {"traces/fuzz", "traces/story", "traces/explain", "traces/search/seeds",
+                        "traces/search/faults", "traces/search/orders/order.h",
+                        "traces/commands/trace_files.h"}),
+     {}},
+    {"traces/shrink/driver",
+     with(kReleasedTypes,
+          {"simnet", "faults", "traces", "traces/runs", "traces/runs/processes", "traces/shrink",
+           "traces/story", "traces/terminal", "traces/explain", "traces/search/stored/call_sites.h",
+           "traces/commands/shrink.h"}),
+     {}},
     {"traces/fuzz",
-     {"simnet", "simnet/guests/real_state.h", "faults", "traces", "traces/aim"},
+     {"simnet", "faults", "traces", "traces/runs", "traces/runs/processes", "traces/search/aimed",
+      "traces/search/seeds", "traces/terminal/paper.h"},
      {"nlohmann", "sqlite3.h"}},
     {"traces/exhaustive", {"simnet", "traces", "properties/model"}, {}},
     {"properties/model", {"simnet"}, {}},
@@ -185,13 +237,13 @@ const Module kModules[] = {
     {"traces/calls",
      {"simnet", "simnet/guests/lock_attempt.h", "traces", "system/input"},
      {"boost", "nlohmann"}},
-    {"traces/orders",
-     {"simnet", "faults", "traces", "traces/calls", "traces/aim", "traces/story",
-      "traces/exhaustive"},
-     {}},
-    {"traces/aim", {"simnet", "faults", "traces", "traces/calls"}, {}},
     {"traces/story", {"simnet", "faults", "traces", "traces/calls", "system/script"}, {"nlohmann"}},
-    {"traces/run_diff", {"faults", "traces", "traces/calls", "traces/story"}, {}},
+    {"traces/explain",
+     with(kReleasedTypes,
+          {"faults", "traces", "traces/calls", "traces/story", "traces/runs", "traces/terminal/progress.h",
+           "traces/search/aimed/flows.h", "traces/search/aimed/watch.h",
+           "traces/search/orders/order.h", "traces/commands/explanation.h"}),
+     {}},
     {"traces/lottery/witness",
      {"traces", "traces/calls", "traces/story", "simnet", "faults", "system/script", "system/env",
       "system/raft", "system/rpc", "system/input/format.h", "system/replica",
@@ -199,25 +251,36 @@ const Module kModules[] = {
       "properties/reference", "properties/universe"},
      {}},
     {"traces/terminal",
-     {"simnet", "faults", "traces", "traces/story", "traces/run_diff", "traces/fuzz", "system/input"},
+     {"simnet", "faults", "traces", "traces/story", "traces/explain", "traces/fuzz",
+      "traces/runs/processes", "system/input"},
      {}},
     {"traces/commands",
      {"simnet", "faults", "traces", "traces/fuzz", "traces/story", "traces/view", "traces/exports",
-      "traces/terminal", "traces/aim", "traces/run_diff", "traces/orders/order.h", "system/input"},
+      "traces/terminal", "traces/runs", "traces/runs/processes", "traces/search",
+      "traces/search/seeds", "traces/search/aimed", "traces/search/faults", "traces/search/orders",
+      "traces/search/stored", "traces/shrink", "traces/shrink/driver", "traces/explain",
+      "system/input"},
      {"CLI"}},
     {"traces/commands/debug",
-     {"simnet", "simnet/guests/program.h", "faults", "traces", "traces/story", "traces/run_diff",
-      "traces/terminal", "traces/commands", "system/input"},
+     {"simnet", "simnet/guests/program.h", "faults", "traces", "traces/story", "traces/explain",
+      "traces/terminal", "traces/commands", "traces/runs/processes", "system/input"},
      {"CLI", "sqlite3.h"}},
     {"traces/trial",
      {"simnet", "simnet/guests", "faults", "traces", "traces/fuzz", "traces/story", "traces/view",
-      "traces/calls", "traces/aim", "traces/orders", "traces/terminal", "traces/commands",
-      "system/probe"},
+      "traces/terminal", "traces/commands", "traces/runs", "traces/search/seeds",
+      "traces/search/aimed/targets.h", "traces/shrink/driver", "traces/trial/engine"},
      {"CLI", "gtest"}},
+    {"traces/trial/engine",
+     with(kOfScenes, {"traces/story", "traces/calls", "traces/fuzz", "traces/terminal",
+                      "traces/commands", "traces/search/aimed", "traces/search/orders",
+                      "traces/explain", "traces/trial/recipe.h", "system/probe"}),
+     {}},
+    // A Compose file is no trial. It shares the engine, and what a scene sees of its run.
     {"traces/compose",
-     {"simnet", "simnet/guests", "faults", "traces", "traces/story", "traces/terminal",
-      "traces/calls", "traces/aim", "traces/commands", "traces/fuzz", "traces/trial",
-      "traces/compose/project", "traces/tls", "properties/linearizability", "system/input"},
+     with(kOfScenes, {"traces/story", "traces/terminal", "traces/calls", "traces/commands",
+                      "traces/fuzz", "traces/search/aimed/targets.h", "traces/trial/engine",
+                      "traces/trial/bank.h", "traces/trial/guest.h", "traces/compose/project",
+                      "traces/tls", "properties/linearizability", "system/input"}),
      {}},
     {"traces/compose/project",
      {"simnet", "simnet/guests", "faults", "traces", "traces/calls", "traces/images",
@@ -229,12 +292,13 @@ const Module kModules[] = {
     {"traces/tls", {"simnet/guests", "traces"}, {"openssl"}},
     {"traces/cli",
      {"simnet", "faults", "traces", "traces/terminal", "traces/commands", "traces/fuzz",
-      "traces/trial", "traces/compose", "traces/compose/project", "properties/linearizability", "system/bank/command",
+      "traces/runs", "traces/runs/processes", "traces/compose", "traces/compose/project",
+      "properties/linearizability", "system/bank/command",
       "system/input"},
      {"CLI"}},
     {"traces/cli/main", {"traces/cli", "traces/lottery/bundle.h"}, {}},
     {"traces/exports", {"faults", "traces", "traces/story"}, {"nlohmann"}},
-    {"traces/view", {"faults", "traces", "traces/story", "traces/calls", "traces/run_diff"}, {"nlohmann", "openssl", "zlib.h"}},
+    {"traces/view", {"faults", "traces", "traces/story", "traces/calls", "traces/explain"}, {"nlohmann", "openssl", "zlib.h"}},
     {"properties/linearizability", {"system/input"}, {"nlohmann"}},
     // A second opinion: written from the rules, it knows the messages and nothing else of the
     // ledger.
@@ -332,10 +396,11 @@ void check_include(const File& file, const Module& module, const Include& includ
     }
     return;
   }
-  if (module.modules.contains(include.target)) {
+  const std::string header = resolved(include.target);
+  if (module.modules.contains(include.target) || module.modules.contains(header)) {
     return;
   }
-  const std::string target = module_of(include.target);
+  const std::string target = module_of(header);
   if (target.empty()) {
     findings.push_back(at + "\"" + include.target +
                        "\" is no header of a library; include by the path from the root");
@@ -365,7 +430,7 @@ std::string module_of(std::string_view path) {
 Findings check_includes(const File& file) {
   Findings findings;
   const Module* module = find(module_of(file.path));
-  if (!is_cpp(file.path)) {
+  if (!is_cpp(file.path) || !forwarded_by(file).empty()) {
     return findings;
   }
   for (const Include& include : includes_of(file)) {

@@ -117,8 +117,7 @@ Findings check_dead_files(const std::vector<File>& files) {
     if (file.path.ends_with(".cc") && !compiled) {
       findings.push_back(file.path + " is compiled by no target");
     }
-    const bool forwards = file.text.ends_with("// a release has installed it under this name\n");
-    if (file.path.ends_with(".h") && !included.contains(file.path) && !forwards) {
+    if (file.path.ends_with(".h") && !included.contains(file.path) && forwarded_by(file).empty()) {
       findings.push_back(file.path + " is included by nothing");
     }
   }

@@ -24,11 +24,11 @@ std::set<std::string> headers_listed_in(std::string_view path) {
 TEST(InstalledHeaders, AreTheReleasedOnesAndWhatTheyInclude) {
   const std::set<std::string> installed = headers_listed_in("simnet/installed_headers.txt");
   std::set<std::string> needed = headers_listed_in("tests/e2e/released/b3eeac86/headers.txt");
-  for (const File& file : tree()) {
-    if (!installed.contains(file.path)) {
-      continue;
-    }
-    for (const Include& include : includes_of(file)) {
+  for (const std::string& header : installed) {
+    // A header that has moved is installed under its released name (simnet/package.cmake).
+    const auto file = std::ranges::find(tree(), resolved(header), &File::path);
+    ASSERT_NE(file, tree().end()) << header;
+    for (const Include& include : includes_of(*file)) {
       if (include.quoted) {
         needed.insert(include.target);
       }

@@ -23,9 +23,9 @@ bool is_released(const std::string& path, std::string_view noun) {
       // a Story without a narration, and shrink() without a simplifier
       {"traces/story/released/",
        {"lottery", "ticket", "purchase", "buyer", "ledger", "bank", "prize", "payout", "winner"}},
-      {"traces/shrink_released.", {"lottery", "ticket"}},
+      {"traces/shrink/shrink_released.", {"lottery", "ticket"}},
       // RecipeSize::tickets
-      {"traces/shrink.", {"ticket"}},
+      {"traces/shrink/shrink.", {"ticket"}},
       // trial::bank(), which runs `drawproof bank`
       {"traces/trial/bank.h", {"bank"}},
       // `builtin: bank`, which does the same
@@ -97,7 +97,7 @@ Findings check_folder_sizes(const std::vector<File>& files) {
   constexpr std::size_t kUnitsMax = 30;
   std::map<std::string, std::set<std::string>> units;
   for (const File& file : files) {
-    if (is_program_text(file.path) &&
+    if (is_program_text(file.path) && forwarded_by(file).empty() &&
         is_in_any(file.path, {"properties", "traces", "system/serve"})) {
       units[folder_of(file.path)].insert(file.path.substr(0, file.path.rfind('.')));
     }

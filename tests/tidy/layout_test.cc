@@ -23,8 +23,8 @@ TEST(Layout, TheLotteryInThePlatformIsFound) {
       Findings{
           "traces/view/a.js:2: `ticket`: the platform does not know the lottery; give it a hook"});
   EXPECT_EQ(check_platform_nouns({"traces/lottery/a.cc", "int tickets;"}).size(), 0U);
-  EXPECT_EQ(check_platform_nouns({"traces/shrink.h", "int tickets;"}).size(), 0U);
-  EXPECT_EQ(check_platform_nouns({"traces/shrink.h", "int prizes;"}).size(), 1U);
+  EXPECT_EQ(check_platform_nouns({"traces/shrink/shrink.h", "int tickets;"}).size(), 0U);
+  EXPECT_EQ(check_platform_nouns({"traces/shrink/shrink.h", "int prizes;"}).size(), 1U);
 }
 
 TEST(Layout, ComposeInATrialIsFound) {

@@ -13,6 +13,7 @@
 #include "traces/commands/words.h"
 #include "traces/fuzz/campaign_file.h"
 #include "traces/fuzz/notes.h"
+#include "traces/search/aimed/coverage.h"
 #include "traces/terminal/machine.h"
 #include "traces/text.h"
 #include "traces/view/page.h"

@@ -6,6 +6,7 @@
 #include "traces/fuzz/evidence_table.h"
 #include "traces/fuzz/notes.h"
 #include "traces/fuzz/quota_names.h"
+#include "traces/search/aimed/coverage.h"
 
 namespace fuzz {
 namespace {
@@ -188,9 +189,9 @@ void add_quotas(Sqlite& database, Overview& all) {
 
 // Release 0.4.0 has noted no evidence, and a campaign that is killed notes no coverage. What their
 // runs have seen tells the sites and the faults that have struck, but not how many were left.
-std::optional<aim::Coverage> coverage_of_stored_runs(Sqlite& database) {
+std::shared_ptr<const aim::Coverage> coverage_of_stored_runs(Sqlite& database) {
   if (!has_table(database, "aimed_runs")) {
-    return std::nullopt;
+    return nullptr;
   }
   Rows rows = database.query(
       "WITH stored AS (SELECT seen FROM aimed_runs WHERE json_valid(seen)) SELECT "
@@ -199,9 +200,10 @@ std::optional<aim::Coverage> coverage_of_stored_runs(Sqlite& database) {
       "(SELECT count(*) FROM stored, json_each(seen, '$.struck_us') WHERE value >= 0), "
       "(SELECT count(*) FROM stored)");
   if (!rows.next() || rows.natural(1) == 0) {
-    return std::nullopt;
+    return nullptr;
   }
-  return aim::Coverage{.sites = rows.natural(0), .tried = rows.natural(1), .runs = rows.natural(2)};
+  return std::make_shared<aim::Coverage>(
+      aim::Coverage{.sites = rows.natural(0), .tried = rows.natural(1), .runs = rows.natural(2)});
 }
 
 }  // namespace

@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "traces/plain_text.h"
+#include "traces/search/aimed/coverage.h"
 #include "traces/text.h"
 
 namespace fuzz {
@@ -20,7 +21,7 @@ void Evidence::set_checks(const std::optional<std::vector<std::string>>& checks,
 }
 
 void Evidence::set_aimed(const aim::Coverage& coverage) {
-  aimed = coverage;
+  aimed = std::make_shared<aim::Coverage>(coverage);
   traces::add(blind_spots, coverage.blind_spots);
 }
 
@@ -68,7 +69,7 @@ Evidence evidence_from(const faults::Json& json) {
     }
   }
   if (json.contains("aimed")) {
-    evidence.aimed = aim::coverage_from(json.at("aimed"));
+    evidence.aimed = std::make_shared<aim::Coverage>(aim::coverage_from(json.at("aimed")));
   }
   return evidence;
 }
@@ -86,13 +87,14 @@ void add(Evidence& to, const Evidence& more) {
   to.properties.insert(more.properties.begin(), more.properties.end());
   traces::add(to.blind_spots, more.blind_spots);
   if (more.aimed) {
-    aim::Coverage& sum = to.aimed ? *to.aimed : to.aimed.emplace();
+    aim::Coverage sum = to.aimed ? *to.aimed : aim::Coverage();
     sum.sites = std::max(sum.sites, more.aimed->sites);
     sum.aims += more.aimed->aims;
     sum.tried += more.aimed->tried;
     sum.shared += more.aimed->shared;
     sum.runs += more.aimed->runs;
     sum.left.insert(sum.left.end(), more.aimed->left.begin(), more.aimed->left.end());
+    to.aimed = std::make_shared<aim::Coverage>(std::move(sum));
   }
 }
 

@@ -3,13 +3,17 @@
 #pragma once
 
 #include <cstdint>
+#include <memory>
 #include <optional>
 #include <set>
 #include <string>
 #include <vector>
 
 #include "traces/blind_spot.h"
-#include "traces/search/aimed/coverage.h"
+
+namespace aim {
+struct Coverage;
+}
 
 namespace fuzz {
 
@@ -18,7 +22,7 @@ struct Evidence {
   std::optional<std::vector<std::string>> checked = {};
   std::set<std::string> properties = {};  // the same, by the names under which they fail
   traces::BlindSpots blind_spots = {};
-  std::optional<aim::Coverage> aimed = {};
+  std::shared_ptr<const aim::Coverage> aimed = {};  // null: no search was aimed
 
   // Takes over the members of these names that commands::System and trial::Source have.
   void set_checks(const std::optional<std::vector<std::string>>& checks,

@@ -13,7 +13,7 @@
 #include <string_view>
 #include <vector>
 
-#include "traces/runs/ending.h"
+#include "traces/fuzz/ending.h"
 
 namespace fuzz {
 

@@ -2,6 +2,7 @@
 #include <algorithm>
 
 #include "traces/fuzz/reports.h"
+#include "traces/search/aimed/coverage.h"
 #include "traces/text.h"
 #include "traces/writer.h"
 
@@ -102,7 +103,7 @@ std::string summary(const Overview& overview, const ReportContext& context) {
   }
   std::string text =
       fmt::format("\n## drawproof: {}\n\nThe database has {} runs.\n\n", tally_of(overview), runs);
-  if (const std::optional<aim::Coverage>& aimed = overview.evidence.aimed) {
+  if (const std::shared_ptr<const aim::Coverage>& aimed = overview.evidence.aimed) {
     text += fmt::format("Aimed search: {}, in {} runs.\n\n", words_of(*aimed), aimed->runs);
   }
   const std::set<std::string> violated = violated_in(overview);

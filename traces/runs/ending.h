@@ -6,7 +6,7 @@
 #include <optional>
 #include <string>
 
-#include "traces/runs/task.h"
+#include "traces/fuzz/task.h"
 
 namespace fuzz {
 

@@ -10,7 +10,7 @@
 #include <vector>
 
 #include "traces/fuzz/finding.h"
-#include "traces/runs/pool.h"
+#include "traces/fuzz/pool.h"
 
 namespace fuzz {
 

@@ -11,7 +11,7 @@
 #include <string>
 #include <vector>
 
-#include "traces/runs/ending.h"
+#include "traces/fuzz/ending.h"
 
 namespace fuzz {
 

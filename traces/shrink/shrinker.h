@@ -7,7 +7,7 @@
 #include <string>
 #include <vector>
 
-#include "traces/shrink/shrink.h"
+#include "traces/shrink.h"
 
 namespace traces {
 

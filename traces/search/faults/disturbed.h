@@ -5,7 +5,7 @@
 #include <optional>
 #include <span>
 
-#include "traces/search/faults/moments.h"
+#include "traces/commands/prove/moments.h"
 
 namespace commands {
 

@@ -5,7 +5,7 @@
 #include <cstdint>
 #include <optional>
 
-#include "traces/runs/task.h"
+#include "traces/fuzz/task.h"
 
 namespace fuzz {
 

@@ -1,0 +1,1 @@
+#include "traces/search/faults/disturbed.h"  // a release has installed it under this name

@@ -1,0 +1,1 @@
+#include "traces/shrink/ddmin.h"  // a release has installed it under this name

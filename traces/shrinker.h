@@ -1,0 +1,1 @@
+#include "traces/shrink/shrinker.h"  // a release has installed it under this name
