@@ -4,19 +4,19 @@
 // each of their calls that touches data is a step, and waits for its turn. After a step, the gate
 // lets the world settle: every member has its next step ready, has ended, or is blocked.
 //
-// Only one request moves at any time, so a call that a server makes belongs to that one. This is
-// wrong if a background job of the same machine calls at that moment. The run is then still a real
-// one, but the search may miss some orders.
+// Requests knows whose call it is, and Steps whose turn. The gate only delays and lets through.
+//
+// Invariants, on which a proof of orders rests:
+// - The phases keep their sequence, and no member begins while the others are awaited.
+// - A request that has not begun is held, and only what is held is let through.
+// - While the turns are taken, each call of a member that touches data is held until its turn.
+// - After the last turn, no answer to a member is held.
 #pragma once
 
-#include <deque>
-#include <map>
+#include <vector>
 
-#include "traces/calls/footprints.h"
-#include "traces/explain/race_rows.h"
-#include "traces/search/aimed/watch.h"
-#include "traces/search/orders/request.h"
-#include "traces/search/orders/turns.h"
+#include "traces/search/orders/requests.h"
+#include "traces/search/orders/steps.h"
 
 namespace orders {
 
@@ -24,7 +24,7 @@ class Gate {
  public:
   // Ownership: all references outlive it, and it lives as long as the world runs.
   Gate(simnet::World& world, aim::Watch& watch, const traces::Redactor& redactor, Order order,
-       const Steering& steering);
+       Steering steering);
   Gate(const Gate&) = delete;
   Gate& operator=(const Gate&) = delete;
   ~Gate() = default;
@@ -42,39 +42,17 @@ class Gate {
   story::Race race();
 
  private:
-  enum class Phase : std::uint8_t { gathering, taking_turns, done };
-
-  // gate.cc: which request a call belongs to, and when a request may begin
-  void add_request(const calls::Live::Passing& passing);
-  std::optional<Member> name_for(const calls::Call& call, std::size_t index);
-  Request* request_served_by(const calls::Call& call);
+  void enter(Phase next);
   void add_call(Request& request, const calls::Live::Passing& passing);
   void hold(Request& request, const calls::Live::Passing& passing);
   void on_answer(const calls::Live::Passing& passing);
   void release_first(Request& request);
-  bool has_caller_left(const Request& request) const;
-  bool repeats_a_member(const Request& request) const;
-  bool has_ended(const Request& request) const;
   void admit();
   void tick_soon();
   void tick();
-
-  // gate_turns.cc
-  bool has_settled() const;
-  void note_outcome_of_step();
-  Offer offer_of(const Request& member);
   void take_turn();
   void finish_turns();
-
-  // gate_record.cc
-  std::string words_for(const Request& request) const;
-  void note_gaps_of(const Request& request);
   bool is_overdue(const Request& request) const;
-
-  // Whether the call only brings the request to a server, where it acts through further calls.
-  bool is_arrival(const Request& request, std::size_t call) const;
-  std::int64_t now_us() const;
-  std::vector<Request*> present_members() const;
 
   simnet::World& world_;
   aim::Watch& watch_;
@@ -82,21 +60,10 @@ class Gate {
   const std::vector<calls::Call>& calls_;
   const Order order_;
   const Steering steering_;
-  const std::set<simnet::HostId> clients_;
-  const std::set<simnet::HostId> providers_;
+  Requests requests_;
   calls::Footprints footprints_;
-  Turns turns_;
+  Steps steps_;
   Phase phase_ = Phase::gathering;
-  std::deque<Request> requests_;
-  std::vector<Request*> unfinished_;                 // in the order of their arrival
-  std::vector<Request*> members_;                    // null: it has not come
-  Request* moving_ = nullptr;                        // the one that was let through last
-  std::map<std::size_t, Request*> by_call_;          // of the calls that await an answer
-  std::map<std::uint64_t, Request*> by_connection_;  // that has used it last
-  std::map<std::string, std::int64_t> counted_;      // requests, by operation
-  HeldCalls step_;                                   // the latest
-  std::vector<std::size_t> answered_;                // calls of members, since that step
-  std::vector<story::RacingCall> racing_;
   Record record_;
   bool is_ticking_ = false;
 };

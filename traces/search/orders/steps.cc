@@ -1,24 +1,24 @@
-// How a Gate lets the members of its order take their steps.
+#include "traces/search/orders/steps.h"
+
 #include <algorithm>
 #include <ranges>
 
+#include "system/probe/invariant.h"
 #include "traces/calls/words.h"
-#include "traces/search/orders/gate.h"
 #include "traces/search/orders/times.h"
-#include "traces/text.h"
 
 namespace orders {
 
-bool Gate::has_settled() const {
-  const std::vector<Request*> present = present_members();
+bool Steps::has_settled() const {
+  const std::vector<Request*> present = requests_.present_members();
   const bool is_anyone_blocked = std::ranges::any_of(present, [this](const Request* it) {
-    return it != moving_ && it->state == Request::State::running && it->held.empty();
+    return it != requests_.moving() && it->state == Request::State::running && it->held.empty();
   });
   // A member may be the event that the latest step has caused at the provider.
-  const bool expects_event = present.size() < members_.size() && !step_.calls.empty() &&
-                             providers_.contains(calls_[step_.calls.front()].callee);
+  const bool expects_event = present.size() < requests_.members().size() && !step_.calls.empty() &&
+                             requests_.providers().contains(calls_[step_.calls.front()].callee);
   return std::ranges::all_of(present, [&](const Request* it) {
-    const std::int64_t quiet_us = now_us() - it->active_us;
+    const std::int64_t quiet_us = requests_.now_us() - it->active_us;
     if (it->waits_for_database(calls_)) {
       return quiet_us >= kBlockedInDatabase_us;
     }
@@ -32,7 +32,7 @@ bool Gate::has_settled() const {
 
 // A blocked call takes effect in the step that frees it. A failure, or a wait that no known
 // conflict explains, shows that the footprint was too small.
-void Gate::note_outcome_of_step() {
+void Steps::note_outcome_of_step() {
   for (const std::size_t call : std::exchange(answered_, {})) {
     turns_.widen_latest(footprints_.of(call));
     if (calls_[call].answer && calls_[call].answer->has_failed) {
@@ -41,16 +41,16 @@ void Gate::note_outcome_of_step() {
   }
   if (step_.lock && step_.lock->was_refused) {
     turns_.mark_latest_as_refused();
-    racing_.back().was_refused = true;
+    released_.back().was_refused = true;
   }
-  const Request& member = *members_[turns_.latest_member().value()];
+  const Request& member = *requests_.members()[turns_.latest_member().value()];
   const bool is_blocked = member.state == Request::State::running && member.held.empty();
   if (is_blocked && (!member.waits_for_database(calls_) || !turns_.has_latest_a_conflict())) {
     turns_.widen_latest({calls::Touch()});
   }
 }
 
-Offer Gate::offer_of(const Request& member) {
+Offer Steps::offer_of(const Request& member) {
   const HeldCalls& held = member.held.front();
   Offer offer{.member = member.member.value(),
               .footprint = {},
@@ -61,7 +61,7 @@ Offer Gate::offer_of(const Request& member) {
     // An arrival conflicts only with a step that may touch anything, such as one that meets a
     // mutex.
     add_touches(offer.footprint,
-                is_arrival(member, index)
+                requests_.is_arrival(member, index)
                     ? calls::Footprint{{calls::Protocol::http, "arrival", calls::Mode::read}}
                     : footprints_.of(index));
     offer.text += held.lock ? "" : request_words(call, {}) + call.request.body;
@@ -78,67 +78,37 @@ Offer Gate::offer_of(const Request& member) {
   return offer;
 }
 
-void Gate::take_turn() {
-  const std::vector<Request*> present = present_members();
-  for (Request* const member : present) {
-    if (!member->held_answers.empty()) {
-      moving_ = member;
-      member->active_us = now_us();
-      for (const simnet::EndId end : std::exchange(member->held_answers, {})) {
-        let_through(world_, end);
-      }
-      return;
-    }
+void Steps::note_release(const Request& member, std::size_t call) {
+  if (!footprints_.of(call).empty()) {
+    released_.push_back({.call = call,
+                         .column = member.member.value(),
+                         .at_us = requests_.now_us(),
+                         .is_request = requests_.is_arrival(member, call)});
   }
+}
+
+std::vector<Offer> Steps::offers() {
   if (turns_.size() > 0) {
     note_outcome_of_step();
   }
-  std::vector<Offer> offers;
-  for (const Request* const member : present) {
+  std::vector<Offer> all;
+  for (const Request* const member : requests_.present_members()) {
     if (!member->held.empty()) {
-      offers.push_back(offer_of(*member));
+      all.push_back(offer_of(*member));
     }
   }
-  const auto is_over = [this](const Request* it) {
-    return it->state == Request::State::ended || now_us() - it->active_us >= kStandstill_us;
-  };
-  if (turns_.size() == kMostTurns || (offers.empty() && std::ranges::all_of(present, is_over))) {
-    finish_turns();
-    return;
-  }
-  if (offers.empty()) {
-    return;
-  }
-  const std::optional<std::size_t> chosen = turns_.take(std::move(offers));
-  if (!chosen) {
-    record_.is_redundant = true;
-    return;
-  }
-  step_ = members_[*chosen]->held.front();
-  for (Request* const other : present) {  // a connection cannot deliver one without the other
-    if (other->member != chosen && !step_.lock && !other->held.empty() &&
-        other->held.front().callee_end == step_.callee_end) {
-      release_first(*other);
-    }
-  }
-  release_first(*members_[*chosen]);
+  return all;
 }
 
-void Gate::finish_turns() {
-  phase_ = Phase::done;
-  record_.until_ms = now_us() / 1000;
-  for (Request* const member : present_members()) {
-    if (!member->held.empty()) {
-      record_.gaps.insert(fmt::format("the requests take more than {} steps", kMostTurns));
-    } else if (member->state != Request::State::ended &&
-               (member->waits_for_database(calls_) || !has_caller_left(*member))) {
-      record_.gaps.insert(fmt::format("{} has not ended, and has made no call for {} s",
-                                      words_for(*member), kStandstill_us / 1'000'000));
-    }
-    while (!member->held.empty()) {
-      release_first(*member);
-    }
+Request* Steps::choose(std::vector<Offer> offers) {
+  const std::optional<std::size_t> chosen = turns_.take(std::move(offers));
+  if (!chosen) {
+    return nullptr;
   }
+  Request* const member = requests_.members().at(*chosen);
+  invariant(member != nullptr && !member->held.empty(), "the chosen member waits for its turn");
+  step_ = member->held.front();
+  return member;
 }
 
 }  // namespace orders

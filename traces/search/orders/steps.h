@@ -1,0 +1,54 @@
+// The steps of the members of an order: when the world has settled after one, what it has turned
+// out to touch, and which comes next. It delays nothing itself.
+//
+// Invariant: only a member that waits with a held call is chosen.
+#pragma once
+
+#include <optional>
+#include <vector>
+
+#include "traces/calls/footprints.h"
+#include "traces/explain/race_rows.h"
+#include "traces/search/orders/requests.h"
+#include "traces/search/orders/turns.h"
+
+namespace orders {
+
+class Steps {
+ public:
+  // Ownership: all references but `order` and `steering` outlive it.
+  Steps(const Requests& requests, const std::vector<calls::Call>& calls,
+        calls::Footprints& footprints, const Order& order, const Steering& steering)
+      : requests_(requests),
+        calls_(calls),
+        footprints_(footprints),
+        turns_(order.turns, steering) {}
+
+  // Whether every member has its next step ready, has ended, or is blocked.
+  bool has_settled() const;
+  // A database has answered this call of a member.
+  void note_answer(std::size_t call) { answered_.push_back(call); }
+  // This call of a member goes on now.
+  void note_release(const Request& member, std::size_t call);
+  // Call it when the world has settled. Returns what the members wait to do.
+  std::vector<Offer> offers();
+  // The member that takes the next step. Null: the run is redundant. REQUIRES: there is an offer.
+  Request* choose(std::vector<Offer> offers);
+
+  const Turns& turns() const { return turns_; }
+  const std::vector<story::RacingCall>& released() const { return released_; }
+
+ private:
+  void note_outcome_of_step();
+  Offer offer_of(const Request& member);
+
+  const Requests& requests_;
+  const std::vector<calls::Call>& calls_;
+  calls::Footprints& footprints_;
+  Turns turns_;
+  HeldCalls step_;                     // the latest
+  std::vector<std::size_t> answered_;  // calls of members, since that step
+  std::vector<story::RacingCall> released_;
+};
+
+}  // namespace orders

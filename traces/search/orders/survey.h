@@ -1,0 +1,22 @@
+// What the requests of a run show to the search, whatever their order was.
+#pragma once
+
+#include <set>
+#include <string>
+#include <vector>
+
+#include "traces/calls/footprints.h"
+#include "traces/search/orders/groups.h"
+#include "traces/search/orders/requests.h"
+
+namespace orders {
+
+// Why some orders of the members cannot be told apart; without members, of any named request.
+std::set<std::string> gaps_in(const Requests& requests, simnet::World& world, calls::Live& live);
+
+// The requests from which groups are made. Empty: the order of the run has members.
+std::vector<SeenRequest> candidates_in(const Requests& requests,
+                                       const std::vector<calls::Call>& calls,
+                                       calls::Footprints& footprints);
+
+}  // namespace orders
