@@ -104,6 +104,7 @@ bool applies(Where where, std::string_view path) {
               !starts_with_folder(path, "traces/terminal") &&
               // they watch processes
               path != "traces/runs/processes/apart.cc" &&
+              path != "traces/runs/processes/hang_limit.cc" &&
               path != "traces/runs/processes/hang_watch.cc");
   }
   return false;

@@ -6,13 +6,14 @@
 
 #include "system/rpc/parse.h"
 #include "traces/lottery/story_of.h"
+#include "traces/runs/processes/workers.h"
+#include "traces/terminal/interrupt.h"
 
 namespace cli {
 namespace {
 
 using faults::Json;
 
-constexpr unsigned kLimit_s = 120;
 
 // The names of users among the steps, as JSON.
 std::string suspects_in(const story::Story& story, const std::string& property) {
@@ -43,7 +44,7 @@ std::vector<Json> guesses_of(const traces::Trace& trace, const Json& recipe) {
     const auto retold = story_of(trace, "trace", "drawproof");
     return retold ? suspects_in(retold->story, trace.verdict.property) : "null";
   };
-  const Json suspects = rpc::parse(traces::Apart(tell, kLimit_s).wait().value_or("null"));
+  const Json suspects = rpc::parse(runs::answer_to({.work = tell}, terminal::interrupted).value_or("null"));
   if (!suspects.is_array()) {
     return {};
   }

@@ -1,139 +1,20 @@
 #include "traces/runs/worker.h"
 
-#include <fcntl.h>
-#include <sys/mman.h>
-#include <unistd.h>
-
-#include <algorithm>
-#include <cerrno>
-#include <csignal>
-#include <cstring>
-#include <iostream>
-#include <stdexcept>
-#include <utility>
-
-#include "simnet/guests/real_state.h"
-#include "traces/reader.h"
-#include "traces/runs/processes/apart.h"
-#include "traces/runs/processes/crash_report.h"
-#include "traces/runs/processes/heap.h"
-
-extern char** environ;
+#include "traces/runs/seed_job.h"
 
 namespace fuzz {
-namespace {
-
-constexpr int kAnswer = 3;  // the descriptor to which the worker writes its answer
-constexpr std::uint64_t kDisorder = 0x5EED;
-
-[[noreturn]] void fail(const char* what) {
-  throw std::runtime_error(std::string("a worker cannot be started: ") + what + ": " +
-                           std::strerror(errno));
-}
-
-// Returns the descriptor of a file in memory that holds the text.
-int memory_file(const std::string& text) {
-  const int file = memfd_create("request", MFD_CLOEXEC);
-  if (file < 0 || write(file, text.data(), text.size()) != static_cast<ssize_t>(text.size()) ||
-      lseek(file, 0, SEEK_SET) != 0) {
-    fail("memfd_create");
-  }
-  return file;
-}
-
-// This is noexcept so that an exception from a run ends this process. Otherwise it could unwind
-// into code that only the parent should run.
-[[noreturn]] void answer(const std::function<Result()>& run) noexcept {
-  const std::string text = to_text(run());
-  const std::uint64_t size = text.size();
-  traces::send_answer(kAnswer, {reinterpret_cast<const char*>(&size), sizeof size});
-  traces::send_answer(kAnswer, text);
-  _exit(0);
-}
-
-// Sets up standard input, output and error and the descriptor for the answer, and closes all others
-// of the parent, above all its database, except those of its snapshots. First copies them to higher
-// numbers, because each may have one of the four target numbers now.
-void arrange_descriptors(int input, int output, int answer_end) {
-  const int in = fcntl(input, F_DUPFD, 10);
-  const int out = fcntl(output, F_DUPFD, 10);
-  const int back = fcntl(answer_end, F_DUPFD, 10);
-  dup2(in, STDIN_FILENO);
-  dup2(out, STDOUT_FILENO);
-  dup2(out, STDERR_FILENO);
-  dup2(back, kAnswer);
-  static_assert(kAnswer <= guests::kLastReservedDescriptor);
-  unsigned first = kAnswer + 1;
-  for (const int kept : guests::real_descriptors()) {
-    if (std::cmp_less(first, kept)) {
-      close_range(first, static_cast<unsigned>(kept) - 1, 0);
-    }
-    first = static_cast<unsigned>(kept) + 1;
-  }
-  close_range(first, ~0U, 0);
-}
-
-// Starts this program again. Allocated memory is filled with another value, so that a read of
-// uninitialised memory changes the digest. glibc and jemalloc each have a variable for that.
-[[noreturn]] void execute(const std::vector<std::string>& program) {
-  std::vector<std::string> words = program;
-  std::vector<char*> arguments(words.size() + 1);
-  std::ranges::transform(words, arguments.begin(), [](std::string& word) { return word.data(); });
-  std::string fill_glibc = "MALLOC_PERTURB_=165";
-  std::string fill_jemalloc = "MALLOC_CONF=junk:true";
-  std::vector<char*> environment{fill_glibc.data(), fill_jemalloc.data()};
-  for (char** entry = environ; *entry != nullptr; ++entry) {
-    environment.push_back(*entry);
-  }
-  environment.push_back(nullptr);
-  execve("/proc/self/exe", arguments.data(), environment.data());
-  traces::send_answer(STDERR_FILENO, "drawproof: this program cannot be started again\n");
-  _exit(127);
-}
-
-[[noreturn]] void child(const Subject& subject, const Task& task) {
-  if (task.second && !subject.program.empty()) {
-    execute(subject.program);
-  }
-  report_crashes();
-  if (task.second) {
-    disorder_heap(kDisorder);
-  }
-  answer([&] { return subject.run(task); });
-}
-
-}  // namespace
 
 void serve(const std::function<Result(const std::string& request)>& run) {
-  report_crashes();
-  const std::string request = input::read_text(std::cin, "request", traces::kTraceLimit_bytes);
-  disorder_heap(kDisorder);
-  answer([&] { return run(request); });
+  runs::serve_request([&](const std::string& request) { return to_text(run(request)); });
 }
 
 void answer_now(const Result& result) {
-  answer([&] { return result; });
+  runs::answer_and_exit([&] { return to_text(result); });
 }
 
 Worker start_worker(const Subject& subject, const Task& task) {
-  const bool anew = task.second && !subject.program.empty();
-  const int input =
-      anew ? memory_file(subject.request(task)) : open("/dev/null", O_RDONLY | O_CLOEXEC);
-  int output[2];
-  if (pipe2(output, O_CLOEXEC) != 0) {
-    fail("pipe");
-  }
-  const traces::Child started = traces::start_child([&](int answer_end) {
-    std::signal(SIGINT, SIG_IGN);  // the parent handles Ctrl-C
-    std::signal(SIGTERM, SIG_DFL);
-    arrange_descriptors(input, output[1], answer_end);
-    child(subject, task);
-  });
-  close(input);
-  close(output[1]);
-  fcntl(started.answer, F_SETFL, O_NONBLOCK);
-  fcntl(output[0], F_SETFL, O_NONBLOCK);
-  return {started.pid, started.answer, output[0]};
+  const runs::WorkerProcess process = runs::start_worker_process(runs::job_for(subject, task));
+  return {process.pid, process.answer, process.output};
 }
 
 }  // namespace fuzz

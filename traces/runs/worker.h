@@ -1,6 +1,5 @@
-// A worker is a process that makes one run. It is a fork of this process, or this program started
-// again, so that addresses differ. It dies with its parent. It sends its result through a pipe, as
-// 8 bytes with the length and then the text. Whatever it prints is kept as diagnostics.
+// Released: how a campaign makes runs, and single workers. Subject adapts a system (system.h) for
+// code that knows only seeds. The functions adapt to processes/worker_process.h.
 #pragma once
 
 #include <sys/types.h>

@@ -1,18 +1,20 @@
 #include "traces/shrink/shrinking.h"
 
 #include <algorithm>
+#include <map>
 #include <utility>
 
+#include "traces/runs/processes/workers.h"
 #include "traces/writer.h"
 
 namespace traces {
 namespace {
 
-// A run is killed when it takes kPatience times as long as the first one, but not before
-// kPatienceLeast_s. The first run may take kFirstRun_s.
-constexpr double kPatience = 20;
-constexpr double kPatienceLeast_s = 10;
-constexpr unsigned kFirstRun_s = 600;
+// The runs that the shrinker has started, whose results it asks for in any order.
+struct Candidates {
+  runs::Workers workers;
+  std::map<runs::JobId, std::optional<std::string>> answers = {};
+};
 
 Json recipe_of(Trace trace) {
   trace.checkpoints.clear();
@@ -23,46 +25,62 @@ Json recipe_of(Trace trace) {
 
 class Shrinking::Try final : public Attempt {
  public:
-  Try(Shrinking& shrinking, const Json& recipe) : shrinking_(shrinking), recipe_(recipe) {
+  Try(Shrinking& shrinking, Candidates& candidates, const Json& recipe)
+      : shrinking_(shrinking), candidates_(candidates), recipe_(recipe) {
     try {
-      run_ = shrinking.begin(recipe, {.stop_when_unsafe = shrinking.safety()}, shrinking.limit_s_);
+      const RunHow how{.stop_when_unsafe = shrinking.safety()};
+      job_ = candidates.workers.start(
+          {.work = shrinking.options_.run(shrinking.parse(recipe), how),
+           .hang_after_us = std::int64_t{shrinking.limit_s_} * 1'000'000});
     } catch (const faults::InputError&) {
     }
   }
+  ~Try() override {
+    if (job_) {
+      candidates_.workers.cancel(*job_);
+      candidates_.answers.erase(*job_);
+    }
+  }
   Tried wait() override {
-    return run_ ? shrinking_.judge(recipe_, shrinking_.end(*run_)) : Tried{false, false, 0};
+    if (!job_) {
+      return {false, false, 0};
+    }
+    while (!candidates_.answers.contains(*job_) && !shrinking_.options_.interrupted()) {
+      for (runs::EndedJob& ended : candidates_.workers.wait()) {
+        candidates_.answers[ended.id] = std::move(ended.answer);
+      }
+    }
+    return shrinking_.judge(recipe_, shrinking_.trace_in(candidates_.answers[*job_]));
   }
 
  private:
   Shrinking& shrinking_;
+  Candidates& candidates_;
   const Json recipe_;
-  std::unique_ptr<Apart> run_;
+  std::optional<runs::JobId> job_;  // null: the recipe is invalid
 };
 
 Shrinking::Shrinking(ShrinkingOptions options, Trace trace)
     : options_(std::move(options)),
       started_us_(options_.clock()),
       original_(std::move(trace)),
-      limit_s_(kFirstRun_s) {}
+      limit_s_(runs::hang_limit().seconds()) {}
 
-std::unique_ptr<Apart> Shrinking::begin(const Json& recipe, const RunHow& how,
-                                        unsigned limit_s) const {
-  return std::make_unique<Apart>(options_.run(parse(recipe), how), limit_s);
+std::optional<Trace> Shrinking::run(const Json& recipe, const RunHow& how) const {
+  return trace_in(runs::answer_to({.work = options_.run(parse(recipe), how)},
+                                  how.heeds_interrupts ? options_.interrupted : nullptr));
 }
 
-std::optional<Trace> Shrinking::end(Apart& run) const {
-  const std::optional<std::string> text = run.wait();
-  return text && !text->empty() ? std::optional(parse(faults::parse_json(*text, "recipe")))
-                                : std::nullopt;
+std::optional<Trace> Shrinking::trace_in(const std::optional<std::string>& answer) const {
+  return answer && !answer->empty() ? std::optional(parse(faults::parse_json(*answer, "recipe")))
+                                    : std::nullopt;
 }
 
 bool Shrinking::reproduces() {
   const Json recipe = recipe_of(original_);
   const double before_s = processor_spent_s();
-  const std::optional<Trace> first =
-      end(*begin(recipe, {.stop_when_unsafe = safety()}, kFirstRun_s));
-  limit_s_ = static_cast<unsigned>(
-      std::max(kPatienceLeast_s, kPatience * (processor_spent_s() - before_s)));
+  const std::optional<Trace> first = run(recipe, {.stop_when_unsafe = safety()});
+  limit_s_ = runs::limit_for_shrinking(processor_spent_s() - before_s).seconds();
   if (!first || !same_failure(first->verdict, original_.verdict)) {
     return false;
   }
@@ -73,8 +91,9 @@ bool Shrinking::reproduces() {
 
 Shrunk Shrinking::shrink() {
   ShrinkOptions options;
-  options.start = [this](const Json& recipe) -> std::unique_ptr<Attempt> {
-    return std::make_unique<Try>(*this, recipe);
+  Candidates candidates{runs::Workers({.jobs = options_.jobs})};
+  options.start = [&](const Json& recipe) -> std::unique_ptr<Attempt> {
+    return std::make_unique<Try>(*this, candidates, recipe);
   };
   options.jobs = options_.jobs;
   options.simplifier = options_.simplifier;
@@ -93,7 +112,7 @@ std::optional<Trace> Shrinking::whole_run() {
     Json graceful = same_.back();
     graceful.at("scenario").at("grace_s") = grace;
     for (const Json& recipe : {graceful, same_.back()}) {
-      std::optional<Trace> whole = end(*begin(recipe, {.heeds_interrupts = false}, kFirstRun_s));
+      std::optional<Trace> whole = run(recipe, {.heeds_interrupts = false});
       if (whole && whole->verdict.whole && same_failure(whole->verdict, original_.verdict)) {
         whole->note = original_.note;
         return whole;

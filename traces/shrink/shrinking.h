@@ -75,8 +75,8 @@ class Shrinking {
   Trace parse(const Json& recipe) const {
     return trace_from_json(recipe, "recipe", options_.scenario);
   }
-  std::unique_ptr<Apart> begin(const Json& recipe, const RunHow& how, unsigned limit_s) const;
-  std::optional<Trace> end(Apart& run) const;
+  std::optional<Trace> run(const Json& recipe, const RunHow& how) const;
+  std::optional<Trace> trace_in(const std::optional<std::string>& answer) const;
   Tried judge(const Json& recipe, const std::optional<Trace>& result);
   bool safety() const { return original_.verdict.outcome == Outcome::safety_violated; }
 

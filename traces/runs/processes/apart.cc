@@ -18,6 +18,7 @@
 #include <utility>
 
 #include "faults/input.h"
+#include "traces/runs/processes/hang_limit.h"
 #include "traces/runs/processes/hang_watch.h"
 #include "traces/runs/processes/snapshot.h"
 
@@ -26,9 +27,7 @@ namespace {
 
 constexpr int kWatchEvery_ms = 50;
 
-std::int64_t watch_clock_us() {
-  return std::chrono::steady_clock::now().time_since_epoch() / std::chrono::microseconds(1);
-}
+using runs::watch_clock_us;
 
 // Leaves the status for end_of().
 bool has_exited(const Child& child) {

@@ -1,0 +1,35 @@
+#include "traces/runs/processes/hang_limit.h"
+
+#include <algorithm>
+#include <chrono>
+
+namespace runs {
+namespace {
+
+HangLimit& limit_of_process() {
+  static HangLimit limit;
+  return limit;
+}
+
+}  // namespace
+
+HangLimit hang_limit() { return limit_of_process(); }
+
+void set_hang_limit(const HangLimit& limit) { limit_of_process() = limit; }
+
+HangLimit limit_for_shrinking(double spent_s) {
+  constexpr double kTimesTheOriginal = 50;
+  constexpr double kLeast_s = 30;
+  HangLimit limit = hang_limit();
+  if (!limit.is_given && spent_s > 0) {
+    const double enough_s = std::max(kLeast_s, kTimesTheOriginal * spent_s);
+    limit.us = std::min(limit.us, static_cast<std::int64_t>(enough_s * 1e6));
+  }
+  return limit;
+}
+
+std::int64_t watch_clock_us() {
+  return std::chrono::steady_clock::now().time_since_epoch() / std::chrono::microseconds(1);
+}
+
+}  // namespace runs
