@@ -156,7 +156,7 @@ drawproof_library(search     traces/search   INTO tools ROOMS faults seeds store
 drawproof_library(shrink_driver traces/shrink/driver INTO tools DEPS runs)
 drawproof_library(commands   traces/commands INTO tools ROOMS debug prove run
   DEPS fuzz run_diff terminal view exports CLI11::CLI11 ${CMAKE_DL_LIBS})
-drawproof_library(trial      traces/trial COLD DEPS aim orders commands fuzz terminal view probe)
+drawproof_library(trial      traces/trial COLD ROOMS engine DEPS aim orders commands fuzz terminal view probe)
 drawproof_add_library(cli STATIC)  # traces/cli/cli.cmake has the rest
 drawproof_library(bank_command system/bank/command INTO cli DEPS bank real input CLI11::CLI11)
 drawproof_library(images     traces/images  INTO cli DEPS traces crypto ${ARCHIVE_LIBRARY} ${ZSTD_LIBRARY} ZLIB::ZLIB)

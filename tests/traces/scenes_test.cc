@@ -123,10 +123,10 @@ TEST(Scenes, OneWithRandomFaultsGetsNewSeedsInEachShard) {
   const std::vector targets{
       cli::targets_of(properties::load_scenario("refund"), cli::Sites::all),
       cli::targets_of(properties::load_scenario("payout_doubt"), cli::Sites::all)};
-  const std::string seen = aim::to_text(play_scene("refund").seen);
+  const aim::Seen seen = play_scene("refund").seen;
   std::multiset<std::uint64_t> seeds;
   for (const std::uint64_t shard : {0U, 1U}) {
-    aim::Search search(targets, {.shard = shard, .shards = 2});
+    aim::Planner search(targets, {.shard = shard, .shards = 2});
     ASSERT_EQ(search.next_round().size(), 2U);
     search.learn(0, seen);
     for (int round = 0; round < 3; ++round) {

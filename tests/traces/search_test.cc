@@ -6,7 +6,7 @@
 #include <sstream>
 
 #include "tests/traces/program.h"
-#include "traces/lottery/universe_subject.h"
+#include "traces/lottery/commands.h"
 #include "traces/runs/runs.h"
 #include "traces/terminal/machine.h"
 
@@ -14,9 +14,8 @@ namespace cli_test {
 namespace {
 
 fuzz::Result result_in_worker(const char* scenario, const fuzz::Task& task) {
-  cli::RunOptions options;
-  options.scenario = properties::load_scenario(scenario);
-  fuzz::Runs runs(cli::universe_subject({options}, drawproof()), {.hang_after_us = 600'000'000},
+  const auto lottery = cli::lottery_system(drawproof());
+  fuzz::Runs runs(lottery->subject({scenario}), {.hang_after_us = 600'000'000},
                   terminal::monotonic_us);
   std::optional<fuzz::Task> next = task;
   fuzz::Result result;

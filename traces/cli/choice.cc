@@ -8,7 +8,6 @@
 #include "traces/compose/origin.h"
 #include "traces/compose/project/loader.h"
 #include "traces/fuzz/campaign_file.h"
-#include "traces/trial/runner.h"
 #include "traces/version.h"
 
 namespace cli {
@@ -26,16 +25,17 @@ void refuse_given(const std::vector<const CLI::Option*>& options, const std::str
   }
 }
 
-trial::Trial compose_trial(const commands::Clues& clues, const compose::Call& call) {
+std::shared_ptr<compose::ComposeSystem> compose_system(const commands::Clues& clues,
+                                                       const compose::Call& call) {
   switch (clues.need) {
     case commands::Need::new_runs:
-      return compose::trial_for_seeds(call);
+      return compose::system_for_seeds(call);
     case commands::Need::runs_of_traces:
-      return compose::trial_for_trace(call);
+      return compose::system_for_trace(call);
     case commands::Need::words_only:
       break;
   }
-  return compose::trial_for_words(call.scenario, call.called_as);
+  return compose::system_for_words(call.scenario, call.called_as);
 }
 
 }  // namespace
@@ -154,8 +154,7 @@ commands::Chosen Choice::choose(const commands::Clues& clues) const {
                      .called_as = called_as_,
                      .environment = from_environment,
                      .scenario = origin ? origin->scenario : faults::Json(),
-                     .has_faults = clues.has_faults,
-                     .hang_after_s = clues.hang_after_s};
+                     .has_faults = clues.has_faults};
   if (named.size() > 1) {
     call.more_files.emplace(named.begin() + 1, named.end());
   }
@@ -168,12 +167,14 @@ commands::Chosen Choice::choose(const commands::Clues& clues) const {
     call.file = compose::find_file(*origin);
   }
   try {
+    const std::shared_ptr<compose::ComposeSystem> system = compose_system(clues, call);
+    system->version_in_reports = std::string(version()) + " (" + commit() + ")";
     // With a commit, a campaign in CI would choose another seed base than in earlier releases.
-    const bool names_version = clues.need == commands::Need::words_only;
-    trial::Trial trial = compose_trial(clues, call);
-    trial.source->version = std::string(version()) + " (" + commit() + ")";
-    return trial::chosen_of(std::move(trial), called_as_,
-                            names_version ? traces::MadeBy{version(), commit()} : traces::MadeBy());
+    if (clues.need == commands::Need::words_only) {
+      system->version = version();
+      system->commit = commit();
+    }
+    return commands::chosen_of(system);
   } catch (const faults::Json::exception&) {
     if (!origin) {
       throw;

@@ -101,7 +101,7 @@ class CommandLine {
         lottery_ == nullptr ? of_compose : lottery_->prover->about() + "\n" + of_compose, action_);
     choice_.offer_file(prove);
     for (const auto& [name, note] :
-         {std::pair("--only", "A Compose file has faults, which is its default, and orders"),
+         {std::pair("--only", "The default for a Compose file is faults"),
           {"--faults", "The orders of a Compose file have no fault, unless 1 is given"},
           {"--seed", "For a Compose file, also of the run whose requests are put in every order"},
           {"--memory", "It has no effect for a Compose file"}}) {

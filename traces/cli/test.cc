@@ -54,10 +54,8 @@ void add_test(CLI::App& program, Choice& choice, Action& action) {
       options->aimed_runs = kUsualAimedRuns;
     }
     commands::check_run_options(*options);  // before the choice, which takes a whole run
-    const commands::SweepOptions& sweep = options->sweep;
-    return choice.choose({.need = commands::Need::new_runs,
-                          .has_faults = !options->has_no_faults,
-                          .hang_after_s = sweep.hang_after_us == 0 ? 0 : sweep.hang_after_s});
+    commands::set_hang_limit(*options);
+    return choice.choose({.need = commands::Need::new_runs, .has_faults = !options->has_no_faults});
   };
   commands::when_chosen(test, action, choose, [options](const commands::Chosen& chosen) {
     return commands::run_seeds(chosen, *options);

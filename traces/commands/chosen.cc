@@ -3,7 +3,10 @@
 #include <sstream>
 
 #include "faults/nearest.h"
+#include "traces/commands/prove/system_prover.h"
+#include "traces/commands/run/system_runner.h"
 #include "traces/commands/systems.h"
+#include "traces/runs/processes/hang_limit.h"
 #include "traces/terminal/interrupt.h"
 #include "traces/terminal/printed.h"
 #include "traces/text.h"
@@ -82,6 +85,22 @@ std::string mistyped(const CLI::App& program, int argc, char** argv) {
 
 }  // namespace
 
+Chosen chosen_of(const std::shared_ptr<const runs::System>& system) {
+  const auto replay = [system](const traces::Trace& trace, const std::string& file,
+                               const Shown& shown) {
+    try {
+      return system->show({.trace = &trace, .file = file, .shown = shown});
+    } catch (const faults::InputError& error) {
+      throw faults::InputError(file + ": " + error.what());
+    }
+  };
+  return {.system = system,
+          .file = system->file,
+          .replay = replay,
+          .prover = prover_of(system),
+          .runner = [system](const RunOptions& options) { return runner_of(*system, options); }};
+}
+
 void when_chosen(CLI::App& command, Action& action, Action work) {
   command.callback([&action, work = std::move(work)] {
     action = [&work] {
@@ -118,6 +137,7 @@ int run_chosen(CLI::App& program, const System& system, const Action& action, in
 int parse_and_run(CLI::App& program, const std::string& name, const Action& action, int argc,
                   char** argv) {
   set_help_formatter(program);
+  runs::set_hang_limit({});  // a test may carry out several commands in one process
   try {
     program.parse(argc, argv);
   } catch (const CLI::ParseError& error) {

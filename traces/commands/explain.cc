@@ -8,6 +8,7 @@
 #include "traces/commands/trace_files.h"
 #include "traces/commands/words.h"
 #include "traces/explain/passing_run.h"
+#include "traces/runs/processes/hang_limit.h"
 #include "traces/search/stored/known_findings.h"
 #include "traces/search/stored/stored_traces.h"
 #include "traces/shrink/driver/experiments.h"
@@ -133,7 +134,7 @@ std::optional<std::string> why(const System& system, const traces::Trace& trace,
     }
     const bool has_race = has_certain_race(explanation);
     const std::string store = explanation.causes && !options.file.empty()
-                                  ? command_to_store(system, trace, options.file)
+                                  ? search::command_to_store(system, trace, options.file)
                                   : "";
     const std::string opening = !small || has_race                      ? ""
                                 : system.conventions().opens_with_sizes ? small->sizes + "\n"
@@ -152,7 +153,8 @@ std::string excuse(const std::string& reason, bool json) {
 // An explanation is an extra, which must not end the command, even if its own run dies or hangs.
 std::string as_an_extra(const System& system, const std::string& file, bool json,
                         const std::function<std::optional<std::string>()>& work) {
-  constexpr unsigned kOwnRun_s = 600;  // of processor time
+  // Its process may itself start the system up, make a run, and compare that with another one.
+  constexpr unsigned kOwnRuns = 4;
   const auto guarded = [&] {
     try {
       return work().value_or("");
@@ -160,7 +162,8 @@ std::string as_an_extra(const System& system, const std::string& file, bool json
       return excuse(error.what(), json);
     }
   };
-  if (auto text = traces::Apart(guarded, kOwnRun_s).wait_unless(terminal::terminated)) {
+  const unsigned limit_s = kOwnRuns * runs::hang_limit().seconds();
+  if (auto text = traces::Apart(guarded, limit_s).wait_unless(terminal::terminated)) {
     return std::move(*text);
   }
   return excuse((terminal::terminated() ? "SIGTERM has ended it. To go on: "

@@ -14,8 +14,8 @@
 #include "traces/commands/words.h"
 #include "traces/fuzz/duration.h"
 #include "traces/fuzz/notes.h"
+#include "traces/runs/processes/hang_limit.h"
 #include "traces/search/aimed/coverage.h"
-#include "traces/search/aimed/rounds.h"
 #include "traces/search/stored/known_findings.h"
 #include "traces/terminal/interrupt.h"
 #include "traces/terminal/machine.h"
@@ -32,8 +32,7 @@ using fuzz::Totals;
 constexpr std::uint64_t kToldPerFinding = 5;  // runs; later ones are only counted
 
 fuzz::Evidence evidence_of(const System& system, const Totals& totals) {
-  fuzz::Evidence evidence = system.evidence;
-  evidence.set_checks(system.checks, system.warnings);
+  fuzz::Evidence evidence = runs::evidence_of(system);
   traces::add(evidence.blind_spots, totals.blind_spots);
   if (totals.failed == 0 && totals.runs + totals.aimed_runs > 0) {
     evidence.note_faults(totals.faults);
@@ -165,7 +164,7 @@ class Teller {
     if (!branch.aimed) {
       return "branch of ";
     }
-    if (branch.aimed->faults.empty() && !options_.system.failed_run.empty()) {
+    if (branch.aimed->faults.empty() && runs::failed_run_of(options_.system)) {
       return "a run without faults, ";
     }
     const std::string& scene = subject_.aiming->scenes[branch.scene].scene;
@@ -296,7 +295,7 @@ int run_fuzz(FuzzOptions& options) {
   std::string trouble;
   try {
     campaign.set_evidence(evidence_of(options.system, {}));
-    if (const auto failed = fuzz::result_from_text(options.system.failed_run)) {
+    if (const auto failed = runs::failed_run_of(options.system)) {
       fuzzer.add_failed_run(*failed);
     }
     fuzzer.run();
@@ -395,11 +394,14 @@ void add_options(CLI::App& fuzz, FuzzArguments& options) {
 }
 
 int choose_and_fuzz(const Choose& choose, const CLI::App& command, const FuzzArguments& given) {
-  const std::int64_t hang_after_us =
-      command.count("--hang-after") == 0 ? 0 : fuzz::parse_duration(given.hang_after, "--hang-after");
-  const Chosen chosen = choose({.need = Need::new_runs,
-                                .campaign = given.resume ? given.db : "",
-                                .hang_after_s = (hang_after_us + 999'999) / 1'000'000});
+  const bool has_limit = command.count("--hang-after") != 0;
+  const auto set_limit = [has_limit](const std::string& text) {
+    runs::set_hang_limit({.us = fuzz::parse_duration(text, "--hang-after"), .is_given = has_limit});
+  };
+  if (has_limit) {  // the choice may start the system up
+    set_limit(given.hang_after);
+  }
+  const Chosen chosen = choose({.need = Need::new_runs, .campaign = given.resume ? given.db : ""});
   FuzzOptions options(*chosen.system, given);
   if (!chosen.file.empty()) {  // --scenario may have named it
     std::erase(options.scenario_names, chosen.file);
@@ -407,9 +409,10 @@ int choose_and_fuzz(const Choose& choose, const CLI::App& command, const FuzzArg
   if (chosen.system->has_slow_runs && command.count("--shrink") == 0) {
     options.shrink = chosen.system->shrink_budget;
   }
-  if (chosen.system->has_slow_runs && command.count("--hang-after") == 0) {
+  if (chosen.system->has_slow_runs && !has_limit) {
     options.hang_after = "10m";
   }
+  set_limit(options.hang_after);
   return run_fuzz(options);
 }
 

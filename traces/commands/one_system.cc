@@ -79,7 +79,7 @@ void add_prove(CLI::App& program, const System& system, std::shared_ptr<Prover> 
   chosen.prover = std::move(prover);
   CLI::App& prove = prove_command(program, always(chosen), chosen.prover->about(), action);
   chosen.prover->add_options(prove);
-  if (system.is_trial) {  // it has no search of orders
+  if (system.is_trial && !system.can_aim) {  // it has only the search of faults
     prove.remove_option(prove.get_option("--only"));
     prove.remove_option(prove.get_option("--memory"));
   }

@@ -116,11 +116,11 @@ std::string tape_note(std::size_t given, std::size_t unmatched) {
 // A trace does not know each file that has run, so this is also for a system that seems unchanged.
 std::optional<std::string> retry_after_edit(const System& system, const WhatIf& what_if, bool json,
                                             traces::Trace& trace) {
-  const Retried now = retry(system, trace, terminal::processors());
-  if (now.result == Retried::Result::interrupted) {
+  const search::Retried now = search::retry(system, trace, terminal::processors());
+  if (now.result == search::Retried::Result::interrupted) {
     return std::nullopt;
   }
-  if (!system.has_changed && now.result == Retried::Result::fails && now.why.empty()) {
+  if (!system.has_changed && now.result == search::Retried::Result::fails && now.why.empty()) {
     return "";
   }
   trace = now.trace;
@@ -128,7 +128,7 @@ std::optional<std::string> retry_after_edit(const System& system, const WhatIf& 
     traces::say("{}\n", story::dumped(
                             {{"type", "retry"}, {"status", now.status()}, {"words", now.words()}}));
   }
-  const bool has_moved = now.result == Retried::Result::fails && !now.why.empty();
+  const bool has_moved = now.result == search::Retried::Result::fails && !now.why.empty();
   return note_line("Now", now.words()) +
          (has_moved && what_if.save_as.empty()
               ? "\n" +
@@ -164,8 +164,8 @@ int run_replay(const Chosen& chosen, const WhatIf& what_if, Shown& shown) {
   // The run of a trace that has hung would take its whole limit again.
   const bool is_worth_a_run = system.has_changed || trace.verdict.whole;
   std::optional<std::string> now = "";
-  if (system.retries_traces && is_worth_a_run && is_failure(trace.verdict) && !what_if.changes() &&
-      !shown.verify && shown.break_at.empty()) {
+  if (system.retries_traces && is_worth_a_run && runs::is_failure(trace.verdict) &&
+      !what_if.changes() && !shown.verify && shown.break_at.empty()) {
     now = retry_after_edit(system, what_if, shown.json, trace);
   }
   if (!now) {

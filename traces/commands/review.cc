@@ -26,7 +26,7 @@ class Review {
       finding.small = small_file(finding.trace);
     }
     const std::string file = best_trace(finding);
-    // The run of a trial would hang again, with a longer limit than the campaign had.
+    // The run of a trial would only hang again.
     const bool would_hang = system_.is_trial && finding.cause.kind == fuzz::Kind::hung;
     if (terminal::interrupted() || !is_there(file) || would_hang) {
       return examined;

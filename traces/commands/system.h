@@ -1,4 +1,6 @@
 // What the commands need to know of the system that a program tries, and the commands themselves.
+// System is the released interface. Our own systems implement traces/runs/system.h, which adapts
+// to it.
 // Errors everywhere: faults::InputError for bad input.
 #pragma once
 
@@ -56,7 +58,8 @@ struct System {
   traces::ScenarioReader reader;
   std::string shrink_budget = "auto";  // see search_of()
   bool is_trial = false;               // chooses the conventions()
-  bool may_fork = false;       // a run can go on in a fork of its process (traces/runs/processes/snapshot.h)
+  bool may_fork =
+      false;  // a run can go on in a fork of its process (traces/runs/processes/snapshot.h)
   bool has_slow_runs = false;  // of seconds, so commands make as few as they can unless asked
   // Failures have a signature (traces::Verdict), so findings with different ones are never merged.
   bool has_signatures = false;
@@ -66,12 +69,10 @@ struct System {
   bool keeps_files_of_others = false;      // although it is a trial
   bool can_aim = false;                    // its subject() has `aiming`
   // People edit its programs and keep its traces. So shrinking names each fault by a call, and a
-  // trace that has come to hold is tried again (regression/retry.h).
+  // trace that has come to hold is tried again (traces/search/stored/retry.h).
   bool retries_traces = false;
   bool has_changed = false;      // its files, since the trace was made for which it was chosen
   std::string regressions = {};  // the folder whose traces `test` replays first; empty: none
-  fuzz::Evidence evidence = {};  // what else is known before any search
-  std::string failed_run = {};   // a fuzz::Result, as text, of a run before any search; empty: none
 
   Conventions conventions() const {
     return {.replaces_files = is_trial && !keeps_files_of_others,

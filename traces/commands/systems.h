@@ -14,6 +14,7 @@
 #include "traces/commands/replay.h"
 #include "traces/commands/run/runner.h"
 #include "traces/commands/system.h"
+#include "traces/runs/system.h"
 
 namespace commands {
 
@@ -30,7 +31,6 @@ struct Clues {
   std::string campaign = {};             // the database whose latest campaign is meant; empty: none
   std::string scenario = {};             // in `campaign`: meant in place of the latest campaign
   bool has_faults = true;                // false: the user wants none in new runs
-  std::int64_t hang_after_s = 0;         // the limit that the user has given to a run; 0: none
 };
 
 // A system, and its hooks for the commands that need more than System has.
@@ -45,6 +45,9 @@ struct Chosen {
 };
 
 using Choose = std::function<Chosen(const Clues&)>;
+
+// With the hooks that work for every system.
+Chosen chosen_of(const std::shared_ptr<const runs::System>& system);
 
 // A system that is compiled into `drawproof`, with the commands that only it has.
 struct Bundled {

@@ -5,14 +5,14 @@
 #include "system/input/options.h"
 #include "traces/fuzz/quota_names.h"
 #include "traces/runs/processes/apart.h"
-#include "traces/search/stored/retry.h"
+#include "traces/runs/processes/hang_limit.h"
 #include "traces/story/json.h"
 #include "traces/terminal/snapshot_memory.h"
 #include "traces/text.h"
 #include "traces/trial/bank.h"
-#include "traces/trial/boots.h"
-#include "traces/trial/run_progress.h"
-#include "traces/trial/sweep.h"
+#include "traces/trial/engine/boots.h"
+#include "traces/trial/engine/playing.h"
+#include "traces/trial/engine/run_progress.h"
 
 namespace compose {
 namespace {
@@ -42,7 +42,7 @@ bool has_clients(const Project& project) {
 bool has_test_commands(const Service& service) { return !service.test_commands.empty(); }
 
 // Only what could have failed in this run.
-fuzz::Evidence evidence_of(const Project& project, const Scene::Observed& observed,
+fuzz::Evidence evidence_of(const Project& project, const Observed& observed,
                            const trial::Played& played) {
   fuzz::Evidence evidence{.properties = observed.assertions, .blind_spots = played.blind_spots};
   Words& checks = evidence.checked.emplace();
@@ -88,7 +88,7 @@ fuzz::Evidence evidence_of(const Project& project, const Scene::Observed& observ
 }
 
 // What the run has shown, with times in milliseconds.
-Json seen_in(const Project& project, const Scene::Observed& observed, const trial::Played& played) {
+Json seen_in(const Project& project, const Observed& observed, const trial::Played& played) {
   Json seen{{"error", observed.cannot_start},
             {"expected", Json::array()},
             {"has_history", played.situations.contains(kHistoryIsDecided)},
@@ -96,7 +96,7 @@ Json seen_in(const Project& project, const Scene::Observed& observed, const tria
             {"outside_names", observed.outside_names},
             {"has_run_templates", observed.has_run_templates},
             {"is_cut_short", played.trace.verdict.outcome == traces::Outcome::unsupported},
-            {"has_failed", commands::is_failure(played.trace.verdict)},
+            {"has_failed", runs::is_failure(played.trace.verdict)},
             {"evidence", json_of(evidence_of(project, observed, played), {})},
             {"encrypted_links", observed.encrypted_links},
             {"needed_tls", observed.needed_tls},
@@ -120,14 +120,14 @@ Json seen_in(const Project& project, const Scene::Observed& observed, const tria
 }
 
 // The first run has less time for its clients than a seed has.
-bool has_run_out_of_time(const Project& project, const trial::Trial& calm,
+bool has_run_out_of_time(const Project& project, const trial::Setup& calm,
                          const traces::Verdict& verdict) {
   return has_clients(project) && std::chrono::microseconds(verdict.at_us) >= calm.lasts + calm.calm;
 }
 
 // Whether a seed could have failed like this run. Only seeds keep to `duration`, so what a final
 // check sees may differ.
-bool is_finding(const Project& project, const trial::Trial& calm, const Scene::Observed& observed,
+bool is_finding(const Project& project, const trial::Setup& calm, const Observed& observed,
                 const traces::Verdict& verdict) {
   if (verdict.outcome != traces::Outcome::safety_violated) {
     return verdict.outcome == traces::Outcome::aborted;
@@ -140,28 +140,23 @@ bool is_finding(const Project& project, const trial::Trial& calm, const Scene::O
          (!project.duration || at <= observed.last_client.value_or(at));
 }
 
-unsigned limit_s_of(const Project& project) {
-  constexpr std::int64_t kUsualLimit_s = 600;
-  return static_cast<unsigned>(project.hang_after_s > 0 ? project.hang_after_s : kUsualLimit_s);
-}
-
 [[noreturn]] void refuse_dead_run(const Project& project, const std::string& awaited) {
   throw faults::InputError(fmt::format(
       "{}: a run without faults has died, or has taken more than {} s of processor time{}{}",
-      project.file, limit_s_of(project), awaited.empty() ? "" : "; ", awaited));
+      project.file, runs::hang_limit().seconds(), awaited.empty() ? "" : "; ", awaited));
 }
 
 // The start-up runs in this process, so that it stays as a snapshot. The rest runs in a fork.
-Json run_without_faults(const Project& project, const MakeTrial& make_trial,
+Json run_without_faults(const Project& project, const MakeSetup& make_setup,
                         const Baseline& baseline) {
   trial::RunProgress progress("a first run, without faults");
-  const auto observed = std::make_shared<Scene::Observed>();
+  const auto observed = std::make_shared<Observed>();
   observed->on_failure = [&](const std::string& what, const std::string& lines) {
     progress.clear();
     traces::say(stderr, "drawproof: note: {}{}{}\n{}", kInBaseline, what,
                 lines.empty() ? "" : ". Its last lines:", lines);
   };
-  trial::Trial calm = make_trial(baseline.boots, baseline.plan, observed);
+  trial::Setup calm = make_setup(baseline.boots, baseline.plan, observed);
   calm.kinds.emplace();
   calm.lasts = has_clients(project) ? seconds(1) : kWithoutClients;
   trial::Play how{.watches_calls = true};
@@ -169,22 +164,21 @@ Json run_without_faults(const Project& project, const MakeTrial& make_trial,
     Json seen = seen_in(project, *observed, played);
     const traces::Verdict& verdict = played.trace.verdict;
     if (is_finding(project, calm, *observed, verdict)) {
-      seen["failure"] = fuzz::to_text(trial::result_of(played, false));
-    } else if (commands::is_failure(verdict) && !has_run_out_of_time(project, calm, verdict)) {
+      seen["failure"] = fuzz::to_text(result_of(trial::described(played), false));
+    } else if (runs::is_failure(verdict) && !has_run_out_of_time(project, calm, verdict)) {
       seen["final_failure"] = verdict.message;
     }
     return seen;
   };
   progress.watch(how);
-  if (trial::Boots& boots = *calm.source->boots; !project.has_faults_in_start_up) {
-    trial::Trial starting = calm;
+  if (trial::Boots& boots = *calm.boots(); !project.has_faults_in_start_up) {
+    trial::Setup starting = calm;
     if (has_clients(project)) {
       starting.lasts += std::exchange(starting.calm, {});
     }
-    if (const auto whole =
-            boots.find_start_up(starting, how, project.seeds_per_boot, limit_s_of(project))) {
+    if (const auto whole = boots.find_start_up(starting, how, project.seeds_per_boot)) {
       const traces::Verdict& verdict = whole->trace.verdict;
-      if (!verdict.whole && !commands::is_failure(verdict)) {
+      if (!verdict.whole && !runs::is_failure(verdict)) {
         progress.clear();
         refuse_dead_run(project, observed->awaited);
       }
@@ -194,7 +188,7 @@ Json run_without_faults(const Project& project, const MakeTrial& make_trial,
     calm.lasts = std::max(calm.lasts, std::chrono::floor<seconds>(until) + seconds(1));
   }
   const auto rest = [&] {
-    if (!calm.source->boots->has_snapshots()) {  // it starts up again
+    if (!calm.boots()->has_snapshots()) {  // it starts up again
       *observed = {.on_failure = observed->on_failure};
     }
     const trial::Played played = play(calm, how);
@@ -202,7 +196,8 @@ Json run_without_faults(const Project& project, const MakeTrial& make_trial,
     return story::dumped(report_of(played));
   };
   // A guest that computes without end is stopped a moment earlier, and is then named.
-  const std::optional<std::string> text = traces::Apart(rest, limit_s_of(project) + 1).wait();
+  const std::optional<std::string> text =
+      traces::Apart(rest, runs::hang_limit().seconds() + 1).wait();
   observed->on_failure = [](const std::string&, const std::string&) {};
   if (!text) {
     refuse_dead_run(project, "");
@@ -217,7 +212,7 @@ void plan_faults(const Project& project, const Json& seen, Baseline& baseline) {
   };
   const milliseconds end =
       has_clients(project) ? time("last", milliseconds::max()) : kWithoutClients;
-  Scene::Plan& plan = *baseline.plan;
+  ScenePlan& plan = *baseline.plan;
   plan.awaits_setup = time("setup", end) < end && !project.has_faults_in_start_up;
   if (seen.contains("setup") && time("setup", end) >= end) {
     print_note(
@@ -241,11 +236,11 @@ void plan_faults(const Project& project, const Json& seen, Baseline& baseline) {
                                                  : kWithoutClients;
 }
 
-Baseline baseline_with(const Project& project, const MakeTrial& make_trial, TlsLinks declined) {
+Baseline baseline_with(const Project& project, const MakeSetup& make_setup, TlsLinks declined) {
   using enum traces::BlindSpot::Kind;
   Baseline baseline{.boots = new_boots()};
   baseline.plan->declined_tls = std::move(declined);
-  const Json seen = run_without_faults(project, make_trial, baseline);
+  const Json seen = run_without_faults(project, make_setup, baseline);
   if (const std::string error = seen.at("error"); !error.empty()) {
     throw faults::InputError(error);
   }
@@ -277,8 +272,8 @@ Baseline baseline_with(const Project& project, const MakeTrial& make_trial, TlsL
     baseline.faults_last = kWithoutClients;
     return baseline;
   }
-  baseline.failed_run = seen.value("failure", "");
-  baseline.is_suspect = seen.at("has_failed") && baseline.failed_run.empty();
+  baseline.failed_run = fuzz::result_from_text(seen.value("failure", ""));
+  baseline.is_suspect = seen.at("has_failed") && !baseline.failed_run;
   baseline.final_failure = seen.value("final_failure", "");
   baseline.plan->expected = seen.at("expected").get<std::set<std::string>>();
   if (project.history) {
@@ -303,15 +298,15 @@ std::string links_in_words(const TlsLinks& links) {
 constexpr std::uint64_t kFurtherSeeds = 2;
 
 // How many of those fail without faults.
-std::uint64_t further_failures(const Project& project, const MakeTrial& make_trial,
+std::uint64_t further_failures(const Project& project, const MakeSetup& make_setup,
                                const Baseline& baseline) {
   if (baseline.set_up_failure) {
     return kFurtherSeeds;
   }
-  const trial::Trial trial = with_times_of(baseline, make_trial(baseline.boots, baseline.plan, {}));
+  const trial::Setup setup = with_times_of(baseline, make_setup(baseline.boots, baseline.plan, {}));
   std::uint64_t failures = 0;
   for (std::uint64_t seed = 2; seed < 2 + kFurtherSeeds; ++seed) {
-    failures += failure_without_faults(project, trial, seed).empty() ? 0 : 1;
+    failures += failure_without_faults(project, setup, seed) ? 1 : 0;
   }
   return failures;
 }
@@ -322,18 +317,18 @@ std::shared_ptr<trial::Boots> new_boots() {
   return std::make_shared<trial::Boots>(terminal::snapshot_memory_bytes());
 }
 
-Baseline run_baseline(const Project& project, const MakeTrial& make_trial) {
-  Baseline baseline = baseline_with(project, make_trial, {});
+Baseline run_baseline(const Project& project, const MakeSetup& make_setup) {
+  Baseline baseline = baseline_with(project, make_setup, {});
   TlsLinks declined = project.keeps_database_tls ? TlsLinks() : baseline.encrypted_links;
   if (declined.empty()) {
     return baseline;
   }
   const bool has_failed_with_tls = baseline.has_failed();
-  const bool has_finding_with_tls = !baseline.failed_run.empty();
+  const bool has_finding_with_tls = baseline.failed_run.has_value();
   const auto start_again = [&](const TlsLinks& links, const std::string& why) {
     print_note(project, why);
     baseline.boots.reset();
-    baseline = baseline_with(project, make_trial, links);
+    baseline = baseline_with(project, make_setup, links);
   };
   start_again(
       declined,
@@ -349,43 +344,45 @@ Baseline run_baseline(const Project& project, const MakeTrial& make_trial) {
   if (declined.empty()) {
     return baseline;
   }
-  if (has_finding_with_tls && baseline.failed_run.empty()) {
+  if (has_finding_with_tls && !baseline.failed_run) {
     start_again({}, "only the run with TLS has failed, so the services start again with it");
   } else if (!has_failed_with_tls && baseline.has_failed() &&
-             further_failures(project, make_trial, baseline) == kFurtherSeeds) {
+             further_failures(project, make_setup, baseline) == kFurtherSeeds) {
     // A program may log in without TLS, and then refuse to work. A race would spare some seeds, or
     // fail with TLS too.
     start_again({}, "it fails without TLS to its database, so the services start again with it");
-    if (further_failures(project, make_trial, baseline) > 0) {
+    if (further_failures(project, make_setup, baseline) > 0) {
       start_again(declined, "it fails with TLS too, so the services start again without it");
     }
   }
   return baseline;
 }
 
-trial::Trial with_times_of(const Baseline& baseline, trial::Trial trial) {
-  trial.faults_from =
+trial::Setup with_times_of(const Baseline& baseline, trial::Setup setup) {
+  setup.faults_from =
       std::chrono::duration_cast<milliseconds>(baseline.plan->faults_from.time_since_epoch());
-  if (const std::optional<trial::Boot> boot = baseline.boots->boot_of(trial, {})) {
-    trial.faults_from = std::max(trial.faults_from, boot->until);
+  if (const std::optional<trial::Boot> boot = baseline.boots->boot_of(setup, {})) {
+    setup.faults_from = std::max(setup.faults_from, boot->until);
   }
-  trial.lasts = std::chrono::ceil<seconds>(trial.faults_from + baseline.faults_last);
-  return trial;
+  setup.lasts = std::chrono::ceil<seconds>(setup.faults_from + baseline.faults_last);
+  return setup;
 }
 
-std::string failure_without_faults(const Project& project, trial::Trial trial, std::uint64_t seed) {
-  trial.kinds.emplace();
+std::optional<fuzz::Result> failure_without_faults(const Project& project, trial::Setup setup,
+                                                   std::uint64_t seed) {
+  setup.kinds.emplace();
   const auto run = [&] {
-    const trial::Played played = play(trial, {.seed = seed, .drops_trace_that_holds = true});
-    return commands::is_failure(played.trace.verdict)
-               ? fuzz::to_text(trial::result_of(played, false))
+    const trial::Played played = play(setup, {.seed = seed, .drops_trace_that_holds = true});
+    return runs::is_failure(played.trace.verdict)
+               ? fuzz::to_text(result_of(trial::described(played), false))
                : "";
   };
-  const std::optional<std::string> text = traces::Apart(run, limit_s_of(project) + 2).wait();
+  const std::optional<std::string> text =
+      traces::Apart(run, runs::hang_limit().seconds() + 2).wait();
   if (!text) {
     refuse_dead_run(project, "");
   }
-  return *text;
+  return fuzz::result_from_text(*text);
 }
 
 void print_note(const Project& project, const std::string& text) {

@@ -3,17 +3,20 @@
 #pragma once
 
 #include "traces/compose/scene.h"
+#include "traces/fuzz/evidence.h"
+#include "traces/runs/task.h"
+#include "traces/trial/engine/setup.h"
 
 namespace compose {
 
 struct Baseline {
   std::shared_ptr<trial::Boots> boots;
-  std::shared_ptr<Scene::Plan> plan = std::make_shared<Scene::Plan>();
-  std::chrono::milliseconds faults_last{};  // from Plan::faults_from on
+  std::shared_ptr<ScenePlan> plan = std::make_shared<ScenePlan>();
+  std::chrono::milliseconds faults_last{};  // from ScenePlan::faults_from on
   faults::Json files = {};                  // see hashes_of()
   fuzz::Evidence evidence = {};
   std::optional<trial::Violation> set_up_failure = {};
-  std::string failed_run = {};  // see trial::Source
+  std::optional<fuzz::Result> failed_run = {};
   // It has failed, but perhaps only because its times were not those of a seed.
   bool is_suspect = false;
   TlsLinks encrypted_links = {};
@@ -21,27 +24,28 @@ struct Baseline {
   // The message of a final check that has failed in the first run, and that seed 1 must confirm.
   std::string final_failure = {};
 
-  bool has_failed() const { return set_up_failure || !failed_run.empty() || is_suspect; }
+  bool has_failed() const { return set_up_failure || failed_run || is_suspect; }
 };
 
 // An empty store of start-up snapshots.
 std::shared_ptr<trial::Boots> new_boots();
 
-// Makes the trial of a plan. `observed` is for its scenes, and may be null.
-using MakeTrial = std::function<trial::Trial(std::shared_ptr<trial::Boots> boots,
-                                             std::shared_ptr<const Scene::Plan> plan,
-                                             std::shared_ptr<Scene::Observed> observed)>;
+// Makes the setup of a plan. `observed` is for its scenes, and may be null.
+using MakeSetup = std::function<trial::Setup(std::shared_ptr<trial::Boots> boots,
+                                             std::shared_ptr<const ScenePlan> plan,
+                                             std::shared_ptr<Observed> observed)>;
 
 // It is made again if a link to a database has used TLS, to decline that (database_tls.h). Prints
 // its progress and notes on standard error. Errors: faults::InputError if a program cannot be
 // started, or the run dies.
-Baseline run_baseline(const Project& project, const MakeTrial& make_trial);
+Baseline run_baseline(const Project& project, const MakeSetup& make_setup);
 
-// The trial for seeds, without its Source.
-trial::Trial with_times_of(const Baseline& baseline, trial::Trial trial);
+// The setup for seeds.
+trial::Setup with_times_of(const Baseline& baseline, trial::Setup setup);
 
-// The fuzz::Result, as text, of this seed without faults. Empty: it does not fail.
-std::string failure_without_faults(const Project& project, trial::Trial trial, std::uint64_t seed);
+// The run of this seed without faults. Null: it does not fail.
+std::optional<fuzz::Result> failure_without_faults(const Project& project, trial::Setup setup,
+                                                   std::uint64_t seed);
 
 // On standard error, without secrets.
 void print_note(const Project& project, const std::string& text);

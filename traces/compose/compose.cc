@@ -12,8 +12,8 @@
 #include "traces/runs/processes/snapshot.h"
 #include "traces/story/json.h"
 #include "traces/text.h"
-#include "traces/trial/boots.h"
-#include "traces/trial/fault_plan.h"
+#include "traces/trial/engine/boots.h"
+#include "traces/trial/engine/fault_plan.h"
 #include "traces/writer.h"
 
 namespace compose {
@@ -22,19 +22,6 @@ namespace {
 using faults::Json;
 using std::chrono::milliseconds;
 using SharedProject = std::shared_ptr<const Project>;
-
-// Release 0.3.0 has stored secrets in traces.
-void remove_secrets(const traces::Redactor& redactor, const Json& noted, traces::Trace& trace) {
-  trace.verdict.message = redactor.redacted(trace.verdict.message);
-  for (traces::Abort& abort : trace.verdict.aborts) {
-    abort.what = redactor.redacted(abort.what);
-  }
-  for (const char* const member : {"variables", "secrets"}) {
-    if (noted.contains(member)) {
-      trace.scenario[kScenarioMember][member] = noted.at(member);
-    }
-  }
-}
 
 // For the beginning of a command line. A secret comes from the environment of whoever runs it.
 std::string assignment(const std::string& name, const std::string& value, bool is_secret) {
@@ -95,17 +82,12 @@ Values image_digests_in(const Json& noted) {
   return digests;
 }
 
-// `files`: those that a run has used.
-trial::Source source_of(const Project& project, const Scene::Plan& plan,
-                        const std::string& called_as, const Json& files) {
+Json noted_of(const Project& project, const ScenePlan& plan) {
   Json variables = Json::object();
-  std::string command;
   for (const auto& [name, value] : project.variables) {
-    const bool is_secret = project.secret_variables.contains(name);
-    if (!is_secret) {
+    if (!project.secret_variables.contains(name)) {
       variables[name] = value ? Json(traces::legible(*value)) : Json();
     }
-    command += value ? assignment(name, *value, is_secret) : "";
   }
   Json noted{{"file", project.file},
              {"variables", variables},
@@ -119,43 +101,53 @@ trial::Source source_of(const Project& project, const Scene::Plan& plan,
     noted[kDeclinedTls] = plan.declined_tls;
   }
   note_files_and_images(project, noted);
-  return {.noted = noted,
-          .file = project.file,
-          .content = story::dumped(
-              {{kScenarioMember, noted}, {"files", files}, {"quotas", plan.expected}}),
-          .command = command + test_command(called_as, project.file, project.more_files),
-          .redactor = project.redactor,
-          .member = kScenarioMember,
-          .place_of_kinds = "x-drawproof",
-          .on_read = std::bind_front(remove_secrets, project.redactor, noted),
-          .advice = advice_on_repeats,
-          .regressions = std::filesystem::path(project.file).replace_filename(kRegressionsFolder),
-          .place_of = std::bind_front(place_of_finding, project)};
+  return noted;
 }
 
-trial::Trial trial_of(const SharedProject& project, const std::string& called_as,
-                      const std::shared_ptr<trial::Boots>& boots,
-                      const std::shared_ptr<const Scene::Plan>& plan,
-                      const std::shared_ptr<Scene::Observed>& observed) {
+trial::Setup setup_of(const SharedProject& project, const std::shared_ptr<trial::Boots>& boots,
+                      const std::shared_ptr<const ScenePlan>& plan,
+                      const std::shared_ptr<Observed>& observed) {
   const auto begin = [project, plan, observed](trial::Run& run) {
     return std::make_unique<Scene>(run, *project, *plan, observed.get());
   };
-  trial::Trial trial{.name = project->name,
-                     .about = "The services of " + traces::legible(project->file),
-                     .begin = begin,
-                     .calm = project->grace,
-                     .kinds = project->faults};
+  trial::Setup setup{
+      .name = project->name,
+      .about = "The services of " + traces::legible(project->file),
+      .begin = begin,
+      .calm = project->grace,
+      .kinds = project->faults,
+      .may_fork = terminal::snapshot_memory_bytes() > 0 && traces::can_snapshot_guests(),
+      .programs = trial::Programs{.member = kScenarioMember,
+                                  .noted = noted_of(*project, *plan),
+                                  .redactor = project->redactor,
+                                  .boots = boots,
+                                  .may_prolong_faults = !project->duration}};
   for (const std::string& situation : plan->expected) {
-    trial.sometimes.push_back({situation, situation == kHistoryIsDecided ? 50U : 0U});
+    setup.sometimes.push_back({situation, situation == kHistoryIsDecided ? 50U : 0U});
   }
-  trial.narration.describe = [](const story::Event& event) {
+  setup.narration.describe = [](const story::Event& event) {
     return event.name == "history.witness" ? "| " + member_of(event, "text") : "";
   };
-  trial.narration.is_told_by_calls = true;
-  trial.may_fork = terminal::snapshot_memory_bytes() > 0 && traces::can_snapshot_guests();
-  trial.source = source_of(*project, *plan, called_as, {});
-  trial.source->boots = boots;
-  return trial;
+  setup.narration.is_told_by_calls = true;
+  return setup;
+}
+
+// `files`: those that a run has used.
+std::shared_ptr<ComposeSystem> system_of(const Project& project, const ScenePlan& plan,
+                                         trial::Setup setup, const std::string& called_as,
+                                         const Json& files) {
+  auto system = std::make_shared<ComposeSystem>(std::move(setup), called_as);
+  system->file = project.file;
+  system->content = story::dumped(
+      {{kScenarioMember, noted_of(project, plan)}, {"files", files}, {"quotas", plan.expected}});
+  for (const auto& [name, value] : project.variables) {
+    system->command +=
+        value ? assignment(name, *value, project.secret_variables.contains(name)) : "";
+  }
+  system->command += test_command(called_as, project.file, project.more_files);
+  system->regressions = std::filesystem::path(project.file).replace_filename(kRegressionsFolder);
+  system->place_of = std::bind_front(place_of_finding, project);
+  return system;
 }
 
 // What a trace or a campaign has noted of its project.
@@ -178,7 +170,6 @@ Project project_of(const Call& call, ReadOptions options = {}) {
   options.stand_ins = noted.value("secrets", Values());
   options.image_digests = image_digests_in(noted);
   Project project = read_project(call.file, outside, options);
-  project.hang_after_s = call.hang_after_s;
   if (!project.runs_as_first_format) {
     hide_own_output(project);
   }
@@ -236,7 +227,7 @@ bool strikes_any_project(faults::Kind kind) {
 
 // Returns the kinds that the file names and that never strike. Errors: faults::InputError if it
 // asks for nothing else, and no project could have them.
-traces::BlindSpots check_named_faults(const Project& project, trial::Trial trial) {
+traces::BlindSpots check_named_faults(const Project& project, trial::Setup setup) {
   if (!project.faults.empty() && std::ranges::none_of(project.faults, strikes_any_project) &&
       !project.named_faults.empty()) {
     const auto& [kind, place] = *project.named_faults.begin();
@@ -245,12 +236,12 @@ traces::BlindSpots check_named_faults(const Project& project, trial::Trial trial
                     "kind that docs/reference/compose.md lists",
                     place, to_string(kind)));
   }
-  trial.kinds.emplace();
+  setup.kinds.emplace();
   for (const auto& [kind, place] : project.named_faults) {
-    trial.kinds->push_back(kind);
+    setup.kinds->push_back(kind);
   }
   traces::BlindSpots spots;
-  for (const faults::Kind kind : idle_kinds(trial)) {
+  for (const faults::Kind kind : idle_kinds(setup)) {
     print_note(project,
                fmt::format("{} never strikes, because it has no target among these services",
                            to_string(kind)));
@@ -262,39 +253,40 @@ traces::BlindSpots check_named_faults(const Project& project, trial::Trial trial
 
 }  // namespace
 
-trial::Trial trial_for_seeds(const Call& call) {
+std::shared_ptr<ComposeSystem> system_for_seeds(const Call& call) {
   const SharedProject project = std::make_shared<Project>(project_of(call));
   note_stand_ins(*project);
-  const MakeTrial make_trial = std::bind_front(trial_of, project, call.called_as);
+  const MakeSetup make_setup = std::bind_front(setup_of, project);
   for (const std::string& text : project->notes) {
     print_note(*project, text);
   }
   const traces::BlindSpots idle =
       call.has_faults
-          ? check_named_faults(*project, make_trial({}, std::make_shared<Scene::Plan>(), {}))
+          ? check_named_faults(*project, make_setup({}, std::make_shared<ScenePlan>(), {}))
           : traces::BlindSpots();
-  const Baseline baseline = run_baseline(*project, make_trial);
-  trial::Trial trial = with_times_of(baseline, make_trial(baseline.boots, baseline.plan, {}));
-  trial.source = source_of(*project, *baseline.plan, call.called_as, baseline.files);
-  trial.source->boots = baseline.boots;
-  trial.source->checks = baseline.evidence.checked;
-  trial.source->evidence = baseline.evidence;
-  traces::add(trial.source->evidence.blind_spots, idle);
-  trial.source->set_up_failure = baseline.set_up_failure;
-  trial.source->targets = std::make_shared<aim::Targets>(targets_of(*project, trial.faults_from));
-  trial.source->failed_run =
-      baseline.is_suspect ? failure_without_faults(*project, trial, 1) : baseline.failed_run;
-  if (trial.source->failed_run.empty() && !baseline.final_failure.empty()) {
-    trial.source->evidence.blind_spots.insert(
+  const Baseline baseline = run_baseline(*project, make_setup);
+  trial::Setup setup = with_times_of(baseline, make_setup(baseline.boots, baseline.plan, {}));
+  if (baseline.set_up_failure) {  // faults would only hide it, and make each run longer
+    setup.kinds.emplace();
+  }
+  auto system = system_of(*project, *baseline.plan, setup, call.called_as, baseline.files);
+  system->aim_at(targets_of(*project, setup.faults_from));
+  system->checks = baseline.evidence.checked;
+  system->evidence = baseline.evidence;
+  traces::add(system->evidence.blind_spots, idle);
+  if (baseline.set_up_failure) {
+    system->set_up_failure = as_failure(*baseline.set_up_failure);
+  }
+  system->failed_run =
+      baseline.is_suspect ? failure_without_faults(*project, setup, 1) : baseline.failed_run;
+  if (!system->failed_run && !baseline.final_failure.empty()) {
+    system->evidence.blind_spots.insert(
         {.kind = traces::BlindSpot::Kind::other_timing, .subject = baseline.final_failure});
   }
-  if (baseline.set_up_failure) {  // faults would only hide it, and make each run longer
-    trial.kinds.emplace();
-  }
-  return trial;
+  return system;
 }
 
-trial::Trial trial_for_trace(const Call& call) {
+std::shared_ptr<ComposeSystem> system_for_trace(const Call& call) {
   const Json noted = noted_in(call.scenario);
   const Json before = noted.value("variables", Json::object());
   Project project = project_of_trace(call);
@@ -314,7 +306,7 @@ trial::Trial trial_for_trace(const Call& call) {
   constexpr std::int64_t kDay_ms = 86'400'000;
   const milliseconds faults_from(
       std::clamp<std::int64_t>(noted.value("faults_from_ms", std::int64_t{0}), 0, kDay_ms));
-  const auto plan = std::make_shared<Scene::Plan>(Scene::Plan{
+  const auto plan = std::make_shared<ScenePlan>(ScenePlan{
       .expected = {},
       .awaits_setup = noted.value("awaits_setup", false),
       .faults_from = simnet::Time(faults_from),
@@ -325,13 +317,15 @@ trial::Trial trial_for_trace(const Call& call) {
                "TLS to the database is declined, as when the trace was made. If a service needs it "
                "now, write `database_tls: keep` in x-drawproof");
   }
-  trial::Trial trial = trial_of(std::make_shared<Project>(std::move(project)), call.called_as,
-                                new_boots(), plan, nullptr);
-  trial.source->has_changed = !changed.empty();
-  return trial;
+  const SharedProject shared = std::make_shared<Project>(std::move(project));
+  auto system =
+      system_of(*shared, *plan, setup_of(shared, new_boots(), plan, nullptr), call.called_as, {});
+  system->has_changed = !changed.empty();
+  return system;
 }
 
-trial::Trial trial_for_words(const Json& scenario, const std::string& called_as) {
+std::shared_ptr<ComposeSystem> system_for_words(const Json& scenario,
+                                                const std::string& called_as) {
   const Json noted = noted_in(scenario);
   const Values secrets = noted.value("secrets", Values());
   // Release 0.3.0, which noted no such time, has stored secrets among the variables. Without the
@@ -348,12 +342,13 @@ trial::Trial trial_for_words(const Json& scenario, const std::string& called_as)
     command += assignment(name, "", true);
   }
   const std::string file = noted.at("file");
-  trial::Trial trial{.name = "", .begin = {}};
-  trial.source = {.noted = noted,
-                  .file = file,
-                  .content = "",
-                  .command = command + test_command(called_as, file, more_files_in(noted, file))};
-  return trial;
+  auto system = std::make_shared<ComposeSystem>(
+      trial::Setup{.name = "",
+                   .programs = trial::Programs{.member = kScenarioMember, .noted = noted}},
+      called_as);
+  system->file = file;
+  system->command = command + test_command(called_as, file, more_files_in(noted, file));
+  return system;
 }
 
 }  // namespace compose

@@ -1,9 +1,9 @@
-// The trial that a Compose file describes. Notes about the file are printed on standard error.
+// The system that a Compose file describes. Notes about the file are printed on standard error.
 // Errors: faults::InputError.
 #pragma once
 
 #include "traces/compose/project/variables.h"
-#include "traces/trial/trial.h"
+#include "traces/compose/system.h"
 
 namespace compose {
 
@@ -19,15 +19,15 @@ struct Call {
   bool has_faults = true;  // false: the user wants none
   // Laid over `file`. Null: those that the scenario has noted, or else none.
   std::optional<std::vector<std::string>> more_files = {};
-  std::int64_t hang_after_s = 0;  // see commands::Clues
 };
 
 // For new runs. It makes one without faults first, which tells when faults should strike.
-trial::Trial trial_for_seeds(const Call& call);
+std::shared_ptr<ComposeSystem> system_for_seeds(const Call& call);
 // For the runs of traces.
-trial::Trial trial_for_trace(const Call& call);
+std::shared_ptr<ComposeSystem> system_for_trace(const Call& call);
 // For the command lines in a summary of the campaign with this scenario. It cannot run, and it
 // needs no file.
-trial::Trial trial_for_words(const faults::Json& scenario, const std::string& called_as);
+std::shared_ptr<ComposeSystem> system_for_words(const faults::Json& scenario,
+                                                const std::string& called_as);
 
 }  // namespace compose

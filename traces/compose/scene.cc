@@ -24,13 +24,19 @@ std::uint64_t changes_of(const simnet::Disk& disk) {
 
 }  // namespace
 
-Scene::Scene(trial::Run& run, const Project& project, const Plan& plan, Observed* observed)
+Scene::Scene(trial::Run& run, const Project& project, const ScenePlan& plan, Observed* observed)
     : run_(run),
       project_(project),
       plan_(plan),
       observed_(observed),
       reports_(run, project, plan.expected),
-      head_start_(run) {
+      head_start_(run),
+      containers_(
+          run, project, replicas_, plan.declined_tls,
+          {.reports = reports_, .head_start = head_start_, .quiet = quiet_, .observed = observed}),
+      order_(run, replicas_, composer_, head_start_, observed,
+             {.start = [this](Replica& replica) { start(replica); },
+              .on_clients_could_start = [this] { write_back_everything(); }}) {
   // All that is written before the faults begin is made durable: a real set-up is long past then.
   if (run.is_starting_up()) {
     reports_.on_setup = [this] { run_.ready(); };
@@ -42,14 +48,13 @@ Scene::Scene(trial::Run& run, const Project& project, const Plan& plan, Observed
   for (const Service& service : project.services) {
     add(service);
   }
-  set_addresses();
-  set_names();
+  containers_.set_up_network();
   reports_.after_setup = [this] {
-    if (!run_.is_starting_up() && !is_calm_) {
+    if (!run_.is_starting_up() && !order_.is_calm()) {
       composer_.begin();
     }
   };
-  update_soon();
+  order_.update_soon();
 }
 
 // All machines run from the beginning, so that faults can strike them. Their programs start later.
@@ -115,9 +120,11 @@ void Scene::seed_begins() {
         (*guest)->redraw_scheduling();
       }
     }
-    update();
+    order_.update();
   });
 }
+
+void Scene::calm_begins() { order_.calm_begins(); }
 
 void Scene::boot(Replica& replica) {
   replica.is_asked_to_end = replica.is_healthy = replica.is_checked = false;
@@ -137,7 +144,7 @@ void Scene::boot(Replica& replica) {
 
 void Scene::start(Replica& replica) {
   const auto guest = replica.guest.lock();
-  update_soon();
+  order_.update_soon();
   if (!guest || *guest || !replica.may_start || replica.code) {
     return;
   }
@@ -154,7 +161,8 @@ void Scene::start(Replica& replica) {
     head_start_.server_starts(replica.host->id());
   }
   try {
-    *guest = guests::start_program(*replica.host, program_of(replica));
+    const auto exits = [this, &replica](int code) { on_exit(replica, code); };
+    *guest = guests::start_program(*replica.host, containers_.program_of(replica, exits));
     replica.disk_changes_before = changes_of(replica.host->disk());
     if (replica.starts == 1) {
       run_hook(replica, 0);
@@ -180,7 +188,7 @@ void Scene::run_hook(Replica& replica, std::size_t index) {
     } else {
       run_hook(replica, index + 1);
     }
-    update_soon();
+    order_.update_soon();
   };
   replica.runs_hooks = index < hooks.size() &&
                        start_side_process(run_, replica, fmt::format("post_start {}", index + 1),
@@ -266,7 +274,7 @@ void Scene::on_ended(Replica& replica, int code) {
       report(kAllRecover, {what + gaps_of(run_, replica), failure.signature});
     }
   }
-  update_soon();
+  order_.update_soon();
 }
 
 void Scene::report(const std::string& property, Failure failure) {
@@ -289,8 +297,8 @@ void Scene::end() {
     if (!run_.violations().empty()) {
       return;  // the rest would follow from that
     }
-    const std::string why = replica.may_start ? "" : obstacle(replica);
-    if (!why.empty() && (replica.service.role != Role::final || is_settled_)) {
+    const std::string why = replica.may_start ? "" : order_.obstacle(replica);
+    if (!why.empty() && (replica.service.role != Role::final || order_.is_settled())) {
       Words awaited;
       for (const auto& [service, condition] : replica.service.depends_on) {
         awaited.push_back(service);
@@ -306,39 +314,41 @@ void Scene::end() {
     }
   }
   for (Replica& replica : replicas_) {
-    const bool matters = !is_settling_ && replica.service.role == Role::server && !replica.code;
-    if (const std::string why = matters ? obstacle(replica, Condition::healthy) : "";
+    const bool matters =
+        !order_.is_settling() && replica.service.role == Role::server && !replica.code;
+    if (const std::string why = matters ? order_.obstacle(replica, Condition::healthy) : "";
         !why.empty() && run_.violations().empty()) {
       report(kAllRecover, failed_wait("the run still waits for " + why, {replica.service.name},
                                       run_, replicas_));
     }
   }
-  if (!have_ended(Role::final) && run_.violations().empty() && run_.world().aborts().empty()) {
+  if (!order_.have_ended(Role::final) && run_.violations().empty() &&
+      run_.world().aborts().empty()) {
     run_.violated(kAllStart, "`grace` is over before the final services have run");
   }
 }
 
-faults::Json Scene::files() const { return hashes_of(project_, opened_); }
+faults::Json Scene::files() const { return hashes_of(project_, containers_.opened_files()); }
 
 faults::Json Scene::notes() const {
   faults::Json notes;
   if (!reports_.first_failure.is_null()) {
     notes[kAssertionMember] = reports_.first_failure;
   }
-  if (!bank_watch_.double_payer().empty()) {
-    notes[kPayerMember] = bank_watch_.double_payer();
+  if (!containers_.bank_watch().double_payer().empty()) {
+    notes[kPayerMember] = containers_.bank_watch().double_payer();
   }
   return notes;
 }
 
 traces::BlindSpots Scene::review(const std::vector<calls::Call>& calls) {
   if (observed_ != nullptr) {
-    observed_->encrypted_links = database_tls_.encrypted();
-    observed_->needed_tls = database_tls_.needed(calls);
-    observed_->has_judged_a_charge = bank_watch_.has_judged_a_charge();
-    observed_->has_judged_all_charges = bank_watch_.has_judged_all_charges();
+    observed_->encrypted_links = containers_.database_tls().encrypted();
+    observed_->needed_tls = containers_.database_tls().needed(calls);
+    observed_->has_judged_a_charge = containers_.bank_watch().has_judged_a_charge();
+    observed_->has_judged_all_charges = containers_.bank_watch().has_judged_all_charges();
   }
-  traces::BlindSpots spots = bank_watch_.blind_spots();
+  traces::BlindSpots spots = containers_.bank_watch().blind_spots();
   traces::add(spots, undecoded_connections(replicas_, calls, start_up_ended_));
   traces::add(spots, spared_files(replicas_, run_));
   return spots;

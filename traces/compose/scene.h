@@ -1,13 +1,13 @@
-// One run of a project: it starts the services in their order, and judges how they end.
+// One run of a project: it starts and restarts the services, and judges how they end.
 #pragma once
 
-#include "traces/compose/bank_access.h"
-#include "traces/compose/bank_watch.h"
 #include "traces/compose/composer.h"
-#include "traces/compose/database_tls.h"
+#include "traces/compose/containers.h"
 #include "traces/compose/head_start.h"
+#include "traces/compose/observed.h"
 #include "traces/compose/replica.h"
 #include "traces/compose/reports.h"
+#include "traces/compose/start_order.h"
 #include "traces/trial/trial.h"
 
 namespace compose {
@@ -18,34 +18,8 @@ inline constexpr const char* kAllRecover = "every server recovers";
 
 class Scene final : public trial::Scene {
  public:
-  // What a run without faults tells about all others.
-  struct Observed {
-    std::optional<simnet::Time> setup = {}, first_client = {}, last_client = {};
-    std::string cannot_start = {};  // an error of the file
-    std::optional<trial::Violation> crash_loop = {};
-    Words failed_servers = {};  // that are not started again
-    std::set<std::string> assertions = {};
-    bool has_judged_a_charge = false;
-    bool has_judged_all_charges = false;
-    TlsLinks encrypted_links = {};
-    TlsLinks needed_tls = {};
-    std::string awaited = {};  // what a service has last waited for, in words
-    bool has_run_templates = false;
-    std::set<std::string> outside_names = {};  // that services have asked for
-    // Called when a server fails. `lines`: its last ones, if it is not started again.
-    std::function<void(const std::string& what, const std::string& lines)> on_failure;
-  };
-
-  // What that run has decided for the others.
-  struct Plan {
-    std::set<std::string> expected;  // situations
-    bool awaits_setup = false;       // faults begin with antithesis_setup
-    simnet::Time faults_from;        // otherwise
-    TlsLinks declined_tls = {};
-  };
-
   // `observed`: of this run; may be null. Ownership: all outlive it.
-  Scene(trial::Run& run, const Project& project, const Plan& plan, Observed* observed);
+  Scene(trial::Run& run, const Project& project, const ScenePlan& plan, Observed* observed);
 
   void start_up_ends() override;
   void seed_begins() override;
@@ -57,7 +31,6 @@ class Scene final : public trial::Scene {
   guests::Started* guest_of(const std::string& machine) override;
 
  private:
-  // scene.cc
   void add(const Service& service);
   void boot(Replica& replica);
   void start(Replica& replica);
@@ -70,40 +43,18 @@ class Scene final : public trial::Scene {
   void on_ended(Replica& replica, int code);
   void report(const std::string& property, Failure failure);
 
-  // scene_machines.cc
-  void set_addresses();
-  void set_names();
-  guests::Program program_of(Replica& replica);
-  void connect_container(const Replica& replica, guests::Program& program);
-
-  // scene_order.cc
-  void check_health(Replica& replica);
-  // Why the dependent must wait for this replica; empty: it need not.
-  std::string obstacle(Replica& replica, Condition condition);
-  std::string obstacle(const Replica& dependent);
-  bool have_ended(Role role) const;
-  void settle();
-  void update_soon();
-  void update();
-
   trial::Run& run_;
   const Project& project_;
-  const Plan& plan_;  // a shared start-up runs before it is known
+  const ScenePlan& plan_;  // a shared start-up runs before it is known
   Observed* const observed_;
   Reports reports_;
   HeadStart head_start_;
   Replicas replicas_;
-  BankAccess bank_access_;
-  BankWatch bank_watch_{run_};
-  DatabaseTls database_tls_{replicas_, plan_.declined_tls};
   QuietPeriods quiet_{run_};
-  Composer composer_{run_, replicas_, quiet_, [this] { update_soon(); }};
-  const std::shared_ptr<guests::SharedFolders> shared_folders_ = guests::make_shared_folders();
-  std::set<std::string> opened_;  // real files
+  Containers containers_;
+  Composer composer_{run_, replicas_, quiet_, [this] { order_.update_soon(); }};
+  StartOrder order_;
   simnet::Time start_up_ended_{};
-  bool is_calm_ = false;
-  bool is_settling_ = false;
-  bool is_settled_ = false;
 };
 
 }  // namespace compose

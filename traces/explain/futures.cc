@@ -1,17 +1,16 @@
 #include "traces/explain/futures.h"
 
 #include <algorithm>
-#include <deque>
 #include <memory>
 
+#include "traces/runs/queue.h"
 #include "traces/terminal/progress.h"
 
 namespace commands {
 
 std::vector<Moment> futures_of(const System& system, const traces::Trace& trace, std::int64_t count,
                                const Search& search) {
-  constexpr unsigned kFutures = 8;    // of one moment
-  constexpr unsigned kLimit_s = 600;  // of processor time, for one future
+  constexpr unsigned kFutures = 8;  // of one moment
   const std::int64_t last_s = trace.verdict.at_us / 1'000'000;
   // A start-up that seeds share has no other futures.
   const std::int64_t start_up_ms =
@@ -22,33 +21,30 @@ std::vector<Moment> futures_of(const System& system, const traces::Trace& trace,
        ++step) {
     moments.push_back({first_s + (last_s - first_s) * step / steps, 0, 0});
   }
-  std::deque<std::pair<std::unique_ptr<traces::Apart>, Moment*>> running;
-  const auto finish_until = [&](std::size_t left) {
-    for (; running.size() > left; running.pop_front()) {
-      const auto& [run, moment] = running.front();
-      const std::string text = run->wait().value_or("");
-      ++moment->tried;
-      moment->failed +=
-          !text.empty() && same_failure(system.parse(text).verdict, trace.verdict) ? 1 : 0;
-    }
-  };
   terminal::ProgressLine line(false);
   // All moments get their first future, then their second one, so that a stop leaves no gap.
-  const std::size_t runs = kFutures * moments.size();
+  const std::size_t all = kFutures * moments.size();
   Budget budget(search, trace);
-  for (std::size_t i = 0; i < runs && !budget.is_over(); ++i) {
+  const auto next = [&]() -> std::optional<runs::Recipe> {
+    const std::uint64_t i = budget.runs();
+    if (i == all || budget.is_over()) {
+      return std::nullopt;
+    }
     budget.count(1);
-    line.show(i, runs, "other futures");
-    finish_until(budget.jobs() - 1);
-    Moment& moment = moments[i % moments.size()];
+    line.show(i, all, "other futures");
     const traces::RunHow how{
         .stop_when_unsafe = trace.verdict.outcome == traces::Outcome::safety_violated,
-        .turn_at_s = moment.at_s,
+        .turn_at_s = moments[i % moments.size()].at_s,
         .future = i / moments.size() + 1};
-    running.emplace_back(std::make_unique<traces::Apart>(system.run_of(trace, how), kLimit_s),
-                         &moment);
-  }
-  finish_until(0);
+    return runs::Replay{.trace = trace, .how = how};
+  };
+  const auto take = [&](const runs::Run& run) {
+    Moment& moment = moments[run.number % moments.size()];
+    ++moment.tried;
+    moment.failed += run.trace && same_failure(run.trace->verdict, trace.verdict) ? 1 : 0;
+    return true;
+  };
+  runs::Queue(system, {.jobs = budget.jobs()}).run(next, take);
   std::erase_if(moments, [](const Moment& moment) { return moment.tried == 0; });
   return moments;
 }

@@ -4,15 +4,15 @@
 
 #include "traces/commands/explanation.h"
 #include "traces/explain/timeline.h"
+#include "traces/runs/recipe.h"
 #include "traces/search/orders/order.h"
-#include "traces/search/stored/retry.h"
 
 namespace commands {
 
 std::optional<PassingRun> nearest_passing_run(
     const System& system, const traces::Trace& trace,
     const std::optional<std::vector<traces::Verdict>>& without) {
-  if (!is_failure(trace.verdict)) {
+  if (!runs::is_failure(trace.verdict)) {
     return std::nullopt;
   }
   traces::Trace recipe = trace;

@@ -50,8 +50,7 @@ Fuzzer::Fuzzer(const FuzzerOptions& options, Subject subject, Campaign& campaign
       campaign_(campaign),
       around_(std::move(around)),
       started_us_(around_.clock()),
-      aiming_(subject.aiming),
-      runs_(subject, options.pool, around_.clock) {
+      subject_(std::move(subject)) {
   if (options.search != SearchMode::seeds) {
     Campaign::Searched before = campaign_.begin_search(std::string(to_string(options.search)));
     suspects_.assign(before.suspects.begin(), before.suspects.end());
@@ -60,10 +59,15 @@ Fuzzer::Fuzzer(const FuzzerOptions& options, Subject subject, Campaign& campaign
     const bool is_aimed = options.search == SearchMode::aimed;
     const SearchMode mode = is_aimed ? SearchMode::guided : options.search;
     guide_.emplace(Guide::Options{mode, seed, schedule.repeat_percent, before.spent_us,
-                                  subject.forks},
+                                  subject_.forks},
                    std::move(before.corpora), std::move(before.earlier));
-    if (is_aimed && aiming_) {
-      rounds_ = std::make_shared<AimedRounds>(*aiming_, schedule, campaign_);
+    if (is_aimed && subject_.aiming) {
+      const std::uint64_t first_seed = subject_.aiming->is_beside_seeds ? schedule.seed_base : 1;
+      rounds_ = std::make_shared<AimedRounds>(
+          *subject_.aiming,
+          AimedRounds::Options{
+              .share = {.shard = schedule.shard, .shards = schedule.shards, .first_seed = first_seed},
+              .recall = std::bind_front(&Campaign::seen_in_aimed_run, &campaign_)});
     }
   }
 }
@@ -80,10 +84,21 @@ void Fuzzer::add_failed_run(const Result& result) {
 // A fork may fail after the last run has started. Suspects are still run then, until one fails; the
 // others wait for the next campaign.
 void Fuzzer::run() {
-  do {
-    runs_.make([this] { return next(); }, [this](const Done& done) { take(done); },
-               [this] { return goes_on(); });
-  } while ((has_suspects() || waits_for_round_) && !is_stopped());
+  runs::Queue::Options options = runs::options_from(options_.pool, around_.clock);
+  options.keeps_order = false;
+  runs::Queue queue(subject_, options);
+  const auto take_run = [this](const runs::Run& run) {
+    take(run.done);
+    if (run.done.first.task.aimed) {
+      rounds_->learn(run);
+    }
+    return true;
+  };
+  queue.run([this]() -> std::optional<runs::Recipe> { return next(); }, take_run,
+            [this] { return goes_on(); });
+  for (const runs::Run& run : queue.leftovers()) {
+    take_run(run);
+  }
   if (rounds_) {
     end_aiming();
   }
@@ -103,7 +118,7 @@ bool Fuzzer::may_aim() const {
     return false;
   }
   const std::optional<std::uint64_t> most = Schedule(options_.schedule).count();
-  if (aiming_->is_beside_seeds) {
+  if (subject_.aiming->is_beside_seeds) {
     return !time_is_over() && (!most || totals_.started < *most) &&
            aimed_events_ <= other_events_;
   }
@@ -112,7 +127,7 @@ bool Fuzzer::may_aim() const {
 }
 
 std::optional<Task> Fuzzer::next_aimed() {
-  std::optional<Task> task = may_aim() ? rounds_->next() : std::nullopt;
+  std::optional<Task> task = may_aim() ? rounds_->next_task() : std::nullopt;
   if (task) {
     task->compared = chosen_for_repeat(0, ++totals_.started, options_.schedule.repeat_percent);
     totals_.aimed = std::make_shared<aim::Coverage>(rounds_->counts());
@@ -154,9 +169,8 @@ std::optional<Task> Fuzzer::next() {
   if (std::optional<Task> aimed = next_aimed()) {
     return aimed;
   }
-  waits_for_round_ = may_aim() && !aiming_->is_beside_seeds;
-  if (waits_for_round_) {
-    return std::nullopt;
+  if (may_aim() && !subject_.aiming->is_beside_seeds) {
+    return std::nullopt;  // until the round has ended
   }
   if (has_suspects()) {
     Task suspect = std::move(suspects_.front());
@@ -189,7 +203,9 @@ void Fuzzer::take(const Done& done) {
   }
   if (done.first.task.aimed) {
     count_aimed(done);
-    rounds_->take(done);
+    if (done.complete()) {
+      campaign_.add_aimed_run(done.first.task, done.first.result ? done.first.result->more : "");
+    }
     return;
   }
   if (const std::optional<Result>& result = done.first.result) {

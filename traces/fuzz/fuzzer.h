@@ -107,12 +107,10 @@ class Fuzzer {
   Campaign& campaign_;
   const Surroundings around_;
   const std::int64_t started_us_;
-  const std::shared_ptr<const Aiming> aiming_;
   std::shared_ptr<AimedRounds> rounds_;  // null: the search is not aimed
-  bool waits_for_round_ = false;
   std::uint64_t aimed_events_ = 0;
   std::uint64_t other_events_ = 0;
-  Runs runs_;
+  const Subject subject_;
   Totals totals_;
   std::int64_t flushed_us_ = 0;
   std::optional<Guide> guide_;  // null: plain seeds

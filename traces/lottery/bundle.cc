@@ -28,7 +28,7 @@ void add_operator_commands(CLI::App& program, Action& action) {
 }  // namespace
 
 std::shared_ptr<const commands::Bundled> bundled_lottery(const std::string& called_as) {
-  const std::shared_ptr<commands::System> system = lottery_system(called_as);
+  const std::shared_ptr<runs::System> system = lottery_system(called_as);
   const auto lottery = std::make_shared<commands::Bundled>();
   lottery->prover = lottery_prover(*system);
   lottery->choose = [system, prover = lottery->prover](const std::string& program) {

@@ -10,12 +10,12 @@
 namespace cli {
 
 // `called_as` is argv[0], which reports use in command lines that people can copy.
-std::unique_ptr<commands::System> lottery_system(const std::string& called_as);
+std::unique_ptr<runs::System> lottery_system(const std::string& called_as);
 
 // The hooks of commands::Chosen. Ownership: `system` outlives the results.
 commands::Replayed replay_and_print(const commands::System& system, const traces::Trace& trace,
                                     const std::string& file, const commands::Shown& shown);
-std::shared_ptr<commands::Prover> lottery_prover(const commands::System& system);
+std::shared_ptr<commands::Prover> lottery_prover(const runs::System& system);
 
 void add_run(CLI::App& program, const std::shared_ptr<const commands::System>& system,
              Action& action);

@@ -20,7 +20,9 @@
 namespace cli {
 namespace {
 
-std::string trace_of_run(const Recipe& recipe, const traces::RunHow& run) {
+runs::Played play_again(const runs::Replay& replay) {
+  const Recipe recipe = recipe_of(replay.trace, "recipe", "").recipe(replay.trace.seed);
+  const traces::RunHow& run = replay.how;
   const simnet::Time turn_at{std::chrono::seconds(run.turn_at_s)};
   Playing how;
   how.heeds_interrupts = run.heeds_interrupts;
@@ -39,10 +41,19 @@ std::string trace_of_run(const Recipe& recipe, const traces::RunHow& run) {
     universe.turn(progress.now >= turn_at ? run.future : 0);
     return !(run.stop_when_unsafe && progress.unsafe);
   };
-  return to_text(trace_of(recipe, play(recipe, how).report));
+  how.targets = replay.watched.get();
+  how.sees_until = simnet::Time(std::chrono::seconds(recipe.scenario.duration_s));
+  Played played = play(recipe, how);
+  return {.trace = trace_of(recipe, played.report),
+          .counted = counted_of(played.report),
+          .seen = replay.watched ? std::optional(std::move(played.seen)) : std::nullopt};
 }
 
-struct Lottery final : commands::System {
+// It tells its runs in retold(), which also knows what its tasks wait for, and has its own search
+// of orders. So play() ignores Replay::tells and Replay::steering.
+struct Lottery final : runs::System {
+  std::shared_ptr<const Universes> universes;  // null: select() has not chosen its scenarios
+
   RunOptions loaded(const std::string& scenario) const {
     RunOptions options;
     options.scenario = properties::load_scenario(scenario);
@@ -74,21 +85,36 @@ struct Lottery final : commands::System {
   std::string content_of(const std::string& scenario) const override {
     return story::dumped(to_json(loaded(scenario).scenario));
   }
-  fuzz::Subject subject(const std::vector<std::string>& chosen) const override {
+  std::shared_ptr<const runs::System> select(const runs::Selection& selection) const override {
     std::vector<RunOptions> all;
-    for (const std::string& scenario : chosen) {
-      all.push_back(loaded(scenario));
+    for (const std::string& scenario : selection.scenarios) {
+      RunOptions& options = all.emplace_back();
+      options.scenario_name = scenario;
+      options.no_faults = selection.has_no_faults;
+      options.workload_file = selection.workload_file;
+      options.range = SeedRange();  // so that each seed of a mixed scenario draws its own
+      options.read_files();
+      options.plan = selection.plan ? selection.plan : options.plan;
     }
-    return universe_subject(all, program);
+    const auto selected = std::make_shared<Lottery>(*this);
+    selected->universes = std::make_shared<Universes>(std::move(all));
+    selected->aiming = selected->universes->aiming();
+    selected->worker_command = {program, kWorkerCommand};
+    return selected;
+  }
+  traces::Trace draw(const fuzz::Task& task) const override { return universes->draw(task); }
+  runs::PlayedSeed play_seed(const fuzz::Task& task, bool) const override {
+    return universes->play(task);
+  }
+  std::string request_for(const fuzz::Task& task) const override {
+    return universes->request_for(task);
   }
   bool prefers_to_aim(const std::string& name) const override {
     const properties::Scenario scenario = loaded(name).scenario;
     return scenario.is_mixed || scenario.scene;
   }
-  std::function<std::string()> run_of(const traces::Trace& trace,
-                                      const traces::RunHow& how) const override {
-    return std::bind_front(trace_of_run, recipe_of(trace, "recipe", "").recipe(trace.seed), how);
-  }
+  runs::Played play(const runs::Replay& replay) const override { return play_again(replay); }
+  faults::Json present_hosts() const override { return {}; }
   std::optional<std::string> retold(const traces::Trace& trace, const std::string& file,
                                     const commands::Retelling& write) const override {
     std::optional<commands::Retold> run = story_of(trace, file, program);
@@ -154,8 +180,8 @@ struct Lottery final : commands::System {
   std::optional<std::string> parting(const terminal::TraceFile& a,
                                      const terminal::TraceFile& b) const override {
     const auto again = [this](const terminal::TraceFile& file, const char* shown_as) {
-      return play(recipe_of(file.trace, file.name, program).recipe(file.trace.seed),
-                  {.shown_as = shown_as, .records = true});
+      return cli::play(recipe_of(file.trace, file.name, program).recipe(file.trace.seed),
+                       {.shown_as = shown_as, .records = true});
     };
     const Played first = again(a, "A, ");
     const Played second = again(b, "B, ");
@@ -165,7 +191,7 @@ struct Lottery final : commands::System {
 
 }  // namespace
 
-std::unique_ptr<commands::System> lottery_system(const std::string& called_as) {
+std::unique_ptr<runs::System> lottery_system(const std::string& called_as) {
   auto system = std::make_unique<Lottery>();
   system->name = "drawproof";
   system->program = called_as;
@@ -173,7 +199,8 @@ std::unique_ptr<commands::System> lottery_system(const std::string& called_as) {
   system->commit = commit();
   system->reader = read_scenario;
   system->scenarios = {"mixed"};
-  system->may_fork = true;
+  system->is_trial = false;
+  system->may_fork = system->plays_forks = true;
   system->can_aim = true;
   return system;
 }

@@ -12,7 +12,6 @@
 #include "traces/lottery/run_tally.h"
 #include "traces/lottery/trace_of.h"
 #include "traces/runs/forks.h"
-#include "traces/search/aimed/rounds.h"
 #include "traces/search/seeds/sweep.h"
 #include "traces/story/json.h"
 #include "traces/version.h"
@@ -24,17 +23,7 @@ namespace {
 using properties::Report;
 
 fuzz::Result result_of(const Recipe& recipe, const Report& report, bool compared) {
-  commands::Counted counted{report.events, traces::microseconds(report.end), report.faults,
-                            {report.probes.begin(), report.probes.end()}, {},
-                            checkpoints_of(report)};
-  for (const properties::PropertyResult& each : report.properties) {
-    if (!each.violations.empty()) {
-      counted.violated.push_back(each.id);
-    } else if (!each.applies || each.checks == 0) {
-      counted.idle.insert(each.id);
-    }
-  }
-  return commands::result_of(verdict_of(report), std::move(counted), compared,
+  return commands::result_of(verdict_of(report), counted_of(report), compared,
                              [&] { return trace_of(recipe, report); });
 }
 
@@ -83,7 +72,7 @@ fuzz::Result run_forks(Recipe recipe, const fuzz::Task& task) {
 }
 
 // Only the faults of the search count for it, not the scenario's own.
-fuzz::Result run_aimed(const properties::Scenario& scene, const fuzz::Task& task,
+runs::PlayedSeed run_aimed(const properties::Scenario& scene, const fuzz::Task& task,
                        const faults::Plan& aimed) {
   const Recipe recipe = aimed_recipe(scene, task.seed, aimed);
   const aim::Targets targets = targets_of(scene, Sites::all);
@@ -99,25 +88,35 @@ fuzz::Result run_aimed(const properties::Scenario& scene, const fuzz::Task& task
       played.seen.outcomes.push_back(outcomes[i]);
     }
   }
-  fuzz::Result result = result_of(recipe, played.report, task.compared);
-  result.more = aim::to_text(played.seen);
-  return result;
+  return {result_of(recipe, played.report, task.compared), std::move(played.seen)};
 }
 
-std::string dead_trace(const Recipe& recipe, const std::string& message) {
+// It has no workload, so the seed draws that.
+traces::Trace drawn_trace(const Recipe& recipe) {
   traces::Trace trace;
   trace.made_by = {version(), commit()};
   trace.scenario = properties::to_json(recipe.scenario);
   trace.seed = recipe.seed;
   trace.plan = recipe.plan;
   trace.tape = recipe.tape;
-  trace.verdict.outcome = traces::Outcome::aborted;
-  trace.verdict.message = traces::legible(message);
-  trace.verdict.whole = false;
-  return traces::to_text(trace);
+  return trace;
 }
 
 }  // namespace
+
+commands::Counted counted_of(const Report& report) {
+  commands::Counted counted{report.events, traces::microseconds(report.end), report.faults,
+                            {report.probes.begin(), report.probes.end()}, {},
+                            checkpoints_of(report)};
+  for (const properties::PropertyResult& each : report.properties) {
+    if (!each.violations.empty()) {
+      counted.violated.push_back(each.id);
+    } else if (!each.applies || each.checks == 0) {
+      counted.idle.insert(each.id);
+    }
+  }
+  return counted;
+}
 
 void prepare_workers() {
   simnet::set_up_sqlite();
@@ -152,41 +151,37 @@ fuzz::Result run_universe(const RunOptions& options, const fuzz::Task& task) {
   return result;
 }
 
-fuzz::Subject universe_subject(const std::vector<RunOptions>& scenarios,
-                               const std::string& program) {
+Universes::Universes(std::vector<RunOptions> scenarios) : scenarios_(std::move(scenarios)) {
   prepare_workers();
-  std::vector<properties::Scenario> scenes;
   fuzz::Aiming aiming{.scenes = {}, .is_beside_seeds = true};
-  for (std::size_t i = 0; i < scenarios.size(); ++i) {
-    for (properties::Scenario& scene : scenes_of(scenarios[i].scenario)) {
+  for (std::size_t i = 0; i < scenarios_.size(); ++i) {
+    for (properties::Scenario& scene : scenes_of(scenarios_[i].scenario)) {
       aiming.scenes.emplace_back(targets_of(scene, Sites::all)).scenario = i;
-      scenes.push_back(std::move(scene));
+      scenes_.push_back(std::move(scene));
     }
   }
-  fuzz::Subject subject;
-  subject.aiming = std::make_shared<fuzz::Aiming>(std::move(aiming));
-  subject.run = [scenarios, scenes](const fuzz::Task& task) {
-    return task.aimed ? run_aimed(scenes[task.scene], task, *task.aimed)
-                      : run_universe(scenarios[task.scenario], task);
-  };
-  subject.program = {program, kWorkerCommand};
-  subject.request = [scenarios, scenes](const fuzz::Task& task) {
-    if (task.aimed) {
-      return story::dumped({{"scenario", to_json(scenes[task.scene])},
-                            {"seed", task.seed},
-                            {"aimed", to_json(*task.aimed)}});
-    }
-    return story::dumped({{"scenario", to_json(scenarios[task.scenario].scenario)},
+  aiming_ = std::make_shared<fuzz::Aiming>(std::move(aiming));
+}
+
+traces::Trace Universes::draw(const fuzz::Task& task) const {
+  return drawn_trace(task.aimed ? aimed_recipe(scenes_[task.scene], task.seed, *task.aimed)
+                                : recipe_of_task(scenarios_[task.scenario], task));
+}
+
+runs::PlayedSeed Universes::play(const fuzz::Task& task) const {
+  return task.aimed ? run_aimed(scenes_[task.scene], task, *task.aimed)
+                    : runs::PlayedSeed{run_universe(scenarios_[task.scenario], task)};
+}
+
+std::string Universes::request_for(const fuzz::Task& task) const {
+  if (task.aimed) {
+    return story::dumped({{"scenario", to_json(scenes_[task.scene])},
                           {"seed", task.seed},
-                          {"branch", fuzz::branch_text(task.branch)}});
-  };
-  subject.forks = true;
-  subject.trace_of_dead = [scenarios, scenes](const fuzz::Task& task, const std::string& message) {
-    return dead_trace(task.aimed ? aimed_recipe(scenes[task.scene], task.seed, *task.aimed)
-                                 : recipe_of_task(scenarios[task.scenario], task),
-                      message);
-  };
-  return subject;
+                          {"aimed", to_json(*task.aimed)}});
+  }
+  return story::dumped({{"scenario", to_json(scenarios_[task.scenario].scenario)},
+                        {"seed", task.seed},
+                        {"branch", fuzz::branch_text(task.branch)}});
 }
 
 void serve_universe() {
@@ -199,7 +194,8 @@ void serve_universe() {
     if (fields.has("aimed")) {
       return run_aimed(options.scenario, task,
                        faults::plan_from_json(fields.object("aimed"), "request",
-                                              options.scenario.plan_names()));
+                                              options.scenario.plan_names()))
+          .result;
     }
     const std::optional<fuzz::Branch> branch =
         fields.has("branch") ? fuzz::branch_from_text(fields.text("branch")) : fuzz::Branch();
@@ -214,7 +210,11 @@ void serve_universe() {
 
 std::string trace_of_dead(const RunOptions& options, std::uint64_t seed,
                           const std::string& message) {
-  return dead_trace({options.scenario_for(seed), seed, options.plan_for(seed), {}}, message);
+  traces::Trace trace = drawn_trace({options.scenario_for(seed), seed, options.plan_for(seed), {}});
+  trace.verdict.outcome = traces::Outcome::aborted;
+  trace.verdict.message = traces::legible(message);
+  trace.verdict.whole = false;
+  return traces::to_text(trace);
 }
 
 }  // namespace cli

@@ -3,10 +3,12 @@
 #include <algorithm>
 #include <tuple>
 
+#include "traces/runs/processes/workers.h"
 #include "traces/story/call_rows.h"
 #include "traces/story/json.h"
 #include "traces/story/words.h"
 #include "traces/terminal/difference.h"
+#include "traces/terminal/interrupt.h"
 #include "traces/text.h"
 #include "traces/writer.h"
 
@@ -92,11 +94,10 @@ Rerun unpacked(const System& system, const faults::Json& json) {
 }
 
 std::optional<Rerun> run_apart(const System& system, const traces::Trace& trace, bool with_calls) {
-  constexpr unsigned kLimit_s = 600;  // of processor time
   const auto work = [&] {
     return system.retold(trace, "trace", std::bind_front(packed, with_calls)).value_or("");
   };
-  const std::string text = traces::Apart(work, kLimit_s).wait().value_or("");
+  const std::string text = runs::answer_to({.work = work}, terminal::interrupted).value_or("");
   if (text.empty()) {
     return std::nullopt;
   }

@@ -1,4 +1,5 @@
-// Makes runs in a pool of processes, some of them twice, and hands over what came of each.
+// Released: makes runs in a pool of processes, some of them twice, and hands over what came of
+// each. Runs adapts to queue.h.
 #pragma once
 
 #include <functional>
@@ -28,7 +29,7 @@ std::vector<Failure> failures_of(const Done& done);
 class Runs {
  public:
   Runs(Subject subject, const PoolOptions& options, Clock clock)
-      : pool_(std::move(subject), options, std::move(clock)) {}
+      : subject_(std::move(subject)), options_(options), clock_(std::move(clock)) {}
 
   // Makes a run for each task of `next`, until that returns null. Runs end in any order. `go_on` is
   // called several times a second; false kills the runs that are under way. Errors:
@@ -42,14 +43,9 @@ class Runs {
              const std::function<void(const Done&)>& take, const std::function<bool()>& go_on);
 
  private:
-  void start(const std::function<std::optional<Task>()>& next);
-  void end(Ending ending, const std::function<void(Done)>& take);
-
-  Pool pool_;
-  bool more_ = true;           // `next` has not returned null
-  std::vector<Task> seconds_;  // they start before any new run
-  // By scenario, seed and branch.
-  std::multimap<std::tuple<std::size_t, std::uint64_t, std::string>, Ending> firsts_;
+  const Subject subject_;
+  const PoolOptions options_;
+  const Clock clock_;
 };
 
 }  // namespace fuzz

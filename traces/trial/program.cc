@@ -2,8 +2,7 @@
 
 #include "traces/commands/one_system.h"
 #include "traces/trial/print_run.h"
-#include "traces/trial/runner.h"
-#include "traces/trial/trial_system.h"
+#include "traces/trial/setup_of.h"
 
 namespace trial {
 
@@ -12,10 +11,10 @@ int show(const Trial& trial, Play how, const Shown& shown) {
 }
 
 int run_program(int count, char** arguments, const Trial& trial) {
-  const auto system = system_of(trial, count > 0 ? arguments[0] : trial.name);
+  const std::shared_ptr<SetupSystem> system = own_system_of(trial, count > 0 ? arguments[0] : trial.name);
   const std::string about =
       trial.about.empty() ? "Tries " + trial.name + " in the simulation" : trial.about;
-  return commands::run_program_of(*system, hooks_of(trial, *system), about, count, arguments);
+  return commands::run_program_of(*system, commands::chosen_of(system), about, count, arguments);
 }
 
 }  // namespace trial

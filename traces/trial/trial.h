@@ -23,7 +23,7 @@
 #include "faults/input.h"
 #include "faults/plan.h"
 #include "simnet/random.h"
-#include "traces/fuzz/evidence.h"
+#include "traces/blind_spot.h"
 #include "traces/story/story.h"
 #include "traces/trace.h"
 #include "traces/trial/run.h"
@@ -83,7 +83,7 @@ struct Sometimes {
 
 class Boots;
 
-// Where a trial comes from that `drawproof` has read from files.
+// Released: where a trial comes from that a program has read from files. setup_of.h adapts it.
 struct Source {
   faults::Json noted;   // in the scenario of its traces, under the name `member`
   std::string file;     // the main one
@@ -108,7 +108,6 @@ struct Source {
   std::string regressions = {};   // the folder whose traces a sweep replays first, by default
   // Where reports place a finding. `trace`: its trace; null: it has none.
   std::function<fuzz::SourcePlace(const fuzz::FindingView&, const traces::Trace* trace)> place_of = {};
-  fuzz::Evidence evidence = {};  // `checks` and `warnings` are added to it
 };
 
 struct Trial {

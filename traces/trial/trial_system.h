@@ -6,9 +6,6 @@
 
 namespace trial {
 
-// What is known before any search.
-fuzz::Evidence evidence_of(const Trial& trial);
-
 // Ownership: the trial outlives it.
 std::unique_ptr<commands::System> system_of(const Trial& trial, const std::string& called_as);
 

@@ -27,8 +27,8 @@ TEST_F(SystemChoice, AComposeFileMayFollowAnyOption) {
   expect({"fuzz", "--runs", "1", "--scenario", "compose.yaml"}, 0, {"fuzz  shop"});
   expect({"fuzz", "--runs", "1", "--scenario", "shop", "compose.yaml"}, 0, {"fuzz  shop"});
   expect({"prove", "--memory", "100", "compose.yaml", "--shard", "0/100"}, 0);
-  expect({"prove", "compose.yaml", "--only", "calls", "--shard", "0/2"}, 2,
-         {"--only: expected faults or orders"});
+  expect({"prove", "compose.yaml", "--only", "calls", "--lasts", "1s"}, 2,
+         {"each fault has its own length"});
   expect({"prove", "compose.yaml", "--buyers", "2"}, 2, {"--buyers: it is only for the lottery"});
 }
 

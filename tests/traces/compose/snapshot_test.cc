@@ -10,7 +10,6 @@
 #include "traces/runs/processes/replays.h"
 #include "traces/text.h"
 #include "traces/trial/play.h"
-#include "traces/trial/trial_system.h"
 #include "traces/writer.h"
 
 namespace compose_command_test {
@@ -181,11 +180,10 @@ TEST_F(Snapshots, ARunGoesOnFromAnyMomentWithItsDigest) {
   top_ = "x-drawproof: {faults: []}\n";
   const faults::Json saved = trace_of("1");
   const auto nothing = [](const std::string&) { return std::optional<std::string>(); };
-  const trial::Trial trial = compose::trial_for_trace({.file = folder_.file("compose.yaml"),
-                                                       .called_as = "drawproof",
-                                                       .environment = nothing,
-                                                       .scenario = saved.at("scenario")});
-  const auto system = trial::system_of(trial, "drawproof");
+  const auto system = compose::system_for_trace({.file = folder_.file("compose.yaml"),
+                                                 .called_as = "drawproof",
+                                                 .environment = nothing,
+                                                 .scenario = saved.at("scenario")});
   const traces::Trace trace = system->read(folder_.file("trace.json"));
   system->prepare_runs_of(trace);
   for (const std::uint64_t memory_bytes : {UINT64_MAX, std::uint64_t{1}}) {

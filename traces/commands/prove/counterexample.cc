@@ -7,12 +7,15 @@
 
 namespace commands {
 
-void add_counterexample(const System& system, const Proving& how, const Counterexample& found,
-                        Proof& proof) {
-  const auto& [recipe, when, kind] = found;
+Proof with_counterexample(const System& system, const Proving& how, search::Searched searched) {
+  Proof proof = std::move(searched.proof);
+  if (!searched.counterexample) {
+    return proof;
+  }
+  const auto& [recipe, when, kind, bounds] = *searched.counterexample;
   const std::optional<traces::Trace> trace = run_again(system, recipe, {});
   if (how.stops(proof) && proof.code == kInterrupted) {
-    return;
+    return proof;
   }
   const traces::Verdict verdict = trace.value_or(recipe).verdict;
   const bool repeats = !trace || verdict.outcome != traces::Outcome::holds;
@@ -27,11 +30,12 @@ void add_counterexample(const System& system, const Proving& how, const Countere
   const std::string folder = how.findings + "/prove";
   make_folder(folder, "--findings");
   proof.file = fmt::format("{}/{}-{}.json", folder, kind,
-                           traces::hex(simnet::hash_bytes(proof.bounds + when)).substr(0, 8));
+                           traces::hex(simnet::hash_bytes(bounds + when)).substr(0, 8));
   traces::save(trace.value_or(recipe), proof.file, true, "--findings");
   proof.explanation = trace && repeats ? explained(system, *trace, proof.file) : "";
   proof.explanation += fmt::format("Replay         {} replay {}\n",
                                    commands::quoted(system.program), commands::quoted(proof.file));
+  return proof;
 }
 
 }  // namespace commands

@@ -2,17 +2,12 @@
 #pragma once
 
 #include "traces/commands/prove/prover.h"
+#include "traces/search/searched.h"
 
 namespace commands {
 
-struct Counterexample {
-  const traces::Trace& recipe;
-  std::string when;  // such as "without any fault"
-  std::string kind;  // with which the name of its file begins
-};
-
-// Makes the run again from its start, as `replay` will, and saves and explains its trace.
-void add_counterexample(const System& system, const Proving& how, const Counterexample& found,
-                        Proof& proof);
+// If there is a counterexample, it makes that run again from its start, as `replay` will, and saves
+// and explains its trace.
+Proof with_counterexample(const System& system, const Proving& how, search::Searched searched);
 
 }  // namespace commands

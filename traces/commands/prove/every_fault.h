@@ -1,5 +1,5 @@
-// Runs a system once for each fault that its run without faults has room for (moments.h), or for
-// each pair. It ends at the first failure, which does not depend on the number of jobs.
+// Released: runs a system once for each single fault, or for each pair, and explains the first
+// failure. It adapts to traces/search/faults/every_fault.h.
 #pragma once
 
 #include "traces/commands/prove/prover.h"

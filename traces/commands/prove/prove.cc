@@ -77,15 +77,32 @@ void refuse_faults_in_vain(const CLI::App& command, const ProveOptions& options,
 }
 
 // It is a counterexample, whatever a search would find.
-Proof proof_of_first_run(const System& system, const Proving& how) {
-  Proof proof{.title = "the first run",
-              .bounds = "seed 1, without faults",
-              .bounds_json = {{"seed", 1}, {"faults", 0}}};
-  const traces::Trace trace =
-      system.parse(fuzz::result_from_text(system.failed_run).value_or(fuzz::Result()).trace);
-  add_counterexample(system, how, {.recipe = trace, .when = "without any fault", .kind = "first"},
-                     proof);
-  return proof;
+Proof proof_of_first_run(const System& system, const Proving& how, const fuzz::Result& failed) {
+  const Proof proof{.title = "the first run",
+                    .bounds = "seed 1, without faults",
+                    .bounds_json = {{"seed", 1}, {"faults", 0}}};
+  const search::Counterexample found{.recipe = system.parse(failed.trace),
+                                     .when = "without any fault",
+                                     .kind = "first",
+                                     .bounds = proof.bounds};
+  return with_counterexample(system, how, {.proof = proof, .counterexample = found});
+}
+
+// A system with other conventions has a prover of its own, which decides that.
+void refuse_missing_search(const System& system, const std::string& only) {
+  const runs::System* const own = runs::as_own(system);
+  std::vector<std::string> offered{"faults"};
+  if (own == nullptr ? system.can_aim : own->has_orders) {
+    offered.emplace_back("orders");
+  }
+  if (system.can_aim) {
+    offered.emplace_back("calls");
+  }
+  if (system.is_trial && !only.empty() && std::ranges::count(offered, only) == 0) {
+    throw faults::InputError(
+        fmt::format("--only: expected {}, because this system has no search of {}",
+                    fmt::join(offered, " or "), only));
+  }
 }
 
 int prove(const System& system, Prover& prover, const ProveOptions& options) {
@@ -112,8 +129,9 @@ int prove(const System& system, Prover& prover, const ProveOptions& options) {
     }
   }
   std::vector<std::function<Proof()>> searches;
-  if (!system.failed_run.empty()) {
-    searches.emplace_back([&] { return proof_of_first_run(system, how); });
+  if (const std::optional<fuzz::Result> failed = runs::failed_run_of(system)) {
+    searches.emplace_back(
+        [&, result = *failed] { return proof_of_first_run(system, how, result); });
   } else if (has("orders")) {
     searches = prover.orders(how);
   }
@@ -124,11 +142,7 @@ int prove(const System& system, Prover& prover, const ProveOptions& options) {
       });
     }
   }
-  if (system.is_trial && !has("faults") && !(system.can_aim && has("orders"))) {
-    throw faults::InputError(
-        fmt::format("--only: expected faults{}, because this system has no search of {}",
-                    system.can_aim ? " or orders" : "", options.only));
-  }
+  refuse_missing_search(system, options.only);
   if (searches.empty() && how.shard.count == 1) {
     throw faults::InputError("prove: these options leave nothing to search");
   }
@@ -137,7 +151,7 @@ int prove(const System& system, Prover& prover, const ProveOptions& options) {
   for (const std::function<Proof()>& search : searches) {
     const std::string title = proofs.all.empty() ? "" : proofs.all.back().title;
     Proof& proof = proofs.all.emplace_back(search());
-    traces::add(proof.blind_spots, system.evidence.blind_spots);
+    traces::add(proof.blind_spots, runs::evidence_of(system).blind_spots);
     if (!options.json) {
       traces::say("{}", line_of(proof, proof.title != title).substr(title.empty() ? 1 : 0));
       (void)std::fflush(stdout);
@@ -175,7 +189,7 @@ CLI::App& prove_command(CLI::App& program, const Choose& choose, const std::stri
   };
   add("--only", options->only,
       "Search only the orders of events, or only the faults at each message and task. Or\nsearch "
-      "the faults that are aimed at the calls of scenes, which is no part of the default")
+      "the faults that are aimed at calls, which is no part of the default")
       ->check(CLI::IsMember({"orders", "faults", "calls"}));
   add("--faults", options->faults,
       "1: every single fault. 2: then every pair of faults along the paths of the users'\n"
@@ -202,6 +216,9 @@ CLI::App& prove_command(CLI::App& program, const Choose& choose, const std::stri
     options->orders = order_bounds_in(command);
     // The seed also decides which requests the clients of a Compose file send.
     refuse_faults_in_vain(command, *options, "--seed");
+    if (options->only == "calls" && command.count("--lasts") != 0) {
+      throw faults::InputError("--lasts: with --only calls, each fault has its own length");
+    }
     Chosen chosen = choose({.need = Need::new_runs});
     if (!chosen.system->is_trial) {
       refuse_faults_in_vain(command, *options, "");

@@ -1,4 +1,5 @@
-// What `prove` needs to know of a system, and the command itself.
+// What `prove` needs to know of a system, and the command itself. Prover is released;
+// system_prover.h adapts any system to it.
 #pragma once
 
 #include <cstdint>

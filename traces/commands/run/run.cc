@@ -2,6 +2,7 @@
 
 #include "traces/commands/budget.h"
 #include "traces/commands/words.h"
+#include "traces/runs/processes/hang_limit.h"
 #include "traces/text.h"
 #include "traces/writer.h"
 
@@ -72,8 +73,19 @@ void check_run_options(const RunOptions& options) {
   }
 }
 
+// The run of --seed has no limit, so the default of a sweep does not apply to its explanation.
+void set_hang_limit(const RunOptions& options) {
+  const SweepOptions& sweep = options.sweep;
+  if (sweep.hang_after_us != 0) {
+    runs::set_hang_limit({.us = sweep.hang_after_us, .is_given = true});
+  } else if (!options.seeds.empty()) {
+    runs::set_hang_limit({.us = sweep.hang_after_s * 1'000'000});
+  }
+}
+
 int run_seeds(const Chosen& chosen, const RunOptions& options) {
   check_run_options(options);
+  set_hang_limit(options);
   const std::unique_ptr<Runner> runner = chosen.runner(options);
   if (options.prints_recipe()) {
     return print_recipe(*runner, options);

@@ -1,4 +1,5 @@
-// What `run` needs of a system: how it makes runs, and its reports.
+// What `run` needs of a system: how it makes runs, and its reports. system_runner.h adapts any
+// system to it; a bundled one may have options and reports of its own.
 #pragma once
 
 #include <cstdint>

@@ -109,7 +109,6 @@ struct Project {
   bool has_faults_in_start_up = false;  // then no seeds do
   std::optional<History> history = {};
   bool keeps_database_tls = false;
-  std::int64_t hang_after_s = 0;  // of the command; 0: it has given none
   // For the aimed search.
   std::optional<std::chrono::seconds> longest_hold = {};
   std::optional<bool> repeats_posts = {};

@@ -16,7 +16,7 @@ using purchases::Bounds;
 
 class LotteryProver final : public commands::Prover {
  public:
-  explicit LotteryProver(const commands::System& system) : system_(system) {}
+  explicit LotteryProver(const runs::System& system) : system_(system) {}
 
   std::string about() const override {
     return "Check within small bounds that nothing is oversold and nobody is charged twice: in "
@@ -92,10 +92,9 @@ class LotteryProver final : public commands::Prover {
   }
 
   std::vector<commands::FaultSpace> scenes(const commands::Proving& how) override {
-    if (!chosen_bounds().empty() || command_->count("--lasts") != 0) {
+    if (!chosen_bounds().empty()) {
       throw faults::InputError(
-          "--only calls: a scene has its own buyers and payments, and aimed faults their own "
-          "lengths; choose a scene with --scenario");
+          "--only calls: a scene has its own buyers and payments; choose a scene with --scenario");
     }
     std::vector<properties::Scenario> chosen = shipped_scenes();
     std::erase_if(chosen, [](const auto& it) { return it.scene && it.scene->is_random; });
@@ -106,7 +105,7 @@ class LotteryProver final : public commands::Prover {
     std::vector<commands::FaultSpace> spaces;
     for (const properties::Scenario& scene : chosen) {
       for (const properties::Scenario& variant : with_silent_variant(scene)) {
-        spaces.push_back(scene_space_of(variant, how.seed));
+        spaces.push_back(scene_space_of(system_, variant, how.seed));
       }
     }
     return spaces;
@@ -148,7 +147,7 @@ class LotteryProver final : public commands::Prover {
     return all;
   }
 
-  const commands::System& system_;
+  const runs::System& system_;
   const CLI::App* command_ = nullptr;
   std::string buyers_;
   std::string tickets_;
@@ -160,7 +159,7 @@ class LotteryProver final : public commands::Prover {
 
 }  // namespace
 
-std::shared_ptr<commands::Prover> lottery_prover(const commands::System& system) {
+std::shared_ptr<commands::Prover> lottery_prover(const runs::System& system) {
   return std::make_shared<LotteryProver>(system);
 }
 

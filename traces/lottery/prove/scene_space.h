@@ -2,11 +2,12 @@
 #pragma once
 
 #include "properties/universe/scenario.h"
-#include "traces/commands/prove/prover.h"
+#include "traces/runs/system.h"
 
 namespace cli {
 
 // REQUIRES: the scenario is not mixed.
-commands::FaultSpace scene_space_of(const properties::Scenario& scene, std::uint64_t seed);
+commands::FaultSpace scene_space_of(const runs::System& system, const properties::Scenario& scene,
+                                    std::uint64_t seed);
 
 }  // namespace cli

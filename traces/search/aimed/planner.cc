@@ -45,7 +45,7 @@ bool steps_a_clock(const std::vector<faults::Fault>& faults) {
 
 }  // namespace
 
-Search::Search(std::span<const Targets> scenes, const Share& share)
+Planner::Planner(std::span<const Targets> scenes, const Share& share)
     : scenes_(scenes), share_(share), operations_(scenes.size()) {
   for (std::size_t scene = 0; scene < scenes.size(); ++scene) {
     for (std::uint64_t seed = 0; seed < scenes[scene].seeds; ++seed) {
@@ -60,14 +60,14 @@ Search::Search(std::span<const Targets> scenes, const Share& share)
 }
 
 // No two scenes have the same seed, or their users would make the same choices.
-Planned Search::planned(std::size_t path, faults::Plan plan) const {
+Planned Planner::planned(std::size_t path, faults::Plan plan) const {
   const std::size_t scene = paths_[path].scene;
   return {.seed = share_.first_seed + (paths_[path].seed * scenes_.size()) + scene,
           .plan = std::move(plan),
           .scene = scene};
 }
 
-std::vector<std::size_t> Search::by_rank() const {
+std::vector<std::size_t> Planner::by_rank() const {
   std::vector<std::size_t> order(entries_.size());
   std::iota(order.begin(), order.end(), std::size_t{0});
   std::ranges::sort(order, {}, [this](std::size_t i) {
@@ -76,7 +76,7 @@ std::vector<std::size_t> Search::by_rank() const {
   return order;
 }
 
-Search::Run Search::pack(const std::vector<std::size_t>& order) {
+Planner::Run Planner::pack(const std::vector<std::size_t>& order) {
   Run run;
   std::size_t count = 0;
   std::set<std::pair<Site, std::int64_t>> sites;
@@ -116,7 +116,7 @@ Search::Run Search::pack(const std::vector<std::size_t>& order) {
   return run;
 }
 
-Search::Run Search::run_alone(const std::vector<std::size_t>& order) {
+Planner::Run Planner::run_alone(const std::vector<std::size_t>& order) {
   const auto index =
       std::ranges::find(order, State::shared, [this](std::size_t i) { return entries_[i].state; });
   if (index == order.end()) {
@@ -126,7 +126,7 @@ Search::Run Search::run_alone(const std::vector<std::size_t>& order) {
   return {.path = entries_[*index].path, .entries = {*index}, .plan = {}};
 }
 
-void Search::make_plan(Run& run) const {
+void Planner::make_plan(Run& run) const {
   std::vector<faults::Fault>& faults = run.plan.faults = paths_[run.path].faults;
   for (const std::size_t index : run.entries) {
     faults.insert(faults.end(), entries_[index].aim.faults.begin(),
@@ -137,7 +137,7 @@ void Search::make_plan(Run& run) const {
   }
 }
 
-void Search::add_random_runs(std::uint64_t count) {
+void Planner::add_random_runs(std::uint64_t count) {
   for (; count > 0; --count, ++random_runs_) {
     const std::size_t scene = random_scenes_[random_runs_ % random_scenes_.size()];
     const std::uint64_t turn = random_runs_ / random_scenes_.size();
@@ -148,7 +148,7 @@ void Search::add_random_runs(std::uint64_t count) {
   }
 }
 
-std::vector<Planned> Search::next_round() {
+std::vector<Planned> Planner::next_round() {
   round_.clear();
   const std::uint64_t size = std::min(std::clamp(planned_runs_ / 2, kSmallestRound, kLargestRound),
                                       share_.most_runs - planned_runs_);
@@ -186,21 +186,17 @@ std::vector<Planned> Search::next_round() {
   return runs;
 }
 
-void Search::learn(std::size_t run, const std::string& seen) {
+void Planner::learn(std::size_t run, const std::optional<Seen>& seen) {
   ++runs_;
   const Run& made = round_.at(run);
-  if (targets_of(made.path).is_random) {
-    return;
-  }
-  if (const auto read =
-          seen_from_text(seen, targets_of(made.path).services.size(), made.plan.faults.size())) {
-    learn_of_aims(made, *read);
-    learn_of_races(made, *read);
-    learn_of_sites(made, *read);
+  if (seen && !targets_of(made.path).is_random) {
+    learn_of_aims(made, *seen);
+    learn_of_races(made, *seen);
+    learn_of_sites(made, *seen);
   }
 }
 
-std::vector<Planned> Search::single_faults_of(std::size_t run) const {
+std::vector<Planned> Planner::single_faults_of(std::size_t run) const {
   const std::vector<faults::Fault>& all = round_.at(run).plan.faults;
   const std::vector<faults::Fault>& path = paths_[round_[run].path].faults;
   std::vector<Planned> plans;
@@ -212,7 +208,7 @@ std::vector<Planned> Search::single_faults_of(std::size_t run) const {
 }
 
 // Another aim of the run may have kept the call from being made.
-void Search::learn_of_aims(const Run& run, const Seen& seen) {
+void Planner::learn_of_aims(const Run& run, const Seen& seen) {
   std::size_t fault = paths_[run.path].faults.size();
   for (const std::size_t index : run.entries) {
     const Aim aim = entries_[index].aim;
@@ -241,7 +237,7 @@ void Search::learn_of_aims(const Run& run, const Seen& seen) {
   }
 }
 
-void Search::learn_of_sites(const Run& run, const Seen& seen) {
+void Planner::learn_of_sites(const Run& run, const Seen& seen) {
   const bool has_faults = !run.entries.empty();
   const int depth = has_faults ? paths_[run.path].depth + 1 : 0;
   const Targets& targets = targets_of(run.path);
@@ -266,7 +262,7 @@ void Search::learn_of_sites(const Run& run, const Seen& seen) {
 }
 
 // In the further seeds, other requests meet. Only the most promising kinds are tried there.
-void Search::learn_of_races(const Run& run, const Seen& seen) {
+void Planner::learn_of_races(const Run& run, const Seen& seen) {
   const std::uint64_t seed = paths_[run.path].seed;
   std::vector<Aim> aims = aims_at_races(seen, targets_of(run.path));
   std::erase_if(aims, [seed](const Aim& aim) { return seed > 0 && aim.rank > 0; });
@@ -274,7 +270,7 @@ void Search::learn_of_races(const Run& run, const Seen& seen) {
 }
 
 // The faults of the run that have struck before the first call of the site.
-std::size_t Search::path_to(const SeenSite& site, const Run& run, const Seen& seen) {
+std::size_t Planner::path_to(const SeenSite& site, const Run& run, const Seen& seen) {
   Path path{.scene = paths_[run.path].scene,
             .seed = paths_[run.path].seed,
             .faults = {},
@@ -294,7 +290,7 @@ std::size_t Search::path_to(const SeenSite& site, const Run& run, const Seen& se
   return paths_.size() - 1;
 }
 
-std::vector<Aim> Search::own_share_of(std::vector<Aim> aims) {
+std::vector<Aim> Planner::own_share_of(std::vector<Aim> aims) {
   std::vector<Aim> own;
   for (Aim& aim : aims) {
     if (dealt_++ % share_.shards == share_.shard) {
@@ -306,7 +302,7 @@ std::vector<Aim> Search::own_share_of(std::vector<Aim> aims) {
 
 // An aim counts less for each scene that has it already, and less again if the call had the same
 // outcome there.
-int Search::rank_for_repetition(const Aim& aim, const Targets& targets) {
+int Planner::rank_for_repetition(const Aim& aim, const Targets& targets) {
   constexpr int kMost = 4;
   if (!targets.is_small) {
     return 0;
@@ -319,7 +315,7 @@ int Search::rank_for_repetition(const Aim& aim, const Targets& targets) {
 
 // Much of what a fault does to a whole machine is the same at every site, so each further one
 // promises less.
-void Search::add(std::vector<Aim> aims, std::size_t path, int more_rank) {
+void Planner::add(std::vector<Aim> aims, std::size_t path, int more_rank) {
   constexpr int kMostForRepetition = 3;
   for (Aim& aim : aims) {
     if (steps_a_clock(aim.faults) && steps_a_clock(paths_[path].faults)) {
@@ -335,7 +331,7 @@ void Search::add(std::vector<Aim> aims, std::size_t path, int more_rank) {
 }
 
 // In another seed or scene, or after other faults.
-bool Search::has_tried_elsewhere(const Entry& entry) const {
+bool Planner::has_tried_elsewhere(const Entry& entry) const {
   const std::string words = words_of(entry.aim, targets_of(entry.path));
   return std::ranges::any_of(entries_, [&](const Entry& other) {
     return other.is_tried && other.aim.what == entry.aim.what &&
@@ -344,12 +340,12 @@ bool Search::has_tried_elsewhere(const Entry& entry) const {
   });
 }
 
-Coverage Search::counts() const {
+Coverage Planner::counts() const {
   return {
       .sites = sites_, .aims = entries_.size(), .tried = tried_, .shared = shared_, .runs = runs_};
 }
 
-Coverage Search::coverage() const {
+Coverage Planner::coverage() const {
   Coverage coverage = counts();
   for (const std::size_t index : by_rank()) {
     const Entry& entry = entries_[index];

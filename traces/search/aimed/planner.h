@@ -39,7 +39,7 @@ struct Planned {
   std::size_t scene = 0;
 };
 
-class Search {
+class Planner {
  public:
   struct Share {
     std::uint64_t most_runs = UINT64_MAX;
@@ -50,13 +50,12 @@ class Search {
   };
 
   // Ownership: `scenes` outlive it.
-  Search(std::span<const Targets> scenes, const Share& share);
+  Planner(std::span<const Targets> scenes, const Share& share);
 
   // Runs that may be made at the same time. Empty: the search is over.
   std::vector<Planned> next_round();
-  // Call it for the runs of that round, in their order. `seen`: to_text() of what the run has
-  // shown; empty: it has died.
-  void learn(std::size_t run, const std::string& seen);
+  // Call it for the runs of that round, in their order. `seen`: null if the run has died.
+  void learn(std::size_t run, const std::optional<Seen>& seen);
   // For a run of that round: a plan for each of its aimed faults alone. Empty: it has only one.
   std::vector<Planned> single_faults_of(std::size_t run) const;
   Coverage coverage() const;

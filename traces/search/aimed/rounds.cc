@@ -1,49 +1,53 @@
 #include "traces/search/aimed/rounds.h"
 
+#include <algorithm>
 #include <utility>
 
 #include "simnet/digest.h"
 #include "simnet/random.h"
+#include "traces/search/seeds/schedule.h"
 
 namespace fuzz {
 
-AimedRounds::AimedRounds(const Aiming& aiming, const ScheduleOptions& schedule, Campaign& campaign)
-    : aiming_(aiming),
-      campaign_(campaign),
-      search_(aiming.scenes, {.shard = schedule.shard,
-                              .shards = schedule.shards,
-                              .first_seed = aiming.is_beside_seeds ? schedule.seed_base : 1}) {}
+AimedRounds::AimedRounds(const Aiming& aiming, Options options)
+    : aiming_(aiming), options_(std::move(options)), planner_(aiming.scenes, options_.share) {}
 
 void AimedRounds::begin_round() {
   round_.clear();
-  waiting_.clear();
-  for (aim::Planned& run : search_.next_round()) {
+  learned_ = 0;
+  for (aim::Planned& run : planner_.next_round()) {
     const aim::Targets& targets = aiming_.scenes[run.scene];
+    // It tells the run from others of its seed.
     const Point label{
         .at_ms = targets.from.count(),
         .future =
             simnet::StreamKey(simnet::hash_bytes(to_json(run.plan).dump())).at(planned_++) | 1U};
     const std::size_t index = round_.size();
     const std::size_t faults = run.plan.faults.size();
-    const Task& task = round_.emplace_back(Task{.scenario = targets.scenario,
-                                                .seed = run.seed,
-                                                .branch = {label},
-                                                .aimed = std::move(run.plan),
-                                                .scene = run.scene});
-    const std::string seen = campaign_.seen_in_aimed_run(task);
-    if (aim::seen_from_text(seen, targets.services.size(), faults)) {
-      seen_[index] = seen;
+    const Task& task = round_.emplace_back(
+        Task{.scenario = targets.scenario,
+             .seed = run.seed,
+             .compared = chosen_for_repeat(0, planned_, options_.repeat_percent),
+             .branch = {label},
+             .aimed = std::move(run.plan),
+             .scene = run.scene});
+    std::optional<aim::Seen> seen =
+        options_.recall
+            ? aim::seen_from_text(options_.recall(task), targets.services.size(), faults)
+            : std::nullopt;
+    if (seen) {
+      ended_[index] = std::move(seen);
       skipped_.emplace(task.scenario, task.seed);
     } else {
       waiting_.push_back(index);
     }
   }
   is_over_ = round_.empty();
+  learn_in_order();
 }
 
-std::optional<Task> AimedRounds::next() {
-  while (!is_over_ && seen_.size() == round_.size()) {
-    end_round();
+std::optional<Task> AimedRounds::next_task() {
+  while (!is_over_ && learned_ == round_.size()) {
     begin_round();
   }
   if (waiting_.empty()) {
@@ -54,28 +58,40 @@ std::optional<Task> AimedRounds::next() {
   return round_[index];
 }
 
-void AimedRounds::take(const Done& done) {
-  const Task& task = done.first.task;
-  const std::string seen = done.first.result ? done.first.result->more : "";
-  for (std::size_t i = 0; i < round_.size(); ++i) {
-    if (round_[i].seed == task.seed && round_[i].branch == task.branch) {
-      seen_[i] = seen;
-    }
-  }
-  if (done.complete()) {
-    campaign_.add_aimed_run(task, seen);
+std::size_t AimedRounds::index_of(const Task& task) const {
+  const auto found = std::ranges::find_if(
+      round_, [&](const Task& it) { return it.seed == task.seed && it.branch == task.branch; });
+  return static_cast<std::size_t>(found - round_.begin());
+}
+
+bool AimedRounds::learn(const runs::Run& run) {
+  ended_[index_of(run.done.first.task)] = run.seen;
+  learn_in_order();
+  return true;
+}
+
+void AimedRounds::learn_in_order() {
+  for (; ended_.contains(learned_); ++learned_) {
+    planner_.learn(learned_, ended_.extract(learned_).mapped());
   }
 }
 
-void AimedRounds::end_round() {
-  for (const auto& [index, seen] : std::exchange(seen_, {})) {
-    search_.learn(index, seen);
+std::vector<runs::Recipe> AimedRounds::single_faults_of(const Task& task) const {
+  std::vector<runs::Recipe> singles;
+  for (aim::Planned& run : planner_.single_faults_of(index_of(task))) {
+    singles.emplace_back(Task{.scenario = task.scenario,
+                              .seed = run.seed,
+                              .aimed = std::move(run.plan),
+                              .scene = run.scene});
   }
+  return singles;
 }
 
 aim::Coverage AimedRounds::finish() {
-  end_round();
-  return search_.coverage();
+  for (const auto& [index, seen] : std::exchange(ended_, {})) {
+    planner_.learn(index, seen);
+  }
+  return planner_.coverage();
 }
 
 }  // namespace fuzz

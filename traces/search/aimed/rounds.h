@@ -1,59 +1,61 @@
-// The aimed search (traces/search/aimed/planner.h) as tasks of a campaign. The database keeps what each run
-// has shown. A later campaign of the same build and scenario plans the same runs, finds
-// them there, and so goes on where the earlier one has ended.
+// The aimed search, for `test` and for `fuzz`. It hands out the rounds of the planner (planner.h),
+// and begins the next one when all runs of a round have ended, in whatever order.
 #pragma once
 
 #include <deque>
 #include <map>
-#include <optional>
 #include <set>
-#include <string>
-#include <utility>
-#include <vector>
 
-#include "traces/fuzz/campaign.h"
-#include "traces/runs/runs.h"
 #include "traces/search/aimed/planner.h"
-#include "traces/search/seeds/schedule.h"
+#include "traces/search/search.h"
 
 namespace fuzz {
 
-// What a subject offers to the aimed search.
-struct Aiming {
-  std::vector<aim::Targets> scenes;
-  // True: they are smaller than the campaign's scenarios, so seeds run beside them from the start,
-  // and their seeds follow from the seed base. False: they come first, and begin at seed 1.
-  bool is_beside_seeds = false;
-};
-
-class AimedRounds {
+// It is in this namespace because the released Fuzzer names it.
+class AimedRounds final : public search::Search {
  public:
-  // Ownership: `aiming` and `campaign` outlive it.
-  AimedRounds(const Aiming& aiming, const ScheduleOptions& schedule, Campaign& campaign);
+  struct Options {
+    aim::Planner::Share share = {};
+    unsigned repeat_percent = 0;
+    // What an earlier campaign has stored of this run, as aim::to_text() wrote it. Such a run is
+    // not made again, so a campaign goes on where the last one has ended. May be empty.
+    std::function<std::string(const Task&)> recall = {};
+  };
+
+  // Ownership: `aiming` outlives it.
+  AimedRounds(const Aiming& aiming, Options options);
+
+  std::optional<runs::Recipe> next() override { return next_task(); }
+  bool learn(const runs::Run& run) override;
 
   // Null: the search is over, or its next round depends on runs that are under way.
-  std::optional<Task> next();
-  void take(const Done& done);
+  std::optional<Task> next_task();
   bool is_over() const { return is_over_; }
-  // Learns from the runs of the round that have ended. Call it last.
+  // For a task of the present round: one for each of its aimed faults alone. Empty: it has only
+  // one.
+  std::vector<runs::Recipe> single_faults_of(const Task& task) const;
+
+  aim::Coverage counts() const { return planner_.counts(); }
+  // Also learns from the runs that have ended before an earlier one. Call it last.
   aim::Coverage finish();
-  aim::Coverage counts() const { return search_.counts(); }
-  // Scenario and seed of the runs that the database had already.
+  // Scenario and seed of the runs that were recalled.
   const std::set<std::pair<std::size_t, std::uint64_t>>& skipped() const { return skipped_; }
 
  private:
   void begin_round();
-  void end_round();
+  void learn_in_order();
+  std::size_t index_of(const Task& task) const;
 
   const Aiming& aiming_;
-  Campaign& campaign_;
-  aim::Search search_;
+  const Options options_;
+  aim::Planner planner_;
   bool is_over_ = false;
   std::uint64_t planned_ = 0;  // runs; two of them may have the same plan
   std::set<std::pair<std::size_t, std::uint64_t>> skipped_;
   std::vector<Task> round_;
-  std::deque<std::size_t> waiting_;          // indices in the round
-  std::map<std::size_t, std::string> seen_;  // of the runs that have ended
+  std::deque<std::size_t> waiting_;  // indices in the round
+  std::size_t learned_ = 0;          // the planner knows so many runs of the round
+  std::map<std::size_t, std::optional<aim::Seen>> ended_;  // later ones
 };
 
 }  // namespace fuzz

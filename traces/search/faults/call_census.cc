@@ -3,14 +3,18 @@
 #include <algorithm>
 #include <map>
 
-#include "traces/runs/processes/apart.h"
+#include "traces/runs/processes/workers.h"
 #include "traces/search/aimed/aims.h"
+#include "traces/terminal/interrupt.h"
 #include "traces/text.h"
+#include "traces/writer.h"
 
-namespace commands {
+namespace search {
 namespace {
 
-constexpr unsigned kWatchLimit_s = 600;
+using commands::Census;
+using commands::Disturbance;
+using commands::FaultSpace;
 
 const char* kind_of(const faults::Fault& fault) {
   if (fault.kind == faults::Kind::setting || answers_with_error(fault)) {
@@ -45,18 +49,44 @@ Disturbance disturbance_of(const aim::Aim& aim, const aim::SeenSite& site,
           .more_s = aim::seconds_needed_by(fault, targets)};
 }
 
+// No fault strikes after the end, so an answer that comes then counts as none.
+void forget_late_answers(aim::Seen& seen, const traces::Trace& recipe) {
+  constexpr std::int64_t kMargin_us = 10'000;
+  const std::int64_t end_us = recipe.scenario.at("duration_s").get<std::int64_t>() * 1'000'000;
+  for (aim::SeenSite& site : seen.sites) {
+    for (aim::SeenCall& call : site.calls) {
+      call.took_us = call.at_us + call.took_us + kMargin_us < end_us ? call.took_us : -1;
+    }
+  }
+}
+
 }  // namespace
 
-std::optional<Census> take_census_of_calls(const System& system, const FaultSpace::Calls& calls,
-                                           const traces::Trace& recipe, const Proving& how,
-                                           bool is_for_pairs) {
+FaultSpace::Calls calls_of(const runs::System& system, std::shared_ptr<const aim::Targets> targets,
+                           std::shared_ptr<const aim::Targets> for_pairs) {
+  const auto watch = [&system](const traces::Trace& recipe, const aim::Targets& watched,
+                               aim::Seen& seen) {
+    runs::Played played = system.play({.trace = recipe,
+                                       .how = {.heeds_interrupts = false},
+                                       .watched = std::make_shared<aim::Targets>(watched)});
+    seen = std::move(played.seen).value();
+    forget_late_answers(seen, recipe);
+    return traces::to_text(played.trace);
+  };
+  return {.targets = std::move(targets), .for_pairs = std::move(for_pairs), .watch = watch};
+}
+
+std::optional<Census> take_census_of_calls(const commands::System& system,
+                                           const FaultSpace::Calls& calls,
+                                           const traces::Trace& recipe,
+                                           const commands::Proving& how, bool is_for_pairs) {
   const aim::Targets& targets = is_for_pairs ? *calls.for_pairs : *calls.targets;
   const auto watch = [&] {
     aim::Seen seen;
     const std::string trace = calls.watch(recipe, targets, seen);
     return aim::to_text(seen) + "\n" + trace;
   };
-  const std::optional<std::string> text = traces::Apart(watch, kWatchLimit_s).wait();
+  const std::optional<std::string> text = runs::answer_to({.work = watch}, terminal::interrupted);
   const std::size_t end = text ? text->find('\n') : 0;
   const std::optional<aim::Seen> seen =
       text ? aim::seen_from_text(text->substr(0, end), targets.services.size(),
@@ -82,4 +112,4 @@ std::optional<Census> take_census_of_calls(const System& system, const FaultSpac
   return census;
 }
 
-}  // namespace commands
+}  // namespace search

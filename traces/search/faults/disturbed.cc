@@ -6,6 +6,7 @@
 #include "faults/nemesis.h"
 #include "traces/commands/fault_spots.h"
 #include "traces/runs/processes/replays.h"
+#include "traces/runs/processes/workers.h"
 #include "traces/search/aimed/seen.h"
 #include "traces/story/call_rows.h"
 #include "traces/story/json.h"
@@ -120,11 +121,10 @@ std::optional<std::size_t> first_to_fail(const System& system, const traces::Tra
       }
       ++place;
     }
-    // A run that is killed from outside has not failed, so one that dies gets a second try.
-    for (int tries = 0; !text && tries < 2; ++tries) {
-      text =
-          traces::Apart(run_noting_strikes(system, disturbed(recipe, *all[i]), known, how), limit_s)
-              .wait();
+    if (!text) {
+      text = runs::answer_to(
+          {.work = run_noting_strikes(system, disturbed(recipe, *all[i]), known, how),
+           .hang_after_us = std::int64_t{limit_s} * 1'000'000});
     }
     const std::size_t end = text ? text->find('\n') : 0;
     if (!text || system.parse(text->substr(end + 1)).verdict.outcome != traces::Outcome::holds) {

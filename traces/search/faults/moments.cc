@@ -5,12 +5,12 @@
 
 #include "simnet/ppm.h"
 #include "simnet/world.h"
+#include "traces/runs/processes/workers.h"
+#include "traces/terminal/interrupt.h"
 #include "traces/text.h"
 
 namespace commands {
 namespace {
-
-constexpr unsigned kCensusLimit_s = 3600;
 
 // Triggers count from the start of their millisecond (faults::Fault::at_message).
 struct Occasion {
@@ -223,7 +223,7 @@ std::optional<Census> take_census(const System& system, const FaultSpace& space,
     const std::string trace = system.run_of(recipe, run)();
     return counter.value().occasions.dump() + "\n" + trace;
   };
-  const std::optional<std::string> text = traces::Apart(count, kCensusLimit_s).wait();
+  const std::optional<std::string> text = runs::answer_to({.work = count}, terminal::interrupted);
   if (!text) {
     return std::nullopt;
   }

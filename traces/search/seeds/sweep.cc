@@ -3,35 +3,11 @@
 #include <algorithm>
 #include <utility>
 
-#include "traces/search/seeds/schedule.h"
-#include "traces/terminal/machine.h"
+#include "traces/search/seeds/seeds.h"
+#include "traces/search/seeds/tally.h"
 #include "traces/writer.h"
 
 namespace commands {
-namespace {
-
-void count_run(Swept& swept, const fuzz::Result& result) {
-  swept.events += result.events;
-  traces::add(swept.blind_spots, result.blind_spots);
-  for (const auto& [probe, times] : result.probes) {
-    ++swept.reached[probe];
-  }
-  for (const auto& [kind, times] : result.faults) {
-    swept.faults += times;
-  }
-}
-
-void count_failure(Finding& finding, const fuzz::Failure& failure, const fuzz::Ending& run) {
-  if (finding.seeds++ == 0) {
-    finding = {failure.cause, failure.message, 1, run.task.seed, {}};
-  }
-  if (run.result && run.result->outcome != traces::Outcome::holds &&
-      finding.traces.size() < kTracesMax) {
-    finding.traces.push_back(run.result->trace);
-  }
-}
-
-}  // namespace
 
 fuzz::Result result_of(const traces::Verdict& verdict, Counted counted, bool compared,
                        const std::function<traces::Trace()>& trace) {
@@ -75,41 +51,8 @@ void add(Swept& to, Swept more) {
 }
 
 Swept sweep_seeds(fuzz::Subject subject, const SweepOptions& options, const OnRun& on_run) {
-  Swept swept;
-  std::map<fuzz::Cause, Finding> findings;
-  bool goes_on = true;
-  const auto take = [&](const fuzz::Done& done) {
-    std::vector<fuzz::Failure> failures = failures_of(done);
-    // After Ctrl-C, seeds before this one may be missing. What has failed counts all the same.
-    if (!goes_on || (done.first.task.seed != options.first + swept.seeds && failures.empty())) {
-      return;
-    }
-    goes_on = on_run(done, failures);
-    ++swept.seeds;
-    count_run(swept, done.first.result.value_or(fuzz::Result()));
-    for (const fuzz::Failure& failure : failures) {
-      count_failure(findings[failure.cause], failure, done.first);
-    }
-  };
-  const auto go_on = [&] {
-    if (options.progress) {
-      options.progress(swept.seeds);
-    }
-    return goes_on && !(options.interrupted && options.interrupted());
-  };
-  const auto twice = [&](std::uint64_t seed) {
-    return fuzz::chosen_for_repeat(0, seed, options.repeat_percent);
-  };
-  const fuzz::PoolOptions pool{
-      options.jobs == 0 ? terminal::processors() : options.jobs,
-      options.hang_after_us == 0 ? options.hang_after_s * 1'000'000 : options.hang_after_us,
-      terminal::processor_us};
-  fuzz::Runs(std::move(subject), pool, terminal::monotonic_us)
-      .sweep(options.first, options.last, twice, take, go_on);
-  for (auto& [cause, finding] : findings) {
-    swept.findings.push_back(std::move(finding));
-  }
-  return swept;
+  runs::Queue queue(std::move(subject), search::queue_options_of(options));
+  return search::sweep(queue, options, on_run);
 }
 
 }  // namespace commands

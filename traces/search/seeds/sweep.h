@@ -1,4 +1,4 @@
-// Runs many seeds of any system, each in a process of its own, several at the same time.
+// Released: the options and the result of a sweep over seeds. sweep_seeds() adapts to seeds.h.
 #pragma once
 
 #include <cstdint>

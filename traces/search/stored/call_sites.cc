@@ -4,7 +4,7 @@
 
 #include "traces/story/json.h"
 
-namespace commands {
+namespace search {
 namespace {
 
 std::string serving_of(const run_diff::Run& run, const story::CallRow& call) {
@@ -110,4 +110,4 @@ std::string site_words(const faults::AtCall& site) {
          (serving.empty() ? "" : ", for " + story::shortened(serving, kOperation_bytes));
 }
 
-}  // namespace commands
+}  // namespace search

@@ -4,7 +4,7 @@
 #include "faults/fault.h"
 #include "traces/explain/run.h"
 
-namespace commands {
+namespace search {
 
 // Whether it strikes at a time, and not at a call.
 bool is_timed(const faults::Fault& fault);
@@ -26,4 +26,4 @@ std::vector<std::string> operations_beside(const run_diff::Run& run, const fault
 // "shop → db COMMIT, for POST /orders"
 std::string site_words(const faults::AtCall& site);
 
-}  // namespace commands
+}  // namespace search

@@ -1,17 +1,15 @@
 #include "traces/search/stored/known_findings.h"
 
 #include <algorithm>
-#include <deque>
 #include <filesystem>
 #include <fstream>
-#include <memory>
 #include <set>
 
 #include "traces/commands/trace_files.h"
 #include "traces/commands/words.h"
 #include "traces/fuzz/reports.h"
 #include "traces/reader.h"
-#include "traces/runs/processes/apart.h"
+#include "traces/search/search.h"
 #include "traces/search/seeds/sweep.h"
 #include "traces/search/stored/retry.h"
 #include "traces/terminal/interrupt.h"
@@ -22,7 +20,7 @@
 namespace commands {
 namespace {
 
-constexpr unsigned kOneTrace_s = 120;  // of processor time, for one trace
+using search::Retried;
 
 void set_failure(fuzz::FindingView& view, const fuzz::Cause& cause, const std::string& message) {
   view.cause = cause;
@@ -69,7 +67,8 @@ std::optional<KnownFinding> recorded_in(const System& system, const std::string&
 struct KnownTrace {
   KnownFinding finding;
   traces::Trace trace;
-  std::unique_ptr<traces::Apart> run;
+  // False for a trace that has held last time. retry_known() makes its only run.
+  bool needs_run = true;
 };
 
 // `result`: null if the run crashed or took too long.
@@ -127,6 +126,70 @@ void replace_trace(const fuzz::FindingView& finding, const traces::Trace& trace)
   }
 }
 
+// Runs each trace once, and decides in their order whether it still fails.
+class KnownRuns final : public search::Search {
+ public:
+  KnownRuns(const System& system, std::vector<KnownTrace> traces, std::size_t jobs, std::FILE* out,
+            KnownFindings& known)
+      : system_(system), traces_(std::move(traces)), jobs_(jobs), out_(out), known_(known) {}
+
+  std::optional<runs::Recipe> next() override {
+    while (started_ < traces_.size()) {
+      if (const KnownTrace& each = traces_[started_++]; each.needs_run) {
+        return runs::Replay{.trace = each.trace};
+      }
+    }
+    return std::nullopt;
+  }
+
+  bool learn(const runs::Run& run) override {
+    decide_those_without_run();
+    decide(traces_[decided_++], &run);
+    return true;
+  }
+
+  void decide_those_without_run() {
+    while (decided_ < traces_.size() && !traces_[decided_].needs_run) {
+      decide(traces_[decided_++], nullptr);
+    }
+  }
+
+ private:
+  void decide(KnownTrace& each, const runs::Run* run) {
+    // A trace of other hosts has none.
+    const bool has_verdict = run != nullptr && (run->has_died() || run->trace);
+    if (terminal::interrupted() || (!has_verdict && !system_.retries_traces)) {
+      return;
+    }
+    if (has_verdict) {
+      judge_known(each, run->trace);
+    }
+    if (system_.retries_traces && each.finding.now != KnownFinding::Now::fails) {
+      if (const auto failing = retry_known(system_, each.trace, jobs_, each.finding)) {
+        replace_trace(each.finding.examined.finding, *failing);
+      }
+    }
+    ++known_.tried;
+    if (known_.all.emplace_back(each.finding).now != KnownFinding::Now::fails) {
+      return;
+    }
+    const fuzz::FindingView& failing = known_.failing.emplace_back(each.finding.examined.finding);
+    known_.code = terminal::worse(terminal::exit_code(failing.cause.kind), known_.code);
+    if (out_ != nullptr) {
+      traces::say(out_, "Still fails    {}: {}\n", failing.trace,
+                  run != nullptr && run->has_died() ? failing.message : fuzz::rule_of(failing));
+    }
+  }
+
+  const System& system_;
+  std::vector<KnownTrace> traces_;
+  const std::size_t jobs_;
+  std::FILE* const out_;
+  KnownFindings& known_;
+  std::size_t started_ = 0;
+  std::size_t decided_ = 0;
+};
+
 }  // namespace
 
 std::string folder_of(const std::string& findings, const std::string& scenario) {
@@ -148,7 +211,7 @@ std::optional<fuzz::Cause> cause_of(const traces::Verdict& verdict) {
 std::optional<traces::Trace> retry_known(const System& system, const traces::Trace& trace,
                                          std::size_t jobs, KnownFinding& known) {
   fuzz::FindingView& finding = known.examined.finding;
-  const Retried now = retry(system, trace, jobs, known.fingerprint);
+  const Retried now = search::retry(system, trace, jobs, known.fingerprint);
   known.fingerprint = now.fingerprint;
   if (now.result != Retried::Result::fails) {
     finding.retried = now.why;
@@ -176,35 +239,7 @@ std::set<std::string> KnownFindings::outdated() const {
 KnownFindings try_known_findings(const System& system, const std::string& folder, std::size_t jobs,
                                  std::FILE* out, const KnownChoice& choice) {
   KnownFindings known;
-  std::deque<KnownTrace> running;
-  const auto finish_one = [&] {
-    KnownTrace first = std::move(running.front());
-    running.pop_front();
-    // A trace that held last time has no run yet. retry_known() makes its only one.
-    const std::optional<std::string> text = first.run ? first.run->wait() : "";
-    const bool has_no_verdict = text == "";  // also if it is of other hosts
-    if (terminal::interrupted() || (has_no_verdict && !system.retries_traces)) {
-      return;
-    }
-    if (!has_no_verdict) {
-      judge_known(first, text ? std::optional(system.parse(*text)) : std::nullopt);
-    }
-    if (system.retries_traces && first.finding.now != KnownFinding::Now::fails) {
-      if (const auto failing = retry_known(system, first.trace, jobs, first.finding)) {
-        replace_trace(first.finding.examined.finding, *failing);
-      }
-    }
-    ++known.tried;
-    if (known.all.emplace_back(first.finding).now != KnownFinding::Now::fails) {
-      return;
-    }
-    const fuzz::FindingView& failing = known.failing.emplace_back(first.finding.examined.finding);
-    known.code = terminal::worse(terminal::exit_code(failing.cause.kind), known.code);
-    if (out != nullptr) {
-      traces::say(out, "Still fails    {}: {}\n", failing.trace,
-                  text ? fuzz::rule_of(failing) : failing.message);
-    }
-  };
+  std::vector<KnownTrace> to_try;
   std::error_code no_folder;
   for (const std::string& file : trace_files_below(folder, no_folder)) {
     if (terminal::interrupted()) {
@@ -224,20 +259,16 @@ KnownFindings try_known_findings(const System& system, const std::string& folder
         known.all.push_back(*finding);
         continue;
       }
-      if (running.size() >= jobs) {
-        finish_one();
-      }
-      auto run = system.retries_traces && !finding->fingerprint.empty()
-                     ? nullptr
-                     : std::make_unique<traces::Apart>(system.run_of(trace, {}), kOneTrace_s);
-      running.push_back({*finding, std::move(trace), std::move(run)});
+      to_try.push_back(
+          {*finding, std::move(trace), !system.retries_traces || finding->fingerprint.empty()});
     } catch (const faults::InputError&) {
       // Another JSON file, or a trace of an older format.
     }
   }
-  while (!running.empty()) {
-    finish_one();
-  }
+  KnownRuns known_runs(system, std::move(to_try), jobs, out, known);
+  runs::Queue queue(system, {.jobs = jobs});
+  search::run(known_runs, queue);
+  known_runs.decide_those_without_run();
   if (known.tried > 0 && out != nullptr) {
     traces::say(out, "Known findings {} tried again, {} still fail\n", known.tried,
                 known.failing.size());

@@ -7,7 +7,7 @@
 #include "traces/story/json.h"
 #include "traces/text.h"
 
-namespace commands {
+namespace search {
 namespace {
 
 constexpr std::size_t kMostNeighbours = 32;  // without the seeds
@@ -145,7 +145,7 @@ void add_other_orders(const traces::Trace& trace, orders::Order order, Neighbour
 
 }  // namespace
 
-std::vector<Neighbour> neighbours_of(const Rerun& run) {
+std::vector<Neighbour> neighbours_of(const commands::Rerun& run) {
   const traces::Trace& trace = run.trace;
   const run_diff::Run calls(run.story, *run.calls);
   NeighbourLists lists;
@@ -170,4 +170,4 @@ std::vector<Neighbour> neighbours_of(const Rerun& run) {
   return all;
 }
 
-}  // namespace commands
+}  // namespace search

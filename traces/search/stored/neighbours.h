@@ -3,7 +3,7 @@
 
 #include "traces/runs/rerun.h"
 
-namespace commands {
+namespace search {
 
 struct Neighbour {
   traces::Trace recipe;
@@ -12,6 +12,6 @@ struct Neighbour {
 
 // The nearest first: a fault at another call of its site, for another time, or at another call of
 // the same request; another turn for a switch of an order; and some other seeds.
-std::vector<Neighbour> neighbours_of(const Rerun& run);
+std::vector<Neighbour> neighbours_of(const commands::Rerun& run);
 
-}  // namespace commands
+}  // namespace search

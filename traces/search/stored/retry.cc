@@ -2,12 +2,11 @@
 
 #include <algorithm>
 #include <array>
-#include <deque>
 
 #include "simnet/digest.h"
-#include "traces/runs/processes/apart.h"
 #include "traces/search/faults/disturbed.h"
 #include "traces/search/orders/order.h"
+#include "traces/search/search.h"
 #include "traces/search/stored/call_sites.h"
 #include "traces/search/stored/neighbours.h"
 #include "traces/terminal/interrupt.h"
@@ -15,7 +14,7 @@
 #include "traces/text.h"
 #include "traces/writer.h"
 
-namespace commands {
+namespace search {
 namespace {
 
 using Names = std::vector<std::string>;
@@ -46,7 +45,7 @@ Names fitted_names(const Names& list, const Names& before, const Names& now) {
 
 // A hash that tells whether the runs near the trace must be made again. If all faults are aimed, it
 // covers the operations of the requests that reach their sites. Otherwise it covers the whole run.
-std::string fingerprint_of(const Rerun& made) {
+std::string fingerprint_of(const commands::Rerun& made) {
   const run_diff::Run run(made.story, *made.calls);
   const std::vector<faults::Fault>& all = made.trace.plan.faults;
   const bool is_aimed = !all.empty() && std::ranges::none_of(all, is_timed);
@@ -78,9 +77,44 @@ traces::Trace as_dead_run(traces::Trace recipe) {
   return recipe;
 }
 
+// Tries the runs near a trace until one fails. One whose fault does not fit its call has no
+// verdict.
+class NearRuns final : public Search {
+ public:
+  explicit NearRuns(const std::vector<Neighbour>& all) : all_(all) {}
+
+  std::optional<runs::Recipe> next() override {
+    if (started_ == all_.size()) {
+      return std::nullopt;
+    }
+    return runs::Replay{.trace = all_[started_++].recipe};
+  }
+
+  bool learn(const runs::Run& run) override {
+    const traces::Trace& recipe = all_[done_++].recipe;
+    const std::optional<traces::Trace> made = run.has_died() ? as_dead_run(recipe) : run.trace;
+    if (made && runs::is_failure(made->verdict)) {
+      failing_ = made;
+    }
+    held_ += made && made->verdict.outcome == traces::Outcome::holds ? 1 : 0;
+    return !failing_;
+  }
+
+  std::size_t done() const { return done_; }
+  std::size_t held() const { return held_; }
+  const std::optional<traces::Trace>& failing() const { return failing_; }  // the last one done
+
+ private:
+  const std::vector<Neighbour>& all_;
+  std::size_t started_ = 0;
+  std::size_t done_ = 0;
+  std::size_t held_ = 0;
+  std::optional<traces::Trace> failing_;
+};
+
 class Retrier {
  public:
-  Retrier(const System& system, const traces::Trace& trace, std::size_t jobs,
+  Retrier(const commands::System& system, const traces::Trace& trace, std::size_t jobs,
           const std::string& fingerprint)
       : system_(system),
         stored_(trace),
@@ -95,14 +129,11 @@ class Retrier {
     system_.prepare_runs_of(recipe);
     // Each round aims one fault again. The next one may need that to strike.
     for (std::size_t rounds = 2 * recipe.plan.faults.size();; --rounds) {
-      std::optional<Rerun> run = rerun_with_calls(system_, recipe);
-      if (!run && !terminal::interrupted()) {  // it may have been killed from outside
-        run = rerun_with_calls(system_, recipe);
-      }
+      const std::optional<commands::Rerun> run = rerun_with_calls(system_, recipe);
       if (!run) {
         return died(recipe);
       }
-      if (is_failure(run->trace.verdict)) {
+      if (runs::is_failure(run->trace.verdict)) {
         return result(Retried::Result::fails, run->trace, "");
       }
       if (run->trace.verdict.outcome != traces::Outcome::holds) {
@@ -172,7 +203,7 @@ class Retrier {
     return {};
   }
 
-  static std::optional<std::size_t> first_idle_fault(const Rerun& run) {
+  static std::optional<std::size_t> first_idle_fault(const commands::Rerun& run) {
     for (std::size_t i = 0; i < run.trace.plan.faults.size(); ++i) {
       if (run.trace.plan.faults[i].at_call &&
           std::ranges::count(run.story.spans, i + 1, &story::Span::number) == 0) {
@@ -184,7 +215,7 @@ class Retrier {
 
   // A call may come later now, so that the end of the faults cuts its fault short. No fault gets
   // more time than it can have had in the trace. False: none was cut short.
-  bool make_time_for_faults(const Rerun& run, traces::Trace& recipe) const {
+  bool make_time_for_faults(const commands::Rerun& run, traces::Trace& recipe) const {
     const std::int64_t stored_ms = stored_.scenario.value("duration_s", std::int64_t{0}) * 1000;
     std::int64_t more_s = 0;
     for (std::size_t i = 0; i < run.outcomes.size(); ++i) {
@@ -194,13 +225,13 @@ class Retrier {
         more_s = std::max(more_s, (fault.for_ms / 1000) + 1);
       }
     }
-    recipe = prolonged(std::move(recipe), more_s);
+    recipe = commands::prolonged(std::move(recipe), more_s);
     return more_s > 0;
   }
 
   // The site may have fewer calls, or later ones. Its statement may have been edited or replaced,
   // or its request may have another route. False: there is no such call.
-  bool aim_again(const Rerun& made, std::size_t index, traces::Trace& recipe) {
+  bool aim_again(const commands::Rerun& made, std::size_t index, traces::Trace& recipe) {
     const run_diff::Run run(made.story, *made.calls);
     faults::Fault& fault = recipe.plan.faults[index];
     const faults::AtCall before = fault.at_call.value_or(faults::AtCall());
@@ -249,8 +280,7 @@ class Retrier {
     return true;
   }
 
-  Retried try_neighbours(const Rerun& run) {
-    constexpr unsigned kOneRun_s = 600;  // of processor time
+  Retried try_neighbours(const commands::Rerun& run) {
     const std::optional<orders::Order> order = orders::order_in(run.trace.scenario);
     for (std::size_t i = 0; order && run.trace.plan.faults.empty() && i < order->members.size();
          ++i) {
@@ -263,30 +293,22 @@ class Retrier {
       return judge(run, "; the runs near it have held before");
     }
     const std::vector<Neighbour> all = neighbours_of(run);
+    NearRuns near(all);
     terminal::ProgressLine line(false);
-    std::deque<traces::Apart> running;
-    std::size_t held = 0;
-    for (std::size_t done = 0; done < all.size(); ++done) {
-      while (running.size() < jobs_ && done + running.size() < all.size()) {
-        running.emplace_back(system_.run_of(all[done + running.size()].recipe, {}), kOneRun_s);
-      }
-      line.show(done, all.size(), "runs near the trace");
-      std::optional<std::string> text = running.front().wait();
-      running.pop_front();
-      if (!text && !terminal::interrupted()) {
-        text = traces::Apart(system_.run_of(all[done].recipe, {}), kOneRun_s).wait();
-      }
-      if (terminal::interrupted()) {
-        return without_run("");
-      }
-      const std::optional<traces::Trace> made =
-          text ? parsed(*text) : as_dead_run(all[done].recipe);
-      if (made && is_failure(made->verdict)) {
-        changes_.push_back(all[done].change);
-        return result(Retried::Result::fails, *made, "");
-      }
-      held += made && made->verdict.outcome == traces::Outcome::holds ? 1 : 0;
+    runs::Queue queue(system_, {.jobs = jobs_});
+    const auto show_progress = [&] {
+      line.show(near.done(), all.size(), "runs near the trace");
+      return true;
+    };
+    search::run(near, queue, {.go_on = show_progress});
+    if (const std::optional<traces::Trace>& failing = near.failing()) {
+      changes_.push_back(all[near.done() - 1].change);
+      return result(Retried::Result::fails, *failing, "");
     }
+    if (terminal::interrupted()) {
+      return without_run("");
+    }
+    const std::size_t held = near.held();
     if (held == 0) {
       return result(Retried::Result::not_reproduced, run.trace,
                     "it holds, but no run near it ends");
@@ -296,7 +318,7 @@ class Retrier {
 
   // Decides between "fixed" and "could not be reproduced" when this run and those near it hold.
   // `near`: the end of the sentence for "fixed".
-  Retried judge(const Rerun& run, const std::string& near) const {
+  Retried judge(const commands::Rerun& run, const std::string& near) const {
     const std::vector<faults::Fault>& all = run.trace.plan.faults;
     const auto in_vain = std::ranges::find_if(
         run.outcomes, [](faults::Outcome it) { return it != faults::Outcome::took_effect; });
@@ -329,16 +351,7 @@ class Retrier {
     return made;
   }
 
-  // Null: its fault does not fit the call.
-  std::optional<traces::Trace> parsed(const std::string& text) const {
-    try {
-      return text.empty() ? std::nullopt : std::optional(system_.parse(text));
-    } catch (const faults::InputError&) {
-      return std::nullopt;
-    }
-  }
-
-  const System& system_;
+  const commands::System& system_;
   const traces::Trace& stored_;
   const std::size_t jobs_;
   const std::string& known_fingerprint_;
@@ -366,15 +379,9 @@ const char* Retried::status() const {
   return kNames.at(static_cast<std::size_t>(result));
 }
 
-bool is_failure(const traces::Verdict& verdict) {
-  using enum traces::Outcome;
-  return verdict.outcome == safety_violated || verdict.outcome == liveness_violated ||
-         verdict.outcome == aborted;
-}
-
-Retried retry(const System& system, const traces::Trace& trace, std::size_t jobs,
+Retried retry(const commands::System& system, const traces::Trace& trace, std::size_t jobs,
               const std::string& fingerprint) {
   return Retrier(system, trace, jobs, fingerprint).decide();
 }
 
-}  // namespace commands
+}  // namespace search

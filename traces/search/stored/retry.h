@@ -9,7 +9,7 @@
 
 #include "traces/commands/system.h"
 
-namespace commands {
+namespace search {
 
 struct Retried {
   enum class Result : std::uint8_t { fails, fixed, not_reproduced, interrupted };
@@ -28,12 +28,10 @@ struct Retried {
   const char* status() const;
 };
 
-bool is_failure(const traces::Verdict& verdict);
-
 // `jobs`: how many runs it makes at the same time, which changes no result. `fingerprint`: of an
 // earlier retry. While that stays the same, the runs near the trace are not made again.
 // REQUIRES: the verdict of the trace is a failure.
-Retried retry(const System& system, const traces::Trace& trace, std::size_t jobs,
+Retried retry(const commands::System& system, const traces::Trace& trace, std::size_t jobs,
               const std::string& fingerprint = {});
 
-}  // namespace commands
+}  // namespace search

@@ -8,18 +8,19 @@
 #include "traces/commands/replay.h"
 #include "traces/commands/trace_files.h"
 #include "traces/commands/words.h"
+#include "traces/runs/recipe.h"
 #include "traces/search/orders/order.h"
 #include "traces/search/stored/known_findings.h"
 #include "traces/terminal/interrupt.h"
 #include "traces/text.h"
 #include "traces/writer.h"
 
-namespace commands {
+namespace search {
 namespace {
 
 std::set<std::string> json_files_below(const std::string& folder) {
   std::error_code error;
-  std::set<std::string> files = trace_files_below(folder, error);
+  std::set<std::string> files = commands::trace_files_below(folder, error);
   if (error) {
     throw faults::InputError(folder + ": expected a folder of traces: " + error.message());
   }
@@ -27,10 +28,11 @@ std::set<std::string> json_files_below(const std::string& folder) {
 }
 
 // A mark that cannot be written only costs the next command the runs near the trace.
-Retried retry_with_mark(const System& system, const traces::Trace& trace, const StoredTraces& how) {
-  const std::filesystem::path mark =
-      fmt::format("{}/stored-{}{}", folder_of(how.findings, system.scenarios.front()),
-                  traces::hex(simnet::hash_bytes(traces::to_text(trace))), kFixedExtension);
+Retried retry_with_mark(const commands::System& system, const traces::Trace& trace,
+                        const StoredTraces& how) {
+  const std::filesystem::path mark = fmt::format(
+      "{}/stored-{}{}", commands::folder_of(how.findings, system.scenarios.front()),
+      traces::hex(simnet::hash_bytes(traces::to_text(trace))), commands::kFixedExtension);
   std::string fingerprint;
   std::ifstream(mark) >> fingerprint;
   Retried now = retry(system, trace, how.jobs, fingerprint);
@@ -70,12 +72,13 @@ bool is_stored(const traces::Trace& trace, const std::string& folder) {
 }
 
 // A project is named after its folder, which differs from checkout to checkout.
-traces::Trace read_stored(const System& system, faults::Json json, const std::string& file) {
+traces::Trace read_stored(const commands::System& system, faults::Json json,
+                          const std::string& file) {
   if (json.contains("scenario") && json.at("scenario").contains("name")) {
     json["scenario"]["name"] = system.scenarios.front();
   }
   traces::Trace trace = traces::trace_from_json(json, file, system.reader);
-  if (!is_failure(trace.verdict)) {
+  if (!runs::is_failure(trace.verdict)) {
     throw faults::InputError(fmt::format("{}: verdict.outcome: expected a failure, got \"{}\"",
                                          file, to_string(trace.verdict.outcome)));
   }
@@ -84,12 +87,12 @@ traces::Trace read_stored(const System& system, faults::Json json, const std::st
 
 }  // namespace
 
-std::vector<StoredTrace> retry_stored_traces(const System& system, const StoredTraces& how) {
+std::vector<StoredTrace> retry_stored_traces(const runs::System& system, const StoredTraces& how) {
   std::FILE* const out = how.out;
   std::map<std::string, traces::Trace> stored;
   for (const std::string& file : json_files_below(how.folder)) {
     faults::Json json = faults::read_json_file(file);
-    if (!json.contains("scenario") || !how.is_of_another(json.at("scenario"))) {
+    if (!json.contains("scenario") || !system.is_of_another(json.at("scenario"))) {
       stored.emplace(file, read_stored(system, std::move(json), file));
     }
   }
@@ -101,7 +104,8 @@ std::vector<StoredTrace> retry_stored_traces(const System& system, const StoredT
     const Retried& now =
         tried.emplace_back(StoredTrace{.file = file, .now = retry_with_mark(system, trace, how)})
             .now;
-    traces::say(out, "{}\n{}\n", note_line("Stored trace", file), note_line("", now.words()));
+    traces::say(out, "{}\n{}\n", commands::note_line("Stored trace", file),
+                commands::note_line("", now.words()));
     (void)std::fflush(out);
   }
   traces::say(out, "{}", tried.empty() ? "" : "\n");
@@ -114,7 +118,7 @@ faults::Json json_of(const std::vector<StoredTrace>& traces) {
   });
 }
 
-std::string command_to_store(const System& system, const traces::Trace& trace,
+std::string command_to_store(const commands::System& system, const traces::Trace& trace,
                              const std::string& file) {
   constexpr std::size_t kDigest_digits = 6;
   const std::filesystem::path folder = system.regressions;
@@ -122,10 +126,11 @@ std::string command_to_store(const System& system, const traces::Trace& trace,
     return {};
   }
   const std::string& property = trace.verdict.property;
-  const std::string name = file_name_of_property(property.empty() ? "abort" : property) + "-" +
-                           traces::hex(trace.verdict.digest).substr(0, kDigest_digits) + ".json";
+  const std::string name = commands::file_name_of_property(property.empty() ? "abort" : property) +
+                           "-" + traces::hex(trace.verdict.digest).substr(0, kDigest_digits) +
+                           ".json";
   return fmt::format("install -Dm644 {} {}", commands::quoted(file),
                      commands::quoted(folder / name));
 }
 
-}  // namespace commands
+}  // namespace search

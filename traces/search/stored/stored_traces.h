@@ -3,9 +3,10 @@
 
 #include <cstdio>
 
+#include "traces/runs/system.h"
 #include "traces/search/stored/retry.h"
 
-namespace commands {
+namespace search {
 
 struct StoredTrace {
   std::string file;
@@ -17,20 +18,18 @@ struct StoredTraces {
   std::string findings;  // the folder that remembers which of them were fixed
   std::size_t jobs = 1;
   std::FILE* out = stdout;
-  // True for a trace of another system, which is skipped.
-  std::function<bool(const faults::Json& scenario)> is_of_another;
 };
 
 // Retries each NAME.json in the folder and below it, in the order of their paths, and prints a line
 // for each. It changes nothing there. Errors: faults::InputError, before any run, if one of them is
 // no trace of a failure of this system.
-std::vector<StoredTrace> retry_stored_traces(const System& system, const StoredTraces& how);
+std::vector<StoredTrace> retry_stored_traces(const runs::System& system, const StoredTraces& how);
 
 faults::Json json_of(const std::vector<StoredTrace>& traces);
 
 // The command that stores the trace in System::regressions. Empty: there is no such folder, or it
 // has a trace of that seed and property with faults at the same sites.
-std::string command_to_store(const System& system, const traces::Trace& trace,
+std::string command_to_store(const commands::System& system, const traces::Trace& trace,
                              const std::string& file);
 
-}  // namespace commands
+}  // namespace search

@@ -13,6 +13,9 @@ namespace commands {
 namespace {
 
 using run_diff::Disturbance;
+using search::at_call_of;
+using search::calls_at_site_of;
+using search::is_timed;
 
 class FaultAimer {
  public:

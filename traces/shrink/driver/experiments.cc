@@ -3,15 +3,11 @@
 #include <algorithm>
 
 #include "faults/nemesis.h"
+#include "traces/runs/queue.h"
 #include "traces/terminal/snapshot_memory.h"
 
 namespace commands {
 namespace {
-
-// A run has hung when it takes kPatience times the processor time of the original one.
-constexpr double kPatience = 50;
-constexpr double kPatienceLeast_s = 30;
-constexpr unsigned kUnknownRun_s = 600;
 
 std::string withdraw(const traces::LiveRun& run, const faults::Json& removed) {
   for (const faults::Json& fault : removed) {
@@ -32,14 +28,12 @@ traces::Trace with_only(traces::Trace trace, const traces::Kept& faults) {
 
 std::optional<traces::Trace> run_again(const System& system, const traces::Trace& recipe,
                                        const traces::RunHow& how) {
-  const std::string text =
-      traces::Apart(system.run_of(recipe, how), kUnknownRun_s).wait().value_or("");
-  if (text.empty()) {
+  std::optional<runs::Run> run = runs::run_one(system, {.trace = recipe, .how = how});
+  if (!run || !run->trace) {
     return std::nullopt;
   }
-  traces::Trace trace = system.parse(text);
-  trace.note = recipe.note;
-  return trace;
+  run->trace->note = recipe.note;
+  return std::move(run->trace);
 }
 
 Experiments::Experiments(const System& system, const traces::Trace& trace, Budget& budget,
@@ -49,9 +43,7 @@ Experiments::Experiments(const System& system, const traces::Trace& trace, Budge
       budget_(budget),
       // Programs mostly fail at the end of a run, and a whole one need not be made again.
       how_{.stop_when_unsafe = !system.has_slow_runs, .heeds_interrupts = false},
-      limit_s_(spent_s == 0
-                   ? kUnknownRun_s
-                   : static_cast<unsigned>(std::max(kPatienceLeast_s, kPatience * spent_s))),
+      limit_s_(runs::limit_for_shrinking(spent_s).seconds()),
       replays_({.run = std::bind_front(&System::run_of, &system, std::cref(trace)),
                 .how = how_,
                 .forks = true,
@@ -69,9 +61,9 @@ std::optional<std::string> Experiments::run_without(const traces::Kept& removed,
       text = replays_.finish(removed);
     }
   }
-  // The machine may have killed a process, so a run counts as dead only when it has died twice.
-  for (int tries = 0; !text && tries < 2; ++tries) {
-    text = traces::Apart(system_.run_of(with_only(trace_, faults), how_), limit_s_).wait();
+  if (!text) {
+    text = runs::answer_to({.work = system_.run_of(with_only(trace_, faults), how_),
+                            .hang_after_us = std::int64_t{limit_s_} * 1'000'000});
   }
   return text;
 }

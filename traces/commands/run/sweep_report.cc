@@ -1,0 +1,155 @@
+#include "traces/commands/run/sweep_report.h"
+
+#include <algorithm>
+
+#include "traces/commands/explain.h"
+#include "traces/runs/subject.h"
+#include "traces/terminal/interrupt.h"
+#include "traces/terminal/paper.h"
+#include "traces/terminal/progress.h"
+#include "traces/text.h"
+
+namespace commands {
+namespace {
+
+constexpr std::size_t kExplained = 3;  // findings; the others are only named
+
+// Keeps its traces and explains it. Programs take long to run, so of theirs it shrinks only the one
+// with the fewest faults.
+std::string explain_finding(const System& system, std::vector<std::string> traces,
+                            const RunOptions& options) {
+  if (system.has_slow_runs && !traces.empty()) {
+    terminal::ProgressLine line(false);
+    const bool shrinks = search_of(options.budget, "--explain").budget_s > 0;
+    line.announce(0, 0,
+                  shrinks ? "explaining the failure, which takes a run for each fault"
+                          : "running the failure again, for its timeline");
+    traces = {*std::ranges::min_element(traces, {}, [&](const std::string& text) {
+      return system.parse(text).plan.faults.size();
+    })};
+  }
+  return keep_and_explain(system, traces, options.findings,
+                          search_of(options.budget, "--explain", options.sweep.jobs),
+                          options.shown.json);
+}
+
+// Its run would hang or crash again, so it is not explained. Returns the file; empty: none.
+std::string keep_trace_of_dead(const runs::System& seeds, const System& system,
+                               const Finding& finding, const RunOptions& options,
+                               const std::optional<search::AimedSweep>& aimed) {
+  if (finding.cause.kind != fuzz::Kind::hung && finding.cause.kind != fuzz::Kind::crashed) {
+    return {};
+  }
+  const std::string text = aimed && !aimed->swept.findings.empty()
+                               ? aimed->trace_of_dead
+                               : runs::subject_of(borrowed(seeds))
+                                     .trace_of_dead({.seed = finding.first}, finding.message);
+  return text.empty() ? "" : keep_trace(system, system.parse(text), options.findings);
+}
+
+faults::Json report_findings(const runs::System& seeds, const System& system, const Swept& swept,
+                             const RunOptions& options,
+                             const std::optional<search::AimedSweep>& aimed) {
+  faults::Json all = faults::Json::array();
+  for (const Finding& finding : swept.findings) {
+    const std::string property =
+        finding.cause.property.empty() ? "" : finding.cause.property + ": ";
+    if (!options.shown.json) {
+      const std::string where = finding.found_by.empty()
+                                    ? fmt::format("{} of {} seeds, the first is {}", finding.seeds,
+                                                  swept.seeds, finding.first)
+                                    : "Found by " + finding.found_by;
+      traces::say("{}: {}\n\n", where, terminal::harmless(property + finding.message));
+    }
+    (void)std::fflush(stdout);
+    std::string file = keep_trace_of_dead(seeds, system, finding, options, aimed);
+    std::string why;
+    if (all.size() < kExplained && finding.cause.kind != fuzz::Kind::unsupported) {
+      why = explain_finding(system, finding.traces, options);
+    } else if (!finding.traces.empty() && finding.cause.kind != fuzz::Kind::unsupported) {
+      file = keep_trace(system, system.parse(finding.traces.front()), options.findings);
+    }
+    if (!file.empty() && !options.shown.json) {
+      traces::say("Trace          {}\n\n", file);
+    }
+    traces::say("{}", why.empty() || options.shown.json ? "" : why + "\n");
+    const faults::Json explained = faults::Json::parse(why, nullptr, false);
+    all.push_back({{"kind", to_string(finding.cause.kind)},
+                   {"property", finding.cause.property},
+                   {"message", finding.message},
+                   {"seeds", finding.seeds},
+                   {"first", finding.first},
+                   {"explanation", explained.is_object() ? explained : faults::Json()}});
+    if (!finding.found_by.empty()) {
+      all.back()["found_by"] = finding.found_by;
+    }
+    if (!file.empty()) {
+      all.back()["trace"] = file;
+    }
+  }
+  return all;
+}
+
+const char* verdict_of_sweep(const Swept& swept, int code) {
+  if (!swept.findings.empty()) {
+    return terminal::verdict_of_failure(code);
+  }
+  return code == kInterrupted   ? "INTERRUPTED, and no seed failed so far"
+         : code == kQuotaMissed ? "QUOTA MISSED, and no seed failed"
+                                : "HOLDS";
+}
+
+}  // namespace
+
+void report_sweep(const runs::System& system, const runs::System& seeds, const RunOptions& options,
+                  const Swept& swept, const SweepEnd& end, const BeforeSeeds& before) {
+  const auto& stored = before.stored;
+  const auto& aimed = before.aimed;
+  const faults::Json findings = report_findings(seeds, system, swept, options, aimed);
+  fuzz::Evidence evidence = evidence_of(system);
+  traces::add(evidence.blind_spots, swept.blind_spots);
+  if (end.code == kHolds && !options.has_no_faults) {
+    evidence.note_faults(swept.faults);
+  }
+  if (aimed) {
+    evidence.set_aimed(aimed->coverage);
+  }
+  if (system.set_up_failure) {  // no check has run
+    evidence = {};
+  }
+  if (options.shown.json) {
+    faults::Json json{{"seeds", swept.seeds}, {"events", swept.events},   {"faults", swept.faults},
+                      {"findings", findings}, {"too_rare", swept.missed}, {"exit_code", end.code}};
+    std::set<std::string> violated;
+    for (const Finding& finding : swept.findings) {
+      violated.insert(finding.cause.property);
+    }
+    json.update(json_of(evidence, violated));
+    if (!stored.empty()) {
+      json["stored"] = json_of(stored);
+    }
+    traces::say("{}", traces::indented(json));
+    return;
+  }
+  const std::string of_all = swept.seeds < end.seeds_asked
+                                 ? fmt::format(" of {}{}", end.seeds_asked,
+                                               terminal::interrupted() ? ", interrupted," : "")
+                                 : "";
+  if (end.code == kQuotaMissed) {
+    traces::say("Too rare       {}\n", fmt::join(swept.missed, "\n               "));
+  }
+  if (!stored.empty()) {
+    using Result = search::Retried::Result;
+    const auto count = [&](Result result) {
+      return std::ranges::count(stored, result, [](const auto& it) { return it.now.result; });
+    };
+    traces::say("Stored traces  {} still failing, {} fixed, {} could not be reproduced\n",
+                count(Result::fails), count(Result::fixed), count(Result::not_reproduced));
+  }
+  traces::say("Seeds          {}{} in {:.1f} s; {} events, {} faults\n{}Verdict        {}\n{}",
+              swept.seeds, of_all, end.took_s, swept.events, swept.faults,
+              rows_of(evidence, swept.findings.empty()), verdict_of_sweep(swept, end.code),
+              rows_of(evidence.blind_spots));
+}
+
+}  // namespace commands

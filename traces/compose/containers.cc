@@ -1,0 +1,121 @@
+#include "traces/compose/containers.h"
+
+#include <algorithm>
+
+#include "traces/runs/processes/hang_limit.h"
+#include "traces/terminal/this_program.h"
+#include "traces/trial/bank.h"
+
+namespace compose {
+
+void Containers::set_up_network() {
+  set_addresses();
+  set_names();
+}
+
+// A machine whose usual address is taken gets one from the far end of 10.0.0.0/8.
+void Containers::set_addresses() {
+  const auto is_taken = [this](const boost::asio::ip::address_v4& address) {
+    return std::ranges::any_of(project_.services,
+                               [&](const Service& it) { return it.address == address; });
+  };
+  simnet::HostId spare = 0xfffe00;
+  for (const Replica& replica : replicas_) {
+    if (project_.runs_as_first_format) {
+      return;
+    }
+    while (is_taken(replica.host->address())) {
+      replica.host->set_address(simnet::address_of(++spare));
+    }
+    replica.host->set_address(replica.service.address.value_or(replica.host->address()));
+  }
+}
+
+void Containers::set_names() {
+  std::map<std::string, simnet::Names::Addresses> names;
+  for (const Replica& replica : replicas_) {
+    if (replica.service.is_bank && !project_.runs_as_first_format) {
+      bank_access_.add(replica.service, replica.host->id());
+      bank_watch_.add_bank(replica.host->id());
+    }
+    Words aliases = replica.service.aliases;
+    aliases.push_back(replica.host->name());
+    for (std::string& alias : aliases) {
+      std::ranges::transform(alias, alias.begin(), [](unsigned char c) { return std::tolower(c); });
+      if (std::ranges::count(names[alias], replica.host->address()) == 0) {
+        names[alias].emplace_back(replica.host->address());
+      }
+    }
+  }
+  for (auto& [alias, addresses] : names) {
+    if (run_.world().find(alias) == nullptr) {
+      run_.world().names().set(alias, std::move(addresses));
+    }
+  }
+}
+
+guests::Program Containers::program_of(Replica& replica,
+                                       const std::function<void(int code)>& on_exit) {
+  const Service& service = replica.service;
+  const auto keep_line = [this, &replica](simnet::Host&, const std::string& line) {
+    replica.lines.add(run_.cleaned(line));
+  };
+  Words options = service.program.arguments;
+  if (project_.runs_as_first_format) {
+    options.emplace_back("--brief-answers");
+  }
+  guests::Program program =
+      service.is_bank ? trial::bank_program(run_, *replica.host, terminal::this_program(), options)
+                      : trial::told(run_, service.program, keep_line, keep_line);
+  program.on_exit = [on_exit, tell = std::move(program.on_exit)](simnet::Host& host, int code) {
+    tell(host, code);
+    on_exit(code);
+  };
+  program.on_terminate = [&replica](simnet::Host&) { replica.is_asked_to_end = true; };
+  program.on_network_use = [&replica](simnet::Host&) { replica.has_used_network = true; };
+  if (const runs::HangLimit limit = runs::hang_limit(); limit.is_given) {
+    // Stops a guest that computes without end. Later runs have a limit of their own, which is to
+    // end them first, so they get a second more.
+    const std::int64_t limit_s = limit.seconds() + (watchers_.observed == nullptr ? 1 : 0);
+    program.patience_s = static_cast<int>(std::min<std::int64_t>(program.patience_s, limit_s));
+  }
+  if (service.role == Role::server) {
+    program.holds_sockets = [this](simnet::Host& host) {
+      return watchers_.head_start.holds_sockets_of(host.id());
+    };
+  }
+  if (!service.is_bank) {
+    connect(replica, program);
+  } else if (!project_.runs_as_first_format) {
+    bank_watch_.connect(program);
+  }
+  return program;
+}
+
+void Containers::connect(const Replica& replica, guests::Program& program) {
+  Words environment{"HOSTNAME=" +
+                    (program.hostname.empty() ? replica.host->name() : program.hostname)};
+  std::ranges::copy(program.environment.value_or(Words()), std::back_inserter(environment));
+  program.environment = std::move(environment);
+  program.on_real_file = [this](const std::string& path) { opened_.insert(path); };
+  program.before_lock = std::bind_front(&trial::Run::tries_lock, &run_);
+  watchers_.reports.connect(replica.service, program);
+  if (project_.runs_as_first_format) {
+    return;
+  }
+  program.shared_folders = shared_folders_;
+  bank_access_.connect(program);
+  database_tls_.connect(program);
+  watchers_.quiet.connect(program);
+  if (watchers_.observed != nullptr) {
+    program.on_unknown_host = [this](const std::string& name) {
+      constexpr std::size_t kMostNames = 20;
+      if (name.find('.') != std::string::npos && !name.ends_with(".arpa") &&
+          watchers_.observed->outside_names.size() < kMostNames) {
+        watchers_.observed->outside_names.insert(run_.cleaned(name));
+      }
+    };
+  }
+}
+
+}  // namespace compose

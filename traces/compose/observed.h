@@ -1,0 +1,40 @@
+// What the first run of a project shows, and what follows from that for all other runs.
+#pragma once
+
+#include <functional>
+#include <optional>
+#include <set>
+#include <string>
+
+#include "traces/compose/database_tls.h"
+#include "traces/trial/run.h"
+
+namespace compose {
+
+// What a run without faults tells about all others.
+struct Observed {
+  std::optional<simnet::Time> setup = {}, first_client = {}, last_client = {};
+  std::string cannot_start = {};  // an error of the file
+  std::optional<trial::Violation> crash_loop = {};
+  Words failed_servers = {};  // that are not started again
+  std::set<std::string> assertions = {};
+  bool has_judged_a_charge = false;
+  bool has_judged_all_charges = false;
+  TlsLinks encrypted_links = {};
+  TlsLinks needed_tls = {};
+  std::string awaited = {};  // what a service has last waited for, in words
+  bool has_run_templates = false;
+  std::set<std::string> outside_names = {};  // that services have asked for
+  // Called when a server fails. `lines`: its last ones, if it is not started again.
+  std::function<void(const std::string& what, const std::string& lines)> on_failure;
+};
+
+// What that run has decided for the others.
+struct ScenePlan {
+  std::set<std::string> expected;  // situations
+  bool awaits_setup = false;       // faults begin with antithesis_setup
+  simnet::Time faults_from;        // otherwise
+  TlsLinks declined_tls = {};
+};
+
+}  // namespace compose

@@ -1,0 +1,23 @@
+// A Compose project as a system. The engine plays its scene (scene.h).
+#pragma once
+
+#include <string>
+
+#include "traces/trial/engine/setup_system.h"
+
+namespace compose {
+
+class ComposeSystem final : public trial::SetupSystem {
+ public:
+  // REQUIRES: `setup` has programs.
+  ComposeSystem(trial::Setup setup, const std::string& called_as);
+
+  std::string version_in_reports = {};  // of drawproof
+
+  traces::Trace read(const std::string& trace_file) const override;
+  std::string advice_for(const traces::Trace& trace) const override;
+  fuzz::ReportContext context(const fuzz::Overview& overview) const override;
+  commands::FaultSpace fault_space(std::uint64_t seed) const override;
+};
+
+}  // namespace compose

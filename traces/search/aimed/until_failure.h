@@ -1,0 +1,27 @@
+// Makes the runs of the aimed search (rounds.h) until one fails, as `test` does.
+#pragma once
+
+#include "traces/runs/system.h"
+#include "traces/search/aimed/coverage.h"
+#include "traces/search/seeds/sweep.h"
+
+namespace search {
+
+struct AimedOptions {
+  std::uint64_t most_runs = 0;
+  bool simplifies = true;  // a run that fails is followed by one for each of its faults
+};
+
+struct AimedSweep {
+  commands::Swept swept;  // its runs count as no seeds
+  aim::Coverage coverage;
+  std::string trace_of_dead = {};  // of a run that has hung or crashed
+};
+
+// Of `options`, the range and `progress` are not used. `on_failure` sees the run that fails.
+// REQUIRES: the system has `aiming`. Errors: as for runs::Queue::run().
+AimedSweep aim_until_failure(const runs::System& system, const AimedOptions& aimed,
+                             const commands::SweepOptions& options,
+                             const commands::OnRun& on_failure);
+
+}  // namespace search

@@ -1,0 +1,20 @@
+// The search through a range of seeds, each with the faults that it draws. A campaign takes its
+// seeds from schedule.h instead, and continues promising runs (guide.h).
+#pragma once
+
+#include "traces/runs/system.h"
+#include "traces/search/search.h"
+#include "traces/search/seeds/sweep.h"
+
+namespace search {
+
+// Also checks System::quotas, and says where two runs of a seed differ. `on_run` may be empty.
+// Errors, also below: std::runtime_error if the system cannot start a process.
+commands::Swept sweep(const runs::System& system, const commands::SweepOptions& options,
+                      const commands::OnRun& on_run);
+
+// Only the runs.
+commands::Swept sweep(runs::Queue& queue, const commands::SweepOptions& options,
+                      const commands::OnRun& on_run);
+
+}  // namespace search

@@ -1,0 +1,17 @@
+// Carries out one run of a setup, from a snapshot of its start-up if there is one.
+#pragma once
+
+#include "traces/runs/system.h"
+#include "traces/trial/engine/setup.h"
+#include "traces/trial/play.h"
+
+namespace trial {
+
+// As the released functions of these names (traces/trial/play.h).
+Played play(const Setup& setup, const Play& how);
+traces::Trace recipe_of(const Setup& setup, const Play& how);
+
+// The same facts, as every system reports them.
+runs::Played described(Played played);
+
+}  // namespace trial
