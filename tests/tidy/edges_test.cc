@@ -68,6 +68,7 @@ TEST(Edges, ForbiddenIncludesAreFound) {
   EXPECT_EQ(found("traces/cli/a.cc", "#include \"properties/evidence/property.h\"\n"), 1u);
   EXPECT_EQ(found("system/bank/a.cc", "#include \"system/lottery/protocol/money.h\"\n"), 1u);
   EXPECT_EQ(found("traces/trial/a.cc", "#include \"traces/compose/project/project.h\"\n"), 1u);
+  EXPECT_EQ(found("traces/compose/a.cc", "#include \"traces/trial/trial_system.h\"\n"), 1u);
   EXPECT_EQ(found("properties/linearizability/a.h", "#include \"properties/oracle.h\"\n"), 1u);
   EXPECT_EQ(found("properties/linearizability/a.h", "#include \"simnet/random.h\"\n"), 1u);
   EXPECT_EQ(found("traces/a.h", "#include \"properties/evidence/property.h\"\n"), 1u);
@@ -97,6 +98,32 @@ TEST(Edges, ForbiddenLinksAreFound) {
   const Findings findings = check_links(libraries);
   ASSERT_EQ(findings.size(), 2u) << join(findings);
   EXPECT_EQ(findings[0], "target simnet may not link env");
+}
+
+// Also through other headers, which the table alone does not show.
+TEST(Edges, SearchesAndRunsReachNoSystem) {
+  std::set<std::string> reached;
+  std::vector<std::string> left;
+  for (const File& file : tree()) {
+    if (is_cpp(file.path) && (starts_with_folder(file.path, "traces/search") ||
+                              starts_with_folder(file.path, "traces/runs"))) {
+      left.push_back(file.path);
+    }
+  }
+  ASSERT_FALSE(left.empty());
+  while (!left.empty()) {
+    const auto file = std::ranges::find(tree(), left.back(), &File::path);
+    left.pop_back();
+    if (file == tree().end() || !reached.insert(file->path).second) {
+      continue;
+    }
+    for (const Include& include : includes_of(*file)) {
+      for (const char* const system : {"traces/trial", "traces/compose", "traces/lottery", "system/lottery"}) {
+        EXPECT_FALSE(starts_with_folder(include.target, system)) << file->path << ": " << include.target;
+      }
+      left.push_back(include.target);
+    }
+  }
 }
 
 }  // namespace

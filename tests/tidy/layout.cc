@@ -75,22 +75,17 @@ Findings check_platform_nouns(const File& file) {
   return findings;
 }
 
-Findings check_trial_nouns(const File& file) {
-  static const std::regex kNoun("compose|x-drawproof", std::regex::icase);
-  constexpr std::string_view kReleasedDefault = R"(std::string member = "compose";)";
-  if (!starts_with_folder(file.path, "traces/trial")) {
-    return {};
+std::vector<std::string> files_with(const std::vector<File>& files, std::string_view folder,
+                                    const std::string& pattern) {
+  const std::regex wanted(pattern);
+  std::vector<std::string> paths;
+  for (const File& file : files) {
+    if (is_cpp(file.path) && starts_with_folder(file.path, folder) &&
+        std::regex_search(code_only(file.text), wanted)) {
+      paths.push_back(file.path);
+    }
   }
-  std::string text = file.text;
-  if (const std::size_t at = text.find(kReleasedDefault); at != std::string::npos) {
-    text.erase(at, kReleasedDefault.size());
-  }
-  std::smatch found;
-  if (!std::regex_search(text, found, kNoun)) {
-    return {};
-  }
-  return {file.path + ":" + std::to_string(line_at(text, found.position())) + ": `" + found.str() +
-          "`: a trial does not know Compose; give trial::Source a member"};
+  return paths;
 }
 
 Findings check_folder_sizes(const std::vector<File>& files) {

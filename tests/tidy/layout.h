@@ -8,8 +8,9 @@ namespace tidy {
 // No code or comment of the platform has a noun of the lottery, but for what a release has fixed.
 Findings check_platform_nouns(const File& file);
 
-// No code or comment of traces/trial names Compose, but for a default that a release has fixed.
-Findings check_trial_nouns(const File& file);
+// The C++ files below the folder whose code, without comments and literals, matches the pattern.
+std::vector<std::string> files_with(const std::vector<File>& files, std::string_view folder,
+                                    const std::string& pattern);
 
 // A folder of properties/, traces/ or system/serve has at most 30 units. A source and its header
 // are one.

@@ -12,7 +12,6 @@ TEST(Layout, OfTheCheckoutIsKept) {
   Findings findings = check_folder_sizes(tree());
   for (const File& file : tree()) {
     std::ranges::move(check_platform_nouns(file), std::back_inserter(findings));
-    std::ranges::move(check_trial_nouns(file), std::back_inserter(findings));
   }
   EXPECT_TRUE(findings.empty()) << join(findings);
 }
@@ -27,10 +26,18 @@ TEST(Layout, TheLotteryInThePlatformIsFound) {
   EXPECT_EQ(check_platform_nouns({"traces/shrink/shrink.h", "int prizes;"}).size(), 1U);
 }
 
-TEST(Layout, ComposeInATrialIsFound) {
-  EXPECT_EQ(check_trial_nouns({"traces/trial/a.cc", "scenario[\"compose\"] = noted;"}).size(), 1U);
-  EXPECT_EQ(check_trial_nouns({"traces/trial/a.cc", "// as x-drawproof says"}).size(), 1U);
-  EXPECT_EQ(check_trial_nouns({"traces/compose/a.cc", "namespace compose {"}).size(), 0U);
+TEST(Layout, OneFileReadsTheSourceOfATrial) {
+  const std::string reads = R"(\btrial_?(\.|->)source\b)";
+  EXPECT_EQ(files_with(tree(), "traces", reads), Findings{"traces/trial/setup_of.cc"});
+  EXPECT_EQ(files_with(tree(), "traces/compose", R"(\btrial::(Trial|Source)\b)"), Findings{});
+}
+
+// A single run may have a process of its own (Apart), but only Workers keeps several.
+TEST(Layout, OneFileKeepsSeveralRunsUnderWay) {
+  EXPECT_EQ(files_with(tree(), "traces", R"(<\s*(traces::)?Apart\b|\bPool\s+\w+\s*[({;])"),
+            Findings{});
+  EXPECT_EQ(files_with(tree(), "traces", R"(=\s*(runs::)?start_worker_process\()"),
+            (Findings{"traces/runs/processes/workers.cc", "traces/runs/worker.cc"}));
 }
 
 TEST(Layout, ALargeFolderIsFound) {

@@ -73,6 +73,12 @@ TEST_F(FalsePass, AStartUpThatComputesForEverEndsAtTheLimit) {
   EXPECT_FALSE(has(ended.out, "Not explained")) << ended.out;
 }
 
+TEST_F(FalsePass, TheLimitOfACampaignGovernsItsStartUpToo) {
+  copy("busy-start");
+  expect({"fuzz", ".", "--runs", "1", "--hang-after", "1s"}, 5,
+         {"server ended by itself: it computes for ever"});
+}
+
 TEST_F(FalsePass, AKindThatCannotStrikeIsABlindSpot) {
   copy("named-kind");
   const Ended ended = expect({"test", "--seeds", "1..5"}, 0, {"HOLDS", "Warning", "disk_loss"});
@@ -97,6 +103,14 @@ TEST_F(FalsePass, AFaultThatAnotherHasHiddenGetsARunOfItsOwn) {
   expect({"test", "--aim", "8", "--seeds", "1..1"}, 0, {"Not alone "});
   expect({"test", "--aim", "200", "--seeds", "1..1"}, 1,
          {"of the aimed search", "power loss on shop"});
+}
+
+TEST_F(FalsePass, ProveTriesEachAimedFaultOfAComposeFileAlone) {
+  copy("no-fsync");
+  expect({"prove", ".", "--only", "calls"}, 1, {"every single aimed fault", "power"});
+  edit("app/shop.py", "orders.write(order + \"\\n\")",
+       "orders.write(order + \"\\n\"); orders.flush(); __import__(\"os\").sync()");
+  expect({"prove", ".", "--only", "calls"}, 0, {"every single aimed fault", "PROVED"});
 }
 
 TEST_F(FalsePass, TheLotterysProviderPaysOutLate) {

@@ -1,6 +1,6 @@
+#include "traces/terminal/timeline.h"
 #include "tests/traces/explain/paper_run.h"
 #include "traces/explain/doubled_effects.h"
-#include "traces/terminal/timeline.h"
 
 namespace run_diff_test {
 namespace {

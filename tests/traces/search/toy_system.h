@@ -1,0 +1,18 @@
+// The smallest system that gets every search: neither a trial nor the lottery. A client pays one
+// bill at a till, and sends its request again until it has an answer.
+#pragma once
+
+#include <memory>
+
+#include "traces/runs/system.h"
+
+namespace toy {
+
+struct Options {
+  bool forgets_payments = false;  // so a request that comes again is paid again
+  double busy_s = 0;              // processor time that each run takes at least
+};
+
+std::shared_ptr<runs::System> system_with(const Options& options);
+
+}  // namespace toy
