@@ -1,5 +1,5 @@
 // The list of all properties. A new property needs a row in catalogue.cc, from which the oracle,
-// `drawproof properties` and docs/reference/properties.md follow.
+// `drawproof properties` and docs/lottery/properties.md follow.
 #pragma once
 
 #include <memory>

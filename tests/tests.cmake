@@ -240,7 +240,7 @@ set_target_properties(bench_ledger PROPERTIES UNITY_BUILD OFF)
 file(GLOB bench_years_sources CONFIGURE_DEPENDS ${PROJECT_SOURCE_DIR}/tests/bench/years/*.cc)
 add_executable(bench_years EXCLUDE_FROM_ALL ${bench_years_sources})
 target_link_libraries(bench_years PRIVATE drawproof::lottery)
-# The chart of docs/reference/performance.md.
+# The chart of docs/reference/measurements.md.
 file(GLOB forecast_chart_sources CONFIGURE_DEPENDS ${PROJECT_SOURCE_DIR}/tests/bench/forecast_chart/*.cc)
 add_executable(forecast_chart EXCLUDE_FROM_ALL ${forecast_chart_sources})
 target_compile_definitions(forecast_chart PRIVATE

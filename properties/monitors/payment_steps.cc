@@ -1,7 +1,7 @@
 // S76: a cashier takes each payment to its next step, and records what it learns. A payment that is
 // never made, or is cancelled although the card is good, breaks no rule about money.
 //
-// Oracle: the steps in docs/explanation/architecture.md, and the provider's answers as the adapter
+// Oracle: the steps in docs/lottery/architecture.md, and the provider's answers as the adapter
 // reads them. The provider's list is read without gaps, but for rows that it has listed late.
 // Blind: whether the adapter reads answers correctly; the content of what is recorded.
 #include <set>

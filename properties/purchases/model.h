@@ -1,6 +1,6 @@
 // Buyers who compete for the tickets of one draw, as a model for the exhaustive search. The rules
 // of the ledger, the decisions of worker and cashier, and the client for Stripe are the code that
-// ships. docs/explanation/proofs.md has the events, the assumptions and the reductions.
+// ships. docs/lottery/proofs.md has the events, the assumptions and the reductions.
 //
 // A state is a few ids: of the shared rows of the ledger, and of each Buyer.
 #pragma once

@@ -1,5 +1,5 @@
 // Limits, breaks and what staff decide about who may buy, in the reference
-// (docs/reference/ledger-conduct.md).
+// (docs/lottery/ledger-conduct.md).
 #include <algorithm>
 #include <set>
 

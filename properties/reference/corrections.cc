@@ -1,4 +1,4 @@
-// Corrections, strays and restores, in the reference (docs/reference/ledger-corrections.md).
+// Corrections, strays and restores, in the reference (docs/lottery/ledger-corrections.md).
 #include <algorithm>
 
 #include "properties/reference/ledger.h"

@@ -1,4 +1,4 @@
-// The rules of the games (docs/reference/ledger-rules.md, Games), written a second time: which
+// The rules of the games (docs/lottery/ledger-rules.md, Games), written a second time: which
 // games there may be, what can be chosen, what is drawn, and who wins how much.
 #pragma once
 

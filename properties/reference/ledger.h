@@ -1,4 +1,4 @@
-// The second implementation of the ledger's rules (docs/reference/ledger-rules.md). It computes the
+// The second implementation of the ledger's rules (docs/lottery/ledger-rules.md). It computes the
 // whole state from the commands of the log, in plain C++. It shares only the messages and their
 // codec with the ledger under test. Sessions, locks, jobs, the outbox and results have files of
 // their own. ledger.cc holds what users and the clock do to purchases, bank.cc what the bank does,

@@ -1,5 +1,5 @@
 // The provider's list of what has moved, disputes, and what staff do with money, in the reference
-// (docs/reference/ledger-payments.md).
+// (docs/lottery/ledger-payments.md).
 #include <algorithm>
 
 #include "properties/reference/ledger.h"

@@ -1,5 +1,5 @@
 // What a payment provider's answers and events do to purchases and payouts, in the reference
-// (docs/reference/ledger-payments.md).
+// (docs/lottery/ledger-payments.md).
 #include <algorithm>
 
 #include "properties/reference/ledger.h"

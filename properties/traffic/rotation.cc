@@ -1,5 +1,5 @@
 // S42: an edge leaves out the app servers that fail, for the stated times, and gives them their
-// users back afterwards (docs/explanation/architecture.md). S22 says whom it must not ask; this
+// users back afterwards (docs/lottery/load-balancing.md). S22 says whom it must not ask; this
 // property says what it must do.
 //
 // Oracle: the calls of the edge and their ends, and the true reading of its clock. Blind: audits;

@@ -5,7 +5,7 @@
 namespace properties {
 namespace {
 
-// From docs/explanation/architecture.md.
+// From docs/lottery/load-balancing.md.
 constexpr std::int64_t kOwnCalls = 4;         // may always be under way at a server
 constexpr std::int64_t kOwnCallsOfTier = 12;  // before a user goes to a server further away
 constexpr auto kWarmUp = std::chrono::seconds(10);

@@ -45,7 +45,7 @@ Game game_from_json(const Json& json, const std::string& where, std::int64_t cap
   fields.finish();
   if (!game_allowed(game, capacity)) {
     throw faults::InputError(where +
-                             ": expected a game as in docs/reference/scenario-files.md, got " +
+                             ": expected a game as in docs/lottery/scenario-files.md, got " +
                              json.dump());
   }
   return game;

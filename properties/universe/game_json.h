@@ -1,4 +1,4 @@
-// The game of a scenario as people write it. docs/reference/scenario-files.md documents the fields.
+// The game of a scenario as people write it. docs/lottery/scenario-files.md documents the fields.
 #pragma once
 
 #include <string>

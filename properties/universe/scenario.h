@@ -1,5 +1,5 @@
 // A scenario: how many users want how many tickets, and when. A scenario, a seed and a plan of
-// faults make a universe. docs/reference/scenario-files.md documents every field of the JSON.
+// faults make a universe. docs/lottery/scenario-files.md documents every field of the JSON.
 #pragma once
 
 #include <cstdint>

@@ -1,5 +1,5 @@
 // A workload: what each user wants, when, and how he behaves. It is plain data that can be written
-// and read as JSON (docs/reference/scenario-files.md, Workloads). A workload, a scenario, a seed
+// and read as JSON (docs/lottery/scenario-files.md, Workloads). A workload, a scenario, a seed
 // and a plan make a universe. Users and intents have names, so removing one does not change the
 // others.
 //

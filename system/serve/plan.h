@@ -1,6 +1,6 @@
 // Which servers a lottery has, which of them run in this process, and how it reaches the others.
 //
-// A lottery in several processes is described by a file (docs/how-to/run-a-cluster.md) that all of
+// A lottery in several processes is described by a file (docs/lottery/run-a-cluster.md) that all of
 // them read, and by a folder of keys: `authority.pem`; for each server NAME its certificate
 // `NAME.pem` and its key `NAME.key`; and `secrets.json`, with all secrets or with those of one
 // role.

@@ -51,8 +51,9 @@ std::string mistake_in_command(const std::string& line) {
 }
 
 TEST(Docs, GeneratedPagesAreCurrent) {
-  for (const std::string name : {"commands", "properties", "faults", "scenarios"}) {
-    const std::string path = "docs/reference/" + name + ".md";
+  for (const std::string path : {"docs/reference/commands.md", "docs/reference/faults.md",
+                                 "docs/lottery/properties.md", "docs/lottery/scenarios.md"}) {
+    const std::string name = std::filesystem::path(path).stem().string();
     const Ended made = run_drawproof({"manual", name});
     ASSERT_EQ(made.code, 0) << made.err;
     EXPECT_TRUE(made.out == text_of_page(path)) << "run: drawproof manual " << name << " >" << path;

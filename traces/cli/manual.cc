@@ -1,5 +1,5 @@
 // `drawproof manual FORMAT` prints the man page, a shell's completions, or a generated page of
-// docs/reference. Those about commands are made from the same definitions as --help, so they have
+// docs/. Those about commands are made from the same definitions as --help, so they have
 // every command and option.
 #include <algorithm>
 #include <memory>

@@ -41,7 +41,7 @@ void check_record(const properties::DrawRecord& record, const std::string& where
     reject(where + ".state", "SEALED, DRAWN, PUBLISHED, SETTLING or SETTLED");
   }
   if (!properties::game_allowed(record.game, kAnyCapacity)) {
-    reject(where + ".game", "a game that docs/reference/scenario-files.md describes");
+    reject(where + ".game", "a game that docs/lottery/scenario-files.md describes");
   }
   const lottery::BeaconRound& beacon = record.beacon;
   const bool is_public = !beacon.chain.empty();

@@ -25,7 +25,7 @@ std::string properties_page() {
     body += fmt::format("| {} | `{}` | {}{} | {} |\n", row.id, row.name, class_of(row),
                         is_monitor ? ", monitor" : "", row.statement);
   }
-  return terminal::reference_page("properties", "Properties", body);
+  return terminal::reference_page("properties", "Properties", body, "docs/lottery");
 }
 
 std::string scenarios_page() {
@@ -45,7 +45,7 @@ std::string scenarios_page() {
     body += fmt::format("| `{}` | {} | {} to {} |\n", name, threshold.usual, threshold.small.low,
                         threshold.small.high);
   }
-  return terminal::reference_page("scenarios", "Scenarios", body);
+  return terminal::reference_page("scenarios", "Scenarios", body, "docs/lottery");
 }
 
 }  // namespace cli

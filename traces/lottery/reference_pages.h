@@ -1,4 +1,4 @@
-// The pages of docs/reference that follow from the lottery's tables, as Markdown.
+// The pages of docs/lottery that follow from the lottery's tables, as Markdown.
 // `drawproof manual PAGE` prints one, and a test fails when its file differs.
 #pragma once
 

@@ -4,10 +4,10 @@
 
 namespace terminal {
 
-std::string reference_page(std::string_view name, std::string_view title, std::string_view body) {
-  return fmt::format(
-      "<!-- Generated: drawproof manual {0} >docs/reference/{0}.md -->\n# {1}\n\n{2}", name, title,
-      body);
+std::string reference_page(std::string_view name, std::string_view title, std::string_view body,
+                           std::string_view folder) {
+  return fmt::format("<!-- Generated: drawproof manual {0} >{3}/{0}.md -->\n# {1}\n\n{2}", name,
+                     title, body, folder);
 }
 
 std::string markdown_text(std::string_view text) {

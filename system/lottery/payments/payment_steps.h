@@ -1,5 +1,5 @@
 // What a cashier decides about a payment, step by step. These are pure functions, so that
-// `drawproof prove` runs the same code as the cashier. docs/explanation/architecture.md has the
+// `drawproof prove` runs the same code as the cashier. docs/lottery/architecture.md has the
 // steps.
 #pragma once
 

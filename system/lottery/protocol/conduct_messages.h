@@ -1,5 +1,5 @@
 // Who may play, and for how much: what a user has decided for himself, and what staff have decided
-// for him or for all. The rules: docs/reference/ledger-conduct.md.
+// for him or for all. The rules: docs/lottery/ledger-conduct.md.
 #pragma once
 
 #include <boost/describe.hpp>

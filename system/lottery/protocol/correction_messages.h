@@ -1,5 +1,5 @@
 // What puts the books right after something has gone wrong outside them: a restore from a backup, a
-// movement that fits no payment, a wrong balance. The rules: docs/reference/ledger-corrections.md.
+// movement that fits no payment, a wrong balance. The rules: docs/lottery/ledger-corrections.md.
 #pragma once
 
 #include <boost/describe.hpp>

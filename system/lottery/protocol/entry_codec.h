@@ -1,6 +1,6 @@
 // The bytes of a log entry: its format, index, now_us, and the commands, each after its index in
 // the variant. New commands are added at the end of the variant, so an older program refuses them
-// instead of misreading them. docs/reference/stability.md says what may change how.
+// instead of misreading them. docs/lottery/formats.md says what may change how.
 #pragma once
 
 #include <span>

@@ -1,6 +1,6 @@
 // Money that moves through a payment provider. The ledger has one payment for each attempt to pay,
 // each refund and each payout, under the key that a call to the bank within would have. The rules:
-// docs/reference/ledger-payments.md.
+// docs/lottery/ledger-payments.md.
 //
 // The provider knows a payment by its key and the log time at which it began (`since_us`), because
 // a ledger that was restored from a backup uses its keys again.

@@ -1,4 +1,4 @@
-// Who may buy, and for how much (docs/reference/ledger-conduct.md): limits and breaks that users
+// Who may buy, and for how much (docs/lottery/ledger-conduct.md): limits and breaks that users
 // set for themselves, and what staff decide about an account or about all sales.
 //
 // Decisions:

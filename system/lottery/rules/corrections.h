@@ -1,5 +1,5 @@
 // What waits for staff because it fits nothing, and how they put the books right
-// (docs/reference/ledger-corrections.md).
+// (docs/lottery/ledger-corrections.md).
 //
 // Decisions:
 // - A debit does not touch the wallet. A restore may lose a prize together with its payout. The

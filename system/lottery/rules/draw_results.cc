@@ -33,7 +33,7 @@ void hide_numbers(DrawResultView& view) {
 }
 
 // Whether `value` is the beacon's value of the round that the draw named when it opened. Of a
-// signature only the form is checked: see docs/how-to/operate-the-lottery.md.
+// signature only the form is checked: see docs/lottery/operate-the-lottery.md.
 bool is_the_beacons(const BeaconRound& beacon, std::string_view value) {
   if (!beacon.chain.empty()) {
     return is_signature(value);

@@ -3,7 +3,7 @@
 // has an entry's effects has its applied_index, too.
 //
 // What is over moves to files beside the database (retirement.h). The rules as a specification:
-// docs/reference/ledger-rules.md.
+// docs/lottery/ledger-rules.md.
 //
 // Decisions:
 // - The archive is no part of the specification. No reply depends on where a row is, and keys never

@@ -1,5 +1,5 @@
 // Reconciles the books with the provider's list of what has moved
-// (docs/reference/ledger-payments.md). A row also tells what no answer and no event has told. One
+// (docs/lottery/ledger-payments.md). A row also tells what no answer and no event has told. One
 // that fits nothing is kept for staff.
 #pragma once
 

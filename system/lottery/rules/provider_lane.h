@@ -1,4 +1,4 @@
-// What a payment provider does to purchases and payouts (docs/reference/ledger-payments.md). The
+// What a payment provider does to purchases and payouts (docs/lottery/ledger-payments.md). The
 // steps of a purchase are those of bank_lane.h; here the state of one object of the provider
 // decides them, whose id is stored before it can move money. Facts may come in any order and any
 // number of times.

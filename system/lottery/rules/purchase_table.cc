@@ -66,7 +66,7 @@ bool is_under_way(PurchaseState state) {
   return state == PurchaseState::held || state == PurchaseState::charging;
 }
 
-// The steps of docs/reference/ledger-rules.md. A purchase may also stay as it is.
+// The steps of docs/lottery/ledger-rules.md. A purchase may also stay as it is.
 bool may_follow(PurchaseState from, PurchaseState to) {
   using enum PurchaseState;
   static const std::set<std::pair<PurchaseState, PurchaseState>> kSteps{

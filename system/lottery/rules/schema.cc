@@ -253,7 +253,7 @@ CREATE INDEX draws_stepping ON draws(closes_at_us, id)
   WHERE state = 'CLOSED' OR state = 'SEALED' OR state = 'DRAWN';
 )sql";
 
-// What version 11 has more than version 10 (docs/reference/ledger-payments.md). `provider` has one
+// What version 11 has more than version 10 (docs/lottery/ledger-payments.md). `provider` has one
 // row once a provider is used. A payment that is over has due_us 0.
 constexpr const char* kPaymentTables = R"sql(
 CREATE TABLE provider(

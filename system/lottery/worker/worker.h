@@ -5,7 +5,7 @@
 //
 // Payments are resolved forward: the same bank key is sent again until the bank gives a definite
 // answer, or until it may no longer execute the call; then the settlement file decides
-// (docs/reference/ledger-rules.md, Purchase). A time-out, a 5xx or a
+// (docs/lottery/ledger-rules.md, Purchase). A time-out, a 5xx or a
 // conflict says nothing about the money. bank_steps.h has these decisions.
 //
 // In a restored lottery it makes refunds, but no charge and no payout until staff have confirmed.

@@ -1,4 +1,4 @@
-// Draws the chart in docs/reference/performance.md: real sales and their forecasts, as SVG on
+// Draws the chart in docs/reference/measurements.md: real sales and their forecasts, as SVG on
 // standard output. Build the target `forecast_chart`.
 #include <algorithm>
 #include <cstdio>

@@ -1,4 +1,4 @@
-// How fast guests run, as programs and as modules: the table of docs/reference/performance.md.
+// How fast guests run, as programs and as modules: the table of docs/reference/measurements.md.
 #include <chrono>
 #include <cstdio>
 #include <filesystem>

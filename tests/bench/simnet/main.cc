@@ -1,5 +1,5 @@
 // bench: Google Benchmark's interface, or with --table the whole table of
-// docs/reference/performance.md in Markdown. Each figure comes with the bare loop measured in the
+// docs/reference/measurements.md in Markdown. Each figure comes with the bare loop measured in the
 // same run.
 #include <benchmark/benchmark.h>
 

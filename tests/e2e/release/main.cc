@@ -1,4 +1,4 @@
-// The program that people install, as a cluster of guests: docs/how-to/run-the-tests.md.
+// The program that people install, as a cluster of guests: docs/lottery/testing.md.
 //
 // Limits:
 // - In an upgrade the beacon has 100,000 values instead of the 3,000,000 of a real lottery of

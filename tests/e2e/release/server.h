@@ -24,7 +24,7 @@ class Server {
   // When it last ended with an error, and what it has printed last.
   simnet::Time last_failure() const { return last_failure_; }
   const std::string& last_line() const { return last_line_; }
-  // Both as docs/how-to/run-a-cluster.md tells operators to do it.
+  // Both as docs/lottery/run-a-cluster.md tells operators to do it.
   void upgrade();
   void downgrade();
 

@@ -1,4 +1,4 @@
-// The table of docs/reference/capabilities.md: everything that it names exists, and the
+// The table of docs/lottery/capabilities.md: everything that it names exists, and the
 // planted bug of each row is one that its property catches in its scenario.
 #include <gtest/gtest.h>
 
@@ -38,7 +38,7 @@ TEST(Capabilities, EveryNameInTheTableExists) {
     bugs.emplace(bug.at("id"), bug);
   }
   const Oracle oracle;
-  std::ifstream readme(kRoot + "/docs/reference/capabilities.md");
+  std::ifstream readme(kRoot + "/docs/lottery/capabilities.md");
   std::size_t rows = 0;
   bool in_table = false;
   for (std::string line; std::getline(readme, line);) {

@@ -1,5 +1,5 @@
 // A counterexample of the search through all orders of events: as a text, and as a file.
-// docs/reference/file-formats.md documents that.
+// docs/lottery/formats.md documents that.
 #pragma once
 
 #include <optional>

@@ -1,5 +1,5 @@
 // Decides what a campaign runs next when it does not run plain seeds: a new seed, or branches of an
-// earlier run. docs/explanation/search.md has the method and its measurements.
+// earlier run. docs/explanation/branches.md has the method.
 //
 // Work is counted in simulated events, so with one job the same seed base gives the same search.
 #pragma once

@@ -158,7 +158,7 @@ void Cluster::stop_all() {
   }
 }
 
-// As docs/how-to/run-a-cluster.md tells operators to do it.
+// As docs/lottery/run-a-cluster.md tells operators to do it.
 void Cluster::go_on_from(const release::Files& restored) {
   ++restores_;
   ledgers_ = {kLedgers.front()};

@@ -1,5 +1,5 @@
 // Volumes that do not mount and backups that are restored, while people buy:
-// docs/how-to/run-the-tests.md.
+// docs/lottery/testing.md.
 //
 // What must hold:
 // - Ledgers that are all empty, and an empty bank, must refuse to run and say why. The lottery must

@@ -1,4 +1,4 @@
-// Limits, breaks and what staff decide: docs/reference/ledger-conduct.md, case by case.
+// Limits, breaks and what staff decide: docs/lottery/ledger-conduct.md, case by case.
 #include <gtest/gtest.h>
 
 #include "tests/system/lottery/rules/ledger_driver.h"

@@ -1,4 +1,4 @@
-// Restores, strays and corrections of balances: docs/reference/ledger-corrections.md, case by case.
+// Restores, strays and corrections of balances: docs/lottery/ledger-corrections.md, case by case.
 #include <gtest/gtest.h>
 
 #include "tests/system/lottery/rules/ledger_driver.h"

@@ -1,4 +1,4 @@
-// Jobs: lanes, leases, completion: docs/reference/ledger-rules.md, "Jobs".
+// Jobs: lanes, leases, completion: docs/lottery/ledger-rules.md, "Jobs".
 #include <gtest/gtest.h>
 
 #include "tests/system/lottery/rules/ledger_driver.h"

@@ -1,4 +1,4 @@
-// The saga of a purchase, transition by transition; docs/reference/ledger-rules.md holds
+// The saga of a purchase, transition by transition; docs/lottery/ledger-rules.md holds
 // the rules these tests follow.
 #include "system/lottery/rules/ledger_state.h"
 

@@ -1,4 +1,4 @@
-// Locks, tokens and plans: docs/reference/ledger-rules.md, "Locks and plans".
+// Locks, tokens and plans: docs/lottery/ledger-rules.md, "Locks and plans".
 #include <gtest/gtest.h>
 
 #include "tests/system/lottery/rules/ledger_driver.h"

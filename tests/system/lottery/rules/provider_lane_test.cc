@@ -1,4 +1,4 @@
-// The ledger with a payment provider: docs/reference/ledger-payments.md, case by case.
+// The ledger with a payment provider: docs/lottery/ledger-payments.md, case by case.
 #include <gtest/gtest.h>
 
 #include "tests/system/lottery/rules/ledger_driver.h"

@@ -1,4 +1,4 @@
-// Sessions by compare-and-set: docs/reference/ledger-rules.md, "Sessions".
+// Sessions by compare-and-set: docs/lottery/ledger-rules.md, "Sessions".
 #include <gtest/gtest.h>
 
 #include "tests/system/lottery/rules/ledger_driver.h"
