@@ -34,7 +34,8 @@ void add_hang_after(CLI::App& command, SweepOptions& sweep) {
   command
       .add_option_function<std::string>(
           "--hang-after", set,
-          "Sweep: a run that takes more processor time than this fails; such as 90s or 10m")
+          "A run that takes more processor time than this fails; such as 90s or 10m. It limits\n"
+          "every run of the command, except the one that --seed shows")
       ->default_str(usual_s % 3600 == 0 ? fmt::format("{}h", usual_s / 3600)
                     : usual_s % 60 == 0 ? fmt::format("{}m", usual_s / 60)
                                         : fmt::format("{}s", usual_s));
