@@ -69,7 +69,8 @@ std::optional<traces::Trace> trace_in(const commands::System& system, const std:
 Job job_for(const commands::System& system, const Replay& replay) {
   if (replay.watched || replay.steering) {
     const auto& own = dynamic_cast<const System&>(system);
-    return {.work = [&own, &replay] { return answer_of_watched_run(own, replay); }};
+    return {.work = [&own, &replay] { return answer_of_watched_run(own, replay); },
+            .is_isolated = true};
   }
   return {.work = [work = system.run_of(replay.trace, replay.how)] {
     fuzz::Result result;
@@ -80,7 +81,9 @@ Job job_for(const commands::System& system, const Replay& replay) {
 
 Job job_for(const Batch& batch) {
   constexpr std::int64_t kNever_us = INT64_MAX / 1024;
-  return {.work = [&batch] { return answer_of_batch(batch); }, .hang_after_us = kNever_us};
+  return {.work = [&batch] { return answer_of_batch(batch); },
+          .is_isolated = true,
+          .hang_after_us = kNever_us};
 }
 
 void read_answer(const commands::System* system, EndedJob job, Run& run) {

@@ -6,6 +6,7 @@ namespace runs {
 
 Job job_for(const fuzz::Subject& subject, const fuzz::Task& task) {
   Job job{.work = [&subject, task] { return to_text(subject.run(task)); },
+          .is_isolated = true,
           .changes_memory_layout = task.second};
   if (subject.prepare) {
     job.prepare = [&subject, task] { subject.prepare(task); };

@@ -22,8 +22,14 @@
 namespace runs {
 namespace {
 
-constexpr int kAnswer = 3;  // the descriptor to which the worker writes its answer
+constexpr int kAnswer = 3;  // the descriptor to which an isolated worker writes its answer
 constexpr std::uint64_t kDisorder = 0x5EED;
+
+// Of this process, if it is a worker.
+int& answer_descriptor() {
+  static int descriptor = kAnswer;
+  return descriptor;
+}
 
 [[noreturn]] void fail(const char* what) {
   throw std::runtime_error(std::string("a worker cannot be started: ") + what + ": " +
@@ -87,8 +93,8 @@ void answer_and_exit(const std::function<std::string()>& work) noexcept {
   const std::uint64_t size = text.size();
   std::string length(sizeof size, '\0');
   std::memcpy(length.data(), &size, sizeof size);
-  traces::send_answer(kAnswer, length);
-  traces::send_answer(kAnswer, text);
+  traces::send_answer(answer_descriptor(), length);
+  traces::send_answer(answer_descriptor(), text);
   _exit(0);
 }
 
@@ -110,11 +116,14 @@ WorkerProcess start_worker_process(const Job& job) {
   const traces::Child started = traces::start_child([&](int answer_end) {
     (void)std::signal(SIGINT, SIG_IGN);  // the parent handles Ctrl-C
     (void)std::signal(SIGTERM, SIG_DFL);
-    arrange_descriptors(input, output[1], answer_end);
-    if (is_new_program) {
-      execute(job.program);
+    answer_descriptor() = job.is_isolated ? kAnswer : answer_end;
+    if (job.is_isolated) {
+      arrange_descriptors(input, output[1], answer_end);
+      if (is_new_program) {
+        execute(job.program);
+      }
+      fuzz::report_crashes();
     }
-    fuzz::report_crashes();
     if (job.changes_memory_layout) {
       fuzz::disorder_heap(kDisorder);
     }

@@ -1,6 +1,6 @@
 // A worker is a process that does one job. It is a fork of this process, or this program started
-// again, so that addresses differ. It inherits only its pipes, dies with its parent, ignores Ctrl-C
-// and writes no core file. It sends its answer as 8 bytes with the length and then the text.
+// again, so that addresses differ. It dies with its parent, ignores Ctrl-C and writes no core file.
+// It sends its answer as 8 bytes with the length and then the text.
 //
 // Limit: a worker ends with `_exit`, so memory leaks are not reported. `tests/matrix` reports them.
 #pragma once
@@ -18,9 +18,12 @@ struct Job {
   std::function<std::string()> work;  // in the worker; it returns the answer
   // Called in this process before each fork, which inherits what it does. May be empty.
   std::function<void()> prepare = {};
+  // True: it inherits only its pipes, and what it prints is kept as diagnostics. False: it has the
+  // descriptors of this process, on which the callbacks of released functions may rely.
+  bool is_isolated = false;
   bool changes_memory_layout = false;  // of the fork (heap.h)
   // Not empty: these arguments start this program again, in place of `work`. It must then call
-  // serve_request(), which gets `request`.
+  // serve_request(), which gets `request`. REQUIRES: is_isolated.
   std::vector<std::string> program = {};
   std::string request = {};
   std::int64_t hang_after_us = 0;  // 0: hang_limit()
@@ -30,7 +33,7 @@ struct Job {
 struct WorkerProcess {
   pid_t pid = -1;
   int answer = -1;
-  int output = -1;  // standard output and standard error
+  int output = -1;  // standard output and standard error of an isolated job
 };
 
 // Does not call Job::prepare. Errors: std::runtime_error if the system cannot provide a process or
