@@ -72,7 +72,13 @@ Job job_for(const commands::System& system, const Replay& replay) {
     return {.work = [&own, &replay] { return answer_of_watched_run(own, replay); },
             .is_isolated = true};
   }
-  return {.work = [work = system.run_of(replay.trace, replay.how)] {
+  std::function<std::string()> work = [] { return std::string(); };
+  try {
+    work = system.run_of(replay.trace, replay.how);
+  } catch (const faults::InputError&) {
+    // A released system may refuse the recipe here already. Its run then has no trace.
+  }
+  return {.work = [work = std::move(work)] {
     fuzz::Result result;
     result.trace = work();
     return answer_with(result);

@@ -52,7 +52,8 @@ class SourceSystem final : public SetupSystem {
   commands::FaultSpace fault_space(std::uint64_t seed) const override {
     commands::FaultSpace space = SetupSystem::fault_space(seed);
     const std::string& list = source_.place_of_kinds;
-    space.scope.left_out = {"faults that a machine does not take"};
+    space.scope.left_out = {"faults that a machine does not take",
+                            "other orders of concurrent requests (--only orders)"};
     leave_out_missing_kinds(setup(), list.empty() ? "Trial::kinds" : list, space.scope);
     return space;
   }

@@ -88,6 +88,13 @@ traces::Trace disturbed(traces::Trace recipe, const Disturbance& by) {
   return recipe;
 }
 
+std::optional<std::size_t> first_to_fail(const System& system, const traces::Trace& recipe,
+                                         std::span<const Disturbance* const> all,
+                                         unsigned limit_s) {
+  traces::BlindSpots unused;
+  return first_to_fail(system, recipe, all, limit_s, unused);
+}
+
 // Where runs can be forked, one run has all the faults in its plan. Just before each, a copy
 // withdraws all later ones and goes on to its end, and the run itself withdraws this one.
 std::optional<std::size_t> first_to_fail(const System& system, const traces::Trace& recipe,
