@@ -49,7 +49,7 @@ runs::Played play_again(const runs::Replay& replay) {
           .seen = replay.watched ? std::optional(std::move(played.seen)) : std::nullopt};
 }
 
-// It tells its runs in retold(), which also knows what its tasks wait for, and has its own search
+// It tells its runs in tell(), which also knows what its tasks wait for, and has its own search
 // of orders. So play() ignores Replay::tells and Replay::steering.
 struct Lottery final : runs::System {
   std::shared_ptr<const Universes> universes;  // null: select() has not chosen its scenarios
@@ -117,6 +117,10 @@ struct Lottery final : runs::System {
   faults::Json present_hosts() const override { return {}; }
   std::optional<std::string> retold(const traces::Trace& trace, const std::string& file,
                                     const commands::Retelling& write) const override {
+    return tell(trace, file, write);
+  }
+  std::optional<std::string> tell(const traces::Trace& trace, const std::string& file,
+                                  const commands::Retelling& write) const override {
     std::optional<commands::Retold> run = story_of(trace, file, program);
     return run ? std::optional(write(*run)) : std::nullopt;
   }

@@ -4,6 +4,7 @@
 #include <tuple>
 
 #include "traces/runs/processes/workers.h"
+#include "traces/runs/system.h"
 #include "traces/story/call_rows.h"
 #include "traces/story/json.h"
 #include "traces/story/words.h"
@@ -94,8 +95,13 @@ Rerun unpacked(const System& system, const faults::Json& json) {
 }
 
 std::optional<Rerun> run_apart(const System& system, const traces::Trace& trace, bool with_calls) {
+  // The run is made in the worker itself, so that it is made again if it is killed from outside.
   const auto work = [&] {
-    return system.retold(trace, "trace", std::bind_front(packed, with_calls)).value_or("");
+    const runs::System* const own = runs::as_own(system);
+    const Retelling write = std::bind_front(packed, with_calls);
+    return (own == nullptr ? system.retold(trace, "trace", write)
+                           : own->tell(trace, "trace", write))
+        .value_or("");
   };
   const std::string text = runs::answer_to({.work = work}, terminal::interrupted).value_or("");
   if (text.empty()) {

@@ -87,20 +87,22 @@ std::function<std::string()> System::run_of(const traces::Trace& trace,
   };
 }
 
+std::optional<std::string> System::tell(const traces::Trace& trace, const std::string& trace_file,
+                                        const commands::Retelling& write) const {
+  Played played = play({.trace = trace, .how = {.heeds_interrupts = false}, .tells = true});
+  commands::Retold run{.story = std::move(played.story).value(),
+                       .warning = played.compared.same ? "" : played.compared.text,
+                       .trace = played.trace,
+                       .outcomes = played.outcomes,
+                       .blind_spots = played.blind_spots};
+  run.story.recipe.reproduce =
+      commands::quoted(program) + " replay " + commands::quoted(trace_file);
+  return write(run);
+}
+
 std::optional<std::string> System::retold(const traces::Trace& trace, const std::string& trace_file,
                                           const commands::Retelling& write) const {
-  const auto tell = [&] {
-    Played played = play({.trace = trace, .how = {.heeds_interrupts = false}, .tells = true});
-    commands::Retold run{.story = std::move(played.story).value(),
-                         .warning = played.compared.same ? "" : played.compared.text,
-                         .trace = played.trace,
-                         .outcomes = played.outcomes,
-                         .blind_spots = played.blind_spots};
-    run.story.recipe.reproduce =
-        commands::quoted(program) + " replay " + commands::quoted(trace_file);
-    return write(run);
-  };
-  return traces::Apart(tell).wait();
+  return traces::Apart([&] { return tell(trace, trace_file, write).value(); }).wait();
 }
 
 std::string System::build() const {

@@ -115,6 +115,9 @@ struct System : commands::System {
       {};
   // Runs in this process, so that a debugger can follow it. By default it prints only the verdict.
   virtual commands::Replayed show(const Showing& showing) const;
+  // As retold(), but in this process. By default it plays the trace with Replay::tells.
+  virtual std::optional<std::string> tell(const traces::Trace& trace, const std::string& trace_file,
+                                          const commands::Retelling& write) const;
   // True for the scenario of a stored trace that belongs to another system in the same folder.
   virtual bool is_of_another(const faults::Json& /*scenario*/) const { return false; }
 

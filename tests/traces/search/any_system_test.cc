@@ -122,6 +122,15 @@ TEST_F(AnySystem, GetsStoredTraces) {
   EXPECT_TRUE(has_printed("0 still failing, 1 fixed"));
 }
 
+TEST_F(AnySystem, AFixedTraceWhoseRunIsKilledOnceIsFixed) {
+  commands::RunOptions options;
+  options.regressions = store_a_failure();
+  const std::string kill_switch = folder_.write("kill", "");
+  EXPECT_EQ(sweep({.kill_switch = kill_switch.c_str()}, options), 0) << out_;
+  EXPECT_TRUE(has_printed("0 still failing, 1 fixed"));
+  EXPECT_FALSE(std::filesystem::exists(kill_switch));
+}
+
 using HangAfter = AnySystem;
 // The mistake is fixed, but a run now takes longer than the short limit.
 constexpr toy::Options kSlow{.busy_s = 0.05};

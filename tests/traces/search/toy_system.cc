@@ -1,5 +1,7 @@
 #include "tests/traces/search/toy_system.h"
 
+#include <csignal>
+#include <cstdio>
 #include <ctime>
 
 #include "faults/swarm.h"
@@ -130,6 +132,9 @@ class ToySystem final : public runs::System {
   }
 
   runs::Played play(const runs::Replay& replay) const override {
+    if (options_.kill_switch != nullptr && std::remove(options_.kill_switch) == 0) {
+      (void)std::raise(SIGKILL);
+    }
     keep_busy(options_.busy_s);
     runs::Played played{.trace = replay.trace};
     const traces::Redactor no_secrets;

@@ -10,7 +10,9 @@ namespace toy {
 
 struct Options {
   bool forgets_payments = false;  // so a request that comes again is paid again
-  double busy_s = 0;              // processor time that each run takes at least
+  // A file. If it exists, a run removes it and is killed, as by a kernel that is short of memory.
+  const char* kill_switch = nullptr;
+  double busy_s = 0;  // processor time that each run takes at least
 };
 
 std::shared_ptr<runs::System> system_with(const Options& options);
