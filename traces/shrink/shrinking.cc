@@ -80,7 +80,7 @@ bool Shrinking::reproduces() {
   const Json recipe = recipe_of(original_);
   const double before_s = processor_spent_s();
   const std::optional<Trace> first = run(recipe, {.stop_when_unsafe = safety()});
-  limit_s_ = runs::limit_for_shrinking(processor_spent_s() - before_s).seconds();
+  limit_s_ = runs::limit_for_variations(processor_spent_s() - before_s).seconds();
   if (!first || !same_failure(first->verdict, original_.verdict)) {
     return false;
   }

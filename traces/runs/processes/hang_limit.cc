@@ -17,13 +17,12 @@ HangLimit hang_limit() { return limit_of_process(); }
 
 void set_hang_limit(const HangLimit& limit) { limit_of_process() = limit; }
 
-HangLimit limit_for_shrinking(double spent_s) {
-  constexpr double kTimesTheOriginal = 50;
+HangLimit limit_for_variations(double spent_s) {
+  constexpr double kTimesTheOriginal = 100;
   constexpr double kLeast_s = 30;
   HangLimit limit = hang_limit();
   if (!limit.is_given && spent_s > 0) {
-    const double enough_s = std::max(kLeast_s, kTimesTheOriginal * spent_s);
-    limit.us = std::min(limit.us, static_cast<std::int64_t>(enough_s * 1e6));
+    limit.us = static_cast<std::int64_t>(1e6 * std::max(kLeast_s, kTimesTheOriginal * spent_s));
   }
   return limit;
 }

@@ -17,9 +17,9 @@ HangLimit hang_limit();
 // A command calls this before its first run, which may be the start-up of its system.
 void set_hang_limit(const HangLimit& limit);
 
-// For a smaller version of a run that has taken `spent_s` (0: not known). Shrinking only drops a
-// version that hangs, so it gives up sooner, unless the user has chosen the limit.
-HangLimit limit_for_shrinking(double spent_s);
+// For the many variations of one run that has taken `spent_s` (0: not known), as in shrinking and
+// in the search of single faults. Unless the user has chosen the limit, it follows from that time.
+HangLimit limit_for_variations(double spent_s);
 
 // Microseconds of a real clock that never goes back, for HangWatch.
 std::int64_t watch_clock_us();

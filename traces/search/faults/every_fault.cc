@@ -68,7 +68,9 @@ class FaultSearch final : public Search {
     if (how_.stops(proof_)) {
       return;
     }
+    const double before_s = traces::processor_spent_s();
     std::optional<Census> census = census_of(space_.recipe, how_);
+    limit_s_ = runs::limit_for_variations(traces::processor_spent_s() - before_s).seconds();
     if (!census || census->trace.verdict.outcome != traces::Outcome::holds) {
       fail("without any fault", space_.recipe);
       return;
@@ -184,7 +186,7 @@ class FaultSearch final : public Search {
       const auto part = rest.first(std::min(kRunsPerBatch, static_cast<std::size_t>(alike)));
       rest = rest.subspan(part.size());
       const std::optional<std::size_t> failed =
-          first_to_fail(system_, recipe, part, runs::hang_limit().seconds(), batch.blind_spots);
+          first_to_fail(system_, recipe, part, limit_s_, batch.blind_spots);
       for (const Disturbance* const each : part.first(failed ? *failed + 1 : part.size())) {
         ++batch.runs[each->kind];
       }
@@ -239,6 +241,7 @@ class FaultSearch final : public Search {
   terminal::ProgressLine line_;
   commands::Proof proof_;
   std::optional<Counterexample> counterexample_;
+  unsigned limit_s_ = 0;
   std::vector<Disturbance> all_;
   std::uint64_t batches_ = 0;
   std::uint64_t started_ = 0;  // of those of this shard

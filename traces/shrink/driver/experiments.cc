@@ -43,7 +43,7 @@ Experiments::Experiments(const System& system, const traces::Trace& trace, Budge
       budget_(budget),
       // Programs mostly fail at the end of a run, and a whole one need not be made again.
       how_{.stop_when_unsafe = !system.has_slow_runs, .heeds_interrupts = false},
-      limit_s_(runs::limit_for_shrinking(spent_s).seconds()),
+      limit_s_(runs::limit_for_variations(spent_s).seconds()),
       replays_({.run = std::bind_front(&System::run_of, &system, std::cref(trace)),
                 .how = how_,
                 .forks = true,
