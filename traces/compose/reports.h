@@ -13,7 +13,7 @@ std::string property_of(const History& history);
 
 class Reports {
  public:
-  // `expected`: the situations that the trial already counts.
+  // `expected`: the situations that a sweep already counts.
   Reports(trial::Run& run, const Project& project, const std::set<std::string>& expected)
       : run_(run), project_(project), expected_(expected) {}
 

@@ -28,7 +28,7 @@ struct Task {
   // The result has the features that are reached from this time on. Null: it has none.
   std::optional<std::int64_t> coverage_from_ms = std::nullopt;
   // Not empty: the run only leads to these points, and continues from each in a fork
-  // (search/forks.h). Its result then has only `events` and `forks`. They are in the order of time,
+  // (forks.h). Its result then has only `events` and `forks`. They are in the order of time,
   // and later than those of `branch`.
   std::vector<Point> forks = {};
   std::int64_t forks_last_ms = 0;  // 0: they run to their end

@@ -26,7 +26,7 @@ struct Subject {
   std::vector<std::string> program;
   // Returns what that process reads from its standard input.
   std::function<std::string(const Task&)> request;
-  // The rest is for the search (search/guide.h).
+  // The rest is for the search (traces/search/seeds/guide.h).
   bool forks = false;  // `run` honours Task::forks
   // The trace of a branch whose process died; empty: there can be none.
   std::function<std::string(const Task&, const std::string& message)> trace_of_dead = {};

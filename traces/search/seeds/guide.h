@@ -19,7 +19,7 @@ enum class SearchMode : std::uint8_t {
   seeds,     // one after the other, without a Guide
   branches,  // from any time of any seed that has run
   guided,    // from rare features
-  aimed,     // faults at each call site (aimed_rounds.h), then as `guided`
+  aimed,     // faults at each call site (../aimed/rounds.h), then as `guided`
 };
 std::string_view to_string(SearchMode mode);
 std::optional<SearchMode> search_mode_from(std::string_view word);

@@ -1,5 +1,5 @@
 // The runs of a campaign and their order. With S scenarios, run number k runs scenario k mod S with
-// the seed base + k / S. A search (search/guide.h) takes its seeds from this sequence.
+// the seed base + k / S. A search (guide.h) takes its seeds from this sequence.
 #pragma once
 
 #include <cstdint>
