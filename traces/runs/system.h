@@ -1,5 +1,5 @@
 // The one interface of a system under test: it draws the recipe of a seed, and it plays a recipe
-// and says what happened. Whatever implements it gets every search and command.
+// and says what happened. Whatever implements it gets the searches and commands.
 // tests/traces/search/toy_system.cc is the smallest example.
 //
 // A new system sets `name`, `program`, `scenarios` and `reader`, calls aim_at() if its runs can

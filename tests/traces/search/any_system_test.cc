@@ -1,4 +1,4 @@
-// A system that implements only runs::System gets every search, and a search that implements only
+// A system that implements only runs::System gets the searches, and a search that implements only
 // search::Search runs on it.
 #include <gtest/gtest.h>
 

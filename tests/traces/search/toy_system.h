@@ -1,4 +1,4 @@
-// The smallest system that gets every search: neither a trial nor the lottery. A client pays one
+// The smallest system that gets the searches: neither a trial nor the lottery. A client pays one
 // bill at a till, and sends its request again until it has an answer.
 #pragma once
 

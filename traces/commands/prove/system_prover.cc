@@ -54,13 +54,14 @@ class SystemProver final : public Prover {
           {.recipe = drawn_apart(*system_, calm),
            .bounds = name,
            .bounds_json = {{"scenario", name}},
-           .scope = {.checked = scope.checked,
-                     .real = scope.real,
-                     .modelled = {},
-                     .assumed = {},
-                     .left_out = {"faults that a machine does not take",
-                                  "other orders of concurrent requests",
-                                  "in pairs, all calls but those to a provider of payments"}},
+           .scope =
+               {.checked = scope.checked,
+                .real = scope.real,
+                .modelled = {},
+                .assumed = {},
+                .left_out =
+                    {"faults that a machine does not take", "other orders of concurrent requests",
+                     "pairs of faults that do not both strike calls to a provider of payments"}},
            .calls = search::calls_of(*system_, std::make_shared<aim::Targets>(targets),
                                      only_payments(targets))});
     }
