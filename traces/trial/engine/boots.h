@@ -37,7 +37,7 @@ class Boots {
   // Null: this run has no shared start-up. For a new run, this and the next function run the
   // start-up if its length is not known yet.
   std::optional<Boot> boot_of(const Setup& setup, const Play& how);
-  // The trial from which this run draws its recipe. Its faults come later if the start-up is slower
+  // The setup from which this run draws its recipe. Its faults come later if the start-up is slower
   // than the first one. It has none if the scene does not get ready, because they could hide that.
   Setup fitted_to_start_up(Setup setup, const Play& how);
   // Makes the snapshot for this run, unless it exists or does not fit into the memory.

@@ -1,4 +1,4 @@
-// The faults of a run of a trial: which it gets, and how long they have.
+// The faults of a run of a setup: which it gets, and how long they have.
 #pragma once
 
 #include "faults/plan.h"
@@ -12,14 +12,14 @@ faults::Plan draw_faults(const Setup& setup, const Run& run, simnet::StreamKey r
                          const fuzz::Branch& branch);
 
 // Those of Setup::kinds that no seed can draw, because no machine takes them or is a target for
-// them. Of the trial it calls only `begin`.
+// them. Of the setup it calls only `begin`.
 std::vector<faults::Kind> idle_kinds(const Setup& setup);
 
-// The trial with this plan, and with time for its longest fault even if that strikes at the last
+// The setup with this plan, and with time for its longest fault even if that strikes at the last
 // call of a client.
 Setup with_aimed_plan(Setup setup, const faults::Plan& plan);
 // The same for a plan of the user. Each timed fault that begins also gets its whole length, unless
-// the trial fixes how long faults strike.
+// the setup fixes how long faults strike.
 Setup with_given_plan(Setup setup, const faults::Plan& plan);
 
 }  // namespace trial

@@ -404,7 +404,7 @@ Played Player::result(bool whole) {
   for (const auto& [name, times] : run_.situations()) {
     played.situations[name] += times;
   }
-  if (boot_) {  // the first start-up runs before the trial knows what to expect
+  if (boot_) {  // the first start-up runs before the setup says what to expect
     for (const Sometimes& known : setup_->sometimes) {
       played.situations.erase(fuzz::probe_for_quota(known.situation));
     }

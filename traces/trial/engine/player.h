@@ -16,7 +16,7 @@
 namespace trial {
 
 // Ownership: each `setup` and `how` outlives the calls that follow, up to stand_still().
-// Errors: faults::InputError if the recipe does not fit the trial.
+// Errors: faults::InputError if the recipe does not fit the setup.
 class Player {
  public:
   struct ForSnapshot {
@@ -77,7 +77,7 @@ class Player {
   std::optional<Boot> boot_;
   probe::Counts probes_;
   std::optional<probe::Recording> recording_{std::in_place, probes_};
-  // What the scene refers to may belong to the trial that has made it.
+  // What the scene refers to may belong to the setup that has made it.
   const decltype(Setup::begin) begin_;
   simnet::World world_;
   Run run_;
