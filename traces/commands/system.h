@@ -58,8 +58,7 @@ struct System {
   traces::ScenarioReader reader;
   std::string shrink_budget = "auto";  // see search_of()
   bool is_trial = false;               // chooses the conventions()
-  bool may_fork =
-      false;  // a run can go on in a fork of its process (traces/runs/processes/snapshot.h)
+  bool may_fork = false;       // a run can go on in a fork of its process (traces/snapshot.h)
   bool has_slow_runs = false;  // of seconds, so commands make as few as they can unless asked
   // Failures have a signature (traces::Verdict), so findings with different ones are never merged.
   bool has_signatures = false;
