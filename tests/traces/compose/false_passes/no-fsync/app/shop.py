@@ -2,7 +2,8 @@ import socket
 
 
 def charge(order):
-    body = f"amount=500&currency=eur&confirm=true&payment_method=pm_card_visa&metadata[order]={order}"
+    body = "amount=500&currency=eur&confirm=true&payment_method=pm_card_visa"
+    body += f"&metadata[order]={order}"
     head = [
         "POST /v1/payment_intents HTTP/1.1",
         "Host: bank",
