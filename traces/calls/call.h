@@ -102,6 +102,7 @@ struct Call {
   // The index of the call that the caller was serving. The bytes do not say that, so with
   // concurrent requests it is a guess (parents.h).
   std::size_t parent = kNone;
+  std::uint16_t port = 0;  // of the callee
 
   bool is_to_database() const {
     return protocol == Protocol::postgres || protocol == Protocol::mysql ||

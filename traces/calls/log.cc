@@ -135,7 +135,8 @@ class Log::Connection final : public Listener {
                            .connection = endpoints_.connection,
                            .protocol = protocol,
                            .request = std::move(request),
-                           .request_transfer = transfer});
+                           .request_transfer = transfer,
+                           .port = endpoints_.port});
   }
 
   // What the callee sends before the first request belongs to no call.

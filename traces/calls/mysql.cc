@@ -16,6 +16,7 @@ namespace {
 
 enum Capability : std::uint64_t {
   kIsMySql = 1,  // without it, MariaDB's capabilities follow
+  kWithDatabase = 1U << 3,
   kCompression = 1U << 5,
   kTls = 1U << 11,
   kNoEofPackets = 1U << 24,
@@ -130,10 +131,14 @@ class MySqlDecoder final : public Decoder {
       throw Undecodable();
     }
     has_logged_in_ = true;
-    ask({.operation = "connect",
-         .text = "connect",
-         .parameters = {{"user", kept_value(response.until_zero())}}},
-        {Owed::Kind::login});
+    Request request{.operation = "connect",
+                    .text = "connect",
+                    .parameters = {{"user", kept_value(response.until_zero())}}};
+    response.take(take_length(response));  // the proof of the password
+    if (const std::string_view name = response.until_zero(); has(kWithDatabase) && !name.empty()) {
+      request.parameters.push_back({"database", kept_value(name)});
+    }
+    ask(std::move(request), {Owed::Kind::login});
   }
 
   void query(Fields body) {

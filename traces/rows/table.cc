@@ -1,0 +1,118 @@
+#include "traces/rows/table.h"
+
+#include <algorithm>
+#include <tuple>
+#include <utility>
+
+#include "traces/calls/bytes.h"
+#include "traces/text.h"
+#include "traces/writer.h"
+
+namespace rows {
+namespace {
+
+std::string as_text(std::string bytes) {
+  const auto is_ascii = [](unsigned char c) { return c > 0 && c <= '~'; };
+  if (std::ranges::all_of(bytes, is_ascii) ||
+      (bytes.find('\0') == std::string::npos && traces::legible(bytes) == bytes)) {
+    return bytes;
+  }
+  std::string hex = "\\x";
+  for (const char byte : bytes) {
+    hex += fmt::format("{:02x}", static_cast<unsigned char>(byte));
+  }
+  return hex;
+}
+
+auto members_of(auto& column) {
+  return std::tie(column.name, column.is_time, column.is_generated, column.referenced_table,
+                  column.referenced_column);
+}
+
+}  // namespace
+
+std::size_t Table::column(std::string_view wanted) const {
+  return static_cast<std::size_t>(std::ranges::find(columns, wanted, &Column::name) -
+                                  columns.begin());
+}
+
+Row Table::key_of(const Row& row) const {
+  if (key.empty()) {
+    return row;
+  }
+  Row values;
+  for (const std::size_t index : key) {
+    values.push_back(row[index]);
+  }
+  return values;
+}
+
+const Table* find_table(const Tables& tables, std::string_view name) {
+  auto found = std::ranges::find(tables, name, &Table::name);
+  if (found == tables.end()) {
+    found = std::ranges::find(tables, calls::lower_case(name),
+                              [](const Table& it) { return calls::lower_case(it.name); });
+  }
+  return found == tables.end() ? nullptr : &*found;
+}
+
+void TableFiller::add(Row row) {
+  for (const Value& value : row) {
+    bytes_ += value ? value->size() : 0;
+  }
+  if (table_.rows.size() == kRowsLimit || bytes_ > kResultLimit_bytes) {
+    table_.is_too_large = true;
+    return;
+  }
+  for (Value& value : row) {
+    if (value) {
+      value = as_text(std::move(*value));
+    }
+  }
+  row.resize(table_.columns.size());
+  table_.rows.push_back(std::move(row));
+}
+
+faults::Json json_of_row(const Row& row) {
+  return traces::json_list(
+      row, [](const Value& value) { return value ? faults::Json(*value) : faults::Json(); });
+}
+
+Row row_from(const faults::Json& json) {
+  Row row;
+  for (const faults::Json& value : json) {
+    row.push_back(value.is_null() ? Value() : Value(value.get<std::string>()));
+  }
+  return row;
+}
+
+faults::Json to_json(const Tables& tables) {
+  return traces::json_list(tables, [](const Table& table) {
+    const auto json_of_column = [](const Column& it) { return faults::Json(members_of(it)); };
+    return faults::Json::array(
+        {table.name, traces::json_list(table.columns, json_of_column), table.key, table.has_trigger,
+         traces::json_list(table.rows, json_of_row), table.is_too_large, table.sql_name});
+  });
+}
+
+Tables tables_from(const faults::Json& json) {
+  Tables tables;
+  for (const faults::Json& members : json) {
+    Table& table = tables.emplace_back(Table{.name = members.at(0),
+                                             .key = members.at(2),
+                                             .has_trigger = members.at(3),
+                                             .is_too_large = members.at(5),
+                                             .sql_name = members.at(6)});
+    for (const faults::Json& column : members.at(1)) {
+      std::size_t next = 0;
+      std::apply([&](auto&... each) { (column.at(next++).get_to(each), ...); },
+                 members_of(table.columns.emplace_back()));
+    }
+    for (const faults::Json& values : members.at(4)) {
+      table.rows.push_back(row_from(values));
+    }
+  }
+  return tables;
+}
+
+}  // namespace rows
