@@ -173,9 +173,29 @@ void Boots::drop_oldest() {
   snapshots_.pop_back();
 }
 
-std::unique_ptr<Player> Boots::take(const Setup& setup, const Play& how) {
+std::list<Boots::Snapshot>::iterator Boots::find_for(const Setup& setup, const Play& how) {
   const std::optional<Boot> boot = boot_of(setup, how);
-  const auto found = boot && has_plain_start_up(*boot, setup, how) ? find(*boot) : snapshots_.end();
+  return boot && has_plain_start_up(*boot, setup, how) ? find(*boot) : snapshots_.end();
+}
+
+bool Boots::moves_own_snapshot(const Setup& setup, const Play& how) {
+  const auto found = find_for(setup, how);
+  return found != snapshots_.end() && found->owner == getpid();
+}
+
+void Boots::copy_snapshot(const Setup& setup, const Play& how) {
+  const auto found = find_for(setup, how);
+  if (traces::resume_snapshot(found->player->world())) {
+    traces::make_snapshot(found->player->world());
+    found->owner = getpid();
+  } else {
+    Player::abandon(std::move(found->player));
+    snapshots_.erase(found);
+  }
+}
+
+std::unique_ptr<Player> Boots::take(const Setup& setup, const Play& how) {
+  const auto found = find_for(setup, how);
   if (found == snapshots_.end()) {
     return nullptr;
   }

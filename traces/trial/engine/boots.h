@@ -44,6 +44,10 @@ class Boots {
   void prepare(const Setup& setup, const Play& how);
   // The snapshot for this run, ready to go on. Null: there is none.
   std::unique_ptr<Player> take(const Setup& setup, const Play& how);
+  // Whether that would go on with the very guests of this process, which a fork could then no
+  // longer copy. Such a fork calls copy_snapshot() first, and has a snapshot of its own.
+  bool moves_own_snapshot(const Setup& setup, const Play& how);
+  void copy_snapshot(const Setup& setup, const Play& how);
 
  private:
   struct Snapshot {
@@ -61,6 +65,7 @@ class Boots {
   // Runs a start-up with `work`, and keeps its snapshot if that returns true. False: it has not.
   bool make(const Setup& setup, const Boot& boot, const std::function<bool(Player&)>& work);
   std::list<Snapshot>::iterator find(const Boot& boot);
+  std::list<Snapshot>::iterator find_for(const Setup& setup, const Play& how);
   void keep(std::unique_ptr<Player> player);
   void drop_oldest();
 

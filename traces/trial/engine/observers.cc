@@ -1,6 +1,7 @@
 #include "traces/trial/engine/observers.h"
 
 #include <algorithm>
+#include <stdexcept>
 
 #include "traces/explain/delay_race.h"
 #include "traces/story/call_messages.h"
@@ -17,9 +18,9 @@ Observers::Observers(Run& run, const Play& how)
         return story::as_text(bytes, run_.redactor());
       }) {}
 
-bool Observers::needs_calls(const traces::Trace& recipe) const {
-  return how_->watches_calls || how_->seen != nullptr ||
-         recipe.scenario.contains(orders::kOrderMember) ||
+bool Observers::needs_calls(const Setup& setup, const traces::Trace& recipe) const {
+  return (setup.programs && setup.programs->follows_calls) || how_->watches_calls ||
+         how_->seen != nullptr || recipe.scenario.contains(orders::kOrderMember) ||
          std::ranges::any_of(recipe.plan.faults,
                              [](const faults::Fault& fault) { return fault.at_call.has_value(); });
 }
@@ -65,8 +66,8 @@ void Observers::resume_recording(const faults::Nemesis& nemesis) {
   }
 }
 
-void Observers::connect(faults::Nemesis& nemesis, const traces::Trace& recipe) {
-  if (watch_ && needs_calls(recipe)) {
+void Observers::connect(const Setup& setup, faults::Nemesis& nemesis, const traces::Trace& recipe) {
+  if (watch_ && needs_calls(setup, recipe)) {
     watch_->report_to(nemesis, [this] { return run_.holds_faults(); });
     for (const auto& [name, machine] : run_.machines()) {
       if (machine.is_provider) {
@@ -127,6 +128,13 @@ void Observers::record(const story::Narration& narration, const faults::Nemesis&
       how_->on_told(world_.hosts()[told.host - 1]->name(), told);
     }
   });
+}
+
+aim::Watch& Observers::watch() {
+  if (!watch_) {
+    throw std::logic_error("the calls of this run are not watched");
+  }
+  return *watch_;
 }
 
 const std::vector<calls::Call>& Observers::calls() {

@@ -24,17 +24,19 @@ class Observers {
   // These two come before the first event.
   void record(const story::Narration& narration, const faults::Nemesis& nemesis);
   void watch_calls();
-  bool needs_calls(const traces::Trace& recipe) const;
+  bool needs_calls(const Setup& setup, const traces::Trace& recipe) const;
   // After a snapshot, which is always recorded: goes on recording only for Play::tells.
   void resume_recording(const faults::Nemesis& nemesis);
   // Call it when the recipe is known.
-  void connect(faults::Nemesis& nemesis, const traces::Trace& recipe);
+  void connect(const Setup& setup, faults::Nemesis& nemesis, const traces::Trace& recipe);
   void on_fault(const faults::Fault& fault, bool strikes);
   // Call it before the nemesis is destroyed.
   void disconnect();
 
   // Whether another order covers this run, so that it may end.
   bool is_redundant() const { return gate_ && gate_->is_redundant(); }
+  // REQUIRES: after watch_calls().
+  aim::Watch& watch();
   // As far as they were watched.
   const std::vector<calls::Call>& calls();
   // At the end: fills in Play::seen and Play::steering, and notes the turns of an order in `trace`.

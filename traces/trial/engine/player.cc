@@ -56,7 +56,7 @@ Player::Player(const Setup& setup, const Play& how, const std::optional<Boot>& b
   if (how.tells) {
     observers_.record(setup.narration, *nemesis_);
   }
-  if (observers_.needs_calls(trace_)) {
+  if (observers_.needs_calls(setup, trace_)) {
     observers_.watch_calls();
   }
   listen();
@@ -154,10 +154,36 @@ void Player::listen() {
     }
     observers_.on_fault(fault, strikes);
   });
-  observers_.connect(*nemesis_, trace_);
+  observers_.connect(*setup_, *nemesis_, trace_);
   if (how_->between || boot_) {
     world_.set_between([this](simnet::Time next) { between_events(next); });
   }
+  attach_scene();
+}
+
+void Player::attach_scene() {
+  const std::optional<Programs>& programs = setup_->programs;
+  if (!programs || !programs->follows_calls) {
+    return;
+  }
+  const auto detach = [this] {
+    world_.set_between({});
+    world_.set_tap(nullptr);
+    world_.set_journal(nullptr);
+    run_.on_told({});
+    run_.on_violated({});
+    run_.on_announced({});
+    observers_.watch().stop();
+    nemesis_->pause_until(simnet::Time::max());
+  };
+  attached_ = &dynamic_cast<ProgramScene&>(*scene_);
+  attached_->attach({.recipe = trace_,
+                     .watch = observers_.watch(),
+                     .nemesis = *nemesis_,
+                     .references = programs->references.get(),
+                     .inquiry = programs->inquiry.get(),
+                     .detach = detach});
+  world_.set_between([this](simnet::Time next) { between_events(next); });
 }
 
 traces::LiveRun Player::live_run() {
@@ -173,6 +199,9 @@ void Player::between_events(simnet::Time next) {
   const std::vector<faults::Fault>& faults = trace_.plan.faults;
   if (how_->between) {
     how_->between(live_run(), next);
+  }
+  if (attached_ != nullptr && !(boot_ && run_.is_starting_up())) {
+    attached_->between_events();
   }
   // Unlike withdraw_held_faults(), this leaves no event for a fault that was withdrawn before.
   for (; boot_ && due_faults_ < faults.size() && time_of(faults[due_faults_]) <= next;
@@ -263,6 +292,7 @@ Played Player::go_without_seed(bool is_whole) {
   trace_.seed = std::exchange(boot_, std::nullopt).value_or(Boot()).seed;
   trace_.scenario = scenario_of(*setup_, world_);
   trace_.workload = workload_of({});
+  attach_scene();
   return go_to_end(is_whole);
 }
 

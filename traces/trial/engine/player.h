@@ -11,6 +11,7 @@
 #include "traces/trial/engine/boot.h"
 #include "traces/trial/engine/judge.h"
 #include "traces/trial/engine/observers.h"
+#include "traces/trial/engine/program_scene.h"
 #include "traces/trial/play.h"
 
 namespace trial {
@@ -68,6 +69,7 @@ class Player {
   bool end_slice();
   void cover(fuzz::Coverage& coverage);
   void listen();
+  void attach_scene();
   Judge judge() { return {run_, *nemesis_, setup_->programs.has_value()}; }
   void note_programs();
   Played result(bool whole);
@@ -83,6 +85,7 @@ class Player {
   Run run_;
   Observers observers_;
   std::unique_ptr<Scene> scene_;
+  ProgramScene* attached_ = nullptr;  // that scene, once it has its Facilities
   traces::Trace trace_;
   std::optional<faults::Nemesis> nemesis_;
   bool has_booted_machines_ = false;

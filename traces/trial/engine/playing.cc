@@ -3,6 +3,7 @@
 #include "traces/runs/processes/snapshot.h"
 #include "traces/trial/engine/boots.h"
 #include "traces/trial/engine/player.h"
+#include "traces/trial/engine/reference_runs.h"
 
 namespace trial {
 namespace {
@@ -12,9 +13,7 @@ Player from_second_0(const Setup& setup, const Play& how) {
   return {setup, how, boots == nullptr ? std::nullopt : boots->boot_of(setup, how)};
 }
 
-}  // namespace
-
-Played play(const Setup& setup, const Play& how) {
+Played play_alone(const Setup& setup, const Play& how) {
   Boots* const boots = setup.boots();
   if (boots == nullptr) {
     return from_second_0(setup, how).go();
@@ -31,6 +30,18 @@ Played play(const Setup& setup, const Play& how) {
   traces::discard_snapshot(resumed->world());
   Player::abandon(std::move(resumed));
   return played;
+}
+
+}  // namespace
+
+Played play(const Setup& setup, const Play& how) {
+  if (!setup.programs || !setup.programs->memo) {
+    return play_alone(setup, how);
+  }
+  Setup with_references = setup;
+  with_references.programs = *setup.programs;
+  with_references.programs->references = std::make_shared<ReferenceRuns>(setup, how);
+  return play_alone(with_references, how);
 }
 
 traces::Trace recipe_of(const Setup& setup, const Play& how) {

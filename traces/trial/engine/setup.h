@@ -10,10 +10,14 @@
 #include <vector>
 
 #include "traces/runs/branch.h"
+#include "traces/runs/processes/shared_memo.h"
 #include "traces/search/aimed/targets.h"
 #include "traces/trial/trial.h"
 
 namespace trial {
+
+class ReferenceRuns;
+struct Inquiry;
 
 // For machines that run unchanged programs. Their runs are slow, and what they print is not ours.
 struct Programs {
@@ -22,6 +26,13 @@ struct Programs {
   traces::Redactor redactor = {};
   std::shared_ptr<Boots> boots = {};  // null: each run starts up by itself
   bool may_prolong_faults = false;    // so that a long fault of a given plan has its whole length
+  // Its scenes are ProgramScenes (program_scene.h), which need their Facilities.
+  bool follows_calls = false;
+  // For the answers of reference runs (reference_runs.h). Null: its scenes ask for none.
+  std::shared_ptr<traces::SharedMemo> memo = {};
+  // Of one run.
+  std::shared_ptr<ReferenceRuns> references = {};
+  std::shared_ptr<Inquiry> inquiry = {};
 };
 
 struct Setup {

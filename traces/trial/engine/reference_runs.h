@@ -1,0 +1,39 @@
+// Lets a run ask for other runs of its setup, such as the same seed without faults, and wait for
+// their answers (Inquiry).
+//
+// A run uses up its process's snapshot of the start-up. So a fork of that process stands by from
+// before the run, and makes each further run in a fork of its own.
+#pragma once
+
+#include <sys/types.h>
+
+#include <optional>
+
+#include "traces/runs/processes/channel.h"
+#include "traces/trial/engine/setup.h"
+#include "traces/trial/play.h"
+
+namespace trial {
+
+class ReferenceRuns {
+ public:
+  // `how`: of the run that is about to begin. REQUIRES: `setup` has Programs::memo.
+  ReferenceRuns(const Setup& setup, const Play& how);
+  ~ReferenceRuns();
+  ReferenceRuns(const ReferenceRuns&) = delete;
+  ReferenceRuns& operator=(const ReferenceRuns&) = delete;
+
+  // Null: that run has died. The answer is kept for the other runs of the setup.
+  std::optional<faults::Json> ask(const traces::Trace& recipe, const faults::Json& question) const;
+
+ private:
+  std::shared_ptr<traces::SharedMemo> memo_;
+  traces::Channel channel_;
+  pid_t owner_ = 0;
+  pid_t standby_ = 0;
+};
+
+// Makes such a run in this process.
+faults::Json answer_of(Setup setup, const traces::Trace& recipe, const faults::Json& question);
+
+}  // namespace trial
