@@ -371,7 +371,15 @@ void ApiBank::tell(const JournalRow& row) {
   }
 }
 
+void ApiBank::count_undelivered(std::int64_t change) {
+  if (change != 0 && options_.on_deliveries) {
+    options_.on_deliveries(undelivered_ += change);
+  }
+}
+
 env::awaitable<void> ApiBank::do_when_due(Task task) {
+  const std::int64_t events = merchant_ && task.what == kDeliver ? 1 : 0;
+  count_undelivered(events);
   const std::chrono::microseconds left(std::max<std::int64_t>(0, task.due_us - vault_.ran_us()));
   co_await env::sleep_for(env_, left);
   try {
@@ -379,6 +387,7 @@ env::awaitable<void> ApiBank::do_when_due(Task task) {
       Task delivery = task;
       co_await deliver(std::move(delivery));
     }
+    count_undelivered(-events);
     commit([&] {
       journal_.note_wait(INT64_MAX);
       vault_.choose_account(vault_.account_of(task.id));

@@ -48,6 +48,8 @@ struct BankOptions {
   // The types of the events that are sent; one may end in *. Empty: all.
   std::vector<std::string> event_types = {};
   std::function<void(const Comparison&)> on_comparison = {};
+  // Called with the number of events that are yet to be delivered, when it changes.
+  std::function<void(std::int64_t)> on_deliveries = {};
 };
 
 class ApiBank {
@@ -74,6 +76,7 @@ class ApiBank {
   // Runs `work` in a transaction, and then starts what it has caused.
   std::vector<JournalRow> commit(const std::function<void()>& work);
   void tell(const JournalRow& row);
+  void count_undelivered(std::int64_t change);
   env::awaitable<void> do_when_due(Task task);
   env::awaitable<void> deliver(Task task);
 
@@ -86,6 +89,7 @@ class ApiBank {
   const EventSignature signature_;
   std::optional<traffic::HttpCaller> merchant_;
   std::size_t deliveries_ = 0;
+  std::int64_t undelivered_ = 0;  // events
   std::uint64_t requests_ = 0;
   std::set<std::string> under_way_;  // idempotency keys
   env::Instant shaky_until_{};       // see kAgain

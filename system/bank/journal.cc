@@ -150,6 +150,19 @@ JournalRow Journal::write(std::string kind, const Json& of, std::string object,
   } else {
     likeness.clear();
   }
+  if (row.kind == "refund_failure") {
+    comparisons_.push_back({.kind = row.kind, .metadata = {}});
+  }
+  if (row.kind == "charge" || row.kind.starts_with("refund")) {
+    comparisons_.back().movement = {
+        {"id", row.object},
+        {"payment_intent", row.kind == "charge" ? row.object : text_in(of, "payment_intent")},
+        {"amount", amount},
+        {"currency", text_in(of, "currency")},
+        {"idempotency_key", row.key},
+        {"metadata", metadata},
+        {"purpose", purpose_of(of)}};
+  }
   vault_.database().run(
       "INSERT INTO journal VALUES (NULL, ?1, ?2, ?3, ?4, ?5, ?6, ?7, ?8, ?9, ?10, ?11, ?12)",
       row.kind, row.name, row.reference, text_in(metadata, "since"), row.amount, row.movement,

@@ -32,7 +32,7 @@ struct JournalRow {
   std::string advice;     // what to do about that
 };
 
-// How well a charge or a refund could be compared with the earlier ones.
+// A charge, a refund or its failure, and how well it could be compared with the earlier ones.
 struct Comparison {
   std::string kind;                         // as in JournalRow
   bool is_named = false;                    // it names its order, or its return
@@ -40,6 +40,7 @@ struct Comparison {
   std::vector<std::string> differing = {};  // those that alone tell it from an earlier charge
   std::string order = {};                   // of a charge
   std::map<std::string, std::string> details = {};  // its amount, description and customer
+  Json movement = {};  // its id, payment_intent, amount, currency, idempotency_key and metadata
 };
 
 class Journal {

@@ -43,6 +43,7 @@ struct BankChoice {
   bool has_brief_answers = false;
   std::vector<std::string> event_types;
   std::string comparisons_file;
+  bool reports_deliveries = false;
 };
 
 std::string list_of_faults() {
@@ -115,9 +116,15 @@ BankOptions bank_options(const BankChoice& choice, real::Network& network) {
     options.on_comparison = [file](const Comparison& it) {
       const Json line{{"kind", it.kind},         {"is_named", it.is_named},
                       {"metadata", it.metadata}, {"differing", it.differing},
-                      {"order", it.order},       {"details", it.details}};
+                      {"order", it.order},       {"details", it.details},
+                      {"movement", it.movement}};
       *file << line.dump(-1, ' ', false, Json::error_handler_t::replace) << '\n' << std::flush;
     };
+    if (choice.reports_deliveries) {
+      options.on_deliveries = [file](std::int64_t count) {
+        *file << Json{{"deliveries", count}}.dump() << '\n' << std::flush;
+      };
+    }
   }
   return options;
 }
@@ -194,6 +201,8 @@ void add_command(CLI::App& program, SeededChoice random, std::function<int()>& a
   bank->add_flag("--brief-answers", choice->has_brief_answers)->group("");
   // For the blind spots of a simulation: a line of JSON for each bank::Comparison.
   bank->add_option("--comparisons", choice->comparisons_file)->group("");
+  // ... and one whenever the number of undelivered events changes.
+  bank->add_flag("--report-deliveries", choice->reports_deliveries)->group("");
   add("--events-secret", choice->event_secret, "Signs them")->check([](const std::string& secret) {
     return secret.empty() ? "it is empty" : "";
   });
