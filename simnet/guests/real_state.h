@@ -40,7 +40,9 @@ class RealState {
   // Gives this fork its own copies. They join `process_group`. Their parent is an ancestor of this
   // process, which must reap them. False: it has failed, and the world must neither go on nor be
   // destroyed here.
-  virtual bool adopt(pid_t process_group) = 0;
+  // `only`: unless it is empty, the guests of all other hosts are lost in this fork, and must not
+  // run.
+  virtual bool adopt(pid_t process_group, const std::set<std::uint32_t>& only) = 0;
   // Kills the stubs. The world must not go on afterwards.
   virtual void discard() = 0;
 

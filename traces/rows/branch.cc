@@ -32,7 +32,7 @@ faults::Json in_branch(simnet::World& world, const std::set<simnet::HostId>& ser
   }
   const auto in_copy = [&] {
     std::string bytes;
-    if (traces::resume_snapshot(world)) {
+    if (traces::resume_snapshot(world, servers)) {
       isolate(world, servers);
       faults::Json::to_cbor(work(), bytes);
     }

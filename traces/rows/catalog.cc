@@ -122,6 +122,12 @@ Tables read_catalog(Database& database) {
                              .referenced_table = row.at(kReferencedTable).value_or(""),
                              .referenced_column = row.at(kReferencedColumn).value_or("")});
   }
+  for (Table& table : tables) {
+    const auto id = std::ranges::find_if(table.columns, &Column::is_generated);
+    if (table.key.empty() && id != table.columns.end()) {
+      table.key = {static_cast<std::size_t>(id - table.columns.begin())};
+    }
+  }
   return tables;
 }
 

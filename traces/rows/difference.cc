@@ -30,6 +30,43 @@ bool lies_among(const Value& own, const std::set<Value>& others) {
   return others.contains(own) || (is_on_side(std::less()) && is_on_side(std::greater()));
 }
 
+// Those in which alone a row of one run differs from that of another, by being NULL there.
+std::set<std::size_t> optional_columns(const Renaming& renaming, std::size_t table,
+                                       const std::vector<Tables>& runs) {
+  std::vector<std::set<Row>> rows;
+  for (const Tables& run : runs) {
+    std::set<Row>& own = rows.emplace_back();
+    for (const Row& row : run[table].rows) {
+      own.insert(renaming.masked(run[table], row));
+    }
+  }
+  std::set<std::size_t> columns;
+  for (const std::set<Row>& own : rows) {
+    for (const Row& row : own) {
+      for (std::size_t i = 0; i < row.size(); ++i) {
+        const auto has_it_empty = [&](const std::set<Row>& other) {
+          if (other.contains(row)) {
+            return false;
+          }
+          Row empty = row;
+          empty[i].reset();
+          return other.contains(empty) && !own.contains(empty);
+        };
+        if (row[i] && std::ranges::any_of(rows, has_it_empty)) {
+          columns.insert(i);
+        }
+      }
+    }
+  }
+  return columns;
+}
+
+void clear_column(Table& table, std::size_t column) {
+  for (Row& row : table.rows) {
+    row[column].reset();
+  }
+}
+
 // One table in all runs.
 class TableComparison {
  public:
@@ -180,10 +217,15 @@ std::size_t distance(const Renaming& renaming, const Tables& a, const Tables& b)
   return differing.size();
 }
 
-std::vector<Anomaly> anomalies(const Renaming& renaming, const Tables& own,
-                               const std::vector<Tables>& others) {
+std::vector<Anomaly> anomalies(const Renaming& renaming, Tables own, std::vector<Tables> others) {
   std::vector<Anomaly> found;
   for (std::size_t i = 0; i < own.size() && !others.empty(); ++i) {
+    for (const std::size_t column : optional_columns(renaming, i, others)) {
+      clear_column(own[i], column);
+      for (Tables& other : others) {
+        clear_column(other[i], column);
+      }
+    }
     TableComparison(renaming, i, own, others).add_to(found);
   }
   std::ranges::stable_sort(found, {}, &Anomaly::kind);

@@ -26,8 +26,8 @@ struct Anomaly {
 };
 
 // The others are only a sample of all that could be. So a mixture of them is no anomaly, nor is a
-// number that lies between theirs. The clearest come first.
-std::vector<Anomaly> anomalies(const Renaming& renaming, const Tables& own,
-                               const std::vector<Tables>& others);
+// number that lies between theirs. A column does not count if they show that the order
+// alone decides whether it is NULL. The clearest come first.
+std::vector<Anomaly> anomalies(const Renaming& renaming, Tables own, std::vector<Tables> others);
 
 }  // namespace rows

@@ -144,7 +144,7 @@ std::string Renaming::target_of(const Table& table, std::size_t column) const {
     return id != id_columns_.end() && id->second == own.referenced_column ? id->first : "";
   }
   const auto named = with_generated_ids_.find(stem_of_name(own.name));
-  // "tickets" is a count, and no reference.
+  // "seats" is a count, and no reference.
   return own.is_generated || own.name.ends_with('s') || named == with_generated_ids_.end()
              ? ""
              : named->second;
@@ -254,9 +254,17 @@ void Renaming::learn_of_shifted_ids(const Tables& a, const Tables& b) {
     have_shifted = have_shifted || (other != nullptr && own.rows.size() == other->rows.size() &&
                                     new_ids({own}) != new_ids({*other}));
   }
-  if (!have_shifted) {
-    return;
+  if (have_shifted) {
+    learn_of_ids(a, b, 0);
   }
+}
+
+void Renaming::learn_of_likely_ids(const Tables& a, const Tables& b) {
+  constexpr std::size_t kManyValues = 4;
+  learn_of_ids(a, b, kManyValues);
+}
+
+void Renaming::learn_of_ids(const Tables& a, const Tables& b, std::size_t fewest_values) {
   const std::set<std::string> our_ids = new_ids(a);
   const std::set<std::string> their_ids = new_ids(b);
   const auto has_ids = [this](const Table& table, std::size_t column,
@@ -268,8 +276,10 @@ void Renaming::learn_of_shifted_ids(const Tables& a, const Tables& b) {
   for_each_shared_column(a, b, [&](const Table& own, const Table& other, std::size_t column) {
     const bool has_new_rows = std::ranges::any_of(
         own.rows, [&](const Row& row) { return !is_from_start(own, row) && row[column]; });
-    if (has_new_rows && new_values(own, column) != new_values(other, column) &&
-        has_ids(own, column, our_ids) && has_ids(other, column, their_ids)) {
+    const std::multiset<std::string> values = new_values(own, column);
+    if (has_new_rows && std::set(values.begin(), values.end()).size() >= fewest_values &&
+        values != new_values(other, column) && has_ids(own, column, our_ids) &&
+        has_ids(other, column, their_ids)) {
       learned_.emplace(own.name, own.columns[column].name);
     }
   });

@@ -38,6 +38,9 @@ class Renaming {
   // The same for the columns that may hold an id without saying so, if the runs have generated
   // other ids: as after a rollback, which leaves a gap in a sequence.
   void learn_of_shifted_ids(const Tables& a, const Tables& b);
+  // The same without that condition, for a column with many values. It may mask too much, so it is
+  // not for a verdict.
+  void learn_of_likely_ids(const Tables& a, const Tables& b);
   const std::set<ColumnName>& learned() const { return learned_; }
 
   // Each new id and each reference to one becomes kMasked.
@@ -54,6 +57,7 @@ class Renaming {
  private:
   bool is_id(const Table& table, std::size_t column, const std::string& value) const;
   bool was_at_start(const std::string& table, const std::string& id) const;
+  void learn_of_ids(const Tables& a, const Tables& b, std::size_t fewest_values);
   std::set<std::string> new_ids(const Tables& tables) const;
   std::multiset<std::string> new_values(const Table& table, std::size_t column) const;
 

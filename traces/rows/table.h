@@ -34,7 +34,7 @@ struct Column {
 struct Table {
   std::string name;  // with its schema, unless a query finds it without
   std::vector<Column> columns = {};
-  std::vector<std::size_t> key = {};  // the columns of its primary key; may be empty
+  std::vector<std::size_t> key = {};  // its primary key, or else a generated column; may be empty
   bool has_trigger = false;
   std::vector<Row> rows = {};
   bool is_too_large = false;  // then `rows` has only some

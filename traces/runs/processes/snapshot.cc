@@ -107,11 +107,11 @@ void make_snapshot(simnet::World& world) {
   }
 }
 
-bool resume_snapshot(simnet::World& world) {
+bool resume_snapshot(simnet::World& world, const std::set<std::uint32_t>& only) {
   guests::RealState* const guests = guests::RealState::of(world);
   const pid_t group = copied_guests().process_group;
   world.make_current();
-  return guests == nullptr || (group != 0 && guests->adopt(group));
+  return guests == nullptr || (group != 0 && guests->adopt(group, only));
 }
 
 void discard_snapshot(simnet::World& world) {

@@ -7,6 +7,7 @@
 #pragma once
 
 #include <cstdint>
+#include <set>
 
 namespace simnet {
 class World;
@@ -22,7 +23,8 @@ bool can_snapshot_guests();
 void make_snapshot(simnet::World& world);
 // Call it before the world goes on in a fork. False: its guests could not be copied, and the world
 // must neither go on nor be destroyed in this process.
-bool resume_snapshot(simnet::World& world);
+// `only`: unless it is empty, only the guests of these hosts are copied, and no other may run.
+bool resume_snapshot(simnet::World& world, const std::set<std::uint32_t>& only = {});
 // Kills the guests and frees their shared memory. A fork that has not copied them yet then fails
 // to.
 void discard_snapshot(simnet::World& world);

@@ -17,12 +17,13 @@ void require_done(long result) { require(result >= 0, static_cast<int>(-result))
 }  // namespace
 
 Memory::Memory(std::shared_ptr<StubGroup> group, const Hints& hints)
-    : stub_(std::move(group), hints) {
+    : host(group->running_host()), stub_(std::move(group), hints) {
   stub_.group()->memories.push_back(this);
 }
 
 Memory::Memory(Memory& parent)
-    : areas_(parent.areas_),
+    : host(parent.host),
+      areas_(parent.areas_),
       wiped_on_fork_(parent.wiped_on_fork_),
       stub_(parent.stub_),
       heap_begin_(parent.heap_begin_),
@@ -34,6 +35,11 @@ Memory::Memory(Memory& parent)
 }
 
 Memory::~Memory() { std::erase(stub_.group()->memories, this); }
+
+bool Memory::maps(const MemoryFile& file) const {
+  return std::ranges::any_of(areas_,
+                             [&](const auto& it) { return it.second.object.get() == &file; });
+}
 
 const Memory::Area* Memory::area_at(Address at) const {
   auto found = areas_.upper_bound(at);

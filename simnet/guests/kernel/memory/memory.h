@@ -118,6 +118,10 @@ class Memory {
 
   Stub& stub() { return stub_; }
 
+  bool maps(const MemoryFile& file) const;
+
+  const std::uint32_t host;
+
  private:
   static bool is_inside(Address at, std::size_t bytes) {
     return at >= kLowest && at <= kEnd && bytes <= kEnd - at;

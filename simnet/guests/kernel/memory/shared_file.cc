@@ -16,7 +16,9 @@ struct stat real_status(const RealDescriptor& file) {
 }  // namespace
 
 SharedFile::SharedFile(std::shared_ptr<StubGroup> group, std::string shown, std::size_t bytes)
-    : MemoryFile(std::move(shown), memory_file(bytes)), group_(std::move(group)) {
+    : MemoryFile(std::move(shown), memory_file(bytes)),
+      host(group->running_host()),
+      group_(std::move(group)) {
   group_->files.push_back(this);
 }
 

@@ -22,6 +22,8 @@ class SharedFile : public MemoryFile {
   std::size_t size() const;
   std::size_t used_bytes() const;  // without the pages that nobody has touched
 
+  const std::uint32_t host;  // that has made it
+
  private:
   const std::shared_ptr<StubGroup> group_;
 };

@@ -61,6 +61,7 @@ class Stub {
 
   const std::shared_ptr<StubGroup>& group() const { return group_; }
   pid_t process() const { return process_; }
+  void forget_process() { process_ = 0; }  // in a fork of the simulator that does not need it
   // The two steps with which a fork of the simulator gets its own stub. borrow() waits until the
   // frozen one has no order. `links`: of that fork. Errors: Failure, Refusal.
   void borrow();

@@ -4,12 +4,14 @@
 #include <pthread.h>
 #include <sys/socket.h>
 #include <unistd.h>
+#include <algorithm>
 
 #include <array>
 
 #include "simnet/guests/kernel/memory/counter_ban.h"
 #include "simnet/guests/kernel/memory/memory.h"
 #include "simnet/guests/kernel/memory/shared_file.h"
+#include "simnet/world.h"
 
 namespace guests::kernel {
 namespace {
@@ -54,7 +56,7 @@ std::shared_ptr<StubGroup> StubGroup::of(const simnet::World& world) {
 }
 
 StubGroup::StubGroup(const simnet::World& world)
-    : RealState(world), forks_(forks_of_simulator()), links_(make_links()) {}
+    : RealState(world), world_(world), forks_(forks_of_simulator()), links_(make_links()) {}
 
 bool StubGroup::is_inherited() const { return forks_ != forks_of_simulator(); }
 
@@ -95,18 +97,37 @@ void StubGroup::copy_stubs() {
   links_ = std::move(own);
 }
 
-bool StubGroup::adopt(pid_t process_group) {
+std::uint32_t StubGroup::running_host() const {
+  return world_.running_host() == nullptr ? 0 : world_.running_host()->id();
+}
+
+bool StubGroup::adopt(pid_t process_group, const std::set<std::uint32_t>& only) {
   if (!is_inherited()) {
     return true;
   }
   const unsigned of_owner = std::exchange(forks_, forks_of_simulator());
   process_group_ = process_group;
+  const auto is_wanted = [&](std::uint32_t host) {
+    return only.empty() || host == 0 || only.contains(host);
+  };
+  for (Memory* const memory : memories) {
+    if (!is_wanted(memory->host)) {
+      memory->stub().forget_process();
+    }
+  }
   try {
     copy_stubs();
     claim_processor();
     prepare_counter_ban();
     for (SharedFile* const file : files) {
-      file->switch_to_copy();
+      const auto needs_it = [&](const Memory* it) {
+        return is_wanted(it->host) && it->maps(*file);
+      };
+      if (is_wanted(file->host) || std::ranges::any_of(memories, needs_it)) {
+        file->switch_to_copy();
+      } else {
+        file->switch_to(memory_file(file->size()));
+      }
     }
     for (Memory* const memory : memories) {
       memory->map_shared_files_again();

@@ -41,13 +41,14 @@ class StubGroup final : public RealState, public std::enable_shared_from_this<St
   explicit StubGroup(const simnet::World& world);
 
   void freeze() override;
-  bool adopt(pid_t process_group) override;
+  bool adopt(pid_t process_group, const std::set<std::uint32_t>& only) override;
   void discard() override;
   std::vector<pid_t> processes() const override;
   std::uint64_t shared_bytes() const override;
 
   // The stubs belong to a process of which this one is a fork.
   bool is_inherited() const;
+  std::uint32_t running_host() const;  // 0: none
   const Links& links() const { return links_; }
   pid_t process_group() const { return process_group_; }  // of the foreign stubs
   // Keeps the simulator and all stubs on one processor, until freeze().
@@ -64,6 +65,7 @@ class StubGroup final : public RealState, public std::enable_shared_from_this<St
  private:
   void copy_stubs();
 
+  const simnet::World& world_;
   unsigned forks_;  // the count of forks in the process that owns the stubs; each fork adds one
   Links links_;
   pid_t process_group_ = 0;
