@@ -222,7 +222,9 @@ void Planner::learn_of_aims(const Run& run, const Seen& seen) {
     entries_[index].outcome = std::ranges::max(outcomes);
     if (entries_[index].outcome != faults::Outcome::took_effect) {
       entries_[index].state = run.entries.size() > 1 ? State::waiting_alone : State::missed;
-      entries_[index].aim.rank += targets_of(run.path).is_small ? kRankOfARunAlone : 0;
+      const bool has_met_nothing = entries_[index].outcome == faults::Outcome::no_effect;
+      entries_[index].aim.rank +=
+          targets_of(run.path).is_small || has_met_nothing ? kRankOfARunAlone : 0;
       continue;
     }
     const bool is_shared = run.entries.size() > 1;
