@@ -7,6 +7,7 @@
 #include "traces/compose/project/dependencies.h"
 #include "traces/compose/project/loader.h"
 #include "traces/compose/project/networks.h"
+#include "traces/compose/project/row_checks.h"
 #include "traces/compose/project/service_keys.h"
 #include "traces/compose/project/service_reader.h"
 #include "traces/compose/project/volumes.h"
@@ -37,6 +38,7 @@ class ProjectReader {
     project_.secret_variables = with_stand_ins(reading_.variables.found, secrets, reading_.listed);
     project_.stood_in.merge(reading_.variables.stood_in);
     project_.variables = reading_.variables.used;
+    reading_.attempt([&] { complete_row_checks(secrets, project_); });
     std::ranges::transform(
         project_.problems, project_.problems.begin(),
         [this](const std::string& text) { return project_.redactor.redacted(text); });
@@ -81,7 +83,7 @@ class ProjectReader {
     for (Service& service : project_.services) {
       for (const auto& [name, keys] : services.node.members) {
         if (name->text == service.name) {
-          service.file = name->place.substr(0, name->place.rfind(": line "));
+          service.file = name->file();
           service.line = name->line;
         }
       }

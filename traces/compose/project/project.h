@@ -84,6 +84,17 @@ struct History {
   linearizability::Judging how;
 };
 
+// A check, or one of the tables that are compared with serial runs.
+struct RowQuery {
+  std::string name;
+  std::string place;  // in the file
+  std::string file = {};
+  std::uint32_t line = 1;
+  std::string sql = {};       // empty: all of the table `name`
+  std::string database = {};  // a service; empty: the first one that has the tables
+  bool is_always = false;
+};
+
 struct MissingImage {
   Words services;
   std::string command;     // that provides it
@@ -92,6 +103,7 @@ struct MissingImage {
 
 struct Project {
   void add_note(const std::string& text);  // unless it has it
+  bool has_row_checks() const { return !checks.empty() || !tables.empty(); }
 
   std::string name;
   std::string file;  // the first
@@ -109,6 +121,10 @@ struct Project {
   bool has_faults_in_start_up = false;  // then no seeds do
   std::optional<History> history = {};
   bool keeps_database_tls = false;
+  std::vector<RowQuery> checks = {};
+  std::vector<RowQuery> tables = {};
+  simnet::Duration rest = std::chrono::seconds(10);
+  Words passwords = {};  // among which that of a database may be
   // For the aimed search.
   std::optional<std::chrono::seconds> longest_hold = {};
   std::optional<bool> repeats_posts = {};

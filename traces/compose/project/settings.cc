@@ -4,6 +4,7 @@
 #include <filesystem>
 
 #include "properties/linearizability/input_error.h"
+#include "traces/compose/project/row_checks.h"
 
 namespace compose {
 namespace {
@@ -137,7 +138,7 @@ void read_secret_names(const Value& keys) {
 ServiceSettings read_settings(const Value& keys) {
   keys.allow({"duration", "grace", "faults", "history", "root", "caches", "secrets", "not_secrets",
               "seeds_per_boot", "faults_in_start_up", "longest_hold", "repeat_posts",
-              "never_repeat", "images", "database_tls"});
+              "never_repeat", "images", "database_tls", "checks", "tables", "rest"});
   Project& project = keys.reading.project;
   ServiceSettings settings;
   read_secret_names(keys);
@@ -147,6 +148,7 @@ ServiceSettings read_settings(const Value& keys) {
   read_times(keys, project);
   read_repeats(keys, project);
   read_start_up(keys, project);
+  read_row_checks(keys, project);
   project.keeps_database_tls =
       keys["database_tls"] && keys["database_tls"].choice({"decline", "keep"}) == 1;
   project.faults = settings.faults =

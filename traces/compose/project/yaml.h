@@ -23,6 +23,7 @@ struct Node {
 
   // Throws faults::InputError with the place.
   [[noreturn]] void fail(const std::string& what) const;
+  std::string file() const { return place.substr(0, place.rfind(": line ")); }
 
   Kind kind = Kind::null;
   std::string place;  // "compose.yaml: line 3, column 5"
