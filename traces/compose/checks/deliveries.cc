@@ -1,0 +1,82 @@
+#include "traces/compose/checks/deliveries.h"
+
+#include <algorithm>
+#include <array>
+#include <charconv>
+
+#include "traces/trace.h"
+
+namespace compose {
+
+std::size_t Deliveries::original_of(std::size_t copy) const {
+  for (std::size_t i = copy; i-- > 0;) {
+    if (calls_[i].caller == calls_[copy].caller && calls_[i].request == calls_[copy].request) {
+      const auto known = all_.find(i);
+      return known == all_.end() || known->second.original == calls::kNone ? i
+                                                                           : known->second.original;
+    }
+  }
+  return calls::kNone;
+}
+
+// A segment is acknowledged when it arrives, also if a fault then keeps it from the program.
+bool Deliveries::has_ended(const calls::Call& call, Delivery& delivery) const {
+  simnet::EndTable& ends = world_.network().ends();
+  const simnet::TcpEnd* const caller = ends.find(call.connection);
+  if (caller == nullptr || caller->failed()) {
+    return true;
+  }
+  const simnet::TcpEnd* const callee = ends.find(caller->peer_id());
+  // A fault has put an error in the place of the answer, which is still on its way or not sent yet.
+  if (caller->ended() && callee != nullptr && !callee->all_acknowledged()) {
+    return true;
+  }
+  const bool is_withheld = caller->held_bytes() > caller->available();
+  const bool has_arrived =
+      caller->available() > 0 || caller->ended() || callee == nullptr || callee->all_acknowledged();
+  // One that closes right after the answer has read it, although the callee's FIN is under way.
+  constexpr std::int64_t kRoundTrip_us = 20'000;
+  const bool has_closed_on_it =
+      !caller->is_open() &&
+      traces::microseconds(world_.now()) - call.answer_transfer.sent_us < kRoundTrip_us;
+  delivery.is_heard = call.answer && !is_withheld &&
+                      (caller->is_open() ? has_arrived : has_closed_on_it || has_arrived);
+  return delivery.is_heard || !caller->is_open();
+}
+
+void Deliveries::update() {
+  for (; next_call_ < calls_.size(); ++next_call_) {
+    const calls::Call& call = calls_[next_call_];
+    if (call.protocol == calls::Protocol::http) {
+      all_[next_call_].original =
+          nemesis_.has_made(call.connection) ? original_of(next_call_) : calls::kNone;
+      open_.push_back(next_call_);
+    }
+  }
+  std::erase_if(open_, [this](std::size_t index) {
+    Delivery& delivery = all_[index];
+    if (!has_ended(calls_[index], delivery)) {
+      return false;
+    }
+    delivery.ended_us = traces::microseconds(world_.now());
+    return true;
+  });
+}
+
+int status_of(const calls::Call& call) {
+  int status = 0;
+  if (call.answer) {
+    const std::string& text = call.answer->status;
+    std::from_chars(text.data(), std::to_address(text.end()), status);
+  }
+  return status;
+}
+
+bool has_failed(const calls::Call& call, const Delivery& delivery) {
+  constexpr int kFirstServerError = 500;
+  constexpr std::array kTryAgain{408, 423, 425, 429};
+  return !delivery.is_heard || status_of(call) >= kFirstServerError ||
+         std::ranges::count(kTryAgain, status_of(call)) > 0;
+}
+
+}  // namespace compose
