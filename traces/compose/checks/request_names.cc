@@ -1,0 +1,80 @@
+#include "traces/compose/checks/request_names.h"
+
+#include <algorithm>
+#include <cctype>
+
+#include "simnet/digest.h"
+#include "traces/rows/renaming.h"
+
+namespace compose {
+namespace {
+
+// Its words, and each character between them.
+std::vector<std::string> pieces_of(std::string_view text) {
+  const auto is_of_word = [](unsigned char c) {
+    return std::isalnum(c) != 0 || c == '_' || c == '-';
+  };
+  std::vector<std::string> pieces;
+  while (!text.empty()) {
+    const auto length =
+        static_cast<std::size_t>(std::ranges::find_if_not(text, is_of_word) - text.begin());
+    text.remove_prefix(
+        pieces.emplace_back(text.substr(0, std::max<std::size_t>(length, 1))).size());
+  }
+  return pieces;
+}
+
+bool is_number_piece(const std::string& piece) {
+  return piece.find_first_not_of("0123456789") == std::string::npos;
+}
+
+bool is_token_piece(const std::string& piece) {
+  return !is_number_piece(piece) && rows::without_tokens(piece) != piece;
+}
+
+}  // namespace
+
+void RequestNamer::follow(std::size_t request, std::size_t number) {
+  if (!calls_[request].request.writes.empty()) {
+    unanswered_[request] = number;
+  }
+}
+
+RequestName RequestNamer::name_of(std::size_t request) {
+  const calls::Call& call = calls_[request];
+  std::erase_if(unanswered_, [&](const auto& it) {
+    const calls::Call& earlier = calls_[it.first];
+    if (!earlier.answer || earlier.answer_transfer.sent_us > call.request_transfer.sent_us) {
+      return false;
+    }
+    for (const std::string& piece : pieces_of(earlier.answer->body)) {
+      if (is_number_piece(piece) || is_token_piece(piece)) {
+        sources_[piece].insert(it);
+      }
+    }
+    return true;
+  });
+
+  const std::string text = call.request.text + "\n" + call.request.body;
+  RequestName name{.caller = call.caller,
+                   .operation = call.request.operation,
+                   .exact = simnet::hash_bytes(rows::without_tokens(text))};
+  std::string renamed;
+  Sources of_tokens;
+  Sources of_numbers;
+  for (const std::string& piece : pieces_of(text)) {
+    const auto known = sources_.find(piece);
+    if (known != sources_.end()) {
+      (is_number_piece(piece) ? of_numbers : of_tokens)
+          .insert(known->second.begin(), known->second.end());
+    }
+    renamed += known == sources_.end() ? piece : rows::kMasked;
+  }
+  name.renamed = simnet::hash_bytes(rows::without_tokens(renamed));
+  for (const auto& [index, number] : of_tokens.empty() ? of_numbers : of_tokens) {
+    name.sources.push_back(number);
+  }
+  return name;
+}
+
+}  // namespace compose

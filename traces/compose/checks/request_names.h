@@ -1,0 +1,41 @@
+// Tells which request of one run is which of another, although their ids and tokens differ.
+#pragma once
+
+#include <cstdint>
+#include <map>
+#include <string>
+#include <vector>
+
+#include "simnet/address.h"
+#include "traces/calls/call.h"
+
+namespace compose {
+
+struct RequestName {
+  simnet::HostId caller = 0;
+  std::string operation;
+  std::uint64_t exact = 0;    // a hash of target and body, without times and tokens
+  std::uint64_t renamed = 0;  // also without the numbers that earlier answers have had
+  // The requests whose answers have had its tokens, or else its numbers. The latest comes last.
+  std::vector<std::size_t> sources = {};
+};
+
+class RequestNamer {
+ public:
+  // Ownership: `calls` outlives it, and may grow.
+  explicit RequestNamer(const std::vector<calls::Call>& calls) : calls_(calls) {}
+
+  // REQUIRES: the requests come in their order.
+  RequestName name_of(std::size_t request);
+  // The answer of this request is a source from now on, under this number.
+  void follow(std::size_t request, std::size_t number);
+
+ private:
+  using Sources = std::map<std::size_t, std::size_t>;  // the numbers, by request
+
+  const std::vector<calls::Call>& calls_;
+  Sources unanswered_;
+  std::map<std::string, Sources> sources_;  // by token or number
+};
+
+}  // namespace compose

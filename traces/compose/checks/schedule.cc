@@ -1,0 +1,209 @@
+#include "traces/compose/checks/schedule.h"
+
+#include <algorithm>
+#include <array>
+#include <map>
+#include <numeric>
+#include <tuple>
+
+#include "traces/text.h"
+
+namespace compose {
+namespace {
+
+using calls::kNever;
+using calls::kNone;
+
+auto sent_members(auto& it) {
+  return std::tie(it.name.caller, it.name.operation, it.name.exact, it.name.renamed,
+                  it.name.sources, it.writes_after_answer, it.sent_us, it.ended_us, it.has_failed,
+                  it.status, it.original, it.has_written, it.takes_effect, it.effect_us);
+}
+
+void note_write(Scheduled& request, std::int64_t at_us) {
+  request.first_write_us = request.has_written ? std::min(request.first_write_us, at_us) : at_us;
+  request.last_write_us = request.has_written ? std::max(request.last_write_us, at_us) : at_us;
+  request.has_written = true;
+}
+
+// kNever: the call has changed nothing that is known.
+std::int64_t time_of_write(const calls::Call& call, const std::set<simnet::HostId>& senders) {
+  if (call.request.writes.empty() || !call.answer || call.answer->has_failed) {
+    return kNever;
+  }
+  if (call.is_to_database()) {
+    return call.answer->changed_rows == 0 ? kNever : call.committed_us;
+  }
+  return senders.contains(call.callee) ? call.answer_transfer.sent_us : kNever;
+}
+
+// It belongs to the request that its machine has answered just before, if there is one.
+void note_late_write(const std::vector<calls::Call>& calls,
+                     const std::map<std::size_t, std::size_t>& places, std::size_t write,
+                     Schedule& schedule) {
+  const std::int64_t sent_us = calls[write].request_transfer.sent_us;
+  for (const auto& [index, place] : places) {
+    const calls::Call& served = calls[index];
+    const std::int64_t after_us = sent_us - served.answer_transfer.sent_us;
+    if (served.callee == calls[write].caller && served.answer && after_us >= 0 &&
+        after_us < kAfterAnswer_us) {
+      schedule[place].writes_after_answer = true;
+    }
+  }
+}
+
+// The requests for which it is worth trying other moments, the longest first.
+std::vector<std::size_t> doubtful_in(const Schedule& schedule) {
+  std::vector<std::size_t> found;
+  const auto end_of = [](const Scheduled& it) { return std::max(it.ended_us, it.last_write_us); };
+  for (std::size_t i = 0; i < schedule.size(); ++i) {
+    const Scheduled& own = schedule[i];
+    const bool overlaps = std::ranges::any_of(schedule, [&](const Scheduled& other) {
+      return &other != &own && other.has_written && other.sent_us < end_of(own) &&
+             own.sent_us < end_of(other);
+    });
+    if (own.has_failed || overlaps || end_of(own) - own.sent_us > kSlowRequest_us) {
+      found.push_back(i);
+    }
+  }
+  std::ranges::stable_sort(found, std::greater(), [&](std::size_t i) {
+    return std::pair(schedule[i].has_written, end_of(schedule[i]) - schedule[i].sent_us);
+  });
+  return found;
+}
+
+using Variation = void (*)(Scheduled&);
+
+// By how often they explain a run.
+constexpr std::array<Variation, 5> kVariations{
+    [](Scheduled& it) { it.effect_us = it.sent_us; },
+    [](Scheduled& it) { it.takes_effect = !it.has_failed; },
+    [](Scheduled& it) { it.takes_effect = true; },
+    [](Scheduled& it) { it.effect_us = it.has_written ? it.first_write_us : it.effect_us; },
+    [](Scheduled& it) { it.effect_us = std::max(it.ended_us, it.last_write_us); },
+};
+
+}  // namespace
+
+Schedule schedule_of(const std::vector<calls::Call>& calls, const Deliveries& deliveries,
+                     const std::set<simnet::HostId>& senders,
+                     const std::vector<std::int64_t>& unattributed_us) {
+  Schedule schedule;
+  RequestNamer namer(calls);
+  std::map<std::size_t, std::size_t> places;  // in the schedule, of the request of each call
+  for (std::size_t i = 0; i < calls.size(); ++i) {
+    const calls::Call& call = calls[i];
+    const auto delivery = deliveries.all().find(i);
+    const bool is_http = delivery != deliveries.all().end();
+    const auto original = places.find(is_http ? delivery->second.original : kNone);
+    const std::int64_t sent_us = call.request_transfer.sent_us;
+    if (is_http && (senders.contains(call.caller) ||
+                    (original != places.end() && !senders.contains(call.callee)))) {
+      const bool is_copy = original != places.end();
+      const Delivery& seen = delivery->second;
+      const std::int64_t answered_us = std::max(call.answer_transfer.sent_us, sent_us);
+      places[i] = schedule.size();
+      schedule.push_back({.name = is_copy ? RequestName() : namer.name_of(i),
+                          .sent_us = sent_us,
+                          .ended_us = is_copy ? answered_us : std::max(seen.ended_us, sent_us),
+                          .has_failed = is_copy || has_failed(call, seen),
+                          .status = seen.is_heard ? status_of(call) : 0,
+                          .original = is_copy ? original->second : kNone,
+                          .effect_us = answered_us});
+      namer.follow(i, places[i]);
+    } else if (const auto parent = places.find(call.parent); parent != places.end()) {
+      places[i] = parent->second;
+    }
+    const std::int64_t written_us = time_of_write(call, senders);
+    if (written_us != kNever && places.contains(i)) {
+      note_write(schedule[places[i]], written_us);
+    } else if (written_us != kNever) {
+      note_late_write(calls, places, i, schedule);
+    }
+  }
+  for (Scheduled& request : schedule) {
+    for (const std::int64_t at_us : unattributed_us) {
+      if (request.sent_us <= at_us && at_us <= std::max(request.effect_us, request.ended_us)) {
+        note_write(request, at_us);
+      }
+    }
+    request.effect_us = request.has_written ? request.last_write_us : request.effect_us;
+    request.takes_effect = !request.has_failed || request.has_written;
+  }
+  return schedule;
+}
+
+std::vector<Schedule> general_variations(const Schedule& schedule) {
+  constexpr std::int64_t kAtOnce_us = 2000;
+  std::vector<Schedule> all;
+  for (const Variation vary : kVariations) {
+    Schedule& varied = all.emplace_back(schedule);
+    for (const std::size_t index : doubtful_in(schedule)) {
+      vary(varied[index]);
+    }
+  }
+  // A request that came while a slow one was running may have read the data before that one wrote.
+  Schedule overtaking = schedule;
+  for (const std::size_t index : doubtful_in(schedule)) {
+    Scheduled& own = overtaking[index];
+    const bool is_later = std::ranges::any_of(schedule, [&](const Scheduled& other) {
+      return other.has_written && other.sent_us + kAtOnce_us < own.sent_us &&
+             own.sent_us < other.last_write_us;
+    });
+    own.effect_us = is_later ? own.sent_us : std::max(own.ended_us, own.last_write_us);
+  }
+  all.insert(all.begin(), std::move(overtaking));
+  return all;
+}
+
+std::vector<Schedule> single_variations(const Schedule& schedule) {
+  constexpr std::size_t kMostRequests = 16;
+  std::vector<std::size_t> doubtful = doubtful_in(schedule);
+  doubtful.resize(std::min(doubtful.size(), kMostRequests));
+  std::vector<Schedule> all;
+  for (const std::size_t index : doubtful) {
+    for (const Variation vary : kVariations) {
+      vary(all.emplace_back(schedule)[index]);
+    }
+    Scheduled& own = all.emplace_back(schedule)[index];
+    own.effect_us = own.has_written ? own.last_write_us : own.effect_us;
+  }
+  return all;
+}
+
+// The order of two requests that only read does not count, and their time hardly does.
+std::string outline_of(const Schedule& schedule) {
+  constexpr std::int64_t kStep_us = 1'000'000;
+  std::vector<std::size_t> order(schedule.size());
+  std::iota(order.begin(), order.end(), std::size_t{0});
+  std::ranges::stable_sort(order, {}, [&](std::size_t i) { return schedule[i].effect_us; });
+  std::string outline;
+  std::set<std::size_t> reads;
+  for (const std::size_t i : order) {
+    const Scheduled& it = schedule[i];
+    if (it.takes_effect && (it.has_written || it.has_failed)) {
+      outline += fmt::format("{} {}@{};", fmt::join(std::exchange(reads, {}), ","), i,
+                             (it.effect_us - it.sent_us) / kStep_us);
+    } else if (it.takes_effect) {
+      reads.insert(i);
+    }
+  }
+  return outline;
+}
+
+faults::Json to_json(const Schedule& schedule) {
+  return traces::json_list(schedule,
+                           [](const Scheduled& it) { return faults::Json(sent_members(it)); });
+}
+
+Schedule schedule_from(const faults::Json& json) {
+  Schedule schedule;
+  for (const faults::Json& members : json) {
+    std::size_t next = 0;
+    std::apply([&](auto&... each) { (members.at(next++).get_to(each), ...); },
+               sent_members(schedule.emplace_back()));
+  }
+  return schedule;
+}
+
+}  // namespace compose

@@ -1,0 +1,60 @@
+// The requests of a run, as a plan for a serial run: one in which they take effect one at a time,
+// and no fault strikes within the system.
+//
+// A request is a call of HTTP that a client or a bank makes. In the serial run, each client gets
+// its answers when it got them in the first run, and a request that failed there fails again. So
+// the clients do the same in both. What varies is when each request takes effect, and whether one
+// that has failed does so at all.
+#pragma once
+
+#include <cstdint>
+#include <set>
+#include <string>
+#include <vector>
+
+#include "traces/compose/checks/deliveries.h"
+#include "traces/compose/checks/request_names.h"
+
+namespace compose {
+
+inline constexpr std::int64_t kSlowRequest_us = 300'000;
+inline constexpr std::int64_t kAfterAnswer_us = 50'000;  // in which a write belongs to the request
+
+struct Scheduled {
+  RequestName name;
+  std::int64_t sent_us = 0;
+  std::int64_t ended_us = 0;  // for its caller
+  bool has_failed = false;
+  int status = 0;                       // that the caller has got; 0: none
+  std::size_t original = calls::kNone;  // in the schedule, if a fault has made this copy
+  bool has_written = false;
+  bool writes_after_answer = false;
+
+  bool takes_effect = true;
+  std::int64_t effect_us = 0;
+
+  // The other moments at which it could take effect. They are not sent to the serial run.
+  std::int64_t first_write_us = 0;
+  std::int64_t last_write_us = 0;
+};
+
+using Schedule = std::vector<Scheduled>;  // in the order in which they were sent
+
+// Each request takes effect at its last write, and a failed one only if it has written.
+// `senders`: the clients and banks. `unattributed_us`: the times of the commits of SQLite.
+Schedule schedule_of(const std::vector<calls::Call>& calls, const Deliveries& deliveries,
+                     const std::set<simnet::HostId>& senders,
+                     const std::vector<std::int64_t>& unattributed_us);
+
+// Other schedules for the same requests: first those that change all doubtful requests alike, then
+// those that change one of them. Doubtful are those that have failed, were slow, or have
+// overlapped.
+std::vector<Schedule> general_variations(const Schedule& schedule);
+std::vector<Schedule> single_variations(const Schedule& schedule);
+// Equal for schedules that differ only by milliseconds.
+std::string outline_of(const Schedule& schedule);
+
+faults::Json to_json(const Schedule& schedule);
+Schedule schedule_from(const faults::Json& json);
+
+}  // namespace compose

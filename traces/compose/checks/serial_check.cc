@@ -1,0 +1,234 @@
+#include "traces/compose/checks/serial_check.h"
+
+#include <algorithm>
+#include <utility>
+
+#include "traces/compose/checks/bank_records.h"
+#include "traces/rows/words.h"
+#include "traces/search/orders/order.h"
+#include "traces/text.h"
+#include "traces/trial/engine/boot.h"
+#include "traces/trial/engine/reference_runs.h"
+
+namespace compose {
+namespace {
+
+constexpr std::size_t kMostSerialRuns = 14;  // that follow the judged run
+
+// The balances are rows from the start, so that a sum between two others is no anomaly.
+void add_missing_balances(const std::vector<rows::Tables*>& all, rows::Tables& start) {
+  rows::Table zeros = all.front()->back();
+  zeros.rows.clear();
+  std::set<rows::Value> currencies;
+  for (const rows::Tables* const tables : all) {
+    for (const rows::Row& row : tables->back().rows) {
+      currencies.insert(row.front());
+    }
+  }
+  for (const rows::Value& currency : currencies) {
+    zeros.rows.push_back({currency, "0"});
+    for (rows::Tables* const tables : all) {
+      std::vector<rows::Row>& known = tables->back().rows;
+      if (std::ranges::none_of(known, [&](const rows::Row& it) { return it[0] == currency; })) {
+        known.push_back(zeros.rows.back());
+      }
+    }
+  }
+  start.push_back(std::move(zeros));
+}
+
+class SerialSearch {
+ public:
+  SerialSearch(const Project& project, const trial::Facilities& facilities, rows::Tables own,
+               std::int64_t read_at_us)
+      : project_(project), facilities_(facilities), own_(std::move(own)), read_at_us_(read_at_us) {}
+
+  SerialVerdict judge(const Schedule& schedule) {
+    has_late_writes_ = std::ranges::any_of(schedule, &Scheduled::writes_after_answer);
+    const std::optional<faults::Json> first = in_order_of_arrival(0);
+    if (!first || !is_comparable(*first)) {
+      return {};
+    }
+    start_ = rows::tables_from(first->at(kAnswerStart));
+    rows::Renaming renaming(start_);
+    samples_.push_back(rows::tables_from(first->at(kAnswerTables)));
+    if (distance(renaming, own_, samples_.front()) == 0) {
+      return {.kind = SerialVerdict::Kind::serial};
+    }
+    if (const std::optional<faults::Json> second = in_order_of_arrival(1);
+        second && is_comparable(*second)) {
+      other_seed_ = rows::tables_from(second->at(kAnswerTables));
+    }
+    const bool is_serial = distance_to(samples_.front()) == 0 || search(schedule);
+    return is_serial ? SerialVerdict{.kind = SerialVerdict::Kind::serial, .ignored = ignored_}
+                     : conclusion();
+  }
+
+ private:
+  // Its recipe does not depend on the faults, so that all runs of the seed share it.
+  std::optional<faults::Json> in_order_of_arrival(std::uint64_t further_seeds) const {
+    using std::chrono::seconds;
+    traces::Trace recipe = without_faults(facilities_.recipe);
+    recipe.seed += further_seeds;
+    const trial::Boot boot = trial::boot_in(recipe.scenario).value_or(trial::Boot());
+    recipe.scenario["duration_s"] =
+        (std::chrono::ceil<seconds>(boot.until) + project_.duration.value_or(seconds(1))).count();
+    return facilities_.references->ask(
+        recipe,
+        {{kAskSchedule, faults::Json::array()}, {kAskWaits, has_late_writes_}, {kAskReadAt, 0}});
+  }
+
+  bool is_comparable(const faults::Json& answer) const {
+    return answer.contains(kAnswerTables) &&
+           std::ranges::equal(rows::tables_from(answer.at(kAnswerTables)), own_, {},
+                              &rows::Table::columns, &rows::Table::columns);
+  }
+
+  rows::Renaming renaming_for(const rows::Tables& start,
+                              std::span<const rows::Tables> samples) const {
+    rows::Renaming renaming(start);
+    renaming.learn_from(samples_.front(), other_seed_);
+    for (const rows::Tables& sample : samples) {
+      renaming.learn_of_shifted_ids(own_, sample);
+    }
+    return renaming;
+  }
+
+  std::size_t distance_to(const rows::Tables& sample) {
+    const rows::Renaming renaming = renaming_for(start_, std::span(&sample, 1));
+    ignored_ = renaming.learned();
+    return distance(renaming, own_, sample);
+  }
+
+  // A clock that jumps makes things expire, which is an ordinary outcome. So those faults stay.
+  // Returns whether the schedule is the best so far.
+  bool try_schedule(const Schedule& schedule) {
+    if (least_distance_ == 0 || tried_.size() == kMostSerialRuns ||
+        !tried_.insert(outline_of(schedule)).second) {
+      return false;
+    }
+    traces::Trace recipe = without_faults(facilities_.recipe);
+    std::ranges::copy_if(
+        facilities_.recipe.plan.faults, std::back_inserter(recipe.plan.faults),
+        [](const faults::Fault& it) { return shape_of(it.kind).family == faults::Family::clock; });
+    const std::optional<faults::Json> answer =
+        facilities_.references->ask(recipe, {{kAskSchedule, to_json(schedule)},
+                                             {kAskWaits, has_late_writes_},
+                                             {kAskReadAt, read_at_us_}});
+    if (!answer || !is_comparable(*answer)) {
+      were_faithful_.push_back(false);
+      return false;
+    }
+    were_faithful_.push_back(answer->at(kAnswerIsFaithful).get<bool>());
+    const std::size_t found =
+        distance_to(samples_.emplace_back(rows::tables_from(answer->at(kAnswerTables))));
+    return std::exchange(least_distance_, std::min(least_distance_, found)) > found;
+  }
+
+  // Hill climbing, because the faults of one run mostly strike different requests.
+  bool search(const Schedule& schedule) {
+    Schedule best = schedule;
+    try_schedule(schedule);
+    for (const Schedule& varied : general_variations(schedule)) {
+      if (try_schedule(varied)) {
+        best = varied;
+      }
+    }
+    for (bool has_improved = true; std::exchange(has_improved, false);) {
+      for (const Schedule& varied : single_variations(best)) {
+        if (try_schedule(varied)) {
+          best = varied;
+          has_improved = true;
+          break;
+        }
+      }
+    }
+    return least_distance_ == 0;
+  }
+
+  SerialVerdict conclusion() {
+    std::vector<rows::Tables*> all{&own_};
+    for (rows::Tables& sample : samples_) {
+      all.push_back(&sample);
+    }
+    rows::Tables start = start_;
+    add_missing_balances(all, start);
+    const rows::Renaming renaming = renaming_for(start, samples_);
+    SerialVerdict verdict{.anomalies = anomalies(renaming, own_, samples_),
+                          .serial_runs = samples_.size(),
+                          .ignored = renaming.learned()};
+    // A schedule that could not be carried out might have had the same rows. Some never can,
+    // because they ask for what a client would not do.
+    const bool has_followed_the_run =
+        were_faithful_.front() &&
+        2 * std::ranges::count(were_faithful_, true) > std::ssize(were_faithful_);
+    if (has_followed_the_run && !verdict.anomalies.empty()) {
+      verdict.kind = SerialVerdict::Kind::wrong;
+    }
+    return verdict;
+  }
+
+  const Project& project_;
+  const trial::Facilities& facilities_;
+  rows::Tables own_;
+  const std::int64_t read_at_us_;
+  rows::Tables start_;
+  rows::Tables other_seed_;
+  std::vector<rows::Tables> samples_;
+  std::set<std::string> tried_;  // outlines
+  std::set<rows::ColumnName> ignored_;
+  std::size_t least_distance_ = SIZE_MAX;
+  bool has_late_writes_ = false;
+  std::vector<bool> were_faithful_;  // for each schedule that was tried
+};
+
+}  // namespace
+
+traces::Trace without_faults(traces::Trace recipe) {
+  recipe.plan = {};
+  recipe.scenario.erase(orders::kOrderMember);
+  recipe.checkpoints.clear();
+  recipe.note.clear();
+  recipe.verdict = {};
+  return recipe;
+}
+
+SerialVerdict judge_serially(const Project& project, const trial::Facilities& facilities,
+                             const rows::Tables& own, const Schedule& schedule,
+                             std::int64_t read_at_us) {
+  if (facilities.references == nullptr || schedule.empty()) {
+    return {};
+  }
+  return SerialSearch(project, facilities, own, read_at_us).judge(schedule);
+}
+
+std::string words_of(const rows::Anomaly& anomaly, const rows::Tables& own,
+                     const std::function<std::string(const std::string&)>& clean) {
+  using enum rows::Anomaly::Kind;
+  const rows::Table& table = own[anomaly.table];
+  const std::string name = rows::value_words(table.name, clean);
+  Words others;
+  for (const rows::Value& value : anomaly.others) {
+    others.push_back(rows::value_words(value, clean));
+  }
+  if (anomaly.kind == other_count) {
+    return fmt::format("{} has {} row{}, and serial runs have {}", name, table.rows.size(),
+                       table.rows.size() == 1 ? "" : "s", fmt::join(others, " or "));
+  }
+  if (anomaly.kind == other_value) {
+    const std::string value = rows::value_words(anomaly.row[anomaly.column], clean);
+    return table.name == kBankBalances
+               ? fmt::format("the bank's charges less refunds are {} {}, and in serial runs {}",
+                             value, anomaly.row.front().value_or(""), fmt::join(others, " or "))
+               : fmt::format("{} has {} = {}, and serial runs have {}",
+                             rows::name_of_row(table, anomaly.row, clean),
+                             clean(table.columns[anomaly.column].name), value,
+                             fmt::join(others, " or "));
+  }
+  return fmt::format(
+      fmt::runtime(anomaly.kind == extra_row ? "{} has a row that serial runs lack: {}"
+                                             : "{} lacks a row that all serial runs have: {}"),
+      name, rows::row_words(table, anomaly.row, clean));
+}
+
+}  // namespace compose

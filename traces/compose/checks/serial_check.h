@@ -1,0 +1,53 @@
+// The check that needs no query: the application, run one request at a time, is its own
+// specification. The final rows of a run must be those of some serial run (schedule.h).
+//
+// Serial runs are expensive, so they are sampled. The first one has the requests in the order in
+// which they come without faults, and serves all runs of a seed. Further ones follow the run that
+// is judged. The rows are wrong only if they have something that no sample has (rows/difference.h).
+#pragma once
+
+#include <cstdint>
+#include <functional>
+#include <optional>
+#include <string>
+#include <vector>
+
+#include "traces/compose/checks/schedule.h"
+#include "traces/compose/project/project.h"
+#include "traces/rows/difference.h"
+
+namespace compose {
+
+inline constexpr const char* kRowsAreSerial = "the rows are those of a serial run";
+
+// The members of the question of a serial run (trial::Inquiry), and of its answer.
+inline constexpr const char* kAskSchedule = "schedule";
+inline constexpr const char* kAskWaits = "waits_after_answers";  // see SerialGate
+inline constexpr const char* kAskReadAt = "read_at_us";          // not before
+inline constexpr const char* kAnswerTables = "tables";
+inline constexpr const char* kAnswerIsFaithful = "is_faithful";  // see SerialGate
+inline constexpr const char* kAnswerStart = "start";             // only for an empty schedule
+
+struct SerialVerdict {
+  enum class Kind : std::uint8_t { serial, undecided, wrong };
+
+  Kind kind = Kind::undecided;
+  std::vector<rows::Anomaly> anomalies = {};
+  std::size_t serial_runs = 0;
+  std::set<rows::ColumnName> ignored = {};  // as ids or tokens, beyond what the catalog says
+};
+
+// `own`: the tables of Project::tables, and then BankRecords::balances(). `read_at_us`: from when
+// on the run has had these rows.
+SerialVerdict judge_serially(const Project& project, const trial::Facilities& facilities,
+                             const rows::Tables& own, const Schedule& schedule,
+                             std::int64_t read_at_us);
+
+// "orders has 7 rows, and serial runs have 6". `clean`: hides the secrets in a value.
+std::string words_of(const rows::Anomaly& anomaly, const rows::Tables& own,
+                     const std::function<std::string(const std::string&)>& clean);
+
+// A recipe for a reference run: without faults, order and verdict.
+traces::Trace without_faults(traces::Trace recipe);
+
+}  // namespace compose
