@@ -141,6 +141,7 @@ drawproof_library(linearizability properties/linearizability ROOMS transactions 
 drawproof_add_library(tools STATIC)
 drawproof_compile_quickly(drawproof_tools)
 drawproof_library(calls      traces/calls    INTO tools DEPS traces simnet)
+drawproof_library(guest_rows traces/rows     INTO tools DEPS traces calls SQLite::SQLite3 OpenSSL::Crypto)
 drawproof_library(runs       traces/runs     INTO tools DEPS traces)
 drawproof_library(aim        traces/search/aimed INTO tools DEPS traces calls faults)
 drawproof_library(fuzz       traces/fuzz     INTO tools DEPS aim runs traces SQLite::SQLite3)
@@ -161,7 +162,7 @@ drawproof_add_library(cli STATIC)  # traces/cli/cli.cmake has the rest
 drawproof_library(bank_command system/bank/command INTO cli DEPS bank real input CLI11::CLI11)
 drawproof_library(images     traces/images  INTO cli DEPS traces crypto ${ARCHIVE_LIBRARY} ${ZSTD_LIBRARY} ZLIB::ZLIB)
 drawproof_library(tls        traces/tls     INTO cli DEPS traces OpenSSL::SSL)
-drawproof_library(compose    traces/compose INTO cli ROOMS project
+drawproof_library(compose    traces/compose INTO cli ROOMS checks project
   DEPS images tls trial kernel linearizability OpenSSL::Crypto ${YAML_LIBRARY})
 if(PROJECT_IS_TOP_LEVEL)
   if(NOT DRAWPROOF_SANITIZE)  # whose runtime replaces the same functions of the C library as guests

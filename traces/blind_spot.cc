@@ -26,14 +26,14 @@ constexpr std::array kWordings{
             "protocols that are decoded"},
     Wording{
         "unnamed_charge",
-        "charges of {0} name no order (their metadata: {1}), so the provider misses most double "
-        "charges",
-        "Add metadata[order] to each, or compare the charges with the orders in a final service"},
+        "charges of {0} name no order (their metadata: {1}), so a double charge is only noticed "
+        "if a fault has caused it",
+        "Add metadata[order] to each, or compare the charges with the orders in a check"},
     Wording{
         "unnamed_refund",
-        "refunds of {0} name no return (their metadata: {1}), so the provider misses most double "
-        "refunds",
-        "Add metadata[return] to each, or count the refunds in a final service"},
+        "refunds of {0} name no return (their metadata: {1}), so a double refund is only noticed "
+        "if a fault has caused it",
+        "Add metadata[return] to each, or count the refunds in a check"},
     Wording{"similar_charges",
             "{0} has charged one order more than once. The charges differ ({1}), so the provider "
             "takes them for instalments",
@@ -66,8 +66,19 @@ constexpr std::array kWordings{
     Wording{"no_check", "nothing was checked but crashes",
             "Add a client, a final service, a healthcheck or an assertion"},
     Wording{"no_fault", "no fault has struck, so nothing is known about how it survives one", ""},
-    Wording{"other", "{1}", ""}};
-static_assert(kWordings.size() == static_cast<std::size_t>(BlindSpot::Kind::other) + 1);
+    Wording{"other", "{1}", ""},
+    Wording{"unread_rows", "the rows were not judged: {1}",
+            "docs/reference/checks.md says what reading needs"},
+    Wording{"no_rest", "the rows were judged although the system had not come to rest: {1}",
+            "A later write may be missed. Make `rest` shorter than the time between two of them"},
+    Wording{"undecided_rows",
+            "some runs have other rows than the serial runs that were tried, but nothing that "
+            "shows them to be wrong",
+            "Name fewer tables, or write a check"},
+    Wording{"ignored_column",
+            "these columns seem to hold ids or tokens, and were not compared: {1}",
+            "If their values matter, write a check"}};
+static_assert(kWordings.size() == static_cast<std::size_t>(BlindSpot::Kind::ignored_column) + 1);
 
 // Those that share a sentence.
 struct SpotGroup {

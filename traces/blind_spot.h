@@ -31,6 +31,10 @@ struct BlindSpot {
     no_check,              // none
     no_fault,              // none
     other,                 // none; a sentence of a trial's own
+    unread_rows,           // none; which database, and why
+    no_rest,               // none; what went on
+    undecided_rows,        // none
+    ignored_column,        // none; its table and name
   };
 
   Kind kind = Kind::other;

@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "traces/story/call_rows.h"
+#include "traces/trace.h"
 #include "traces/trial/bank.h"
 
 namespace compose {
@@ -21,14 +22,21 @@ void BankWatch::on_packet(const simnet::Link& link, const simnet::Packet& packet
   }
 }
 
-void BankWatch::connect(guests::Program& program) {
+void BankWatch::connect(guests::Program& program, bool needs_deliveries) {
   constexpr const char* kFile = "/run/drawproof/comparisons.jsonl";
   program.arguments.insert(program.arguments.end(), {"--comparisons", kFile});
-  program.sinks[kFile] = [this, line = std::string()](simnet::Host&,
+  if (needs_deliveries) {
+    program.arguments.emplace_back("--report-deliveries");
+  }
+  program.sinks[kFile] = [this, line = std::string()](simnet::Host& host,
                                                       std::string_view text) mutable {
     line += text;
     if (line.ends_with('\n')) {
-      take_comparison(std::exchange(line, {}));
+      const faults::Json json = faults::Json::parse(std::exchange(line, {}));
+      records_.take(host.id(), traces::microseconds(run_.world().now()), json);
+      if (json.contains("kind")) {
+        take_comparison(json);
+      }
     }
   };
   program.on_output = [this, then = std::move(program.on_output)](simnet::Host& host,
@@ -41,9 +49,8 @@ void BankWatch::connect(guests::Program& program) {
   };
 }
 
-void BankWatch::take_comparison(const std::string& line) {
+void BankWatch::take_comparison(const faults::Json& comparison) {
   using enum traces::BlindSpot::Kind;
-  const faults::Json comparison = faults::Json::parse(line);
   const bool is_named = comparison.at("is_named");
   if (comparison.at("kind") == "charge") {
     (is_named ? has_named_charge_ : has_unnamed_charge_) = true;

@@ -6,6 +6,7 @@
 #include <string>
 
 #include "traces/blind_spot.h"
+#include "traces/compose/checks/bank_records.h"
 #include "traces/compose/project/project.h"
 #include "traces/trial/run.h"
 
@@ -17,24 +18,27 @@ class BankWatch {
   explicit BankWatch(trial::Run& run) : run_(run) {}
 
   void add_bank(simnet::HostId host);
-  // For the program of a bank. It then reports each charge and refund.
-  void connect(guests::Program& program);
+  // For the program of a bank. It then reports each charge and refund, and with
+  // `needs_deliveries` how many events it has yet to deliver.
+  void connect(guests::Program& program, bool needs_deliveries);
+  const BankRecords& records() const { return records_; }
 
   // The machine that had sent the latest request when something was first paid twice. Empty:
   // nothing was.
   const std::string& double_payer() const { return double_payer_; }
   // Whether the bank would have noticed a second charge for each order.
   bool has_judged_all_charges() const { return has_named_charge_ && !has_unnamed_charge_; }
-  bool has_judged_a_charge() const { return has_named_charge_; }
+  bool has_seen_a_charge() const { return has_named_charge_ || has_unnamed_charge_; }
   const traces::BlindSpots& blind_spots() const { return blind_spots_; }
 
  private:
   void on_packet(const simnet::Link& link, const simnet::Packet& packet);
-  void take_comparison(const std::string& line);
+  void take_comparison(const faults::Json& comparison);
   void add_spots(traces::BlindSpot::Kind kind, Words subjects);
 
   trial::Run& run_;
   std::set<simnet::HostId> banks_;
+  BankRecords records_;
   std::string latest_payer_;
   std::string double_payer_;
   std::map<std::string, faults::Json> details_;  // of the latest charge of each order

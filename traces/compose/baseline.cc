@@ -4,6 +4,7 @@
 
 #include "system/input/options.h"
 #include "traces/fuzz/quota_names.h"
+#include "traces/plain_text.h"
 #include "traces/runs/processes/apart.h"
 #include "traces/runs/processes/hang_limit.h"
 #include "traces/story/json.h"
@@ -78,10 +79,19 @@ fuzz::Evidence evidence_of(const Project& project, const Observed& observed,
     checks.emplace_back("the history");
     evidence.properties.insert(property_of(*project.history));
   }
-  if (observed.has_judged_a_charge) {
-    checks.emplace_back(observed.has_judged_all_charges
-                            ? "that nobody pays twice"
-                            : "that no order which a charge names is paid twice");
+  for (const RowQuery& check : project.checks) {
+    evidence.properties.insert(traces::plain_text(project.redactor.redacted(check.name)));
+  }
+  if (const std::size_t count = project.checks.size(); count > 0) {
+    checks.push_back(fmt::format("{} quer{}", count, count == 1 ? "y" : "ies"));
+  }
+  if (const std::size_t count = project.tables.size(); count > 0) {
+    checks.push_back(fmt::format("{} table{} against serial runs", count, count == 1 ? "" : "s"));
+    evidence.properties.insert(kRowsAreSerial);
+  }
+  if (observed.has_seen_a_charge) {
+    checks.emplace_back(observed.has_judged_all_charges ? "that nobody pays twice"
+                                                        : "that no fault makes anybody pay twice");
     evidence.properties.insert(trial::kNobodyPaysTwice);
   }
   return evidence;
@@ -90,6 +100,7 @@ fuzz::Evidence evidence_of(const Project& project, const Observed& observed,
 // What the run has shown, with times in milliseconds.
 Json seen_in(const Project& project, const Observed& observed, const trial::Played& played) {
   Json seen{{"error", observed.cannot_start},
+            {"check_error", observed.check_error},
             {"expected", Json::array()},
             {"has_history", played.situations.contains(kHistoryIsDecided)},
             {"failed_servers", observed.failed_servers},
@@ -249,6 +260,7 @@ Baseline baseline_with(const Project& project, const MakeSetup& make_setup, TlsL
   if (!baseline.needed_tls.empty()) {
     return baseline;
   }
+  baseline.check_error = seen.at("check_error");
   baseline.files = seen.at("files");
   baseline.evidence = fuzz::evidence_from(seen.at("evidence"));
   traces::BlindSpots& spots = baseline.evidence.blind_spots;
@@ -311,13 +323,7 @@ std::uint64_t further_failures(const Project& project, const MakeSetup& make_set
   return failures;
 }
 
-}  // namespace
-
-std::shared_ptr<trial::Boots> new_boots() {
-  return std::make_shared<trial::Boots>(terminal::snapshot_memory_bytes());
-}
-
-Baseline run_baseline(const Project& project, const MakeSetup& make_setup) {
+Baseline baseline_with_least_tls(const Project& project, const MakeSetup& make_setup) {
   Baseline baseline = baseline_with(project, make_setup, {});
   TlsLinks declined = project.keeps_database_tls ? TlsLinks() : baseline.encrypted_links;
   if (declined.empty()) {
@@ -354,6 +360,20 @@ Baseline run_baseline(const Project& project, const MakeSetup& make_setup) {
     if (further_failures(project, make_setup, baseline) > 0) {
       start_again(declined, "it fails with TLS too, so the services start again without it");
     }
+  }
+  return baseline;
+}
+
+}  // namespace
+
+std::shared_ptr<trial::Boots> new_boots() {
+  return std::make_shared<trial::Boots>(terminal::snapshot_memory_bytes());
+}
+
+Baseline run_baseline(const Project& project, const MakeSetup& make_setup) {
+  Baseline baseline = baseline_with_least_tls(project, make_setup);
+  if (!baseline.check_error.empty()) {
+    throw faults::InputError(baseline.check_error);
   }
   return baseline;
 }

@@ -19,6 +19,7 @@ struct Baseline {
   std::optional<fuzz::Result> failed_run = {};
   // It has failed, but perhaps only because its times were not those of a seed.
   bool is_suspect = false;
+  std::string check_error = {};  // as in Observed
   TlsLinks encrypted_links = {};
   TlsLinks needed_tls = {};  // if not empty, the run must be made again with their TLS
   // The message of a final check that has failed in the first run, and that seed 1 must confirm.
@@ -37,7 +38,7 @@ using MakeSetup = std::function<trial::Setup(std::shared_ptr<trial::Boots> boots
 
 // It is made again if a link to a database has used TLS, to decline that (database_tls.h). Prints
 // its progress and notes on standard error. Errors: faults::InputError if a program cannot be
-// started, or the run dies.
+// started, a check cannot be run, or the run dies.
 Baseline run_baseline(const Project& project, const MakeSetup& make_setup);
 
 // The setup for seeds.

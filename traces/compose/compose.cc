@@ -122,6 +122,12 @@ trial::Setup setup_of(const SharedProject& project, const std::shared_ptr<trial:
                                   .redactor = project->redactor,
                                   .boots = boots,
                                   .may_prolong_faults = !project->duration}};
+  const bool has_bank =
+      std::ranges::any_of(project->services, &Service::is_bank) && !project->runs_as_first_format;
+  setup.programs->follows_calls = has_bank || project->has_row_checks();
+  if (constexpr std::size_t kMemo_bytes = 256 << 20; has_bank || !project->tables.empty()) {
+    setup.programs->memo = std::make_shared<traces::SharedMemo>(kMemo_bytes);
+  }
   for (const std::string& situation : plan->expected) {
     setup.sometimes.push_back({situation, situation == kHistoryIsDecided ? 50U : 0U});
   }

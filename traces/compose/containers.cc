@@ -87,7 +87,7 @@ guests::Program Containers::program_of(Replica& replica,
   if (!service.is_bank) {
     connect(replica, program);
   } else if (!project_.runs_as_first_format) {
-    bank_watch_.connect(program);
+    bank_watch_.connect(program, project_.has_row_checks());
   }
   return program;
 }

@@ -15,10 +15,11 @@ namespace compose {
 struct Observed {
   std::optional<simnet::Time> setup = {}, first_client = {}, last_client = {};
   std::string cannot_start = {};  // an error of the file
+  std::string check_error = {};   // the same, of its checks or tables
   std::optional<trial::Violation> crash_loop = {};
   Words failed_servers = {};  // that are not started again
   std::set<std::string> assertions = {};
-  bool has_judged_a_charge = false;
+  bool has_seen_a_charge = false;
   bool has_judged_all_charges = false;
   TlsLinks encrypted_links = {};
   TlsLinks needed_tls = {};

@@ -96,6 +96,10 @@ fuzz::SourcePlace place_of_finding(const Project& project, const fuzz::FindingVi
       return *place;
     }
   }
+  const auto check = std::ranges::find(project.checks, finding.cause.property, &RowQuery::name);
+  if (check != project.checks.end()) {
+    return {.file = from_working_folder(check->file), .line = check->line};
+  }
   const Service* const service = service_of_finding(project, finding, trace);
   return {.file = from_working_folder(service == nullptr ? project.file : service->file),
           .line = service == nullptr ? 1 : service->line};

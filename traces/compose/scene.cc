@@ -9,6 +9,7 @@
 #include "traces/compose/project/caches.h"
 #include "traces/compose/side_process.h"
 #include "traces/compose/unseen.h"
+#include "traces/rows/subject.h"
 #include "traces/text.h"
 #include "traces/writer.h"
 
@@ -36,7 +37,8 @@ Scene::Scene(trial::Run& run, const Project& project, const ScenePlan& plan, Obs
           {.reports = reports_, .head_start = head_start_, .quiet = quiet_, .observed = observed}),
       order_(run, replicas_, composer_, head_start_, observed,
              {.start = [this](Replica& replica) { start(replica); },
-              .on_clients_could_start = [this] { write_back_everything(); }}) {
+              .on_clients_could_start = [this] { write_back_everything(); },
+              .on_settled = std::bind_front(&Scene::on_settled, this)}) {
   // All that is written before the faults begin is made durable: a real set-up is long past then.
   if (run.is_starting_up()) {
     reports_.on_setup = [this] { run_.ready(); };
@@ -79,6 +81,24 @@ void Scene::add(const Service& service) {
     disk.sector_writes = simnet::SectorWrites::atomic;
     replica.host->disk().set_options(disk);
     replica.host->disk().keep_content_of(std::bind_front(is_cache, std::cref(service.caches)));
+  }
+}
+
+void Scene::attach(const trial::Facilities& facilities) {
+  checks_.emplace(run_, project_, containers_.bank_watch().records(), facilities);
+}
+
+void Scene::between_events() {
+  if (checks_) {
+    checks_->between_events(has_started_a_client_);
+  }
+}
+
+void Scene::on_settled(simnet::Time since, std::function<void()> then) {
+  if (checks_) {
+    checks_->judge_rows(since, std::move(then));
+  } else {
+    then();
   }
 }
 
@@ -157,6 +177,7 @@ void Scene::start(Replica& replica) {
   if (replica.starts++ == 0 && replica.service.role == Role::client && observed_ != nullptr) {
     observed_->first_client = observed_->first_client.value_or(run_.world().now());
   }
+  has_started_a_client_ = has_started_a_client_ || replica.service.role == Role::client;
   if (replica.service.role == Role::server) {
     head_start_.server_starts(replica.host->id());
   }
@@ -288,6 +309,16 @@ void Scene::end() {
     observed_->has_run_templates = composer_.has_begun();
   }
   reports_.judge_history();
+  judge_services();
+  if (checks_) {
+    checks_->end();
+  }
+  if (checks_ && observed_ != nullptr) {
+    observed_->check_error = checks_->error();
+  }
+}
+
+void Scene::judge_services() {
   const bool is_blocked = run_.is_finished();
   if (!is_blocked) {
     composer_.end();
@@ -337,6 +368,11 @@ faults::Json Scene::notes() const {
   }
   if (!containers_.bank_watch().double_payer().empty()) {
     notes[kPayerMember] = containers_.bank_watch().double_payer();
+  } else if (checks_ && !checks_->double_payer().empty()) {
+    notes[kPayerMember] = checks_->double_payer();
+  }
+  if (checks_ && !checks_->subject().is_null()) {
+    notes[rows::kSubjectMember] = checks_->subject();
   }
   return notes;
 }
@@ -345,12 +381,15 @@ traces::BlindSpots Scene::review(const std::vector<calls::Call>& calls) {
   if (observed_ != nullptr) {
     observed_->encrypted_links = containers_.database_tls().encrypted();
     observed_->needed_tls = containers_.database_tls().needed(calls);
-    observed_->has_judged_a_charge = containers_.bank_watch().has_judged_a_charge();
+    observed_->has_seen_a_charge = containers_.bank_watch().has_seen_a_charge();
     observed_->has_judged_all_charges = containers_.bank_watch().has_judged_all_charges();
   }
   traces::BlindSpots spots = containers_.bank_watch().blind_spots();
   traces::add(spots, undecoded_connections(replicas_, calls, start_up_ended_));
   traces::add(spots, spared_files(replicas_, run_));
+  if (checks_) {
+    traces::add(spots, checks_->blind_spots());
+  }
   return spots;
 }
 

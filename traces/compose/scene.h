@@ -1,6 +1,7 @@
 // One run of a project: it starts and restarts the services, and judges how they end.
 #pragma once
 
+#include "traces/compose/checks/checks.h"
 #include "traces/compose/composer.h"
 #include "traces/compose/containers.h"
 #include "traces/compose/head_start.h"
@@ -8,7 +9,7 @@
 #include "traces/compose/replica.h"
 #include "traces/compose/reports.h"
 #include "traces/compose/start_order.h"
-#include "traces/trial/trial.h"
+#include "traces/trial/engine/program_scene.h"
 
 namespace compose {
 
@@ -16,11 +17,13 @@ namespace compose {
 inline constexpr const char* kAllStart = "every service starts";
 inline constexpr const char* kAllRecover = "every server recovers";
 
-class Scene final : public trial::Scene {
+class Scene final : public trial::ProgramScene {
  public:
   // `observed`: of this run; may be null. Ownership: all outlive it.
   Scene(trial::Run& run, const Project& project, const ScenePlan& plan, Observed* observed);
 
+  void attach(const trial::Facilities& facilities) override;
+  void between_events() override;
   void start_up_ends() override;
   void seed_begins() override;
   void calm_begins() override;
@@ -32,6 +35,8 @@ class Scene final : public trial::Scene {
 
  private:
   void add(const Service& service);
+  void on_settled(simnet::Time since, std::function<void()> then);
+  void judge_services();
   void boot(Replica& replica);
   void start(Replica& replica);
   void run_hook(Replica& replica, std::size_t index);
@@ -54,7 +59,9 @@ class Scene final : public trial::Scene {
   Containers containers_;
   Composer composer_{run_, replicas_, quiet_, [this] { order_.update_soon(); }};
   StartOrder order_;
+  std::optional<Checks> checks_;  // null: nothing needs them
   simnet::Time start_up_ended_{};
+  bool has_started_a_client_ = false;
 };
 
 }  // namespace compose

@@ -99,10 +99,12 @@ void StartOrder::settle() {
     }
   }
   if (is_ready && !std::exchange(is_settling_, true)) {
-    run_.world().at(run_.world().now() + kSettling, [this] {
-      is_settled_ = true;
-      composer_.check();
-      update();
+    run_.world().at(run_.world().now() + kSettling, [this, since = run_.world().now()] {
+      actions_.on_settled(since, [this] {
+        is_settled_ = true;
+        composer_.check();
+        update();
+      });
     });
   }
 }

@@ -17,6 +17,8 @@ class StartOrder {
   struct Actions {
     std::function<void(Replica&)> start;           // called in a task of its machine
     std::function<void()> on_clients_could_start;  // during a shared start-up
+    // When all has been calm since that time. It calls `then` to let the final services start.
+    std::function<void(simnet::Time since, std::function<void()> then)> on_settled;
   };
 
   // `observed` may be null. Ownership: all that is referred to outlives it.

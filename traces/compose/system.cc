@@ -1,14 +1,18 @@
 #include "traces/compose/system.h"
 
+#include "traces/compose/checks/checks.h"
+#include "traces/compose/compose.h"
 #include "traces/compose/targets.h"
+#include "traces/rows/subject.h"
 #include "traces/trial/engine/fault_space.h"
+#include "traces/trial/engine/reference_runs.h"
 
 namespace compose {
 
 ComposeSystem::ComposeSystem(trial::Setup setup, const std::string& called_as)
     : SetupSystem(std::move(setup), called_as) {
   name = "drawproof";
-  has_orders = true;
+  has_orders = has_rows = true;
 }
 
 // Release 0.3.0 has stored secrets in traces.
@@ -29,6 +33,15 @@ traces::Trace ComposeSystem::read(const std::string& trace_file) const {
 
 std::string ComposeSystem::advice_for(const traces::Trace& trace) const {
   return advice_on_repeats(trace);
+}
+
+faults::Json ComposeSystem::history_of(const traces::Trace& trace) const {
+  return trial::answer_of(setup(), trace, {{kAskHistory, true}});
+}
+
+faults::Json ComposeSystem::rows_named_in(const traces::Trace& failure) const {
+  return failure.scenario.value(kScenarioMember, faults::Json::object())
+      .value(rows::kSubjectMember, faults::Json());
 }
 
 fuzz::ReportContext ComposeSystem::context(const fuzz::Overview& overview) const {

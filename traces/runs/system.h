@@ -105,6 +105,12 @@ struct System : commands::System {
   // Why it cannot even start. A sweep then tries no seed, because each would fail in the same way.
   std::optional<fuzz::Failure> set_up_failure = {};
 
+  // Rows, for explanations. Both are in the JSON of traces/rows, and null if there is none.
+  bool has_rows = false;
+  // Makes the run in this process, and reads its databases after each commit.
+  virtual faults::Json history_of(const traces::Trace& /*trace*/) const { return {}; }
+  virtual faults::Json rows_named_in(const traces::Trace& /*failure*/) const { return {}; }
+
   // Words.
 
   std::string file = {};     // that describes it; empty: it is compiled in

@@ -1,0 +1,203 @@
+#include "traces/compose/checks/checks.h"
+
+#include <algorithm>
+#include <utility>
+
+#include "traces/compose/checks/double_payments.h"
+#include "traces/trial/bank.h"
+#include "traces/trial/engine/reference_runs.h"
+#include "traces/trial/engine/scenario.h"
+
+namespace compose {
+namespace {
+
+constexpr int kRestsToWait = 12;  // then the rows are judged although the system is not at rest
+constexpr simnet::Duration kForFinalServices = std::chrono::seconds(30);  // of `grace`
+
+}  // namespace
+
+Checks::Checks(trial::Run& run, const Project& project, const BankRecords& records,
+               trial::Facilities facilities)
+    : run_(run),
+      world_(run.world()),
+      project_(project),
+      records_(records),
+      facilities_(std::move(facilities)),
+      calls_(facilities_.watch.live().calls()),
+      reader_(world_, project, records, facilities_),
+      judge_(run, project, records, reader_, facilities_),
+      rest_(world_, project, records, calls_) {
+  for (const Service& service : project.services) {
+    for (const std::string& machine : service.role == Role::client ? service.machines : Words()) {
+      clients_.insert(world_.find(machine)->id());
+    }
+  }
+  if (is_asked(kAskSchedule)) {
+    gate_.emplace(world_, facilities_.watch,
+                  schedule_from(facilities_.inquiry->question.at(kAskSchedule)),
+                  facilities_.inquiry->question.at(kAskWaits), clients_, reader_.banks());
+  }
+}
+
+bool Checks::is_asked(const char* question) const {
+  return facilities_.inquiry != nullptr && facilities_.inquiry->question.contains(question);
+}
+
+void Checks::begin() {
+  deliveries_.emplace(world_, calls_, facilities_.nemesis);
+  if (project_.has_row_checks() || is_asked(kAskHistory)) {
+    commits_.emplace(world_, calls_, reader_.banks());
+  }
+  if (is_asked(kAskHistory) || (gate_ && facilities_.inquiry->question.at(kAskSchedule).empty())) {
+    recorder_.emplace(world_, calls_, reader_);
+  }
+}
+
+void Checks::between_events(bool have_clients_begun) {
+  if (!deliveries_ && (have_clients_begun || clients_.empty() || phase_ != Phase::running)) {
+    begin();
+  }
+  if (deliveries_) {
+    deliveries_->update();
+  }
+  if (!commits_) {
+    return;
+  }
+  const std::vector<rows::Commit> commits = commits_->take_new();
+  rest_.update(commits);
+  if (recorder_) {
+    recorder_->update();
+  }
+  for (const rows::Commit& commit : commits) {
+    if (commit.connection == 0) {
+      sqlite_commits_us_.push_back(traces::microseconds(world_.now()));
+    }
+    if (recorder_ && (!gate_ || recorder_->history().start.empty())) {
+      recorder_->on_commit(commit);
+    }
+  }
+  if (!commits.empty() && is_judged() && phase_ != Phase::judged) {
+    report(judge_.after(commits));
+  }
+  if (phase_ == Phase::looking) {
+    phase_ = look(world_.now() >= deadline_) ? Phase::judged : Phase::awaiting_rest;
+  }
+}
+
+void Checks::judge_rows(simnet::Time quiet_since, std::function<void()> then) {
+  if (!project_.has_row_checks()) {
+    then();
+    return;
+  }
+  const faults::Json& scenario = facilities_.recipe.scenario;
+  const simnet::Time end(trial::lasts(scenario) + trial::calm(scenario));
+  deadline_ = end - std::min(kForFinalServices, (end - world_.now()) / 2);
+  waits_since_ = world_.now();
+  phase_ = Phase::awaiting_rest;
+  then_ = std::move(then);
+  rest_.begin(quiet_since);
+  tick();
+}
+
+// A look needs a moment between two events, so the next tick comes at once.
+void Checks::tick() {
+  if (phase_ == Phase::judged) {
+    then_();
+  }
+  if (phase_ != Phase::awaiting_rest) {  // it is still looking only in the branch of that look
+    return;
+  }
+  const simnet::Time now = world_.now();
+  const bool is_too_early =
+      gate_ && traces::microseconds(now) < facilities_.inquiry->question.at(kAskReadAt);
+  const bool has_waited = rest_.has_come() || now >= waits_since_ + (kRestsToWait * project_.rest);
+  if (now >= deadline_ || (has_waited && !is_too_early && judged_changes_ != rest_.changes())) {
+    phase_ = Phase::looking;
+  }
+  world_.at(now + std::chrono::seconds(phase_ == Phase::looking ? 0 : 1), [this] { tick(); });
+}
+
+// Returns whether the rows are judged for good.
+bool Checks::look(bool is_last) {
+  if (!is_judged()) {
+    answer_serially();
+    return true;
+  }
+  const auto schedule = [this] {
+    std::set<simnet::HostId> senders = clients_;
+    senders.insert(reader_.banks().begin(), reader_.banks().end());
+    return deliveries_ ? schedule_of(calls_, *deliveries_, senders, sqlite_commits_us_)
+                       : Schedule();
+  };
+  RowJudge::Judgement judgement =
+      judge_.at_rest(schedule, traces::microseconds(std::min(rest_.comes_at(), world_.now())));
+  const bool has_error = !judgement.error.empty();
+  const bool may_change = (has_error ? !run_.is_before_faults() : !judgement.findings.empty());
+  if (may_change && !is_last && run_.violations().empty()) {
+    judged_changes_ = rest_.changes();
+    waits_since_ = world_.now();
+    return false;
+  }
+  if (!rest_.has_come() && judgement.findings.empty()) {
+    judgement.blind_spots.insert(
+        {.kind = traces::BlindSpot::Kind::no_rest, .subject = run_.cleaned(rest_.obstacle())});
+  }
+  report(judgement);
+  return true;
+}
+
+void Checks::answer_serially() {
+  if (!gate_) {
+    return;
+  }
+  faults::Json& answer = facilities_.inquiry->answer = faults::Json::object();
+  if (const std::optional<rows::Tables> tables = judge_.compared_tables()) {
+    answer[kAnswerIsFaithful] = gate_->is_faithful();
+    answer[kAnswerTables] = to_json(*tables);
+    answer[kAnswerStart] = to_json(recorder_ ? recorder_->history().start : rows::Tables());
+  }
+  then_ = [this] { run_.finish(); };
+}
+
+void Checks::report(const RowJudge::Judgement& judgement) {
+  traces::add(blind_spots_, judgement.blind_spots);
+  error_ = error_.empty() ? judgement.error : error_;
+  for (const RowFinding& finding : judgement.findings) {
+    if (run_.violations().empty()) {
+      subject_ = finding.subject;
+    }
+    run_.violated_with_signature(finding.property, finding.what, finding.signature);
+  }
+}
+
+void Checks::judge_payments() {
+  if (!deliveries_ || facilities_.references == nullptr || facilities_.recipe.plan.faults.empty()) {
+    return;
+  }
+  const auto counts = [this] {
+    return facilities_.references->ask(without_faults(facilities_.recipe), {{kAskCounts, true}});
+  };
+  if (const auto found = find_double_payment(records_, calls_, *deliveries_, counts)) {
+    double_payer_ = world_.host(found->payer).name();
+    run_.violated_with_signature(trial::kNobodyPaysTwice, run_.cleaned(found->what),
+                                 found->signature);
+  }
+}
+
+void Checks::end() {
+  if (phase_ == Phase::awaiting_rest || phase_ == Phase::looking) {
+    look(true);
+  }
+  if (is_asked(kAskCounts)) {
+    facilities_.inquiry->answer = counts_of(records_);
+  }
+  if (is_asked(kAskHistory) && recorder_) {
+    recorder_->finish();
+    facilities_.inquiry->answer = to_json(recorder_->history());
+  }
+  if (facilities_.inquiry == nullptr && run_.violations().empty()) {
+    judge_payments();
+  }
+}
+
+}  // namespace compose

@@ -1,0 +1,87 @@
+// What a run of a project is judged by beyond the exit codes of its services: the rows of its
+// databases, and payments that a fault has doubled. It decides when that happens.
+//
+// The rows are judged when the system has come to rest (rest.h). A failure is only a finding if it
+// lasts until `grace` is nearly over, because a job or a retry may yet repair it.
+//
+// A run that has an Inquiry answers that instead: one of serial_check.h, or one of the two below.
+#pragma once
+
+#include <functional>
+#include <optional>
+
+#include "traces/compose/checks/deliveries.h"
+#include "traces/compose/checks/history_recorder.h"
+#include "traces/compose/checks/rest.h"
+#include "traces/compose/checks/row_judge.h"
+#include "traces/compose/checks/serial_gate.h"
+
+namespace compose {
+
+inline constexpr const char* kAskCounts = "counts";    // the answer is counts_of() its BankRecords
+inline constexpr const char* kAskHistory = "history";  // it is a rows::History, with secrets
+
+class Checks {
+ public:
+  // Ownership: all that is referred to outlives it, and it lives as long as the world runs.
+  Checks(trial::Run& run, const Project& project, const BankRecords& records,
+         trial::Facilities facilities);
+  Checks(const Checks&) = delete;
+  Checks& operator=(const Checks&) = delete;
+  ~Checks() = default;
+
+  // Call it before each event. Before the clients begin, nothing is judged.
+  void between_events(bool have_clients_begun);
+  // Call it when the faults and the clients have been over since `quiet_since`. Calls `then` when
+  // the rows are judged.
+  void judge_rows(simnet::Time quiet_since, std::function<void()> then);
+  // Call it at the end of the run.
+  void end();
+
+  const traces::BlindSpots& blind_spots() const { return blind_spots_; }
+  const std::string& error() const { return error_; }  // as in RowJudge::Judgement
+  // Of the first violation, if it is one of these checks. Otherwise null, and empty.
+  const faults::Json& subject() const { return subject_; }
+  const std::string& double_payer() const { return double_payer_; }
+
+ private:
+  bool is_asked(const char* question) const;
+  bool is_judged() const { return facilities_.inquiry == nullptr || is_asked(kAskHistory); }
+  void begin();
+  void tick();
+  bool look(bool is_last);
+  void answer_serially();
+  void report(const RowJudge::Judgement& judgement);
+  void judge_payments();
+
+  trial::Run& run_;
+  simnet::World& world_;
+  const Project& project_;
+  const BankRecords& records_;
+  const trial::Facilities facilities_;
+  const std::vector<calls::Call>& calls_;
+  Reader reader_;
+  RowJudge judge_;
+  Rest rest_;
+  std::set<simnet::HostId> clients_;
+  std::optional<SerialGate> gate_;
+  // From when the clients begin.
+  std::optional<Deliveries> deliveries_;
+  std::optional<rows::Commits> commits_;
+  std::optional<HistoryRecorder> recorder_;
+  std::vector<std::int64_t> sqlite_commits_us_;
+
+  enum class Phase : std::uint8_t { running, awaiting_rest, looking, judged };
+  Phase phase_ = Phase::running;
+  std::function<void()> then_;
+  simnet::Time deadline_;
+  simnet::Time waits_since_;
+  std::optional<std::uint64_t> judged_changes_;  // Rest::changes() at the latest look
+
+  traces::BlindSpots blind_spots_;
+  std::string error_;
+  faults::Json subject_;
+  std::string double_payer_;
+};
+
+}  // namespace compose

@@ -1,0 +1,250 @@
+#include "traces/compose/checks/reader.h"
+
+#include <algorithm>
+#include <memory>
+#include <utility>
+
+#include "traces/calls/sql.h"
+#include "traces/rows/branch.h"
+#include "traces/rows/catalog.h"
+#include "traces/rows/clients.h"
+#include "traces/text.h"
+
+namespace compose {
+namespace {
+
+using ReplyStatus = QueryReply::Status;
+
+// Opened when it is first needed.
+class Session {
+ public:
+  Session(simnet::World& world, rows::Store store, const Words& passwords)
+      : world_(&world), store_(std::move(store)), passwords_(&passwords) {}
+
+  const rows::Store& store() const { return store_; }
+
+  QueryReply reply_to(const RowQuery& query, const BankRecords& records) {
+    QueryReply reply{.status = ReplyStatus::answered, .machine = world_->host(store_.host).name()};
+    try {
+      reply.table =
+          query.sql.empty()
+              ? read_table(query.name)
+              : database().query(records.with_bank_tables(query.sql, database().engine()));
+    } catch (const rows::QueryError& error) {
+      reply.status = error.is_missing_table ? ReplyStatus::lacks_table : ReplyStatus::refused;
+      reply.error = error.what();
+    } catch (const rows::Unreadable& error) {
+      reply.status = ReplyStatus::unreadable;
+      reply.error = failure_ = error.what();
+    }
+    return reply;
+  }
+
+ private:
+  rows::Database& database() {
+    if (!failure_.empty()) {
+      throw rows::Unreadable(failure_);
+    }
+    if (!database_) {
+      database_ = rows::open(*world_, store_, *passwords_);
+    }
+    return *database_;
+  }
+
+  rows::Table read_table(const std::string& name) {
+    if (catalog_.empty()) {
+      catalog_ = read_catalog(database());
+    }
+    const rows::Table* const found = find_table(catalog_, name);
+    if (found == nullptr) {
+      Words names;
+      std::ranges::transform(catalog_, std::back_inserter(names), &rows::Table::name);
+      throw rows::QueryError(
+          fmt::format("there is no table {}; expected one of {}", name, fmt::join(names, ", ")),
+          true);
+    }
+    rows::Table table = *found;
+    read_rows(database(), table);
+    return table;
+  }
+
+  simnet::World* world_;
+  rows::Store store_;
+  const Words* passwords_;
+  std::unique_ptr<rows::Database> database_;
+  rows::Tables catalog_;
+  std::string failure_;
+};
+
+// The first error is the one of the most likely database.
+QueryReply first_reply(std::vector<Session*> sessions, const RowQuery& query,
+                       const BankRecords& records) {
+  QueryReply first{.error = fmt::format(
+                       "no program has used {}. It must be PostgreSQL, MariaDB, MySQL or Redis on "
+                       "another machine and without TLS, or SQLite",
+                       query.database.empty() ? "a database" : "a database on " + query.database)};
+  for (Session* const session : sessions) {
+    QueryReply reply = session->reply_to(query, records);
+    if (reply.status != ReplyStatus::lacks_table) {
+      // One that nobody writes to may be a replica, or refuse for another reason.
+      const bool counts = first.machine.empty() || reply.status == ReplyStatus::answered ||
+                          session->store().is_written;
+      return counts ? reply : first;
+    }
+    if (first.machine.empty()) {
+      first = std::move(reply);
+    }
+  }
+  return first;
+}
+
+}  // namespace
+
+std::set<std::string> tables_of(const RowQuery& query) {
+  if (query.sql.empty()) {
+    return {query.name};
+  }
+  std::set<std::string> names = calls::analyse(query.sql, calls::Dialect::postgres).request.reads;
+  names.erase(kBankCharges);
+  names.erase(kBankRefunds);
+  return names;
+}
+
+Reader::Reader(simnet::World& world, const Project& project, const BankRecords& records,
+               const trial::Facilities& facilities)
+    : world_(world), project_(project), records_(records), facilities_(facilities) {
+  for (const Service& service : project.services) {
+    for (const std::string& machine : service.is_bank ? service.machines : Words()) {
+      banks_.insert(world.find(machine)->id());
+    }
+  }
+}
+
+std::vector<rows::Store> Reader::stores() const {
+  return rows::find_stores(world_, facilities_.watch.live().calls(), banks_);
+}
+
+faults::Json Reader::in_copy(const std::vector<rows::Store>& stores,
+                             const std::function<faults::Json()>& work) const {
+  std::set<simnet::HostId> servers;
+  for (const rows::Store& store : stores) {
+    if (store.is_server()) {
+      servers.insert(store.host);
+    }
+  }
+  if (servers.empty()) {
+    return work();
+  }
+  return rows::in_branch(world_, servers, [&] {
+    facilities_.detach();
+    return work();
+  });
+}
+
+bool Reader::may_answer(const rows::Store& store, const RowQuery& query) const {
+  const auto service = std::ranges::find(project_.services, query.database, &Service::name);
+  const bool is_named = service == project_.services.end() ||
+                        std::ranges::count(service->machines, world_.host(store.host).name()) > 0;
+  const std::set<std::string> tables = tables_of(query);
+  const bool is_redis = store.protocol == calls::Protocol::redis;
+  return is_named && (tables.empty() || tables.contains(rows::kRedisTable) == is_redis);
+}
+
+// Most often the first database answers all, and then no other one has to be copied.
+std::vector<QueryReply> Reader::ask(const std::vector<RowQuery>& queries) const {
+  const std::vector<rows::Store> all = stores();
+  std::vector<QueryReply> replies(queries.size());
+  for (const bool asks_all : {false, true}) {
+    std::vector<rows::Store> chosen;
+    for (const rows::Store& store : all) {
+      const auto is_for = [&](const RowQuery& query) {
+        const auto may = [&](const rows::Store& it) { return may_answer(it, query); };
+        return may(store) && (asks_all || &*std::ranges::find_if(all, may) == &store);
+      };
+      if (std::ranges::any_of(queries, is_for)) {
+        chosen.push_back(store);
+      }
+    }
+    const auto work = [&] {
+      std::vector<Session> sessions;
+      sessions.reserve(chosen.size());
+      for (const rows::Store& store : chosen) {
+        sessions.emplace_back(world_, store, project_.passwords);
+      }
+      return traces::json_list(queries, [&](const RowQuery& query) {
+        std::vector<Session*> own;
+        for (Session& session : sessions) {
+          if (may_answer(session.store(), query)) {
+            own.push_back(&session);
+          }
+        }
+        const QueryReply it = first_reply(own, query, records_);
+        return faults::Json::array(
+            {it.status, it.machine, it.error, to_json(rows::Tables{it.table})});
+      });
+    };
+    try {
+      std::ranges::transform(in_copy(chosen, work), replies.begin(), [](const faults::Json& it) {
+        return QueryReply{.status = it.at(0),
+                          .machine = it.at(1),
+                          .error = it.at(2),
+                          .table = rows::tables_from(it.at(3)).at(0)};
+      });
+    } catch (const rows::Unreadable& error) {
+      replies.assign(queries.size(), {.error = error.what()});
+    }
+    if (std::ranges::count(replies, ReplyStatus::lacks_table, &QueryReply::status) == 0) {
+      break;
+    }
+  }
+  return replies;
+}
+
+// A catalog is read again unless the commit is one of known tables.
+std::map<std::string, rows::Tables> Reader::read(const std::vector<rows::Store>& stores,
+                                                 const std::set<std::string>& written) {
+  const auto read_one = [&](const rows::Store& store) -> faults::Json {
+    try {
+      const std::unique_ptr<rows::Database> database = open(world_, store, project_.passwords);
+      const auto known = catalogs_.find({store.host, store.database});
+      const bool is_known = known != catalogs_.end() && !written.empty() &&
+                            std::ranges::all_of(written, [&](const std::string& name) {
+                              return find_table(known->second, name) != nullptr;
+                            });
+      const rows::Tables catalog = is_known ? known->second : read_catalog(*database);
+      rows::Tables tables;
+      for (const rows::Table& table : catalog) {
+        if (written.empty() || may_change(catalog, written, {table.name})) {
+          read_rows(*database, tables.emplace_back(table));
+        }
+      }
+      return faults::Json::array({to_json(tables), is_known ? faults::Json() : to_json(catalog)});
+    } catch (const std::runtime_error&) {
+      return {};
+    }
+  };
+  std::map<std::string, rows::Tables> found;
+  faults::Json all;
+  try {
+    all = in_copy(stores, [&] { return traces::json_list(stores, read_one); });
+  } catch (const rows::Unreadable&) {
+    return found;
+  }
+  for (std::size_t i = 0; i < stores.size(); ++i) {
+    if (all.at(i).is_null()) {
+      continue;
+    }
+    found[stores[i].name(world_)] = rows::tables_from(all.at(i).at(0));
+    if (const faults::Json& catalog = all.at(i).at(1); !catalog.is_null()) {
+      catalogs_[{stores[i].host, stores[i].database}] = rows::tables_from(catalog);
+    }
+  }
+  return found;
+}
+
+const rows::Tables* Reader::catalog_of(simnet::HostId machine) const {
+  const auto found = catalogs_.lower_bound({machine, ""});
+  return found != catalogs_.end() && found->first.first == machine ? &found->second : nullptr;
+}
+
+}  // namespace compose

@@ -1,0 +1,65 @@
+// Reads the databases of a project at the present moment of a run, without disturbing it.
+//
+// REQUIRES everywhere: no event is under way.
+#pragma once
+
+#include <cstdint>
+#include <functional>
+#include <map>
+#include <optional>
+#include <set>
+#include <string>
+#include <vector>
+
+#include "traces/compose/checks/bank_records.h"
+#include "traces/compose/project/project.h"
+#include "traces/rows/stores.h"
+#include "traces/trial/engine/program_scene.h"
+
+namespace compose {
+
+struct QueryReply {
+  enum class Status : std::uint8_t { answered, refused, lacks_table, unreadable };
+
+  Status status = Status::unreadable;
+  std::string machine = {};  // of the database; empty: there is none
+  std::string error = {};    // it may contain secrets
+  rows::Table table = {};
+};
+
+class Reader {
+ public:
+  // Ownership: all outlive it.
+  Reader(simnet::World& world, const Project& project, const BankRecords& records,
+         const trial::Facilities& facilities);
+
+  // Each goes to the first database that has its tables, in the order of rows::find_stores().
+  std::vector<QueryReply> ask(const std::vector<RowQuery>& queries) const;
+
+  std::vector<rows::Store> stores() const;
+  // By rows::Store::name(). A store that cannot be read is left out. `written`: unless it is empty,
+  // only the tables that a write to these can change.
+  std::map<std::string, rows::Tables> read(const std::vector<rows::Store>& stores,
+                                           const std::set<std::string>& written);
+  // Null: read() has not seen that machine.
+  const rows::Tables* catalog_of(simnet::HostId machine) const;
+
+  const std::set<simnet::HostId>& banks() const { return banks_; }
+
+ private:
+  faults::Json in_copy(const std::vector<rows::Store>& stores,
+                       const std::function<faults::Json()>& work) const;
+  bool may_answer(const rows::Store& store, const RowQuery& query) const;
+
+  simnet::World& world_;
+  const Project& project_;
+  const BankRecords& records_;
+  const trial::Facilities& facilities_;
+  std::set<simnet::HostId> banks_;
+  std::map<std::pair<simnet::HostId, std::string>, rows::Tables> catalogs_;  // with the database
+};
+
+// The tables that a query names, without those of the bank.
+std::set<std::string> tables_of(const RowQuery& query);
+
+}  // namespace compose

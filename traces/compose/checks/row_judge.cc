@@ -1,0 +1,214 @@
+#include "traces/compose/checks/row_judge.h"
+
+#include <algorithm>
+#include <utility>
+
+#include "traces/rows/catalog.h"
+#include "traces/rows/subject.h"
+#include "traces/rows/words.h"
+#include "traces/story/call_rows.h"
+#include "traces/story/json.h"
+#include "traces/text.h"
+
+namespace compose {
+namespace {
+
+constexpr std::size_t kRowsOfSubject = 3;
+
+std::string limits_of_reading() {
+  return fmt::format("more than {} rows or {} MiB", rows::kRowsLimit,
+                     rows::kResultLimit_bytes >> 20U);
+}
+
+}  // namespace
+
+// A database that is down is no finding of a check, but a query that it refuses is: the faults may
+// have taken a table.
+void RowJudge::note_error(const RowQuery& query, const QueryReply& reply,
+                          Judgement& judgement) const {
+  constexpr std::size_t kError_bytes = 400;
+  const bool is_unreadable = reply.status == QueryReply::Status::unreadable;
+  const std::string error = story::shortened(cleaned(reply.error), kError_bytes);
+  const std::string what = reply.machine.empty() ? error
+                           : is_unreadable       ? reply.machine + " cannot be read: " + error
+                                                 : reply.machine + " refuses it: " + error;
+  if (judgement.error.empty()) {
+    judgement.error =
+        fmt::format("{}: {}: {}", query.place,
+                    rows::value_words(query.name, std::bind_front(&RowJudge::cleaned, this)), what);
+  }
+  if (is_unreadable) {
+    judgement.blind_spots.insert({.kind = traces::BlindSpot::Kind::unread_rows, .subject = what});
+  } else {
+    judgement.findings.push_back({.property = "the checks can be run",
+                                  .what = cleaned(query.name) + ": " + what,
+                                  .signature = cleaned(query.name)});
+  }
+}
+
+void RowJudge::judge_check(const RowQuery& check, const QueryReply& reply,
+                           Judgement& judgement) const {
+  const rows::Table& result = reply.table;
+  if (reply.status != QueryReply::Status::answered) {
+    note_error(check, reply, judgement);
+    return;
+  }
+  if (result.rows.empty() && !result.is_too_large) {
+    return;
+  }
+  const rows::Clean clean = std::bind_front(&RowJudge::cleaned, this);
+  const auto shown = std::span(result.rows).first(std::min(result.rows.size(), kRowsOfSubject));
+  rows::Subject subject;
+  std::ranges::transform(tables_of(check), std::back_inserter(subject.tables), clean);
+  Words words;
+  for (const rows::Row& row : shown) {
+    words.push_back(row_words(result, row, clean));
+    subject.add("", result, row, clean);
+  }
+  const std::size_t count = result.rows.size();
+  judgement.findings.push_back(
+      {.property = cleaned(check.name),
+       .what = fmt::format("the query returns {}{} row{}: {}{}",
+                           result.is_too_large ? "more than " : "", count, count == 1 ? "" : "s",
+                           fmt::join(words, "; "), count > shown.size() ? "; ..." : ""),
+       .signature = "the query returns rows",
+       .subject = to_json(subject)});
+}
+
+RowJudge::Judgement RowJudge::after(const std::vector<rows::Commit>& commits) {
+  const auto may_concern = [this](const RowQuery& check, const rows::Commit& commit) {
+    if (!commit.tables.empty() && catalogued_.insert(commit.host).second) {
+      std::vector<rows::Store> stores = reader_.stores();
+      std::erase_if(stores, [&](const rows::Store& it) { return it.host != commit.host; });
+      reader_.read(stores, commit.tables);
+    }
+    const rows::Tables* const catalog = reader_.catalog_of(commit.host);
+    return commit.tables.empty() || catalog == nullptr ||
+           may_change(*catalog, commit.tables, tables_of(check));
+  };
+  std::vector<RowQuery> due;
+  for (const RowQuery& check : project_.checks) {
+    if (check.is_always && !failed_.contains(check.name) &&
+        std::ranges::any_of(commits, std::bind_front(may_concern, std::cref(check)))) {
+      due.push_back(check);
+    }
+  }
+  Judgement judgement;
+  const std::vector<QueryReply> replies =
+      due.empty() ? std::vector<QueryReply>() : reader_.ask(due);
+  for (std::size_t i = 0; i < due.size(); ++i) {
+    const std::size_t before = judgement.findings.size();
+    if (replies[i].status != QueryReply::Status::lacks_table) {  // a migration may yet make it
+      judge_check(due[i], replies[i], judgement);
+    }
+    if (judgement.findings.size() > before) {
+      failed_.insert(due[i].name);
+    }
+  }
+  return judgement;
+}
+
+std::optional<rows::Tables> RowJudge::tables_in(std::span<const QueryReply> replies,
+                                                Judgement& judgement) const {
+  rows::Tables tables;
+  for (std::size_t i = 0; i < replies.size(); ++i) {
+    const RowQuery& query = project_.tables[i];
+    QueryReply reply = replies[i];
+    if (reply.status == QueryReply::Status::answered && reply.table.is_too_large) {
+      reply.status = QueryReply::Status::unreadable;
+      reply.error = fmt::format("{} has {}; name a query of its rows that matter", query.name,
+                                limits_of_reading());
+    }
+    if (reply.status != QueryReply::Status::answered) {
+      note_error(query, reply, judgement);
+      return std::nullopt;
+    }
+    tables.push_back(std::move(reply.table));
+    if (!query.sql.empty()) {
+      tables.back().name = query.sql;
+    }
+  }
+  tables.push_back(records_.balances());
+  return tables;
+}
+
+std::optional<rows::Tables> RowJudge::compared_tables() const {
+  Judgement ignored;
+  return tables_in(reader_.ask(project_.tables), ignored);
+}
+
+void RowJudge::judge_tables(const rows::Tables& tables, const SerialVerdict& verdict,
+                            Judgement& judgement) const {
+  using enum traces::BlindSpot::Kind;
+  for (const auto& [table, column] : verdict.ignored) {
+    judgement.blind_spots.insert(
+        {.kind = ignored_column, .subject = cleaned(table + "." + column)});
+  }
+  if (verdict.kind == SerialVerdict::Kind::undecided) {
+    judgement.blind_spots.insert({.kind = undecided_rows});
+  }
+  if (verdict.kind != SerialVerdict::Kind::wrong) {
+    return;
+  }
+  const rows::Clean clean = std::bind_front(&RowJudge::cleaned, this);
+  rows::Subject subject;
+  Words words;
+  for (const rows::Anomaly& anomaly : verdict.anomalies) {
+    const rows::Table& table = tables[anomaly.table];
+    const bool is_query =
+        anomaly.table < project_.tables.size() && !project_.tables[anomaly.table].sql.empty();
+    for (const std::string& name :
+         is_query ? tables_of(project_.tables[anomaly.table]) : std::set{table.name}) {
+      if (std::ranges::count(subject.tables, cleaned(name)) == 0) {
+        subject.tables.push_back(cleaned(name));
+      }
+    }
+    if (words.size() < kRowsOfSubject) {
+      words.push_back(words_of(anomaly, tables, clean));
+    }
+    if (!anomaly.row.empty() && subject.rows.size() < kRowsOfSubject) {
+      subject.add(is_query ? "" : table.name, table, anomaly.row, clean);
+    }
+  }
+  judgement.findings.push_back(
+      {.property = kRowsAreSerial,
+       .what = fmt::format("{}{}", fmt::join(words, "; "),
+                           verdict.anomalies.size() > words.size() ? "; ..." : ""),
+       .signature = "the rows differ",
+       .subject = to_json(subject)});
+}
+
+RowJudge::Judgement RowJudge::at_rest(const std::function<Schedule()>& schedule,
+                                      std::int64_t read_at_us) {
+  std::vector<RowQuery> queries = project_.checks;
+  queries.insert(queries.end(), project_.tables.begin(), project_.tables.end());
+  const std::vector<QueryReply> replies = reader_.ask(queries);
+  Judgement judgement;
+  for (std::size_t i = 0; i < project_.checks.size(); ++i) {
+    if (!failed_.contains(queries[i].name)) {
+      judge_check(queries[i], replies[i], judgement);
+    }
+  }
+  if (project_.tables.empty()) {
+    return judgement;
+  }
+  std::optional<rows::Tables> tables =
+      tables_in(std::span(replies).subspan(project_.checks.size()), judgement);
+  if (!tables || !judgement.findings.empty() || !run_.violations().empty()) {
+    return judgement;
+  }
+  if (*tables != compared_) {
+    const Schedule requests = schedule();
+    if (requests.empty()) {
+      judgement.error = project_.tables.front().place +
+                        ": tables: no client has made a request of HTTP without TLS, so there is "
+                        "no serial run to compare with; write a check instead";
+    }
+    verdict_ = judge_serially(project_, facilities_, *tables, requests, read_at_us);
+    compared_ = std::move(*tables);
+  }
+  judge_tables(compared_, verdict_, judgement);
+  return judgement;
+}
+
+}  // namespace compose
