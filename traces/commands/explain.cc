@@ -103,12 +103,14 @@ std::optional<std::string> why(const System& system, const traces::Trace& trace,
                  search_of(has_futures ? options.budget : "0", "--budget", options.jobs));
   const std::optional<PassingRun> passing =
       options.tries_faults || small ? nearest_passing_run(system, trace, without) : std::nullopt;
+  const auto histories =
+      options.tries_faults || small ? histories_of(system, trace, passing) : std::nullopt;
   return system.retold(trace, options.file, [&](Retold& retold) -> std::string {
     if (retold.story.violations.empty()) {
       return options.json ? "{\"holds\": true, \"steps\": []}\n" : "";
     }
     blame(system, retold, trace, without);
-    compare_with(passing, retold.story, retold.trace.verdict.property);
+    compare_with(passing, histories, retold.story, retold.trace.verdict.property);
     Explanation explanation = explanation_of(retold.story, retold.trace.verdict.property,
                                              options.brief ? kBriefly : kAtLength);
     explanation.moments = moments;

@@ -147,6 +147,8 @@ void add_timeline(const run_diff::Timeline& timeline, faults::Json& json) {
   json[timeline.is_whole_story ? "steps" : "differences"] =
       traces::json_list(timeline.rows, row_json);
   json["passing_run"] = timeline.passing_run;
+  json["rows"] = timeline.wrong_rows;
+  json["other_writes"] = timeline.other_writes;
   json["stack_traces"] = traces::json_list(timeline.stack_traces, trace_json);
 }
 
@@ -231,6 +233,9 @@ std::string to_text(const Explanation& explanation, std::size_t width, bool colo
                fmt::format("{}{}, {}seed {}", named ? "" : label + " in ", explanation.scenario,
                            explanation.is_branch ? "branch of " : "", explanation.seed),
                explanation.what);
+  if (explanation.timeline) {
+    telling.add(terminal::wrong_rows_text(*explanation.timeline, width));
+  }
   if (!explanation.race.columns.empty()) {
     telling.add(explanation.race.is_suspected
                     ? "Two requests have read the same data, and then both have changed it:\n\n"
@@ -247,7 +252,7 @@ std::string to_text(const Explanation& explanation, std::size_t width, bool colo
   if (explanation.at_end && !is_told_by_calls) {
     telling.step({explanation.at_us, "END", "the run is over, and the final check finds this", ""});
   }
-  if (timeline != nullptr && !timeline->rows.empty()) {
+  if (timeline != nullptr && !(timeline->rows.empty() && timeline->other_writes.empty())) {
     telling.add((is_told_by_calls ? "" : "\n") + terminal::timeline_text(*timeline, width, colour));
   }
   if (is_told_by_calls && !timeline->has_suspects) {

@@ -77,11 +77,12 @@ int run_view(const System& system, StoryOptions options) {
   const std::vector<Moment> moments = futures_of(system, trace, kPoints, search);
   const auto without = check_causes(system, trace);
   const std::optional<PassingRun> passing = nearest_passing_run(system, trace, without);
+  const auto histories = histories_of(system, trace, passing);
   return deliver(system, options, trace, [&](Retold& retold) {
     blame(system, retold, trace, without);
     story::Story& story = retold.story;
     if (!story.violations.empty()) {
-      compare_with(passing, story, retold.trace.verdict.property);
+      compare_with(passing, histories, story, retold.trace.verdict.property);
     }
     for (const Moment& moment : moments) {
       story.futures.push_back({moment.at_s * 1'000'000, moment.failed, moment.tried});

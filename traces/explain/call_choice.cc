@@ -39,11 +39,6 @@ class CallRanker {
     classify_sites();
     find_struck_groups();
     favour_named_ids();
-    favour_ignored_retry();
-    for (const std::size_t call :
-         race.rows.empty() ? compared_.struck : std::vector<std::size_t>()) {
-      favour_stale_reads(call);
-    }
     for (const story::Span& span : run_.story.spans) {
       if (span.family == "disk" && span.until_us <= compared_.violation.at_us &&
           !compared_.struck.empty()) {
@@ -120,28 +115,6 @@ class CallRanker {
     }
   }
 
-  // A request has written a row and then failed. If that row keeps the next try from writing it,
-  // the rest of the work may never be done. The latest such request has decided the final state.
-  void favour_ignored_retry() {
-    for (std::size_t first = run_.calls.size(); first-- > 0;) {
-      const story::CallRow& write = run_.calls[first];
-      const std::size_t request = run_.group_of(first);
-      if (!is_about_[first] || !write.is_sql() || write.access != Access::write ||
-          !run_.is_request(request) || !run_.calls[request].has_failed || write.is_uncommitted() ||
-          !has_changed_rows(write) || compared_.change_of(request) == Change::none) {
-        continue;
-      }
-      for (std::size_t next = first + 1; next < run_.calls.size(); ++next) {
-        if (run_.calls[next].request == write.request &&
-            run_.is_retry(run_.group_of(next), request) && !has_changed_rows(run_.calls[next])) {
-          extra_[first] = extra_[next] = 2 * kForCause;
-          is_about_[next] = true;
-          return;
-        }
-      }
-    }
-  }
-
   // The last write before a power loss is the first that it takes.
   void favour_lost_write(const story::Span& loss) {
     for (std::size_t i = run_.calls.size(); i-- > 0;) {
@@ -152,47 +125,6 @@ class CallRanker {
         extra_[i] = kForCause;
         return;
       }
-    }
-  }
-
-  // While a struck request waits between a read and a write, the data may change. A job that names
-  // no id may concern any order, as a sweep of expired holds does.
-  void favour_stale_reads(std::size_t struck) {
-    constexpr story::Time_us kStall_us = 500'000;
-    std::optional<std::size_t> read;
-    std::optional<std::size_t> write;
-    for (std::size_t i = run_.group_of(struck); i < run_.calls.size() && !write; ++i) {
-      const story::CallRow& call = run_.calls[i];
-      if (run_.group_of(i) != run_.group_of(struck) || !call.is_to_database()) {
-        continue;
-      }
-      if (i <= struck && call.access == Access::read && !run_.is_routine(i)) {
-        read = i;
-      } else if (i >= struck && read && call.access == Access::write) {
-        write = i;
-      }
-    }
-    if (!read || !write || run_.time_of(*write) < run_.time_of(*read) + kStall_us) {
-      return;
-    }
-    extra_[*read] = extra_[*write] = kForCause;
-    std::map<std::string, std::size_t> jobs;  // by site
-    for (std::size_t i = *read + 1;
-         i < run_.calls.size() && run_.calls[i].sent_us < run_.time_of(*write); ++i) {
-      const story::CallRow& call = run_.calls[i];
-      if (call.request == run_.calls[*read].request && !struck_groups_.contains(run_.group_of(i))) {
-        extra_[i] = is_about_[i] && run_.is_request(run_.group_of(i)) ? kForCause : 0;
-      } else if (call.access == Access::write && may_share_data(call, run_.calls[*read]) &&
-                 !run_.is_request(run_.group_of(i)) && run_.ids.in_request(i).empty()) {
-        const auto [known, is_first] = jobs.try_emplace(site_key(run_, i), i);
-        const bool is_news = compared_.change_of(i) != Change::none &&
-                             compared_.change_of(known->second) == Change::none;
-        known->second = is_news ? i : known->second;
-        is_about_[i] = true;
-      }
-    }
-    for (const auto& [site, call] : jobs) {
-      extra_[call] = 2 * kForCause;  // before the retries that the wait has caused
     }
   }
 

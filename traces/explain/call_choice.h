@@ -1,4 +1,5 @@
-// Ranks the calls for an explanation.
+// Ranks the calls for an explanation of a system whose rows cannot be read, or do not differ.
+// Otherwise row_choice.h chooses them.
 #pragma once
 
 #include "traces/explain/comparison.h"

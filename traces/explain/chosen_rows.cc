@@ -35,8 +35,9 @@ class ChosenRows {
   using Row = Timeline::Row;
   using Mark = Timeline::Mark;
 
-  ChosenRows(const Comparison& comparison, const std::vector<RankedCall>& chosen)
-      : compared_(comparison), run_(comparison.failing), chosen_(chosen) {
+  ChosenRows(const Comparison& comparison, const std::vector<RankedCall>& chosen,
+             const EffectsOf& effects_of)
+      : compared_(comparison), run_(comparison.failing), chosen_(chosen), effects_of_(effects_of) {
     for (const RankedCall& it : chosen) {
       if (!it.is_missing) {
         shown_.insert(it.call);
@@ -48,7 +49,7 @@ class ChosenRows {
   }
 
   std::vector<Row> rows() {
-    const std::size_t overtaken = overtaken_call();
+    const std::size_t overtaken = effects_of_ ? kNobody : overtaken_call();
     for (const std::size_t call : shown_) {
       add_call(call, call == overtaken);
     }
@@ -120,7 +121,8 @@ class ChosenRows {
     const Alignment::Change change = compared_.change_of(call);
     Row row = row_of(run_, call, compared_.subject);
     row.steps = {{story::Step::Of::message, it.request_message}};
-    std::vector<std::string> notes{fate_of(it)};
+    const std::string effects = effects_of_ ? effects_of_(call) : "";
+    std::vector<std::string> notes{effects, fate_of(it)};
     const story::CallRow* other = nullptr;
     if (change == Alignment::Change::answer && compared_.passing) {
       other = &compared_.passing->calls[partner_of(call)];
@@ -133,7 +135,9 @@ class ChosenRows {
     }
     if (it.answer_message != kNobody) {
       const std::string answer = brief_answer(run_, call, other);
-      row.what += row.what.starts_with(answer) ? "" : " → " + answer;  // as for COMMIT
+      // As for COMMIT, and for "UPDATE 1" beside the row that it has changed.
+      const bool is_plain = row.what.starts_with(answer) || (!effects.empty() && it.row_count == 0);
+      row.what += is_plain ? "" : " → " + answer;
       row.steps.push_back({story::Step::Of::message, it.answer_message});
     }
     if (is_overtaken) {
@@ -195,6 +199,7 @@ class ChosenRows {
   const Comparison& compared_;
   const Run& run_;
   const std::vector<RankedCall>& chosen_;
+  const EffectsOf& effects_of_;
   std::set<std::size_t> shown_;  // of the failing run
   std::set<std::string> operations_;
   std::vector<Row> rows_;
@@ -203,8 +208,9 @@ class ChosenRows {
 }  // namespace
 
 std::vector<Timeline::Row> rows_of_calls(const Comparison& comparison,
-                                         const std::vector<RankedCall>& chosen) {
-  return ChosenRows(comparison, chosen).rows();
+                                         const std::vector<RankedCall>& chosen,
+                                         const EffectsOf& effects_of) {
+  return ChosenRows(comparison, chosen, effects_of).rows();
 }
 
 }  // namespace run_diff

@@ -4,8 +4,11 @@
 
 #include "traces/commands/explanation.h"
 #include "traces/explain/timeline.h"
-#include "traces/runs/recipe.h"
+#include "traces/runs/processes/workers.h"
+#include "traces/runs/system.h"
 #include "traces/search/orders/order.h"
+#include "traces/story/json.h"
+#include "traces/terminal/interrupt.h"
 
 namespace commands {
 
@@ -39,7 +42,29 @@ std::optional<PassingRun> nearest_passing_run(
   return PassingRun{.run = std::move(*run), .name = name};
 }
 
-void compare_with(const std::optional<PassingRun>& passing, story::Story& story,
+std::optional<run_diff::Histories> histories_of(const System& system, const traces::Trace& trace,
+                                                const std::optional<PassingRun>& passing) {
+  const runs::System* const own = runs::as_own(system);
+  if (own == nullptr || !own->has_rows || !runs::is_failure(trace.verdict)) {
+    return std::nullopt;
+  }
+  const auto history_in = [own](const traces::Trace& recipe) -> std::optional<rows::History> {
+    const auto work = [&] { return story::dumped(own->history_of(recipe)); };
+    const faults::Json json = faults::Json::parse(
+        runs::answer_to({.work = work}, terminal::interrupted).value_or("null"));
+    return json.is_null() ? std::nullopt : std::optional(rows::history_from(json));
+  };
+  std::optional<rows::History> history = history_in(trace);
+  if (!history || history->changes.empty()) {
+    return std::nullopt;
+  }
+  return run_diff::Histories{.failing = std::move(*history),
+                             .passing = passing ? history_in(passing->run.trace) : std::nullopt,
+                             .subject = rows::subject_from(own->rows_named_in(trace))};
+}
+
+void compare_with(const std::optional<PassingRun>& passing,
+                  const std::optional<run_diff::Histories>& histories, story::Story& story,
                   const std::string& property) {
   constexpr std::size_t kLines = 25;
   constexpr std::size_t kLinesBesideEvents = 16;
@@ -51,9 +76,9 @@ void compare_with(const std::optional<PassingRun>& passing, story::Story& story,
     other.emplace(
         run_diff::RunWithCalls{.story = passing->run.story, .calls = *passing->run.calls});
   }
-  const auto timeline = std::make_shared<run_diff::Timeline>(
-      run_diff::timeline_of({.story = story, .calls = calls}, violation, other,
-                            is_told_by_calls ? kLines : kLinesBesideEvents));
+  const auto timeline = std::make_shared<run_diff::Timeline>(run_diff::timeline_of(
+      {.story = story, .calls = calls}, violation, other,
+      is_told_by_calls ? kLines : kLinesBesideEvents, histories ? &*histories : nullptr));
   timeline->passing_run = passing ? passing->name : "";
   timeline->violation = static_cast<std::size_t>(&violation - story.violations.data());
   story.race = timeline->race;

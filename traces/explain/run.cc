@@ -13,11 +13,12 @@ using story::kNever;
 using story::kNobody;
 using story::Time_us;
 
-// A call that a host has received, and has not answered yet.
+// A call that a host has received, and has not answered yet, or only a moment ago.
 struct Served {
   std::size_t call = 0;
   Ids ids;  // the rare ones of its group so far
   std::size_t latest_child = kNobody;
+  std::set<std::string> data = {};  // the tables and keys of its calls so far
 };
 
 class ParentFinder {
@@ -28,11 +29,15 @@ class ParentFinder {
   std::size_t parent_of(std::size_t index) {
     const CallRow& call = run_.calls[index];
     std::vector<Served>& served = served_[call.caller];
-    std::erase_if(served, [&](const Served& it) { return is_over(it, call.sent_us); });
+    std::erase_if(served,
+                  [&](const Served& it) { return is_over(it, call.sent_us - kAfterAnswer_us); });
     Served* const parent = choose(served, index);
     Ids ids = rare_ids_of(index);
     if (parent != nullptr) {
       parent->latest_child = index;
+      if (call.is_to_database()) {
+        parent->data.insert(call.data.begin(), call.data.end());
+      }
       parent->ids.insert(ids.begin(), ids.end());
       ids = parent->ids;
     }
@@ -48,6 +53,7 @@ class ParentFinder {
  private:
   static constexpr Time_us kForgotten_us = 60'000'000;
   static constexpr Time_us kSilent_us = 3'000'000;
+  static constexpr Time_us kAfterAnswer_us = 250'000;
 
   Ids rare_ids_of(std::size_t call) const {
     Ids ids = run_.ids.is_list(call) ? Ids() : run_.ids.of(call);
@@ -77,6 +83,24 @@ class ParentFinder {
                                  : answered_us < now_us;
   }
 
+  // After its answer, a request only gets a write to what it has used, with the transaction of
+  // that.
+  bool may_follow_answer(const Served& it, std::size_t index) const {
+    const CallRow& first = run_.calls[index];
+    for (std::size_t i = index;
+         i < run_.calls.size() && run_.calls[i].sent_us <= first.sent_us + kAfterAnswer_us; ++i) {
+      const CallRow& call = run_.calls[i];
+      const bool is_own =
+          i == index || (first.transaction != 0 && call.transaction == first.transaction);
+      if (is_own && call.is_to_database() && call.access == CallRow::Access::write &&
+          has_changed_rows(call) &&
+          std::ranges::find_first_of(call.data, it.data) != call.data.end()) {
+        return true;
+      }
+    }
+    return false;
+  }
+
   // As an event of a payment provider does, which is no part of the payment's request.
   bool calls_back(const CallRow& call, std::size_t served) const {
     for (; served != kNobody; served = parents_[served]) {
@@ -97,18 +121,23 @@ class ParentFinder {
       return same == served.end() ? nullptr : &*same;
     }
     Served* best = nullptr;
-    std::optional<std::tuple<bool, bool, bool, Time_us>> best_rank;
+    std::optional<std::tuple<bool, bool, bool, bool, Time_us>> best_rank;
     for (Served& it : served) {
       const bool shares_ids = have_one_in_common(run_.ids.in_request(index), it.ids);
       const bool waits = is_waiting(it, call.sent_us);
       const bool is_silent = latest_input_us(it) + kSilent_us < call.sent_us &&
                              run_.calls[it.call].answered_us == kNever;
+      const bool is_answered = is_over(it, call.sent_us);
+      if (is_answered && !may_follow_answer(it, index)) {
+        continue;
+      }
       if (run_.calls[it.call].arrived_us > call.sent_us || ((waits || is_silent) && !shares_ids) ||
           calls_back(call, it.call)) {
         continue;
       }
-      const std::tuple rank(!waits, shares_ids, before != kNobody && it.latest_child == before,
-                            latest_input_us(it));
+      const std::tuple rank(!waits, !is_answered, shares_ids,
+                            before != kNobody && it.latest_child == before,
+                            is_answered ? -latest_input_us(it) : latest_input_us(it));
       if (rank > best_rank) {
         best = &it;
         best_rank = rank;

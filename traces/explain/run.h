@@ -11,7 +11,7 @@ namespace run_diff {
 // single call of a background job. The bytes do not say for which request a call was made. So among
 // those that its host was serving, this prefers one that is not waiting for another answer, then
 // one with the same ids, then one with the same connection, and then the one that has had input
-// last.
+// last. A write that comes right after the answer belongs to the request too.
 class Run {
  public:
   // Ownership: both outlive it.

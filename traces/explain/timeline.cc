@@ -7,6 +7,7 @@
 #include "traces/explain/disturbed.h"
 #include "traces/explain/log_choice.h"
 #include "traces/explain/race.h"
+#include "traces/explain/row_words.h"
 #include "traces/explain/short_text.h"
 #include "traces/explain/table_rows.h"
 #include "traces/story/in_order.h"
@@ -32,10 +33,50 @@ std::size_t lines_of_rows(const std::vector<Row>& rows) {
   return lines;
 }
 
+std::size_t lines_of_timeline(const Timeline& timeline) {
+  constexpr std::size_t kColumns = 96;
+  std::size_t lines = lines_of_rows(timeline.rows) + lines_of_race(timeline.race);
+  for (const std::string& row : timeline.wrong_rows) {
+    lines += lines_of_words(row, kColumns);
+  }
+  return lines +
+         (timeline.other_writes.empty() ? 0 : lines_of_words(timeline.other_writes, kColumns));
+}
+
 class TimelineMaker {
  public:
   explicit TimelineMaker(const Comparison& comparison)
-      : compared_(comparison), run_(comparison.failing), words_(run_.story) {}
+      : compared_(comparison),
+        run_(comparison.failing),
+        keys_(story::keys_of(run_.calls, &story::CallRow::sent_us)),
+        words_(run_.story) {}
+
+  // Null: the rows say nothing.
+  std::optional<Timeline> make_by(const RowComparison& rows, std::size_t most) {
+    const std::vector<CallGroup> groups = choose_by_rows(rows);
+    const auto stale = std::ranges::find_if(groups, &CallGroup::is_stale_read);
+    if (rows.wrong_rows.empty() && stale == groups.end()) {
+      return std::nullopt;
+    }
+    timeline_.is_whole_story = timeline_.has_suspects = true;
+    // Two columns are clearer, but only if they show the read that has gone stale.
+    timeline_.race = shown_race(compared_);
+    const auto is_in_race = [this](const RankedCall& it) { return has_row_in_race(it); };
+    if (run_.story.recipe.faults > 0 &&
+        (stale == groups.end() || !std::ranges::all_of(stale->calls, is_in_race))) {
+      timeline_.race = {};
+    }
+    add_faults();
+    ChosenEvents events = choose_events(compared_, true);
+    add_events({.added = {}, .others = {}, .stack_traces = std::exchange(events.stack_traces, {})});
+    add_groups(rows, groups, most);
+    const Timeline without_lines = timeline_;
+    add_events(events);
+    if (lines_of_timeline(timeline_) > most) {
+      timeline_ = without_lines;
+    }
+    return finish();
+  }
 
   Timeline make(std::size_t most) {
     timeline_.race = shown_race(compared_);
@@ -62,13 +103,60 @@ class TimelineMaker {
       timeline_ = bare;
       fill(false);
     }
+    return finish();
+  }
+
+ private:
+  Timeline finish() {
     story::in_order(timeline_.rows, &Row::at_us);
     name_requests();
     find_range();
     return std::move(timeline_);
   }
 
- private:
+  bool has_row_in_race(const RankedCall& it) const {
+    return !it.is_missing &&
+           std::ranges::count(timeline_.race.rows, keys_[it.call], &story::Race::Row::key) > 0;
+  }
+
+  // Takes each group that fits as a whole.
+  void add_groups(const RowComparison& rows, const std::vector<CallGroup>& groups,
+                  std::size_t most_lines) {
+    const Timeline bare = timeline_;
+    const auto with = [&](const CallGroup& chosen) {
+      Timeline filled = bare;
+      std::vector<RankedCall> calls = chosen.calls;
+      std::erase_if(calls, [this](const RankedCall& it) { return has_row_in_race(it); });
+      std::vector<Row> more =
+          rows_of_calls(compared_, calls, std::bind_front(effects_in_words, std::cref(rows)));
+      for (const std::size_t effect : chosen.effects) {
+        more.push_back(row_of_effect(rows, effect));
+      }
+      // At equal times a call comes before what a fault does to it.
+      filled.rows.insert(filled.rows.begin(), more.begin(), more.end());
+      filled.wrong_rows = wrong_rows_in_words(rows, chosen);
+      filled.other_writes = other_writes_in_words(rows, chosen);
+      return filled;
+    };
+    CallGroup chosen;
+    timeline_ = with(chosen);
+    for (const CallGroup& group : groups) {
+      CallGroup more = chosen;
+      std::ranges::copy_if(group.calls, std::back_inserter(more.calls), [&](const RankedCall& it) {
+        return std::ranges::none_of(chosen.calls, [&](const RankedCall& known) {
+          return known.call == it.call && known.is_missing == it.is_missing;
+        });
+      });
+      std::ranges::copy_if(group.effects, std::back_inserter(more.effects), [&](std::size_t it) {
+        return std::ranges::count(chosen.effects, it) == 0;
+      });
+      if (Timeline filled = with(more); lines_of_timeline(filled) <= most_lines) {
+        timeline_ = std::move(filled);
+        chosen = std::move(more);
+      }
+    }
+  }
+
   // The call that a fault strikes has a row of its own.
   story::Span brief_span(story::Span span) const {
     if (struck_call(run_, span) != story::kNobody) {
@@ -198,7 +286,8 @@ class TimelineMaker {
     }
     for (const Row& row : timeline_.rows) {
       const bool is_fault = row.who == "FAULT";
-      if (is_fault || row.kind == "call" || row.kind == "answer" || row.kind == "stack_trace") {
+      if (is_fault || row.kind == "call" || row.kind == "answer" || row.kind == "stack_trace" ||
+          (row.kind == "table" && timeline_.is_whole_story)) {
         times.insert(row.at_us);
       }
       if (is_fault || row.mark != Mark::none) {
@@ -213,6 +302,7 @@ class TimelineMaker {
 
   const Comparison& compared_;
   const Run& run_;
+  const std::vector<story::CallKey> keys_;
   story::Words words_;
   Timeline timeline_;
 };
@@ -229,8 +319,15 @@ const char* sign_of(Timeline::Mark mark) {
 }
 
 Timeline timeline_of(const RunWithCalls& failing, const story::Violation& violation,
-                     const std::optional<RunWithCalls>& passing, std::size_t most) {
+                     const std::optional<RunWithCalls>& passing, std::size_t most,
+                     const Histories* histories) {
   const Comparison comparison(failing, violation, passing);
+  if (histories != nullptr) {
+    const RowComparison rows(comparison, *histories);
+    if (std::optional<Timeline> timeline = TimelineMaker(comparison).make_by(rows, most)) {
+      return std::move(*timeline);
+    }
+  }
   return TimelineMaker(comparison).make(most);
 }
 

@@ -38,6 +38,10 @@ struct Timeline {
   story::Race race;         // in place of Story::race; its calls have no rows
   std::vector<Row> rows;    // in the order of time
   std::vector<StackTrace> stack_traces;
+  // If the databases could be read: the first rows that differ, and a sentence with the writes of
+  // only one run that have found no room above.
+  std::vector<std::string> wrong_rows;
+  std::string other_writes;
   std::size_t violation = 0;    // in Story::violations
   bool is_whole_story = false;  // false: it comes on top of the system's own events
   bool has_suspects = false;    // false: it has only faults and the last lines of the failed check
@@ -53,6 +57,8 @@ std::string words_of(const Timeline::Row& row);
 // "+", "-", "~" or " ".
 const char* sign_of(Timeline::Mark mark);
 
+struct Histories;
+
 struct RunWithCalls {
   const story::Story& story;
   const std::vector<story::CallRow>& calls;
@@ -60,8 +66,10 @@ struct RunWithCalls {
 
 // With its race it takes at most `most` lines of 100 columns, unless faults, log lines and race
 // alone take more. If the story's own events explain it
-// (Narration::is_told_by_calls is false), only what differs is a row.
+// (Narration::is_told_by_calls is false), only what differs is a row. With `histories`, the calls
+// are chosen by the rows that differ, if there are any.
 Timeline timeline_of(const RunWithCalls& failing, const story::Violation& violation,
-                     const std::optional<RunWithCalls>& passing, std::size_t most);
+                     const std::optional<RunWithCalls>& passing, std::size_t most,
+                     const Histories* histories = nullptr);
 
 }  // namespace run_diff

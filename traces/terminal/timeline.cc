@@ -41,6 +41,18 @@ std::string timeline_row(const Timeline::Row& row, std::size_t width, bool colou
 
 }  // namespace
 
+std::string wrong_rows_text(const Timeline& timeline, std::size_t width) {
+  if (timeline.wrong_rows.empty()) {
+    return {};
+  }
+  std::string text =
+      timeline.passing_run.empty() ? "The rows that it concerns:\n" : "The rows that differ:\n";
+  for (const std::string& row : timeline.wrong_rows) {
+    text += "  " + wrapped(harmless(row), width, 4, 2) + "\n";
+  }
+  return text + "\n";
+}
+
 std::string timeline_text(const Timeline& timeline, std::size_t width, bool colour) {
   std::string text = timeline_legend(timeline);
   if (!text.empty()) {
@@ -48,6 +60,9 @@ std::string timeline_text(const Timeline& timeline, std::size_t width, bool colo
   }
   for (const Timeline::Row& row : timeline.rows) {
     text += timeline_row(row, width, colour);
+  }
+  if (!timeline.other_writes.empty()) {
+    text += "  " + wrapped(harmless(timeline.other_writes), width, 2, 2) + "\n";
   }
   for (const Timeline::StackTrace& trace : timeline.stack_traces) {
     text += fmt::format("\nStack trace    of {} at {:.3f} s\n", harmless(trace.host),

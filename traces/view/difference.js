@@ -46,7 +46,12 @@ function difference_parts() {
     : signs.length === 0 ? "" : "Compared with " + timeline.passing_run + ", which passes: " + signs.map((sign) => sign + " " + SIGN_WORDS[sign]).join(", ") + ".";
   const stack = (trace) => [element("h2", { text: "Stack trace of " + trace.host + " at " + seconds(trace.at) }),
     element("pre", { class: "stack", tabindex: "0", text: trace.lines.join("\n") })];
-  return [...race_table(timeline), element("h2", { text: signs.length > 0 ? "Where the runs diverge" : "What it concerns" }),
+  const wrong_rows = timeline.wrong_rows.length === 0 ? [] : [
+    element("h2", { text: timeline.passing_run === "" ? "The rows that it concerns" : "The rows that differ" }),
+    element("ul", { id: "wrong-rows" }, ...timeline.wrong_rows.map((text) => element("li", { text })))];
+  const other_writes = timeline.other_writes === "" ? [] : [element("p", { text: timeline.other_writes })];
+  return [...wrong_rows, ...race_table(timeline), element("h2", { text: signs.length > 0 ? "Where the runs diverge" : "What it concerns" }),
     note ? element("p", { class: "quiet", text: note }) : "",
-    element("ol", { id: "difference", class: "steps" }, ...timeline.rows.map(difference_line)), ...timeline.stack_traces.flatMap(stack)];
+    element("ol", { id: "difference", class: "steps" }, ...timeline.rows.map(difference_line)), ...other_writes,
+    ...timeline.stack_traces.flatMap(stack)];
 }

@@ -68,6 +68,8 @@ faults::Json timeline_data(const story::Story& story) {
           {"parts_at", it.parts_at_us},
           {"until", it.until_us},
           {"rows", traces::json_list(it.rows, row_json)},
+          {"wrong_rows", it.wrong_rows},
+          {"other_writes", it.other_writes},
           {"stack_traces", traces::json_list(it.stack_traces, trace_json)},
           {"columns", story.race.columns},
           {"race", traces::json_list(story.race.rows, race_json)}};
