@@ -6,6 +6,7 @@
 #include "traces/cli/command.h"
 #include "traces/commands/words.h"
 #include "traces/compose/project/loader.h"
+#include "traces/compose/project/schema_files.h"
 #include "traces/text.h"
 #include "traces/writer.h"
 
@@ -47,6 +48,14 @@ services:
         # Fill in: ask your shop or its database, and exit with 1 if something is wrong.
         echo "the final check is not filled in yet: see {own_file}"
         exit 1
+
+# Instead of that service, drawproof can read the database itself. It compares the final rows of
+# the `tables` with those of runs in which one request comes after the other, and it runs each of
+# the `checks`, which must return no rows. {source_of_tables}
+# x-drawproof:
+#   tables: [{tables}]
+#   checks:
+#     nothing is oversold: SELECT id FROM products WHERE stock < 0
 )";
 
 // A shop usually has a port, and no other service depends on it.
@@ -68,9 +77,13 @@ std::string free_name(const Project& project, std::string name) {
   return name;
 }
 
-std::string own_file_text(const Project& project, const Service& shop) {
+std::string own_file_text(const Project& project, const Service& shop,
+                          const std::set<std::string>& tables) {
   return fmt::format(
       kOwnFileText,
+      fmt::arg("tables", tables.empty() ? "orders" : fmt::format("{}", fmt::join(tables, ", "))),
+      fmt::arg("source_of_tables", tables.empty() ? "Fill in the tables of stock and money."
+                                                  : "These tables are from your schema."),
       fmt::arg("file", input::harmless(std::filesystem::path(project.file).filename().string())),
       fmt::arg("own_file", compose::kOwnFile), fmt::arg("bank", free_name(project, "bank")),
       fmt::arg("buyer", free_name(project, "buyer")),
@@ -130,9 +143,14 @@ int run_init(const Choice& choice, bool force) {
   if (is_kept) {
     say_row("Kept", own_file + "; --force replaces it");
   } else {
-    traces::save_text(own_file_text(project, *shop), own_file, force, "init");
+    const std::set<std::string> tables = compose::likely_tables(folder);
+    traces::save_text(own_file_text(project, *shop, tables), own_file, force, "init");
     files.push_back(own_file);
     say_row("Wrote", own_file + ", with a bank, a buyer and a final check to fill in");
+    if (!tables.empty()) {
+      say_row("Tables",
+              fmt::format("it proposes to compare {} with serial runs", fmt::join(tables, ", ")));
+    }
   }
   std::string command = "drawproof test";
   for (const std::string& file : files) {

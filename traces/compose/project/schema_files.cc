@@ -1,0 +1,91 @@
+#include "traces/compose/project/schema_files.h"
+
+#include <algorithm>
+#include <array>
+#include <cctype>
+#include <fstream>
+#include <map>
+
+#include "traces/calls/bytes.h"
+#include "traces/calls/sql_tokens.h"
+
+namespace compose {
+namespace {
+
+constexpr std::array kNounsOfTrade{"balance", "booking", "coupon",  "credit",  "inventor",
+                                   "invoice", "order",   "payment", "refund",  "reservation",
+                                   "sale",    "seat",    "stock",   "voucher", "wallet"};
+// Rows that record attempts differ between correct runs.
+constexpr std::array kNounsOfRecords{"activity", "attempt", "audit", "histor", "_log", "session"};
+
+// By table, those to which its foreign keys refer.
+using CreatedTables = std::map<std::string, std::set<std::string>>;
+
+bool is_likely_table(const std::string& name, const std::set<std::string>& referenced) {
+  const std::string lower = calls::lower_case(name);
+  const auto is_in_name = [&](const char* noun) { return lower.find(noun) != std::string::npos; };
+  const auto is_of_orders = [](const std::string& it) {
+    return calls::lower_case(it).starts_with("order");
+  };
+  const auto is_plain = [](unsigned char c) { return std::isalnum(c) != 0 || c == '_'; };
+  return std::ranges::all_of(name, is_plain) &&
+         (std::ranges::any_of(kNounsOfTrade, is_in_name) ||
+          std::ranges::any_of(referenced, is_of_orders)) &&
+         std::ranges::none_of(kNounsOfRecords, is_in_name);
+}
+
+// Each is the last name before the parenthesis or AS that follows CREATE TABLE.
+void add_created_tables(const std::string& text, CreatedTables& tables) {
+  const bool is_mysql = text.find('`') != std::string::npos;
+  calls::Tokens tokens(text, is_mysql ? calls::Dialect::mysql : calls::Dialect::postgres);
+  std::string previous;
+  std::string created;  // by the present statement
+  bool is_in_head = false;
+  while (const std::optional<calls::Token> token = tokens.next()) {
+    const std::string word = calls::upper_case(token->text);
+    if (is_in_head && (word == "(" || word == "AS" || word == ";")) {
+      is_in_head = false;
+      tables[created = previous];
+    } else if (calls::upper_case(previous) == "CREATE_TABLE") {
+      tables[std::string(token->content)];
+    } else if (calls::upper_case(previous) == "REFERENCES" && !created.empty()) {
+      tables[created].emplace(token->content);
+    }
+    created = word == ";" ? "" : created;
+    is_in_head = is_in_head || (word == "TABLE" && calls::upper_case(previous) == "CREATE");
+    previous = token->content;
+  }
+}
+
+}  // namespace
+
+std::set<std::string> likely_tables(const std::filesystem::path& folder) {
+  namespace fs = std::filesystem;
+  constexpr std::size_t kMostEntries = 50'000;
+  constexpr std::size_t kRead_bytes = std::size_t{4} << 20;  // of each file
+  CreatedTables tables;
+  std::error_code error;
+  fs::recursive_directory_iterator entry(folder.empty() ? "." : folder,
+                                         fs::directory_options::skip_permission_denied, error);
+  for (std::size_t count = 0; !error && entry != fs::end(entry) && count < kMostEntries;
+       entry.increment(error), ++count) {
+    const std::string name = entry->path().filename();
+    if (name.starts_with('.') || name == "node_modules" || name == "vendor" || name == "venv") {
+      entry.disable_recursion_pending();
+    } else if (std::error_code ignored;
+               (name.ends_with(".sql") || name == "schema.rb") && entry->is_regular_file(ignored)) {
+      std::string text(std::min<std::uintmax_t>(entry->file_size(ignored), kRead_bytes), '\0');
+      std::ifstream(entry->path(), std::ios::binary).read(text.data(), std::ssize(text));
+      add_created_tables(text.substr(text.starts_with("\xEF\xBB\xBF") ? 3 : 0), tables);
+    }
+  }
+  std::set<std::string> likely;
+  for (const auto& [name, referenced] : tables) {
+    if (is_likely_table(name, referenced)) {
+      likely.insert(name);
+    }
+  }
+  return likely;
+}
+
+}  // namespace compose
