@@ -34,10 +34,11 @@ services:
     depends_on: [shop]
     x-drawproof: {role: client}
 
-  audit:
-    <<: *common
-    command: python3 audit.py
-    x-drawproof: {role: final}
+x-drawproof:
+  checks:  # each query must return no rows when the buyers are done and the faults are over
+    three seats are sold and paid: |
+      SELECT count(*) AS sold, count(*) FILTER (WHERE paid) AS paid FROM orders
+      HAVING count(*) <> 3 OR NOT bool_and(paid)
 
 volumes:
   db:
