@@ -133,6 +133,7 @@ add_executable(seat EXCLUDE_FROM_ALL ${PROJECT_SOURCE_DIR}/traces/exhaustive/exa
 target_link_libraries(seat PRIVATE drawproof::exhaustive)
 add_dependencies(tests_traces seat)
 drawproof_tests(traces/calls DEPS calls)
+drawproof_tests(traces/rows DEPS guest_rows)
 drawproof_tests(traces/story DEPS witness)
 drawproof_tests(traces/explain DEPS run_diff)
 if(NOT DRAWPROOF_SANITIZE)  # guests do not run under it

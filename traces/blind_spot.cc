@@ -64,7 +64,7 @@ constexpr std::array kWordings{
             "Report it when {0} can begin"},
     Wording{"no_start_up", "no fault was injected, because a server could not start in seed 1", ""},
     Wording{"no_check", "nothing was checked but crashes",
-            "Add a client, a final service, a healthcheck or an assertion"},
+            "Add a client, checks or tables, a final service, a healthcheck or an assertion"},
     Wording{"no_fault", "no fault has struck, so nothing is known about how it survives one", ""},
     Wording{"other", "{1}", ""},
     Wording{"unread_rows", "the rows were not judged: {1}",
@@ -77,8 +77,12 @@ constexpr std::array kWordings{
             "Name fewer tables, or write a check"},
     Wording{"ignored_column",
             "these columns seem to hold ids or tokens, and were not compared: {1}",
-            "If their values matter, write a check"}};
-static_assert(kWordings.size() == static_cast<std::size_t>(BlindSpot::Kind::ignored_column) + 1);
+            "If their values matter, write a check"},
+    Wording{"uncompared_payment",
+            "a fault may have doubled a payment, but the same run without faults has died",
+            "Run that seed with --no-faults"}};
+static_assert(kWordings.size() ==
+              static_cast<std::size_t>(BlindSpot::Kind::uncompared_payment) + 1);
 
 // Those that share a sentence.
 struct SpotGroup {

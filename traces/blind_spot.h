@@ -35,6 +35,7 @@ struct BlindSpot {
     no_rest,               // none; what went on
     undecided_rows,        // none
     ignored_column,        // none; its table and name
+    uncompared_payment,    // none
   };
 
   Kind kind = Kind::other;

@@ -238,7 +238,7 @@ const Module kModules[] = {
      {"simnet", "simnet/guests/lock_attempt.h", "traces", "system/input"},
      {"boost", "nlohmann"}},
     {"traces/rows",
-     {"simnet", "faults", "traces", "traces/calls", "traces/runs/processes"},
+     {"simnet", "simnet/guests/times.h", "faults", "traces", "traces/calls", "traces/runs/processes"},
      {"openssl", "sqlite3.h"}},
     {"traces/story", {"simnet", "faults", "traces", "traces/calls", "system/script"}, {"nlohmann"}},
     {"traces/explain",

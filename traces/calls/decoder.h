@@ -42,6 +42,8 @@ class Decoder {
     while (!stream.front().empty() && (side == Side::caller ? read_request() : read_answer())) {
     }
   }
+  // One side has closed the connection, which may complete an answer.
+  virtual void close() {}
   // No more bytes come from either side.
   virtual void end() {}
 

@@ -80,6 +80,12 @@ class HttpDecoder final : public Decoder {
  public:
   explicit HttpDecoder(Listener& listener) : Decoder(Protocol::http, listener) {}
 
+  void close() override {
+    if (response_ && response_->is_header_done() && response_->need_eof()) {
+      give_answer();
+    }
+  }
+
   // A body may end with the connection, or never, as a stream of events.
   void end() override {
     give_request();

@@ -74,6 +74,9 @@ void Live::on_packet(const simnet::Link& link, const simnet::Packet& packet) {
   if (is_of_caller && (packet.type == fin || packet.type == reset)) {
     closed_us_.try_emplace(connection.latest, now_us());
   }
+  if (completes_at_close_ && (packet.type == fin || packet.type == reset)) {
+    on_close(connection);
+  }
   std::uint64_t& next = is_of_caller ? connection.next_of_caller : connection.next_of_callee;
   if (packet.type != data || packet.sequence < next) {
     return;
@@ -129,6 +132,16 @@ void Live::on_answer_bytes(Connection& connection, std::string_view bytes) {
     unanswered.pop_front();
     connection.has_answer_begun = false;
     connection.whole_request = {};
+  }
+}
+
+void Live::on_close(Connection& connection) {
+  log_.close(connection.endpoints.connection);
+  std::deque<std::size_t>& unanswered = connection.unanswered;
+  if (!unanswered.empty() && calls_[unanswered.front()].answer) {
+    calls_[unanswered.front()].answer_transfer.arrived_us = now_us();
+    unanswered.pop_front();
+    connection.has_answer_begun = false;
   }
 }
 

@@ -53,6 +53,10 @@ class Live {
   // Whether a single process uses SQLite on this host. Its locks are not among the calls.
   bool has_unseen_locks(simnet::HostId host) const;
 
+  // From now on, an answer that ends with its connection is complete when a side closes that. It is
+  // not the default, because it corrects Call::parent, by which stored aims name their calls.
+  void complete_answers_at_close() { completes_at_close_ = true; }
+
   // It sees nothing more.
   void stop() { is_stopped_ = true; }
   const std::vector<Call>& calls() const { return calls_; }
@@ -75,6 +79,7 @@ class Live {
   void on_packet(const simnet::Link& link, const simnet::Packet& packet);
   void on_request_bytes(Connection& connection, std::string_view bytes);
   void on_answer_bytes(Connection& connection, std::string_view bytes);
+  void on_close(Connection& connection);
   void take_new_calls(Connection& connection, std::size_t first);
   void tell(const Connection& connection, std::size_t index, bool is_answer) const;
   std::int64_t now_us() const;
@@ -89,6 +94,7 @@ class Live {
   std::map<std::size_t, std::int64_t> closed_us_;
   std::map<simnet::HostId, SqliteLocks> sqlite_;
   std::size_t messages_ = 0;
+  bool completes_at_close_ = false;
   bool is_stopped_ = false;
 };
 

@@ -37,6 +37,12 @@ class Log::Connection final : public Listener {
     }
   }
 
+  void close() {
+    if (decoder_) {
+      decoder_->close();
+    }
+  }
+
   void end() {
     if (!is_recognised_) {
       begin(Protocol::unknown);
@@ -188,6 +194,12 @@ void Log::add(const Endpoints& endpoints, const Message& message) {
     connection = std::make_unique<Connection>(*this, endpoints);
   }
   connection->add(message);
+}
+
+void Log::close(std::uint64_t connection) {
+  if (const auto found = connections_.find(connection); found != connections_.end()) {
+    found->second->close();
+  }
 }
 
 std::vector<Call> Log::finish(const std::function<Delivery(std::size_t message)>& delivery_of) {

@@ -11,7 +11,7 @@
 
 namespace run_diff {
 
-// What the databases of both runs have held. It has secrets.
+// What the databases of both runs have held.
 struct Histories {
   rows::History failing;
   std::optional<rows::History> passing = {};

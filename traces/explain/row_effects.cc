@@ -28,9 +28,19 @@ std::string text_of_row(const rows::Row& row) {
   return text;
 }
 
+std::string verb_of(const story::CallRow& call) {
+  return calls::upper_case(call.operation.substr(0, call.operation.find(' ')));
+}
+
 bool has_verb_for(const story::CallRow& call, const rows::Change& change) {
-  const std::string verb = calls::upper_case(call.operation.substr(0, call.operation.find(' ')));
-  return verb == (change.before.empty() ? "INSERT" : change.after.empty() ? "DELETE" : "UPDATE");
+  return verb_of(call) == (change.before.empty()  ? "INSERT"
+                           : change.after.empty() ? "DELETE"
+                                                  : "UPDATE");
+}
+
+// An UPDATE deletes no row, and a DELETE changes none. Other statements may do anything.
+bool has_other_verb(const story::CallRow& call, const rows::Change& change) {
+  return (verb_of(call) == "UPDATE" || verb_of(call) == "DELETE") && !has_verb_for(call, change);
 }
 
 }  // namespace
@@ -100,17 +110,22 @@ const RowLife* RowEffects::find(const std::string& identity) const {
   return found == by_identity_.end() ? nullptr : &rows_[found->second];
 }
 
+// Of several that are being served, the one whose arrival or answer is closest in time.
 std::size_t RowEffects::request_at(const rows::Change& change) const {
   std::size_t found = story::kNobody;
+  story::Time_us least_us = INT64_MAX;
   for (std::size_t i = 0; i < run_.calls.size() && run_.calls[i].sent_us <= change.at_us; ++i) {
     const story::CallRow& call = run_.calls[i];
     constexpr story::Time_us kUnanswered_us = 2'000'000;
     const story::Time_us until_us =
         call.answered_us == story::kNever ? call.arrived_us + kUnanswered_us : call.answered_us;
-    if (call.is_http() && call.arrived_us != story::kNever && call.arrived_us <= change.at_us &&
-        change.at_us <= until_us &&
+    const story::Time_us apart_us =
+        std::min(change.at_us - call.arrived_us, until_us - change.at_us);
+    if (call.is_http() && call.arrived_us != story::kNever && apart_us >= 0 &&
+        apart_us <= least_us &&
         run_.story.hosts[call.callee].name == history_.machines[change.table]) {
       found = i;
+      least_us = apart_us;
     }
   }
   return found;
@@ -135,7 +150,8 @@ void RowEffects::find_call(Effect& effect) const {
     const bool is_confirmed = call.committed_us != story::kNever && change.connection != 0 &&
                               -kBefore_us <= later_us && later_us <= kAfter_us;
     const bool is_write = call.access == story::CallRow::Access::write || call.is_script();
-    const bool is_named = is_write && names_row(call, *effect.table, change.latest());
+    const bool is_named = is_write && names_row(call, *effect.table, change.latest()) &&
+                          !has_other_verb(call, change);
     const bool fits =
         is_named &&
         (may_concern(call, *effect.table, change.latest()) ||

@@ -1,8 +1,10 @@
 #include "traces/rows/commits.h"
 
 #include <algorithm>
+#include <array>
 #include <utility>
 
+#include "traces/calls/bytes.h"
 #include "traces/calls/sql_effects.h"
 #include "traces/rows/sqlite.h"
 
@@ -16,7 +18,14 @@ bool may_write_anything(const calls::Call& call) {
            call.request.operation.starts_with("FCALL");
   }
   const std::string& operation = call.request.operation;
-  if (operation == "connect" || operation == "ping" || operation.starts_with("prepare ")) {
+  // Workers poll with these.
+  constexpr std::array kLockFunctions{"advisory_", "get_lock(", "release_lock("};
+  const bool is_lock = call.request.reads.empty() && call.request.writes.empty() &&
+                       std::ranges::any_of(kLockFunctions, [&](const char* name) {
+                         return calls::lower_case(operation).find(name) != std::string::npos;
+                       });
+  if (is_lock || operation == "connect" || operation == "ping" ||
+      operation.starts_with("prepare ")) {
     return false;
   }
   const auto dialect =
@@ -38,6 +47,7 @@ void Commits::add_of_servers(std::vector<Commit>& commits) {
     const calls::Call& call = calls_[next_call_];
     if (call.is_to_database()) {
       servers_.insert(call.callee);
+      latest_calls_[call.connection] = next_call_;
       if (call.committed_us == calls::kNever &&
           (!call.request.writes.empty() || may_write_anything(call))) {
         writes_.push_back(next_call_);
@@ -48,10 +58,14 @@ void Commits::add_of_servers(std::vector<Commit>& commits) {
   std::erase_if(writes_, [&](std::size_t index) {
     const calls::Call& call = calls_[index];
     if (!call.answer || call.committed_us == calls::kNever) {
-      return call.answer && call.answer->has_failed;
+      const std::uint64_t latest = calls_[latest_calls_.at(call.connection)].transaction;
+      return call.answer &&
+             (call.answer->has_failed || (latest != 0 && latest != call.transaction));
     }
     const bool is_unknown = may_write_anything(call);
-    if (call.answer->changed_rows == 0 && !is_unknown) {
+    // The count is only that of the last part of a WITH.
+    if (call.answer->changed_rows == 0 && !is_unknown &&
+        calls::lower_case(call.request.operation.substr(0, 4)) != "with") {
       return true;
     }
     auto commit = std::ranges::find(commits, call.connection, &Commit::connection);
@@ -60,6 +74,9 @@ void Commits::add_of_servers(std::vector<Commit>& commits) {
           commit, {.host = call.callee, .connection = call.connection, .first_write = index});
     }
     commit->tables.insert(call.request.writes.begin(), call.request.writes.end());
+    if (call.protocol == calls::Protocol::mysql) {  // which can write the tables that it joins
+      commit->tables.insert(call.request.reads.begin(), call.request.reads.end());
+    }
     if (is_unknown || call.protocol == calls::Protocol::redis) {
       with_unknown_tables.insert(call.connection);
     }

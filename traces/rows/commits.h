@@ -41,7 +41,8 @@ class Commits {
   const std::vector<calls::Call>& calls_;
   const std::set<simnet::HostId> skipped_;
   std::size_t next_call_ = 0;
-  std::vector<std::size_t> writes_;  // whose transactions have not ended
+  std::vector<std::size_t> writes_;                    // whose transactions have not ended
+  std::map<std::uint64_t, std::size_t> latest_calls_;  // by connection
   std::uint64_t packets_ = 0;
   std::set<simnet::HostId> servers_;
   std::map<simnet::HostId, Files> files_;

@@ -21,7 +21,7 @@ struct Unreadable : std::runtime_error {
 struct QueryError : std::runtime_error {
   QueryError(const std::string& message, bool lacks_table)
       : std::runtime_error(message), is_missing_table(lacks_table) {}
-  bool is_missing_table;
+  bool is_missing_table;  // or this user may not see it
 };
 
 class Database {

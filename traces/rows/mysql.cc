@@ -1,4 +1,6 @@
 // Sources: MySQL's and MariaDB's "Client/Server Protocol".
+#include <algorithm>
+#include <array>
 #include <utility>
 
 #include "traces/calls/bytes.h"
@@ -86,7 +88,9 @@ class MysqlSession final : public Database {
   }
 
   std::string receive_unless_error() {
-    constexpr std::uint64_t kNoSuchTable = 1146;
+    constexpr std::array kOfMissingTable{1046U, 1142U, 1146U};  // also no schema, and no privilege
+    // Time limits, deadlocks, and a table that has changed.
+    constexpr std::array kOfServer{1205U, 1213U, 1317U, 1412U, 1969U, 3024U};
     constexpr std::size_t kSqlState_bytes = 6;
     std::string packet = receive();
     if (!packet.starts_with('\xFF')) {
@@ -95,7 +99,10 @@ class MysqlSession final : public Database {
     calls::Fields error(std::string_view(packet).substr(1));
     const std::uint64_t code = error.little_endian(2);
     error.take(error.rest().starts_with('#') ? kSqlState_bytes : 0);
-    throw QueryError(std::string(error.rest()), code == kNoSuchTable);
+    if (std::ranges::count(kOfServer, code) > 0) {
+      throw Unreadable(std::string(error.rest()));
+    }
+    throw QueryError(std::string(error.rest()), std::ranges::count(kOfMissingTable, code) > 0);
   }
 
   static std::string column_name_in(const std::string& definition) {

@@ -19,11 +19,15 @@ std::string big_endian_32(std::size_t number) {
 class PostgresSession final : public Database {
  public:
   PostgresSession(Wire wire, const std::optional<Login>& login) : wire_(std::move(wire)) {
-    if (login) {
-      log_in(*login);
-    } else {
-      send("S", "");  // which ends a pipeline
-      read_result();
+    try {
+      if (login) {
+        log_in(*login);
+      } else {
+        send("S", "");  // which ends a pipeline
+        read_result();
+      }
+    } catch (const QueryError& error) {
+      throw Unreadable(error.what());
     }
     begin();
   }
@@ -58,18 +62,26 @@ class PostgresSession final : public Database {
     return {.type = head.front(), .body = wire_.take(length - 4)};
   }
 
-  static QueryError error_in(const std::string& body) {
+  [[noreturn]] static void fail(const std::string& body) {
     calls::Fields fields(body);
     std::string message;
     bool lacks_table = false;
+    bool is_of_server = false;
     for (std::string_view field = fields.until_zero(); !field.empty();
          field = fields.until_zero()) {
-      lacks_table = lacks_table || field == "C42P01";
+      lacks_table = lacks_table || field == "C42P01" || field == "C42501";
+      // Conflicts, resources, locks, cancellation and errors of the system.
+      is_of_server = is_of_server || (field.starts_with('C') &&
+                                      std::string_view("40 53 55 57 58").find(field.substr(1, 2)) !=
+                                          std::string_view::npos);
       if (field.starts_with('M')) {
         message = field.substr(1);
       }
     }
-    return {message, lacks_table};
+    if (is_of_server) {
+      throw Unreadable(message);
+    }
+    throw QueryError(message, lacks_table);
   }
 
   void authenticate(const Login& login, calls::Fields request) {
@@ -109,7 +121,7 @@ class PostgresSession final : public Database {
                  login.database + '\0' + '\0');
     for (Message message = receive(); message.type != 'Z'; message = receive()) {
       if (message.type == 'E') {
-        throw Unreadable(error_in(message.body).what());
+        fail(message.body);
       }
       if (message.type == 'R') {
         authenticate(login, calls::Fields(message.body));
@@ -121,7 +133,8 @@ class PostgresSession final : public Database {
   void begin() {
     try {
       run("ROLLBACK; BEGIN ISOLATION LEVEL REPEATABLE READ, READ ONLY; SET client_encoding = UTF8; "
-          "SET statement_timeout = 0; SET row_security = off; SET client_min_messages = error");
+          "SET statement_timeout = 0; SET lock_timeout = 0; "
+          "SET row_security = off; SET client_min_messages = error");
     } catch (const QueryError& error) {
       throw Unreadable(error.what());
     }
@@ -162,7 +175,7 @@ class PostgresSession final : public Database {
       }
     }
     if (error) {
-      throw error_in(*error);
+      fail(*error);
     }
     return result;
   }

@@ -40,11 +40,8 @@ class RedisReader {
       }
       Row keys = ask({"KEYS", "*"});
       std::ranges::sort(keys);
-      for (std::size_t i = 0; i < keys.size() && !table.is_too_large; ++i) {
-        for (auto& [field, value] : entries_of(keys[i].value_or(""))) {
-          filler.add({number, keys[i], std::move(field), std::move(value)});
-        }
-      }
+      keys.resize(std::min(keys.size(), kRowsLimit + 1));
+      add_keys(number, keys, filler);
     }
     if (table.is_too_large) {
       throw Unreadable(fmt::format("it has more than {} values, or more than {} MiB", kRowsLimit,
@@ -91,13 +88,16 @@ class RedisReader {
     return reply;
   }
 
-  Row ask(const std::vector<std::string>& words) {
-    send(words);
-    Reply reply = receive();
+  static Row values_of(Reply reply) {
     if (reply.is_error) {
-      throw Unreadable(words.front() + ": " + reply.values.front().value_or(""));
+      throw Unreadable(reply.values.front().value_or(""));
     }
     return std::move(reply.values);
+  }
+
+  Row ask(const std::vector<std::string>& words) {
+    send(words);
+    return values_of(receive());
   }
 
   static Entries in_pairs(const Row& values) {
@@ -123,28 +123,57 @@ class RedisReader {
     return entries;
   }
 
-  Entries entries_of(const std::string& key) {
-    const Value type = ask({"TYPE", key}).at(0);
+  // A type without a command here has no value.
+  static std::vector<std::string> command_for(const Value& type, const std::string& key) {
+    using Command = std::vector<std::string>;
+    return type == "string" ? Command{"GET", key}
+           : type == "hash" ? Command{"HGETALL", key}
+           : type == "set"  ? Command{"SMEMBERS", key}
+           : type == "list" ? Command{"LRANGE", key, "0", "-1"}
+           : type == "zset" ? Command{"ZRANGE", key, "0", "-1", "WITHSCORES"}
+                            : Command{"PING"};
+  }
+
+  static Entries entries_in(const Value& type, const Row& values) {
     if (type == "hash" || type == "zset") {
-      return in_pairs(type == "hash" ? ask({"HGETALL", key})
-                                     : ask({"ZRANGE", key, "0", "-1", "WITHSCORES"}));
-    }
-    if (type == "stream") {
-      return entries_of_stream(key);
+      return in_pairs(values);
     }
     Entries entries;
-    if (type == "set") {
-      for (const Value& member : ask({"SMEMBERS", key})) {
-        entries.emplace_back(member, Value());
+    for (const Value& value : type == "none" || type == "stream" ? Row() : values) {
+      if (type == "set") {
+        entries.emplace_back(value, Value());
+      } else {
+        entries.emplace_back(type == "list" ? std::to_string(entries.size()) : "",
+                             type == "list" || type == "string" ? value : Value());
       }
-    } else if (type == "list") {
-      for (const Value& entry : ask({"LRANGE", key, "0", "-1"})) {
-        entries.emplace_back(std::to_string(entries.size()), entry);
-      }
-    } else if (type != "none") {  // a module's type has no value here
-      entries.emplace_back("", type == "string" ? ask({"GET", key}).at(0) : Value());
     }
     return entries;
+  }
+
+  // In pipelines, because keys expire while time passes.
+  void add_keys(const std::string& number, const Row& keys, TableFiller& filler) {
+    for (const Value& key : keys) {
+      send({"TYPE", key.value_or("")});
+    }
+    Row types;
+    while (types.size() < keys.size()) {
+      types.push_back(values_of(receive()).at(0));
+    }
+    for (std::size_t i = 0; i < keys.size(); ++i) {
+      send(command_for(types[i], keys[i].value_or("")));
+    }
+    std::vector<Entries> all;
+    for (const Value& type : types) {
+      all.push_back(entries_in(type, values_of(receive())));
+    }
+    for (std::size_t i = 0; i < keys.size(); ++i) {
+      if (types[i] == "stream") {
+        all[i] = entries_of_stream(keys[i].value_or(""));
+      }
+      for (auto& [field, value] : all[i]) {
+        filler.add({number, keys[i], std::move(field), std::move(value)});
+      }
+    }
   }
 
   Wire wire_;

@@ -21,8 +21,10 @@ bool is_token(std::string_view word) {
   const auto count = [&](int (*is_of_kind)(int)) {
     return std::ranges::count_if(word, [&](unsigned char c) { return is_of_kind(c) != 0; });
   };
-  if (std::ranges::all_of(word, is_digit)) {
-    return word.size() >= kShortestTimestamp;
+  if (std::ranges::all_of(word, is_digit)) {  // in seconds, ms, us or ns, from 2023 to 2030
+    return word.size() >= kShortestTimestamp && word.size() % 3 == 1 &&
+           word.size() < 2 * kShortestTimestamp &&
+           (word.starts_with("17") || word.starts_with("18"));
   }
   return word.size() >= kShortestToken &&
          (count(::isdigit) > 1 || (count(::islower) > 0 && count(::isupper) > kCapitalsOfName));
@@ -95,7 +97,9 @@ std::string without_tokens(std::string_view text, const std::set<std::string>& k
     if (word.empty()) {
       result += text.front();
     } else {
-      result += time > 0 || (is_token(word) && !kept.contains(word)) ? kMasked : word;
+      const bool is_fraction = result.ends_with('.') && std::ranges::all_of(word, is_digit);
+      result +=
+          time > 0 || (is_token(word) && !is_fraction && !kept.contains(word)) ? kMasked : word;
     }
     text.remove_prefix(time > 0 ? time : std::max<std::size_t>(word.size(), 1));
   }
@@ -133,8 +137,11 @@ bool Renaming::is_from_start(const Table& table, const Row& row) const {
 }
 
 bool Renaming::is_id(const Table& table, std::size_t column, const std::string& value) const {
+  constexpr std::size_t kLongestPlainKey = 14;  // in digits; a longer one is drawn
   const bool is_key = table.key == std::vector{column};
-  return table.columns[column].is_generated || (is_key && is_token(value));
+  return table.columns[column].is_generated ||
+         (is_key && (is_token(value) ||
+                     (value.size() > kLongestPlainKey && std::ranges::all_of(value, is_digit))));
 }
 
 std::string Renaming::target_of(const Table& table, std::size_t column) const {
@@ -150,6 +157,26 @@ std::string Renaming::target_of(const Table& table, std::size_t column) const {
              : named->second;
 }
 
+bool Renaming::is_guess(const Table& table, std::size_t column) const {
+  const Column& own = table.columns[column];
+  return own.referenced_table.empty() && !calls::lower_case(own.name).ends_with("id") &&
+         !target_of(table, column).empty();
+}
+
+std::set<ColumnName> Renaming::doubtful_in(const Tables& tables) const {
+  std::set<ColumnName> columns = learned_;
+  for (const Table& table : tables) {
+    for (std::size_t i = 0; i < table.columns.size(); ++i) {
+      const auto is_new = [&](const Row& row) { return row[i] && !is_from_start(table, row); };
+      if (is_guess(table, i) && find_table(tables, target_of(table, i)) == nullptr &&
+          std::ranges::any_of(table.rows, is_new)) {
+        columns.emplace(table.name, table.columns[i].name);
+      }
+    }
+  }
+  return columns;
+}
+
 Row Renaming::masked(const Table& table, const Row& row) const {
   Row result = row;
   const bool is_old = is_from_start(table, row);
@@ -158,7 +185,7 @@ Row Renaming::masked(const Table& table, const Row& row) const {
     if (!value) {
       continue;
     }
-    const std::string target = target_of(table, i);
+    const std::string target = is_old && is_guess(table, i) ? "" : target_of(table, i);
     const bool is_number = std::ranges::all_of(*value, is_digit);
     const bool is_new_id = target.empty()
                                ? is_id(table, i, *value) && !is_old
@@ -189,6 +216,9 @@ std::vector<std::vector<Row>> Renaming::canonical(const Tables& tables) const {
           row = masked(table, table.rows[r]);
         }
         for (std::size_t i = 0; round > 0 && i < row.size(); ++i) {
+          if (is_guess(table, i) && is_from_start(table, table.rows[r])) {
+            continue;
+          }
           const std::string& declared = table.columns[i].referenced_table;
           const auto hash = hashes.find(
               {declared.empty() ? target_of(table, i) : declared, table.rows[r][i].value_or("")});

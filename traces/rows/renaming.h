@@ -24,7 +24,7 @@ inline constexpr const char* kMasked = "*";
 using ColumnName = std::pair<std::string, std::string>;  // with its table
 
 // A token has 12 or more letters, digits, - and _, and mixes letters with digits or both cases. A
-// time has a date or hours and minutes, or is a number of 10 or more digits. `kept`: tokens.
+// time has a date or hours and minutes, or is a Unix time of these years. `kept`: tokens.
 std::string without_tokens(std::string_view text, const std::set<std::string>& kept = {});
 
 class Renaming {
@@ -41,7 +41,8 @@ class Renaming {
   // The same without that condition, for a column with many values. It may mask too much, so it is
   // not for a verdict.
   void learn_of_likely_ids(const Tables& a, const Tables& b);
-  const std::set<ColumnName>& learned() const { return learned_; }
+  // The columns of these that are masked by a guess, and not because the catalog says so.
+  std::set<ColumnName> doubtful_in(const Tables& tables) const;
 
   // Each new id and each reference to one becomes kMasked.
   Row masked(const Table& table, const Row& row) const;
@@ -56,6 +57,8 @@ class Renaming {
 
  private:
   bool is_id(const Table& table, std::size_t column, const std::string& value) const;
+  // A reference that has only the name of a table. In a row from the start it is rather an amount.
+  bool is_guess(const Table& table, std::size_t column) const;
   bool was_at_start(const std::string& table, const std::string& id) const;
   void learn_of_ids(const Tables& a, const Tables& b, std::size_t fewest_values);
   std::set<std::string> new_ids(const Tables& tables) const;

@@ -25,13 +25,32 @@ std::string_view content_of(const simnet::Disk& disk, const std::string& file) {
              : std::string_view(std::bit_cast<const char*>(image->live().data()), image->size());
 }
 
+sqlite3_int64& julian_time_ms() {
+  static sqlite3_int64 now_ms = 0;
+  return now_ms;
+}
+
+// The real files, with the simulated clock.
+const char* vfs_for_copies() {
+  static sqlite3_vfs vfs = *sqlite3_vfs_find("unix");
+  if (std::string_view(vfs.zName) == "unix") {
+    vfs.zName = "drawproof-rows";
+    vfs.xCurrentTimeInt64 = [](sqlite3_vfs*, sqlite3_int64* now_ms) {
+      *now_ms = julian_time_ms();
+      return SQLITE_OK;
+    };
+    sqlite3_vfs_register(&vfs, 0);
+  }
+  return vfs.zName;
+}
+
 class SqliteSession final : public Database {
  public:
   // `folder`: with the file "copy", and removed at the end. Empty: the database is in memory.
   explicit SqliteSession(std::filesystem::path folder) : folder_(std::move(folder)) {
     constexpr int kStepsOfQuery = 1'000'000'000;
     const std::string file = folder_.empty() ? ":memory:" : (folder_ / "copy").string();
-    sqlite3_open_v2(file.c_str(), &handle_, SQLITE_OPEN_READWRITE, "unix");
+    sqlite3_open_v2(file.c_str(), &handle_, SQLITE_OPEN_READWRITE, vfs_for_copies());
     sqlite3_progress_handler(handle_, kStepsOfQuery, [](void*) { return 1; }, nullptr);
     sqlite3_exec(handle_, "PRAGMA synchronous = OFF", nullptr, nullptr, nullptr);
   }
@@ -84,7 +103,7 @@ class SqliteSession final : public Database {
   [[noreturn]] void fail() const {
     const std::string message = sqlite3_errmsg(handle_);
     const int code = sqlite3_errcode(handle_);
-    if (code == SQLITE_CORRUPT || code == SQLITE_NOTADB || code == SQLITE_CANTOPEN) {
+    if (code != SQLITE_ERROR && code != SQLITE_INTERRUPT) {  // it is not the fault of the query
       throw Unreadable(message);
     }
     throw QueryError(code == SQLITE_INTERRUPT ? "the query takes too long" : message,
@@ -159,6 +178,11 @@ std::uint64_t sqlite_version(const simnet::Disk& disk, const std::string& file) 
     marks += latest;
   }
   return simnet::hash_bytes(marks);
+}
+
+void set_sqlite_time(std::chrono::nanoseconds now) {
+  constexpr sqlite3_int64 kJulianTimeOf1970_ms = 210'866'760'000'000;
+  julian_time_ms() = kJulianTimeOf1970_ms + (now / std::chrono::milliseconds(1));
 }
 
 std::unique_ptr<Database> open_sqlite(const simnet::Disk& disk, const std::string& file) {

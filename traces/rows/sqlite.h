@@ -4,6 +4,7 @@
 // Errors everywhere: Unreadable.
 #pragma once
 
+#include <chrono>
 #include <cstdint>
 #include <memory>
 #include <string>
@@ -18,6 +19,9 @@ namespace rows {
 std::vector<std::string> sqlite_files(const simnet::Disk& disk);
 // Changes with each commit, and at some other writes.
 std::uint64_t sqlite_version(const simnet::Disk& disk, const std::string& file);
+
+// What queries get as the present time, since 1970. It must not be that of the real machine.
+void set_sqlite_time(std::chrono::nanoseconds now);
 
 std::unique_ptr<Database> open_sqlite(const simnet::Disk& disk, const std::string& file);
 // In memory, with only this table. `definition`: of its columns, as in CREATE TABLE.

@@ -5,6 +5,7 @@
 #include <ranges>
 #include <tuple>
 
+#include "simnet/guests/times.h"
 #include "traces/calls/bytes.h"
 #include "traces/rows/clients.h"
 #include "traces/rows/sqlite.h"
@@ -95,9 +96,10 @@ std::vector<Store> find_servers(const std::vector<Call>& calls) {
   std::vector<Store> stores;
   for (const SeenConnection& seen : connections) {
     const Call& call = *seen.first;
-    const std::string database = call.protocol == Protocol::postgres ? seen.login.database : "";
+    const std::string& database = seen.login.database;
     auto store = std::ranges::find_if(stores, [&](const Store& it) {
-      return it.host == call.callee && it.port == call.port && it.database == database;
+      return it.host == call.callee && it.port == call.port && it.database == database &&
+             it.login.user == seen.login.user;
     });
     if (store == stores.end()) {
       if (is_proxy(call)) {
@@ -111,9 +113,7 @@ std::vector<Store> find_servers(const std::vector<Call>& calls) {
                                            .login = seen.login,
                                            .is_written = seen.latest_write.has_value()});
     }
-    // Another user may see other tables.
-    if (seen.is_idle && seen.login.user == store->login.user &&
-        seen.login.database == store->login.database) {
+    if (seen.is_idle) {
       store->idle_connections.push_back(call.connection);
     }
   }
@@ -173,6 +173,8 @@ std::vector<Store> find_stores(simnet::World& world, const std::vector<Call>& ca
 std::unique_ptr<Database> open(simnet::World& world, const Store& store,
                                const std::vector<std::string>& passwords) {
   simnet::Host& server = world.host(store.host);
+  set_sqlite_time(guests::kWallEpoch + world.now().time_since_epoch() +
+                  server.clock().wall_offset(world.now()));
   if (!store.is_server()) {
     return open_sqlite(*server.used_disk(), store.database);
   }

@@ -15,10 +15,11 @@
 
 namespace rows {
 
+// A database as one user sees it.
 struct Store {
   simnet::HostId host = 0;
   calls::Protocol protocol = calls::Protocol::unknown;
-  std::string database = {};  // its name in PostgreSQL, or the file of SQLite
+  std::string database = {};  // its name, or the file of SQLite; may be empty
 
   // Of a server. These are from the connection that has written last, or else from the latest one.
   std::uint16_t port = 0;

@@ -135,6 +135,12 @@ TEST_F(FalsePass, ChargesThatNameNoOrderAreABlindSpot) {
   EXPECT_EQ(spots.at(0).at("services"), faults::Json::array({"shop"}));
 }
 
+TEST_F(FalsePass, ADoubleChargeIsFoundWhateverItsMetadataIsCalled) {
+  copy("pay");
+  const Variable name("NAME", "cart_id");
+  expect({"test", "--aim", "200", "--seeds", "1..3", "--explain", "0"}, 1, {"Paid twice"});
+}
+
 TEST_F(FalsePass, TheLastRequestOfAClientIsRepeatedAlthoughItEnds) {
   copy("pay");
   edit("compose.yaml", "{cart,address,shipping,terms,pay,thanks}", "pay");

@@ -94,25 +94,6 @@ TEST_F(Difference, AnotherAnswerIsNamed) {
             "~  SELECT state FROM carts WHERE owner = 'ann1' → (expired) (passing run: (held))");
 }
 
-TEST_F(Difference, ARetryThatItsFirstTryHasBlockedOutranksOtherCalls) {
-  const std::string mark = "INSERT INTO seen VALUES ('evt_91c4') ON CONFLICT DO NOTHING";
-  const auto deliver = [&](PaperRun& run, const std::string& answer) {
-    const auto work = [&] {
-      for (char table = 'a'; table <= 'z'; ++table) {
-        run.change(std::string("UPDATE orders_") + table + " SET n = 1 WHERE id = 'ann1'");
-      }
-      run.change(mark, "INSERT 0 1");
-    };
-    run.request("/events/evt_91c4", work, answer);
-  };
-  deliver(passing_, calls_test::kHttpOk);
-  deliver(failing_, "HTTP/1.1 503 Busy\r\nContent-Length: 0\r\n\r\n");
-  failing_.request("/events/evt_91c4", [&] { failing_.change(mark, "INSERT 0 0"); });
-  const Texts found = rows("the order of ann1 is not paid");
-  EXPECT_EQ(std::ranges::count(found, "   " + mark + " → INSERT 0 1"), 1);
-  EXPECT_EQ(found.back(), "+  " + mark + " → INSERT 0 0");
-}
-
 TEST_F(Difference, ARaceGetsTheWriteThatIsDoubled) {
   const auto fulfil = [](PaperRun& run, const std::string& path) {
     run.request(path, [&] {

@@ -129,4 +129,10 @@ std::string BankRecords::with_bank_tables(const std::string& sql, rows::Engine e
                      sql.substr(end_of_with));
 }
 
+std::string amount_words(std::int64_t amount) {
+  constexpr std::int64_t kCents = 100;
+  return fmt::format("{}{}.{:02}", amount < 0 ? "-" : "", std::abs(amount / kCents),
+                     std::abs(amount % kCents));
+}
+
 }  // namespace compose

@@ -49,6 +49,9 @@ class BankRecords {
   std::map<simnet::HostId, std::int64_t> undelivered_;  // events, by bank
 };
 
+// "45.00" for 4500.
+std::string amount_words(std::int64_t amount);
+
 inline constexpr const char* kBankCharges = "bank_charges";
 inline constexpr const char* kBankRefunds = "bank_refunds";
 inline constexpr const char* kBankBalances =

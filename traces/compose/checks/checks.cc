@@ -26,11 +26,14 @@ Checks::Checks(trial::Run& run, const Project& project, const BankRecords& recor
       calls_(facilities_.watch.live().calls()),
       reader_(world_, project, records, facilities_),
       judge_(run, project, records, reader_, facilities_),
-      rest_(world_, project, records, calls_) {
+      rest_(world_, project, records, calls_, std::bind_front(&RowJudge::may_matter, &judge_)) {
   for (const Service& service : project.services) {
     for (const std::string& machine : service.role == Role::client ? service.machines : Words()) {
       clients_.insert(world_.find(machine)->id());
     }
+  }
+  if (project.has_row_checks()) {
+    facilities_.watch.live().complete_answers_at_close();
   }
   if (is_asked(kAskSchedule)) {
     gate_.emplace(world_, facilities_.watch,
@@ -76,7 +79,8 @@ void Checks::between_events(bool have_clients_begun) {
       recorder_->on_commit(commit);
     }
   }
-  if (!commits.empty() && is_judged() && phase_ != Phase::judged) {
+  const bool has_changed = std::exchange(seen_changes_, rest_.changes()) != rest_.changes();
+  if (has_changed && is_judged() && phase_ != Phase::judged) {
     report(judge_.after(commits));
   }
   if (phase_ == Phase::looking) {
@@ -175,7 +179,12 @@ void Checks::judge_payments() {
     return;
   }
   const auto counts = [this] {
-    return facilities_.references->ask(without_faults(facilities_.recipe), {{kAskCounts, true}});
+    std::optional<faults::Json> answer =
+        facilities_.references->ask(without_faults(facilities_.recipe), {{kAskCounts, true}});
+    if (!answer) {
+      blind_spots_.insert({.kind = traces::BlindSpot::Kind::uncompared_payment});
+    }
+    return answer;
   };
   if (const auto found = find_double_payment(records_, calls_, *deliveries_, counts)) {
     double_payer_ = world_.host(found->payer).name();
@@ -185,7 +194,9 @@ void Checks::judge_payments() {
 }
 
 void Checks::end() {
-  if (phase_ == Phase::awaiting_rest || phase_ == Phase::looking) {
+  // `grace` may end before the system has settled.
+  if (project_.has_row_checks() && phase_ != Phase::judged &&
+      (phase_ != Phase::running || (run_.violations().empty() && world_.aborts().empty()))) {
     look(true);
   }
   if (is_asked(kAskCounts)) {

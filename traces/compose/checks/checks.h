@@ -19,7 +19,7 @@
 namespace compose {
 
 inline constexpr const char* kAskCounts = "counts";    // the answer is counts_of() its BankRecords
-inline constexpr const char* kAskHistory = "history";  // it is a rows::History, with secrets
+inline constexpr const char* kAskHistory = "history";  // it is a rows::History
 
 class Checks {
  public:
@@ -76,6 +76,7 @@ class Checks {
   std::function<void()> then_;
   simnet::Time deadline_;
   simnet::Time waits_since_;
+  std::uint64_t seen_changes_ = 0;
   std::optional<std::uint64_t> judged_changes_;  // Rest::changes() at the latest look
 
   traces::BlindSpots blind_spots_;

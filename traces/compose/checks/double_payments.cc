@@ -133,8 +133,9 @@ class Repetitions {
   bool repeats(std::size_t first, std::size_t second) const {
     const calls::Request& a = calls_[first].request;
     const calls::Request& b = calls_[second].request;
-    return a.text == b.text && a.body == b.body &&
-           (is_copy(first, second) || is_unknown_until(first, second));
+    return is_copy(first, second) ||
+           (a.text == b.text && a.body == b.body && calls_[first].caller == calls_[second].caller &&
+            has_failed(calls_[first], deliveries_.at(first)));
   }
 
   // Its answer is lost, or the next write of its caller is, or the caller has died before that.
@@ -172,10 +173,11 @@ bool is_surplus(const Movement& second, bool is_of_job, const faults::Json& own_
   const MovementCounts own = own_counts.at(0);
   const MovementCounts without_faults = other_counts.at(0);
   const std::string kind = kind_and_amount(second);
-  const bool has_more = total_of(own, kind) > total_of(without_faults, kind);
+  const MovementCounts own_gross = own_counts.at(1);
+  const MovementCounts other_gross = other_counts.at(1);
+  const bool has_more = total_of(own, kind) > total_of(without_faults, kind) &&
+                        total_of(own_gross, kind) > total_of(other_gross, kind);
   if (is_of_job) {
-    const MovementCounts own_gross = own_counts.at(1);
-    const MovementCounts other_gross = other_counts.at(1);
     return has_more && std::ranges::all_of(other_gross, [&](const auto& it) {
              return total_of(own_gross, it.first) >= total_of(other_gross, it.first);
            });
@@ -226,10 +228,10 @@ std::optional<DoublePayment> find_double_payment(
         const char* const verb = second.is_refund ? "Refunded" : "Paid";
         return DoublePayment{
             .what = fmt::format(
-                "{} twice: {}.{:02} {}: {}, and {}. The second one comes from a repeated {}, and "
+                "{} twice: {} {}: {}, and {}. The second one comes from a repeated {}, and "
                 "the run without faults lacks it. Send the same Idempotency-Key with every try.",
-                verb, second.amount / 100, second.amount % 100, second.currency,
-                mention_of_movement(*first), mention_of_movement(second),
+                verb, amount_words(second.amount), second.currency, mention_of_movement(*first),
+                mention_of_movement(second),
                 link->request == kNone ? "job" : calls[link->request].request.operation),
             .signature = fmt::format("{} twice after a fault", verb),
             .payer = calls[repetitions.call_of(second)].caller};

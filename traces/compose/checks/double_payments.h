@@ -3,9 +3,9 @@
 // request was repeated.
 //
 // Two equal movements are a finding if both of these hold:
-// - The second one repeats the first. Either it was made for an equal request, which was sent while
-//   the result of the first one was not known. Or a job has made both, a fault has met the first,
-//   and the job has neither stored nor repeated that one.
+// - The second one repeats the first. Either it was made for an equal request, after the first
+//   one had failed, or by a fault that copies requests. Or a job has made both, a fault has met the
+//   first, and the job has neither stored nor repeated that one.
 // - The same run without faults has fewer of them. So two clients who pay the same are none.
 #pragma once
 

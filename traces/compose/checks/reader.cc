@@ -5,6 +5,7 @@
 #include <utility>
 
 #include "traces/calls/sql.h"
+#include "traces/calls/sql_effects.h"
 #include "traces/rows/branch.h"
 #include "traces/rows/catalog.h"
 #include "traces/rows/clients.h"
@@ -24,7 +25,7 @@ class Session {
   const rows::Store& store() const { return store_; }
 
   QueryReply reply_to(const RowQuery& query, const BankRecords& records) {
-    QueryReply reply{.status = ReplyStatus::answered, .machine = world_->host(store_.host).name()};
+    QueryReply reply{.status = ReplyStatus::answered, .store = store_.name(*world_)};
     try {
       reply.table =
           query.sql.empty()
@@ -76,26 +77,45 @@ class Session {
   std::string failure_;
 };
 
-// The first error is the one of the most likely database.
-QueryReply first_reply(std::vector<Session*> sessions, const RowQuery& query,
+// The first error is the one of the most likely database. One that nobody writes to may be a
+// replica, so it is asked last, and only its answer counts.
+QueryReply first_reply(const std::vector<Session*>& sessions, const RowQuery& query,
                        const BankRecords& records) {
   QueryReply first{.error = fmt::format(
                        "no program has used {}. It must be PostgreSQL, MariaDB, MySQL or Redis on "
                        "another machine and without TLS, or SQLite",
                        query.database.empty() ? "a database" : "a database on " + query.database)};
   for (Session* const session : sessions) {
-    QueryReply reply = session->reply_to(query, records);
-    if (reply.status != ReplyStatus::lacks_table) {
-      // One that nobody writes to may be a replica, or refuse for another reason.
-      const bool counts = first.machine.empty() || reply.status == ReplyStatus::answered ||
-                          session->store().is_written;
-      return counts ? reply : first;
+    const bool is_answered = first.status == ReplyStatus::answered;
+    const bool is_written = session->store().is_written;
+    if (is_answered && (!is_written || tables_of(query).empty())) {
+      break;
     }
-    if (first.machine.empty()) {
+    QueryReply reply = session->reply_to(query, records);
+    if (is_answered) {
+      if (reply.status == ReplyStatus::answered && reply.store != first.store) {
+        first.other_store = reply.store;
+      }
+    } else if (first.store.empty() || reply.status == ReplyStatus::answered ||
+               (is_written && first.status == ReplyStatus::lacks_table &&
+                reply.status != ReplyStatus::lacks_table)) {
       first = std::move(reply);
+    }
+    if (first.status == ReplyStatus::refused || first.status == ReplyStatus::unreadable) {
+      break;
     }
   }
   return first;
+}
+
+void redact(const traces::Redactor& redactor, rows::Table& table) {
+  for (rows::Row& row : table.rows) {
+    for (rows::Value& value : row) {
+      if (value) {
+        value = redactor.redacted(*value);
+      }
+    }
+  }
 }
 
 }  // namespace
@@ -104,10 +124,21 @@ std::set<std::string> tables_of(const RowQuery& query) {
   if (query.sql.empty()) {
     return {query.name};
   }
-  std::set<std::string> names = calls::analyse(query.sql, calls::Dialect::postgres).request.reads;
+  const bool is_of_mysql = query.sql.find('`') != std::string::npos;
+  std::set<std::string> names =
+      calls::analyse(query.sql, is_of_mysql ? calls::Dialect::mysql : calls::Dialect::postgres)
+          .request.reads;
   names.erase(kBankCharges);
   names.erase(kBankRefunds);
   return names;
+}
+
+bool may_read_any_table(const RowQuery& query) {
+  const calls::Request request{.operation = {}, .text = query.sql};
+  return !query.sql.empty() &&
+         (tables_of(query).empty() ||
+          std::ranges::count(sql_effects(request, calls::Dialect::postgres),
+                             calls::SqlEffect::Kind::anything, &calls::SqlEffect::kind) > 0);
 }
 
 Reader::Reader(simnet::World& world, const Project& project, const BankRecords& records,
@@ -143,14 +174,16 @@ faults::Json Reader::in_copy(const std::vector<rows::Store>& stores,
 
 bool Reader::may_answer(const rows::Store& store, const RowQuery& query) const {
   const auto service = std::ranges::find(project_.services, query.database, &Service::name);
-  const bool is_named = service == project_.services.end() ||
-                        std::ranges::count(service->machines, world_.host(store.host).name()) > 0;
+  const std::string& machine = world_.host(store.host).name();
+  const bool is_named =
+      query.database.empty() || query.database == machine || query.database == store.name(world_) ||
+      (service != project_.services.end() && std::ranges::count(service->machines, machine) > 0);
   const std::set<std::string> tables = tables_of(query);
   const bool is_redis = store.protocol == calls::Protocol::redis;
   return is_named && (tables.empty() || tables.contains(rows::kRedisTable) == is_redis);
 }
 
-// Most often the first database answers all, and then no other one has to be copied.
+// A replica is only copied if no other database has the tables.
 std::vector<QueryReply> Reader::ask(const std::vector<RowQuery>& queries) const {
   const std::vector<rows::Store> all = stores();
   std::vector<QueryReply> replies(queries.size());
@@ -159,7 +192,8 @@ std::vector<QueryReply> Reader::ask(const std::vector<RowQuery>& queries) const 
     for (const rows::Store& store : all) {
       const auto is_for = [&](const RowQuery& query) {
         const auto may = [&](const rows::Store& it) { return may_answer(it, query); };
-        return may(store) && (asks_all || &*std::ranges::find_if(all, may) == &store);
+        return may(store) && (asks_all || (store.is_written && !tables_of(query).empty()) ||
+                              &*std::ranges::find_if(all, may) == &store);
       };
       if (std::ranges::any_of(queries, is_for)) {
         chosen.push_back(store);
@@ -178,17 +212,19 @@ std::vector<QueryReply> Reader::ask(const std::vector<RowQuery>& queries) const 
             own.push_back(&session);
           }
         }
-        const QueryReply it = first_reply(own, query, records_);
+        QueryReply it = first_reply(own, query, records_);
+        redact(project_.redactor, it.table);
         return faults::Json::array(
-            {it.status, it.machine, it.error, to_json(rows::Tables{it.table})});
+            {it.status, it.store, it.error, to_json(rows::Tables{it.table}), it.other_store});
       });
     };
     try {
       std::ranges::transform(in_copy(chosen, work), replies.begin(), [](const faults::Json& it) {
         return QueryReply{.status = it.at(0),
-                          .machine = it.at(1),
+                          .store = it.at(1),
                           .error = it.at(2),
-                          .table = rows::tables_from(it.at(3)).at(0)};
+                          .table = rows::tables_from(it.at(3)).at(0),
+                          .other_store = it.at(4)};
       });
     } catch (const rows::Unreadable& error) {
       replies.assign(queries.size(), {.error = error.what()});
@@ -216,6 +252,7 @@ std::map<std::string, rows::Tables> Reader::read(const std::vector<rows::Store>&
       for (const rows::Table& table : catalog) {
         if (written.empty() || may_change(catalog, written, {table.name})) {
           read_rows(*database, tables.emplace_back(table));
+          redact(project_.redactor, tables.back());
         }
       }
       return faults::Json::array({to_json(tables), is_known ? faults::Json() : to_json(catalog)});

@@ -1,4 +1,5 @@
-// Reads the databases of a project at the present moment of a run, without disturbing it.
+// Reads the databases of a project at the present moment of a run, without disturbing it. The
+// secrets in their values are replaced at once, because a value may later be cut or masked.
 //
 // REQUIRES everywhere: no event is under way.
 #pragma once
@@ -22,9 +23,10 @@ struct QueryReply {
   enum class Status : std::uint8_t { answered, refused, lacks_table, unreadable };
 
   Status status = Status::unreadable;
-  std::string machine = {};  // of the database; empty: there is none
-  std::string error = {};    // it may contain secrets
+  std::string store = {};  // its name; empty: there is none
+  std::string error = {};  // it may contain secrets
   rows::Table table = {};
+  std::string other_store = {};  // that is written to, and has the tables too; empty: none
 };
 
 class Reader {
@@ -61,5 +63,7 @@ class Reader {
 
 // The tables that a query names, without those of the bank.
 std::set<std::string> tables_of(const RowQuery& query);
+// For instance through a function.
+bool may_read_any_table(const RowQuery& query);
 
 }  // namespace compose

@@ -3,22 +3,7 @@
 #include <algorithm>
 #include <utility>
 
-#include "traces/calls/bytes.h"
-#include "traces/compose/checks/reader.h"
-
 namespace compose {
-
-Rest::Rest(simnet::World& world, const Project& project, const BankRecords& records,
-           const std::vector<calls::Call>& calls)
-    : world_(world), project_(project), records_(records), calls_(calls) {
-  for (const std::vector<RowQuery>* const queries : {&project.checks, &project.tables}) {
-    for (const RowQuery& query : *queries) {
-      for (const std::string& table : tables_of(query)) {
-        named_.insert(calls::lower_case(table));
-      }
-    }
-  }
-}
 
 void Rest::begin(simnet::Time quiet_since) {
   has_begun_ = true;
@@ -27,11 +12,9 @@ void Rest::begin(simnet::Time quiet_since) {
 
 bool Rest::is_heartbeat(const rows::Commit& commit) {
   constexpr int kBeats = 3;
-  const bool is_named = std::ranges::any_of(commit.tables, [this](const std::string& table) {
-    return named_.contains(calls::lower_case(table));
-  });
-  return has_begun_ && !is_named && commit.first_write != calls::kNone &&
-         ++repetitions_[calls_[commit.first_write].request.operation] > kBeats;
+  return has_begun_ && commit.first_write != calls::kNone &&
+         ++repetitions_[calls_[commit.first_write].request.operation] > kBeats &&
+         !may_matter_(commit);
 }
 
 void Rest::update(const std::vector<rows::Commit>& commits) {

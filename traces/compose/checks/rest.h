@@ -1,12 +1,13 @@
 // Tells when a system has come to rest: for `rest` of x-drawproof, no database has committed a
 // change and the bank has moved no money, and it has no event left to deliver.
 //
-// A heartbeat does not count: a write that comes again and again, to tables that no check names.
+// A heartbeat does not count: a write that comes again and again, and that no check can see.
 #pragma once
 
+#include <functional>
 #include <map>
-#include <set>
 #include <string>
+#include <utility>
 
 #include "traces/compose/checks/bank_records.h"
 #include "traces/compose/project/project.h"
@@ -16,9 +17,16 @@ namespace compose {
 
 class Rest {
  public:
-  // Ownership: all outlive it.
+  using MayMatter = std::function<bool(const rows::Commit&)>;  // to a check
+
+  // Ownership: the references outlive it.
   Rest(simnet::World& world, const Project& project, const BankRecords& records,
-       const std::vector<calls::Call>& calls);
+       const std::vector<calls::Call>& calls, MayMatter may_matter)
+      : world_(world),
+        project_(project),
+        records_(records),
+        calls_(calls),
+        may_matter_(std::move(may_matter)) {}
 
   // Call it when the faults and the clients have ended.
   void begin(simnet::Time quiet_since);
@@ -40,7 +48,7 @@ class Rest {
   const Project& project_;
   const BankRecords& records_;
   const std::vector<calls::Call>& calls_;
-  std::set<std::string> named_;  // tables, in lower case
+  const MayMatter may_matter_;
   bool has_begun_ = false;
   simnet::Time active_at_;
   std::string activity_;

@@ -4,6 +4,7 @@
 #include <utility>
 
 #include "traces/rows/catalog.h"
+#include "traces/rows/clients.h"
 #include "traces/rows/subject.h"
 #include "traces/rows/words.h"
 #include "traces/story/call_rows.h"
@@ -29,9 +30,9 @@ void RowJudge::note_error(const RowQuery& query, const QueryReply& reply,
   constexpr std::size_t kError_bytes = 400;
   const bool is_unreadable = reply.status == QueryReply::Status::unreadable;
   const std::string error = story::shortened(cleaned(reply.error), kError_bytes);
-  const std::string what = reply.machine.empty() ? error
-                           : is_unreadable       ? reply.machine + " cannot be read: " + error
-                                                 : reply.machine + " refuses it: " + error;
+  const std::string what = reply.store.empty() ? error
+                           : is_unreadable     ? reply.store + " cannot be read: " + error
+                                               : reply.store + " refuses it: " + error;
   if (judgement.error.empty()) {
     judgement.error =
         fmt::format("{}: {}: {}", query.place,
@@ -75,21 +76,41 @@ void RowJudge::judge_check(const RowQuery& check, const QueryReply& reply,
        .subject = to_json(subject)});
 }
 
+bool RowJudge::may_concern(const RowQuery& query, const rows::Commit& commit) {
+  const bool is_of_redis =
+      commit.first_write != calls::kNone &&
+      facilities_.watch.live().calls()[commit.first_write].protocol == calls::Protocol::redis;
+  if (is_of_redis != tables_of(query).contains(rows::kRedisTable)) {
+    return false;
+  }
+  if (commit.tables.empty() || may_read_any_table(query)) {
+    return true;
+  }
+  if (catalogued_.insert(commit.host).second) {
+    std::vector<rows::Store> stores = reader_.stores();
+    std::erase_if(stores, [&](const rows::Store& it) { return it.host != commit.host; });
+    reader_.read(stores, commit.tables);
+  }
+  const rows::Tables* const catalog = reader_.catalog_of(commit.host);
+  return catalog == nullptr || may_change(*catalog, commit.tables, tables_of(query));
+}
+
+bool RowJudge::may_matter(const rows::Commit& commit) {
+  const auto is_concerned = [&](const RowQuery& query) { return may_concern(query, commit); };
+  return std::ranges::any_of(project_.checks, is_concerned) ||
+         std::ranges::any_of(project_.tables, is_concerned);
+}
+
 RowJudge::Judgement RowJudge::after(const std::vector<rows::Commit>& commits) {
-  const auto may_concern = [this](const RowQuery& check, const rows::Commit& commit) {
-    if (!commit.tables.empty() && catalogued_.insert(commit.host).second) {
-      std::vector<rows::Store> stores = reader_.stores();
-      std::erase_if(stores, [&](const rows::Store& it) { return it.host != commit.host; });
-      reader_.read(stores, commit.tables);
-    }
-    const rows::Tables* const catalog = reader_.catalog_of(commit.host);
-    return commit.tables.empty() || catalog == nullptr ||
-           may_change(*catalog, commit.tables, tables_of(check));
-  };
+  const bool has_bank_moved =
+      std::exchange(bank_changes_, records_.changes()) != records_.changes();
   std::vector<RowQuery> due;
   for (const RowQuery& check : project_.checks) {
+    const auto is_concerned = [&](const rows::Commit& it) { return may_concern(check, it); };
     if (check.is_always && !failed_.contains(check.name) &&
-        std::ranges::any_of(commits, std::bind_front(may_concern, std::cref(check)))) {
+        ((has_bank_moved &&
+          records_.with_bank_tables(check.sql, rows::Engine::sqlite) != check.sql) ||
+         std::ranges::any_of(commits, is_concerned))) {
       due.push_back(check);
     }
   }
@@ -184,6 +205,16 @@ RowJudge::Judgement RowJudge::at_rest(const std::function<Schedule()>& schedule,
   queries.insert(queries.end(), project_.tables.begin(), project_.tables.end());
   const std::vector<QueryReply> replies = reader_.ask(queries);
   Judgement judgement;
+  // After a fault, the other one may be a replica that has taken over.
+  for (std::size_t i = 0; i < queries.size() && run_.is_before_faults(); ++i) {
+    if (!replies[i].other_store.empty()) {
+      judgement.error = cleaned(fmt::format(
+          "{}: {}: both {} and {} have its tables; expected one of them as the `database`",
+          queries[i].place, queries[i].name, std::min(replies[i].store, replies[i].other_store),
+          std::max(replies[i].store, replies[i].other_store)));
+      return judgement;
+    }
+  }
   for (std::size_t i = 0; i < project_.checks.size(); ++i) {
     if (!failed_.contains(queries[i].name)) {
       judge_check(queries[i], replies[i], judgement);

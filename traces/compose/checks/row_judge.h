@@ -35,14 +35,18 @@ class RowJudge {
            const trial::Facilities& facilities)
       : run_(run), project_(project), records_(records), reader_(reader), facilities_(facilities) {}
 
-  // The checks with `always`, as far as these commits can concern them and they have not failed.
+  // The checks with `always`, as far as these commits or the bank can concern them and they have
+  // not failed.
   Judgement after(const std::vector<rows::Commit>& commits);
+  // Whether the commit can change the result of a check, or a table that is compared.
+  bool may_matter(const rows::Commit& commit);
   // All checks, and the tables. `read_at_us`: as for judge_serially().
   Judgement at_rest(const std::function<Schedule()>& schedule, std::int64_t read_at_us);
   // For a serial run: the tables to compare. Null: they cannot be read.
   std::optional<rows::Tables> compared_tables() const;
 
  private:
+  bool may_concern(const RowQuery& query, const rows::Commit& commit);
   void note_error(const RowQuery& query, const QueryReply& reply, Judgement& judgement) const;
   void judge_check(const RowQuery& check, const QueryReply& reply, Judgement& judgement) const;
   std::optional<rows::Tables> tables_in(std::span<const QueryReply> replies,
@@ -58,6 +62,7 @@ class RowJudge {
   const trial::Facilities& facilities_;
   std::set<std::string> failed_;         // checks with `always`
   std::set<simnet::HostId> catalogued_;  // machines whose catalog was asked for
+  std::uint64_t bank_changes_ = 0;
   // Of the latest comparison, which is not made again for the same rows.
   rows::Tables compared_;
   SerialVerdict verdict_;

@@ -32,7 +32,10 @@ std::int64_t time_of_write(const calls::Call& call, const std::set<simnet::HostI
     return kNever;
   }
   if (call.is_to_database()) {
-    return call.answer->changed_rows == 0 ? kNever : call.committed_us;
+    const bool is_refused =  // as SET with NX is
+        call.protocol == calls::Protocol::redis &&
+        call.answer->rows == std::vector<calls::Row>(1, calls::Row(1));
+    return call.answer->changed_rows == 0 || is_refused ? kNever : call.committed_us;
   }
   return senders.contains(call.callee) ? call.answer_transfer.sent_us : kNever;
 }
@@ -153,6 +156,14 @@ std::vector<Schedule> general_variations(const Schedule& schedule) {
     own.effect_us = is_later ? own.sent_us : std::max(own.ended_us, own.last_write_us);
   }
   all.insert(all.begin(), std::move(overtaking));
+  // Each once more without the requests that have failed.
+  for (std::size_t i = 0, count = all.size(); i < count; ++i) {
+    Schedule varied = all[i];
+    for (Scheduled& request : varied) {
+      request.takes_effect = !request.has_failed;
+    }
+    all.push_back(std::move(varied));
+  }
   return all;
 }
 

@@ -13,7 +13,7 @@
 namespace compose {
 namespace {
 
-constexpr std::size_t kMostSerialRuns = 14;  // that follow the judged run
+constexpr std::size_t kMostSerialRuns = 16;  // that follow the judged run
 
 // The balances are rows from the start, so that a sum between two others is no anomaly.
 void add_missing_balances(const std::vector<rows::Tables*>& all, rows::Tables& start) {
@@ -53,7 +53,7 @@ class SerialSearch {
     rows::Renaming renaming(start_);
     samples_.push_back(rows::tables_from(first->at(kAnswerTables)));
     if (distance(renaming, own_, samples_.front()) == 0) {
-      return {.kind = SerialVerdict::Kind::serial};
+      return {.kind = SerialVerdict::Kind::serial, .ignored = renaming.doubtful_in(own_)};
     }
     if (const std::optional<faults::Json> second = in_order_of_arrival(1);
         second && is_comparable(*second)) {
@@ -96,7 +96,7 @@ class SerialSearch {
 
   std::size_t distance_to(const rows::Tables& sample) {
     const rows::Renaming renaming = renaming_for(start_, std::span(&sample, 1));
-    ignored_ = renaming.learned();
+    ignored_ = renaming.doubtful_in(own_);
     return distance(renaming, own_, sample);
   }
 
@@ -156,7 +156,7 @@ class SerialSearch {
     const rows::Renaming renaming = renaming_for(start, samples_);
     SerialVerdict verdict{.anomalies = anomalies(renaming, own_, samples_),
                           .serial_runs = samples_.size(),
-                          .ignored = renaming.learned()};
+                          .ignored = renaming.doubtful_in(own_)};
     // A schedule that could not be carried out might have had the same rows. Some never can,
     // because they ask for what a client would not do.
     const bool has_followed_the_run =
@@ -206,18 +206,25 @@ std::string words_of(const rows::Anomaly& anomaly, const rows::Tables& own,
                      const std::function<std::string(const std::string&)>& clean) {
   using enum rows::Anomaly::Kind;
   const rows::Table& table = own[anomaly.table];
-  const std::string name = rows::value_words(table.name, clean);
+  const std::string name =
+      table.name.find_first_of(" \t\n") == std::string::npos
+          ? clean(table.name)
+          : fmt::format("the result of \"{}\"", rows::value_words(table.name, clean));
+  const bool is_balance = table.name == kBankBalances && anomaly.kind == other_value;
+  const auto words = [&](const rows::Value& value) {
+    const faults::Json number = faults::Json::parse(value.value_or(""), nullptr, false);
+    return is_balance && number.is_number_integer() ? amount_words(number.get<std::int64_t>())
+                                                    : rows::value_words(value, clean);
+  };
   Words others;
-  for (const rows::Value& value : anomaly.others) {
-    others.push_back(rows::value_words(value, clean));
-  }
+  std::ranges::transform(anomaly.others, std::back_inserter(others), words);
   if (anomaly.kind == other_count) {
     return fmt::format("{} has {} row{}, and serial runs have {}", name, table.rows.size(),
                        table.rows.size() == 1 ? "" : "s", fmt::join(others, " or "));
   }
   if (anomaly.kind == other_value) {
-    const std::string value = rows::value_words(anomaly.row[anomaly.column], clean);
-    return table.name == kBankBalances
+    const std::string value = words(anomaly.row[anomaly.column]);
+    return is_balance
                ? fmt::format("the bank's charges less refunds are {} {}, and in serial runs {}",
                              value, anomaly.row.front().value_or(""), fmt::join(others, " or "))
                : fmt::format("{} has {} = {}, and serial runs have {}",

@@ -91,7 +91,7 @@ struct RowQuery {
   std::string file = {};
   std::uint32_t line = 1;
   std::string sql = {};       // empty: all of the table `name`
-  std::string database = {};  // a service; empty: the first one that has the tables
+  std::string database = {};  // a service, a machine or a rows::Store::name(); may be empty
   bool is_always = false;
 };
 

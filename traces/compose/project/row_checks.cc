@@ -111,8 +111,11 @@ void complete_row_checks(const std::vector<Secret>& secrets, Project& project) {
   }
   for (const std::vector<RowQuery>* const queries : {&project.checks, &project.tables}) {
     for (const RowQuery& query : *queries) {
-      if (!query.database.empty() &&
-          std::ranges::count(project.services, query.database, &Service::name) == 0) {
+      const auto is_named =
+          [name = query.database.substr(0, query.database.find('/'))](const Service& it) {
+            return it.name == name || std::ranges::count(it.machines, name) > 0;
+          };
+      if (!query.database.empty() && std::ranges::none_of(project.services, is_named)) {
         throw faults::InputError(project.redactor.redacted(
             fmt::format("{}: expected the name of a service as the database, got \"{}\"",
                         query.place, query.database)));

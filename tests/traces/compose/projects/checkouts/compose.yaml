@@ -25,7 +25,7 @@ services:
 
   buyers:
     <<: *app
-    command: sh -c 'for buyer in ann bob; do (sleep 1; curl --silent --retry 9 --retry-all-errors -X POST http://shop:8000/buy/$$buyer) & sleep 1; done; wait'
+    command: sh -c 'for buyer in ann bob; do (sleep 1; curl --silent --max-time 90 --retry 9 --retry-all-errors -X POST http://shop:8000/buy/$$buyer) & sleep 1; done; wait'
     depends_on:
       shop: {condition: service_healthy}
     x-drawproof: {role: client}

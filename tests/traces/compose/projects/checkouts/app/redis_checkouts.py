@@ -6,7 +6,9 @@ import time
 import redis
 
 FIX = os.environ["FIX"]
-store = redis.Redis("db", decode_responses=True)
+store = redis.Redis("db", decode_responses=True, socket_timeout=20)
+TAKE_SEAT = """return redis.call("SETNX", KEYS[1], ARGV[1]) == 1
+    and redis.call("RPUSH", KEYS[2], ARGV[1])"""
 
 
 def watch(pipe, *keys):
@@ -31,8 +33,11 @@ def lost_update(pipe, buyer):
 
 
 def check_then_insert(pipe, buyer):
-    if store.exists("seat") or not store.set("seat", buyer, nx=FIX == "unique"):
+    if store.exists("seat"):
         return "taken"
+    if FIX == "unique":
+        return "sold" if store.eval(TAKE_SEAT, 2, "seat", "orders", buyer) else "taken"
+    store.set("seat", buyer)
     store.rpush("orders", buyer)
     return "sold"
 
@@ -52,6 +57,8 @@ def cart(pipe, buyer):
     if buyer != "ann":
         store.rpush("cart", 500)
         return "added"
+    if watch(pipe, "paid").exists("paid"):  # an earlier try has got through
+        return "sold"
     total = sum(map(int, watch(pipe, "cart").lrange("cart", 0, -1)))
     pipe.multi()
     pipe.set("paid", total)

@@ -34,8 +34,10 @@ def connect():
         connection.autocommit = True
         return connection
     if STORE == "mariadb":
-        return driver.connect(host="db", database="shop", autocommit=True)
-    return driver.connect("/data/shop.db", isolation_level=None)
+        return driver.connect(host="db", database="shop", autocommit=True, read_timeout=20)
+    connection = driver.connect("/data/shop.db", isolation_level=None)
+    connection.execute("PRAGMA synchronous = EXTRA")  # otherwise a power loss may undo a commit
+    return connection
 
 
 class Sql:
@@ -63,7 +65,7 @@ class Sql:
             self.do("BEGIN IMMEDIATE")
 
     def commit(self):
-        if STORE != "sqlite" or FIX == "immediate":
+        if STORE != "sqlite" or self.cursor.connection.in_transaction:
             self.do("COMMIT")
 
 
@@ -83,6 +85,8 @@ def lost_update(sql, buyer):
 def check_then_insert(sql, buyer):
     if sql.one("SELECT count(*) FROM seats WHERE seat = 7") > 0:
         return "taken"
+    if STORE == "sqlite" and FIX == "unique":
+        sql.do("BEGIN")  # for the two rows; the check stays outside
     sql.do(f"INSERT INTO seats (seat, buyer) VALUES (7, '{buyer}')")
     sql.do(f"INSERT INTO orders VALUES ('{buyer}', 10)")
     return "sold"
@@ -130,7 +134,10 @@ def early_unlock(sql, buyer):
 
 
 def run(checkout, buyer):
-    """Tries again after a deadlock, a serialization failure or a duplicate key."""
+    """Tries again after a deadlock, a serialization failure or a duplicate key.
+
+    After a lost connection it does not, because the commit may have happened.
+    """
     for _ in range(5):
         with closing(connect()) as connection:
             sql = Sql(connection)
@@ -140,7 +147,8 @@ def run(checkout, buyer):
                 sql.commit()
                 return result
             except driver.DatabaseError:
-                pass
+                if getattr(connection, "closed", False) or not getattr(connection, "open", True):
+                    raise
     return "failed"
 
 

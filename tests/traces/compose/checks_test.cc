@@ -1,0 +1,214 @@
+// Checks, tables and explanations by rows, on SQLite. rows/run has the other databases.
+#include <filesystem>
+
+#include "faults/input.h"
+#include "tests/traces/compose/racing_shop.h"
+
+namespace compose_command_test {
+namespace {
+
+class RowChecks : public ComposeCommand {
+ protected:
+  static constexpr const char* kSchema = R"py(import sqlite3
+def sql(script):
+    connection = sqlite3.connect("/shop.db", isolation_level=None, timeout=30)
+    try: return [connection.execute(it).fetchall() for it in ("PRAGMA synchronous = EXTRA; " + script).split("; ")][-1]
+    finally: connection.close()
+sql("CREATE TABLE IF NOT EXISTS stock AS SELECT 1 AS free; CREATE TABLE IF NOT EXISTS orders (id INTEGER PRIMARY KEY, who TEXT)")
+)py";
+  static constexpr const char* kChecksThenActs = R"py(def buy(name):
+    if sql("SELECT free FROM stock") == [(1,)]:
+        time.sleep(2)
+        sql(f"BEGIN IMMEDIATE; UPDATE stock SET free = free - 1; INSERT INTO orders (who) VALUES ('{name}'); COMMIT")
+)py";
+  static constexpr const char* kInOneTransaction = R"py(def buy(name):
+    sql(f"BEGIN IMMEDIATE; INSERT INTO orders (who) SELECT '{name}' FROM stock WHERE free > 0; UPDATE stock SET free = 0; COMMIT")
+)py";
+  // It is below zero until a job repairs that, 40 s later.
+  static constexpr const char* kRepairsLater = R"py(def buy(name):
+    sql("UPDATE stock SET free = -1")
+    _thread.start_new_thread(lambda: (time.sleep(40), sql("UPDATE stock SET free = 0")), ())
+)py";
+  static constexpr const char* kNoNegativeStock =
+      "checks: {no oversell: SELECT free FROM stock WHERE free < 0;}";
+
+  void set_up(const std::string& keys, const std::string& checkout) {
+    top_ = "x-drawproof: {" + keys + "}\n";
+    services_.clear();
+    folder_.write("shop.py", kSmallShopHead + (kSchema + checkout) + kSmallShopTail);
+    folder_.write("buyers.py", std::string(kSmallClient) + "apart('/buy/ann', '/buy/bob')");
+    add("shop", "exec python3 -S /app/shop.py",
+        "restart: always, environment: {API_TOKEN: tok-4f9a2c71d8}");
+    client("buyers", "exec python3 -S /app/buyers.py");
+  }
+
+  static std::string digest_in(const Ended& ended) {
+    return cli_test::after(ended.out, "Digest").substr(0, 25);
+  }
+};
+
+TEST_F(RowChecks, AQueryThatReturnsRowsFailsAndItsRowsAreExplained) {
+  set_up(kNoNegativeStock, kChecksThenActs);
+  expect({"test", "--seeds", "1..1"}, 1,
+         {"Does not hold: no oversell", "free = -1", "The rows that it concerns", "POST /buy/ann",
+          "stock: free 1 → 0", "POST /buy/bob", "stock: free 0 → -1"});
+  set_up(kNoNegativeStock, kInOneTransaction);
+  expect_calm(0, {"1 query", "HOLDS"});
+}
+
+TEST_F(RowChecks, OnlyAlwaysSeesWhatAJobRepairs) {
+  set_up(kNoNegativeStock, kRepairsLater);
+  expect_calm(0, {"HOLDS"});
+  set_up("checks: {no oversell: {query: SELECT 1 FROM stock WHERE free < 0, always: true}}",
+         kRepairsLater);
+  expect_calm(1, {"no oversell"});
+}
+
+TEST_F(RowChecks, ADamageThatComesAfterTheClientsIsAwaited) {
+  set_up(kNoNegativeStock, R"py(def buy(name):
+    def job():
+        for free in (2, 1, 0, -1):
+            time.sleep(8); sql(f"UPDATE stock SET free = {free}")
+    _thread.start_new_thread(job, ())
+)py");
+  expect_calm(1, {"no oversell"});
+}
+
+TEST_F(RowChecks, AShortGraceSkipsNoCheck) {
+  set_up(std::string("grace: 4s, duration: 4s, ") + kNoNegativeStock, kChecksThenActs);
+  expect_calm(1, {"no oversell"});
+}
+
+TEST_F(RowChecks, ReadingChangesNoDigest) {
+  set_up(kNoNegativeStock, kInOneTransaction);
+  const std::string digest = digest_in(expect_calm(0, {}));
+  set_up("checks: {a: {query: SELECT 1 FROM stock WHERE free < 0, always: true}}, tables: [orders]",
+         kInOneTransaction);
+  EXPECT_EQ(digest_in(expect_calm(0, {})), digest);
+}
+
+TEST_F(RowChecks, ABadQueryIsAnErrorOfTheFile) {
+  const std::vector<std::pair<std::string, std::string>> cases{
+      {"checks: {a: SELECT fre FROM stock}", "a: shop/shop.db refuses it: no such column: fre"},
+      {"checks: {a: DELETE FROM stock}", "expected a query that begins with SELECT or WITH"},
+      {"checks: {a: WITH b AS (SELECT 1) DELETE FROM stock}", "readonly"},
+      {"checks: {a: SELECT 1; DROP TABLE stock}", "expected one query"},
+      {"checks: {a: {query: SELECT 1, database: shpo}}", "expected the name of a service"},
+      {"checks: [SELECT 1]", "expected a map"},
+      {"tables: [order]", "expected one of orders, stock"}};
+  for (const auto& [keys, error] : cases) {
+    set_up(keys, kInOneTransaction);
+    expect({"test"}, 2, {"compose.yaml: line 1", error});
+  }
+}
+
+TEST_F(RowChecks, TwoDatabasesWithTheTableNeedAName) {
+  const std::string two =
+      std::string(kInOneTransaction) +
+      "sqlite3.connect('/other.db').execute('CREATE TABLE stock AS SELECT -1 AS free')\n";
+  set_up(kNoNegativeStock, two);
+  expect_calm(2, {"both shop/other.db and shop/shop.db"});
+  set_up("checks: {a: {query: SELECT 1 FROM stock WHERE free < 0, database: shop/shop.db}}", two);
+  expect_calm(0, {"HOLDS"});
+}
+
+TEST_F(RowChecks, WithoutADatabaseNothingHolds) {
+  top_ = "x-drawproof: {checks: {a: SELECT 1 WHERE 1 = 0}}\n";
+  client("client", "true");
+  expect_calm(2, {"no program has used a database"});
+}
+
+TEST_F(RowChecks, NamedTablesFindARaceAndSpareItsFix) {
+  set_up("tables: [stock, orders]", kChecksThenActs);
+  expect_calm(1, {"the rows are those of a serial run", "orders has 2 rows"});
+  set_up("tables: [stock, orders]", kInOneTransaction);
+  expect({"test", "--seeds", "1..1", "--aim", "12"}, 0, {"2 tables against serial runs", "HOLDS"});
+}
+
+TEST_F(RowChecks, ARowHasNoSecretAndStaysText) {
+  set_up("secrets: [API_TOKEN], checks: {no order: SELECT who FROM orders}", R"py(def buy(name):
+    sql("INSERT INTO orders (who) VALUES ('</script>\x1b[2J" + os.environ["API_TOKEN"] + "')")
+)py");
+  const Ended ended =
+      expect({"fuzz", ".", "--runs", "1", "--junit", "junit.xml"}, 1, {"</script>${API_TOKEN}"});
+  expect({"report", "campaign.db", "-o", "report.html"}, 0);
+  expect({"test", "--seed", "1", "--no-faults", "--save-trace", "findings/trace.json"}, 1);
+  expect({"view", "findings/trace.json", "-o", "page.html"}, 0);
+  std::string all =
+      ended.out + ended.err + read("junit.xml") + read("report.html") + read("page.html");
+  for (const auto& file : std::filesystem::recursive_directory_iterator(folder_.file("findings"))) {
+    all += file.is_regular_file() ? input::read_text_file(file.path(), 1 << 26) : "";
+  }
+  EXPECT_FALSE(has(all, "4f9a2c71d8"));
+  EXPECT_FALSE(has(all, "\x1b"));
+  EXPECT_FALSE(has(read("junit.xml"), "</script>"));
+  EXPECT_FALSE(has(read("report.html") + read("page.html"), "</script>$"));
+}
+
+TEST_F(RowChecks, InitProposesTheTablesOfTheSchema) {
+  add("shop", "sleep 1");
+  folder_.write("schema.sql",
+                "\xEF\xBB\xBF"
+                "CREATE TABLE IF NOT EXISTS public.\"orders\" (id int);\r\n"
+                "create table passes (o int REFERENCES orders); CREATE TABLE users (id int);\r\n"
+                "CREATE TABLE order_history (id int); -- CREATE TABLE stock (id int)");
+  expect({"init"}, 0, {"proposes to compare orders, passes with"});
+  EXPECT_TRUE(has(read("compose.drawproof.yaml"), "tables: [orders, passes]"));
+}
+
+class DoublePayments : public ComposeCommand {
+ protected:
+  // `pay`: Python that may call charge(key, metadata).
+  void set_up(const std::string& pay, const std::string& buyers) {
+    top_ = "x-drawproof: {faults: [reset]}\n";
+    folder_.write("shop.py", kSmallShopHead + std::string(R"py(def charge(key, metadata):
+    body = "amount=500&currency=eur&confirm=true&payment_method=pm_card_visa" + metadata
+    while True:
+        try:
+            with socket.create_connection((b"bank", 12111), 9) as bank:
+                bank.sendall(f"POST /v1/payment_intents HTTP/1.1\r\nHost: bank\r\nAuthorization: Bearer sk_test_1\r\nIdempotency-Key: {key}\r\nContent-Length: {len(body)}\r\n\r\n{body}".encode())
+                if bank.recv(9999).startswith(b"HTTP/1.1 200"): return
+        except OSError: pass
+        time.sleep(1)
+def pay(name): )py") + pay + kSmallShopTail);
+    folder_.write("buyers.py", kSmallClient + buyers);
+    services_ = "  bank: {x-drawproof: {builtin: bank}}\n";
+    add("shop", "exec python3 -S /app/shop.py");
+    client("buyers", "exec python3 -S /app/buyers.py");
+    folder_.write("plan.json", R"({"version": 1, "faults": [{"kind": "call_error", "at_ms": 1000,
+        "for_ms": 100, "hosts": ["buyers"], "effect": "lose", "at_call": {"callers": ["buyers"],
+        "callees": ["shop"], "operation": "POST /pay/ann", "moment": "answer"}}]})");
+  }
+
+  void expect_after_lost_answer(int code, const std::vector<std::string>& texts) {
+    expect({"test", "--seed", "1", "--plan", "plan.json"}, code, texts);
+  }
+};
+
+TEST_F(DoublePayments, ARepeatedRequestFailsWhateverItsMetadata) {
+  for (const char* const metadata :
+       {"''", "'&metadata[cart_id]=7'", "'&metadata[order]=' + os.urandom(4).hex()"}) {
+    set_up(std::string("charge(os.urandom(8).hex(), ") + metadata + ")", "apart('/pay/ann')");
+    expect_after_lost_answer(1, {"nobody pays twice", "Paid twice: 5.00 eur", "POST /pay/ann"});
+  }
+}
+
+TEST_F(DoublePayments, TwoClientsWhoPayTheSameHold) {
+  set_up("charge(name, '&metadata[event]=1')", "apart('/pay/ann', '/pay/bob')");
+  expect_after_lost_answer(0, {"Faults         1", "HOLDS"});
+}
+
+// The first one gives up, so the equal request of the second looks like its retry.
+TEST_F(DoublePayments, AnEqualRequestThatTheRunWithoutFaultsHasTooHolds) {
+  set_up("charge(os.urandom(8).hex(), '&metadata[event]=1')", R"py(for _ in range(2):
+    time.sleep(1.2)
+    with socket.create_connection((b"shop", 80), 20) as peer:
+        peer.sendall(b"POST /pay/ann HTTP/1.1\r\nContent-Length: 0\r\n\r\n")
+        try: peer.recv(999)
+        except OSError: pass
+)py");
+  expect_after_lost_answer(0, {"Faults         1", "HOLDS"});
+}
+
+}  // namespace
+}  // namespace compose_command_test

@@ -1,0 +1,3 @@
+# Leaves the bank as the only judge.
+services:
+  audit: !reset null

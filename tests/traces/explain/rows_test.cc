@@ -1,0 +1,127 @@
+// Explanations by rows, of runs that are written call by call.
+#include <gtest/gtest.h>
+
+#include "tests/traces/explain/paper_run.h"
+#include "traces/explain/row_comparison.h"
+
+namespace run_diff_test {
+namespace {
+
+// A run in which each statement that changes a row says how.
+class RunWithRows : public PaperRun {
+ public:
+  void write(const std::string& statement, const std::string& answer, std::size_t table,
+             rows::Row before, rows::Row after) {
+    change(statement, answer);
+    writes_.emplace_back(statement, rows::Change{.table = table,
+                                                 .before = std::move(before),
+                                                 .after = std::move(after),
+                                                 .connection = 1});
+  }
+
+  // Of the first call with each statement.
+  rows::History history(const run_diff::RunWithCalls& run) const {
+    rows::History history{.start = {{.name = "orders",
+                                     .columns = {{.name = "id"}, {.name = "state"}},
+                                     .key = {0},
+                                     .rows = {{"7", "new"}}},
+                                    {.name = "seen", .columns = {{.name = "id"}}, .key = {0}}},
+                          .machines = {"db", "db"},
+                          .changes = {},
+                          .end = {}};
+    for (auto [statement, change] : writes_) {
+      change.at_us =
+          std::ranges::find(run.calls, statement, &story::CallRow::request)->committed_us;
+      history.changes.push_back(change);
+    }
+    return history;
+  }
+
+ private:
+  std::vector<std::pair<std::string, rows::Change>> writes_;
+};
+
+class ByRows : public testing::Test {
+ protected:
+  static constexpr const char* kMark =
+      "INSERT INTO seen VALUES ('evt_91c4') ON CONFLICT DO NOTHING";
+  static constexpr const char* kPay = "UPDATE orders SET state = 'paid' WHERE id = 7";
+
+  static void mark(RunWithRows& run) { run.write(kMark, "INSERT 0 1", 1, {}, {"evt_91c4"}); }
+  static void pay(RunWithRows& run) { run.write(kPay, "UPDATE 1", 0, {"7", "new"}, {"7", "paid"}); }
+
+  // The check prints only a sum.
+  run_diff::Timeline timeline() {
+    const run_diff::RunWithCalls failing = failing_.finish();
+    const run_diff::RunWithCalls passing = passing_.finish();
+    const run_diff::Histories histories{.failing = failing_.history(failing),
+                                        .passing = passing_.history(passing)};
+    story::Violation violation;
+    violation.at_us = std::max(failing.story.end_us, passing.story.end_us);
+    violation.what = "it is off by 1";
+    return timeline_of(failing, violation, passing, 25, &histories);
+  }
+
+  static Texts lines_of(const run_diff::Timeline& timeline) {
+    Texts found;
+    for (const run_diff::Timeline::Row& row : timeline.rows) {
+      found.push_back(sign_of(row.mark) + words_of(row));
+    }
+    return found;
+  }
+
+  RunWithRows failing_;
+  RunWithRows passing_;
+};
+
+TEST_F(ByRows, ARetryThatItsFirstTryHasBlockedIsShownWithTheMissingWrite) {
+  const auto begin = [](RunWithRows& run) {
+    for (char table = 'a'; table <= 'z'; ++table) {
+      run.change(std::string("UPDATE orders_") + table + " SET n = 1 WHERE id = 'ann1'");
+    }
+    mark(run);
+  };
+  passing_.request("/events/evt_91c4", [&] {
+    begin(passing_);
+    pay(passing_);
+  });
+  failing_.request(
+      "/events/evt_91c4", [&] { begin(failing_); },
+      "HTTP/1.1 503 Busy\r\nContent-Length: 0\r\n\r\n");
+  failing_.request("/events/evt_91c4", [&] { failing_.change(kMark, "INSERT 0 0"); });
+  const run_diff::Timeline found = timeline();
+  EXPECT_EQ(found.wrong_rows, Texts{"orders 7: state is new instead of paid"});
+  for (const std::string& line :
+       {" " + std::string(kMark) + " → INSERT 0 1", "+" + std::string(kMark) + " → INSERT 0 0",
+        "-" + std::string(kPay)}) {
+    EXPECT_EQ(std::ranges::count(lines_of(found), line), 1) << line;
+  }
+}
+
+TEST_F(ByRows, AChangeThatATriggerHasMadeStandsAtItsStatement) {
+  for (RunWithRows* const run : {&passing_, &failing_}) {
+    run->request("/pay", [&] { pay(*run); });
+  }
+  failing_.request("/tidy",
+                   [&] { failing_.write("DELETE FROM carts", "DELETE 1", 0, {"7", "paid"}, {}); });
+  EXPECT_EQ(lines_of(timeline()).back(), "+DELETE FROM carts (with it, orders 7 is deleted)");
+}
+
+TEST_F(ByRows, AWriteOfOnlyOneRunIsNamedEvenWithoutRoom) {
+  constexpr int kWrites = 40;
+  for (int i = 0; i < kWrites; ++i) {
+    const std::string id = std::to_string(i);
+    failing_.request("/see/" + id, [&] {
+      failing_.write("INSERT INTO seen VALUES (" + id + ")", "INSERT 0 1", 1, {}, {id});
+    });
+  }
+  const run_diff::Timeline found = timeline();
+  const auto shown = std::ranges::count_if(
+      lines_of(found), [](const std::string& it) { return it.starts_with("+INSERT"); });
+  EXPECT_LE(found.rows.size(), 25U);
+  EXPECT_EQ(found.other_writes,
+            "Also only in the failing run: INSERT seen ×" + std::to_string(kWrites - shown) + ".");
+}
+
+}  // namespace
+}  // namespace run_diff_test

@@ -1,0 +1,160 @@
+#include <gtest/gtest.h>
+
+#include "traces/rows/catalog.h"
+#include "traces/rows/difference.h"
+#include "traces/rows/history.h"
+#include "traces/rows/passwords.h"
+#include "traces/rows/sqlite.h"
+#include "traces/rows/subject.h"
+
+namespace rows {
+namespace {
+
+using Rows = std::vector<Row>;
+
+// Each item refers to an order with a foreign key, and each mail only by its column's name.
+Tables shop(Rows orders, Rows items = {}, Rows mails = {}, const char* free = "5") {
+  const Column id{.name = "id", .is_generated = true};
+  const Column order{.name = "parent", .referenced_table = "orders", .referenced_column = "id"};
+  return {{.name = "orders",
+           .columns = {id, {.name = "who"}, {.name = "at", .is_time = true}, {.name = "note"}},
+           .key = {0},
+           .rows = std::move(orders)},
+          {.name = "items", .columns = {id, order}, .key = {0}, .rows = std::move(items)},
+          {.name = "mails", .columns = {{.name = "order_id"}}, .rows = std::move(mails)},
+          {.name = "stock", .columns = {id, {.name = "order"}}, .key = {0}, .rows = {{"1", free}}}};
+}
+
+Row order_of(const char* id, const char* who, Value note = {}) {
+  return {id, who, std::string("2026-01-01 00:00:0") + id, std::move(note)};
+}
+
+std::string unchanged(const std::string& text) { return text; }
+
+TEST(Tokens, TimesAndTokensAreMaskedButNotAmountsOrNames) {
+  EXPECT_EQ(without_tokens(R"({"id": "pi_3c293f8744cdb2", "at": 1767225603.25, "sum": 4500})"),
+            R"({"id": "*", "at": *, "sum": 4500})");
+  EXPECT_EQ(without_tokens("2026-01-01T00:00:03.950Z ann7"), "* ann7");
+  for (const char* const kept :
+       {"12.1750000000", "4000000000", "partially_refunded", "SKU-RED-1"}) {
+    EXPECT_EQ(without_tokens(kept), kept);
+  }
+}
+
+TEST(Renamed, RowsAreEqualWhateverTheirIdsAndTimes) {
+  const Renaming renaming(shop({}));
+  const Tables one = shop({order_of("1", "ann"), order_of("2", "bob")}, {{"1", "1"}}, {{"2"}});
+  const Tables other = shop({order_of("3", "bob"), order_of("5", "ann")}, {{"9", "5"}}, {{"3"}});
+  EXPECT_EQ(distance(renaming, one, other), 0U);
+}
+
+TEST(Renamed, AReferenceToAnotherRowDiffers) {
+  const Renaming renaming(shop({}));
+  const Rows orders{order_of("1", "ann"), order_of("2", "bob")};
+  EXPECT_GT(distance(renaming, shop(orders, {{"1", "1"}}), shop(orders, {{"1", "2"}})), 0U);
+  EXPECT_GT(distance(renaming, shop(orders, {}, {{"1"}}), shop(orders, {}, {{"2"}})), 0U);
+}
+
+TEST(Renamed, AnAmountWithTheNameOfATableIsNoReference) {
+  EXPECT_GT(distance(Renaming(shop({})), shop({}, {}, {}, "97"), shop({}, {}, {}, "98")), 0U);
+}
+
+TEST(Renamed, AShortCodeIsLearnedFromAnotherSeedAndReported) {
+  Renaming renaming(shop({}));
+  const auto with_code = [](const char* code) { return shop({order_of("1", "ann", code)}); };
+  EXPECT_GT(distance(renaming, with_code("K7XQ2M"), with_code("B4ZT9A")), 0U);
+  renaming.learn_from(with_code("B4ZT9A"), with_code("W1PP3C"));
+  EXPECT_EQ(distance(renaming, with_code("K7XQ2M"), with_code("B4ZT9A")), 0U);
+  EXPECT_EQ(renaming.doubtful_in(with_code("K7XQ2M")), (std::set<ColumnName>{{"orders", "note"}}));
+}
+
+TEST(Anomalies, TwoWinnersAreOneAlthoughEachWinsInSomeRun) {
+  const std::vector<Anomaly> found =
+      anomalies(Renaming(shop({})), shop({order_of("1", "ann"), order_of("2", "bob")}),
+                {shop({order_of("1", "ann")}), shop({order_of("1", "bob")})});
+  ASSERT_EQ(found.size(), 1U);
+  EXPECT_EQ(found.front().kind, Anomaly::Kind::other_count);
+}
+
+TEST(Anomalies, ANumberCountsOnlyOutsideThoseOfTheOthers) {
+  const Renaming renaming(shop({}));
+  const std::vector others{shop({}, {}, {}, "2"), shop({}, {}, {}, "4")};
+  EXPECT_TRUE(anomalies(renaming, shop({}, {}, {}, "3"), others).empty());
+  EXPECT_EQ(anomalies(renaming, shop({}, {}, {}, "1"), others).at(0).kind,
+            Anomaly::Kind::other_value);
+}
+
+TEST(Anomalies, AColumnCountsUnlessTheOrderDecidesWhetherItIsNull) {
+  const Renaming renaming(shop({}));
+  const auto with_notes = [](const Value& first, const Value& second) {
+    return shop({order_of("1", "ann", first), order_of("2", "bob", second)});
+  };
+  const Tables own = with_notes({}, "card");
+  EXPECT_FALSE(anomalies(renaming, own, {with_notes({}, {})}).empty());
+  EXPECT_TRUE(anomalies(renaming, own, {with_notes({}, {}), with_notes("card", {})}).empty());
+}
+
+TEST(Histories, EachReadingGivesItsChanges) {
+  History history;
+  history.add("db", shop({order_of("1", "ann")}), 0, 0);
+  history.add("db", shop({order_of("2", "bob")}, {}, {}, "4"), 7, 9);
+  const History read = history_from(to_json(history));
+  ASSERT_EQ(read.changes.size(), 3U);
+  EXPECT_EQ(read.changes[0].after, order_of("2", "bob"));
+  EXPECT_EQ(read.changes[1].before, order_of("1", "ann"));
+  EXPECT_TRUE(read.changes[1].after.empty());
+  EXPECT_EQ(read.changes[2].after, (Row{"1", "4"}));
+  EXPECT_EQ(read.start, shop({order_of("1", "ann")}));
+}
+
+TEST(Catalogs, AWriteMayChangeWhatRefersToItsTableAndAnyView) {
+  Tables catalog = shop({});
+  EXPECT_TRUE(may_change(catalog, {"orders"}, {"items"}));
+  EXPECT_TRUE(may_change(catalog, {"items"}, {"a_view"}));
+  EXPECT_FALSE(may_change(catalog, {"items"}, {"orders", "stock"}));
+  catalog[1].has_trigger = true;
+  EXPECT_TRUE(may_change(catalog, {"items"}, {"stock"}));
+}
+
+TEST(Catalogs, ATablePastTheLimitSaysSo) {
+  Table table{.name = "big", .columns = {{.name = "id"}}};
+  for (std::size_t i = 0; i <= kRowsLimit; ++i) {
+    table.rows.push_back({std::to_string(i)});
+  }
+  const std::unique_ptr<Database> database = sqlite_of(table, "id INTEGER PRIMARY KEY");
+  Table read = read_catalog(*database).at(0);
+  EXPECT_TRUE(read.columns.at(0).is_generated);
+  read_rows(*database, read);
+  EXPECT_TRUE(read.is_too_large);
+  EXPECT_TRUE(read.rows.empty());
+}
+
+TEST(SqliteQueries, HaveTheSimulatedTimeAndCannotWrite) {
+  const auto database = sqlite_of({.name = "t", .columns = {{.name = "a"}}}, "a");
+  set_sqlite_time(std::chrono::hours(24));
+  EXPECT_EQ(database->query("SELECT date('now'), x'00ff'").rows, (Rows{{"1970-01-02", "\\x00ff"}}));
+  EXPECT_THROW(database->query("WITH a AS (SELECT 1) DELETE FROM t"), QueryError);
+}
+
+TEST(RowWords, ThePartThatDiffersIsNeverCut) {
+  const std::string same(200, 'x');
+  const std::string differing(100, 'b');
+  const auto [one, other] = differing_words(same + "a" + same, same + differing + same, unchanged);
+  EXPECT_NE(one.find("xax"), std::string::npos);
+  EXPECT_NE(other.find("x" + differing + "x"), std::string::npos);
+  EXPECT_LT(one.size(), 50U);
+}
+
+TEST(Subjects, AnythingButTheirOwnJsonIsEmpty) {
+  Subject subject{.tables = {"orders"}};
+  subject.add("orders", shop({}).front(), order_of("1", "ann"), unchanged);
+  EXPECT_EQ(subject_from(to_json(subject)).rows.at(0).values.size(), 2U);
+  EXPECT_TRUE(subject_from(faults::Json{{"tables", 3}}).tables.empty());
+}
+
+TEST(Passwords, AMalformedChallengeIsRefused) {
+  EXPECT_THROW(scram_final_message("pencil", "r=abc,i=4096"), Unreadable);
+}
+
+}  // namespace
+}  // namespace rows
