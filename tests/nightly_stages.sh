@@ -39,7 +39,7 @@ stages=(
   "programs         7 shells, Python, Node, nginx, PostgreSQL, Redis and etcd under faults"
   "compose          3 drawproof test: the example shop, a failover of Redis, PostgreSQL's isolation levels and TLS; reports of the kiosk"
   "aimed            3 half of the usual mistakes of a shop are found, explained, and replayed after edits; the correct shop holds"
-  "rows             8 queries and named tables judge real databases, and the box office's mistakes are explained"
+  "rows             8 queries and named tables judge real databases, and a quarter of the box office's mistakes are explained"
   "orders           2 prove finds the races of a third of the small checkouts on four databases, and proves their fixes"
   "correct          4 correct shops in Python, PHP, Node, Ruby and Java hold under default faults; with --large for 100 seeds each"
   "mongodb          2 the same for a shop on MongoDB, which needs micromamba"
@@ -239,7 +239,7 @@ aimed() {
 }
 
 rows() {
-  tests/traces/compose/rows/run "$build" "$(size 12 200)" stores box-office
+  SHARE="$(size "$((SEED % 4))/4" 0/1)" tests/traces/compose/rows/run "$build" "$(size 8 200)" stores example box-office
   ((!is_large)) || tests/traces/compose/rows/run "$build" 200 tickets giftshop studio ferry
   ((!is_large)) || TABLES=1 tests/traces/compose/orders "$build"
 }

@@ -217,6 +217,21 @@ std::size_t distance(const Renaming& renaming, const Tables& a, const Tables& b)
   return differing.size();
 }
 
+bool have_same_columns(const Renaming& renaming, const Tables& a, const Tables& b,
+                       bool only_numbers) {
+  const auto columns_of = [&](const Table& table) {
+    std::vector<std::multiset<Value>> columns(table.columns.size());
+    for (const Row& row : table.rows) {
+      const Row masked = renaming.masked(table, row);
+      for (std::size_t i = 0; i < masked.size(); ++i) {
+        columns[i].insert(!only_numbers || number_in(masked[i]) ? masked[i] : Value());
+      }
+    }
+    return columns;
+  };
+  return std::ranges::equal(a, b, {}, columns_of, columns_of);
+}
+
 std::vector<Anomaly> anomalies(const Renaming& renaming, Tables own, std::vector<Tables> others) {
   std::vector<Anomaly> found;
   for (std::size_t i = 0; i < own.size() && !others.empty(); ++i) {

@@ -13,6 +13,11 @@ namespace rows {
 // have the same tables, in the same order.
 std::size_t distance(const Renaming& renaming, const Tables& a, const Tables& b);
 
+// Whether each table has as many rows in both, and each column the same values, in whichever rows.
+// `only_numbers`: other values do not count.
+bool have_same_columns(const Renaming& renaming, const Tables& a, const Tables& b,
+                       bool only_numbers);
+
 // Something in which a run differs from each of the others.
 struct Anomaly {
   enum class Kind : std::uint8_t { other_value, other_count, extra_row, missing_row };

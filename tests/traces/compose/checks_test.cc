@@ -50,8 +50,9 @@ sql("CREATE TABLE IF NOT EXISTS stock AS SELECT 1 AS free; CREATE TABLE IF NOT E
 TEST_F(RowChecks, AQueryThatReturnsRowsFailsAndItsRowsAreExplained) {
   set_up(kNoNegativeStock, kChecksThenActs);
   expect({"test", "--seeds", "1..1"}, 1,
-         {"Does not hold: no oversell", "free = -1", "The rows that it concerns", "POST /buy/ann",
-          "stock: free 1 → 0", "POST /buy/bob", "stock: free 0 → -1"});
+         {"Does not hold: no oversell", "free = -1", "The rows that it concerns",
+          "A buyers → shop  POST /buy/ann", "B buyers → shop  POST /buy/bob",
+          "A   commit  stock: free 1 → 0", "B   commit  stock: free 0 → -1"});
   set_up(kNoNegativeStock, kInOneTransaction);
   expect_calm(0, {"1 query", "HOLDS"});
 }
@@ -123,6 +124,31 @@ TEST_F(RowChecks, NamedTablesFindARaceAndSpareItsFix) {
   expect_calm(1, {"the rows are those of a serial run", "orders has 2 rows"});
   set_up("tables: [stock, orders]", kInOneTransaction);
   expect({"test", "--seeds", "1..1", "--aim", "12"}, 0, {"2 tables against serial runs", "HOLDS"});
+}
+
+// Each table is as in some serial run: the total as if Ann came first, the items as if Bob did.
+TEST_F(RowChecks, AMixtureOfAllSerialRunsFails) {
+  set_up("tables: [totals, items]",
+         R"py(sql("CREATE TABLE totals (sum INT); CREATE TABLE items (price INT)")
+def buy(name):
+    if name == "bob": return sql("UPDATE stock SET free = 5")
+    total = sql("SELECT free FROM stock")[0][0]
+    time.sleep(2)
+    sql(f"BEGIN IMMEDIATE; INSERT INTO totals VALUES ({total}); INSERT INTO items SELECT free FROM stock; COMMIT")
+)py");
+  expect_calm(1, {"the rows are those of a serial run", "that the closest serial run lacks"});
+}
+
+TEST_F(RowChecks, TwoBuyersMayEachWinAnotherRace) {
+  set_up(
+      "tables: [seats, vouchers]",
+      R"py(sql("CREATE TABLE seats (n INT UNIQUE, who TEXT); CREATE TABLE vouchers (n INT UNIQUE, who TEXT)")
+def buy(name):
+    sql(f"INSERT OR IGNORE INTO seats VALUES (1, '{name}')")
+    time.sleep(2 if name == "ann" else 0)
+    sql(f"INSERT OR IGNORE INTO vouchers VALUES (1, '{name}')")
+)py");
+  expect_calm(0, {"HOLDS", "nothing that shows them to be wrong"});
 }
 
 TEST_F(RowChecks, ARowHasNoSecretAndStaysText) {

@@ -35,9 +35,7 @@ bool is_token_piece(const std::string& piece) {
 }  // namespace
 
 void RequestNamer::follow(std::size_t request, std::size_t number) {
-  if (!calls_[request].request.writes.empty()) {
-    unanswered_[request] = number;
-  }
+  unanswered_[request] = number;
 }
 
 RequestName RequestNamer::name_of(std::size_t request) {
@@ -48,8 +46,9 @@ RequestName RequestNamer::name_of(std::size_t request) {
       return false;
     }
     for (const std::string& piece : pieces_of(earlier.answer->body)) {
-      if (is_number_piece(piece) || is_token_piece(piece)) {
-        sources_[piece].insert(it);
+      const bool is_page = earlier.request.writes.empty();
+      if (is_number_piece(piece) || (!is_page && is_token_piece(piece))) {
+        (is_page ? pages_ : sources_)[piece].insert(it);
       }
     }
     return true;
@@ -60,6 +59,8 @@ RequestName RequestNamer::name_of(std::size_t request) {
                    .operation = call.request.operation,
                    .exact = simnet::hash_bytes(rows::without_tokens(text))};
   std::string renamed;
+  std::string without_numbers;
+  Sources pages;
   Sources of_tokens;
   Sources of_numbers;
   for (const std::string& piece : pieces_of(text)) {
@@ -68,7 +69,16 @@ RequestName RequestNamer::name_of(std::size_t request) {
       (is_number_piece(piece) ? of_numbers : of_tokens)
           .insert(known->second.begin(), known->second.end());
     }
+    if (const auto read = pages_.find(piece); read != pages_.end()) {
+      pages.insert(read->second.begin(), read->second.end());
+    }
     renamed += known == sources_.end() ? piece : rows::kMasked;
+    without_numbers += known == sources_.end() && !pages_.contains(piece) ? piece : rows::kMasked;
+  }
+  constexpr std::size_t kMostPages = 4;
+  name.without_numbers = simnet::hash_bytes(rows::without_tokens(without_numbers));
+  for (auto it = pages.rbegin(); it != pages.rend() && name.pages.size() < kMostPages; ++it) {
+    name.pages.push_back(it->second);
   }
   name.renamed = simnet::hash_bytes(rows::without_tokens(renamed));
   for (const auto& [index, number] : of_tokens.empty() ? of_numbers : of_tokens) {

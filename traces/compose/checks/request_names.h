@@ -18,6 +18,10 @@ struct RequestName {
   std::uint64_t renamed = 0;  // also without the numbers that earlier answers have had
   // The requests whose answers have had its tokens, or else its numbers. The latest comes last.
   std::vector<std::size_t> sources = {};
+  // An id may also come from a page that was only read. Pages have many numbers that are no ids, so
+  // this is weaker evidence.
+  std::uint64_t without_numbers = 0;    // as `renamed`, and without the numbers of pages
+  std::vector<std::size_t> pages = {};  // the latest few whose answers have had its numbers
 };
 
 class RequestNamer {
@@ -27,7 +31,7 @@ class RequestNamer {
 
   // REQUIRES: the requests come in their order.
   RequestName name_of(std::size_t request);
-  // The answer of this request is a source from now on, under this number.
+  // The answer of this request is a source or a page from now on, under this number.
   void follow(std::size_t request, std::size_t number);
 
  private:
@@ -36,6 +40,7 @@ class RequestNamer {
   const std::vector<calls::Call>& calls_;
   Sources unanswered_;
   std::map<std::string, Sources> sources_;  // by token or number
+  std::map<std::string, Sources> pages_;    // by number
 };
 
 }  // namespace compose

@@ -185,7 +185,7 @@ void RowJudge::judge_tables(const rows::Tables& tables, const SerialVerdict& ver
       }
     }
     if (words.size() < kRowsOfSubject) {
-      words.push_back(words_of(anomaly, tables, clean));
+      words.push_back(words_of(anomaly, verdict.is_mixture, tables, clean));
     }
     if (!anomaly.row.empty() && subject.rows.size() < kRowsOfSubject) {
       subject.add(is_query ? "" : table.name, table, anomaly.row, clean);

@@ -4,7 +4,9 @@
 #include <array>
 #include <map>
 #include <numeric>
+#include <optional>
 #include <tuple>
+#include <utility>
 
 #include "traces/text.h"
 
@@ -16,8 +18,9 @@ using calls::kNone;
 
 auto sent_members(auto& it) {
   return std::tie(it.name.caller, it.name.operation, it.name.exact, it.name.renamed,
-                  it.name.sources, it.writes_after_answer, it.sent_us, it.ended_us, it.has_failed,
-                  it.status, it.original, it.has_written, it.takes_effect, it.effect_us);
+                  it.name.sources, it.name.without_numbers, it.name.pages, it.writes_after_answer,
+                  it.sent_us, it.ended_us, it.has_failed, it.status, it.original, it.has_written,
+                  it.takes_effect, it.effect_us);
 }
 
 void note_write(Scheduled& request, std::int64_t at_us) {
@@ -40,11 +43,18 @@ std::int64_t time_of_write(const calls::Call& call, const std::set<simnet::HostI
   return senders.contains(call.callee) ? call.answer_transfer.sent_us : kNever;
 }
 
+void note_job(Schedule& schedule, std::int64_t at_us) {
+  for (Scheduled& request : schedule) {
+    request.precedes_job = request.precedes_job || request.sent_us <= at_us;
+  }
+}
+
 // It belongs to the request that its machine has answered just before, if there is one.
 void note_late_write(const std::vector<calls::Call>& calls,
                      const std::map<std::size_t, std::size_t>& places, std::size_t write,
                      Schedule& schedule) {
   const std::int64_t sent_us = calls[write].request_transfer.sent_us;
+  note_job(schedule, sent_us);
   for (const auto& [index, place] : places) {
     const calls::Call& served = calls[index];
     const std::int64_t after_us = sent_us - served.answer_transfer.sent_us;
@@ -55,14 +65,56 @@ void note_late_write(const std::vector<calls::Call>& calls,
   }
 }
 
+// Not if it would wait long, because its client would then do something else.
+void put_after_seen_writes(const Schedule& schedule, Scheduled& refused) {
+  const std::int64_t answered_us = refused.effect_us;
+  for (const Scheduled& other : schedule) {
+    if (other.has_written && other.first_write_us <= answered_us &&
+        other.effect_us < answered_us + kSlowRequest_us) {
+      refused.effect_us = std::max(refused.effect_us, other.effect_us + 1);
+    }
+  }
+}
+
+std::int64_t end_of(const Scheduled& it) { return std::max(it.ended_us, it.last_write_us); }
+
+// The requests that may write, in groups that do not overlap each other.
+std::vector<std::vector<std::size_t>> groups_of_writers(const Schedule& schedule) {
+  std::vector<std::vector<std::size_t>> groups;
+  std::int64_t until_us = 0;
+  for (std::size_t i = 0; i < schedule.size(); ++i) {
+    if (schedule[i].has_written || schedule[i].asks_for_write) {
+      if (groups.empty() || schedule[i].sent_us >= until_us) {
+        groups.emplace_back();
+      }
+      groups.back().push_back(i);
+      until_us = std::max(until_us, end_of(schedule[i]));
+    }
+  }
+  return groups;
+}
+
+// Null: a request would come before one that had ended when it was sent.
+std::optional<Schedule> in_order(Schedule schedule, const std::vector<std::size_t>& order) {
+  std::int64_t at_us = 0;
+  for (const std::size_t index : order) {
+    Scheduled& request = schedule[index];
+    if (at_us > end_of(request)) {
+      return std::nullopt;
+    }
+    request.effect_us = at_us = std::max(at_us + 1, request.sent_us);
+  }
+  return schedule;
+}
+
 // The requests for which it is worth trying other moments, the longest first.
 std::vector<std::size_t> doubtful_in(const Schedule& schedule) {
   std::vector<std::size_t> found;
-  const auto end_of = [](const Scheduled& it) { return std::max(it.ended_us, it.last_write_us); };
   for (std::size_t i = 0; i < schedule.size(); ++i) {
     const Scheduled& own = schedule[i];
     const bool overlaps = std::ranges::any_of(schedule, [&](const Scheduled& other) {
-      return &other != &own && other.has_written && other.sent_us < end_of(own) &&
+      const bool may_conflict = other.has_written || (own.has_written && other.asks_for_write);
+      return &other != &own && may_conflict && other.sent_us < end_of(own) &&
              own.sent_us < end_of(other);
     });
     if (own.has_failed || overlaps || end_of(own) - own.sent_us > kSlowRequest_us) {
@@ -112,7 +164,8 @@ Schedule schedule_of(const std::vector<calls::Call>& calls, const Deliveries& de
                           .has_failed = is_copy || has_failed(call, seen),
                           .status = seen.is_heard ? status_of(call) : 0,
                           .original = is_copy ? original->second : kNone,
-                          .effect_us = answered_us});
+                          .effect_us = answered_us,
+                          .asks_for_write = !call.request.only_reads()});
       namer.follow(i, places[i]);
     } else if (const auto parent = places.find(call.parent); parent != places.end()) {
       places[i] = parent->second;
@@ -124,14 +177,26 @@ Schedule schedule_of(const std::vector<calls::Call>& calls, const Deliveries& de
       note_late_write(calls, places, i, schedule);
     }
   }
-  for (Scheduled& request : schedule) {
-    for (const std::int64_t at_us : unattributed_us) {
+  for (const std::int64_t at_us : unattributed_us) {
+    bool is_of_request = false;
+    for (Scheduled& request : schedule) {
       if (request.sent_us <= at_us && at_us <= std::max(request.effect_us, request.ended_us)) {
         note_write(request, at_us);
+        is_of_request = true;
       }
     }
+    if (!is_of_request) {
+      note_job(schedule, at_us);
+    }
+  }
+  for (Scheduled& request : schedule) {
     request.effect_us = request.has_written ? request.last_write_us : request.effect_us;
     request.takes_effect = !request.has_failed || request.has_written;
+  }
+  for (Scheduled& request : schedule) {
+    if (request.asks_for_write && !request.has_written) {
+      put_after_seen_writes(schedule, request);
+    }
   }
   return schedule;
 }
@@ -178,6 +243,31 @@ std::vector<Schedule> single_variations(const Schedule& schedule) {
     }
     Scheduled& own = all.emplace_back(schedule)[index];
     own.effect_us = own.has_written ? own.last_write_us : own.effect_us;
+  }
+  return all;
+}
+
+std::vector<Schedule> all_orders(const Schedule& schedule, std::size_t most) {
+  if (std::ranges::any_of(schedule, &Scheduled::has_failed) ||
+      std::ranges::any_of(schedule, &Scheduled::precedes_job)) {
+    return {};
+  }
+  std::vector<Schedule> all{schedule};
+  for (std::vector<std::size_t>& group : groups_of_writers(schedule)) {
+    if (group.size() > most) {
+      return {};
+    }
+    const std::vector<Schedule> before = std::exchange(all, {});
+    for (bool has_next = true; has_next; has_next = std::ranges::next_permutation(group).found) {
+      for (const Schedule& known : before) {
+        if (std::optional<Schedule> ordered = group.size() == 1 ? known : in_order(known, group)) {
+          all.push_back(std::move(*ordered));
+        }
+      }
+      if (all.size() > most) {
+        return {};
+      }
+    }
   }
   return all;
 }

@@ -33,14 +33,17 @@ struct Scheduled {
   bool takes_effect = true;
   std::int64_t effect_us = 0;
 
-  // The other moments at which it could take effect. They are not sent to the serial run.
+  // These only serve to find other moments for it. They are not sent to the serial run.
+  bool asks_for_write = false;  // by its method
+  bool precedes_job = false;    // a write that belongs to no request comes after it was sent
   std::int64_t first_write_us = 0;
   std::int64_t last_write_us = 0;
 };
 
 using Schedule = std::vector<Scheduled>;  // in the order in which they were sent
 
-// Each request takes effect at its last write, and a failed one only if it has written.
+// Each request takes effect at its last write, and a failed one only if it has written. One that
+// was refused comes after those whose first write it may have seen.
 // `senders`: the clients and banks. `unattributed_us`: the times of the commits of SQLite.
 Schedule schedule_of(const std::vector<calls::Call>& calls, const Deliveries& deliveries,
                      const std::set<simnet::HostId>& senders,
@@ -51,6 +54,9 @@ Schedule schedule_of(const std::vector<calls::Call>& calls, const Deliveries& de
 // overlapped.
 std::vector<Schedule> general_variations(const Schedule& schedule);
 std::vector<Schedule> single_variations(const Schedule& schedule);
+// A schedule for each order of the requests that have overlapped. Empty if there are more than
+// `most`, or if the order is not all that could vary: a request has failed, or a job has written.
+std::vector<Schedule> all_orders(const Schedule& schedule, std::size_t most);
 // Equal for schedules that differ only by milliseconds.
 std::string outline_of(const Schedule& schedule);
 

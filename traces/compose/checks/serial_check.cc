@@ -1,6 +1,7 @@
 #include "traces/compose/checks/serial_check.h"
 
 #include <algorithm>
+#include <map>
 #include <utility>
 
 #include "traces/compose/checks/bank_records.h"
@@ -14,6 +15,7 @@ namespace compose {
 namespace {
 
 constexpr std::size_t kMostSerialRuns = 16;  // that follow the judged run
+constexpr std::size_t kMostOrders = 6;
 
 // The balances are rows from the start, so that a sum between two others is no anomaly.
 void add_missing_balances(const std::vector<rows::Tables*>& all, rows::Tables& start) {
@@ -61,7 +63,7 @@ class SerialSearch {
     }
     const bool is_serial = distance_to(samples_.front()) == 0 || search(schedule);
     return is_serial ? SerialVerdict{.kind = SerialVerdict::Kind::serial, .ignored = ignored_}
-                     : conclusion();
+                     : conclusion(schedule);
   }
 
  private:
@@ -104,7 +106,7 @@ class SerialSearch {
   // Returns whether the schedule is the best so far.
   bool try_schedule(const Schedule& schedule) {
     if (least_distance_ == 0 || tried_.size() == kMostSerialRuns ||
-        !tried_.insert(outline_of(schedule)).second) {
+        !tried_.try_emplace(outline_of(schedule), false).second) {
       return false;
     }
     traces::Trace recipe = without_faults(facilities_.recipe);
@@ -120,6 +122,7 @@ class SerialSearch {
       return false;
     }
     were_faithful_.push_back(answer->at(kAnswerIsFaithful).get<bool>());
+    tried_[outline_of(schedule)] = were_faithful_.back();
     const std::size_t found =
         distance_to(samples_.emplace_back(rows::tables_from(answer->at(kAnswerTables))));
     return std::exchange(least_distance_, std::min(least_distance_, found)) > found;
@@ -143,10 +146,29 @@ class SerialSearch {
         }
       }
     }
+    for (const Schedule& ordered : all_orders(schedule, kMostOrders)) {
+      try_schedule(ordered);
+    }
     return least_distance_ == 0;
   }
 
-  SerialVerdict conclusion() {
+  // Requests of several transactions may each win another race, such as those for a seat and for a
+  // voucher. That moves values between rows, and changes who has what, but no number.
+  bool is_wrong_mixture(const rows::Renaming& renaming, const Schedule& schedule) const {
+    const std::vector<Schedule> orders = all_orders(schedule, kMostOrders);
+    const auto was_carried_out = [this](const Schedule& it) {
+      const auto found = tried_.find(outline_of(it));
+      return found != tried_.end() && found->second;
+    };
+    const bool has_several_commits = std::ranges::any_of(
+        schedule, [](const Scheduled& it) { return it.first_write_us != it.last_write_us; });
+    return orders.size() > 1 && std::ranges::all_of(orders, was_carried_out) &&
+           std::ranges::none_of(samples_, [&](const rows::Tables& it) {
+             return rows::have_same_columns(renaming, own_, it, has_several_commits);
+           });
+  }
+
+  SerialVerdict conclusion(const Schedule& schedule) {
     std::vector<rows::Tables*> all{&own_};
     for (rows::Tables& sample : samples_) {
       all.push_back(&sample);
@@ -155,8 +177,13 @@ class SerialSearch {
     add_missing_balances(all, start);
     const rows::Renaming renaming = renaming_for(start, samples_);
     SerialVerdict verdict{.anomalies = anomalies(renaming, own_, samples_),
-                          .serial_runs = samples_.size(),
                           .ignored = renaming.doubtful_in(own_)};
+    if (verdict.anomalies.empty() && is_wrong_mixture(renaming, schedule)) {
+      const auto closest = std::ranges::min_element(
+          samples_, {}, [&](const rows::Tables& it) { return distance(renaming, own_, it); });
+      verdict.anomalies = anomalies(renaming, own_, {*closest});
+      verdict.is_mixture = true;
+    }
     // A schedule that could not be carried out might have had the same rows. Some never can,
     // because they ask for what a client would not do.
     const bool has_followed_the_run =
@@ -175,7 +202,7 @@ class SerialSearch {
   rows::Tables start_;
   rows::Tables other_seed_;
   std::vector<rows::Tables> samples_;
-  std::set<std::string> tried_;  // outlines
+  std::map<std::string, bool> tried_;  // by outline: whether the run was faithful
   std::set<rows::ColumnName> ignored_;
   std::size_t least_distance_ = SIZE_MAX;
   bool has_late_writes_ = false;
@@ -202,7 +229,7 @@ SerialVerdict judge_serially(const Project& project, const trial::Facilities& fa
   return SerialSearch(project, facilities, own, read_at_us).judge(schedule);
 }
 
-std::string words_of(const rows::Anomaly& anomaly, const rows::Tables& own,
+std::string words_of(const rows::Anomaly& anomaly, bool is_mixture, const rows::Tables& own,
                      const std::function<std::string(const std::string&)>& clean) {
   using enum rows::Anomaly::Kind;
   const rows::Table& table = own[anomaly.table];
@@ -218,24 +245,27 @@ std::string words_of(const rows::Anomaly& anomaly, const rows::Tables& own,
   };
   Words others;
   std::ranges::transform(anomaly.others, std::back_inserter(others), words);
+  const std::string runs = is_mixture ? "the closest serial run" : "serial runs";
+  const std::string runs_have = runs + (is_mixture ? " has" : " have");
   if (anomaly.kind == other_count) {
-    return fmt::format("{} has {} row{}, and serial runs have {}", name, table.rows.size(),
-                       table.rows.size() == 1 ? "" : "s", fmt::join(others, " or "));
+    return fmt::format("{} has {} row{}, and {} {}", name, table.rows.size(),
+                       table.rows.size() == 1 ? "" : "s", runs_have, fmt::join(others, " or "));
+  }
+  if (is_balance) {
+    return fmt::format("the bank's charges less refunds are {} {}, and in {} {}",
+                       words(anomaly.row[anomaly.column]), anomaly.row.front().value_or(""), runs,
+                       fmt::join(others, " or "));
   }
   if (anomaly.kind == other_value) {
-    const std::string value = words(anomaly.row[anomaly.column]);
-    return is_balance
-               ? fmt::format("the bank's charges less refunds are {} {}, and in serial runs {}",
-                             value, anomaly.row.front().value_or(""), fmt::join(others, " or "))
-               : fmt::format("{} has {} = {}, and serial runs have {}",
-                             rows::name_of_row(table, anomaly.row, clean),
-                             clean(table.columns[anomaly.column].name), value,
-                             fmt::join(others, " or "));
+    return fmt::format("{} has {} = {}, and {} {}", rows::name_of_row(table, anomaly.row, clean),
+                       clean(table.columns[anomaly.column].name),
+                       words(anomaly.row[anomaly.column]), runs_have, fmt::join(others, " or "));
   }
-  return fmt::format(
-      fmt::runtime(anomaly.kind == extra_row ? "{} has a row that serial runs lack: {}"
-                                             : "{} lacks a row that all serial runs have: {}"),
-      name, rows::row_words(table, anomaly.row, clean));
+  const std::string row = rows::row_words(table, anomaly.row, clean);
+  return anomaly.kind == extra_row ? fmt::format("{} has a row that {} lack{}: {}", name, runs,
+                                                 is_mixture ? "s" : "", row)
+                                   : fmt::format("{} lacks a row that {}{}: {}", name,
+                                                 is_mixture ? "" : "all ", runs_have, row);
 }
 
 }  // namespace compose

@@ -4,6 +4,7 @@
 // Serial runs are expensive, so they are sampled. The first one has the requests in the order in
 // which they come without faults, and serves all runs of a seed. Further ones follow the run that
 // is judged. The rows are wrong only if they have something that no sample has (rows/difference.h).
+// A mixture of the samples is wrong only if every order of the requests has been tried.
 #pragma once
 
 #include <cstdint>
@@ -33,7 +34,7 @@ struct SerialVerdict {
 
   Kind kind = Kind::undecided;
   std::vector<rows::Anomaly> anomalies = {};
-  std::size_t serial_runs = 0;
+  bool is_mixture = false;  // the anomalies are then those against the closest serial run
   std::set<rows::ColumnName> ignored = {};  // as ids or tokens, beyond what the catalog says
 };
 
@@ -44,7 +45,7 @@ SerialVerdict judge_serially(const Project& project, const trial::Facilities& fa
                              std::int64_t read_at_us);
 
 // "orders has 7 rows, and serial runs have 6". `clean`: hides the secrets in a value.
-std::string words_of(const rows::Anomaly& anomaly, const rows::Tables& own,
+std::string words_of(const rows::Anomaly& anomaly, bool is_mixture, const rows::Tables& own,
                      const std::function<std::string(const std::string&)>& clean);
 
 // A recipe for a reference run: without faults, order and verdict.

@@ -64,7 +64,10 @@ std::size_t SerialGate::place_of(const RequestName& name) const {
     const bool has_same_latest = shares_source && known.sources.back() == name.sources.back();
     const std::tuple rank(has_same_latest, shares_source, is_exact, is_renamed,
                           -std::abs(schedule_[i].sent_us - now_us()));
-    if (fits && !is_of_another && (best == kNone || rank > best_rank)) {
+    const bool is_from_same_page =
+        known.without_numbers == name.without_numbers &&
+        std::ranges::find_first_of(known.pages, name.pages) != known.pages.end();
+    if (((fits && !is_of_another) || is_from_same_page) && (best == kNone || rank > best_rank)) {
       best = i;
       best_rank = rank;
     }
@@ -185,7 +188,8 @@ bool SerialGate::awaits_earlier_than(const Waiting& next) const {
   constexpr std::int64_t kForRead_us = 500'000;
   for (std::size_t i = 0; i < schedule_.size(); ++i) {
     const Scheduled& it = schedule_[i];
-    if (is_expected(i) && it.takes_effect && it.effect_us < next.effect_us &&
+    if (is_expected(i) && it.takes_effect &&
+        std::pair(it.effect_us, i) < std::pair(next.effect_us, next.place) &&
         now_us() < it.effect_us + (it.has_written ? kForWrite_us : kForRead_us)) {
       return true;
     }
@@ -243,7 +247,8 @@ void SerialGate::tick() {
     }
     return is_left;
   });
-  const auto next = std::ranges::min_element(waiting_, {}, &Waiting::effect_us);
+  const auto next = std::ranges::min_element(
+      waiting_, {}, [](const Waiting& it) { return std::pair(it.effect_us, it.place); });
   if (!running_ && next != waiting_.end() && next->from_us <= now_us() &&
       !awaits_earlier_than(*next)) {
     begin(*next);
