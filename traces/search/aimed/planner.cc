@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <functional>
 #include <numeric>
+#include <utility>
 
 #include "traces/search/aimed/races.h"
 #include "traces/text.h"
@@ -207,7 +208,8 @@ std::vector<Planned> Planner::single_faults_of(std::size_t run) const {
   return plans;
 }
 
-// Another aim of the run may have kept the call from being made.
+// Another aim of the run may have kept the call from being made. Among other aims it mostly
+// strikes, so unless it is of the best rank, it gets a whole run only after a second miss.
 void Planner::learn_of_aims(const Run& run, const Seen& seen) {
   std::size_t fault = paths_[run.path].faults.size();
   for (const std::size_t index : run.entries) {
@@ -221,10 +223,13 @@ void Planner::learn_of_aims(const Run& run, const Seen& seen) {
     }
     entries_[index].outcome = std::ranges::max(outcomes);
     if (entries_[index].outcome != faults::Outcome::took_effect) {
-      entries_[index].state = run.entries.size() > 1 ? State::waiting_alone : State::missed;
-      const bool has_met_nothing = entries_[index].outcome == faults::Outcome::no_effect;
-      entries_[index].aim.rank +=
-          targets_of(run.path).is_small || has_met_nothing ? kRankOfARunAlone : 0;
+      const bool is_small = targets_of(run.path).is_small;
+      const bool shares_again =
+          !is_small && aim.rank > 0 && !std::exchange(entries_[index].has_missed, true);
+      entries_[index].state = run.entries.size() == 1 ? State::missed
+                              : shares_again          ? State::waiting
+                                                      : State::waiting_alone;
+      entries_[index].aim.rank += is_small ? kRankOfARunAlone : 0;
       continue;
     }
     const bool is_shared = run.entries.size() > 1;

@@ -76,6 +76,7 @@ class Planner {
     std::size_t path = 0;
     State state = State::waiting;
     bool is_tried = false;                                    // it has taken effect in some run
+    bool has_missed = false;                                  // in some run
     faults::Outcome outcome = faults::Outcome::never_struck;  // of its latest run
   };
   struct Run {
