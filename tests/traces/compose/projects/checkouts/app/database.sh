@@ -17,7 +17,11 @@ case "$STORE" in
   mariadb)
     set -- --no-defaults --datadir=/data --innodb-buffer-pool-size=16M --innodb-log-file-size=8M \
       --innodb-log-buffer-size=2M --aria-pagecache-buffer-size=1M --key-buffer-size=64K
-    mkdir -p /data/mysql /data/shop
+    if [ ! -d /data/shop ]; then
+      # Files that have never had a clean shutdown may not survive two power losses.
+      mariadbd "$@" --bootstrap </dev/null
+      mkdir /data/mysql /data/shop
+    fi
     exec mariadbd "$@" --socket=/data/socket --skip-name-resolve --skip-grant-tables
     ;;
   redis) exec redis-server --dir /data --save "" --appendonly yes --appendfsync always --protected-mode no ;;

@@ -1,6 +1,7 @@
 """Checkouts on PostgreSQL, MariaDB and SQLite. Each is wrong unless FIX names one of its fixes."""
 
 import os
+import re
 from contextlib import closing
 
 STORE, FIX = os.environ["STORE"], os.environ["FIX"]
@@ -175,6 +176,9 @@ def set_up():
         try:
             for statement in TABLES.split(";"):
                 sql.do(statement)
+            if STORE == "mariadb":  # or else a crash and a power loss may destroy a new table
+                names = ", ".join(re.findall(r"CREATE TABLE (\w+)", TABLES))
+                sql.do(f"FLUSH TABLES {names} FOR EXPORT")
         except driver.DatabaseError:  # it has them from an earlier start
             sql.one("SELECT count(*) FROM order_items")
     return True
