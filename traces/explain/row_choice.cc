@@ -1,6 +1,7 @@
 #include "traces/explain/row_choice.h"
 
 #include <algorithm>
+#include <ranges>
 #include <tuple>
 
 #include "traces/explain/stale_reads.h"
@@ -165,7 +166,8 @@ class RowChooser {
     add({equal_read, beside});
   }
 
-  // The latest earlier call of its site that asks the same of one order or payment.
+  // The latest earlier call of its site that asks the same of one order or payment, or was made for
+  // an earlier try of the same request.
   std::size_t twin_of(std::size_t call) const {
     std::size_t similar = kNobody;
     for (std::size_t i = call; i-- > 0;) {
@@ -178,7 +180,12 @@ class RowChooser {
       if (run_.calls[i].request_values == run_.calls[call].request_values) {
         return i;
       }
-      similar = similar == kNobody && std::ranges::count(compared_.struck, i) > 0 ? i : similar;
+      const bool is_of_earlier_try = run_.group_of(i) != run_.group_of(call) &&
+                                     run_.is_retry(run_.group_of(i), run_.group_of(call));
+      if (similar == kNobody &&
+          (is_of_earlier_try || std::ranges::count(compared_.struck, i) > 0)) {
+        similar = i;
+      }
     }
     return similar;
   }
@@ -209,24 +216,53 @@ class RowChooser {
     return calls;
   }
 
+  // The request that has created what this one names in its path, such as a payment.
+  std::size_t creator_of(std::size_t call) const {
+    if (call == kNobody || !run_.calls[call].is_http()) {
+      return kNobody;
+    }
+    const story::CallRow& made = run_.calls[call];
+    for (std::size_t i = 0; i < call; ++i) {
+      const story::CallRow& it = run_.calls[i];
+      const auto id = std::ranges::find(it.answer_values, "id", &story::NamedValue::first);
+      if (it.callee == made.callee && id != it.answer_values.end() &&
+          made.request.find("/" + id->second + "/") != std::string::npos) {
+        return i;
+      }
+    }
+    return kNobody;
+  }
+
   void add_added_write(std::size_t write, std::size_t twin) {
     add({write, twin});
+    if (twin != kNobody && creator_of(write) != creator_of(twin)) {
+      add({creator_of(write), creator_of(twin)});
+    }
     for (const std::size_t call : basis_of(run_, write)) {
       add({call});
     }
   }
 
-  // The latest effect before this call on what it reads or writes.
+  // The latest effect before this call on what it reads or writes. One on a row whose key the call
+  // names comes first.
   std::size_t latest_write_before(std::size_t call) const {
+    const auto is_named = [&](const rows::Value& part) {
+      return std::ranges::count(run_.calls[call].request_values, part, &story::NamedValue::second) >
+             0;
+    };
+    std::size_t latest = kNobody;
     for (std::size_t e = rows_.failing.all().size(); e-- > 0;) {
       const Effect& it = own(e);
       if (it.change->at_us <= run_.calls[call].sent_us && it.call != kNobody &&
           names_row(run_.calls[call], *it.table, it.change->latest()) &&
           may_concern(run_.calls[call], *it.table, it.change->latest())) {
-        return it.call;
+        if (std::ranges::all_of(it.table->key_of(it.change->latest()), is_named)) {
+          return it.call;
+        }
+        latest = latest == kNobody ? it.call : latest;
       }
     }
-    return kNobody;
+    return latest;
   }
 
   // Where the same request, and its last retry, have stopped instead. For a job: its next look at
@@ -280,6 +316,31 @@ class RowChooser {
         last == kNobody ? compared_.passing->calls[write].sent_us : own(last).change->at_us);
   }
 
+  // The latest request before this effect that changes what the row refers to elsewhere, such as
+  // its payment. It has a token of the row in its path, other than the row's key.
+  std::size_t latest_request_about(const Effect& effect) const {
+    const rows::Row& row = effect.change->before;
+    const auto is_in_row = [&](const auto& part) {
+      const std::string word(part.begin(), part.end());
+      for (std::size_t i = 0; i < row.size(); ++i) {
+        if (std::ranges::count(effect.table->key, i) == 0 &&
+            row[i].value_or("").find(word) != std::string::npos) {
+          return rows::without_tokens(word) == rows::kMasked;
+        }
+      }
+      return false;
+    };
+    for (std::size_t i = run_.calls.size(); i-- > 0;) {
+      const story::CallRow& call = run_.calls[i];
+      if (call.is_http() && call.access == story::CallRow::Access::write && !call.has_failed &&
+          call.sent_us <= effect.change->at_us &&
+          std::ranges::any_of(std::views::split(call.request, '/'), is_in_row)) {
+        return i;
+      }
+    }
+    return kNobody;
+  }
+
   // The first write that only this run has, between its neighbours; of a counter, beside the equal
   // write before it.
   void add_first_difference(const WrongRow& row) {
@@ -293,6 +354,7 @@ class RowChooser {
         effects.push_back(*(at + 1));
       }
       add_effects(effects);
+      add({latest_request_about(own(first))});
       if (call != kNobody && run_.calls[call].is_to_database()) {
         add_added_write(call, twin_of(call));
       }
