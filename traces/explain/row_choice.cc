@@ -1,6 +1,7 @@
 #include "traces/explain/row_choice.h"
 
 #include <algorithm>
+#include <map>
 #include <ranges>
 #include <tuple>
 
@@ -17,6 +18,31 @@ bool is_outside_write(const Run& run, std::size_t index, const std::set<std::str
          call.answered_us != story::kNever && !call.has_failed &&
          providers.contains(run.service(call.callee)) &&
          run.story.hosts[call.caller].role != "user";
+}
+
+// The services that call no database, and answer most requests without any call, unlike a proxy. An
+// event that a provider sends while it serves a request only looks like a call for that.
+std::set<std::string> providers_in(const Run& run) {
+  std::set<std::size_t> parents;
+  for (const story::CallRow& call : run.calls) {
+    parents.insert(call.parent);
+  }
+  std::map<std::string, int> majorities;
+  for (std::size_t i = 0; i < run.calls.size(); ++i) {
+    majorities[run.service(run.calls[i].callee)] += parents.contains(i) ? -1 : 1;
+  }
+  std::set<std::string> providers;
+  for (const auto& [service, majority] : majorities) {
+    if (majority > 0) {
+      providers.insert(service);
+    }
+  }
+  for (const story::CallRow& call : run.calls) {
+    if (call.is_to_database()) {
+      providers.erase(run.service(call.caller));
+    }
+  }
+  return providers;
 }
 
 bool has_value_in_common(const std::vector<story::NamedValue>& a,
@@ -377,6 +403,23 @@ class RowChooser {
     if (stale.size() > 1) {
       add_stale_read(stale[1]);
     }
+    for (const std::size_t call : compared_.struck) {
+      add_repeated_write(run_.group_of(call));
+    }
+  }
+
+  // The first write that a retry of this request has made once more. Its row may be gone at once,
+  // as that of a job in a queue is.
+  void add_repeated_write(std::size_t request) {
+    for (std::size_t i = request + 1; i < run_.calls.size() && run_.is_request(request); ++i) {
+      const story::CallRow& call = run_.calls[i];
+      if (call.is_to_database() && call.access == story::CallRow::Access::write &&
+          has_changed_rows(call) && !run_.is_routine(i) && run_.group_of(i) != request &&
+          run_.is_retry(run_.group_of(i), request) && twin_of(i) != kNobody) {
+        add({i, twin_of(i)});
+        return;
+      }
+    }
   }
 
   void add_history(const WrongRow& row) {
@@ -401,22 +444,13 @@ class RowChooser {
 
 }  // namespace
 
-// A provider is a service that gets requests, and calls no database for them.
 OutsideWrites outside_writes(const Comparison& compared) {
   const Run& run = compared.failing;
   OutsideWrites writes;
   if (!compared.passing) {
     return writes;
   }
-  std::set<std::string> providers;
-  for (const story::CallRow& call : run.calls) {
-    providers.insert(run.service(call.callee));
-  }
-  for (std::size_t i = 0; i < run.calls.size(); ++i) {
-    if (run.calls[i].is_to_database() || run.group_of(i) != i) {
-      providers.erase(run.service(run.calls[i].caller));
-    }
-  }
+  const std::set<std::string> providers = providers_in(run);
   std::set<std::string> answers;  // a request that is repeated under its key gets the same one
   for (std::size_t i = 0; i < run.calls.size(); ++i) {
     const story::CallRow& call = run.calls[i];
