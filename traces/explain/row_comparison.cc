@@ -5,6 +5,7 @@
 
 #include "traces/calls/bytes.h"
 #include "traces/plain_text.h"
+#include "traces/redactor.h"
 #include "traces/rows/clients.h"
 
 namespace run_diff {

@@ -39,7 +39,9 @@ void BankRecords::take(simnet::HostId bank, std::int64_t now_us, const faults::J
   }
   ++changes_;
   if (line.at("kind") == "refund_failure") {
-    std::erase_if(movements_, [&](const Movement& known) { return known.id == it.at("id"); });
+    std::erase_if(movements_, [&](const Movement& known) {
+      return known.id == it.at("id").get<std::string>();
+    });
     return;
   }
   movements_.push_back({.is_refund = line.at("kind") == "refund",
