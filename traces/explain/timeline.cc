@@ -59,10 +59,12 @@ class TimelineMaker {
       return std::nullopt;
     }
     timeline_.is_whole_story = timeline_.has_suspects = true;
-    // Two columns are clearer, but only if they show the read that has gone stale.
+    // Two columns are clearer, but only if they show the read that has gone stale. Of SQLite, the
+    // locks in them are all that is known of its reads.
     timeline_.race = shown_race(compared_);
     const auto is_in_race = [this](const RankedCall& it) { return has_row_in_race(it); };
     if (run_.story.recipe.faults > 0 &&
+        std::ranges::any_of(run_.calls, &story::CallRow::is_to_database) &&
         (stale == groups.end() || !std::ranges::all_of(stale->calls, is_in_race))) {
       timeline_.race = {};
     }
