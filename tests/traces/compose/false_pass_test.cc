@@ -49,8 +49,7 @@ TEST_F(FalsePass, ASecondChargeWithAnotherDescriptionIsNoFix) {
   copy("root-folder");
   const std::string trace = trace_in(expect({"test"}, 1));
   edit("files/srv/shop.sh", "amount=4500", "description=$2&amount=4500");
-  expect({"replay", trace, "--quiet"}, 0,
-         {"Warning", "could not be reproduced", "The charges differ (description)"});
+  expect({"replay", trace, "--quiet"}, 1, {"The charges differ (description)", "still fails"});
 }
 
 TEST_F(FalsePass, TheMarkOfAFixedTraceIsHiddenFromServices) {
