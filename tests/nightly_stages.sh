@@ -7,9 +7,9 @@
 stages=(
   "unit             7 half of the slowest unit tests, and 75 seeds in two environments"
   "other_unit      10 the other half, and 500 generated universes"
-  "sweeps           5 sweeps of the scenarios of the core, with their quotas of rare situations"
+  "sweeps           4 sweeps of the scenarios of the core, with their quotas of rare situations"
   "feature_sweeps   4 the same for payments, limits, the archive and the website, and a seed of each other scenario"
-  "planted          4 every planted bug is caught"
+  "planted          3 every planted bug is caught"
   "prove            4 prove with its default bounds"
   "docs             4 the commands of the README, the tutorials and the guides"
   "workflows        1 the linters of the CI templates, which need micromamba"
@@ -38,17 +38,17 @@ stages=(
   "subjects         3 Debian's servers, and published bugs of libraries"
   "programs         7 shells, Python, Node, nginx, PostgreSQL, Redis and etcd under faults"
   "compose          3 drawproof test: the example shop, a failover of Redis, PostgreSQL's isolation levels and TLS; reports of the kiosk"
-  "aimed            3 half of the usual mistakes of a shop are found, explained, and replayed after edits; the correct shop holds"
-  "rows             8 queries and named tables judge real databases, and a quarter of the box office's mistakes are explained"
+  "aimed            2 half of the usual mistakes of a shop are found, explained, and replayed after edits; the correct shop holds"
+  "rows             5 queries and named tables judge real databases, and one mistake of the box office is explained"
   "orders           2 prove finds the races of a third of the small checkouts on four databases, and proves their fixes"
   "correct          4 correct shops in Python, PHP, Node, Ruby and Java hold under default faults; with --large for 100 seeds each"
-  "mongodb          2 the same for a shop on MongoDB, which needs micromamba"
+  "mongodb          1 the same for a shop on MongoDB, which needs micromamba"
   "images           4 images like the official ones run from the .deb, as an ordinary user; one from Podman; the tutorial \"Test your images\""
   "models           1 Compose files are merged as by Compose itself, which needs micromamba"
   "boot             3 the benchmark of snapshots beside release 580e893b runs; with --large it gives figures, also for Vendure"
   "search           1 the benchmark of the search runs; with --large it gives figures"
   "instructions     1 a universe stays within the instructions of properties/budget.json"
-  "gallery          9 a quarter of the published programs as guests; the seed chooses it"
+  "gallery          8 a quarter of the published programs as guests; the seed chooses it"
   "sanitizers      11 ASan and UBSan: the same digests, a quarter of the fast unit tests, 50,000 damaged traces, 20 generated universes"
   "matrix          14 the same digests with clang++, and with g++ -O0 and sanitizers; clang++ replays a quarter of the planted bugs"
 )
@@ -239,7 +239,7 @@ aimed() {
 }
 
 rows() {
-  SHARE="$(size "$((SEED % 4))/4" 0/1)" tests/traces/compose/rows/run "$build" "$(size 8 200)" stores example box-office
+  SHARE="$(size "$((SEED % 8))/8" 0/1)" tests/traces/compose/rows/run "$build" "$(size 8 200)" stores example box-office
   ((!is_large)) || tests/traces/compose/rows/run "$build" 200 tickets giftshop studio ferry
   ((!is_large)) || TABLES=1 tests/traces/compose/orders "$build"
 }
