@@ -286,7 +286,13 @@ class TimelineMaker {
       times.insert(row.key.sent_us);
       differences.insert(row.key.sent_us);
     }
+    // A race stays readable only without what comes long after it.
+    constexpr story::Time_us kAfterRace_us = 1'000'000;
+    const story::Time_us last_us = times.empty() ? INT64_MAX : *times.rbegin() + kAfterRace_us;
     for (const Row& row : timeline_.rows) {
+      if (row.at_us > last_us) {
+        continue;
+      }
       const bool is_fault = row.who == "FAULT";
       if (is_fault || row.kind == "call" || row.kind == "answer" || row.kind == "stack_trace" ||
           (row.kind == "table" && timeline_.is_whole_story)) {
