@@ -19,11 +19,4 @@ struct CallGroup {
 // The most telling come first. A call may be in several.
 std::vector<CallGroup> choose_by_rows(const RowComparison& rows);
 
-// The successful writes to other services, such as payments, that only one run has.
-struct OutsideWrites {
-  std::vector<std::size_t> added;
-  std::vector<std::size_t> missing;
-};
-OutsideWrites outside_writes(const Comparison& compared);
-
 }  // namespace run_diff

@@ -1,7 +1,6 @@
 #include "traces/explain/row_effects.h"
 
 #include <algorithm>
-#include <charconv>
 #include <tuple>
 
 #include "traces/calls/bytes.h"
@@ -11,14 +10,6 @@
 
 namespace run_diff {
 namespace {
-
-std::optional<double> amount_in(const rows::Value& value) {
-  double number = 0;
-  const std::string text = value.value_or("");
-  const auto [end, error] = std::from_chars(text.data(), std::to_address(text.end()), number);
-  return error == std::errc() && end == std::to_address(text.end()) ? std::optional(number)
-                                                                    : std::nullopt;
-}
 
 std::string text_of_row(const rows::Row& row) {
   std::string text;
@@ -228,8 +219,8 @@ std::string RowEffects::signature_of(const Effect& effect) const {
   const rows::Row before = renaming_.masked(*effect.table, change.before);
   std::string signature;
   for (std::size_t i = 0; i < after.size(); ++i) {
-    const std::optional<double> from = amount_in(before[i]);
-    const std::optional<double> to = amount_in(after[i]);
+    const std::optional<double> from = rows::number_in(before[i]);
+    const std::optional<double> to = rows::number_in(after[i]);
     const bool is_reference = !renaming_.target_of(*effect.table, i).empty();
     if (before[i] != after[i] || (is_reference && change.before[i] != change.after[i])) {
       signature += from && to ? fmt::format("{} by {:.10g}\n", i, *to - *from)

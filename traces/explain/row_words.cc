@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <map>
 
+#include "traces/explain/outside_writes.h"
 #include "traces/explain/short_text.h"
 #include "traces/rows/clients.h"
 #include "traces/text.h"

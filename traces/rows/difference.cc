@@ -1,7 +1,6 @@
 #include "traces/rows/difference.h"
 
 #include <algorithm>
-#include <charconv>
 #include <iterator>
 #include <map>
 #include <set>
@@ -10,14 +9,6 @@ namespace rows {
 namespace {
 
 using RowCounts = std::map<Row, std::size_t>;
-
-std::optional<double> number_in(const Value& value) {
-  double number = 0;
-  const std::string text = value.value_or("");
-  const auto [end, error] = std::from_chars(text.data(), std::to_address(text.end()), number);
-  return error == std::errc() && end == std::to_address(text.end()) ? std::optional(number)
-                                                                    : std::nullopt;
-}
 
 bool lies_among(const Value& own, const std::set<Value>& others) {
   const std::optional<double> number = number_in(own);

@@ -1,6 +1,7 @@
 #include "traces/rows/table.h"
 
 #include <algorithm>
+#include <charconv>
 #include <tuple>
 #include <utility>
 
@@ -30,6 +31,14 @@ auto members_of(auto& column) {
 }
 
 }  // namespace
+
+std::optional<double> number_in(const Value& value) {
+  double number = 0;
+  const std::string text = value.value_or("");
+  const auto [end, error] = std::from_chars(text.data(), std::to_address(text.end()), number);
+  return error == std::errc() && end == std::to_address(text.end()) ? std::optional(number)
+                                                                    : std::nullopt;
+}
 
 std::size_t Table::column(std::string_view wanted) const {
   return static_cast<std::size_t>(std::ranges::find(columns, wanted, &Column::name) -

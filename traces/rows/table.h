@@ -3,6 +3,7 @@
 #pragma once
 
 #include <cstddef>
+#include <optional>
 #include <string>
 #include <string_view>
 #include <vector>
@@ -14,6 +15,9 @@ namespace rows {
 
 using calls::Row;
 using calls::Value;
+
+// Nothing: it is not a number.
+std::optional<double> number_in(const Value& value);
 
 // Of one table or result. The rows of a larger table are not read.
 inline constexpr std::size_t kRowsLimit = 20'000;
