@@ -303,16 +303,16 @@ class RowChooser {
                       kNobody);
       return;
     }
-    add({last == kNobody ? kNobody : own(last).call})
-        .calls.push_back({.call = write, .is_missing = true});
+    add({}).calls.push_back({.call = write, .is_missing = true});
     add_why_missing(
         *compared_.passing, write,
         last == kNobody ? compared_.passing->calls[write].sent_us : own(last).change->at_us);
+    add({last == kNobody ? kNobody : own(last).call});
   }
 
-  // The latest request before this effect that changes what the row refers to elsewhere, such as
+  // The request nearest to this effect that changes what the row refers to elsewhere, such as
   // its payment. It has a token of the row in its path, other than the row's key.
-  std::size_t latest_request_about(const Effect& effect) const {
+  std::size_t nearest_request_about(const Effect& effect) const {
     const rows::Row& row = effect.change->before;
     const auto is_in_row = [&](const auto& part) {
       const std::string word(part.begin(), part.end());
@@ -324,15 +324,15 @@ class RowChooser {
       }
       return false;
     };
-    for (std::size_t i = run_.calls.size(); i-- > 0;) {
+    std::pair<story::Time_us, std::size_t> nearest(INT64_MAX, kNobody);
+    for (std::size_t i = 0; i < run_.calls.size(); ++i) {
       const story::CallRow& call = run_.calls[i];
       if (call.is_http() && call.access == story::CallRow::Access::write && !call.has_failed &&
-          call.sent_us <= effect.change->at_us &&
           std::ranges::any_of(std::views::split(call.request, '/'), is_in_row)) {
-        return i;
+        nearest = std::min(nearest, {std::abs(call.sent_us - effect.change->at_us), i});
       }
     }
-    return kNobody;
+    return nearest.second;
   }
 
   // The first write that only this run has, between its neighbours; of a counter, beside the equal
@@ -348,7 +348,7 @@ class RowChooser {
         effects.push_back(*(at + 1));
       }
       add_effects(effects);
-      add({latest_request_about(own(first))});
+      add({nearest_request_about(own(first))});
       if (call != kNobody && run_.calls[call].is_to_database()) {
         add_added_write(call, twin_of(call));
       }

@@ -15,6 +15,24 @@ bool is_made_untrue(const story::CallRow& read, const Effect& effect) {
          (!is_update || has_all_columns || names_changed_column(read, effect));
 }
 
+// A read that has waited for the writer's lock may be answered a moment before its commit is.
+bool has_seen(const story::CallRow& read, const rows::Change& change) {
+  constexpr story::Time_us kMoment_us = 2000;
+  const auto is_in_answer = [&](const rows::Value& value) {
+    return std::ranges::count(read.answer_values, value, &story::NamedValue::second) > 0;
+  };
+  bool has_new_value = false;
+  for (std::size_t i = 0; i < std::min(change.before.size(), change.after.size()); ++i) {
+    if (change.before[i] != change.after[i]) {
+      if (is_in_answer(change.before[i])) {
+        return false;
+      }
+      has_new_value = has_new_value || is_in_answer(change.after[i]);
+    }
+  }
+  return has_new_value && change.at_us - read.answered_us <= kMoment_us;
+}
+
 bool has_taken_effect(const story::CallRow& call) {
   return (call.access == story::CallRow::Access::write || call.is_script()) &&
          call.answered_us != story::kNever && !call.has_failed && !call.is_uncommitted();
@@ -67,7 +85,7 @@ std::vector<StaleRead> stale_reads(const Run& run, const RowEffects& effects) {
     for (std::size_t e = 0; e < effects.all().size(); ++e) {
       const Effect& effect = effects.all()[e];
       if (effect.change->at_us <= read.answered_us || effect.call == story::kNobody ||
-          !is_made_untrue(read, effect)) {
+          !is_made_untrue(read, effect) || has_seen(read, *effect.change)) {
         continue;
       }
       if (!actor) {

@@ -167,9 +167,11 @@ std::set<ColumnName> Renaming::doubtful_in(const Tables& tables) const {
   std::set<ColumnName> columns = learned_;
   for (const Table& table : tables) {
     for (std::size_t i = 0; i < table.columns.size(); ++i) {
-      const auto is_new = [&](const Row& row) { return row[i] && !is_from_start(table, row); };
+      const auto has_new_id = [&](const Row& row) {
+        return !is_from_start(table, row) && masked(table, row)[i] == kMasked;
+      };
       if (is_guess(table, i) && find_table(tables, target_of(table, i)) == nullptr &&
-          std::ranges::any_of(table.rows, is_new)) {
+          std::ranges::any_of(table.rows, has_new_id)) {
         columns.emplace(table.name, table.columns[i].name);
       }
     }

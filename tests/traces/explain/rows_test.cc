@@ -3,6 +3,7 @@
 
 #include "tests/traces/explain/paper_run.h"
 #include "traces/explain/row_comparison.h"
+#include "traces/explain/stale_reads.h"
 
 namespace run_diff_test {
 namespace {
@@ -96,6 +97,29 @@ TEST_F(ByRows, ARetryThatItsFirstTryHasBlockedIsShownWithTheMissingWrite) {
         "-" + std::string(kPay)}) {
     EXPECT_EQ(std::ranges::count(lines_of(found), line), 1) << line;
   }
+}
+
+TEST_F(ByRows, AReadThatHasSeenACommitIsNotStale) {
+  const auto stale_reads_if_it_gives = [](const char* state) {
+    RunWithRows paper;
+    paper.request("/pay", [&] { pay(paper); });
+    paper.request("/look", [&] {
+      paper.select("SELECT state FROM orders WHERE id = 7 FOR UPDATE", state);
+      paper.change(kMark, "INSERT 0 1");
+    });
+    const run_diff::RunWithCalls calls = paper.finish();
+    rows::History history = paper.history(calls);
+    const auto read =
+        std::ranges::find(calls.calls, story::CallRow::Access::read, &story::CallRow::access);
+    history.changes.front().at_us = read->answered_us + 1;
+    std::vector<story::CallRow> late = calls.calls;
+    std::ranges::find(late, kPay, &story::CallRow::request)->committed_us = read->answered_us + 1;
+    const run_diff::Run run(calls.story, late);
+    const rows::Renaming renaming(history.start);
+    return stale_reads(run, run_diff::RowEffects(run, history, renaming)).size();
+  };
+  EXPECT_EQ(stale_reads_if_it_gives("new"), 1U);
+  EXPECT_EQ(stale_reads_if_it_gives("paid"), 0U);
 }
 
 TEST_F(ByRows, AChangeThatATriggerHasMadeStandsAtItsStatement) {

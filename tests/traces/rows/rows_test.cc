@@ -68,6 +68,18 @@ TEST(Renamed, AShortCodeIsLearnedFromAnotherSeedAndReported) {
   EXPECT_EQ(renaming.doubtful_in(with_code("K7XQ2M")), (std::set<ColumnName>{{"orders", "note"}}));
 }
 
+TEST(Renamed, AColumnWithTheNameOfATableIsReportedOnlyIfItIsNotCompared) {
+  const Table methods{
+      .name = "payment_method", .columns = {{.name = "id", .is_generated = true}}, .key = {0}};
+  const auto paid_by = [](const char* method) {
+    return Tables{{.name = "payment", .columns = {{.name = "method"}}, .rows = {{method}}}};
+  };
+  const Renaming renaming(Tables{methods});
+  EXPECT_GT(distance(renaming, paid_by("card"), paid_by("cash")), 0U);
+  EXPECT_TRUE(renaming.doubtful_in(paid_by("card")).empty());
+  EXPECT_EQ(renaming.doubtful_in(paid_by("7")), (std::set<ColumnName>{{"payment", "method"}}));
+}
+
 TEST(Anomalies, TwoWinnersAreOneAlthoughEachWinsInSomeRun) {
   const std::vector<Anomaly> found =
       anomalies(Renaming(shop({})), shop({order_of("1", "ann"), order_of("2", "bob")}),
