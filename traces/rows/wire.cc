@@ -51,9 +51,12 @@ void Wire::wait_until(const std::function<bool()>& is_done) {
 void Wire::send(std::string_view bytes) {
   while (!bytes.empty()) {
     wait_until([this] { return end_->writable() && !end_->ended(); });
-    simnet::error_code ignored;
-    bytes.remove_prefix(end_->write_now(
-        {simnet::Payload::copy_of(bytes.substr(0, simnet::kWrite_bytes))}, ignored));
+    simnet::error_code error;
+    bytes.remove_prefix(
+        end_->write_now({simnet::Payload::copy_of(bytes.substr(0, simnet::kWrite_bytes))}, error));
+    if (error) {  // its program has shut it down, and the server has not heard of that
+      throw Unreadable("the connection is closed");
+    }
   }
 }
 
