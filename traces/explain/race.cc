@@ -83,8 +83,11 @@ Race race_of_lost_update(const Comparison& compared) {
 
 class RaceTrimmer {
  public:
-  RaceTrimmer(const Comparison& compared, Race race)
-      : compared_(compared), run_(compared.failing), race_(std::move(race)) {
+  RaceTrimmer(const Comparison& compared, Race race, std::set<std::size_t> telling = {})
+      : compared_(compared),
+        run_(compared.failing),
+        race_(std::move(race)),
+        telling_(std::move(telling)) {
     for (const story::CallKey& key : story::keys_of(run_.calls, &story::CallRow::sent_us)) {
       indexes_.emplace(key, indexes_.size());
     }
@@ -106,6 +109,9 @@ class RaceTrimmer {
       drop([this](const Race::Row& row) { return !is_contested(row); });
     }
     drop_if_long([this](const Race::Row& row) { return is_needless_read(row); });
+    if (std::ranges::any_of(race_.rows, [this](const Race::Row& row) { return is_telling(row); })) {
+      drop_if_long([this](const Race::Row& row) { return !call_of(row)->data.empty(); });
+    }
     if (!is_of_order) {
       add_effects_that_fit();
     }
@@ -138,6 +144,7 @@ class RaceTrimmer {
   const story::CallRow* call_of(const Race::Row& row) const {
     return index_of(row) == kNobody ? nullptr : &run_.calls[index_of(row)];
   }
+  bool is_telling(const Race::Row& row) const { return telling_.contains(index_of(row)); }
   bool is_long() const { return lines_of_race(race_) > kMostLinesOfRace; }
 
   void reword(std::size_t most_bytes) {
@@ -171,7 +178,8 @@ class RaceTrimmer {
   void drop(const Test& is_dropped) {
     std::vector<Race::Row> kept;
     for (const Race::Row& row : race_.rows) {
-      if (call_of(row) == nullptr || row.kind == RowKind::answers || !is_dropped(row)) {
+      if (call_of(row) == nullptr || row.kind == RowKind::answers || is_telling(row) ||
+          !is_dropped(row)) {
         kept.push_back(row);
       } else if (row.kind != RowKind::goes_on) {
         ++race_.left_out;
@@ -309,18 +317,22 @@ class RaceTrimmer {
   const Comparison& compared_;
   const Run& run_;
   Race race_;
+  const std::set<std::size_t> telling_;
   std::map<story::CallKey, std::size_t> indexes_;  // of the calls
 };
 
 }  // namespace
 
-story::Race shown_race(const Comparison& comparison) {
+story::Race shown_race(const Comparison& comparison, const std::set<std::size_t>& telling) {
   const story::Story& story = comparison.failing.story;
   if (!comparison.is_whole_story()) {
     return story.race;
   }
   if (!story.race.columns.empty()) {
-    if (Race race = RaceTrimmer(comparison, story.race).trimmed(story.recipe.faults == 0);
+    const bool is_of_order = story.recipe.faults == 0;
+    if (Race race =
+            RaceTrimmer(comparison, story.race, is_of_order ? telling : std::set<std::size_t>())
+                .trimmed(is_of_order);
         !race.columns.empty()) {
       return race;
     }

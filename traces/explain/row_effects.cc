@@ -129,7 +129,7 @@ void RowEffects::find_call(Effect& effect) const {
   constexpr story::Time_us kAfter_us = 50'000;
   const rows::Change& change = *effect.change;
   bool is_server = false;
-  std::tuple<int, bool, bool, bool, story::Time_us> best;
+  std::tuple<int, bool, bool, bool, bool, bool, story::Time_us> best;
   for (std::size_t i = 0; i < run_.calls.size() && run_.calls[i].sent_us <= change.at_us; ++i) {
     const story::CallRow& call = run_.calls[i];
     if (!call.is_to_database() ||
@@ -156,8 +156,10 @@ void RowEffects::find_call(Effect& effect) const {
                              call.arrived_us != story::kNever && !change.after.empty()
                          ? 1
                          : 0;
-    const std::tuple rank(tier, fits, has_verb_for(call, change),
-                          names_changed_column(call, effect),
+    // A trigger may update a row for an INSERT, so its verb says least.
+    const bool has_verb = has_verb_for(call, change);
+    const std::tuple rank(tier, fits, !is_named && call.connection == change.connection,
+                          is_named && has_verb, names_changed_column(call, effect), has_verb,
                           is_confirmed ? -std::abs(later_us) : 0);
     if (tier > 0 && rank >= best) {
       best = rank;

@@ -33,6 +33,13 @@ bool has_seen(const story::CallRow& read, const rows::Change& change) {
   return has_new_value && change.at_us - read.answered_us <= kMoment_us;
 }
 
+// As through a trigger.
+bool changes_indirectly(const RowEffects& effects, std::size_t call, std::size_t row) {
+  return std::ranges::any_of(effects.rows()[row].effects, [&](std::size_t it) {
+    return effects.all()[it].call == call && effects.all()[it].is_indirect;
+  });
+}
+
 bool has_taken_effect(const story::CallRow& call) {
   return (call.access == story::CallRow::Access::write || call.is_script()) &&
          call.answered_us != story::kNever && !call.has_failed && !call.is_uncommitted();
@@ -104,9 +111,10 @@ std::vector<StaleRead> stale_reads(const Run& run, const RowEffects& effects) {
       if (writes.empty() || std::ranges::count(*actor, effect.call) > 0) {
         continue;
       }
-      const auto same = std::ranges::find_if(
-          writes, [&](std::size_t it) { return may_share_data(run.calls[it], read); });
-      const std::size_t write = same == writes.end() ? writes.front() : *same;
+      const std::size_t write = *std::ranges::max_element(writes, {}, [&](std::size_t it) {
+        return std::pair(changes_indirectly(effects, it, effect.row),
+                         may_share_data(run.calls[it], read));
+      });
       const bool is_read_again = std::ranges::any_of(*actor, [&](std::size_t it) {
         const story::CallRow& call = run.calls[it];
         return it < write && call.access == story::CallRow::Access::read &&

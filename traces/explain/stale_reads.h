@@ -14,7 +14,8 @@ std::vector<std::size_t> calls_of_actor(const Run& run, std::size_t call);
 struct StaleRead {
   std::size_t read = 0;
   std::size_t effect = 0;  // of another request or job, on a row that it has read or would have
-  // The next write of the reader: to the same table if there is one, even if it changes no row.
+  // The next write of the reader: to the same row or table if there is one, even if it changes no
+  // row.
   std::size_t write = 0;
   bool is_read_again = false;  // after that commit, and before the write
 };

@@ -131,6 +131,23 @@ TEST_F(ByRows, AChangeThatATriggerHasMadeStandsAtItsStatement) {
   EXPECT_EQ(lines_of(timeline()).back(), "+DELETE FROM carts (with it, orders 7 is deleted)");
 }
 
+TEST_F(ByRows, ATriggerIsTakenForTheStatementWithItsColumn) {
+  const std::string insert = "INSERT INTO events (state) VALUES ('paid')";
+  failing_.request("/pay", [&] {
+    failing_.write(insert, "INSERT 0 1", 0, {"7", "new"}, {"7", "paid"});
+    failing_.change("UPDATE carts SET n = 0");
+  });
+  const run_diff::RunWithCalls calls = failing_.finish();
+  const rows::History history = failing_.history(calls);
+  std::vector<story::CallRow> together = calls.calls;
+  together.back().committed_us = history.changes.front().at_us;
+  together.back().sent_us = history.changes.front().at_us;
+  const run_diff::Run run(calls.story, together);
+  const rows::Renaming renaming(history.start);
+  const run_diff::RowEffects effects(run, history, renaming);
+  EXPECT_EQ(together.at(effects.all().front().call).request, insert);
+}
+
 TEST_F(ByRows, AWriteOfOnlyOneRunIsNamedEvenWithoutRoom) {
   constexpr int kWrites = 40;
   for (int i = 0; i < kWrites; ++i) {
