@@ -105,6 +105,18 @@ void refuse_missing_search(const System& system, const std::string& only) {
   }
 }
 
+// A run whose rows were not judged has not failed, but neither has it passed.
+void require_judged_rows(Proof& proof) {
+  using enum traces::BlindSpot::Kind;
+  const auto is_unjudged = [](const traces::BlindSpot& it) {
+    return it.kind == unread_rows || it.kind == undecided_rows;
+  };
+  if (proof.code == kHolds && std::ranges::any_of(proof.blind_spots, is_unjudged)) {
+    proof.code = kInternalError;
+    proof.message = "the rows of some runs could not be judged, as the warning says";
+  }
+}
+
 int prove(const System& system, Prover& prover, const ProveOptions& options) {
   const Proving how = proving_of(system, options);
   if (how.faults == 2 && options.only == "orders") {
@@ -152,6 +164,7 @@ int prove(const System& system, Prover& prover, const ProveOptions& options) {
     const std::string title = proofs.all.empty() ? "" : proofs.all.back().title;
     Proof& proof = proofs.all.emplace_back(search());
     traces::add(proof.blind_spots, runs::evidence_of(system).blind_spots);
+    require_judged_rows(proof);
     if (!options.json) {
       traces::say("{}", line_of(proof, proof.title != title).substr(title.empty() ? 1 : 0));
       (void)std::fflush(stdout);
