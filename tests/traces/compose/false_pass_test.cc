@@ -52,6 +52,13 @@ TEST_F(FalsePass, ASecondChargeWithAnotherDescriptionIsNoFix) {
   expect({"replay", trace, "--quiet"}, 1, {"The charges differ (description)", "still fails"});
 }
 
+TEST_F(FalsePass, ASecondChargeOfAnotherAmountIsNoFix) {
+  copy("root-folder");
+  const std::string trace = trace_in(expect({"test"}, 1));
+  edit("files/srv/shop.sh", "amount=4500", "amount=450${#2}");
+  expect({"replay", trace, "--quiet"}, 0, {"Warning", "could not be reproduced", "(amount)"});
+}
+
 TEST_F(FalsePass, TheMarkOfAFixedTraceIsHiddenFromServices) {
   copy("fixed-mark");
   expect({"fuzz", ".", "--runs", "1"}, 1);
