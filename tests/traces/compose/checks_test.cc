@@ -143,12 +143,49 @@ TEST_F(RowChecks, TwoBuyersMayEachWinAnotherRace) {
   set_up(
       "tables: [seats, vouchers]",
       R"py(sql("CREATE TABLE seats (n INT UNIQUE, who TEXT); CREATE TABLE vouchers (n INT UNIQUE, who TEXT)")
+processes = 2
 def buy(name):
     sql(f"INSERT OR IGNORE INTO seats VALUES (1, '{name}')")
     time.sleep(2 if name == "ann" else 0)
     sql(f"INSERT OR IGNORE INTO vouchers VALUES (1, '{name}')")
 )py");
   expect_calm(0, {"HOLDS", "nothing that shows them to be wrong"});
+  expect({"prove", "compose.yaml", "--only", "orders", "--preemptions", "0"}, 6,
+         {"could not be judged", "INCOMPLETE"});
+}
+
+// Bob's checkout gives up because Ann's is under way, which happens in no serial run.
+TEST_F(RowChecks, ARequestThatReportsItsFailureNeedsNoEffect) {
+  const auto answers_a_conflict_with = [this](const std::string& text) {
+    set_up("tables: [orders]", "CONFLICT = '" + text + R"py('
+lock = _thread.allocate_lock()
+def buy(name):
+    if not lock.acquire(False): return CONFLICT
+    time.sleep(2)
+    sql(f"INSERT INTO orders (who) VALUES ('{name}')")
+    lock.release()
+)py");
+  };
+  for (const char* const text : {R"({"errors": [{"message": "busy"}]})", R"({"error": "busy"})"}) {
+    answers_a_conflict_with(text);
+    EXPECT_FALSE(has(expect_calm(0, {"HOLDS"}).out, "Warning")) << text;
+  }
+  answers_a_conflict_with(R"({"ok": true, "error": null, "errors": []})");
+  expect_calm(1, {"orders has 1 row, and serial runs have 2"});
+}
+
+// All seeds of one start-up draw the same codes, but Bob's is another one if he meets Ann.
+TEST_F(RowChecks, ACodeThatWasSeededAtTheStartIsLearned) {
+  set_up("tables: [orders]", R"py(import _random
+generator, inside = _random.Random(), []
+def buy(name):
+    inside.append(name)
+    code = [generator.getrandbits(32) for _ in inside][-1]
+    time.sleep(2)
+    sql(f"INSERT INTO orders (who) VALUES ('c{code:x}')")
+    inside.remove(name)
+)py");
+  expect_calm(0, {"HOLDS", "orders.who"});
 }
 
 TEST_F(RowChecks, ARowHasNoSecretAndStaysText) {

@@ -7,6 +7,18 @@
 #include "traces/trace.h"
 
 namespace compose {
+namespace {
+
+bool is_client_error(const calls::Call& call) {
+  constexpr int kStatusesOfClass = 100;
+  return status_of(call) / kStatusesOfClass == 4;
+}
+
+bool has_errors(const faults::Json& body) {
+  return body.contains("errors") && body.at("errors").is_array() && !body.at("errors").empty();
+}
+
+}  // namespace
 
 std::size_t Deliveries::original_of(std::size_t copy) const {
   for (std::size_t i = copy; i-- > 0;) {
@@ -76,7 +88,20 @@ bool has_failed(const calls::Call& call, const Delivery& delivery) {
   constexpr int kFirstServerError = 500;
   constexpr std::array kTryAgain{408, 423, 425, 429};
   return !delivery.is_heard || status_of(call) >= kFirstServerError ||
-         std::ranges::count(kTryAgain, status_of(call)) > 0;
+         std::ranges::count(kTryAgain, status_of(call)) > 0 ||
+         (!is_client_error(call) && has_errors(object_in_answer(call)));
+}
+
+bool is_refused(const calls::Call& call) {
+  const faults::Json body = object_in_answer(call);
+  const auto member = [&](const char* name) { return body.value(name, faults::Json()); };
+  return is_client_error(call) || member("ok") == false || member("success") == false ||
+         (!member("error").empty() && member("error") != false);
+}
+
+faults::Json object_in_answer(const calls::Call& call) {
+  faults::Json body = faults::Json::parse(call.answer ? call.answer->body : "", nullptr, false);
+  return body.is_object() ? std::move(body) : faults::Json::object();
 }
 
 }  // namespace compose

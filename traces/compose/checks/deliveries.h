@@ -42,7 +42,13 @@ class Deliveries {
 
 // The status of an HTTP call. 0: it has no answer.
 int status_of(const calls::Call& call);
-// Whether its caller cannot know what it has done, or is told to try again.
+// Whether its caller cannot know what it has done, or is told to try again. GraphQL says that with
+// the status 200.
 bool has_failed(const calls::Call& call, const Delivery& delivery);
+// Whether its answer says no. That may be a verdict, such as "sold out", or the way in which this
+// server reports a conflict or a broken connection.
+bool is_refused(const calls::Call& call);
+// The body of its answer. Empty unless that is a JSON object.
+faults::Json object_in_answer(const calls::Call& call);
 
 }  // namespace compose

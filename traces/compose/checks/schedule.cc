@@ -8,6 +8,7 @@
 #include <tuple>
 #include <utility>
 
+#include "traces/story/json.h"
 #include "traces/text.h"
 
 namespace compose {
@@ -19,8 +20,8 @@ using calls::kNone;
 auto sent_members(auto& it) {
   return std::tie(it.name.caller, it.name.operation, it.name.exact, it.name.renamed,
                   it.name.sources, it.name.without_numbers, it.name.pages, it.writes_after_answer,
-                  it.sent_us, it.ended_us, it.has_failed, it.status, it.original, it.has_written,
-                  it.takes_effect, it.effect_us);
+                  it.sent_us, it.ended_us, it.has_failed, it.status, it.body, it.original,
+                  it.has_written, it.takes_effect, it.effect_us);
 }
 
 void note_write(Scheduled& request, std::int64_t at_us) {
@@ -35,10 +36,10 @@ std::int64_t time_of_write(const calls::Call& call, const std::set<simnet::HostI
     return kNever;
   }
   if (call.is_to_database()) {
-    const bool is_refused =  // as SET with NX is
+    const bool is_idle =  // as SET with NX is
         call.protocol == calls::Protocol::redis &&
         call.answer->rows == std::vector<calls::Row>(1, calls::Row(1));
-    return call.answer->changed_rows == 0 || is_refused ? kNever : call.committed_us;
+    return call.answer->changed_rows == 0 || is_idle ? kNever : call.committed_us;
   }
   return senders.contains(call.callee) ? call.answer_transfer.sent_us : kNever;
 }
@@ -165,7 +166,11 @@ Schedule schedule_of(const std::vector<calls::Call>& calls, const Deliveries& de
                           .status = seen.is_heard ? status_of(call) : 0,
                           .original = is_copy ? original->second : kNone,
                           .effect_us = answered_us,
-                          .asks_for_write = !call.request.only_reads()});
+                          .asks_for_write = !call.request.only_reads(),
+                          .is_refused = seen.is_heard && is_refused(call)});
+      if (schedule.back().has_failed || schedule.back().is_refused) {
+        schedule.back().body = story::dumped(object_in_answer(call));
+      }
       namer.follow(i, places[i]);
     } else if (const auto parent = places.find(call.parent); parent != places.end()) {
       places[i] = parent->second;
@@ -243,6 +248,25 @@ std::vector<Schedule> single_variations(const Schedule& schedule) {
     }
     Scheduled& own = all.emplace_back(schedule)[index];
     own.effect_us = own.has_written ? own.last_write_us : own.effect_us;
+  }
+  return all;
+}
+
+std::vector<Schedule> without_refused(const Schedule& schedule) {
+  const auto fail = [](Scheduled& it) {
+    it.has_failed = true;
+    it.takes_effect = false;
+  };
+  std::vector<Schedule> all{schedule};
+  for (std::size_t index = 0; index < schedule.size(); ++index) {
+    const Scheduled& it = schedule[index];
+    if (it.is_refused && it.asks_for_write && !it.has_failed) {
+      fail(all.front()[index]);
+      fail(all.emplace_back(schedule)[index]);
+    }
+  }
+  if (all.size() <= 2) {  // the first is then the given one, or equal to the second
+    all.erase(all.begin());
   }
   return all;
 }

@@ -26,6 +26,7 @@ struct Scheduled {
   std::int64_t ended_us = 0;  // for its caller
   bool has_failed = false;
   int status = 0;                       // that the caller has got; 0: none
+  std::string body = "{}";              // that it has got, if it has failed or was refused
   std::size_t original = calls::kNone;  // in the schedule, if a fault has made this copy
   bool has_written = false;
   bool writes_after_answer = false;
@@ -35,6 +36,7 @@ struct Scheduled {
 
   // These only serve to find other moments for it. They are not sent to the serial run.
   bool asks_for_write = false;  // by its method
+  bool is_refused = false;      // see deliveries.h
   bool precedes_job = false;    // a write that belongs to no request comes after it was sent
   std::int64_t first_write_us = 0;
   std::int64_t last_write_us = 0;
@@ -54,6 +56,9 @@ Schedule schedule_of(const std::vector<calls::Call>& calls, const Deliveries& de
 // overlapped.
 std::vector<Schedule> general_variations(const Schedule& schedule);
 std::vector<Schedule> single_variations(const Schedule& schedule);
+// Those in which refused requests count as failed, and have no effect: all of them, then each
+// alone.
+std::vector<Schedule> without_refused(const Schedule& schedule);
 // A schedule for each order of the requests that have overlapped. Empty if there are more than
 // `most`, or if the order is not all that could vary: a request has failed, or a job has written.
 std::vector<Schedule> all_orders(const Schedule& schedule, std::size_t most);

@@ -16,6 +16,7 @@ namespace {
 
 constexpr std::size_t kMostSerialRuns = 16;  // that follow the judged run
 constexpr std::size_t kMostOrders = 6;
+constexpr std::size_t kMostRunsWithoutRefused = 4;
 
 // The balances are rows from the start, so that a sum between two others is no anomaly.
 void add_missing_balances(const std::vector<rows::Tables*>& all, rows::Tables& start) {
@@ -39,6 +40,19 @@ void add_missing_balances(const std::vector<rows::Tables*>& all, rows::Tables& s
   start.push_back(std::move(zeros));
 }
 
+// With a start-up of its own, because a program seeds its random numbers when it starts. It is the
+// same for all runs of one start-up, and is the seed of none of them.
+traces::Trace with_other_seed(traces::Trace recipe) {
+  constexpr std::uint64_t kFarAway = std::uint64_t{1} << 40U;
+  std::optional<trial::Boot> boot = trial::boot_in(recipe.scenario);
+  recipe.seed = (boot ? boot->seed : recipe.seed) ^ kFarAway;
+  if (boot) {
+    boot->seed = recipe.seed;
+    recipe.scenario[trial::kBootMember] = to_json(*boot);
+  }
+  return recipe;
+}
+
 class SerialSearch {
  public:
   SerialSearch(const Project& project, const trial::Facilities& facilities, rows::Tables own,
@@ -47,7 +61,8 @@ class SerialSearch {
 
   SerialVerdict judge(const Schedule& schedule) {
     has_late_writes_ = std::ranges::any_of(schedule, &Scheduled::writes_after_answer);
-    const std::optional<faults::Json> first = in_order_of_arrival(0);
+    const std::optional<faults::Json> first =
+        in_order_of_arrival(without_faults(facilities_.recipe));
     if (!first || !is_comparable(*first)) {
       return {};
     }
@@ -57,7 +72,8 @@ class SerialSearch {
     if (distance(renaming, own_, samples_.front()) == 0) {
       return {.kind = SerialVerdict::Kind::serial, .ignored = renaming.doubtful_in(own_)};
     }
-    if (const std::optional<faults::Json> second = in_order_of_arrival(1);
+    if (const std::optional<faults::Json> second =
+            in_order_of_arrival(with_other_seed(without_faults(facilities_.recipe)));
         second && is_comparable(*second)) {
       other_seed_ = rows::tables_from(second->at(kAnswerTables));
     }
@@ -68,10 +84,8 @@ class SerialSearch {
 
  private:
   // Its recipe does not depend on the faults, so that all runs of the seed share it.
-  std::optional<faults::Json> in_order_of_arrival(std::uint64_t further_seeds) const {
+  std::optional<faults::Json> in_order_of_arrival(traces::Trace recipe) const {
     using std::chrono::seconds;
-    traces::Trace recipe = without_faults(facilities_.recipe);
-    recipe.seed += further_seeds;
     const trial::Boot boot = trial::boot_in(recipe.scenario).value_or(trial::Boot());
     recipe.scenario["duration_s"] =
         (std::chrono::ceil<seconds>(boot.until) + project_.duration.value_or(seconds(1))).count();
@@ -103,21 +117,26 @@ class SerialSearch {
   }
 
   // A clock that jumps makes things expire, which is an ordinary outcome. So those faults stay.
+  std::optional<faults::Json> serial_run(const Schedule& schedule) const {
+    traces::Trace recipe = without_faults(facilities_.recipe);
+    std::ranges::copy_if(
+        facilities_.recipe.plan.faults, std::back_inserter(recipe.plan.faults),
+        [](const faults::Fault& it) { return shape_of(it.kind).family == faults::Family::clock; });
+    std::optional<faults::Json> answer =
+        facilities_.references->ask(recipe, {{kAskSchedule, to_json(schedule)},
+                                             {kAskWaits, has_late_writes_},
+                                             {kAskReadAt, read_at_us_}});
+    return answer && is_comparable(*answer) ? std::move(answer) : std::nullopt;
+  }
+
   // Returns whether the schedule is the best so far.
   bool try_schedule(const Schedule& schedule) {
     if (least_distance_ == 0 || tried_.size() == kMostSerialRuns ||
         !tried_.try_emplace(outline_of(schedule), false).second) {
       return false;
     }
-    traces::Trace recipe = without_faults(facilities_.recipe);
-    std::ranges::copy_if(
-        facilities_.recipe.plan.faults, std::back_inserter(recipe.plan.faults),
-        [](const faults::Fault& it) { return shape_of(it.kind).family == faults::Family::clock; });
-    const std::optional<faults::Json> answer =
-        facilities_.references->ask(recipe, {{kAskSchedule, to_json(schedule)},
-                                             {kAskWaits, has_late_writes_},
-                                             {kAskReadAt, read_at_us_}});
-    if (!answer || !is_comparable(*answer)) {
+    const std::optional<faults::Json> answer = serial_run(schedule);
+    if (!answer) {
       were_faithful_.push_back(false);
       return false;
     }
@@ -149,7 +168,18 @@ class SerialSearch {
     for (const Schedule& ordered : all_orders(schedule, kMostOrders)) {
       try_schedule(ordered);
     }
-    return least_distance_ == 0;
+    return least_distance_ == 0 || fits_without_refused(best);
+  }
+
+  // These runs are no samples, because a refusal may also be the result of the mistake: after a
+  // seat is lost, a buyer is told "sold out". So only equal rows count.
+  bool fits_without_refused(const Schedule& schedule) {
+    std::vector<Schedule> all = without_refused(schedule);
+    all.resize(std::min(all.size(), kMostRunsWithoutRefused));
+    return std::ranges::any_of(all, [this](const Schedule& it) {
+      const std::optional<faults::Json> answer = serial_run(it);
+      return answer && distance_to(rows::tables_from(answer->at(kAnswerTables))) == 0;
+    });
   }
 
   // Requests of several transactions may each win another race, such as those for a seat and for a

@@ -77,17 +77,20 @@ std::size_t SerialGate::place_of(const RequestName& name) const {
 
 // The server's end is dropped a moment after the answer, so that its program does not wait for the
 // request.
-void SerialGate::fail_at(std::int64_t at_us, int status, const calls::Live::Passing& passing) {
+void SerialGate::fail_as(const Scheduled& failed, const calls::Live::Passing& passing) {
   constexpr std::int64_t kUnderWay_us = 10'000;
+  const int status = failed.status;
   simnet::Network& network = world_.network();
   const simnet::EndId caller = status == 0 ? passing.caller_end : passing.callee_end;
   const simnet::EndId callee = passing.callee_end;
-  at_us = std::max(at_us, now_us() + kGateTick_us);
-  world_.at(time_at(at_us), [&network, callee, status] {
+  const std::int64_t at_us = std::max(failed.ended_us, now_us() + kGateTick_us);
+  world_.at(time_at(at_us), [&network, callee, status, body = failed.body] {
     simnet::TcpEnd* const end = network.ends().find(callee);
     if (simnet::error_code ignored; end != nullptr && status != 0) {
       const std::string answer = fmt::format(
-          "HTTP/1.1 {} Failed\r\nContent-Length: 2\r\nConnection: close\r\n\r\n{{}}", status);
+          "HTTP/1.1 {} Failed\r\nContent-Type: application/json\r\nContent-Length: {}\r\n"
+          "Connection: close\r\n\r\n{}",
+          status, body.size(), body);
       end->write_now({simnet::Payload::copy_of(answer)}, ignored);
     }
   });
@@ -115,12 +118,12 @@ void SerialGate::on_request(const calls::Live::Passing& passing) {
       waiting_.push_back(waiting);
     } else {
       unknown_operations_.insert(name.operation);
-      fail_at(now_us(), 0, passing);
+      fail_as({}, passing);
     }
   } else {
     has_come_[place] = true;
     if (schedule_[place].has_failed) {
-      fail_at(schedule_[place].ended_us, schedule_[place].status, passing);
+      fail_as(schedule_[place], passing);
     }
     for (std::size_t i = place; i < schedule_.size(); ++i) {
       const Scheduled& it = schedule_[i];

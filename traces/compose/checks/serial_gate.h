@@ -53,7 +53,7 @@ class SerialGate {
 
   void on_request(const calls::Live::Passing& passing);
   std::size_t place_of(const RequestName& name) const;
-  void fail_at(std::int64_t at_us, int status, const calls::Live::Passing& passing);
+  void fail_as(const Scheduled& failed, const calls::Live::Passing& passing);
   void tick_soon();
   void tick();
   bool has_ended(Running& running);
