@@ -298,12 +298,16 @@ class RowChooser {
     }
     const std::size_t last = row == nullptr ? kNobody : row->effects.back();
     const auto partner = std::ranges::find(compared_.alignment.partners, write);
-    if (partner != compared_.alignment.partners.end()) {  // it is made, with another effect
-      add_added_write(static_cast<std::size_t>(partner - compared_.alignment.partners.begin()),
-                      kNobody);
+    const auto tried = static_cast<std::size_t>(partner - compared_.alignment.partners.begin());
+    if (partner == compared_.alignment.partners.end()) {
+      add({}).calls.push_back({.call = write, .is_missing = true});
+    } else if (run_.calls[tried].is_sql() && run_.calls[tried].committed_us == story::kNever &&
+               run_.is_request(run_.group_of(tried))) {
+      add({tried});
+    } else {  // it is made, with another effect
+      add_added_write(tried, kNobody);
       return;
     }
-    add({}).calls.push_back({.call = write, .is_missing = true});
     add_why_missing(
         *compared_.passing, write,
         last == kNobody ? compared_.passing->calls[write].sent_us : own(last).change->at_us);
@@ -335,6 +339,25 @@ class RowChooser {
     return nearest.second;
   }
 
+  // A read just before this write that has returned a value which only the write of the
+  // passing run has. The program had the right value at hand, and has written another.
+  std::size_t unused_read_of(std::size_t write, const story::CallRow& passing) const {
+    std::vector<story::NamedValue> unused = passing.request_values;
+    std::erase_if(unused, [&](const story::NamedValue& it) {
+      return has_value_in_common({it}, run_.calls[write].request_values);
+    });
+    constexpr story::Time_us kJustBefore_us = 100'000;
+    const story::CallRow& made = run_.calls[write];
+    for (std::size_t i = write; i-- > 0 && run_.calls[i].sent_us + kJustBefore_us > made.sent_us;) {
+      const story::CallRow& it = run_.calls[i];
+      if (it.caller == made.caller && it.access == story::CallRow::Access::read &&
+          has_value_in_common(unused, it.answer_values)) {
+        return i;
+      }
+    }
+    return kNobody;
+  }
+
   // The first write that only this run has, between its neighbours; of a counter, beside the equal
   // write before it.
   void add_first_difference(const WrongRow& row) {
@@ -349,6 +372,13 @@ class RowChooser {
       }
       add_effects(effects);
       add({nearest_request_about(own(first))});
+      if (call != kNobody && !row.missing.empty() && rows_.passing && compared_.passing) {
+        const std::size_t other = rows_.passing->all()[row.missing.front()].call;
+        if (other != kNobody &&
+            compared_.passing->calls[other].operation == run_.calls[call].operation) {
+          add({unused_read_of(call, compared_.passing->calls[other])});
+        }
+      }
       if (call != kNobody && run_.calls[call].is_to_database()) {
         add_added_write(call, twin_of(call));
       }

@@ -53,7 +53,12 @@ class ByRows : public testing::Test {
 
   // The check prints only a sum.
   run_diff::Timeline timeline() {
-    const run_diff::RunWithCalls failing = failing_.finish();
+    const run_diff::RunWithCalls written = failing_.finish();
+    std::vector<story::CallRow> calls = written.calls;
+    for (story::CallRow& call : calls) {
+      call.committed_us = call.request == uncommitted_ ? story::kNever : call.committed_us;
+    }
+    const run_diff::RunWithCalls failing{.story = written.story, .calls = calls};
     const run_diff::RunWithCalls passing = passing_.finish();
     const run_diff::Histories histories{.failing = failing_.history(failing),
                                         .passing = passing_.history(passing)};
@@ -73,6 +78,7 @@ class ByRows : public testing::Test {
 
   RunWithRows failing_;
   RunWithRows passing_;
+  std::string uncommitted_;  // a statement of the failing run
 };
 
 TEST_F(ByRows, ARetryThatItsFirstTryHasBlockedIsShownWithTheMissingWrite) {
@@ -97,6 +103,21 @@ TEST_F(ByRows, ARetryThatItsFirstTryHasBlockedIsShownWithTheMissingWrite) {
         "-" + std::string(kPay)}) {
     EXPECT_EQ(std::ranges::count(lines_of(found), line), 1) << line;
   }
+}
+
+TEST_F(ByRows, SoIsOneWhoseFirstTryHasNotCommittedThatWrite) {
+  passing_.request("/events/evt_91c4", [&] {
+    mark(passing_);
+    pay(passing_);
+  });
+  failing_.request("/events/evt_91c4", [&] {
+    mark(failing_);
+    failing_.change(kPay);
+  });
+  failing_.request("/events/evt_91c4", [&] { failing_.change(kMark, "INSERT 0 0"); });
+  uncommitted_ = kPay;
+  EXPECT_EQ(std::ranges::count(lines_of(timeline()), "+" + std::string(kMark) + " → INSERT 0 0"),
+            1);
 }
 
 TEST_F(ByRows, AReadThatHasSeenACommitIsNotStale) {
