@@ -172,7 +172,7 @@ class SerialSearch {
   }
 
   // These runs are no samples, because a refusal may also be the result of the mistake: after a
-  // seat is lost, a buyer is told "sold out". So only equal rows count.
+  // seat is lost, a client is told "sold out". So only equal rows count.
   bool fits_without_refused(const Schedule& schedule) {
     std::vector<Schedule> all = without_refused(schedule);
     all.resize(std::min(all.size(), kMostRunsWithoutRefused));
