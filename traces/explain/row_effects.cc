@@ -156,7 +156,7 @@ void RowEffects::find_call(Effect& effect) const {
                              call.arrived_us != story::kNever && !change.after.empty()
                          ? 1
                          : 0;
-    // A trigger may update a row for an INSERT, so its verb says least.
+    // An INSERT may update another table through a trigger, so there the verb counts last.
     const bool has_verb = has_verb_for(call, change);
     const std::tuple rank(tier, fits, !is_named && call.connection == change.connection,
                           is_named && has_verb, names_changed_column(call, effect), has_verb,

@@ -15,7 +15,8 @@ bool is_made_untrue(const story::CallRow& read, const Effect& effect) {
          (!is_update || has_all_columns || names_changed_column(read, effect));
 }
 
-// A read that has waited for the writer's lock may be answered a moment before its commit is.
+// Whether the read has returned the new values. One that has waited for the writer's lock may be
+// answered a moment before the writer's COMMIT is.
 bool has_seen(const story::CallRow& read, const rows::Change& change) {
   constexpr story::Time_us kMoment_us = 2000;
   const auto is_in_answer = [&](const rows::Value& value) {
@@ -33,7 +34,7 @@ bool has_seen(const story::CallRow& read, const rows::Change& change) {
   return has_new_value && change.at_us - read.answered_us <= kMoment_us;
 }
 
-// As through a trigger.
+// Whether the call has changed this row without naming its table, as through a trigger.
 bool changes_indirectly(const RowEffects& effects, std::size_t call, std::size_t row) {
   return std::ranges::any_of(effects.rows()[row].effects, [&](std::size_t it) {
     return effects.all()[it].call == call && effects.all()[it].is_indirect;

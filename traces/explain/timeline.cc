@@ -59,12 +59,12 @@ class TimelineMaker {
       return std::nullopt;
     }
     timeline_.is_whole_story = timeline_.has_suspects = true;
-    // Two columns are clearer, but only if they show the read that has gone stale. Of SQLite, the
-    // locks in them are all that is known of its reads.
     std::set<std::size_t> telling;
     for (const RankedCall& it : stale == groups.end() ? std::vector<RankedCall>() : stale->calls) {
       telling.insert(it.call);
     }
+    // Two columns are clearer, but only if they show the read that has gone stale. Of SQLite, the
+    // locks in them are all that is known of its reads.
     timeline_.race = shown_race(compared_, telling);
     const auto is_in_race = [this](const RankedCall& it) { return has_row_in_race(it); };
     if (run_.story.recipe.faults > 0 &&

@@ -48,7 +48,7 @@ bool has_failed(const calls::Call& call, const Delivery& delivery);
 // Whether its answer says no. That may be a verdict, such as "sold out", or the way in which this
 // server reports a conflict or a broken connection.
 bool is_refused(const calls::Call& call);
-// The body of its answer. Empty unless that is a JSON object.
+// The body of its answer if that is a JSON object, and otherwise {}.
 faults::Json object_in_answer(const calls::Call& call);
 
 }  // namespace compose

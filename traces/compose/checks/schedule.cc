@@ -36,7 +36,7 @@ std::int64_t time_of_write(const calls::Call& call, const std::set<simnet::HostI
     return kNever;
   }
   if (call.is_to_database()) {
-    const bool is_idle =  // as SET with NX is
+    const bool is_idle =  // as a SET with NX that finds the key
         call.protocol == calls::Protocol::redis &&
         call.answer->rows == std::vector<calls::Row>(1, calls::Row(1));
     return call.answer->changed_rows == 0 || is_idle ? kNever : call.committed_us;

@@ -40,8 +40,8 @@ void add_missing_balances(const std::vector<rows::Tables*>& all, rows::Tables& s
   start.push_back(std::move(zeros));
 }
 
-// With a start-up of its own, because a program seeds its random numbers when it starts. It is the
-// same for all runs of one start-up, and is the seed of none of them.
+// The same run with another seed and another start-up, because a program seeds its random numbers
+// when it starts. All runs of one start-up get the same seed here, so they share the result.
 traces::Trace with_other_seed(traces::Trace recipe) {
   constexpr std::uint64_t kFarAway = std::uint64_t{1} << 40U;
   std::optional<trial::Boot> boot = trial::boot_in(recipe.scenario);
