@@ -58,7 +58,9 @@ commands::Swept sweep(const runs::System& system, const commands::SweepOptions& 
     for (fuzz::Failure& failure : failures) {
       if (failure.cause.kind == fuzz::Kind::non_determinism) {
         const std::string where = system.where_runs_differ(done.first.task.seed);
-        failure.message = where.empty() ? failure.message : where;
+        // The checkpoints stay, because they are all that is known if the difference does not
+        // recur.
+        failure.message = where.empty() ? failure.message : where + " (" + failure.message + ")";
       }
     }
     return !on_run || on_run(done, failures);
