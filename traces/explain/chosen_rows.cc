@@ -30,6 +30,20 @@ std::string other_values(const story::CallRow& own, const story::CallRow& other)
   return fmt::format("the passing run has {}", fmt::join(parts, ", "));
 }
 
+// For a write that is committed only after the answer to its request, as when its connection went
+// back into a pool without a rollback. Otherwise empty.
+std::string open_transaction_of(const Run& run, std::size_t call) {
+  const story::CallRow& it = run.calls[call];
+  const story::Time_us answered_us = run.calls[run.group_of(call)].answered_us;
+  if (!it.is_sql() || it.access != story::CallRow::Access::write ||
+      !run.is_request(run.group_of(call)) || it.answered_us > answered_us ||
+      it.committed_us <= answered_us) {
+    return "";
+  }
+  return fmt::format("its transaction stays open after the answer, and is committed at {:.3f} s",
+                     traces::seconds(it.committed_us));
+}
+
 class ChosenRows {
  public:
   using Row = Timeline::Row;
@@ -140,6 +154,7 @@ class ChosenRows {
       row.what += is_plain ? "" : " → " + answer;
       row.steps.push_back({story::Step::Of::message, it.answer_message});
     }
+    notes.push_back(open_transaction_of(run_, call));
     if (is_overtaken) {
       notes.emplace_back("earlier in the passing run");
     }

@@ -2,23 +2,16 @@
 
 #include <algorithm>
 #include <map>
-#include <ranges>
 #include <tuple>
 
 #include "traces/explain/outside_writes.h"
+#include "traces/explain/related_calls.h"
 #include "traces/explain/stale_reads.h"
 
 namespace run_diff {
 namespace {
 
 using story::kNobody;
-
-bool has_value_in_common(const std::vector<story::NamedValue>& a,
-                         const std::vector<story::NamedValue>& b) {
-  return std::ranges::any_of(a, [&](const story::NamedValue& it) {
-    return !it.second.empty() && std::ranges::count(b, it.second, &story::NamedValue::second) > 0;
-  });
-}
 
 class RowChooser {
  public:
@@ -45,7 +38,7 @@ class RowChooser {
       add_stale_read(stale.front());
     }
     if (!outside.added.empty()) {
-      add_added_write(outside.added.front(), twin_of(outside.added.front()));
+      add_added_write(outside.added.front(), twin_of(compared_, outside.added.front()));
     }
     for (std::size_t i = 0; i < wrong.size(); ++i) {
       if (i == kFirstRows) {
@@ -160,103 +153,14 @@ class RowChooser {
     add({equal_read, beside});
   }
 
-  // The latest earlier call of its site that asks the same of one order or payment, or was made for
-  // an earlier try of the same request.
-  std::size_t twin_of(std::size_t call) const {
-    std::size_t similar = kNobody;
-    for (std::size_t i = call; i-- > 0;) {
-      if (site_key(run_, i) != site_key(run_, call) ||
-          (run_.calls[i].transaction != 0 &&
-           run_.calls[i].transaction == run_.calls[call].transaction) ||
-          run_.calls[i].has_changed_no_row) {
-        continue;
-      }
-      if (run_.calls[i].request_values == run_.calls[call].request_values) {
-        return i;
-      }
-      const bool is_of_earlier_try = run_.group_of(i) != run_.group_of(call) &&
-                                     run_.is_retry(run_.group_of(i), run_.group_of(call));
-      if (similar == kNobody &&
-          (is_of_earlier_try || std::ranges::count(compared_.struck, i) > 0)) {
-        similar = i;
-      }
-    }
-    return similar;
-  }
-
-  // At most two: a statement that has changed no row, and the reads whose values it has used or
-  // whose table it writes. One whose answer the passing run lacks comes first.
-  std::vector<std::size_t> basis_of(const Run& run, std::size_t write) const {
-    const story::CallRow& made = run.calls[write];
-    std::set<std::tuple<bool, bool, std::size_t>> ranked;
-    for (const std::size_t call : calls_of_actor(run, write)) {
-      const story::CallRow& it = run.calls[call];
-      const bool is_read = it.access == story::CallRow::Access::read && call != run.group_of(call);
-      const bool is_used = is_read && has_value_in_common(it.answer_values, made.request_values);
-      const bool is_idle = it.is_sql() && it.has_changed_no_row &&
-                           it.access == story::CallRow::Access::write &&
-                           it.transaction == made.transaction;
-      const bool differs = &run == &run_ && compared_.change_of(call) == Alignment::Change::answer;
-      const bool is_related = is_used || (is_read && may_share_data(it, made));
-      if (call < write && it.caller == made.caller && !run.is_routine(call) &&
-          (is_related || is_idle || (differs && !run.is_request(call)))) {
-        ranked.emplace(differs || is_idle, is_used, call);
-      }
-    }
-    std::vector<std::size_t> calls;
-    for (auto it = ranked.rbegin(); it != ranked.rend() && calls.size() < 2; ++it) {
-      calls.push_back(std::get<2>(*it));
-    }
-    return calls;
-  }
-
-  // The request that has created what this one names in its path, such as a payment.
-  std::size_t creator_of(std::size_t call) const {
-    if (call == kNobody || !run_.calls[call].is_http()) {
-      return kNobody;
-    }
-    const story::CallRow& made = run_.calls[call];
-    for (std::size_t i = 0; i < call; ++i) {
-      const story::CallRow& it = run_.calls[i];
-      const auto id = std::ranges::find(it.answer_values, "id", &story::NamedValue::first);
-      if (it.callee == made.callee && id != it.answer_values.end() &&
-          made.request.find("/" + id->second + "/") != std::string::npos) {
-        return i;
-      }
-    }
-    return kNobody;
-  }
-
   void add_added_write(std::size_t write, std::size_t twin) {
     add({write, twin});
-    if (twin != kNobody && creator_of(write) != creator_of(twin)) {
-      add({creator_of(write), creator_of(twin)});
+    if (twin != kNobody && creator_of(run_, write) != creator_of(run_, twin)) {
+      add({creator_of(run_, write), creator_of(run_, twin)});
     }
-    for (const std::size_t call : basis_of(run_, write)) {
+    for (const std::size_t call : basis_of(compared_, run_, write)) {
       add({call});
     }
-  }
-
-  // The latest effect before this call on what it reads or writes. One on a row whose key the call
-  // names comes first.
-  std::size_t latest_write_before(std::size_t call) const {
-    const auto is_named = [&](const rows::Value& part) {
-      return std::ranges::count(run_.calls[call].request_values, part, &story::NamedValue::second) >
-             0;
-    };
-    std::size_t latest = kNobody;
-    for (std::size_t e = rows_.failing.all().size(); e-- > 0;) {
-      const Effect& it = own(e);
-      if (it.change->at_us <= run_.calls[call].sent_us && it.call != kNobody &&
-          names_row(run_.calls[call], *it.table, it.change->latest()) &&
-          may_concern(run_.calls[call], *it.table, it.change->latest())) {
-        if (std::ranges::all_of(it.table->key_of(it.change->latest()), is_named)) {
-          return it.call;
-        }
-        latest = latest == kNobody ? it.call : latest;
-      }
-    }
-    return latest;
   }
 
   // Where the same request, and its last retry, have stopped instead. For a job: its next look at
@@ -275,11 +179,12 @@ class RowChooser {
         return !run_.calls[it].is_to_database() || run_.calls[it].data.empty() ||
                run_.is_routine(it);
       });
-      add(actor.empty() ? std::vector{last}
-                        : std::vector{actor.back(), latest_write_before(actor.back())});
+      add(actor.empty()
+              ? std::vector{last}
+              : std::vector{actor.back(), latest_write_before(run_, rows_.failing, actor.back())});
       return;
     }
-    for (const std::size_t read : basis_of(passing, write)) {
+    for (const std::size_t read : basis_of(compared_, passing, write)) {
       for (std::size_t i = 0; i < run_.calls.size(); ++i) {
         if (run_.calls[i].sent_us > from_us && site_key(run_, i) == site_key(passing, read) &&
             !run_.calls[i].has_failed && run_.calls[i].answered_us != story::kNever &&
@@ -314,50 +219,6 @@ class RowChooser {
     add({last == kNobody ? kNobody : own(last).call});
   }
 
-  // The request nearest to this effect that changes what the row refers to elsewhere, such as
-  // its payment. It has a token of the row in its path, other than the row's key.
-  std::size_t nearest_request_about(const Effect& effect) const {
-    const rows::Row& row = effect.change->before;
-    const auto is_in_row = [&](const auto& part) {
-      const std::string word(part.begin(), part.end());
-      for (std::size_t i = 0; i < row.size(); ++i) {
-        if (std::ranges::count(effect.table->key, i) == 0 &&
-            row[i].value_or("").find(word) != std::string::npos) {
-          return rows::without_tokens(word) == rows::kMasked;
-        }
-      }
-      return false;
-    };
-    std::pair<story::Time_us, std::size_t> nearest(INT64_MAX, kNobody);
-    for (std::size_t i = 0; i < run_.calls.size(); ++i) {
-      const story::CallRow& call = run_.calls[i];
-      if (call.is_http() && call.access == story::CallRow::Access::write && !call.has_failed &&
-          std::ranges::any_of(std::views::split(call.request, '/'), is_in_row)) {
-        nearest = std::min(nearest, {std::abs(call.sent_us - effect.change->at_us), i});
-      }
-    }
-    return nearest.second;
-  }
-
-  // A read just before this write that has returned a value which only the write of the
-  // passing run has. The program had the right value at hand, and has written another.
-  std::size_t unused_read_of(std::size_t write, const story::CallRow& passing) const {
-    std::vector<story::NamedValue> unused = passing.request_values;
-    std::erase_if(unused, [&](const story::NamedValue& it) {
-      return has_value_in_common({it}, run_.calls[write].request_values);
-    });
-    constexpr story::Time_us kJustBefore_us = 100'000;
-    const story::CallRow& made = run_.calls[write];
-    for (std::size_t i = write; i-- > 0 && run_.calls[i].sent_us + kJustBefore_us > made.sent_us;) {
-      const story::CallRow& it = run_.calls[i];
-      if (it.caller == made.caller && it.access == story::CallRow::Access::read &&
-          has_value_in_common(unused, it.answer_values)) {
-        return i;
-      }
-    }
-    return kNobody;
-  }
-
   // The first write that only this run has, between its neighbours; of a counter, beside the equal
   // write before it.
   void add_first_difference(const WrongRow& row) {
@@ -371,16 +232,16 @@ class RowChooser {
         effects.push_back(*(at + 1));
       }
       add_effects(effects);
-      add({nearest_request_about(own(first))});
+      add({nearest_request_about(run_, own(first))});
       if (call != kNobody && !row.missing.empty() && rows_.passing && compared_.passing) {
         const std::size_t other = rows_.passing->all()[row.missing.front()].call;
         if (other != kNobody &&
             compared_.passing->calls[other].operation == run_.calls[call].operation) {
-          add({unused_read_of(call, compared_.passing->calls[other])});
+          add({unused_read_of(run_, call, compared_.passing->calls[other])});
         }
       }
       if (call != kNobody && run_.calls[call].is_to_database()) {
-        add_added_write(call, twin_of(call));
+        add_added_write(call, twin_of(compared_, call));
       }
       if (at != all.begin() && (all.size() <= kShortHistory || call == kNobody)) {
         add_effects({*(at - 1)});
@@ -404,6 +265,22 @@ class RowChooser {
     for (const std::size_t call : compared_.struck) {
       add_repeated_write(run_.group_of(call));
     }
+    if (!compared_.struck.empty()) {
+      add_left_behind(compared_.struck.back());
+    }
+  }
+
+  // The last write that the request or job of a struck call has made for good before it. A retry
+  // finds that, and may take it for the whole work.
+  void add_left_behind(std::size_t struck) {
+    const std::vector<std::size_t> actor = calls_of_actor(run_, struck);
+    const auto last = std::find_if(actor.rbegin(), actor.rend(), [&](std::size_t call) {
+      const story::CallRow& it = run_.calls[call];
+      return call < struck && it.caller == run_.calls[struck].caller &&
+             it.access == story::CallRow::Access::write && has_changed_rows(it) && !it.has_failed &&
+             !it.is_uncommitted() && !run_.is_routine(call);
+    });
+    add({last == actor.rend() ? kNobody : *last});
   }
 
   // The first write that a retry of this request has made once more. Its row may be gone at once,
@@ -413,8 +290,8 @@ class RowChooser {
       const story::CallRow& call = run_.calls[i];
       if (call.is_to_database() && call.access == story::CallRow::Access::write &&
           has_changed_rows(call) && !run_.is_routine(i) && run_.group_of(i) != request &&
-          run_.is_retry(run_.group_of(i), request) && twin_of(i) != kNobody) {
-        add({i, twin_of(i)});
+          run_.is_retry(run_.group_of(i), request) && twin_of(compared_, i) != kNobody) {
+        add({i, twin_of(compared_, i)});
         return;
       }
     }

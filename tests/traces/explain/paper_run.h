@@ -36,6 +36,15 @@ class PaperRun {
   void change(const std::string& statement, const std::string& answer = "UPDATE 1") {
     sql(statement, calls_test::pg::complete(answer));
   }
+  // The statements between these two are one transaction.
+  void begin() {
+    status_ = 'T';
+    change("BEGIN", "BEGIN");
+  }
+  void commit() {
+    status_ = 'I';
+    change("COMMIT", "COMMIT");
+  }
   void charge(const std::string& order, const std::string& key, const std::string& id) {
     const std::string form = "amount=5&metadata%5Border%5D=" + order;
     const std::string body = R"({"id": ")" + id + "\"}";
@@ -76,12 +85,14 @@ class PaperRun {
 
  private:
   void sql(const std::string& statement, const std::string& answer) {
-    recorded_.send({1, kShop, kDatabase}, {calls_test::ask(calls_test::pg::query(statement)),
-                                           calls_test::reply(answer + calls_test::pg::ready())});
+    recorded_.send({1, kShop, kDatabase},
+                   {calls_test::ask(calls_test::pg::query(statement)),
+                    calls_test::reply(answer + calls_test::pg::ready(status_))});
   }
 
   calls_test::RecordedCalls recorded_;
   std::uint64_t connections_ = 1;
+  char status_ = 'I';  // of the database's connection, as PostgreSQL reports it
   std::vector<std::pair<Host, std::string>> printed_;
   story::Story story_;
   std::vector<story::CallRow> calls_;

@@ -1,4 +1,5 @@
 // Explanations by rows, of runs that are written call by call.
+#include <fmt/format.h>
 #include <gtest/gtest.h>
 
 #include "tests/traces/explain/paper_run.h"
@@ -167,6 +168,35 @@ TEST_F(ByRows, ATriggerIsTakenForTheStatementWithItsColumn) {
   const rows::Renaming renaming(history.start);
   const run_diff::RowEffects effects(run, history, renaming);
   EXPECT_EQ(together.at(effects.all().front().call).request, insert);
+}
+
+TEST_F(ByRows, ATransactionThatALaterRequestInheritsIsPointedOut) {
+  failing_.request("/pay/ann1", [&] {
+    failing_.begin();
+    pay(failing_);
+  });
+  failing_.request("/see/bob2", [&] {
+    mark(failing_);
+    failing_.commit();
+  });
+  const Texts lines = lines_of(timeline());
+  const auto says_so = [](const std::string& it) {
+    return it.find("transaction stays open") != std::string::npos;
+  };
+  ASSERT_EQ(std::ranges::count_if(lines, says_so), 1);
+  EXPECT_NE(std::ranges::find_if(lines, says_so)->find(kPay), std::string::npos);
+}
+
+TEST_F(ByRows, AReadWithTheValueThatThePassingRunWritesIsShown) {
+  const std::string read = "SELECT name FROM labels";
+  for (const auto& [run, state] : {std::pair(&passing_, "sent"), std::pair(&failing_, "lost")}) {
+    run->request("/label/ann1", [&] {
+      run->select(read, "sent");
+      run->write(fmt::format("UPDATE orders SET state = '{}' WHERE id = 7", state), "UPDATE 1", 0,
+                 {"7", "new"}, {"7", state});
+    });
+  }
+  EXPECT_EQ(std::ranges::count(lines_of(timeline()), " " + read + " → (sent)"), 1);
 }
 
 TEST_F(ByRows, AWriteOfOnlyOneRunIsNamedEvenWithoutRoom) {
