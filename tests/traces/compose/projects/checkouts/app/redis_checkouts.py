@@ -2,6 +2,7 @@
 
 import os
 import time
+import uuid
 
 import redis
 
@@ -68,8 +69,13 @@ def cart(pipe, buyer):
 
 
 def early_unlock(pipe, buyer):
-    while not store.set("lock", buyer, nx=True, ex=60):
+    token = uuid.uuid4().hex
+    while not store.set("lock", token, nx=True, ex=60):
         time.sleep(0.05)
+    if FIX == "late_unlock":  # the lock may expire while the write is on its way
+        pipe.watch("lock")
+        if pipe.get("lock") != token:
+            raise redis.WatchError
     free = int(store.get("free"))
     if FIX != "late_unlock":
         store.delete("lock")
