@@ -8,6 +8,7 @@
 #include <string_view>
 
 #include "simnet/time.h"
+#include "traces/blind_spot.h"
 
 namespace simnet {
 class World;
@@ -30,6 +31,8 @@ struct LiveRun {
   std::function<guests::Started*(const std::string& host)> guest_of = {};
   // What a guest has written, as one line without secrets. Set if `guest_of` is.
   std::function<std::string(std::string_view text)> cleaned = {};
+  // What its checks could not judge; complete only after the last event. Set if `guest_of` is.
+  std::function<BlindSpots()> blind_spots = {};
 };
 
 // Called before each event with its time, and with Time::max() after the last one.

@@ -26,14 +26,14 @@ std::string withdraw_range(const traces::LiveRun& run, const faults::Json& range
 faults::Json notes_on(const traces::LiveRun& run, std::size_t known) {
   const std::vector<faults::Outcome> all = run.nemesis.outcomes();
   const std::span own = std::span(all).subspan(known);
-  traces::BlindSpots spared;
+  traces::BlindSpots spots = run.blind_spots ? run.blind_spots() : traces::BlindSpots();
   for (const auto& host : run.world.hosts()) {
     if (run.cleaned) {
-      spared.merge(spared_files_of(*host, story::service_of(host->name()), run.cleaned));
+      spots.merge(spared_files_of(*host, story::service_of(host->name()), run.cleaned));
     }
   }
   return {{"outcome", own.empty() ? faults::Outcome::never_struck : std::ranges::max(own)},
-          {"blind_spots", json_of(spared)}};
+          {"blind_spots", json_of(spots)}};
 }
 
 // The work of a run. Its text is a line with those notes, and the trace.
@@ -55,6 +55,9 @@ std::function<std::string()> run_noting_strikes(const System& system, const trac
 }
 
 void add_blind_spots(const Disturbance& by, const faults::Json& notes, traces::BlindSpots& spots) {
+  if (notes.contains("blind_spots")) {
+    traces::add(spots, traces::blind_spots_from(notes.at("blind_spots")));
+  }
   if (!by.fault) {
     return;
   }
@@ -62,7 +65,6 @@ void add_blind_spots(const Disturbance& by, const faults::Json& notes, traces::B
   if (outcome == faults::Outcome::never_struck) {
     throw std::runtime_error("two runs differ, for this never came to pass: " + by.words);
   }
-  traces::add(spots, traces::blind_spots_from(notes.at("blind_spots")));
   if (by.fault->at_call && outcome != faults::Outcome::took_effect) {
     traces::add(spots, {{.kind = aim::blind_spot_for(outcome),
                          .services = {story::service_of(by.fault->at_call->callers.front())},

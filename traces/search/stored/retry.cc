@@ -325,8 +325,9 @@ class Retrier {
     // The failure may still be there, in a form that no check sees.
     const auto hiding = std::ranges::find_if(run.blind_spots, [this](const traces::BlindSpot& it) {
       using enum traces::BlindSpot::Kind;
-      return it.kind == spared_file ||
-             (it.kind == similar_charges && stored_.verdict.message.starts_with("Paid twice"));
+      return it.kind == spared_file || it.kind == unread_rows || it.kind == undecided_rows ||
+             ((it.kind == similar_charges || it.kind == uncompared_payment) &&
+              stored_.verdict.message.starts_with("Paid twice"));
     });
     Retried made;
     if (std::ranges::any_of(all, is_timed)) {

@@ -191,6 +191,7 @@ traces::LiveRun Player::live_run() {
   if (setup_->programs) {
     live.guest_of = [this](const std::string& host) { return scene_->guest_of(host); };
     live.cleaned = [this](std::string_view text) { return run_.cleaned(text); };
+    live.blind_spots = [this] { return scene_->review({}); };
   }
   return live;
 }
