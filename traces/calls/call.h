@@ -55,6 +55,7 @@ struct Request {
   std::set<std::string> writes = {};
   std::string idempotency_key = {};
   std::string body = {};
+  std::uint64_t credentials = 0;  // a hash of its cookies and its authorization; 0: it has none
   bool awaits_answer = true;  // false also if the connection could not be decoded up to the answer
 
   bool only_reads() const { return !reads.empty() && writes.empty(); }

@@ -2,6 +2,7 @@
 #include <boost/beast/http/basic_parser.hpp>
 #include <deque>
 
+#include "simnet/digest.h"
 #include "traces/calls/decoder.h"
 #include "traces/calls/http_request.h"
 
@@ -40,6 +41,7 @@ class HttpParser final : public beast::http::basic_parser<kIsRequest> {
   int status = 0;
   std::string reason;
   std::string idempotency_key;
+  std::uint64_t credentials = 0;
   std::string body;  // of a request, enough for a GraphQL document
 
  private:
@@ -64,6 +66,8 @@ class HttpParser final : public beast::http::basic_parser<kIsRequest> {
   void on_field_impl(beast::http::field, Text name, Text value, Error&) override {
     if (beast::iequals(name, "idempotency-key")) {
       idempotency_key = kept_value(std::string(value));
+    } else if (beast::iequals(name, "cookie") || beast::iequals(name, "authorization")) {
+      credentials += simnet::hash_bytes(std::string(value));
     }
   }
   std::size_t on_body_impl(Text bytes, Error&) override { return add_to_body(bytes); }
@@ -105,6 +109,7 @@ class HttpDecoder final : public Decoder {
     is_request_given_ = true;
     Request request = http_request(request_->method, request_->target, request_->body);
     request.idempotency_key = request_->idempotency_key;
+    request.credentials = request_->credentials;
     owed_.push_back(request_->method == "HEAD"      ? Method::head
                     : request_->method == "CONNECT" ? Method::connect
                                                     : Method::other);

@@ -133,9 +133,11 @@ class Repetitions {
   bool repeats(std::size_t first, std::size_t second) const {
     const calls::Request& a = calls_[first].request;
     const calls::Request& b = calls_[second].request;
-    return is_copy(first, second) ||
-           (a.text == b.text && a.body == b.body && calls_[first].caller == calls_[second].caller &&
-            has_failed(calls_[first], deliveries_.at(first)));
+    const bool is_of_another =
+        a.credentials != 0 && b.credentials != 0 && a.credentials != b.credentials;
+    return is_copy(first, second) || (!is_of_another && a.text == b.text && a.body == b.body &&
+                                      calls_[first].caller == calls_[second].caller &&
+                                      has_failed(calls_[first], deliveries_.at(first)));
   }
 
   // Its answer is lost, or the next write of its caller is, or the caller has died before that.
