@@ -200,6 +200,23 @@ bool SerialGate::awaits_earlier_than(const Waiting& next) const {
   return false;
 }
 
+// The server may close the connection meanwhile, and would answer a keepalive with a reset. That
+// must not overtake the answer.
+void SerialGate::hold_answer(simnet::EndId caller_end, std::int64_t until_us) {
+  simnet::TcpEnd* const end = world_.network().ends().find(caller_end);
+  if (end == nullptr) {
+    return;
+  }
+  end->hold_input();
+  end->hold_close();
+  world_.at(time_at(until_us), [this, caller_end] { orders::let_through(world_, caller_end); });
+  world_.at(time_at(until_us + kGateTick_us), [this, caller_end] {
+    if (simnet::TcpEnd* const held = world_.network().ends().find(caller_end)) {
+      held->release_close();
+    }
+  });
+}
+
 void SerialGate::begin(const Waiting& next) {
   const calls::Call& call = calls_[next.call];
   Running& running = running_.emplace(
@@ -222,9 +239,7 @@ void SerialGate::begin(const Waiting& next) {
   }
   running.call = passed_[next.place] = next.call;
   if (next.place != kNone && schedule_[next.place].ended_us > now_us()) {
-    orders::hold_back(world_, call.connection);
-    world_.at(time_at(schedule_[next.place].ended_us),
-              [this, end = call.connection] { orders::let_through(world_, end); });
+    hold_answer(call.connection, schedule_[next.place].ended_us);
   }
   orders::let_through(world_, next.callee_end);
   if (banks_.contains(call.callee)) {

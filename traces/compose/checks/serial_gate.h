@@ -59,6 +59,7 @@ class SerialGate {
   bool has_ended(Running& running);
   bool is_expected(std::size_t place) const;
   bool awaits_earlier_than(const Waiting& next) const;
+  void hold_answer(simnet::EndId caller_end, std::int64_t until_us);
   void begin(const Waiting& next);
   std::int64_t now_us() const;
 
