@@ -38,12 +38,15 @@ faults::Json in_branch(simnet::World& world, const std::set<simnet::HostId>& ser
     }
     return bytes;
   };
-  traces::make_snapshot(world);
-  const std::string bytes = traces::Apart(in_copy).wait().value_or("");
-  if (bytes.empty()) {
-    throw Unreadable("the copy of the run in which it is read has died");
+  // The run goes on differently after a reading that fails, so a mishap of the host must not count.
+  constexpr int kTries = 3;
+  for (int tried = 0; tried < kTries; ++tried) {
+    traces::make_snapshot(world);
+    if (const std::string bytes = traces::Apart(in_copy).wait().value_or(""); !bytes.empty()) {
+      return faults::Json::from_cbor(bytes);
+    }
   }
-  return faults::Json::from_cbor(bytes);
+  throw Unreadable("the copy of the run in which it is read has died");
 }
 
 }  // namespace rows

@@ -31,7 +31,9 @@ void stand_by(Setup setup, const traces::Channel& requests) {
         traces::trace_from_json(request.at(0), "trace", scenario_reader(setup));
     prepare_start_up(setup, {.recipe = &recipe});
     const auto run = [&] { return story::dumped(answer_of(setup, recipe, request.at(1))); };
-    asker.send(traces::Apart(run).wait().value_or("null"));
+    const std::optional<std::string> answer = traces::Apart(run).wait();
+    // Once more if its process has died, which may be a mishap of the host.
+    asker.send(answer ? *answer : traces::Apart(run).wait().value_or("null"));
   }
 }
 
