@@ -76,6 +76,15 @@ std::string hash_of_row(const Row& row) {
   return std::to_string(simnet::hash_bytes(text));
 }
 
+// `table` may be null.
+std::set<Row> keys_of(const Table* table) {
+  std::set<Row> keys;
+  for (std::size_t i = 0; table != nullptr && i < table->rows.size(); ++i) {
+    keys.insert(table->key_of(table->rows[i]));
+  }
+  return keys;
+}
+
 template <class Work>
 void for_each_shared_column(const Tables& a, const Tables& b, const Work& work) {
   for (const Table& own : a) {
@@ -108,6 +117,9 @@ std::string without_tokens(std::string_view text, const std::set<std::string>& k
 
 Renaming::Renaming(const Tables& start) {
   for (const Table& table : start) {
+    if (table.is_too_large) {
+      unread_.insert(table.name);
+    }
     if (table.key.size() == 1 && table.columns[table.key.front()].is_generated) {
       with_generated_ids_.emplace(stem_of_name(table.name), table.name);
       id_columns_[table.name] = table.columns[table.key.front()].name;
@@ -167,11 +179,16 @@ std::set<ColumnName> Renaming::doubtful_in(const Tables& tables) const {
   std::set<ColumnName> columns = learned_;
   for (const Table& table : tables) {
     for (std::size_t i = 0; i < table.columns.size(); ++i) {
-      const auto has_new_id = [&](const Row& row) {
-        return !is_from_start(table, row) && masked(table, row)[i] == kMasked;
+      const std::string target = target_of(table, i);
+      if (!is_guess(table, i) && !unread_.contains(target)) {
+        continue;
+      }
+      const std::set<Row> keys = keys_of(find_table(tables, target));
+      const auto is_unconfirmed = [&](const Row& row) {
+        return !is_from_start(table, row) && masked(table, row)[i] == kMasked &&
+               !keys.contains({row[i]});
       };
-      if (is_guess(table, i) && find_table(tables, target_of(table, i)) == nullptr &&
-          std::ranges::any_of(table.rows, has_new_id)) {
+      if (std::ranges::any_of(table.rows, is_unconfirmed)) {
         columns.emplace(table.name, table.columns[i].name);
       }
     }

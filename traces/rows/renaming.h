@@ -41,7 +41,8 @@ class Renaming {
   // The same without that condition, for a column with many values. It may mask too much, so it is
   // not for a verdict.
   void learn_of_likely_ids(const Tables& a, const Tables& b);
-  // The columns of these that are masked by a guess, and not because the catalog says so.
+  // The columns of these that are masked by a guess that their rows do not confirm, or because the
+  // ids at the start are not known.
   std::set<ColumnName> doubtful_in(const Tables& tables) const;
 
   // Each new id and each reference to one becomes kMasked.
@@ -67,6 +68,7 @@ class Renaming {
   std::map<std::string, std::set<Row>> start_keys_;  // by table
   std::map<ColumnName, std::set<std::string>> start_values_;
   std::set<std::string> start_tokens_;
+  std::set<std::string> unread_;  // tables whose rows at the start are not known
   std::map<std::string, std::string> with_generated_ids_;  // tables, by the stem of their name
   std::map<std::string, std::string> id_columns_;          // of those
   std::set<ColumnName> learned_;

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <charconv>
+#include <set>
 #include <tuple>
 #include <utility>
 
@@ -63,6 +64,32 @@ const Table* find_table(const Tables& tables, std::string_view name) {
                               [](const Table& it) { return calls::lower_case(it.name); });
   }
   return found == tables.end() ? nullptr : &*found;
+}
+
+Table describe_by(const Table& source, Table& result) {
+  for (Column& column : result.columns) {
+    if (const std::size_t at = source.column(column.name); at < source.columns.size()) {
+      column = source.columns[at];
+    }
+  }
+  for (const std::size_t part : source.key) {
+    result.key.push_back(result.column(source.columns[part].name));
+  }
+  std::set<Row> keys;
+  const auto is_new = [&](const Row& row) { return keys.insert(result.key_of(row)).second; };
+  if (std::ranges::count(result.key, result.columns.size()) > 0 ||
+      !std::ranges::all_of(result.rows, is_new)) {
+    result.key.clear();
+  }
+  Table like{.name = result.name, .columns = result.columns, .key = result.key};
+  for (std::size_t r = 0; r < source.rows.size() && !like.key.empty(); ++r) {
+    Row& row = like.rows.emplace_back();
+    for (const Column& column : like.columns) {
+      const std::size_t at = source.column(column.name);
+      row.push_back(at < source.columns.size() ? source.rows[r][at] : Value());
+    }
+  }
+  return like;
 }
 
 void TableFiller::add(Row row) {

@@ -56,6 +56,11 @@ using Tables = std::vector<Table>;
 // Ignores case if no name is equal. Null: there is none.
 const Table* find_table(const Tables& tables, std::string_view name);
 
+// Describes the result of a query as its `source` describes the columns of the same name. It gets
+// the key too, if that tells its rows apart. Returns a table like it, which with a key has the rows
+// of `source`.
+Table describe_by(const Table& source, Table& result);
+
 // Collects rows up to the limits above.
 class TableFiller {
  public:

@@ -80,6 +80,43 @@ TEST(Renamed, AColumnWithTheNameOfATableIsReportedOnlyIfItIsNotCompared) {
   EXPECT_EQ(renaming.doubtful_in(paid_by("7")), (std::set<ColumnName>{{"payment", "method"}}));
 }
 
+TEST(Renamed, AnAmountThatIsNoKeyOfItsNamesakeIsReported) {
+  const auto with_refund = [](const char* amount) {
+    return Tables{{.name = "refunds",
+                   .columns = {{.name = "id", .is_generated = true}},
+                   .key = {0},
+                   .rows = {{"1"}}},
+                  {.name = "sales", .columns = {{.name = "total_refund"}}, .rows = {{amount}}}};
+  };
+  Tables start = with_refund("0");
+  start[0].rows = start[1].rows = {};
+  EXPECT_EQ(Renaming(start).doubtful_in(with_refund("500")),
+            (std::set<ColumnName>{{"sales", "total_refund"}}));
+  EXPECT_TRUE(Renaming(start).doubtful_in(with_refund("1")).empty());
+}
+
+TEST(Renamed, AReferenceIntoATableThatWasTooLargeIsReported) {
+  Tables start = shop({});
+  const Tables items{shop({}, {{"1", "7"}})[1]};
+  EXPECT_TRUE(Renaming(start).doubtful_in(items).empty());
+  start.front().is_too_large = true;
+  EXPECT_EQ(Renaming(start).doubtful_in(items), (std::set<ColumnName>{{"items", "parent"}}));
+}
+
+TEST(Renamed, AQueryHasTheIdsOfItsTable) {
+  Tables start = shop({order_of("1", "ann"), order_of("2", "bob")});
+  Table result{.name = "SELECT who, id FROM orders", .columns = {{.name = "who"}, {.name = "id"}}};
+  const Table at_start = describe_by(start.front(), result);
+  start.push_back(at_start);
+  const auto with = [&](Rows rows) {
+    result.rows = std::move(rows);
+    return Tables{result};
+  };
+  const Renaming renaming(start);
+  EXPECT_EQ(distance(renaming, with({{"cy", "3"}}), with({{"cy", "4"}})), 0U);
+  EXPECT_GT(distance(renaming, with({{"cy", "1"}}), with({{"cy", "2"}})), 0U);
+}
+
 TEST(Anomalies, TwoWinnersAreOneAlthoughEachWinsInSomeRun) {
   const std::vector<Anomaly> found =
       anomalies(Renaming(shop({})), shop({order_of("1", "ann"), order_of("2", "bob")}),
