@@ -154,6 +154,18 @@ def buy(name):
          {"could not be judged", "INCOMPLETE"});
 }
 
+// After a crash, the database is past the limit of reading.
+TEST_F(RowChecks, RowsThatAreNotJudgedAfterAFaultLeaveAProofIncomplete) {
+  set_up("faults: [crash], checks: {a: SELECT 1 FROM stock WHERE free < 0}",
+         std::string(kInOneTransaction) +
+             R"py(if os.path.exists("/started"): os.truncate("/shop.db", 1 << 29)
+open("/started", "w").close()
+)py");
+  expect_calm(0, {"HOLDS"});
+  expect({"prove", "compose.yaml", "--only", "calls"}, 6,
+         {"INCOMPLETE", "the rows were not judged"});
+}
+
 // Bob's checkout gives up because Ann's is under way, which happens in no serial run.
 TEST_F(RowChecks, ARequestThatReportsItsFailureNeedsNoEffect) {
   const auto answers_a_conflict_with = [this](const std::string& text) {
@@ -271,6 +283,24 @@ TEST_F(DoublePayments, AnEqualRequestThatTheRunWithoutFaultsHasTooHolds) {
         except OSError: pass
 )py");
   expect_after_lost_answer(0, {"Faults         1", "HOLDS"});
+}
+
+// The client goes on until one purchase has succeeded, so the lost answer brings a second customer.
+TEST_F(DoublePayments, AnEqualRequestWithOtherCookiesIsNoRetry) {
+  const auto second_has = [this](const std::string& cookie) {
+    set_up("charge(os.urandom(8).hex(), '')", "for cookie in ('ann', '" + cookie + R"py('):
+    time.sleep(1.2)
+    with socket.create_connection((b"shop", 80), 20) as peer:
+        peer.sendall(f"POST /pay/ann HTTP/1.1\r\nCookie: s={cookie}\r\nContent-Length: 0\r\n\r\n".encode())
+        try:
+            if peer.recv(999): break
+        except OSError: pass
+)py");
+  };
+  second_has("bob");
+  expect_after_lost_answer(0, {"Faults         1", "HOLDS"});
+  second_has("ann");
+  expect_after_lost_answer(1, {"Paid twice"});
 }
 
 }  // namespace

@@ -32,7 +32,11 @@ Checks::Checks(trial::Run& run, const Project& project, const BankRecords& recor
       clients_.insert(world_.find(machine)->id());
     }
   }
-  if (project.has_row_checks()) {
+}
+
+// A snapshot of the start-up has none of this, so a run from second 0 must not have it earlier.
+void Checks::after_start_up() {
+  if (project_.has_row_checks()) {
     facilities_.watch.live().complete_answers_at_close();
   }
   if (is_asked(kAskSchedule)) {
@@ -57,6 +61,9 @@ void Checks::begin() {
 }
 
 void Checks::between_events(bool have_clients_begun) {
+  if (!std::exchange(has_started_up_, true)) {
+    after_start_up();
+  }
   if (!deliveries_ && (have_clients_begun || clients_.empty() || phase_ != Phase::running)) {
     begin();
   }
@@ -130,8 +137,13 @@ bool Checks::look(bool is_last) {
   const auto schedule = [this] {
     std::set<simnet::HostId> senders = clients_;
     senders.insert(reader_.banks().begin(), reader_.banks().end());
-    return deliveries_ ? schedule_of(calls_, *deliveries_, senders, sqlite_commits_us_)
-                       : Schedule();
+    const Schedule requests =
+        deliveries_ ? schedule_of(calls_, *deliveries_, senders, sqlite_commits_us_) : Schedule();
+    const auto is_of_client = [this](const Scheduled& it) {
+      return clients_.contains(it.name.caller);
+    };
+    // With the events of a bank alone, the clients' requests would not be serial.
+    return std::ranges::any_of(requests, is_of_client) ? requests : Schedule();
   };
   RowJudge::Judgement judgement =
       judge_.at_rest(schedule, traces::microseconds(std::min(rest_.comes_at(), world_.now())));
@@ -198,6 +210,11 @@ void Checks::end() {
   if (project_.has_row_checks() && phase_ != Phase::judged &&
       (phase_ != Phase::running || (run_.violations().empty() && world_.aborts().empty()))) {
     look(true);
+  }
+  // A later reading may have succeeded, but the run has waited for it, which changes its digest.
+  if (!reader_.host_error().empty() && project_.has_row_checks()) {
+    blind_spots_.insert(
+        {.kind = traces::BlindSpot::Kind::unread_rows, .subject = reader_.host_error()});
   }
   if (is_asked(kAskCounts)) {
     facilities_.inquiry->answer = counts_of(records_);

@@ -47,6 +47,7 @@ class Checks {
  private:
   bool is_asked(const char* question) const;
   bool is_judged() const { return facilities_.inquiry == nullptr || is_asked(kAskHistory); }
+  void after_start_up();
   void begin();
   void tick();
   bool look(bool is_last);
@@ -64,6 +65,7 @@ class Checks {
   RowJudge judge_;
   Rest rest_;
   std::set<simnet::HostId> clients_;
+  bool has_started_up_ = false;
   std::optional<SerialGate> gate_;
   // From when the clients begin.
   std::optional<Deliveries> deliveries_;

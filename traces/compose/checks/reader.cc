@@ -108,6 +108,19 @@ QueryReply first_reply(const std::vector<Session*>& sessions, const RowQuery& qu
   return first;
 }
 
+// One table that is refused, as for lack of a privilege, must not hide the others.
+rows::Table with_rows(rows::Database& database, rows::Table table) {
+  try {
+    read_rows(database, table);
+  } catch (const rows::QueryError& error) {
+    if (error.is_missing_table) {
+      throw;
+    }
+    table.is_too_large = true;
+  }
+  return table;
+}
+
 void redact(const traces::Redactor& redactor, rows::Table& table) {
   for (rows::Row& row : table.rows) {
     for (rows::Value& value : row) {
@@ -156,7 +169,7 @@ std::vector<rows::Store> Reader::stores() const {
 }
 
 faults::Json Reader::in_copy(const std::vector<rows::Store>& stores,
-                             const std::function<faults::Json()>& work) const {
+                             const std::function<faults::Json()>& work) {
   std::set<simnet::HostId> servers;
   for (const rows::Store& store : stores) {
     if (store.is_server()) {
@@ -166,10 +179,15 @@ faults::Json Reader::in_copy(const std::vector<rows::Store>& stores,
   if (servers.empty()) {
     return work();
   }
-  return rows::in_branch(world_, servers, [&] {
-    facilities_.detach();
-    return work();
-  });
+  try {
+    return rows::in_branch(world_, servers, [&] {
+      facilities_.detach();
+      return work();
+    });
+  } catch (const rows::Unreadable& error) {
+    host_error_ = error.what();
+    throw;
+  }
 }
 
 bool Reader::may_answer(const rows::Store& store, const RowQuery& query) const {
@@ -184,7 +202,7 @@ bool Reader::may_answer(const rows::Store& store, const RowQuery& query) const {
 }
 
 // A replica is only copied if no other database has the tables.
-std::vector<QueryReply> Reader::ask(const std::vector<RowQuery>& queries) const {
+std::vector<QueryReply> Reader::ask(const std::vector<RowQuery>& queries) {
   const std::vector<rows::Store> all = stores();
   std::vector<QueryReply> replies(queries.size());
   for (const bool asks_all : {false, true}) {
@@ -251,8 +269,7 @@ std::map<std::string, rows::Tables> Reader::read(const std::vector<rows::Store>&
       rows::Tables tables;
       for (const rows::Table& table : catalog) {
         if (written.empty() || may_change(catalog, written, {table.name})) {
-          read_rows(*database, tables.emplace_back(table));
-          redact(project_.redactor, tables.back());
+          redact(project_.redactor, tables.emplace_back(with_rows(*database, table)));
         }
       }
       return faults::Json::array({to_json(tables), is_known ? faults::Json() : to_json(catalog)});

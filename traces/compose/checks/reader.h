@@ -36,7 +36,7 @@ class Reader {
          const trial::Facilities& facilities);
 
   // Each goes to the first database that has its tables, in the order of rows::find_stores().
-  std::vector<QueryReply> ask(const std::vector<RowQuery>& queries) const;
+  std::vector<QueryReply> ask(const std::vector<RowQuery>& queries);
 
   std::vector<rows::Store> stores() const;
   // By rows::Store::name(). A store that cannot be read is left out. `written`: unless it is empty,
@@ -47,10 +47,12 @@ class Reader {
   const rows::Tables* catalog_of(simnet::HostId machine) const;
 
   const std::set<simnet::HostId>& banks() const { return banks_; }
+  // Why a copy of the run could not be made, if that has ever happened.
+  const std::string& host_error() const { return host_error_; }
 
  private:
   faults::Json in_copy(const std::vector<rows::Store>& stores,
-                       const std::function<faults::Json()>& work) const;
+                       const std::function<faults::Json()>& work);
   bool may_answer(const rows::Store& store, const RowQuery& query) const;
 
   simnet::World& world_;
@@ -58,6 +60,7 @@ class Reader {
   const BankRecords& records_;
   const trial::Facilities& facilities_;
   std::set<simnet::HostId> banks_;
+  std::string host_error_;
   std::map<std::pair<simnet::HostId, std::string>, rows::Tables> catalogs_;  // with the database
 };
 

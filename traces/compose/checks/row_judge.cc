@@ -31,8 +31,8 @@ void RowJudge::note_error(const RowQuery& query, const QueryReply& reply,
   const bool is_unreadable = reply.status == QueryReply::Status::unreadable;
   const std::string error = story::shortened(cleaned(reply.error), kError_bytes);
   const std::string what = reply.store.empty() ? error
-                           : is_unreadable     ? reply.store + " cannot be read: " + error
-                                               : reply.store + " refuses it: " + error;
+                           : is_unreadable     ? cleaned(reply.store) + " cannot be read: " + error
+                                               : cleaned(reply.store) + " refuses it: " + error;
   if (judgement.error.empty()) {
     judgement.error =
         fmt::format("{}: {}: {}", query.place,
@@ -212,6 +212,8 @@ RowJudge::Judgement RowJudge::at_rest(const std::function<Schedule()>& schedule,
           "{}: {}: both {} and {} have its tables; expected one of them as the `database`",
           queries[i].place, queries[i].name, std::min(replies[i].store, replies[i].other_store),
           std::max(replies[i].store, replies[i].other_store)));
+      judgement.blind_spots.insert(
+          {.kind = traces::BlindSpot::Kind::unread_rows, .subject = judgement.error});
       return judgement;
     }
   }

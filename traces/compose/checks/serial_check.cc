@@ -5,6 +5,7 @@
 #include <utility>
 
 #include "traces/compose/checks/bank_records.h"
+#include "traces/compose/checks/reader.h"
 #include "traces/rows/words.h"
 #include "traces/search/orders/order.h"
 #include "traces/text.h"
@@ -40,6 +41,20 @@ void add_missing_balances(const std::vector<rows::Tables*>& all, rows::Tables& s
   start.push_back(std::move(zeros));
 }
 
+// A query of a single table gets the ids, times and keys of that.
+void describe_results(const std::vector<RowQuery>& queries, rows::Tables& own,
+                      rows::Tables& start) {
+  for (std::size_t i = 0; i < queries.size(); ++i) {
+    const std::set<std::string> names = tables_of(queries[i]);
+    const rows::Table* const source =
+        queries[i].sql.empty() || names.size() != 1 ? nullptr : find_table(start, *names.begin());
+    if (source != nullptr) {
+      rows::Table at_start = describe_by(*source, own[i]);
+      start.push_back(std::move(at_start));
+    }
+  }
+}
+
 // The same run with another seed and another start-up, because a program seeds its random numbers
 // when it starts. All runs of one start-up get the same seed here, so they share the result.
 traces::Trace with_other_seed(traces::Trace recipe) {
@@ -67,15 +82,16 @@ class SerialSearch {
       return {};
     }
     start_ = rows::tables_from(first->at(kAnswerStart));
+    describe_results(project_.tables, own_, start_);
     rows::Renaming renaming(start_);
-    samples_.push_back(rows::tables_from(first->at(kAnswerTables)));
+    samples_.push_back(tables_in(*first));
     if (distance(renaming, own_, samples_.front()) == 0) {
       return {.kind = SerialVerdict::Kind::serial, .ignored = renaming.doubtful_in(own_)};
     }
     if (const std::optional<faults::Json> second =
             in_order_of_arrival(with_other_seed(without_faults(facilities_.recipe)));
         second && is_comparable(*second)) {
-      other_seed_ = rows::tables_from(second->at(kAnswerTables));
+      other_seed_ = tables_in(*second);
     }
     const bool is_serial = distance_to(samples_.front()) == 0 || search(schedule);
     return is_serial ? SerialVerdict{.kind = SerialVerdict::Kind::serial, .ignored = ignored_}
@@ -95,9 +111,21 @@ class SerialSearch {
   }
 
   bool is_comparable(const faults::Json& answer) const {
+    const auto are_alike = [](const rows::Table& a, const rows::Table& b) {
+      return std::ranges::equal(a.columns, b.columns, {}, &rows::Column::name, &rows::Column::name);
+    };
     return answer.contains(kAnswerTables) &&
-           std::ranges::equal(rows::tables_from(answer.at(kAnswerTables)), own_, {},
-                              &rows::Table::columns, &rows::Table::columns);
+           std::ranges::equal(rows::tables_from(answer.at(kAnswerTables)), own_, are_alike);
+  }
+
+  // REQUIRES: is_comparable(answer).
+  rows::Tables tables_in(const faults::Json& answer) const {
+    rows::Tables tables = rows::tables_from(answer.at(kAnswerTables));
+    for (std::size_t i = 0; i < tables.size(); ++i) {
+      tables[i].columns = own_[i].columns;
+      tables[i].key = own_[i].key;
+    }
+    return tables;
   }
 
   rows::Renaming renaming_for(const rows::Tables& start,
@@ -137,13 +165,12 @@ class SerialSearch {
     }
     const std::optional<faults::Json> answer = serial_run(schedule);
     if (!answer) {
-      were_faithful_.push_back(false);
+      is_one_unanswered_ = true;
       return false;
     }
     were_faithful_.push_back(answer->at(kAnswerIsFaithful).get<bool>());
     tried_[outline_of(schedule)] = were_faithful_.back();
-    const std::size_t found =
-        distance_to(samples_.emplace_back(rows::tables_from(answer->at(kAnswerTables))));
+    const std::size_t found = distance_to(samples_.emplace_back(tables_in(*answer)));
     return std::exchange(least_distance_, std::min(least_distance_, found)) > found;
   }
 
@@ -178,7 +205,7 @@ class SerialSearch {
     all.resize(std::min(all.size(), kMostRunsWithoutRefused));
     return std::ranges::any_of(all, [this](const Schedule& it) {
       const std::optional<faults::Json> answer = serial_run(it);
-      return answer && distance_to(rows::tables_from(answer->at(kAnswerTables))) == 0;
+      return answer && distance_to(tables_in(*answer)) == 0;
     });
   }
 
@@ -215,9 +242,9 @@ class SerialSearch {
       verdict.is_mixture = true;
     }
     // A schedule that could not be carried out might have had the same rows. Some never can,
-    // because they ask for what a client would not do.
+    // because they ask for what a client would not do. Of one without an answer, nothing is known.
     const bool has_followed_the_run =
-        were_faithful_.front() &&
+        !is_one_unanswered_ && were_faithful_.front() &&
         2 * std::ranges::count(were_faithful_, true) > std::ssize(were_faithful_);
     if (has_followed_the_run && !verdict.anomalies.empty()) {
       verdict.kind = SerialVerdict::Kind::wrong;
@@ -236,6 +263,7 @@ class SerialSearch {
   std::set<rows::ColumnName> ignored_;
   std::size_t least_distance_ = SIZE_MAX;
   bool has_late_writes_ = false;
+  bool is_one_unanswered_ = false;
   std::vector<bool> were_faithful_;  // for each schedule that was tried
 };
 
