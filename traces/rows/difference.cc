@@ -160,10 +160,14 @@ class TableComparison {
     for (const Row& row : own_.rows) {
       const Row masked = renaming_.masked(own_, row);
       if (!renaming_.is_from_start(own_, row) && ++seen[masked] > range_of(masked).second) {
-        found.push_back({.kind = Anomaly::Kind::extra_row,
-                         .table = index_,
-                         .row = row,
-                         .others = take_most_similar(masked, missing)});
+        Anomaly& extra = found.emplace_back(
+            Anomaly{.kind = Anomaly::Kind::extra_row, .table = index_, .row = row});
+        const Row similar = take_most_similar(masked, missing);
+        if (const auto [own, other] = std::ranges::mismatch(masked, similar);
+            other != similar.end()) {
+          extra.column = static_cast<std::size_t>(own - masked.begin());
+          extra.others = {*other};
+        }
       }
     }
     for (Row& row : missing) {

@@ -25,9 +25,11 @@ struct Anomaly {
   Kind kind = Kind::extra_row;
   std::size_t table = 0;
   Row row = {};  // of the run itself; a missing one is masked
-  // For other_value: a row from the start has it in this column, and the others have these.
+  // For other_value: a row from the start has it in this column, and the others have these. For
+  // extra_row: the first column in which the most similar row differs, if there is one, and its
+  // value.
   std::size_t column = 0;
-  std::vector<Value> others = {};  // for other_count: theirs; for extra_row: the most similar row
+  std::vector<Value> others = {};  // for other_count: theirs
 };
 
 // The others are only a sample of all that could be. So a mixture of them is no anomaly, nor is a

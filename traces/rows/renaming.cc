@@ -196,6 +196,32 @@ std::set<ColumnName> Renaming::doubtful_in(const Tables& tables) const {
   return columns;
 }
 
+// Some of the codes that a program draws happen to look like a word.
+bool Renaming::has_form_of_drawn(const Table& table, std::size_t column,
+                                 const std::string& value) const {
+  if (drawn_lengths_.empty()) {
+    return false;
+  }
+  const ColumnName name{table.name, table.columns[column].name};
+  const auto old = start_values_.find(name);
+  return drawn_lengths_.contains({name, value.size()}) && std::ranges::all_of(value, is_of_token) &&
+         (old == start_values_.end() || !old->second.contains(value));
+}
+
+void Renaming::learn_of_drawn_tokens(const Table& own, const Table& other, std::size_t column) {
+  std::set<Value> theirs;
+  for (const Row& row : other.rows) {
+    theirs.insert(row[column]);
+  }
+  for (const Row& row : own.rows) {
+    const std::string value = row[column].value_or("");
+    if (std::ranges::all_of(value, is_of_token) && !std::ranges::all_of(value, is_digit) &&
+        is_token(value) && !theirs.contains(value)) {
+      drawn_lengths_.insert({{own.name, own.columns[column].name}, value.size()});
+    }
+  }
+}
+
 Row Renaming::masked(const Table& table, const Row& row) const {
   Row result = row;
   const bool is_old = is_from_start(table, row);
@@ -210,7 +236,7 @@ Row Renaming::masked(const Table& table, const Row& row) const {
                                ? is_id(table, i, *value) && !is_old
                                : (is_number || is_token(*value)) && !was_at_start(target, *value);
     const bool is_key = is_old && std::ranges::count(table.key, i) > 0;
-    if (is_new_id || table.columns[i].is_time ||
+    if (is_new_id || table.columns[i].is_time || has_form_of_drawn(table, i, *value) ||
         (!is_key && learned_.contains({table.name, table.columns[i].name}))) {
       result[i] = kMasked;
     } else {
@@ -271,6 +297,8 @@ std::multiset<std::string> Renaming::new_values(const Table& table, std::size_t 
 void Renaming::learn_from(const Tables& a, const Tables& b) {
   for_each_shared_column(a, b, [this](const Table& own, const Table& other, std::size_t column) {
     constexpr std::size_t kLongestAmount = 5;
+    learn_of_drawn_tokens(own, other, column);
+    learn_of_drawn_tokens(other, own, column);
     const std::multiset<std::string> ours = new_values(own, column);
     const std::multiset<std::string> theirs = new_values(other, column);
     const auto is_drawn = [&](const std::string& value) {

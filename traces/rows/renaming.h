@@ -33,7 +33,8 @@ class Renaming {
   explicit Renaming(const Tables& start);
 
   // `a` and `b`: the final rows of two runs that differ only in their seed. A column of which they
-  // share no new value is masked from now on.
+  // share no new value is masked from now on. If a column has other tokens in each, so is any new
+  // word of their length in it.
   void learn_from(const Tables& a, const Tables& b);
   // The same for the columns that may hold an id without saying so, if the runs have generated
   // other ids: as after a rollback, which leaves a gap in a sequence.
@@ -61,6 +62,8 @@ class Renaming {
   // A reference that has only the name of a table. In a row from the start it is rather an amount.
   bool is_guess(const Table& table, std::size_t column) const;
   bool was_at_start(const std::string& table, const std::string& id) const;
+  bool has_form_of_drawn(const Table& table, std::size_t column, const std::string& value) const;
+  void learn_of_drawn_tokens(const Table& own, const Table& other, std::size_t column);
   void learn_of_ids(const Tables& a, const Tables& b, std::size_t fewest_values);
   std::set<std::string> new_ids(const Tables& tables) const;
   std::multiset<std::string> new_values(const Table& table, std::size_t column) const;
@@ -72,6 +75,7 @@ class Renaming {
   std::map<std::string, std::string> with_generated_ids_;  // tables, by the stem of their name
   std::map<std::string, std::string> id_columns_;          // of those
   std::set<ColumnName> learned_;
+  std::set<std::pair<ColumnName, std::size_t>> drawn_lengths_;  // of tokens that a seed decides
 };
 
 }  // namespace rows

@@ -68,6 +68,15 @@ TEST(Renamed, AShortCodeIsLearnedFromAnotherSeedAndReported) {
   EXPECT_EQ(renaming.doubtful_in(with_code("K7XQ2M")), (std::set<ColumnName>{{"orders", "note"}}));
 }
 
+TEST(Renamed, ADrawnCodeThatLooksLikeAWordIsMaskedLikeTheOthers) {
+  Renaming renaming(shop({}));
+  const auto with_code = [](const char* code) { return shop({order_of("1", "ann", code)}); };
+  renaming.learn_from(with_code("CJRMCJ7BXYER77KM"), with_code("BQW5S9EX7YA849MR"));
+  EXPECT_EQ(distance(renaming, with_code("CFRG6HPLVLKRBEYJ"), with_code("CJRMCJ7BXYER77KM")), 0U);
+  EXPECT_GT(distance(renaming, with_code("UNASSIGNED"), with_code("CJRMCJ7BXYER77KM")), 0U);
+  EXPECT_TRUE(renaming.doubtful_in(with_code("CFRG6HPLVLKRBEYJ")).empty());
+}
+
 TEST(Renamed, AColumnWithTheNameOfATableIsReportedOnlyIfItIsNotCompared) {
   const Table methods{
       .name = "payment_method", .columns = {{.name = "id", .is_generated = true}}, .key = {0}};
@@ -123,6 +132,15 @@ TEST(Anomalies, TwoWinnersAreOneAlthoughEachWinsInSomeRun) {
                 {shop({order_of("1", "ann")}), shop({order_of("1", "bob")})});
   ASSERT_EQ(found.size(), 1U);
   EXPECT_EQ(found.front().kind, Anomaly::Kind::other_count);
+}
+
+TEST(Anomalies, AnExtraRowNamesTheColumnThatSetsItApart) {
+  const std::vector<Anomaly> found =
+      anomalies(Renaming(shop({})), shop({order_of("1", "ann", "late")}),
+                {shop({order_of("1", "ann", "early")})});
+  ASSERT_EQ(found.size(), 1U);
+  EXPECT_EQ(found.front().column, 3U);
+  EXPECT_EQ(found.front().others, Row{"early"});
 }
 
 TEST(Anomalies, ANumberCountsOnlyOutsideThoseOfTheOthers) {

@@ -319,7 +319,12 @@ std::string words_of(const rows::Anomaly& anomaly, bool is_mixture, const rows::
                        clean(table.columns[anomaly.column].name),
                        words(anomaly.row[anomaly.column]), runs_have, fmt::join(others, " or "));
   }
-  const std::string row = rows::row_words(table, anomaly.row, clean);
+  std::string row = rows::row_words(table, anomaly.row, clean);
+  if (!others.empty()) {  // a long row is cut, maybe before this column
+    row += fmt::format(" (its {} is {}, and that of the most similar row {})",
+                       clean(table.columns[anomaly.column].name),
+                       words(anomaly.row[anomaly.column]), others.front());
+  }
   return anomaly.kind == extra_row ? fmt::format("{} has a row that {} lack{}: {}", name, runs,
                                                  is_mixture ? "s" : "", row)
                                    : fmt::format("{} lacks a row that {}{}: {}", name,
