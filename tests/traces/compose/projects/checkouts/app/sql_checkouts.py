@@ -31,7 +31,8 @@ else:
 
 def connect():
     if STORE == "postgres":
-        connection = driver.connect(host="db", user="shop", dbname="postgres")
+        # Without keepalives it waits for hours if the server loses power during a statement.
+        connection = driver.connect(host="db", user="shop", dbname="postgres", keepalives_idle=20)
         connection.autocommit = True
         return connection
     if STORE == "mariadb":
