@@ -49,8 +49,9 @@ std::string parting(const Setup& setup, const Play& one, const Play& other) {
 std::string parting(const Setup& setup, std::uint64_t seed) {
   const std::string found = parting(setup, Play{.seed = seed}, Play{.seed = seed});
   if (found.empty() && setup.boots() != nullptr) {
-    return "two runs of one seed differed, but not when both were made again from second 0. If a "
-           "snapshot is the cause, DRAWPROOF_SNAPSHOT_MB=0 turns them off";
+    return "two runs of one seed differed, but not when both were made again from second 0. That "
+           "happens if a file of the project is edited during the search. If a snapshot is the "
+           "cause, DRAWPROOF_SNAPSHOT_MB=0 turns them off";
   }
   return found.empty() ? "two runs of one seed differed, but not when they were made again"
                        : "two runs of one seed differ from here on: " + found;
