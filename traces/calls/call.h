@@ -6,6 +6,7 @@
 
 #include <cstddef>
 #include <cstdint>
+#include <map>
 #include <optional>
 #include <set>
 #include <string>
@@ -36,6 +37,9 @@ enum class Protocol : std::uint8_t {
 using Value = std::optional<std::string>;  // without a value: NULL, or nil
 using Row = std::vector<Value>;
 
+// Hashes of cookies, by their names, and of the header Authorization, under the empty name.
+using Credentials = std::map<std::string, std::uint64_t>;
+
 struct Parameter {
   // "$1" for a value that is bound to a statement, or the name in a query string. Literals of a
   // statement and arguments of a command have none.
@@ -55,7 +59,7 @@ struct Request {
   std::set<std::string> writes = {};
   std::string idempotency_key = {};
   std::string body = {};
-  std::uint64_t credentials = 0;  // a hash of its cookies and its authorization; 0: it has none
+  Credentials credentials = {};
   bool awaits_answer = true;  // false also if the connection could not be decoded up to the answer
 
   bool only_reads() const { return !reads.empty() && writes.empty(); }
@@ -71,6 +75,7 @@ struct Answer {
   // How many rows its statements have inserted, updated or deleted. Null: the database does not
   // say.
   std::optional<std::uint64_t> changed_rows = {};
+  Credentials new_cookies = {};
 
   bool operator==(const Answer&) const = default;
 };

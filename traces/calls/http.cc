@@ -11,6 +11,19 @@ namespace {
 
 namespace beast = boost::beast;
 
+// `list`: as in "a=1; b=2".
+void add_cookies(std::string_view list, Credentials& credentials) {
+  while (!list.empty() && credentials.size() < kValuesLimit) {
+    list.remove_prefix(std::min(list.find_first_not_of("; \t"), list.size()));
+    const std::string_view cookie = list.substr(0, list.find(';'));
+    list.remove_prefix(cookie.size());
+    if (!cookie.empty()) {
+      credentials[kept_value(std::string(cookie.substr(0, cookie.find('='))))] =
+          simnet::hash_bytes(cookie.substr(0, cookie.find_last_not_of(" \t") + 1));
+    }
+  }
+}
+
 // Keeps what a call needs of one message.
 template <bool kIsRequest>
 class HttpParser final : public beast::http::basic_parser<kIsRequest> {
@@ -41,8 +54,8 @@ class HttpParser final : public beast::http::basic_parser<kIsRequest> {
   int status = 0;
   std::string reason;
   std::string idempotency_key;
-  std::uint64_t credentials = 0;
-  std::string body;  // of a request, enough for a GraphQL document
+  Credentials credentials;  // that a request sends, or a response sets
+  std::string body;         // of a request, enough for a GraphQL document
 
  private:
   using Text = beast::string_view;
@@ -66,8 +79,12 @@ class HttpParser final : public beast::http::basic_parser<kIsRequest> {
   void on_field_impl(beast::http::field, Text name, Text value, Error&) override {
     if (beast::iequals(name, "idempotency-key")) {
       idempotency_key = kept_value(std::string(value));
-    } else if (beast::iequals(name, "cookie") || beast::iequals(name, "authorization")) {
-      credentials += simnet::hash_bytes(std::string(value));
+    } else if (beast::iequals(name, "authorization")) {
+      credentials[""] = simnet::hash_bytes(std::string(value));
+    } else if (beast::iequals(name, "cookie")) {
+      add_cookies(std::string(value), credentials);
+    } else if (beast::iequals(name, "set-cookie")) {
+      add_cookies(std::string(value.substr(0, value.find(';'))), credentials);
     }
   }
   std::size_t on_body_impl(Text bytes, Error&) override { return add_to_body(bytes); }
@@ -123,7 +140,8 @@ class HttpDecoder final : public Decoder {
       const std::string reason = response_->reason.empty() ? "" : " " + response_->reason;
       listener_.on_answer({.has_failed = response_->status >= kFirstError,
                            .status = std::to_string(response_->status) + reason,
-                           .body = std::move(response_->body)},
+                           .body = std::move(response_->body),
+                           .new_cookies = std::move(response_->credentials)},
                           response_->first_byte);
     }
     response_.reset();

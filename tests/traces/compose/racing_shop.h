@@ -32,6 +32,7 @@ def sell(name):
 def audit():
     return store("GET", "sold"), store("GET", "owner")
 processes = 1
+headers = lambda: ""
 )py";
 
 inline constexpr const char* kSmallShopTail = R"py(
@@ -40,7 +41,7 @@ def serve(peer):
         _, action, name = stream.readline().split()[1].decode().split("/")
         while stream.readline().strip(): pass
         text = "%d sold, to %d" % audit() if action == "audit" else str(globals()[action](name))
-        peer.sendall(f"HTTP/1.1 200 OK\r\nContent-Length: {len(text)}\r\n\r\n{text}".encode())
+        peer.sendall(f"HTTP/1.1 200 OK\r\n{headers()}Content-Length: {len(text)}\r\n\r\n{text}".encode())
 listener = socket.create_server(("", 80))
 if processes == 2:
     os.fork()

@@ -3,7 +3,9 @@
 #include <algorithm>
 #include <cstdint>
 #include <map>
+#include <set>
 #include <span>
+#include <utility>
 
 #include "traces/text.h"
 
@@ -133,11 +135,30 @@ class Repetitions {
   bool repeats(std::size_t first, std::size_t second) const {
     const calls::Request& a = calls_[first].request;
     const calls::Request& b = calls_[second].request;
-    const bool is_of_another =
-        a.credentials != 0 && b.credentials != 0 && a.credentials != b.credentials;
-    return is_copy(first, second) || (!is_of_another && a.text == b.text && a.body == b.body &&
-                                      calls_[first].caller == calls_[second].caller &&
-                                      has_failed(calls_[first], deliveries_.at(first)));
+    return is_copy(first, second) ||
+           (a.text == b.text && a.body == b.body && calls_[first].caller == calls_[second].caller &&
+            has_failed(calls_[first], deliveries_.at(first)) && are_of_one_session(first, second));
+  }
+
+  // The credentials that both have are equal, except for cookies that the server has renewed in
+  // between: in an answer to a failed request or to a read. Any other request may be a login.
+  bool are_of_one_session(std::size_t first, std::size_t second) const {
+    const calls::Credentials& own = calls_[first].request.credentials;
+    std::set<std::pair<std::string, std::uint64_t>> known(own.begin(), own.end());
+    const auto agrees = [&](const calls::Call& call, bool needs_all) {
+      return std::ranges::all_of(own, [&](const auto& it) {
+        const auto sent = call.request.credentials.find(it.first);
+        return sent == call.request.credentials.end() ? !needs_all : known.contains(*sent);
+      });
+    };
+    for (auto it = deliveries_.find(first); it->first < second; ++it) {
+      const calls::Call& call = calls_[it->first];
+      if (call.answer && (call.request.only_reads() || has_failed(call, it->second)) &&
+          agrees(call, true)) {
+        known.insert(call.answer->new_cookies.begin(), call.answer->new_cookies.end());
+      }
+    }
+    return agrees(calls_[second], false);
   }
 
   // Its answer is lost, or the next write of its caller is, or the caller has died before that.
