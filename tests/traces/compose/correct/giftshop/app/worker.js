@@ -27,19 +27,25 @@ async function expire(id) {
 }
 
 // The bank repeats a 500 under its key, whether or not it has paid. Only then does a new round begin, with a new key.
-async function sendOnce({ id, rma, round, intent }, form) {
+// The bank may still carry out the failed request, so that round waits for 20 s.
+async function sendOnce({ id, rma, round, intent, must_wait }, form) {
   const earlier = (await bankList('refunds', { payment_intent: intent })).find(other => other.metadata.rma === rma);
   if (earlier) return earlier;
+  if (must_wait) throw new Error('the result of the last round is not known yet');
   try {
     return await bank('POST', 'refunds', form, `${rma}-${round}`);
   } catch (error) {
-    if (error.status === 500) await sql('UPDATE refunds SET round = $2 + 1 WHERE id = $1 AND round = $2', id, round);
+    if (error.status === 500) {
+      await sql(`UPDATE refunds SET round = $2 + 1, round_begins = now() + interval '20s'
+        WHERE id = $1 AND round = $2`, id, round);
+    }
     throw error;
   }
 }
 
 async function refund(id) {
-  const [row] = await sql('SELECT r.*, intent FROM refunds r JOIN orders o ON o.id = order_id WHERE r.id = $1', id);
+  const [row] = await sql(`SELECT r.*, intent, round_begins > now() AS must_wait
+    FROM refunds r JOIN orders o ON o.id = order_id WHERE r.id = $1`, id);
   if (row.bank_id) return;
   const form = { payment_intent: row.intent, amount: row.amount, 'metadata[rma]': row.rma };
   const made = await (bug('refund_new_key') ? bank('POST', 'refunds', form, randomUUID()) : sendOnce(row, form));
