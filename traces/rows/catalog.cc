@@ -102,7 +102,7 @@ bool is_true(const Value& value) { return value == "t" || value == "1"; }
 
 Tables read_catalog(Database& database) {
   const Table result = database.query(catalog_query(database));
-  if (result.is_too_large) {
+  if (result.is_incomplete) {
     throw Unreadable(fmt::format("its tables have more than {} columns in all", kRowsLimit));
   }
   Tables tables;
@@ -137,8 +137,8 @@ void read_rows(Database& database, Table& table) {
   if (!std::ranges::equal(result.columns, table.columns, {}, &Column::name, &Column::name)) {
     throw QueryError("the columns of " + table.name + " have changed", true);
   }
-  table.is_too_large = result.is_too_large;
-  table.rows = result.is_too_large ? std::vector<Row>() : std::move(result.rows);
+  table.is_incomplete = result.is_incomplete;
+  table.rows = result.is_incomplete ? std::vector<Row>() : std::move(result.rows);
 }
 
 bool may_change(const Tables& catalog, const std::set<std::string>& written,

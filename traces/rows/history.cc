@@ -49,9 +49,9 @@ void History::add(const std::string& machine, Tables tables, std::int64_t at_us,
       start.push_back(table);
       machines.push_back(machine);
       end.push_back(std::move(table));
-    } else if (table.is_too_large || end[index].is_too_large ||
+    } else if (table.is_incomplete || end[index].is_incomplete ||
                table.columns != end[index].columns) {
-      start[index].is_too_large = end[index].is_too_large = true;
+      start[index].is_incomplete = end[index].is_incomplete = true;
     } else {
       for (Change& change : changes_between(end[index], table)) {
         change.table = index;

@@ -43,7 +43,7 @@ class RedisReader {
       keys.resize(std::min(keys.size(), kRowsLimit + 1));
       add_keys(number, keys, filler);
     }
-    if (table.is_too_large) {
+    if (table.is_incomplete) {
       throw Unreadable(fmt::format("it has more than {} values, or more than {} MiB", kRowsLimit,
                                    kResultLimit_bytes >> 20U));
     }

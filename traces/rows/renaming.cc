@@ -117,7 +117,7 @@ std::string without_tokens(std::string_view text, const std::set<std::string>& k
 
 Renaming::Renaming(const Tables& start) {
   for (const Table& table : start) {
-    if (table.is_too_large) {
+    if (table.is_incomplete) {
       unread_.insert(table.name);
     }
     if (table.key.size() == 1 && table.columns[table.key.front()].is_generated) {

@@ -75,7 +75,7 @@ class SqliteSession final : public Database {
     for (int i = 0; i < count; ++i) {
       result.columns.push_back({.name = sqlite3_column_name(statement.get(), i)});
     }
-    for (TableFiller filler(result); !result.is_too_large && step(statement);) {
+    for (TableFiller filler(result); !result.is_incomplete && step(statement);) {
       Row row;
       for (int i = 0; i < count; ++i) {
         row.push_back(value_in(statement, i));

@@ -66,7 +66,7 @@ const Table* find_table(const Tables& tables, std::string_view name) {
   return found == tables.end() ? nullptr : &*found;
 }
 
-Table describe_by(const Table& source, Table& result) {
+void describe_by(const Table& source, Table& result) {
   for (Column& column : result.columns) {
     if (const std::size_t at = source.column(column.name); at < source.columns.size()) {
       column = source.columns[at];
@@ -81,6 +81,9 @@ Table describe_by(const Table& source, Table& result) {
       !std::ranges::all_of(result.rows, is_new)) {
     result.key.clear();
   }
+}
+
+Table projection_of(const Table& source, const Table& result) {
   Table like{.name = result.name, .columns = result.columns, .key = result.key};
   for (std::size_t r = 0; r < source.rows.size() && !like.key.empty(); ++r) {
     Row& row = like.rows.emplace_back();
@@ -97,7 +100,7 @@ void TableFiller::add(Row row) {
     bytes_ += value ? value->size() : 0;
   }
   if (table_.rows.size() == kRowsLimit || bytes_ > kResultLimit_bytes) {
-    table_.is_too_large = true;
+    table_.is_incomplete = true;
     return;
   }
   for (Value& value : row) {
@@ -127,7 +130,7 @@ faults::Json to_json(const Tables& tables) {
     const auto json_of_column = [](const Column& it) { return faults::Json(members_of(it)); };
     return faults::Json::array(
         {table.name, traces::json_list(table.columns, json_of_column), table.key, table.has_trigger,
-         traces::json_list(table.rows, json_of_row), table.is_too_large, table.sql_name});
+         traces::json_list(table.rows, json_of_row), table.is_incomplete, table.sql_name});
   });
 }
 
@@ -137,7 +140,7 @@ Tables tables_from(const faults::Json& json) {
     Table& table = tables.emplace_back(Table{.name = members.at(0),
                                              .key = members.at(2),
                                              .has_trigger = members.at(3),
-                                             .is_too_large = members.at(5),
+                                             .is_incomplete = members.at(5),
                                              .sql_name = members.at(6)});
     for (const faults::Json& column : members.at(1)) {
       std::size_t next = 0;

@@ -41,8 +41,8 @@ struct Table {
   std::vector<std::size_t> key = {};  // its primary key, or else a generated column; may be empty
   bool has_trigger = false;
   std::vector<Row> rows = {};
-  bool is_too_large = false;  // then `rows` has only some
-  std::string sql_name = {};  // quoted
+  bool is_incomplete = false;  // it is too large or may not be read, so `rows` lacks some
+  std::string sql_name = {};   // quoted
 
   // columns.size(): it has no such column.
   std::size_t column(std::string_view wanted) const;
@@ -57,9 +57,10 @@ using Tables = std::vector<Table>;
 const Table* find_table(const Tables& tables, std::string_view name);
 
 // Describes the result of a query as its `source` describes the columns of the same name. It gets
-// the key too, if that tells its rows apart. Returns a table like it, which with a key has the rows
-// of `source`.
-Table describe_by(const Table& source, Table& result);
+// the key too, if that tells its rows apart.
+void describe_by(const Table& source, Table& result);
+// A table with the name, columns and key of `result`. If it has a key, it has the rows of `source`.
+Table projection_of(const Table& source, const Table& result);
 
 // Collects rows up to the limits above.
 class TableFiller {

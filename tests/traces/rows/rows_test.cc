@@ -108,15 +108,15 @@ TEST(Renamed, AReferenceIntoATableThatWasTooLargeIsReported) {
   Tables start = shop({});
   const Tables items{shop({}, {{"1", "7"}})[1]};
   EXPECT_TRUE(Renaming(start).doubtful_in(items).empty());
-  start.front().is_too_large = true;
+  start.front().is_incomplete = true;
   EXPECT_EQ(Renaming(start).doubtful_in(items), (std::set<ColumnName>{{"items", "parent"}}));
 }
 
 TEST(Renamed, AQueryHasTheIdsOfItsTable) {
   Tables start = shop({order_of("1", "ann"), order_of("2", "bob")});
   Table result{.name = "SELECT who, id FROM orders", .columns = {{.name = "who"}, {.name = "id"}}};
-  const Table at_start = describe_by(start.front(), result);
-  start.push_back(at_start);
+  describe_by(start.front(), result);
+  start.push_back(projection_of(start.front(), result));
   const auto with = [&](Rows rows) {
     result.rows = std::move(rows);
     return Tables{result};
@@ -192,7 +192,7 @@ TEST(Catalogs, ATablePastTheLimitSaysSo) {
   Table read = read_catalog(*database).at(0);
   EXPECT_TRUE(read.columns.at(0).is_generated);
   read_rows(*database, read);
-  EXPECT_TRUE(read.is_too_large);
+  EXPECT_TRUE(read.is_incomplete);
   EXPECT_TRUE(read.rows.empty());
 }
 

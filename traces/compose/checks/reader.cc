@@ -116,7 +116,7 @@ rows::Table with_rows(rows::Database& database, rows::Table table) {
     if (error.is_missing_table) {
       throw;
     }
-    table.is_too_large = true;
+    table.is_incomplete = true;
   }
   return table;
 }

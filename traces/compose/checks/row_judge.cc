@@ -54,7 +54,7 @@ void RowJudge::judge_check(const RowQuery& check, const QueryReply& reply,
     note_error(check, reply, judgement);
     return;
   }
-  if (result.rows.empty() && !result.is_too_large) {
+  if (result.rows.empty() && !result.is_incomplete) {
     return;
   }
   const rows::Clean clean = std::bind_front(&RowJudge::cleaned, this);
@@ -70,7 +70,7 @@ void RowJudge::judge_check(const RowQuery& check, const QueryReply& reply,
   judgement.findings.push_back(
       {.property = cleaned(check.name),
        .what = fmt::format("the query returns {}{} row{}: {}{}",
-                           result.is_too_large ? "more than " : "", count, count == 1 ? "" : "s",
+                           result.is_incomplete ? "more than " : "", count, count == 1 ? "" : "s",
                            fmt::join(words, "; "), count > shown.size() ? "; ..." : ""),
        .signature = "the query returns rows",
        .subject = to_json(subject)});
@@ -135,7 +135,7 @@ std::optional<rows::Tables> RowJudge::tables_in(std::span<const QueryReply> repl
   for (std::size_t i = 0; i < replies.size(); ++i) {
     const RowQuery& query = project_.tables[i];
     QueryReply reply = replies[i];
-    if (reply.status == QueryReply::Status::answered && reply.table.is_too_large) {
+    if (reply.status == QueryReply::Status::answered && reply.table.is_incomplete) {
       reply.status = QueryReply::Status::unreadable;
       reply.error = fmt::format("{} has {}; name a query of its rows that matter", query.name,
                                 limits_of_reading());

@@ -49,8 +49,8 @@ void describe_results(const std::vector<RowQuery>& queries, rows::Tables& own,
     const rows::Table* const source =
         queries[i].sql.empty() || names.size() != 1 ? nullptr : find_table(start, *names.begin());
     if (source != nullptr) {
-      rows::Table at_start = describe_by(*source, own[i]);
-      start.push_back(std::move(at_start));
+      describe_by(*source, own[i]);
+      start.push_back(projection_of(*source, own[i]));
     }
   }
 }
