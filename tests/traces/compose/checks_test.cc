@@ -186,6 +186,92 @@ def buy(name):
   expect_calm(1, {"orders has 1 row, and serial runs have 2"});
 }
 
+TEST_F(RowChecks, ARequestThatIsTurnedDownInOtherWordsLeavesTheRunUndecided) {
+  const auto answers_a_conflict_with = [this](const std::string& text) {
+    set_up("tables: [orders]", "CONFLICT = '" + text + R"py('
+lock = _thread.allocate_lock()
+def buy(name):
+    if not lock.acquire(False): return CONFLICT
+    time.sleep(2)
+    sql(f"INSERT INTO orders (who) VALUES ('{name}')")
+    lock.release()
+    return "order 1 is placed"
+)py");
+  };
+  answers_a_conflict_with("come back later");
+  expect_calm(0, {"HOLDS", "nothing that shows them to be wrong"});
+  answers_a_conflict_with("order 22 is placed");
+  expect_calm(1, {"orders has 1 row, and serial runs have 2"});
+}
+
+// Bob's first try reserves a seat, fails because it meets Ann, and is undone. His retry is told so.
+TEST_F(RowChecks, AFailedTryMayLeaveARecordIfItIsUndoneAndTheClientIsTold) {
+  const auto undoes_it_with = [this](const std::string& constants) {
+    set_up("tables: [stock, bookings]", constants + R"py(
+sql("CREATE TABLE bookings (who TEXT, status TEXT)")
+lock = _thread.allocate_lock()
+def buy(name):
+    if sql(f"SELECT 1 FROM bookings WHERE who = '{name}' AND status = 'cancelled'"): return TOLD
+    if sql(f"SELECT 1 FROM bookings WHERE who = '{name}'"): return "paid"
+    sql(f"BEGIN IMMEDIATE; INSERT INTO bookings VALUES ('{name}', 'held'); UPDATE stock SET free = free - 1; COMMIT")
+    if not lock.acquire(False):
+        sql(f"UPDATE bookings SET status = 'cancelled' WHERE who = '{name}'; UPDATE stock SET free = free + {SEATS}")
+        raise OSError
+    time.sleep(2)
+    sql(f"UPDATE bookings SET status = 'paid' WHERE who = '{name}'")
+    lock.release()
+    return "paid"
+)py");
+  };
+  undoes_it_with("TOLD, SEATS = 'cancelled', 1");
+  expect_calm(0, {"HOLDS", "nothing that shows them to be wrong"});
+  for (const char* const wrong : {"TOLD, SEATS = 'cancelled', 0", "TOLD, SEATS = 'paid', 1"}) {
+    undoes_it_with(wrong);
+    expect_calm(1, {"the rows are those of a serial run"});
+  }
+}
+
+// Bob's first try is undone. Cy's is completed by his retry, which says so in other words.
+TEST_F(RowChecks, SeveralFailedTriesWithOtherAnswersLeaveTheRunUndecided) {
+  set_up("tables: [stock, bookings]", R"py(
+sql("CREATE TABLE bookings (who TEXT, status TEXT)")
+lock = _thread.allocate_lock()
+def buy(name):
+    for status, in sql(f"SELECT status FROM bookings WHERE who = '{name}'"):
+        if status != "held": return status
+        sql(f"UPDATE bookings SET status = 'paid' WHERE who = '{name}'")
+        return "paid at last"
+    sql(f"BEGIN IMMEDIATE; INSERT INTO bookings VALUES ('{name}', 'held'); UPDATE stock SET free = free - 1; COMMIT")
+    if not lock.acquire(False):
+        if name == "bob": sql("UPDATE bookings SET status = 'cancelled' WHERE who = 'bob'; UPDATE stock SET free = free + 1")
+        raise OSError
+    time.sleep(3)
+    sql(f"UPDATE bookings SET status = 'paid' WHERE who = '{name}'")
+    lock.release()
+    return "paid"
+)py");
+  folder_.write("buyers.py",
+                std::string(kSmallClient) + "apart('/buy/ann', '/buy/bob', '/buy/cy')");
+  expect_calm(0, {"HOLDS", "nothing that shows them to be wrong"});
+}
+
+// Without the fault, the reservation has expired when Ann pays.
+TEST_F(RowChecks, AJobMayComeLate) {
+  set_up("tables: [orders]", R"py(def hold(name): sql("INSERT INTO orders (who) VALUES ('held')")
+def expire(name): sql("UPDATE orders SET who = 'expired' WHERE who = 'held'")
+def pay(name): return sql("UPDATE orders SET who = 'paid' WHERE who = 'held'; SELECT who FROM orders")
+)py");
+  const std::string client = kSmallClient;
+  folder_.write("buyers.py", client + "apart('/hold/ann'); time.sleep(5); print(ask('/pay/ann'))");
+  folder_.write("worker.py", client + "while True: time.sleep(3); ask('/expire/all')");
+  add("worker", "exec python3 -S /app/worker.py");
+  folder_.write("plan.json", R"({"version": 1, "faults": [
+      {"kind": "pause", "at_ms": 1000, "for_ms": 8000, "hosts": ["worker"]}]})");
+  expect_calm(0, {"expired", "HOLDS"});
+  const Ended late = expect({"test", "--seed", "1", "--plan", "plan.json"}, 0, {"paid", "HOLDS"});
+  EXPECT_FALSE(has(late.out, "nothing that shows them to be wrong"));
+}
+
 // All seeds of one start-up draw the same codes, but Bob's is another one if he meets Ann.
 TEST_F(RowChecks, ACodeThatWasSeededAtTheStartIsLearned) {
   set_up("tables: [orders]", R"py(import _random
@@ -301,6 +387,32 @@ TEST_F(DoublePayments, AnEqualRequestWithOtherCookiesIsNoRetry) {
   expect_after_lost_answer(0, {"Faults         1", "HOLDS"});
   second_has("ann");
   expect_after_lost_answer(1, {"Paid twice"});
+}
+
+// After the lost answer, the client makes another request, whose answer changes its cookie.
+TEST_F(DoublePayments, ARenewedCookieIsOfTheSameClientUnlessALoginHasSetIt) {
+  const auto between_comes = [this](const std::string& request) {
+    set_up(R"py(charge(os.urandom(8).hex(), '')
+def page(name): pass
+headers = lambda: f"Set-Cookie: s={os.urandom(4).hex()}; Path=/\r\n")py",
+           "BETWEEN = '" + request + R"py('
+def send(line, cookies):
+    with socket.create_connection((b"shop", 80), 20) as peer:
+        peer.sendall(f"{line} HTTP/1.1\r\nCookie: {cookies}\r\nContent-Length: 0\r\n\r\n".encode())
+        try: return peer.recv(999).decode()
+        except OSError: return ""
+time.sleep(1.2)
+if not send("POST /pay/ann", "lang=en; s=first"):
+    renewed = send(*BETWEEN.split("|")).split("Set-Cookie: ")[1].split(";")[0]
+    send("POST /pay/ann", renewed + ";lang=en")
+)py");
+  };
+  between_comes("GET /page/cart|lang=en; s=first");
+  expect_after_lost_answer(1, {"Paid twice"});
+  for (const char* const other : {"POST /page/login|lang=en; s=first", "GET /page/cart|lang=en"}) {
+    between_comes(other);
+    expect_after_lost_answer(0, {"Faults         1", "HOLDS"});
+  }
 }
 
 }  // namespace

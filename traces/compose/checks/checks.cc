@@ -4,6 +4,7 @@
 #include <utility>
 
 #include "traces/compose/checks/double_payments.h"
+#include "traces/compose/checks/late_jobs.h"
 #include "traces/trial/bank.h"
 #include "traces/trial/engine/reference_runs.h"
 #include "traces/trial/engine/scenario.h"
@@ -43,6 +44,10 @@ void Checks::after_start_up() {
     gate_.emplace(world_, facilities_.watch,
                   schedule_from(facilities_.inquiry->question.at(kAskSchedule)),
                   facilities_.inquiry->question.at(kAskWaits), clients_, reader_.banks());
+  }
+  if (is_asked(kAskJobPauses)) {
+    make_job_pauses(world_, calls_,
+                    job_pauses_from(facilities_.inquiry->question.at(kAskJobPauses)));
   }
 }
 
@@ -169,6 +174,7 @@ void Checks::answer_serially() {
   faults::Json& answer = facilities_.inquiry->answer = faults::Json::object();
   if (const std::optional<rows::Tables> tables = judge_.compared_tables()) {
     answer[kAnswerIsFaithful] = gate_->is_faithful();
+    answer[kAnswerWordings] = gate_->wordings();
     answer[kAnswerTables] = to_json(*tables);
     answer[kAnswerStart] = to_json(recorder_ ? recorder_->history().start : rows::Tables());
   }

@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <utility>
 
+#include "traces/compose/checks/anomaly_words.h"
 #include "traces/rows/catalog.h"
 #include "traces/rows/clients.h"
 #include "traces/rows/subject.h"

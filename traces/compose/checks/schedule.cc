@@ -171,6 +171,9 @@ Schedule schedule_of(const std::vector<calls::Call>& calls, const Deliveries& de
       if (schedule.back().has_failed || schedule.back().is_refused) {
         schedule.back().body = story::dumped(object_in_answer(call));
       }
+      if (call.answer && schedule.back().asks_for_write) {
+        schedule.back().answer = call.answer->body;
+      }
       namer.follow(i, places[i]);
     } else if (const auto parent = places.find(call.parent); parent != places.end()) {
       places[i] = parent->second;

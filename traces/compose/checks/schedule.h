@@ -34,12 +34,13 @@ struct Scheduled {
   bool takes_effect = true;
   std::int64_t effect_us = 0;
 
-  // These only serve to find other moments for it. They are not sent to the serial run.
+  // These only serve to find other schedules. They are not sent to the serial run.
   bool asks_for_write = false;  // by its method
   bool is_refused = false;      // see deliveries.h
   bool precedes_job = false;    // a write that belongs to no request comes after it was sent
   std::int64_t first_write_us = 0;
   std::int64_t last_write_us = 0;
+  std::string answer = {};  // its body, if it asks for a write
 };
 
 using Schedule = std::vector<Scheduled>;  // in the order in which they were sent

@@ -5,8 +5,9 @@
 #include <utility>
 
 #include "traces/compose/checks/bank_records.h"
+#include "traces/compose/checks/late_jobs.h"
+#include "traces/compose/checks/other_answers.h"
 #include "traces/compose/checks/reader.h"
-#include "traces/rows/words.h"
 #include "traces/search/orders/order.h"
 #include "traces/text.h"
 #include "traces/trial/engine/boot.h"
@@ -18,6 +19,7 @@ namespace {
 constexpr std::size_t kMostSerialRuns = 16;  // that follow the judged run
 constexpr std::size_t kMostOrders = 6;
 constexpr std::size_t kMostRunsWithoutRefused = 4;
+constexpr std::size_t kMostRunsWithTurnedDown = 6;
 
 // The balances are rows from the start, so that a sum between two others is no anomaly.
 void add_missing_balances(const std::vector<rows::Tables*>& all, rows::Tables& start) {
@@ -94,11 +96,22 @@ class SerialSearch {
       other_seed_ = tables_in(*second);
     }
     const bool is_serial = distance_to(samples_.front()) == 0 || search(schedule);
-    return is_serial ? SerialVerdict{.kind = SerialVerdict::Kind::serial, .ignored = ignored_}
-                     : conclusion(schedule);
+    const SerialVerdict verdict = is_serial ? serial() : conclusion(schedule);
+    return verdict.kind == SerialVerdict::Kind::wrong ? reconsidered(schedule) : verdict;
   }
 
  private:
+  // The judged run and some serial ones, with the same balances.
+  struct Comparison {
+    rows::Tables own;
+    std::vector<rows::Tables> others;
+    rows::Renaming renaming;
+  };
+
+  SerialVerdict serial() const {
+    return {.kind = SerialVerdict::Kind::serial, .ignored = ignored_};
+  }
+
   // Its recipe does not depend on the faults, so that all runs of the seed share it.
   std::optional<faults::Json> in_order_of_arrival(traces::Trace recipe) const {
     using std::chrono::seconds;
@@ -153,7 +166,8 @@ class SerialSearch {
     std::optional<faults::Json> answer =
         facilities_.references->ask(recipe, {{kAskSchedule, to_json(schedule)},
                                              {kAskWaits, has_late_writes_},
-                                             {kAskReadAt, read_at_us_}});
+                                             {kAskReadAt, read_at_us_},
+                                             {kAskJobPauses, to_json(job_pauses_)}});
     return answer && is_comparable(*answer) ? std::move(answer) : std::nullopt;
   }
 
@@ -211,7 +225,7 @@ class SerialSearch {
 
   // Requests of several transactions may each win another race, such as those for a seat and for a
   // voucher. That moves values between rows, and changes who has what, but no number.
-  bool is_wrong_mixture(const rows::Renaming& renaming, const Schedule& schedule) const {
+  bool is_wrong_mixture(const Comparison& all, const Schedule& schedule) const {
     const std::vector<Schedule> orders = all_orders(schedule, kMostOrders);
     const auto was_carried_out = [this](const Schedule& it) {
       const auto found = tried_.find(outline_of(it));
@@ -220,25 +234,32 @@ class SerialSearch {
     const bool has_several_commits = std::ranges::any_of(
         schedule, [](const Scheduled& it) { return it.first_write_us != it.last_write_us; });
     return orders.size() > 1 && std::ranges::all_of(orders, was_carried_out) &&
-           std::ranges::none_of(samples_, [&](const rows::Tables& it) {
-             return rows::have_same_columns(renaming, own_, it, has_several_commits);
+           std::ranges::none_of(all.others, [&](const rows::Tables& it) {
+             return rows::have_same_columns(all.renaming, all.own, it, has_several_commits);
            });
   }
 
-  SerialVerdict conclusion(const Schedule& schedule) {
-    std::vector<rows::Tables*> all{&own_};
-    for (rows::Tables& sample : samples_) {
-      all.push_back(&sample);
+  Comparison comparison_with(std::vector<rows::Tables> others) const {
+    rows::Tables own = own_;
+    std::vector<rows::Tables*> all{&own};
+    for (rows::Tables& other : others) {
+      all.push_back(&other);
     }
     rows::Tables start = start_;
     add_missing_balances(all, start);
-    const rows::Renaming renaming = renaming_for(start, samples_);
-    SerialVerdict verdict{.anomalies = anomalies(renaming, own_, samples_),
-                          .ignored = renaming.doubtful_in(own_)};
-    if (verdict.anomalies.empty() && is_wrong_mixture(renaming, schedule)) {
-      const auto closest = std::ranges::min_element(
-          samples_, {}, [&](const rows::Tables& it) { return distance(renaming, own_, it); });
-      verdict.anomalies = anomalies(renaming, own_, {*closest});
+    rows::Renaming renaming = renaming_for(start, others);
+    return {.own = std::move(own), .others = std::move(others), .renaming = std::move(renaming)};
+  }
+
+  SerialVerdict conclusion(const Schedule& schedule) const {
+    const Comparison all = comparison_with(samples_);
+    SerialVerdict verdict{.anomalies = anomalies(all.renaming, all.own, all.others),
+                          .ignored = all.renaming.doubtful_in(all.own)};
+    if (verdict.anomalies.empty() && is_wrong_mixture(all, schedule)) {
+      const auto closest = std::ranges::min_element(all.others, {}, [&](const rows::Tables& it) {
+        return distance(all.renaming, all.own, it);
+      });
+      verdict.anomalies = anomalies(all.renaming, all.own, {*closest});
       verdict.is_mixture = true;
     }
     // A schedule that could not be carried out might have had the same rows. Some never can,
@@ -252,6 +273,66 @@ class SerialSearch {
     return verdict;
   }
 
+  // Whether the run has all rows of `without`, and beyond them only new ones, but in no table more
+  // than a sample has.
+  bool only_adds_records_to(const rows::Tables& without) const {
+    using enum rows::Anomaly::Kind;
+    const auto anomalies_against = [this](std::vector<rows::Tables> others) {
+      const Comparison all = comparison_with(std::move(others));
+      return anomalies(all.renaming, all.own, all.others);
+    };
+    std::vector<rows::Tables> with_samples = samples_;
+    with_samples.push_back(without);
+    return std::ranges::all_of(anomalies_against({without}),
+                               [](const rows::Anomaly& it) {
+                                 return (it.kind == extra_row && it.others.empty()) ||
+                                        it.kind == other_count;
+                               }) &&
+           std::ranges::count(anomalies_against(std::move(with_samples)), other_count,
+                              &rows::Anomaly::kind) == 0;
+  }
+
+  // Whether the rows may be right, if the requests were turned down that `answer` answers in other
+  // words. These runs are no samples, as in fits_without_refused().
+  //
+  // No serial run has a request that is half done. So an accusation needs faithful runs both with
+  // and without it, and those are made for one such request only.
+  bool may_be_turned_down(Schedule schedule, std::optional<faults::Json> answer) {
+    bool has_partial_try = false;
+    for (std::size_t runs = 0; answer && runs < kMostRunsWithTurnedDown; ++runs) {
+      const TurnedDown kind = turn_down(schedule, answer->at(kAnswerWordings).get<Wordings>());
+      if (kind == TurnedDown::none) {
+        return false;
+      }
+      if (kind == TurnedDown::after_partial_try && std::exchange(has_partial_try, true)) {
+        return true;
+      }
+      answer = serial_run(schedule);
+      if (answer && (distance_to(tables_in(*answer)) == 0 ||
+                     (has_partial_try && (!answer->at(kAnswerIsFaithful).get<bool>() ||
+                                          only_adds_records_to(tables_in(*answer)))))) {
+        return true;
+      }
+    }
+    return has_partial_try;
+  }
+
+  // A request that may have been turned down only leaves the run undecided, because nothing is
+  // known of what the other words mean.
+  SerialVerdict reconsidered(const Schedule& schedule) {
+    job_pauses_ = job_pauses_in(facilities_.watch.live().calls(), schedule);
+    const std::optional<faults::Json> answer = serial_run(schedule);
+    if (answer && !job_pauses_.empty() && answer->at(kAnswerIsFaithful).get<bool>() &&
+        distance_to(samples_.emplace_back(tables_in(*answer))) == 0) {
+      return serial();
+    }
+    SerialVerdict verdict = conclusion(schedule);
+    if (verdict.kind == SerialVerdict::Kind::wrong && may_be_turned_down(schedule, answer)) {
+      verdict.kind = SerialVerdict::Kind::undecided;
+    }
+    return verdict;
+  }
+
   const Project& project_;
   const trial::Facilities& facilities_;
   rows::Tables own_;
@@ -260,6 +341,7 @@ class SerialSearch {
   rows::Tables other_seed_;
   std::vector<rows::Tables> samples_;
   std::map<std::string, bool> tried_;  // by outline: whether the run was faithful
+  std::vector<JobPause> job_pauses_;   // of the serial runs from now on
   std::set<rows::ColumnName> ignored_;
   std::size_t least_distance_ = SIZE_MAX;
   bool has_late_writes_ = false;
@@ -285,50 +367,6 @@ SerialVerdict judge_serially(const Project& project, const trial::Facilities& fa
     return {};
   }
   return SerialSearch(project, facilities, own, read_at_us).judge(schedule);
-}
-
-std::string words_of(const rows::Anomaly& anomaly, bool is_mixture, const rows::Tables& own,
-                     const std::function<std::string(const std::string&)>& clean) {
-  using enum rows::Anomaly::Kind;
-  const rows::Table& table = own[anomaly.table];
-  const std::string name =
-      table.name.find_first_of(" \t\n") == std::string::npos
-          ? clean(table.name)
-          : fmt::format("the result of \"{}\"", rows::value_words(table.name, clean));
-  const bool is_balance = table.name == kBankBalances && anomaly.kind == other_value;
-  const auto words = [&](const rows::Value& value) {
-    const faults::Json number = faults::Json::parse(value.value_or(""), nullptr, false);
-    return is_balance && number.is_number_integer() ? amount_words(number.get<std::int64_t>())
-                                                    : rows::value_words(value, clean);
-  };
-  Words others;
-  std::ranges::transform(anomaly.others, std::back_inserter(others), words);
-  const std::string runs = is_mixture ? "the closest serial run" : "serial runs";
-  const std::string runs_have = runs + (is_mixture ? " has" : " have");
-  if (anomaly.kind == other_count) {
-    return fmt::format("{} has {} row{}, and {} {}", name, table.rows.size(),
-                       table.rows.size() == 1 ? "" : "s", runs_have, fmt::join(others, " or "));
-  }
-  if (is_balance) {
-    return fmt::format("the bank's charges less refunds are {} {}, and in {} {}",
-                       words(anomaly.row[anomaly.column]), anomaly.row.front().value_or(""), runs,
-                       fmt::join(others, " or "));
-  }
-  if (anomaly.kind == other_value) {
-    return fmt::format("{} has {} = {}, and {} {}", rows::name_of_row(table, anomaly.row, clean),
-                       clean(table.columns[anomaly.column].name),
-                       words(anomaly.row[anomaly.column]), runs_have, fmt::join(others, " or "));
-  }
-  std::string row = rows::row_words(table, anomaly.row, clean);
-  if (!others.empty()) {  // a long row is cut, maybe before this column
-    row += fmt::format(" (its {} is {}, and that of the most similar row {})",
-                       clean(table.columns[anomaly.column].name),
-                       words(anomaly.row[anomaly.column]), others.front());
-  }
-  return anomaly.kind == extra_row ? fmt::format("{} has a row that {} lack{}: {}", name, runs,
-                                                 is_mixture ? "s" : "", row)
-                                   : fmt::format("{} lacks a row that {}{}: {}", name,
-                                                 is_mixture ? "" : "all ", runs_have, row);
 }
 
 }  // namespace compose

@@ -5,6 +5,7 @@
 // which they come without faults, and serves all runs of a seed. Further ones follow the run that
 // is judged. The rows are wrong only if they have something that no sample has (rows/difference.h).
 // A mixture of the samples is wrong only if every order of the requests has been tried.
+// Before a run is accused, further ones try late jobs, and requests that were turned down.
 #pragma once
 
 #include <cstdint>
@@ -25,6 +26,8 @@ inline constexpr const char* kRowsAreSerial = "the rows are those of a serial ru
 inline constexpr const char* kAskSchedule = "schedule";
 inline constexpr const char* kAskWaits = "waits_after_answers";  // see SerialGate
 inline constexpr const char* kAskReadAt = "read_at_us";          // not before
+inline constexpr const char* kAskJobPauses = "job_pauses";       // optional; see late_jobs.h
+inline constexpr const char* kAnswerWordings = "wordings";       // see other_answers.h
 inline constexpr const char* kAnswerTables = "tables";
 inline constexpr const char* kAnswerIsFaithful = "is_faithful";  // see SerialGate
 inline constexpr const char* kAnswerStart = "start";             // only for an empty schedule
@@ -43,10 +46,6 @@ struct SerialVerdict {
 SerialVerdict judge_serially(const Project& project, const trial::Facilities& facilities,
                              const rows::Tables& own, const Schedule& schedule,
                              std::int64_t read_at_us);
-
-// "orders has 7 rows, and serial runs have 6". `clean`: hides the secrets in a value.
-std::string words_of(const rows::Anomaly& anomaly, bool is_mixture, const rows::Tables& own,
-                     const std::function<std::string(const std::string&)>& clean);
 
 // A recipe for a reference run: without faults, order and verdict.
 traces::Trace without_faults(traces::Trace recipe);

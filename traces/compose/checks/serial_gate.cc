@@ -277,6 +277,17 @@ void SerialGate::tick() {
   }
 }
 
+Wordings SerialGate::wordings() const {
+  Wordings all;
+  for (const auto& [place, index] : passed_) {
+    if (const calls::Call& call = calls_[index];
+        place != kNone && call.answer && clients_.contains(call.caller)) {
+      all[place] = wording_of(status_of(call), call.answer->body);
+    }
+  }
+  return all;
+}
+
 bool SerialGate::is_faithful() const {
   for (std::size_t i = 0; i < schedule_.size(); ++i) {
     if (is_expected(i) && schedule_[i].has_written &&

@@ -2,8 +2,8 @@
 // (schedule.h). With an empty one, they pass in the order in which they come.
 //
 // A request that is to fail never reaches its server. If it is to take effect all the same, the
-// gate sends a copy. Background jobs are not held, and what a client asks of a bank only keeps its
-// place in the order.
+// gate sends a copy. It does not hold background jobs (late_jobs.h), and what a client asks of a
+// bank only keeps its place in the order.
 #pragma once
 
 #include <list>
@@ -13,7 +13,7 @@
 #include <string>
 #include <vector>
 
-#include "traces/compose/checks/schedule.h"
+#include "traces/compose/checks/other_answers.h"
 
 namespace compose {
 
@@ -31,6 +31,8 @@ class SerialGate {
   // False if a request has not ended or has missed its turn, or if the clients have sent other
   // requests than those of the schedule. The run is then not the one that was asked for.
   bool is_faithful() const;
+  // Of the answers to the clients' requests that it has let through. A bank reads no words.
+  Wordings wordings() const;
 
  private:
   // A request that waits for its turn.
