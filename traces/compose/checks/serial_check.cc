@@ -16,7 +16,8 @@
 namespace compose {
 namespace {
 
-constexpr std::size_t kMostSerialRuns = 16;  // that follow the judged run
+constexpr std::size_t kMostSerialRuns = 16;       // that follow the judged run
+constexpr std::size_t kMostRequestsInVain = 128;  // see has_given_up()
 constexpr std::size_t kMostOrders = 6;
 constexpr std::size_t kMostRunsWithoutRefused = 4;
 constexpr std::size_t kMostRunsWithTurnedDown = 6;
@@ -171,25 +172,52 @@ class SerialSearch {
     return answer && is_comparable(*answer) ? std::move(answer) : std::nullopt;
   }
 
+  // A schedule that could not be carried out might have had the same rows. Of one without an
+  // answer, nothing is known.
+  bool has_lost_the_run() const { return is_one_unanswered_ || !were_faithful_.front(); }
+
+  // More samples never make an anomaly.
+  bool may_yet_be_accused() const {
+    const Comparison all = comparison_with(samples_);
+    return !has_lost_the_run() &&
+           (may_be_wrong_mixture_ || !anomalies(all.renaming, all.own, all.others).empty());
+  }
+
+  // If the run cannot be accused, further serial runs only spare a warning. That is worth a limited
+  // number of requests in runs that come no closer.
+  bool has_given_up() const { return requests_in_vain_ >= kMostRequestsInVain; }
+
+  void note_run_in_vain(const Schedule& schedule) {
+    requests_in_vain_ += may_yet_be_accused() ? 0 : schedule.size();
+  }
+
   // Returns whether the schedule is the best so far.
   bool try_schedule(const Schedule& schedule) {
-    if (least_distance_ == 0 || tried_.size() == kMostSerialRuns ||
+    if (least_distance_ == 0 || tried_.size() == kMostSerialRuns || has_given_up() ||
         !tried_.try_emplace(outline_of(schedule), false).second) {
       return false;
     }
     const std::optional<faults::Json> answer = serial_run(schedule);
     if (!answer) {
       is_one_unanswered_ = true;
+      note_run_in_vain(schedule);
       return false;
     }
     were_faithful_.push_back(answer->at(kAnswerIsFaithful).get<bool>());
     tried_[outline_of(schedule)] = were_faithful_.back();
     const std::size_t found = distance_to(samples_.emplace_back(tables_in(*answer)));
-    return std::exchange(least_distance_, std::min(least_distance_, found)) > found;
+    if (found >= least_distance_) {
+      note_run_in_vain(schedule);
+      return false;
+    }
+    least_distance_ = found;
+    return true;
   }
 
   // Hill climbing, because the faults of one run mostly strike different requests.
   bool search(const Schedule& schedule) {
+    const std::vector<Schedule> orders = all_orders(schedule, kMostOrders);
+    may_be_wrong_mixture_ = orders.size() > 1;
     Schedule best = schedule;
     try_schedule(schedule);
     for (const Schedule& varied : general_variations(schedule)) {
@@ -206,10 +234,10 @@ class SerialSearch {
         }
       }
     }
-    for (const Schedule& ordered : all_orders(schedule, kMostOrders)) {
+    for (const Schedule& ordered : orders) {
       try_schedule(ordered);
     }
-    return least_distance_ == 0 || fits_without_refused(best);
+    return least_distance_ == 0 || (!has_given_up() && fits_without_refused(best));
   }
 
   // These runs are no samples, because a refusal may also be the result of the mistake: after a
@@ -262,10 +290,9 @@ class SerialSearch {
       verdict.anomalies = anomalies(all.renaming, all.own, {*closest});
       verdict.is_mixture = true;
     }
-    // A schedule that could not be carried out might have had the same rows. Some never can,
-    // because they ask for what a client would not do. Of one without an answer, nothing is known.
+    // Some schedules can never be carried out, because they ask for what a client would not do.
     const bool has_followed_the_run =
-        !is_one_unanswered_ && were_faithful_.front() &&
+        !has_lost_the_run() &&
         2 * std::ranges::count(were_faithful_, true) > std::ssize(were_faithful_);
     if (has_followed_the_run && !verdict.anomalies.empty()) {
       verdict.kind = SerialVerdict::Kind::wrong;
@@ -344,6 +371,8 @@ class SerialSearch {
   std::vector<JobPause> job_pauses_;   // of the serial runs from now on
   std::set<rows::ColumnName> ignored_;
   std::size_t least_distance_ = SIZE_MAX;
+  std::size_t requests_in_vain_ = 0;
+  bool may_be_wrong_mixture_ = false;
   bool has_late_writes_ = false;
   bool is_one_unanswered_ = false;
   std::vector<bool> were_faithful_;  // for each schedule that was tried
