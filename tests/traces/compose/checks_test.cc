@@ -272,6 +272,31 @@ def pay(name): return sql("UPDATE orders SET who = 'paid' WHERE who = 'held'; SE
   EXPECT_FALSE(has(late.out, "nothing that shows them to be wrong"));
 }
 
+// Without the partition, Ann sends her request too early, gives up, and comes back after the job.
+TEST_F(RowChecks, ARequestThatCannotKeepItsTurnBeforeAJobLeavesTheRunUndecided) {
+  set_up("tables: [orders]", R"py(def hold(name): sql("INSERT INTO orders (who) VALUES ('held')")
+def expire(name): sql("UPDATE orders SET who = 'expired' WHERE who = 'held'")
+def pay(name): return sql("UPDATE orders SET who = 'paid' WHERE who = 'held'; SELECT who FROM orders")
+)py");
+  const std::string client = kSmallClient;
+  folder_.write("buyers.py", client + R"py(apart('/hold/ann'); time.sleep(2)
+for attempt in range(3):
+    try:
+        with socket.create_connection((b"shop", 80), 30) as peer:
+            peer.settimeout(2)
+            peer.sendall(b"POST /pay/ann HTTP/1.1\r\nContent-Length: 0\r\n\r\n")
+            if peer.recv(999): break
+    except OSError: time.sleep(12)
+)py");
+  folder_.write("worker.py", client + "while True: time.sleep(2); ask('/expire/all')");
+  add("worker", "exec python3 -S /app/worker.py");
+  folder_.write("plan.json", R"({"version": 1, "faults": [
+      {"kind": "pause", "at_ms": 1000, "for_ms": 13000, "hosts": ["worker"]},
+      {"kind": "partition", "at_ms": 2500, "for_ms": 4500, "hosts": ["buyers"], "peers": ["shop"]}]})");
+  expect({"test", "--seed", "1", "--plan", "plan.json"}, 0,
+         {"HOLDS", "nothing that shows them to be wrong"});
+}
+
 // All seeds of one start-up draw the same codes, but Bob's is another one if he meets Ann.
 TEST_F(RowChecks, ACodeThatWasSeededAtTheStartIsLearned) {
   set_up("tables: [orders]", R"py(import _random

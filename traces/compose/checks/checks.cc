@@ -45,9 +45,13 @@ void Checks::after_start_up() {
                   schedule_from(facilities_.inquiry->question.at(kAskSchedule)),
                   facilities_.inquiry->question.at(kAskWaits), clients_, reader_.banks());
   }
-  if (is_asked(kAskJobPauses)) {
-    make_job_pauses(world_, calls_,
-                    job_pauses_from(facilities_.inquiry->question.at(kAskJobPauses)));
+  if (gate_ && is_asked(kAskJobPauses)) {
+    const std::vector<JobPause> pauses =
+        job_pauses_from(facilities_.inquiry->question.at(kAskJobPauses));
+    make_job_pauses(world_, calls_, pauses);
+    for (const JobPause& pause : pauses) {
+      gate_->expect_job_at(pause.until_us);
+    }
   }
 }
 
@@ -175,6 +179,7 @@ void Checks::answer_serially() {
   if (const std::optional<rows::Tables> tables = judge_.compared_tables()) {
     answer[kAnswerIsFaithful] = gate_->is_faithful();
     answer[kAnswerWordings] = gate_->wordings();
+    answer[kAnswerOvertaken] = gate_->overtaken_by_jobs();
     answer[kAnswerTables] = to_json(*tables);
     answer[kAnswerStart] = to_json(recorder_ ? recorder_->history().start : rows::Tables());
   }

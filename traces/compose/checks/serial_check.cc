@@ -71,6 +71,16 @@ traces::Trace with_other_seed(traces::Trace recipe) {
   return recipe;
 }
 
+// A client may come later than in the judged run, and find that a job has ended its reservation.
+bool has_job_changed_an_answer(const Schedule& schedule, const faults::Json& serial) {
+  const auto wordings = serial.at(kAnswerWordings).get<Wordings>();
+  return std::ranges::any_of(serial.at(kAnswerOvertaken), [&](std::size_t place) {
+    const Scheduled& request = schedule.at(place);
+    return request.asks_for_write && wordings.contains(place) &&
+           wordings.at(place) != wording_of(request.status, request.answer);
+  });
+}
+
 class SerialSearch {
  public:
   SerialSearch(const Project& project, const trial::Facilities& facilities, rows::Tables own,
@@ -354,7 +364,9 @@ class SerialSearch {
       return serial();
     }
     SerialVerdict verdict = conclusion(schedule);
-    if (verdict.kind == SerialVerdict::Kind::wrong && may_be_turned_down(schedule, answer)) {
+    if (verdict.kind == SerialVerdict::Kind::wrong &&
+        ((answer && has_job_changed_an_answer(schedule, *answer)) ||
+         may_be_turned_down(schedule, answer))) {
       verdict.kind = SerialVerdict::Kind::undecided;
     }
     return verdict;

@@ -28,6 +28,7 @@ inline constexpr const char* kAskWaits = "waits_after_answers";  // see SerialGa
 inline constexpr const char* kAskReadAt = "read_at_us";          // not before
 inline constexpr const char* kAskJobPauses = "job_pauses";       // optional; see late_jobs.h
 inline constexpr const char* kAnswerWordings = "wordings";       // see other_answers.h
+inline constexpr const char* kAnswerOvertaken = "overtaken";     // by jobs; see SerialGate
 inline constexpr const char* kAnswerTables = "tables";
 inline constexpr const char* kAnswerIsFaithful = "is_faithful";  // see SerialGate
 inline constexpr const char* kAnswerStart = "start";             // only for an empty schedule

@@ -226,6 +226,10 @@ void SerialGate::begin(const Waiting& next) {
   if (next.place != kNone && schedule_[next.place].has_written) {
     has_stalled_ = has_stalled_ || next.effect_us + kSlowRequest_us < latest_write_us_;
     latest_write_us_ = std::max(latest_write_us_, next.effect_us);
+    if (const auto job = jobs_us_.upper_bound(next.effect_us);
+        job != jobs_us_.end() && *job <= now_us()) {
+      overtaken_.insert(next.place);
+    }
   }
   if (!next.copy.empty()) {
     simnet::Host& caller = world_.host(call.caller);

@@ -28,6 +28,9 @@ class SerialGate {
   SerialGate& operator=(const SerialGate&) = delete;
   ~SerialGate() = default;
 
+  void expect_job_at(std::int64_t at_us) { jobs_us_.insert(at_us); }
+  // The places of the requests that were to write before such a job, but have begun after it.
+  const std::set<std::size_t>& overtaken_by_jobs() const { return overtaken_; }
   // False if a request has not ended or has missed its turn, or if the clients have sent other
   // requests than those of the schedule. The run is then not the one that was asked for.
   bool is_faithful() const;
@@ -78,7 +81,9 @@ class SerialGate {
   std::list<Waiting> waiting_;
   std::optional<Running> running_;
   std::set<std::string> unknown_operations_;  // of clients' requests that the schedule lacks
-  std::int64_t latest_write_us_ = 0;          // the effect_us of those that have begun
+  std::set<std::int64_t> jobs_us_;
+  std::set<std::size_t> overtaken_;
+  std::int64_t latest_write_us_ = 0;  // the effect_us of those that have begun
   bool has_stalled_ = false;
   bool is_ticking_ = false;
 };
