@@ -94,10 +94,12 @@ class Repetitions {
     if (is_copy(one, other)) {
       return Link{.request = one};
     }
+    const bool may_share_request = first.purpose == second.purpose || !is_request_a_guess(one);
     for (const std::size_t own : requests_above(one)) {
       for (const std::size_t later : requests_above(other)) {
-        if (own == later ? is_unknown_until(std::min(one, other), std::max(one, other))
-                         : repeats(std::min(own, later), std::max(own, later))) {
+        if (own == later
+                ? may_share_request && is_unknown_until(std::min(one, other), std::max(one, other))
+                : repeats(std::min(own, later), std::max(own, later))) {
           return Link{.request = own == later ? one : own};
         }
       }
@@ -120,6 +122,17 @@ class Repetitions {
       }
     }
     return found;
+  }
+
+  // A server that gets several requests at once, as after a pause, may seem to make all its calls
+  // for one of them.
+  bool is_request_a_guess(std::size_t index) const {
+    const calls::Call& call = calls_[index];
+    const auto is_being_served = [&](const calls::Call& it) {
+      return it.callee == call.caller && it.answer &&
+             it.answer_transfer.sent_us > call.request_transfer.sent_us;
+    };
+    return std::ranges::count_if(std::span(calls_).first(index), is_being_served) > 1;
   }
 
   bool is_copy(std::size_t a, std::size_t b) const {
