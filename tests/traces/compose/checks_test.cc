@@ -414,6 +414,20 @@ TEST_F(DoublePayments, AnEqualRequestWithOtherCookiesIsNoRetry) {
   expect_after_lost_answer(1, {"Paid twice"});
 }
 
+// After the pause, the shop serves both requests at once. Each pays for two carts, but only if it
+// comes late, so that the run without faults lacks the charges.
+TEST_F(DoublePayments, ChargesForOtherCartsOnABusyServerAreNoRetries) {
+  set_up(R"py(
+    if time.monotonic() - began < 4: return
+    for cart in name + "1", name + "2": _thread.start_new_thread(charge, (cart, "&metadata[cart]=" + cart))
+    time.sleep(1)
+began = time.monotonic())py",
+         "apart('/pay/ann', '/pay/bob')");
+  folder_.write("plan.json", R"({"version": 1, "faults": [
+      {"kind": "pause", "at_ms": 1000, "for_ms": 5000, "hosts": ["shop"]}]})");
+  expect({"test", "--seed", "1", "--plan", "plan.json", "--calls"}, 0, {"key ann2", "HOLDS"});
+}
+
 // After the lost answer, the client makes another request, whose answer changes its cookie.
 TEST_F(DoublePayments, ARenewedCookieIsOfTheSameClientUnlessALoginHasSetIt) {
   const auto between_comes = [this](const std::string& request) {
