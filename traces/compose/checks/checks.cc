@@ -5,6 +5,7 @@
 
 #include "traces/compose/checks/double_payments.h"
 #include "traces/compose/checks/late_jobs.h"
+#include "traces/compose/checks/serial_runs.h"
 #include "traces/trial/bank.h"
 #include "traces/trial/engine/reference_runs.h"
 #include "traces/trial/engine/scenario.h"

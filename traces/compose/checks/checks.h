@@ -4,7 +4,7 @@
 // The rows are judged when the system has come to rest (rest.h). A failure is only a finding if it
 // lasts until `grace` is nearly over, because a job or a retry may yet repair it.
 //
-// A run that has an Inquiry answers that instead: one of serial_check.h, or one of the two below.
+// A run that has an Inquiry answers that instead: one of serial_runs.h, or one of the two below.
 #pragma once
 
 #include <functional>

@@ -4,14 +4,8 @@
 #include <map>
 #include <utility>
 
-#include "traces/compose/checks/bank_records.h"
-#include "traces/compose/checks/late_jobs.h"
-#include "traces/compose/checks/other_answers.h"
-#include "traces/compose/checks/reader.h"
-#include "traces/search/orders/order.h"
-#include "traces/text.h"
-#include "traces/trial/engine/boot.h"
-#include "traces/trial/engine/reference_runs.h"
+#include "traces/compose/checks/serial_runs.h"
+#include "traces/compose/checks/serial_samples.h"
 
 namespace compose {
 namespace {
@@ -22,164 +16,42 @@ constexpr std::size_t kMostOrders = 6;
 constexpr std::size_t kMostRunsWithoutRefused = 4;
 constexpr std::size_t kMostRunsWithTurnedDown = 6;
 
-// The balances are rows from the start, so that a sum between two others is no anomaly.
-void add_missing_balances(const std::vector<rows::Tables*>& all, rows::Tables& start) {
-  rows::Table zeros = all.front()->back();
-  zeros.rows.clear();
-  std::set<rows::Value> currencies;
-  for (const rows::Tables* const tables : all) {
-    for (const rows::Row& row : tables->back().rows) {
-      currencies.insert(row.front());
-    }
-  }
-  for (const rows::Value& currency : currencies) {
-    zeros.rows.push_back({currency, "0"});
-    for (rows::Tables* const tables : all) {
-      std::vector<rows::Row>& known = tables->back().rows;
-      if (std::ranges::none_of(known, [&](const rows::Row& it) { return it[0] == currency; })) {
-        known.push_back(zeros.rows.back());
-      }
-    }
-  }
-  start.push_back(std::move(zeros));
-}
-
-// A query of a single table gets the ids, times and keys of that.
-void describe_results(const std::vector<RowQuery>& queries, rows::Tables& own,
-                      rows::Tables& start) {
-  for (std::size_t i = 0; i < queries.size(); ++i) {
-    const std::set<std::string> names = tables_of(queries[i]);
-    const rows::Table* const source =
-        queries[i].sql.empty() || names.size() != 1 ? nullptr : find_table(start, *names.begin());
-    if (source != nullptr) {
-      describe_by(*source, own[i]);
-      start.push_back(projection_of(*source, own[i]));
-    }
-  }
-}
-
-// The same run with another seed and another start-up, because a program seeds its random numbers
-// when it starts. All runs of one start-up get the same seed here, so they share the result.
-traces::Trace with_other_seed(traces::Trace recipe) {
-  constexpr std::uint64_t kFarAway = std::uint64_t{1} << 40U;
-  std::optional<trial::Boot> boot = trial::boot_in(recipe.scenario);
-  recipe.seed = (boot ? boot->seed : recipe.seed) ^ kFarAway;
-  if (boot) {
-    boot->seed = recipe.seed;
-    recipe.scenario[trial::kBootMember] = to_json(*boot);
-  }
-  return recipe;
-}
-
 // A client may come later than in the judged run, and find that a job has ended its reservation.
-bool has_job_changed_an_answer(const Schedule& schedule, const faults::Json& serial) {
-  const auto wordings = serial.at(kAnswerWordings).get<Wordings>();
-  return std::ranges::any_of(serial.at(kAnswerOvertaken), [&](std::size_t place) {
+bool has_job_changed_an_answer(const Schedule& schedule, const SerialRun& serial) {
+  return std::ranges::any_of(serial.overtaken, [&](std::size_t place) {
     const Scheduled& request = schedule.at(place);
-    return request.asks_for_write && wordings.contains(place) &&
-           wordings.at(place) != wording_of(request.status, request.answer);
+    return request.asks_for_write && serial.wordings.contains(place) &&
+           serial.wordings.at(place) != wording_of(request.status, request.answer);
   });
 }
 
 class SerialSearch {
  public:
-  SerialSearch(const Project& project, const trial::Facilities& facilities, rows::Tables own,
-               std::int64_t read_at_us)
-      : project_(project), facilities_(facilities), own_(std::move(own)), read_at_us_(read_at_us) {}
+  // Ownership: `runs` and `calls`, which are those of the judged run, outlive it.
+  SerialSearch(const SerialRuns& runs, const std::vector<calls::Call>& calls, SerialSamples samples)
+      : runs_(runs), calls_(calls), samples_(std::move(samples)) {}
 
   SerialVerdict judge(const Schedule& schedule) {
-    has_late_writes_ = std::ranges::any_of(schedule, &Scheduled::writes_after_answer);
-    const std::optional<faults::Json> first =
-        in_order_of_arrival(without_faults(facilities_.recipe));
-    if (!first || !is_comparable(*first)) {
-      return {};
+    if (samples_.is_first_plainly_equal()) {
+      return serial();
     }
-    start_ = rows::tables_from(first->at(kAnswerStart));
-    describe_results(project_.tables, own_, start_);
-    rows::Renaming renaming(start_);
-    samples_.push_back(tables_in(*first));
-    if (distance(renaming, own_, samples_.front()) == 0) {
-      return {.kind = SerialVerdict::Kind::serial, .ignored = renaming.doubtful_in(own_)};
+    if (std::optional<SerialRun> second = runs_.with_other_seed()) {
+      samples_.learn_from_other_seed(std::move(second->tables));
     }
-    if (const std::optional<faults::Json> second =
-            in_order_of_arrival(with_other_seed(without_faults(facilities_.recipe)));
-        second && is_comparable(*second)) {
-      other_seed_ = tables_in(*second);
-    }
-    const bool is_serial = distance_to(samples_.front()) == 0 || search(schedule);
+    const bool is_serial = samples_.distance_to_first() == 0 || search(schedule);
     const SerialVerdict verdict = is_serial ? serial() : conclusion(schedule);
     return verdict.kind == SerialVerdict::Kind::wrong ? reconsidered(schedule) : verdict;
   }
 
  private:
-  // The judged run and some serial ones, with the same balances.
-  struct Comparison {
-    rows::Tables own;
-    std::vector<rows::Tables> others;
-    rows::Renaming renaming;
-  };
+  using Comparison = SerialSamples::Comparison;
 
   SerialVerdict serial() const {
-    return {.kind = SerialVerdict::Kind::serial, .ignored = ignored_};
+    return {.kind = SerialVerdict::Kind::serial, .ignored = samples_.ignored()};
   }
 
-  // Its recipe does not depend on the faults, so that all runs of the seed share it.
-  std::optional<faults::Json> in_order_of_arrival(traces::Trace recipe) const {
-    using std::chrono::seconds;
-    const trial::Boot boot = trial::boot_in(recipe.scenario).value_or(trial::Boot());
-    recipe.scenario["duration_s"] =
-        (std::chrono::ceil<seconds>(boot.until) + project_.duration.value_or(seconds(1))).count();
-    return facilities_.references->ask(
-        recipe,
-        {{kAskSchedule, faults::Json::array()}, {kAskWaits, has_late_writes_}, {kAskReadAt, 0}});
-  }
-
-  bool is_comparable(const faults::Json& answer) const {
-    const auto are_alike = [](const rows::Table& a, const rows::Table& b) {
-      return std::ranges::equal(a.columns, b.columns, {}, &rows::Column::name, &rows::Column::name);
-    };
-    return answer.contains(kAnswerTables) &&
-           std::ranges::equal(rows::tables_from(answer.at(kAnswerTables)), own_, are_alike);
-  }
-
-  // REQUIRES: is_comparable(answer).
-  rows::Tables tables_in(const faults::Json& answer) const {
-    rows::Tables tables = rows::tables_from(answer.at(kAnswerTables));
-    for (std::size_t i = 0; i < tables.size(); ++i) {
-      tables[i].columns = own_[i].columns;
-      tables[i].key = own_[i].key;
-    }
-    return tables;
-  }
-
-  rows::Renaming renaming_for(const rows::Tables& start,
-                              std::span<const rows::Tables> samples) const {
-    rows::Renaming renaming(start);
-    renaming.learn_from(samples_.front(), other_seed_);
-    for (const rows::Tables& sample : samples) {
-      renaming.learn_of_shifted_ids(own_, sample);
-    }
-    return renaming;
-  }
-
-  std::size_t distance_to(const rows::Tables& sample) {
-    const rows::Renaming renaming = renaming_for(start_, std::span(&sample, 1));
-    ignored_ = renaming.doubtful_in(own_);
-    return distance(renaming, own_, sample);
-  }
-
-  // A clock that jumps makes things expire, which is an ordinary outcome. So those faults stay.
-  std::optional<faults::Json> serial_run(const Schedule& schedule) const {
-    traces::Trace recipe = without_faults(facilities_.recipe);
-    std::ranges::copy_if(
-        facilities_.recipe.plan.faults, std::back_inserter(recipe.plan.faults),
-        [](const faults::Fault& it) { return shape_of(it.kind).family == faults::Family::clock; });
-    std::optional<faults::Json> answer =
-        facilities_.references->ask(recipe, {{kAskSchedule, to_json(schedule)},
-                                             {kAskWaits, has_late_writes_},
-                                             {kAskReadAt, read_at_us_},
-                                             {kAskJobPauses, to_json(job_pauses_)}});
-    return answer && is_comparable(*answer) ? std::move(answer) : std::nullopt;
+  std::optional<SerialRun> serial_run(const Schedule& schedule) const {
+    return runs_.following(schedule, job_pauses_);
   }
 
   // A schedule that could not be carried out might have had the same rows. Of one without an
@@ -188,7 +60,7 @@ class SerialSearch {
 
   // More samples never make an anomaly.
   bool may_yet_be_accused() const {
-    const Comparison all = comparison_with(samples_);
+    const Comparison all = samples_.with_all();
     return !has_lost_the_run() &&
            (may_be_wrong_mixture_ || !anomalies(all.renaming, all.own, all.others).empty());
   }
@@ -207,15 +79,15 @@ class SerialSearch {
         !tried_.try_emplace(outline_of(schedule), false).second) {
       return false;
     }
-    const std::optional<faults::Json> answer = serial_run(schedule);
+    const std::optional<SerialRun> answer = serial_run(schedule);
     if (!answer) {
       is_one_unanswered_ = true;
       note_run_in_vain(schedule);
       return false;
     }
-    were_faithful_.push_back(answer->at(kAnswerIsFaithful).get<bool>());
+    were_faithful_.push_back(answer->is_faithful);
     tried_[outline_of(schedule)] = were_faithful_.back();
-    const std::size_t found = distance_to(samples_.emplace_back(tables_in(*answer)));
+    const std::size_t found = samples_.add(answer->tables);
     if (found >= least_distance_) {
       note_run_in_vain(schedule);
       return false;
@@ -256,8 +128,8 @@ class SerialSearch {
     std::vector<Schedule> all = without_refused(schedule);
     all.resize(std::min(all.size(), kMostRunsWithoutRefused));
     return std::ranges::any_of(all, [this](const Schedule& it) {
-      const std::optional<faults::Json> answer = serial_run(it);
-      return answer && distance_to(tables_in(*answer)) == 0;
+      const std::optional<SerialRun> answer = serial_run(it);
+      return answer && samples_.distance_to(answer->tables) == 0;
     });
   }
 
@@ -277,20 +149,8 @@ class SerialSearch {
            });
   }
 
-  Comparison comparison_with(std::vector<rows::Tables> others) const {
-    rows::Tables own = own_;
-    std::vector<rows::Tables*> all{&own};
-    for (rows::Tables& other : others) {
-      all.push_back(&other);
-    }
-    rows::Tables start = start_;
-    add_missing_balances(all, start);
-    rows::Renaming renaming = renaming_for(start, others);
-    return {.own = std::move(own), .others = std::move(others), .renaming = std::move(renaming)};
-  }
-
   SerialVerdict conclusion(const Schedule& schedule) const {
-    const Comparison all = comparison_with(samples_);
+    const Comparison all = samples_.with_all();
     SerialVerdict verdict{.anomalies = anomalies(all.renaming, all.own, all.others),
                           .ignored = all.renaming.doubtful_in(all.own)};
     if (verdict.anomalies.empty() && is_wrong_mixture(all, schedule)) {
@@ -310,34 +170,15 @@ class SerialSearch {
     return verdict;
   }
 
-  // Whether the run has all rows of `without`, and beyond them only new ones, but in no table more
-  // than a sample has.
-  bool only_adds_records_to(const rows::Tables& without) const {
-    using enum rows::Anomaly::Kind;
-    const auto anomalies_against = [this](std::vector<rows::Tables> others) {
-      const Comparison all = comparison_with(std::move(others));
-      return anomalies(all.renaming, all.own, all.others);
-    };
-    std::vector<rows::Tables> with_samples = samples_;
-    with_samples.push_back(without);
-    return std::ranges::all_of(anomalies_against({without}),
-                               [](const rows::Anomaly& it) {
-                                 return (it.kind == extra_row && it.others.empty()) ||
-                                        it.kind == other_count;
-                               }) &&
-           std::ranges::count(anomalies_against(std::move(with_samples)), other_count,
-                              &rows::Anomaly::kind) == 0;
-  }
-
   // Whether the rows may be right, if the requests were turned down that `answer` answers in other
   // words. These runs are no samples, as in fits_without_refused().
   //
   // No serial run has a request that is half done. So an accusation needs faithful runs both with
   // and without it, and those are made for one such request only.
-  bool may_be_turned_down(Schedule schedule, std::optional<faults::Json> answer) {
+  bool may_be_turned_down(Schedule schedule, std::optional<SerialRun> answer) {
     bool has_partial_try = false;
     for (std::size_t runs = 0; answer && runs < kMostRunsWithTurnedDown; ++runs) {
-      const TurnedDown kind = turn_down(schedule, answer->at(kAnswerWordings).get<Wordings>());
+      const TurnedDown kind = turn_down(schedule, answer->wordings);
       if (kind == TurnedDown::none) {
         return false;
       }
@@ -345,9 +186,9 @@ class SerialSearch {
         return true;
       }
       answer = serial_run(schedule);
-      if (answer && (distance_to(tables_in(*answer)) == 0 ||
-                     (has_partial_try && (!answer->at(kAnswerIsFaithful).get<bool>() ||
-                                          only_adds_records_to(tables_in(*answer)))))) {
+      if (answer && (samples_.distance_to(answer->tables) == 0 ||
+                     (has_partial_try &&
+                      (!answer->is_faithful || samples_.only_adds_records_to(answer->tables))))) {
         return true;
       }
     }
@@ -357,10 +198,10 @@ class SerialSearch {
   // A request that may have been turned down only leaves the run undecided, because nothing is
   // known of what the other words mean.
   SerialVerdict reconsidered(const Schedule& schedule) {
-    job_pauses_ = job_pauses_in(facilities_.watch.live().calls(), schedule);
-    const std::optional<faults::Json> answer = serial_run(schedule);
-    if (answer && !job_pauses_.empty() && answer->at(kAnswerIsFaithful).get<bool>() &&
-        distance_to(samples_.emplace_back(tables_in(*answer))) == 0) {
+    job_pauses_ = job_pauses_in(calls_, schedule);
+    const std::optional<SerialRun> answer = serial_run(schedule);
+    if (answer && !job_pauses_.empty() && answer->is_faithful &&
+        samples_.add(answer->tables) == 0) {
       return serial();
     }
     SerialVerdict verdict = conclusion(schedule);
@@ -372,34 +213,19 @@ class SerialSearch {
     return verdict;
   }
 
-  const Project& project_;
-  const trial::Facilities& facilities_;
-  rows::Tables own_;
-  const std::int64_t read_at_us_;
-  rows::Tables start_;
-  rows::Tables other_seed_;
-  std::vector<rows::Tables> samples_;
+  const SerialRuns& runs_;
+  const std::vector<calls::Call>& calls_;
+  SerialSamples samples_;
   std::map<std::string, bool> tried_;  // by outline: whether the run was faithful
   std::vector<JobPause> job_pauses_;   // of the serial runs from now on
-  std::set<rows::ColumnName> ignored_;
   std::size_t least_distance_ = SIZE_MAX;
   std::size_t requests_in_vain_ = 0;
   bool may_be_wrong_mixture_ = false;
-  bool has_late_writes_ = false;
   bool is_one_unanswered_ = false;
   std::vector<bool> were_faithful_;  // for each schedule that was tried
 };
 
 }  // namespace
-
-traces::Trace without_faults(traces::Trace recipe) {
-  recipe.plan = {};
-  recipe.scenario.erase(orders::kOrderMember);
-  recipe.checkpoints.clear();
-  recipe.note.clear();
-  recipe.verdict = {};
-  return recipe;
-}
 
 SerialVerdict judge_serially(const Project& project, const trial::Facilities& facilities,
                              const rows::Tables& own, const Schedule& schedule,
@@ -407,7 +233,14 @@ SerialVerdict judge_serially(const Project& project, const trial::Facilities& fa
   if (facilities.references == nullptr || schedule.empty()) {
     return {};
   }
-  return SerialSearch(project, facilities, own, read_at_us).judge(schedule);
+  const SerialRuns runs(project, facilities, schedule, own, read_at_us);
+  std::optional<SerialRun> first = runs.in_order_of_arrival();
+  if (!first) {
+    return {};
+  }
+  return SerialSearch(runs, facilities.watch.live().calls(),
+                      SerialSamples(project.tables, own, std::move(*first)))
+      .judge(schedule);
 }
 
 }  // namespace compose

@@ -9,9 +9,7 @@
 #pragma once
 
 #include <cstdint>
-#include <functional>
-#include <optional>
-#include <string>
+#include <set>
 #include <vector>
 
 #include "traces/compose/checks/schedule.h"
@@ -21,17 +19,6 @@
 namespace compose {
 
 inline constexpr const char* kRowsAreSerial = "the rows are those of a serial run";
-
-// The members of the question of a serial run (trial::Inquiry), and of its answer.
-inline constexpr const char* kAskSchedule = "schedule";
-inline constexpr const char* kAskWaits = "waits_after_answers";  // see SerialGate
-inline constexpr const char* kAskReadAt = "read_at_us";          // not before
-inline constexpr const char* kAskJobPauses = "job_pauses";       // optional; see late_jobs.h
-inline constexpr const char* kAnswerWordings = "wordings";       // see other_answers.h
-inline constexpr const char* kAnswerOvertaken = "overtaken";     // by jobs; see SerialGate
-inline constexpr const char* kAnswerTables = "tables";
-inline constexpr const char* kAnswerIsFaithful = "is_faithful";  // see SerialGate
-inline constexpr const char* kAnswerStart = "start";             // only for an empty schedule
 
 struct SerialVerdict {
   enum class Kind : std::uint8_t { serial, undecided, wrong };
@@ -47,8 +34,5 @@ struct SerialVerdict {
 SerialVerdict judge_serially(const Project& project, const trial::Facilities& facilities,
                              const rows::Tables& own, const Schedule& schedule,
                              std::int64_t read_at_us);
-
-// A recipe for a reference run: without faults, order and verdict.
-traces::Trace without_faults(traces::Trace recipe);
 
 }  // namespace compose
