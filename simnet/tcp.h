@@ -83,6 +83,17 @@ class PortWatcher {
   ~PortWatcher() = default;
 };
 
+// Stands between a program and its end of a connection, like a proxy on the program's machine. Both
+// functions are called from inside the stack.
+class StreamFilter {
+ public:
+  virtual void on_arrived(std::string_view bytes) = 0;  // in place of the program
+  virtual void on_written(std::string_view bytes) = 0;  // in place of the network
+
+ protected:
+  ~StreamFilter() = default;
+};
+
 // One end of a connection, owned by the stack and by the program's socket.
 class TcpEnd {
  public:
@@ -149,6 +160,11 @@ class TcpEnd {
   void stall_reader_until(Time until) { reader_resumes_ = until; }
   Time reader_resumes() const { return reader_resumes_; }
   std::uint32_t stalled_reads = 0;  // counted by the simulated kernel
+
+  // Null: bytes pass directly. What a filter passes on is not limited by the window.
+  void set_filter(StreamFilter* filter) { filter_ = filter; }
+  void pass_to_program(std::string_view bytes);
+  void pass_to_peer(std::string_view bytes);
 
   // Called by the stack.
   void accept_from_syn();
@@ -246,6 +262,7 @@ class TcpEnd {
   Time reader_resumes_{};
   Duration stall_{};
   PortWatcher* watcher_ = nullptr;
+  StreamFilter* filter_ = nullptr;
   Duration user_timeout_ = kUserTimeout;
 
   std::uint64_t next_send_ = 0;

@@ -92,6 +92,10 @@ std::size_t TcpEnd::write_now(const WriteBytes& from, error_code& error) {
   if (error || !from.bytes || from.bytes->size() == 0) {
     return 0;
   }
+  if (filter_ != nullptr) {
+    filter_->on_written(from.bytes->view());
+    return from.bytes->size();
+  }
   if (is_client_ && connected_ && !std::exchange(is_in_call_, true)) {
     begin_call(from.bytes->view());
   }
@@ -176,6 +180,21 @@ std::size_t TcpEnd::peek(asio::mutable_buffer into) {
 void TcpEnd::probe() {
   if (stack_ != nullptr && connected_) {
     send(Packet::Type::data, Payload::copy_of(std::string_view()));
+  }
+}
+
+void TcpEnd::pass_to_program(std::string_view bytes) {
+  if (!bytes.empty() && is_open() && !no_receive_) {
+    unread_bytes_ += bytes.size();
+    received_.push_back(Payload::copy_of(bytes));
+    continue_read();
+    tell_watcher(false);
+  }
+}
+
+void TcpEnd::pass_to_peer(std::string_view bytes) {
+  for (std::size_t done = 0; done < bytes.size() && !write_error(); done += kWrite_bytes) {
+    send(Packet::Type::data, Payload::copy_of(bytes.substr(done, kWrite_bytes)));
   }
 }
 

@@ -104,7 +104,9 @@ bool TcpEnd::take_in_order(const Packet& segment) {
       acknowledged(kSyn);
       break;
     case Packet::Type::data:
-      if (!no_receive_) {
+      if (filter_ != nullptr) {
+        filter_->on_arrived(segment.bytes->view());
+      } else if (!no_receive_) {
         unread_bytes_ += segment.size();
         received_.push_back(segment.bytes);
       }
