@@ -14,6 +14,21 @@ enum class TransactionEnd : std::uint8_t { committed, rolled_back };
 // A decoder gives up on a connection with more unanswered requests, or more prepared statements.
 inline constexpr std::size_t kPendingLimit = 65'536;
 
+// The statements that a client of SQL has sent on one connection, and that have no answer yet.
+struct Unanswered {
+  struct Request {
+    bool is_query = true;  // its text is sent; false: it executes a prepared statement
+    // Only Execute messages of PostgreSQL share a batch, which a Sync ends. Outside of BEGIN and
+    // COMMIT, a batch of PostgreSQL is a transaction.
+    bool ends_batch = true;
+  };
+
+  std::vector<Request> requests;
+  bool is_in_transaction = false;  // before the first
+  bool has_autocommit = true;
+  std::uint64_t capabilities = 0;  // of MySQL
+};
+
 // `first_byte`: its position in the stream of its side.
 class Listener {
  public:
@@ -46,6 +61,8 @@ class Decoder {
   virtual void close() {}
   // No more bytes come from either side.
   virtual void end() {}
+  // Null: the protocol has no statements, or something else is under way too.
+  virtual std::optional<Unanswered> unanswered() const { return std::nullopt; }
 
  protected:
   // Each takes the next part of its stream, or returns false if that part is not complete.

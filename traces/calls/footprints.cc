@@ -76,6 +76,11 @@ const Footprint& Footprints::of(std::size_t call) {
   return known_[call];
 }
 
+const std::vector<StatementFootprint>& Footprints::statements_of(std::size_t call) {
+  of(call);
+  return statements_[call];
+}
+
 Footprint Footprints::work_out(std::size_t index) {
   const Call& call = calls_[index];
   switch (call.protocol) {
@@ -147,6 +152,11 @@ Footprint Footprints::of_sql(std::size_t index, Session& session) {
   for (const SqlEffect& effect : sql_effects(call.request, dialect)) {
     const Footprint own = of_statement(effect, call.protocol, session);
     add_touches(all, own);
+    statements_[index].push_back(
+        {.effect = effect,
+         .footprint = own,
+         .is_in_transaction = session.is_in_transaction || !session.commits_each_statement,
+         .has_other_isolation = session.has_other_isolation});
     triggered_tables_.insert(effect.triggered_table);
     views_.insert(effect.view);
     if (effect.kind >= SqlEffect::Kind::read) {

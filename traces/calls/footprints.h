@@ -17,6 +17,14 @@
 
 namespace calls {
 
+// One statement of SQL in a call.
+struct StatementFootprint {
+  SqlEffect effect;
+  Footprint footprint;
+  bool is_in_transaction = false;    // afterwards, because of BEGIN or without autocommit
+  bool has_other_isolation = false;  // as SqlEffect::changes_isolation
+};
+
 class Footprints {
  public:
   // `providers`: the hosts that take payments, with Stripe's API. Ownership: `calls` outlives it,
@@ -26,6 +34,8 @@ class Footprints {
 
   // The result is valid as long as this object.
   const Footprint& of(std::size_t call);
+  // Empty for a call that runs no statement of SQL. The result is valid as long as this object.
+  const std::vector<StatementFootprint>& statements_of(std::size_t call);
 
  private:
   struct Session {
@@ -48,7 +58,8 @@ class Footprints {
   const std::vector<Call>& calls_;
   const std::set<std::uint32_t> providers_;
   std::deque<Footprint> known_;
-  std::map<std::uint64_t, Session> sessions_;  // by connection
+  std::map<std::size_t, std::vector<StatementFootprint>> statements_;  // by call
+  std::map<std::uint64_t, Session> sessions_;                          // by connection
   std::set<std::string> triggered_tables_;
   std::set<std::string> views_;
 };

@@ -60,6 +60,10 @@ class Live {
   // It sees nothing more.
   void stop() { is_stopped_ = true; }
   const std::vector<Call>& calls() const { return calls_; }
+  // As Decoder::unanswered(), for Call::connection.
+  std::optional<Unanswered> unanswered(std::uint64_t connection) const {
+    return log_.unanswered(connection);
+  }
   // When the caller closed the connection on which this was its last call. kNever: it has not.
   std::int64_t closed_us(std::size_t index) const;
 

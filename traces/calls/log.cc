@@ -52,6 +52,10 @@ class Log::Connection final : public Listener {
     }
   }
 
+  std::optional<Unanswered> unanswered() const {
+    return decoder_ ? decoder_->unanswered() : std::nullopt;
+  }
+
   void on_request(Request request, std::uint64_t first_byte) override {
     if (request.awaits_answer) {
       unanswered_.push_back(log_.calls_.size());
@@ -200,6 +204,11 @@ void Log::close(std::uint64_t connection) {
   if (const auto found = connections_.find(connection); found != connections_.end()) {
     found->second->close();
   }
+}
+
+std::optional<Unanswered> Log::unanswered(std::uint64_t connection) const {
+  const auto found = connections_.find(connection);
+  return found == connections_.end() ? std::nullopt : found->second->unanswered();
 }
 
 std::vector<Call> Log::finish(const std::function<Delivery(std::size_t message)>& delivery_of) {

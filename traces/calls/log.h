@@ -43,6 +43,8 @@ class Log {
   void add(const Endpoints& endpoints, const Message& message);
   // One side has closed it. That completes an answer of HTTP that has neither a length nor chunks.
   void close(std::uint64_t connection);
+  // As Decoder::unanswered().
+  std::optional<Unanswered> unanswered(std::uint64_t connection) const;
   // In the order in which their requests were complete. No time of arrival is set yet.
   std::vector<Call>& calls_so_far() { return calls_; }
   // The calls in the order in which they were sent. Call it once.

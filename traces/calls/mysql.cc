@@ -7,45 +7,13 @@
 #include <utility>
 
 #include "traces/calls/decoder.h"
+#include "traces/calls/mysql_protocol.h"
 #include "traces/calls/mysql_values.h"
 #include "traces/calls/prepared.h"
 #include "traces/calls/sql.h"
 
 namespace calls::mysql {
 namespace {
-
-enum Capability : std::uint64_t {
-  kIsMySql = 1,  // without it, MariaDB's capabilities follow
-  kWithDatabase = 1U << 3,
-  kCompression = 1U << 5,
-  kTls = 1U << 11,
-  kNoEofPackets = 1U << 24,
-  kOptionalMetadata = 1U << 25,
-  kZstd = 1U << 26,
-  kQueryAttributes = 1U << 27,
-  kCachedMetadata = 1ULL << 36,
-};
-
-enum ServerStatus : std::uint16_t { kInTransaction = 1, kMoreResults = 8, kCursorExists = 0x40 };
-
-enum Command : std::uint8_t {
-  kQuit = 0x01,
-  kUseDatabase = 0x02,
-  kQuery = 0x03,
-  kPing = 0x0E,
-  kChangeUser = 0x11,
-  kPrepare = 0x16,
-  kExecute = 0x17,
-  kLongData = 0x18,
-  kClose = 0x19,
-  kResetStatement = 0x1A,
-  kSetOption = 0x1B,
-  kResetConnection = 0x1F,
-  kExecuteInBulk = 0xFA,
-};
-
-constexpr char kOk = '\0', kLocalFile = '\xFB', kEof = '\xFE', kError = '\xFF';
-constexpr std::uint64_t kFullPacket_bytes = 0xFF'FFFF;  // the next packet continues it
 
 struct Packet {
   std::string_view body;
@@ -75,6 +43,20 @@ struct Owed {
 class MySqlDecoder final : public Decoder {
  public:
   explicit MySqlDecoder(Listener& listener) : Decoder(Protocol::mysql, listener) {}
+
+  std::optional<Unanswered> unanswered() const override {
+    Unanswered all{.requests = {},
+                   .is_in_transaction = is_in_transaction_,
+                   .has_autocommit = has_autocommit_,
+                   .capabilities = capabilities_};
+    for (const Owed& owed : owed_) {
+      if (owed.kind == Owed::Kind::login || owed.kind == Owed::Kind::statement) {
+        return std::nullopt;
+      }
+      all.requests.push_back({.is_query = owed.kind == Owed::Kind::text_result});
+    }
+    return all;
+  }
 
  private:
   // Which packet of the answer comes next.
@@ -267,7 +249,7 @@ class MySqlDecoder final : public Decoder {
 
   // An error has no status. Only a deadlock ends the transaction.
   void read_error(Fields error) {
-    constexpr std::uint64_t kDeadlock = 1213, kProgressReport = 0xFFFF;
+    constexpr std::uint64_t kDeadlock = 1213;
     error.take(1);
     const std::uint64_t code = error.little_endian(2);
     if (code == kProgressReport) {
@@ -303,6 +285,7 @@ class MySqlDecoder final : public Decoder {
     }
     part_ = Part::first;
     is_in_transaction_ = (status & kInTransaction) != 0;
+    has_autocommit_ = (status & kAutocommit) != 0;
     if ((status & kMoreResults) == 0) {
       give_answer();
     }
@@ -428,6 +411,7 @@ class MySqlDecoder final : public Decoder {
   bool request_continues_ = false;
   bool answer_continues_ = false;
   bool is_in_transaction_ = false;
+  bool has_autocommit_ = true;
   std::uint64_t request_begin_ = 0;
   PreparedStatements<Prepared> statements_;
   std::map<std::uint64_t, std::string> names_;  // by the server's id

@@ -102,6 +102,25 @@ class PostgresDecoder final : public Decoder {
     }
   }
 
+  std::optional<Unanswered> unanswered() const override {
+    Unanswered all{.requests = {}, .is_in_transaction = is_in_transaction_};
+    const auto is_in_batch = [&all] {
+      return !all.requests.empty() && !all.requests.back().ends_batch;
+    };
+    for (const Owed& owed : owed_) {
+      if (owed.kind == Kind::answer) {
+        all.requests.push_back({.is_query = false, .ends_batch = false});
+      } else if (owed.kind == Kind::answer_and_ready && !is_in_batch()) {
+        all.requests.emplace_back();
+      } else if (owed.kind == Kind::ready && is_in_batch()) {
+        all.requests.back().ends_batch = true;
+      } else if (owed.kind != Kind::description) {
+        return std::nullopt;
+      }
+    }
+    return is_in_batch() ? std::nullopt : std::optional(all);
+  }
+
  private:
   using Kind = Owed::Kind;
 
@@ -303,7 +322,8 @@ class PostgresDecoder final : public Decoder {
     answer_ = {};
     answer_begin_.reset();
     password_asked_at_.reset();
-    if (ready.body.take(1) == "I") {  // idle, which is outside a transaction
+    is_in_transaction_ = ready.body.take(1) != "I";  // for "idle"
+    if (!is_in_transaction_) {
       listener_.on_transaction_end(std::exchange(is_undone_, false) ? TransactionEnd::rolled_back
                                                                     : TransactionEnd::committed);
     }
@@ -353,6 +373,7 @@ class PostgresDecoder final : public Decoder {
   }
 
   bool has_started_ = false;
+  bool is_in_transaction_ = false;
   PreparedStatements<Prepared> statements_;
   PreparedStatements<Prepared> portals_;
   std::optional<std::uint64_t> batch_begin_;  // the first Parse or Bind for the next Execute

@@ -25,6 +25,17 @@ constexpr std::string_view kHarmlessBeforeParenthesis =
     "TO_TIMESTAMP TRIM UNION UNIX_TIMESTAMP UNNEST UPPER USING UTC_TIMESTAMP UUID VALUE VALUES "
     "VARCHAR VERSION WHEN WHERE ";
 
+// What these functions do takes effect at once, whether or not the transaction commits.
+constexpr std::string_view kNotTransactional =
+    " CURRVAL GET_LOCK LASTVAL NEXTVAL PG_ADVISORY_LOCK PG_ADVISORY_LOCK_SHARED PG_ADVISORY_UNLOCK "
+    "PG_ADVISORY_UNLOCK_ALL PG_ADVISORY_UNLOCK_SHARED PG_BACKEND_PID PG_SLEEP PG_TRY_ADVISORY_LOCK "
+    "PG_TRY_ADVISORY_LOCK_SHARED RELEASE_LOCK SETVAL SET_CONFIG SLEEP ";
+// The statements that never contain another one.
+constexpr std::string_view kSimpleVerbs =
+    " ( ABORT BEGIN CALL CLOSE COMMIT DEALLOCATE DECLARE DELETE DISCARD DO END EXECUTE FETCH "
+    "INSERT LISTEN LOCK MERGE NOTIFY PREPARE RELEASE REPLACE RESET ROLLBACK SAVEPOINT SELECT SET "
+    "SHOW START TRUNCATE UNLISTEN UNLOCK UPDATE USE VALUES WITH ";
+
 struct TextAndTerms {
   std::string_view text;
   std::vector<SqlTerm> terms = {};
@@ -67,11 +78,13 @@ std::size_t count_listed(SqlTerms terms, std::string_view list) {
       std::ranges::count_if(terms, [list](const SqlTerm& it) { return is_listed(it, list); }));
 }
 
-bool calls_unknown_function(SqlTerms terms, const std::set<std::string>& tables) {
+// `also_known`: a list as for is_listed().
+bool calls_unknown_function(SqlTerms terms, const std::set<std::string>& tables,
+                            std::string_view also_known = "") {
   for (std::size_t i = 1; i < terms.size(); ++i) {
     const SqlTerm& before = terms[i - 1];
     if (terms[i].is("(") && before.is_name() && !is_listed(before, kHarmlessBeforeParenthesis) &&
-        !tables.contains(lower_case(before.text))) {
+        !is_listed(before, also_known) && !tables.contains(lower_case(before.text))) {
       return true;
     }
   }
@@ -115,6 +128,24 @@ EffectKind kind_of_statement(SqlTerms terms) {
     return verb.is("INSERT") ? EffectKind::insert : EffectKind::update;
   }
   return is_listed(verb, " DELETE REPLACE MERGE ") ? EffectKind::remove : EffectKind::anything;
+}
+
+// PostgreSQL refuses a procedure that commits if a transaction is open, but MySQL does not.
+SqlEffect::Commits commits_of_statement(SqlTerms terms, Dialect dialect) {
+  using enum SqlEffect::Commits;
+  const SqlTerm& verb = terms.front();
+  if (is_listed(verb, " COPY LOAD ") || count_listed(terms, " ATOMIC ") > 0 ||
+      (verb.is("CALL") && dialect == Dialect::mysql)) {
+    return inside;
+  }
+  const bool only_reads = is_listed(verb, " SELECT WITH ( ") &&
+                          kind_of_statement(terms) == EffectKind::read &&
+                          !calls_unknown_function(terms, {}, kNotTransactional);
+  return !only_reads &&
+                 is_listed(verb,
+                           " SELECT WITH ( INSERT UPDATE DELETE REPLACE MERGE CALL DO EXECUTE ")
+             ? at_end
+             : nothing;
 }
 
 // SET autocommit = 0, and its other spellings.
@@ -213,7 +244,13 @@ SqlEffect effect_of_statement(const TextAndTerms& statement, Dialect dialect) {
 std::vector<SqlEffect> sql_effects(const Request& request, Dialect dialect) {
   std::vector<SqlEffect> effects;
   for (const TextAndTerms& statement : statements_in(request, dialect)) {
-    effects.push_back(effect_of_statement(statement, dialect));
+    const SqlTerms terms = statement.terms;
+    SqlEffect& effect = effects.emplace_back(effect_of_statement(statement, dialect));
+    effect.commits = commits_of_statement(terms, dialect);
+    effect.text_begin = static_cast<std::size_t>(statement.text.data() - request.text.data());
+    effect.text_size = statement.text.size();
+    effect.is_whole = is_listed(terms.front(), kSimpleVerbs);
+    effect.reads_row_count = dialect == Dialect::mysql && count_listed(terms, " ROW_COUNT ") > 0;
   }
   return effects;
 }

@@ -28,7 +28,19 @@ struct SqlEffect {
     anything,
   };
 
+  // When its changes take effect, if no transaction is open.
+  enum class Commits : std::uint8_t {
+    nothing,  // it changes no rows
+    at_end,   // as if it stood between BEGIN and COMMIT
+    inside,   // perhaps several times, or it needs further messages
+  };
+
   Kind kind = Kind::anything;
+  Commits commits = Commits::nothing;
+  std::size_t text_begin = 0;  // its place in the text of the call
+  std::size_t text_size = 0;
+  bool is_whole = false;         // for sure: a definition may contain semicolons
+  bool reads_row_count = false;  // MySQL's ROW_COUNT(), which is that of the previous statement
   std::set<std::string> tables = {};  // in lower case
   // As Touch::row. Only a statement on one table, whose condition is a conjunction, has any.
   std::map<std::string, std::string> row = {};

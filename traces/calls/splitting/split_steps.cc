@@ -1,0 +1,161 @@
+#include "traces/calls/splitting/split_steps.h"
+
+#include <algorithm>
+#include <utility>
+
+#include "traces/calls/mysql_protocol.h"
+
+namespace calls {
+namespace {
+
+using Statements = std::span<const StatementFootprint>;
+
+// A text of this size may have been cut.
+constexpr std::size_t kLongestSplit_bytes = kStatementLimit_bytes / 2;
+
+class StepPlanner {
+ public:
+  explicit StepPlanner(Protocol store) : store_(store) {}
+
+  void add_call(std::size_t index, const Call& call, Statements statements,
+                const Unanswered::Request& form) {
+    call_ = index;
+    has_several_ = statements.size() > 1;
+    for (std::size_t i = 0; i < statements.size(); ++i) {
+      const SqlEffect& effect = statements[i].effect;
+      Piece piece{.is_begin = effect.kind == SqlEffect::Kind::begin,
+                  .is_last = i + 1 == statements.size()};
+      if (form.is_query && (has_several_ || store_ == Protocol::postgres)) {
+        piece.kind = Piece::Kind::statement;
+        piece.sql = has_several_ ? call.request.text.substr(effect.text_begin, effect.text_size)
+                                 : call.request.text;
+      }
+      add_statement(std::move(piece), statements.subspan(i), has_several_ || !form.ends_batch);
+      if (store_ == Protocol::mysql && i + 1 < statements.size()) {
+        add_commit(false);
+      }
+    }
+    if (form.ends_batch) {
+      add_commit(true);
+    }
+  }
+
+  SplitSteps take() { return std::move(result_); }
+
+ private:
+  // `rest`: from this statement on.
+  void add_statement(Piece piece, Statements rest, bool shares_batch) {
+    const StatementFootprint& statement = rest.front();
+    const SqlEffect& effect = statement.effect;
+    Footprint footprint = statement.footprint;
+    if (statement.is_in_transaction || effect.kind == SqlEffect::Kind::end) {
+      pending_.clear();  // they are in the footprint of the client's COMMIT
+      has_pending_write_ = false;
+      // The splitter knows better whether a transaction is open.
+      piece.delays_commit = store_ == Protocol::postgres && shares_batch && !piece.is_begin &&
+                            effect.kind != SqlEffect::Kind::end;
+      add(std::move(piece), std::move(footprint));
+      return;
+    }
+    const bool writes = effect.commits == SqlEffect::Commits::at_end;
+    // Any statement of the proxy would change that count.
+    const bool needs_row_count =
+        effect.reads_row_count || (rest.size() > 1 && rest[1].effect.reads_row_count);
+    result_.hides_steps |=
+        effect.commits == SqlEffect::Commits::inside || (writes && needs_row_count);
+    piece.delays_commit =
+        store_ == Protocol::postgres ? writes || shares_batch : writes && !needs_row_count;
+    if (piece.delays_commit) {
+      delay_commit(statement, writes, footprint);
+    }
+    if (shares_batch && statement.has_other_isolation && !footprint.empty()) {
+      footprint.push_back({store_, "", Mode::read});  // it may take the snapshot
+    }
+    add(std::move(piece), std::move(footprint));
+  }
+
+  // In the other isolation levels, what a transaction has read decides whether it may commit.
+  void delay_commit(const StatementFootprint& statement, bool writes, Footprint& footprint) {
+    has_pending_write_ = has_pending_write_ || writes;
+    for (Touch& touch : footprint) {
+      Touch at_commit = touch;
+      if (statement.has_other_isolation || (writes && touch.name.empty())) {
+        at_commit.mode = Mode::write;
+      } else if (writes && touch.mode == Mode::write) {
+        touch.mode = Mode::lock;
+        at_commit.mode = Mode::commit;
+      } else {
+        continue;
+      }
+      add_touches(pending_, {at_commit});
+    }
+  }
+
+  void add_commit(bool ends_batch) {
+    Footprint footprint = std::exchange(pending_, {});
+    add({.kind = Piece::Kind::commit, .is_last = ends_batch},
+        std::exchange(has_pending_write_, false) ? std::move(footprint) : Footprint());
+  }
+
+  // A piece that touches nothing follows the previous one at once.
+  void add(Piece piece, Footprint footprint) {
+    std::vector<SplitStep>& steps = result_.steps;
+    if (steps.empty() || (!footprint.empty() && !steps.back().footprint.empty())) {
+      steps.emplace_back();
+    }
+    SplitStep& step = steps.back();
+    if (!footprint.empty()) {
+      step.call = call_;
+      step.footprint = std::move(footprint);
+      step.main_piece = step.pieces.size();
+      step.is_part_of_query = has_several_;
+    }
+    step.pieces.push_back(std::move(piece));
+  }
+
+  const Protocol store_;
+  SplitSteps result_;
+  std::size_t call_ = 0;
+  bool has_several_ = false;  // statements in that call
+  Footprint pending_;         // of the next commit
+  bool has_pending_write_ = false;
+};
+
+bool can_split(const Call& call, Statements statements, const Unanswered& state,
+               const Unanswered::Request& form) {
+  const auto is_simple = [&](const StatementFootprint& it) {
+    const bool is_procedure = it.effect.commits == SqlEffect::Commits::inside;
+    return statements.size() == 1 ? !is_procedure : it.effect.is_whole && !is_procedure;
+  };
+  const bool may_have_several =
+      form.is_query &&
+      (call.protocol == Protocol::postgres || (state.capabilities & mysql::kMultiStatements) != 0);
+  return !statements.empty() && (statements.size() == 1 || may_have_several) &&
+         call.request.text.size() < kLongestSplit_bytes &&
+         std::ranges::all_of(statements, is_simple);
+}
+
+}  // namespace
+
+SplitSteps split_into_steps(std::span<const std::size_t> together,
+                            const std::optional<Unanswered>& state, const std::vector<Call>& calls,
+                            Footprints& footprints) {
+  const bool is_known = state && state->requests.size() == together.size();
+  bool is_possible = is_known;
+  StepPlanner planner(calls[together.front()].protocol);
+  for (std::size_t i = 0; i < together.size(); ++i) {
+    const Call& call = calls[together[i]];
+    const Statements statements = footprints.statements_of(together[i]);
+    const Unanswered::Request form = is_known ? state->requests[i] : Unanswered::Request();
+    is_possible = is_possible && can_split(call, statements, *state, form);
+    planner.add_call(together[i], call, statements, form);
+  }
+  SplitSteps split = planner.take();
+  if (!is_possible || split.steps.size() == 1) {
+    split.hides_steps |= split.steps.size() > 1;
+    split.steps.clear();
+  }
+  return split;
+}
+
+}  // namespace calls
