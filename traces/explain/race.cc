@@ -150,7 +150,7 @@ class RaceTrimmer {
   void reword(std::size_t most_bytes) {
     for (Race::Row& row : race_.rows) {
       const std::size_t call = index_of(row);
-      if (call == kNobody || row.kind == RowKind::answers) {
+      if (call == kNobody || row.kind == RowKind::answers || row.is_part) {
         continue;
       }
       if (row.kind != RowKind::goes_on) {

@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <map>
 
+#include "traces/calls/sql.h"
 #include "traces/calls/words.h"
 #include "traces/plain_text.h"
 #include "traces/story/json.h"
@@ -14,10 +15,29 @@ constexpr std::size_t kRowsOfShortRace = 18;
 constexpr std::size_t kMostRowsOfRace = 24;
 constexpr std::size_t kBriefAnswer_bytes = 90;
 constexpr std::int64_t kLockWait_us = 150'000;  // a database that answers later has waited
+constexpr const char* kImplicitCommit = "(the database commits)";
 
 std::string brief_answer(const calls::Call& call, const traces::Redactor& redactor) {
   const std::string words = call.answer ? traces::plain_text(answer_words(call, redactor)) : "";
   return words == "SELECT 0" ? "no rows" : shortened(words, kBriefAnswer_bytes);
+}
+
+// The call as far as this step concerns it.
+calls::Call part_of(calls::Call call, const std::optional<RacingCall::Part>& part) {
+  if (!part) {
+    return call;
+  }
+  call.answer_transfer.sent_us = part->answered_us;
+  if (part->is_commit) {
+    call.request = {.operation = kImplicitCommit, .text = kImplicitCommit};
+    call.answer = part->answer && part->answer->has_failed ? part->answer : std::nullopt;
+  } else if (!part->sql.empty()) {
+    const bool is_mysql = call.protocol == calls::Protocol::mysql;
+    call.request =
+        analyse(part->sql, is_mysql ? calls::Dialect::mysql : calls::Dialect::postgres).request;
+    call.answer = part->answer;
+  }
+  return call;
 }
 
 class RaceRows {
@@ -26,6 +46,7 @@ class RaceRows {
            calls::Footprints& footprints)
       : racing_(std::move(racing)), calls_(calls), footprints_(footprints) {
     std::ranges::stable_sort(racing_, {}, &RacingCall::at_us);
+    drop_immediate_commits();
   }
 
   // Returns how many calls it has dropped.
@@ -54,7 +75,8 @@ class RaceRows {
         keys_of(calls_, [](const calls::Call& it) { return it.request_transfer.sent_us; });
     std::multimap<std::int64_t, Race::Row> by_time;
     for (const RacingCall& it : racing_) {
-      const calls::Call& call = calls_[it.call];
+      const calls::Call call = part_of(calls_[it.call], it.part);
+      const bool is_part = it.part && (it.part->is_commit || !it.part->sql.empty());
       const std::string answer = it.was_refused ? "busy" : brief_answer(call, redactor);
       const std::int64_t answered_us = std::max(call.answer_transfer.sent_us, it.at_us);
       const bool has_waited = call.is_to_database() && answered_us - it.at_us > kLockWait_us;
@@ -65,7 +87,8 @@ class RaceRows {
                                   .call = left,
                                   .answer = right,
                                   .kind = kind,
-                                  .key = keys[it.call]});
+                                  .key = keys[it.call],
+                                  .is_part = is_part});
       };
       if (it.is_request) {
         if (call.answer) {
@@ -88,12 +111,23 @@ class RaceRows {
   }
 
  private:
+  // A commit that the client has not asked for is only shown if another request comes before it.
+  void drop_immediate_commits() {
+    const auto immediate =
+        std::ranges::unique(racing_, [](const RacingCall& a, const RacingCall& b) {
+          return a.column == b.column && b.part && b.part->is_commit &&
+                 !(b.part->answer && b.part->answer->has_failed) &&
+                 !(a.part && a.part->answered_us - a.at_us > kLockWait_us);
+        });
+    racing_.erase(immediate.begin(), immediate.end());
+  }
+
   // Such as those of a lock that is busy.
   void drop_retries() {
     const auto retries =
         std::ranges::unique(racing_, [this](const RacingCall& a, const RacingCall& b) {
           const calls::Call& call = calls_[a.call];
-          return a.column == b.column && a.was_refused == b.was_refused &&
+          return !b.part && a.column == b.column && a.was_refused == b.was_refused &&
                  call.request == calls_[b.call].request && call.answer == calls_[b.call].answer &&
                  (call.protocol == calls::Protocol::sqlite || call.request.only_reads());
         });

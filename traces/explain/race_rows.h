@@ -12,11 +12,20 @@
 namespace story {
 
 struct RacingCall {
+  // One step of a call that takes several.
+  struct Part {
+    std::string sql;  // empty: the call has no other statement
+    bool is_commit = false;
+    std::optional<calls::Answer> answer = {};
+    std::int64_t answered_us = calls::kNever;
+  };
+
   std::size_t call = 0;
   std::size_t column = 0;
   std::int64_t at_us = 0;    // when it was let through to its callee
   bool is_request = false;   // the column's own, for which its other calls are made
   bool was_refused = false;  // a lock of SQLite
+  std::optional<Part> part = {};
 };
 
 // A short race shows all calls. A longer one shows those that conflict, and of many conflicts those

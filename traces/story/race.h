@@ -42,6 +42,7 @@ struct Race {
     std::string answer;  // may be empty
     Kind kind = Kind::call;
     CallKey key = {};
+    bool is_part = false;  // of that call: one of its statements, or its commit
   };
 
   std::vector<std::string> columns;  // their titles; empty: the run has no race to show

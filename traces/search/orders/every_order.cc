@@ -77,10 +77,21 @@ class GroupSearch {
     name_requests(proof_, group.names, space.how);
   }
 
+  GroupSearch(const OrderSpace& space, orders::Order order, Proof proof)
+      : space_(space),
+        bounds_(space.how.orders),
+        order_(std::move(order)),
+        proof_(std::move(proof)) {}
+
   Searched result() {
     const terminal::ProgressLine clock(true);
     const bool is_whole = space_.make_runs(order_, options_for(bounds_.most_preemptions), proof_,
                                            std::bind_front(&GroupSearch::take, this));
+    if (!changed_operations_.empty()) {
+      orders::Order order = order_;
+      order.whole.insert(order.whole.end(), changed_operations_.begin(), changed_operations_.end());
+      return GroupSearch(space_, order, proof_).result();
+    }
     if (proof_.is_skipped) {
       return {.proof = proof_};
     }
@@ -119,6 +130,10 @@ class GroupSearch {
 
   bool take(OrderRun& run) {
     const orders::Record& record = run.record;
+    if (!record.changed_operations.empty()) {
+      changed_operations_ = record.changed_operations;
+      return false;
+    }
     std::vector<std::size_t> turns;
     std::ranges::transform(record.turns, std::back_inserter(turns), &exhaustive::Turn::process);
     const bool have_all_come = !record.names.empty() && std::ranges::count(record.names, "") == 0;
@@ -217,6 +232,7 @@ class GroupSearch {
   std::optional<OrderRun> failed_;
   std::set<std::string> final_states_;
   std::set<std::string> gaps_;
+  std::set<std::string> changed_operations_;
   std::size_t redundant_ = 0;
   std::size_t most_steps_ = 0;
   bool has_background_calls_ = false;
@@ -224,7 +240,7 @@ class GroupSearch {
 
 orders::Order order_without_members(const aim::Targets& targets,
                                     const commands::OrderBounds& bounds) {
-  orders::Order order{.clients = {}, .only = bounds.requests};
+  orders::Order order{.clients = {}, .only = bounds.requests, .splits = true};
   for (const aim::Service& service : targets.services) {
     if (service.is_client || service.is_provider) {
       std::ranges::copy(service.machines,

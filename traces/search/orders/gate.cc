@@ -19,6 +19,7 @@ Gate::Gate(simnet::World& world, aim::Watch& watch, const traces::Redactor& reda
       steering_(std::move(steering)),
       requests_(world, watch, redactor, order_),
       footprints_(calls_, requests_.providers()),
+      splits_(world, watch, footprints_, order_),
       steps_(requests_, calls_, footprints_, order_, steering_) {}
 
 void Gate::enter(Phase next) {
@@ -31,7 +32,10 @@ void Gate::on_call(const calls::Live::Passing& passing) {
   const calls::Call& call = calls_[passing.index];
   if (passing.is_answer) {
     on_answer(passing);
-  } else if (Request* const served = requests_.served_by(call)) {
+    return;
+  }
+  splits_.on_call(passing.index);
+  if (Request* const served = requests_.served_by(call)) {
     add_call(*served, passing);
   } else if (requests_.sends_requests(call.caller)) {
     if (!passing.lock && !footprints_.of(passing.index).empty()) {
@@ -59,16 +63,19 @@ void Gate::add_call(Request& request, const calls::Live::Passing& passing) {
   request.active_us = requests_.now_us();
 }
 
-void Gate::hold(Request& request, const calls::Live::Passing& passing) {
-  HeldCalls& held = request.held.emplace_back(
-      HeldCalls{.calls = {passing.index},
-                .callee_end = passing.callee_end,
-                .lock = passing.lock,
-                .follows_pause = requests_.now_us() - request.active_us >= kTick_us});
+std::optional<std::size_t> Gate::enabling_turn_for(const Request& request) const {
   const Turns& turns = steps_.turns();
-  if (turns.size() > 0 && turns.latest_member() != request.member) {
-    held.enabled_by = turns.size() - 1;
-  }
+  return turns.size() > 0 && turns.latest_member() != request.member
+             ? std::optional(turns.size() - 1)
+             : std::nullopt;
+}
+
+void Gate::hold(Request& request, const calls::Live::Passing& passing) {
+  request.held.push_back({.calls = {passing.index},
+                          .callee_end = passing.callee_end,
+                          .lock = passing.lock,
+                          .follows_pause = requests_.now_us() - request.active_us >= kTick_us,
+                          .enabled_by = enabling_turn_for(request)});
   if (passing.lock) {
     passing.lock->waits = true;
   } else {
@@ -84,7 +91,9 @@ void Gate::on_answer(const calls::Live::Passing& passing) {
       !calls_[passing.index].is_to_database()) {
     return;
   }
-  steps_.note_answer(passing.index);
+  if (!splits_.is_split(passing.index)) {
+    steps_.note_answer(passing.index);
+  }
   if (request != requests_.moving() && record_.gaps.empty()) {
     hold_back(world_, passing.caller_end);
     request->held_answers.push_back(passing.caller_end);
@@ -103,18 +112,47 @@ void Gate::release_first(Request& request) {
     record_.has_held_too_long |= is_overdue(request);
   }
   request.active_us = requests_.now_us();
+  requests_.set_moving(request);
+  if (held.split && held.split->has_begun()) {
+    release_step(request, held);
+    return;
+  }
+  const bool is_split = held.split && phase_ == Phase::taking_turns;
   for (const std::size_t index : held.calls) {
     request.note_sent(index, calls_[index]);
-    if (request.member) {
+    if (request.member && !is_split) {
       steps_.note_release(request, index);
     }
   }
-  requests_.set_moving(request);
+  if (is_split) {
+    splits_.note_begin(held);
+    release_step(request, held);
+  }
   if (held.lock) {
     held.lock->waits = false;
   } else {
     let_through(world_, held.callee_end);
   }
+}
+
+// The next step is held only when this one is answered, so the member is blocked until then.
+void Gate::release_step(Request& member, const HeldCalls& held) {
+  steps_.note_release(member, *held.split->next());
+  held.split->release(
+      [this, &member, calls = held.calls, end = held.callee_end, weak = std::weak_ptr(held.split)](
+          const calls::SplitStep& step, const calls::Answer& answer) {
+        steps_.note_answer(step, answer);
+        member.active_us = requests_.now_us();
+        if (const std::shared_ptr<SplitCalls> split = weak.lock(); split->next() != nullptr) {
+          member.held.push_front({.calls = calls,
+                                  .callee_end = end,
+                                  .enabled_by = enabling_turn_for(member),
+                                  .split = split});
+          if (phase_ != Phase::taking_turns) {
+            release_first(member);
+          }
+        }
+      });
 }
 
 // The members begin when the requests that came before the last of them have ended.
@@ -150,6 +188,9 @@ void Gate::tick_soon() {
 }
 
 void Gate::tick() {
+  if (is_stopped_) {
+    return;
+  }
   is_ticking_ = false;
   requests_.end_finished(phase_);
   for (const Request* const request : requests_.unfinished()) {
@@ -176,6 +217,11 @@ void Gate::take_turn() {
         let_through(world_, end);
       }
       return;
+    }
+  }
+  for (Request* const member : present) {
+    if (!member->held.empty()) {
+      splits_.prepare(*member);
     }
   }
   std::vector<Offer> offers = steps_.offers();
@@ -254,6 +300,11 @@ Record Gate::record() {
   record.requests = seen.size();
   record.groups = groups_of(seen, steering_);
   record.turns = steps_.turns().all();
+  record.changed_operations = splits_.changed_operations();
+  for (const std::string& operation : steps_.turns().contested_hidden_steps()) {
+    record.gaps.insert("the statements and commits of this call could not be interleaved: " +
+                       operation);
+  }
   for (const Request* const member : requests_.members()) {
     record.names.push_back(member == nullptr ? "" : requests_.words_for(*member));
   }

@@ -4,7 +4,8 @@
 // each of their calls that touches data is a step, and waits for its turn. After a step, the gate
 // lets the world settle: every member has its next step ready, has ended, or is blocked.
 //
-// Requests knows whose call it is, and Steps whose turn. The gate only delays and lets through.
+// Requests knows whose call it is, Splits how many steps it takes, and Steps whose turn it is. The
+// gate only delays and lets through.
 //
 // Invariants, on which a proof of orders rests:
 // - The phases keep their sequence, and no member begins while the others are awaited.
@@ -16,6 +17,7 @@
 #include <vector>
 
 #include "traces/search/orders/requests.h"
+#include "traces/search/orders/splits.h"
 #include "traces/search/orders/steps.h"
 
 namespace orders {
@@ -35,6 +37,9 @@ class Gate {
   // Call it when a final service makes a call.
   void on_final_check();
 
+  // For a copy of the run that is thrown away: nothing more is let through.
+  void stop() { is_stopped_ = true; }
+
   bool is_redundant() const { return record_.is_redundant; }
   // With all turns that were taken.
   Order order() const;
@@ -47,6 +52,8 @@ class Gate {
   void hold(Request& request, const calls::Live::Passing& passing);
   void on_answer(const calls::Live::Passing& passing);
   void release_first(Request& request);
+  void release_step(Request& member, const HeldCalls& held);
+  std::optional<std::size_t> enabling_turn_for(const Request& request) const;
   void admit();
   void tick_soon();
   void tick();
@@ -62,10 +69,12 @@ class Gate {
   const Steering steering_;
   Requests requests_;
   calls::Footprints footprints_;
+  Splits splits_;
   Steps steps_;
   Phase phase_ = Phase::gathering;
   Record record_;
   bool is_ticking_ = false;
+  bool is_stopped_ = false;
 };
 
 }  // namespace orders

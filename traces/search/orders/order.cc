@@ -27,7 +27,8 @@ faults::Json to_json(const Order& order) {
   faults::Json json = faults::Json::object();
   for (const auto& [name, texts] : {std::pair("clients", &order.clients),
                                     {"providers", &order.providers},
-                                    {"only", &order.only}}) {
+                                    {"only", &order.only},
+                                    {"whole", &order.whole}}) {
     if (!texts->empty()) {
       json[name] = *texts;
     }
@@ -37,6 +38,9 @@ faults::Json to_json(const Order& order) {
   });
   json["wait_ms"] = order.wait_ms;
   json["turns"] = order.turns;
+  if (order.splits) {
+    json["splits"] = true;
+  }
   return json;
 }
 
@@ -48,7 +52,9 @@ std::optional<Order> order_in(const faults::Json& scenario, const std::string& w
   Order order{.clients = texts_or_none(fields, "clients"),
               .providers = texts_or_none(fields, "providers"),
               .only = texts_or_none(fields, "only"),
-              .wait_ms = fields.integer("wait_ms", 0, faults::kDay_ms)};
+              .wait_ms = fields.integer("wait_ms", 0, faults::kDay_ms),
+              .splits = fields.boolean_or("splits", false),
+              .whole = texts_or_none(fields, "whole")};
   check_machines(fields, "clients", order.clients, scenario.at("hosts"));
   check_machines(fields, "providers", order.providers, scenario.at("hosts"));
   for (const faults::Json& each : fields.array("requests")) {

@@ -32,6 +32,10 @@ struct Order {
   std::vector<Member> members = {};     // empty: all requests run one at a time
   std::int64_t wait_ms = 0;             // from the first member on, for the others
   std::vector<std::size_t> turns = {};  // indices in `members`; the gate chooses any further ones
+  // Each statement of a message is a step, and so is the commit of one outside a transaction. In
+  // the traces of release b3eeac86, all that is sent together is one step.
+  bool splits = false;
+  std::vector<std::string> whole = {};  // operations that are not split all the same
 };
 
 faults::Json to_json(const Order& order);

@@ -8,7 +8,8 @@ namespace {
 // A redundant run is ended early, but what has failed until then counts.
 bool has_failed(traces::Outcome outcome, const orders::Record& record) {
   const bool is_ended_early = record.is_redundant && outcome == traces::Outcome::interrupted;
-  return !is_ended_early && !record.has_held_too_long && outcome != traces::Outcome::holds;
+  return !is_ended_early && !record.has_held_too_long && record.changed_operations.empty() &&
+         outcome != traces::Outcome::holds;
 }
 
 }  // namespace

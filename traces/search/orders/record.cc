@@ -27,6 +27,7 @@ std::string to_text(const Record& record) {
                         {"from_ms", record.from_ms},
                         {"until_ms", record.until_ms},
                         {"background_calls", record.background_calls},
+                        {"changed_operations", record.changed_operations},
                         {"gaps", record.gaps},
                         {"has_held_too_long", record.has_held_too_long},
                         {"final_state", record.final_state}});
@@ -41,6 +42,7 @@ Record record_from_text(const std::string& text) {
                 .from_ms = json.at("from_ms"),
                 .until_ms = json.at("until_ms"),
                 .background_calls = json.at("background_calls"),
+                .changed_operations = json.at("changed_operations").get<std::set<std::string>>(),
                 .gaps = json.at("gaps").get<std::set<std::string>>(),
                 .has_held_too_long = json.at("has_held_too_long"),
                 .final_state = json.at("final_state")};

@@ -31,6 +31,9 @@ struct Record {
   std::int64_t from_ms = 0;             // when the turns were taken
   std::int64_t until_ms = 0;
   std::size_t background_calls = 0;  // that touched data meanwhile, for no member
+  // These behave differently if they are split (Order::whole). If there are any, the run means
+  // nothing.
+  std::set<std::string> changed_operations = {};
   // Of both.
   std::set<std::string> gaps = {};  // why some orders cannot be told apart or brought about
   // For longer than the project allows, or until its final services ran. A failure then means

@@ -3,11 +3,14 @@
 #include <algorithm>
 
 #include "simnet/tcp.h"
+#include "traces/search/orders/split_calls.h"
 
 namespace orders {
 
 HeldCalls* Request::held_at(const calls::Live::Passing& passing) {
-  const auto found = std::ranges::find(held, passing.callee_end, &HeldCalls::callee_end);
+  const auto found = std::ranges::find_if(held, [&](const HeldCalls& it) {
+    return it.callee_end == passing.callee_end && (!it.split || !it.split->has_begun());
+  });
   return passing.lock || found == held.end() ? nullptr : &*found;
 }
 

@@ -10,13 +10,18 @@
 
 namespace orders {
 
-// Calls that wait on one connection, or a lock that waits. They go on together.
+class SplitCalls;
+
+// Calls that wait on one connection, or a lock that waits. They go on together, unless they are
+// split.
 struct HeldCalls {
   std::vector<std::size_t> calls;
   simnet::EndId callee_end = 0;
   std::shared_ptr<guests::LockAttempt> lock = {};
   bool follows_pause = false;
   std::optional<std::size_t> enabled_by = {};  // a turn
+  std::shared_ptr<SplitCalls> split = {};      // only its next step waits
+  std::string hidden_steps = {};               // the operation, if it could not be split fully
 };
 
 struct Request {

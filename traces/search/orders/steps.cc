@@ -5,6 +5,7 @@
 
 #include "system/probe/invariant.h"
 #include "traces/calls/words.h"
+#include "traces/search/orders/split_calls.h"
 #include "traces/search/orders/times.h"
 
 namespace orders {
@@ -55,7 +56,15 @@ Offer Steps::offer_of(const Request& member) {
   Offer offer{.member = member.member.value(),
               .footprint = {},
               .follows_pause = held.follows_pause,
-              .enabled_by = held.enabled_by};
+              .enabled_by = held.enabled_by,
+              .hidden_steps = held.hidden_steps};
+  if (held.split) {
+    const calls::SplitStep& step = *held.split->next();
+    offer.footprint = step.footprint;
+    offer.text = request_words(calls_[step.call], {}) + step.piece().sql;
+    offer.is_commit = step.is_commit();
+    return offer;
+  }
   for (const std::size_t index : held.calls) {
     const calls::Call& call = calls_[index];
     // An arrival conflicts only with a step that may touch anything, such as one that meets a
@@ -84,6 +93,28 @@ void Steps::note_release(const Request& member, std::size_t call) {
                          .column = member.member.value(),
                          .at_us = requests_.now_us(),
                          .is_request = requests_.is_arrival(member, call)});
+  }
+}
+
+void Steps::note_release(const Request& member, const calls::SplitStep& step) {
+  const bool is_part = step.is_part_of_query && !step.is_commit();
+  released_.push_back({.call = step.call,
+                       .column = member.member.value(),
+                       .at_us = requests_.now_us(),
+                       .part = story::RacingCall::Part{.sql = is_part ? step.piece().sql : "",
+                                                       .is_commit = step.is_commit()}});
+}
+
+void Steps::note_answer(const calls::SplitStep& step, const calls::Answer& answer) {
+  turns_.widen_latest(step.footprint);
+  if (answer.has_failed) {
+    turns_.widen_latest({{calls_[step.call].protocol}});
+  }
+  story::RacingCall& released =
+      *std::ranges::find(released_.rbegin(), released_.rend(), step.call, &story::RacingCall::call);
+  if (released.part) {
+    released.part->answer = answer;
+    released.part->answered_us = requests_.now_us();
   }
 }
 

@@ -7,7 +7,7 @@
 #include <optional>
 #include <vector>
 
-#include "traces/calls/footprints.h"
+#include "traces/calls/splitting/split_steps.h"
 #include "traces/explain/race_rows.h"
 #include "traces/search/orders/requests.h"
 #include "traces/search/orders/turns.h"
@@ -28,8 +28,10 @@ class Steps {
   bool has_settled() const;
   // A database has answered this call of a member.
   void note_answer(std::size_t call) { answered_.push_back(call); }
-  // This call of a member goes on now.
+  void note_answer(const calls::SplitStep& step, const calls::Answer& answer);
+  // This call of a member goes on now, or this step of it.
   void note_release(const Request& member, std::size_t call);
+  void note_release(const Request& member, const calls::SplitStep& step);
   // Call it when the world has settled. Returns what the members wait to do.
   std::vector<Offer> offers();
   // The member that takes the next step. Null: the run is redundant. REQUIRES: there is an offer.

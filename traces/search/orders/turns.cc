@@ -36,12 +36,23 @@ std::vector<exhaustive::Turn> Turns::all() const {
   return turns;
 }
 
+std::set<std::string> Turns::contested_hidden_steps() const {
+  std::set<std::string> operations;
+  for (std::size_t later = 0; later < steps_.size(); ++later) {
+    for (const std::size_t earlier : conflicts_of(later)) {
+      operations.insert({steps_[earlier].hidden_steps, steps_[later].hidden_steps});
+    }
+  }
+  operations.erase("");
+  return operations;
+}
+
 // The latest round of a member that polls: a lock that was refused, or the same steps for the
 // second time. Empty: it does not poll.
 std::vector<std::size_t> Turns::futile_steps_before(const Offer& offer) const {
   std::vector<std::size_t> own;
   for (std::size_t i = 0; i < steps_.size() && offer.follows_pause; ++i) {
-    if (steps_[i].turn.process == offer.member) {
+    if (steps_[i].turn.process == offer.member && !steps_[i].is_commit) {
       own.push_back(i);
     }
   }
@@ -109,6 +120,10 @@ std::optional<std::size_t> Turns::take(std::vector<Offer> offers) {
                     : exhaustive::choose_process(enabled, asleep_, latest_member());
   if (chosen) {
     Offer& offer = *std::ranges::find(offers, *chosen, &Offer::member);
+    const auto previous = std::ranges::find(steps_.rbegin(), steps_.rend(), *chosen,
+                                            [](const Step& it) { return it.turn.process; });
+    const bool is_retry =
+        offer.is_commit && previous != steps_.rend() ? previous->is_retry : polling[*chosen];
     steps_.push_back({.turn = {.process = *chosen,
                                .enabled = enabled,
                                .asleep = asleep_,
@@ -116,7 +131,9 @@ std::optional<std::size_t> Turns::take(std::vector<Offer> offers) {
                       .offered = offer.footprint,
                       .footprint = std::move(offer.footprint),
                       .text = std::move(offer.text),
-                      .is_retry = polling[*chosen]});
+                      .is_retry = is_retry,
+                      .is_commit = offer.is_commit,
+                      .hidden_steps = std::move(offer.hidden_steps)});
   }
   return chosen;
 }

@@ -16,6 +16,8 @@ struct Offer {
   std::string text = {};       // equal for a call and its repetition; empty: that cannot be told
   bool follows_pause = false;  // the member has slept before it
   std::optional<std::size_t> enabled_by = {};
+  bool is_commit = false;         // of a statement outside a transaction
+  std::string hidden_steps = {};  // as in HeldCalls
 };
 
 class Turns {
@@ -36,6 +38,8 @@ class Turns {
   std::size_t size() const { return steps_.size(); }
   std::optional<std::size_t> latest_member() const;
   std::vector<exhaustive::Turn> all() const;
+  // Each Offer::hidden_steps of a step that conflicts with one of another member.
+  std::set<std::string> contested_hidden_steps() const;
 
  private:
   struct Step {
@@ -45,6 +49,8 @@ class Turns {
     std::string text;
     bool is_retry = false;
     bool was_refused = false;
+    bool is_commit = false;
+    std::string hidden_steps = {};
   };
 
   std::vector<std::size_t> conflicts_of(std::size_t step) const;

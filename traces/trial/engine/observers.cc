@@ -91,6 +91,13 @@ void Observers::on_fault(const faults::Fault& fault, bool strikes) {
   }
 }
 
+void Observers::stop() {
+  watch().stop();
+  if (gate_) {
+    gate_->stop();
+  }
+}
+
 void Observers::disconnect() {
   gate_.reset();
   watch_.reset();

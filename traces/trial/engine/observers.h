@@ -30,6 +30,8 @@ class Observers {
   // Call it when the recipe is known.
   void connect(const Setup& setup, faults::Nemesis& nemesis, const traces::Trace& recipe);
   void on_fault(const faults::Fault& fault, bool strikes);
+  // For a copy of the run that is thrown away. REQUIRES: after watch_calls().
+  void stop();
   // Call it before the nemesis is destroyed.
   void disconnect();
 

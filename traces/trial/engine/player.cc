@@ -173,7 +173,7 @@ void Player::attach_scene() {
     run_.on_told({});
     run_.on_violated({});
     run_.on_announced({});
-    observers_.watch().stop();
+    observers_.stop();
     nemesis_->pause_until(simnet::Time::max());
   };
   attached_ = &dynamic_cast<ProgramScene&>(*scene_);
