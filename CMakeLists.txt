@@ -152,7 +152,7 @@ drawproof_library(exports    traces/exports  INTO tools DEPS story)
 drawproof_library(view       traces/view     INTO tools DEPS story run_diff ZLIB::ZLIB OpenSSL::Crypto)
 drawproof_library(model      properties/model INTO tools DEPS simnet)
 drawproof_library(exhaustive traces/exhaustive INTO tools DEPS traces model)
-drawproof_library(orders     traces/search/orders INTO tools DEPS aim calls story exhaustive)
+drawproof_library(orders     traces/search/orders INTO tools DEPS aim calls guest_rows story exhaustive)
 drawproof_library(search     traces/search   INTO tools ROOMS faults seeds stored DEPS runs)
 drawproof_library(shrink_driver traces/shrink/driver INTO tools DEPS runs)
 drawproof_library(commands   traces/commands INTO tools ROOMS debug prove run

@@ -57,13 +57,13 @@ bool runs_no_statement(const Request& request) {
 // "INSERT INTO orders VALUES ('ann')" after "SELECT ... FROM orders WHERE name = 'ann'" is taken
 // to fill that column, within one transaction. A number could be equal by chance, and of two names
 // either could be meant.
-std::map<std::string, std::string> guess_columns(std::vector<std::string> values,
+std::map<std::string, std::string> guess_columns(std::vector<Value> values,
                                                  std::map<std::string, std::string> latest_row) {
-  std::erase_if(values, [](const std::string& it) {
-    return it.find_first_not_of("0123456789") == std::string::npos;
+  std::erase_if(values, [](const Value& it) {
+    return !it || it->find_first_not_of("0123456789") == std::string::npos;
   });
   std::erase_if(latest_row,
-                [&](const auto& column) { return values != std::vector{column.second}; });
+                [&](const auto& column) { return values != std::vector<Value>{column.second}; });
   return latest_row;
 }
 
@@ -149,7 +149,8 @@ Footprint Footprints::of_sql(std::size_t index, Session& session) {
   }
   const Dialect dialect = call.protocol == Protocol::mysql ? Dialect::mysql : Dialect::postgres;
   Footprint all;
-  for (const SqlEffect& effect : sql_effects(call.request, dialect)) {
+  for (const SqlEffect& effect : sql_effects(
+           call.request, dialect, schema_ ? Functions::listed : Functions::may_do_anything)) {
     const Footprint own = of_statement(effect, call.protocol, session);
     add_touches(all, own);
     statements_[index].push_back(
@@ -187,6 +188,27 @@ Footprint Footprints::end_transaction(Session& session) {
   return ended;
 }
 
+// `touch`: of each table that it names.
+Footprint Footprints::guessed_touches(const SqlEffect& effect, Touch touch,
+                                      Session& session) const {
+  Footprint footprint;
+  for (const std::string& table : effect.tables) {
+    touch.name = table;
+    if (!effect.values_by_place.empty()) {
+      touch.row = guess_columns(effect.values_by_place, session.latest_rows[table]);
+    } else if (!effect.row.empty() &&
+               (session.is_in_transaction || !session.commits_each_statement)) {
+      session.latest_rows[table] = effect.row;
+    }
+    footprint.push_back(touch);
+    if (views_.contains(table) ||
+        (effect.kind >= SqlEffect::Kind::insert && triggered_tables_.contains(table))) {
+      footprint.push_back({touch.store, "", touch.mode});
+    }
+  }
+  return footprint;
+}
+
 Footprint Footprints::of_statement(const SqlEffect& effect, Protocol store,
                                    Session& session) const {
   using enum SqlEffect::Kind;
@@ -209,26 +231,17 @@ Footprint Footprints::of_statement(const SqlEffect& effect, Protocol store,
               .row = effect.row,
               .inserts = effect.kind == insert,
               .meets_all_writers = effect.kind == remove || store == Protocol::mysql};
-  if (effect.kind == read) {
-    // With SERIALIZABLE, MySQL locks what it reads.
-    touch.mode = session.has_other_isolation && store == Protocol::mysql ? Mode::lock : Mode::read;
-  } else if (is_in_transaction && !session.has_other_isolation) {
-    touch.mode = Mode::lock;
-  }
-  Footprint footprint;
-  for (const std::string& table : effect.tables) {
-    touch.name = table;
-    if (!effect.unnamed_values.empty()) {
-      touch.row = guess_columns(effect.unnamed_values, session.latest_rows[table]);
-    } else if (!effect.row.empty() && is_in_transaction) {
-      session.latest_rows[table] = effect.row;
-    }
-    if (session.has_other_isolation) {
-      touch.row.clear();
-    }
-    footprint.push_back(touch);
-    if (views_.contains(table) || (effect.kind >= insert && triggered_tables_.contains(table))) {
-      footprint.push_back({store, "", touch.mode});
+  const Mode write_mode =
+      is_in_transaction && !session.has_other_isolation ? Mode::lock : Mode::write;
+  // With SERIALIZABLE, MySQL locks what it reads.
+  const Mode read_mode =
+      session.has_other_isolation && store == Protocol::mysql ? Mode::lock : Mode::read;
+  touch.mode = effect.kind == read ? read_mode : write_mode;
+  Footprint footprint = schema_ ? touches_by_schema(*schema_, effect, touch, write_mode)
+                                : guessed_touches(effect, touch, session);
+  if (session.has_other_isolation) {
+    for (Touch& each : footprint) {
+      each.row.clear();
     }
   }
   // REPEATABLE READ, the default of MySQL, shows all tables as they were at the first read.

@@ -1,7 +1,8 @@
 // The footprint of each call of a run. That of a COMMIT or an EXEC depends on the earlier calls of
 // its connection, but none depends on its own answer, so it is known before the call takes effect.
 //
-// A trigger or view is known if the run creates it over the network. It may touch any table.
+// Without a schema, a trigger or view is known only if the run creates it over the network. It may
+// then touch any table.
 //
 // Assumptions: tables are transactional, and have the default isolation level of their database
 // unless a statement names another. Tables of equal name are one, also on different servers,
@@ -10,10 +11,10 @@
 
 #include <deque>
 #include <map>
+#include <memory>
 #include <set>
 
-#include "traces/calls/sql_effects.h"
-#include "traces/calls/touch.h"
+#include "traces/calls/schema.h"
 
 namespace calls {
 
@@ -29,8 +30,9 @@ class Footprints {
  public:
   // `providers`: the hosts that take payments, with Stripe's API. Ownership: `calls` outlives it,
   // and may grow.
-  explicit Footprints(const std::vector<Call>& calls, std::set<std::uint32_t> providers = {})
-      : calls_(calls), providers_(std::move(providers)) {}
+  explicit Footprints(const std::vector<Call>& calls, std::set<std::uint32_t> providers = {},
+                      std::shared_ptr<const Schema> schema = {})
+      : calls_(calls), providers_(std::move(providers)), schema_(std::move(schema)) {}
 
   // The result is valid as long as this object.
   const Footprint& of(std::size_t call);
@@ -53,10 +55,12 @@ class Footprints {
   static Footprint of_redis(const Request& request, std::size_t index, Session& session);
   Footprint of_sql(std::size_t index, Session& session);
   Footprint of_statement(const SqlEffect& effect, Protocol store, Session& session) const;
+  Footprint guessed_touches(const SqlEffect& effect, Touch touch, Session& session) const;
   static Footprint end_transaction(Session& session);
 
   const std::vector<Call>& calls_;
   const std::set<std::uint32_t> providers_;
+  const std::shared_ptr<const Schema> schema_;  // may be null
   std::deque<Footprint> known_;
   std::map<std::size_t, std::vector<StatementFootprint>> statements_;  // by call
   std::map<std::uint64_t, Session> sessions_;                          // by connection

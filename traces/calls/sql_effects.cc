@@ -79,16 +79,17 @@ std::size_t count_listed(SqlTerms terms, std::string_view list) {
 }
 
 // `also_known`: a list as for is_listed().
-bool calls_unknown_function(SqlTerms terms, const std::set<std::string>& tables,
-                            std::string_view also_known = "") {
+std::set<std::string> unknown_functions(SqlTerms terms, const std::set<std::string>& tables,
+                                        std::string_view also_known = "") {
+  std::set<std::string> names;
   for (std::size_t i = 1; i < terms.size(); ++i) {
     const SqlTerm& before = terms[i - 1];
     if (terms[i].is("(") && before.is_name() && !is_listed(before, kHarmlessBeforeParenthesis) &&
         !is_listed(before, also_known) && !tables.contains(lower_case(before.text))) {
-      return true;
+      names.insert(lower_case(before.text));
     }
   }
-  return false;
+  return names;
 }
 
 bool locks_rows(SqlTerms terms) {
@@ -104,7 +105,7 @@ EffectKind kind_of_statement(SqlTerms terms) {
   if (is_listed(verb, " SET SHOW RESET SAVEPOINT RELEASE DEALLOCATE PREPARE USE LISTEN ")) {
     // These may read tables, or end a transaction.
     return count_listed(terms, " SELECT STATEMENT CONSTRAINTS ") > 0 ||
-                   (verb.is("SET") && calls_unknown_function(terms, {})) ||
+                   (verb.is("SET") && !unknown_functions(terms, {}).empty()) ||
                    (verb.is("PREPARE") && terms.size() == 3)
                ? EffectKind::anything
                : EffectKind::nothing;
@@ -140,7 +141,7 @@ SqlEffect::Commits commits_of_statement(SqlTerms terms, Dialect dialect) {
   }
   const bool only_reads = is_listed(verb, " SELECT WITH ( ") &&
                           kind_of_statement(terms) == EffectKind::read &&
-                          !calls_unknown_function(terms, {}, kNotTransactional);
+                          unknown_functions(terms, {}, kNotTransactional).empty();
   return !only_reads &&
                  is_listed(verb,
                            " SELECT WITH ( INSERT UPDATE DELETE REPLACE MERGE CALL DO EXECUTE ")
@@ -192,15 +193,16 @@ void add_inserted_row(SqlTerms terms, SqlEffect& effect) {
   const InsertedRow row = inserted_row(terms).value_or(InsertedRow());
   for (std::size_t i = 0; i < row.values.size(); ++i) {
     const std::optional<std::string>& value = row.values[i];
-    if (value && row.columns.empty()) {
-      effect.unnamed_values.push_back(*value);
-    } else if (value && *value != "0") {  // for MySQL, 0 may ask for the next id
+    const bool is_known = value && *value != "0";  // for MySQL, 0 may ask for the next id
+    if (row.columns.empty()) {
+      effect.values_by_place.push_back(is_known ? value : std::nullopt);
+    } else if (is_known) {
       effect.row.emplace(row.columns[i], *value);
     }
   }
 }
 
-SqlEffect effect_of_statement(const TextAndTerms& statement, Dialect dialect) {
+SqlEffect effect_of_statement(const TextAndTerms& statement, Dialect dialect, Functions functions) {
   const SqlTerms terms = statement.terms;
   SqlEffect effect{.kind = kind_of_statement(terms)};
   const std::string text = upper_case(statement.text);
@@ -223,12 +225,18 @@ SqlEffect effect_of_statement(const TextAndTerms& statement, Dialect dialect) {
       effect.tables.insert(lower_case(name));
     }
   }
+  effect.functions = unknown_functions(terms, effect.tables);
   const bool has_no_known_table =
       effect.tables.empty() && count_listed(terms, " FROM INTO SET ") > 0;
   if (has_no_known_table || statement.text.size() >= kStatementLimit_bytes / 2 ||
-      effect.tables.size() >= kValuesLimit || calls_unknown_function(terms, effect.tables)) {
+      effect.tables.size() >= kValuesLimit ||
+      (!effect.functions.empty() && functions == Functions::may_do_anything)) {
     return {};
   }
+  effect.assigned = assigned_columns(terms);
+  effect.is_plain_insert = effect.kind == EffectKind::insert &&
+                           count_listed(terms, " SELECT CONFLICT DUPLICATE IGNORE ") == 0;
+  effect.only_deletes = terms.front().is("DELETE");
   if (effect.tables.size() == 1 && uses_table_once(terms)) {
     if (effect.kind == EffectKind::insert) {
       add_inserted_row(terms, effect);
@@ -241,11 +249,11 @@ SqlEffect effect_of_statement(const TextAndTerms& statement, Dialect dialect) {
 
 }  // namespace
 
-std::vector<SqlEffect> sql_effects(const Request& request, Dialect dialect) {
+std::vector<SqlEffect> sql_effects(const Request& request, Dialect dialect, Functions functions) {
   std::vector<SqlEffect> effects;
   for (const TextAndTerms& statement : statements_in(request, dialect)) {
     const SqlTerms terms = statement.terms;
-    SqlEffect& effect = effects.emplace_back(effect_of_statement(statement, dialect));
+    SqlEffect& effect = effects.emplace_back(effect_of_statement(statement, dialect, functions));
     effect.commits = commits_of_statement(terms, dialect);
     effect.text_begin = static_cast<std::size_t>(statement.text.data() - request.text.data());
     effect.text_size = statement.text.size();

@@ -45,14 +45,22 @@ struct SqlEffect {
   // As Touch::row. Only a statement on one table, whose condition is a conjunction, has any.
   std::map<std::string, std::string> row = {};
   // Of an INSERT of one row that names no columns: its values, in the form of those in `row`.
-  std::vector<std::string> unnamed_values = {};
+  std::vector<std::optional<std::string>> values_by_place = {};
+  std::set<std::string> assigned = {};   // as assigned_columns() of sql_rows.h
+  std::set<std::string> functions = {};  // in lower case; for Functions::listed
+  bool is_plain_insert = false;          // of values, and it fails if a key is taken
+  bool only_deletes = false;
   bool changes_isolation = false;  // to a level in which Mode does not hold
   std::optional<bool> sets_autocommit = {};
   std::string triggered_table = {};  // of CREATE TRIGGER
   std::string view = {};             // of CREATE VIEW
 };
 
+// What becomes of a statement that calls a function which is not known to be harmless.
+enum class Functions : std::uint8_t { may_do_anything, listed };
+
 // One for each statement. REQUIRES: it is a statement of PostgreSQL or MySQL.
-std::vector<SqlEffect> sql_effects(const Request& request, Dialect dialect);
+std::vector<SqlEffect> sql_effects(const Request& request, Dialect dialect,
+                                   Functions functions = Functions::may_do_anything);
 
 }  // namespace calls

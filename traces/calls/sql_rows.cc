@@ -61,6 +61,20 @@ std::optional<std::string> single_column(SqlTerms terms) {
              : std::nullopt;
 }
 
+// column = value, or column IN (value)
+void add_equality(SqlTerms terms, std::map<std::string, std::string>& row) {
+  std::vector<SqlTerms> sides = split_at(terms, "=");
+  if (sides.size() != 2) {
+    sides = split_at(terms, "IN");
+    sides.back() = enclosed(sides.back()).value_or(SqlTerms());
+  }
+  const std::optional<std::string> column = single_column(sides.front());
+  const std::optional<std::string> value = single_value(sides.back());
+  if (sides.size() == 2 && column && value) {
+    row.emplace(*column, *value);
+  }
+}
+
 std::map<std::string, std::string> equalities_in(SqlTerms condition) {
   constexpr std::size_t kMostParts = 256;  // so that deep nesting does not take quadratic time
   std::map<std::string, std::string> row;
@@ -72,13 +86,8 @@ std::map<std::string, std::string> equalities_in(SqlTerms condition) {
       left.insert(left.end(), parts.begin(), parts.end());
     } else if (const std::optional<SqlTerms> inner = enclosed(parts.front())) {
       left.push_back(*inner);
-    } else if (const std::vector<SqlTerms> sides = split_at(parts.front(), "=");
-               sides.size() == 2) {
-      const std::optional<std::string> column = single_column(sides[0]);
-      const std::optional<std::string> value = single_value(sides[1]);
-      if (column && value) {
-        row.emplace(*column, *value);
-      }
+    } else {
+      add_equality(parts.front(), row);
     }
   }
   return row;
@@ -126,6 +135,27 @@ std::map<std::string, std::string> row_in_condition(SqlTerms statement) {
     }
   }
   return row;
+}
+
+std::set<std::string> assigned_columns(SqlTerms statement) {
+  const std::vector<SqlTerms> around = split_at(split_at(statement, "RETURNING").front(), "VALUES");
+  const bool is_insert = statement.front().is("INSERT");
+  const SqlTerms head = is_insert ? around.front() : split_at(statement, "WHERE").front();
+  std::set<std::string> names;
+  const SqlTerms list(find_listed(head, is_insert ? " ( SET " : " SET "), head.end());
+  for (const SqlTerm& term : list) {
+    if (term.is_name()) {
+      names.insert(lower_case(term.text));
+    }
+  }
+  const std::vector<SqlTerms> columns = split_at(enclosed(list).value_or(SqlTerms()), ",");
+  const std::vector<SqlTerms> values = split_at(enclosed(around.back()).value_or(SqlTerms()), ",");
+  for (std::size_t i = 0; is_insert && columns.size() == values.size() && i < values.size(); ++i) {
+    if (values[i].size() == 1 && values[i].front().is("DEFAULT")) {
+      names.erase(single_column(columns[i]).value_or(""));
+    }
+  }
+  return names;
 }
 
 std::optional<InsertedRow> inserted_row(SqlTerms statement) {

@@ -3,6 +3,7 @@
 
 #include <map>
 #include <optional>
+#include <set>
 #include <span>
 #include <string>
 #include <vector>
@@ -32,6 +33,10 @@ std::optional<std::string> comparable_value(const SqlTerm& value);
 
 // The columns that WHERE compares with one value and that SET leaves alone, with that value.
 std::map<std::string, std::string> row_in_condition(SqlTerms statement);
+
+// The columns that an UPDATE sets, among other names. For an INSERT, those that it names, unless
+// their value is DEFAULT.
+std::set<std::string> assigned_columns(SqlTerms statement);
 
 struct InsertedRow {
   std::vector<std::string> columns;  // empty: the statement names none

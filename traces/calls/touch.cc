@@ -18,9 +18,10 @@ bool rows_differ(const Touch& a, const Touch& b) {
   });
 }
 
-bool modes_commute(Mode a, Mode b) {
-  const auto [low, high] = std::minmax(a, b);
-  return (low == Mode::read && high <= Mode::lock) || (low == Mode::commit && high == Mode::commit);
+bool modes_commute(const Touch& a, const Touch& b) {
+  const auto [low, high] = std::minmax(a.mode, b.mode);
+  const Mode unseen = a.locks_shared || b.locks_shared ? Mode::read : Mode::lock;
+  return (low == Mode::read && high <= unseen) || (low == Mode::commit && high == Mode::commit);
 }
 
 }  // namespace
@@ -32,6 +33,9 @@ bool overlap(const Touch& a, const Touch& b, Grain grain) {
   if (a.name != b.name) {
     return a.name.empty() || b.name.empty();
   }
+  if (grain == Grain::rows && a.only_inserts && b.only_inserts) {
+    return false;
+  }
   const bool are_writers = a.mode != Mode::read && b.mode != Mode::read;
   const bool writers_meet = a.meets_all_writers || b.meets_all_writers || (a.inserts && b.inserts);
   return grain == Grain::tables || (are_writers && writers_meet) || !rows_differ(a, b);
@@ -40,7 +44,7 @@ bool overlap(const Touch& a, const Touch& b, Grain grain) {
 bool conflict(const Footprint& a, const Footprint& b, Grain grain) {
   return std::ranges::any_of(a, [&](const Touch& own) {
     return std::ranges::any_of(b, [&](const Touch& other) {
-      return !modes_commute(own.mode, other.mode) && overlap(own, other, grain);
+      return !modes_commute(own, other) && overlap(own, other, grain);
     });
   });
 }

@@ -28,6 +28,9 @@ struct Touch {
   bool inserts = false;
   // It may meet writers of other rows too: it frees unique values, or locks the gaps of an index.
   bool meets_all_writers = false;
+  // These two are known only from a schema, where unique keys have touches of their own.
+  bool only_inserts = false;  // so it commutes with other inserts
+  bool locks_shared = false;  // a read that waits for a `lock`, as the check of a foreign key does
 
   bool operator==(const Touch&) const = default;
 };

@@ -26,7 +26,7 @@ class SentTogether {
       together.push_back(i);
     }
     calls::Footprints footprints(all);
-    split_ = split_into_steps(together, log_.unanswered(1), all, footprints);
+    split_ = split_into_steps(together, log_.unanswered(1), all, footprints, footprints);
   }
 
   const calls::SplitSteps& split() const { return split_; }

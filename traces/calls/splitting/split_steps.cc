@@ -13,6 +13,7 @@ using Statements = std::span<const StatementFootprint>;
 // A text of this size may have been cut.
 constexpr std::size_t kLongestSplit_bytes = kStatementLimit_bytes / 2;
 
+// Makes a step of each piece.
 class StepPlanner {
  public:
   explicit StepPlanner(Protocol store) : store_(store) {}
@@ -97,20 +98,11 @@ class StepPlanner {
         std::exchange(has_pending_write_, false) ? std::move(footprint) : Footprint());
   }
 
-  // A piece that touches nothing follows the previous one at once.
   void add(Piece piece, Footprint footprint) {
-    std::vector<SplitStep>& steps = result_.steps;
-    if (steps.empty() || (!footprint.empty() && !steps.back().footprint.empty())) {
-      steps.emplace_back();
-    }
-    SplitStep& step = steps.back();
-    if (!footprint.empty()) {
-      step.call = call_;
-      step.footprint = std::move(footprint);
-      step.main_piece = step.pieces.size();
-      step.is_part_of_query = has_several_;
-    }
-    step.pieces.push_back(std::move(piece));
+    result_.steps.push_back({.call = call_,
+                             .footprint = std::move(footprint),
+                             .pieces = {std::move(piece)},
+                             .is_part_of_query = has_several_});
   }
 
   const Protocol store_;
@@ -120,6 +112,29 @@ class StepPlanner {
   Footprint pending_;         // of the next commit
   bool has_pending_write_ = false;
 };
+
+// A piece that touches nothing follows the previous one at once.
+std::vector<SplitStep> joined(const std::vector<SplitStep>& plain,
+                              const std::vector<SplitStep>& informed) {
+  std::vector<SplitStep> steps;
+  bool has_main_piece = false;
+  for (std::size_t i = 0; i < plain.size(); ++i) {
+    const bool is_main = !plain[i].footprint.empty();
+    if (steps.empty() || (is_main && has_main_piece)) {
+      steps.emplace_back();
+    }
+    SplitStep& step = steps.back();
+    if (is_main) {
+      has_main_piece = true;
+      step.call = plain[i].call;
+      step.main_piece = step.pieces.size();
+      step.is_part_of_query = plain[i].is_part_of_query;
+    }
+    step.pieces.push_back(plain[i].piece());
+    add_touches(step.footprint, informed.at(i).footprint);
+  }
+  return steps;
+}
 
 bool can_split(const Call& call, Statements statements, const Unanswered& state,
                const Unanswered::Request& form) {
@@ -139,18 +154,21 @@ bool can_split(const Call& call, Statements statements, const Unanswered& state,
 
 SplitSteps split_into_steps(std::span<const std::size_t> together,
                             const std::optional<Unanswered>& state, const std::vector<Call>& calls,
-                            Footprints& footprints) {
+                            Footprints& plain, Footprints& informed) {
   const bool is_known = state && state->requests.size() == together.size();
   bool is_possible = is_known;
   StepPlanner planner(calls[together.front()].protocol);
+  StepPlanner informed_planner = planner;
   for (std::size_t i = 0; i < together.size(); ++i) {
     const Call& call = calls[together[i]];
-    const Statements statements = footprints.statements_of(together[i]);
+    const Statements statements = plain.statements_of(together[i]);
     const Unanswered::Request form = is_known ? state->requests[i] : Unanswered::Request();
     is_possible = is_possible && can_split(call, statements, *state, form);
     planner.add_call(together[i], call, statements, form);
+    informed_planner.add_call(together[i], call, informed.statements_of(together[i]), form);
   }
   SplitSteps split = planner.take();
+  split.steps = joined(split.steps, informed_planner.take().steps);
   if (!is_possible || split.steps.size() == 1) {
     split.hides_steps |= split.steps.size() > 1;
     split.steps.clear();

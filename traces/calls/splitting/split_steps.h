@@ -30,9 +30,10 @@ struct SplitSteps {
 };
 
 // `together`: all calls of one connection that have no answer. `state`: of that connection; without
-// one, nothing is split. `footprints`: of `calls`.
+// one, nothing is split. `plain`: the footprints of `calls` without a schema, which decide what a
+// step is. `informed`: those that the steps get.
 SplitSteps split_into_steps(std::span<const std::size_t> together,
                             const std::optional<Unanswered>& state, const std::vector<Call>& calls,
-                            Footprints& footprints);
+                            Footprints& plain, Footprints& informed);
 
 }  // namespace calls

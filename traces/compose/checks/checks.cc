@@ -6,6 +6,7 @@
 #include "traces/compose/checks/double_payments.h"
 #include "traces/compose/checks/late_jobs.h"
 #include "traces/compose/checks/serial_runs.h"
+#include "traces/search/orders/record.h"
 #include "traces/trial/bank.h"
 #include "traces/trial/engine/reference_runs.h"
 #include "traces/trial/engine/scenario.h"
@@ -74,6 +75,10 @@ void Checks::between_events(bool have_clients_begun) {
   if (!std::exchange(has_started_up_, true)) {
     after_start_up();
   }
+  if (is_report_due_) {
+    fill_in(*facilities_.database_report);
+    is_report_due_ = false;
+  }
   if (!deliveries_ && (have_clients_begun || clients_.empty() || phase_ != Phase::running)) {
     begin();
   }
@@ -106,6 +111,16 @@ void Checks::between_events(bool have_clients_begun) {
 }
 
 void Checks::judge_rows(simnet::Time quiet_since, std::function<void()> then) {
+  if (facilities_.database_report != nullptr) {
+    then = [this, then = std::move(then)] {
+      is_report_due_ = true;
+      world_.at(world_.now(), [this, then] {
+        if (!is_report_due_) {  // it is still due only in the branch that reads it
+          then();
+        }
+      });
+    };
+  }
   if (!project_.has_row_checks()) {
     then();
     return;
@@ -185,6 +200,12 @@ void Checks::answer_serially() {
     answer[kAnswerStart] = to_json(recorder_ ? recorder_->history().start : rows::Tables());
   }
   then_ = [this] { run_.finish(); };
+}
+
+void Checks::fill_in(orders::DatabaseReport& report) {
+  if (report.wants_schema) {
+    report.schema_facts = to_json(reader_.read_schema_facts());
+  }
 }
 
 void Checks::report(const RowJudge::Judgement& judgement) {

@@ -52,6 +52,7 @@ class Checks {
   void tick();
   bool look(bool is_last);
   void answer_serially();
+  void fill_in(orders::DatabaseReport& report);
   void report(const RowJudge::Judgement& judgement);
   void judge_payments();
 
@@ -76,6 +77,7 @@ class Checks {
   enum class Phase : std::uint8_t { running, awaiting_rest, looking, judged };
   Phase phase_ = Phase::running;
   std::function<void()> then_;
+  bool is_report_due_ = false;  // Facilities::database_report
   simnet::Time deadline_;
   simnet::Time waits_since_;
   std::uint64_t seen_changes_ = 0;

@@ -9,6 +9,7 @@
 #include "traces/rows/branch.h"
 #include "traces/rows/catalog.h"
 #include "traces/rows/clients.h"
+#include "traces/rows/schema.h"
 #include "traces/text.h"
 
 namespace compose {
@@ -294,6 +295,29 @@ std::map<std::string, rows::Tables> Reader::read(const std::vector<rows::Store>&
     }
   }
   return found;
+}
+
+rows::Tables Reader::read_schema_facts() {
+  std::vector<rows::Store> servers = stores();
+  std::erase_if(servers, [](const rows::Store& it) {
+    return it.protocol != calls::Protocol::postgres && it.protocol != calls::Protocol::mysql;
+  });
+  const auto read_all = [&] {
+    rows::Tables facts;
+    for (const rows::Store& store : servers) {
+      try {
+        facts.push_back(rows::read_schema_facts(*open(world_, store, project_.passwords)));
+      } catch (const std::runtime_error&) {
+        continue;  // its tables then conflict with all others
+      }
+    }
+    return to_json(facts);
+  };
+  try {
+    return rows::tables_from(in_copy(servers, read_all));
+  } catch (const rows::Unreadable&) {
+    return {};
+  }
 }
 
 const rows::Tables* Reader::catalog_of(simnet::HostId machine) const {

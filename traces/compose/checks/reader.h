@@ -43,6 +43,8 @@ class Reader {
   // only the tables that a write to these can change.
   std::map<std::string, rows::Tables> read(const std::vector<rows::Store>& stores,
                                            const std::set<std::string>& written);
+  // Of each server of SQL that can be read (rows/schema.h).
+  rows::Tables read_schema_facts();
   // Null: read() has not seen that machine.
   const rows::Tables* catalog_of(simnet::HostId machine) const;
 

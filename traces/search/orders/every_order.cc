@@ -266,9 +266,8 @@ std::string why_no_group(const orders::Record& record, const commands::OrderBoun
                            too_few, record.first_operation);
 }
 
-// Null: it has nothing to add to the searches of the groups.
-std::optional<Searched> look_at_requests(const OrderSpace& space,
-                                         std::vector<orders::Group>& groups) {
+// Gives `space` its schema. Null: it has nothing to add to the searches of the groups.
+std::optional<Searched> look_at_requests(OrderSpace& space, std::vector<orders::Group>& groups) {
   Proof proof = space.blank;
   proof.bounds = fmt::format("a first run of seed {}, in which the requests pass one at a time",
                              space.how.seed);
@@ -287,6 +286,7 @@ std::optional<Searched> look_at_requests(const OrderSpace& space,
         .counterexample = space.counterexample(*seen.failing, "without any race", proof)};
   }
   groups = std::move(seen.record.groups);
+  space.steering.schema = orders::schema_in(seen.record.schema_facts);
   if (groups.size() > orders::kMostGroups) {
     throw faults::InputError(fmt::format(
         "--only orders: expected at most {} groups of requests; choose some with --requests",

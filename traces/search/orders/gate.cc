@@ -19,8 +19,10 @@ Gate::Gate(simnet::World& world, aim::Watch& watch, const traces::Redactor& reda
       steering_(std::move(steering)),
       requests_(world, watch, redactor, order_),
       footprints_(calls_, requests_.providers()),
-      splits_(world, watch, footprints_, order_),
-      steps_(requests_, calls_, footprints_, order_, steering_) {}
+      informed_footprints_(calls_, requests_.providers(), steering_.schema),
+      databases_{.wants_schema = !steering_.schema},
+      splits_(world, watch, footprints_, informed_footprints_, order_),
+      steps_(requests_, calls_, informed_footprints_, order_, steering_) {}
 
 void Gate::enter(Phase next) {
   invariant(static_cast<int>(next) == static_cast<int>(phase_) + 1,
@@ -120,7 +122,7 @@ void Gate::release_first(Request& request) {
   const bool is_split = held.split && phase_ == Phase::taking_turns;
   for (const std::size_t index : held.calls) {
     request.note_sent(index, calls_[index]);
-    if (request.member && !is_split) {
+    if (request.member && !is_split && !footprints_.of(index).empty()) {
       steps_.note_release(request, index);
     }
   }
@@ -291,10 +293,18 @@ Order Gate::order() const {
   return order;
 }
 
+calls::Footprints Gate::final_footprints() const {
+  const bool has_read_schema = order_.splits && databases_.wants_schema;
+  return calls::Footprints(calls_, requests_.providers(),
+                           has_read_schema ? schema_in(databases_.schema_facts) : steering_.schema);
+}
+
 Record Gate::record() {
   Record record = record_;
   record.gaps.merge(gaps_in(requests_, world_, watch_.live()));
-  const std::vector<SeenRequest> seen = candidates_in(requests_, calls_, footprints_);
+  calls::Footprints footprints = final_footprints();
+  const std::vector<SeenRequest> seen = candidates_in(requests_, calls_, footprints);
+  record.schema_facts = databases_.schema_facts;
   record.first_operation =
       requests_.all().empty() ? "" : watch_.operation_of(requests_.all().front().first_call);
   record.requests = seen.size();
@@ -326,9 +336,10 @@ story::Race Gate::race() {
   for (const Request* const member : requests_.members()) {
     columns.push_back(member == nullptr ? "(has not come)" : requests_.words_for(*member));
   }
+  calls::Footprints footprints = final_footprints();
   return steps_.released().empty()
              ? story::Race()
-             : story::race_of(columns, steps_.released(), calls_, footprints_, redactor_);
+             : story::race_of(columns, steps_.released(), calls_, footprints, redactor_);
 }
 
 }  // namespace orders

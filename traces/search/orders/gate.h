@@ -40,6 +40,9 @@ class Gate {
   // For a copy of the run that is thrown away: nothing more is let through.
   void stop() { is_stopped_ = true; }
 
+  // For the scene to fill in. Null: the order is one of release b3eeac86.
+  DatabaseReport* database_report() { return order_.splits ? &databases_ : nullptr; }
+
   bool is_redundant() const { return record_.is_redundant; }
   // With all turns that were taken.
   Order order() const;
@@ -60,6 +63,7 @@ class Gate {
   void take_turn();
   void finish_turns();
   bool is_overdue(const Request& request) const;
+  calls::Footprints final_footprints() const;
 
   simnet::World& world_;
   aim::Watch& watch_;
@@ -68,7 +72,10 @@ class Gate {
   const Order order_;
   const Steering steering_;
   Requests requests_;
+  // Those without a schema decide what a step is, so that a replay has the same steps.
   calls::Footprints footprints_;
+  calls::Footprints informed_footprints_;
+  DatabaseReport databases_;
   Splits splits_;
   Steps steps_;
   Phase phase_ = Phase::gathering;

@@ -1,9 +1,14 @@
 #include "traces/search/orders/record.h"
 
+#include "traces/rows/schema.h"
 #include "traces/story/json.h"
 #include "traces/text.h"
 
 namespace orders {
+
+std::shared_ptr<const calls::Schema> schema_in(const faults::Json& schema_facts) {
+  return std::make_shared<calls::Schema>(rows::schema_from(rows::tables_from(schema_facts)));
+}
 
 std::string to_text(const Record& record) {
   using faults::Json;
@@ -21,6 +26,7 @@ std::string to_text(const Record& record) {
   return story::dumped({{"requests", record.requests},
                         {"first_operation", record.first_operation},
                         {"groups", traces::json_list(record.groups, group_json)},
+                        {"schema_facts", record.schema_facts},
                         {"turns", traces::json_list(record.turns, turn_json)},
                         {"names", record.names},
                         {"is_redundant", record.is_redundant},
@@ -37,6 +43,7 @@ Record record_from_text(const std::string& text) {
   const auto json = faults::Json::parse(text);
   Record record{.requests = json.at("requests"),
                 .first_operation = json.at("first_operation"),
+                .schema_facts = json.at("schema_facts"),
                 .names = json.at("names").get<std::vector<std::string>>(),
                 .is_redundant = json.at("is_redundant"),
                 .from_ms = json.at("from_ms"),

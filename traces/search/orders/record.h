@@ -2,11 +2,12 @@
 // pipe, so it is plain data.
 #pragma once
 
+#include <memory>
 #include <set>
 #include <string>
 #include <vector>
 
-#include "traces/calls/touch.h"
+#include "traces/calls/schema.h"
 #include "traces/exhaustive/interleavings.h"
 #include "traces/search/orders/order.h"
 
@@ -24,6 +25,7 @@ struct Record {
   std::size_t requests = 0;          // that Order::only lets through
   std::string first_operation = {};  // of any request
   std::vector<Group> groups = {};
+  faults::Json schema_facts = {};  // as in DatabaseReport
   // Of any other.
   std::vector<exhaustive::Turn> turns = {};
   std::vector<std::string> names = {};  // of the members; empty for one that has not come
@@ -45,11 +47,21 @@ struct Record {
 struct Steering {
   exhaustive::Processes asleep = {};  // as in exhaustive::Schedule
   calls::Grain grain = calls::Grain::rows;
-  std::size_t at_once = 2;  // for Record::groups
+  std::shared_ptr<const calls::Schema> schema = {};  // null: the run reads it at its end
+  std::size_t at_once = 2;                           // for Record::groups
   bool groups_need_conflicts = true;
   std::int64_t longest_hold_ms = 0;
   Record record = {};  // the run fills it in
 };
+
+// What the scene of a run reads for its order, when the clients are done.
+struct DatabaseReport {
+  bool wants_schema = false;
+  // rows::Tables, with one for each server of SQL that could be read (rows/schema.h).
+  faults::Json schema_facts = faults::Json::array();
+};
+
+std::shared_ptr<const calls::Schema> schema_in(const faults::Json& schema_facts);
 
 std::string to_text(const Record& record);
 // REQUIRES: to_text() has written it.

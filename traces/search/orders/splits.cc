@@ -57,7 +57,8 @@ void Splits::prepare(Request& member) {
   });
   const std::optional<calls::Unanswered> state =
       stays_whole ? std::nullopt : watch_.live().unanswered(first.connection);
-  calls::SplitSteps split = split_into_steps(together, state, calls_, footprints_);
+  calls::SplitSteps split =
+      split_into_steps(together, state, calls_, footprints_, informed_footprints_);
   held.hidden_steps = split.hides_steps && server ? watch_.operation_of(held.calls.front()) : "";
   held.split = nullptr;
   if (state && !split.steps.empty()) {

@@ -16,12 +16,14 @@ namespace orders {
 
 class Splits {
  public:
-  // Ownership: all references outlive it.
-  Splits(simnet::World& world, aim::Watch& watch, calls::Footprints& footprints, const Order& order)
+  // The footprints are as for calls::split_into_steps(). Ownership: all references outlive it.
+  Splits(simnet::World& world, aim::Watch& watch, calls::Footprints& footprints,
+         calls::Footprints& informed_footprints, const Order& order)
       : world_(world),
         watch_(watch),
         calls_(watch.live().calls()),
         footprints_(footprints),
+        informed_footprints_(informed_footprints),
         order_(order) {}
 
   // Call it for each call of the run.
@@ -42,6 +44,7 @@ class Splits {
   aim::Watch& watch_;
   const std::vector<calls::Call>& calls_;
   calls::Footprints& footprints_;
+  calls::Footprints& informed_footprints_;
   const Order& order_;
   std::map<std::size_t, std::shared_ptr<SplitCalls>> split_calls_;  // that have begun
   std::map<std::uint64_t, std::size_t> latest_calls_;               // by connection

@@ -88,12 +88,10 @@ Offer Steps::offer_of(const Request& member) {
 }
 
 void Steps::note_release(const Request& member, std::size_t call) {
-  if (!footprints_.of(call).empty()) {
-    released_.push_back({.call = call,
-                         .column = member.member.value(),
-                         .at_us = requests_.now_us(),
-                         .is_request = requests_.is_arrival(member, call)});
-  }
+  released_.push_back({.call = call,
+                       .column = member.member.value(),
+                       .at_us = requests_.now_us(),
+                       .is_request = requests_.is_arrival(member, call)});
 }
 
 void Steps::note_release(const Request& member, const calls::SplitStep& step) {

@@ -19,10 +19,7 @@ class Steps {
   // Ownership: all references but `order` and `steering` outlive it.
   Steps(const Requests& requests, const std::vector<calls::Call>& calls,
         calls::Footprints& footprints, const Order& order, const Steering& steering)
-      : requests_(requests),
-        calls_(calls),
-        footprints_(footprints),
-        turns_(order.turns, steering) {}
+      : requests_(requests), calls_(calls), footprints_(footprints), turns_(order, steering) {}
 
   // Whether every member has its next step ready, has ended, or is blocked.
   bool has_settled() const;

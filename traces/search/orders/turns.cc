@@ -114,6 +114,9 @@ std::optional<std::size_t> Turns::take(std::vector<Offer> offers) {
   if (size() + 1 == prescribed_.size()) {
     asleep_ = first_asleep_;
   }
+  if (size() < prescribed_.size() && lets_polls_go_on_ && polling[prescribed_[size()]]) {
+    enabled.set(prescribed_[size()]);
+  }
   const bool is_prescribed = size() < prescribed_.size() && enabled[prescribed_[size()]];
   const std::optional<std::size_t> chosen =
       is_prescribed ? prescribed_[size()]

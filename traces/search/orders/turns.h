@@ -22,8 +22,9 @@ struct Offer {
 
 class Turns {
  public:
-  Turns(std::vector<std::size_t> prescribed, const Steering& steering)
-      : prescribed_(std::move(prescribed)),
+  Turns(const Order& order, const Steering& steering)
+      : prescribed_(order.turns),
+        lets_polls_go_on_(order.splits),
         first_asleep_(steering.asleep),
         grain_(steering.grain) {}
 
@@ -58,6 +59,8 @@ class Turns {
   std::optional<std::size_t> change_since(std::span<const std::size_t> futile) const;
 
   const std::vector<std::size_t> prescribed_;
+  // A prescribed turn is taken although it seems to be in vain, since a replay has no schema.
+  const bool lets_polls_go_on_;
   const exhaustive::Processes first_asleep_;
   const calls::Grain grain_;
   exhaustive::Processes asleep_;

@@ -37,6 +37,8 @@ class Observers {
 
   // Whether another order covers this run, so that it may end.
   bool is_redundant() const { return gate_ && gate_->is_redundant(); }
+  // Null: the run has no order that wants one.
+  orders::DatabaseReport* database_report() { return gate_ ? gate_->database_report() : nullptr; }
   // REQUIRES: after watch_calls().
   aim::Watch& watch();
   // As far as they were watched.

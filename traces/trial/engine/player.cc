@@ -163,7 +163,7 @@ void Player::listen() {
 
 void Player::attach_scene() {
   const std::optional<Programs>& programs = setup_->programs;
-  if (!programs || !programs->follows_calls) {
+  if (!programs || (!programs->follows_calls && observers_.database_report() == nullptr)) {
     return;
   }
   const auto detach = [this] {
@@ -182,6 +182,7 @@ void Player::attach_scene() {
                      .nemesis = *nemesis_,
                      .references = programs->references.get(),
                      .inquiry = programs->inquiry.get(),
+                     .database_report = observers_.database_report(),
                      .detach = detach});
   world_.set_between([this](simnet::Time next) { between_events(next); });
 }

@@ -8,6 +8,10 @@
 #include "traces/search/aimed/watch.h"
 #include "traces/trial/trial.h"
 
+namespace orders {
+struct DatabaseReport;
+}  // namespace orders
+
 namespace trial {
 
 class ReferenceRuns;
@@ -25,14 +29,16 @@ struct Facilities {
   const faults::Nemesis& nemesis;
   ReferenceRuns* references = nullptr;
   Inquiry* inquiry = nullptr;
+  orders::DatabaseReport* database_report = nullptr;  // to be filled in
   // For a fork that is thrown away. Ends all faults, and stops whatever observes or steers the run.
   std::function<void()> detach;
 };
 
 class ProgramScene : public Scene {
  public:
-  // Both are only called for Programs::follows_calls. The first comes when the recipe is known,
-  // which may be before or after a shared start-up; the second only after that.
+  // Both are only called for Programs::follows_calls, or for a Facilities::database_report. The
+  // first comes when the recipe is known, which may be before or after a shared start-up; the
+  // second only after that.
   virtual void attach(const Facilities& facilities) = 0;
   virtual void between_events() = 0;
 };

@@ -1,0 +1,64 @@
+// What a database's catalog says about the effects of statements beyond the tables that they name.
+//
+// Names are in lower case and without their schema. Objects of equal name are one, also on
+// different servers, because one may replicate the other.
+#pragma once
+
+#include <map>
+#include <set>
+#include <string>
+#include <vector>
+
+#include "traces/calls/sql_effects.h"
+#include "traces/calls/touch.h"
+
+namespace calls {
+
+// Code that runs inside the database, such as a function or the query of a view. Of its text only
+// the names are known, so it is taken to use each table and routine that it mentions.
+struct StoredCode {
+  std::set<std::string> names = {};
+  bool writes = false;      // or locks
+  bool is_unknown = false;  // its text is hidden, is no SQL, or builds statements at run time
+
+  void add(const StoredCode& other);
+};
+
+StoredCode stored_code_of(std::string_view text, Dialect dialect);
+
+struct Schema {
+  struct Column {
+    std::string name;
+    bool has_default = false;
+    bool is_drawn = false;     // its default is from a sequence, or a UUID
+    bool is_computed = false;  // it may change although a statement does not set it
+  };
+  struct ForeignKey {
+    std::string parent;
+    std::map<std::string, std::string> columns;  // with those of the parent
+  };
+  struct Table {
+    std::vector<Column> columns = {};
+    std::vector<std::set<std::string>> unique_keys = {};  // empty sets: the columns are not known
+    std::vector<ForeignKey> foreign_keys = {};
+    std::string parent = {};    // of which it is a partition, or from which it inherits
+    bool is_view = false;       // a write goes to the tables of `on_use`
+    StoredCode on_use = {};     // the query of a view, and policies
+    StoredCode on_write = {};   // triggers and rules
+    StoredCode on_values = {};  // defaults and checks, of which only the routines count
+  };
+
+  std::map<std::string, Table> tables = {};
+  std::map<std::string, StoredCode> routines = {};  // without those of the database itself
+};
+
+// What a statement touches. Whatever the schema lacks may touch anything.
+// `effect`: with Functions::listed. `named`: its touch of a table that it names, without the name.
+// `write_mode`: that of its writes, if `named` only reads.
+Footprint touches_by_schema(const Schema& schema, const SqlEffect& effect, const Touch& named,
+                            Mode write_mode);
+
+// Whether it runs a routine, trigger or rule that uses tables. It cannot be interrupted there.
+bool runs_stored_code(const Schema& schema, const SqlEffect& effect);
+
+}  // namespace calls
