@@ -307,7 +307,10 @@ Footprint touches_by_schema(const Schema& schema, const SqlEffect& effect, const
 }
 
 bool runs_stored_code(const Schema& schema, const SqlEffect& effect) {
-  return SchemaTouches(schema, effect, Touch(), Mode::write).runs_stored_code();
+  const bool is_not_understood =
+      effect.kind == SqlEffect::Kind::anything && effect.commits != SqlEffect::Commits::nothing;
+  return is_not_understood ||
+         SchemaTouches(schema, effect, Touch(), Mode::write).runs_stored_code();
 }
 
 }  // namespace calls

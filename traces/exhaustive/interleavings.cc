@@ -71,11 +71,6 @@ class HappensBefore {
   std::vector<Clock> clocks_;
 };
 
-bool preempts(const std::vector<Turn>& turns, std::size_t turn, std::size_t process) {
-  return turn > 0 && turns[turn - 1].process != process &&
-         turns[turn].enabled[turns[turn - 1].process];
-}
-
 std::size_t preemptions_before(const std::vector<Turn>& turns, std::size_t end) {
   std::size_t count = 0;
   for (std::size_t i = 0; i < end; ++i) {
@@ -98,6 +93,11 @@ std::optional<std::size_t> choose_process(Processes enabled, Processes asleep,
     }
   }
   return std::nullopt;
+}
+
+bool preempts(const std::vector<Turn>& turns, std::size_t turn, std::size_t process) {
+  return turn > 0 && turns[turn - 1].process != process &&
+         turns[turn].enabled[turns[turn - 1].process];
 }
 
 std::size_t preemptions_in(const std::vector<Turn>& turns) {

@@ -47,7 +47,8 @@ struct Turn {
 std::optional<std::size_t> choose_process(Processes enabled, Processes asleep,
                                           std::optional<std::size_t> previous);
 
-// How often a process was left although it could have gone on.
+// Whether giving this turn to `process` leaves another one although that could go on.
+bool preempts(const std::vector<Turn>& turns, std::size_t turn, std::size_t process);
 std::size_t preemptions_in(const std::vector<Turn>& turns);
 
 class Interleavings {

@@ -206,6 +206,15 @@ void Checks::fill_in(orders::DatabaseReport& report) {
   if (report.wants_schema) {
     report.schema_facts = to_json(reader_.read_schema_facts());
   }
+  if (report.wants_rows) {
+    std::vector<rows::Store> written = reader_.stores();
+    std::erase_if(written, [](const rows::Store& it) { return it.is_server() && !it.is_written; });
+    rows::Tables all;
+    for (const auto& [store, tables] : reader_.read(written, {})) {
+      all.insert(all.end(), tables.begin(), tables.end());
+    }
+    report.rows = to_json(all);
+  }
 }
 
 void Checks::report(const RowJudge::Judgement& judgement) {

@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "system/probe/invariant.h"
+#include "traces/search/orders/final_states.h"
 #include "traces/search/orders/survey.h"
 #include "traces/search/orders/times.h"
 #include "traces/text.h"
@@ -20,9 +21,9 @@ Gate::Gate(simnet::World& world, aim::Watch& watch, const traces::Redactor& reda
       requests_(world, watch, redactor, order_),
       footprints_(calls_, requests_.providers()),
       informed_footprints_(calls_, requests_.providers(), steering_.schema),
-      databases_{.wants_schema = !steering_.schema},
+      databases_{.wants_schema = !steering_.schema, .wants_rows = steering_.schema != nullptr},
       splits_(world, watch, footprints_, informed_footprints_, order_),
-      steps_(requests_, calls_, informed_footprints_, order_, steering_) {}
+      steps_(requests_, calls_, informed_footprints_, watch, order_, steering_) {}
 
 void Gate::enter(Phase next) {
   invariant(static_cast<int>(next) == static_cast<int>(phase_) + 1,
@@ -309,12 +310,11 @@ Record Gate::record() {
       requests_.all().empty() ? "" : watch_.operation_of(requests_.all().front().first_call);
   record.requests = seen.size();
   record.groups = groups_of(seen, steering_);
-  record.turns = steps_.turns().all();
+  steps_.add_to(record);
+  record.final_rows = databases_.rows;
+  record.written_tables =
+      written_among(rows::tables_from(databases_.rows), steps_.turns().all_touches());
   record.changed_operations = splits_.changed_operations();
-  for (const std::string& operation : steps_.turns().contested_hidden_steps()) {
-    record.gaps.insert("the statements and commits of this call could not be interleaved: " +
-                       operation);
-  }
   for (const Request* const member : requests_.members()) {
     record.names.push_back(member == nullptr ? "" : requests_.words_for(*member));
   }

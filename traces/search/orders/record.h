@@ -28,6 +28,10 @@ struct Record {
   faults::Json schema_facts = {};  // as in DatabaseReport
   // Of any other.
   std::vector<exhaustive::Turn> turns = {};
+  std::vector<std::string> operations = {};         // of the turns
+  std::set<std::string> with_stored_code = {};      // of those, as for calls::runs_stored_code()
+  faults::Json final_rows = faults::Json::array();  // as in DatabaseReport
+  std::set<std::string> written_tables = {};        // of those; the members may have
   std::vector<std::string> names = {};  // of the members; empty for one that has not come
   bool is_redundant = false;            // another run covers it, so it has ended early
   std::int64_t from_ms = 0;             // when the turns were taken
@@ -47,8 +51,9 @@ struct Record {
 struct Steering {
   exhaustive::Processes asleep = {};  // as in exhaustive::Schedule
   calls::Grain grain = calls::Grain::rows;
-  std::shared_ptr<const calls::Schema> schema = {};  // null: the run reads it at its end
-  std::size_t at_once = 2;                           // for Record::groups
+  std::shared_ptr<const calls::Schema> schema = {};   // null: the run reads it at its end
+  std::set<std::string> conflicting_operations = {};  // with all others, whatever they touch
+  std::size_t at_once = 2;                            // for Record::groups
   bool groups_need_conflicts = true;
   std::int64_t longest_hold_ms = 0;
   Record record = {};  // the run fills it in
@@ -57,8 +62,10 @@ struct Steering {
 // What the scene of a run reads for its order, when the clients are done.
 struct DatabaseReport {
   bool wants_schema = false;
+  bool wants_rows = false;
   // rows::Tables, with one for each server of SQL that could be read (rows/schema.h).
   faults::Json schema_facts = faults::Json::array();
+  faults::Json rows = faults::Json::array();  // rows::Tables of the databases that are written to
 };
 
 std::shared_ptr<const calls::Schema> schema_in(const faults::Json& schema_facts);

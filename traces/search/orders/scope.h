@@ -1,15 +1,27 @@
-// The words that say what a search of orders has shown, and what it rests on.
+// The words that say what a search of orders has shown. They name only what applies to the project;
+// docs/explanation/orders.md has what every such search rests on.
 #pragma once
 
+#include <set>
+
 #include "traces/commands/prove/prover.h"
+#include "traces/search/orders/record.h"
 
 namespace search {
 
 commands::Scope scope_of_orders(std::vector<std::string> checked,
                                 const commands::OrderBounds& bounds);
 
+// What the runs of a group have shown about its scope. The sets have operations.
+struct ScopeFindings {
+  std::set<std::string> with_stored_code;
+  std::set<std::string> conflicting;  // as in orders::Steering
+  bool has_background_calls = false;
+};
+void add_findings(commands::Scope& scope, const ScopeFindings& findings);
+
 // Sets the bounds of the proof.
-void name_requests(commands::Proof& proof, const std::vector<std::string>& names,
+void name_requests(commands::Proof& proof, const orders::Group& group,
                    const commands::Proving& how);
 
 }  // namespace search

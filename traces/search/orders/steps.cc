@@ -9,6 +9,14 @@
 #include "traces/search/orders/times.h"
 
 namespace orders {
+namespace {
+
+// Such a step conflicts only with one that may touch anything, such as one that meets a mutex.
+calls::Footprint touches_of_nothing() {
+  return {{calls::Protocol::http, "arrival", calls::Mode::read}};
+}
+
+}  // namespace
 
 bool Steps::has_settled() const {
   const std::vector<Request*> present = requests_.present_members();
@@ -67,12 +75,8 @@ Offer Steps::offer_of(const Request& member) {
   }
   for (const std::size_t index : held.calls) {
     const calls::Call& call = calls_[index];
-    // An arrival conflicts only with a step that may touch anything, such as one that meets a
-    // mutex.
     add_touches(offer.footprint,
-                requests_.is_arrival(member, index)
-                    ? calls::Footprint{{calls::Protocol::http, "arrival", calls::Mode::read}}
-                    : footprints_.of(index));
+                requests_.is_arrival(member, index) ? touches_of_nothing() : footprints_.of(index));
     offer.text += held.lock ? "" : request_words(call, {}) + call.request.body;
   }
   // With a write-ahead log, no lock marks the commit. It may follow any call of the transaction.
@@ -116,6 +120,27 @@ void Steps::note_answer(const calls::SplitStep& step, const calls::Answer& answe
   }
 }
 
+void Steps::add_to(Record& record) {
+  record.turns = turns_.all();
+  record.operations = operations_;
+  for (const std::string& operation : turns_.contested_hidden_steps()) {
+    record.gaps.insert("the statements and commits of this call could not be interleaved: " +
+                       operation);
+  }
+  for (const story::RacingCall& it : released_) {
+    const auto runs_code = [this](const calls::StatementFootprint& statement) {
+      return steering_.schema && runs_stored_code(*steering_.schema, statement.effect);
+    };
+    if (std::ranges::any_of(footprints_.statements_of(it.call), runs_code)) {
+      record.with_stored_code.insert(watch_.operation_of(it.call));
+    }
+  }
+}
+
+std::string Steps::operation_of(const HeldCalls& held) {
+  return watch_.operation_of(held.split ? held.split->next()->call : held.calls.front());
+}
+
 std::vector<Offer> Steps::offers() {
   if (turns_.size() > 0) {
     note_outcome_of_step();
@@ -123,7 +148,12 @@ std::vector<Offer> Steps::offers() {
   std::vector<Offer> all;
   for (const Request* const member : requests_.present_members()) {
     if (!member->held.empty()) {
-      all.push_back(offer_of(*member));
+      Offer& offer = all.emplace_back(offer_of(*member));
+      if (steering_.conflicting_operations.contains(operation_of(member->held.front()))) {
+        offer.footprint.emplace_back();
+      } else if (offer.footprint.empty()) {
+        offer.footprint = touches_of_nothing();
+      }
     }
   }
   return all;
@@ -137,6 +167,7 @@ Request* Steps::choose(std::vector<Offer> offers) {
   Request* const member = requests_.members().at(*chosen);
   invariant(member != nullptr && !member->held.empty(), "the chosen member waits for its turn");
   step_ = member->held.front();
+  operations_.push_back(operation_of(step_));
   return member;
 }
 

@@ -16,10 +16,16 @@ namespace orders {
 
 class Steps {
  public:
-  // Ownership: all references but `order` and `steering` outlive it.
+  // Ownership: all references but `order` outlive it.
   Steps(const Requests& requests, const std::vector<calls::Call>& calls,
-        calls::Footprints& footprints, const Order& order, const Steering& steering)
-      : requests_(requests), calls_(calls), footprints_(footprints), turns_(order, steering) {}
+        calls::Footprints& footprints, aim::Watch& watch, const Order& order,
+        const Steering& steering)
+      : requests_(requests),
+        calls_(calls),
+        footprints_(footprints),
+        watch_(watch),
+        steering_(steering),
+        turns_(order, steering) {}
 
   // Whether every member has its next step ready, has ended, or is blocked.
   bool has_settled() const;
@@ -34,19 +40,25 @@ class Steps {
   // The member that takes the next step. Null: the run is redundant. REQUIRES: there is an offer.
   Request* choose(std::vector<Offer> offers);
 
+  // The turns, and what they have left out.
+  void add_to(Record& record);
   const Turns& turns() const { return turns_; }
   const std::vector<story::RacingCall>& released() const { return released_; }
 
  private:
   void note_outcome_of_step();
+  std::string operation_of(const HeldCalls& held);
   Offer offer_of(const Request& member);
 
   const Requests& requests_;
   const std::vector<calls::Call>& calls_;
   calls::Footprints& footprints_;
+  aim::Watch& watch_;
+  const Steering& steering_;
   Turns turns_;
-  HeldCalls step_;                     // the latest
-  std::vector<std::size_t> answered_;  // calls of members, since that step
+  std::vector<std::string> operations_;  // of the turns
+  HeldCalls step_;                       // the latest
+  std::vector<std::size_t> answered_;    // calls of members, since that step
   std::vector<story::RacingCall> released_;
 };
 

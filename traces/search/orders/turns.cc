@@ -36,6 +36,14 @@ std::vector<exhaustive::Turn> Turns::all() const {
   return turns;
 }
 
+calls::Footprint Turns::all_touches() const {
+  calls::Footprint touches;
+  for (const Step& step : steps_) {
+    add_touches(touches, step.footprint);
+  }
+  return touches;
+}
+
 std::set<std::string> Turns::contested_hidden_steps() const {
   std::set<std::string> operations;
   for (std::size_t later = 0; later < steps_.size(); ++later) {

@@ -39,6 +39,7 @@ class Turns {
   std::size_t size() const { return steps_.size(); }
   std::optional<std::size_t> latest_member() const;
   std::vector<exhaustive::Turn> all() const;
+  calls::Footprint all_touches() const;
   // Each Offer::hidden_steps of a step that conflicts with one of another member.
   std::set<std::string> contested_hidden_steps() const;
 

@@ -1,0 +1,265 @@
+#include "traces/search/orders/group_search.h"
+
+#include <algorithm>
+#include <utility>
+
+#include "traces/search/aimed/targets.h"
+#include "traces/search/faults/call_census.h"
+#include "traces/search/faults/every_fault.h"
+#include "traces/search/orders/final_states.h"
+#include "traces/search/orders/reduction_check.h"
+#include "traces/search/orders/scope.h"
+#include "traces/terminal/progress.h"
+#include "traces/text.h"
+
+namespace search {
+namespace {
+
+// The later members may come later than in the run that has shown them.
+constexpr std::int64_t kWaitBeyondSpan_ms = 1000;
+
+std::vector<std::size_t> turns_of(const orders::Record& record) {
+  std::vector<std::size_t> turns;
+  std::ranges::transform(record.turns, std::back_inserter(turns), &exhaustive::Turn::process);
+  return turns;
+}
+
+class GroupSearch {
+ public:
+  // `whole`: as in orders::Order.
+  GroupSearch(const OrderSpace& space, const orders::Group& group, std::vector<std::string> whole)
+      : space_(space),
+        bounds_(space.how.orders),
+        group_(group),
+        order_(space.order),
+        proof_(space.blank) {
+    order_.members = group.members;
+    order_.wait_ms = group.span_ms + kWaitBeyondSpan_ms;
+    order_.whole = std::move(whole);
+    name_requests(proof_, group, space.how);
+  }
+
+  // Not empty: the result means nothing, as for orders::Record::changed_operations.
+  const std::set<std::string>& changed_operations() const { return changed_operations_; }
+
+  Searched result() {
+    const bool is_whole = search_and_check();
+    if (proof_.is_skipped || !changed_operations_.empty()) {
+      return {.proof = proof_};
+    }
+    proof_.counts = {{"orders", reduced_.complete.size()},
+                     {"redundant runs", reduced_.redundant},
+                     {"most steps", most_steps_},
+                     {"final states", printed_states_.size()}};
+    if (check_.runs() > 0) {
+      proof_.counts.emplace_back("runs without reduction", check_.runs());
+    }
+    proof_.final_states.assign(printed_states_.begin(), printed_states_.end());
+    if (failed_) {
+      report_shortest_failure(*failed_);
+    } else if (is_whole && bounds_.has_faults) {
+      try_faults();
+    }
+    if (proof_.code == commands::kHolds && !counterexample_ && !gaps_.empty()) {
+      mark_incomplete(proof_, gaps_);
+    }
+    add_findings(proof_.scope, {.with_stored_code = with_stored_code_,
+                                .conflicting = space_.steering.conflicting_operations,
+                                .has_background_calls = has_background_calls_});
+    return {.proof = proof_, .counterexample = counterexample_};
+  }
+
+ private:
+  struct Complete {
+    std::vector<std::size_t> turns;
+    std::int64_t from_ms = 0;
+    std::int64_t until_ms = 0;
+  };
+  // Of the latest search with reduction.
+  struct Reduced {
+    std::vector<Complete> complete;
+    std::size_t redundant = 0;
+    std::set<std::size_t> states;
+  };
+
+  exhaustive::Interleavings::Options options_for(std::optional<std::size_t> preemptions) const {
+    return {.reduces = bounds_.reduction != commands::Reduction::none,
+            .most_preemptions = preemptions};
+  }
+
+  // Returns whether all runs were made, and have passed.
+  bool make_runs(const exhaustive::Interleavings::Options& options,
+                 const std::function<void(const orders::Record&)>& take) {
+    bool have_passed = true;
+    const auto look_and_take = [&](OrderRun& run) {
+      have_passed = look_at(run);
+      if (have_passed || failed_) {
+        take(run.record);
+      }
+      return have_passed;
+    };
+    return space_.make_runs(order_, options, proof_, look_and_take) && have_passed;
+  }
+
+  bool search() {
+    reduced_ = {};
+    return make_runs(options_for(bounds_.most_preemptions), [this](const orders::Record& record) {
+      if (record.is_redundant && !failed_) {
+        ++reduced_.redundant;
+        return;
+      }
+      reduced_.complete.push_back({turns_of(record), record.from_ms, record.until_ms});
+      reduced_.states.insert(states_.number_of(record));
+    });
+  }
+
+  // The final states of runs with gaps are not worth comparing.
+  bool search_and_check() {
+    if (!search()) {
+      return false;
+    }
+    if (bounds_.reduction == commands::Reduction::none) {
+      return true;
+    }
+    const auto add_to_check = [this](const orders::Record& record) {
+      check_.add(record, states_.number_of(record));
+    };
+    const std::size_t preemptions = std::min<std::size_t>(bounds_.most_preemptions.value_or(1), 1);
+    bool is_whole = make_runs({.reduces = false, .most_preemptions = preemptions}, add_to_check);
+    std::set<std::string>& conflicting = space_.steering.conflicting_operations;
+    while (is_whole && gaps_.empty() && check_.has_state_beyond(reduced_.states)) {
+      const std::set<std::string> suspects = check_.suspects(reduced_.states, conflicting);
+      if (suspects.empty()) {
+        gaps_.insert("an order has a final state that the search misses for no known reason");
+        break;
+      }
+      conflicting.insert(suspects.begin(), suspects.end());
+      is_whole = search();
+    }
+    return is_whole;
+  }
+
+  // Returns whether the search goes on.
+  bool look_at(const OrderRun& run) {
+    const orders::Record& record = run.record;
+    changed_operations_ = record.changed_operations;
+    if (!changed_operations_.empty()) {
+      return false;
+    }
+    const bool have_all_come = !record.names.empty() && std::ranges::count(record.names, "") == 0;
+    if (run.schedule.turns.empty() && have_all_come) {
+      orders::Group named = group_;
+      named.names = record.names;
+      name_requests(proof_, named, space_.how);
+    }
+    if (run.failing) {
+      failed_ = run;
+    } else if (run.schedule.turns.empty() && !have_all_come) {
+      proof_.is_skipped = true;
+      proof_.message =
+          "they are never under way together: one is sent only when another is answered";
+      return false;
+    } else if (const std::vector<std::size_t> turns = turns_of(record);
+               std::ranges::mismatch(run.schedule.turns, turns).in1 != run.schedule.turns.end()) {
+      proof_.code = commands::kNonDeterminism;
+      proof_.message = "two runs with the same first steps differ";
+      return false;
+    }
+    gaps_.insert(record.gaps.begin(), record.gaps.end());
+    with_stored_code_.insert(record.with_stored_code.begin(), record.with_stored_code.end());
+    has_background_calls_ = has_background_calls_ || record.background_calls > 0;
+    most_steps_ = std::max(most_steps_, record.turns.size());
+    if (!record.is_redundant || run.failing) {
+      printed_states_.insert(record.final_state);
+    }
+    return !run.failing;
+  }
+
+  // Searches again with each smaller bound on preemptions.
+  void report_shortest_failure(OrderRun best) {
+    commands::Proof shortening;
+    for (std::size_t bound = 0; bound < exhaustive::preemptions_in(best.record.turns); ++bound) {
+      space_.make_runs(order_, options_for(bound), shortening, [&best](OrderRun& run) {
+        const bool fails = run.failing.has_value();
+        if (fails) {
+          best = std::move(run);
+        }
+        return !fails;
+      });
+    }
+    const std::size_t count = exhaustive::preemptions_in(best.record.turns);
+    const std::string when =
+        fmt::format("in an order with {} preemption{}{}", count, count == 1 ? "" : "s",
+                    shortening.code == commands::kHolds ? "" : " (not all with fewer were tried)");
+    counterexample_ = space_.counterexample(
+        best.failing.value(), best.record.turns.empty() ? "in some order" : when, proof_);
+  }
+
+  commands::FaultSpace fault_space_of(const Complete& complete) const {
+    orders::Order order = order_;
+    order.turns = complete.turns;
+    commands::FaultSpace faults;
+    faults.recipe = with_order(space_.recipe, order);
+    faults.bounds = fmt::format("{}, turns {}", proof_.bounds, fmt::join(order.turns, ""));
+    faults.bounds_json = faults::Json::object();
+    const auto targets = std::make_shared<aim::Targets>(space_.system.aiming->scenes.front());
+    faults.calls = calls_of(space_.system, targets, targets);
+    return faults;
+  }
+
+  void try_faults() {
+    std::uint64_t runs = 0;
+    for (const Complete& complete : reduced_.complete) {
+      commands::Proving how = space_.how;
+      how.shard = {};
+      how.from_ms = complete.from_ms;
+      how.until_ms = complete.until_ms;
+      const Searched tried = every_fault(space_.system, fault_space_of(complete), how);
+      runs += tried.proof.counts.empty() ? 0 : tried.proof.counts.front().second;
+      traces::add(proof_.blind_spots, tried.proof.blind_spots);
+      if (!tried.holds()) {
+        proof_.code = tried.proof.code;
+        proof_.message = tried.proof.message;
+        counterexample_ = tried.counterexample;
+        break;
+      }
+    }
+    proof_.counts.emplace_back("runs with a fault", runs);
+  }
+
+  OrderSpace space_;  // a copy, whose steering grows
+  const commands::OrderBounds& bounds_;
+  const orders::Group& group_;
+  orders::Order order_;
+  commands::Proof proof_;
+  Reduced reduced_;
+  orders::ReductionCheck check_;
+  orders::FinalStates states_;
+  std::optional<OrderRun> failed_;
+  std::optional<Counterexample> counterexample_;
+  // Of all runs.
+  std::set<std::string> printed_states_;
+  std::set<std::string> gaps_;
+  std::set<std::string> with_stored_code_;
+  std::set<std::string> changed_operations_;
+  std::size_t most_steps_ = 0;
+  bool has_background_calls_ = false;
+};
+
+}  // namespace
+
+Searched search_group(const OrderSpace& space, const orders::Group& group) {
+  const terminal::ProgressLine clock(true);
+  std::vector<std::string> whole;
+  while (true) {
+    GroupSearch search(space, group, whole);
+    Searched searched = search.result();
+    if (search.changed_operations().empty()) {
+      searched.proof.wall_s = searched.proof.is_skipped ? 0 : clock.elapsed_s();
+      return searched;
+    }
+    std::ranges::copy(search.changed_operations(), std::back_inserter(whole));
+  }
+}
+
+}  // namespace search

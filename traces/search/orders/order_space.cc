@@ -1,0 +1,48 @@
+#include "traces/search/orders/order_space.h"
+
+#include "traces/terminal/progress.h"
+#include "traces/text.h"
+
+namespace search {
+
+bool OrderSpace::make_runs(const orders::Order& of_group,
+                           const exhaustive::Interleavings::Options& options,
+                           commands::Proof& proof,
+                           const std::function<bool(OrderRun&)>& take) const {
+  terminal::ProgressLine line(how.is_quiet);
+  OrderSearch search(
+      {.recipe = recipe, .order = of_group, .steering = steering, .interleavings = options},
+      [&](OrderRun& made) {
+        traces::add(proof.blind_spots, made.blind_spots);
+        return take(made);
+      });
+  bool is_stopped = false;
+  const auto go_on = [&] {
+    line.show(search.done(), search.known(), fmt::format("{} orders", search.done()));
+    is_stopped = search.done() < search.known() && how.stops(proof);
+    return !is_stopped;
+  };
+  runs::Queue queue(system, {.jobs = how.jobs, .interrupted = {}});
+  run(search, queue, {.go_on = go_on});
+  line.clear();
+  if (search.has_lost_a_run()) {
+    proof.code = commands::kInternalError;
+    proof.message = "signal 9 (SIGKILL) has ended a run twice, perhaps for lack of memory";
+  }
+  return !is_stopped && !search.has_lost_a_run();
+}
+
+Counterexample OrderSpace::counterexample(traces::Trace failing, std::string when,
+                                          const commands::Proof& proof) const {
+  return {.recipe = std::move(failing),
+          .when = std::move(when),
+          .kind = system.scenarios.front() + "-order",
+          .bounds = proof.bounds};
+}
+
+void mark_incomplete(commands::Proof& proof, const std::set<std::string>& reasons) {
+  proof.code = commands::kInternalError;
+  proof.message = fmt::format("{}", fmt::join(reasons, "; "));
+}
+
+}  // namespace search

@@ -1,0 +1,32 @@
+// What the searches of one `prove --only orders` share.
+#pragma once
+
+#include <functional>
+#include <set>
+#include <string>
+
+#include "traces/runs/system.h"
+#include "traces/search/orders/order_search.h"
+#include "traces/search/searched.h"
+
+namespace search {
+
+struct OrderSpace {
+  const runs::System& system;
+  const commands::Proving& how;
+  traces::Trace recipe;
+  orders::Steering steering;
+  orders::Order order;    // without members
+  commands::Proof blank;  // with the title and the scope
+
+  // Gives `take` each run, until it returns false or all are made. False: the search has been
+  // stopped, and `proof` says why.
+  bool make_runs(const orders::Order& of_group, const exhaustive::Interleavings::Options& options,
+                 commands::Proof& proof, const std::function<bool(OrderRun&)>& take) const;
+  Counterexample counterexample(traces::Trace failing, std::string when,
+                                const commands::Proof& proof) const;
+};
+
+void mark_incomplete(commands::Proof& proof, const std::set<std::string>& reasons);
+
+}  // namespace search
