@@ -42,7 +42,8 @@ std::string why_no_group(const orders::Record& record, const commands::OrderBoun
 }
 
 // Gives `space` its schema. Null: it has nothing to add to the searches of the groups.
-std::optional<Searched> look_at_requests(OrderSpace& space, std::vector<orders::Group>& groups) {
+std::optional<Searched> look_at_requests(OrderSpace& space,
+                                         std::vector<orders::AlikeGroups>& groups) {
   Proof proof = space.blank;
   proof.bounds = fmt::format("a first run of seed {}, in which the requests pass one at a time",
                              space.how.seed);
@@ -75,6 +76,32 @@ std::optional<Searched> look_at_requests(OrderSpace& space, std::vector<orders::
   return Searched{.proof = proof};
 }
 
+Searched search_one_of(const OrderSpace& space, const orders::AlikeGroups& alike) {
+  const auto far_apart = std::ranges::find_if(
+      alike, [&](const orders::Group& it) { return it.span_ms > space.steering.longest_hold_ms; });
+  std::optional<Searched> skipped;
+  for (auto group = alike.begin(); group != far_apart; ++group) {
+    Searched searched = search_group(space, *group);
+    if (!searched.proof.is_skipped) {
+      name_alike_groups(searched.proof, {std::next(group), alike.end()});
+      return searched;
+    }
+    if (!skipped) {
+      skipped = std::move(searched);
+    }
+  }
+  if (skipped && far_apart == alike.end()) {
+    return std::move(*skipped);
+  }
+  Proof proof = space.blank;
+  name_requests(proof, *far_apart, space.how);
+  const auto count = alike.end() - far_apart;
+  mark_incomplete(proof, {fmt::format("{} pair{} like this could not be tried, because more than "
+                                      "`longest_hold` lies between the requests",
+                                      count, count == 1 ? "" : "s")});
+  return {.proof = proof};
+}
+
 }  // namespace
 
 std::vector<std::function<Searched()>> searches_of_orders(const runs::System& system,
@@ -96,13 +123,13 @@ std::vector<std::function<Searched()>> searches_of_orders(const runs::System& sy
                  .blank = {.title = "every order of concurrent requests",
                            .bounds = "",
                            .scope = scope_of_orders(space.scope.checked, how.orders)}});
-  std::vector<orders::Group> groups;
+  std::vector<orders::AlikeGroups> groups;
   if (const std::optional<Searched> first = look_at_requests(*shared, groups)) {
     return {[searched = *first] { return searched; }};
   }
   std::vector<std::function<Searched()>> searches;
   for (std::size_t i = how.shard.index; i < groups.size(); i += how.shard.count) {
-    searches.emplace_back([shared, group = groups[i]] { return search_group(*shared, group); });
+    searches.emplace_back([shared, group = groups[i]] { return search_one_of(*shared, group); });
   }
   return searches;
 }

@@ -11,13 +11,20 @@ struct SeenRequest {
   Member member;
   std::string name;
   std::int64_t at_ms = 0;
-  calls::Footprint footprint;  // of all its calls
+  calls::Footprint footprint;   // of all its calls
+  std::uint64_t behaviour = 0;  // a hash of their operations, statuses and numbers of rows
 };
 
-// A group begins with any request. Each further member is, for one operation, the next request that
-// conflicts with a member. So each request meets each kind of later request once, in the state that
-// the earlier ones have left. It stops when there are more than kMostGroups.
-// REQUIRES: the requests are in the order of their arrival.
-std::vector<Group> groups_of(const std::vector<SeenRequest>& requests, const Steering& steering);
+// Each group has requests that conflict. Two groups are alike if their requests behave alike, and
+// conflict on the same tables.
+//
+// A group of neighbours begins with any request, and each further member is, for one operation, the
+// next one that conflicts. Each of those is searched, because each begins in another state. Of the
+// other groups, one that is alike stands for the rest.
+//
+// It stops when there are more than kMostGroups. REQUIRES: the requests are in the order of their
+// arrival.
+std::vector<AlikeGroups> groups_of(const std::vector<SeenRequest>& requests,
+                                   const Steering& steering);
 
 }  // namespace orders

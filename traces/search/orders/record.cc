@@ -1,10 +1,39 @@
 #include "traces/search/orders/record.h"
 
+#include <algorithm>
+
 #include "traces/rows/schema.h"
 #include "traces/story/json.h"
 #include "traces/text.h"
 
 namespace orders {
+namespace {
+
+faults::Json json_of_group(const Group& group) {
+  const auto member_json = [](const Member& it) {
+    return faults::Json::array({it.operation, it.number});
+  };
+  return faults::Json::array(
+      {traces::json_list(group.members, member_json), group.names, group.numbers, group.span_ms});
+}
+
+Group group_from(const faults::Json& json) {
+  Group group{.members = {},
+              .names = json.at(1).get<std::vector<std::string>>(),
+              .numbers = json.at(2).get<std::vector<std::size_t>>(),
+              .span_ms = json.at(3)};
+  for (const faults::Json& member : json.at(0)) {
+    group.members.push_back({member.at(0), member.at(1)});
+  }
+  return group;
+}
+
+faults::Json json_of_choices(const std::vector<AlikeGroups>& all) {
+  return traces::json_list(
+      all, [](const AlikeGroups& it) { return traces::json_list(it, json_of_group); });
+}
+
+}  // namespace
 
 std::shared_ptr<const calls::Schema> schema_in(const faults::Json& schema_facts) {
   return std::make_shared<calls::Schema>(rows::schema_from(rows::tables_from(schema_facts)));
@@ -12,12 +41,6 @@ std::shared_ptr<const calls::Schema> schema_in(const faults::Json& schema_facts)
 
 std::string to_text(const Record& record) {
   using faults::Json;
-  const auto group_json = [](const Group& group) {
-    const auto member_json = [](const Member& it) {
-      return Json::array({it.operation, it.number});
-    };
-    return Json::array({traces::json_list(group.members, member_json), group.names, group.span_ms});
-  };
   const auto turn_json = [](const exhaustive::Turn& turn) {
     return Json::array({turn.process, turn.enabled.to_ulong(), turn.asleep.to_ulong(),
                         turn.conflicts, turn.enabled_by ? Json(*turn.enabled_by) : Json(),
@@ -25,7 +48,7 @@ std::string to_text(const Record& record) {
   };
   return story::dumped({{"requests", record.requests},
                         {"first_operation", record.first_operation},
-                        {"groups", traces::json_list(record.groups, group_json)},
+                        {"groups", json_of_choices(record.groups)},
                         {"schema_facts", record.schema_facts},
                         {"turns", traces::json_list(record.turns, turn_json)},
                         {"operations", record.operations},
@@ -61,12 +84,8 @@ Record record_from_text(const std::string& text) {
                 .gaps = json.at("gaps").get<std::set<std::string>>(),
                 .has_held_too_long = json.at("has_held_too_long"),
                 .final_state = json.at("final_state")};
-  for (const faults::Json& row : json.at("groups")) {
-    Group& group = record.groups.emplace_back(Group{
-        .members = {}, .names = row.at(1).get<std::vector<std::string>>(), .span_ms = row.at(2)});
-    for (const faults::Json& member : row.at(0)) {
-      group.members.push_back({member.at(0), member.at(1)});
-    }
+  for (const faults::Json& alike : json.at("groups")) {
+    std::ranges::transform(alike, std::back_inserter(record.groups.emplace_back()), group_from);
   }
   for (const faults::Json& row : json.at("turns")) {
     exhaustive::Turn& turn = record.turns.emplace_back(

@@ -16,15 +16,19 @@ namespace orders {
 // Requests whose orders are worth a search.
 struct Group {
   std::vector<Member> members;
-  std::vector<std::string> names;  // of the members, for people
-  std::int64_t span_ms = 0;        // from the first to the last
+  std::vector<std::string> names;         // of the members, for people
+  std::vector<std::size_t> numbers = {};  // of the members among all requests, from 1
+  std::int64_t span_ms = 0;               // from the first to the last
 };
+
+// The first that can be made to meet is searched, and stands for the others.
+using AlikeGroups = std::vector<Group>;
 
 struct Record {
   // Of an order without members.
   std::size_t requests = 0;          // that Order::only lets through
   std::string first_operation = {};  // of any request
-  std::vector<Group> groups = {};
+  std::vector<AlikeGroups> groups = {};
   faults::Json schema_facts = {};  // as in DatabaseReport
   // Of any other.
   std::vector<exhaustive::Turn> turns = {};

@@ -38,13 +38,35 @@ void add_findings(commands::Scope& scope, const ScopeFindings& findings) {
   }
 }
 
+void name_alike_groups(commands::Proof& proof, std::span<const orders::Group> alike) {
+  constexpr std::size_t kMostNamed = 12;
+  std::vector<std::string> named;
+  for (const orders::Group& group : alike) {
+    proof.bounds_json["stands_for"].push_back(group.numbers);
+    if (named.size() < kMostNamed) {
+      named.push_back(fmt::format("#{}", fmt::join(group.numbers, " | #")));
+    }
+  }
+  if (alike.size() > named.size()) {
+    named.push_back(fmt::format("and {} more", alike.size() - named.size()));
+  }
+  if (!named.empty() && proof.code == commands::kHolds) {
+    proof.message = fmt::format("it stands for pairs that are alike: {}", fmt::join(named, ", "));
+  }
+}
+
 void name_requests(commands::Proof& proof, const orders::Group& group,
                    const commands::Proving& how) {
-  const std::vector<std::string>& names = group.names;
+  std::vector<std::string> names;
+  for (std::size_t i = 0; i < group.names.size(); ++i) {
+    names.push_back(fmt::format("#{} {}", group.numbers.at(i), group.names[i]));
+  }
   const commands::OrderBounds& bounds = how.orders;
   proof.bounds = fmt::format("{}; seed {}", fmt::join(names, " | "), how.seed);
-  proof.bounds_json = {
-      {"requests", names}, {"seed", how.seed}, {"faults", bounds.has_faults ? 1 : 0}};
+  proof.bounds_json = {{"requests", group.names},
+                       {"numbers", group.numbers},
+                       {"seed", how.seed},
+                       {"faults", bounds.has_faults ? 1 : 0}};
   if (const std::optional<std::size_t>& most = bounds.most_preemptions) {
     proof.bounds += fmt::format(", at most {} preemption{}", *most, *most == 1 ? "" : "s");
     proof.bounds_json["preemptions"] = *most;

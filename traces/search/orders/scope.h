@@ -3,6 +3,7 @@
 #pragma once
 
 #include <set>
+#include <span>
 
 #include "traces/commands/prove/prover.h"
 #include "traces/search/orders/record.h"
@@ -19,6 +20,9 @@ struct ScopeFindings {
   bool has_background_calls = false;
 };
 void add_findings(commands::Scope& scope, const ScopeFindings& findings);
+
+// Says that the search stands for these groups too.
+void name_alike_groups(commands::Proof& proof, std::span<const orders::Group> alike);
 
 // Sets the bounds of the proof.
 void name_requests(commands::Proof& proof, const orders::Group& group,

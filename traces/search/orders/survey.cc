@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "simnet/digest.h"
 #include "traces/text.h"
 
 namespace orders {
@@ -27,6 +28,13 @@ void add_gaps_of(const Request& request, simnet::World& world, calls::Live& live
                   " uses SQLite from a single process, where its locks are no steps");
     }
   }
+}
+
+std::string behaviour_of(const calls::Call& call) {
+  const calls::Answer answer = call.answer.value_or(calls::Answer());
+  return fmt::format("{} {} {} {} {}", call.request.operation, answer.has_failed,
+                     call.protocol == calls::Protocol::http ? answer.status : "", answer.row_count,
+                     answer.changed_rows.value_or(0));
 }
 
 }  // namespace
@@ -55,6 +63,10 @@ std::vector<SeenRequest> candidates_in(const Requests& requests,
                     .at_ms = calls[request.first_call].request_transfer.sent_us / 1000,
                     .footprint = {}});
     for (const std::size_t index : request.calls) {
+      if (!footprints.of(index).empty()) {
+        it.behaviour =
+            simnet::hash_bytes(std::to_string(it.behaviour) + behaviour_of(calls[index]));
+      }
       if (!requests.is_arrival(request, index)) {
         add_touches(it.footprint, footprints.of(index));
       }
