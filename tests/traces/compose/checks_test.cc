@@ -126,6 +126,22 @@ TEST_F(RowChecks, NamedTablesFindARaceAndSpareItsFix) {
   expect({"test", "--seeds", "1..1", "--aim", "12"}, 0, {"2 tables against serial runs", "HOLDS"});
 }
 
+// Bob gets the number 1 here, and Ann in the serial run that follows this one.
+TEST_F(RowChecks, AQuantityIsNotTakenForTheIdOfAnEarlierAnswer) {
+  set_up("tables: [stock]", std::string(kChecksThenActs) + R"py(numbers = iter((1, 2))
+def join(name):
+    if name == "ann": time.sleep(2)
+    number = next(numbers)
+    if name == "bob": time.sleep(2)
+    sql(f"INSERT INTO orders (who) VALUES ('{name}')")
+    return number
+)py");
+  folder_.write("buyers.py", std::string(kSmallClient) +
+                                 "apart('/join/ann', '/join/bob')\n"
+                                 "apart('/buy/cat?count=1', '/buy/dan?count=2')");
+  expect_calm(1, {"the rows are those of a serial run", "free = -1"});
+}
+
 // Each table is as in some serial run: the total as if Ann came first, the items as if Bob did.
 TEST_F(RowChecks, AMixtureOfAllSerialRunsFails) {
   set_up("tables: [totals, items]",

@@ -4,6 +4,7 @@
 #include <cctype>
 
 #include "simnet/digest.h"
+#include "traces/calls/bytes.h"
 #include "traces/rows/renaming.h"
 
 namespace compose {
@@ -38,6 +39,18 @@ void RequestNamer::follow(std::size_t request, std::size_t number) {
   unanswered_[request] = number;
 }
 
+// As in "order_id", or in "order" after an answer to /orders or with that word.
+bool RequestNamer::may_name_id(std::string_view field, const Sources& sources) const {
+  const std::string name = calls::lower_case(field);
+  return name.ends_with("id") || name.ends_with("ids") ||
+         std::ranges::any_of(sources, [&](const auto& it) {
+           const calls::Call& source = calls_[it.first];
+           const std::string body = source.answer ? source.answer->body : "";
+           return calls::lower_case(source.request.text + "\n" + body).find(name) !=
+                  std::string::npos;
+         });
+}
+
 RequestName RequestNamer::name_of(std::size_t request) {
   const calls::Call& call = calls_[request];
   std::erase_if(unanswered_, [&](const auto& it) {
@@ -63,9 +76,16 @@ RequestName RequestNamer::name_of(std::size_t request) {
   Sources pages;
   Sources of_tokens;
   Sources of_numbers;
+  std::string field;  // the latest word; empty within the path
+  bool is_in_path = true;
   for (const std::string& piece : pieces_of(text)) {
+    is_in_path = is_in_path && piece != "?" && piece != "\n";
+    if (!is_in_path && std::isalpha(static_cast<unsigned char>(piece.front())) != 0) {
+      field = piece;
+    }
     const auto known = sources_.find(piece);
     if (known != sources_.end()) {
+      name.names_an_id |= !is_number_piece(piece) || may_name_id(field, known->second);
       (is_number_piece(piece) ? of_numbers : of_tokens)
           .insert(known->second.begin(), known->second.end());
     }

@@ -22,6 +22,8 @@ struct RequestName {
   // this is weaker evidence.
   std::uint64_t without_numbers = 0;    // as `renamed`, and without the numbers of pages
   std::vector<std::size_t> pages = {};  // the latest few whose answers have had its numbers
+  // False if `sources` may be chance: a quantity of 2 is not the order 2 of an earlier answer.
+  bool names_an_id = false;
 };
 
 class RequestNamer {
@@ -36,6 +38,8 @@ class RequestNamer {
 
  private:
   using Sources = std::map<std::size_t, std::size_t>;  // the numbers, by request
+
+  bool may_name_id(std::string_view field, const Sources& sources) const;
 
   const std::vector<calls::Call>& calls_;
   Sources unanswered_;

@@ -59,7 +59,8 @@ std::size_t SerialGate::place_of(const RequestName& name) const {
         std::ranges::find_first_of(known.sources, name.sources) != known.sources.end();
     const bool is_exact = known.exact == name.exact;
     const bool is_renamed = known.renamed == name.renamed;
-    const bool is_of_another = !shares_source && !known.sources.empty() && !name.sources.empty();
+    const bool is_of_another = !shares_source && !known.sources.empty() && !name.sources.empty() &&
+                               (name.names_an_id || !is_exact);
     const bool fits = is_exact || is_renamed || (shares_source && banks_.contains(name.caller));
     const bool has_same_latest = shares_source && known.sources.back() == name.sources.back();
     const std::tuple rank(has_same_latest, shares_source, is_exact, is_renamed,
