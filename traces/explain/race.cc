@@ -53,9 +53,10 @@ Race race_of_groups(const Run& run, const LostUpdate& reads) {
   return race;
 }
 
-// The first one that is about what the violation names, and has most of its words. A request and
+// The first one that has most of the `telling` calls, and then most words of the violation. It must
+// be about what that names. A request and
 // its retry read alike in a correct program too, and the timeline shows both.
-Race race_of_lost_update(const Comparison& compared) {
+Race race_of_lost_update(const Comparison& compared, const std::set<std::size_t>& telling) {
   const Run& run = compared.failing;
   std::set<std::string> harmless;  // sites
   if (compared.passing) {
@@ -72,13 +73,18 @@ Race race_of_lost_update(const Comparison& compared) {
            harmless.contains(site_key(run, reads[0])) ||
            (!compared.named.empty() && !(is_about[reads[0]] && is_about[reads[1]]));
   });
-  const auto words_in_read = [&](const LostUpdate& reads) {
-    return std::ranges::count_if(words_in(run.calls[reads[0]].request), [&](std::string_view word) {
+  const auto relevance = [&](const LostUpdate& reads) {
+    const auto is_in_race = [&](std::size_t call) {
+      return run.group_of(call) == run.group_of(reads[0]) ||
+             run.group_of(call) == run.group_of(reads[1]);
+    };
+    const auto is_named = [&](std::string_view word) {
       return compared.words.contains(stem_of(word));
-    });
+    };
+    return std::pair(std::ranges::count_if(telling, is_in_race),
+                     std::ranges::count_if(words_in(run.calls[reads[0]].request), is_named));
   };
-  return all.empty() ? Race()
-                     : race_of_groups(run, *std::ranges::max_element(all, {}, words_in_read));
+  return all.empty() ? Race() : race_of_groups(run, *std::ranges::max_element(all, {}, relevance));
 }
 
 class RaceTrimmer {
@@ -337,7 +343,7 @@ story::Race shown_race(const Comparison& comparison, const std::set<std::size_t>
       return race;
     }
   }
-  Race suspected = race_of_lost_update(comparison);
+  Race suspected = race_of_lost_update(comparison, telling);
   return suspected.columns.empty() ? suspected
                                    : RaceTrimmer(comparison, std::move(suspected)).trimmed(false);
 }

@@ -111,6 +111,48 @@ class ParentFinder {
     return false;
   }
 
+  // The words that the transaction of this call sends. A connection is opened for its next one.
+  std::set<std::string> words_sent_with(std::size_t index) const {
+    std::set<std::string> words;
+    const CallRow& first = run_.calls[index];
+    std::optional<std::uint64_t> transaction;
+    for (std::size_t i = index; first.is_to_database() && i < run_.calls.size() &&
+                                run_.calls[i].sent_us <= first.sent_us + kSilent_us;
+         ++i) {
+      const CallRow& call = run_.calls[i];
+      if (call.connection != first.connection || call.operation == "connect") {
+        continue;
+      }
+      if (call.transaction != transaction.value_or(call.transaction)) {
+        break;
+      }
+      transaction = call.transaction;
+      for (const story::NamedValue& it : call.request_values) {
+        if (it.second.find_first_not_of("0123456789.-") != std::string::npos) {
+          words.insert(it.second);
+        }
+      }
+    }
+    return words;
+  }
+
+  // Requests of one kind that arrive together are told apart only by their values, such as a name.
+  Served* most_alike(const std::vector<Served*>& equals, Served* chosen, std::size_t index) const {
+    const std::set<std::string> words = equals.size() > 1 ? words_sent_with(index) : Ids();
+    const auto shared_with = [&](const Served* it) {
+      return std::ranges::count_if(
+          run_.calls[it->call].request_values,
+          [&](const story::NamedValue& field) { return words.contains(field.second); });
+    };
+    for (Served* const other : equals) {
+      if (run_.calls[other->call].operation == run_.calls[chosen->call].operation &&
+          shared_with(other) > shared_with(chosen)) {
+        chosen = other;
+      }
+    }
+    return chosen;
+  }
+
   Served* choose(std::vector<Served>& served, std::size_t index) {
     const CallRow& call = run_.calls[index];
     const auto latest = latest_on_.find(call.connection);
@@ -121,6 +163,7 @@ class ParentFinder {
       return same == served.end() ? nullptr : &*same;
     }
     Served* best = nullptr;
+    std::map<std::tuple<bool, bool, bool>, std::vector<Served*>> by_evidence;
     std::optional<std::tuple<bool, bool, bool, bool, Time_us>> best_rank;
     for (Served& it : served) {
       const bool shares_ids = have_one_in_common(run_.ids.in_request(index), it.ids);
@@ -138,12 +181,13 @@ class ParentFinder {
       const std::tuple rank(!waits, !is_answered, shares_ids,
                             before != kNobody && it.latest_child == before,
                             is_answered ? -latest_input_us(it) : latest_input_us(it));
+      by_evidence[{!waits, !is_answered, shares_ids}].push_back(&it);
       if (rank > best_rank) {
         best = &it;
         best_rank = rank;
       }
     }
-    return best;
+    return best == nullptr ? nullptr : most_alike(by_evidence.rbegin()->second, best, index);
   }
 
   const Run& run_;
