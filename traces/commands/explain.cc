@@ -53,7 +53,7 @@ std::string closing(const System& system, const ExplainOptions& options,
   const auto command = [&](const char* name) {
     return fmt::format("{} {} {}", quoted(system.program), name, quoted(options.file));
   };
-  if (explanation.causes) {
+  if (explanation.causes || count == 0) {
     const bool has_race = has_certain_race(explanation);
     const std::string faults = count == 0   ? "no fault is needed"
                                : has_race   ? "a delay is enough"

@@ -96,6 +96,7 @@ TEST_F(RowChecks, ABadQueryIsAnErrorOfTheFile) {
       {"checks: {a: SELECT 1; DROP TABLE stock}", "expected one query"},
       {"checks: {a: {query: SELECT 1, database: shpo}}", "expected the name of a service"},
       {"checks: [SELECT 1]", "expected a map"},
+      {"tables: 'orders, stock'", "Write several tables as [a, b]"},
       {"tables: [order]", "expected one of orders, stock"}};
   for (const auto& [keys, error] : cases) {
     set_up(keys, kInOneTransaction);

@@ -31,9 +31,11 @@ void RowJudge::note_error(const RowQuery& query, const QueryReply& reply,
   constexpr std::size_t kError_bytes = 400;
   const bool is_unreadable = reply.status == QueryReply::Status::unreadable;
   const std::string error = story::shortened(cleaned(reply.error), kError_bytes);
+  const bool has_written = reply.error.find("read-only transaction") != std::string::npos;
+  const char* const hint = has_written ? "; a check must not write or lock" : "";
   const std::string what = reply.store.empty() ? error
                            : is_unreadable     ? cleaned(reply.store) + " cannot be read: " + error
-                                               : cleaned(reply.store) + " refuses it: " + error;
+                                           : cleaned(reply.store) + " refuses it: " + error + hint;
   if (judgement.error.empty()) {
     judgement.error =
         fmt::format("{}: {}: {}", query.place,

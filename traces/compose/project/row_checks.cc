@@ -61,6 +61,11 @@ RowQuery read_compared(const Value& item, const std::string& database) {
   if (text.empty()) {
     item.expected("the name of a table, or a query");
   }
+  if (is_query && !begins_as_query(text)) {
+    item.expected(
+        "the name of one table, or a query that begins with SELECT or WITH. Write several tables "
+        "as [a, b], and put quotes around a query with commas");
+  }
   return {.name = text,
           .place = item.node.place,
           .sql = is_query ? one_query_in(item) : "",
