@@ -42,8 +42,7 @@ std::string why_no_group(const orders::Record& record, const commands::OrderBoun
 }
 
 // Gives `space` its schema. Null: it has nothing to add to the searches of the groups.
-std::optional<Searched> look_at_requests(OrderSpace& space,
-                                         std::vector<orders::AlikeGroups>& groups) {
+std::optional<Searched> look_at_requests(OrderSpace& space, orders::Record& first) {
   Proof proof = space.blank;
   proof.bounds = fmt::format("a first run of seed {}, in which the requests pass one at a time",
                              space.how.seed);
@@ -61,7 +60,8 @@ std::optional<Searched> look_at_requests(OrderSpace& space,
         .proof = proof,
         .counterexample = space.counterexample(*seen.failing, "without any race", proof)};
   }
-  groups = std::move(seen.record.groups);
+  first = seen.record;
+  const std::vector<orders::AlikeGroups>& groups = first.groups;
   space.steering.schema = orders::schema_in(seen.record.schema_facts);
   if (groups.size() > orders::kMostGroups) {
     throw faults::InputError(fmt::format(
@@ -74,6 +74,16 @@ std::optional<Searched> look_at_requests(OrderSpace& space,
   seen.record.gaps.insert(why_no_group(seen.record, space.how.orders));
   mark_incomplete(proof, seen.record.gaps);
   return Searched{.proof = proof};
+}
+
+Proof proof_of_background(const OrderSpace& space, const std::set<std::string>& writes) {
+  Proof proof = space.blank;
+  proof.bounds = fmt::format("jobs and work after an answer; seed {}", space.how.seed);
+  proof.bounds_json = {{"seed", space.how.seed}, {"writes", writes}};
+  mark_incomplete(proof, {fmt::format("these writes conflict with other calls, and were not "
+                                      "reordered: {}",
+                                      fmt::join(writes, "; "))});
+  return proof;
 }
 
 Searched search_one_of(const OrderSpace& space, const orders::AlikeGroups& alike) {
@@ -123,13 +133,19 @@ std::vector<std::function<Searched()>> searches_of_orders(const runs::System& sy
                  .blank = {.title = "every order of concurrent requests",
                            .bounds = "",
                            .scope = scope_of_orders(space.scope.checked, how.orders)}});
-  std::vector<orders::AlikeGroups> groups;
-  if (const std::optional<Searched> first = look_at_requests(*shared, groups)) {
+  orders::Record seen;
+  if (const std::optional<Searched> first = look_at_requests(*shared, seen)) {
     return {[searched = *first] { return searched; }};
   }
   std::vector<std::function<Searched()>> searches;
-  for (std::size_t i = how.shard.index; i < groups.size(); i += how.shard.count) {
-    searches.emplace_back([shared, group = groups[i]] { return search_one_of(*shared, group); });
+  for (std::size_t i = how.shard.index; i < seen.groups.size(); i += how.shard.count) {
+    searches.emplace_back(
+        [shared, group = seen.groups[i]] { return search_one_of(*shared, group); });
+  }
+  if (!seen.background_writes.empty() && how.shard.index == 0) {
+    searches.emplace_back([shared, writes = seen.background_writes] {
+      return Searched{.proof = proof_of_background(*shared, writes)};
+    });
   }
   return searches;
 }

@@ -45,8 +45,13 @@ void Gate::on_call(const calls::Live::Passing& passing) {
       add_call(requests_.add(passing.index, phase_), passing);
       tick_soon();
     }
-  } else if (phase_ == Phase::taking_turns && !footprints_.of(passing.index).empty()) {
-    ++record_.background_calls;
+  } else if (!has_final_check_begun_ && !footprints_.of(passing.index).empty()) {
+    record_.background_calls += phase_ == Phase::taking_turns ? 1 : 0;
+    if (requests_.all().empty()) {
+      routine_.insert(call.request.operation);
+    } else {
+      background_.push_back(passing.index);
+    }
   }
 }
 
@@ -281,6 +286,7 @@ bool Gate::is_overdue(const Request& request) const {
 }
 
 void Gate::on_final_check() {
+  has_final_check_begun_ = true;
   record_.has_held_too_long |= std::ranges::any_of(
       requests_.unfinished(), [](const Request* it) { return !it->held.empty(); });
 }
@@ -309,6 +315,12 @@ Record Gate::record() {
   record.first_operation =
       requests_.all().empty() ? "" : watch_.operation_of(requests_.all().front().first_call);
   record.requests = seen.size();
+  if (order_.members.empty()) {
+    for (const std::size_t call :
+         contested_writes(background_, routine_, seen, calls_, footprints)) {
+      record.background_writes.insert(watch_.operation_of(call));
+    }
+  }
   record.groups = groups_of(seen, steering_);
   steps_.add_to(record);
   record.final_rows = databases_.rows;

@@ -80,6 +80,11 @@ class Gate {
   Steps steps_;
   Phase phase_ = Phase::gathering;
   Record record_;
+  // The calls that touch data for no request: the operations before the first one, and the calls
+  // from then until the final checks.
+  std::set<std::string> routine_;
+  std::vector<std::size_t> background_;
+  bool has_final_check_begun_ = false;
   bool is_ticking_ = false;
   bool is_stopped_ = false;
 };

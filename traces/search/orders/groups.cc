@@ -26,7 +26,8 @@ class Grouping {
     std::vector<Places> far_apart;
     for (std::size_t first = 0; first < requests_.size() && !is_full(); ++first) {
       for (std::size_t second = first + 1; second < requests_.size(); ++second) {
-        if (meet(first, second) && !paired_.contains({first, second})) {
+        if ((meet(first, second) || are_twins(first, second)) &&
+            !paired_.contains({first, second})) {
           add_pair({first, second}, far_apart);
         }
       }
@@ -45,6 +46,10 @@ class Grouping {
     const calls::Footprint& other = requests_[b].footprint;
     return steering_.groups_need_conflicts ? conflict(own, other, steering_.grain)
                                            : !own.empty() && !other.empty();
+  }
+
+  bool are_twins(std::size_t a, std::size_t b) const {
+    return requests_[a].member.operation == requests_[b].member.operation && requests_[a].may_write;
   }
 
   bool is_within_hold(std::size_t first, std::size_t last) const {

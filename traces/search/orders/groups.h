@@ -12,10 +12,12 @@ struct SeenRequest {
   std::string name;
   std::int64_t at_ms = 0;
   calls::Footprint footprint;   // of all its calls
+  bool may_write = false;       // by its method
   std::uint64_t behaviour = 0;  // a hash of their operations, statuses and numbers of rows
 };
 
-// Each group has requests that conflict. Two groups are alike if their requests behave alike, and
+// Each group has requests that conflict, or two of one operation that may write, because those may
+// share data in the memory of a server. Two groups are alike if their requests behave alike, and
 // conflict on the same tables.
 //
 // A group of neighbours begins with any request, and each further member is, for one operation, the

@@ -49,6 +49,7 @@ std::string to_text(const Record& record) {
   return story::dumped({{"requests", record.requests},
                         {"first_operation", record.first_operation},
                         {"groups", json_of_choices(record.groups)},
+                        {"background_writes", record.background_writes},
                         {"schema_facts", record.schema_facts},
                         {"turns", traces::json_list(record.turns, turn_json)},
                         {"operations", record.operations},
@@ -70,6 +71,7 @@ Record record_from_text(const std::string& text) {
   const auto json = faults::Json::parse(text);
   Record record{.requests = json.at("requests"),
                 .first_operation = json.at("first_operation"),
+                .background_writes = json.at("background_writes").get<std::set<std::string>>(),
                 .schema_facts = json.at("schema_facts"),
                 .operations = json.at("operations").get<std::vector<std::string>>(),
                 .with_stored_code = json.at("with_stored_code").get<std::set<std::string>>(),

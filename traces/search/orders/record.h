@@ -29,7 +29,8 @@ struct Record {
   std::size_t requests = 0;          // that Order::only lets through
   std::string first_operation = {};  // of any request
   std::vector<AlikeGroups> groups = {};
-  faults::Json schema_facts = {};  // as in DatabaseReport
+  std::set<std::string> background_writes = {};  // operations; see contested_writes() of survey.h
+  faults::Json schema_facts = {};                // as in DatabaseReport
   // Of any other.
   std::vector<exhaustive::Turn> turns = {};
   std::vector<std::string> operations = {};         // of the turns
