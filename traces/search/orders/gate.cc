@@ -45,13 +45,9 @@ void Gate::on_call(const calls::Live::Passing& passing) {
       add_call(requests_.add(passing.index, phase_), passing);
       tick_soon();
     }
-  } else if (!has_final_check_begun_ && !footprints_.of(passing.index).empty()) {
+  } else if (!footprints_.of(passing.index).empty()) {
     record_.background_calls += phase_ == Phase::taking_turns ? 1 : 0;
-    if (requests_.all().empty()) {
-      routine_.insert(call.request.operation);
-    } else {
-      background_.push_back(passing.index);
-    }
+    background_.add(passing.index, !requests_.all().empty());
   }
 }
 
@@ -286,7 +282,7 @@ bool Gate::is_overdue(const Request& request) const {
 }
 
 void Gate::on_final_check() {
-  has_final_check_begun_ = true;
+  background_.end();
   record_.has_held_too_long |= std::ranges::any_of(
       requests_.unfinished(), [](const Request* it) { return !it->held.empty(); });
 }
@@ -316,8 +312,7 @@ Record Gate::record() {
       requests_.all().empty() ? "" : watch_.operation_of(requests_.all().front().first_call);
   record.requests = seen.size();
   if (order_.members.empty()) {
-    for (const std::size_t call :
-         contested_writes(background_, routine_, seen, calls_, footprints)) {
+    for (const std::size_t call : background_.contested_writes(seen, footprints)) {
       record.background_writes.insert(watch_.operation_of(call));
     }
   }

@@ -16,6 +16,7 @@
 
 #include <vector>
 
+#include "traces/search/orders/background.h"
 #include "traces/search/orders/requests.h"
 #include "traces/search/orders/splits.h"
 #include "traces/search/orders/steps.h"
@@ -80,11 +81,7 @@ class Gate {
   Steps steps_;
   Phase phase_ = Phase::gathering;
   Record record_;
-  // The calls that touch data for no request: the operations before the first one, and the calls
-  // from then until the final checks.
-  std::set<std::string> routine_;
-  std::vector<std::size_t> background_;
-  bool has_final_check_begun_ = false;
+  Background background_{calls_};
   bool is_ticking_ = false;
   bool is_stopped_ = false;
 };

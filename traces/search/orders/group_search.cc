@@ -63,9 +63,8 @@ class GroupSearch {
     if (proof_.code == commands::kHolds && !counterexample_ && !gaps_.empty()) {
       mark_incomplete(proof_, gaps_);
     }
-    add_findings(proof_.scope, {.with_stored_code = with_stored_code_,
-                                .conflicting = space_.steering.conflicting_operations,
-                                .has_background_calls = has_background_calls_});
+    findings_.conflicting = space_.steering.conflicting_operations;
+    add_findings(proof_.scope, findings_);
     return {.proof = proof_, .counterexample = counterexample_};
   }
 
@@ -166,8 +165,10 @@ class GroupSearch {
       return false;
     }
     gaps_.insert(record.gaps.begin(), record.gaps.end());
-    with_stored_code_.insert(record.with_stored_code.begin(), record.with_stored_code.end());
-    has_background_calls_ = has_background_calls_ || record.background_calls > 0;
+    findings_.with_stored_code.insert(record.with_stored_code.begin(),
+                                      record.with_stored_code.end());
+    findings_.has_background_calls |= record.background_calls > 0;
+    findings_.lacks_catalog |= record.lacks_catalog;
     most_steps_ = std::max(most_steps_, record.turns.size());
     if (!record.is_redundant || run.failing) {
       printed_states_.insert(record.final_state);
@@ -217,6 +218,9 @@ class GroupSearch {
       const Searched tried = every_fault(space_.system, fault_space_of(complete), how);
       runs += tried.proof.counts.empty() ? 0 : tried.proof.counts.front().second;
       traces::add(proof_.blind_spots, tried.proof.blind_spots);
+      if (tried.counterexample) {
+        changed_operations_ = space_.record_of(tried.counterexample->recipe).changed_operations;
+      }
       if (!tried.holds()) {
         proof_.code = tried.proof.code;
         proof_.message = tried.proof.message;
@@ -240,10 +244,9 @@ class GroupSearch {
   // Of all runs.
   std::set<std::string> printed_states_;
   std::set<std::string> gaps_;
-  std::set<std::string> with_stored_code_;
+  ScopeFindings findings_;
   std::set<std::string> changed_operations_;
   std::size_t most_steps_ = 0;
-  bool has_background_calls_ = false;
 };
 
 }  // namespace

@@ -49,7 +49,8 @@ class Grouping {
   }
 
   bool are_twins(std::size_t a, std::size_t b) const {
-    return requests_[a].member.operation == requests_[b].member.operation && requests_[a].may_write;
+    return requests_[a].member.operation == requests_[b].member.operation &&
+           requests_[a].may_write && is_within_hold(a, b);
   }
 
   bool is_within_hold(std::size_t first, std::size_t last) const {

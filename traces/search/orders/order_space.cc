@@ -32,6 +32,18 @@ bool OrderSpace::make_runs(const orders::Order& of_group,
   return !is_stopped && !search.has_lost_a_run();
 }
 
+orders::Record OrderSpace::record_of(traces::Trace with_turns) const {
+  Listed once({runs::Replay{.trace = std::move(with_turns), .steering = steering}});
+  runs::Queue queue(system, {.jobs = 1, .interrupted = {}});
+  orders::Record record;
+  const auto keep_record = [&record](const runs::Run& made) {
+    record = made.order.value_or(orders::Record());
+    return true;
+  };
+  run(once, queue, {.on_run = keep_record});
+  return record;
+}
+
 Counterexample OrderSpace::counterexample(traces::Trace failing, std::string when,
                                           const commands::Proof& proof) const {
   return {.recipe = std::move(failing),

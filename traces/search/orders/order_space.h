@@ -23,6 +23,8 @@ struct OrderSpace {
   // stopped, and `proof` says why.
   bool make_runs(const orders::Order& of_group, const exhaustive::Interleavings::Options& options,
                  commands::Proof& proof, const std::function<bool(OrderRun&)>& take) const;
+  // Makes this run of an order again. Empty if it dies.
+  orders::Record record_of(traces::Trace with_turns) const;
   Counterexample counterexample(traces::Trace failing, std::string when,
                                 const commands::Proof& proof) const;
 };

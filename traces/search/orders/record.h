@@ -29,7 +29,7 @@ struct Record {
   std::size_t requests = 0;          // that Order::only lets through
   std::string first_operation = {};  // of any request
   std::vector<AlikeGroups> groups = {};
-  std::set<std::string> background_writes = {};  // operations; see contested_writes() of survey.h
+  std::set<std::string> background_writes = {};  // operations; see background.h
   faults::Json schema_facts = {};                // as in DatabaseReport
   // Of any other.
   std::vector<exhaustive::Turn> turns = {};
@@ -37,6 +37,7 @@ struct Record {
   std::set<std::string> with_stored_code = {};      // of those, as for calls::runs_stored_code()
   faults::Json final_rows = faults::Json::array();  // as in DatabaseReport
   std::set<std::string> written_tables = {};        // of those; the members may have
+  bool lacks_catalog = false;           // of the statements, which then conflict with all others
   std::vector<std::string> names = {};  // of the members; empty for one that has not come
   bool is_redundant = false;            // another run covers it, so it has ended early
   std::int64_t from_ms = 0;             // when the turns were taken

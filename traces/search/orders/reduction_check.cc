@@ -39,8 +39,11 @@ std::set<std::string> ReductionCheck::suspects(const std::set<std::size_t>& reac
                                                const std::set<std::string>& already) const {
   std::vector<Run> missing = runs_;
   std::erase_if(missing, [&](const Run& it) { return reached.contains(it.state); });
+  // A preemption before the first step or after the last one is an order without any.
   const auto is_missing = [&](const std::vector<std::size_t>& before) {
-    return !before.empty() && std::ranges::count(missing, before, &Run::before) > 0;
+    const bool has_run = std::ranges::count(runs_, before, &Run::before) > 0;
+    return std::ranges::count(missing, has_run ? before : std::vector<std::size_t>(),
+                              &Run::before) > 0;
   };
   std::set<std::string> nearest;
   std::set<std::string> all;

@@ -33,6 +33,10 @@ void add_findings(commands::Scope& scope, const ScopeFindings& findings) {
         "with all others: " +
         operation);
   }
+  if (findings.lacks_catalog) {
+    scope.modelled.emplace_back(
+        "A catalog could not be read, so each write was reordered with all statements.");
+  }
   if (findings.has_background_calls) {
     scope.left_out.emplace_back("other orders of the calls that background jobs made meanwhile");
   }

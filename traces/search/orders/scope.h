@@ -18,6 +18,7 @@ struct ScopeFindings {
   std::set<std::string> with_stored_code;
   std::set<std::string> conflicting;  // as in orders::Steering
   bool has_background_calls = false;
+  bool lacks_catalog = false;
 };
 void add_findings(commands::Scope& scope, const ScopeFindings& findings);
 

@@ -131,14 +131,21 @@ void Steps::add_to(Record& record) {
     const auto runs_code = [this](const calls::StatementFootprint& statement) {
       return steering_.schema && runs_stored_code(*steering_.schema, statement.effect);
     };
-    if (std::ranges::any_of(footprints_.statements_of(it.call), runs_code)) {
+    const std::vector<calls::StatementFootprint>& statements = footprints_.statements_of(it.call);
+    record.lacks_catalog |=
+        !statements.empty() && steering_.schema && steering_.schema->tables.empty();
+    if (std::ranges::any_of(statements, runs_code)) {
       record.with_stored_code.insert(watch_.operation_of(it.call));
     }
   }
 }
 
 std::string Steps::operation_of(const HeldCalls& held) {
-  return watch_.operation_of(held.split ? held.split->next()->call : held.calls.front());
+  if (!held.split) {
+    return watch_.operation_of(held.calls.front());
+  }
+  const calls::SplitStep& step = *held.split->next();
+  return (step.is_commit() ? "the commit of " : "") + watch_.operation_of(step.call);
 }
 
 std::vector<Offer> Steps::offers() {

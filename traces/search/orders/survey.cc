@@ -76,36 +76,4 @@ std::vector<SeenRequest> candidates_in(const Requests& requests,
   return seen;
 }
 
-std::vector<std::size_t> contested_writes(const std::vector<std::size_t>& background,
-                                          const std::set<std::string>& routine,
-                                          const std::vector<SeenRequest>& requests,
-                                          const std::vector<calls::Call>& calls,
-                                          calls::Footprints& footprints) {
-  std::vector<std::size_t> writes;
-  std::ranges::copy_if(background, std::back_inserter(writes), [&](std::size_t index) {
-    const calls::Call& call = calls[index];
-    const bool is_idle = call.answer && (call.answer->has_failed || call.answer->changed_rows == 0);
-    return !call.request.writes.empty() && !is_idle;
-  });
-  const auto is_contested = [&](std::size_t index) {
-    calls::Footprint own = footprints.of(index);
-    for (calls::Touch& touch : own) {  // as with its commit
-      touch.mode = touch.mode == calls::Mode::read ? touch.mode : calls::Mode::write;
-    }
-    const auto meets_request = [&](const SeenRequest& it) {
-      return conflict(own, it.footprint, calls::Grain::rows);
-    };
-    const auto meets_write = [&](std::size_t other) {
-      return calls[other].connection != calls[index].connection &&
-             conflict(own, footprints.of(other), calls::Grain::rows);
-    };
-    return std::ranges::any_of(requests, meets_request) ||
-           (!routine.contains(calls[index].request.operation) &&
-            std::ranges::any_of(writes, meets_write));
-  };
-  std::vector<std::size_t> contested;
-  std::ranges::copy_if(writes, std::back_inserter(contested), is_contested);
-  return contested;
-}
-
 }  // namespace orders

@@ -19,13 +19,4 @@ std::vector<SeenRequest> candidates_in(const Requests& requests,
                                        const std::vector<calls::Call>& calls,
                                        calls::Footprints& footprints);
 
-// Those of the `background` calls that have changed data, and conflict with one of the `requests`
-// or with each other. A heartbeat meets only itself, so what was `routine` before the first request
-// does not count for the latter.
-std::vector<std::size_t> contested_writes(const std::vector<std::size_t>& background,
-                                          const std::set<std::string>& routine,
-                                          const std::vector<SeenRequest>& requests,
-                                          const std::vector<calls::Call>& calls,
-                                          calls::Footprints& footprints);
-
 }  // namespace orders
