@@ -180,6 +180,8 @@ Footprint Footprints::end_transaction(Session& session) {
       if (touch.mode != Mode::read || (session.has_other_isolation && !is_snapshot)) {
         touch.mode = session.has_other_isolation ? Mode::write : Mode::commit;
         add_touches(ended, {touch});
+      } else if (touch.locks_shared) {
+        add_touches(ended, {touch});
       }
     }
   }

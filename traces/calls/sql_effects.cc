@@ -27,7 +27,8 @@ constexpr std::string_view kHarmlessBeforeParenthesis =
 
 // What these functions do takes effect at once, whether or not the transaction commits.
 constexpr std::string_view kNotTransactional =
-    " CURRVAL GET_LOCK LASTVAL NEXTVAL PG_ADVISORY_LOCK PG_ADVISORY_LOCK_SHARED PG_ADVISORY_UNLOCK "
+    " CURRVAL FOUND_ROWS "
+    "GET_LOCK LASTVAL NEXTVAL PG_ADVISORY_LOCK PG_ADVISORY_LOCK_SHARED PG_ADVISORY_UNLOCK "
     "PG_ADVISORY_UNLOCK_ALL PG_ADVISORY_UNLOCK_SHARED PG_BACKEND_PID PG_SLEEP PG_TRY_ADVISORY_LOCK "
     "PG_TRY_ADVISORY_LOCK_SHARED RELEASE_LOCK SETVAL SET_CONFIG SLEEP ";
 // The statements that never contain another one.
@@ -141,12 +142,19 @@ SqlEffect::Commits commits_of_statement(SqlTerms terms, Dialect dialect) {
   }
   const bool only_reads = is_listed(verb, " SELECT WITH ( ") &&
                           kind_of_statement(terms) == EffectKind::read &&
-                          unknown_functions(terms, {}, kNotTransactional).empty();
+                          (unknown_functions(terms, {}, kNotTransactional).empty() ||
+                           count_listed(terms, " AUTOCOMMIT ") > 0);
   return !only_reads &&
                  is_listed(verb,
                            " SELECT WITH ( INSERT UPDATE DELETE REPLACE MERGE CALL DO EXECUTE ")
              ? at_end
              : nothing;
+}
+
+bool reads_last_result(SqlTerms terms) {
+  return count_listed(terms, " ROW_COUNT FOUND_ROWS WARNING_COUNT ERROR_COUNT ") > 0 ||
+         (is_listed(terms.front(), " SHOW GET ") &&
+          count_listed(terms, " WARNINGS ERRORS DIAGNOSTICS ") > 0);
 }
 
 // SET autocommit = 0, and its other spellings.
@@ -257,8 +265,9 @@ std::vector<SqlEffect> sql_effects(const Request& request, Dialect dialect, Func
     effect.commits = commits_of_statement(terms, dialect);
     effect.text_begin = static_cast<std::size_t>(statement.text.data() - request.text.data());
     effect.text_size = statement.text.size();
-    effect.is_whole = is_listed(terms.front(), kSimpleVerbs);
-    effect.reads_row_count = dialect == Dialect::mysql && count_listed(terms, " ROW_COUNT ") > 0;
+    effect.is_simple = is_listed(terms.front(), kSimpleVerbs);
+    effect.reads_last_result = dialect == Dialect::mysql && reads_last_result(terms);
+    effect.is_procedure = is_listed(terms.front(), " CALL DO ");
   }
   return effects;
 }

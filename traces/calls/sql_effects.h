@@ -39,8 +39,9 @@ struct SqlEffect {
   Commits commits = Commits::nothing;
   std::size_t text_begin = 0;  // its place in the text of the call
   std::size_t text_size = 0;
-  bool is_whole = false;         // for sure: a definition may contain semicolons
-  bool reads_row_count = false;  // MySQL's ROW_COUNT(), which is that of the previous statement
+  bool is_simple = false;             // it is no definition, which may contain semicolons
+  bool is_procedure = false;          // CALL or DO
+  bool reads_last_result = false;     // of MySQL's previous statement, as ROW_COUNT() does
   std::set<std::string> tables = {};  // in lower case
   // As Touch::row. Only a statement on one table, whose condition is a conjunction, has any.
   std::map<std::string, std::string> row = {};

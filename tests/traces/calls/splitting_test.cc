@@ -158,6 +158,12 @@ TEST(Splitting, AProcedureThatCommitsIsNoticed) {
   EXPECT_TRUE(sent.has_changed_behaviour());
 }
 
+TEST(Splitting, AProcedureThatIsExecutedMayCommitUnnoticed) {
+  EXPECT_TRUE(to_postgres(pg::parse("", "CALL p()") + pg::execute("", {}) + pg::message('S'))
+                  .split()
+                  .hides_steps);
+}
+
 TEST(Splitting, APipelineIsOnlyDelayed) {
   const std::string first = pg::parse("", "DELETE FROM t") + pg::execute("", {});
   const std::string second = pg::parse("", "SELECT n FROM u") + pg::execute("", {});
@@ -212,7 +218,8 @@ TEST(Splitting, MySqlIsNeverMadeToCommitWhatItWouldNot) {
               numbered({mysql::ok(1, kOpen)}));
   }
   EXPECT_EQ(to_mysql("DELETE FROM t; DELETE FROM u", kAuto, 0).steps(), Texts());
-  for (const char* const sql : {"DELETE FROM t; SELECT ROW_COUNT()", "CALL buy()"}) {
+  for (const char* const sql : {"DELETE FROM t; SELECT ROW_COUNT()", "DELETE FROM t; SHOW WARNINGS",
+                                "/*!40014 SET a = 0 */; DELETE FROM t", "CALL buy()"}) {
     SentTogether sent = to_mysql(sql);
     EXPECT_EQ(sent.steps(), Texts()) << sql;
     EXPECT_TRUE(sent.split().hides_steps) << sql;

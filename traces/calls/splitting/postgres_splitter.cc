@@ -103,9 +103,13 @@ class PostgresSplitter final : public Splitter {
   }
 
   void read_error(const std::string& error, const Exchange& exchange) {
-    // These are invalid_transaction_termination and active_sql_transaction.
+    // These are invalid_transaction_termination, active_sql_transaction and
+    // idle_in_transaction_session_timeout.
     const std::string_view code = field_of(error, 'C');
-    has_changed_behaviour_ |= is_wrapped_ && (code == "2D000" || code == "25001");
+    has_changed_behaviour_ |=
+        is_wrapped_ && (code == "2D000" || code == "25001" || code == "25P03");
+    // A syntax error would have kept the earlier statements of the query from running.
+    has_changed_behaviour_ |= code == "42601" && is_in_query_ && latest_tag_.second > 0;
     if (exchange.is_own) {  // the last statement is confirmed only after its commit
       withheld_.erase(latest_tag_.first, latest_tag_.second);
     }

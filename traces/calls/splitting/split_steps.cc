@@ -59,13 +59,19 @@ class StepPlanner {
       return;
     }
     const bool writes = effect.commits == SqlEffect::Commits::at_end;
-    // Any statement of the proxy would change that count.
-    const bool needs_row_count =
-        effect.reads_row_count || (rest.size() > 1 && rest[1].effect.reads_row_count);
+    // A statement of the proxy would replace the last result. Without autocommit, a SERIALIZABLE
+    // read takes locks.
+    const bool must_stay_whole = effect.reads_last_result ||
+                                 (rest.size() > 1 && rest[1].effect.reads_last_result) ||
+                                 (store_ == Protocol::mysql && statement.has_other_isolation &&
+                                  effect.kind == SqlEffect::Kind::anything);
+    // If it commits inside, only a simple query shows that, by an error.
     result_.hides_steps |=
-        effect.commits == SqlEffect::Commits::inside || (writes && needs_row_count);
+        effect.is_procedure && piece.kind == Piece::Kind::request && store_ == Protocol::postgres;
+    result_.hides_steps |=
+        effect.commits == SqlEffect::Commits::inside || (writes && must_stay_whole);
     piece.delays_commit =
-        store_ == Protocol::postgres ? writes || shares_batch : writes && !needs_row_count;
+        store_ == Protocol::postgres ? writes || shares_batch : writes && !must_stay_whole;
     if (piece.delays_commit) {
       delay_commit(statement, writes, footprint);
     }
@@ -85,7 +91,7 @@ class StepPlanner {
       } else if (writes && touch.mode == Mode::write) {
         touch.mode = Mode::lock;
         at_commit.mode = Mode::commit;
-      } else {
+      } else if (!touch.locks_shared) {
         continue;
       }
       add_touches(pending_, {at_commit});
@@ -138,16 +144,23 @@ std::vector<SplitStep> joined(const std::vector<SplitStep>& plain,
 
 bool can_split(const Call& call, Statements statements, const Unanswered& state,
                const Unanswered::Request& form) {
-  const auto is_simple = [&](const StatementFootprint& it) {
-    const bool is_procedure = it.effect.commits == SqlEffect::Commits::inside;
-    return statements.size() == 1 ? !is_procedure : it.effect.is_whole && !is_procedure;
+  const auto can_stand_alone = [&](const StatementFootprint& it) {
+    return it.effect.commits != SqlEffect::Commits::inside &&
+           (statements.size() == 1 || it.effect.is_simple);
   };
+  // MySQL runs what such a comment says, and it may be a statement of its own.
+  const auto has = [&](const char* part) {
+    return call.request.text.find(part) != std::string::npos;
+  };
+  if (call.protocol == Protocol::mysql && has(";") && (has("/*!") || has("/*M!"))) {
+    return false;
+  }
   const bool may_have_several =
       form.is_query &&
       (call.protocol == Protocol::postgres || (state.capabilities & mysql::kMultiStatements) != 0);
   return !statements.empty() && (statements.size() == 1 || may_have_several) &&
          call.request.text.size() < kLongestSplit_bytes &&
-         std::ranges::all_of(statements, is_simple);
+         std::ranges::all_of(statements, can_stand_alone);
 }
 
 }  // namespace

@@ -308,7 +308,9 @@ rows::Tables Reader::read_schema_facts() {
       try {
         facts.push_back(rows::read_schema_facts(*open(world_, store, project_.passwords)));
       } catch (const std::runtime_error&) {
-        continue;  // its tables then conflict with all others
+        if (store.is_written) {  // its functions would be taken for harmless ones
+          return to_json(rows::Tables());
+        }
       }
     }
     return to_json(facts);

@@ -43,7 +43,7 @@ class Reader {
   // only the tables that a write to these can change.
   std::map<std::string, rows::Tables> read(const std::vector<rows::Store>& stores,
                                            const std::set<std::string>& written);
-  // Of each server of SQL that can be read (rows/schema.h).
+  // Of each server of SQL (rows/schema.h). Empty if one that is written to cannot be read.
   rows::Tables read_schema_facts();
   // Null: read() has not seen that machine.
   const rows::Tables* catalog_of(simnet::HostId machine) const;

@@ -14,20 +14,16 @@ bool is_sql(const calls::Call& call) {
 
 void Splits::on_call(std::size_t index) {
   const calls::Call& call = calls_[index];
-  if (!is_sql(call)) {
+  const std::vector<calls::StatementFootprint>& statements = footprints_.statements_of(index);
+  if (statements.empty()) {
     return;
   }
   const std::size_t previous =
       std::exchange(latest_calls_.try_emplace(call.connection, calls::kNone).first->second, index);
-  if (is_split(previous)) {
-    const std::vector<calls::StatementFootprint>& statements = footprints_.statements_of(index);
-    if (!statements.empty() && statements.front().effect.reads_row_count) {
-      changed_operations_.insert(watch_.operation_of(previous));
-    }
+  if (is_split(previous) && statements.front().effect.reads_last_result) {
+    changed_operations_.insert(watch_.operation_of(previous));
   }
-  if (call.request.operation != "connect") {
-    proxies_.insert(call.caller);
-  }
+  proxies_.insert(call.caller);
 }
 
 // A call that touches nothing is not held, but stays behind with one that is sent at the same time.
@@ -42,19 +38,19 @@ std::vector<std::size_t> Splits::sent_with(const Request& member, const HeldCall
   return together;
 }
 
-// The calls to a proxy such as PgBouncer are split when it passes them on.
+// A pooler such as PgBouncer may refuse a transaction, or pass its pieces to different connections.
 void Splits::prepare(Request& member) {
   HeldCalls& held = member.held.front();
   const calls::Call& first = calls_[held.calls.front()];
-  if (!order_.splits || !is_sql(first) || proxies_.contains(first.callee) ||
-      (held.split && held.split->has_begun())) {
+  if (!order_.splits || !is_sql(first) || (held.split && held.split->has_begun())) {
     return;
   }
   const std::vector<std::size_t> together = sent_with(member, held);
   const simnet::TcpEndPtr server = world_.network().ends().find(held.callee_end);
-  const bool stays_whole = !server || std::ranges::any_of(together, [this](std::size_t it) {
-    return std::ranges::count(order_.whole, watch_.operation_of(it)) > 0;
-  });
+  const bool stays_whole = !server || proxies_.contains(first.callee) ||
+                           std::ranges::any_of(together, [this](std::size_t it) {
+                             return std::ranges::count(order_.whole, watch_.operation_of(it)) > 0;
+                           });
   const std::optional<calls::Unanswered> state =
       stays_whole ? std::nullopt : watch_.live().unanswered(first.connection);
   calls::SplitSteps split =
