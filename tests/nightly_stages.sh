@@ -41,6 +41,7 @@ stages=(
   "aimed            2 half of the usual mistakes of a shop are found, explained, and replayed after edits; the correct shop holds"
   "rows             5 queries and named tables judge real databases, and one mistake of the box office is explained"
   "orders           2 prove finds the races of a third of the small checkouts on four databases, and proves their fixes"
+  "false_proofs     2 a fifth of the races that hide in a statement, a schema or a server's memory are found, and their fixes proved"
   "correct          4 correct shops in Python, PHP, Node, Ruby and Java hold under default faults; with --large for 100 seeds each"
   "mongodb          1 the same for a shop on MongoDB, which needs micromamba"
   "images           4 images like the official ones run from the .deb, as an ordinary user; one from Podman; the tutorial \"Test your images\""
@@ -245,6 +246,7 @@ rows() {
 }
 
 orders() { tests/traces/compose/orders "$build" "$(size "$((SEED % 3))/3" 0/1)"; }
+false_proofs() { tests/traces/compose/false_passes/proofs/run "$build" "$(size "$((SEED % 5))/5" 0/1)"; }
 correct() { AIM="$(size 0 200)" tests/traces/compose/correct/run "$build" "$(fresh_seeds 8 100)" tickets django php node puma sqlite etcd java; }
 mongodb() { AIM="$(size 0 200)" tests/traces/compose/correct/run "$build" "$(fresh_seeds 8 100)" mongodb; }
 

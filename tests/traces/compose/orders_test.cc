@@ -57,8 +57,8 @@ TEST_F(Orders, TheReductionKeepsTheFinalStatesAndJobsChangeNothing) {
 TEST_F(Orders, ABoundOnPreemptionsIsKeptAndNamed) {
   add_shop(kCheckThenAct);
   prove({"--preemptions", "0"}, 0,
-        {"POST /buy/ann1 | buyers: POST /buy/barbara2; seed 1, at most 0 preemptions", "orders 2,",
-         "PROVED"});
+        {"#1 buyers: POST /buy/ann1 | #2 buyers: POST /buy/barbara2; seed 1, at most 0",
+         "preemptions", "orders 2,", "PROVED"});
 }
 
 TEST_F(Orders, SomeRacesNeedThreeRequests) {
@@ -81,6 +81,62 @@ TEST_F(Orders, PatternsAndShardsChooseTheRequests) {
   EXPECT_EQ(requests_of({"--shard", "1/2"}), R"(["buyers: POST /buy/b2","buyers: POST /buy/c3"])");
   prove({"--requests", "GET *"}, 6,
         {"expected at least 2 requests, got 0", "'POST /buy/{id}'", "INCOMPLETE"});
+}
+
+TEST_F(Orders, RequestsThatAreNoNeighboursMeet) {
+  add_shop(
+      "def buy(name):\n    store('INCR', 'asked')\n"
+      "    if name != 'b2' and store('GET', 'sold') == 0: sell(name)",
+      "apart('/buy/a1', '/buy/b2', '/buy/c3')");
+  EXPECT_EQ(searches({}, 1).back().at("bounds").at("numbers").dump(), "[1,3]");
+}
+
+TEST_F(Orders, APairStandsForThoseThatAreAlike) {
+  add_shop(kAtomic, "apart('/buy/a1', '/buy/b2', '/buy/c3')");
+  prove({}, 0, {"it stands for pairs that are alike: #1 | #3", "PROVED"});
+}
+
+TEST_F(Orders, APairThatCannotBeMadeToMeetLeavesTheProofIncomplete) {
+  top_ = "x-drawproof: {longest_hold: 2s}\n";
+  add_shop(std::string(kAtomic) + "\ndef undo(name): store('SET', 'owner', 0)",
+           "apart('/buy/a1', '/buy/b2'); time.sleep(3); apart('/undo/c3')");
+  prove({}, 6, {"holds", "#3 buyers: POST /undo/c3", "1 pair like this could not be tried"});
+}
+
+TEST_F(Orders, ARaceInTheMemoryOfAServerIsFound) {
+  add_shop(R"py(sold = []
+def buy(name):
+    if sold: return
+    store("GET", "price")
+    sold.append(name)
+def audit(): return len(sold), 0)py");
+  prove({}, 1, {"1 preemption", "2 sold"});
+}
+
+// A single preemption only changes a number. The oversell needs two.
+TEST_F(Orders, AFinalStateThatTheReductionMissesWidensIt) {
+  const std::string checkout = R"py(seen = []
+def buy(name):
+    for _ in range(2):
+        store("GET", "price")
+        seen.append(name)
+def audit():
+    changes = sum(a != b for a, b in zip(seen, seen[1:]))
+    return )py";
+  add_shop(checkout + "2 * (changes == 3), changes");
+  prove({}, 1, {"2 preemptions"});
+  add_shop(checkout + "0, changes");
+  prove({}, 0, {"reordered with all others: GET", "PROVED"});
+}
+
+TEST_F(Orders, AWriteAfterTheAnswerLeavesTheProofIncomplete) {
+  add_shop(R"py(def later(name):
+    time.sleep(0.05)
+    if store("GET", "sold") == 0: sell(name)
+def buy(name):
+    store("GET", "sold")
+    _thread.start_new_thread(later, (name,)))py");
+  prove({"--preemptions", "0"}, 6, {"were not reordered: INCR", "INCOMPLETE"});
 }
 
 TEST_F(Orders, ARequestThatPollsForALockIsBlocked) {
@@ -123,7 +179,8 @@ def buy(name):
 TEST_F(Orders, RequestsThatNeverMeetProveNothing) {
   add_shop(kCheckThenAct, "time.sleep(1); ask('/buy/a1'); ask('/buy/b2')");
   prove({}, 6, {"skipped", "never under way together", "INCOMPLETE"});
-  add_shop("def buy(name): store('INCR', name)");
+  add_shop("def buy(name): store('INCR', name)\nlend = buy",
+           "apart('/buy/ann1', '/lend/barbara2')");
   prove({}, 6, {"among the 2 requests, no 2 have calls that conflict"});
   prove({"--reduction", "none"}, 0, {"orders 6,"});
 }
