@@ -22,7 +22,7 @@ FOR_BOTH = [
     "BEGIN; INSERT INTO @ VALUES (9, 9); COMMIT; INSERT INTO @ VALUES (10, 10); SELECT nope FROM @",
     "BEGIN; DELETE FROM @; INSERT INTO @ VALUES (NULL, 0); COMMIT",
     "ROLLBACK",
-    "SELECT repeat('a;', 40000), n FROM @ WHERE id = 1 FOR UPDATE; /* ; */ DELETE FROM @ WHERE id = 2;",
+    "SELECT repeat('a;', 40000) FROM @ WHERE id = 1 FOR UPDATE; /* ; */ DELETE FROM @ WHERE id=2;",
     "DELETE FROM @ WHERE id = 8 RETURNING n",
 ]
 FOR_POSTGRES = [
@@ -83,7 +83,9 @@ class MariaDb:
 
     def __init__(self):
         several = pymysql.constants.CLIENT.MULTI_STATEMENTS
-        self.link = pymysql.connect(host="db", database="shop", autocommit=True, client_flag=several)
+        self.link = pymysql.connect(
+            host="db", database="shop", autocommit=True, client_flag=several
+        )
         self.seen = []
 
     def send(self, message):

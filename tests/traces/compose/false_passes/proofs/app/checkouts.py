@@ -11,13 +11,19 @@ import psycopg2
 
 ORDER = "INSERT INTO orders (buyer) VALUES (%s)"
 LOWER = "UPDATE stock SET free = free - 1 WHERE item = 'lamp' AND free > 0"
+TRIGGER = """
+CREATE OR REPLACE FUNCTION lower_stock() RETURNS trigger LANGUAGE plpgsql AS $$
+  BEGIN UPDATE stock SET free = free - 1 WHERE item = NEW.item; RETURN NEW; END $$;
+DO $$ BEGIN
+  CREATE TRIGGER lowers AFTER INSERT ON orders FOR EACH ROW EXECUTE FUNCTION lower_stock();
+  EXCEPTION WHEN duplicate_object THEN NULL; END $$"""
 FIXED = bool(os.environ["FIXED"])
 N = int(os.environ["N"])
 
 
 @contextmanager
 def session():
-    """Gives a function that runs a statement, and returns its first value or the number of changed rows."""
+    """Gives a function that returns a statement's first value, or its number of changed rows."""
     with closing(psycopg2.connect(host="db", user="shop", dbname="postgres")) as link:
         link.autocommit = True
 
@@ -35,10 +41,7 @@ def migrate(case):
             for i in range(N):
                 sql(f"CREATE TABLE IF NOT EXISTS part{i} (id text PRIMARY KEY)")
             if case == "trigger":
-                sql("""CREATE OR REPLACE FUNCTION lower_stock() RETURNS trigger LANGUAGE plpgsql AS $$
-                       BEGIN UPDATE stock SET free = free - 1 WHERE item = NEW.item; RETURN NEW; END $$""")
-                sql("""DO $$ BEGIN CREATE TRIGGER lowers AFTER INSERT ON orders FOR EACH ROW EXECUTE FUNCTION lower_stock();
-                       EXCEPTION WHEN duplicate_object THEN NULL; END $$""")
+                sql(TRIGGER)
         return True
     except psycopg2.OperationalError:
         return False
