@@ -130,6 +130,7 @@ TEST_F(RowChecks, NamedTablesFindARaceAndSpareItsFix) {
 // Bob gets the number 1 here, and Ann in the serial run that follows this one.
 TEST_F(RowChecks, AQuantityIsNotTakenForTheIdOfAnEarlierAnswer) {
   set_up("tables: [stock]", std::string(kChecksThenActs) + R"py(numbers = iter((1, 2))
+look = lambda name: "9" in name or buy(name)
 def join(name):
     if name == "ann": time.sleep(2)
     number = next(numbers)
@@ -137,10 +138,14 @@ def join(name):
     sql(f"INSERT INTO orders (who) VALUES ('{name}')")
     return number
 )py");
-  folder_.write("buyers.py", std::string(kSmallClient) +
-                                 "apart('/join/ann', '/join/bob')\n"
-                                 "apart('/buy/cat?count=1', '/buy/dan?count=2')");
-  expect_calm(1, {"the rows are those of a serial run", "free = -1"});
+  for (const char* const buyers :
+       {"apart('/buy/cat?count=1', '/buy/dan?count=2')",
+        "ask('/look/it?who=eve&item_id=9')\n"
+        "apart('/look/it?who=cat&item_id=1', '/look/it?who=dan&item_id=2')"}) {
+    folder_.write("buyers.py",
+                  std::string(kSmallClient) + "apart('/join/ann', '/join/bob')\n" + buyers);
+    expect_calm(1, {"the rows are those of a serial run", "free = -1"});
+  }
 }
 
 // Each table is as in some serial run: the total as if Ann came first, the items as if Bob did.

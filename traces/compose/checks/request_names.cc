@@ -76,16 +76,21 @@ RequestName RequestNamer::name_of(std::size_t request) {
   Sources pages;
   Sources of_tokens;
   Sources of_numbers;
-  std::string field;  // the latest word; empty within the path
+  std::string field;  // the latest word
   bool is_in_path = true;
   for (const std::string& piece : pieces_of(text)) {
     is_in_path = is_in_path && piece != "?" && piece != "\n";
-    if (!is_in_path && std::isalpha(static_cast<unsigned char>(piece.front())) != 0) {
+    if (std::isalpha(static_cast<unsigned char>(piece.front())) != 0) {
       field = piece;
     }
     const auto known = sources_.find(piece);
+    if (known == sources_.end() && is_number_piece(piece)) {
+      chosen_fields_.emplace(name.operation, field);
+    }
     if (known != sources_.end()) {
-      name.names_an_id |= !is_number_piece(piece) || may_name_id(field, known->second);
+      name.names_an_id |=
+          !is_number_piece(piece) || (!chosen_fields_.contains({name.operation, field}) &&
+                                      (is_in_path || may_name_id(field, known->second)));
       (is_number_piece(piece) ? of_numbers : of_tokens)
           .insert(known->second.begin(), known->second.end());
     }

@@ -3,7 +3,9 @@
 
 #include <cstdint>
 #include <map>
+#include <set>
 #include <string>
+#include <utility>
 #include <vector>
 
 #include "simnet/address.h"
@@ -22,7 +24,8 @@ struct RequestName {
   // this is weaker evidence.
   std::uint64_t without_numbers = 0;    // as `renamed`, and without the numbers of pages
   std::vector<std::size_t> pages = {};  // the latest few whose answers have had its numbers
-  // False if `sources` may be chance: a quantity of 2 is not the order 2 of an earlier answer.
+  // False if `sources` may be chance: a quantity of 2, or the product 2, is not the order 2 of an
+  // earlier answer.
   bool names_an_id = false;
 };
 
@@ -45,6 +48,8 @@ class RequestNamer {
   Sources unanswered_;
   std::map<std::string, Sources> sources_;  // by token or number
   std::map<std::string, Sources> pages_;    // by number
+  // With their operation. Each has had a number that no answer had, so clients choose its values.
+  std::set<std::pair<std::string, std::string>> chosen_fields_;
 };
 
 }  // namespace compose
