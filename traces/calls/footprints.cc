@@ -81,6 +81,15 @@ const std::vector<StatementFootprint>& Footprints::statements_of(std::size_t cal
   return statements_[call];
 }
 
+void Footprints::replace(std::size_t call, const Footprint& footprint) {
+  known_.at(call) = statements_.at(call).front().footprint = footprint;
+  std::map<std::size_t, Footprint>& pending = sessions_.at(calls_[call].connection).pending;
+  const Footprint everything{{calls_[call].protocol}};  // it may stand for a long transaction
+  if (const auto own = pending.find(call); own != pending.end() && own->second != everything) {
+    own->second = footprint;
+  }
+}
+
 Footprint Footprints::work_out(std::size_t index) {
   const Call& call = calls_[index];
   switch (call.protocol) {

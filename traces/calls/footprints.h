@@ -38,6 +38,9 @@ class Footprints {
   const Footprint& of(std::size_t call);
   // Empty for a call that runs no statement of SQL. The result is valid as long as this object.
   const std::vector<StatementFootprint>& statements_of(std::size_t call);
+  // For a call with a single statement. The end of its transaction follows suit, unless that has
+  // been worked out already.
+  void replace(std::size_t call, const Footprint& footprint);
 
  private:
   struct Session {

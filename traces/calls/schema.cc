@@ -7,8 +7,6 @@
 namespace calls {
 namespace {
 
-using RowValues = std::map<std::string, std::string>;
-
 bool is_in_list(const std::string& name, std::string_view list) {
   return list.find(' ' + name + ' ') != std::string_view::npos;
 }
@@ -25,16 +23,31 @@ std::string state_of_builtin(const std::string& name) {
   return is_in_list(name, " nextval setval ") ? "(sequences)" : "";
 }
 
-RowValues only_columns(const RowValues& row, const std::set<std::string>& columns) {
-  RowValues kept = row;
-  std::erase_if(kept, [&](const auto& it) { return !columns.contains(it.first); });
-  return kept;
+// A trigger may set such a column.
+bool mentions(const Schema& schema, const StoredCode& code, const std::string& column) {
+  return code.is_unknown || code.names.contains(column) ||
+         std::ranges::any_of(code.names, [&](const std::string& name) {
+           const auto routine = schema.routines.find(name);
+           return routine != schema.routines.end() &&
+                  (routine->second.is_unknown || routine->second.names.contains(column));
+         });
+}
+
+bool changes_unnamed(const Schema& schema, const Schema::Table& table, const std::string& name) {
+  const auto column = std::ranges::find(table.columns, name, &Schema::Column::name);
+  return column == table.columns.end() || column->is_computed ||
+         mentions(schema, table.on_write, name);
 }
 
 class SchemaTouches {
  public:
-  SchemaTouches(const Schema& schema, const SqlEffect& effect, Touch named, Mode write_mode)
-      : schema_(schema), effect_(effect), named_(std::move(named)), write_mode_(write_mode) {
+  SchemaTouches(const Schema& schema, const SqlEffect& effect, Touch named, Mode write_mode,
+                Children children = Children::included)
+      : schema_(schema),
+        effect_(effect),
+        named_(std::move(named)),
+        write_mode_(write_mode),
+        children_(children) {
     named_.inserts = false;
     named_.meets_all_writers = named_.store == Protocol::mysql;
     for (const std::string& name : effect.tables) {
@@ -79,21 +92,9 @@ class SchemaTouches {
       }
     }
     std::erase_if(row, [&](const auto& it) {
-      const auto column = std::ranges::find(table.columns, it.first, &Schema::Column::name);
-      return column == table.columns.end() || column->is_computed ||
-             mentions(table.on_write, it.first);
+      return it.first != kRowIdentity && changes_unnamed(schema_, table, it.first);
     });
     return table.is_view ? RowValues() : row;
-  }
-
-  // A trigger may set such a column.
-  bool mentions(const StoredCode& code, const std::string& column) const {
-    return code.is_unknown || code.names.contains(column) ||
-           std::ranges::any_of(code.names, [&](const std::string& name) {
-             const auto routine = schema_.routines.find(name);
-             return routine != schema_.routines.end() &&
-                    (routine->second.is_unknown || routine->second.names.contains(column));
-           });
   }
 
   void add_named(const std::string& name) {
@@ -114,15 +115,16 @@ class SchemaTouches {
       add_routines_of(table->on_values);
       add_unique_keys(name, *table, touch.row);
       add_parents(*table, touch.row);
-      add_children(name, touch.row);
+      if (children_ == Children::included) {
+        add_children(name, touch.row);
+      }
       add_relatives(name);
     }
   }
 
   bool may_set(const Schema::Table& table, const std::string& name) const {
-    const auto column = std::ranges::find(table.columns, name, &Schema::Column::name);
     return effect_.kind != Kind::update || effect_.assigned.contains(name) ||
-           column == table.columns.end() || column->is_computed || mentions(table.on_write, name);
+           changes_unnamed(schema_, table, name);
   }
 
   // The database draws a value for a column of the key, or leaves it NULL.
@@ -130,8 +132,7 @@ class SchemaTouches {
     return effect_.is_plain_insert && !effect_.assigned.empty() &&
            std::ranges::any_of(table.columns, [&](const Schema::Column& it) {
              return key.contains(it.name) && !effect_.assigned.contains(it.name) &&
-                    !it.is_computed && !mentions(table.on_write, it.name) &&
-                    (it.is_drawn || !it.has_default);
+                    !changes_unnamed(schema_, table, it.name) && (it.is_drawn || !it.has_default);
            });
   }
 
@@ -142,7 +143,7 @@ class SchemaTouches {
       const bool may_change = key.empty() || std::ranges::any_of(key, [&](const auto& it) {
                                 return may_set(table, it);
                               });
-      if (may_change && !cannot_collide(table, key)) {
+      if (may_change && !cannot_collide(table, key) && !has_no_value(only_columns(row, key))) {
         add({.store = named_.store,
              .name = name + " key " + std::to_string(i),
              .mode = effect_.only_deletes ? Mode::read : write_mode_,
@@ -163,7 +164,7 @@ class SchemaTouches {
         }
       }
       touch.locks_shared = true;
-      if (is_checked && !effect_.only_deletes) {
+      if (is_checked && !effect_.only_deletes && !has_no_value(touch.row)) {
         add(std::move(touch));
       }
     }
@@ -271,6 +272,7 @@ class SchemaTouches {
   const SqlEffect& effect_;
   Touch named_;
   const Mode write_mode_;
+  const Children children_;
   Footprint footprint_;
   std::set<std::string> written_;
   std::set<std::pair<const StoredCode*, bool>> visited_;
@@ -301,9 +303,21 @@ StoredCode stored_code_of(std::string_view text, Dialect dialect) {
   return code;
 }
 
+bool is_plain_table(const Schema& schema, const std::string& table) {
+  const auto found = schema.tables.find(table);
+  return found != schema.tables.end() && !found->second.is_view && found->second.parent.empty() &&
+         found->second.on_use.names.empty() && !found->second.on_use.is_unknown &&
+         std::ranges::none_of(schema.tables,
+                              [&](const auto& it) { return it.second.parent == table; });
+}
+
+bool may_change_unnamed(const Schema& schema, const std::string& table, const std::string& column) {
+  return changes_unnamed(schema, schema.tables.at(table), column);
+}
+
 Footprint touches_by_schema(const Schema& schema, const SqlEffect& effect, const Touch& named,
-                            Mode write_mode) {
-  return SchemaTouches(schema, effect, named, write_mode).footprint();
+                            Mode write_mode, Children children) {
+  return SchemaTouches(schema, effect, named, write_mode, children).footprint();
 }
 
 bool runs_stored_code(const Schema& schema, const SqlEffect& effect) {

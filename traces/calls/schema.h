@@ -39,7 +39,9 @@ struct Schema {
   };
   struct Table {
     std::vector<Column> columns = {};
-    std::vector<std::set<std::string>> unique_keys = {};  // empty sets: the columns are not known
+    // Empty sets: the columns are not known. The key of a partial index also has a name that is no
+    // column, because any change may bring a row into it.
+    std::vector<std::set<std::string>> unique_keys = {};
     std::vector<ForeignKey> foreign_keys = {};
     std::string parent = {};    // of which it is a partition, or from which it inherits
     bool is_view = false;       // a write goes to the tables of `on_use`
@@ -52,11 +54,19 @@ struct Schema {
   std::map<std::string, StoredCode> routines = {};  // without those of the database itself
 };
 
+// Whether it is no view, has no policy, and neither inherits nor is inherited from.
+bool is_plain_table(const Schema& schema, const std::string& table);
+// Whether the column is computed, or a trigger may set it. REQUIRES: the schema has the table.
+bool may_change_unnamed(const Schema& schema, const std::string& table, const std::string& column);
+
+// The rows that refer to those which a statement removes or changes.
+enum class Children : std::uint8_t { included, left_out };
+
 // What a statement touches. Whatever the schema lacks may touch anything.
 // `effect`: with Functions::listed. `named`: its touch of a table that it names, without the name.
 // `write_mode`: that of its writes, if `named` only reads.
 Footprint touches_by_schema(const Schema& schema, const SqlEffect& effect, const Touch& named,
-                            Mode write_mode);
+                            Mode write_mode, Children children = Children::included);
 
 // Whether it runs a routine, trigger or rule that uses tables. It cannot be interrupted there.
 bool runs_stored_code(const Schema& schema, const SqlEffect& effect);

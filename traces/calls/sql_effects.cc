@@ -93,14 +93,6 @@ std::set<std::string> unknown_functions(SqlTerms terms, const std::set<std::stri
   return names;
 }
 
-bool locks_rows(SqlTerms terms) {
-  const auto is_clause = [](const SqlTerm& first, const SqlTerm& second) {
-    return (first.is("FOR") && is_listed(second, " UPDATE SHARE NO KEY ")) ||
-           (first.is("LOCK") && second.is("IN"));
-  };
-  return std::ranges::adjacent_find(terms, is_clause) != terms.end();
-}
-
 EffectKind kind_of_statement(SqlTerms terms) {
   const SqlTerm& verb = terms.front();
   if (is_listed(verb, " SET SHOW RESET SAVEPOINT RELEASE DEALLOCATE PREPARE USE LISTEN ")) {
@@ -270,6 +262,14 @@ std::vector<SqlEffect> sql_effects(const Request& request, Dialect dialect, Func
     effect.is_procedure = is_listed(terms.front(), " CALL DO ");
   }
   return effects;
+}
+
+std::vector<std::vector<SqlTerm>> terms_of_statements(const Request& request, Dialect dialect) {
+  std::vector<std::vector<SqlTerm>> all;
+  for (TextAndTerms& statement : statements_in(request, dialect)) {
+    all.push_back(std::move(statement.terms));
+  }
+  return all;
 }
 
 }  // namespace calls

@@ -11,7 +11,7 @@
 #include <vector>
 
 #include "traces/calls/call.h"
-#include "traces/calls/sql_tokens.h"
+#include "traces/calls/sql_rows.h"
 
 namespace calls {
 
@@ -63,5 +63,7 @@ enum class Functions : std::uint8_t { may_do_anything, listed };
 // One for each statement. REQUIRES: it is a statement of PostgreSQL or MySQL.
 std::vector<SqlEffect> sql_effects(const Request& request, Dialect dialect,
                                    Functions functions = Functions::may_do_anything);
+// Those of the same statements. None is empty.
+std::vector<std::vector<SqlTerm>> terms_of_statements(const Request& request, Dialect dialect);
 
 }  // namespace calls

@@ -18,49 +18,6 @@ SqlTerms::iterator find_listed(SqlTerms terms, std::string_view list) {
   return std::ranges::find_if(terms, [list](const SqlTerm& it) { return is_listed(it, list); });
 }
 
-// Cuts at each `separator` outside of parentheses.
-std::vector<SqlTerms> split_at(SqlTerms terms, std::string_view separator) {
-  std::vector<SqlTerms> parts;
-  int depth = 0;
-  std::size_t begin = 0;
-  for (std::size_t i = 0; i < terms.size(); ++i) {
-    depth += static_cast<int>(terms[i].is("(")) - static_cast<int>(terms[i].is(")"));
-    if (depth == 0 && terms[i].is(separator)) {
-      parts.push_back(terms.subspan(begin, i - begin));
-      begin = i + 1;
-    }
-  }
-  parts.push_back(terms.subspan(begin));
-  return parts;
-}
-
-// What stands between them, if one pair of parentheses encloses all the terms.
-std::optional<SqlTerms> enclosed(SqlTerms terms) {
-  int depth = 0;
-  for (std::size_t i = 0; i < terms.size(); ++i) {
-    depth += static_cast<int>(terms[i].is("(")) - static_cast<int>(terms[i].is(")"));
-    if (depth <= 0) {
-      const bool is_whole = i > 0 && i + 1 == terms.size();
-      return is_whole ? std::optional(terms.subspan(1, i - 1)) : std::nullopt;
-    }
-  }
-  return std::nullopt;
-}
-
-// A value, perhaps with a cast such as ::uuid.
-std::optional<std::string> single_value(SqlTerms terms) {
-  const bool is_cast = terms.size() == 4 && terms[1].is(":") && terms[2].is(":");
-  return terms.size() == 1 || is_cast ? comparable_value(terms.front()) : std::nullopt;
-}
-
-// [table.]column
-std::optional<std::string> single_column(SqlTerms terms) {
-  const bool is_qualified = terms.size() == 3 && terms[1].is(".");
-  return (terms.size() == 1 || is_qualified) && terms.back().is_name()
-             ? std::optional(lower_case(terms.back().text))
-             : std::nullopt;
-}
-
 // column = value, or column IN (value)
 void add_equality(SqlTerms terms, std::map<std::string, std::string>& row) {
   std::vector<SqlTerms> sides = split_at(terms, "=");
@@ -97,6 +54,53 @@ std::map<std::string, std::string> equalities_in(SqlTerms condition) {
 
 bool is_listed(const SqlTerm& term, std::string_view list) {
   return term.is(term.text) && list.find(' ' + term.text + ' ') != std::string_view::npos;
+}
+
+std::vector<SqlTerms> split_at(SqlTerms terms, std::string_view separator) {
+  std::vector<SqlTerms> parts;
+  int depth = 0;
+  std::size_t begin = 0;
+  for (std::size_t i = 0; i < terms.size(); ++i) {
+    depth += static_cast<int>(terms[i].is("(")) - static_cast<int>(terms[i].is(")"));
+    if (depth == 0 && terms[i].is(separator)) {
+      parts.push_back(terms.subspan(begin, i - begin));
+      begin = i + 1;
+    }
+  }
+  parts.push_back(terms.subspan(begin));
+  return parts;
+}
+
+std::optional<SqlTerms> enclosed(SqlTerms terms) {
+  int depth = 0;
+  for (std::size_t i = 0; i < terms.size(); ++i) {
+    depth += static_cast<int>(terms[i].is("(")) - static_cast<int>(terms[i].is(")"));
+    if (depth <= 0) {
+      const bool is_whole = i > 0 && i + 1 == terms.size();
+      return is_whole ? std::optional(terms.subspan(1, i - 1)) : std::nullopt;
+    }
+  }
+  return std::nullopt;
+}
+
+std::optional<std::string> single_value(SqlTerms terms) {
+  const bool is_cast = terms.size() == 4 && terms[1].is(":") && terms[2].is(":");
+  return terms.size() == 1 || is_cast ? comparable_value(terms.front()) : std::nullopt;
+}
+
+std::optional<std::string> single_column(SqlTerms terms) {
+  const bool is_qualified = terms.size() == 3 && terms[1].is(".");
+  return (terms.size() == 1 || is_qualified) && terms.back().is_name()
+             ? std::optional(lower_case(terms.back().text))
+             : std::nullopt;
+}
+
+bool locks_rows(SqlTerms terms) {
+  const auto is_clause = [](const SqlTerm& first, const SqlTerm& second) {
+    return (first.is("FOR") && is_listed(second, " UPDATE SHARE NO KEY ")) ||
+           (first.is("LOCK") && second.is("IN"));
+  };
+  return std::ranges::adjacent_find(terms, is_clause) != terms.end();
 }
 
 std::optional<std::string> comparable_value(const SqlTerm& value) {

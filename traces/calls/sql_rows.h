@@ -27,6 +27,17 @@ using SqlTerms = std::span<const SqlTerm>;
 // Whether it is a word or symbol of the list, which has a space before and after each.
 bool is_listed(const SqlTerm& term, std::string_view list);
 
+// Cuts at each `separator` outside of parentheses.
+std::vector<SqlTerms> split_at(SqlTerms terms, std::string_view separator);
+// What stands between them, if one pair of parentheses encloses all the terms.
+std::optional<SqlTerms> enclosed(SqlTerms terms);
+// The comparable_value() of a value, perhaps with a cast such as ::uuid.
+std::optional<std::string> single_value(SqlTerms terms);
+// The column of [table.]column, in lower case.
+std::optional<std::string> single_column(SqlTerms terms);
+// With FOR UPDATE or the like.
+bool locks_rows(SqlTerms terms);
+
 // The value in a form that is equal for values which a database may take as equal, such as "Ann"
 // and "ann". Null: it is no whole number and no plain name, so nothing is known.
 std::optional<std::string> comparable_value(const SqlTerm& value);

@@ -9,12 +9,14 @@ bool is_whole_number(const std::string& value) {
   return value.find_first_not_of("0123456789") == std::string::npos;
 }
 
-// A database may convert a text to a number, so those two tell nothing.
+// A row may have had NULL at one touch, and a value at the other.
 bool rows_differ(const Touch& a, const Touch& b) {
+  if (a.row.contains(kRowIdentity) && b.row.contains(kRowIdentity)) {
+    return a.row.at(kRowIdentity) != b.row.at(kRowIdentity);
+  }
   return std::ranges::any_of(a.row, [&](const auto& own) {
     const auto other = b.row.find(own.first);
-    return other != b.row.end() && other->second != own.second &&
-           is_whole_number(other->second) == is_whole_number(own.second);
+    return other != b.row.end() && !may_be_equal(own.second, other->second);
   });
 }
 
@@ -25,6 +27,21 @@ bool modes_commute(const Touch& a, const Touch& b) {
 }
 
 }  // namespace
+
+// A database may convert a text to a number, so those two tell nothing.
+bool may_be_equal(const std::string& a, const std::string& b) {
+  return a != kNoValue && b != kNoValue && (a == b || is_whole_number(a) != is_whole_number(b));
+}
+
+bool has_no_value(const RowValues& row) {
+  return std::ranges::any_of(row, [](const auto& it) { return it.second == kNoValue; });
+}
+
+RowValues only_columns(const RowValues& row, const std::set<std::string>& columns) {
+  RowValues kept = row;
+  std::erase_if(kept, [&](const auto& it) { return !columns.contains(it.first); });
+  return kept;
+}
 
 bool overlap(const Touch& a, const Touch& b, Grain grain) {
   if (a.store != b.store) {

@@ -2,6 +2,7 @@
 #pragma once
 
 #include <map>
+#include <set>
 #include <string>
 #include <vector>
 
@@ -18,12 +19,23 @@ enum class Mode : std::uint8_t {
   write,   // both at once
 };
 
+// Values by column, as comparable_value() of sql_rows.h gives them.
+using RowValues = std::map<std::string, std::string>;
+// A value that equals no other one: NULL, or an id that the database has yet to draw.
+inline constexpr const char* kNoValue = "(none)";
+// In place of a column: a number that only this row of its table has (known_rows.h).
+inline constexpr const char* kRowIdentity = "(row)";
+
+bool may_be_equal(const std::string& a, const std::string& b);
+bool has_no_value(const RowValues& row);  // in some column
+RowValues only_columns(const RowValues& row, const std::set<std::string>& columns);
+
 struct Touch {
   Protocol store = Protocol::unknown;  // unknown: every store
   std::string name = {};               // of a table, key or file; empty: all of the store
   Mode mode = Mode::write;
   // Columns, and the value that all its rows have there, before and afterwards.
-  std::map<std::string, std::string> row = {};
+  RowValues row = {};
   // Two inserts meet in unique indexes and sequences, whatever their values are.
   bool inserts = false;
   // It may meet writers of other rows too: it frees unique values, or locks the gaps of an index.

@@ -17,7 +17,7 @@ namespace {
 //   value        the text of a default or a check
 //   routine      the text
 //   partition    its parent
-//   unique       the name of the key; a column, or none if it has an expression
+//   unique       the name of the key; a column, "(condition)", or none if it has an expression
 //   foreign key  the name of the key; the column, the parent and its column, one on each line
 //
 // A text that is NULL or empty is not known.
@@ -60,10 +60,12 @@ UNION ALL SELECT 'routine', proname::text,
 UNION ALL SELECT 'partition', c.name, p.name, ''
   FROM pg_inherits JOIN own c ON c.oid = inhrelid JOIN own p ON p.oid = inhparent
 UNION ALL SELECT 'unique', name, indexrelid::text,
-  CASE WHEN indexprs IS NULL AND indpred IS NULL AND NOT indisexclusion
+  CASE WHEN indexprs IS NULL AND NOT indisexclusion
         AND to_jsonb(i) ->> 'indnullsnotdistinct' IS DISTINCT FROM 'true' THEN attname::text END
   FROM own JOIN pg_index i ON indrelid = own.oid AND (indisunique OR indisexclusion)
   LEFT JOIN pg_attribute ON attrelid = own.oid AND attnum = ANY (indkey[0:indnkeyatts - 1])
+UNION ALL SELECT 'unique', name, indexrelid::text, '(condition)'
+  FROM own JOIN pg_index ON indrelid = own.oid AND indisunique AND indpred IS NOT NULL
 UNION ALL SELECT 'foreign key', c.name, k.oid::text,
                  concat_ws(E'\n', a.attname, p.name, r.attname)
   FROM own c JOIN pg_constraint k ON conrelid = c.oid AND contype = 'f'
