@@ -7,6 +7,7 @@
 #include "traces/calls/words.h"
 #include "traces/plain_text.h"
 #include "traces/story/json.h"
+#include "traces/text.h"
 
 namespace story {
 namespace {
@@ -49,15 +50,15 @@ class RaceRows {
     drop_immediate_commits();
   }
 
-  // Returns how many calls it has dropped.
-  std::size_t trim() {
+  // Returns how many calls it has dropped. A pause is only understood with the calls on the lease.
+  std::size_t trim(bool has_pause) {
     const std::size_t before = racing_.size();
     drop_retries();
     const std::size_t without_retries = racing_.size();
     const calls::Footprint contested = read_alike_and_written();
     keep_if_long([&](const RacingCall& it) { return !follows_the_answer(it); });
     keep_if_long([&](const RacingCall& it) { return conflicts_with_another_column(it); });
-    if (!contested.empty()) {
+    if (!contested.empty() && !has_pause) {
       keep_if_long([&](const RacingCall& it) { return concerns(it, contested); });
     }
     if (racing_.size() < without_retries) {
@@ -70,7 +71,8 @@ class RaceRows {
     return before - racing_.size();
   }
 
-  std::vector<Race::Row> rows(const traces::Redactor& redactor) const {
+  std::vector<Race::Row> rows(const traces::Redactor& redactor,
+                              const std::optional<RacePause>& pause) const {
     const std::vector<CallKey> keys =
         keys_of(calls_, [](const calls::Call& it) { return it.request_transfer.sent_us; });
     std::multimap<std::int64_t, Race::Row> by_time;
@@ -102,6 +104,13 @@ class RaceRows {
         const bool is_echo = !answer.empty() && words.starts_with(answer);  // as for COMMIT
         add(Kind::call, words, is_echo ? "" : answer);
       }
+    }
+    if (pause) {
+      const std::string words =
+          fmt::format("({:g} s pass)", traces::seconds(pause->lasts_ms * 1000));
+      by_time.emplace(
+          pause->at_us,
+          Race::Row{.column = pause->column, .call = words, .answer = "", .is_part = true});
     }
     std::vector<Race::Row> all;
     for (auto& [at_us, row] : by_time) {
@@ -249,10 +258,10 @@ std::string brief_request(const calls::Call& call, const traces::Redactor& redac
 
 Race race_of(std::vector<std::string> columns, std::vector<RacingCall> racing,
              const std::vector<calls::Call>& calls, calls::Footprints& footprints,
-             const traces::Redactor& redactor) {
+             const traces::Redactor& redactor, const std::optional<RacePause>& pause) {
   RaceRows rows(std::move(racing), calls, footprints);
-  const std::size_t left_out = rows.trim();
-  return {.columns = std::move(columns), .rows = rows.rows(redactor), .left_out = left_out};
+  const std::size_t left_out = rows.trim(pause.has_value());
+  return {.columns = std::move(columns), .rows = rows.rows(redactor, pause), .left_out = left_out};
 }
 
 }  // namespace story

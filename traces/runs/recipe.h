@@ -40,15 +40,17 @@ struct Replay {
 struct BatchReport {
   fuzz::Counts runs = {};  // by the kind of their last fault
   traces::BlindSpots blind_spots = {};
-  std::string failure = {};         // what has disturbed the run that fails; empty: none does
-  std::string failing_recipe = {};  // the text of its trace
-  std::string error = {};           // why the batch could not go on; empty: it could
+  std::string failure = {};             // what has disturbed the run that fails; empty: none does
+  std::string failing_recipe = {};      // the text of its trace
+  std::string error = {};               // why the batch could not go on; empty: it could
+  std::vector<std::string> texts = {};  // whatever its search wants to know of each run
 };
 
 // Runs that share their beginning, and so are forks of one worker. The limit for a hung run applies
 // to each of them, and not to the batch.
 struct Batch {
   std::function<BatchReport()> play;
+  bool watches_its_runs = true;  // false: that limit applies to the batch all the same
 };
 
 // A fuzz::Task stands for the recipe that the system draws for a seed.

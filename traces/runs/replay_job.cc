@@ -44,7 +44,8 @@ std::string answer_of_batch(const Batch& batch) {
                           {"blind_spots", json_of(report.blind_spots)},
                           {"failure", report.failure},
                           {"failing_recipe", report.failing_recipe},
-                          {"error", report.error}});
+                          {"error", report.error},
+                          {"texts", report.texts}});
 }
 
 BatchReport batch_report_in(const Json& json) {
@@ -52,7 +53,8 @@ BatchReport batch_report_in(const Json& json) {
           .blind_spots = traces::blind_spots_from(json.at("blind_spots")),
           .failure = json.at("failure"),
           .failing_recipe = json.at("failing_recipe"),
-          .error = json.at("error")};
+          .error = json.at("error"),
+          .texts = json.at("texts").get<std::vector<std::string>>()};
 }
 
 // Null: there is none, or one of its faults does not fit its call.
@@ -89,7 +91,7 @@ Job job_for(const Batch& batch) {
   constexpr std::int64_t kNever_us = INT64_MAX / 1024;
   return {.work = [&batch] { return answer_of_batch(batch); },
           .is_isolated = true,
-          .hang_after_us = kNever_us};
+          .hang_after_us = batch.watches_its_runs ? kNever_us : 0};
 }
 
 void read_answer(const commands::System* system, EndedJob job, Run& run) {

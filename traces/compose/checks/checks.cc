@@ -75,6 +75,10 @@ void Checks::between_events(bool have_clients_begun) {
   if (!std::exchange(has_started_up_, true)) {
     after_start_up();
   }
+  if (orders::DatabaseReport* const report = facilities_.database_report;
+      report != nullptr && std::exchange(report->are_first_rows_due, false)) {
+    read_first_rows(*report);
+  }
   if (is_report_due_) {
     fill_in(*facilities_.database_report);
     is_report_due_ = false;
@@ -200,6 +204,25 @@ void Checks::answer_serially() {
     answer[kAnswerStart] = to_json(recorder_ ? recorder_->history().start : rows::Tables());
   }
   then_ = [this] { run_.finish(); };
+}
+
+void Checks::read_first_rows(orders::DatabaseReport& report) {
+  std::vector<rows::Store> servers = reader_.stores();
+  std::erase_if(servers, [](const rows::Store& it) {
+    return it.protocol != calls::Protocol::postgres && it.protocol != calls::Protocol::mysql;
+  });
+  const std::map<std::string, rows::Tables> found = reader_.read(servers, {});
+  rows::Tables all;
+  for (const rows::Store& server : servers) {
+    if (const auto tables = found.find(server.name(world_)); tables != found.end()) {
+      all.insert(all.end(), tables->second.begin(), tables->second.end());
+      report.read_servers.insert(server.host);
+    } else if (server.is_written) {
+      report.read_servers.clear();
+      return;
+    }
+  }
+  report.first_rows = to_json(all);
 }
 
 void Checks::fill_in(orders::DatabaseReport& report) {

@@ -52,6 +52,7 @@ class Checks {
   void tick();
   bool look(bool is_last);
   void answer_serially();
+  void read_first_rows(orders::DatabaseReport& report);
   void fill_in(orders::DatabaseReport& report);
   void report(const RowJudge::Judgement& judgement);
   void judge_payments();

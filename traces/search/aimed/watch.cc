@@ -25,22 +25,6 @@ Access access_of(const calls::Call& call) {
   return request.reads.empty() ? Access::other : Access::read;
 }
 
-Repeat repeat_of(const calls::Call& call) {
-  if (call.protocol != calls::Protocol::http) {
-    return Repeat::never;
-  }
-  const std::string& operation = call.request.operation;
-  if (!call.request.idempotency_key.empty()) {
-    return Repeat::safely;
-  }
-  for (const char* const method : {"GET ", "HEAD ", "OPTIONS ", "PUT ", "DELETE "}) {
-    if (operation.starts_with(method)) {
-      return Repeat::safely;
-    }
-  }
-  return operation.starts_with("CONNECT ") ? Repeat::never : Repeat::as_post;
-}
-
 // A caller mostly takes another path for each of these.
 std::string outcome_of(const calls::Call& call) {
   if (!call.answer) {
@@ -65,6 +49,22 @@ std::string outcome_of(const calls::Call& call) {
 
 }  // namespace
 
+Repeat repeat_of(const calls::Call& call) {
+  if (call.protocol != calls::Protocol::http) {
+    return Repeat::never;
+  }
+  const std::string& operation = call.request.operation;
+  if (!call.request.idempotency_key.empty()) {
+    return Repeat::safely;
+  }
+  for (const char* const method : {"GET ", "HEAD ", "OPTIONS ", "PUT ", "DELETE "}) {
+    if (operation.starts_with(method)) {
+      return Repeat::safely;
+    }
+  }
+  return operation.starts_with("CONNECT ") ? Repeat::never : Repeat::as_post;
+}
+
 bool only_delays(const faults::Fault& fault) {
   return fault.at_call && (fault.kind == faults::Kind::clog ||
                            (strikes_one_call(fault) && fault.effect == faults::CallEffect::hold));
@@ -83,7 +83,13 @@ std::string Watch::operation_of(std::size_t call) const {
 }
 
 void Watch::pass(const calls::Live::Passing& passing) {
-  if (nemesis_ == nullptr || is_spared_() || nemesis_->has_made(passing.caller_end)) {
+  if (nemesis_ == nullptr || is_spared_()) {
+    return;
+  }
+  if (is_duplicate(passing)) {
+    if (tells_of_duplicates_) {
+      other_observer_(passing);
+    }
     return;
   }
   if (!passing.is_answer) {

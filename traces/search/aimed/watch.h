@@ -19,6 +19,8 @@ namespace aim {
 // Whether the fault only makes messages late, from a call on.
 bool only_delays(const faults::Fault& fault);
 
+Repeat repeat_of(const calls::Call& call);
+
 class Watch {
  public:
   struct Options {
@@ -47,6 +49,11 @@ class Watch {
   void add_provider(simnet::HostId host) { providers_.insert(host); }
   // From now on `observer` hears of the calls that count, after the nemesis.
   void also_tell(calls::Live::Observer observer) { other_observer_ = std::move(observer); }
+  // From now on it also hears of the copies of requests that faults send.
+  void also_tell_of_duplicates() { tells_of_duplicates_ = true; }
+  bool is_duplicate(const calls::Live::Passing& passing) const {
+    return nemesis_ != nullptr && nemesis_->has_made(passing.caller_end);
+  }
   // For Nemesis::set_observer(). The nemesis holds only messages, so this holds locks of SQLite.
   void on_fault(const faults::Fault& fault, bool strikes);
   void stop() { live_.stop(); }
@@ -70,6 +77,7 @@ class Watch {
   std::set<simnet::HostId> providers_;  // of payments
   calls::Live live_;
   calls::Live::Observer other_observer_;
+  bool tells_of_duplicates_ = false;
   std::vector<std::size_t> passed_;  // the calls of which the nemesis was told
   Delayed latest_;                   // of those, as if it were delayed
   std::vector<Delayed> delayed_;

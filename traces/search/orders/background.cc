@@ -2,24 +2,69 @@
 
 #include <algorithm>
 
+#include "traces/calls/bytes.h"
+#include "traces/search/orders/times.h"
+
 namespace orders {
 
+bool awaits_work(const calls::Call& call) {
+  const auto blocks = [](const calls::Parameter& it) {
+    return calls::upper_case(it.value.value_or("")) == "BLOCK";
+  };
+  const calls::SqlTerm command{calls::Token::Kind::word, call.request.operation};
+  return call.protocol == calls::Protocol::redis &&
+         (is_listed(command, " BLMOVE BLMPOP BLPOP BRPOP BRPOPLPUSH BZMPOP BZPOPMAX BZPOPMIN ") ||
+          (command.text.starts_with("XREAD") &&
+           std::ranges::any_of(call.request.parameters, blocks)));
+}
+
+bool has_changed_data(const calls::Call& call) {
+  const bool is_idle = call.answer && (call.answer->has_failed || call.answer->changed_rows == 0);
+  return !call.request.writes.empty() && !is_idle;
+}
+
+// A short sleep does not end a job, unless it then repeats itself, as a loop that polls does.
+bool Background::begins_job(const calls::Call& call, const Machine& machine) const {
+  if (machine.latest == calls::kNone || awaits_work(calls_[machine.latest]) ||
+      machine.beginnings.contains(call.request.operation)) {
+    return true;
+  }
+  const calls::Call& latest = calls_[machine.latest];
+  const std::int64_t pause_us =
+      latest.answer_transfer.sent_us == calls::kNever
+          ? 0
+          : call.request_transfer.sent_us - latest.answer_transfer.sent_us;
+  return pause_us >=
+         (machine.in_job.contains(call.request.operation) ? kUnblocking_us : kBlockedInProcess_us);
+}
+
 void Background::add(std::size_t call, bool have_requests_begun) {
+  const std::string& operation = calls_[call].request.operation;
+  Machine& machine = machines_[calls_[call].caller];
+  if (awaits_work(calls_[call])) {
+    machine.latest = call;
+    return;
+  }
+  if (begins_job(calls_[call], machine)) {
+    machine.first = call;
+    machine.in_job.clear();
+    machine.beginnings.insert(operation);
+  }
+  machine.latest = call;
+  machine.in_job.insert(operation);
   if (!have_requests_begun) {
-    routine_.insert(calls_[call].request.operation);
+    routine_.insert(operation);
   } else if (!has_ended_) {
     during_requests_.push_back(call);
+    first_calls_.emplace(call, machine.first);
   }
 }
 
 std::vector<std::size_t> Background::contested_writes(const std::vector<SeenRequest>& requests,
                                                       calls::Footprints& footprints) const {
   std::vector<std::size_t> writes;
-  std::ranges::copy_if(during_requests_, std::back_inserter(writes), [&](std::size_t index) {
-    const calls::Call& call = calls_[index];
-    const bool is_idle = call.answer && (call.answer->has_failed || call.answer->changed_rows == 0);
-    return !call.request.writes.empty() && !is_idle;
-  });
+  std::ranges::copy_if(during_requests_, std::back_inserter(writes),
+                       [this](std::size_t index) { return has_changed_data(calls_[index]); });
   const auto is_contested = [&](std::size_t index) {
     calls::Footprint own = footprints.of(index);
     for (calls::Touch& touch : own) {  // as with its commit

@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "traces/search/aimed/targets.h"
+#include "traces/search/orders/duplication.h"
 #include "traces/search/orders/group_search.h"
 #include "traces/search/orders/groups.h"
 #include "traces/search/orders/scope.h"
@@ -12,6 +13,8 @@ namespace search {
 namespace {
 
 using commands::Proof;
+
+constexpr int kMostFirstRuns = 3;
 
 orders::Order order_without_members(const aim::Targets& targets,
                                     const commands::OrderBounds& bounds) {
@@ -52,14 +55,26 @@ std::optional<Searched> look_at_requests(OrderSpace& space, orders::Record& firs
     seen = std::move(run);
     return false;
   };
-  if (!space.make_runs(space.order, {}, proof, take)) {
-    return Searched{.proof = proof};
+  // A run shows which jobs matter, and the next one lets those pass like requests.
+  for (int tried = 1;; ++tried) {
+    if (!space.make_runs(space.order, {}, proof, take)) {
+      return Searched{.proof = proof};
+    }
+    if (seen.failing) {
+      return Searched{
+          .proof = proof,
+          .counterexample = space.counterexample(*seen.failing, "without any race", proof)};
+    }
+    std::set<std::string> jobs = seen.record.job_operations;
+    jobs.insert(space.order.jobs.begin(), space.order.jobs.end());
+    if (jobs.size() == space.order.jobs.size() || tried == kMostFirstRuns) {
+      break;
+    }
+    space.order.jobs.assign(jobs.begin(), jobs.end());
   }
-  if (seen.failing) {
-    return Searched{
-        .proof = proof,
-        .counterexample = space.counterexample(*seen.failing, "without any race", proof)};
-  }
+  std::erase_if(seen.record.groups, [&](const orders::AlikeGroups& alike) {
+    return alike.front().repetition && !duplication_in(alike.front(), space.targets());
+  });
   first = seen.record;
   const std::vector<orders::AlikeGroups>& groups = first.groups;
   space.steering.schema = orders::schema_in(seen.record.schema_facts);
@@ -138,9 +153,18 @@ std::vector<std::function<Searched()>> searches_of_orders(const runs::System& sy
     return {[searched = *first] { return searched; }};
   }
   std::vector<std::function<Searched()>> searches;
+  // The duplicates come last. They alone prove nothing about two buyers.
+  const auto have_two_met = std::make_shared<bool>(how.shard.count > 1);
   for (std::size_t i = how.shard.index; i < seen.groups.size(); i += how.shard.count) {
-    searches.emplace_back(
-        [shared, group = seen.groups[i]] { return search_one_of(*shared, group); });
+    searches.emplace_back([shared, have_two_met, alike = seen.groups[i]] {
+      Searched searched = search_one_of(*shared, alike);
+      if (!alike.front().repetition) {
+        *have_two_met = *have_two_met || !searched.proof.is_skipped;
+      } else if (!*have_two_met && searched.holds() && !searched.proof.is_skipped) {
+        mark_incomplete(searched.proof, {"these orders pass, but no two different requests meet"});
+      }
+      return searched;
+    });
   }
   if (!seen.background_writes.empty() && how.shard.index == 0) {
     searches.emplace_back([shared, writes = seen.background_writes] {

@@ -23,7 +23,11 @@ Gate::Gate(simnet::World& world, aim::Watch& watch, const traces::Redactor& reda
       informed_footprints_(calls_, requests_.providers(), steering_.schema),
       databases_{.wants_schema = !steering_.schema, .wants_rows = steering_.schema != nullptr},
       splits_(world, watch, footprints_, informed_footprints_, order_),
-      steps_(requests_, calls_, informed_footprints_, watch, order_, steering_) {}
+      steps_(requests_, calls_, informed_footprints_, watch, order_, steering_) {
+  if (std::ranges::any_of(order_.members, &Member::is_duplicate)) {
+    watch.also_tell_of_duplicates();
+  }
+}
 
 void Gate::enter(Phase next) {
   invariant(static_cast<int>(next) == static_cast<int>(phase_) + 1,
@@ -38,25 +42,60 @@ void Gate::on_call(const calls::Live::Passing& passing) {
     return;
   }
   splits_.on_call(passing.index);
-  if (Request* const served = requests_.served_by(call)) {
-    add_call(*served, passing);
-  } else if (requests_.sends_requests(call.caller)) {
-    if (!passing.lock && !footprints_.of(passing.index).empty()) {
-      add_call(requests_.add(passing.index, phase_), passing);
-      tick_soon();
-    }
-  } else if (!footprints_.of(passing.index).empty()) {
-    record_.background_calls += phase_ == Phase::taking_turns ? 1 : 0;
-    background_.add(passing.index, !requests_.all().empty());
+  Request* const owner = owner_of(passing);
+  if (owner != nullptr) {
+    add_call(*owner, passing);
   }
+  if (footprints_.of(passing.index).empty() || requests_.sends_requests(call.caller)) {
+    return;
+  }
+  if (owner == nullptr) {
+    record_.background_calls += phase_ == Phase::taking_turns ? 1 : 0;
+    const auto is_request = [](const Request& it) { return !it.is_job; };
+    background_.add(passing.index, std::ranges::any_of(requests_.all(), is_request));
+  }
+  if (requests_.now_us() < pauses_until_us_ && (owner == nullptr || !owner->member)) {
+    follow_rows();
+    steps_.note_call_in_pause(passing.index);
+  }
+}
+
+// Null: the call is neither a new request or job, nor made for one. While requests take turns among
+// themselves, jobs run when they come.
+Request* Gate::owner_of(const calls::Live::Passing& passing) {
+  const calls::Call& call = calls_[passing.index];
+  Request* const served = requests_.served_by(call);
+  if (awaits_work(call) && !requests_.sends_requests(call.caller) &&
+      (served == nullptr || served->is_job)) {
+    return nullptr;
+  }
+  const bool is_job = requests_.begins_job(passing.index, served);
+  if (served != nullptr && !is_job) {
+    return served;
+  }
+  const bool are_jobs_held = !has_final_check_begun_ &&
+                             (phase_ == Phase::gathering ||
+                              (phase_ == Phase::taking_turns && requests_.has_job_among_members()));
+  const bool is_new =
+      is_job ? are_jobs_held : requests_.sends_requests(call.caller) && !passing.lock;
+  if (!is_new || footprints_.of(passing.index).empty()) {
+    return nullptr;
+  }
+  if (order_.members.empty() && order_.splits) {
+    first_rows_.ask(passing.index, requests_.now_us());
+  }
+  tick_soon();
+  return &requests_.add(passing, phase_);
 }
 
 void Gate::add_call(Request& request, const calls::Live::Passing& passing) {
   if (const std::optional<std::string> gap = requests_.add_call(request, passing)) {
     record_.gaps.insert(*gap);
   }
-  const bool is_step =
-      request.member && phase_ == Phase::taking_turns && !footprints_.of(passing.index).empty();
+  const bool touches_data = !footprints_.of(passing.index).empty();
+  const bool is_step = request.member && phase_ == Phase::taking_turns && touches_data;
+  request.has_slept =
+      !touches_data && (request.has_slept || requests_.now_us() - request.active_us >= kTick_us);
   if (HeldCalls* const earlier = request.held_at(passing)) {
     earlier->calls.push_back(passing.index);
   } else if (is_step || request.state == Request::State::queued) {
@@ -161,27 +200,53 @@ void Gate::release_step(Request& member, const HeldCalls& held) {
 
 // The members begin when the requests that came before the last of them have ended.
 void Gate::admit() {
-  if (std::ranges::count(requests_.unfinished(), Request::State::running, &Request::state) > 0) {
-    return;
-  }
+  const std::vector<Request*>& unfinished = requests_.unfinished();
+  const auto may_begin = [this](const Request* it) {
+    return it->state == Request::State::queued &&
+           (phase_ == Phase::done || (!it->member && !requests_.repeats_a_member(*it)));
+  };
+  const auto can_begin = [&](const Request* next) {
+    return std::ranges::none_of(
+        unfinished, [&](const Request* it) { return requests_.keeps_waiting(*it, next); });
+  };
+  const auto next = std::ranges::find_if(
+      unfinished, [&](const Request* it) { return may_begin(it) && can_begin(it); });
   const std::vector<Request*> present = requests_.present_members();
-  const auto next = std::ranges::find_if(requests_.unfinished(), [this](const Request* it) {
-    return phase_ == Phase::done || (!it->member && !requests_.repeats_a_member(*it));
-  });
-  if (phase_ == Phase::gathering && !present.empty()) {
+  if (phase_ == Phase::gathering && !present.empty() && can_begin(nullptr)) {
     const auto [first, last] = std::ranges::minmax(present, {}, &Request::first_call);
     const std::int64_t waited_us =
         requests_.now_us() - calls_[first->first_call].request_transfer.sent_us;
     const bool is_complete = present.size() == requests_.members().size();
-    if (is_complete ? next == requests_.unfinished().end() || (*next)->first_call > last->first_call
-                    : waited_us >= order_.wait_ms * 1000) {
-      enter(Phase::taking_turns);
-      record_.from_ms = requests_.now_us() / 1000;
+    const bool is_next_later =
+        next == unfinished.end() || ((*next)->first_call > last->first_call &&
+                                     (!(*next)->is_job || requests_.has_job_among_members()));
+    if (is_complete ? is_next_later : waited_us >= order_.wait_ms * 1000) {
+      begin_turns();
       return;
     }
   }
-  if (next != requests_.unfinished().end()) {
+  if (next != unfinished.end()) {
     release_first(**next);
+  }
+}
+
+void Gate::begin_turns() {
+  enter(Phase::taking_turns);
+  record_.from_ms = requests_.now_us() / 1000;
+  steps_.begin();
+  if (steering_.schema && !steering_.schema->tables.empty() &&
+      steering_.grain == calls::Grain::rows) {
+    first_rows_.ask(calls_.size(), requests_.now_us());
+  }
+}
+
+// Call it before `informed_footprints_` are asked for a call.
+void Gate::follow_rows() {
+  if (!narrowing_) {
+    narrowing_ = first_rows_.narrow(informed_footprints_, steering_.schema);
+  }
+  if (narrowing_) {
+    narrowing_->update();
   }
 }
 
@@ -203,6 +268,10 @@ void Gate::tick() {
   }
   if (phase_ != Phase::taking_turns) {
     admit();
+  } else if (requests_.now_us() < pauses_until_us_) {
+    for (Request* const member : requests_.present_members()) {
+      member->active_us = requests_.now_us();
+    }
   } else if (!record_.is_redundant && steps_.has_settled()) {
     take_turn();
   }
@@ -223,6 +292,7 @@ void Gate::take_turn() {
       return;
     }
   }
+  follow_rows();
   for (Request* const member : present) {
     if (!member->held.empty()) {
       splits_.prepare(*member);
@@ -233,27 +303,45 @@ void Gate::take_turn() {
     return it->state == Request::State::ended ||
            requests_.now_us() - it->active_us >= kStandstill_us;
   };
-  if (steps_.turns().size() == kMostTurns ||
-      (offers.empty() && std::ranges::all_of(present, is_over))) {
+  const bool have_ended = offers.empty() && std::ranges::all_of(present, is_over);
+  if (offers.empty() && !have_ended) {
+    return;
+  }
+  if (std::optional<Offer> clock = steps_.offer_of_clock()) {
+    offers.push_back(std::move(*clock));
+  }
+  if (steps_.turns().size() == kMostTurns || offers.empty()) {
     finish_turns();
     return;
   }
-  if (offers.empty()) {
-    return;
-  }
-  Request* const chosen = steps_.choose(std::move(offers));
-  if (chosen == nullptr) {
+  const std::optional<std::size_t> chosen = steps_.choose(std::move(offers));
+  if (!chosen) {
     record_.is_redundant = true;
-    return;
+  } else if (chosen != order_.clock()) {
+    release_chosen(*requests_.members()[*chosen]);
+  } else if (!have_ended) {
+    pause();
   }
-  const HeldCalls& step = chosen->held.front();
-  for (Request* const other : present) {  // a connection cannot deliver one without the other
-    if (other != chosen && !step.lock && !other->held.empty() &&
+}
+
+void Gate::release_chosen(Request& chosen) {
+  const HeldCalls& step = chosen.held.front();
+  // A connection cannot deliver one without the other.
+  for (Request* const other : requests_.present_members()) {
+    if (other != &chosen && !step.lock && !other->held.empty() &&
         other->held.front().callee_end == step.callee_end) {
       release_first(*other);
     }
   }
-  release_first(*chosen);
+  release_first(chosen);
+}
+
+void Gate::pause() {
+  const Request* const latest = requests_.moving();
+  pause_ = {.column = latest == nullptr ? 0 : latest->member.value_or(0),
+            .at_us = requests_.now_us(),
+            .lasts_ms = order_.pause_ms};
+  pauses_until_us_ = requests_.now_us() + (order_.pause_ms * 1000);
 }
 
 void Gate::finish_turns() {
@@ -283,8 +371,10 @@ bool Gate::is_overdue(const Request& request) const {
 
 void Gate::on_final_check() {
   background_.end();
-  record_.has_held_too_long |= std::ranges::any_of(
-      requests_.unfinished(), [](const Request* it) { return !it->held.empty(); });
+  has_final_check_begun_ = true;
+  record_.has_held_too_long |= std::ranges::any_of(requests_.unfinished(), [](const Request* it) {
+    return !it->held.empty() && (!it->is_job || it->member);
+  });
 }
 
 Order Gate::order() const {
@@ -298,22 +388,31 @@ Order Gate::order() const {
 
 calls::Footprints Gate::final_footprints() const {
   const bool has_read_schema = order_.splits && databases_.wants_schema;
-  return calls::Footprints(calls_, requests_.providers(),
-                           has_read_schema ? schema_in(databases_.schema_facts) : steering_.schema);
+  const std::shared_ptr<const calls::Schema> schema =
+      has_read_schema ? schema_in(databases_.schema_facts) : steering_.schema;
+  calls::Footprints footprints(calls_, requests_.providers(), schema);
+  if (order_.members.empty() && steering_.grain == calls::Grain::rows) {
+    if (const auto narrowing = first_rows_.narrow(footprints, schema)) {
+      narrowing->update();
+    }
+  }
+  return footprints;
 }
 
 Record Gate::record() {
   Record record = record_;
   record.gaps.merge(gaps_in(requests_, world_, watch_.live()));
   calls::Footprints footprints = final_footprints();
-  const std::vector<SeenRequest> seen = candidates_in(requests_, calls_, footprints);
+  const std::vector<SeenRequest> seen = candidates_in(requests_, world_, watch_, footprints);
   record.schema_facts = databases_.schema_facts;
+  const auto first = std::ranges::find(requests_.all(), false, &Request::is_job);
   record.first_operation =
-      requests_.all().empty() ? "" : watch_.operation_of(requests_.all().front().first_call);
-  record.requests = seen.size();
+      first == requests_.all().end() ? "" : watch_.operation_of(first->first_call);
+  record.requests = std::ranges::count(seen, SeenRequest::Kind::request, &SeenRequest::kind);
   if (order_.members.empty()) {
     for (const std::size_t call : background_.contested_writes(seen, footprints)) {
       record.background_writes.insert(watch_.operation_of(call));
+      record.job_operations.insert(watch_.operation_of(background_.first_call_of_job(call)));
     }
   }
   record.groups = groups_of(seen, steering_);
@@ -346,7 +445,7 @@ story::Race Gate::race() {
   calls::Footprints footprints = final_footprints();
   return steps_.released().empty()
              ? story::Race()
-             : story::race_of(columns, steps_.released(), calls_, footprints, redactor_);
+             : story::race_of(columns, steps_.released(), calls_, footprints, redactor_, pause_);
 }
 
 }  // namespace orders

@@ -17,6 +17,7 @@
 #include <vector>
 
 #include "traces/search/orders/background.h"
+#include "traces/search/orders/first_rows.h"
 #include "traces/search/orders/requests.h"
 #include "traces/search/orders/splits.h"
 #include "traces/search/orders/steps.h"
@@ -52,6 +53,7 @@ class Gate {
 
  private:
   void enter(Phase next);
+  Request* owner_of(const calls::Live::Passing& passing);
   void add_call(Request& request, const calls::Live::Passing& passing);
   void hold(Request& request, const calls::Live::Passing& passing);
   void on_answer(const calls::Live::Passing& passing);
@@ -59,11 +61,15 @@ class Gate {
   void release_step(Request& member, const HeldCalls& held);
   std::optional<std::size_t> enabling_turn_for(const Request& request) const;
   void admit();
+  void begin_turns();
   void tick_soon();
   void tick();
   void take_turn();
+  void release_chosen(Request& chosen);
+  void pause();
   void finish_turns();
   bool is_overdue(const Request& request) const;
+  void follow_rows();
   calls::Footprints final_footprints() const;
 
   simnet::World& world_;
@@ -77,11 +83,16 @@ class Gate {
   calls::Footprints footprints_;
   calls::Footprints informed_footprints_;
   DatabaseReport databases_;
+  FirstRows first_rows_{calls_, databases_};
+  std::unique_ptr<calls::Narrowing> narrowing_;  // of `informed_footprints_`; may be null
   Splits splits_;
   Steps steps_;
   Phase phase_ = Phase::gathering;
   Record record_;
   Background background_{calls_};
+  std::optional<story::RacePause> pause_;
+  std::int64_t pauses_until_us_ = 0;
+  bool has_final_check_begun_ = false;
   bool is_ticking_ = false;
   bool is_stopped_ = false;
 };

@@ -6,6 +6,7 @@
 #include "traces/search/aimed/targets.h"
 #include "traces/search/faults/call_census.h"
 #include "traces/search/faults/every_fault.h"
+#include "traces/search/orders/duplication.h"
 #include "traces/search/orders/final_states.h"
 #include "traces/search/orders/reduction_check.h"
 #include "traces/search/orders/scope.h"
@@ -17,6 +18,8 @@ namespace {
 
 // The later members may come later than in the run that has shown them.
 constexpr std::int64_t kWaitBeyondSpan_ms = 1000;
+// A program may round the end of a lease to whole seconds.
+constexpr std::int64_t kBeyondLease_ms = 1000;
 
 std::vector<std::size_t> turns_of(const orders::Record& record) {
   std::vector<std::size_t> turns;
@@ -37,6 +40,12 @@ class GroupSearch {
     order_.wait_ms = group.span_ms + kWaitBeyondSpan_ms;
     order_.whole = std::move(whole);
     name_requests(proof_, group, space.how);
+    if (const std::optional<faults::Fault> fault = duplication_in(group, space.targets())) {
+      faults::insert(space_.recipe.plan, *fault);
+    }
+    for (const orders::Lease& lease : group.leases) {
+      add_pause_for(lease);
+    }
   }
 
   // Not empty: the result means nothing, as for orders::Record::changed_operations.
@@ -57,7 +66,7 @@ class GroupSearch {
     proof_.final_states.assign(printed_states_.begin(), printed_states_.end());
     if (failed_) {
       report_shortest_failure(*failed_);
-    } else if (is_whole && bounds_.has_faults) {
+    } else if (is_whole && bounds_.has_faults && !group_.repetition) {
       try_faults();
     }
     if (proof_.code == commands::kHolds && !counterexample_ && !gaps_.empty()) {
@@ -81,13 +90,23 @@ class GroupSearch {
     std::set<std::size_t> states;
   };
 
+  void add_pause_for(const orders::Lease& lease) {
+    const std::int64_t pause_ms = lease.lasts_ms + kBeyondLease_ms;
+    const bool is_allowed = order_.wait_ms + pause_ms <= space_.steering.longest_hold_ms;
+    (is_allowed ? findings_.expiring : findings_.lasting).push_back(lease);
+    if (is_allowed) {
+      findings_.pause_ms = order_.pause_ms = std::max(order_.pause_ms, pause_ms);
+      add_touches(space_.steering.leased_data, lease.data);
+    }
+  }
+
   exhaustive::Interleavings::Options options_for(std::optional<std::size_t> preemptions) const {
     return {.reduces = bounds_.reduction != commands::Reduction::none,
             .most_preemptions = preemptions};
   }
 
   // Returns whether all runs were made, and have passed.
-  bool make_runs(const exhaustive::Interleavings::Options& options,
+  bool make_runs(const orders::Order& order, const exhaustive::Interleavings::Options& options,
                  const std::function<void(const orders::Record&)>& take) {
     bool have_passed = true;
     const auto look_and_take = [&](OrderRun& run) {
@@ -97,19 +116,20 @@ class GroupSearch {
       }
       return have_passed;
     };
-    return space_.make_runs(order_, options, proof_, look_and_take) && have_passed;
+    return space_.make_runs(order, options, proof_, look_and_take) && have_passed;
   }
 
   bool search() {
     reduced_ = {};
-    return make_runs(options_for(bounds_.most_preemptions), [this](const orders::Record& record) {
-      if (record.is_redundant && !failed_) {
-        ++reduced_.redundant;
-        return;
-      }
-      reduced_.complete.push_back({turns_of(record), record.from_ms, record.until_ms});
-      reduced_.states.insert(states_.number_of(record));
-    });
+    return make_runs(
+        order_, options_for(bounds_.most_preemptions), [this](const orders::Record& record) {
+          if (record.is_redundant && !failed_) {
+            ++reduced_.redundant;
+            return;
+          }
+          reduced_.complete.push_back({turns_of(record), record.from_ms, record.until_ms});
+          reduced_.states.insert(states_.number_of(record));
+        });
   }
 
   // The final states of runs with gaps are not worth comparing.
@@ -124,7 +144,10 @@ class GroupSearch {
       check_.add(record, states_.number_of(record));
     };
     const std::size_t preemptions = std::min<std::size_t>(bounds_.most_preemptions.value_or(1), 1);
-    bool is_whole = make_runs({.reduces = false, .most_preemptions = preemptions}, add_to_check);
+    orders::Order without_pause = order_;
+    without_pause.pause_ms = 0;
+    bool is_whole =
+        make_runs(without_pause, {.reduces = false, .most_preemptions = preemptions}, add_to_check);
     std::set<std::string>& conflicting = space_.steering.conflicting_operations;
     while (is_whole && gaps_.empty() && check_.has_state_beyond(reduced_.states)) {
       const std::set<std::string> suspects = check_.suspects(reduced_.states, conflicting);
@@ -148,7 +171,8 @@ class GroupSearch {
     const bool have_all_come = !record.names.empty() && std::ranges::count(record.names, "") == 0;
     if (run.schedule.turns.empty() && have_all_come) {
       orders::Group named = group_;
-      named.names = record.names;
+      std::copy_n(record.names.begin(), record.names.size() - (group_.repetition ? 1 : 0),
+                  named.names.begin());
       name_requests(proof_, named, space_.how);
     }
     if (run.failing) {
@@ -203,7 +227,7 @@ class GroupSearch {
     faults.recipe = with_order(space_.recipe, order);
     faults.bounds = fmt::format("{}, turns {}", proof_.bounds, fmt::join(order.turns, ""));
     faults.bounds_json = faults::Json::object();
-    const auto targets = std::make_shared<aim::Targets>(space_.system.aiming->scenes.front());
+    const auto targets = std::make_shared<aim::Targets>(space_.targets());
     faults.calls = calls_of(space_.system, targets, targets);
     return faults;
   }

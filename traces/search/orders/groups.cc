@@ -3,11 +3,12 @@
 #include <algorithm>
 #include <deque>
 #include <map>
+#include <ranges>
 
 namespace orders {
 namespace {
 
-using Places = std::vector<std::size_t>;  // of requests
+using Places = std::vector<std::size_t>;  // of requests; twice the same for one and its duplicate
 
 // What groups that are alike have in common.
 using Likeness = std::pair<std::vector<std::uint64_t>, std::set<std::string>>;
@@ -15,30 +16,105 @@ using Likeness = std::pair<std::vector<std::uint64_t>, std::set<std::string>>;
 class Grouping {
  public:
   Grouping(const std::vector<SeenRequest>& requests, const Steering& steering)
-      : requests_(requests), steering_(steering) {}
+      : requests_(requests), steering_(steering), numbers_(requests.size()) {
+    std::size_t counted = 0;
+    for (const bool counts_jobs : {false, true}) {
+      for (std::size_t i = 0; i < requests.size(); ++i) {
+        if ((requests[i].kind != SeenRequest::Kind::request) == counts_jobs) {
+          numbers_[i] = ++counted;
+        }
+      }
+    }
+    for (std::size_t i = 0; i < requests.size(); ++i) {
+      if (!is_idle(i)) {
+        active_.push_back(i);
+      }
+    }
+  }
 
   std::vector<AlikeGroups> groups() {
-    for (std::size_t first = 0; first < requests_.size() && !is_full(); ++first) {
-      for (const Places& places : neighbours_from(first)) {
+    for (const std::size_t first : active_) {
+      for (const Places& places : is_full() ? std::vector<Places>() : neighbours_from(first)) {
         add_own_search(places);
       }
     }
     std::vector<Places> far_apart;
-    for (std::size_t first = 0; first < requests_.size() && !is_full(); ++first) {
-      for (std::size_t second = first + 1; second < requests_.size(); ++second) {
-        if ((meet(first, second) || are_twins(first, second)) &&
+    for (const std::size_t first : active_) {
+      for (const std::size_t second : active_) {
+        if (second > first && !is_full() && (meet(first, second) || are_twins(first, second)) &&
             !paired_.contains({first, second})) {
           add_pair({first, second}, far_apart);
         }
       }
+      add_idle_jobs_after(first);
     }
     for (const Places& places : far_apart) {
       add_unless_alike(places);
     }
-    return std::move(groups_);
+    for (const std::size_t place : active_) {
+      if (requests_[place].repetition) {
+        add_unless_alike({place, place});
+      }
+    }
+    std::vector<AlikeGroups> sorted;
+    for (const bool takes_mutual : {true, false}) {
+      for (std::size_t i = 0; i < groups_.size(); ++i) {
+        if (are_mutual_[i] == takes_mutual) {
+          sorted.push_back(std::move(groups_[i]));
+        }
+      }
+    }
+    return sorted;
   }
 
  private:
+  bool is_idle(std::size_t place) const {
+    return requests_[place].kind == SeenRequest::Kind::idle_job;
+  }
+
+  // A poll may see a request half done.
+  void add_idle_jobs_after(std::size_t first) {
+    std::set<std::string> operations;
+    for (std::size_t i = first + 1; i < requests_.size() && is_within_hold(first, i); ++i) {
+      if (is_idle(i) && operations.insert(requests_[i].member.operation).second && meet(first, i)) {
+        add_unless_alike({first, i});
+      }
+    }
+  }
+
+  // Whether the first and the last each change what the other looks at. The second of two requests
+  // of one operation may have stopped short of its writes.
+  bool is_mutual(const Places& places) const {
+    const SeenRequest& first = requests_[places.front()];
+    const SeenRequest& last = requests_[places.back()];
+    return places.front() != places.back() && looks_at_changes(last.footprint, first.footprint) &&
+           (first.member.operation == last.member.operation ||
+            looks_at_changes(first.footprint, last.footprint));
+  }
+
+  std::vector<Lease> shared_leases(const Places& places) const {
+    std::map<std::string, Lease> by_operation;
+    for (std::size_t i = 0; i < places.size(); ++i) {
+      calls::Footprint of_others;
+      for (std::size_t j = 0; j < places.size(); ++j) {
+        add_touches(of_others, i == j ? calls::Footprint() : requests_[places[j]].footprint);
+      }
+      for (const Lease& lease : requests_[places[i]].leases) {
+        if (!conflict(lease.data, of_others, steering_.grain)) {
+          continue;
+        }
+        Lease& shared = by_operation[lease.operation];
+        shared.operation = lease.operation;
+        shared.lasts_ms = std::max(shared.lasts_ms, lease.lasts_ms);
+        for (const calls::Touch& touch : lease.data) {
+          add_touches(shared.data, {{.store = touch.store, .name = touch.name}});
+        }
+      }
+    }
+    const auto leases = std::views::values(by_operation);
+    return {leases.begin(), leases.end()};
+  }
+
   bool is_full() const { return groups_.size() > kMostGroups; }
 
   bool meet(std::size_t a, std::size_t b) const {
@@ -68,7 +144,8 @@ class Grouping {
       std::set<std::string> operations;
       for (std::size_t i = group.back() + 1; i < requests_.size() && is_within_hold(first, i);
            ++i) {
-        if (std::ranges::any_of(group, [&](std::size_t member) { return meet(member, i); }) &&
+        if (!is_idle(i) &&
+            std::ranges::any_of(group, [&](std::size_t member) { return meet(member, i); }) &&
             operations.insert(requests_[i].member.operation).second) {
           left.emplace_back(group).push_back(i);
         }
@@ -78,6 +155,9 @@ class Grouping {
   }
 
   Likeness likeness_of(const Places& places) const {
+    if (places.front() == places.back()) {
+      return {{requests_[places.front()].behaviour}, {}};
+    }
     Likeness likeness;
     for (const std::size_t place : places) {
       likeness.first.push_back(requests_[place].behaviour);
@@ -98,15 +178,22 @@ class Grouping {
     for (const std::size_t place : places) {
       group.members.push_back(requests_[place].member);
       group.names.push_back(requests_[place].name);
-      group.numbers.push_back(place + 1);
+      group.numbers.push_back(numbers_[place]);
     }
     group.span_ms = requests_[places.back()].at_ms - requests_[places.front()].at_ms;
+    group.leases = shared_leases(places);
+    if (places.front() == places.back()) {
+      group.members.back().is_duplicate = true;
+      group.names.back() = "its duplicate";
+      group.repetition = requests_[places.front()].repetition;
+    }
     return group;
   }
 
   void add_own_search(const Places& places) {
     first_alike_.try_emplace(likeness_of(places), groups_.size());
     groups_.push_back({group_of(places)});
+    are_mutual_.push_back(is_mutual(places));
     for (const std::size_t a : places) {
       for (const std::size_t b : places) {
         paired_.emplace(a, b);
@@ -133,7 +220,10 @@ class Grouping {
 
   const std::vector<SeenRequest>& requests_;
   const Steering& steering_;
+  std::vector<std::size_t> numbers_;  // for people: first the requests, and then the jobs
+  Places active_;                     // all but the idle jobs
   std::vector<AlikeGroups> groups_;
+  std::vector<bool> are_mutual_;                          // of those
   std::map<Likeness, std::size_t> first_alike_;           // places in `groups_`
   std::set<std::pair<std::size_t, std::size_t>> paired_;  // in a group that is searched
 };

@@ -28,18 +28,26 @@ faults::Json to_json(const Order& order) {
   for (const auto& [name, texts] : {std::pair("clients", &order.clients),
                                     {"providers", &order.providers},
                                     {"only", &order.only},
-                                    {"whole", &order.whole}}) {
+                                    {"whole", &order.whole},
+                                    {"jobs", &order.jobs}}) {
     if (!texts->empty()) {
       json[name] = *texts;
     }
   }
   json["requests"] = traces::json_list(order.members, [](const Member& member) {
-    return faults::Json{{"operation", member.operation}, {"number", member.number}};
+    faults::Json named{{"operation", member.operation}, {"number", member.number}};
+    if (member.is_duplicate) {
+      named["duplicate"] = true;
+    }
+    return named;
   });
   json["wait_ms"] = order.wait_ms;
   json["turns"] = order.turns;
   if (order.splits) {
     json["splits"] = true;
+  }
+  if (order.pause_ms > 0) {
+    json["pause_ms"] = order.pause_ms;
   }
   return json;
 }
@@ -49,25 +57,30 @@ std::optional<Order> order_in(const faults::Json& scenario, const std::string& w
     return std::nullopt;
   }
   faults::Fields fields(scenario.at(kOrderMember), where + "." + kOrderMember);
-  Order order{.clients = texts_or_none(fields, "clients"),
-              .providers = texts_or_none(fields, "providers"),
-              .only = texts_or_none(fields, "only"),
-              .wait_ms = fields.integer("wait_ms", 0, faults::kDay_ms),
-              .splits = fields.boolean_or("splits", false),
-              .whole = texts_or_none(fields, "whole")};
+  Order order{
+      .clients = texts_or_none(fields, "clients"),
+      .providers = texts_or_none(fields, "providers"),
+      .only = texts_or_none(fields, "only"),
+      .wait_ms = fields.integer("wait_ms", 0, faults::kDay_ms),
+      .splits = fields.boolean_or("splits", false),
+      .whole = texts_or_none(fields, "whole"),
+      .jobs = texts_or_none(fields, "jobs"),
+      .pause_ms = fields.has("pause_ms") ? fields.integer("pause_ms", 1, faults::kDay_ms) : 0};
   check_machines(fields, "clients", order.clients, scenario.at("hosts"));
   check_machines(fields, "providers", order.providers, scenario.at("hosts"));
   for (const faults::Json& each : fields.array("requests")) {
     faults::Fields member(each,
                           fmt::format("{}[{}]", fields.path("requests"), order.members.size()));
-    order.members.push_back({member.text("operation"), member.integer("number", 1, INT32_MAX)});
+    order.members.push_back({member.text("operation"), member.integer("number", 1, INT32_MAX),
+                             member.boolean_or("duplicate", false)});
     member.finish();
   }
   if (order.members.size() > kMostMembers) {
     fields.fail("requests", fmt::format("at most {} requests", kMostMembers));
   }
   for (const faults::Json& turn : fields.array("turns")) {
-    if (!turn.is_number_unsigned() || turn.get<std::size_t>() >= order.members.size()) {
+    const std::size_t places = order.members.size() + (order.pause_ms > 0 ? 1 : 0);
+    if (!turn.is_number_unsigned() || turn.get<std::size_t>() >= places) {
       fields.fail("turns", "places in `requests`, counted from 0");
     }
     order.turns.push_back(turn.get<std::size_t>());

@@ -15,10 +15,11 @@ inline constexpr const char* kOrderMember = "order";
 inline constexpr std::size_t kMostMembers = 4;
 inline constexpr std::size_t kMostTurns = 5000;
 
-// A request that takes part.
+// A request or a job that takes part.
 struct Member {
-  std::string operation;
+  std::string operation;    // of a job: "MACHINE: OPERATION", with that of its first call
   std::int64_t number = 1;  // among the requests with this operation that Order::only lets through
+  bool is_duplicate = false;  // it is the copy of that request which a fault of the plan sends
 
   bool operator==(const Member&) const = default;
 };
@@ -36,6 +37,13 @@ struct Order {
   // the traces of release b3eeac86, all that is sent together is one step.
   bool splits = false;
   std::vector<std::string> whole = {};  // operations that are not split all the same
+  // A call with one of these operations that is made for no request begins a job.
+  std::vector<std::string> jobs = {};
+  // Unless it is 0, there is one further step, in which only this much time passes.
+  std::int64_t pause_ms = 0;
+
+  // In `turns`, it stands for that step.
+  std::size_t clock() const { return members.size(); }
 };
 
 faults::Json to_json(const Order& order);

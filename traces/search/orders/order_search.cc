@@ -1,48 +1,87 @@
 #include "traces/search/orders/order_search.h"
 
+#include <algorithm>
+
 #include "traces/search/faults/disturbed.h"
+#include "traces/search/orders/shared_prefixes.h"
 
 namespace search {
 namespace {
 
-// A redundant run is ended early, but what has failed until then counts.
-bool has_failed(traces::Outcome outcome, const orders::Record& record) {
-  const bool is_ended_early = record.is_redundant && outcome == traces::Outcome::interrupted;
-  return !is_ended_early && !record.has_held_too_long && record.changed_operations.empty() &&
-         outcome != traces::Outcome::holds;
-}
+// A larger batch saves little more, and delays a counterexample.
+constexpr std::size_t kMostRunsTogether = 24;
+// The end of a job is only known when it has been silent for a second.
+constexpr std::int64_t kForJobs_ms = 3000;
 
 }  // namespace
 
 traces::Trace with_order(traces::Trace recipe, const orders::Order& order) {
   recipe.scenario[orders::kOrderMember] = to_json(order);
-  return commands::prolonged(std::move(recipe), (order.wait_ms + 999) / 1000);
+  const std::int64_t more_ms =
+      order.wait_ms + order.pause_ms + (order.jobs.empty() ? 0 : kForJobs_ms);
+  return commands::prolonged(std::move(recipe), (more_ms + 999) / 1000);
 }
 
+runs::Replay OrderSearch::replay_of(const exhaustive::Schedule& schedule) const {
+  orders::Order order = options_.order;
+  order.turns = schedule.turns;
+  orders::Steering steering = options_.steering;
+  steering.live = std::make_shared<orders::LiveSchedule>(orders::LiveSchedule{schedule});
+  return {.trace = with_order(options_.recipe, order),
+          .how = {.heeds_interrupts = false},
+          .steering = std::move(steering),
+          .drops_trace_that_holds = true};
+}
+
+// A run with a fault is compared with that of its recipe without it, so it needs its own recipe.
 std::optional<runs::Recipe> OrderSearch::next() {
-  std::optional<exhaustive::Schedule> schedule = orders_.next();
-  if (!schedule) {
+  if (orders_.waiting() == 0) {
     return std::nullopt;
   }
-  orders::Order order = options_.order;
-  order.turns = schedule->turns;
-  orders::Steering steering = options_.steering;
-  steering.asleep = schedule->asleep;
-  started_.push_back(std::move(*schedule));
-  return runs::Replay{.trace = with_order(options_.recipe, order),
-                      .how = {.heeds_interrupts = false},
-                      .steering = std::move(steering),
-                      .drops_trace_that_holds = true};
+  const bool may_share = system_.may_fork && options_.recipe.plan.faults.empty();
+  const std::size_t share = (orders_.waiting() + options_.jobs - 1) / options_.jobs;
+  std::vector<exhaustive::Schedule>& schedules = started_.emplace_back();
+  while (schedules.size() < (may_share ? std::min(share, kMostRunsTogether) : 1)) {
+    schedules.push_back(orders_.next().value());
+    ++begun_;
+  }
+  runs::Replay first = replay_of(schedules.front());
+  if (schedules.size() == 1) {
+    return first;
+  }
+  const auto play = [this, first, schedules] {
+    return runs::BatchReport{.texts = play_together(system_, first, schedules)};
+  };
+  return runs::Batch{.play = play, .watches_its_runs = false};
 }
 
 bool OrderSearch::learn(const runs::Run& run) {
+  const std::vector<exhaustive::Schedule> schedules = std::move(started_.front());
+  started_.pop_front();
+  if (schedules.size() == 1) {
+    return learn_of_one(schedules.front(), run);
+  }
+  const std::vector<std::string> texts = run.batch.value_or(runs::BatchReport()).texts;
+  for (std::size_t i = 0; i < schedules.size(); ++i) {
+    std::optional<PassedRun> passed = passed_run_in(i < texts.size() ? texts[i] : "");
+    const bool goes_on =
+        passed ? take({.schedule = schedules[i],
+                       .record = std::move(passed->record),
+                       .blind_spots = std::move(passed->blind_spots)})
+               : learn_of_one(schedules[i], run_one(system_, replay_of(schedules[i])).value());
+    if (!goes_on) {
+      return false;
+    }
+  }
+  return true;
+}
+
+bool OrderSearch::learn_of_one(const exhaustive::Schedule& schedule, const runs::Run& run) {
   if (run.done.first.was_killed()) {
     has_lost_a_run_ = true;
     return false;
   }
-  OrderRun made{.schedule = std::move(started_.front())};
-  started_.pop_front();
-  ++done_;
+  OrderRun made{.schedule = schedule};
   const std::optional<fuzz::Result>& result = run.done.first.result;
   if (result) {
     made.record = run.order.value();
@@ -51,6 +90,11 @@ bool OrderSearch::learn(const runs::Run& run) {
   if (!result || has_failed(result->outcome, made.record)) {
     made.failing = run.trace.value_or(std::get<runs::Replay>(run.recipe).trace);
   }
+  return take(std::move(made));
+}
+
+bool OrderSearch::take(OrderRun made) {
+  ++done_;
   if (!take_(made)) {
     return false;
   }

@@ -3,6 +3,7 @@
 
 #include <deque>
 
+#include "traces/runs/system.h"
 #include "traces/search/search.h"
 
 namespace search {
@@ -24,25 +25,36 @@ class OrderSearch final : public Search {
     orders::Order order;  // without turns
     orders::Steering steering;
     exhaustive::Interleavings::Options interleavings = {};
+    std::size_t jobs = 1;  // among which the waiting schedules are divided
   };
 
-  // `take` gets each run, and ends the search by returning false.
-  OrderSearch(Options options, std::function<bool(OrderRun&)> take)
-      : options_(std::move(options)), take_(std::move(take)), orders_(options_.interleavings) {}
+  // `take` gets each run, and ends the search by returning false. Ownership: `system` outlives it.
+  OrderSearch(const runs::System& system, Options options, std::function<bool(OrderRun&)> take)
+      : system_(system),
+        options_(std::move(options)),
+        take_(std::move(take)),
+        orders_(options_.interleavings) {}
 
   std::optional<runs::Recipe> next() override;
   bool learn(const runs::Run& run) override;
 
   std::uint64_t done() const { return done_; }
-  std::uint64_t known() const { return done_ + started_.size() + orders_.waiting(); }
+  std::uint64_t known() const { return begun_ + orders_.waiting(); }
   // A run was killed from outside twice, which says nothing about its order.
   bool has_lost_a_run() const { return has_lost_a_run_; }
 
  private:
+  runs::Replay replay_of(const exhaustive::Schedule& schedule) const;
+  bool learn_of_one(const exhaustive::Schedule& schedule, const runs::Run& run);
+  bool take(OrderRun made);
+
+  const runs::System& system_;
   const Options options_;
   const std::function<bool(OrderRun&)> take_;
   exhaustive::Interleavings orders_;
-  std::deque<exhaustive::Schedule> started_;  // whose results have not come
+  // By recipe, if its result has not come.
+  std::deque<std::vector<exhaustive::Schedule>> started_;
+  std::uint64_t begun_ = 0;
   std::uint64_t done_ = 0;
   bool has_lost_a_run_ = false;
 };

@@ -10,12 +10,16 @@ bool OrderSpace::make_runs(const orders::Order& of_group,
                            commands::Proof& proof,
                            const std::function<bool(OrderRun&)>& take) const {
   terminal::ProgressLine line(how.is_quiet);
-  OrderSearch search(
-      {.recipe = recipe, .order = of_group, .steering = steering, .interleavings = options},
-      [&](OrderRun& made) {
-        traces::add(proof.blind_spots, made.blind_spots);
-        return take(made);
-      });
+  OrderSearch search(system,
+                     {.recipe = recipe,
+                      .order = of_group,
+                      .steering = steering,
+                      .interleavings = options,
+                      .jobs = how.jobs == 0 ? terminal::processors() : how.jobs},
+                     [&](OrderRun& made) {
+                       traces::add(proof.blind_spots, made.blind_spots);
+                       return take(made);
+                     });
   bool is_stopped = false;
   const auto go_on = [&] {
     line.show(search.done(), search.known(), fmt::format("{} orders", search.done()));

@@ -19,6 +19,7 @@ struct OrderSpace {
   orders::Order order;    // without members
   commands::Proof blank;  // with the title and the scope
 
+  const aim::Targets& targets() const { return system.aiming->scenes.front(); }
   // Gives `take` each run, until it returns false or all are made. False: the search has been
   // stopped, and `proof` says why.
   bool make_runs(const orders::Order& of_group, const exhaustive::Interleavings::Options& options,

@@ -9,21 +9,50 @@
 namespace orders {
 namespace {
 
-faults::Json json_of_group(const Group& group) {
-  const auto member_json = [](const Member& it) {
-    return faults::Json::array({it.operation, it.number});
+faults::Json json_of_lease(const Lease& lease) {
+  const auto touch_json = [](const calls::Touch& it) {
+    return faults::Json::array({it.store, it.name});
   };
   return faults::Json::array(
-      {traces::json_list(group.members, member_json), group.names, group.numbers, group.span_ms});
+      {lease.operation, lease.lasts_ms, traces::json_list(lease.data, touch_json)});
+}
+
+Lease lease_from(const faults::Json& json) {
+  Lease lease{.operation = json.at(0), .lasts_ms = json.at(1)};
+  for (const faults::Json& touch : json.at(2)) {
+    lease.data.push_back({.store = touch.at(0), .name = touch.at(1)});
+  }
+  return lease;
+}
+
+faults::Json json_of_group(const Group& group) {
+  const auto member_json = [](const Member& it) {
+    return faults::Json::array({it.operation, it.number, it.is_duplicate});
+  };
+  faults::Json json{{"members", traces::json_list(group.members, member_json)},
+                    {"names", group.names},
+                    {"numbers", group.numbers},
+                    {"span_ms", group.span_ms},
+                    {"leases", traces::json_list(group.leases, json_of_lease)}};
+  if (const std::optional<Repetition>& it = group.repetition) {
+    json["repetition"] = faults::Json::array({it->caller, it->callee, it->number, it->repeat});
+  }
+  return json;
 }
 
 Group group_from(const faults::Json& json) {
   Group group{.members = {},
-              .names = json.at(1).get<std::vector<std::string>>(),
-              .numbers = json.at(2).get<std::vector<std::size_t>>(),
-              .span_ms = json.at(3)};
-  for (const faults::Json& member : json.at(0)) {
-    group.members.push_back({member.at(0), member.at(1)});
+              .names = json.at("names").get<std::vector<std::string>>(),
+              .numbers = json.at("numbers").get<std::vector<std::size_t>>(),
+              .span_ms = json.at("span_ms")};
+  for (const faults::Json& member : json.at("members")) {
+    group.members.push_back({member.at(0), member.at(1), member.at(2)});
+  }
+  std::ranges::transform(json.at("leases"), std::back_inserter(group.leases), lease_from);
+  if (json.contains("repetition")) {
+    const faults::Json& it = json.at("repetition");
+    group.repetition = {
+        .caller = it.at(0), .callee = it.at(1), .number = it.at(2), .repeat = it.at(3)};
   }
   return group;
 }
@@ -50,6 +79,7 @@ std::string to_text(const Record& record) {
                         {"first_operation", record.first_operation},
                         {"groups", json_of_choices(record.groups)},
                         {"background_writes", record.background_writes},
+                        {"job_operations", record.job_operations},
                         {"schema_facts", record.schema_facts},
                         {"turns", traces::json_list(record.turns, turn_json)},
                         {"operations", record.operations},
@@ -73,6 +103,7 @@ Record record_from_text(const std::string& text) {
   Record record{.requests = json.at("requests"),
                 .first_operation = json.at("first_operation"),
                 .background_writes = json.at("background_writes").get<std::set<std::string>>(),
+                .job_operations = json.at("job_operations").get<std::set<std::string>>(),
                 .schema_facts = json.at("schema_facts"),
                 .operations = json.at("operations").get<std::vector<std::string>>(),
                 .with_stored_code = json.at("with_stored_code").get<std::set<std::string>>(),

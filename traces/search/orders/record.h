@@ -3,15 +3,32 @@
 #pragma once
 
 #include <memory>
+#include <optional>
 #include <set>
 #include <string>
 #include <vector>
 
 #include "traces/calls/schema.h"
 #include "traces/exhaustive/interleavings.h"
+#include "traces/search/aimed/seen.h"
 #include "traces/search/orders/order.h"
 
 namespace orders {
+
+// Something with an expiry that a member sets up or looks at, and that another one uses too.
+struct Lease {
+  std::string operation;
+  std::int64_t lasts_ms = 0;
+  calls::Footprint data = {};  // whole tables and keys, as if they were written
+};
+
+// The request that is sent twice, as faults::AtCall names it.
+struct Repetition {
+  std::string caller;
+  std::string callee;
+  std::int64_t number = 1;  // among the requests of that caller with its operation
+  aim::Repeat repeat = aim::Repeat::never;
+};
 
 // Requests whose orders are worth a search.
 struct Group {
@@ -19,6 +36,8 @@ struct Group {
   std::vector<std::string> names;         // of the members, for people
   std::vector<std::size_t> numbers = {};  // of the members among all requests, from 1
   std::int64_t span_ms = 0;               // from the first to the last
+  std::vector<Lease> leases = {};
+  std::optional<Repetition> repetition = {};  // for a request and its duplicate
 };
 
 // The first that can be made to meet is searched, and stands for the others.
@@ -30,6 +49,7 @@ struct Record {
   std::string first_operation = {};  // of any request
   std::vector<AlikeGroups> groups = {};
   std::set<std::string> background_writes = {};  // operations; see background.h
+  std::set<std::string> job_operations = {};     // with which the jobs that make those begin
   faults::Json schema_facts = {};                // as in DatabaseReport
   // Of any other.
   std::vector<exhaustive::Turn> turns = {};
@@ -54,19 +74,31 @@ struct Record {
   std::string final_state = {};  // what the final services have printed
 };
 
+// A run shares this with whoever has started it, who may change the turns that are still to come.
+struct LiveSchedule {
+  exhaustive::Schedule schedule;
+  std::optional<std::size_t> taken = {};  // how many turns; null: they have not begun
+};
+
 struct Steering {
-  exhaustive::Processes asleep = {};  // as in exhaustive::Schedule
+  std::shared_ptr<LiveSchedule> live = {};  // null: the run takes the turns of its order
   calls::Grain grain = calls::Grain::rows;
   std::shared_ptr<const calls::Schema> schema = {};   // null: the run reads it at its end
   std::set<std::string> conflicting_operations = {};  // with all others, whatever they touch
+  calls::Footprint leased_data = {};                  // what the step of Order::pause_ms changes
   std::size_t at_once = 2;                            // for Record::groups
   bool groups_need_conflicts = true;
   std::int64_t longest_hold_ms = 0;
   Record record = {};  // the run fills it in
 };
 
-// What the scene of a run reads for its order, when the clients are done.
+// What the scene of a run reads for its order.
 struct DatabaseReport {
+  // Before the next event after the gate has set `are_first_rows_due`.
+  bool are_first_rows_due = false;
+  faults::Json first_rows = faults::Json::array();  // rows::Tables of all servers of SQL
+  std::set<std::uint32_t> read_servers = {};        // the hosts that have them
+  // When the clients are done.
   bool wants_schema = false;
   bool wants_rows = false;
   // rows::Tables, with one for each server of SQL that could be read (rows/schema.h).

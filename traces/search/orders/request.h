@@ -1,4 +1,5 @@
-// A request of a client with the calls that are made for it, and the means to delay them.
+// A request of a client, or a job, with the calls that are made for it, and the means to delay
+// them.
 #pragma once
 
 #include <deque>
@@ -29,6 +30,8 @@ struct Request {
 
   std::size_t first_call = 0;
   bool is_session = false;                 // a client's own connection to a database
+  bool is_job = false;                     // its first call is one of Order::jobs
+  bool has_slept = false;                  // since its last call that touches data
   std::optional<Member> name = {};         // null: no order can name it
   std::optional<std::size_t> member = {};  // its place in the order
   State state = State::queued;

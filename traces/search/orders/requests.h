@@ -37,9 +37,11 @@ class Requests {
 
   // A queued request that begins with this call. It is a member if the order names it, and it has
   // come in time.
-  Request& add(std::size_t first_call, Phase phase);
-  // Null: the call is a new request, or that of a background job.
+  Request& add(const calls::Live::Passing& first, Phase phase);
+  // Null: the call is a new request, or is made for none.
   Request* served_by(const calls::Call& call);
+  // `served`: as served_by() says.
+  bool begins_job(std::size_t call, const Request* served) const;
   // Returns why the calls of two members can no longer be told apart. Null: they can.
   std::optional<std::string> add_call(Request& request, const calls::Live::Passing& passing);
   // The request that has awaited this answer. Null: none has.
@@ -55,6 +57,9 @@ class Requests {
   const Request* moving() const { return moving_; }
   void set_moving(Request& request) { moving_ = &request; }
 
+  bool has_job_among_members() const;
+  // Whether it is under way, so that `next` must not begin yet.
+  bool keeps_waiting(const Request& request, const Request* next) const;
   bool repeats_a_member(const Request& request) const;
   bool has_caller_left(const Request& request) const;
   // Whether the call only brings the request to a server, where it acts through further calls.
@@ -63,7 +68,7 @@ class Requests {
   std::int64_t now_us() const;
 
  private:
-  std::optional<Member> name_for(const calls::Call& call, std::size_t index);
+  std::optional<Member> name_for(const Request& request, bool is_duplicate);
   bool has_ended(const Request& request, Phase phase) const;
 
   simnet::World& world_;

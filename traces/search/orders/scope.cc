@@ -33,6 +33,16 @@ void add_findings(commands::Scope& scope, const ScopeFindings& findings) {
         "with all others: " +
         operation);
   }
+  for (const orders::Lease& lease : findings.expiring) {
+    scope.modelled.push_back(
+        fmt::format("Once in each order, at any step, {:g} s pass. That outlasts the lease of: {}",
+                    traces::seconds(findings.pause_ms * 1000), lease.operation));
+  }
+  for (const orders::Lease& lease : findings.lasting) {
+    scope.left_out.push_back(
+        fmt::format("the end of a lease of {:.0f} s, which is beyond `longest_hold`: {}",
+                    traces::seconds(lease.lasts_ms * 1000), lease.operation));
+  }
   if (findings.lacks_catalog) {
     scope.modelled.emplace_back(
         "A catalog could not be read, so each write was reordered with all statements.");

@@ -16,7 +16,10 @@ commands::Scope scope_of_orders(std::vector<std::string> checked,
 // What the runs of a group have shown about its scope. The sets have operations.
 struct ScopeFindings {
   std::set<std::string> with_stored_code;
-  std::set<std::string> conflicting;  // as in orders::Steering
+  std::set<std::string> conflicting;    // as in orders::Steering
+  std::vector<orders::Lease> expiring;  // in the step of `pause_ms`
+  std::vector<orders::Lease> lasting;   // for longer than a request may be delayed
+  std::int64_t pause_ms = 0;
   bool has_background_calls = false;
   bool lacks_catalog = false;
 };

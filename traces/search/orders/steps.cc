@@ -16,6 +16,17 @@ calls::Footprint touches_of_nothing() {
   return {{calls::Protocol::http, "arrival", calls::Mode::read}};
 }
 
+// A statement that has waited for a lock may have met other rows than were foreseen.
+calls::Footprint commit_of(calls::Footprint statement) {
+  std::erase_if(statement, [](const calls::Touch& it) {
+    return it.mode != calls::Mode::write || !it.row.contains(calls::kRowIdentity);
+  });
+  for (calls::Touch& touch : statement) {
+    touch.mode = calls::Mode::commit;
+  }
+  return statement;
+}
+
 }  // namespace
 
 bool Steps::has_settled() const {
@@ -26,6 +37,7 @@ bool Steps::has_settled() const {
   // A member may be the event that the latest step has caused at the provider.
   const bool expects_event = present.size() < requests_.members().size() && !step_.calls.empty() &&
                              requests_.providers().contains(calls_[step_.calls.front()].callee);
+  const bool expects_job = present.size() < requests_.members().size() && !order_.jobs.empty();
   return std::ranges::all_of(present, [&](const Request* it) {
     const std::int64_t quiet_us = requests_.now_us() - it->active_us;
     if (it->waits_for_database(calls_)) {
@@ -33,9 +45,9 @@ bool Steps::has_settled() const {
     }
     const bool is_ready =
         it->state != Request::State::running || !it->held.empty() || !it->held_answers.empty();
-    return quiet_us >= (!is_ready || expects_event ? kBlockedInProcess_us
-                        : is_anyone_blocked        ? kUnblocking_us
-                                                   : kTick_us);
+    return quiet_us >= (!is_ready || expects_event         ? kBlockedInProcess_us
+                        : is_anyone_blocked || expects_job ? kUnblocking_us
+                                                           : kTick_us);
   });
 }
 
@@ -51,6 +63,9 @@ void Steps::note_outcome_of_step() {
   if (step_.lock && step_.lock->was_refused) {
     turns_.mark_latest_as_refused();
     released_.back().was_refused = true;
+  }
+  if (turns_.latest_member() == order_.clock()) {
+    return;
   }
   const Request& member = *requests_.members()[turns_.latest_member().value()];
   const bool is_blocked = member.state == Request::State::running && member.held.empty();
@@ -71,6 +86,9 @@ Offer Steps::offer_of(const Request& member) {
     offer.footprint = step.footprint;
     offer.text = request_words(calls_[step.call], {}) + step.piece().sql;
     offer.is_commit = step.is_commit();
+    if (step.is_commit() && !step.is_part_of_query) {
+      add_touches(offer.footprint, commit_of(footprints_.of(step.call)));
+    }
     return offer;
   }
   for (const std::size_t index : held.calls) {
@@ -166,16 +184,26 @@ std::vector<Offer> Steps::offers() {
   return all;
 }
 
-Request* Steps::choose(std::vector<Offer> offers) {
-  const std::optional<std::size_t> chosen = turns_.take(std::move(offers));
-  if (!chosen) {
-    return nullptr;
+std::optional<Offer> Steps::offer_of_clock() const {
+  if (order_.pause_ms == 0 || has_paused_) {
+    return std::nullopt;
   }
-  Request* const member = requests_.members().at(*chosen);
-  invariant(member != nullptr && !member->held.empty(), "the chosen member waits for its turn");
-  step_ = member->held.front();
-  operations_.push_back(operation_of(step_));
-  return member;
+  return Offer{.member = order_.clock(), .footprint = steering_.leased_data};
+}
+
+std::optional<std::size_t> Steps::choose(std::vector<Offer> offers) {
+  const std::optional<std::size_t> chosen = turns_.take(std::move(offers));
+  if (chosen == order_.clock()) {
+    has_paused_ = true;
+    step_ = {};
+    operations_.emplace_back("time passes");
+  } else if (chosen) {
+    const Request* const member = requests_.members().at(*chosen);
+    invariant(member != nullptr && !member->held.empty(), "the chosen member waits for its turn");
+    step_ = member->held.front();
+    operations_.push_back(operation_of(step_));
+  }
+  return chosen;
 }
 
 }  // namespace orders

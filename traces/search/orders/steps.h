@@ -16,7 +16,7 @@ namespace orders {
 
 class Steps {
  public:
-  // Ownership: all references but `order` outlive it.
+  // Ownership: all references outlive it.
   Steps(const Requests& requests, const std::vector<calls::Call>& calls,
         calls::Footprints& footprints, aim::Watch& watch, const Order& order,
         const Steering& steering)
@@ -24,9 +24,11 @@ class Steps {
         calls_(calls),
         footprints_(footprints),
         watch_(watch),
+        order_(order),
         steering_(steering),
         turns_(order, steering) {}
 
+  void begin() { turns_.begin(); }
   // Whether every member has its next step ready, has ended, or is blocked.
   bool has_settled() const;
   // A database has answered this call of a member.
@@ -37,8 +39,13 @@ class Steps {
   void note_release(const Request& member, const calls::SplitStep& step);
   // Call it when the world has settled. Returns what the members wait to do.
   std::vector<Offer> offers();
-  // The member that takes the next step. Null: the run is redundant. REQUIRES: there is an offer.
-  Request* choose(std::vector<Offer> offers);
+  // The step of Order::pause_ms. Null: the order has none, or it has been taken.
+  std::optional<Offer> offer_of_clock() const;
+  // The place of the member that takes the next step, or Order::clock(). Null: the run is
+  // redundant. REQUIRES: there is an offer.
+  std::optional<std::size_t> choose(std::vector<Offer> offers);
+  // A job has made this call during the step of Order::pause_ms.
+  void note_call_in_pause(std::size_t call) { turns_.widen_latest(footprints_.of(call)); }
 
   // The turns, and what they have left out.
   void add_to(Record& record);
@@ -54,12 +61,14 @@ class Steps {
   const std::vector<calls::Call>& calls_;
   calls::Footprints& footprints_;
   aim::Watch& watch_;
+  const Order& order_;
   const Steering& steering_;
   Turns turns_;
   std::vector<std::string> operations_;  // of the turns
   HeldCalls step_;                       // the latest
   std::vector<std::size_t> answered_;    // calls of members, since that step
   std::vector<story::RacingCall> released_;
+  bool has_paused_ = false;
 };
 
 }  // namespace orders

@@ -1,8 +1,12 @@
 #include "traces/search/orders/survey.h"
 
 #include <algorithm>
+#include <map>
 
 #include "simnet/digest.h"
+#include "simnet/guests/times.h"
+#include "traces/calls/leases.h"
+#include "traces/search/orders/background.h"
 #include "traces/text.h"
 
 namespace orders {
@@ -37,6 +41,28 @@ std::string behaviour_of(const calls::Call& call) {
                      answer.changed_rows.value_or(0));
 }
 
+// It may write although it names no table.
+bool calls_stored_code(const std::vector<calls::StatementFootprint>& statements) {
+  return std::ranges::any_of(statements, [](const calls::StatementFootprint& it) {
+    return it.effect.is_procedure || (!it.effect.functions.empty() && changes_data(it.footprint));
+  });
+}
+
+void add_lease(const calls::Call& call, std::string operation, calls::Footprint data,
+               std::vector<Lease>& leases) {
+  const std::int64_t now_ms = std::chrono::milliseconds(guests::kWallEpoch).count() +
+                              (call.request_transfer.sent_us / 1000);
+  if (const std::optional<std::int64_t> lasts_ms = lease_ms_of(call, now_ms)) {
+    std::erase_if(data, [](const calls::Touch& it) {  // a snapshot, or the check of a reference
+      return it.mode == calls::Mode::read && (it.name.empty() || it.locks_shared);
+    });
+    for (calls::Touch& touch : data) {
+      touch.mode = calls::Mode::write;
+    }
+    leases.push_back({std::move(operation), *lasts_ms, std::move(data)});
+  }
+}
+
 }  // namespace
 
 std::set<std::string> gaps_in(const Requests& requests, simnet::World& world, calls::Live& live) {
@@ -49,20 +75,24 @@ std::set<std::string> gaps_in(const Requests& requests, simnet::World& world, ca
   return gaps;
 }
 
-std::vector<SeenRequest> candidates_in(const Requests& requests,
-                                       const std::vector<calls::Call>& calls,
-                                       calls::Footprints& footprints) {
+std::vector<SeenRequest> candidates_in(const Requests& requests, simnet::World& world,
+                                       aim::Watch& watch, calls::Footprints& footprints) {
+  const std::vector<calls::Call>& calls = watch.live().calls();
   std::vector<SeenRequest> seen;
+  std::map<std::pair<simnet::HostId, std::string>, std::int64_t> counted;
   for (const Request& request : requests.all()) {
+    const calls::Call& first = calls[request.first_call];
+    const std::int64_t number = ++counted[{first.caller, first.request.operation}];
     if (!requests.members().empty() || !request.name) {
       continue;
     }
-    SeenRequest& it = seen.emplace_back(
-        SeenRequest{.member = *request.name,
-                    .name = requests.words_for(request),
-                    .at_ms = calls[request.first_call].request_transfer.sent_us / 1000,
-                    .footprint = {},
-                    .may_write = !calls[request.first_call].request.only_reads()});
+    SeenRequest& it =
+        seen.emplace_back(SeenRequest{.member = *request.name,
+                                      .name = requests.words_for(request),
+                                      .at_ms = first.request_transfer.sent_us / 1000,
+                                      .footprint = {},
+                                      .may_write = !request.is_job && !first.request.only_reads()});
+    bool changes_data = false;
     for (const std::size_t index : request.calls) {
       if (!footprints.of(index).empty()) {
         it.behaviour =
@@ -70,7 +100,18 @@ std::vector<SeenRequest> candidates_in(const Requests& requests,
       }
       if (!requests.is_arrival(request, index)) {
         add_touches(it.footprint, footprints.of(index));
+        add_lease(calls[index], watch.operation_of(index), footprints.of(index), it.leases);
+        changes_data = changes_data || has_changed_data(calls[index]) ||
+                       calls_stored_code(footprints.statements_of(index));
       }
+    }
+    if (request.is_job) {
+      it.kind = changes_data ? SeenRequest::Kind::job : SeenRequest::Kind::idle_job;
+    } else if (changes_data && first.protocol == calls::Protocol::http) {
+      it.repetition = {.caller = world.host(first.caller).name(),
+                       .callee = world.host(first.callee).name(),
+                       .number = number,
+                       .repeat = aim::repeat_of(first)};
     }
   }
   return seen;

@@ -15,8 +15,7 @@ namespace orders {
 std::set<std::string> gaps_in(const Requests& requests, simnet::World& world, calls::Live& live);
 
 // The requests from which groups are made. Empty: the order of the run has members.
-std::vector<SeenRequest> candidates_in(const Requests& requests,
-                                       const std::vector<calls::Call>& calls,
-                                       calls::Footprints& footprints);
+std::vector<SeenRequest> candidates_in(const Requests& requests, simnet::World& world,
+                                       aim::Watch& watch, calls::Footprints& footprints);
 
 }  // namespace orders

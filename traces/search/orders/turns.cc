@@ -119,15 +119,16 @@ std::optional<std::size_t> Turns::take(std::vector<Offer> offers) {
       enabled.reset(steps_.back().turn.process);
     }
   }
-  if (size() + 1 == prescribed_.size()) {
-    asleep_ = first_asleep_;
+  const std::vector<std::size_t>& prescribed = live_->schedule.turns;
+  if (size() + 1 == prescribed.size()) {
+    asleep_ = live_->schedule.asleep;
   }
-  if (size() < prescribed_.size() && lets_polls_go_on_ && polling[prescribed_[size()]]) {
-    enabled.set(prescribed_[size()]);
+  if (size() < prescribed.size() && lets_polls_go_on_ && polling[prescribed[size()]]) {
+    enabled.set(prescribed[size()]);
   }
-  const bool is_prescribed = size() < prescribed_.size() && enabled[prescribed_[size()]];
+  const bool is_prescribed = size() < prescribed.size() && enabled[prescribed[size()]];
   const std::optional<std::size_t> chosen =
-      is_prescribed ? prescribed_[size()]
+      is_prescribed ? prescribed[size()]
                     : exhaustive::choose_process(enabled, asleep_, latest_member());
   if (chosen) {
     Offer& offer = *std::ranges::find(offers, *chosen, &Offer::member);
@@ -145,6 +146,7 @@ std::optional<std::size_t> Turns::take(std::vector<Offer> offers) {
                       .is_retry = is_retry,
                       .is_commit = offer.is_commit,
                       .hidden_steps = std::move(offer.hidden_steps)});
+    live_->taken = size();
   }
   return chosen;
 }

@@ -23,11 +23,12 @@ struct Offer {
 class Turns {
  public:
   Turns(const Order& order, const Steering& steering)
-      : prescribed_(order.turns),
+      : live_(steering.live ? steering.live
+                            : std::make_shared<LiveSchedule>(LiveSchedule{{.turns = order.turns}})),
         lets_polls_go_on_(order.splits),
-        first_asleep_(steering.asleep),
         grain_(steering.grain) {}
 
+  void begin() { live_->taken = 0; }
   // Returns the member that goes on. Null: the run is redundant. REQUIRES: there is an offer.
   std::optional<std::size_t> take(std::vector<Offer> offers);
 
@@ -59,10 +60,9 @@ class Turns {
   std::vector<std::size_t> futile_steps_before(const Offer& offer) const;
   std::optional<std::size_t> change_since(std::span<const std::size_t> futile) const;
 
-  const std::vector<std::size_t> prescribed_;
+  const std::shared_ptr<LiveSchedule> live_;
   // A prescribed turn is taken although it seems to be in vain, since a replay has no schema.
   const bool lets_polls_go_on_;
-  const exhaustive::Processes first_asleep_;
   const calls::Grain grain_;
   exhaustive::Processes asleep_;
   std::vector<Step> steps_;

@@ -1,10 +1,11 @@
 """Each checkout is right if its requests come one at a time.
 
-Unless FIXED is set, all but the last two can sell the lamp twice.
+Unless FIXED is set, all but the last three can sell the lamp twice.
 """
 
 import os
 import threading
+import time
 from contextlib import closing, contextmanager, nullcontext
 
 import psycopg2
@@ -179,6 +180,38 @@ def lease(sql, buyer):
         sql("UPDATE leases SET until = '-infinity'")
 
 
+def worker(sql, buyer):
+    sql("INSERT INTO jobs (buyer) VALUES (%s)", buyer)
+
+
+def work_for_ever():
+    """Two of these take jobs from one table. One job at a time is right, however it is taken."""
+    with session() as sql:
+        while True:
+            job = "SELECT buyer FROM jobs WHERE NOT is_done AND buyer = 'ann' LIMIT 1"
+            buyer = sql(job)
+            done = "UPDATE jobs SET is_done = true WHERE buyer = %s"
+            if buyer and sql(done + (" AND NOT is_done" if FIXED else ""), buyer):
+                sql(ORDER, buyer)
+            time.sleep(0.7)
+
+
+def duplicate(sql, buyer):
+    done = "UPDATE carts SET n = 1 WHERE id = %s" + (" AND n IS NULL" if FIXED else "")
+    is_open = buyer == "ann" and not sql("SELECT n FROM carts WHERE id = %s", buyer)
+    if is_open and sql(done, buyer):
+        sql(ORDER, buyer)
+
+
+def join(sql, buyer):
+    """The count reaches the other buyer's line only through rows that neither request has named."""
+    with locked_if_fixed(sql):
+        lines = "items i JOIN variants v ON v.item = i.id JOIN lines l ON l.variant = v.id"
+        if sql(f"SELECT count(*) FROM {lines} WHERE i.name = 'lamp'") == 0:
+            sql("INSERT INTO lines (variant) VALUES (%s)", 1 if buyer == "ann" else 2)
+            sql(ORDER, buyer)
+
+
 def correct_after(statements, sql, buyer):
     sql("BEGIN")
     for statement in statements:
@@ -194,3 +227,14 @@ def own_inserts(sql, buyer):
 
 def own_updates(sql, buyer):
     correct_after([f"UPDATE carts SET n = {i} WHERE id IN (%s)" for i in range(N)], sql, buyer)
+
+
+def own_joins(sql, buyer):
+    """As an ORM does, it writes by generated ids, and reads through joins."""
+    basket = sql("INSERT INTO baskets (buyer) VALUES (%s) RETURNING id", buyer)
+    for _ in range(N // 4):
+        line = sql("INSERT INTO lines (basket) VALUES (%s) RETURNING id", basket)
+        sql("UPDATE lines SET quantity = 2 WHERE id = %s", line)
+        lines = "baskets b LEFT JOIN lines l ON l.basket = b.id"
+        sql(f"SELECT sum(l.quantity) FROM {lines} WHERE b.id = %s", basket)
+    correct_after([], sql, buyer)

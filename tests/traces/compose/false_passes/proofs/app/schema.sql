@@ -26,3 +26,11 @@ CREATE TABLE sales (buyer text) PARTITION BY LIST (buyer);
 CREATE TABLE sales_of_ann PARTITION OF sales FOR VALUES IN ('ann');
 CREATE TABLE sales_of_bob PARTITION OF sales FOR VALUES IN ('bob');
 CREATE SEQUENCE tickets;
+CREATE TABLE jobs (buyer text, is_done boolean DEFAULT false);
+CREATE TABLE items (id int PRIMARY KEY, name text);
+CREATE TABLE variants (id int PRIMARY KEY, item int REFERENCES items);
+CREATE TABLE baskets (id serial PRIMARY KEY, buyer text);
+CREATE TABLE lines (id serial PRIMARY KEY, basket int REFERENCES baskets,
+  variant int REFERENCES variants, quantity int);
+INSERT INTO items VALUES (7, 'lamp');
+INSERT INTO variants VALUES (1, 7), (2, 7);

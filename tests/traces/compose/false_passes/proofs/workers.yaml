@@ -1,0 +1,11 @@
+# Laid over compose.yaml for CASE=worker.
+x-worker: &worker
+  working_dir: /app
+  volumes: [./app:/app]
+  environment: {FIXED: "${FIXED:-}", N: 0}
+  restart: always
+  depends_on: {shop: {condition: service_healthy}}
+
+services:
+  worker-a: {<<: *worker, command: /usr/bin/python3 -B worker.py}
+  worker-b: {<<: *worker, command: /usr/bin/python3 -B worker.py --late}
