@@ -1,6 +1,7 @@
 """Compares the final states of drawproof's orders with those of a real server. ./run starts it."""
 
 import argparse
+import signal
 import sys
 import time
 from collections import Counter
@@ -26,7 +27,10 @@ def program_of(seed: int, server: Server) -> Program:
     enough = (1, 2, 2, 2, 2, 3, 3)[seed % 7]
     for candidate in range(MOST_CANDIDATES):
         program = generated(seed, candidate, server.store)
-        if len(some_real_states(program, server).witnesses) >= enough:
+        try:
+            if len(some_real_states(program, server).witnesses) >= enough:
+                break
+        except RuntimeError:  # the comparison meets it again, and reports it
             break
     return program
 
@@ -70,7 +74,12 @@ class Comparison:
         (case / "program.json").write_text(program.to_json())
         print(f"{program.name}: ", end="", flush=True)
         began = time.monotonic()
-        real = real_states(program, server)
+        try:
+            real = real_states(program, server)
+        except RuntimeError as error:
+            print(f"the oracle fails: {error}\n  the program is {case}/program.json", flush=True)
+            self.totals.update(["programs", "without an oracle"])
+            return
         middle = time.monotonic()
         ours = our_states(self.drawproof, self.options, case, server)
         print(
@@ -110,6 +119,7 @@ def arguments() -> argparse.Namespace:
 
 def main() -> int:
     given = arguments()
+    signal.signal(signal.SIGTERM, lambda *_: sys.exit(1))  # so that the servers are stopped
     with ExitStack() as stack:
         comparison = Comparison(given.build, given.options, stack)
         for file in given.program:
@@ -124,7 +134,8 @@ def main() -> int:
             for cell in hermitage.cells()[index::count]:
                 comparison.add(cell.program, cell)
     print(", ".join(f"{name}: {count:d}" for name, count in comparison.totals.items()))
-    return 1 if comparison.totals["disagree"] or not comparison.totals else 0
+    totals = comparison.totals
+    return 1 if not totals or totals["disagree"] or totals["without an oracle"] else 0
 
 
 if __name__ == "__main__":
