@@ -42,6 +42,7 @@ stages=(
   "rows             5 queries and named tables judge real databases, and one mistake of the box office is explained"
   "orders           2 prove finds the races of a third of the small checkouts on four databases, and proves their fixes"
   "false_proofs     2 a fifth of the races that hide in a statement, a schema or a server's memory are found, and their fixes proved"
+  "differential     2 orders reach the same final states as real servers, for 8 fresh programs and a twelfth of Hermitage's table"
   "correct          4 correct shops in Python, PHP, Node, Ruby and Java hold under default faults; with --large for 100 seeds each"
   "mongodb          1 the same for a shop on MongoDB, which needs micromamba"
   "images           4 images like the official ones run from the .deb, as an ordinary user; one from Podman; the tutorial \"Test your images\""
@@ -247,6 +248,16 @@ rows() {
 
 orders() { tests/traces/compose/orders "$build" "$(size "$((SEED % 3))/3" 0/1)"; }
 false_proofs() { tests/traces/compose/false_passes/proofs/run "$build" "$(size "$((SEED % 5))/5" 0/1)"; }
+
+differential() {
+  local run=(tests/traces/compose/differential/run "$build")
+  "${run[@]}" --seeds "$(fresh_seeds 8 200)" --hermitage "$(size "$((SEED % 12))/12" 0/1)"
+  # The comparison must be able to fail. This cell is the lost update, which needs a preemption.
+  "${run[@]}" --hermitage 49/84 -- --preemptions 0 >"$build/differential.log" && return 1
+  grep -q '^  missing: ann=(10)/1 | bob=(10)/1' "$build/differential.log"
+  echo "Without preemptions, the lost update is missing"
+}
+
 correct() { AIM="$(size 0 200)" tests/traces/compose/correct/run "$build" "$(fresh_seeds 8 100)" tickets django php node puma sqlite etcd java; }
 mongodb() { AIM="$(size 0 200)" tests/traces/compose/correct/run "$build" "$(fresh_seeds 8 100)" mongodb; }
 
