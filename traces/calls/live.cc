@@ -1,5 +1,7 @@
 #include "traces/calls/live.h"
 
+#include <algorithm>
+#include <ranges>
 #include <utility>
 
 #include "traces/trace.h"
@@ -29,6 +31,13 @@ Live::Live(simnet::World& world, Observer observer, Options options)
 std::int64_t Live::closed_us(std::size_t index) const {
   const auto found = closed_us_.find(index);
   return found == closed_us_.end() ? kNever : found->second;
+}
+
+std::int64_t Live::connecting_since_us(simnet::HostId caller) const {
+  const auto found = connecting_us_.find(caller);
+  return found == connecting_us_.end() || found->second.empty()
+             ? kNever
+             : std::ranges::max(std::views::values(found->second));
 }
 
 void Live::add_lock(const simnet::Host& host, const std::shared_ptr<guests::LockAttempt>& attempt) {
@@ -64,6 +73,7 @@ void Live::on_packet(const simnet::Link& link, const simnet::Packet& packet) {
                                                                      .callee = link.to,
                                                                      .port = packet.port},
                                                        .callee_end = packet.destination});
+    connecting_us_[link.from].try_emplace(packet.source, now_us());
   }
   const bool is_of_caller = connections_.contains(packet.source);
   const auto found = connections_.find(is_of_caller ? packet.source : packet.destination);
@@ -71,6 +81,9 @@ void Live::on_packet(const simnet::Link& link, const simnet::Packet& packet) {
     return;
   }
   Connection& connection = found->second;
+  if (packet.type == fin || packet.type == reset) {
+    connecting_us_[connection.endpoints.caller].erase(found->first);
+  }
   if (is_of_caller && (packet.type == fin || packet.type == reset)) {
     closed_us_.try_emplace(connection.latest, now_us());
   }
@@ -147,6 +160,7 @@ void Live::on_close(Connection& connection) {
 
 void Live::take_new_calls(Connection& connection, std::size_t first) {
   for (std::size_t index = first; index < calls_.size(); ++index) {
+    connecting_us_[connection.endpoints.caller].erase(connection.endpoints.connection);
     Transfer& transfer = calls_[index].request_transfer;
     transfer.sent_us = transfer.arrived_us = now_us();
     const std::size_t earlier = std::exchange(connection.latest, index);

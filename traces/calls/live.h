@@ -66,6 +66,8 @@ class Live {
   }
   // When the caller closed the connection on which this was its last call. kNever: it has not.
   std::int64_t closed_us(std::size_t index) const;
+  // When the host opened the latest of its connections that have had no call yet. kNever: all have.
+  std::int64_t connecting_since_us(simnet::HostId caller) const;
 
  private:
   struct Connection {
@@ -96,6 +98,7 @@ class Live {
   Parents parents_{calls_};
   std::map<simnet::EndId, Connection> connections_;  // by the caller's end
   std::map<std::size_t, std::int64_t> closed_us_;
+  std::map<simnet::HostId, std::map<simnet::EndId, std::int64_t>> connecting_us_;  // by caller
   std::map<simnet::HostId, SqliteLocks> sqlite_;
   std::size_t messages_ = 0;
   bool completes_at_close_ = false;

@@ -217,7 +217,7 @@ void RowTouches::add_children(const std::string& table, const RowValues& deleted
         continue;
       }
       const Reach reach = reach_of(name, {referring});
-      add(name, reach.alternatives.front(), StatementKind::lock);
+      add_read(name, reach.alternatives);
       add_rows(name, reach, StatementKind::remove);
     }
   }

@@ -292,6 +292,11 @@ class UsesReader {
     terms = without_first(terms, " LATERAL ONLY ");
     if (!terms.empty() && terms.front().is("(")) {
       const auto [query, rest] = first_group(terms);
+      if (has_outside_parentheses(query, " JOIN ") && !has_outside_parentheses(query, " SELECT ")) {
+        require(rest.empty());  // an alias would hide those of its tables
+        read_from(query, scope);
+        return;
+      }
       Outputs outputs = read_query(query, is_lateral ? &scope : scope.outer);
       scope.sources.push_back({.alias = "", .outputs = std::move(outputs)});
       terms = rest;
@@ -306,7 +311,11 @@ class UsesReader {
 
   // The condition of a left join does not remove any row of the tables before it.
   void read_from(SqlTerms terms, Scope& scope) {
-    require(!has_outside_parentheses(terms, " FULL NATURAL RIGHT STRAIGHT_JOIN USING "));
+    const Nesting nesting(*this);
+    if (!require(!has_outside_parentheses(terms, " FULL NATURAL RIGHT STRAIGHT_JOIN USING "))) {
+      return;
+    }
+    const std::size_t first = scope.sources.size();
     for (const SqlTerms entry : split_at(terms, ",")) {
       bool is_left = false;
       for (SqlTerms part : split_at(entry, "JOIN")) {
@@ -316,12 +325,13 @@ class UsesReader {
           is_next_left = is_next_left || part.back().is("LEFT");
         }
         const auto [source, on] = cut_at(part, " ON ");
+        const std::size_t joined = scope.sources.size();
         read_source(source, scope);
         if (!require(!has_outside_parentheses(on, " ON "))) {
           return;
         }
         const std::span<const Source> all = scope.sources;
-        restrict(is_left ? all.last(1) : all, read_condition(on, scope));
+        restrict(all.subspan(is_left ? joined : first), read_condition(on, scope));
         is_left = is_next_left;
       }
     }
