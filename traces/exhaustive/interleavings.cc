@@ -71,6 +71,33 @@ class HappensBefore {
   std::vector<Clock> clocks_;
 };
 
+// Equal for two reversals that take the same steps, and have their known conflicts in the same
+// order.
+std::vector<std::size_t> likeness_of_reversal(const std::vector<Turn>& turns,
+                                              const HappensBefore& happens_before,
+                                              std::size_t earlier, std::size_t later) {
+  std::array<std::size_t, kMostProcesses> counts{};
+  std::map<std::size_t, std::size_t> names;  // of the turns that are taken; no order changes them
+  std::set<std::pair<std::size_t, std::size_t>> conflicts;
+  for (std::size_t i = 0; i <= later; ++i) {
+    if (i >= earlier && i != later && happens_before(earlier, i)) {
+      continue;
+    }
+    names[i] = (counts.at(turns[i].process)++ * kMostProcesses) + turns[i].process;
+    for (const std::size_t other : turns[i].conflicts) {
+      if (names.contains(other) && std::ranges::count(turns[i].suspected, other) == 0) {
+        conflicts.emplace(names.at(other), names.at(i));
+      }
+    }
+  }
+  std::vector<std::size_t> likeness(counts.begin(), counts.end());
+  likeness.push_back(turns[later].process);
+  for (const auto& [first, second] : conflicts) {
+    likeness.insert(likeness.end(), {first, second});
+  }
+  return likeness;
+}
+
 std::size_t preemptions_before(const std::vector<Turn>& turns, std::size_t end) {
   std::size_t count = 0;
   for (std::size_t i = 0; i < end; ++i) {
@@ -104,6 +131,11 @@ std::size_t preemptions_in(const std::vector<Turn>& turns) {
   return preemptions_before(turns, turns.size());
 }
 
+bool continues_private_turn(const std::vector<Turn>& turns, std::size_t turn) {
+  return turn > 0 && turns[turn].is_private && turns[turn - 1].is_private &&
+         turns[turn].process == turns[turn - 1].process;
+}
+
 std::optional<Schedule> Interleavings::next() {
   if (waiting_.empty()) {
     return std::nullopt;
@@ -131,7 +163,9 @@ void Interleavings::learn(const Schedule& schedule, const std::vector<Turn>& tur
   const std::size_t first_new = schedule.turns.empty() ? 0 : schedule.turns.size() - 1;
   if (!options_.reduces) {
     for (std::size_t i = first_new; i < turns.size(); ++i) {
-      add_all_branches(run, i);
+      if (!options_.joins_private_turns || !continues_private_turn(turns, i)) {
+        add_all_branches(run, i);
+      }
     }
   } else if (options_.most_preemptions) {
     reverse_conflicts_within_bound(run, first_new);
@@ -177,6 +211,13 @@ void Interleavings::reverse_races(const Run& run, std::size_t first_new) {
   for (std::size_t later = first_new; later < run.turns.size(); ++later) {
     for (const std::size_t earlier : run.turns[later].conflicts) {
       if (!happens_before.is_race(earlier, later)) {
+        continue;
+      }
+      // Each suspected conflict would otherwise multiply the orders of all others.
+      if (std::ranges::count(run.turns[later].suspected, earlier) > 0 &&
+          !reversed_suspicions_
+               .insert(likeness_of_reversal(run.turns, happens_before, earlier, later))
+               .second) {
         continue;
       }
       const Processes firsts =

@@ -14,6 +14,7 @@
 #include <deque>
 #include <map>
 #include <optional>
+#include <set>
 #include <vector>
 
 namespace exhaustive {
@@ -40,6 +41,10 @@ struct Turn {
   // Those of `conflicts` that have only shown when the steps were taken. In the other order they
   // may not show, and then would not wake a sleeper, so that order is run without any.
   std::vector<std::size_t> surprises = {};
+  // Those of `surprises` that are only suspected: one of the two turns has waited for, or has
+  // woken, another process, and nothing tells which step of that process this depends on.
+  std::vector<std::size_t> suspected = {};
+  bool is_private = false;  // it touches only data of its own process
 };
 
 // The process of the previous turn if it can go on, and else the first that can. Null: all that are
@@ -50,12 +55,15 @@ std::optional<std::size_t> choose_process(Processes enabled, Processes asleep,
 // Whether giving this turn to `process` leaves another one although that could go on.
 bool preempts(const std::vector<Turn>& turns, std::size_t turn, std::size_t process);
 std::size_t preemptions_in(const std::vector<Turn>& turns);
+// Whether this turn and the one before it are private turns of one process.
+bool continues_private_turn(const std::vector<Turn>& turns, std::size_t turn);
 
 class Interleavings {
  public:
   struct Options {
     bool reduces = true;  // false: every interleaving is run
     std::optional<std::size_t> most_preemptions = {};
+    bool joins_private_turns = false;  // without `reduces`: none comes between two in a row
   };
 
   explicit Interleavings(const Options& options) : options_(options) {}
@@ -88,6 +96,7 @@ class Interleavings {
   const Options options_;
   std::vector<Node> nodes_{1};
   std::deque<Schedule> waiting_{1};
+  std::set<std::vector<std::size_t>> reversed_suspicions_;
 };
 
 }  // namespace exhaustive

@@ -129,14 +129,44 @@ def audit():
   prove({}, 0, {"reordered with all others: GET", "PROVED"});
 }
 
-TEST_F(Orders, AWriteAfterTheAnswerLeavesTheProofIncomplete) {
-  add_shop(R"py(def later(name):
-    time.sleep(0.05)
-    if store("GET", "sold") == 0: sell(name)
-def buy(name):
+TEST_F(Orders, AJobThatBeginsAfterTheAnswerIsReordered) {
+  const std::string checkout = R"py(def buy(name):
     store("GET", "sold")
-    _thread.start_new_thread(later, (name,)))py");
-  prove({"--preemptions", "0"}, 6, {"were not reordered: INCR", "INCOMPLETE"});
+    _thread.start_new_thread(later, (name,))
+def later(name):
+    time.sleep(0.05)
+    )py";
+  add_shop(checkout + "if store('GET', 'sold') == 0: sell(name)");
+  const std::string file = searches({}, 1).back().at("file");
+  expect({"replay", "--verify", file}, 1, {"2 sold", "a job of shop"});
+  add_shop(checkout + "if store('INCR', 'asked') == 1: sell(name)");
+  prove({}, 0, {"a job of shop", "PROVED"});
+}
+
+TEST_F(Orders, ARequestMeetsItsDuplicateIfItMayBeRepeated) {
+  const std::string checkout =
+      "def buy(name):\n    store('INCR', 'asked')\n"
+      "    if name == 'ann1' and store('GET', 'sold') == 0: sell(name)";
+  add_shop(checkout);
+  prove({}, 0);
+  top_ = "x-drawproof: {repeat_posts: true}\n";
+  add_shop(checkout);
+  const std::string file = searches({}, 1).back().at("file");
+  expect({"replay", "--verify", file}, 1, {"2 sold"});
+}
+
+// The small store ignores the time to live, so the shop lets the lock expire itself.
+TEST_F(Orders, ALeaseEndsAtAnyStepOrIsNamed) {
+  const std::string checkout = R"py(def buy(name):
+    now = int(time.time())
+    if store("GETSET", "lock", now, "EX", 3) > now - 3: return
+    if store("GET", "sold") == 0: sell(name))py";
+  add_shop(checkout, "apart('/buy/ann1', '/buy/barbara2')");
+  const std::string file = searches({}, 1).back().at("file");
+  expect({"replay", "--verify", file}, 1, {"2 sold", "(4 s pass)"});
+  top_ = "x-drawproof: {longest_hold: 3s}\n";
+  add_shop(checkout);
+  prove({}, 0, {"the end of a lease of 3 s"});
 }
 
 TEST_F(Orders, ARequestThatPollsForALockIsBlocked) {

@@ -28,18 +28,23 @@ using State = std::vector<std::uint64_t>;
 
 constexpr std::size_t kPlaces = 3;
 
-bool conflict(const Instruction& a, const Instruction& b) {
+// A mutex in the memory of a server only shows where a process waits for it, and perhaps where one
+// is woken.
+enum class Locks : std::uint8_t { known, seen_at_waits, seen_at_waits_and_wake_ups };
+
+bool conflict(const Instruction& a, const Instruction& b, Locks locks) {
   const auto is_of_lock = [](const Instruction& it) { return it.does >= Does::lock; };
   if (is_of_lock(a) || is_of_lock(b)) {
-    return is_of_lock(a) && is_of_lock(b);
+    return locks == Locks::known && is_of_lock(a) && is_of_lock(b);
   }
   return a.place == b.place && (a.does == Does::write || b.does == Does::write);
 }
 
 class Machine {
  public:
-  explicit Machine(const Program& program)
+  Machine(const Program& program, Locks locks)
       : program_(program),
+        locks_(locks),
         next_(program.size()),
         seen_(program.size()),
         enabled_by_(program.size()) {}
@@ -59,7 +64,8 @@ class Machine {
       }
       take(*process, asleep);
       for (std::size_t other = 0; other < program_.size(); ++other) {
-        asleep[other] = asleep[other] && !conflict(program_[other][next_[other]], taken_.back());
+        asleep[other] = asleep[other] && !are_suspect_.back() &&
+                        !conflict(program_[other][next_[other]], taken_.back(), locks_);
       }
     }
     State state = seen_;
@@ -80,13 +86,24 @@ class Machine {
     return all;
   }
 
+  bool shows_a_hidden_lock(const Instruction& next) const {
+    return (locks_ != Locks::known && next.does == Does::lock && !lock_queue_.empty()) ||
+           (locks_ == Locks::seen_at_waits_and_wake_ups && next.does == Does::unlock &&
+            lock_queue_.size() > 1);
+  }
+
   void take(std::size_t process, Processes asleep) {
     const Instruction instruction = program_[process][next_[process]];
     Turn turn{process, enabled(), asleep, {}, std::exchange(enabled_by_[process], {})};
     EXPECT_TRUE(turn.enabled[process]);
+    are_suspect_.push_back(shows_a_hidden_lock(instruction));
     for (std::size_t i = 0; i < turns.size(); ++i) {
-      if (turns[i].process != process && conflict(taken_[i], instruction)) {
+      if (turns[i].process != process && conflict(taken_[i], instruction, locks_)) {
         turn.conflicts.push_back(i);
+      } else if (turns[i].process != process && (are_suspect_[i] || are_suspect_.back())) {
+        turn.conflicts.push_back(i);
+        turn.surprises.push_back(i);
+        turn.suspected.push_back(i);
       }
     }
     ++next_[process];
@@ -111,12 +128,14 @@ class Machine {
   }
 
   const Program& program_;
+  const Locks locks_;
   std::vector<std::size_t> next_;
   std::vector<std::uint64_t> seen_;
   std::vector<std::optional<std::size_t>> enabled_by_;
   std::array<std::uint64_t, kPlaces> memory_{};
   std::vector<std::size_t> lock_queue_;  // the first one has the lock
   std::vector<Instruction> taken_;
+  std::vector<bool> are_suspect_;  // of those
 };
 
 struct Searched {
@@ -125,11 +144,12 @@ struct Searched {
   std::size_t most_preemptions = 0;
 };
 
-Searched search(const Program& program, const Interleavings::Options& options) {
+Searched search(const Program& program, const Interleavings::Options& options,
+                Locks locks = Locks::known) {
   Searched searched;
   Interleavings interleavings(options);
   while (const std::optional<Schedule> schedule = interleavings.next()) {
-    Machine machine(program);
+    Machine machine(program, locks);
     if (const std::optional<State> state = machine.run(*schedule)) {
       searched.states.insert(*state);
       ++searched.orders;
@@ -141,16 +161,17 @@ Searched search(const Program& program, const Interleavings::Options& options) {
   return searched;
 }
 
+std::size_t below(std::size_t end) {
+  return *rc::gen::resize(100, rc::gen::inRange<std::size_t>(0, end));
+}
+
+Instruction any_instruction() { return {static_cast<Does>(below(3)), below(kPlaces)}; }
+
 Program any_program() {
-  const auto below = [](std::size_t end) {
-    return *rc::gen::resize(100, rc::gen::inRange<std::size_t>(0, end));
-  };
   Program program(2 + below(2));
   for (std::vector<Instruction>& process : program) {
     process.resize(1 + below(program.size() == 2 ? 4 : 2));
-    for (Instruction& instruction : process) {
-      instruction = {static_cast<Does>(below(3)), below(kPlaces)};
-    }
+    std::ranges::generate(process, any_instruction);
     if (below(3) == 0) {
       const std::size_t first = below(process.size());
       process.insert(process.begin() + static_cast<std::ptrdiff_t>(first + 1), {Does::unlock});
@@ -166,6 +187,21 @@ RC_GTEST_PROP(InterleavingsOfPrograms, TheReductionLosesNoFinalState, ()) {
   const Searched reduced = search(program, {});
   RC_ASSERT(reduced.states == all.states);
   RC_ASSERT(reduced.orders <= all.orders);
+}
+
+RC_GTEST_PROP(InterleavingsOfPrograms, NorDoesItWithAMutexThatOnlyShowsWhenItIsTaken, ()) {
+  Program program(2);
+  for (std::vector<Instruction>& process : program) {
+    process.resize(2 + below(4));
+    std::ranges::generate(process, any_instruction);
+    const auto first = static_cast<std::ptrdiff_t>(below(process.size()));
+    const auto count = static_cast<std::ptrdiff_t>(1 + below(process.size() - first));
+    process.insert(process.begin() + first + count, {Does::unlock});
+    process.insert(process.begin() + first, {Does::lock});
+  }
+  const Searched all = search(program, {.reduces = false});
+  RC_ASSERT(search(program, {}, Locks::seen_at_waits).states == all.states);
+  RC_ASSERT(search(program, {}, Locks::seen_at_waits_and_wake_ups).states == all.states);
 }
 
 RC_GTEST_PROP(InterleavingsOfPrograms, NorDoesItWithinABoundOnPreemptions, ()) {
@@ -190,6 +226,22 @@ TEST(InterleavingsOfPrograms, EachOrderOfConflictsIsRunOnce) {
   const std::vector<Instruction> increment{{Does::read, 0}, {Does::write, 0}};
   EXPECT_EQ(search({increment, increment}, {}).orders, 4U);
   EXPECT_EQ(search({increment, increment, increment}, {}).orders, 36U);
+}
+
+TEST(InterleavingsOfPrograms, NothingComesBetweenPrivateTurnsIfTheyAreJoined) {
+  const auto preempted_turns = [](bool joins) {
+    Interleavings interleavings({.reduces = false, .joins_private_turns = joins});
+    const Turn own{.process = 0, .enabled = 0b11, .is_private = true};
+    const Turn shared{.process = 0, .enabled = 0b11};
+    interleavings.learn(interleavings.next().value(), {own, own, shared, own, own});
+    std::vector<std::size_t> turns;
+    while (const std::optional<Schedule> schedule = interleavings.next()) {
+      turns.push_back(schedule->turns.size() - 1);
+    }
+    return turns;
+  };
+  EXPECT_EQ(preempted_turns(false), (std::vector<std::size_t>{0, 1, 2, 3, 4}));
+  EXPECT_EQ(preempted_turns(true), (std::vector<std::size_t>{0, 2, 3}));
 }
 
 // As for a DELETE that fails for a foreign key only if the INSERT has come first.

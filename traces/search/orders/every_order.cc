@@ -106,7 +106,7 @@ Searched search_one_of(const OrderSpace& space, const orders::AlikeGroups& alike
       alike, [&](const orders::Group& it) { return it.span_ms > space.steering.longest_hold_ms; });
   std::optional<Searched> skipped;
   for (auto group = alike.begin(); group != far_apart; ++group) {
-    Searched searched = search_group(space, *group);
+    Searched searched = search_group(space, *group, Depth::complete);
     if (!searched.proof.is_skipped) {
       name_alike_groups(searched.proof, {std::next(group), alike.end()});
       return searched;
@@ -125,6 +125,28 @@ Searched search_one_of(const OrderSpace& space, const orders::AlikeGroups& alike
                                       "`longest_hold` lies between the requests",
                                       count, count == 1 ? "" : "s")});
   return {.proof = proof};
+}
+
+// One group of long requests can take hours, and must not hide a simple race in a later one.
+std::optional<Searched> simple_race_in(const OrderSpace& space,
+                                       const std::vector<orders::AlikeGroups>& groups) {
+  const auto is_long = [](const orders::AlikeGroups& it) { return it.front().has_long_request; };
+  if (groups.size() < 2 || std::ranges::none_of(groups, is_long)) {
+    return std::nullopt;
+  }
+  for (const orders::AlikeGroups& alike : groups) {
+    if (alike.front().span_ms > space.steering.longest_hold_ms) {
+      continue;
+    }
+    Searched searched = search_group(space, alike.front(), Depth::one_preemption);
+    if (searched.counterexample) {
+      return searched;
+    }
+    if (space.how.stops(searched.proof)) {
+      break;
+    }
+  }
+  return std::nullopt;
 }
 
 }  // namespace
@@ -152,11 +174,18 @@ std::vector<std::function<Searched()>> searches_of_orders(const runs::System& sy
   if (const std::optional<Searched> first = look_at_requests(*shared, seen)) {
     return {[searched = *first] { return searched; }};
   }
+  std::vector<orders::AlikeGroups> groups;
+  for (std::size_t i = how.shard.index; i < seen.groups.size(); i += how.shard.count) {
+    groups.push_back(seen.groups[i]);
+  }
+  if (const std::optional<Searched> simple = simple_race_in(*shared, groups)) {
+    return {[searched = *simple] { return searched; }};
+  }
   std::vector<std::function<Searched()>> searches;
   // The duplicates come last. They alone prove nothing about two buyers.
   const auto have_two_met = std::make_shared<bool>(how.shard.count > 1);
-  for (std::size_t i = how.shard.index; i < seen.groups.size(); i += how.shard.count) {
-    searches.emplace_back([shared, have_two_met, alike = seen.groups[i]] {
+  for (const orders::AlikeGroups& alike : groups) {
+    searches.emplace_back([shared, have_two_met, alike] {
       Searched searched = search_one_of(*shared, alike);
       if (!alike.front().repetition) {
         *have_two_met = *have_two_met || !searched.proof.is_skipped;

@@ -60,11 +60,28 @@ void Gate::on_call(const calls::Live::Passing& passing) {
   }
 }
 
+// The member that the content of the call points to, if that is not the one that time does. The
+// orders of release b3eeac86 go by time alone.
+Request* Gate::member_woken_by(const Request* served, std::size_t call) {
+  if (!order_.splits || phase_ != Phase::taking_turns || served == nullptr || !served->member) {
+    return nullptr;
+  }
+  Request* const owner = requests_.members()[ownership_.owner_of(call).value_or(*served->member)];
+  return owner != served && owner->state == Request::State::running &&
+                 owner->hosts.contains(calls_[call].caller)
+             ? owner
+             : nullptr;
+}
+
 // Null: the call is neither a new request or job, nor made for one. While requests take turns among
 // themselves, jobs run when they come.
 Request* Gate::owner_of(const calls::Live::Passing& passing) {
   const calls::Call& call = calls_[passing.index];
   Request* const served = requests_.served_by(call);
+  if (Request* const woken = member_woken_by(served, passing.index)) {
+    steps_.note_wake_up();
+    return woken;
+  }
   if (awaits_work(call) && !requests_.sends_requests(call.caller) &&
       (served == nullptr || served->is_job)) {
     return nullptr;
@@ -91,6 +108,9 @@ Request* Gate::owner_of(const calls::Live::Passing& passing) {
 void Gate::add_call(Request& request, const calls::Live::Passing& passing) {
   if (const std::optional<std::string> gap = requests_.add_call(request, passing)) {
     record_.gaps.insert(*gap);
+  }
+  if (request.member) {
+    ownership_.add(passing.index, *request.member);
   }
   const bool touches_data = !footprints_.of(passing.index).empty();
   const bool is_step = request.member && phase_ == Phase::taking_turns && touches_data;
@@ -261,6 +281,7 @@ void Gate::tick() {
     return;
   }
   is_ticking_ = false;
+  requests_.note_logins();
   requests_.end_finished(phase_);
   for (const Request* const request : requests_.unfinished()) {
     invariant(implies(request->state == Request::State::queued, !request->held.empty()),

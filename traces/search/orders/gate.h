@@ -18,6 +18,7 @@
 
 #include "traces/search/orders/background.h"
 #include "traces/search/orders/first_rows.h"
+#include "traces/search/orders/ownership.h"
 #include "traces/search/orders/requests.h"
 #include "traces/search/orders/splits.h"
 #include "traces/search/orders/steps.h"
@@ -53,6 +54,7 @@ class Gate {
 
  private:
   void enter(Phase next);
+  Request* member_woken_by(const Request* served, std::size_t call);
   Request* owner_of(const calls::Live::Passing& passing);
   void add_call(Request& request, const calls::Live::Passing& passing);
   void hold(Request& request, const calls::Live::Passing& passing);
@@ -85,6 +87,7 @@ class Gate {
   DatabaseReport databases_;
   FirstRows first_rows_{calls_, databases_};
   std::unique_ptr<calls::Narrowing> narrowing_;  // of `informed_footprints_`; may be null
+  Ownership ownership_{calls_, footprints_};
   Splits splits_;
   Steps steps_;
   Phase phase_ = Phase::gathering;

@@ -20,6 +20,7 @@ namespace {
 constexpr std::int64_t kWaitBeyondSpan_ms = 1000;
 // A program may round the end of a lease to whole seconds.
 constexpr std::int64_t kBeyondLease_ms = 1000;
+constexpr std::int64_t kBeyondDeadlockTimeout_ms = 1200;  // at its default
 
 std::vector<std::size_t> turns_of(const orders::Record& record) {
   std::vector<std::size_t> turns;
@@ -51,8 +52,9 @@ class GroupSearch {
   // Not empty: the result means nothing, as for orders::Record::changed_operations.
   const std::set<std::string>& changed_operations() const { return changed_operations_; }
 
-  Searched result() {
-    const bool is_whole = search_and_check();
+  Searched result(Depth depth) {
+    const bool is_whole =
+        depth == Depth::complete ? search_and_check() : search(at_most_one_preemption());
     if (proof_.is_skipped || !changed_operations_.empty()) {
       return {.proof = proof_};
     }
@@ -66,7 +68,7 @@ class GroupSearch {
     proof_.final_states.assign(printed_states_.begin(), printed_states_.end());
     if (failed_) {
       report_shortest_failure(*failed_);
-    } else if (is_whole && bounds_.has_faults && !group_.repetition) {
+    } else if (is_whole && depth == Depth::complete && bounds_.has_faults && !group_.repetition) {
       try_faults();
     }
     if (proof_.code == commands::kHolds && !counterexample_ && !gaps_.empty()) {
@@ -105,6 +107,10 @@ class GroupSearch {
             .most_preemptions = preemptions};
   }
 
+  std::size_t at_most_one_preemption() const {
+    return std::min<std::size_t>(bounds_.most_preemptions.value_or(1), 1);
+  }
+
   // Returns whether all runs were made, and have passed.
   bool make_runs(const orders::Order& order, const exhaustive::Interleavings::Options& options,
                  const std::function<void(const orders::Record&)>& take) {
@@ -119,22 +125,38 @@ class GroupSearch {
     return space_.make_runs(order, options, proof_, look_and_take) && have_passed;
   }
 
-  bool search() {
+  bool search(std::optional<std::size_t> most_preemptions) {
     reduced_ = {};
-    return make_runs(
-        order_, options_for(bounds_.most_preemptions), [this](const orders::Record& record) {
-          if (record.is_redundant && !failed_) {
-            ++reduced_.redundant;
-            return;
-          }
-          reduced_.complete.push_back({turns_of(record), record.from_ms, record.until_ms});
-          reduced_.states.insert(states_.number_of(record));
-        });
+    return make_runs(order_, options_for(most_preemptions), [this](const orders::Record& record) {
+      if (record.is_redundant && !failed_) {
+        ++reduced_.redundant;
+        return;
+      }
+      reduced_.complete.push_back({turns_of(record), record.from_ms, record.until_ms});
+      reduced_.states.insert(states_.number_of(record));
+    });
+  }
+
+  // PostgreSQL looks for a deadlock once, when a statement has waited for `deadlock_timeout`. So
+  // the first to wait is the victim, unless that much time passes before the other closes the
+  // cycle.
+  bool search_with_each_victim() {
+    calls::Footprint& timed = space_.steering.leased_data;
+    while (search(bounds_.most_preemptions)) {
+      const std::size_t known = timed.size();
+      add_touches(timed, deadlocked_data_);
+      if (timed.size() == known) {
+        return true;
+      }
+      findings_.pause_ms = order_.pause_ms = std::max(order_.pause_ms, kBeyondDeadlockTimeout_ms);
+      findings_.has_deadlock = true;
+    }
+    return false;
   }
 
   // The final states of runs with gaps are not worth comparing.
   bool search_and_check() {
-    if (!search()) {
+    if (!search_with_each_victim()) {
       return false;
     }
     if (bounds_.reduction == commands::Reduction::none) {
@@ -143,11 +165,14 @@ class GroupSearch {
     const auto add_to_check = [this](const orders::Record& record) {
       check_.add(record, states_.number_of(record));
     };
-    const std::size_t preemptions = std::min<std::size_t>(bounds_.most_preemptions.value_or(1), 1);
     orders::Order without_pause = order_;
     without_pause.pause_ms = 0;
-    bool is_whole =
-        make_runs(without_pause, {.reduces = false, .most_preemptions = preemptions}, add_to_check);
+    findings_.has_joined_steps = group_.has_long_request && at_most_one_preemption() > 0;
+    bool is_whole = make_runs(without_pause,
+                              {.reduces = false,
+                               .most_preemptions = at_most_one_preemption(),
+                               .joins_private_turns = group_.has_long_request},
+                              add_to_check);
     std::set<std::string>& conflicting = space_.steering.conflicting_operations;
     while (is_whole && gaps_.empty() && check_.has_state_beyond(reduced_.states)) {
       const std::set<std::string> suspects = check_.suspects(reduced_.states, conflicting);
@@ -156,7 +181,7 @@ class GroupSearch {
         break;
       }
       conflicting.insert(suspects.begin(), suspects.end());
-      is_whole = search();
+      is_whole = search_with_each_victim();
     }
     return is_whole;
   }
@@ -192,6 +217,8 @@ class GroupSearch {
     findings_.with_stored_code.insert(record.with_stored_code.begin(),
                                       record.with_stored_code.end());
     findings_.has_background_calls |= record.background_calls > 0;
+    add_touches(deadlocked_data_, record.deadlocked_data);
+    findings_.has_parallel_calls |= record.has_parallel_calls;
     findings_.lacks_catalog |= record.lacks_catalog;
     most_steps_ = std::max(most_steps_, record.turns.size());
     if (!record.is_redundant || run.failing) {
@@ -268,6 +295,7 @@ class GroupSearch {
   // Of all runs.
   std::set<std::string> printed_states_;
   std::set<std::string> gaps_;
+  calls::Footprint deadlocked_data_;
   ScopeFindings findings_;
   std::set<std::string> changed_operations_;
   std::size_t most_steps_ = 0;
@@ -275,12 +303,12 @@ class GroupSearch {
 
 }  // namespace
 
-Searched search_group(const OrderSpace& space, const orders::Group& group) {
+Searched search_group(const OrderSpace& space, const orders::Group& group, Depth depth) {
   const terminal::ProgressLine clock(true);
   std::vector<std::string> whole;
   while (true) {
     GroupSearch search(space, group, whole);
-    Searched searched = search.result();
+    Searched searched = search.result(depth);
     if (search.changed_operations().empty()) {
       searched.proof.wall_s = searched.proof.is_skipped ? 0 : clock.elapsed_s();
       return searched;

@@ -5,6 +5,11 @@
 
 namespace search {
 
-Searched search_group(const OrderSpace& space, const orders::Group& group);
+enum class Depth : std::uint8_t {
+  one_preemption,  // only a counterexample means something
+  complete,
+};
+
+Searched search_group(const OrderSpace& space, const orders::Group& group, Depth depth);
 
 }  // namespace search

@@ -13,6 +13,9 @@ using Places = std::vector<std::size_t>;  // of requests; twice the same for one
 // What groups that are alike have in common.
 using Likeness = std::pair<std::vector<std::uint64_t>, std::set<std::string>>;
 
+// Mutual: the first and the last member each change what the other looks at.
+enum class Risk : std::uint8_t { mutual_twins, mutual, other };
+
 class Grouping {
  public:
   Grouping(const std::vector<SeenRequest>& requests, const Steering& steering)
@@ -57,9 +60,9 @@ class Grouping {
       }
     }
     std::vector<AlikeGroups> sorted;
-    for (const bool takes_mutual : {true, false}) {
+    for (const Risk risk : {Risk::mutual_twins, Risk::mutual, Risk::other}) {
       for (std::size_t i = 0; i < groups_.size(); ++i) {
-        if (are_mutual_[i] == takes_mutual) {
+        if (risks_[i] == risk) {
           sorted.push_back(std::move(groups_[i]));
         }
       }
@@ -82,14 +85,17 @@ class Grouping {
     }
   }
 
-  // Whether the first and the last each change what the other looks at. The second of two requests
-  // of one operation may have stopped short of its writes.
-  bool is_mutual(const Places& places) const {
+  // The second of two requests of one operation may have stopped short of its writes.
+  Risk risk_of(const Places& places) const {
     const SeenRequest& first = requests_[places.front()];
     const SeenRequest& last = requests_[places.back()];
-    return places.front() != places.back() && looks_at_changes(last.footprint, first.footprint) &&
-           (first.member.operation == last.member.operation ||
-            looks_at_changes(first.footprint, last.footprint));
+    if (places.front() == places.back() || !looks_at_changes(last.footprint, first.footprint)) {
+      return Risk::other;
+    }
+    if (first.member.operation == last.member.operation) {
+      return Risk::mutual_twins;
+    }
+    return looks_at_changes(first.footprint, last.footprint) ? Risk::mutual : Risk::other;
   }
 
   std::vector<Lease> shared_leases(const Places& places) const {
@@ -106,9 +112,7 @@ class Grouping {
         Lease& shared = by_operation[lease.operation];
         shared.operation = lease.operation;
         shared.lasts_ms = std::max(shared.lasts_ms, lease.lasts_ms);
-        for (const calls::Touch& touch : lease.data) {
-          add_touches(shared.data, {{.store = touch.store, .name = touch.name}});
-        }
+        add_touches(shared.data, whole_data_of(lease.data));
       }
     }
     const auto leases = std::views::values(by_operation);
@@ -179,6 +183,7 @@ class Grouping {
       group.members.push_back(requests_[place].member);
       group.names.push_back(requests_[place].name);
       group.numbers.push_back(numbers_[place]);
+      group.has_long_request |= requests_[place].steps > kLongRequest_steps;
     }
     group.span_ms = requests_[places.back()].at_ms - requests_[places.front()].at_ms;
     group.leases = shared_leases(places);
@@ -193,7 +198,7 @@ class Grouping {
   void add_own_search(const Places& places) {
     first_alike_.try_emplace(likeness_of(places), groups_.size());
     groups_.push_back({group_of(places)});
-    are_mutual_.push_back(is_mutual(places));
+    risks_.push_back(risk_of(places));
     for (const std::size_t a : places) {
       for (const std::size_t b : places) {
         paired_.emplace(a, b);
@@ -223,7 +228,7 @@ class Grouping {
   std::vector<std::size_t> numbers_;  // for people: first the requests, and then the jobs
   Places active_;                     // all but the idle jobs
   std::vector<AlikeGroups> groups_;
-  std::vector<bool> are_mutual_;                          // of those
+  std::vector<Risk> risks_;                               // of those
   std::map<Likeness, std::size_t> first_alike_;           // places in `groups_`
   std::set<std::pair<std::size_t, std::size_t>> paired_;  // in a group that is searched
 };

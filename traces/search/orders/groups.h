@@ -16,6 +16,7 @@ struct SeenRequest {
   std::int64_t at_ms = 0;
   calls::Footprint footprint;      // of all its calls
   bool may_write = false;          // by its method
+  std::size_t steps = 0;           // its calls that touch data
   std::uint64_t behaviour = 0;     // a hash of their operations, statuses and numbers of rows
   std::vector<Lease> leases = {};  // each with the exact footprint of its call, as if that wrote
   std::optional<Repetition> repetition = {};  // null: it is no request of HTTP that changes data
@@ -32,9 +33,9 @@ struct SeenRequest {
 // A job that has changed data counts as a request. An idle one only meets the request or job before
 // it. A request that changes data also meets its own duplicate.
 //
-// The groups whose members both write what the other uses come first, as they are the likeliest to
-// fail. It stops when there are more than kMostGroups. REQUIRES: the requests are in the order of
-// their arrival.
+// The groups whose members both write what the other uses come first, and among them those of one
+// operation, as they are the likeliest to fail. It stops when there are more than kMostGroups.
+// REQUIRES: the requests are in the order of their arrival.
 std::vector<AlikeGroups> groups_of(const std::vector<SeenRequest>& requests,
                                    const Steering& steering);
 

@@ -14,6 +14,8 @@ namespace orders {
 inline constexpr const char* kOrderMember = "order";
 inline constexpr std::size_t kMostMembers = 4;
 inline constexpr std::size_t kMostTurns = 5000;
+// With more, one run for each step takes minutes.
+inline constexpr std::size_t kLongRequest_steps = 32;
 
 // A request or a job that takes part.
 struct Member {

@@ -9,20 +9,25 @@
 namespace orders {
 namespace {
 
+faults::Json json_of_data(const calls::Footprint& data) {
+  return traces::json_list(
+      data, [](const calls::Touch& it) { return faults::Json::array({it.store, it.name}); });
+}
+
+calls::Footprint data_from(const faults::Json& json) {
+  calls::Footprint data;
+  for (const faults::Json& touch : json) {
+    data.push_back({.store = touch.at(0), .name = touch.at(1), .mode = calls::Mode::commit});
+  }
+  return data;
+}
+
 faults::Json json_of_lease(const Lease& lease) {
-  const auto touch_json = [](const calls::Touch& it) {
-    return faults::Json::array({it.store, it.name});
-  };
-  return faults::Json::array(
-      {lease.operation, lease.lasts_ms, traces::json_list(lease.data, touch_json)});
+  return faults::Json::array({lease.operation, lease.lasts_ms, json_of_data(lease.data)});
 }
 
 Lease lease_from(const faults::Json& json) {
-  Lease lease{.operation = json.at(0), .lasts_ms = json.at(1)};
-  for (const faults::Json& touch : json.at(2)) {
-    lease.data.push_back({.store = touch.at(0), .name = touch.at(1)});
-  }
-  return lease;
+  return {.operation = json.at(0), .lasts_ms = json.at(1), .data = data_from(json.at(2))};
 }
 
 faults::Json json_of_group(const Group& group) {
@@ -33,6 +38,7 @@ faults::Json json_of_group(const Group& group) {
                     {"names", group.names},
                     {"numbers", group.numbers},
                     {"span_ms", group.span_ms},
+                    {"has_long_request", group.has_long_request},
                     {"leases", traces::json_list(group.leases, json_of_lease)}};
   if (const std::optional<Repetition>& it = group.repetition) {
     json["repetition"] = faults::Json::array({it->caller, it->callee, it->number, it->repeat});
@@ -44,7 +50,8 @@ Group group_from(const faults::Json& json) {
   Group group{.members = {},
               .names = json.at("names").get<std::vector<std::string>>(),
               .numbers = json.at("numbers").get<std::vector<std::size_t>>(),
-              .span_ms = json.at("span_ms")};
+              .span_ms = json.at("span_ms"),
+              .has_long_request = json.at("has_long_request")};
   for (const faults::Json& member : json.at("members")) {
     group.members.push_back({member.at(0), member.at(1), member.at(2)});
   }
@@ -64,6 +71,14 @@ faults::Json json_of_choices(const std::vector<AlikeGroups>& all) {
 
 }  // namespace
 
+calls::Footprint whole_data_of(const calls::Footprint& footprint) {
+  calls::Footprint data;
+  for (const calls::Touch& touch : footprint) {
+    add_touches(data, {{.store = touch.store, .name = touch.name, .mode = calls::Mode::commit}});
+  }
+  return data;
+}
+
 std::shared_ptr<const calls::Schema> schema_in(const faults::Json& schema_facts) {
   return std::make_shared<calls::Schema>(rows::schema_from(rows::tables_from(schema_facts)));
 }
@@ -73,7 +88,7 @@ std::string to_text(const Record& record) {
   const auto turn_json = [](const exhaustive::Turn& turn) {
     return Json::array({turn.process, turn.enabled.to_ulong(), turn.asleep.to_ulong(),
                         turn.conflicts, turn.enabled_by ? Json(*turn.enabled_by) : Json(),
-                        turn.surprises});
+                        turn.surprises, turn.suspected, turn.is_private});
   };
   return story::dumped({{"requests", record.requests},
                         {"first_operation", record.first_operation},
@@ -86,6 +101,8 @@ std::string to_text(const Record& record) {
                         {"with_stored_code", record.with_stored_code},
                         {"final_rows", record.final_rows},
                         {"written_tables", record.written_tables},
+                        {"deadlocked_data", json_of_data(record.deadlocked_data)},
+                        {"has_parallel_calls", record.has_parallel_calls},
                         {"lacks_catalog", record.lacks_catalog},
                         {"names", record.names},
                         {"is_redundant", record.is_redundant},
@@ -109,6 +126,8 @@ Record record_from_text(const std::string& text) {
                 .with_stored_code = json.at("with_stored_code").get<std::set<std::string>>(),
                 .final_rows = json.at("final_rows"),
                 .written_tables = json.at("written_tables").get<std::set<std::string>>(),
+                .deadlocked_data = data_from(json.at("deadlocked_data")),
+                .has_parallel_calls = json.at("has_parallel_calls"),
                 .lacks_catalog = json.at("lacks_catalog"),
                 .names = json.at("names").get<std::vector<std::string>>(),
                 .is_redundant = json.at("is_redundant"),
@@ -128,7 +147,9 @@ Record record_from_text(const std::string& text) {
                          .enabled = row.at(1).get<std::uint64_t>(),
                          .asleep = row.at(2).get<std::uint64_t>(),
                          .conflicts = row.at(3).get<std::vector<std::size_t>>(),
-                         .surprises = row.at(5).get<std::vector<std::size_t>>()});
+                         .surprises = row.at(5).get<std::vector<std::size_t>>(),
+                         .suspected = row.at(6).get<std::vector<std::size_t>>(),
+                         .is_private = row.at(7)});
     if (!row.at(4).is_null()) {
       turn.enabled_by = row.at(4).get<std::size_t>();
     }

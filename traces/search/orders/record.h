@@ -19,8 +19,12 @@ namespace orders {
 struct Lease {
   std::string operation;
   std::int64_t lasts_ms = 0;
-  calls::Footprint data = {};  // whole tables and keys, as if they were written
+  calls::Footprint data = {};  // as whole_data_of() gives it
 };
+
+// What the passing of time touches: these tables and keys as a whole. It has Mode::commit, because
+// it changes what a statement finds, but not what a commit does.
+calls::Footprint whole_data_of(const calls::Footprint& footprint);
 
 // The request that is sent twice, as faults::AtCall names it.
 struct Repetition {
@@ -36,6 +40,7 @@ struct Group {
   std::vector<std::string> names;         // of the members, for people
   std::vector<std::size_t> numbers = {};  // of the members among all requests, from 1
   std::int64_t span_ms = 0;               // from the first to the last
+  bool has_long_request = false;          // as for kLongRequest_steps
   std::vector<Lease> leases = {};
   std::optional<Repetition> repetition = {};  // for a request and its duplicate
 };
@@ -57,6 +62,8 @@ struct Record {
   std::set<std::string> with_stored_code = {};      // of those, as for calls::runs_stored_code()
   faults::Json final_rows = faults::Json::array();  // as in DatabaseReport
   std::set<std::string> written_tables = {};        // of those; the members may have
+  calls::Footprint deadlocked_data = {};            // as Lease::data, of the victims of PostgreSQL
+  bool has_parallel_calls = false;      // a member has waited with calls on several connections
   bool lacks_catalog = false;           // of the statements, which then conflict with all others
   std::vector<std::string> names = {};  // of the members; empty for one that has not come
   bool is_redundant = false;            // another run covers it, so it has ended early

@@ -259,6 +259,18 @@ bool Requests::has_ended(const Request& request, Phase phase) const {
          now_us() - request.began_us >= kLongestRequest_us;
 }
 
+void Requests::note_logins() {
+  const auto is_connecting = [this](simnet::HostId host) {
+    const std::int64_t since_us = watch_.live().connecting_since_us(host);
+    return since_us != calls::kNever && now_us() - since_us < kLongestLogin_us &&
+           since_us <= moving_->active_us + kTogether_us;
+  };
+  if (order_.splits && moving_ != nullptr && moving_->state == Request::State::running &&
+      std::ranges::any_of(moving_->hosts, is_connecting)) {
+    moving_->active_us = now_us();
+  }
+}
+
 void Requests::end_finished(Phase phase) {
   for (Request* const request : unfinished_) {
     if (has_ended(*request, phase)) {

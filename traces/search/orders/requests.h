@@ -46,6 +46,8 @@ class Requests {
   std::optional<std::string> add_call(Request& request, const calls::Live::Passing& passing);
   // The request that has awaited this answer. Null: none has.
   Request* take_answer(std::size_t call);
+  // Call it at each tick. A request is still active while its pool opens a further connection.
+  void note_logins();
   // Marks the requests that are over, by now, as ended.
   void end_finished(Phase phase);
 

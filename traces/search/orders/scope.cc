@@ -1,8 +1,18 @@
 #include "traces/search/orders/scope.h"
 
+#include "traces/story/json.h"
 #include "traces/text.h"
 
 namespace search {
+namespace {
+
+// The statements of an ORM fill many lines.
+std::string brief_operation(const std::string& operation) {
+  constexpr std::size_t kLongest_bytes = 100;
+  return story::shortened(operation, kLongest_bytes);
+}
+
+}  // namespace
 
 commands::Scope scope_of_orders(std::vector<std::string> checked,
                                 const commands::OrderBounds& bounds) {
@@ -25,27 +35,39 @@ commands::Scope scope_of_orders(std::vector<std::string> checked,
 void add_findings(commands::Scope& scope, const ScopeFindings& findings) {
   for (const std::string& operation : findings.with_stored_code) {
     scope.assumed.push_back("No other request runs inside the function or trigger of: " +
-                            operation);
+                            brief_operation(operation));
   }
   for (const std::string& operation : findings.conflicting) {
     scope.modelled.push_back(
         "The final states show a conflict that the database does not, so this call was reordered "
         "with all others: " +
-        operation);
+        brief_operation(operation));
   }
   for (const orders::Lease& lease : findings.expiring) {
     scope.modelled.push_back(
         fmt::format("Once in each order, at any step, {:g} s pass. That outlasts the lease of: {}",
-                    traces::seconds(findings.pause_ms * 1000), lease.operation));
+                    traces::seconds(findings.pause_ms * 1000), brief_operation(lease.operation)));
+  }
+  if (findings.has_deadlock) {
+    scope.modelled.push_back(fmt::format(
+        "Once in each order, at any step, {:g} s pass, so either request may lose their deadlock.",
+        traces::seconds(findings.pause_ms * 1000)));
   }
   for (const orders::Lease& lease : findings.lasting) {
     scope.left_out.push_back(
         fmt::format("the end of a lease of {:.0f} s, which is beyond `longest_hold`: {}",
-                    traces::seconds(lease.lasts_ms * 1000), lease.operation));
+                    traces::seconds(lease.lasts_ms * 1000), brief_operation(lease.operation)));
   }
   if (findings.lacks_catalog) {
     scope.modelled.emplace_back(
         "A catalog could not be read, so each write was reordered with all statements.");
+  }
+  if (findings.has_joined_steps) {
+    scope.assumed.emplace_back(
+        "Between two steps on its own rows, a request uses no memory that another one changes.");
+  }
+  if (findings.has_parallel_calls) {
+    scope.left_out.emplace_back("other orders of the calls that one request has sent together");
   }
   if (findings.has_background_calls) {
     scope.left_out.emplace_back("other orders of the calls that background jobs made meanwhile");

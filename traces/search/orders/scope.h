@@ -20,6 +20,9 @@ struct ScopeFindings {
   std::vector<orders::Lease> expiring;  // in the step of `pause_ms`
   std::vector<orders::Lease> lasting;   // for longer than a request may be delayed
   std::int64_t pause_ms = 0;
+  bool has_deadlock = false;
+  bool has_joined_steps = false;  // in the check of the reduction
+  bool has_parallel_calls = false;
   bool has_background_calls = false;
   bool lacks_catalog = false;
 };

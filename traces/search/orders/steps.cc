@@ -11,9 +11,15 @@
 namespace orders {
 namespace {
 
-// Such a step conflicts only with one that may touch anything, such as one that meets a mutex.
+// Such a step conflicts only with one that may touch anything, or one that meets a mutex.
 calls::Footprint touches_of_nothing() {
   return {{calls::Protocol::http, "arrival", calls::Mode::read}};
+}
+
+// MySQL chooses its victim at once, so there time changes nothing.
+bool is_victim_of_deadlock(const calls::Call& call) {
+  return call.protocol == calls::Protocol::postgres && call.answer && call.answer->has_failed &&
+         call.answer->status.find("deadlock detected") != std::string::npos;
 }
 
 // A statement that has waited for a lock may have met other rows than were foreseen.
@@ -69,7 +75,9 @@ void Steps::note_outcome_of_step() {
   }
   const Request& member = *requests_.members()[turns_.latest_member().value()];
   const bool is_blocked = member.state == Request::State::running && member.held.empty();
-  if (is_blocked && (!member.waits_for_database(calls_) || !turns_.has_latest_a_conflict())) {
+  if (is_blocked && !member.waits_for_database(calls_)) {
+    turns_.mark_latest_as_meeting_in_memory();
+  } else if (is_blocked && !turns_.has_latest_a_conflict()) {
     turns_.widen_latest({calls::Touch()});
   }
 }
@@ -141,6 +149,7 @@ void Steps::note_answer(const calls::SplitStep& step, const calls::Answer& answe
 void Steps::add_to(Record& record) {
   record.turns = turns_.all();
   record.operations = operations_;
+  record.has_parallel_calls = has_parallel_calls_;
   for (const std::string& operation : turns_.contested_hidden_steps()) {
     record.gaps.insert("the statements and commits of this call could not be interleaved: " +
                        operation);
@@ -154,6 +163,9 @@ void Steps::add_to(Record& record) {
         !statements.empty() && steering_.schema && steering_.schema->tables.empty();
     if (std::ranges::any_of(statements, runs_code)) {
       record.with_stored_code.insert(watch_.operation_of(it.call));
+    }
+    if (is_victim_of_deadlock(calls_[it.call])) {
+      add_touches(record.deadlocked_data, whole_data_of(footprints_.of(it.call)));
     }
   }
 }
@@ -172,6 +184,7 @@ std::vector<Offer> Steps::offers() {
   }
   std::vector<Offer> all;
   for (const Request* const member : requests_.present_members()) {
+    has_parallel_calls_ |= member->held.size() > 1;
     if (!member->held.empty()) {
       Offer& offer = all.emplace_back(offer_of(*member));
       if (steering_.conflicting_operations.contains(operation_of(member->held.front()))) {

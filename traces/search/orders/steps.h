@@ -46,6 +46,8 @@ class Steps {
   std::optional<std::size_t> choose(std::vector<Offer> offers);
   // A job has made this call during the step of Order::pause_ms.
   void note_call_in_pause(std::size_t call) { turns_.widen_latest(footprints_.of(call)); }
+  // The latest step has made another member go on, through the memory of their server.
+  void note_wake_up() { turns_.mark_latest_as_meeting_in_memory(); }
 
   // The turns, and what they have left out.
   void add_to(Record& record);
@@ -69,6 +71,7 @@ class Steps {
   std::vector<std::size_t> answered_;    // calls of members, since that step
   std::vector<story::RacingCall> released_;
   bool has_paused_ = false;
+  bool has_parallel_calls_ = false;
 };
 
 }  // namespace orders

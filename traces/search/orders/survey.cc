@@ -95,6 +95,7 @@ std::vector<SeenRequest> candidates_in(const Requests& requests, simnet::World& 
     bool changes_data = false;
     for (const std::size_t index : request.calls) {
       if (!footprints.of(index).empty()) {
+        ++it.steps;
         it.behaviour =
             simnet::hash_bytes(std::to_string(it.behaviour) + behaviour_of(calls[index]));
       }

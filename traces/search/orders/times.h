@@ -11,6 +11,8 @@ inline constexpr std::int64_t kTick_us = 1000;
 inline constexpr std::int64_t kTogether_us = 2000;
 // For the answer to a blocked call, after the step that has freed its lock.
 inline constexpr std::int64_t kUnblocking_us = 20'000;
+// From the opening of a connection to its first call.
+inline constexpr std::int64_t kLongestLogin_us = 50'000;
 // A database that has not answered by then waits for a lock. PostgreSQL looks for a deadlock after
 // a second, which leaves time to complete one.
 inline constexpr std::int64_t kBlockedInDatabase_us = 200'000;

@@ -13,15 +13,28 @@ std::optional<std::size_t> Turns::latest_member() const {
   return steps_.empty() ? std::nullopt : std::optional(steps_.back().turn.process);
 }
 
+bool Turns::may_conflict(const Step& a, const Step& b, calls::Grain grain) {
+  return a.turn.process != b.turn.process &&
+         (a.meets_in_memory || b.meets_in_memory || conflict(a.footprint, b.footprint, grain));
+}
+
 std::vector<std::size_t> Turns::conflicts_of(std::size_t step) const {
   std::vector<std::size_t> earlier;
   for (std::size_t i = 0; i < step; ++i) {
-    if (steps_[i].turn.process != steps_[step].turn.process &&
-        conflict(steps_[i].footprint, steps_[step].footprint, grain_)) {
+    if (may_conflict(steps_[i], steps_[step], grain_)) {
       earlier.push_back(i);
     }
   }
   return earlier;
+}
+
+// It conflicts with no step of another member, and asks for nothing that one of those asks for.
+bool Turns::is_private(const Step& step) const {
+  return std::ranges::none_of(steps_, [&](const Step& other) {
+    return other.turn.process != step.turn.process &&
+           (std::ranges::find_first_of(step.footprint, other.footprint) != step.footprint.end() ||
+            may_conflict(step, other, grain_));
+  });
 }
 
 std::vector<exhaustive::Turn> Turns::all() const {
@@ -29,8 +42,12 @@ std::vector<exhaustive::Turn> Turns::all() const {
   for (std::size_t i = 0; i < steps_.size(); ++i) {
     exhaustive::Turn& turn = turns.emplace_back(steps_[i].turn);
     turn.conflicts = conflicts_of(i);
+    turn.is_private = is_private(steps_[i]);
     std::ranges::copy_if(turn.conflicts, std::back_inserter(turn.surprises), [&](std::size_t it) {
       return !conflict(steps_[it].offered, steps_[i].offered, grain_);
+    });
+    std::ranges::copy_if(turn.surprises, std::back_inserter(turn.suspected), [&](std::size_t it) {
+      return !conflict(steps_[it].footprint, steps_[i].footprint, grain_);
     });
   }
   return turns;
@@ -86,8 +103,7 @@ std::optional<std::size_t> Turns::change_since(std::span<const std::size_t> futi
   for (std::size_t i = futile.front() + 1; i < steps_.size(); ++i) {
     const Step& step = steps_[i];
     const auto is_concerned = [&](std::size_t own) {
-      return step.turn.process != steps_[own].turn.process &&
-             conflict(step.footprint, steps_[own].footprint, calls::Grain::tables);
+      return may_conflict(step, steps_[own], calls::Grain::tables);
     };
     if (!step.is_retry && !step.was_refused && std::ranges::any_of(futile, is_concerned)) {
       return i;
@@ -102,7 +118,8 @@ std::optional<std::size_t> Turns::take(std::vector<Offer> offers) {
   exhaustive::Processes enabled;
   exhaustive::Processes polling;
   for (Offer& offer : offers) {
-    if (!steps_.empty() && conflict(offer.footprint, steps_.back().footprint, grain_)) {
+    if (!steps_.empty() && (steps_.back().meets_in_memory ||
+                            conflict(offer.footprint, steps_.back().footprint, grain_))) {
       asleep_.reset(offer.member);
     }
     const std::vector<std::size_t> futile = futile_steps_before(offer);

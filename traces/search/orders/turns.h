@@ -34,6 +34,7 @@ class Turns {
 
   // These say what has turned out about the latest step. REQUIRES: there is one.
   void widen_latest(const calls::Footprint& more) { add_touches(steps_.back().footprint, more); }
+  void mark_latest_as_meeting_in_memory() { steps_.back().meets_in_memory = true; }
   void mark_latest_as_refused() { steps_.back().was_refused = true; }
   bool has_latest_a_conflict() const { return !conflicts_of(steps_.size() - 1).empty(); }
 
@@ -52,11 +53,14 @@ class Turns {
     std::string text;
     bool is_retry = false;
     bool was_refused = false;
+    bool meets_in_memory = false;  // so it may conflict with any step
     bool is_commit = false;
     std::string hidden_steps = {};
   };
 
+  static bool may_conflict(const Step& a, const Step& b, calls::Grain grain);
   std::vector<std::size_t> conflicts_of(std::size_t step) const;
+  bool is_private(const Step& step) const;
   std::vector<std::size_t> futile_steps_before(const Offer& offer) const;
   std::optional<std::size_t> change_since(std::span<const std::size_t> futile) const;
 
