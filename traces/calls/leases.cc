@@ -146,13 +146,18 @@ std::vector<Milliseconds> times_of_redis(const Request& request, Milliseconds no
       times.push_back((number_at(2) * unit) - since);
     }
   }
-  // The scripts of libraries for locks take the time as their last argument.
+  // The scripts of libraries for locks take the time as their last argument. Most have it in
+  // milliseconds, so that is assumed of a script that is called by its hash or name.
   const auto script_has = [&](const char* part) {
     return words.size() > 1 && words[0].starts_with("EVAL") &&
            words[1].find(part) != std::string::npos;
   };
-  if (script_has("PEXPIRE") || script_has("'PX'") || script_has("\"PX\"")) {
+  if (script_has("PEXPIRE") || script_has("PSETEX") || script_has("'PX'") || script_has("\"PX\"") ||
+      words[0] == "EVALSHA" || words[0] == "FCALL") {
     times.push_back(number_at(words.size() - 1));
+  } else if (script_has("EXPIRE") || script_has("SETEX") || script_has("'EX'") ||
+             script_has("\"EX\"")) {
+    times.push_back(number_at(words.size() - 1) * kSecond);
   }
   return times;
 }

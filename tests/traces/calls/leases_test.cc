@@ -51,6 +51,9 @@ TEST(Leases, TheTimeToLiveOfAKeyIsOne) {
   EXPECT_EQ(lease_of_command({"EXPIREAT", "lock", "1767225603"}), 3000);
   EXPECT_EQ(lease_of_command({"EVAL", "redis.call('pexpire', KEYS[1], ARGV[1])", "1", "k", "3000"}),
             3000);
+  EXPECT_EQ(lease_of_command({"EVAL", "redis.call('expire', KEYS[1], ARGV[1])", "1", "k", "3"}),
+            3000);
+  EXPECT_EQ(lease_of_command({"EVALSHA", "5f3a", "1", "k", "a", "3000"}), 3000);
 }
 
 }  // namespace

@@ -11,7 +11,7 @@ data = {}
 def serve(peer):
     stream = peer.makefile("rb")
     while head := stream.readline():
-        name, key, *rest = [(stream.readline(), stream.readline())[1].strip() for _ in range(int(head[1:]))]
+        name, key, *rest = [(stream.readline(), stream.readline())[1].strip() for _ in range(int(head[1:]))] + [b""]
         value = data.get(key, 0)
         if name == b"INCR": value = data[key] = value + 1
         if name in (b"SET", b"GETSET"): data[key] = int(rest[0])

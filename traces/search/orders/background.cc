@@ -18,9 +18,17 @@ bool awaits_work(const calls::Call& call) {
            std::ranges::any_of(call.request.parameters, blocks)));
 }
 
-bool has_changed_data(const calls::Call& call) {
+bool may_have_changed_data(const calls::Call& call,
+                           const std::vector<calls::StatementFootprint>& statements) {
+  const auto calls_stored_code = [](const calls::StatementFootprint& it) {
+    return it.effect.is_procedure || (!it.effect.functions.empty() && changes_data(it.footprint));
+  };
+  const bool is_script =
+      call.protocol == calls::Protocol::redis &&
+      calls::is_listed({calls::Token::Kind::word, call.request.operation}, " EVAL EVALSHA FCALL ");
   const bool is_idle = call.answer && (call.answer->has_failed || call.answer->changed_rows == 0);
-  return !call.request.writes.empty() && !is_idle;
+  return (!call.request.writes.empty() && !is_idle) || is_script ||
+         std::ranges::any_of(statements, calls_stored_code);
 }
 
 // A short sleep does not end a job, unless it then repeats itself, as a loop that polls does.
@@ -62,10 +70,11 @@ void Background::add(std::size_t call, bool have_requests_begun) {
 
 std::vector<std::size_t> Background::contested_writes(const std::vector<SeenRequest>& requests,
                                                       calls::Footprints& footprints) const {
-  std::vector<std::size_t> writes;
-  std::ranges::copy_if(during_requests_, std::back_inserter(writes),
-                       [this](std::size_t index) { return has_changed_data(calls_[index]); });
   const auto is_contested = [&](std::size_t index) {
+    const bool has_changed = may_have_changed_data(calls_[index], footprints.statements_of(index));
+    if (!has_changed && calls_[index].request.writes.empty()) {
+      return false;
+    }
     calls::Footprint own = footprints.of(index);
     for (calls::Touch& touch : own) {  // as with its commit
       touch.mode = touch.mode == calls::Mode::read ? touch.mode : calls::Mode::write;
@@ -78,11 +87,11 @@ std::vector<std::size_t> Background::contested_writes(const std::vector<SeenRequ
              conflict(own, footprints.of(other), calls::Grain::rows);
     };
     return std::ranges::any_of(requests, meets_request) ||
-           (!routine_.contains(calls_[index].request.operation) &&
+           (has_changed && !routine_.contains(calls_[index].request.operation) &&
             std::ranges::any_of(during_requests_, meets_other_job));
   };
   std::vector<std::size_t> contested;
-  std::ranges::copy_if(writes, std::back_inserter(contested), is_contested);
+  std::ranges::copy_if(during_requests_, std::back_inserter(contested), is_contested);
   return contested;
 }
 

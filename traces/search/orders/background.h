@@ -13,8 +13,9 @@ namespace orders {
 
 // Whether it takes from a queue of Redis, and blocks while that is empty.
 bool awaits_work(const calls::Call& call);
-// By its answer, as far as that tells.
-bool has_changed_data(const calls::Call& call);
+// By its answer, as far as that tells. The answer of a function or script does not.
+bool may_have_changed_data(const calls::Call& call,
+                           const std::vector<calls::StatementFootprint>& statements);
 
 class Background {
  public:
@@ -26,8 +27,9 @@ class Background {
   // Later calls are made for the final checks, and do not count.
   void end() { has_ended_ = true; }
 
-  // The calls that have changed data, and conflict with one of the `requests` or with a call on
-  // another connection. A heartbeat meets only itself, so the latter does not hold for routine.
+  // The writes that conflict with one of the `requests`, even if they have found nothing to change,
+  // and those that have changed data and conflict with a call on another connection. A heartbeat
+  // meets only itself, so the latter does not hold for routine.
   std::vector<std::size_t> contested_writes(const std::vector<SeenRequest>& requests,
                                             calls::Footprints& footprints) const;
   // The call with which the machine has begun the work that this one is part of.

@@ -83,7 +83,7 @@ std::optional<Searched> look_at_requests(OrderSpace& space, orders::Record& firs
         "--only orders: expected at most {} groups of requests; choose some with --requests",
         orders::kMostGroups));
   }
-  if (!groups.empty()) {
+  if (!groups.empty() && first.requests > 0) {
     return std::nullopt;
   }
   seen.record.gaps.insert(why_no_group(seen.record, space.how.orders));
@@ -122,7 +122,8 @@ Searched search_one_of(const OrderSpace& space, const orders::AlikeGroups& alike
   name_requests(proof, *far_apart, space.how);
   const auto count = alike.end() - far_apart;
   mark_incomplete(proof, {fmt::format("{} pair{} like this could not be tried, because more than "
-                                      "`longest_hold` lies between the requests",
+                                      "`longest_hold` lies between the requests; raise it, or "
+                                      "choose others with --requests",
                                       count, count == 1 ? "" : "s")});
   return {.proof = proof};
 }
@@ -148,6 +149,39 @@ std::optional<Searched> simple_race_in(const OrderSpace& space,
   }
   return std::nullopt;
 }
+
+// Duplicates alone prove nothing about two buyers. Neither do jobs, if the buyers conflict with
+// each other. The search of the last group says so.
+class Meetings {
+ public:
+  // `is_shard`: two requests may meet in another one.
+  Meetings(const std::vector<orders::AlikeGroups>& groups, bool is_shard) : left_(groups.size()) {
+    const auto has_job = [](const orders::AlikeGroups& it) { return it.front().has_job; };
+    const auto has_two = [](const orders::AlikeGroups& it) { return is_of_requests(it.front()); };
+    is_enough_ =
+        is_shard || (std::ranges::any_of(groups, has_job) && std::ranges::none_of(groups, has_two));
+  }
+
+  void add(const orders::Group& group, Searched& searched) {
+    if (!searched.proof.is_skipped) {
+      has_any_met_ = true;
+      is_enough_ = is_enough_ || is_of_requests(group);
+    }
+    if (--left_ == 0 && has_any_met_ && !is_enough_ && searched.holds()) {
+      searched.proof.is_skipped = false;
+      mark_incomplete(searched.proof, {"no order fails, but no two different requests meet"});
+    }
+  }
+
+ private:
+  static bool is_of_requests(const orders::Group& group) {
+    return !group.has_job && !group.repetition;
+  }
+
+  std::size_t left_;  // groups
+  bool has_any_met_ = false;
+  bool is_enough_ = false;
+};
 
 }  // namespace
 
@@ -182,16 +216,12 @@ std::vector<std::function<Searched()>> searches_of_orders(const runs::System& sy
     return {[searched = *simple] { return searched; }};
   }
   std::vector<std::function<Searched()>> searches;
-  // The duplicates come last. They alone prove nothing about two buyers.
-  const auto have_two_met = std::make_shared<bool>(how.shard.count > 1);
+  const auto meetings = std::make_shared<Meetings>(groups, how.shard.count > 1);
+  searches.reserve(groups.size() + 1);
   for (const orders::AlikeGroups& alike : groups) {
-    searches.emplace_back([shared, have_two_met, alike] {
+    searches.emplace_back([shared, meetings, alike] {
       Searched searched = search_one_of(*shared, alike);
-      if (!alike.front().repetition) {
-        *have_two_met = *have_two_met || !searched.proof.is_skipped;
-      } else if (!*have_two_met && searched.holds() && !searched.proof.is_skipped) {
-        mark_incomplete(searched.proof, {"these orders pass, but no two different requests meet"});
-      }
+      meetings->add(alike.front(), searched);
       return searched;
     });
   }

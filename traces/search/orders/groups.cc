@@ -184,6 +184,7 @@ class Grouping {
       group.names.push_back(requests_[place].name);
       group.numbers.push_back(numbers_[place]);
       group.has_long_request |= requests_[place].steps > kLongRequest_steps;
+      group.has_job |= requests_[place].kind != SeenRequest::Kind::request;
     }
     group.span_ms = requests_[places.back()].at_ms - requests_[places.front()].at_ms;
     group.leases = shared_leases(places);

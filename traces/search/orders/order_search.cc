@@ -1,6 +1,7 @@
 #include "traces/search/orders/order_search.h"
 
 #include <algorithm>
+#include <utility>
 
 #include "traces/search/faults/disturbed.h"
 #include "traces/search/orders/shared_prefixes.h"
@@ -35,6 +36,11 @@ runs::Replay OrderSearch::replay_of(const exhaustive::Schedule& schedule) const 
 
 // A run with a fault is compared with that of its recipe without it, so it needs its own recipe.
 std::optional<runs::Recipe> OrderSearch::next() {
+  if (!lost_.empty()) {
+    started_.push_back({std::move(lost_.front())});
+    lost_.pop_front();
+    return replay_of(started_.back().front());
+  }
   if (orders_.waiting() == 0) {
     return std::nullopt;
   }
@@ -62,8 +68,14 @@ bool OrderSearch::learn(const runs::Run& run) {
     return learn_of_one(schedules.front(), run);
   }
   const std::vector<std::string> texts = run.batch.value_or(runs::BatchReport()).texts;
+  // The first run that has not passed is most often a counterexample, so it does not wait.
+  bool has_repeated_one = false;
   for (std::size_t i = 0; i < schedules.size(); ++i) {
     std::optional<PassedRun> passed = passed_run_in(i < texts.size() ? texts[i] : "");
+    if (!passed && std::exchange(has_repeated_one, true)) {
+      lost_.push_back(schedules[i]);
+      continue;
+    }
     const bool goes_on =
         passed ? take({.schedule = schedules[i],
                        .record = std::move(passed->record),

@@ -54,6 +54,7 @@ class OrderSearch final : public Search {
   exhaustive::Interleavings orders_;
   // By recipe, if its result has not come.
   std::deque<std::vector<exhaustive::Schedule>> started_;
+  std::deque<exhaustive::Schedule> lost_;  // with their batch; each is run again by itself
   std::uint64_t begun_ = 0;
   std::uint64_t done_ = 0;
   bool has_lost_a_run_ = false;

@@ -39,6 +39,7 @@ faults::Json json_of_group(const Group& group) {
                     {"numbers", group.numbers},
                     {"span_ms", group.span_ms},
                     {"has_long_request", group.has_long_request},
+                    {"has_job", group.has_job},
                     {"leases", traces::json_list(group.leases, json_of_lease)}};
   if (const std::optional<Repetition>& it = group.repetition) {
     json["repetition"] = faults::Json::array({it->caller, it->callee, it->number, it->repeat});
@@ -51,7 +52,8 @@ Group group_from(const faults::Json& json) {
               .names = json.at("names").get<std::vector<std::string>>(),
               .numbers = json.at("numbers").get<std::vector<std::size_t>>(),
               .span_ms = json.at("span_ms"),
-              .has_long_request = json.at("has_long_request")};
+              .has_long_request = json.at("has_long_request"),
+              .has_job = json.at("has_job")};
   for (const faults::Json& member : json.at("members")) {
     group.members.push_back({member.at(0), member.at(1), member.at(2)});
   }

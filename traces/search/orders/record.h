@@ -41,6 +41,7 @@ struct Group {
   std::vector<std::size_t> numbers = {};  // of the members among all requests, from 1
   std::int64_t span_ms = 0;               // from the first to the last
   bool has_long_request = false;          // as for kLongRequest_steps
+  bool has_job = false;
   std::vector<Lease> leases = {};
   std::optional<Repetition> repetition = {};  // for a request and its duplicate
 };
@@ -54,7 +55,7 @@ struct Record {
   std::string first_operation = {};  // of any request
   std::vector<AlikeGroups> groups = {};
   std::set<std::string> background_writes = {};  // operations; see background.h
-  std::set<std::string> job_operations = {};     // with which the jobs that make those begin
+  std::set<std::string> job_operations = {};     // with which the jobs that may write begin
   faults::Json schema_facts = {};                // as in DatabaseReport
   // Of any other.
   std::vector<exhaustive::Turn> turns = {};

@@ -25,7 +25,7 @@ commands::Scope scope_of_orders(std::vector<std::string> checked,
   if (bounds.has_faults) {
     scope.modelled.emplace_back(
         "In each order, each kind of aimed fault strikes each call that writes, and of the others "
-        "the first with each kind of answer. A run has one fault.");
+        "the first with each kind of answer. A run has one fault, and a duplicate counts as that.");
   } else {
     scope.left_out.emplace_back("faults (--faults 1 adds them)");
   }
@@ -102,7 +102,7 @@ void name_requests(commands::Proof& proof, const orders::Group& group,
   proof.bounds_json = {{"requests", group.names},
                        {"numbers", group.numbers},
                        {"seed", how.seed},
-                       {"faults", bounds.has_faults ? 1 : 0}};
+                       {"faults", bounds.has_faults && !group.repetition ? 1 : 0}};
   if (const std::optional<std::size_t>& most = bounds.most_preemptions) {
     proof.bounds += fmt::format(", at most {} preemption{}", *most, *most == 1 ? "" : "s");
     proof.bounds_json["preemptions"] = *most;

@@ -41,18 +41,16 @@ std::string behaviour_of(const calls::Call& call) {
                      answer.changed_rows.value_or(0));
 }
 
-// It may write although it names no table.
-bool calls_stored_code(const std::vector<calls::StatementFootprint>& statements) {
-  return std::ranges::any_of(statements, [](const calls::StatementFootprint& it) {
-    return it.effect.is_procedure || (!it.effect.functions.empty() && changes_data(it.footprint));
-  });
-}
-
 void add_lease(const calls::Call& call, std::string operation, calls::Footprint data,
                std::vector<Lease>& leases) {
   const std::int64_t now_ms = std::chrono::milliseconds(guests::kWallEpoch).count() +
                               (call.request_transfer.sent_us / 1000);
   if (const std::optional<std::int64_t> lasts_ms = lease_ms_of(call, now_ms)) {
+    if (data.empty()) {  // it is queued until EXEC
+      for (const std::string& key : call.request.writes) {
+        data.push_back({call.protocol, key});
+      }
+    }
     std::erase_if(data, [](const calls::Touch& it) {  // a snapshot, or the check of a reference
       return it.mode == calls::Mode::read && (it.name.empty() || it.locks_shared);
     });
@@ -102,8 +100,8 @@ std::vector<SeenRequest> candidates_in(const Requests& requests, simnet::World& 
       if (!requests.is_arrival(request, index)) {
         add_touches(it.footprint, footprints.of(index));
         add_lease(calls[index], watch.operation_of(index), footprints.of(index), it.leases);
-        changes_data = changes_data || has_changed_data(calls[index]) ||
-                       calls_stored_code(footprints.statements_of(index));
+        changes_data =
+            changes_data || may_have_changed_data(calls[index], footprints.statements_of(index));
       }
     }
     if (request.is_job) {

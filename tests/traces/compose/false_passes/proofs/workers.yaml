@@ -1,8 +1,8 @@
-# Laid over compose.yaml for CASE=worker.
+# Laid over compose.yaml for the cases with workers.
 x-worker: &worker
   working_dir: /app
   volumes: [./app:/app]
-  environment: {FIXED: "${FIXED:-}", N: 0}
+  environment: {CASE: "${CASE}", FIXED: "${FIXED:-}", N: 0}
   restart: always
   depends_on: {shop: {condition: service_healthy}}
 

@@ -184,16 +184,33 @@ def worker(sql, buyer):
     sql("INSERT INTO jobs (buyer) VALUES (%s)", buyer)
 
 
-def work_for_ever():
-    """Two of these take jobs from one table. One job at a time is right, however it is taken."""
-    with session() as sql:
-        while True:
-            job = "SELECT buyer FROM jobs WHERE NOT is_done AND buyer = 'ann' LIMIT 1"
-            buyer = sql(job)
-            done = "UPDATE jobs SET is_done = true WHERE buyer = %s"
-            if buyer and sql(done + (" AND NOT is_done" if FIXED else ""), buyer):
-                sql(ORDER, buyer)
-            time.sleep(0.7)
+def job_of_worker(sql):
+    """Two workers take jobs from one table. One job at a time is right, however it is taken."""
+    buyer = sql("SELECT buyer FROM jobs WHERE NOT is_done AND buyer = 'ann' LIMIT 1")
+    done = "UPDATE jobs SET is_done = true WHERE buyer = %s"
+    if buyer and sql(done + (" AND NOT is_done" if FIXED else ""), buyer):
+        sql(ORDER, buyer)
+
+
+stored_worker = worker
+
+
+def job_of_stored_worker(sql):
+    """No call of the workers names a table."""
+    sql("SELECT settle(%s)", FIXED)
+
+
+def sweeping_worker(sql, buyer):
+    if sql(LOWER):
+        sql("INSERT INTO jobs (buyer) VALUES (%s)", buyer)
+        if sql("UPDATE jobs SET is_done = true WHERE buyer = %s", buyer) or not FIXED:
+            sql(ORDER, buyer)
+
+
+def job_of_sweeping_worker(sql):
+    """It finds nothing to release unless it comes within a checkout."""
+    if sql("DELETE FROM jobs WHERE NOT is_done"):
+        sql("UPDATE stock SET free = free + 1 WHERE item = 'lamp'")
 
 
 def duplicate(sql, buyer):

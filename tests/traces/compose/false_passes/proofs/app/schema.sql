@@ -27,6 +27,12 @@ CREATE TABLE sales_of_ann PARTITION OF sales FOR VALUES IN ('ann');
 CREATE TABLE sales_of_bob PARTITION OF sales FOR VALUES IN ('bob');
 CREATE SEQUENCE tickets;
 CREATE TABLE jobs (buyer text, is_done boolean DEFAULT false);
+CREATE FUNCTION settle(checks_again boolean) RETURNS void LANGUAGE plpgsql AS $$ BEGIN
+  IF EXISTS (SELECT FROM jobs WHERE buyer = 'ann' AND NOT is_done) THEN
+    UPDATE jobs SET is_done = true WHERE buyer = 'ann' AND NOT (is_done AND checks_again);
+    IF FOUND THEN INSERT INTO orders (buyer) VALUES ('ann'); END IF;
+  END IF;
+END $$;
 CREATE TABLE items (id int PRIMARY KEY, name text);
 CREATE TABLE variants (id int PRIMARY KEY, item int REFERENCES items);
 CREATE TABLE baskets (id serial PRIMARY KEY, buyer text);
