@@ -104,6 +104,11 @@ double factor_at(SqlTerms terms, std::size_t place) {
                                                               : 1;
 }
 
+void add_times_until(std::string_view text, Milliseconds now, std::vector<Milliseconds>& times) {
+  const double number = number_or_0(text);
+  times.insert(times.end(), {timestamp_in(text) - now, (number * kSecond) - now, number - now});
+}
+
 void add_times_of_statement(SqlTerms terms, Milliseconds now, std::vector<Milliseconds>& times) {
   const bool reads_clock =
       std::ranges::any_of(terms, [](const SqlTerm& it) { return is_listed(it, kClocks); });
@@ -111,12 +116,11 @@ void add_times_of_statement(SqlTerms terms, Milliseconds now, std::vector<Millis
     if (terms[i].kind != Token::Kind::literal) {
       continue;
     }
-    const double number = number_or_0(terms[i].text);
-    times.insert(times.end(),
-                 {timestamp_in(terms[i].text) - now, (number * kSecond) - now, number - now});
+    add_times_until(terms[i].text, now, times);
     if (!reads_clock) {
       continue;
     }
+    const double number = number_or_0(terms[i].text);
     times.push_back(interval_in(terms[i].text) * factor_at(terms, i));
     if (i + 1 < terms.size() && terms[i + 1].kind == Token::Kind::word) {  // INTERVAL 3 SECOND
       times.push_back(number * unit_of(terms[i + 1].text));
@@ -137,6 +141,7 @@ std::vector<Milliseconds> times_of_redis(const Request& request, Milliseconds no
   };
   std::vector<Milliseconds> times;
   for (std::size_t i = 0; i < words.size(); ++i) {
+    add_times_until(words[i], now, times);
     const SqlTerm word{Token::Kind::word, words[i]};
     const Milliseconds unit = words[i].starts_with('P') ? 1 : kSecond;
     const Milliseconds since = words[i].ends_with("AT") ? now : 0;
@@ -178,6 +183,10 @@ std::optional<std::int64_t> lease_ms_of(const Call& call, std::int64_t now_ms) {
   std::erase_if(times,
                 [](Milliseconds it) { return !(it >= kShortestLease && it <= kLongestLease); });
   return times.empty() ? std::nullopt : std::optional(std::llround(std::ranges::max(times)));
+}
+
+bool is_lease_a_deadline(const Call& call, std::int64_t now_ms) {
+  return lease_ms_of(call, now_ms) != lease_ms_of(call, now_ms - 1);
 }
 
 }  // namespace calls

@@ -35,6 +35,7 @@ TEST(Leases, ATimeInTheNearFutureIsOne) {
        {"'2026-01-01 00:00:05'", "'2026-01-01T00:00:05.000Z'", "1767225605", "1767225605000"}) {
     EXPECT_EQ(lease_of_sql("UPDATE locks SET until = " + until), 5000) << until;
   }
+  EXPECT_EQ(lease_of_command({"GETSET", "lock", "1767225605"}), 5000);
 }
 
 TEST(Leases, OtherValuesAreNone) {

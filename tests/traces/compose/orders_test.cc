@@ -143,6 +143,18 @@ def later(name):
   prove({}, 0, {"a job of shop", "PROVED"});
 }
 
+TEST_F(Orders, JobsAloneProveNothingAboutBuyers) {
+  add_shop(R"py(def buy(name):
+    if store("GET", "sold") == 0: sell(name)
+    _thread.start_new_thread(later, ())
+def later():
+    time.sleep(0.05)
+    store("INCR", "owner"))py",
+           "time.sleep(1); ask('/buy/a1'); time.sleep(2); ask('/buy/b2'); time.sleep(2)");
+  prove({}, 6, {"a job of shop", "no two different requests meet"});
+  prove({"--requests", "GET *"}, 6, {"expected at least 2 requests, got 0"});
+}
+
 TEST_F(Orders, ARequestMeetsItsDuplicateIfItMayBeRepeated) {
   const std::string checkout =
       "def buy(name):\n    store('INCR', 'asked')\n"
@@ -155,18 +167,26 @@ TEST_F(Orders, ARequestMeetsItsDuplicateIfItMayBeRepeated) {
   expect({"replay", "--verify", file}, 1, {"2 sold"});
 }
 
-// The small store ignores the time to live, so the shop lets the lock expire itself.
+// The second buyer must read the clock after the pause, and so before his first call.
 TEST_F(Orders, ALeaseEndsAtAnyStepOrIsNamed) {
   const std::string checkout = R"py(def buy(name):
     now = int(time.time())
-    if store("GETSET", "lock", now, "EX", 3) > now - 3: return
+    if store("GETSET", "lock", now + 3) > now: return
     if store("GET", "sold") == 0: sell(name))py";
   add_shop(checkout, "apart('/buy/ann1', '/buy/barbara2')");
   const std::string file = searches({}, 1).back().at("file");
-  expect({"replay", "--verify", file}, 1, {"2 sold", "(4 s pass)"});
+  expect({"replay", "--verify", file}, 1, {"2 sold", " s pass)"});
   top_ = "x-drawproof: {longest_hold: 3s}\n";
   add_shop(checkout);
-  prove({}, 0, {"the end of a lease of 3 s"});
+  prove({}, 0, {"the end of a lease of"});
+}
+
+TEST_F(Orders, ALeaseThatIsSetInATransactionOfRedisCounts) {
+  add_shop(R"py(def buy(name):
+    with socket.create_connection((b"store", 6379)) as peer:
+        for words in (["MULTI"], ["EXPIRE", "lock", 3], ["EXEC"]):
+            peer.sendall(command(*words)); peer.recv(99))py");
+  prove({}, 0, {"outlasts the lease of: EXPIRE"});
 }
 
 TEST_F(Orders, ARequestThatPollsForALockIsBlocked) {

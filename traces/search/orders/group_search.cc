@@ -98,7 +98,8 @@ class GroupSearch {
     (is_allowed ? findings_.expiring : findings_.lasting).push_back(lease);
     if (is_allowed) {
       findings_.pause_ms = order_.pause_ms = std::max(order_.pause_ms, pause_ms);
-      add_touches(space_.steering.leased_data, lease.data);
+      add_touches(space_.steering.leased_data,
+                  lease.is_deadline ? calls::Footprint{calls::Touch()} : lease.data);
     }
   }
 

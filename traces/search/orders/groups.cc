@@ -112,6 +112,7 @@ class Grouping {
         Lease& shared = by_operation[lease.operation];
         shared.operation = lease.operation;
         shared.lasts_ms = std::max(shared.lasts_ms, lease.lasts_ms);
+        shared.is_deadline |= lease.is_deadline;
         add_touches(shared.data, whole_data_of(lease.data));
       }
     }

@@ -23,11 +23,15 @@ calls::Footprint data_from(const faults::Json& json) {
 }
 
 faults::Json json_of_lease(const Lease& lease) {
-  return faults::Json::array({lease.operation, lease.lasts_ms, json_of_data(lease.data)});
+  return faults::Json::array(
+      {lease.operation, lease.lasts_ms, json_of_data(lease.data), lease.is_deadline});
 }
 
 Lease lease_from(const faults::Json& json) {
-  return {.operation = json.at(0), .lasts_ms = json.at(1), .data = data_from(json.at(2))};
+  return {.operation = json.at(0),
+          .lasts_ms = json.at(1),
+          .data = data_from(json.at(2)),
+          .is_deadline = json.at(3)};
 }
 
 faults::Json json_of_group(const Group& group) {

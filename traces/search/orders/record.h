@@ -20,6 +20,7 @@ struct Lease {
   std::string operation;
   std::int64_t lasts_ms = 0;
   calls::Footprint data = {};  // as whole_data_of() gives it
+  bool is_deadline = false;    // by the member's own clock, which it may read at any step
 };
 
 // What the passing of time touches: these tables and keys as a whole. It has Mode::commit, because

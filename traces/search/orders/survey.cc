@@ -57,7 +57,8 @@ void add_lease(const calls::Call& call, std::string operation, calls::Footprint 
     for (calls::Touch& touch : data) {
       touch.mode = calls::Mode::write;
     }
-    leases.push_back({std::move(operation), *lasts_ms, std::move(data)});
+    leases.push_back(
+        {std::move(operation), *lasts_ms, std::move(data), is_lease_a_deadline(call, now_ms)});
   }
 }
 
