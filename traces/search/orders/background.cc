@@ -18,8 +18,8 @@ bool awaits_work(const calls::Call& call) {
            std::ranges::any_of(call.request.parameters, blocks)));
 }
 
-bool may_have_changed_data(const calls::Call& call,
-                           const std::vector<calls::StatementFootprint>& statements) {
+Change change_by(const calls::Call& call,
+                 const std::vector<calls::StatementFootprint>& statements) {
   const auto calls_stored_code = [](const calls::StatementFootprint& it) {
     return it.effect.is_procedure || (!it.effect.functions.empty() && changes_data(it.footprint));
   };
@@ -27,8 +27,11 @@ bool may_have_changed_data(const calls::Call& call,
       call.protocol == calls::Protocol::redis &&
       calls::is_listed({calls::Token::Kind::word, call.request.operation}, " EVAL EVALSHA FCALL ");
   const bool is_idle = call.answer && (call.answer->has_failed || call.answer->changed_rows == 0);
-  return (!call.request.writes.empty() && !is_idle) || is_script ||
-         std::ranges::any_of(statements, calls_stored_code);
+  if (!call.request.writes.empty() && !is_idle) {
+    return Change::certain;
+  }
+  return is_script || std::ranges::any_of(statements, calls_stored_code) ? Change::unknown
+                                                                         : Change::none;
 }
 
 // A short sleep does not end a job, unless it then repeats itself, as a loop that polls does.
@@ -71,7 +74,8 @@ void Background::add(std::size_t call, bool have_requests_begun) {
 std::vector<std::size_t> Background::contested_writes(const std::vector<SeenRequest>& requests,
                                                       calls::Footprints& footprints) const {
   const auto is_contested = [&](std::size_t index) {
-    const bool has_changed = may_have_changed_data(calls_[index], footprints.statements_of(index));
+    const bool has_changed =
+        change_by(calls_[index], footprints.statements_of(index)) != Change::none;
     if (!has_changed && calls_[index].request.writes.empty()) {
       return false;
     }

@@ -150,7 +150,7 @@ std::optional<Searched> simple_race_in(const OrderSpace& space,
   return std::nullopt;
 }
 
-// Duplicates alone prove nothing about two buyers. Neither do jobs, if the buyers conflict with
+// Duplicates alone prove nothing about two requests. Neither do jobs, if requests conflict with
 // each other. The search of the last group says so.
 class Meetings {
  public:

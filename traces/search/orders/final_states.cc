@@ -1,12 +1,52 @@
 #include "traces/search/orders/final_states.h"
 
 #include <algorithm>
+#include <ranges>
 
 #include "traces/calls/bytes.h"
 #include "traces/rows/clients.h"
 #include "traces/rows/difference.h"
 
 namespace orders {
+namespace {
+
+// As in `"number": 2` for the name "number".
+void mask_numbers_named(const std::string& name, std::string& json) {
+  const std::string key = '"' + name + "\":";
+  for (std::size_t at = json.find(key); at != std::string::npos; at = json.find(key, at + 1)) {
+    const std::size_t begin = std::min(json.find_first_not_of(" \"", at + key.size()), json.size());
+    const std::size_t end = std::min(json.find_first_not_of("0123456789", begin), json.size());
+    if (end > begin && end < json.size() &&
+        std::string_view("\",}").find(json[end]) != std::string_view::npos) {
+      json.replace(begin, end - begin, rows::kMasked);
+    }
+  }
+}
+
+// The order in which ids are generated does not count, and a program may copy rows into JSON.
+rows::Tables without_copied_ids(rows::Tables tables) {
+  std::set<std::string> names;
+  for (const rows::Table& table : tables) {
+    for (const rows::Column& column : table.columns) {
+      if (column.is_generated) {
+        names.insert(column.name);
+      }
+    }
+  }
+  for (rows::Table& table : tables) {
+    for (rows::Value& value : std::views::join(table.rows)) {
+      if (!value || !(value->starts_with('{') || value->starts_with('['))) {
+        continue;
+      }
+      for (const std::string& name : names) {
+        mask_numbers_named(name, *value);
+      }
+    }
+  }
+  return tables;
+}
+
+}  // namespace
 
 bool FinalStates::are_equal(const State& a, const State& b) {
   if (a.printed != b.printed) {
@@ -39,7 +79,7 @@ bool FinalStates::are_equal(const State& a, const State& b) {
 
 std::size_t FinalStates::number_of(const Record& record) {
   State state{.printed = rows::without_tokens(record.final_state),
-              .tables = rows::tables_from(record.final_rows),
+              .tables = without_copied_ids(rows::tables_from(record.final_rows)),
               .written = record.written_tables};
   const auto found =
       std::ranges::find_if(states_, [&](const State& it) { return are_equal(it, state); });

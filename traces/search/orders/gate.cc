@@ -432,7 +432,7 @@ Record Gate::record() {
   record.requests = std::ranges::count(seen, SeenRequest::Kind::request, &SeenRequest::kind);
   if (order_.members.empty()) {
     for (const std::size_t call : background_.contested_writes(seen, footprints)) {
-      if (may_have_changed_data(calls_[call], footprints.statements_of(call))) {
+      if (change_by(calls_[call], footprints.statements_of(call)) != Change::none) {
         record.background_writes.insert(watch_.operation_of(call));
       }
       record.job_operations.insert(watch_.operation_of(background_.first_call_of_job(call)));

@@ -79,6 +79,9 @@ std::vector<SeenRequest> candidates_in(const Requests& requests, simnet::World& 
   const std::vector<calls::Call>& calls = watch.live().calls();
   std::vector<SeenRequest> seen;
   std::map<std::pair<simnet::HostId, std::string>, std::int64_t> counted;
+  // Of the jobs with an unknown effect, only the first of a kind after each change counts as
+  // active.
+  std::set<std::pair<std::string, std::uint64_t>> polled;
   for (const Request& request : requests.all()) {
     const calls::Call& first = calls[request.first_call];
     const std::int64_t number = ++counted[{first.caller, first.request.operation}];
@@ -91,7 +94,7 @@ std::vector<SeenRequest> candidates_in(const Requests& requests, simnet::World& 
                                       .at_ms = first.request_transfer.sent_us / 1000,
                                       .footprint = {},
                                       .may_write = !request.is_job && !first.request.only_reads()});
-    bool changes_data = false;
+    Change change = Change::none;
     for (const std::size_t index : request.calls) {
       if (!footprints.of(index).empty()) {
         ++it.steps;
@@ -101,13 +104,18 @@ std::vector<SeenRequest> candidates_in(const Requests& requests, simnet::World& 
       if (!requests.is_arrival(request, index)) {
         add_touches(it.footprint, footprints.of(index));
         add_lease(calls[index], watch.operation_of(index), footprints.of(index), it.leases);
-        changes_data =
-            changes_data || may_have_changed_data(calls[index], footprints.statements_of(index));
+        change = std::max(change, change_by(calls[index], footprints.statements_of(index)));
       }
     }
+    if (!request.is_job || change == Change::certain) {
+      polled.clear();
+    }
     if (request.is_job) {
-      it.kind = changes_data ? SeenRequest::Kind::job : SeenRequest::Kind::idle_job;
-    } else if (changes_data && first.protocol == calls::Protocol::http) {
+      const bool is_active =
+          change == Change::certain ||
+          (change == Change::unknown && polled.emplace(it.member.operation, it.behaviour).second);
+      it.kind = is_active ? SeenRequest::Kind::job : SeenRequest::Kind::idle_job;
+    } else if (change != Change::none && first.protocol == calls::Protocol::http) {
       it.repetition = {.caller = world.host(first.caller).name(),
                        .callee = world.host(first.callee).name(),
                        .number = number,
