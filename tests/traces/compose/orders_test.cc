@@ -189,6 +189,24 @@ TEST_F(Orders, ALeaseThatIsSetInATransactionOfRedisCounts) {
   prove({}, 0, {"outlasts the lease of: EXPIRE"});
 }
 
+// The loser's refusal is overwritten if its other call is answered later.
+TEST_F(Orders, EachParallelCallNextToAConflictIsSlowOnce) {
+  const std::string checkout = R"py(def buy(name):
+    done, verdicts = _thread.allocate_lock(), []
+    def price():
+        store("GET", "price"); verdicts.append(True); done.release()
+    done.acquire(); _thread.start_new_thread(price, ()); time.sleep(0.0002)
+    verdicts.append(store("INCR", "asked") == 1)
+    done.acquire()
+    if )py";
+  add_shop(checkout + "verdicts[-1]: sell(name)");
+  const input::Json found = searches({}, 1).back();
+  EXPECT_TRUE(found.at("counts").contains("runs with a slow call")) << found;
+  expect({"replay", "--verify", found.at("file")}, 1, {"2 sold"});
+  add_shop(checkout + "all(verdicts): sell(name)");
+  prove({}, 0, {"runs with a slow call", "PROVED"});
+}
+
 TEST_F(Orders, ARequestThatPollsForALockIsBlocked) {
   const std::string lock =
       "def buy(name):\n    while store('GETSET', 'lock', 1): time.sleep(0.05)\n";

@@ -316,6 +316,7 @@ void Gate::take_turn() {
   follow_rows();
   for (Request* const member : present) {
     if (!member->held.empty()) {
+      steps_.delay_slow_call(*member);
       splits_.prepare(*member);
     }
   }

@@ -10,6 +10,7 @@
 #include "traces/search/orders/final_states.h"
 #include "traces/search/orders/reduction_check.h"
 #include "traces/search/orders/scope.h"
+#include "traces/search/orders/slow_calls.h"
 #include "traces/terminal/progress.h"
 #include "traces/text.h"
 
@@ -65,6 +66,9 @@ class GroupSearch {
     if (check_.runs() > 0) {
       proof_.counts.emplace_back("runs without reduction", check_.runs());
     }
+    if (slow_runs_ > 0) {
+      proof_.counts.emplace_back("runs with a slow call", slow_runs_);
+    }
     proof_.final_states.assign(printed_states_.begin(), printed_states_.end());
     if (failed_) {
       report_shortest_failure(*failed_);
@@ -90,6 +94,7 @@ class GroupSearch {
     std::vector<Complete> complete;
     std::size_t redundant = 0;
     std::set<std::size_t> states;
+    orders::SlowCalls slow_calls;  // in the first order with each state
   };
 
   void add_pause_for(const orders::Lease& lease) {
@@ -134,7 +139,9 @@ class GroupSearch {
         return;
       }
       reduced_.complete.push_back({turns_of(record), record.from_ms, record.until_ms});
-      reduced_.states.insert(states_.number_of(record));
+      if (reduced_.states.insert(states_.number_of(record)).second) {
+        reduced_.slow_calls.add(order_, record);
+      }
     });
   }
 
@@ -155,9 +162,21 @@ class GroupSearch {
     return false;
   }
 
+  // These runs are no part of the reduction, so only a failure counts.
+  bool try_slow_calls() {
+    const auto passes = [this](OrderRun& run) {
+      ++slow_runs_;
+      if (run.failing) {
+        failed_ = std::move(run);
+      }
+      return !failed_;
+    };
+    return space_.make_runs(reduced_.slow_calls.orders(), proof_, passes) && !failed_;
+  }
+
   // The final states of runs with gaps are not worth comparing.
   bool search_and_check() {
-    if (!search_with_each_victim()) {
+    if (!search_with_each_victim() || !try_slow_calls()) {
       return false;
     }
     if (bounds_.reduction == commands::Reduction::none) {
@@ -219,7 +238,7 @@ class GroupSearch {
                                       record.with_stored_code.end());
     findings_.has_background_calls |= record.background_calls > 0;
     add_touches(deadlocked_data_, record.deadlocked_data);
-    findings_.has_parallel_calls |= record.has_parallel_calls;
+    findings_.has_parallel_calls |= !record.parallel_turns.empty();
     findings_.lacks_catalog |= record.lacks_catalog;
     most_steps_ = std::max(most_steps_, record.turns.size());
     if (!record.is_redundant || run.failing) {
@@ -300,6 +319,7 @@ class GroupSearch {
   ScopeFindings findings_;
   std::set<std::string> changed_operations_;
   std::size_t most_steps_ = 0;
+  std::size_t slow_runs_ = 0;
 };
 
 }  // namespace

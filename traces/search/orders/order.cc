@@ -49,6 +49,9 @@ faults::Json to_json(const Order& order) {
   if (order.pause_ms > 0) {
     json["pause_ms"] = order.pause_ms;
   }
+  if (order.slow_turn) {
+    json["slow_turn"] = *order.slow_turn;
+  }
   return json;
 }
 
@@ -84,6 +87,9 @@ std::optional<Order> order_in(const faults::Json& scenario, const std::string& w
       fields.fail("turns", "places in `requests`, counted from 0");
     }
     order.turns.push_back(turn.get<std::size_t>());
+  }
+  if (fields.has("slow_turn")) {
+    order.slow_turn = fields.integer("slow_turn", 0, kMostTurns);
   }
   fields.finish();
   return order;

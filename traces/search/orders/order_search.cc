@@ -34,8 +34,22 @@ runs::Replay OrderSearch::replay_of(const exhaustive::Schedule& schedule) const 
           .drops_trace_that_holds = true};
 }
 
+std::optional<runs::Recipe> OrderSearch::next_listed() {
+  if (begun_ == options_.listed.size()) {
+    return std::nullopt;
+  }
+  started_.emplace_back(1);
+  return runs::Replay{.trace = with_order(options_.recipe, options_.listed[begun_++]),
+                      .how = {.heeds_interrupts = false},
+                      .steering = options_.steering,
+                      .drops_trace_that_holds = true};
+}
+
 // A run with a fault is compared with that of its recipe without it, so it needs its own recipe.
 std::optional<runs::Recipe> OrderSearch::next() {
+  if (!options_.listed.empty()) {
+    return next_listed();
+  }
   if (!lost_.empty()) {
     started_.push_back({std::move(lost_.front())});
     lost_.pop_front();
@@ -110,7 +124,9 @@ bool OrderSearch::take(OrderRun made) {
   if (!take_(made)) {
     return false;
   }
-  orders_.learn(made.schedule, made.record.turns);
+  if (options_.listed.empty()) {
+    orders_.learn(made.schedule, made.record.turns);
+  }
   return true;
 }
 

@@ -25,7 +25,8 @@ class OrderSearch final : public Search {
     orders::Order order;  // without turns
     orders::Steering steering;
     exhaustive::Interleavings::Options interleavings = {};
-    std::size_t jobs = 1;  // among which the waiting schedules are divided
+    std::size_t jobs = 1;                    // among which the waiting schedules are divided
+    std::vector<orders::Order> listed = {};  // unless it is empty, only these are run
   };
 
   // `take` gets each run, and ends the search by returning false. Ownership: `system` outlives it.
@@ -39,12 +40,15 @@ class OrderSearch final : public Search {
   bool learn(const runs::Run& run) override;
 
   std::uint64_t done() const { return done_; }
-  std::uint64_t known() const { return begun_ + orders_.waiting(); }
+  std::uint64_t known() const {
+    return options_.listed.empty() ? begun_ + orders_.waiting() : options_.listed.size();
+  }
   // A run was killed from outside twice, which says nothing about its order.
   bool has_lost_a_run() const { return has_lost_a_run_; }
 
  private:
   runs::Replay replay_of(const exhaustive::Schedule& schedule) const;
+  std::optional<runs::Recipe> next_listed();
   bool learn_of_one(const exhaustive::Schedule& schedule, const runs::Run& run);
   bool take(OrderRun made);
 

@@ -5,28 +5,24 @@
 
 namespace search {
 
-bool OrderSpace::make_runs(const orders::Order& of_group,
-                           const exhaustive::Interleavings::Options& options,
-                           commands::Proof& proof,
-                           const std::function<bool(OrderRun&)>& take) const {
+namespace {
+
+bool search_orders(const OrderSpace& space, OrderSearch::Options options, commands::Proof& proof,
+                   const std::function<bool(OrderRun&)>& take) {
+  const commands::Proving& how = space.how;
   terminal::ProgressLine line(how.is_quiet);
-  OrderSearch search(system,
-                     {.recipe = recipe,
-                      .order = of_group,
-                      .steering = steering,
-                      .interleavings = options,
-                      .jobs = how.jobs == 0 ? terminal::processors() : how.jobs},
-                     [&](OrderRun& made) {
-                       traces::add(proof.blind_spots, made.blind_spots);
-                       return take(made);
-                     });
+  options.jobs = how.jobs == 0 ? terminal::processors() : how.jobs;
+  OrderSearch search(space.system, std::move(options), [&](OrderRun& made) {
+    traces::add(proof.blind_spots, made.blind_spots);
+    return take(made);
+  });
   bool is_stopped = false;
   const auto go_on = [&] {
     line.show(search.done(), search.known(), fmt::format("{} orders", search.done()));
     is_stopped = search.done() < search.known() && how.stops(proof);
     return !is_stopped;
   };
-  runs::Queue queue(system, {.jobs = how.jobs, .interrupted = {}});
+  runs::Queue queue(space.system, {.jobs = how.jobs, .interrupted = {}});
   run(search, queue, {.go_on = go_on});
   line.clear();
   if (search.has_lost_a_run()) {
@@ -34,6 +30,25 @@ bool OrderSpace::make_runs(const orders::Order& of_group,
     proof.message = "signal 9 (SIGKILL) has ended a run twice, perhaps for lack of memory";
   }
   return !is_stopped && !search.has_lost_a_run();
+}
+
+}  // namespace
+
+bool OrderSpace::make_runs(const orders::Order& of_group,
+                           const exhaustive::Interleavings::Options& options,
+                           commands::Proof& proof,
+                           const std::function<bool(OrderRun&)>& take) const {
+  return search_orders(
+      *this, {.recipe = recipe, .order = of_group, .steering = steering, .interleavings = options},
+      proof, take);
+}
+
+bool OrderSpace::make_runs(const std::vector<orders::Order>& listed, commands::Proof& proof,
+                           const std::function<bool(OrderRun&)>& take) const {
+  return listed.empty() ||
+         search_orders(*this,
+                       {.recipe = recipe, .order = {}, .steering = steering, .listed = listed},
+                       proof, take);
 }
 
 orders::Record OrderSpace::record_of(traces::Trace with_turns) const {

@@ -24,6 +24,9 @@ struct OrderSpace {
   // stopped, and `proof` says why.
   bool make_runs(const orders::Order& of_group, const exhaustive::Interleavings::Options& options,
                  commands::Proof& proof, const std::function<bool(OrderRun&)>& take) const;
+  // The same for these orders, which take their own turns.
+  bool make_runs(const std::vector<orders::Order>& listed, commands::Proof& proof,
+                 const std::function<bool(OrderRun&)>& take) const;
   // Makes this run of an order again. Empty if it dies.
   orders::Record record_of(traces::Trace with_turns) const;
   Counterexample counterexample(traces::Trace failing, std::string when,

@@ -65,7 +65,7 @@ struct Record {
   faults::Json final_rows = faults::Json::array();  // as in DatabaseReport
   std::set<std::string> written_tables = {};        // of those; the members may have
   calls::Footprint deadlocked_data = {};            // as Lease::data, of the victims of PostgreSQL
-  bool has_parallel_calls = false;      // a member has waited with calls on several connections
+  std::set<std::size_t> parallel_turns = {};  // their member had calls waiting on other connections
   bool lacks_catalog = false;           // of the statements, which then conflict with all others
   std::vector<std::string> names = {};  // of the members; empty for one that has not come
   bool is_redundant = false;            // another run covers it, so it has ended early

@@ -20,6 +20,7 @@ struct HeldCalls {
   simnet::EndId callee_end = 0;
   std::shared_ptr<guests::LockAttempt> lock = {};
   bool follows_pause = false;
+  bool is_slow = false;                        // as for Order::slow_turn
   std::optional<std::size_t> enabled_by = {};  // a turn
   std::shared_ptr<SplitCalls> split = {};      // only its next step waits
   std::string hidden_steps = {};               // the operation, if it could not be split fully

@@ -67,7 +67,9 @@ void add_findings(commands::Scope& scope, const ScopeFindings& findings) {
         "Between two steps on its own rows, a request uses no memory that another one changes.");
   }
   if (findings.has_parallel_calls) {
-    scope.left_out.emplace_back("other orders of the calls that one request has sent together");
+    scope.left_out.emplace_back(
+        "other orders of the calls that one request has sent together, beyond one slow call next "
+        "to a conflict");
   }
   if (findings.has_background_calls) {
     scope.left_out.emplace_back("other orders of the calls that background jobs made meanwhile");

@@ -149,7 +149,7 @@ void Steps::note_answer(const calls::SplitStep& step, const calls::Answer& answe
 void Steps::add_to(Record& record) {
   record.turns = turns_.all();
   record.operations = operations_;
-  record.has_parallel_calls = has_parallel_calls_;
+  record.parallel_turns = parallel_turns_;
   for (const std::string& operation : turns_.contested_hidden_steps()) {
     record.gaps.insert("the statements and commits of this call could not be interleaved: " +
                        operation);
@@ -178,13 +178,22 @@ std::string Steps::operation_of(const HeldCalls& held) {
   return (step.is_commit() ? "the commit of " : "") + watch_.operation_of(step.call);
 }
 
+void Steps::delay_slow_call(Request& member) {
+  std::deque<HeldCalls>& held = member.held;
+  const std::size_t turn = turns_.size();
+  held.front().is_slow |=
+      order_.slow_turn == turn && turn < order_.turns.size() && member.member == order_.turns[turn];
+  if (held.front().is_slow) {
+    std::ranges::rotate(held, std::next(held.begin()));
+  }
+}
+
 std::vector<Offer> Steps::offers() {
   if (turns_.size() > 0) {
     note_outcome_of_step();
   }
   std::vector<Offer> all;
   for (const Request* const member : requests_.present_members()) {
-    has_parallel_calls_ |= member->held.size() > 1;
     if (!member->held.empty()) {
       Offer& offer = all.emplace_back(offer_of(*member));
       if (steering_.conflicting_operations.contains(operation_of(member->held.front()))) {
@@ -214,6 +223,9 @@ std::optional<std::size_t> Steps::choose(std::vector<Offer> offers) {
     const Request* const member = requests_.members().at(*chosen);
     invariant(member != nullptr && !member->held.empty(), "the chosen member waits for its turn");
     step_ = member->held.front();
+    if (member->held.size() > 1) {
+      parallel_turns_.insert(turns_.size() - 1);
+    }
     operations_.push_back(operation_of(step_));
   }
   return chosen;

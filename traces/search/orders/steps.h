@@ -5,6 +5,7 @@
 #pragma once
 
 #include <optional>
+#include <set>
 #include <vector>
 
 #include "traces/calls/splitting/split_steps.h"
@@ -37,6 +38,8 @@ class Steps {
   // This call of a member goes on now, or this step of it.
   void note_release(const Request& member, std::size_t call);
   void note_release(const Request& member, const calls::SplitStep& step);
+  // Puts the call of Order::slow_turn behind the others of its member. Call it before offers().
+  void delay_slow_call(Request& member);
   // Call it when the world has settled. Returns what the members wait to do.
   std::vector<Offer> offers();
   // The step of Order::pause_ms. Null: the order has none, or it has been taken.
@@ -71,7 +74,7 @@ class Steps {
   std::vector<std::size_t> answered_;    // calls of members, since that step
   std::vector<story::RacingCall> released_;
   bool has_paused_ = false;
-  bool has_parallel_calls_ = false;
+  std::set<std::size_t> parallel_turns_;
 };
 
 }  // namespace orders
