@@ -201,7 +201,7 @@ TEST_F(Orders, EachParallelCallNextToAConflictIsSlowOnce) {
     if )py";
   add_shop(checkout + "verdicts[-1]: sell(name)");
   const input::Json found = searches({}, 1).back();
-  EXPECT_TRUE(found.at("counts").contains("runs with a slow call")) << found;
+  EXPECT_TRUE(has(found.at("message"), "and a slow call")) << found;
   expect({"replay", "--verify", found.at("file")}, 1, {"2 sold"});
   add_shop(checkout + "all(verdicts): sell(name)");
   prove({}, 0, {"runs with a slow call", "PROVED"});

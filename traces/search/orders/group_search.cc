@@ -260,8 +260,11 @@ class GroupSearch {
       });
     }
     const std::size_t count = exhaustive::preemptions_in(best.record.turns);
+    const bool has_slow_call =
+        best.failing.value().scenario.at(orders::kOrderMember).contains("slow_turn");
     const std::string when =
-        fmt::format("in an order with {} preemption{}{}", count, count == 1 ? "" : "s",
+        fmt::format("in an order with {} preemption{}{}{}", count, count == 1 ? "" : "s",
+                    has_slow_call ? " and a slow call" : "",
                     shortening.code == commands::kHolds ? "" : " (not all with fewer were tried)");
     counterexample_ = space_.counterexample(
         best.failing.value(), best.record.turns.empty() ? "in some order" : when, proof_);

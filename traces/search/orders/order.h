@@ -43,7 +43,7 @@ struct Order {
   std::vector<std::string> jobs = {};
   // Unless it is 0, there is one further step, in which only this much time passes.
   std::int64_t pause_ms = 0;
-  // The call that is due in this turn waits for as long as its request has others to send.
+  // The call that is due in this turn waits until its request has sent no other for a second.
   std::optional<std::size_t> slow_turn = {};
 
   // In `turns`, it stands for that step.

@@ -1,6 +1,7 @@
 // A request may have calls under way on several connections. The search of orders keeps their
 // order, but the request may handle a conflict differently if one of them is late. So where one of
-// such calls conflicts with another request, each of them is the last in a further run.
+// such calls conflicts with an earlier step of another request, each of them is the last in a
+// further run.
 #pragma once
 
 #include <set>
@@ -21,7 +22,7 @@ class SlowCalls {
 
  private:
   std::vector<Order> orders_;
-  // For the same steps of a member, one run stands for all: their operations, and the slow one.
+  // For the same parallel calls, one run stands for all: their operations, and the slow one.
   std::set<std::pair<std::vector<std::string>, std::size_t>> known_;
 };
 

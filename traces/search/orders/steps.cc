@@ -49,8 +49,8 @@ bool Steps::has_settled() const {
     if (it->waits_for_database(calls_)) {
       return quiet_us >= kBlockedInDatabase_us;
     }
-    const bool is_ready =
-        it->state != Request::State::running || !it->held.empty() || !it->held_answers.empty();
+    const bool is_ready = it->state != Request::State::running || !it->held_answers.empty() ||
+                          !std::ranges::all_of(it->held, &HeldCalls::is_slow);
     return quiet_us >= (!is_ready || expects_event         ? kBlockedInProcess_us
                         : is_anyone_blocked || expects_job ? kUnblocking_us
                                                            : kTick_us);
