@@ -252,7 +252,7 @@ false_proofs() { tests/traces/compose/false_passes/proofs/run "$build" "$(size "
 differential() {
   local run=(tests/traces/compose/differential/run "$build")
   "${run[@]}" --seeds "$(fresh_seeds 8 200)" --hermitage "$(size "$((SEED % 12))/12" 0/1)" \
-    --program tests/traces/compose/differential/either_victim.json
+    --program tests/traces/compose/differential/{either_victim,snapshot_at_prepare}.json
   # The comparison must be able to fail. This cell is the lost update, which needs a preemption.
   "${run[@]}" --hermitage 49/84 -- --preemptions 0 >"$build/differential.log" && return 1
   grep -q '^  missing: ann=(10)/1 | bob=(10)/1' "$build/differential.log"

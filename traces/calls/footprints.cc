@@ -154,7 +154,10 @@ Footprint Footprints::of_sql(std::size_t index, Session& session) {
     session.pending = {{session.pending.rbegin()->first, {{call.protocol}}}};
   }
   if (runs_no_statement(call.request)) {
-    return {};
+    const bool may_take_snapshot = counts_prepares_ && call.protocol == Protocol::postgres &&
+                                   session.is_in_transaction && session.has_other_isolation &&
+                                   !session.has_snapshot;
+    return may_take_snapshot ? Footprint{{call.protocol, "", Mode::read}} : Footprint();
   }
   const Dialect dialect = call.protocol == Protocol::mysql ? Dialect::mysql : Dialect::postgres;
   Footprint all;

@@ -34,6 +34,10 @@ class Footprints {
                       std::shared_ptr<const Schema> schema = {})
       : calls_(calls), providers_(std::move(providers)), schema_(std::move(schema)) {}
 
+  // PostgreSQL may take the snapshot of a transaction when its first statement is prepared. From
+  // now on such a call reads all tables. The orders of release b3eeac86 have no step for it.
+  void count_snapshots_of_prepares() { counts_prepares_ = true; }
+
   // The result is valid as long as this object.
   const Footprint& of(std::size_t call);
   // Empty for a call that runs no statement of SQL. The result is valid as long as this object.
@@ -69,6 +73,7 @@ class Footprints {
   std::map<std::uint64_t, Session> sessions_;                          // by connection
   std::set<std::string> triggered_tables_;
   std::set<std::string> views_;
+  bool counts_prepares_ = false;
 };
 
 }  // namespace calls

@@ -27,6 +27,10 @@ Gate::Gate(simnet::World& world, aim::Watch& watch, const traces::Redactor& reda
   if (std::ranges::any_of(order_.members, &Member::is_duplicate)) {
     watch.also_tell_of_duplicates();
   }
+  if (order_.splits) {
+    footprints_.count_snapshots_of_prepares();
+    informed_footprints_.count_snapshots_of_prepares();
+  }
 }
 
 void Gate::enter(Phase next) {

@@ -3,6 +3,7 @@
 import threading
 
 from gates import Gate, Gates
+from postgres_session import with_parameters
 from program import Answer, Block, Session, run_request
 
 CANCELLED, DEADLOCK = "57014", "40P01"
@@ -23,6 +24,8 @@ class Buyer:
         self.gates = gates
         self.seen: list[str] = []
         self.errors = 0
+        self.has_just_begun = False  # a transaction
+        self.prepared: set[str] = set()
         self.next_statement = ""
         self.gate: Gate | None = None  # at which it is known to wait
         self.is_done = False
@@ -40,7 +43,20 @@ class Buyer:
         self.is_done = True
         self.is_idle.set()
 
+    def prepare(self, statement: str) -> None:
+        """That is a call of its own, at which PostgreSQL takes the snapshot of a transaction.
+
+        The session keeps its statements from earlier runs, so a query stands for the call.
+        """
+        text = with_parameters(statement)[0]
+        if self.has_just_begun and text not in self.prepared:
+            self.send(["SELECT 'prepare'"], "text")
+        self.prepared.add(text)
+
     def send(self, statements: list[str], how: str) -> Answer:
+        if how == "prepared":
+            self.prepare(statements[0])
+        self.has_just_begun = statements[-1].startswith("BEGIN")
         if not all(map(touches_no_data, statements)):
             self.next_statement = statements[0]
             self.is_idle.set()

@@ -94,6 +94,7 @@ class Comparison:
             {
                 "programs": 1,
                 "disagree": bool(found),
+                "incomplete": ours.is_incomplete,
                 "with several states": len(real.witnesses) > 1,
                 "interleavings": real.interleavings,
                 "orders": ours.orders,

@@ -19,6 +19,14 @@ class OurStates:
     states: set[str] = field(default_factory=set)
     orders: int = 0
     faults: list[str] = field(default_factory=list)  # apart from the states
+    is_incomplete: bool = False  # by a stated limit; the states must agree all the same
+
+
+def is_stated_limit(why: str, case: Path, server: Server) -> bool:
+    """In MariaDB, a call of a function cannot be split after the isolation level has been set."""
+    sets_level = "TRANSACTION ISOLATION LEVEL" in (case / "program.json").read_text()
+    is_about_a_split = why.startswith("the statements and commits of this call")
+    return server.store == "mariadb" and sets_level and is_about_a_split
 
 
 def our_states(drawproof: Path, options: list[str], case: Path, server: Server) -> OurStates:
@@ -35,8 +43,9 @@ def our_states(drawproof: Path, options: list[str], case: Path, server: Server) 
     (case / "proof.json").write_text(ended.stdout)
     searches = json.loads(ended.stdout)["searches"] if ended.stdout else []
     ours = OurStates()
-    if ended.returncode != 0:
-        why = "; ".join(it.get("message", "") for it in searches) or ended.stderr[-1000:]
+    why = "; ".join(it.get("message", "") for it in searches) or ended.stderr[-1000:]
+    ours.is_incomplete = ended.returncode == 6 and is_stated_limit(why, case, server)
+    if ended.returncode != 0 and not ours.is_incomplete:
         ours.faults.append(f"drawproof ends with code {ended.returncode}: {why}")
     for search in searches:
         ours.orders += search["counts"].get("orders", 0)
