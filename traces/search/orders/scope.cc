@@ -29,6 +29,10 @@ commands::Scope scope_of_orders(std::vector<std::string> checked,
   } else {
     scope.left_out.emplace_back("faults (--faults 1 adds them)");
   }
+  if (const std::optional<std::size_t>& most = bounds.most_preemptions) {
+    scope.left_out.push_back(
+        fmt::format("orders with more than {} preemption{}", *most, *most == 1 ? "" : "s"));
+  }
   return scope;
 }
 
