@@ -5,6 +5,8 @@
 #include <rapidcheck/gtest.h>
 #include <sqlite3.h>
 
+#include <algorithm>
+
 #include "traces/calls/sql.h"
 
 namespace narrowing_test {
@@ -160,10 +162,10 @@ const Texts& forms_of_statements() {
       "SELECT * FROM carts t JOIN lines l ON l.cart = t.id WHERE ~",
       "SELECT * FROM carts c LEFT JOIN lines t ON t.cart = c.id AND ~ WHERE c.owner = @",
       "SELECT * FROM lines t LEFT JOIN carts c ON c.id = t.cart AND t.item = # WHERE ~",
-      "SELECT * FROM carts t LEFT JOIN (lines l JOIN items i ON i.id = l.item AND i.free = #) "
-      "ON l.cart = t.id WHERE ~",
-      "SELECT * FROM carts c LEFT JOIN (lines l LEFT JOIN items t ON t.id = l.item) "
-      "ON l.cart = c.id AND ~ WHERE c.id = #",
+      ("SELECT * FROM carts t LEFT JOIN (lines l JOIN items i ON i.id = l.item AND i.free = #) "
+       "ON l.cart = t.id WHERE ~"),
+      ("SELECT * FROM carts c LEFT JOIN (lines l LEFT JOIN items t ON t.id = l.item) "
+       "ON l.cart = c.id AND ~ WHERE c.id = #"),
       "SELECT * FROM lines t, items i WHERE i.id = t.item AND i.free = # AND ~",
       "SELECT * FROM carts t JOIN lines l ON l.cart = t.id JOIN items i ON i.id = l.item WHERE ~",
       "SELECT * FROM items WHERE id IN (SELECT item FROM lines t WHERE ~)",

@@ -5,7 +5,6 @@ Unless FIXED is set, all but the last three can sell the lamp twice.
 
 import os
 import threading
-import time
 from contextlib import closing, contextmanager, nullcontext
 
 import psycopg2
