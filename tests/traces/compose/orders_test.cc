@@ -58,7 +58,7 @@ TEST_F(Orders, ABoundOnPreemptionsIsKeptAndNamed) {
   add_shop(kCheckThenAct);
   prove({"--preemptions", "0"}, 0,
         {"#1 buyers: POST /buy/ann1 | #2 buyers: POST /buy/barbara2; seed 1, at most 0",
-         "orders with more than 0 preemptions", "orders 2,", "PROVED"});
+         "preemptions", "orders 2,", "orders with more than 0 preemptions", "PROVED"});
 }
 
 TEST_F(Orders, SomeRacesNeedThreeRequests) {
