@@ -110,4 +110,21 @@ Request redis_request(const Row& words) {
   return request;
 }
 
+bool is_refused_redis_write(const Call& call) {
+  if (call.protocol != Protocol::redis || !call.answer) {
+    return false;
+  }
+  const auto answers = [&](const Value& value) {
+    return call.answer->rows == std::vector<Row>{{value}};
+  };
+  const auto asks_for_old_value = [](const Parameter& it) {
+    return upper_case(it.value.value_or("")) == "GET";
+  };
+  if (call.request.operation == "SET") {
+    return answers(std::nullopt) &&
+           std::ranges::none_of(call.request.parameters, asks_for_old_value);
+  }
+  return is_in(" HSETNX MSETNX SETNX ", call.request.operation) && answers("0");
+}
+
 }  // namespace calls

@@ -9,4 +9,7 @@ namespace calls {
 // argument, and a script as a write of all its keys.
 Request redis_request(const Row& words);
 
+// Whether it is a conditional write, such as SET with NX, whose answer says that it has only read.
+bool is_refused_redis_write(const Call& call);
+
 }  // namespace calls

@@ -80,6 +80,22 @@ TEST(RedisCommands, HaveTheirKeys) {
   EXPECT_EQ(calls::redis_request({"client", "setname", "x"}).operation, "CLIENT SETNAME");
 }
 
+TEST(Redis, AConditionalWriteThatIsRefusedHasOnlyRead) {
+  const auto is_refused = [](const calls::Row& words, const calls::Value& reply) {
+    calls::Call call;
+    call.protocol = calls::Protocol::redis;
+    call.request = calls::redis_request(words);
+    call.answer = calls::Answer{.rows = {{reply}}};
+    return is_refused_redis_write(call);
+  };
+  EXPECT_TRUE(is_refused({"SET", "lock", "a", "NX", "EX", "60"}, std::nullopt));
+  EXPECT_TRUE(is_refused({"setnx", "lock", "a"}, "0"));
+  EXPECT_FALSE(is_refused({"SETNX", "lock", "a"}, "1"));
+  EXPECT_FALSE(is_refused({"SET", "lock", "a", "NX", "get"}, std::nullopt));
+  EXPECT_FALSE(is_refused({"GETSET", "lock", "a"}, std::nullopt));
+  EXPECT_FALSE(is_refused({"DECR", "free"}, "0"));
+}
+
 TEST(HttpRequest, TheRouteHasNoIds) {
   const calls::Request request = calls::http_request("PUT", "/v2/orders/pi_3a/items/?a=1&b", "");
   EXPECT_EQ(request.operation, "PUT /v2/orders/{id}/items/");

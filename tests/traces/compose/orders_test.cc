@@ -218,7 +218,34 @@ TEST_F(Orders, ARequestThatPollsForALockIsBlocked) {
   prove({}, 1, {"No fault is needed"});
 }
 
-TEST_F(Orders, SoIsOneThatWaitsForAMutex) {
+TEST_F(Orders, ReadsOfALockByItsHolderAddNoPolls) {
+  const auto counts_with = [this](const std::string& take, int reads) {
+    add_shop(fmt::format(R"py(def buy(name):
+    while {}: time.sleep(0.05)
+    for _ in range({}): store("GET", "lock")
+    store("SET", "lock", 0))py",
+                         take, reads));
+    return searches({}, 0).at(0).at("counts");
+  };
+  const std::string refused = "not store('SETNX', 'lock', 1)";
+  EXPECT_EQ(counts_with(refused, 3).at("orders"), counts_with(refused, 0).at("orders"));
+  // Each has its arrival, the lock, a read and the unlock. One tries twice in vain.
+  EXPECT_EQ(counts_with("store('GETSET', 'lock', 1)", 1).at("most steps"), (2 * 4) + 2);
+}
+
+TEST_F(Orders, ACallThatTimesOutWhileALeaseEndsIsNotTakenForAMutex) {
+  const auto orders_with = [this](const std::string& timeout) {
+    add_shop(fmt::format(R"py(def buy(name):
+    socket.setdefaulttimeout({})
+    try: store("EXPIRE", "lock", 3); store("GET", "price"); store("GET", "tax")
+    finally: socket.setdefaulttimeout(None))py",
+                         timeout));
+    return searches({}, 0).at(0).at("counts").at("orders").get<int>();
+  };
+  EXPECT_LE(orders_with("3"), orders_with("None"));
+}
+
+TEST_F(Orders, ARequestThatWaitsForAMutexIsBlocked) {
   add_shop(
       "mutex = _thread.allocate_lock()\ndef buy(name):\n    with mutex:\n        if store('GET', "
       "'sold') == 0: sell(name)");

@@ -15,6 +15,7 @@ def serve(peer):
         value = data.get(key, 0)
         if name == b"INCR": value = data[key] = value + 1
         if name in (b"SET", b"GETSET"): data[key] = int(rest[0])
+        if name == b"SETNX": value, data[key] = int(not value), value or int(rest[0])
         peer.sendall(b":%d\r\n" % value)
 listener = socket.create_server(("", 6379))
 while True: _thread.start_new_thread(serve, (listener.accept()[0],))

@@ -4,6 +4,7 @@
 #include <ranges>
 
 #include "system/probe/invariant.h"
+#include "traces/calls/redis_commands.h"
 #include "traces/calls/words.h"
 #include "traces/search/orders/split_calls.h"
 #include "traces/search/orders/times.h"
@@ -58,8 +59,14 @@ bool Steps::has_settled() const {
 }
 
 // A blocked call takes effect in the step that frees it. A failure, or a wait that no known
-// conflict explains, shows that the footprint was too small.
+// conflict explains, shows that the footprint was too small. A refused write of Redis shows that it
+// was too large.
 void Steps::note_outcome_of_step() {
+  if (order_.splits && step_.calls.size() == 1 && answered_ == step_.calls &&
+      is_refused_redis_write(calls_[answered_.front()])) {
+    answered_.clear();
+    turns_.narrow_latest_to_reads();
+  }
   for (const std::size_t call : std::exchange(answered_, {})) {
     turns_.widen_latest(footprints_.of(call));
     if (calls_[call].answer && calls_[call].answer->has_failed) {
@@ -75,10 +82,16 @@ void Steps::note_outcome_of_step() {
   }
   const Request& member = *requests_.members()[turns_.latest_member().value()];
   const bool is_blocked = member.state == Request::State::running && member.held.empty();
-  if (is_blocked && !member.waits_for_database(calls_)) {
+  // After a timeout of the call, nobody reads its answer, so that cannot have led to a mutex.
+  const std::int64_t closed_us = watch_.live().closed_us(step_.calls.back());
+  const bool was_given_up =
+      order_.splits && closed_us != calls::kNever && closed_us < released_.back().at_us;
+  if (is_blocked && member.waits_for_database(calls_)) {
+    if (!turns_.has_latest_a_conflict()) {
+      turns_.widen_latest({calls::Touch()});
+    }
+  } else if (is_blocked && !was_given_up) {
     turns_.mark_latest_as_meeting_in_memory();
-  } else if (is_blocked && !turns_.has_latest_a_conflict()) {
-    turns_.widen_latest({calls::Touch()});
   }
 }
 

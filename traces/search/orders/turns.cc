@@ -7,10 +7,24 @@ namespace {
 
 constexpr std::size_t kLongestPollingLoop = 3;  // steps
 
+bool is_read_without_lock(const calls::Touch& touch) {
+  return touch.mode == calls::Mode::read && !touch.locks_shared &&
+         touch.store != calls::Protocol::sqlite;
+}
+
 }  // namespace
 
 std::optional<std::size_t> Turns::latest_member() const {
   return steps_.empty() ? std::nullopt : std::optional(steps_.back().turn.process);
+}
+
+// A touch without a name has been added for another reason, and stays.
+void Turns::narrow_latest_to_reads() {
+  for (calls::Touch& touch : steps_.back().footprint) {
+    if (!touch.name.empty()) {
+      touch.mode = calls::Mode::read;
+    }
+  }
 }
 
 bool Turns::may_conflict(const Step& a, const Step& b, calls::Grain grain) {
@@ -98,14 +112,17 @@ std::vector<std::size_t> Turns::futile_steps_before(const Offer& offer) const {
 }
 
 // The first step of another member that may give these steps another result. Two members that poll
-// do not count for each other, or they would go on for ever.
+// do not count for each other, or they would go on for ever. Nor does a read, unless it is a lock.
 std::optional<std::size_t> Turns::change_since(std::span<const std::size_t> futile) const {
   for (std::size_t i = futile.front() + 1; i < steps_.size(); ++i) {
     const Step& step = steps_[i];
     const auto is_concerned = [&](std::size_t own) {
       return may_conflict(step, steps_[own], calls::Grain::tables);
     };
-    if (!step.is_retry && !step.was_refused && std::ranges::any_of(futile, is_concerned)) {
+    const bool is_harmless = lets_polls_go_on_ && !step.meets_in_memory &&
+                             std::ranges::all_of(step.footprint, is_read_without_lock);
+    if (!is_harmless && !step.is_retry && !step.was_refused &&
+        std::ranges::any_of(futile, is_concerned)) {
       return i;
     }
   }

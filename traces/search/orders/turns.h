@@ -34,6 +34,7 @@ class Turns {
 
   // These say what has turned out about the latest step. REQUIRES: there is one.
   void widen_latest(const calls::Footprint& more) { add_touches(steps_.back().footprint, more); }
+  void narrow_latest_to_reads();
   void mark_latest_as_meeting_in_memory() { steps_.back().meets_in_memory = true; }
   void mark_latest_as_refused() { steps_.back().was_refused = true; }
   bool has_latest_a_conflict() const { return !conflicts_of(steps_.size() - 1).empty(); }
