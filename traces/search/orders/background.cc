@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "traces/calls/bytes.h"
+#include "traces/calls/changes.h"
 #include "traces/search/orders/times.h"
 
 namespace orders {
@@ -16,22 +17,6 @@ bool awaits_work(const calls::Call& call) {
          (is_listed(command, " BLMOVE BLMPOP BLPOP BRPOP BRPOPLPUSH BZMPOP BZPOPMAX BZPOPMIN ") ||
           (command.text.starts_with("XREAD") &&
            std::ranges::any_of(call.request.parameters, blocks)));
-}
-
-Change change_by(const calls::Call& call,
-                 const std::vector<calls::StatementFootprint>& statements) {
-  const auto calls_stored_code = [](const calls::StatementFootprint& it) {
-    return it.effect.is_procedure || (!it.effect.functions.empty() && changes_data(it.footprint));
-  };
-  const bool is_script =
-      call.protocol == calls::Protocol::redis &&
-      calls::is_listed({calls::Token::Kind::word, call.request.operation}, " EVAL EVALSHA FCALL ");
-  const bool is_idle = call.answer && (call.answer->has_failed || call.answer->changed_rows == 0);
-  if (!call.request.writes.empty() && !is_idle) {
-    return Change::certain;
-  }
-  return is_script || std::ranges::any_of(statements, calls_stored_code) ? Change::unknown
-                                                                         : Change::none;
 }
 
 // A short sleep does not end a job, unless it then repeats itself, as a loop that polls does.
@@ -75,7 +60,7 @@ std::vector<std::size_t> Background::contested_writes(const std::vector<SeenRequ
                                                       calls::Footprints& footprints) const {
   const auto is_contested = [&](std::size_t index) {
     const bool has_changed =
-        change_by(calls_[index], footprints.statements_of(index)) != Change::none;
+        change_by(calls_[index], footprints.statements_of(index)) != calls::Change::none;
     if (!has_changed && calls_[index].request.writes.empty()) {
       return false;
     }

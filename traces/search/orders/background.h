@@ -13,9 +13,6 @@ namespace orders {
 
 // Whether it takes from a queue of Redis, and blocks while that is empty.
 bool awaits_work(const calls::Call& call);
-// The answer of a function or script does not tell.
-enum class Change : std::uint8_t { none, unknown, certain };
-Change change_by(const calls::Call& call, const std::vector<calls::StatementFootprint>& statements);
 
 class Background {
  public:

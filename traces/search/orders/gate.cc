@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "system/probe/invariant.h"
+#include "traces/calls/changes.h"
 #include "traces/search/orders/final_states.h"
 #include "traces/search/orders/survey.h"
 #include "traces/search/orders/times.h"
@@ -437,7 +438,7 @@ Record Gate::record() {
   record.requests = std::ranges::count(seen, SeenRequest::Kind::request, &SeenRequest::kind);
   if (order_.members.empty()) {
     for (const std::size_t call : background_.contested_writes(seen, footprints)) {
-      if (change_by(calls_[call], footprints.statements_of(call)) != Change::none) {
+      if (change_by(calls_[call], footprints.statements_of(call)) != calls::Change::none) {
         record.background_writes.insert(watch_.operation_of(call));
       }
       record.job_operations.insert(watch_.operation_of(background_.first_call_of_job(call)));

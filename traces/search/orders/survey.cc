@@ -5,6 +5,7 @@
 
 #include "simnet/digest.h"
 #include "simnet/guests/times.h"
+#include "traces/calls/changes.h"
 #include "traces/calls/leases.h"
 #include "traces/search/orders/background.h"
 #include "traces/text.h"
@@ -94,7 +95,7 @@ std::vector<SeenRequest> candidates_in(const Requests& requests, simnet::World& 
                                       .at_ms = first.request_transfer.sent_us / 1000,
                                       .footprint = {},
                                       .may_write = !request.is_job && !first.request.only_reads()});
-    Change change = Change::none;
+    calls::Change change = calls::Change::none;
     for (const std::size_t index : request.calls) {
       if (!footprints.of(index).empty()) {
         ++it.steps;
@@ -107,15 +108,15 @@ std::vector<SeenRequest> candidates_in(const Requests& requests, simnet::World& 
         change = std::max(change, change_by(calls[index], footprints.statements_of(index)));
       }
     }
-    if (!request.is_job || change == Change::certain) {
+    if (!request.is_job || change == calls::Change::certain) {
       polled.clear();
     }
     if (request.is_job) {
-      const bool is_active =
-          change == Change::certain ||
-          (change == Change::unknown && polled.emplace(it.member.operation, it.behaviour).second);
+      const bool is_active = change == calls::Change::certain ||
+                             (change == calls::Change::unknown &&
+                              polled.emplace(it.member.operation, it.behaviour).second);
       it.kind = is_active ? SeenRequest::Kind::job : SeenRequest::Kind::idle_job;
-    } else if (change != Change::none && first.protocol == calls::Protocol::http) {
+    } else if (change != calls::Change::none && first.protocol == calls::Protocol::http) {
       it.repetition = {.caller = world.host(first.caller).name(),
                        .callee = world.host(first.callee).name(),
                        .number = number,
