@@ -94,6 +94,11 @@ struct AtCall {
   CallMoment moment = CallMoment::request;
   std::int64_t after_us = 0;  // from that moment to the strike
   bool prefers_caller = false;  // if the fault's hosts have both ends of the call
+  // Only the calls for this request count; 0: all do. The requests of HTTP with one operation are
+  // numbered from 1. Equal ones share a number, so that a retry does not renumber the others.
+  std::int64_t request = 0;
+  // Only the COMMITs of transactions that have changed all these tables count.
+  std::vector<std::string> writes = {};
 
   bool operator==(const AtCall&) const = default;
 };
@@ -142,6 +147,8 @@ struct Fault {
   std::int64_t after_task = 0;  // the n-th that one of `hosts` runs
   std::optional<AtCall> at_call = std::nullopt;
   CallEffect effect = CallEffect::lose;  // call_error with at_call only
+  // With at_call: it ends at this call, if that comes after the strike and before for_ms are over.
+  std::optional<AtCall> until_call = std::nullopt;
 
   bool operator==(const Fault&) const = default;
 };

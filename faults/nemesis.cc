@@ -106,6 +106,12 @@ void Nemesis::passes(const PassingCall& call) {
   if (triggers_ == nullptr) {
     return;
   }
+  for (const std::size_t index : triggers_->ending_at(call)) {
+    if (active_.contains(index)) {
+      world_.at(world_.now() + std::chrono::microseconds(acts_[index].until_call->after_us),
+                [this, index] { end(index); });
+    }
+  }
   for (const std::size_t index : triggers_->due_at(call)) {
     const Fault& fault = acts_[index];
     if (!strikes_one_call(fault)) {

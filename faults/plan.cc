@@ -93,6 +93,10 @@ AtCall read_at_call(Fields fields, const PlanNames& names) {
   if (fields.has("serving")) {
     call.serving = fields.text_or("serving", "");
   }
+  call.request = fields.integer_or("request", 0, 1, kTriggerMax);
+  if (fields.has("writes")) {
+    call.writes = fields.texts("writes");
+  }
   call.number = fields.integer_or("number", 1, 1, kTriggerMax);
   call.moment = static_cast<CallMoment>(read_variant(fields, {"moment", kCallMoments}));
   call.after_us = fields.integer_or("after_us", 0, 0, kTriggerMax);
@@ -105,6 +109,12 @@ Json json_of(const AtCall& call) {
   Json json{{"callers", call.callers}, {"callees", call.callees}, {"operation", call.operation}};
   if (call.serving) {
     json["serving"] = *call.serving;
+  }
+  if (call.request != 0) {
+    json["request"] = call.request;
+  }
+  if (!call.writes.empty()) {
+    json["writes"] = call.writes;
   }
   json["number"] = call.number;
   json["moment"] = kCallMoments[static_cast<std::size_t>(call.moment)];
@@ -165,6 +175,13 @@ Fault read_fault(Fields fields, const PlanNames& names) {
   if (may_wait_for_a_call(fault.kind) && fields.has("at_call")) {
     fault.at_call = read_at_call(Fields(fields.object("at_call"), fields.path("at_call")), names);
   }
+  if (fault.at_call && fields.has("until_call")) {
+    if (fault.kind != Kind::clog && !strikes_one_call(fault)) {
+      fields.fail("until_call", "it only for the kinds call_error and clog");
+    }
+    fault.until_call =
+        read_at_call(Fields(fields.object("until_call"), fields.path("until_call")), names);
+  }
   if (strikes_one_call(fault)) {
     read_effect(fields, fault);
     fields.finish();
@@ -224,6 +241,9 @@ Json to_json(const Fault& fault) {
   }
   if (fault.at_call) {
     json["at_call"] = json_of(*fault.at_call);
+  }
+  if (fault.until_call) {
+    json["until_call"] = json_of(*fault.until_call);
   }
   if (strikes_one_call(fault)) {
     json["effect"] = kCallEffects[static_cast<std::size_t>(fault.effect)];

@@ -7,7 +7,13 @@ namespace faults {
 namespace {
 
 bool is_of(const AtCall& site, const PassingCall& call) {
-  return site.operation == call.operation && (!site.serving || *site.serving == call.serving) &&
+  const auto is_written = [&](const std::string& table) {
+    return std::ranges::count(call.writes, table) != 0;
+  };
+  return site.operation == call.operation &&
+         (site.request == 0 || site.request == call.request_number) &&
+         std::ranges::all_of(site.writes, is_written) &&
+         (!site.serving || *site.serving == call.serving) &&
          std::ranges::count(site.callers, call.caller) != 0 &&
          std::ranges::count(site.callees, call.callee) != 0;
 }
@@ -33,12 +39,25 @@ Triggers::Triggers(simnet::World& world, std::function<void(std::size_t)> strike
 void Triggers::arm(std::size_t number, const Fault& fault) {
   armed_[number] = {
       &fault, fault.at_call ? fault.at_call->number : std::max(fault.at_message, fault.after_task)};
+  if (fault.until_call) {
+    ending_[number] = {&fault, fault.until_call->number};
+  }
 }
 
 std::vector<std::size_t> Triggers::due_at(const PassingCall& call) {
+  return take_due(armed_, &Fault::at_call, call);
+}
+
+std::vector<std::size_t> Triggers::ending_at(const PassingCall& call) {
+  return take_due(ending_, &Fault::until_call, call);
+}
+
+std::vector<std::size_t> Triggers::take_due(std::map<std::size_t, Armed>& waiting,
+                                            std::optional<AtCall> Fault::* member,
+                                            const PassingCall& call) {
   std::vector<std::size_t> due;
-  for (auto& [number, armed] : armed_) {
-    const std::optional<AtCall>& site = armed.fault->at_call;
+  for (auto& [number, armed] : waiting) {
+    const std::optional<AtCall>& site = armed.fault->*member;
     if (site && call.moment == CallMoment::request && is_of(*site, call) && --armed.left == 0) {
       armed.call = call.id;
     }
@@ -47,7 +66,7 @@ std::vector<std::size_t> Triggers::due_at(const PassingCall& call) {
     }
   }
   for (const std::size_t number : due) {
-    armed_.erase(number);
+    waiting.erase(number);
   }
   return due;
 }

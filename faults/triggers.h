@@ -28,6 +28,8 @@ struct PassingCall {
   std::string request = {};           // its bytes, if it is one of HTTP and alone on its connection
   std::uint64_t answer_sequence = 0;  // of the segment with which its answer begins
   bool is_to_provider = false;        // whose gateway keeps a request that outlasts its connection
+  std::int64_t request_number = 0;    // as AtCall::request
+  std::vector<std::string> writes = {};  // of a COMMIT: the tables that its transaction has changed
 };
 
 class Triggers {
@@ -47,6 +49,8 @@ class Triggers {
   void arm(std::size_t number, const Fault& fault);
   // Returns the numbers of the faults for which this is the moment. `strike` is not called.
   std::vector<std::size_t> due_at(const PassingCall& call);
+  // The same for Fault::until_call.
+  std::vector<std::size_t> ending_at(const PassingCall& call);
 
  private:
   struct Armed {
@@ -55,11 +59,15 @@ class Triggers {
     std::optional<std::uint64_t> call = {};  // whose answer it waits for
   };
 
+  static std::vector<std::size_t> take_due(std::map<std::size_t, Armed>& waiting,
+                                           std::optional<AtCall> Fault::* member,
+                                           const PassingCall& call);
   void count(const std::function<bool(const Fault&)>& is_for);
 
   simnet::World& world_;
   const std::function<void(std::size_t)> strike_;
   std::map<std::size_t, Armed> armed_;
+  std::map<std::size_t, Armed> ending_;
 };
 
 }  // namespace faults

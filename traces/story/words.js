@@ -47,8 +47,9 @@ function calls_text(kind, f, all) {
 var EFFECTS = { lose: "loses the ", hold: "holds the " };
 function at_call_text(kind, f, all) {
   var call = f.at_call, step = (f.value > 0 ? "+" : "") + f.value / 1000 + " s";
-  var named = shortened(call.operation, 80) +
-    (call.number ? " (call " + call.number + (call.serving ? " for " + shortened(call.serving, 60) : "") + ")" : "");
+  var served = (call.request ? " for request " + call.request : "") +
+    (call.serving ? (call.request ? " of " : " for ") + shortened(call.serving, 60) : "");
+  var named = shortened(call.operation, 80) + (call.number ? " (call " + call.number + served + ")" : "");
   var site = names_of(call.callers, 2, all) + " → " + names_of(call.callees, 2, all) + " " + named;
   if (kind !== "call_error") {
     var where = f.peers ? " between " + names_of(f.hosts, 3, all) + " and " + names_of(f.peers, 3, all) : " on " + names_of(f.hosts, 3, all);

@@ -19,7 +19,9 @@ using NeighbourLists = std::vector<std::vector<Neighbour>>;
 class FaultMoves {
  public:
   FaultMoves(const run_diff::Run& run, const traces::Trace& trace, std::size_t index)
-      : run_(run), trace_(trace), index_(index), fault_(trace.plan.faults[index]) {}
+      : run_(run), trace_(trace), index_(index), fault_(trace.plan.faults[index]) {
+    fault_.until_call.reset();  // it would undo a longer delay
+  }
 
   void add_to(NeighbourLists& lists) const {
     if (!fault_.at_call) {
@@ -28,6 +30,9 @@ class FaultMoves {
     }
     const faults::AtCall& site = *fault_.at_call;
     lists.push_back(other_numbers(fault_, site, ""));
+    if (site.request != 0) {
+      lists.push_back(other_requests(site));
+    }
     if (fault_.effect == faults::CallEffect::hold || fault_.kind == faults::Kind::clog) {
       lists.push_back(other_lengths());
       faults::Fault longer = fault_;
@@ -69,7 +74,10 @@ class FaultMoves {
     constexpr std::int64_t kFarthest = 8;
     const std::int64_t own = site.number;
     const auto known = static_cast<std::int64_t>(calls_at_site_of(run_, fault).size());
-    const std::int64_t count = known == 0 ? own + 2 : known;  // locks of SQLite are not known
+    // Neither the locks of SQLite are known, nor the calls for one request.
+    const std::int64_t count = known == 0          ? own + 2
+                               : site.request != 0 ? std::min(2 * own, known)
+                                                   : known;
     std::vector<std::int64_t> numbers{own + 1, own - 1, 2 * own, (2 * own) - 1};
     for (std::int64_t distance = 2; distance <= kFarthest; ++distance) {
       numbers.insert(numbers.end(), {own + distance, own - distance});
@@ -81,6 +89,21 @@ class FaultMoves {
         site.number = number;
         fault.at_call = site;
         found.push_back(with(fault, fmt::format("at call {} of its site{}", number, more)));
+      }
+    }
+    return found;
+  }
+
+  std::vector<Neighbour> other_requests(faults::AtCall site) const {
+    const std::int64_t own = site.request;
+    const auto known = static_cast<std::int64_t>(calls_at_site_of(run_, fault_).size());
+    std::vector<Neighbour> found;
+    for (const std::int64_t shift : {1, -1, 2, -2, 3, -3}) {
+      site.request = own + shift;
+      if (site.request >= 1 && site.request <= std::max(known, own + 1)) {
+        faults::Fault fault = fault_;
+        fault.at_call = site;
+        found.push_back(with(fault, fmt::format("at request {}", site.request)));
       }
     }
     return found;
@@ -98,6 +121,7 @@ class FaultMoves {
 
   std::vector<Neighbour> other_operations(faults::AtCall site) const {
     constexpr std::size_t kOperations = 4;
+    site.writes.clear();
     const std::int64_t own = site.number;
     std::vector<Neighbour> found;
     for (const std::string& operation : operations_beside(run_, fault_)) {
@@ -116,7 +140,7 @@ class FaultMoves {
   const run_diff::Run& run_;
   const traces::Trace& trace_;
   const std::size_t index_;
-  const faults::Fault& fault_;
+  faults::Fault fault_;
 };
 
 // One request takes some turns, and then the other one goes on for as long as it can.

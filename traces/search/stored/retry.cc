@@ -193,6 +193,9 @@ class Retrier {
       if (fault.at_call) {
         lists.insert(lists.end(), {&fault.at_call->callers, &fault.at_call->callees});
       }
+      if (fault.until_call) {
+        lists.insert(lists.end(), {&fault.until_call->callers, &fault.until_call->callees});
+      }
       for (Names* const list : lists) {
         const Names named = std::exchange(*list, fitted_names(*list, before, host_names(hosts)));
         if (list->empty() && !named.empty()) {
@@ -239,6 +242,7 @@ class Retrier {
     if (calls_at_site_of(run, fault).empty()) {
       if (const Names others = operations_beside(run, fault); !others.empty()) {
         site.operation = others.front();
+        site.writes.clear();
       } else if (!site.serving.value_or("").empty() && !is_served_elsewhere(run, fault)) {
         return false;
       }
@@ -248,18 +252,32 @@ class Retrier {
       return false;
     }
     site.number = std::min(site.number, static_cast<std::int64_t>(calls.size()));
-    const std::int64_t needed_s =
-        (run.calls[calls[static_cast<std::size_t>(site.number) - 1]].sent_us / 1'000'000) + 2;
+    const bool is_named = site.request != 0 || !site.writes.empty();
+    const std::size_t call =
+        is_named ? calls.back() : calls[static_cast<std::size_t>(site.number) - 1];
+    const std::int64_t needed_s = (run.calls[call].sent_us / 1'000'000) + 2;
     const bool is_later = needed_s > recipe.scenario.value("duration_s", needed_s);
     if (is_later) {
       recipe.scenario["duration_s"] = needed_s + (fault.for_ms / 1000);
     }
-    if (site == before && !is_later) {  // the run has counted its calls in another way
-      site.number -= 1;
+    if (site == before && !is_later) {
+      name_less_exactly(site, static_cast<std::int64_t>(calls.size()));
     }
     changes_.push_back(
         fmt::format("fault {} at call {} of {}", index + 1, site.number, site_words(site)));
     return site.number > 0;
+  }
+
+  // The transaction may write other tables now, or there are fewer requests, or the run has counted
+  // its calls in another way. `count`: of the calls of the site.
+  static void name_less_exactly(faults::AtCall& site, std::int64_t count) {
+    if (!site.writes.empty()) {
+      site.writes.clear();
+    } else if (site.request != 0) {
+      site.number = std::min(std::max(site.number, std::exchange(site.request, 0)), count);
+    } else {
+      site.number -= 1;
+    }
   }
 
   // Takes the request for which the fault's operation is sent now, if there is only one.

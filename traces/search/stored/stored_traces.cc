@@ -52,6 +52,8 @@ faults::Json essence_of(const faults::Json& trace) {
   for (const faults::Json& fault : trace.at("plan").at("faults")) {
     faults::Json site = fault.value("at_call", faults::Json::object());
     site.erase("number");
+    site.erase("request");
+    site.erase("writes");
     sites.push_back({fault.at("kind"), fault.value("effect", ""), std::move(site)});
   }
   return {trace.at("seed"), trace.at("verdict").value("property", faults::Json()), std::move(sites),
