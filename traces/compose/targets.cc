@@ -11,6 +11,7 @@ aim::Targets targets_of(const Project& project, std::chrono::milliseconds faults
   aim::Targets targets;
   targets.from = faults_from;
   targets.has_threads = true;
+  targets.aims_at_effects = true;
   for (const Service& service : project.services) {
     if (service.role == Role::final || service.machines.empty()) {
       continue;

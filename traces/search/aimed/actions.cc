@@ -73,6 +73,40 @@ std::int64_t delay_us(const Action& action, const SeenCall& call) {
   return action.kind == Kind::power_loss && follows_answer ? kWholeAnswer_us : 0;
 }
 
+// What a caller reads at the provider decides whether money moves, so it counts almost as a write.
+int rank_by_access(const Ranks& ranks, const SeenSite& seen, const Targets& targets) {
+  const bool is_payment = targets.services[seen.site.callee].is_provider;
+  if (seen.access == Access::write) {
+    return is_payment ? ranks.payment : ranks.write;
+  }
+  if (seen.access == Access::read) {
+    return is_payment ? std::min(ranks.read, ranks.write + 1) : ranks.read;
+  }
+  return seen.access == Access::lock ? kNot : ranks.other;
+}
+
+// The two hops through a proxy are one call, whose callee is the server behind it.
+int rank_by_role(const Action& action, Role role) {
+  constexpr int kOfACheck = 2;
+  constexpr int kOfARead = 5;
+  constexpr int kLast = 10;
+  switch (role) {
+    case Role::to_proxy:
+      return action.on == On::callee ? kLast : 0;
+    case Role::from_proxy:
+      return action.on == On::callee ? 0 : kLast;
+    case Role::effect:
+      return 0;
+    case Role::check:
+      return kOfACheck;
+    case Role::read:
+      return kOfARead;
+    case Role::detail:
+      break;
+  }
+  return kLast;
+}
+
 }  // namespace
 
 std::span<const Action> actions() { return kActions; }
@@ -85,16 +119,21 @@ bool matches(const std::vector<std::string>& patterns, const std::string& operat
   });
 }
 
-// What a caller reads at the provider decides whether money moves, so it counts almost as a write.
-int rank_of(const Ranks& ranks, const SeenSite& seen, const Targets& targets) {
-  const bool is_payment = targets.services[seen.site.callee].is_provider;
-  if (seen.access == Access::write) {
-    return is_payment ? ranks.payment : ranks.write;
+// A request that is lost after an effect, or a crash between two, leaves work half done.
+int rank_of(const Action& action, const SeenSite& seen, const Targets& targets) {
+  const int rank = rank_by_access(action.ranks, seen, targets);
+  if (rank == kNot) {
+    return kNot;
   }
-  if (seen.access == Access::read) {
-    return is_payment ? std::min(ranks.read, ranks.write + 1) : ranks.read;
+  const bool loses_request = action.on == On::call && action.effect == CallEffect::lose &&
+                             action.moment == CallMoment::request;
+  if (loses_request && seen.gap_before != Gap::none) {
+    return seen.gap_before == Gap::at_payment ? 0 : 1;
   }
-  return seen.access == Access::lock ? kNot : ranks.other;
+  if (action.kind == Kind::crash && action.on == On::caller && seen.gap_after != Gap::none) {
+    return seen.gap_after == Gap::at_payment ? 1 : 2;
+  }
+  return rank + rank_by_role(action, seen.role);
 }
 
 // A fault of a call needs a service at either end that must survive the similar fault of the
@@ -126,6 +165,18 @@ bool is_allowed(const Action& action, const SeenSite& seen, const Targets& targe
   return may_repeat(seen, targets) && !is_as_at_once;
 }
 
+faults::AtCall at_call_of(const SeenSite& seen, std::size_t call, const Targets& targets) {
+  const SeenCall& named = seen.calls[call];
+  return {.callers = targets.services[seen.site.caller].machines,
+          .callees = targets.services[seen.site.callee].machines,
+          .operation = seen.site.operation,
+          .serving = targets.has_serving_at(seen.site.caller) ? std::optional(seen.site.serving)
+                                                              : std::nullopt,
+          .number = named.number != 0 ? named.number : static_cast<std::int64_t>(call) + 1,
+          .request = named.request,
+          .writes = seen.site.writes};
+}
+
 faults::Fault fault_of(const Action& action, const SeenSite& seen, std::size_t call,
                        const Targets& targets) {
   const Service& caller = targets.services[seen.site.caller];
@@ -144,16 +195,10 @@ faults::Fault fault_of(const Action& action, const SeenSite& seen, std::size_t c
     fault.for_ms = std::min(action.length_ms, targets.longest_hold.count());
   }
   fault.variant = action.kind == Kind::power_loss ? faults::kLosesUnsynced : 0;
-  fault.at_call = {.callers = caller.machines,
-                   .callees = callee.machines,
-                   .operation = seen.site.operation,
-                   .serving = targets.has_serving_at(seen.site.caller)
-                                  ? std::optional(seen.site.serving)
-                                  : std::nullopt,
-                   .number = static_cast<std::int64_t>(call) + 1,
-                   .moment = action.moment,
-                   .after_us = delay_us(action, seen.calls[call]),
-                   .prefers_caller = action.on == On::caller && &caller == &callee};
+  faults::AtCall& at_call = fault.at_call.emplace(at_call_of(seen, call, targets));
+  at_call.moment = action.moment;
+  at_call.after_us = delay_us(action, seen.calls[call]);
+  at_call.prefers_caller = action.on == On::caller && &caller == &callee;
   return fault;
 }
 

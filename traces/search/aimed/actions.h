@@ -55,11 +55,13 @@ std::span<const Action> event_actions();
 // `patterns`: as for fnmatch(3).
 bool matches(const std::vector<std::string>& patterns, const std::string& operation);
 
-int rank_of(const Ranks& ranks, const SeenSite& seen, const Targets& targets);
-
 bool is_allowed(const Action& action, const SeenSite& seen, const Targets& targets);
 
+// By the access and the role of the site, and by its gaps.
+int rank_of(const Action& action, const SeenSite& seen, const Targets& targets);
+
 // `call`: an index in `seen.calls`.
+faults::AtCall at_call_of(const SeenSite& seen, std::size_t call, const Targets& targets);
 faults::Fault fault_of(const Action& action, const SeenSite& seen, std::size_t call,
                        const Targets& targets);
 

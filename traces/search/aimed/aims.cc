@@ -17,7 +17,8 @@ using faults::Kind;
 std::vector<std::size_t> possible_calls(const Action& action, const SeenSite& seen) {
   std::vector<std::size_t> possible;
   for (std::size_t i = 0; i < seen.calls.size(); ++i) {
-    if (action.moment == CallMoment::request || seen.calls[i].took_us >= 0) {
+    if (!seen.calls[i].is_late &&
+        (action.moment == CallMoment::request || seen.calls[i].took_us >= 0)) {
       possible.push_back(i);
     }
   }
@@ -70,13 +71,16 @@ Aim holding_for(Aim aim, std::int64_t length_ms, const std::string& what, int mo
 }
 
 // After how long the caller has given up on a held call. 0: it has not.
-std::int64_t time_limit_ms(const Aim& tried, const SeenSite& seen) {
+std::int64_t time_limit_ms(const Aim& tried, const SeenSite& seen, const Targets& targets) {
   for (const faults::Fault& fault : tried.faults) {
-    const auto call = static_cast<std::size_t>(fault.at_call.value_or(faults::AtCall()).number - 1);
-    const std::int64_t after_ms =
-        call < seen.calls.size() ? seen.calls[call].closed_after_us / 1000 : 0;
-    if (after_ms > 0 && after_ms < fault.for_ms - 1) {
-      return after_ms;
+    const faults::AtCall struck = fault.at_call.value_or(faults::AtCall());
+    for (std::size_t call = 0; call < seen.calls.size(); ++call) {
+      const faults::AtCall name = at_call_of(seen, call, targets);
+      const std::int64_t after_ms = seen.calls[call].closed_after_us / 1000;
+      if (name.request == struck.request && name.number == struck.number && after_ms > 0 &&
+          after_ms < fault.for_ms - 1) {
+        return after_ms;
+      }
     }
   }
   return 0;
@@ -85,13 +89,14 @@ std::int64_t time_limit_ms(const Aim& tried, const SeenSite& seen) {
 using ChooseCalls = std::set<std::size_t> (*)(const Action&, const SeenSite&);
 
 Aim aim_of(const Action& action, ChooseCalls choose, const SeenSite& seen, const Targets& targets) {
-  Aim aim{.site = seen.site,
-          .what = action.what,
-          .rank = rank_of(action.ranks, seen, targets),
-          .faults = {}};
+  Aim aim{
+      .site = seen.site, .what = action.what, .rank = rank_of(action, seen, targets), .faults = {}};
   if (aim.rank != kNot && is_allowed(action, seen, targets)) {
     for (const std::size_t call : choose(action, seen)) {
       aim.faults.push_back(fault_of(action, seen, call, targets));
+      if (seen.calls[call].work >= 0) {
+        aim.works.insert(seen.calls[call].work);
+      }
     }
   }
   return aim;
@@ -237,7 +242,7 @@ std::vector<Aim> aims_after(const Aim& tried, const SeenSite& seen, const Target
   }
   const bool is_of_answer = fault.at_call->moment == CallMoment::answer;
   const std::string hold = is_of_answer ? "hold the answer" : "hold the request";
-  const std::int64_t limit_ms = time_limit_ms(tried, seen);
+  const std::int64_t limit_ms = time_limit_ms(tried, seen, targets);
   std::vector<Aim> aims;
   if (is_of_answer && limit_ms * 9 / 10 > kBrief_ms) {
     const Action& brief = *std::ranges::find(actions(), kBrief_ms, &Action::length_ms);
@@ -283,8 +288,9 @@ std::int64_t seconds_needed_by(const faults::Fault& fault, const Targets& target
 
 std::string words_of(const Aim& aim, const Targets& targets) {
   const Site& site = aim.site;
-  return fmt::format("{}: {} -> {} {}{}{}", aim.what, targets.services[site.caller].name,
+  return fmt::format("{}: {} -> {} {}{}{}{}{}", aim.what, targets.services[site.caller].name,
                      targets.services[site.callee].name, site.operation,
+                     site.writes.empty() ? "" : " of ", fmt::join(site.writes, " "),
                      site.serving.empty() ? "" : ", for ", site.serving);
 }
 

@@ -2,6 +2,7 @@
 // strikes, and which longer faults follow from it.
 #pragma once
 
+#include <set>
 #include <string>
 #include <vector>
 
@@ -20,6 +21,7 @@ struct Aim {
   bool is_race = false;               // see races.h
   std::int64_t from_us = 0;           // of a race: when it delays calls
   std::int64_t until_us = 0;
+  std::set<std::int64_t> works = {};  // SeenCall::work of its calls, where that is known
 };
 
 // Each strikes a few calls of the site; in a small scene, one.
@@ -37,7 +39,7 @@ std::vector<Aim> aims_after(const Aim& tried, const SeenSite& seen, const Target
 // By how much the time of faults must grow, for this one to have its whole length and effect.
 std::int64_t seconds_needed_by(const faults::Fault& fault, const Targets& targets);
 
-// "lose the answer: app -> db COMMIT, for POST /orders/{id}"
+// "lose the answer: app -> db COMMIT of orders seats, for POST /orders/{id}"
 std::string words_of(const Aim& aim, const Targets& targets);
 
 }  // namespace aim

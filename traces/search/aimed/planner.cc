@@ -3,8 +3,10 @@
 #include <algorithm>
 #include <functional>
 #include <numeric>
+#include <tuple>
 #include <utility>
 
+#include "traces/search/aimed/lasting_states.h"
 #include "traces/search/aimed/races.h"
 #include "traces/text.h"
 
@@ -15,6 +17,7 @@ constexpr std::size_t kMostFaults = 8;  // of the aims in one run
 constexpr int kDeepest = 2;             // so a third fault is the last
 constexpr int kRankOfALevel = 2;
 constexpr int kRankOfARunAlone = 4;
+constexpr int kRankOfAKnownRace = 2;  // in a further seed
 constexpr int kLastRankOfFurtherSeeds = 2;
 // Early rounds are small, because what they reveal may be more promising than what is known.
 constexpr std::uint64_t kSmallestRound = 4;
@@ -37,6 +40,21 @@ bool is_worth_further_seeds(const Aim& aim) {
 
 std::int64_t number_in(const Aim& aim) {
   return aim.faults.front().at_call.value_or(faults::AtCall()).number;
+}
+
+// Few races fit into one run, and much of what a fault does to a whole machine is the same at every
+// site.
+int aims_per_turn(const Aim& aim) {
+  constexpr int kAtSingleCalls = 6;
+  return aim.is_race || !strikes_one_call(aim.faults.front()) ? 1 : kAtSingleCalls;
+}
+
+// A fault may end a request before it reaches the call of another, or cause a retry that repairs
+// the damage. So the most promising aims have their requests to themselves.
+bool could_hide(const Aim& aim, const Aim& other) {
+  constexpr int kLastRankWithOwnRequests = 1;
+  return other.rank <= kLastRankWithOwnRequests &&
+         std::ranges::find_first_of(aim.works, other.works) != aim.works.end();
 }
 
 // Steps of a clock are never undone, so a run has at most one.
@@ -71,9 +89,21 @@ Planned Planner::planned(std::size_t path, faults::Plan plan) const {
 std::vector<std::size_t> Planner::by_rank() const {
   std::vector<std::size_t> order(entries_.size());
   std::iota(order.begin(), order.end(), std::size_t{0});
-  std::ranges::sort(order, {}, [this](std::size_t i) {
-    return std::tuple(entries_[i].aim.rank, !entries_[i].aim.is_race, i);
-  });
+  std::vector<int> ranks;
+  ranks.reserve(entries_.size());
+  for (const Entry& entry : entries_) {
+    ranks.push_back(entry.aim.rank - (fruitful_.contains(entry.aim.what) ? 1 : 0));
+  }
+  const auto key = [&](std::size_t i) { return std::tuple(ranks[i], !entries_[i].aim.is_race, i); };
+  std::ranges::sort(order, {}, key);
+  std::map<std::pair<std::size_t, std::string>, int> earlier;  // by path and kind
+  for (const std::size_t i : order) {
+    const auto& [aim, path] = std::tie(entries_[i].aim, entries_[i].path);
+    if (!targets_of(path).is_small) {
+      ranks[i] += earlier[{path, aim.what}]++ / aims_per_turn(aim);
+    }
+  }
+  std::ranges::sort(order, {}, key);
   return order;
 }
 
@@ -92,12 +122,13 @@ Planner::Run Planner::pack(const std::vector<std::size_t>& order) {
                          targets_of(entry.path).is_small ? number_in(entry.aim) : 0);
     const bool is_alone = entry.state == State::waiting_alone;
     // One delay would move the calls from whose times the other was planned.
-    const auto delays_at_the_same_time = [&](std::size_t other) {
+    const auto disturbs = [&](std::size_t other) {
       const Aim& aim = entries_[other].aim;
-      return aim.from_us < entry.aim.until_us && entry.aim.from_us < aim.until_us;
+      return (aim.from_us < entry.aim.until_us && entry.aim.from_us < aim.until_us) ||
+             could_hide(entry.aim, aim);
     };
     const bool fits = entry.state == State::waiting && entry.aim.is_race == has_race &&
-                      std::ranges::none_of(run.entries, delays_at_the_same_time) &&
+                      std::ranges::none_of(run.entries, disturbs) &&
                       count + entry.aim.faults.size() <= kMostFaults && !sites.contains(site) &&
                       !(has_step && steps_a_clock(entry.aim.faults));
     if (run.entries.empty() ? !is_alone && entry.state != State::waiting : !fits) {
@@ -254,7 +285,11 @@ void Planner::learn_of_sites(const Run& run, const Seen& seen) {
     if (sites_ == kSitesLimit * scenes_.size()) {
       return;
     }
+    if (site.calls.front().is_late) {
+      continue;
+    }
     if (!known.contains(without_serving(site.site)) && depth <= kDeepest) {
+      note_cause_of(site, run, seen);
       std::vector<Aim> aims = aims_at(site, targets);
       operations.insert(without_serving(site.site));
       sites_ += targets.demotion && aims.empty() ? 0 : 1;
@@ -273,7 +308,36 @@ void Planner::learn_of_races(const Run& run, const Seen& seen) {
   const std::uint64_t seed = paths_[run.path].seed;
   std::vector<Aim> aims = aims_at_races(seen, targets_of(run.path));
   std::erase_if(aims, [seed](const Aim& aim) { return seed > 0 && aim.rank > 0; });
-  add(own_share_of(std::move(aims)), run.path, 0);
+  if (seed == 0 && run.entries.empty() && targets_of(run.path).aims_at_effects) {
+    std::ranges::move(aims_at_lasting_states(seen, targets_of(run.path)), std::back_inserter(aims));
+  }
+  for (Aim& aim : aims) {
+    const bool is_new = races_.insert(words_of(aim, targets_of(run.path))).second;
+    aim.rank += seed == 0 || is_new ? 0 : kRankOfAKnownRace;
+  }
+  add(own_share_of(std::move(aims)), run.path, seed == 0 ? 0 : 1);
+}
+
+// Its cause is taken to be the last fault that has struck before it.
+void Planner::note_cause_of(const SeenSite& site, const Run& run, const Seen& seen) {
+  if (!targets_of(run.path).aims_at_effects || site.role != Role::effect) {
+    return;
+  }
+  const Aim* cause = nullptr;
+  std::int64_t latest_us = 0;
+  std::size_t fault = paths_[run.path].faults.size();
+  for (const std::size_t index : run.entries) {
+    for (std::size_t i = 0; i < entries_[index].aim.faults.size(); ++i) {
+      const std::int64_t struck_us = seen.struck_us.at(fault++);
+      if (struck_us >= latest_us && struck_us <= site.calls.front().at_us) {
+        latest_us = struck_us;
+        cause = &entries_[index].aim;
+      }
+    }
+  }
+  if (cause != nullptr) {
+    fruitful_.insert(cause->what);
+  }
 }
 
 // The faults of the run that have struck before the first call of the site.
@@ -320,19 +384,12 @@ int Planner::rank_for_repetition(const Aim& aim, const Targets& targets) {
   return std::min(at_all, 1) + std::min(2 * with_outcome, kMost);
 }
 
-// Much of what a fault does to a whole machine is the same at every site, so each further one
-// promises less.
 void Planner::add(std::vector<Aim> aims, std::size_t path, int more_rank) {
-  constexpr int kMostForRepetition = 3;
   for (Aim& aim : aims) {
     if (steps_a_clock(aim.faults) && steps_a_clock(paths_[path].faults)) {
       continue;
     }
     aim.rank += more_rank + rank_for_repetition(aim, targets_of(path));
-    if (const faults::Fault& fault = aim.faults.front();
-        !strikes_one_call(fault) && !targets_of(path).is_small && !aim.is_race) {
-      aim.rank += std::min(on_machines_[{path, aim.what, fault.hosts}]++, kMostForRepetition);
-    }
     entries_.push_back({.aim = std::move(aim), .path = path});
   }
 }

@@ -8,6 +8,9 @@
 // afterwards which were needed. A site that only a fault reveals gets its own aims, on top of the
 // faults that have led there.
 //
+// The kinds of aims take turns: each further aim of a kind counts a little less. So a large program
+// with hundreds of aims of a promising kind does not keep the other kinds waiting.
+//
 // The faults of one run can hide each other: one may turn the call that another is aimed at into a
 // failing one, or cause a retry that repairs the damage. So when nothing else is left, each aim
 // that has only been tried beside others gets a run of its own.
@@ -24,7 +27,6 @@
 #include <set>
 #include <span>
 #include <string>
-#include <tuple>
 #include <vector>
 
 #include "faults/plan.h"
@@ -96,6 +98,7 @@ class Planner {
   void learn_of_aims(const Run& run, const Seen& seen);
   void learn_of_sites(const Run& run, const Seen& seen);
   void learn_of_races(const Run& run, const Seen& seen);
+  void note_cause_of(const SeenSite& site, const Run& run, const Seen& seen);
   std::size_t path_to(const SeenSite& site, const Run& run, const Seen& seen);
   bool has_tried_elsewhere(const Entry& entry) const;
   std::vector<Aim> own_share_of(std::vector<Aim> aims);
@@ -110,8 +113,8 @@ class Planner {
   std::vector<Entry> entries_;
   std::vector<std::set<Site>> operations_;  // of each scene: the sites, without `serving`
   std::map<std::pair<std::string, std::string>, int> repetitions_;  // of aims: words, outcome
-  // How many aims strike a whole machine, by their path, kind and machines.
-  std::map<std::tuple<std::size_t, std::string, std::vector<std::string>>, int> on_machines_;
+  std::set<std::string> races_;                                     // in words
+  std::set<std::string> fruitful_;  // kinds of aims (Aim::what) that have led to a new effect
   std::vector<Run> round_;
   std::uint64_t sites_ = 0;
   std::uint64_t dealt_ = 0;  // aims, to all shards

@@ -2,12 +2,12 @@
 
 #include <algorithm>
 #include <map>
+#include <optional>
 #include <set>
 #include <span>
 #include <tuple>
 
-#include "traces/calls/footprints.h"
-#include "traces/search/aimed/flows.h"
+#include "traces/search/aimed/evidence.h"
 
 namespace aim {
 namespace {
@@ -20,24 +20,30 @@ using RaceKind = SeenRace::Kind;
 
 constexpr std::size_t kMostLaterCalls = 2000;  // that are compared with one call
 constexpr std::int64_t kOvertakingEvent_us = 2'000'000;
+// A client may go on with further requests, such as the purchase after the look.
+constexpr std::int64_t kRestOfFlow_us = 500'000;
 
 class RaceFinder {
  public:
-  RaceFinder(const std::vector<Call>& calls, const std::vector<PlacedCall>& placed,
-             const std::vector<SeenSite>& sites, const Targets& targets)
-      : calls_(calls),
-        placed_(placed),
-        sites_(sites),
-        targets_(targets),
-        footprints_(calls),
-        flows_(calls) {
-    for (const PlacedCall& it : placed) {
-      by_flow_[flows_.of(it.call)].push_back(it);
-      if (calls[it.call].is_at_store() && !footprints_.of(it.call).empty()) {
+  explicit RaceFinder(RunCalls& run) : run_(run), evidence_(run) {
+    std::set<std::size_t> databases;
+    std::set<std::pair<std::size_t, std::size_t>> undecoded_links;
+    for (const PlacedCall& it : run.in_time()) {
+      if (call_of(it).is_to_database()) {
+        databases.insert(run.site_of(it).callee);
+      }
+      by_flow_[run.flow_of(it)].push_back(it);
+      if (call_of(it).is_at_store() && !footprint_of(it).empty()) {
         at_stores_.push_back(it);
       }
-      if (calls[it.call].protocol == calls::Protocol::unknown) {
-        with_undecoded_calls_.insert(sites[it.site].site.callee);
+      if (call_of(it).protocol == calls::Protocol::unknown) {
+        undecoded_links.emplace(run.site_of(it).caller, run.site_of(it).callee);
+      }
+    }
+    // What one database sends to another is replication.
+    for (const auto& [caller, callee] : undecoded_links) {
+      if (!databases.contains(caller)) {
+        with_undecoded_calls_.insert(callee);
       }
     }
   }
@@ -53,6 +59,12 @@ class RaceFinder {
         delay_write(own, near);
       }
     }
+    std::set<std::size_t> polling_sites;
+    for (const PlacedCall& it : at_stores_) {
+      if (has_cursor(it) && polling_sites.insert(it.site).second) {
+        delay_behind_cursor(it);
+      }
+    }
     for (const std::size_t service : with_undecoded_calls_) {
       delay_undecoded(service);
     }
@@ -65,119 +77,172 @@ class RaceFinder {
   }
 
  private:
-  const Call& call_of(const PlacedCall& it) const { return calls_[it.call]; }
-  const Footprint& footprint_of(const PlacedCall& it) { return footprints_.of(it.call); }
-  std::int64_t between_us(const PlacedCall& earlier, const PlacedCall& later) const {
-    return call_of(later).request_transfer.sent_us - call_of(earlier).request_transfer.sent_us;
-  }
+  const Call& call_of(const PlacedCall& it) const { return run_.call_of(it); }
+  const Footprint& footprint_of(const PlacedCall& it) { return run_.footprint_of(it); }
   bool can_wait_for(const PlacedCall& own, const PlacedCall& other) const {
-    return flows_.of(own.call) != flows_.of(other.call) &&
-           std::chrono::microseconds(between_us(own, other)) < targets_.longest_hold;
+    return run_.flow_of(own) != run_.flow_of(other) &&
+           std::chrono::microseconds(run_.between_us(own, other)) < run_.targets().longest_hold;
   }
 
   // While SQLite waits to commit, it lets nobody read.
   bool can_be_overtaken(const PlacedCall& it) {
     const Call& call = call_of(it);
-    return changes_data(footprint_of(it)) && !(call.protocol == calls::Protocol::sqlite &&
-                                               call.request.operation.starts_with("commit"));
-  }
-
-  // The request for which the call is made. Null: there is none at a site.
-  const PlacedCall* parent_of(const PlacedCall& it) const {
-    const std::size_t parent = call_of(it).parent;
-    const auto found = std::ranges::lower_bound(placed_, parent, {}, &PlacedCall::call);
-    return found != placed_.end() && found->call == parent ? &*found : nullptr;
-  }
-  const Service& caller_of(const PlacedCall& it) const {
-    return targets_.services[sites_[it.site].site.caller];
+    return changes_data(footprint_of(it)) && !run_.changes_of(it).empty() &&
+           !(call.protocol == calls::Protocol::sqlite &&
+             call.request.operation.starts_with("commit"));
   }
 
   // The earlier reads of its flow that concern what it changes.
   std::vector<PlacedCall> checks_before(const PlacedCall& write) {
-    std::vector<PlacedCall> checks = by_flow_.at(flows_.of(write.call));
+    std::vector<PlacedCall> checks = by_flow_.at(run_.flow_of(write));
     std::erase_if(checks, [&](const PlacedCall& it) {
       return it.call >= write.call || !call_of(it).is_at_store() ||
-             !is_plain_read(footprint_of(it)) ||
-             !looks_at_changes(footprint_of(it), footprint_of(write));
+             !is_plain_read(footprint_of(it)) || !evidence_.can_see(it, write);
     });
     return checks;
   }
 
-  RaceKind kind_of(const PlacedCall& write, const std::vector<PlacedCall>& checks,
-                   const PlacedCall& other) {
-    const auto has_check = [&](const auto& test) { return std::ranges::any_of(checks, test); };
-    // Each read of SQLite looks the same, so there only the site tells something.
-    const bool is_lock = call_of(other).protocol == calls::Protocol::sqlite;
-    if (has_check([&](const PlacedCall& it) {
-          return is_lock ? it.site == other.site : call_of(it).request == call_of(other).request;
-        })) {
-      return RaceKind::stale_check;
-    }
-    const PlacedCall* const parent = parent_of(other);
-    if (parent != nullptr && caller_of(*parent).is_provider && is_plain_read(footprint_of(other)) &&
-        between_us(write, other) < kOvertakingEvent_us && follows_payment(write)) {
-      return RaceKind::early_event;
-    }
-    if (has_check([&](const PlacedCall& it) { return it.site == other.site; })) {
-      return RaceKind::similar_check;
-    }
-    return names_data(footprint_of(write)) || names_data(footprint_of(other)) ? RaceKind::late_write
-                                                                              : RaceKind::unknown;
-  }
-
-  bool follows_payment(const PlacedCall& write) const {
-    return std::ranges::any_of(by_flow_.at(flows_.of(write.call)), [&](const PlacedCall& it) {
-      return it.call < write.call && targets_.services[sites_[it.site].site.callee].is_provider;
-    });
+  bool is_early_event(const PlacedCall& write, const PlacedCall& other) {
+    const auto is_payment = [&](const PlacedCall& it) {
+      return it.call < write.call && run_.callee_of(it).is_provider;
+    };
+    return run_.caller_of(run_.root_of(other)).is_provider && is_plain_read(footprint_of(other)) &&
+           run_.between_us(write, other) < kOvertakingEvent_us &&
+           std::ranges::any_of(by_flow_.at(run_.flow_of(write)), is_payment);
   }
 
   // Only the first rival of each site and kind counts for one call.
-  void add(RaceKind kind, const PlacedCall& delayed, const PlacedCall& rival) {
-    SeenRace& race = races_[{kind, delayed.site, rival.site}];
+  void add(RaceKind kind, const PlacedCall& delayed, const PlacedCall& rival,
+           bool has_evidence = false) {
+    SeenRace& race = races_[{kind, delayed.site, rival.site, has_evidence}];
     if (!race.delays.empty() && race.delays.back().call >= delayed.number) {
       return;
     }
     race.kind = kind;
     race.site = delayed.site;
     race.rival = rival.site;
+    race.has_evidence = has_evidence;
     race.has_later_commit = std::ranges::count(footprint_of(delayed), Mode::lock, &Touch::mode) > 0;
-    race.delays.push_back({.call = delayed.number,
-                           .until_rival_us = between_us(delayed, rival),
-                           .rival_call = rival.number});
+    race.delays.push_back(delay_until(run_, delayed, rival));
   }
 
   void delay_read(const PlacedCall& read, std::span<const PlacedCall> later) {
     for (const PlacedCall& other : later) {
       if (can_wait_for(read, other) &&
-          conflict(footprint_of(read), footprint_of(other), calls::Grain::rows)) {
+          conflict(footprint_of(read), footprint_of(other), calls::Grain::rows) &&
+          evidence_.may_read_columns_of(read, other)) {
         add(RaceKind::late_read, read, other);
       }
     }
   }
 
+  // A delayed write may already have locks or unique values that keep the rival out. So the answer
+  // to its check is delayed too, which has none.
+  void add_race(const PlacedCall& write, const std::vector<PlacedCall>& checks,
+                const PlacedCall& other) {
+    // Each read of SQLite looks the same, so there only the site tells something.
+    const bool is_lock = call_of(other).protocol == calls::Protocol::sqlite;
+    const auto equal = std::find_if(checks.rbegin(), checks.rend(), [&](const PlacedCall& it) {
+      return is_lock ? it.site == other.site : call_of(it).request == call_of(other).request;
+    });
+    const bool can_overtake = !evidence_.follows_from(write, other);
+    if (equal != checks.rend()) {
+      const bool has_evidence =
+          can_overtake && (is_lock || call_of(*equal).answer != call_of(other).answer);
+      add(RaceKind::stale_check, write, other, has_evidence);
+      if (!is_lock) {
+        add(RaceKind::stale_answer, *equal, other, has_evidence);
+      }
+    } else if (can_overtake && is_early_event(write, other)) {
+      add(RaceKind::early_event, write, other, true);
+    } else if (can_overtake && evidence_.has_stopped(write, other)) {
+      add(RaceKind::other_check, write, other, true);
+      const auto check = std::find_if(checks.rbegin(), checks.rend(), [&](const PlacedCall& it) {
+        return call_of(it).is_to_database() && evidence_.name_the_same_data(it, other);
+      });
+      if (check != checks.rend()) {
+        add(RaceKind::other_answer, *check, other, true);
+      }
+    } else if (std::ranges::count(checks, other.site, &PlacedCall::site) > 0) {
+      add(RaceKind::similar_check, write, other);
+    } else {
+      const bool names = names_data(footprint_of(write)) || names_data(footprint_of(other));
+      add(names ? RaceKind::late_write : RaceKind::unknown, write, other);
+    }
+  }
+
   void delay_write(const PlacedCall& write, std::span<const PlacedCall> later) {
-    const std::vector<PlacedCall> checks = checks_before(write);
+    std::vector<PlacedCall> checks = checks_before(write);
     for (const PlacedCall& other : later) {
-      if (can_wait_for(write, other) &&
-          looks_at_changes(footprint_of(other), footprint_of(write))) {
-        add(kind_of(write, checks, other), write, other);
-        delay_equal_check(checks, other);
+      if (can_wait_for(write, other) && evidence_.can_see(other, write)) {
+        add_race(write, checks, other);
       }
     }
-    if (checks.empty() || call_of(checks.back()).parent != call_of(write).parent) {
+    std::erase_if(
+        checks, [&](const PlacedCall& it) { return call_of(it).parent != call_of(write).parent; });
+    if (checks.empty()) {
       return;
     }
-    if (const PlacedCall* const request = parent_of(write)) {
-      add(RaceKind::duplicate, write, *request);
+    if (run_.parent_of(write) != nullptr) {
+      add(RaceKind::duplicate, write, run_.root_of(write));
+      if (call_of(checks.front()).is_to_database() && run_.is_effect(write)) {
+        add(RaceKind::duplicate_answer, checks.front(), run_.root_of(write));
+      }
     }
     stretch_window(checks.back(), write);
   }
 
+  // A job asks for the rows beyond an id or a time.
+  bool has_cursor(const PlacedCall& it) {
+    const calls::Request& request = call_of(it).request;
+    return run_.site_of(it).serving.empty() && !run_.caller_of(it).is_client &&
+           request.only_reads() && request.operation.find(" >") != std::string::npos;
+  }
+
+  bool would_wait_for_locks(const PlacedCall& waiter, const PlacedCall& holder) {
+    const auto updates_of = [this](const PlacedCall& commit) {
+      Footprint touches;
+      for (const PlacedCall& it : run_.changes_of(commit)) {
+        std::ranges::copy_if(footprint_of(it), std::back_inserter(touches),
+                             [](const Touch& touch) { return !touch.inserts; });
+      }
+      return touches;
+    };
+    return conflict(updates_of(waiter), updates_of(holder), calls::Grain::rows);
+  }
+
+  // Ids and times are drawn before the commit. So a cursor may pass a row that is not yet visible,
+  // when a later row is. This takes the commit that has to wait least for those two.
+  void delay_behind_cursor(const PlacedCall& first_poll) {
+    std::vector<PlacedCall> commits;
+    std::optional<std::pair<PlacedCall, PlacedCall>> best;  // the commit and the poll
+    std::optional<PlacedCall> overtaken;
+    for (const PlacedCall& it : at_stores_) {
+      if (it.site == first_poll.site && overtaken && can_wait_for(*overtaken, it)) {
+        if (!best || run_.between_us(*overtaken, it) < run_.between_us(best->first, best->second)) {
+          best.emplace(*overtaken, it);
+        }
+      } else if (run_.parent_of(it) != nullptr && run_.is_effect(it) &&
+                 evidence_.can_see(first_poll, it)) {
+        for (const PlacedCall& earlier : commits) {
+          if (can_wait_for(earlier, it) && !evidence_.follows_from(earlier, it) &&
+              !would_wait_for_locks(it, earlier)) {
+            overtaken = earlier;
+          }
+        }
+        commits.push_back(it);
+      }
+    }
+    if (best) {
+      add(RaceKind::passed_by_cursor, best->first, best->second, true);
+    }
+  }
+
   // An exchange that is not decoded conflicts with each call to its service.
   void delay_undecoded(std::size_t service) {
-    std::vector<PlacedCall> all = placed_;
-    std::erase_if(all,
-                  [&](const PlacedCall& it) { return sites_[it.site].site.callee != service; });
+    std::vector<PlacedCall> all;
+    std::ranges::copy_if(run_.in_time(), std::back_inserter(all),
+                         [&](const PlacedCall& it) { return run_.site_of(it).callee == service; });
     const auto is_undecoded = [this](const PlacedCall& it) {
       return call_of(it).protocol == calls::Protocol::unknown;
     };
@@ -191,26 +256,15 @@ class RaceFinder {
     }
   }
 
-  // A delayed write may already have locks or unique values that keep the rival out. A delayed
-  // answer has none.
-  void delay_equal_check(const std::vector<PlacedCall>& checks, const PlacedCall& other) {
-    const auto check = std::find_if(checks.rbegin(), checks.rend(), [&](const PlacedCall& it) {
-      return call_of(it).is_to_database() && call_of(it).request == call_of(other).request;
-    });
-    if (check != checks.rend()) {
-      add(RaceKind::stale_answer, *check, other);
-    }
-  }
-
   // A background job acts when its time has come, and no run without faults shows when that is.
   // So a call to another service, between the check and the write, is delayed for long. The job can
   // still reach the database meanwhile.
   void stretch_window(const PlacedCall& check, const PlacedCall& write) {
     const auto job = std::ranges::find_if(at_stores_, [&](const PlacedCall& it) {
-      return call_of(it).parent == calls::kNone && !caller_of(it).is_client &&
+      return call_of(it).parent == calls::kNone && !run_.caller_of(it).is_client &&
              looks_at_changes(footprint_of(check), footprint_of(it));
     });
-    const std::vector<PlacedCall>& own = by_flow_.at(flows_.of(write.call));
+    const std::vector<PlacedCall>& own = by_flow_.at(run_.flow_of(write));
     const auto between = std::ranges::find_if(own, [&](const PlacedCall& it) {
       return it.call > check.call && it.call < write.call && !call_of(it).is_at_store();
     });
@@ -219,24 +273,41 @@ class RaceFinder {
     }
   }
 
-  const std::vector<Call>& calls_;
-  const std::vector<PlacedCall>& placed_;
-  const std::vector<SeenSite>& sites_;
-  const Targets& targets_;
-  calls::Footprints footprints_;
-  const Flows flows_;
+  RunCalls& run_;
+  Evidence evidence_;
   std::vector<PlacedCall> at_stores_;           // that touch data
   std::set<std::size_t> with_undecoded_calls_;  // callees, in Targets::services
   std::map<Flows::Id, std::vector<PlacedCall>> by_flow_;
-  std::map<std::tuple<RaceKind, std::size_t, std::size_t>, SeenRace> races_;  // also by both sites
+  // Also by both sites, and by SeenRace::has_evidence.
+  std::map<std::tuple<RaceKind, std::size_t, std::size_t, bool>, SeenRace> races_;
 };
 
 }  // namespace
 
-std::vector<SeenRace> find_races(const std::vector<Call>& calls,
-                                 const std::vector<PlacedCall>& placed,
-                                 const std::vector<SeenSite>& sites, const Targets& targets) {
-  return RaceFinder(calls, placed, sites, targets).find();
+std::vector<SeenRace> find_races(RunCalls& run) { return RaceFinder(run).find(); }
+
+SeenRace::Delay delay_until(const RunCalls& run, const PlacedCall& delayed,
+                            const PlacedCall& rival) {
+  SeenRace::Delay delay{.call = delayed.number,
+                        .until_rival_us = run.between_us(delayed, rival),
+                        .rival_call = rival.number};
+  const PlacedCall* last = &run.root_of(rival);
+  if (run.call_of(*last).protocol != calls::Protocol::http) {
+    return delay;
+  }
+  const auto all = std::span(run.all());
+  for (const PlacedCall& it : all.subspan(static_cast<std::size_t>(last - all.data()))) {
+    if (run.between_us(rival, it) > kRestOfFlow_us) {
+      break;
+    }
+    if (run.parent_of(it) != nullptr && run.flow_of(it) == run.flow_of(rival)) {
+      last = &run.root_of(it);
+    }
+  }
+  if (run.call_of(*last).answer) {
+    delay.rival_end = {.site = last->site, .call = last->number};
+  }
+  return delay;
 }
 
 }  // namespace aim

@@ -3,21 +3,15 @@
 
 #include <vector>
 
-#include "traces/calls/call.h"
-#include "traces/search/aimed/seen.h"
-#include "traces/search/aimed/targets.h"
+#include "traces/search/aimed/run_calls.h"
 
 namespace aim {
 
-struct PlacedCall {
-  std::size_t call = 0;    // of the run
-  std::size_t site = 0;    // an index in Seen::sites
-  std::size_t number = 0;  // an index in SeenSite::calls
-};
+// One for each kind and pair of sites, with evidence and without.
+std::vector<SeenRace> find_races(RunCalls& run);
 
-// One for each kind and pair of sites. REQUIRES: `placed` is in the order of the calls.
-std::vector<SeenRace> find_races(const std::vector<calls::Call>& calls,
-                                 const std::vector<PlacedCall>& placed,
-                                 const std::vector<SeenSite>& sites, const Targets& targets);
+// The delay of one call until the request of the other one has finished.
+SeenRace::Delay delay_until(const RunCalls& run, const PlacedCall& delayed,
+                            const PlacedCall& rival);
 
 }  // namespace aim

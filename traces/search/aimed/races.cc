@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <array>
 #include <map>
+#include <tuple>
 
 #include "traces/search/aimed/actions.h"
 
@@ -15,25 +16,49 @@ constexpr std::size_t kMostDelays = 8;
 // A delayed COMMIT stands for all writes of its transaction, unless their locks keep the rival out.
 constexpr int kRankOfAWriteBeforeCommit = 3;
 constexpr int kRankOfAllWrites = 2;
-constexpr int kRacesOfOneRank = 2;
-constexpr int kRankOfFurtherRaces = 2;
-constexpr int kMostRankOfFurtherRaces = 6;
+constexpr int kRankWithoutEvidence = 4;
+constexpr int kRankOfAFurtherRival = 2;
+// The delay of an answer blocks nobody, so it may wait for a rival that comes later than before.
+constexpr std::int64_t kLateRival_ms = 1500;
+constexpr std::int64_t kAfterRival_us = 50'000;  // for its work after the answer
 
 struct RaceAction {
   const char* what;
   int rank;  // as in actions.cc
+  bool delays_answer = false;
 };
 // By SeenRace::Kind.
 constexpr std::array kRaceActions{RaceAction{"let an equal check overtake the write", 0},
                                   RaceAction{"let an event overtake the write", 0},
                                   RaceAction{"let a background job overtake the request", 0},
-                                  RaceAction{"let an equal check overtake the answer", 1},
+                                  RaceAction{"let an equal check overtake the answer", 0, true},
                                   RaceAction{"let a duplicate overtake the write", 2},
                                   RaceAction{"let a call overtake an undecoded exchange", 2},
                                   RaceAction{"let a similar check overtake the write", 4},
                                   RaceAction{"let a read overtake the write", 7},
                                   RaceAction{"let a write overtake the read", 8},
-                                  RaceAction{"let another call overtake it", 10}};
+                                  RaceAction{"let another call overtake it", 10},
+                                  RaceAction{"let another check overtake the write", 0},
+                                  RaceAction{"let another check overtake the answer", 0, true},
+                                  RaceAction{"let a duplicate overtake the answer", 1, true},
+                                  RaceAction{"let a fill of the cache overtake the commit", 0},
+                                  RaceAction{"let an invalidation overtake the fill", 0},
+                                  RaceAction{"let a later row and a poll overtake the commit", 0}};
+
+const RaceAction& action_of(const SeenRace& race) {
+  return kRaceActions.at(static_cast<std::size_t>(race.kind));
+}
+
+bool is_of_duplicate(const SeenRace& race) {
+  return race.kind == SeenRace::Kind::duplicate || race.kind == SeenRace::Kind::duplicate_answer;
+}
+
+int rank_of(const SeenRace& race) {
+  const bool is_of_equal_check =
+      race.kind == SeenRace::Kind::stale_check || race.kind == SeenRace::Kind::stale_answer;
+  return action_of(race).rank + (race.has_later_commit ? kRankOfAWriteBeforeCommit : 0) +
+         (is_of_equal_check && !race.has_evidence ? kRankWithoutEvidence : 0);
+}
 
 Action hold_for(std::int64_t length_ms) {
   return {.what = "",
@@ -51,6 +76,26 @@ bool may_delay(const SeenSite& site, const Targets& targets) {
                                      : is_allowed(hold_for(0), site, targets);
 }
 
+faults::Fault hold_of(const SeenRace& race, const SeenRace::Delay& delay, const Seen& seen,
+                      const Targets& targets) {
+  const SeenSite& site = seen.sites[race.site];
+  Action hold =
+      hold_for((std::max<std::int64_t>(delay.until_rival_us, 0) / 1000) + kBeyondRival_ms);
+  if (action_of(race).delays_answer) {
+    hold.moment = faults::CallMoment::answer;
+  }
+  if (!delay.rival_end || is_of_duplicate(race) || !targets.aims_at_effects) {
+    return fault_of(hold, site, delay.call, targets);
+  }
+  hold.length_ms += action_of(race).delays_answer ? kLateRival_ms : 0;
+  faults::Fault fault = fault_of(hold, site, delay.call, targets);
+  faults::AtCall& end = fault.until_call.emplace(
+      at_call_of(seen.sites[delay.rival_end->site], delay.rival_end->call, targets));
+  end.moment = faults::CallMoment::answer;
+  end.after_us = kAfterRival_us;
+  return fault;
+}
+
 std::vector<faults::Fault> faults_of_race(const SeenRace& race,
                                           std::span<const SeenRace::Delay> delays, const Seen& seen,
                                           const Targets& targets) {
@@ -64,26 +109,22 @@ std::vector<faults::Fault> faults_of_race(const SeenRace& race,
                ? std::vector<faults::Fault>()
                : std::vector{fault_of(clog, site, delays.front().call, targets)};
   }
-  if (race.kind == SeenRace::Kind::duplicate) {
-    Action repeat = hold_for(kLong_ms);
-    repeat.effect = faults::CallEffect::repeat;
-    const SeenRace::Delay& last = delays.back();
-    const SeenSite& request = seen.sites[race.rival];
-    if (!is_allowed(repeat, request, targets)) {
-      return {};
-    }
-    return {fault_of(hold_for(kBeyondRival_ms), site, last.call, targets),
-            fault_of(repeat, request, last.rival_call, targets)};
-  }
-  std::vector<faults::Fault> holds;
+  std::vector<faults::Fault> faults;
   for (const SeenRace::Delay& delay : delays) {
-    Action hold = hold_for((delay.until_rival_us / 1000) + kBeyondRival_ms);
-    if (race.kind == SeenRace::Kind::stale_answer) {
-      hold.moment = faults::CallMoment::answer;
-    }
-    holds.push_back(fault_of(hold, site, delay.call, targets));
+    faults.push_back(hold_of(race, delay, seen, targets));
   }
-  return holds;
+  const SeenRace::Delay& last = delays.back();
+  const SeenSite& rival = seen.sites[race.rival];
+  Action of_rival = hold_for(kLong_ms);
+  if (is_of_duplicate(race)) {
+    of_rival.effect = faults::CallEffect::repeat;
+  } else if (last.until_rival_us < 0) {  // it has come earlier, and so must wait for the other one
+    of_rival.length_ms = (-last.until_rival_us / 1000) + (kBeyondRival_ms / 2);
+  } else {
+    return faults;
+  }
+  faults.push_back(fault_of(of_rival, rival, last.rival_call, targets));
+  return is_allowed(of_rival, rival, targets) ? faults : std::vector<faults::Fault>();
 }
 
 // Whether `known` already holds each of these calls until its rival has come.
@@ -99,17 +140,20 @@ bool covers(const Aim& known, const Aim& aim) {
 // `delays`: those of the race that it carries out.
 Aim aim_at_race(const SeenRace& race, std::span<const SeenRace::Delay> delays, const Seen& seen,
                 const Targets& targets) {
-  const RaceAction& action = kRaceActions.at(static_cast<std::size_t>(race.kind));
   const SeenSite& site = seen.sites[race.site];
-  Aim aim{.site = site.site,
-          .what = action.what,
-          .rank = action.rank + (race.has_later_commit ? kRankOfAWriteBeforeCommit : 0),
+  const SeenRace::Delay& last = delays.back();
+  const std::int64_t last_us = site.calls[last.call].at_us;
+  const bool is_clog = race.kind == SeenRace::Kind::background_job;
+  const std::int64_t length_us =
+      is_clog ? kLong_ms * 1000 : last.until_rival_us + (kBeyondRival_ms * 1000);
+  return {.site = site.site,
+          .what = action_of(race).what,
+          .rank = rank_of(race),
           .faults = faults_of_race(race, delays, seen, targets),
           .is_race = true,
-          .from_us = site.calls[delays.front().call].at_us};
-  const std::int64_t last_ms = aim.faults.empty() ? 0 : aim.faults.back().for_ms;
-  aim.until_us = site.calls[delays.back().call].at_us + (last_ms * 1000);
-  return aim;
+          .from_us = site.calls[delays.front().call].at_us +
+                     (is_clog ? 0 : std::min<std::int64_t>(last.until_rival_us, 0)),
+          .until_us = last_us + std::max(length_us, kBeyondRival_ms * 1000)};
 }
 
 std::vector<Aim> aims_at_race(const SeenRace& race, const Seen& seen, const Targets& targets) {
@@ -117,7 +161,7 @@ std::vector<Aim> aims_at_race(const SeenRace& race, const Seen& seen, const Targ
   if (race.kind == SeenRace::Kind::background_job) {
     return {aim_at_race(race, std::span(race.delays).first(1), seen, targets)};
   }
-  if (race.kind == SeenRace::Kind::duplicate || race.kind == SeenRace::Kind::stale_answer) {
+  if (is_of_duplicate(race) || action_of(race).delays_answer) {
     return {aim_at_race(race, all.last(1), seen, targets)};
   }
   if (race.kind == SeenRace::Kind::undecoded) {  // any one of them may be the write
@@ -130,7 +174,7 @@ std::vector<Aim> aims_at_race(const SeenRace& race, const Seen& seen, const Targ
   std::vector aims{aim_at_race(race, all, seen, targets)};
   // The last write takes the last item. After delays of the earlier ones it may not happen. And one
   // early event gives a simpler failure than many.
-  if (race.kind <= SeenRace::Kind::early_event && all.size() > 1) {
+  if (action_of(race).rank == 0 && all.size() > 1) {
     aims.front().rank += kRankOfAllWrites;
     aims.insert(aims.begin(), aim_at_race(race, all.last(1), seen, targets));
     aims.front().what += " that comes last";
@@ -138,30 +182,29 @@ std::vector<Aim> aims_at_race(const SeenRace& race, const Seen& seen, const Targ
   return aims;
 }
 
-// By kind. Then the latest come first, because the last write of a checkout is its sale. The first
-// clog of a link delays its later calls too.
+// By rank and kind. Then the latest come first, because the last write of a checkout is its sale.
+// The first clog of a link delays its later calls too.
 std::vector<const SeenRace*> most_promising_first(const Seen& seen) {
   std::vector<const SeenRace*> races;
+  races.reserve(seen.races.size());
   for (const SeenRace& race : seen.races) {
-    if (!race.delays.empty()) {
-      races.push_back(&race);
-    }
+    races.push_back(&race);
   }
   std::ranges::stable_sort(races, {}, [&](const SeenRace* race) {
     const std::vector<SeenCall>& calls = seen.sites[race->site].calls;
     const bool is_clog = race->kind == SeenRace::Kind::background_job;
-    return std::pair(race->kind, is_clog ? calls[race->delays.front().call].at_us
-                                         : -calls[race->delays.back().call].at_us);
+    return std::tuple(
+        rank_of(*race), race->kind,
+        is_clog ? calls[race->delays.front().call].at_us : -calls[race->delays.back().call].at_us);
   });
   return races;
 }
 
 }  // namespace
 
-// A large program has many races of each kind, which must not keep the other faults waiting.
 std::vector<Aim> aims_at_races(const Seen& seen, const Targets& targets) {
   std::vector<Aim> aims;
-  std::map<std::pair<SeenRace::Kind, int>, int> counts;  // by kind and rank
+  std::map<std::pair<Site, std::string>, int> earlier;
   for (const SeenRace* const race : most_promising_first(seen)) {
     if (!may_delay(seen.sites[race->site], targets)) {
       continue;
@@ -171,9 +214,7 @@ std::vector<Aim> aims_at_races(const Seen& seen, const Targets& targets) {
           std::ranges::any_of(aims, [&](const Aim& known) { return covers(known, aim); })) {
         continue;
       }
-      const int earlier = counts[{race->kind, aim.rank}]++;
-      const int alike = race->kind == SeenRace::Kind::background_job ? 1 : kRacesOfOneRank;
-      aim.rank += std::min(kRankOfFurtherRaces * (earlier / alike), kMostRankOfFurtherRaces);
+      aim.rank += earlier[{aim.site, aim.what}]++ > 0 ? kRankOfAFurtherRival : 0;
       aims.push_back(std::move(aim));
     }
   }

@@ -64,6 +64,8 @@ struct Targets {
   // Its own faults strike at random. It gets no aims, but a share of each round for new seeds.
   bool is_random = false;
   bool has_threads = false;  // the services are guests, whose threads can be stalled one by one
+  // Its faults name their requests, and come first at the calls that have an effect (effects.h).
+  bool aims_at_effects = false;
   bool may_prolong_faults = true;  // so that a long one has its full length
   bool may_repeat = true;
   bool may_repeat_posts = false;                 // those of clients that have no idempotency key

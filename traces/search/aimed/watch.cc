@@ -7,7 +7,10 @@
 #include "simnet/host.h"
 #include "traces/calls/words.h"
 #include "traces/plain_text.h"
+#include "traces/search/aimed/cache_race_finder.h"
+#include "traces/search/aimed/effects.h"
 #include "traces/search/aimed/race_finder.h"
+#include "traces/search/aimed/state_finder.h"
 #include "traces/trace.h"
 
 namespace aim {
@@ -45,6 +48,15 @@ std::string outcome_of(const calls::Call& call) {
   }
   const bool has_found_nothing = call.request.only_reads() && answer.row_count == 0;
   return has_found_nothing || answer.changed_rows == 0 ? "nothing" : "done";
+}
+
+// The AtCall::number of the last one, as faults::Triggers counts.
+std::int64_t number_among(const std::vector<const CallNames::Name*>& names) {
+  const CallNames::Name& own = *names.back();
+  return std::ranges::count_if(names, [&](const CallNames::Name* it) {
+    return (own.request == 0 || it->request == own.request) &&
+           std::ranges::includes(it->writes, own.writes);
+  });
 }
 
 }  // namespace
@@ -92,8 +104,9 @@ void Watch::pass(const calls::Live::Passing& passing) {
     }
     return;
   }
+  const CallNames::Name& name = names_.of(passing.index);
   if (!passing.is_answer) {
-    passed_.push_back(passing.index);
+    passed_.emplace(passing.index, &name);
   }
   const calls::Call& call = live_.calls()[passing.index];
   latest_ = {.call = passing.index, .is_answer = passing.is_answer, .lock = passing.lock};
@@ -109,7 +122,9 @@ void Watch::pass(const calls::Live::Passing& passing) {
        .port = passing.port,
        .request = std::string(passing.request),
        .answer_sequence = passing.answer_sequence,
-       .is_to_provider = providers_.contains(call.callee)});
+       .is_to_provider = providers_.contains(call.callee),
+       .request_number = name.request,
+       .writes = name.writes});
   if (other_observer_) {
     other_observer_(passing);
   }
@@ -123,12 +138,12 @@ void Watch::on_fault(const faults::Fault& fault, bool strikes) {
   if (strikes) {
     Delayed& added = delayed_.emplace_back(latest_);
     added.fault = &fault;
-    const auto is_its_call = [&](std::size_t call) {
-      return operation_of(call) == fault.at_call->operation;
+    const auto is_its_call = [&](const auto& call) {
+      return operation_of(call.first) == fault.at_call->operation;
     };
     if (const auto call = std::find_if(passed_.rbegin(), passed_.rend(), is_its_call);
         !strikes_one_call(fault) && call != passed_.rend()) {
-      added = {.call = *call, .fault = &fault};
+      added = {.call = call->first, .fault = &fault};
     }
   }
   const auto own = std::ranges::find(delayed_, &fault, &Delayed::fault);
@@ -150,6 +165,57 @@ SeenCall Watch::seen_call(std::size_t call) const {
           .outcome = outcome_of(it) + (kind_of_ && it.answer ? kind_of_(*it.answer) : "")};
 }
 
+// Races may need the calls after `until`, because jobs go on when the clients have ended.
+std::vector<PlacedCall> Watch::place_calls(const Targets& targets, simnet::Time until,
+                                           const std::map<simnet::HostId, std::size_t>& services,
+                                           std::vector<SeenSite>& sites) const {
+  const bool keeps_late_calls = targets.aims_at_effects && nemesis_->plan().faults.empty();
+  std::map<Site, std::size_t> places;
+  std::map<Site, std::vector<const CallNames::Name*>> earlier_names;  // without Site::writes
+  std::vector<PlacedCall> placed;
+  for (const auto& [index, name] : passed_) {
+    const calls::Call& call = live_.calls()[index];
+    const simnet::Time at(std::chrono::microseconds(call.request_transfer.sent_us));
+    const bool is_late = at >= until;
+    if (at < simnet::Time(targets.from) || !services.contains(call.caller) ||
+        !services.contains(call.callee) ||
+        (is_late && (!keeps_late_calls || call.parent != calls::kNone))) {
+      continue;
+    }
+    Site site{.caller = services.at(call.caller),
+              .callee = services.at(call.callee),
+              .operation = operation_of(index)};
+    site.serving = targets.has_serving_at(site.caller) ? operation_of(call.parent) : "";
+    std::vector<const CallNames::Name*>& names = earlier_names[site];
+    names.push_back(name);
+    if (targets.aims_at_effects) {
+      site.writes = name->writes;
+    }
+    if (!places.contains(site) && places.size() < kSitesLimit) {
+      places.emplace(site, sites.size());
+      sites.push_back({.site = site, .access = access_of(call), .repeat = repeat_of(call)});
+    }
+    const auto place = places.find(site);
+    if (place == places.end()) {
+      continue;
+    }
+    SeenSite& known = sites[place->second];
+    if (known.repeat == Repeat::safely) {  // each of its calls must allow that
+      known.repeat = repeat_of(call);
+    }
+    if (known.calls.size() < kCallsLimit) {
+      placed.push_back({.call = index, .site = place->second, .number = known.calls.size()});
+      SeenCall& added = known.calls.emplace_back(seen_call(index));
+      added.is_late = is_late;
+      if (targets.aims_at_effects) {
+        added.request = name->request;
+        added.number = number_among(names);
+      }
+    }
+  }
+  return placed;
+}
+
 Seen Watch::seen(const Targets& targets, simnet::Time until) const {
   std::map<simnet::HostId, std::size_t> services;
   for (std::size_t i = 0; i < targets.services.size(); ++i) {
@@ -158,39 +224,19 @@ Seen Watch::seen(const Targets& targets, simnet::Time until) const {
     }
   }
   Seen seen;
-  std::map<Site, std::size_t> places;
-  std::vector<PlacedCall> placed;
-  for (const std::size_t index : passed_) {
-    const calls::Call& call = live_.calls()[index];
-    const simnet::Time at(std::chrono::microseconds(call.request_transfer.sent_us));
-    if (at < simnet::Time(targets.from) || at >= until || !services.contains(call.caller) ||
-        !services.contains(call.callee)) {
-      continue;
+  const bool has_faults = !nemesis_->plan().faults.empty();
+  std::vector<PlacedCall> placed = place_calls(targets, until, services, seen.sites);
+  if (targets.aims_at_effects || !has_faults) {
+    RunCalls run(live_.calls(), std::move(placed), seen.sites, targets);
+    if (targets.aims_at_effects) {
+      mark_effects(run, seen.sites);
     }
-    const Site site{
-        .caller = services[call.caller],
-        .callee = services[call.callee],
-        .operation = operation_of(index),
-        .serving = targets.has_serving_at(services[call.caller]) ? operation_of(call.parent) : ""};
-    if (!places.contains(site) && places.size() < kSitesLimit) {
-      places.emplace(site, seen.sites.size());
-      seen.sites.push_back({.site = site, .access = access_of(call), .repeat = repeat_of(call)});
+    if (!has_faults) {
+      seen.races = find_races(run);
+      std::ranges::move(find_cache_races(run), std::back_inserter(seen.races));
+      seen.replicas = find_replicas(run, services);
+      seen.lease = find_lease(run);
     }
-    const auto place = places.find(site);
-    if (place == places.end()) {
-      continue;
-    }
-    SeenSite& known = seen.sites[place->second];
-    if (known.repeat == Repeat::safely) {  // each of its calls must allow that
-      known.repeat = repeat_of(call);
-    }
-    if (known.calls.size() < kCallsLimit) {
-      placed.push_back({.call = index, .site = place->second, .number = known.calls.size()});
-      known.calls.push_back(seen_call(index));
-    }
-  }
-  if (nemesis_->plan().faults.empty()) {
-    seen.races = find_races(live_.calls(), placed, seen.sites, targets);
   }
   seen.struck_us.assign(nemesis_->plan().faults.size(), -1);
   nemesis_->for_each_spell([&](const faults::Fault& fault, simnet::Time began, simnet::Time) {

@@ -3,6 +3,7 @@
 #pragma once
 
 #include <functional>
+#include <map>
 #include <set>
 #include <string>
 #include <utility>
@@ -11,6 +12,8 @@
 #include "faults/nemesis.h"
 #include "traces/calls/live.h"
 #include "traces/redactor.h"
+#include "traces/search/aimed/call_names.h"
+#include "traces/search/aimed/run_calls.h"
 #include "traces/search/aimed/seen.h"
 #include "traces/search/aimed/targets.h"
 
@@ -68,6 +71,9 @@ class Watch {
  private:
   void pass(const calls::Live::Passing& passing);
   SeenCall seen_call(std::size_t call) const;
+  std::vector<PlacedCall> place_calls(const Targets& targets, simnet::Time until,
+                                      const std::map<simnet::HostId, std::size_t>& services,
+                                      std::vector<SeenSite>& sites) const;
 
   simnet::World& world_;
   const traces::Redactor& redactor_;
@@ -76,10 +82,12 @@ class Watch {
   std::function<std::string(const calls::Answer&)> kind_of_;
   std::set<simnet::HostId> providers_;  // of payments
   calls::Live live_;
+  CallNames names_{live_.calls(), providers_};
   calls::Live::Observer other_observer_;
   bool tells_of_duplicates_ = false;
-  std::vector<std::size_t> passed_;  // the calls of which the nemesis was told
-  Delayed latest_;                   // of those, as if it were delayed
+  // The calls of which the nemesis was told.
+  std::map<std::size_t, const CallNames::Name*> passed_;
+  Delayed latest_;  // of them, as if it were delayed
   std::vector<Delayed> delayed_;
 };
 

@@ -66,9 +66,10 @@ FaultSpace::Calls calls_of(const runs::System& system, std::shared_ptr<const aim
                            std::shared_ptr<const aim::Targets> for_pairs) {
   const auto watch = [&system](const traces::Trace& recipe, const aim::Targets& watched,
                                aim::Seen& seen) {
-    runs::Played played = system.play({.trace = recipe,
-                                       .how = {.heeds_interrupts = false},
-                                       .watched = std::make_shared<aim::Targets>(watched)});
+    const auto numbered = std::make_shared<aim::Targets>(watched);
+    numbered->aims_at_effects = false;  // each call is struck, by its time and number
+    runs::Played played =
+        system.play({.trace = recipe, .how = {.heeds_interrupts = false}, .watched = numbered});
     seen = std::move(played.seen).value();
     forget_late_answers(seen, recipe);
     return traces::to_text(played.trace);

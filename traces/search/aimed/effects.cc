@@ -1,0 +1,148 @@
+#include "traces/search/aimed/effects.h"
+
+#include <algorithm>
+#include <set>
+
+#include "traces/text.h"
+
+namespace aim {
+namespace {
+
+class EffectMarker {
+ public:
+  EffectMarker(RunCalls& run, std::vector<SeenSite>& sites) : run_(run), sites_(sites) {
+    for (const PlacedCall& it : run.all()) {
+      if (run.call_of(it).is_at_store() && run.is_effect(it)) {
+        for (const calls::Touch& touch : run.footprint_of(it)) {
+          add_touches(changed_, {{touch.store, touch.name}});
+        }
+      }
+    }
+  }
+
+  void mark() {
+    for (SeenSite& site : sites_) {
+      site.role = Role::detail;
+    }
+    for (const PlacedCall& it : run_.all()) {
+      sites_[it.site].role = std::min(sites_[it.site].role, role_of(it));
+      seen_call(it).work = static_cast<std::int64_t>(first_call_of_work(it));
+      if (run_.call_of(it).protocol == calls::Protocol::http) {
+        mark_request(it);
+      }
+      if (run_.is_effect(it) && !run_.caller_of(it).is_client) {
+        mark_gap_before(it);
+      }
+    }
+  }
+
+ private:
+  struct Served {
+    std::set<std::size_t> effects;  // their sites
+    bool has_used_a_store = false;
+  };
+
+  SeenCall& seen_call(const PlacedCall& it) { return sites_[it.site].calls[it.number]; }
+
+  std::size_t first_call_of_work(const PlacedCall& it) const {
+    const PlacedCall& root = run_.root_of(it);
+    return run_.caller_of(root).is_client ? root.call : run_.work_of(root).front().call;
+  }
+
+  bool is_second_hop(const PlacedCall& it) const {
+    const PlacedCall* const parent = run_.parent_of(it);
+    return parent != nullptr && run_.call_of(it).protocol == calls::Protocol::http &&
+           run_.site_of(*parent).operation == run_.site_of(it).operation;
+  }
+
+  // What has been done for the request, on all machines.
+  Served served_for(const PlacedCall& request) {
+    Served served;
+    for (std::vector<PlacedCall> open{request}; !open.empty();) {
+      const PlacedCall parent = open.back();
+      open.pop_back();
+      for (const PlacedCall& child : run_.children_of(parent)) {
+        open.push_back(child);
+        served.has_used_a_store |= run_.call_of(child).is_at_store();
+        if (run_.is_effect(child) && !is_second_hop(child)) {
+          served.effects.insert(child.site);
+        }
+      }
+    }
+    return served;
+  }
+
+  Role role_of_request(const PlacedCall& it) {
+    const Served served = served_for(it);
+    const std::span<const PlacedCall> children = run_.children_of(it);
+    const bool is_passed_on = !children.empty() && is_second_hop(children.front());
+    if (served.effects.empty() && served.has_used_a_store) {
+      return is_second_hop(it) ? Role::detail : Role::read;
+    }
+    if (is_second_hop(it)) {
+      return Role::from_proxy;
+    }
+    return is_passed_on ? Role::to_proxy : Role::effect;
+  }
+
+  Role role_of(const PlacedCall& it) {
+    const calls::Call& call = run_.call_of(it);
+    if (!call.is_at_store()) {
+      return role_of_request(it);
+    }
+    if (run_.is_effect(it)) {
+      return Role::effect;
+    }
+    const bool is_idle_write = !call.request.writes.empty() && !is_in_transaction(it);
+    if (is_idle_write) {
+      return Role::check;
+    }
+    const calls::Footprint& footprint = run_.footprint_of(it);
+    if (!is_plain_read(footprint) || !looks_at_changes(footprint, changed_)) {
+      return Role::detail;
+    }
+    const auto is_later_effect = [&](const PlacedCall& other) {
+      return other.call > it.call && run_.is_effect(other);
+    };
+    return std::ranges::any_of(run_.work_of(it), is_later_effect) ? Role::check : Role::read;
+  }
+
+  bool is_in_transaction(const PlacedCall& it) {
+    return run_.footprint_of(it).empty() ||
+           std::ranges::any_of(run_.statements_of(it),
+                               &calls::StatementFootprint::is_in_transaction);
+  }
+
+  void mark_request(const PlacedCall& it) {
+    if (const Served served = served_for(it); !served.effects.empty()) {
+      sites_[it.site].access = Access::write;
+      seen_call(it).outcome += fmt::format(" with {}", fmt::join(served.effects, " "));
+    }
+  }
+
+  void mark_gap_before(const PlacedCall& second) {
+    const std::vector<PlacedCall>& work = run_.work_of(second);
+    const auto first = std::find_if(work.rbegin(), work.rend(), [&](const PlacedCall& it) {
+      return it.call < second.call && run_.is_effect(it);
+    });
+    if (first == work.rend() || first->site == second.site) {
+      return;
+    }
+    const bool is_at_payment =
+        run_.callee_of(*first).is_provider || run_.callee_of(second).is_provider;
+    const Gap gap = is_at_payment ? Gap::at_payment : Gap::between_writes;
+    sites_[first->site].gap_after = std::max(sites_[first->site].gap_after, gap);
+    sites_[second.site].gap_before = std::max(sites_[second.site].gap_before, gap);
+    seen_call(second).outcome += fmt::format(" after {}", first->site);
+  }
+
+  RunCalls& run_;
+  std::vector<SeenSite>& sites_;
+  calls::Footprint changed_;  // the tables and keys that the run has changed
+};
+
+}  // namespace
+
+void mark_effects(RunCalls& run, std::vector<SeenSite>& sites) { EffectMarker(run, sites).mark(); }
+
+}  // namespace aim

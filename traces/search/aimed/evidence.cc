@@ -1,0 +1,135 @@
+#include "traces/search/aimed/evidence.h"
+
+#include <algorithm>
+#include <ranges>
+
+#include "traces/calls/bytes.h"
+
+namespace aim {
+namespace {
+
+bool name_the_same_row(const calls::Touch& a, const calls::Touch& b) {
+  const auto is_shared = [&](const auto& column) {
+    const auto other = b.row.find(column.first);
+    return other != b.row.end() && other->second == column.second;
+  };
+  return !a.name.empty() && a.name == b.name &&
+         (b.row.empty() || std::ranges::any_of(a.row, is_shared));
+}
+
+// The segments of the path up to its first id: "/orders/5" of "POST /orders/5/pay". Empty: it has
+// no id.
+std::string_view resource_of(const calls::Request& request) {
+  const std::size_t id = request.operation.find("/{id}");
+  const std::size_t begin = request.operation.find('/');
+  if (id == std::string::npos || request.text.size() <= id) {
+    return {};
+  }
+  const std::size_t end = request.text.find_first_of("/?", id + 1);
+  return std::string_view(request.text).substr(0, end).substr(begin);
+}
+
+}  // namespace
+
+Evidence::Evidence(RunCalls& run) : run_(run) {
+  users_.emplace();
+  std::set<std::size_t> with_effect;  // pieces of work, by their first call
+  for (const PlacedCall& it : run.all() | std::views::reverse) {
+    const std::size_t work = run.work_of(it).front().call;
+    if (with_effect.contains(work)) {
+      calls_before_effects_.insert(it.call);
+      sites_before_effects_.insert(it.site);
+    }
+    if (run.caller_of(it).is_client && !run.callee_of(it).is_provider) {
+      users_.insert(run.call_of(it).request.credentials);
+    }
+    // A transaction may commit what it has changed before the call, such as a note of an event.
+    const std::vector<PlacedCall> changes = run.changes_of(it);
+    const bool changes_itself = std::ranges::count(changes, it.call, &PlacedCall::call) > 0;
+    if (run.call_of(it).is_at_store() ? changes_itself : run.is_effect(it)) {
+      with_effect.insert(work);
+    }
+  }
+}
+
+bool Evidence::may_read_columns_of(const PlacedCall& look, const PlacedCall& write) {
+  const calls::Request& request = run_.call_of(look).request;
+  const std::vector<calls::StatementFootprint>& statements = run_.statements_of(write);
+  if (statements.size() != 1 || statements.front().effect.kind != calls::SqlEffect::Kind::update ||
+      statements.front().effect.assigned.empty() || !is_plain_read(run_.footprint_of(look)) ||
+      request.operation.find('*') != std::string::npos) {
+    return true;
+  }
+  const std::string text = calls::upper_case(request.operation);
+  return std::ranges::any_of(statements.front().effect.assigned, [&](const std::string& column) {
+    return text.find(calls::upper_case(column)) != std::string::npos;
+  });
+}
+
+bool Evidence::can_see(const PlacedCall& look, const PlacedCall& write) {
+  const calls::Footprint& looked_at = run_.footprint_of(look);
+  if (!looks_at_changes(looked_at, run_.footprint_of(write))) {
+    return false;
+  }
+  return run_.statements_of(write).empty() ||
+         std::ranges::any_of(run_.changes_of(write), [&](const PlacedCall& it) {
+           return looks_at_changes(looked_at, run_.footprint_of(it)) &&
+                  may_read_columns_of(look, it);
+         });
+}
+
+bool Evidence::name_the_same_data(const PlacedCall& a, const PlacedCall& b) {
+  const calls::Footprint& others = run_.footprint_of(b);
+  return std::ranges::any_of(run_.footprint_of(a), [&](const calls::Touch& own) {
+    return std::ranges::any_of(others,
+                               [&](const calls::Touch& it) { return name_the_same_row(own, it); });
+  });
+}
+
+// Credentials tell users apart only if there are several. A resource that two routes share, such as
+// an order, mostly belongs to one user.
+bool Evidence::is_of_same_user(const PlacedCall& a, const PlacedCall& b) const {
+  const calls::Request& first = run_.call_of(a).request;
+  const calls::Request& second = run_.call_of(b).request;
+  if (run_.call_of(a).caller != run_.call_of(b).caller || !run_.caller_of(a).is_client) {
+    return false;
+  }
+  if (users_.size() > 2 && !first.credentials.empty() && !second.credentials.empty()) {
+    return first.credentials == second.credentials;
+  }
+  return first.operation != second.operation && !resource_of(first).empty() &&
+         resource_of(first) == resource_of(second);
+}
+
+bool Evidence::is_event_of_later_payment(const PlacedCall& request, const PlacedCall& event) const {
+  return std::ranges::any_of(run_.all(), [&](const PlacedCall& it) {
+    const calls::Call& call = run_.call_of(it);
+    if (it.call > event.call || !run_.callee_of(it).is_provider || call.request.only_reads() ||
+        call.request_transfer.sent_us < run_.call_of(request).answer_transfer.sent_us) {
+      return false;
+    }
+    const std::string_view resource = resource_of(call.request);
+    return !resource.empty() && run_.call_of(event).request.body.find(
+                                    resource.substr(resource.rfind('/') + 1)) != std::string::npos;
+  });
+}
+
+bool Evidence::follows_from(const PlacedCall& earlier, const PlacedCall& later) const {
+  const PlacedCall& first = run_.root_of(earlier);
+  const PlacedCall& second = run_.root_of(later);
+  if (!run_.caller_of(first).is_client || run_.call_of(first).protocol != calls::Protocol::http ||
+      run_.call_of(second).request_transfer.sent_us < run_.call_of(first).answer_transfer.sent_us) {
+    return false;
+  }
+  return run_.caller_of(second).is_provider ? is_event_of_later_payment(first, second)
+                                            : is_of_same_user(first, second);
+}
+
+// The polls of a job mostly find nothing, whatever was written.
+bool Evidence::has_stopped(const PlacedCall& write, const PlacedCall& look) {
+  return run_.parent_of(look) != nullptr && sites_before_effects_.contains(look.site) &&
+         !calls_before_effects_.contains(look.call) && run_.changes_of(look).empty() &&
+         name_the_same_data(write, look);
+}
+
+}  // namespace aim

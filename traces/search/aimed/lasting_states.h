@@ -1,0 +1,14 @@
+// Aims that put a part of the system into a bad state for long: a replica lags, a worker stands
+// still, or payments wait until a lease has ended. One such fault meets many requests.
+#pragma once
+
+#include <vector>
+
+#include "traces/search/aimed/aims.h"
+
+namespace aim {
+
+// `seen`: of a run without faults.
+std::vector<Aim> aims_at_lasting_states(const Seen& seen, const Targets& targets);
+
+}  // namespace aim
