@@ -149,6 +149,9 @@ struct Program {
   // are. May be empty.
   std::function<std::optional<Opening>(simnet::Host&, const simnet::TcpEnd&, std::string_view)>
       rewrite_opening = {};
+  // True makes system calls faster. Only drawproof's own code may then run in the simulator's
+  // process, because RDTSC and CPUID stay forbidden there between the turns of the guest.
+  bool is_simulator_alone = false;
 };
 
 // Whether this entry of World::aborts() is about a guest that had to be stopped.

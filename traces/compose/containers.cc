@@ -71,6 +71,7 @@ guests::Program Containers::program_of(Replica& replica,
     tell(host, code);
     on_exit(code);
   };
+  program.is_simulator_alone = true;
   program.on_terminate = [&replica](simnet::Host&) { replica.is_asked_to_end = true; };
   program.on_network_use = [&replica](simnet::Host&) { replica.has_used_network = true; };
   if (const runs::HangLimit limit = runs::hang_limit(); limit.is_given) {

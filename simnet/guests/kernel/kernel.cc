@@ -70,7 +70,10 @@ Kernel::Kernel(simnet::Host& host, const Program& started)
   host.on_kill([this] { clear(); });
 }
 
-Kernel::~Kernel() { clear(); }
+Kernel::~Kernel() {
+  clear();
+  lift_all_bans();
+}
 
 const std::string& Kernel::hostname() const {
   return program->hostname.empty() ? machine.name() : program->hostname;

@@ -1,5 +1,7 @@
 #include "simnet/guests/kernel/memory/counter_ban.h"
 
+#include <asm/prctl.h>
+#include <pthread.h>
 #include <signal.h>
 #include <sys/prctl.h>
 
@@ -9,6 +11,7 @@ namespace guests::kernel {
 namespace {
 
 thread_local volatile bool is_counter_banned = false;
+thread_local volatile bool are_bans_lasting = false;  // implies is_counter_banned
 struct sigaction earlier_fault_handler;
 
 void set_counter_ban(bool is_banned) {
@@ -18,13 +21,22 @@ void set_counter_ban(bool is_banned) {
   }
 }
 
+// The call fails on a processor that cannot make CPUID fault, where the stubs have no ban either.
+void set_lasting_bans(bool are_set) {
+  if (are_bans_lasting != are_set) {
+    are_bans_lasting = are_set;
+    system_call(SYS_arch_prctl, {ARCH_SET_CPUID, are_set ? 0U : 1U});
+  }
+  set_counter_ban(are_set);
+}
+
 // The instruction is tried again. Any other fault then happens again, for the earlier handler.
 void on_own_fault(int number, siginfo_t* fault, void* /*context*/) {
-  if (is_counter_banned && fault->si_code == SI_KERNEL) {
-    lift_counter_ban();
+  const bool may_be_of_ban = is_counter_banned && fault->si_code == SI_KERNEL;
+  lift_all_bans();
+  if (may_be_of_ban) {
     return;
   }
-  lift_counter_ban();
   ::sigaction(number, &earlier_fault_handler, nullptr);
   if (fault->si_code <= 0) {
     ::raise(number);
@@ -34,6 +46,7 @@ void on_own_fault(int number, siginfo_t* fault, void* /*context*/) {
 }  // namespace
 
 void prepare_counter_ban() {
+  [[maybe_unused]] static const int registered = ::pthread_atfork(nullptr, nullptr, lift_all_bans);
   struct sigaction action{}, earlier{};
   action.sa_sigaction = on_own_fault;
   action.sa_flags = SA_SIGINFO | SA_ONSTACK | SA_NODEFER;
@@ -44,6 +57,8 @@ void prepare_counter_ban() {
 }
 
 void impose_counter_ban() { set_counter_ban(true); }
-void lift_counter_ban() { set_counter_ban(false); }
+void lift_counter_ban() { set_counter_ban(are_bans_lasting); }
+void impose_lasting_bans() { set_lasting_bans(true); }
+void lift_all_bans() { set_lasting_bans(false); }
 
 }  // namespace guests::kernel

@@ -2,6 +2,8 @@
 
 #include <cpuid.h>
 
+#include "simnet/guests/kernel/memory/counter_ban.h"
+
 namespace guests::kernel {
 namespace {
 
@@ -15,6 +17,7 @@ struct Leaf {
 
 Leaf masked_leaf(unsigned number, unsigned part) {
   Leaf leaf{};
+  lift_all_bans();
   __cpuid_count(number, part, leaf.eax, leaf.ebx, leaf.ecx, leaf.edx);
   if (number == 1) {
     leaf.ebx &= 0xff'ffff;  // without the id of the processor

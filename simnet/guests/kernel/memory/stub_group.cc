@@ -76,6 +76,7 @@ void StubGroup::empty_socket() const {
 
 // With the claim, all forks of this process would stay on its processor.
 void StubGroup::freeze() {
+  lift_all_bans();
   for (Memory* const memory : memories) {
     memory->stub().flush();
     memory->stub().forget_reads();
