@@ -120,18 +120,26 @@ class EffectMarker {
     }
   }
 
+  // A payment may have happened before the request: an event tells of it, or a look at the
+  // provider.
   void mark_gap_before(const PlacedCall& second) {
     const std::vector<PlacedCall>& work = run_.work_of(second);
     const auto first = std::find_if(work.rbegin(), work.rend(), [&](const PlacedCall& it) {
-      return it.call < second.call && run_.is_effect(it);
+      return it.call < second.call && (run_.is_effect(it) || run_.callee_of(it).is_provider);
     });
+    if (first == work.rend() && run_.call_of(second).is_at_store() &&
+        run_.caller_of(run_.root_of(second)).is_provider) {
+      sites_[second.site].gap_before = Gap::at_payment;
+    }
     if (first == work.rend() || first->site == second.site) {
       return;
     }
     const bool is_at_payment =
         run_.callee_of(*first).is_provider || run_.callee_of(second).is_provider;
     const Gap gap = is_at_payment ? Gap::at_payment : Gap::between_writes;
-    sites_[first->site].gap_after = std::max(sites_[first->site].gap_after, gap);
+    if (run_.is_effect(*first)) {
+      sites_[first->site].gap_after = std::max(sites_[first->site].gap_after, gap);
+    }
     sites_[second.site].gap_before = std::max(sites_[second.site].gap_before, gap);
     seen_call(second).outcome += fmt::format(" after {}", first->site);
   }

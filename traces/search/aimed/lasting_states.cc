@@ -1,7 +1,6 @@
 #include "traces/search/aimed/lasting_states.h"
 
 #include <algorithm>
-#include <ranges>
 #include <set>
 
 #include "traces/search/aimed/actions.h"
@@ -80,8 +79,8 @@ void add_standing_workers(const Seen& seen, const Targets& targets, std::vector<
   }
 }
 
-// The whole link is clogged, so that retries wait too. A payment ends with its event. Its last step
-// comes first, because a shop may still check the lease at the earlier ones.
+// The whole link is clogged, so that retries wait too. A payment ends with its event. The last step
+// before that comes first, because a shop may still check the lease at the earlier ones.
 void add_late_payments(const SeenLease& lease, const Seen& seen, const Targets& targets,
                        std::vector<Aim>& aims) {
   std::set<std::pair<std::size_t, std::size_t>> links;
@@ -105,7 +104,10 @@ void add_late_payments(const SeenLease& lease, const Seen& seen, const Targets& 
       }
     }
   }
-  std::ranges::move(clogs | std::views::reverse, std::back_inserter(aims));
+  const auto events = std::ranges::find_if(
+      clogs, [&](const Aim& it) { return targets.services[it.site.caller].is_provider; });
+  std::reverse(clogs.begin(), events);
+  std::ranges::move(clogs, std::back_inserter(aims));
 }
 
 }  // namespace

@@ -147,8 +147,11 @@ class RaceFinder {
     });
     const bool can_overtake = !evidence_.follows_from(write, other);
     if (equal != checks.rend()) {
+      // A job that reads the row of a request has mostly been started by that request.
+      const bool is_peer = run_.parent_of(other) != nullptr || run_.caller_of(other).is_client ||
+                           equal->site == other.site;
       const bool has_evidence =
-          can_overtake && (is_lock || call_of(*equal).answer != call_of(other).answer);
+          can_overtake && is_peer && (is_lock || call_of(*equal).answer != call_of(other).answer);
       add(RaceKind::stale_check, write, other, has_evidence);
       if (!is_lock) {
         add(RaceKind::stale_answer, *equal, other, has_evidence);
