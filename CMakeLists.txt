@@ -140,7 +140,7 @@ drawproof_library(traces     traces         COLD ROOMS runs/processes shrink DEP
 drawproof_library(linearizability properties/linearizability ROOMS transactions DEPS input)
 drawproof_add_library(tools STATIC)
 drawproof_compile_quickly(drawproof_tools)
-drawproof_library(calls      traces/calls    INTO tools ROOMS splitting DEPS traces simnet)
+drawproof_library(calls      traces/calls    INTO tools ROOMS protocols splitting DEPS traces simnet)
 drawproof_library(guest_rows traces/rows     INTO tools DEPS traces calls SQLite::SQLite3 OpenSSL::Crypto)
 drawproof_library(runs       traces/runs     INTO tools DEPS traces)
 drawproof_library(aim        traces/search/aimed INTO tools DEPS traces calls faults)

@@ -4,7 +4,7 @@
 
 #include "simnet/digest.h"
 #include "system/input/format.h"
-#include "traces/calls/http_request.h"
+#include "traces/calls/protocols/http_request.h"
 #include "traces/plain_text.h"
 
 namespace calls {

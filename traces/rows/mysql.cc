@@ -4,7 +4,7 @@
 #include <utility>
 
 #include "traces/calls/bytes.h"
-#include "traces/calls/mysql_values.h"
+#include "traces/calls/protocols/mysql_values.h"
 #include "traces/rows/clients.h"
 #include "traces/rows/passwords.h"
 

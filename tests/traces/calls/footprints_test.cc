@@ -7,8 +7,8 @@
 
 #include <sstream>
 
-#include "traces/calls/http_request.h"
-#include "traces/calls/redis_commands.h"
+#include "traces/calls/protocols/http_request.h"
+#include "traces/calls/protocols/redis_commands.h"
 #include "traces/calls/sql.h"
 #include "traces/calls/sqlite_locks.h"
 

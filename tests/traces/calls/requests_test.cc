@@ -2,8 +2,8 @@
 #include <gtest/gtest.h>
 
 #include "system/input/format.h"
-#include "traces/calls/http_request.h"
-#include "traces/calls/redis_commands.h"
+#include "traces/calls/protocols/http_request.h"
+#include "traces/calls/protocols/redis_commands.h"
 #include "traces/calls/sql.h"
 
 namespace requests_test {

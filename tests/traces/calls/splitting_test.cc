@@ -3,7 +3,7 @@
 #include <gtest/gtest.h>
 
 #include "tests/traces/calls/conversation.h"
-#include "traces/calls/mysql_protocol.h"
+#include "traces/calls/protocols/mysql_protocol.h"
 #include "traces/calls/splitting/split_steps.h"
 
 namespace calls_test {

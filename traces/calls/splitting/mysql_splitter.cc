@@ -2,8 +2,8 @@
 // of LOCK TABLES. The flags and sequence numbers of the answers are set as the server would have.
 #include <algorithm>
 
-#include "traces/calls/mysql_protocol.h"
-#include "traces/calls/mysql_values.h"
+#include "traces/calls/protocols/mysql_protocol.h"
+#include "traces/calls/protocols/mysql_values.h"
 #include "traces/calls/splitting/splitter.h"
 
 namespace calls::mysql {

@@ -3,7 +3,7 @@
 #include <algorithm>
 #include <utility>
 
-#include "traces/calls/mysql_protocol.h"
+#include "traces/calls/protocols/mysql_protocol.h"
 
 namespace calls {
 namespace {

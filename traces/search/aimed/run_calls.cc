@@ -4,7 +4,7 @@
 #include <utility>
 
 #include "traces/calls/changes.h"
-#include "traces/calls/redis_commands.h"
+#include "traces/calls/protocols/redis_commands.h"
 
 namespace aim {
 namespace {

@@ -4,7 +4,7 @@
 #include <ranges>
 
 #include "system/probe/invariant.h"
-#include "traces/calls/redis_commands.h"
+#include "traces/calls/protocols/redis_commands.h"
 #include "traces/calls/words.h"
 #include "traces/search/orders/split_calls.h"
 #include "traces/search/orders/times.h"

@@ -5,8 +5,8 @@
 #include <utility>
 
 #include "traces/calls/decoder.h"
-#include "traces/calls/postgres_values.h"
-#include "traces/calls/prepared.h"
+#include "traces/calls/protocols/postgres_values.h"
+#include "traces/calls/protocols/prepared.h"
 #include "traces/calls/sql.h"
 
 namespace calls::postgres {

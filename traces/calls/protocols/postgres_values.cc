@@ -1,4 +1,4 @@
-#include "traces/calls/postgres_values.h"
+#include "traces/calls/protocols/postgres_values.h"
 
 #include <bit>
 

@@ -1,4 +1,4 @@
-#include "traces/calls/http_request.h"
+#include "traces/calls/protocols/http_request.h"
 
 #include <algorithm>
 #include <nlohmann/json.hpp>

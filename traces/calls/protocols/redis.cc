@@ -6,7 +6,7 @@
 #include <utility>
 
 #include "traces/calls/decoder.h"
-#include "traces/calls/redis_commands.h"
+#include "traces/calls/protocols/redis_commands.h"
 
 namespace calls {
 namespace {

@@ -1,4 +1,4 @@
-#include "traces/calls/redis_commands.h"
+#include "traces/calls/protocols/redis_commands.h"
 
 #include <algorithm>
 #include <charconv>

@@ -1,4 +1,4 @@
-#include "traces/calls/mysql_values.h"
+#include "traces/calls/protocols/mysql_values.h"
 
 #include <bit>
 

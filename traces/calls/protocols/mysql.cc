@@ -7,9 +7,9 @@
 #include <utility>
 
 #include "traces/calls/decoder.h"
-#include "traces/calls/mysql_protocol.h"
-#include "traces/calls/mysql_values.h"
-#include "traces/calls/prepared.h"
+#include "traces/calls/protocols/mysql_protocol.h"
+#include "traces/calls/protocols/mysql_values.h"
+#include "traces/calls/protocols/prepared.h"
 #include "traces/calls/sql.h"
 
 namespace calls::mysql {

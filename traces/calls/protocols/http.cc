@@ -4,7 +4,7 @@
 
 #include "simnet/digest.h"
 #include "traces/calls/decoder.h"
-#include "traces/calls/http_request.h"
+#include "traces/calls/protocols/http_request.h"
 
 namespace calls {
 namespace {
