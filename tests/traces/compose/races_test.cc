@@ -76,7 +76,7 @@ with socket.create_connection((b"store", 6379)) as peer:
   client("bob", "exec /usr/bin/python3 -S /app/direct.py 3");
   find_at_once({"Found by run 4", "No fault is needed", "ann → store", "bob → store"});
   expect({"prove", "compose.yaml", "--only", "orders"}, 1,
-         {"ann → store | bob → store", "1 preemption"});
+         {"#1 ann → store | #2 bob → store", "1 preemption"});
 }
 
 TEST_F(Races, NothingIsDelayedWithoutPartitions) {
