@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <map>
 #include <optional>
+#include <ranges>
 #include <set>
 #include <span>
 #include <tuple>
@@ -20,7 +21,7 @@ using RaceKind = SeenRace::Kind;
 
 constexpr std::size_t kMostLaterCalls = 2000;  // that are compared with one call
 constexpr std::int64_t kOvertakingEvent_us = 2'000'000;
-// A client may go on with further requests, such as the purchase after the look.
+// A client may go on with further requests, such as the checkout after the cart.
 constexpr std::int64_t kRestOfFlow_us = 500'000;
 
 class RaceFinder {
@@ -174,12 +175,31 @@ class RaceFinder {
     }
   }
 
+  // A rival that has passed the same check before the write may only have been stopped by meeting
+  // it, for instance at a unique key. So it waits after its last such check, until the write is
+  // over.
+  void separate_rival(const PlacedCall& write, const std::vector<PlacedCall>& checks) {
+    for (const PlacedCall& check : checks | std::views::reverse) {
+      for (auto other = std::ranges::upper_bound(at_stores_, check.call, {}, &PlacedCall::call);
+           other->call < write.call; ++other) {
+        if (call_of(check).is_to_database() && call_of(check).request == call_of(*other).request &&
+            can_wait_for(*other, write)) {
+          add(RaceKind::stale_answer, *other, write, true);
+          return;
+        }
+      }
+    }
+  }
+
   void delay_write(const PlacedCall& write, std::span<const PlacedCall> later) {
     std::vector<PlacedCall> checks = checks_before(write);
     for (const PlacedCall& other : later) {
       if (can_wait_for(write, other) && evidence_.can_see(other, write)) {
         add_race(write, checks, other);
       }
+    }
+    if (run_.is_effect(write)) {
+      separate_rival(write, checks);
     }
     std::erase_if(
         checks, [&](const PlacedCall& it) { return call_of(it).parent != call_of(write).parent; });

@@ -10,7 +10,7 @@
 namespace aim {
 namespace {
 
-// A call is held beyond that of its rival, whose request usually checks more before it writes.
+// A call is held beyond its rival, which may do more than before if the write does not stop it.
 constexpr std::int64_t kBeyondRival_ms = 500;
 constexpr std::size_t kMostDelays = 8;
 // A delayed COMMIT stands for all writes of its transaction, unless their locks keep the rival out.
@@ -18,9 +18,8 @@ constexpr int kRankOfAWriteBeforeCommit = 3;
 constexpr int kRankOfAllWrites = 2;
 constexpr int kRankWithoutEvidence = 4;
 constexpr int kRankOfAFurtherRival = 2;
-// The delay of an answer blocks nobody, so it may wait for a rival that comes later than before.
+// Other faults may make the rival come later than in the run that has shown the race.
 constexpr std::int64_t kLateRival_ms = 1500;
-constexpr std::int64_t kAfterRival_us = 50'000;  // for its work after the answer
 
 struct RaceAction {
   const char* what;
@@ -87,12 +86,12 @@ faults::Fault hold_of(const SeenRace& race, const SeenRace::Delay& delay, const 
   if (!delay.rival_end || is_of_duplicate(race) || !targets.aims_at_effects) {
     return fault_of(hold, site, delay.call, targets);
   }
-  hold.length_ms += action_of(race).delays_answer ? kLateRival_ms : 0;
+  hold.length_ms += kLateRival_ms;
   faults::Fault fault = fault_of(hold, site, delay.call, targets);
   faults::AtCall& end = fault.until_call.emplace(
       at_call_of(seen.sites[delay.rival_end->site], delay.rival_end->call, targets));
   end.moment = faults::CallMoment::answer;
-  end.after_us = kAfterRival_us;
+  end.after_us = kBeyondRival_ms * 1000;
   return fault;
 }
 
