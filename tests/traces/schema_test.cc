@@ -65,14 +65,19 @@ Json::json_pointer in_sample(std::string at) {
 // The sample, in which there is an object at this place.
 Json sample_with(const std::string& at, const Trace& trace = sample()) {
   Json json = to_json(trace);
-  if (at.ends_with("/at_call")) {
+  if (at.ends_with("_call")) {
     faults::Fault fault = trace.plan.faults.front();
     fault.at_call = {.callers = fault.hosts,
                      .callees = fault.hosts,
                      .operation = "GET /",
                      .serving = "",
                      .after_us = 1,
-                     .prefers_caller = true};
+                     .prefers_caller = true,
+                     .request = 1,
+                     .writes = {"orders"}};
+    fault.kind = faults::Kind::clog;
+    fault.peers = fault.hosts;
+    fault.until_call = fault.at_call;
     json.at(in_sample(at).parent_pointer()) = to_json(fault);
   }
   return json;
@@ -99,7 +104,7 @@ TEST(TraceSchema, WhatIsWrittenFits) {
 TEST(TraceSchema, EveryObjectIsClosedAndNamesWhatIsWritten) {
   std::map<std::string, Json> objects;
   collect_objects(schema(), "", objects);
-  EXPECT_EQ(objects.size(), 19u);
+  EXPECT_EQ(objects.size(), 21u);
   for (const auto& [at, object] : objects) {
     EXPECT_EQ(object["additionalProperties"], false) << at;
     if (at.ends_with("/faults/-")) {
@@ -218,7 +223,8 @@ TEST(TraceSchema, FaultsHaveTheMembersOfTheirTable) {
   std::set<std::string> kinds;
   std::set<std::string> names = {"kind",    "at_ms", "for_ms",   "hosts", "peers", "bridges",
                                  "regions", "name",  "checksum", "calls", "then",
-                                 "at_message", "after_task", "at_call", "effect", "status"};
+                                 "at_message", "after_task", "at_call", "until_call", "effect",
+                                 "status"};
   std::map<std::string, std::pair<std::int64_t, std::int64_t>> limits;
   for (const faults::Kind kind : faults::all_kinds()) {
     kinds.emplace(faults::to_string(kind));
