@@ -38,7 +38,7 @@ stages=(
   "subjects         3 Debian's servers, and published bugs of libraries"
   "programs         7 shells, Python, Node, nginx, PostgreSQL, Redis and etcd under faults"
   "compose          3 drawproof test: the example shop, a failover of Redis, PostgreSQL's isolation levels and TLS; reports of the kiosk"
-  "aimed            4 a part of the usual mistakes of two shops are found, explained, and replayed after edits; the correct shops hold"
+  "aimed            2 a part of the usual mistakes of two shops are found, explained, and replayed after edits; the correct shops hold"
   "rows             5 queries and named tables judge real databases, and one mistake of the box office is explained"
   "orders           2 prove finds the races of a third of the small checkouts on four databases, and proves their fixes"
   "false_proofs     2 a fifth of the races that hide in a statement, a schema or a server's memory are found, and their fixes proved"
@@ -235,7 +235,7 @@ compose() {
 
 aimed() {
   tests/traces/compose/aimed "$build" tickets "$(size 30 200)" "$(size "$((SEED % 2))/2" 0/1)"
-  tests/traces/compose/aimed "$build" box-office "$(size 8 200)" "$(size "$((SEED % 4))/4" 0/1)"
+  tests/traces/compose/aimed "$build" box-office "$(size 8 200)" "$(size "$((SEED % 8))/8" 0/1)"
   ((!is_large)) || tests/traces/compose/aimed "$build" giftshop 200
   ((!is_large)) || tests/traces/compose/aimed "$build" studio 200
   ((!is_large)) || tests/traces/compose/aimed "$build" ferry 200

@@ -103,8 +103,7 @@ TEST_F(Effects, ADuplicateOvertakesAReadBehindAProxy) {
   expect_found("8", {"2 sold", "a proxy repeats buyers → shop"});
 }
 
-// The second buyer comes more than three seconds after the first, and asks the copy.
-TEST_F(Effects, AReplicaLags) {
+TEST_F(Effects, AReplicaIsRecognisedByItsLoginAtAnotherDatabase) {
   add_shop(R"py(def buy(name):
     with socket.create_connection((b"copy", 6379)) as peer:
         peer.sendall(command("GET", "sold"))

@@ -42,7 +42,7 @@ TEST_F(FalsePass, AnEditOfAFileWithoutAHashMovesTheFault) {
   copy("root-folder");
   const std::string trace = trace_in(expect({"test"}, 1));
   edit("files/srv/shop.sh", "# pay 1", "pay 1");
-  expect({"replay", trace, "--quiet"}, 1, {"still fails, with fault 1 at call 2 of its site"});
+  expect({"replay", trace, "--quiet"}, 1, {"still fails, with fault 1 at request 2"});
 }
 
 TEST_F(FalsePass, ASecondChargeWithAnotherDescriptionIsNoFix) {

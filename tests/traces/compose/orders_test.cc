@@ -1,5 +1,6 @@
 // `prove --only orders` for a Compose file. tests/traces/compose/orders does the same on real
 // databases.
+#include "system/input/format.h"
 #include "tests/traces/compose/racing_shop.h"
 
 namespace compose_command_test {

@@ -43,8 +43,11 @@ Evidence::Evidence(RunCalls& run) : run_(run) {
     if (run.caller_of(it).is_client && !run.callee_of(it).is_provider) {
       users_.insert(run.call_of(it).request.credentials);
     }
+    if (run.callee_of(it).is_provider && run.is_effect(it)) {
+      payments_.push_back(it);
+    }
     // A transaction may commit what it has changed before the call, such as a note of an event.
-    const std::vector<PlacedCall> changes = run.changes_of(it);
+    const std::vector<PlacedCall>& changes = run.changes_of(it);
     const bool changes_itself = std::ranges::count(changes, it.call, &PlacedCall::call) > 0;
     if (run.call_of(it).is_at_store() ? changes_itself : run.is_effect(it)) {
       with_effect.insert(work);
@@ -102,9 +105,9 @@ bool Evidence::is_of_same_user(const PlacedCall& a, const PlacedCall& b) const {
 }
 
 bool Evidence::is_event_of_later_payment(const PlacedCall& request, const PlacedCall& event) const {
-  return std::ranges::any_of(run_.all(), [&](const PlacedCall& it) {
+  return std::ranges::any_of(payments_, [&](const PlacedCall& it) {
     const calls::Call& call = run_.call_of(it);
-    if (it.call > event.call || !run_.callee_of(it).is_provider || call.request.only_reads() ||
+    if (it.call > event.call ||
         call.request_transfer.sent_us < run_.call_of(request).answer_transfer.sent_us) {
       return false;
     }

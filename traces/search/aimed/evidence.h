@@ -33,6 +33,7 @@ class Evidence {
 
   RunCalls& run_;
   std::set<calls::Credentials> users_;
+  std::vector<PlacedCall> payments_;  // the calls that write to a provider
   std::set<std::size_t> calls_before_effects_;
   std::set<std::size_t> sites_before_effects_;
 };

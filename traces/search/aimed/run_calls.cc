@@ -110,11 +110,15 @@ bool RunCalls::leaves_transaction_open(const PlacedCall& it) {
                                    : statements_of(it).back().is_in_transaction;
 }
 
-std::vector<PlacedCall> RunCalls::changes_of(const PlacedCall& it) {
+const std::vector<PlacedCall>& RunCalls::changes_of(const PlacedCall& it) {
+  const auto [known, is_new] = changes_.try_emplace(it.call);
+  std::vector<PlacedCall>& changes = known->second;
+  if (!is_new) {
+    return changes;
+  }
   const std::uint64_t transaction = call_of(it).transaction;
-  std::vector<PlacedCall> changes = transaction == 0 || leaves_transaction_open(it)
-                                        ? std::vector{it}
-                                        : transactions_[transaction];
+  changes = transaction == 0 || leaves_transaction_open(it) ? std::vector{it}
+                                                            : transactions_[transaction];
   std::erase_if(changes, [this](const PlacedCall& each) { return !has_changed(each); });
   return changes;
 }

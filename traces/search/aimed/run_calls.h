@@ -55,7 +55,7 @@ class RunCalls {
   // Whether it writes to Redis for a request that reads a database of SQL and changes nothing else.
   bool fills_a_cache(const PlacedCall& it);
   // The calls whose changes of a store it makes or commits, without the fills of a cache.
-  std::vector<PlacedCall> changes_of(const PlacedCall& it);
+  const std::vector<PlacedCall>& changes_of(const PlacedCall& it);
   // Whether others can see a change after it: it commits one, or writes to another service.
   bool is_effect(const PlacedCall& it);
 
@@ -74,6 +74,7 @@ class RunCalls {
   std::map<std::size_t, std::vector<PlacedCall>> works_;
   std::map<std::size_t, std::size_t> work_of_;  // by call
   std::map<std::uint64_t, std::vector<PlacedCall>> transactions_;
+  std::map<std::size_t, std::vector<PlacedCall>> changes_;  // the results of changes_of(), by call
 };
 
 }  // namespace aim
