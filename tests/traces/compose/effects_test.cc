@@ -147,6 +147,15 @@ TEST_F(Effects, AWorkerStandsStill) {
   expect_order({"let the worker stand still: worker -> store GET"});
 }
 
+TEST_F(Effects, AServiceStaysOutOfReachOfAJob) {
+  add_shop(kAtomic);
+  folder_.write("worker.py",
+                std::string(kSmallClient) + R"py(while True: time.sleep(0.5); ask("/buy/job1"))py");
+  add("worker", "exec /usr/bin/python3 -S /app/worker.py", "restart: always");
+  expect_order(
+      {"cut off the callee for the rest of the run: worker -> shop", "hold the answer long"});
+}
+
 TEST_F(Effects, AnInvalidationOvertakesTheLastFillOfACache) {
   add_shop(std::string(kOnSqlite) + R"py(def look(name):
     if store("GET", "page") == 0: store("SET", "page", 1 + len(sql("SELECT * FROM seats")))

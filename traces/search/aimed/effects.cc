@@ -93,7 +93,7 @@ class EffectMarker {
     if (run_.is_effect(it)) {
       return Role::effect;
     }
-    const bool is_idle_write = !call.request.writes.empty() && !is_in_transaction(it);
+    const bool is_idle_write = !call.request.writes.empty() && !run_.leaves_transaction_open(it);
     if (is_idle_write) {
       return Role::check;
     }
@@ -105,12 +105,6 @@ class EffectMarker {
       return other.call > it.call && run_.is_effect(other);
     };
     return std::ranges::any_of(run_.work_of(it), is_later_effect) ? Role::check : Role::read;
-  }
-
-  bool is_in_transaction(const PlacedCall& it) {
-    return run_.footprint_of(it).empty() ||
-           std::ranges::any_of(run_.statements_of(it),
-                               &calls::StatementFootprint::is_in_transaction);
   }
 
   void mark_request(const PlacedCall& it) {

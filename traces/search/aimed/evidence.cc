@@ -29,6 +29,38 @@ std::string_view resource_of(const calls::Request& request) {
   return std::string_view(request.text).substr(0, end).substr(begin);
 }
 
+// Null: the call is no single UPDATE of known columns.
+const calls::SqlEffect* update_in(const std::vector<calls::StatementFootprint>& statements) {
+  const bool is_update = statements.size() == 1 &&
+                         statements.front().effect.kind == calls::SqlEffect::Kind::update &&
+                         !statements.front().effect.assigned.empty();
+  return is_update ? &statements.front().effect : nullptr;
+}
+
+// Those that the UPDATE names only once, to set them to a value. Times are left out, because an ORM
+// stamps each row that it saves.
+std::set<std::string> columns_set_blindly(const calls::Call& update) {
+  const auto dialect =
+      update.protocol == calls::Protocol::mysql ? calls::Dialect::mysql : calls::Dialect::postgres;
+  const std::vector<calls::SqlTerm> terms = terms_of_statements(update.request, dialect).at(0);
+  const auto end = std::ranges::find_if(terms, [](const auto& it) { return it.is("RETURNING"); });
+  const auto where =
+      std::find_if(terms.begin(), end, [](const auto& it) { return it.is("WHERE"); });
+  std::set<std::string> columns;
+  for (auto it = terms.begin(); where - it > 2; ++it) {
+    const std::string& value = it[2].text;
+    const bool is_time = value.size() > 10 && value[4] == '-' && value[7] == '-';
+    const auto is_its_name = [&](const calls::SqlTerm& other) {
+      return other.kind != calls::Token::Kind::literal && other.text == it->text;
+    };
+    if (it[1].is("=") && it[2].kind == calls::Token::Kind::literal && !is_time &&
+        std::count_if(terms.begin(), end, is_its_name) == 1) {
+      columns.insert(calls::lower_case(it->text));
+    }
+  }
+  return columns;
+}
+
 }  // namespace
 
 Evidence::Evidence(RunCalls& run) : run_(run) {
@@ -46,6 +78,9 @@ Evidence::Evidence(RunCalls& run) : run_(run) {
     if (run.callee_of(it).is_provider && run.is_effect(it)) {
       payments_.push_back(it);
     }
+    if (run.fills_a_cache(it)) {
+      add_fill(it);
+    }
     // A transaction may commit what it has changed before the call, such as a note of an event.
     const std::vector<PlacedCall>& changes = run.changes_of(it);
     const bool changes_itself = std::ranges::count(changes, it.call, &PlacedCall::call) > 0;
@@ -55,16 +90,52 @@ Evidence::Evidence(RunCalls& run) : run_(run) {
   }
 }
 
+void Evidence::add_fill(const PlacedCall& fill) {
+  for (const PlacedCall& it : run_.work_of(fill)) {
+    if (it.call < fill.call && run_.call_of(it).protocol != calls::Protocol::redis &&
+        is_plain_read(run_.footprint_of(it))) {
+      for (const std::string& key : run_.call_of(fill).request.writes) {
+        add_touches(cached_[key], run_.footprint_of(it));
+      }
+    }
+  }
+}
+
+bool Evidence::sees_through_cache(const PlacedCall& look, const PlacedCall& write) {
+  const calls::Call& call = run_.call_of(look);
+  return call.protocol == calls::Protocol::redis &&
+         std::ranges::any_of(call.request.reads, [&](const std::string& key) {
+           const auto read = cached_.find(key);
+           return read != cached_.end() && looks_at_changes(read->second, run_.footprint_of(write));
+         });
+}
+
+bool Evidence::would_overwrite(const PlacedCall& write, const PlacedCall& later) {
+  const calls::SqlEffect* const own = update_in(run_.statements_of(write));
+  const calls::SqlEffect* const other = update_in(run_.statements_of(later));
+  if (own == nullptr || other == nullptr || run_.changes_of(later).empty() ||
+      !name_the_same_data(write, later)) {
+    return false;
+  }
+  const calls::Call& call = run_.call_of(write);
+  const auto has_locked = [&](const PlacedCall& it) {
+    return it.call < write.call && run_.call_of(it).transaction == call.transaction &&
+           conflict(run_.footprint_of(it), run_.footprint_of(write), calls::Grain::rows);
+  };
+  const std::set<std::string> blind = columns_set_blindly(call);
+  return std::ranges::find_first_of(blind, other->assigned) != blind.end() &&
+         std::ranges::none_of(run_.work_of(write), has_locked);
+}
+
 bool Evidence::may_read_columns_of(const PlacedCall& look, const PlacedCall& write) {
   const calls::Request& request = run_.call_of(look).request;
-  const std::vector<calls::StatementFootprint>& statements = run_.statements_of(write);
-  if (statements.size() != 1 || statements.front().effect.kind != calls::SqlEffect::Kind::update ||
-      statements.front().effect.assigned.empty() || !is_plain_read(run_.footprint_of(look)) ||
+  const calls::SqlEffect* const update = update_in(run_.statements_of(write));
+  if (update == nullptr || !is_plain_read(run_.footprint_of(look)) ||
       request.operation.find('*') != std::string::npos) {
     return true;
   }
   const std::string text = calls::upper_case(request.operation);
-  return std::ranges::any_of(statements.front().effect.assigned, [&](const std::string& column) {
+  return std::ranges::any_of(update->assigned, [&](const std::string& column) {
     return text.find(calls::upper_case(column)) != std::string::npos;
   });
 }
@@ -72,7 +143,7 @@ bool Evidence::may_read_columns_of(const PlacedCall& look, const PlacedCall& wri
 bool Evidence::can_see(const PlacedCall& look, const PlacedCall& write) {
   const calls::Footprint& looked_at = run_.footprint_of(look);
   if (!looks_at_changes(looked_at, run_.footprint_of(write))) {
-    return false;
+    return sees_through_cache(look, write);
   }
   return run_.statements_of(write).empty() ||
          std::ranges::any_of(run_.changes_of(write), [&](const PlacedCall& it) {
@@ -100,8 +171,14 @@ bool Evidence::is_of_same_user(const PlacedCall& a, const PlacedCall& b) const {
   if (users_.size() > 2 && !first.credentials.empty() && !second.credentials.empty()) {
     return first.credentials == second.credentials;
   }
-  return first.operation != second.operation && !resource_of(first).empty() &&
-         resource_of(first) == resource_of(second);
+  constexpr std::size_t kShortestToken = 8;  // a shorter id may be equal by chance
+  const std::string_view resource = resource_of(first);
+  if (first.operation == second.operation || resource.empty()) {
+    return false;
+  }
+  const std::string_view id = resource.substr(resource.rfind('/') + 1);
+  return resource == resource_of(second) ||
+         (id.size() >= kShortestToken && second.text.find(id) != std::string::npos);
 }
 
 bool Evidence::is_event_of_later_payment(const PlacedCall& request, const PlacedCall& event) const {

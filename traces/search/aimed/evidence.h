@@ -2,7 +2,9 @@
 // which decide only in which order races are tried.
 #pragma once
 
+#include <map>
 #include <set>
+#include <string>
 
 #include "traces/search/aimed/run_calls.h"
 
@@ -13,7 +15,8 @@ class Evidence {
   // Ownership: `run` outlives it.
   explicit Evidence(RunCalls& run);
 
-  // Whether `look` concerns rows and columns that `write` has changed or commits.
+  // Whether `look` concerns rows and columns that `write` has changed or commits. A read of a
+  // cache concerns what its fills have read.
   bool can_see(const PlacedCall& look, const PlacedCall& write);
   // False if `write` only updates columns that the statement of `look` does not name.
   bool may_read_columns_of(const PlacedCall& look, const PlacedCall& write);
@@ -22,16 +25,22 @@ class Evidence {
   // Whether the request of `look` has had no effect after it, unlike another one with that call,
   // and `write` may be the reason.
   bool has_stopped(const PlacedCall& write, const PlacedCall& look);
+  // Whether `write` sets a column that `later` sets too, to a value that does not depend on the one
+  // before, and without a lock or a condition on that column. If it is late, it undoes `later`.
+  bool would_overwrite(const PlacedCall& write, const PlacedCall& later);
   // Whether the request of `later` seems to be sent only when that of `earlier` is answered, so
   // that no delay lets it overtake: it is a further step of the same user, or the event of such a
   // step.
   bool follows_from(const PlacedCall& earlier, const PlacedCall& later) const;
 
  private:
+  void add_fill(const PlacedCall& fill);
+  bool sees_through_cache(const PlacedCall& look, const PlacedCall& write);
   bool is_of_same_user(const PlacedCall& a, const PlacedCall& b) const;
   bool is_event_of_later_payment(const PlacedCall& request, const PlacedCall& event) const;
 
   RunCalls& run_;
+  std::map<std::string, calls::Footprint> cached_;  // what the fills of each key have read
   std::set<calls::Credentials> users_;
   std::vector<PlacedCall> payments_;  // the calls that write to a provider
   std::set<std::size_t> calls_before_effects_;

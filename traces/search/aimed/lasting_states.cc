@@ -79,8 +79,28 @@ void add_standing_workers(const Seen& seen, const Targets& targets, std::vector<
   }
 }
 
-// The whole link is clogged, so that retries wait too. A payment ends with its event. The last step
-// before that comes first, because a shop may still check the lease at the earlier ones.
+// Retries then fail already when they connect, which many programs take for a refusal.
+void add_outages(const Seen& seen, const Targets& targets, std::vector<Aim>& aims) {
+  std::set<std::pair<std::size_t, std::size_t>> links;
+  for (const SeenSite& site : seen.sites) {
+    const Service& caller = targets.services[site.site.caller];
+    const Action outage = lasting(Kind::partition, On::link, rest_of_run_ms(site, seen, targets));
+    const bool is_http = site.repeat != Repeat::never;
+    if (is_http && site.role == Role::effect && !caller.is_client && !caller.is_provider &&
+        !site.calls.front().is_late && is_allowed(outage, site, targets) &&
+        links.emplace(site.site.caller, site.site.callee).second) {
+      aims.push_back(among_races({.site = site.site,
+                                  .what = "cut off the callee for the rest of the run",
+                                  .rank = site.site.serving.empty() ? 1 : kRankOfAStandstill,
+                                  .faults = {fault_of(outage, site, 0, targets)}},
+                                 site.calls.front().at_us));
+    }
+  }
+}
+
+// All links of the provider are clogged, so that retries and polls wait too. A payment ends with
+// its event. The last step before that comes first, because a shop may still check the lease at the
+// earlier ones.
 void add_late_payments(const SeenLease& lease, const Seen& seen, const Targets& targets,
                        std::vector<Aim>& aims) {
   std::set<std::pair<std::size_t, std::size_t>> links;
@@ -94,11 +114,20 @@ void add_late_payments(const SeenLease& lease, const Seen& seen, const Targets& 
         (caller.takes(Kind::partition) || callee.takes(Kind::partition)) &&
         call != site.calls.end() && links.emplace(site.site.caller, site.site.callee).second) {
       const auto index = static_cast<std::size_t>(call - site.calls.begin());
-      const Action clog = lasting(Kind::clog, On::link, lease.lasts_ms);
-      clogs.push_back(among_races({.site = site.site,
-                                   .what = "let a lease end before the payment",
-                                   .faults = {fault_of(clog, site, index, targets)}},
-                                  call->at_us));
+      faults::Fault clog =
+          fault_of(lasting(Kind::clog, On::link, lease.lasts_ms), site, index, targets);
+      const Service& provider = caller.is_provider ? caller : callee;
+      clog.hosts = provider.machines;
+      clog.peers.clear();
+      for (const Service& other : targets.services) {
+        if (&other != &provider &&
+            (other.takes(Kind::partition) || provider.takes(Kind::partition))) {
+          clog.peers.insert(clog.peers.end(), other.machines.begin(), other.machines.end());
+        }
+      }
+      clogs.push_back(among_races(
+          {.site = site.site, .what = "let a lease end before the payment", .faults = {clog}},
+          call->at_us));
       if (caller.is_provider) {
         break;
       }
@@ -116,6 +145,7 @@ std::vector<Aim> aims_at_lasting_states(const Seen& seen, const Targets& targets
   std::vector<Aim> aims;
   add_lagging_replicas(seen, targets, aims);
   add_standing_workers(seen, targets, aims);
+  add_outages(seen, targets, aims);
   if (seen.lease) {
     add_late_payments(*seen.lease, seen, targets, aims);
   }

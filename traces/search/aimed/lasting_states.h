@@ -1,5 +1,6 @@
 // Aims that put a part of the system into a bad state for long: a replica lags, a worker stands
-// still, or payments wait until a lease has ended. One such fault meets many requests.
+// still, a service is out of reach, or payments wait until a lease has ended. One such fault meets
+// many requests.
 #pragma once
 
 #include <vector>

@@ -148,15 +148,19 @@ class RaceFinder {
     });
     const bool can_overtake = !evidence_.follows_from(write, other);
     if (equal != checks.rend()) {
-      // A job that reads the row of a request has mostly been started by that request.
-      const bool is_peer = run_.parent_of(other) != nullptr || run_.caller_of(other).is_client ||
-                           equal->site == other.site;
+      // A job that reads the row of a request has mostly been started by that request. The jobs of
+      // one machine mostly run one after the other.
+      const bool is_peer =
+          run_.parent_of(other) != nullptr || run_.caller_of(other).is_client ||
+          (equal->site == other.site && call_of(*equal).caller != call_of(other).caller);
       const bool has_evidence =
           can_overtake && is_peer && (is_lock || call_of(*equal).answer != call_of(other).answer);
       add(RaceKind::stale_check, write, other, has_evidence);
       if (!is_lock) {
         add(RaceKind::stale_answer, *equal, other, has_evidence);
       }
+    } else if (can_overtake && evidence_.would_overwrite(write, other)) {
+      add(RaceKind::blind_write, write, other, true);
     } else if (can_overtake && is_early_event(write, other)) {
       add(RaceKind::early_event, write, other, true);
     } else if (can_overtake && evidence_.has_stopped(write, other)) {

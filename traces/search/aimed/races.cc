@@ -27,22 +27,24 @@ struct RaceAction {
   bool delays_answer = false;
 };
 // By SeenRace::Kind.
-constexpr std::array kRaceActions{RaceAction{"let an equal check overtake the write", 0},
-                                  RaceAction{"let an event overtake the write", 0},
-                                  RaceAction{"let a background job overtake the request", 0},
-                                  RaceAction{"let an equal check overtake the answer", 0, true},
-                                  RaceAction{"let a duplicate overtake the write", 2},
-                                  RaceAction{"let a call overtake an undecoded exchange", 2},
-                                  RaceAction{"let a similar check overtake the write", 4},
-                                  RaceAction{"let a read overtake the write", 7},
-                                  RaceAction{"let a write overtake the read", 8},
-                                  RaceAction{"let another call overtake it", 10},
-                                  RaceAction{"let another check overtake the write", 0},
-                                  RaceAction{"let another check overtake the answer", 0, true},
-                                  RaceAction{"let a duplicate overtake the answer", 1, true},
-                                  RaceAction{"let a fill of the cache overtake the commit", 0},
-                                  RaceAction{"let an invalidation overtake the fill", 0},
-                                  RaceAction{"let a later row and a poll overtake the commit", 0}};
+constexpr std::array kRaceActions{
+    RaceAction{"let an equal check overtake the write", 0},
+    RaceAction{"let an event overtake the write", 0},
+    RaceAction{"let a background job overtake the request", 0},
+    RaceAction{"let an equal check overtake the answer", 0, true},
+    RaceAction{"let a duplicate overtake the write", 2},
+    RaceAction{"let a call overtake an undecoded exchange", 2},
+    RaceAction{"let a similar check overtake the write", 4},
+    RaceAction{"let a read overtake the write", 7},
+    RaceAction{"let a write overtake the read", 8},
+    RaceAction{"let another call overtake it", 10},
+    RaceAction{"let another check overtake the write", 0},
+    RaceAction{"let another check overtake the answer", 0, true},
+    RaceAction{"let a duplicate overtake the answer", 1, true},
+    RaceAction{"let a fill of the cache overtake the commit", 0},
+    RaceAction{"let an invalidation overtake the fill", 0},
+    RaceAction{"let a later row and a poll overtake the commit", 0},
+    RaceAction{"let an update overtake the one that overwrites it", 0}};
 
 const RaceAction& action_of(const SeenRace& race) {
   return kRaceActions.at(static_cast<std::size_t>(race.kind));
@@ -52,11 +54,16 @@ bool is_of_duplicate(const SeenRace& race) {
   return race.kind == SeenRace::Kind::duplicate || race.kind == SeenRace::Kind::duplicate_answer;
 }
 
-int rank_of(const SeenRace& race) {
+// Requests of two kinds that make the same check may still be steps of one user.
+int rank_of(const SeenRace& race, const Seen& seen) {
+  const bool are_alike = seen.sites[race.site].site.serving == seen.sites[race.rival].site.serving;
   const bool is_of_equal_check =
       race.kind == SeenRace::Kind::stale_check || race.kind == SeenRace::Kind::stale_answer;
-  return action_of(race).rank + (race.has_later_commit ? kRankOfAWriteBeforeCommit : 0) +
-         (is_of_equal_check && !race.has_evidence ? kRankWithoutEvidence : 0);
+  // The locks of a blind write would keep its rival out, so its COMMIT cannot stand for it.
+  const bool has_better_delay = race.has_later_commit && race.kind != SeenRace::Kind::blind_write;
+  return action_of(race).rank + (has_better_delay ? kRankOfAWriteBeforeCommit : 0) +
+         (is_of_equal_check && !race.has_evidence ? kRankWithoutEvidence : 0) +
+         (is_of_equal_check && !are_alike ? 1 : 0);
 }
 
 Action hold_for(std::int64_t length_ms) {
@@ -147,7 +154,7 @@ Aim aim_at_race(const SeenRace& race, std::span<const SeenRace::Delay> delays, c
       is_clog ? kLong_ms * 1000 : last.until_rival_us + (kBeyondRival_ms * 1000);
   return {.site = site.site,
           .what = action_of(race).what,
-          .rank = rank_of(race),
+          .rank = rank_of(race, seen),
           .faults = faults_of_race(race, delays, seen, targets),
           .is_race = true,
           .from_us = site.calls[delays.front().call].at_us +
@@ -193,7 +200,7 @@ std::vector<const SeenRace*> most_promising_first(const Seen& seen) {
     const std::vector<SeenCall>& calls = seen.sites[race->site].calls;
     const bool is_clog = race->kind == SeenRace::Kind::background_job;
     return std::tuple(
-        rank_of(*race), race->kind,
+        rank_of(*race, seen), race->kind,
         is_clog ? calls[race->delays.front().call].at_us : -calls[race->delays.back().call].at_us);
   });
   return races;

@@ -104,10 +104,14 @@ bool RunCalls::fills_a_cache(const PlacedCall& it) {
   return has_read;
 }
 
-// A command of Redis between MULTI and EXEC has no footprint.
+// A command of Redis between MULTI and EXEC has no footprint. Without autocommit, a session is in
+// its next transaction as soon as one has ended.
 bool RunCalls::leaves_transaction_open(const PlacedCall& it) {
-  return statements_of(it).empty() ? footprint_of(it).empty()
-                                   : statements_of(it).back().is_in_transaction;
+  if (statements_of(it).empty()) {
+    return footprint_of(it).empty();
+  }
+  const calls::StatementFootprint& last = statements_of(it).back();
+  return last.is_in_transaction && last.effect.kind != calls::SqlEffect::Kind::end;
 }
 
 const std::vector<PlacedCall>& RunCalls::changes_of(const PlacedCall& it) {

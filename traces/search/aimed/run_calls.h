@@ -58,10 +58,10 @@ class RunCalls {
   const std::vector<PlacedCall>& changes_of(const PlacedCall& it);
   // Whether others can see a change after it: it commits one, or writes to another service.
   bool is_effect(const PlacedCall& it);
+  bool leaves_transaction_open(const PlacedCall& it);
 
  private:
   bool has_changed(const PlacedCall& it);
-  bool leaves_transaction_open(const PlacedCall& it);
 
   const std::vector<calls::Call>& calls_;
   const std::vector<PlacedCall> placed_;

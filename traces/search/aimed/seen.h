@@ -92,6 +92,7 @@ struct SeenRace {
     early_invalidation,  // it commits data whose entry in a cache has been dropped before
     late_fill,           // it fills a cache with data that is changed later
     passed_by_cursor,  // it commits a row, and a job asks for the rows beyond the last that it saw
+    blind_write,       // it sets a column whatever its value is, and another request sets it later
   };
   struct Delay {
     std::size_t call = 0;  // an index in SeenSite::calls
