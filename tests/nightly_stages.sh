@@ -239,6 +239,8 @@ aimed() {
   ((!is_large)) || tests/traces/compose/aimed "$build" giftshop 200
   ((!is_large)) || tests/traces/compose/aimed "$build" studio 200
   ((!is_large)) || tests/traces/compose/aimed "$build" ferry 200
+  ((!is_large)) || tests/traces/compose/aimed "$build" hotel 45
+  ((!is_large)) || tests/traces/compose/aimed "$build" market 45
 }
 
 rows() {

@@ -226,16 +226,20 @@ class RaceFinder {
            request.only_reads() && request.operation.find(" >") != std::string::npos;
   }
 
+  // Whether both transactions update the same row.
   bool would_wait_for_locks(const PlacedCall& waiter, const PlacedCall& holder) {
     const auto updates_of = [this](const PlacedCall& commit) {
-      Footprint touches;
-      for (const PlacedCall& it : run_.changes_of(commit)) {
-        std::ranges::copy_if(footprint_of(it), std::back_inserter(touches),
-                             [](const Touch& touch) { return !touch.inserts; });
-      }
-      return touches;
+      std::vector<PlacedCall> updates = run_.changes_of(commit);
+      std::erase_if(updates, [this](const PlacedCall& it) {
+        return std::ranges::any_of(footprint_of(it), &Touch::inserts);
+      });
+      return updates;
     };
-    return conflict(updates_of(waiter), updates_of(holder), calls::Grain::rows);
+    const auto meet = [this](const PlacedCall& a, const PlacedCall& b) {
+      return evidence_.name_the_same_data(a, b);
+    };
+    const std::vector<PlacedCall> wanted = updates_of(waiter);
+    return std::ranges::find_first_of(wanted, updates_of(holder), meet) != wanted.end();
   }
 
   // Ids and times are drawn before the commit. So a cursor may pass a row that is not yet visible,

@@ -1,0 +1,4 @@
+FLUSH PRIVILEGES;
+CREATE DATABASE hotel;
+CREATE USER hotel@'%' IDENTIFIED BY 'word';
+GRANT ALL ON hotel.* TO hotel@'%';
