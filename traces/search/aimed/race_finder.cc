@@ -2,11 +2,11 @@
 
 #include <algorithm>
 #include <map>
-#include <optional>
 #include <ranges>
 #include <set>
 #include <span>
 #include <tuple>
+#include <utility>
 
 #include "traces/search/aimed/evidence.h"
 
@@ -243,29 +243,34 @@ class RaceFinder {
   }
 
   // Ids and times are drawn before the commit. So a cursor may pass a row that is not yet visible,
-  // when a later row is. This takes the commit that has to wait least for those two.
+  // when a later row is. Of each site, this takes the commit that has to wait least for those two.
   void delay_behind_cursor(const PlacedCall& first_poll) {
     std::vector<PlacedCall> commits;
-    std::optional<std::pair<PlacedCall, PlacedCall>> best;  // the commit and the poll
-    std::optional<PlacedCall> overtaken;
+    std::map<std::size_t, PlacedCall> overtaken;                    // since the last poll, by site
+    std::map<std::size_t, std::pair<PlacedCall, PlacedCall>> best;  // the commit and the poll
     for (const PlacedCall& it : at_stores_) {
-      if (it.site == first_poll.site && overtaken && can_wait_for(*overtaken, it)) {
-        if (!best || run_.between_us(*overtaken, it) < run_.between_us(best->first, best->second)) {
-          best.emplace(*overtaken, it);
+      if (it.site == first_poll.site) {
+        for (const auto& [site, commit] : std::exchange(overtaken, {})) {
+          auto& known = best.try_emplace(site, commit, it).first->second;
+          if (run_.between_us(commit, it) < run_.between_us(known.first, known.second)) {
+            known = {commit, it};
+          }
         }
       } else if (run_.parent_of(it) != nullptr && run_.is_effect(it) &&
                  evidence_.can_see(first_poll, it)) {
         for (const PlacedCall& earlier : commits) {
           if (can_wait_for(earlier, it) && !evidence_.follows_from(earlier, it) &&
               !would_wait_for_locks(it, earlier)) {
-            overtaken = earlier;
+            overtaken[earlier.site] = earlier;
           }
         }
         commits.push_back(it);
       }
     }
-    if (best) {
-      add(RaceKind::passed_by_cursor, best->first, best->second, true);
+    for (const auto& [site, pair] : best) {
+      if (can_wait_for(pair.first, pair.second)) {
+        add(RaceKind::passed_by_cursor, pair.first, pair.second, true);
+      }
     }
   }
 
