@@ -74,10 +74,11 @@ std::int64_t delay_us(const Action& action, const SeenCall& call) {
 }
 
 // What a caller reads at the provider decides whether money moves, so it counts almost as a write.
+// No transaction undoes a write to another service, so that counts as a payment.
 int rank_by_access(const Ranks& ranks, const SeenSite& seen, const Targets& targets) {
   const bool is_payment = targets.services[seen.site.callee].is_provider;
   if (seen.access == Access::write) {
-    return is_payment ? ranks.payment : ranks.write;
+    return is_payment || is_to_outside_service(seen, targets) ? ranks.payment : ranks.write;
   }
   if (seen.access == Access::read) {
     return is_payment ? std::min(ranks.read, ranks.write + 1) : ranks.read;
@@ -112,6 +113,13 @@ int rank_by_role(const Action& action, Role role) {
 std::span<const Action> actions() { return kActions; }
 
 std::span<const Action> event_actions() { return kEventActions; }
+
+bool is_to_outside_service(const SeenSite& seen, const Targets& targets) {
+  const Service& caller = targets.services[seen.site.caller];
+  const bool is_http = seen.repeat != Repeat::never;
+  return targets.aims_at_effects && is_http && seen.role == Role::effect && !caller.is_client &&
+         !caller.is_provider;
+}
 
 bool matches(const std::vector<std::string>& patterns, const std::string& operation) {
   return std::ranges::any_of(patterns, [&](const std::string& it) {

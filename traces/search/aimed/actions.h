@@ -57,6 +57,9 @@ bool matches(const std::vector<std::string>& patterns, const std::string& operat
 
 bool is_allowed(const Action& action, const SeenSite& seen, const Targets& targets);
 
+// Whether a server calls another service over HTTP there, and not only as a proxy.
+bool is_to_outside_service(const SeenSite& seen, const Targets& targets);
+
 // By the access and the role of the site, and by its gaps.
 int rank_of(const Action& action, const SeenSite& seen, const Targets& targets);
 

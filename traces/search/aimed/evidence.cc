@@ -120,7 +120,7 @@ bool Evidence::would_overwrite(const PlacedCall& write, const PlacedCall& later)
   const calls::Call& call = run_.call_of(write);
   const auto has_locked = [&](const PlacedCall& it) {
     return it.call < write.call && run_.call_of(it).transaction == call.transaction &&
-           conflict(run_.footprint_of(it), run_.footprint_of(write), calls::Grain::rows);
+           changes_data(run_.footprint_of(it)) && name_the_same_data(write, it);
   };
   const std::set<std::string> blind = columns_set_blindly(call);
   return std::ranges::find_first_of(blind, other->assigned) != blind.end() &&

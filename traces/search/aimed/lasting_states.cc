@@ -83,11 +83,9 @@ void add_standing_workers(const Seen& seen, const Targets& targets, std::vector<
 void add_outages(const Seen& seen, const Targets& targets, std::vector<Aim>& aims) {
   std::set<std::pair<std::size_t, std::size_t>> links;
   for (const SeenSite& site : seen.sites) {
-    const Service& caller = targets.services[site.site.caller];
     const Action outage = lasting(Kind::partition, On::link, rest_of_run_ms(site, seen, targets));
-    const bool is_http = site.repeat != Repeat::never;
-    if (is_http && site.role == Role::effect && !caller.is_client && !caller.is_provider &&
-        !site.calls.front().is_late && is_allowed(outage, site, targets) &&
+    if (is_to_outside_service(site, targets) && !site.calls.front().is_late &&
+        is_allowed(outage, site, targets) &&
         links.emplace(site.site.caller, site.site.callee).second) {
       aims.push_back(among_races({.site = site.site,
                                   .what = "cut off the callee for the rest of the run",
@@ -98,7 +96,19 @@ void add_outages(const Seen& seen, const Targets& targets, std::vector<Aim>& aim
   }
 }
 
-// All links of the provider are clogged, so that retries and polls wait too. A payment ends with
+// Those whose links to the provider may be clogged.
+std::vector<std::string> machines_around(const Service& provider, const Targets& targets) {
+  std::vector<std::string> machines;
+  for (const Service& other : targets.services) {
+    if (&other != &provider && (other.takes(Kind::partition) || provider.takes(Kind::partition))) {
+      machines.insert(machines.end(), other.machines.begin(), other.machines.end());
+    }
+  }
+  return machines;
+}
+
+// All links of the provider are clogged, so that retries and polls wait too. At an event only its
+// own link is, so that polls overtake it. A payment ends with
 // its event. The last step before that comes first, because a shop may still check the lease at the
 // earlier ones.
 void add_late_payments(const SeenLease& lease, const Seen& seen, const Targets& targets,
@@ -116,14 +126,8 @@ void add_late_payments(const SeenLease& lease, const Seen& seen, const Targets& 
       const auto index = static_cast<std::size_t>(call - site.calls.begin());
       faults::Fault clog =
           fault_of(lasting(Kind::clog, On::link, lease.lasts_ms), site, index, targets);
-      const Service& provider = caller.is_provider ? caller : callee;
-      clog.hosts = provider.machines;
-      clog.peers.clear();
-      for (const Service& other : targets.services) {
-        if (&other != &provider &&
-            (other.takes(Kind::partition) || provider.takes(Kind::partition))) {
-          clog.peers.insert(clog.peers.end(), other.machines.begin(), other.machines.end());
-        }
+      if (callee.is_provider) {
+        clog.hosts = machines_around(callee, targets);
       }
       clogs.push_back(among_races(
           {.site = site.site, .what = "let a lease end before the payment", .faults = {clog}},
