@@ -107,10 +107,10 @@ std::vector<std::string> machines_around(const Service& provider, const Targets&
   return machines;
 }
 
-// All links of the provider are clogged, so that retries and polls wait too. At an event only its
-// own link is, so that polls overtake it. A payment ends with
-// its event. The last step before that comes first, because a shop may still check the lease at the
-// earlier ones.
+// One aim for each step of a payment, up to its event. The last step before the event comes first,
+// because a shop may still check the lease at the earlier ones. A call to the provider clogs all
+// its links, so that retries and polls wait too. The event clogs only its own, so that polls
+// overtake it.
 void add_late_payments(const SeenLease& lease, const Seen& seen, const Targets& targets,
                        std::vector<Aim>& aims) {
   std::set<std::pair<std::size_t, std::size_t>> links;
