@@ -40,8 +40,8 @@ class RealState {
   // Gives this fork its own copies. They join `process_group`. Their parent is an ancestor of this
   // process, which must reap them. False: it has failed, and the world must neither go on nor be
   // destroyed here.
-  // `only`: unless it is empty, the guests of all other hosts are lost in this fork, and must not
-  // run.
+  // `only`: unless it is empty, the guests of all other hosts must not run in this fork, and the
+  // original must stand still until the fork has ended. It exits if a later copy fails.
   virtual bool adopt(pid_t process_group, const std::set<std::uint32_t>& only) = 0;
   // Kills the stubs. The world must not go on afterwards.
   virtual void discard() = 0;

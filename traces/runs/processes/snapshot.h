@@ -23,7 +23,8 @@ bool can_snapshot_guests();
 void make_snapshot(simnet::World& world);
 // Call it before the world goes on in a fork. False: its guests could not be copied, and the world
 // must neither go on nor be destroyed in this process.
-// `only`: unless it is empty, only the guests of these hosts are copied, and no other may run.
+// `only`: unless it is empty, only the guests of these hosts may run. Each is copied when it first
+// does, so the snapshot must stand still until this fork has ended.
 bool resume_snapshot(simnet::World& world, const std::set<std::uint32_t>& only = {});
 // Kills the guests and frees their shared memory. A fork that has not copied them yet then fails
 // to.

@@ -132,6 +132,13 @@ void Stub::become_foreign_fork_of(Stub& parent, const StubGroup::Links& links) {
   ::fcntl(lifeline.number(), F_SETFL, O_ASYNC | O_NONBLOCK);
 }
 
+void Stub::copy_at_first_use(std::function<void()> copy) {
+  at_first_use_ = [this, frozen = std::exchange(process_, 0), copy = std::move(copy)] {
+    process_ = frozen;
+    copy();
+  };
+}
+
 void Stub::borrow() {
   if (process_ != 0) {
     foreign_ = pidfd_of(process_);
@@ -186,8 +193,11 @@ Stub::MappedChannel Stub::open_channel(const RealDescriptor& memory, const Hints
   return mapped;
 }
 
-Channel& Stub::channel() const {
+Channel& Stub::channel() {
   invariant(!group_->is_inherited(), "a guest does not go on in a fork of its simulator");
+  if (at_first_use_) [[unlikely]] {
+    std::exchange(at_first_use_, {})();
+  }
   return *channel_;
 }
 
@@ -320,7 +330,7 @@ long Stub::map_file(int real_descriptor, const Arguments& arguments) {
 }
 
 // What the stub has copied from there on.
-std::string_view Stub::copy_at(Address at) const {
+std::string_view Stub::copy_at(Address at) {
   const Copies& copies = channel().read;
   std::string_view left(copies.bytes.data(), copies.bytes.size());
   for (std::size_t i = 0; has_reads_ && i < std::min(copies.count, copies.pieces.size()); ++i) {

@@ -8,6 +8,7 @@
 #pragma once
 
 #include <chrono>
+#include <functional>
 #include <memory>
 #include <optional>
 #include <span>
@@ -61,7 +62,9 @@ class Stub {
 
   const std::shared_ptr<StubGroup>& group() const { return group_; }
   pid_t process() const { return process_; }
-  void forget_process() { process_ = 0; }  // in a fork of the simulator that does not need it
+  // For a fork of the simulator that may never need this stub. It has no process until its first
+  // use, and then calls `copy`, which takes the two steps below.
+  void copy_at_first_use(std::function<void()> copy);
   // The two steps with which a fork of the simulator gets its own stub. borrow() waits until the
   // frozen one has no order. `links`: of that fork. Errors: Failure, Refusal.
   void borrow();
@@ -75,7 +78,7 @@ class Stub {
   };
   using MappedChannel = std::unique_ptr<Channel, Unmap>;
 
-  Channel& channel() const;
+  Channel& channel();
   MappedChannel open_channel(const RealDescriptor& memory, const Hints& hints) const;
   void become_foreign_fork_of(Stub& parent, const StubGroup::Links& links);
   bool is_dead() const;
@@ -87,13 +90,14 @@ class Stub {
   bool order(Channel::Order order, std::chrono::nanoseconds slice = {},
              std::chrono::nanoseconds patience = {});
   void await_turn(std::chrono::nanoseconds slice, std::chrono::nanoseconds patience);
-  std::string_view copy_at(Address at) const;
+  std::string_view copy_at(Address at);
 
   const std::shared_ptr<StubGroup> group_;
   const pid_t parent_;  // of the real process
   MappedChannel channel_;
   pid_t process_ = 0;                      // 0: it is lost
   std::optional<RealDescriptor> foreign_;  // its pidfd, if it is no child of this process
+  std::function<void()> at_first_use_;
   std::size_t writes_ = 0;
   std::size_t written_bytes_ = 0;
   bool has_reads_ = false;  // Channel::read is what the memory has

@@ -7,11 +7,13 @@
 #include <algorithm>
 
 #include <array>
+#include <cstdlib>
 
 #include "simnet/guests/kernel/memory/counter_ban.h"
 #include "simnet/guests/kernel/memory/memory.h"
 #include "simnet/guests/kernel/memory/shared_file.h"
 #include "simnet/world.h"
+#include "system/probe/invariant.h"
 
 namespace guests::kernel {
 namespace {
@@ -98,6 +100,35 @@ void StubGroup::copy_stubs() {
   links_ = std::move(own);
 }
 
+void StubGroup::copy_stubs_at_first_use() {
+  Links own = make_links();
+  lock_whole(links_.lock);
+  frozen_links_ = std::exchange(links_, std::move(own));
+  for (Memory* const memory : memories) {
+    memory->stub().copy_at_first_use([this, memory] { copy_stub_of(*memory); });
+  }
+}
+
+// The guest must not see a failure of the real machine, so that ends this fork.
+void StubGroup::copy_stub_of(Memory& memory) {
+  invariant(frozen_links_.has_value(), "the originals stay locked while a stub has no copy");
+  try {
+    std::swap(links_, *frozen_links_);
+    memory.stub().borrow();
+    empty_socket();
+    memory.stub().switch_to_copy(*frozen_links_);
+    std::swap(links_, *frozen_links_);
+    if (processor_ && memory.stub().process() != 0) {
+      processor_->share_with(memory.stub().process());
+    }
+    memory.map_shared_files_again();
+  } catch (const Failure&) {
+    std::_Exit(EXIT_FAILURE);
+  } catch (const Refusal&) {
+    std::_Exit(EXIT_FAILURE);
+  }
+}
+
 std::uint32_t StubGroup::running_host() const {
   return world_.running_host() == nullptr ? 0 : world_.running_host()->id();
 }
@@ -111,13 +142,8 @@ bool StubGroup::adopt(pid_t process_group, const std::set<std::uint32_t>& only) 
   const auto is_wanted = [&](std::uint32_t host) {
     return only.empty() || host == 0 || only.contains(host);
   };
-  for (Memory* const memory : memories) {
-    if (!is_wanted(memory->host)) {
-      memory->stub().forget_process();
-    }
-  }
   try {
-    copy_stubs();
+    only.empty() ? copy_stubs() : copy_stubs_at_first_use();
     claim_processor();
     prepare_counter_ban();
     for (SharedFile* const file : files) {

@@ -2,7 +2,9 @@
 //
 // A fork of the simulator adopts them: it orders each stub to fork, copies the memory that stubs
 // share, and maps those copies in the new stubs. The original stays as it was, so any number of
-// forks can adopt it, one after the other.
+// forks can adopt it, one after the other. A fork that runs only some hosts, as for a query, needs
+// few even of their processes. So it copies each stub at its first use, and keeps the originals
+// locked until it ends.
 //
 // Linux cannot make a process the child of another one, so a new stub has the parent of the old
 // one. It is *foreign* to the simulator that uses it, as are its own forks:
@@ -64,10 +66,14 @@ class StubGroup final : public RealState, public std::enable_shared_from_this<St
 
  private:
   void copy_stubs();
+  void copy_stubs_at_first_use();
+  void copy_stub_of(Memory& memory);
 
   const simnet::World& world_;
   unsigned forks_;  // the count of forks in the process that owns the stubs; each fork adds one
   Links links_;
+  std::optional<Links>
+      frozen_links_;  // of the originals, if some are only copied at their first use
   pid_t process_group_ = 0;
   std::optional<ProcessorClaim> processor_;
 };
