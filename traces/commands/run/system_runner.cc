@@ -170,9 +170,8 @@ class SystemRunner final : public Runner {
     if (options_.aimed_runs == 0 || !seeds_->aiming) {
       return search::sweep(*seeds_, how, on_run);
     }
-    const bool shrinks = search_of(options_.budget, "--explain").budget_s > 0;
-    const search::AimedSweep& aimed = before_.aimed.emplace(search::aim_until_failure(
-        *seeds_, {.most_runs = options_.aimed_runs, .simplifies = shrinks}, how, on_run));
+    const search::AimedSweep& aimed =
+        before_.aimed.emplace(search::aim_until_failure(*seeds_, options_.aimed_runs, how, on_run));
     if (!aimed.swept.findings.empty()) {
       return aimed.swept;
     }

@@ -228,17 +228,6 @@ void Planner::learn(std::size_t run, const std::optional<Seen>& seen) {
   }
 }
 
-std::vector<Planned> Planner::single_faults_of(std::size_t run) const {
-  const std::vector<faults::Fault>& all = round_.at(run).plan.faults;
-  const std::vector<faults::Fault>& path = paths_[round_[run].path].faults;
-  std::vector<Planned> plans;
-  for (std::size_t i = path.size(); i < all.size() && all.size() > path.size() + 1; ++i) {
-    plans.push_back(planned(round_[run].path, {path}));
-    plans.back().plan.faults.push_back(all[i]);
-  }
-  return plans;
-}
-
 // Another aim of the run may have kept the call from being made. Among other aims it mostly
 // strikes, so unless it is of the best rank, it gets a whole run only after a second miss.
 void Planner::learn_of_aims(const Run& run, const Seen& seen) {

@@ -58,8 +58,6 @@ class Planner {
   std::vector<Planned> next_round();
   // Call it for the runs of that round, in their order. `seen`: null if the run has died.
   void learn(std::size_t run, const std::optional<Seen>& seen);
-  // For a run of that round: a plan for each of its aimed faults alone. Empty: it has only one.
-  std::vector<Planned> single_faults_of(std::size_t run) const;
   Coverage coverage() const;
   Coverage counts() const;  // without `left`
 

@@ -76,17 +76,6 @@ void AimedRounds::learn_in_order() {
   }
 }
 
-std::vector<runs::Recipe> AimedRounds::single_faults_of(const Task& task) const {
-  std::vector<runs::Recipe> singles;
-  for (aim::Planned& run : planner_.single_faults_of(index_of(task))) {
-    singles.emplace_back(Task{.scenario = task.scenario,
-                              .seed = run.seed,
-                              .aimed = std::move(run.plan),
-                              .scene = run.scene});
-  }
-  return singles;
-}
-
 aim::Coverage AimedRounds::finish() {
   for (const auto& [index, seen] : std::exchange(ended_, {})) {
     planner_.learn(index, seen);

@@ -31,9 +31,6 @@ class AimedRounds final : public search::Search {
   // Null: the search is over, or its next round depends on runs that are under way.
   std::optional<Task> next_task();
   bool is_over() const { return is_over_; }
-  // For a task of the present round: one for each of its aimed faults alone. Empty: it has only
-  // one.
-  std::vector<runs::Recipe> single_faults_of(const Task& task) const;
 
   aim::Coverage counts() const { return planner_.counts(); }
   // Also learns from the runs that have ended before an earlier one. Call it last.

@@ -7,11 +7,6 @@
 
 namespace search {
 
-struct AimedOptions {
-  std::uint64_t most_runs = 0;
-  bool simplifies = true;  // a run that fails is followed by one for each of its faults
-};
-
 struct AimedSweep {
   commands::Swept swept;  // its runs count as no seeds
   aim::Coverage coverage;
@@ -20,7 +15,7 @@ struct AimedSweep {
 
 // Of `options`, the range and `progress` are not used. `on_failure` sees the run that fails.
 // REQUIRES: the system has `aiming`. Errors: as for runs::Queue::run().
-AimedSweep aim_until_failure(const runs::System& system, const AimedOptions& aimed,
+AimedSweep aim_until_failure(const runs::System& system, std::uint64_t most_runs,
                              const commands::SweepOptions& options,
                              const commands::OnRun& on_failure);
 
