@@ -101,11 +101,11 @@ std::optional<std::string> why(const System& system, const traces::Trace& trace,
   const std::vector<Moment> moments =
       futures_of(system, trace, kMoments,
                  search_of(has_futures ? options.budget : "0", "--budget", options.jobs));
+  const bool compares = options.tries_faults || small;
   const std::optional<PassingRun> passing =
-      options.tries_faults || small ? nearest_passing_run(system, trace, without) : std::nullopt;
-  const auto histories =
-      options.tries_faults || small ? histories_of(system, trace, passing) : std::nullopt;
-  return system.retold(trace, options.file, [&](Retold& retold) -> std::string {
+      compares ? nearest_passing_run(system, trace, without) : std::nullopt;
+  const auto write = [&](Retold& retold,
+                         const std::optional<run_diff::Histories>& histories) -> std::string {
     if (retold.story.violations.empty()) {
       return options.json ? "{\"holds\": true, \"steps\": []}\n" : "";
     }
@@ -145,7 +145,10 @@ std::optional<std::string> why(const System& system, const traces::Trace& trace,
     return opening + to_text(explanation, terminal::paper_width(), colour) +
            closing(system, options, explanation, small.has_value()) +
            (store.empty() ? "" : "Keep it        " + store + "\n") + system.advice_for(trace);
-  });
+  };
+  return compares ? retold_with_histories(system, trace, options.file, passing, write)
+                  : system.retold(trace, options.file,
+                                  [&](Retold& retold) { return write(retold, std::nullopt); });
 }
 
 std::string excuse(const std::string& reason, bool json) {

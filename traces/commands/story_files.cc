@@ -42,18 +42,19 @@ void choose_output(const System& system, StoryOptions& options, const std::strin
   traces::check_can_save(options.output, options.force, "--output");
 }
 
-int deliver(const System& system, const StoryOptions& options, const traces::Trace& trace,
-            const Retelling& write) {
-  const auto both = system.retold(trace, options.file, [&](Retold& retold) {
-    if (!retold.warning.empty()) {
-      traces::say(stderr, "{}: this is not the run of the trace: {}\n", system.name,
-                  retold.warning);
-    }
-    const std::string text = write(retold);
-    return fmt::format(": {} events, {} messages, {} violations, {} bytes\n{}",
-                       retold.story.events.size(), retold.story.messages.size(),
-                       retold.story.violations.size(), text.size(), text);
-  });
+// The text of the file, behind a line that sums it up.
+std::string with_summary(const System& system, const Retold& retold, const std::string& text) {
+  if (!retold.warning.empty()) {
+    traces::say(stderr, "{}: this is not the run of the trace: {}\n", system.name, retold.warning);
+  }
+  return fmt::format(": {} events, {} messages, {} violations, {} bytes\n{}",
+                     retold.story.events.size(), retold.story.messages.size(),
+                     retold.story.violations.size(), text.size(), text);
+}
+
+// `both`: from with_summary().
+int deliver(const System& system, const StoryOptions& options,
+            const std::optional<std::string>& both) {
   if (!both) {
     return not_retold(system, options.file);
   }
@@ -77,8 +78,7 @@ int run_view(const System& system, StoryOptions options) {
   const std::vector<Moment> moments = futures_of(system, trace, kPoints, search);
   const auto without = check_causes(system, trace);
   const std::optional<PassingRun> passing = nearest_passing_run(system, trace, without);
-  const auto histories = histories_of(system, trace, passing);
-  return deliver(system, options, trace, [&](Retold& retold) {
+  const auto write = [&](Retold& retold, const std::optional<run_diff::Histories>& histories) {
     blame(system, retold, trace, without);
     story::Story& story = retold.story;
     if (!story.violations.empty()) {
@@ -87,20 +87,23 @@ int run_view(const System& system, StoryOptions options) {
     for (const Moment& moment : moments) {
       story.futures.push_back({moment.at_s * 1'000'000, moment.failed, moment.tried});
     }
-    return view::page(story);
-  });
+    return with_summary(system, retold, view::page(story));
+  };
+  return deliver(system, options,
+                 retold_with_histories(system, trace, options.file, passing, write));
 }
 
 int run_export(const System& system, StoryOptions options) {
   const exports::Format& format = exports::format_named(options.format);
   const Period period(options.from, options.until);
   choose_output(system, options, "." + options.format, FileKind::exported);
-  return deliver(system, options, system.read(options.file), [&](Retold& retold) {
+  const auto write = [&](Retold& retold) {
     story::Story& story = retold.story;
     story = story::within(std::move(story), traces::microseconds(period.from),
                           traces::microseconds(period.until));
-    return format.write(story);
-  });
+    return with_summary(system, retold, format.write(story));
+  };
+  return deliver(system, options, system.retold(system.read(options.file), options.file, write));
 }
 
 CLI::App* add_story_command(CLI::App& program, const char* name, const std::string& about,

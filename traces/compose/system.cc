@@ -5,6 +5,7 @@
 #include "traces/compose/targets.h"
 #include "traces/rows/subject.h"
 #include "traces/trial/engine/fault_space.h"
+#include "traces/trial/engine/program_scene.h"
 #include "traces/trial/engine/reference_runs.h"
 
 namespace compose {
@@ -35,8 +36,14 @@ std::string ComposeSystem::advice_for(const traces::Trace& trace) const {
   return advice_on_repeats(trace);
 }
 
-faults::Json ComposeSystem::history_of(const traces::Trace& trace) const {
-  return trial::answer_of(setup(), trace, {{kAskHistory, true}});
+std::optional<std::string> ComposeSystem::tell_with_rows(const traces::Trace& trace,
+                                                         const std::string& trace_file,
+                                                         const RetellingWithRows& write) const {
+  const auto inquiry =
+      std::make_shared<trial::Inquiry>(trial::Inquiry{.question = {{kAskHistory, true}}});
+  const trial::SetupSystem asked(trial::with_inquiry(setup(), inquiry), program);
+  return asked.tell(trace, trace_file,
+                    [&](commands::Retold& retold) { return write(retold, inquiry->answer); });
 }
 
 faults::Json ComposeSystem::rows_named_in(const traces::Trace& failure) const {

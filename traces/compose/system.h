@@ -16,7 +16,9 @@ class ComposeSystem final : public trial::SetupSystem {
 
   traces::Trace read(const std::string& trace_file) const override;
   std::string advice_for(const traces::Trace& trace) const override;
-  faults::Json history_of(const traces::Trace& trace) const override;
+  std::optional<std::string> tell_with_rows(const traces::Trace& trace,
+                                            const std::string& trace_file,
+                                            const RetellingWithRows& write) const override;
   faults::Json rows_named_in(const traces::Trace& failure) const override;
   fuzz::ReportContext context(const fuzz::Overview& overview) const override;
   commands::FaultSpace fault_space(std::uint64_t seed) const override;

@@ -7,10 +7,28 @@
 #include "traces/runs/processes/workers.h"
 #include "traces/runs/system.h"
 #include "traces/search/orders/order.h"
-#include "traces/story/json.h"
 #include "traces/terminal/interrupt.h"
 
 namespace commands {
+namespace {
+
+std::optional<rows::History> history_in(const faults::Json& json) {
+  return json.is_null() ? std::nullopt : std::optional(rows::history_from(json));
+}
+
+std::optional<run_diff::Histories> histories_of(const faults::Json& failing,
+                                                const std::optional<PassingRun>& passing,
+                                                const faults::Json& subject) {
+  std::optional<rows::History> history = history_in(failing);
+  if (!history || history->changes.empty()) {
+    return std::nullopt;
+  }
+  return run_diff::Histories{.failing = std::move(*history),
+                             .passing = passing ? history_in(passing->run.history) : std::nullopt,
+                             .subject = rows::subject_from(subject)};
+}
+
+}  // namespace
 
 std::optional<PassingRun> nearest_passing_run(
     const System& system, const traces::Trace& trace,
@@ -35,32 +53,28 @@ std::optional<PassingRun> nearest_passing_run(
   } else {
     return std::nullopt;
   }
-  std::optional<Rerun> run = rerun_with_calls(system, recipe);
+  std::optional<Rerun> run = rerun_with_rows(system, recipe);
   if (!run || run->trace.verdict.outcome != traces::Outcome::holds) {
     return std::nullopt;
   }
   return PassingRun{.run = std::move(*run), .name = name};
 }
 
-std::optional<run_diff::Histories> histories_of(const System& system, const traces::Trace& trace,
-                                                const std::optional<PassingRun>& passing) {
+std::optional<std::string> retold_with_histories(const System& system, const traces::Trace& trace,
+                                                 const std::string& file,
+                                                 const std::optional<PassingRun>& passing,
+                                                 const RetellingWithHistories& write) {
   const runs::System* const own = runs::as_own(system);
-  if (own == nullptr || !own->has_rows || !runs::is_failure(trace.verdict)) {
-    return std::nullopt;
+  if (own != nullptr && own->has_rows && runs::is_failure(trace.verdict)) {
+    const auto write_with_rows = [&](Retold& retold, const faults::Json& history) {
+      return write(retold, histories_of(history, passing, own->rows_named_in(trace)));
+    };
+    const auto work = [&] { return own->tell_with_rows(trace, file, write_with_rows).value(); };
+    if (std::optional<std::string> text = runs::answer_to({.work = work}, terminal::interrupted)) {
+      return text;
+    }
   }
-  const auto history_in = [own](const traces::Trace& recipe) -> std::optional<rows::History> {
-    const auto work = [&] { return story::dumped(own->history_of(recipe)); };
-    const faults::Json json = faults::Json::parse(
-        runs::answer_to({.work = work}, terminal::interrupted).value_or("null"));
-    return json.is_null() ? std::nullopt : std::optional(rows::history_from(json));
-  };
-  std::optional<rows::History> history = history_in(trace);
-  if (!history || history->changes.empty()) {
-    return std::nullopt;
-  }
-  return run_diff::Histories{.failing = std::move(*history),
-                             .passing = passing ? history_in(passing->run.trace) : std::nullopt,
-                             .subject = rows::subject_from(own->rows_named_in(trace))};
+  return system.retold(trace, file, [&](Retold& retold) { return write(retold, std::nullopt); });
 }
 
 void compare_with(const std::optional<PassingRun>& passing,

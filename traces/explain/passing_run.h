@@ -18,10 +18,15 @@ std::optional<PassingRun> nearest_passing_run(
     const System& system, const traces::Trace& trace,
     const std::optional<std::vector<traces::Verdict>>& without);
 
-// Makes both runs again, and reads their databases after each commit. Null: the system has none
-// that can be read.
-std::optional<run_diff::Histories> histories_of(const System& system, const traces::Trace& trace,
-                                                const std::optional<PassingRun>& passing);
+using RetellingWithHistories =
+    std::function<std::string(Retold&, const std::optional<run_diff::Histories>&)>;
+
+// As System::retold(), and reads the databases after each commit. `write` gets no histories if the
+// run does not fail, changes no row, or has no database that can be read.
+std::optional<std::string> retold_with_histories(const System& system, const traces::Trace& trace,
+                                                 const std::string& file,
+                                                 const std::optional<PassingRun>& passing,
+                                                 const RetellingWithHistories& write);
 
 // Sets Story::timeline for the violation that an explanation of `property` is about, and may set
 // Story::race. REQUIRES: the story has a violation, and blame() has been called.

@@ -42,7 +42,9 @@ auto lists_of(story::Story& it, std::vector<story::CallRow>& calls) {
   return std::tie(it.hosts, it.events, it.messages, it.spans, it.violations, calls);
 }
 
-std::string packed(bool with_calls, Retold& retold) {
+enum class Detail : std::uint8_t { events, calls, rows };  // each includes those before it
+
+std::string packed(Detail detail, Retold& retold, const faults::Json& history) {
   std::map<std::size_t, std::string> printed;
   for (std::size_t i = 0; i < retold.story.events.size(); ++i) {
     if (const std::optional<std::string>& line = retold.story.events[i].printed) {
@@ -50,7 +52,7 @@ std::string packed(bool with_calls, Retold& retold) {
     }
   }
   std::vector<story::CallRow> calls;
-  if (with_calls) {
+  if (detail >= Detail::calls) {
     calls = story::call_rows(retold.story);
   }
   std::set<std::size_t> racers;
@@ -59,7 +61,7 @@ std::string packed(bool with_calls, Retold& retold) {
   }
   faults::Json json =
       faults::Json::array({traces::to_json(retold.trace), retold.warning, retold.story.end_us,
-                           printed, racers, retold.outcomes, json_of(retold.blind_spots)});
+                           printed, racers, retold.outcomes, json_of(retold.blind_spots), history});
   const auto add = [&](auto& things) {
     faults::Json& list = json.emplace_back(faults::Json::array());
     for (auto& thing : things) {
@@ -77,7 +79,8 @@ Rerun unpacked(const System& system, const faults::Json& json) {
   const auto calls = std::make_shared<std::vector<story::CallRow>>();
   json.at(5).get_to(run.outcomes);
   run.blind_spots = traces::blind_spots_from(json.at(6));
-  std::size_t next = 7;
+  run.history = json.at(7);
+  std::size_t next = 8;
   const auto take = [&](auto& things) {
     for (const faults::Json& row : json.at(next++)) {
       std::size_t column = 0;
@@ -94,11 +97,14 @@ Rerun unpacked(const System& system, const faults::Json& json) {
   return run;
 }
 
-std::optional<Rerun> run_apart(const System& system, const traces::Trace& trace, bool with_calls) {
+std::optional<Rerun> run_apart(const System& system, const traces::Trace& trace, Detail detail) {
   // The run is made in the worker itself, so that it is made again if it is killed from outside.
   const auto work = [&] {
     const runs::System* const own = runs::as_own(system);
-    const Retelling write = std::bind_front(packed, with_calls);
+    if (own != nullptr && detail == Detail::rows) {
+      return own->tell_with_rows(trace, "trace", std::bind_front(packed, detail)).value_or("");
+    }
+    const Retelling write = [detail](Retold& retold) { return packed(detail, retold, {}); };
     return (own == nullptr ? system.retold(trace, "trace", write)
                            : own->tell(trace, "trace", write))
         .value_or("");
@@ -115,11 +121,18 @@ std::optional<Rerun> run_apart(const System& system, const traces::Trace& trace,
 }  // namespace
 
 std::optional<Rerun> rerun(const System& system, const traces::Trace& trace) {
-  return run_apart(system, trace, false);
+  return run_apart(system, trace, Detail::events);
 }
 
 std::optional<Rerun> rerun_with_calls(const System& system, const traces::Trace& trace) {
-  return run_apart(system, trace, true);
+  return run_apart(system, trace, Detail::calls);
+}
+
+std::optional<Rerun> rerun_with_rows(const System& system, const traces::Trace& trace) {
+  const runs::System* const own = runs::as_own(system);
+  std::optional<Rerun> run =
+      own != nullptr && own->has_rows ? run_apart(system, trace, Detail::rows) : std::nullopt;
+  return run ? std::move(run) : rerun_with_calls(system, trace);
 }
 
 std::string verdict_text(const traces::Verdict& verdict) {

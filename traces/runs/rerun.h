@@ -21,11 +21,14 @@ struct Rerun {
   std::set<std::size_t> racers = {};           // the columns of Story::race that have a row
   std::vector<faults::Outcome> outcomes = {};  // see Retold
   traces::BlindSpots blind_spots = {};
+  faults::Json history = {};  // as for runs::System::tell_with_rows(); null unless it is asked for
 };
 
 // Null: the run died, hung or was interrupted, or the trace is not for this program.
 std::optional<Rerun> rerun(const System& system, const traces::Trace& trace);
 std::optional<Rerun> rerun_with_calls(const System& system, const traces::Trace& trace);
+// With its calls, and with its history if the system has rows and their reading succeeds.
+std::optional<Rerun> rerun_with_rows(const System& system, const traces::Trace& trace);
 
 // Such as "holds" or "safety_violated S3 at 12.346 s: ...".
 std::string verdict_text(const traces::Verdict& verdict);

@@ -107,8 +107,14 @@ struct System : commands::System {
 
   // Rows, for explanations. Both are in the JSON of traces/rows, and null if there is none.
   bool has_rows = false;
-  // Makes the run in this process, and reads its databases after each commit.
-  virtual faults::Json history_of(const traces::Trace& /*trace*/) const { return {}; }
+  using RetellingWithRows =
+      std::function<std::string(commands::Retold&, const faults::Json& history)>;
+  // As tell(), and reads the databases after each commit. REQUIRES: has_rows.
+  virtual std::optional<std::string> tell_with_rows(const traces::Trace& /*trace*/,
+                                                    const std::string& /*trace_file*/,
+                                                    const RetellingWithRows& /*write*/) const {
+    return std::nullopt;
+  }
   virtual faults::Json rows_named_in(const traces::Trace& /*failure*/) const { return {}; }
 
   // Words.

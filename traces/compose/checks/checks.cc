@@ -66,7 +66,10 @@ void Checks::begin() {
   if (project_.has_row_checks() || is_asked(kAskHistory)) {
     commits_.emplace(world_, calls_, reader_.banks());
   }
-  if (is_asked(kAskHistory) || (gate_ && facilities_.inquiry->question.at(kAskSchedule).empty())) {
+  if (is_asked(kAskHistory)) {
+    recorder_.emplace(world_, calls_,
+                      history_reader_.emplace(world_, project_, records_, facilities_));
+  } else if (gate_ && facilities_.inquiry->question.at(kAskSchedule).empty()) {
     recorder_.emplace(world_, calls_, reader_);
   }
 }
@@ -288,7 +291,7 @@ void Checks::end() {
     recorder_->finish();
     facilities_.inquiry->answer = to_json(recorder_->history());
   }
-  if (facilities_.inquiry == nullptr && run_.violations().empty()) {
+  if (is_judged() && run_.violations().empty()) {
     judge_payments();
   }
 }

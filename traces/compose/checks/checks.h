@@ -5,6 +5,7 @@
 // lasts until `grace` is nearly over, because a job or a retry may yet repair it.
 //
 // A run that has an Inquiry answers that instead: one of serial_runs.h, or one of the two below.
+// One that is asked for its history is also judged, as without that question.
 #pragma once
 
 #include <functional>
@@ -72,6 +73,9 @@ class Checks {
   // From when the clients begin.
   std::optional<Deliveries> deliveries_;
   std::optional<rows::Commits> commits_;
+  // For kAskHistory. What `reader_` knows decides when the rows are judged, and that must not
+  // change.
+  std::optional<Reader> history_reader_;
   std::optional<HistoryRecorder> recorder_;
   std::vector<std::int64_t> sqlite_commits_us_;
 

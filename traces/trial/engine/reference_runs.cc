@@ -17,6 +17,13 @@
 namespace trial {
 namespace {
 
+faults::Json answer_of(const Setup& setup, const traces::Trace& recipe,
+                       const faults::Json& question) {
+  const auto inquiry = std::make_shared<Inquiry>(Inquiry{.question = question});
+  play(with_inquiry(setup, inquiry), {.recipe = &recipe, .drops_trace_that_holds = true});
+  return std::move(inquiry->answer);
+}
+
 // Each request comes over a channel of its own, because the run that asks may have forks.
 void stand_by(Setup setup, const traces::Channel& requests) {
   if (setup.programs) {
@@ -89,14 +96,12 @@ std::optional<faults::Json> ReferenceRuns::ask(const traces::Trace& recipe,
   return answer.is_null() ? std::nullopt : std::optional(std::move(answer));
 }
 
-faults::Json answer_of(Setup setup, const traces::Trace& recipe, const faults::Json& question) {
-  const auto inquiry = std::make_shared<Inquiry>(Inquiry{.question = question});
+Setup with_inquiry(Setup setup, std::shared_ptr<Inquiry> inquiry) {
   if (setup.programs) {
-    setup.programs->inquiry = inquiry;
+    setup.programs->inquiry = std::move(inquiry);
     setup.programs->follows_calls = true;
   }
-  play(setup, {.recipe = &recipe, .drops_trace_that_holds = true});
-  return std::move(inquiry->answer);
+  return setup;
 }
 
 }  // namespace trial

@@ -33,7 +33,7 @@ class ReferenceRuns {
   pid_t standby_ = 0;
 };
 
-// Makes such a run in this process.
-faults::Json answer_of(Setup setup, const traces::Trace& recipe, const faults::Json& question);
+// The setup whose next run answers the inquiry.
+Setup with_inquiry(Setup setup, std::shared_ptr<Inquiry> inquiry);
 
 }  // namespace trial
