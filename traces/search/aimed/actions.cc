@@ -136,7 +136,7 @@ int rank_of(const Action& action, const SeenSite& seen, const Targets& targets) 
   const bool loses_request = action.on == On::call && action.effect == CallEffect::lose &&
                              action.moment == CallMoment::request;
   if (loses_request && seen.gap_before != Gap::none) {
-    return seen.gap_before == Gap::at_payment ? 0 : 1;
+    return seen.gap_before >= Gap::between_commits ? 0 : 1;
   }
   if (action.kind == Kind::crash && action.on == On::caller && seen.gap_after != Gap::none) {
     return seen.gap_after == Gap::at_payment ? 1 : 2;

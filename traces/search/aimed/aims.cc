@@ -38,8 +38,11 @@ std::set<std::size_t> every_call_to_strike(const Action& action, const SeenSite&
 
 // The indices of the first call with each outcome, and of further ones at even distances.
 std::set<std::size_t> calls_to_strike(const Action& action, const SeenSite& seen) {
-  // Steps of a clock would add up.
-  const std::size_t most_outcomes = action.kind == Kind::clock_jump ? 1 : 3;
+  // Steps of a clock would add up. A fault of one call disturbs the rest of the run least.
+  const bool is_at_named_call = action.on == On::call && seen.calls.front().work >= 0;
+  const std::size_t most_outcomes = action.kind == Kind::clock_jump ? 1
+                                    : is_at_named_call              ? kMostOutcomesOfCalls
+                                                                    : 3;
   const std::vector<std::size_t> possible = possible_calls(action, seen);
   std::set<std::size_t> chosen;
   std::set<std::string> outcomes;
@@ -86,6 +89,20 @@ std::int64_t time_limit_ms(const Aim& tried, const SeenSite& seen, const Targets
   return 0;
 }
 
+// That call, the next ones with its outcome, and then the first ones.
+std::vector<Choice> choices_like(std::size_t call, const Action& action, const SeenSite& seen) {
+  constexpr std::size_t kMostChoices = 12;
+  std::vector<std::size_t> possible = possible_calls(action, seen);
+  std::ranges::rotate(possible, std::ranges::find(possible, call));
+  std::vector<Choice> choices;
+  for (const std::size_t i : possible) {
+    if (choices.size() < kMostChoices && seen.calls[i].outcome == seen.calls[call].outcome) {
+      choices.push_back(choice_of(seen.calls[i]));
+    }
+  }
+  return choices;
+}
+
 using ChooseCalls = std::set<std::size_t> (*)(const Action&, const SeenSite&);
 
 Aim aim_of(const Action& action, ChooseCalls choose, const SeenSite& seen, const Targets& targets) {
@@ -94,8 +111,8 @@ Aim aim_of(const Action& action, ChooseCalls choose, const SeenSite& seen, const
   if (aim.rank != kNot && is_allowed(action, seen, targets)) {
     for (const std::size_t call : choose(action, seen)) {
       aim.faults.push_back(fault_of(action, seen, call, targets));
-      if (seen.calls[call].work >= 0) {
-        aim.works.insert(seen.calls[call].work);
+      if (targets.aims_at_effects) {
+        aim.choices.push_back(choices_like(call, action, seen));
       }
     }
   }
@@ -191,6 +208,10 @@ std::optional<Aim> longest_outage_after(const Aim& tried, const Targets& targets
 
 }  // namespace
 
+Choice choice_of(const SeenCall& call) {
+  return {.request = call.request, .number = call.number, .work = call.work, .at_us = call.at_us};
+}
+
 std::vector<Aim> aims_at(const SeenSite& seen, const Targets& targets) {
   if (!targets.is_small) {
     std::vector<Aim> aims = all_aims(calls_to_strike, seen, targets);
@@ -249,6 +270,7 @@ std::vector<Aim> aims_after(const Aim& tried, const SeenSite& seen, const Target
     Aim all = tried;
     all.what = hold + " up to the time limit";
     all.faults.clear();
+    all.choices.clear();
     for (const std::size_t call : calls_to_strike(brief, seen)) {
       // The caller has been waiting since its request.
       const std::int64_t left_ms = limit_ms - seen.calls[call].took_us / 1000;
@@ -269,6 +291,7 @@ std::vector<Aim> aims_after(const Aim& tried, const SeenSite& seen, const Target
   if (may_matter && longer_ms > fault.for_ms) {
     Aim first = tried;
     first.faults.resize(1);
+    first.choices.resize(std::min<std::size_t>(first.choices.size(), 1));
     aims.push_back(holding_for(first, longer_ms, fmt::format("{} for {} s", hold, longer_ms / 1000),
                                targets.rank_of_a_rung));
   }

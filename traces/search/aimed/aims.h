@@ -2,7 +2,6 @@
 // strikes, and which longer faults follow from it.
 #pragma once
 
-#include <set>
 #include <string>
 #include <vector>
 
@@ -11,6 +10,19 @@
 #include "traces/search/aimed/targets.h"
 
 namespace aim {
+
+// How many different outcomes of a site one aim strikes, if each fault concerns one call.
+inline constexpr std::size_t kMostOutcomesOfCalls = 5;
+
+// A call that a fault may strike.
+struct Choice {
+  std::int64_t request = 0;  // both as in faults::AtCall
+  std::int64_t number = 0;
+  std::int64_t work = 0;  // as in SeenCall
+  std::int64_t at_us = 0;
+
+  bool operator==(const Choice&) const = default;
+};
 
 struct Aim {
   Site site;
@@ -21,8 +33,13 @@ struct Aim {
   bool is_race = false;               // see races.h
   std::int64_t from_us = 0;           // of a race: when it delays calls
   std::int64_t until_us = 0;
-  std::set<std::int64_t> works = {};  // SeenCall::work of its calls, where that is known
+  // For each fault its own call, and then others with the same outcome, which would do as well.
+  // Empty: the requests of its calls are not known, or it is a race.
+  std::vector<std::vector<Choice>> choices = {};
 };
+
+// REQUIRES: Targets::aims_at_effects.
+Choice choice_of(const SeenCall& call);
 
 // Each strikes a few calls of the site; in a small scene, one.
 std::vector<Aim> aims_at(const SeenSite& seen, const Targets& targets);

@@ -11,6 +11,9 @@ namespace {
 class EffectMarker {
  public:
   EffectMarker(RunCalls& run, std::vector<SeenSite>& sites) : run_(run), sites_(sites) {
+    for (const SeenSite& it : sites) {
+      served_operations_.emplace(it.site.callee, it.site.operation);
+    }
     for (const PlacedCall& it : run.all()) {
       if (run.call_of(it).is_at_store() && run.is_effect(it)) {
         for (const calls::Touch& touch : run.footprint_of(it)) {
@@ -31,6 +34,7 @@ class EffectMarker {
         mark_request(it);
       }
       if (run_.is_effect(it) && !run_.caller_of(it).is_client) {
+        seen_call(it).outcome += fmt::format(" of {}", fmt::join(shape_of(it), " "));
         mark_gap_before(it);
       }
     }
@@ -38,7 +42,7 @@ class EffectMarker {
 
  private:
   struct Served {
-    std::set<std::size_t> effects;  // their sites
+    std::set<std::size_t> effects;  // as shape_of()
     bool has_used_a_store = false;
   };
 
@@ -49,10 +53,20 @@ class EffectMarker {
     return run_.caller_of(root).is_client ? root.call : run_.work_of(root).front().call;
   }
 
+  // Not by its parent, which is a guess if the proxy has two requests at once.
   bool is_second_hop(const PlacedCall& it) const {
-    const PlacedCall* const parent = run_.parent_of(it);
-    return parent != nullptr && run_.call_of(it).protocol == calls::Protocol::http &&
-           run_.site_of(*parent).operation == run_.site_of(it).operation;
+    const Site& site = run_.site_of(it);
+    return run_.parent_of(it) != nullptr && run_.call_of(it).protocol == calls::Protocol::http &&
+           served_operations_.contains({site.caller, site.operation});
+  }
+
+  // The sites of an effect, and of the statements that it commits.
+  std::set<std::size_t> shape_of(const PlacedCall& effect) {
+    std::set<std::size_t> sites{effect.site};
+    for (const PlacedCall& change : run_.changes_of(effect)) {
+      sites.insert(change.site);
+    }
+    return sites;
   }
 
   // What has been done for the request, on all machines.
@@ -65,7 +79,7 @@ class EffectMarker {
         open.push_back(child);
         served.has_used_a_store |= run_.call_of(child).is_at_store();
         if (run_.is_effect(child) && !is_second_hop(child)) {
-          served.effects.insert(child.site);
+          served.effects.merge(shape_of(child));
         }
       }
     }
@@ -130,7 +144,11 @@ class EffectMarker {
     }
     const bool is_at_payment =
         run_.callee_of(*first).is_provider || run_.callee_of(second).is_provider;
-    const Gap gap = is_at_payment ? Gap::at_payment : Gap::between_writes;
+    const bool are_commits =
+        run_.call_of(*first).is_to_database() && run_.call_of(second).is_to_database();
+    const Gap gap = is_at_payment ? Gap::at_payment
+                    : are_commits ? Gap::between_commits
+                                  : Gap::between_writes;
     if (run_.is_effect(*first)) {
       sites_[first->site].gap_after = std::max(sites_[first->site].gap_after, gap);
     }
@@ -140,6 +158,7 @@ class EffectMarker {
 
   RunCalls& run_;
   std::vector<SeenSite>& sites_;
+  std::set<std::pair<std::size_t, std::string>> served_operations_;  // with their services
   calls::Footprint changed_;  // the tables and keys that the run has changed
 };
 

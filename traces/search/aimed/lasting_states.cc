@@ -12,6 +12,8 @@ using faults::Kind;
 
 constexpr std::int64_t kLag_ms = 5000;  // beyond the usual periods of polling
 constexpr int kRankOfAStandstill = 3;
+constexpr int kRankOfAnEarlierStep = 2;  // of a payment, on the same link
+constexpr int kRankOfAnUnseenLease = 2;
 
 Action lasting(Kind kind, On on, std::int64_t length_ms) {
   return {.what = "",
@@ -111,9 +113,12 @@ std::vector<std::string> machines_around(const Service& provider, const Targets&
 // because a shop may still check the lease at the earlier ones. A call to the provider clogs all
 // its links, so that retries and polls wait too. The event clogs only its own, so that polls
 // overtake it.
-void add_late_payments(const SeenLease& lease, const Seen& seen, const Targets& targets,
-                       std::vector<Aim>& aims) {
-  std::set<std::pair<std::size_t, std::size_t>> links;
+//
+// A lease need not show in any call, for instance if it is the default of a column. The clogs then
+// last as long as they may.
+void add_late_payments(const Seen& seen, const Targets& targets, std::vector<Aim>& aims) {
+  const SeenLease lease = seen.lease.value_or(
+      SeenLease{.lasts_ms = std::min(targets.longest_outage, targets.longest_hold).count()});
   std::vector<Aim> clogs;
   for (const SeenSite& site : seen.sites) {
     const Service& caller = targets.services[site.site.caller];
@@ -122,16 +127,18 @@ void add_late_payments(const SeenLease& lease, const Seen& seen, const Targets& 
         site.calls, [&](const SeenCall& it) { return it.at_us > lease.first_us && !it.is_late; });
     if ((caller.is_provider || callee.is_provider) && site.access == Access::write &&
         (caller.takes(Kind::partition) || callee.takes(Kind::partition)) &&
-        call != site.calls.end() && links.emplace(site.site.caller, site.site.callee).second) {
+        call != site.calls.end()) {
       const auto index = static_cast<std::size_t>(call - site.calls.begin());
       faults::Fault clog =
           fault_of(lasting(Kind::clog, On::link, lease.lasts_ms), site, index, targets);
       if (callee.is_provider) {
         clog.hosts = machines_around(callee, targets);
       }
-      clogs.push_back(among_races(
-          {.site = site.site, .what = "let a lease end before the payment", .faults = {clog}},
-          call->at_us));
+      clogs.push_back(among_races({.site = site.site,
+                                   .what = "let a lease end before the payment",
+                                   .rank = seen.lease ? 0 : kRankOfAnUnseenLease,
+                                   .faults = {clog}},
+                                  call->at_us));
       if (caller.is_provider) {
         break;
       }
@@ -140,6 +147,11 @@ void add_late_payments(const SeenLease& lease, const Seen& seen, const Targets& 
   const auto events = std::ranges::find_if(
       clogs, [&](const Aim& it) { return targets.services[it.site.caller].is_provider; });
   std::reverse(clogs.begin(), events);
+  std::set<std::pair<std::size_t, std::size_t>> links;
+  for (Aim& clog : clogs) {
+    clog.rank +=
+        links.emplace(clog.site.caller, clog.site.callee).second ? 0 : kRankOfAnEarlierStep;
+  }
   std::ranges::move(clogs, std::back_inserter(aims));
 }
 
@@ -150,9 +162,7 @@ std::vector<Aim> aims_at_lasting_states(const Seen& seen, const Targets& targets
   add_lagging_replicas(seen, targets, aims);
   add_standing_workers(seen, targets, aims);
   add_outages(seen, targets, aims);
-  if (seen.lease) {
-    add_late_payments(*seen.lease, seen, targets, aims);
-  }
+  add_late_payments(seen, targets, aims);
   return aims;
 }
 

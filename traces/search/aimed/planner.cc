@@ -7,14 +7,14 @@
 #include <utility>
 
 #include "traces/search/aimed/lasting_states.h"
+#include "traces/search/aimed/pack.h"
 #include "traces/search/aimed/races.h"
 #include "traces/text.h"
 
 namespace aim {
 namespace {
 
-constexpr std::size_t kMostFaults = 8;  // of the aims in one run
-constexpr int kDeepest = 2;             // so a third fault is the last
+constexpr int kDeepest = 2;  // so a third fault is the last
 constexpr int kRankOfALevel = 2;
 constexpr int kRankOfARunAlone = 4;
 constexpr int kRankOfAKnownRace = 2;  // in a further seed
@@ -38,28 +38,14 @@ bool is_worth_further_seeds(const Aim& aim) {
   return delays && aim.rank <= kLastRankOfFurtherSeeds;
 }
 
-std::int64_t number_in(const Aim& aim) {
-  return aim.faults.front().at_call.value_or(faults::AtCall()).number;
-}
-
 // Few races fit into one run, and much of what a fault does to a whole machine is the same at every
 // site.
 int aims_per_turn(const Aim& aim) {
   constexpr int kAtSingleCalls = 6;
+  if (is_narrow(aim)) {
+    return 2 * kAtSingleCalls;
+  }
   return aim.is_race || !strikes_one_call(aim.faults.front()) ? 1 : kAtSingleCalls;
-}
-
-// A fault may end a request before it reaches the call of another, or cause a retry that repairs
-// the damage. So the most promising aims have their requests to themselves.
-bool could_hide(const Aim& aim, const Aim& other) {
-  constexpr int kLastRankWithOwnRequests = 1;
-  return other.rank <= kLastRankWithOwnRequests &&
-         std::ranges::find_first_of(aim.works, other.works) != aim.works.end();
-}
-
-// Steps of a clock are never undone, so a run has at most one.
-bool steps_a_clock(const std::vector<faults::Fault>& faults) {
-  return std::ranges::count(faults, faults::Kind::clock_jump, &faults::Fault::kind) != 0;
 }
 
 }  // namespace
@@ -108,41 +94,25 @@ std::vector<std::size_t> Planner::by_rank() const {
 }
 
 Planner::Run Planner::pack(const std::vector<std::size_t>& order) {
-  Run run;
-  std::size_t count = 0;
-  std::set<std::pair<Site, std::int64_t>> sites;
-  bool has_step = false;
-  bool has_race = false;
+  const auto first = std::ranges::find_if(order, [this](std::size_t i) {
+    const State state = entries_[i].state;
+    return state == State::waiting || state == State::waiting_first ||
+           state == State::waiting_alone;
+  });
+  if (first == order.end()) {
+    return {};
+  }
+  Run run{.path = entries_[*first].path, .entries = {*first}, .plan = {}};
+  const State state = std::exchange(entries_[*first].state, State::planned);
+  if (state == State::waiting_alone) {
+    return run;
+  }
+  Pack pack(entries_[*first].aim, targets_of(run.path), state == State::waiting_first);
   for (const std::size_t index : order) {
     Entry& entry = entries_[index];
-    if (!run.entries.empty() && (entry.path != run.path || count == kMostFaults)) {
-      continue;
-    }
-    const std::pair site(entry.aim.site,
-                         targets_of(entry.path).is_small ? number_in(entry.aim) : 0);
-    const bool is_alone = entry.state == State::waiting_alone;
-    // One delay would move the calls from whose times the other was planned.
-    const auto disturbs = [&](std::size_t other) {
-      const Aim& aim = entries_[other].aim;
-      return (aim.from_us < entry.aim.until_us && entry.aim.from_us < aim.until_us) ||
-             could_hide(entry.aim, aim);
-    };
-    const bool fits = entry.state == State::waiting && entry.aim.is_race == has_race &&
-                      std::ranges::none_of(run.entries, disturbs) &&
-                      count + entry.aim.faults.size() <= kMostFaults && !sites.contains(site) &&
-                      !(has_step && steps_a_clock(entry.aim.faults));
-    if (run.entries.empty() ? !is_alone && entry.state != State::waiting : !fits) {
-      continue;
-    }
-    entry.state = State::planned;
-    run.path = entry.path;
-    run.entries.push_back(index);
-    sites.insert(site);
-    has_step = has_step || steps_a_clock(entry.aim.faults);
-    has_race = entry.aim.is_race;
-    count += entry.aim.faults.size();
-    if (is_alone) {
-      break;
+    if (entry.path == run.path && entry.state == State::waiting && pack.add(entry.aim)) {
+      entry.state = State::planned;
+      run.entries.push_back(index);
     }
   }
   return run;
@@ -228,8 +198,17 @@ void Planner::learn(std::size_t run, const std::optional<Seen>& seen) {
   }
 }
 
-// Another aim of the run may have kept the call from being made. Among other aims it mostly
-// strikes, so unless it is of the best rank, it gets a whole run only after a second miss.
+// Another aim of the run may have kept the call from being made. So the aim is tried before all
+// others of a run, and much later alone. An aim that is not promising just shares another run.
+void Planner::note_miss(Entry& entry, bool was_alone) const {
+  const bool is_again = std::exchange(entry.has_missed, true) || targets_of(entry.path).is_small;
+  entry.state = was_alone            ? State::missed
+                : is_again           ? State::waiting_alone
+                : entry.aim.rank > 0 ? State::waiting
+                                     : State::waiting_first;
+  entry.aim.rank += is_again ? kRankOfARunAlone : 0;
+}
+
 void Planner::learn_of_aims(const Run& run, const Seen& seen) {
   std::size_t fault = paths_[run.path].faults.size();
   for (const std::size_t index : run.entries) {
@@ -243,13 +222,7 @@ void Planner::learn_of_aims(const Run& run, const Seen& seen) {
     }
     entries_[index].outcome = std::ranges::max(outcomes);
     if (entries_[index].outcome != faults::Outcome::took_effect) {
-      const bool is_small = targets_of(run.path).is_small;
-      const bool shares_again =
-          !is_small && aim.rank > 0 && !std::exchange(entries_[index].has_missed, true);
-      entries_[index].state = run.entries.size() == 1 ? State::missed
-                              : shares_again          ? State::waiting
-                                                      : State::waiting_alone;
-      entries_[index].aim.rank += is_small ? kRankOfARunAlone : 0;
+      note_miss(entries_[index], run.entries.size() == 1);
       continue;
     }
     const bool is_shared = run.entries.size() > 1;

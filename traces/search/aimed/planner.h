@@ -3,8 +3,7 @@
 //
 // The first runs have no faults, and show the call sites of a few seeds. The first seed gets all
 // aims. The others get the most promising delays again, because the seed decides what the clients
-// do. Each later run tries several aims at different sites, the most promising first: most of them
-// strike different requests, and a run costs the same for one as for several. Shrinking tells
+// do. Each later run tries as many aims as fit (pack.h), the most promising first. Shrinking tells
 // afterwards which were needed. A site that only a fault reveals gets its own aims, on top of the
 // faults that have led there.
 //
@@ -69,8 +68,17 @@ class Planner {
     std::vector<faults::Fault> faults;
     int depth = 0;  // 0: there are none
   };
+  // `waiting_first`: for a run in which no other fault strikes before it.
   // `shared`: it has taken effect, but only in a run with other aims.
-  enum class State : std::uint8_t { waiting, waiting_alone, planned, shared, done, missed };
+  enum class State : std::uint8_t {
+    waiting,
+    waiting_first,
+    waiting_alone,
+    planned,
+    shared,
+    done,
+    missed
+  };
   struct Entry {
     Aim aim;
     std::size_t path = 0;
@@ -93,6 +101,7 @@ class Planner {
   Run run_alone(const std::vector<std::size_t>& order);
   void make_plan(Run& run) const;
   void add_random_runs(std::uint64_t count);
+  void note_miss(Entry& entry, bool was_alone) const;
   void learn_of_aims(const Run& run, const Seen& seen);
   void learn_of_sites(const Run& run, const Seen& seen);
   void learn_of_races(const Run& run, const Seen& seen);

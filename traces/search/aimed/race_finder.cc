@@ -137,6 +137,13 @@ class RaceFinder {
     }
   }
 
+  // A job that reads the row of a request has mostly been started by that request. The jobs of one
+  // machine mostly run one after the other.
+  bool are_peers(const PlacedCall& check, const PlacedCall& other) const {
+    return run_.parent_of(other) != nullptr || run_.caller_of(other).is_client ||
+           (check.site == other.site && call_of(check).caller != call_of(other).caller);
+  }
+
   // A delayed write may already have locks or unique values that keep the rival out. So the answer
   // to its check is delayed too, which has none.
   void add_race(const PlacedCall& write, const std::vector<PlacedCall>& checks,
@@ -148,13 +155,8 @@ class RaceFinder {
     });
     const bool can_overtake = !evidence_.follows_from(write, other);
     if (equal != checks.rend()) {
-      // A job that reads the row of a request has mostly been started by that request. The jobs of
-      // one machine mostly run one after the other.
-      const bool is_peer =
-          run_.parent_of(other) != nullptr || run_.caller_of(other).is_client ||
-          (equal->site == other.site && call_of(*equal).caller != call_of(other).caller);
-      const bool has_evidence =
-          can_overtake && is_peer && (is_lock || call_of(*equal).answer != call_of(other).answer);
+      const bool has_evidence = can_overtake && are_peers(*equal, other) &&
+                                (is_lock || call_of(*equal).answer != call_of(other).answer);
       add(RaceKind::stale_check, write, other, has_evidence);
       if (!is_lock) {
         add(RaceKind::stale_answer, *equal, other, has_evidence);
@@ -187,7 +189,7 @@ class RaceFinder {
       for (auto other = std::ranges::upper_bound(at_stores_, check.call, {}, &PlacedCall::call);
            other->call < write.call; ++other) {
         if (call_of(check).is_to_database() && call_of(check).request == call_of(*other).request &&
-            can_wait_for(*other, write)) {
+            can_wait_for(*other, write) && are_peers(check, *other)) {
           add(RaceKind::stale_answer, *other, write, true);
           return;
         }

@@ -2,7 +2,10 @@
 
 #include <algorithm>
 #include <array>
+#include <iterator>
 #include <map>
+#include <ranges>
+#include <set>
 #include <tuple>
 
 #include "traces/search/aimed/actions.h"
@@ -162,10 +165,33 @@ Aim aim_at_race(const SeenRace& race, std::span<const SeenRace::Delay> delays, c
           .until_us = last_us + std::max(length_us, kBeyondRival_ms * 1000)};
 }
 
+// A request meets its duplicate whenever it comes, so this aim shares runs with all others. It
+// strikes the last request with each outcome.
+Aim aim_at_duplicates(const SeenRace& race, const Seen& seen, const Targets& targets) {
+  const SeenSite& site = seen.sites[race.site];
+  Aim aim{
+      .site = site.site, .what = action_of(race).what, .rank = rank_of(race, seen), .faults = {}};
+  std::set<std::string> outcomes;
+  for (const SeenRace::Delay& delay : race.delays | std::views::reverse) {
+    const SeenCall& request = seen.sites[race.rival].calls[delay.rival_call];
+    std::vector<faults::Fault> faults = faults_of_race(race, {&delay, 1}, seen, targets);
+    if (!faults.empty() && outcomes.size() < kMostOutcomesOfCalls &&
+        outcomes.insert(request.outcome).second) {
+      std::ranges::move(faults, std::back_inserter(aim.faults));
+      aim.choices.push_back({choice_of(site.calls[delay.call])});
+      aim.choices.push_back({choice_of(request)});
+    }
+  }
+  return aim;
+}
+
 std::vector<Aim> aims_at_race(const SeenRace& race, const Seen& seen, const Targets& targets) {
   const std::span all = std::span(race.delays).last(std::min(race.delays.size(), kMostDelays));
   if (race.kind == SeenRace::Kind::background_job) {
     return {aim_at_race(race, std::span(race.delays).first(1), seen, targets)};
+  }
+  if (is_of_duplicate(race) && targets.aims_at_effects) {
+    return {aim_at_duplicates(race, seen, targets)};
   }
   if (is_of_duplicate(race) || action_of(race).delays_answer) {
     return {aim_at_race(race, all.last(1), seen, targets)};

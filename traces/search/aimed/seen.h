@@ -43,7 +43,12 @@ enum class Role : std::uint8_t {
 };
 
 // Between two effects of one request or job.
-enum class Gap : std::uint8_t { none, between_writes, at_payment };
+enum class Gap : std::uint8_t {
+  none,
+  between_writes,
+  between_commits,  // of a database of SQL, which one transaction could have made together
+  at_payment,
+};
 
 struct SeenCall {
   std::int64_t at_us = 0;
