@@ -78,6 +78,10 @@ Evidence::Evidence(RunCalls& run) : run_(run) {
     if (run.callee_of(it).is_provider && run.is_effect(it)) {
       payments_.push_back(it);
     }
+    if (run.call_of(it).is_to_database() &&
+        std::ranges::any_of(run.footprint_of(it), &calls::Touch::inserts)) {
+      inserts_.push_back(it);
+    }
     if (run.fills_a_cache(it)) {
       add_fill(it);
     }
@@ -160,8 +164,35 @@ bool Evidence::name_the_same_data(const PlacedCall& a, const PlacedCall& b) {
   });
 }
 
-// Credentials tell users apart only if there are several. A resource that two routes share, such as
-// an order, mostly belongs to one user.
+bool Evidence::is_guarded(const PlacedCall& check, const PlacedCall& rival) {
+  const std::vector<PlacedCall>& of_rival = run_.work_of(rival);
+  return std::ranges::any_of(run_.work_of(check), [&](const PlacedCall& it) {
+    const calls::Call& call = run_.call_of(it);
+    if (std::ranges::count(run_.footprint_of(it), calls::Mode::lock, &calls::Touch::mode) == 0) {
+      return false;
+    }
+    if (it.call > check.call) {
+      return call.request.only_reads() && name_the_same_data(it, check);
+    }
+    return call.transaction == run_.call_of(check).transaction &&
+           std::ranges::any_of(of_rival, [&](const PlacedCall& other) {
+             return run_.call_of(other).request == call.request;
+           });
+  });
+}
+
+bool Evidence::is_made_in_run(std::string_view id) const {
+  const auto is_it = [id](const calls::Value& value) { return value == id; };
+  return std::ranges::any_of(inserts_, [&](const PlacedCall& it) {
+    const calls::Call& call = run_.call_of(it);
+    return std::ranges::any_of(call.request.parameters, is_it, &calls::Parameter::value) ||
+           (call.answer && !call.answer->rows.empty() &&
+            std::ranges::any_of(call.answer->rows.front(), is_it));
+  });
+}
+
+// Credentials tell users apart only if there are several. A resource mostly belongs to one user if
+// two routes share it, or if it is made during the run, as an order is.
 bool Evidence::is_of_same_user(const PlacedCall& a, const PlacedCall& b) const {
   const calls::Request& first = run_.call_of(a).request;
   const calls::Request& second = run_.call_of(b).request;
@@ -173,10 +204,15 @@ bool Evidence::is_of_same_user(const PlacedCall& a, const PlacedCall& b) const {
   }
   constexpr std::size_t kShortestToken = 8;  // a shorter id may be equal by chance
   const std::string_view resource = resource_of(first);
-  if (first.operation == second.operation || resource.empty()) {
+  if (resource.empty()) {
     return false;
   }
   const std::string_view id = resource.substr(resource.rfind('/') + 1);
+  if (first.operation == second.operation) {
+    const bool is_token =
+        id.size() >= kShortestToken || id.find_first_not_of("0123456789") != std::string_view::npos;
+    return resource == resource_of(second) && is_token && is_made_in_run(id);
+  }
   return resource == resource_of(second) ||
          (id.size() >= kShortestToken && second.text.find(id) != std::string::npos);
 }

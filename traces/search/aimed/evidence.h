@@ -28,6 +28,9 @@ class Evidence {
   // Whether `write` sets a column that `later` sets too, to a value that does not depend on the one
   // before, and without a lock or a condition on that column. If it is late, it undoes `later`.
   bool would_overwrite(const PlacedCall& write, const PlacedCall& later);
+  // Whether the request of `check` has taken a lock that the one of `rival` takes too, or reads the
+  // same data again with a lock.
+  bool is_guarded(const PlacedCall& check, const PlacedCall& rival);
   // Whether the request of `later` seems to be sent only when that of `earlier` is answered, so
   // that no delay lets it overtake: it is a further step of the same user, or the event of such a
   // step.
@@ -36,12 +39,14 @@ class Evidence {
  private:
   void add_fill(const PlacedCall& fill);
   bool sees_through_cache(const PlacedCall& look, const PlacedCall& write);
+  bool is_made_in_run(std::string_view id) const;
   bool is_of_same_user(const PlacedCall& a, const PlacedCall& b) const;
   bool is_event_of_later_payment(const PlacedCall& request, const PlacedCall& event) const;
 
   RunCalls& run_;
   std::map<std::string, calls::Footprint> cached_;  // what the fills of each key have read
   std::set<calls::Credentials> users_;
+  std::vector<PlacedCall> inserts_;
   std::vector<PlacedCall> payments_;  // the calls that write to a provider
   std::set<std::size_t> calls_before_effects_;
   std::set<std::size_t> sites_before_effects_;

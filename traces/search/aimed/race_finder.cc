@@ -197,6 +197,20 @@ class RaceFinder {
     }
   }
 
+  void add_unlocked_checks(const PlacedCall& write, const std::vector<PlacedCall>& checks) {
+    for (const PlacedCall& check : checks) {
+      const auto is_rival = [&](const PlacedCall& it) {
+        return it.site == check.site && it.call > check.call && can_wait_for(check, it) &&
+               evidence_.name_the_same_data(check, it) && !evidence_.follows_from(write, it);
+      };
+      const auto rival = std::ranges::find_if(at_stores_, is_rival);
+      if (call_of(check).is_to_database() && rival != at_stores_.end() &&
+          !evidence_.is_guarded(check, *rival)) {
+        add(RaceKind::unlocked_check, check, *rival, true);
+      }
+    }
+  }
+
   void delay_write(const PlacedCall& write, std::span<const PlacedCall> later) {
     std::vector<PlacedCall> checks = checks_before(write);
     for (const PlacedCall& other : later) {
@@ -211,6 +225,9 @@ class RaceFinder {
         checks, [&](const PlacedCall& it) { return call_of(it).parent != call_of(write).parent; });
     if (checks.empty()) {
       return;
+    }
+    if (run_.parent_of(write) != nullptr && run_.is_effect(write)) {
+      add_unlocked_checks(write, checks);
     }
     if (run_.parent_of(write) != nullptr) {
       add(RaceKind::duplicate, write, run_.root_of(write));

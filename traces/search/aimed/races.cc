@@ -47,7 +47,8 @@ constexpr std::array kRaceActions{
     RaceAction{"let a fill of the cache overtake the commit", 0},
     RaceAction{"let an invalidation overtake the fill", 0},
     RaceAction{"let a later row and a poll overtake the commit", 0},
-    RaceAction{"let an update overtake the one that overwrites it", 0}};
+    RaceAction{"let an update overtake the one that overwrites it", 0},
+    RaceAction{"let all checks pass before the first write", 0, true}};
 
 const RaceAction& action_of(const SeenRace& race) {
   return kRaceActions.at(static_cast<std::size_t>(race.kind));
@@ -165,6 +166,24 @@ Aim aim_at_race(const SeenRace& race, std::span<const SeenRace::Delay> delays, c
           .until_us = last_us + std::max(length_us, kBeyondRival_ms * 1000)};
 }
 
+// A run without faults may lack the rival that matters, such as the client that has gone away
+// because nothing was left. So each answer of the site is held for as long as most callers wait, or
+// else until its rival.
+Aim aim_at_all_checks(const SeenRace& race, const Seen& seen, const Targets& targets) {
+  constexpr std::int64_t kShortestHold_us = 7'500'000;
+  constexpr std::size_t kMostChecks = 16;
+  std::vector<SeenRace::Delay> delays;
+  const std::vector<SeenCall>& calls = seen.sites[race.site].calls;
+  for (std::size_t call = 0; call < calls.size() && !calls[call].is_late; ++call) {
+    const auto known = std::ranges::find(race.delays, call, &SeenRace::Delay::call);
+    const bool is_far = known != race.delays.end() && known->until_rival_us > kShortestHold_us;
+    delays.push_back(is_far ? *known
+                            : SeenRace::Delay{.call = call, .until_rival_us = kShortestHold_us});
+  }
+  return aim_at_race(race, std::span(delays).last(std::min(delays.size(), kMostChecks)), seen,
+                     targets);
+}
+
 // A request meets its duplicate whenever it comes, so this aim shares runs with all others. It
 // strikes the last request with each outcome.
 Aim aim_at_duplicates(const SeenRace& race, const Seen& seen, const Targets& targets) {
@@ -189,6 +208,9 @@ std::vector<Aim> aims_at_race(const SeenRace& race, const Seen& seen, const Targ
   const std::span all = std::span(race.delays).last(std::min(race.delays.size(), kMostDelays));
   if (race.kind == SeenRace::Kind::background_job) {
     return {aim_at_race(race, std::span(race.delays).first(1), seen, targets)};
+  }
+  if (race.kind == SeenRace::Kind::unlocked_check) {
+    return {aim_at_all_checks(race, seen, targets)};
   }
   if (is_of_duplicate(race) && targets.aims_at_effects) {
     return {aim_at_duplicates(race, seen, targets)};

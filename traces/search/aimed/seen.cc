@@ -112,7 +112,7 @@ bool names_known_calls(const SeenRace& race, const std::vector<SeenSite>& sites)
   const auto is_known = [&](const Place& it) {
     return it.site < sites.size() && it.call < sites[it.site].calls.size();
   };
-  return race.kind <= SeenRace::Kind::blind_write && !race.delays.empty() &&
+  return race.kind <= SeenRace::Kind::unlocked_check && !race.delays.empty() &&
          std::ranges::all_of(race.delays, [&](const SeenRace::Delay& delay) {
            return is_known({race.site, delay.call}) && is_known({race.rival, delay.rival_call}) &&
                   (!delay.rival_end || is_known(*delay.rival_end));

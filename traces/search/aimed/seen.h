@@ -98,6 +98,7 @@ struct SeenRace {
     late_fill,           // it fills a cache with data that is changed later
     passed_by_cursor,  // it commits a row, and a job asks for the rows beyond the last that it saw
     blind_write,       // it sets a column whatever its value is, and another request sets it later
+    unlocked_check,    // it reads without a lock what its request changes, and so do other requests
   };
   struct Delay {
     std::size_t call = 0;  // an index in SeenSite::calls
