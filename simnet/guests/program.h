@@ -171,6 +171,8 @@ class Started {
                        OnEnd on_end) = 0;
   // Draws again how often its threads take turns, which is otherwise drawn once for each start.
   virtual void redraw_scheduling() {}
+  // Of all its processes so far. Unlike processor time, that is the same on every real machine.
+  virtual std::uint64_t system_calls() const { return 0; }
 
   // The standard streams of a process that a person talks to.
   struct Streams {

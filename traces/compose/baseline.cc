@@ -111,6 +111,7 @@ Json seen_in(const Project& project, const Observed& observed, const trial::Play
             {"evidence", json_of(evidence_of(project, observed, played), {})},
             {"encrypted_links", observed.encrypted_links},
             {"needed_tls", observed.needed_tls},
+            {"start_up_calls", observed.start_up_calls},
             {"files", played.trace.scenario.at("compose").at("files")}};
   for (const auto& [name, time] : {std::pair("setup", observed.setup),
                                    {"first", observed.first_client},
@@ -218,6 +219,7 @@ Json run_without_faults(const Project& project, const MakeSetup& make_setup,
 
 // Decides from when faults strike, and for how long.
 void plan_faults(const Project& project, const Json& seen, Baseline& baseline) {
+  baseline.start_up_calls = seen.value("start_up_calls", StartUpCalls());
   const auto time = [&](const char* name, milliseconds otherwise) {
     return milliseconds(seen.value(name, otherwise.count()));
   };

@@ -14,6 +14,7 @@ struct Baseline {
   std::shared_ptr<ScenePlan> plan = std::make_shared<ScenePlan>();
   std::chrono::milliseconds faults_last{};  // from ScenePlan::faults_from on
   faults::Json files = {};                  // see hashes_of()
+  StartUpCalls start_up_calls = {};
   fuzz::Evidence evidence = {};
   std::optional<trial::Violation> set_up_failure = {};
   std::optional<fuzz::Result> failed_run = {};

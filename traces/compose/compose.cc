@@ -276,7 +276,7 @@ std::shared_ptr<ComposeSystem> system_for_seeds(const Call& call) {
     setup.kinds.emplace();
   }
   auto system = system_of(*project, *baseline.plan, setup, call.called_as, baseline.files);
-  system->aim_at(targets_of(*project, setup.faults_from));
+  system->aim_at(targets_of(*project, setup.faults_from, baseline.start_up_calls));
   system->checks = baseline.evidence.checked;
   system->evidence = baseline.evidence;
   traces::add(system->evidence.blind_spots, idle);

@@ -2,6 +2,7 @@
 #pragma once
 
 #include <functional>
+#include <map>
 #include <optional>
 #include <set>
 #include <string>
@@ -10,6 +11,9 @@
 #include "traces/trial/run.h"
 
 namespace compose {
+
+// By service: the system calls that one of its machines has made before the first client starts.
+using StartUpCalls = std::map<std::string, std::uint64_t>;
 
 // What a run without faults tells about all others.
 struct Observed {
@@ -23,6 +27,7 @@ struct Observed {
   bool has_judged_all_charges = false;
   TlsLinks encrypted_links = {};
   TlsLinks needed_tls = {};
+  StartUpCalls start_up_calls = {};
   std::string awaited = {};  // what a service has last waited for, in words
   bool has_run_templates = false;
   std::set<std::string> outside_names = {};  // that services have asked for

@@ -174,8 +174,9 @@ void Scene::start(Replica& replica) {
   replica.lines = {};
   replica.started = run_.world().now();
   replica.has_used_network = false;
-  if (replica.starts++ == 0 && replica.service.role == Role::client && observed_ != nullptr) {
-    observed_->first_client = observed_->first_client.value_or(run_.world().now());
+  if (replica.starts++ == 0 && replica.service.role == Role::client && observed_ != nullptr &&
+      !observed_->first_client) {
+    observe_first_client();
   }
   has_started_a_client_ = has_started_a_client_ || replica.service.role == Role::client;
   if (replica.service.role == Role::server) {
@@ -196,6 +197,15 @@ void Scene::start(Replica& replica) {
     replica.code = 127;
     run_.violated(kAllStart, replica.host->name() + why);
     run_.finish();
+  }
+}
+
+void Scene::observe_first_client() {
+  observed_->first_client = run_.world().now();
+  for (const Replica& replica : replicas_) {
+    if (const guests::Started* const guest = guest_of(replica.host->name())) {
+      observed_->start_up_calls[replica.service.name] = guest->system_calls();
+    }
   }
 }
 

@@ -39,6 +39,7 @@ class Scene final : public trial::ProgramScene {
   void judge_services();
   void boot(Replica& replica);
   void start(Replica& replica);
+  void observe_first_client();
   void run_hook(Replica& replica, std::size_t index);
   void on_exit(Replica& replica, int code);
   void note_failure(Replica& replica, int code, bool restarts);

@@ -7,7 +7,8 @@
 
 namespace compose {
 
-aim::Targets targets_of(const Project& project, std::chrono::milliseconds faults_from) {
+aim::Targets targets_of(const Project& project, std::chrono::milliseconds faults_from,
+                        const StartUpCalls& start_up_calls) {
   aim::Targets targets;
   targets.from = faults_from;
   targets.has_threads = true;
@@ -22,6 +23,9 @@ aim::Targets targets_of(const Project& project, std::chrono::milliseconds faults
                                                    .kinds = service.faults,
                                                    .is_client = service.role == Role::client,
                                                    .is_provider = service.is_bank});
+    if (const auto calls = start_up_calls.find(service.name); calls != start_up_calls.end()) {
+      target.start_up_calls = calls->second;
+    }
     // Seeds draw no clock faults by default, because that would change the run of each seed.
     if (std::ranges::all_of(usual_faults(), [&](faults::Kind it) { return target.takes(it); })) {
       target.kinds.push_back(faults::Kind::clock_jump);

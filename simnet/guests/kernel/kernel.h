@@ -34,6 +34,7 @@ class Kernel final : public Started {
 
   void execute(Texts command, Duration patience, OnEnd on_end) override;
   void redraw_scheduling() override { scheduler.draw_gaps(); }
+  std::uint64_t system_calls() const override { return scheduler.calls(); }
   std::function<void()> attach(Texts command, Streams streams,
                                std::function<void(int code)> on_end) override;
   std::function<void()> launch(Command command, std::function<void(std::string_view)> on_output,

@@ -163,6 +163,7 @@ void Scheduler::count_readings(Process& process, long readings) {
 
 void Scheduler::after_call(Thread& thread) {
   invariant(&thread == running_, "only the running thread makes calls");
+  ++calls_;
   thread.process.processor_time += kPauseAfterCalls / kCallsPerPause;
   for (auto& [id, timer] : thread.process.timers) {
     timer.on_processor_time();

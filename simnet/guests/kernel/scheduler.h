@@ -26,6 +26,7 @@ class Scheduler {
   void put_last(Thread& thread);
   // Returns when it is the thread's turn again.
   void after_call(Thread& thread);
+  std::uint64_t calls() const { return calls_; }
   // Lets the time pass that so many readings of a clock take.
   void count_readings(Process& process, long readings);
   void wait_for_disk(Duration length);
@@ -59,6 +60,7 @@ class Scheduler {
   Time delayed_until_{};
   Time idle_since_ = kNever;
   long calls_without_rest_ = 0;
+  std::uint64_t calls_ = 0;
 };
 
 }  // namespace guests::kernel

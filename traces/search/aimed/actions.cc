@@ -3,6 +3,7 @@
 #include <fnmatch.h>
 
 #include <algorithm>
+#include <bit>
 
 namespace aim {
 namespace {
@@ -50,7 +51,7 @@ constexpr std::array kActions{
 };
 constexpr std::array kEventActions{
     Action{"send each event twice",            {1, 1, 1, 1},       0, CallMoment::answer,  Kind::call_error, On::call,   kLong_ms,   CallEffect::repeat},
-    Action{"send each event late",             {1, 1, 1, 1},       0, CallMoment::request, Kind::call_error, On::call,   kLong_ms,   CallEffect::hold},
+    Action{"send each event late",             {0, 0, 0, 0},       0, CallMoment::request, Kind::call_error, On::call,   kLong_ms,   CallEffect::hold},
 };
 // clang-format on
 
@@ -108,6 +109,19 @@ int rank_by_role(const Action& action, Role role) {
   return kLast;
 }
 
+// A restart may cost as much as many runs, so each doubling of that cost counts as a rank. The
+// first start of a database also makes its files, and so says nothing about later ones.
+int rank_by_restart(const Action& action, const SeenSite& seen, const Targets& targets) {
+  constexpr std::uint64_t kCallsOfASmallRun = 25'000;
+  const bool restarts = action.kind == Kind::crash || action.kind == Kind::power_loss;
+  const bool is_of_caller = action.on == On::caller;
+  if (!restarts || (!is_of_caller && seen.repeat == Repeat::never)) {
+    return 0;
+  }
+  const Service& service = targets.services[is_of_caller ? seen.site.caller : seen.site.callee];
+  return static_cast<int>(std::bit_width(service.start_up_calls / kCallsOfASmallRun));
+}
+
 }  // namespace
 
 std::span<const Action> actions() { return kActions; }
@@ -139,9 +153,9 @@ int rank_of(const Action& action, const SeenSite& seen, const Targets& targets) 
     return seen.gap_before >= Gap::between_commits ? 0 : 1;
   }
   if (action.kind == Kind::crash && action.on == On::caller && seen.gap_after != Gap::none) {
-    return seen.gap_after == Gap::at_payment ? 1 : 2;
+    return (seen.gap_after == Gap::at_payment ? 1 : 2) + rank_by_restart(action, seen, targets);
   }
-  return rank + rank_by_role(action, seen.role);
+  return rank + rank_by_role(action, seen.role) + rank_by_restart(action, seen, targets);
 }
 
 // A fault of a call needs a service at either end that must survive the similar fault of the

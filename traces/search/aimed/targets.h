@@ -33,6 +33,7 @@ struct Service {
   bool is_client = false;
   bool is_provider = false;  // of payments
   std::vector<Misbehaviour> misbehaviours = {};
+  std::uint64_t start_up_calls = 0;  // the system calls of one machine, which each restart costs
 
   bool takes(faults::Kind kind) const { return std::ranges::count(kinds, kind) != 0; }
 };

@@ -59,6 +59,22 @@ bool may_prolong_faults(const Setup& setup) {
   return setup.programs && setup.programs->may_prolong_faults;
 }
 
+// `longest`: the time by which the faults may delay the clients, unless one of them lasts longer.
+Setup with_plan_at_calls(Setup setup, const faults::Plan& plan, std::chrono::milliseconds longest) {
+  using std::chrono::milliseconds;
+  // Workers and webhooks go on for a while after the last client.
+  constexpr std::chrono::seconds kAfterClients{3};
+  for (const faults::Fault& fault : plan.faults) {
+    longest = std::max(longest, milliseconds(repeats(fault) ? 0 : fault.for_ms));
+  }
+  if (may_prolong_faults(setup)) {
+    setup.lasts = std::chrono::ceil<std::chrono::seconds>(std::min<milliseconds>(
+        setup.lasts + kAfterClients + longest, milliseconds(faults::kDay_ms)));
+  }
+  setup.plan = plan;
+  return setup;
+}
+
 }  // namespace
 
 faults::Plan draw_faults(const Setup& setup, const Run& run, simnet::StreamKey randomness,
@@ -89,26 +105,16 @@ std::vector<faults::Kind> idle_kinds(const Setup& setup) {
   return idle;
 }
 
+// Each short fault makes a client wait or retry, and those of one client add up.
 Setup with_aimed_plan(Setup setup, const faults::Plan& plan) {
-  using std::chrono::milliseconds;
-  // Workers and webhooks go on for a while after the last client.
-  constexpr std::chrono::seconds kAfterClients{3};
-  milliseconds longest{};
-  for (const faults::Fault& fault : plan.faults) {
-    longest = std::max(longest, milliseconds(repeats(fault) ? 0 : fault.for_ms));
-  }
-  if (may_prolong_faults(setup)) {
-    setup.lasts = std::chrono::ceil<std::chrono::seconds>(std::min<milliseconds>(
-        setup.lasts + kAfterClients + longest, milliseconds(faults::kDay_ms)));
-  }
-  setup.plan = plan;
-  return setup;
+  constexpr std::chrono::milliseconds kPerFault{300};
+  return with_plan_at_calls(std::move(setup), plan, kPerFault * std::ssize(plan.faults));
 }
 
 Setup with_given_plan(Setup setup, const faults::Plan& plan) {
   using std::chrono::milliseconds;
   if (std::ranges::any_of(plan.faults, [](const auto& it) { return it.at_call.has_value(); })) {
-    setup = with_aimed_plan(std::move(setup), plan);
+    setup = with_plan_at_calls(std::move(setup), plan, {});
   }
   for (const faults::Fault& fault : plan.faults) {
     if (may_prolong_faults(setup) && milliseconds(fault.at_ms) < setup.lasts) {
