@@ -51,7 +51,8 @@ constexpr std::array kActions{
 };
 constexpr std::array kEventActions{
     Action{"send each event twice",            {1, 1, 1, 1},       0, CallMoment::answer,  Kind::call_error, On::call,   kLong_ms,   CallEffect::repeat},
-    Action{"send each event late",             {0, 0, 0, 0},       0, CallMoment::request, Kind::call_error, On::call,   kLong_ms,   CallEffect::hold},
+    Action{"send each event late",             {1, 1, 1, 1},       0, CallMoment::request, Kind::call_error, On::call,   kLong_ms,   CallEffect::hold},
+    Action{"send one event of each kind late", {0, 0, 0, 0},       1, CallMoment::request, Kind::call_error, On::call,   kLong_ms,   CallEffect::hold},
 };
 // clang-format on
 
@@ -123,6 +124,22 @@ int rank_by_restart(const Action& action, const SeenSite& seen, const Targets& t
 }
 
 }  // namespace
+
+Action action_of(Kind kind, On on, std::int64_t length_ms) {
+  return {.what = "",
+          .ranks = {},
+          .most_calls = 0,
+          .moment = CallMoment::request,
+          .kind = kind,
+          .on = on,
+          .length_ms = length_ms};
+}
+
+Action hold_for(std::int64_t length_ms) {
+  Action hold = action_of(Kind::call_error, On::call, length_ms);
+  hold.effect = CallEffect::hold;
+  return hold;
+}
 
 std::span<const Action> actions() { return kActions; }
 

@@ -47,9 +47,14 @@ struct Action {
   int status = 0;  // of an error that the provider answers with
 };
 
+// For an aim that has its own words and rank. It strikes at the request.
+Action action_of(faults::Kind kind, On on, std::int64_t length_ms);
+Action hold_for(std::int64_t length_ms);
+
 std::span<const Action> actions();
 
-// Those that strike all events of a provider in one run.
+// Those for the events of a provider. One whose `most_calls` is 0 strikes all of them, and
+// another the first of each kind.
 std::span<const Action> event_actions();
 
 // `patterns`: as for fnmatch(3).

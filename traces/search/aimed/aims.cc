@@ -25,15 +25,25 @@ std::vector<std::size_t> possible_calls(const Action& action, const SeenSite& se
   return possible;
 }
 
-std::set<std::size_t> every_call_to_strike(const Action& action, const SeenSite& seen) {
+std::set<std::size_t> first_of_each_outcome(const Action& action, const SeenSite& seen) {
   std::set<std::size_t> chosen;
   std::set<std::string> outcomes;
   for (const std::size_t i : possible_calls(action, seen)) {
-    if (outcomes.insert(seen.calls[i].outcome).second || seen.access == Access::write) {
+    if (outcomes.insert(seen.calls[i].outcome).second) {
       chosen.insert(i);
     }
   }
   return chosen;
+}
+
+std::set<std::size_t> all_calls(const Action& action, const SeenSite& seen) {
+  const std::vector<std::size_t> possible = possible_calls(action, seen);
+  return {possible.begin(), possible.end()};
+}
+
+std::set<std::size_t> every_call_to_strike(const Action& action, const SeenSite& seen) {
+  return seen.access == Access::write ? all_calls(action, seen)
+                                      : first_of_each_outcome(action, seen);
 }
 
 // The indices of the first call with each outcome, and of further ones at even distances.
@@ -56,11 +66,6 @@ std::set<std::size_t> calls_to_strike(const Action& action, const SeenSite& seen
     chosen.insert(possible[i * possible.size() / count]);
   }
   return chosen;
-}
-
-std::set<std::size_t> all_calls(const Action& action, const SeenSite& seen) {
-  const std::vector<std::size_t> possible = possible_calls(action, seen);
-  return {possible.begin(), possible.end()};
 }
 
 // A copy of the aim whose faults hold for so long.
@@ -159,10 +164,13 @@ std::vector<Aim> all_aims(ChooseCalls choose, const SeenSite& seen, const Target
 
 // All events of a provider come to one route and get the same answer, although a shop ignores most
 // and treats the others differently. A sample would miss the one that matters, so all are struck.
+// That keeps their order, so one of each kind is also delayed while the others pass.
 std::vector<Aim> aims_at_every_event(const SeenSite& seen, const Targets& targets) {
   std::vector<Aim> aims;
   for (const Action& action : event_actions()) {
-    if (Aim aim = aim_of(action, all_calls, seen, targets); !aim.faults.empty()) {
+    if (Aim aim = aim_of(action, action.most_calls == 0 ? all_calls : first_of_each_outcome, seen,
+                         targets);
+        !aim.faults.empty()) {
       aims.push_back(std::move(aim));
     }
   }
@@ -206,10 +214,32 @@ std::optional<Aim> longest_outage_after(const Aim& tried, const Targets& targets
                      targets.rank_of_a_rung);
 }
 
+// A caller that gives up on a held answer never acts on it. If several answers were held, shorter
+// holds may still let some of their requests meet.
+std::vector<Aim> races_within_time_limit(const Aim& tried, const SeenSite& seen,
+                                         const Targets& targets) {
+  const auto holds_answer = [](const faults::Fault& it) {
+    return it.effect == CallEffect::hold && it.at_call && it.at_call->moment == CallMoment::answer;
+  };
+  const std::int64_t length_ms = time_limit_ms(tried, seen, targets) * 9 / 10;
+  if (tried.faults.size() < 2 || !std::ranges::all_of(tried.faults, holds_answer) ||
+      length_ms <= kBrief_ms) {
+    return {};
+  }
+  return {holding_for(tried, length_ms, tried.what + ", within the time limit", 0)};
+}
+
 }  // namespace
 
 Choice choice_of(const SeenCall& call) {
   return {.request = call.request, .number = call.number, .work = call.work, .at_us = call.at_us};
+}
+
+Aim among_races(Aim aim, std::int64_t from_us) {
+  aim.is_race = true;
+  aim.from_us = from_us;
+  aim.until_us = from_us + (aim.faults.front().for_ms * 1000);
+  return aim;
 }
 
 std::vector<Aim> aims_at(const SeenSite& seen, const Targets& targets) {
@@ -251,7 +281,7 @@ std::vector<Aim> every_aim_at(const SeenSite& seen, const Targets& targets) {
 
 std::vector<Aim> aims_after(const Aim& tried, const SeenSite& seen, const Targets& targets) {
   if (tried.is_race) {
-    return {};
+    return races_within_time_limit(tried, seen, targets);
   }
   if (std::optional<Aim> outage = longest_outage_after(tried, targets)) {
     return {std::move(*outage)};

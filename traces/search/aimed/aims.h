@@ -41,6 +41,10 @@ struct Aim {
 // REQUIRES: Targets::aims_at_effects.
 Choice choice_of(const SeenCall& call);
 
+// The aim, as one that shares a run only with races at other times: their delays would move the
+// calls that it is to meet. It lasts as long as its first fault.
+Aim among_races(Aim aim, std::int64_t from_us);
+
 // Each strikes a few calls of the site; in a small scene, one.
 std::vector<Aim> aims_at(const SeenSite& seen, const Targets& targets);
 

@@ -8,6 +8,13 @@
 namespace aim {
 namespace {
 
+// Empty: it is not known.
+std::string type_of_event(const calls::Request& event) {
+  const faults::Json body = faults::Json::parse(event.body, nullptr, false);
+  const auto type = body.find("type");
+  return type != body.end() && type->is_string() ? type->get<std::string>() : "";
+}
+
 class EffectMarker {
  public:
   EffectMarker(RunCalls& run, std::vector<SeenSite>& sites) : run_(run), sites_(sites) {
@@ -122,6 +129,9 @@ class EffectMarker {
   }
 
   void mark_request(const PlacedCall& it) {
+    if (run_.caller_of(it).is_provider) {
+      seen_call(it).outcome += " to " + type_of_event(run_.call_of(it).request);
+    }
     if (const Served served = served_for(it); !served.effects.empty()) {
       sites_[it.site].access = Access::write;
       seen_call(it).outcome += fmt::format(" with {}", fmt::join(served.effects, " "));

@@ -1,6 +1,5 @@
 // Aims that put a part of the system into a bad state for long: a replica lags, a worker stands
-// still, a service is out of reach, or payments wait until a lease has ended. One such fault meets
-// many requests.
+// still, or a service is out of reach. One such fault meets many requests.
 #pragma once
 
 #include <vector>

@@ -53,15 +53,18 @@ Pack::Pack(const Aim& first, const Targets& targets, bool spares_first)
   note(first);
 }
 
-// One delay would move the calls from whose times the other was planned. A retry renumbers the
+// One delay would move the calls from whose times the other was planned. An earlier one may also
+// change the order, and so the numbers, of later requests of its kind. A retry renumbers the
 // later calls of its site, unless they are named by their requests.
 bool Pack::may_share(const Aim& aim, const Aim& other) const {
   const bool overlap = other.from_us < aim.until_us && aim.from_us < other.until_us;
+  const bool upsets_order = targets_.aims_at_effects && aim.from_us < other.from_us &&
+                            (aim.site.serving == other.site.serving || aim.rank > other.rank + 1);
   const bool are_told_apart = targets_.is_small
                                   ? first_call_of(aim).number != first_call_of(other).number
                                   : !aim.choices.empty() && first_call_of(aim).request != 0;
   return aim.is_race == other.is_race && is_narrow(aim) == is_narrow(other) && !overlap &&
-         (aim.site != other.site || are_told_apart) &&
+         !upsets_order && (aim.site != other.site || are_told_apart) &&
          !(steps_a_clock(aim.faults) && steps_a_clock(other.faults));
 }
 

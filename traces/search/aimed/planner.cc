@@ -7,6 +7,7 @@
 #include <utility>
 
 #include "traces/search/aimed/lasting_states.h"
+#include "traces/search/aimed/late_payments.h"
 #include "traces/search/aimed/pack.h"
 #include "traces/search/aimed/races.h"
 #include "traces/text.h"
@@ -272,6 +273,7 @@ void Planner::learn_of_races(const Run& run, const Seen& seen) {
   std::erase_if(aims, [seed](const Aim& aim) { return seed > 0 && aim.rank > 0; });
   if (seed == 0 && run.entries.empty() && targets_of(run.path).aims_at_effects) {
     std::ranges::move(aims_at_lasting_states(seen, targets_of(run.path)), std::back_inserter(aims));
+    std::ranges::move(aims_at_late_payments(seen, targets_of(run.path)), std::back_inserter(aims));
   }
   for (Aim& aim : aims) {
     const bool is_new = races_.insert(words_of(aim, targets_of(run.path))).second;

@@ -50,7 +50,7 @@ constexpr std::array kRaceActions{
     RaceAction{"let an update overtake the one that overwrites it", 0},
     RaceAction{"let all checks pass before the first write", 0, true}};
 
-const RaceAction& action_of(const SeenRace& race) {
+const RaceAction& race_action_of(const SeenRace& race) {
   return kRaceActions.at(static_cast<std::size_t>(race.kind));
 }
 
@@ -65,20 +65,9 @@ int rank_of(const SeenRace& race, const Seen& seen) {
       race.kind == SeenRace::Kind::stale_check || race.kind == SeenRace::Kind::stale_answer;
   // The locks of a blind write would keep its rival out, so its COMMIT cannot stand for it.
   const bool has_better_delay = race.has_later_commit && race.kind != SeenRace::Kind::blind_write;
-  return action_of(race).rank + (has_better_delay ? kRankOfAWriteBeforeCommit : 0) +
+  return race_action_of(race).rank + (has_better_delay ? kRankOfAWriteBeforeCommit : 0) +
          (is_of_equal_check && !race.has_evidence ? kRankWithoutEvidence : 0) +
          (is_of_equal_check && !are_alike ? 1 : 0);
-}
-
-Action hold_for(std::int64_t length_ms) {
-  return {.what = "",
-          .ranks = {},
-          .most_calls = 0,
-          .moment = faults::CallMoment::request,
-          .kind = faults::Kind::call_error,
-          .on = On::call,
-          .length_ms = length_ms,
-          .effect = faults::CallEffect::hold};
 }
 
 bool may_delay(const SeenSite& site, const Targets& targets) {
@@ -91,7 +80,7 @@ faults::Fault hold_of(const SeenRace& race, const SeenRace::Delay& delay, const 
   const SeenSite& site = seen.sites[race.site];
   Action hold =
       hold_for((std::max<std::int64_t>(delay.until_rival_us, 0) / 1000) + kBeyondRival_ms);
-  if (action_of(race).delays_answer) {
+  if (race_action_of(race).delays_answer) {
     hold.moment = faults::CallMoment::answer;
   }
   if (!delay.rival_end || is_of_duplicate(race) || !targets.aims_at_effects) {
@@ -111,10 +100,8 @@ std::vector<faults::Fault> faults_of_race(const SeenRace& race,
                                           const Targets& targets) {
   const SeenSite& site = seen.sites[race.site];
   if (race.kind == SeenRace::Kind::background_job) {
-    Action clog = hold_for(std::min(kLong_ms, targets.longest_outage.count()));
-    clog.kind = faults::Kind::clog;
-    clog.on = On::link;
-    clog.effect = {};
+    const Action clog =
+        action_of(faults::Kind::clog, On::link, std::min(kLong_ms, targets.longest_outage.count()));
     return site.site.caller == site.site.callee
                ? std::vector<faults::Fault>()
                : std::vector{fault_of(clog, site, delays.front().call, targets)};
@@ -157,7 +144,7 @@ Aim aim_at_race(const SeenRace& race, std::span<const SeenRace::Delay> delays, c
   const std::int64_t length_us =
       is_clog ? kLong_ms * 1000 : last.until_rival_us + (kBeyondRival_ms * 1000);
   return {.site = site.site,
-          .what = action_of(race).what,
+          .what = race_action_of(race).what,
           .rank = rank_of(race, seen),
           .faults = faults_of_race(race, delays, seen, targets),
           .is_race = true,
@@ -188,8 +175,10 @@ Aim aim_at_all_checks(const SeenRace& race, const Seen& seen, const Targets& tar
 // strikes the last request with each outcome.
 Aim aim_at_duplicates(const SeenRace& race, const Seen& seen, const Targets& targets) {
   const SeenSite& site = seen.sites[race.site];
-  Aim aim{
-      .site = site.site, .what = action_of(race).what, .rank = rank_of(race, seen), .faults = {}};
+  Aim aim{.site = site.site,
+          .what = race_action_of(race).what,
+          .rank = rank_of(race, seen),
+          .faults = {}};
   std::set<std::string> outcomes;
   for (const SeenRace::Delay& delay : race.delays | std::views::reverse) {
     const SeenCall& request = seen.sites[race.rival].calls[delay.rival_call];
@@ -215,7 +204,7 @@ std::vector<Aim> aims_at_race(const SeenRace& race, const Seen& seen, const Targ
   if (is_of_duplicate(race) && targets.aims_at_effects) {
     return {aim_at_duplicates(race, seen, targets)};
   }
-  if (is_of_duplicate(race) || action_of(race).delays_answer) {
+  if (is_of_duplicate(race) || race_action_of(race).delays_answer) {
     return {aim_at_race(race, all.last(1), seen, targets)};
   }
   if (race.kind == SeenRace::Kind::undecoded) {  // any one of them may be the write
@@ -228,7 +217,7 @@ std::vector<Aim> aims_at_race(const SeenRace& race, const Seen& seen, const Targ
   std::vector aims{aim_at_race(race, all, seen, targets)};
   // The last write takes the last item. After delays of the earlier ones it may not happen. And one
   // early event gives a simpler failure than many.
-  if (action_of(race).rank == 0 && all.size() > 1) {
+  if (race_action_of(race).rank == 0 && all.size() > 1) {
     aims.front().rank += kRankOfAllWrites;
     aims.insert(aims.begin(), aim_at_race(race, all.last(1), seen, targets));
     aims.front().what += " that comes last";
