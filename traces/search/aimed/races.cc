@@ -65,7 +65,11 @@ int rank_of(const SeenRace& race, const Seen& seen) {
       race.kind == SeenRace::Kind::stale_check || race.kind == SeenRace::Kind::stale_answer;
   // The locks of a blind write would keep its rival out, so its COMMIT cannot stand for it.
   const bool has_better_delay = race.has_later_commit && race.kind != SeenRace::Kind::blind_write;
-  return race_action_of(race).rank + (has_better_delay ? kRankOfAWriteBeforeCommit : 0) +
+  // A job that skips a row does most harm if a payment has led to that row.
+  const bool skips_other_row = race.kind == SeenRace::Kind::passed_by_cursor &&
+                               seen.sites[race.site].gap_before != Gap::at_payment;
+  return race_action_of(race).rank + (skips_other_row ? 1 : 0) +
+         (has_better_delay ? kRankOfAWriteBeforeCommit : 0) +
          (is_of_equal_check && !race.has_evidence ? kRankWithoutEvidence : 0) +
          (is_of_equal_check && !are_alike ? 1 : 0);
 }
