@@ -21,6 +21,8 @@ using RaceKind = SeenRace::Kind;
 
 constexpr std::size_t kMostLaterCalls = 2000;  // that are compared with one call
 constexpr std::int64_t kOvertakingEvent_us = 2'000'000;
+// The delay of a commit may move the later row behind the poll that was to pass both.
+constexpr std::int64_t kLaterPoll_us = 3'000'000;
 // A client may go on with further requests, such as the checkout after the cart.
 constexpr std::int64_t kRestOfFlow_us = 500'000;
 
@@ -125,6 +127,7 @@ class RaceFinder {
     race.has_evidence = has_evidence;
     race.has_later_commit = std::ranges::count(footprint_of(delayed), Mode::lock, &Touch::mode) > 0;
     race.delays.push_back(delay_until(run_, delayed, rival));
+    race.delays.back().until_rival_us += kind == RaceKind::passed_by_cursor ? kLaterPoll_us : 0;
   }
 
   void delay_read(const PlacedCall& read, std::span<const PlacedCall> later) {
