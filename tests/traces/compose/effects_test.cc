@@ -16,6 +16,13 @@ listener = socket.create_server(("", 80))
 while True: _thread.start_new_thread(serve, (listener.accept()[0],))
 )py";
 
+// Its audit fails only if three buyers have passed the check. No delay until one rival does that.
+constexpr const char* kAllowsTwoToMeet = R"py(def buy(name):
+    if store("GET", "sold") == 0: store("INCR", "sold")
+def audit(): return 2 * (store("GET", "sold") >= 3), 0
+)py";
+constexpr const char* kFourBuyers = "apart('/buy/ann1', '/buy/ben2', '/buy/cleo3', '/buy/dan4')";
+
 class Effects : public RacingShop {
  protected:
   void put_shop_behind_a_proxy() {
@@ -90,6 +97,18 @@ TEST_F(Effects, RivalsThatRunInStepAreSeparated) {
            "time.sleep(1.2)\nfor name in 'ann1', 'barbara2': _thread.start_new_thread(ask, "
            "('/buy/' + name,))\ntime.sleep(2)");
   expect_found("4", {"2 sold", "holds the answer of shop → store GET"});
+}
+
+TEST_F(Effects, AllChecksPassBeforeTheFirstWrite) {
+  add_shop(kAllowsTwoToMeet, kFourBuyers);
+  expect_found("8", {"2 sold", "holds the answer of shop → store GET", "for 8.0"});
+}
+
+TEST_F(Effects, TheChecksAreHeldAgainWithinTheirTimeLimit) {
+  add_shop(std::string(kAllowsTwoToMeet) +
+               "socket.create_connection = lambda to, call=socket.create_connection: call(to, 3)",
+           kFourBuyers);
+  expect_found("12", {"2 sold", "holds the answer of shop → store GET", "for 2.7"});
 }
 
 // The lock turns away a duplicate that comes during the write.

@@ -105,8 +105,10 @@ const std::vector<Witness> kOfMachines{
 const std::vector<Witness> kOfPatientCaller{{"hold the answer long", "answer_long_stale"},
                                             {"hold the answer for 70 s", "answer_stale_for_70_s"}};
 
-const std::vector<Witness> kOfEvents{{"send each event twice", "each_event_came_twice"},
-                                     {"send each event late", "each_event_came_late"}};
+const std::vector<Witness> kOfEvents{
+    {"send each event twice", "each_event_came_twice"},
+    {"send each event late", "each_event_came_late"},
+    {"send one event of each kind late", "one_event_came_after_the_others"}};
 
 const std::vector<Witness> kOfRaces{
     {"let an equal check overtake the write", "request_overtaken_by_a_rival"},
@@ -311,8 +313,7 @@ TEST(EveryWitness, AtTheBankUnderTls) {
 TEST(EveryWitness, OfTheBanksEvents) {
   expect_none_without_faults(kEvents);
   expect_each(kEvents, kOfEvents);
-  // These strike only the first event.
-  expect_each(kEvents, {{"repeat after the answer", ""}, {"hold the request long", ""}});
+  expect_each(kEvents, {{"repeat after the answer", ""}});  // it strikes only the first event
 }
 
 TEST(EveryWitness, OfRaces) { expect_each(kOwnCallee, kOfRaces); }

@@ -362,6 +362,13 @@ def each_event_came_twice(run):
 
 
 @witness
+def one_event_came_after_the_others(run):
+    arrivals = arrivals_of_events(run)
+    late = [times for times in arrivals if times[0] >= LONG[0]]
+    return len(arrivals) > 1 and len(late) == 1
+
+
+@witness
 def each_event_came_late(run):
     arrivals = arrivals_of_events(run)
     return arrivals and all(times[0] >= LONG[0] for times in arrivals)
