@@ -41,6 +41,13 @@ bool Memory::maps(const MemoryFile& file) const {
                              [&](const auto& it) { return it.second.object.get() == &file; });
 }
 
+bool Memory::maps_a_shared_file_privately() const {
+  return std::ranges::any_of(areas_, [](const auto& it) {
+    return !it.second.is_shared &&
+           dynamic_cast<const SharedFile*>(it.second.object.get()) != nullptr;
+  });
+}
+
 const Memory::Area* Memory::area_at(Address at) const {
   auto found = areas_.upper_bound(at);
   return found != areas_.begin() && at < (--found)->second.end ? &found->second : nullptr;

@@ -119,6 +119,7 @@ class Memory {
   Stub& stub() { return stub_; }
 
   bool maps(const MemoryFile& file) const;
+  bool maps_a_shared_file_privately() const;
 
   const std::uint32_t host;
 

@@ -91,6 +91,7 @@ Stub::Stub(std::shared_ptr<StubGroup> group, const Hints& hints)
 }
 
 Stub::Stub(Stub& parent) : group_(parent.group_), parent_(parent.parent_) {
+  parent.copy_now();
   if (parent.foreign_) {
     become_foreign_fork_of(parent, group_->links());
     return;
@@ -158,6 +159,7 @@ void Stub::switch_to_copy(const StubGroup::Links& links) {
 
 // A foreign stub is reaped by its parent. It sleeps now, so it changes no memory any more.
 void Stub::end() {
+  at_first_use_ = {};
   if (process_ == 0 || group_->is_inherited()) {
     return;
   }

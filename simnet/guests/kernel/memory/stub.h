@@ -65,6 +65,7 @@ class Stub {
   // For a fork of the simulator that may never need this stub. It has no process until its first
   // use, and then calls `copy`, which takes the two steps below.
   void copy_at_first_use(std::function<void()> copy);
+  void copy_now() { channel(); }
   // The two steps with which a fork of the simulator gets its own stub. borrow() waits until the
   // frozen one has no order. `links`: of that fork. Errors: Failure, Refusal.
   void borrow();

@@ -143,7 +143,11 @@ bool StubGroup::adopt(pid_t process_group, const std::set<std::uint32_t>& only) 
     return only.empty() || host == 0 || only.contains(host);
   };
   try {
-    only.empty() ? copy_stubs() : copy_stubs_at_first_use();
+    if (only.empty()) {
+      copy_stubs();
+    } else {
+      copy_stubs_at_first_use();
+    }
     claim_processor();
     prepare_counter_ban();
     for (SharedFile* const file : files) {
@@ -158,6 +162,10 @@ bool StubGroup::adopt(pid_t process_group, const std::set<std::uint32_t>& only) 
     }
     for (Memory* const memory : memories) {
       memory->map_shared_files_again();
+      // Its own pages can be told from those of the file only before anybody writes to that.
+      if (!only.empty() && is_wanted(memory->host) && memory->maps_a_shared_file_privately()) {
+        memory->stub().copy_now();
+      }
     }
     return true;
   } catch (const Failure&) {
@@ -165,6 +173,7 @@ bool StubGroup::adopt(pid_t process_group, const std::set<std::uint32_t>& only) 
   } catch (const Refusal&) {
     forks_ = of_owner;
   }
+  frozen_links_.reset();
   links_ = make_links();  // which unlocks the frozen stubs, and kills the copies
   processor_.reset();
   return false;
