@@ -96,13 +96,13 @@ std::int64_t time_limit_ms(const Aim& tried, const SeenSite& seen, const Targets
 
 // That call, the next ones with its outcome, and then the first ones.
 std::vector<Choice> choices_like(std::size_t call, const Action& action, const SeenSite& seen) {
-  constexpr std::size_t kMostChoices = 12;
+  const std::size_t most = action.waits_half_the_call ? 1 : 12;  // the wait fits only that call
   std::vector<std::size_t> possible = possible_calls(action, seen);
   std::ranges::rotate(possible, std::ranges::find(possible, call));
   std::vector<Choice> choices;
   for (const std::size_t i : possible) {
-    if (choices.size() < kMostChoices && seen.calls[i].outcome == seen.calls[call].outcome) {
-      choices.push_back(choice_of(seen.calls[i]));
+    if (choices.size() < most && seen.calls[i].outcome == seen.calls[call].outcome) {
+      choices.emplace_back(choice_of(seen.calls[i])).is_planned = i == call;
     }
   }
   return choices;
@@ -126,13 +126,8 @@ Aim aim_of(const Action& action, ChooseCalls choose, const SeenSite& seen, const
 
 Aim aim_of(const Misbehaviour& way, ChooseCalls choose, const SeenSite& seen,
            const Targets& targets) {
-  const Action action{.what = "",
-                      .ranks = {},
-                      .most_calls = 2,
-                      .moment = CallMoment::request,
-                      .kind = Kind::setting,
-                      .on = On::callee,
-                      .length_ms = way.for_ms};
+  Action action = action_of(Kind::setting, On::callee, way.for_ms);
+  action.most_calls = 2;
   Aim aim{.site = seen.site, .what = way.what, .rank = way.rank, .faults = {}};
   if (matches(way.operations, seen.site.operation)) {
     for (const std::size_t call : choose(action, seen)) {
@@ -183,7 +178,7 @@ std::vector<Aim> one_call_per_outcome(const Aim& aim, const SeenSite& seen, std:
   std::vector<Aim> aims;
   for (const faults::Fault& fault : aim.faults) {
     const auto number = static_cast<std::size_t>(fault.at_call.value_or(faults::AtCall()).number);
-    const std::string& outcome = seen.calls[number - 1].outcome;
+    const std::string& outcome = seen.calls[std::min(number - 1, seen.calls.size() - 1)].outcome;
     if (const auto same = std::ranges::find(aims, outcome, &Aim::outcome); same != aims.end()) {
       same->faults.push_back(fault);
     } else if (aims.size() < kMostOutcomes) {

@@ -20,8 +20,7 @@ struct Choice {
   std::int64_t number = 0;
   std::int64_t work = 0;  // as in SeenCall
   std::int64_t at_us = 0;
-
-  bool operator==(const Choice&) const = default;
+  bool is_planned = true;  // false: it only stands in for the call that the aim has chosen
 };
 
 struct Aim {
@@ -36,6 +35,8 @@ struct Aim {
   // For each fault its own call, and then others with the same outcome, which would do as well.
   // Empty: the requests of its calls are not known, or it is a race.
   std::vector<std::vector<Choice>> choices = {};
+  // So many of its last faults only support the others, and do not make it count as tried.
+  std::size_t supporting = 0;
 };
 
 // REQUIRES: Targets::aims_at_effects.

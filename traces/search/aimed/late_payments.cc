@@ -15,7 +15,7 @@ using faults::Kind;
 
 constexpr int kRankOfAnEarlierStep = 2;  // of a payment, on the same link
 constexpr int kRankOfAnUnseenLease = 2;
-constexpr std::int64_t kForLateClients_ms = 3000;  // between their return and the late payment
+constexpr std::int64_t kForLateClients_ms = 3000;  // from the return of the clients to the payment
 
 class LatePayments {
  public:
@@ -89,15 +89,18 @@ class LatePayments {
     return steps;
   }
 
-  bool comes_before_late_client(const Place& call) const {
-    return late_client_ && time_us(call) < time_us(*late_client_);
+  // Null: the call comes after the clients are kept away, or may not be delayed for so long.
+  std::optional<std::int64_t> beyond_late_clients_ms(const Place& call) const {
+    if (!late_client_ || time_us(call) >= time_us(*late_client_)) {
+      return std::nullopt;
+    }
+    const std::int64_t length_ms =
+        ((time_us(*late_client_) - time_us(call)) / 1000) + lease_.lasts_ms + kForLateClients_ms;
+    return length_ms <= targets_.longest_hold.count() ? std::optional(length_ms) : std::nullopt;
   }
 
   std::int64_t delay_ms(const Place& call) const {
-    if (!late_client_ || !comes_before_late_client(call)) {
-      return lease_.lasts_ms;
-    }
-    return ((time_us(*late_client_) - time_us(call)) / 1000) + lease_.lasts_ms + kForLateClients_ms;
+    return beyond_late_clients_ms(call).value_or(lease_.lasts_ms);
   }
 
   // A call to the provider clogs all its links, so that retries and polls wait too. The event clogs
@@ -124,7 +127,7 @@ class LatePayments {
     const SeenSite& site = site_of(first);
     std::vector<faults::Fault> holds;
     for (Place it = first; it.call < site.calls.size() && holds.size() < kMostHolds; ++it.call) {
-      if (holds.empty() || !late_client_ || comes_before_late_client(it)) {
+      if (!beyond_late_clients_ms(first) || beyond_late_clients_ms(it)) {
         holds.push_back(fault_of(hold_for(delay_ms(it)), site, it.call, targets_));
       }
     }
@@ -132,15 +135,16 @@ class LatePayments {
   }
 
   Aim aim_at(const Place& step, const char* what, std::vector<faults::Fault> faults) const {
-    if (late_client_ && comes_before_late_client(step)) {
-      faults.push_back(fault_of(action_of(Kind::clog, On::link, lease_.lasts_ms),
-                                site_of(*late_client_), late_client_->call, targets_));
+    Aim aim{.site = site_of(step).site,
+            .what = what,
+            .rank = seen_.lease ? 0 : kRankOfAnUnseenLease,
+            .faults = std::move(faults)};
+    if (late_client_ && beyond_late_clients_ms(step)) {
+      aim.faults.push_back(fault_of(action_of(Kind::clog, On::link, lease_.lasts_ms),
+                                    site_of(*late_client_), late_client_->call, targets_));
+      aim.supporting = 1;
     }
-    return among_races({.site = site_of(step).site,
-                        .what = what,
-                        .rank = seen_.lease ? 0 : kRankOfAnUnseenLease,
-                        .faults = std::move(faults)},
-                       time_us(step));
+    return among_races(std::move(aim), time_us(step));
   }
 
   const Seen& seen_;

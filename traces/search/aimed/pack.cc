@@ -43,6 +43,17 @@ bool is_narrow(const Aim& aim) {
   });
 }
 
+bool move_back(Aim& aim) {
+  bool had_moved = false;
+  for (std::size_t i = 0; i < aim.choices.size(); ++i) {
+    const auto planned = std::ranges::find_if(aim.choices[i], &Choice::is_planned);
+    const auto index = static_cast<std::size_t>(planned - aim.choices[i].begin());
+    had_moved = had_moved || index > 0;
+    move_to(index, aim.choices[i], aim.faults[i]);
+  }
+  return had_moved;
+}
+
 bool steps_a_clock(const std::vector<faults::Fault>& faults) {
   return std::ranges::count(faults, faults::Kind::clock_jump, &faults::Fault::kind) != 0;
 }
@@ -53,13 +64,13 @@ Pack::Pack(const Aim& first, const Targets& targets, bool spares_first)
   note(first);
 }
 
-// One delay would move the calls from whose times the other was planned. An earlier one may also
-// change the order, and so the numbers, of later requests of its kind. A retry renumbers the
-// later calls of its site, unless they are named by their requests.
 bool Pack::may_share(const Aim& aim, const Aim& other) const {
+  // One delay would move the calls from whose times the other was planned.
   const bool overlap = other.from_us < aim.until_us && aim.from_us < other.until_us;
+  // An earlier one may change the order, and so the numbers, of the later requests of its kind.
   const bool upsets_order = targets_.aims_at_effects && aim.from_us < other.from_us &&
                             (aim.site.serving == other.site.serving || aim.rank > other.rank + 1);
+  // A retry renumbers the later calls of its site, unless they are named by their requests.
   const bool are_told_apart = targets_.is_small
                                   ? first_call_of(aim).number != first_call_of(other).number
                                   : !aim.choices.empty() && first_call_of(aim).request != 0;
@@ -69,25 +80,30 @@ bool Pack::may_share(const Aim& aim, const Aim& other) const {
 }
 
 std::optional<std::vector<std::size_t>> Pack::choose_calls(const Aim& aim) const {
-  const bool is_at_struck_site = std::ranges::count(aims_, aim.site, &Aim::site) > 0;
-  const bool needs_own_requests = aim.rank <= kLastRankWithOwnRequests || is_at_struck_site;
+  std::set<std::int64_t>
+      struck_at_site;  // several requests have one number if their bytes are equal
+  for (const Aim* const other : aims_) {
+    for (std::size_t i = 0; other->site == aim.site && i < other->choices.size(); ++i) {
+      struck_at_site.insert(other->choices[i].front().request);
+    }
+  }
   std::vector<std::size_t> chosen;
-  std::vector<Choice> own;
+  std::set<std::pair<std::int64_t, std::int64_t>> own;  // work and time
   for (const std::vector<Choice>& choices : aim.choices) {
     const auto first_outside = [&](const std::set<std::int64_t>& works) {
       return std::ranges::find_if(choices, [&](const Choice& it) {
         return !works.contains(it.work) && it.at_us >= free_from_us_ &&
-               std::ranges::count(own, it) == 0;
+               !struck_at_site.contains(it.request) && !own.contains({it.work, it.at_us});
       });
     };
     auto choice = first_outside(struck_works_);
-    if (choice == choices.end() && !needs_own_requests) {
+    if (choice == choices.end() && aim.rank > kLastRankWithOwnRequests) {
       choice = first_outside(reserved_works_);
     }
     if (choice == choices.end()) {
       return std::nullopt;
     }
-    own.push_back(*choice);
+    own.emplace(choice->work, choice->at_us);
     chosen.push_back(static_cast<std::size_t>(choice - choices.begin()));
   }
   return chosen;

@@ -11,9 +11,13 @@
 
 namespace aim {
 
-// Each of its faults concerns one request, and only for a moment. Other faults change the course of
-// a whole run, and a restart is slow too. So the two sorts do not share a run.
+// Each of its faults concerns one request, and delays it by a second at most. Other faults change
+// the course of a whole run, and a restart is slow too. So the two sorts do not share a run.
 bool is_narrow(const Aim& aim);
+
+// Undoes the moves of Pack::add(), because the call that has stood in may not exist in this run.
+// False: there were none.
+bool move_back(Aim& aim);
 
 // Steps of a clock are never undone, so a run has at most one.
 bool steps_a_clock(const std::vector<faults::Fault>& faults);

@@ -202,11 +202,12 @@ void Planner::learn(std::size_t run, const std::optional<Seen>& seen) {
 // Another aim of the run may have kept the call from being made. So the aim is tried before all
 // others of a run, and much later alone. An aim that is not promising just shares another run.
 void Planner::note_miss(Entry& entry, bool was_alone) const {
+  const bool had_moved = move_back(entry.aim);
   const bool is_again = std::exchange(entry.has_missed, true) || targets_of(entry.path).is_small;
-  entry.state = was_alone            ? State::missed
-                : is_again           ? State::waiting_alone
-                : entry.aim.rank > 0 ? State::waiting
-                                     : State::waiting_first;
+  entry.state = was_alone && !had_moved ? State::missed
+                : is_again              ? State::waiting_alone
+                : entry.aim.rank > 0    ? State::waiting
+                                        : State::waiting_first;
   entry.aim.rank += is_again ? kRankOfARunAlone : 0;
 }
 
@@ -221,7 +222,7 @@ void Planner::learn_of_aims(const Run& run, const Seen& seen) {
       --shared_;
       continue;
     }
-    entries_[index].outcome = std::ranges::max(outcomes);
+    entries_[index].outcome = std::ranges::max(outcomes.first(outcomes.size() - aim.supporting));
     if (entries_[index].outcome != faults::Outcome::took_effect) {
       note_miss(entries_[index], run.entries.size() == 1);
       continue;

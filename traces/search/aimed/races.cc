@@ -2,7 +2,6 @@
 
 #include <algorithm>
 #include <array>
-#include <iterator>
 #include <map>
 #include <ranges>
 #include <set>
@@ -189,9 +188,11 @@ Aim aim_at_duplicates(const SeenRace& race, const Seen& seen, const Targets& tar
     std::vector<faults::Fault> faults = faults_of_race(race, {&delay, 1}, seen, targets);
     if (!faults.empty() && outcomes.size() < kMostOutcomesOfCalls &&
         outcomes.insert(request.outcome).second) {
-      std::ranges::move(faults, std::back_inserter(aim.faults));
+      aim.faults.insert(aim.faults.begin(), faults.back());
+      aim.choices.insert(aim.choices.begin(), {choice_of(request)});
+      aim.faults.push_back(faults.front());
       aim.choices.push_back({choice_of(site.calls[delay.call])});
-      aim.choices.push_back({choice_of(request)});
+      ++aim.supporting;
     }
   }
   return aim;

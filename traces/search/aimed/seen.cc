@@ -113,6 +113,8 @@ bool names_known_calls(const SeenRace& race, const std::vector<SeenSite>& sites)
     return it.site < sites.size() && it.call < sites[it.site].calls.size();
   };
   return race.kind <= SeenRace::Kind::unlocked_check && !race.delays.empty() &&
+         is_known({race.site, 0}) &&
+         (race.kind != SeenRace::Kind::unlocked_check || !sites[race.site].calls.front().is_late) &&
          std::ranges::all_of(race.delays, [&](const SeenRace::Delay& delay) {
            return is_known({race.site, delay.call}) && is_known({race.rival, delay.rival_call}) &&
                   (!delay.rival_end || is_known(*delay.rival_end));

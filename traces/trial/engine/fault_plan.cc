@@ -59,11 +59,12 @@ bool may_prolong_faults(const Setup& setup) {
   return setup.programs && setup.programs->may_prolong_faults;
 }
 
-// `longest`: the time by which the faults may delay the clients, unless one of them lasts longer.
-Setup with_plan_at_calls(Setup setup, const faults::Plan& plan, std::chrono::milliseconds longest) {
+// The period of faults grows by the longest of them, and by at least `least`.
+Setup with_plan_at_calls(Setup setup, const faults::Plan& plan, std::chrono::milliseconds least) {
   using std::chrono::milliseconds;
   // Workers and webhooks go on for a while after the last client.
   constexpr std::chrono::seconds kAfterClients{3};
+  milliseconds longest = least;
   for (const faults::Fault& fault : plan.faults) {
     longest = std::max(longest, milliseconds(repeats(fault) ? 0 : fault.for_ms));
   }
