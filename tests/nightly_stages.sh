@@ -241,6 +241,9 @@ aimed() {
   ((!is_large)) || tests/traces/compose/aimed "$build" ferry 200
   ((!is_large)) || tests/traces/compose/aimed "$build" hotel 45
   ((!is_large)) || tests/traces/compose/aimed "$build" market 45
+  ((!is_large)) || tests/traces/compose/aimed "$build" grocer 45
+  ((!is_large)) || tests/traces/compose/aimed "$build" cinema 45
+  ((!is_large)) || tests/traces/compose/aimed "$build" rentals 45
 }
 
 rows() {
