@@ -6,13 +6,6 @@
 #include "traces/calls/bytes.h"
 
 namespace aim {
-namespace {
-
-bool is_sql(const calls::Call& call) {
-  return call.protocol == calls::Protocol::postgres || call.protocol == calls::Protocol::mysql;
-}
-
-}  // namespace
 
 const CallNames::Name& CallNames::of(std::size_t call) {
   while (names_.size() <= call) {
@@ -21,7 +14,7 @@ const CallNames::Name& CallNames::of(std::size_t call) {
     own_numbers_.push_back(is_http ? number_of_request(next.request) : 0);
     const bool serves = next.parent != calls::kNone && !providers_.contains(next.caller);
     Name name{.request = serves ? own_numbers_[next.parent] : own_numbers_.back()};
-    if (is_sql(next)) {
+    if (is_at_sql_server(next)) {
       name.writes = tables_committed_by(names_.size());
     }
     names_.push_back(std::move(name));

@@ -14,6 +14,10 @@
 
 namespace aim {
 
+inline bool is_at_sql_server(const calls::Call& call) {
+  return call.protocol == calls::Protocol::postgres || call.protocol == calls::Protocol::mysql;
+}
+
 class CallNames {
  public:
   struct Name {

@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <set>
 
+#include "traces/search/aimed/call_names.h"
 #include "traces/text.h"
 
 namespace aim {
@@ -155,7 +156,7 @@ class EffectMarker {
     const bool is_at_payment =
         run_.callee_of(*first).is_provider || run_.callee_of(second).is_provider;
     const bool are_commits =
-        run_.call_of(*first).is_to_database() && run_.call_of(second).is_to_database();
+        is_at_sql_server(run_.call_of(*first)) && is_at_sql_server(run_.call_of(second));
     const Gap gap = is_at_payment ? Gap::at_payment
                     : are_commits ? Gap::between_commits
                                   : Gap::between_writes;
