@@ -11,6 +11,7 @@
 #include "traces/compose/targets.h"
 #include "traces/runs/processes/snapshot.h"
 #include "traces/story/json.h"
+#include "traces/terminal/snapshot_memory.h"
 #include "traces/text.h"
 #include "traces/trial/engine/boots.h"
 #include "traces/trial/engine/fault_plan.h"

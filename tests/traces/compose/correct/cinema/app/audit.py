@@ -66,9 +66,12 @@ def problems():
     if pending:
         return [f"work is never finished: {row.what}" for row in pending]
     kept = money_at_bank()
-    found = [f"the bank has kept {kept[order.id]} and not {order.amount} "
-             f"for the {order.state} order {order.id}"
-             for order in query(DUE) if kept[order.id] != order.amount]
+    found = [
+        f"the bank has kept {kept[order.id]} and not {order.amount} "
+        f"for the {order.state} order {order.id}"
+        for order in query(DUE)
+        if kept[order.id] != order.amount
+    ]
     for rule, statement in RULES.items():
         found += [f"{rule}: {tuple(row)}" for row in query(statement)]
     return found

@@ -9,8 +9,10 @@ class Unknown(Exception):
 
 
 def call(method, path, form=None, key=None):
-    headers = {"Authorization": "Bearer sk_test_cinema",
-               "Content-Type": "application/x-www-form-urlencoded"}
+    headers = {
+        "Authorization": "Bearer sk_test_cinema",
+        "Content-Type": "application/x-www-form-urlencoded",
+    }
     if key:
         headers["Idempotency-Key"] = key
     connection = http.client.HTTPConnection("bank", 12111, timeout=5)

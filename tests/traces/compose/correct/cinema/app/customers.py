@@ -25,8 +25,9 @@ class Browser:
         for attempt in range(60):
             connection = http.client.HTTPConnection("front", 8080, timeout=15)
             try:
-                connection.request(method, path, json.dumps(form).encode() if form else None,
-                                   headers)
+                connection.request(
+                    method, path, json.dumps(form).encode() if form else None, headers
+                )
                 answer = connection.getresponse()
                 if answer.status in (200, 409):
                     return json.load(answer)
@@ -46,7 +47,7 @@ class Browser:
         for _ in range(4):
             free = self.free_seats(show)
             if not set(seats) <= set(free):
-                seats = free[-len(seats):]
+                seats = free[-len(seats) :]
             time.sleep(0.5)
             order = self.ask("POST", "/orders", id=self.new_id(), show=show, seats=seats).get("id")
             if order:
@@ -182,7 +183,16 @@ def visit(customer, arrival):
         print(customer.__name__, "leaves:", reason)
 
 
-ARRIVALS = {ada: 0.2, ben: 1.3, cleo: 2.6, dora: 4.1, dario: 6.4, finn: 7.7, emil: 9.3, gus: 11.2,
-            hana: 13.6}
+ARRIVALS = {
+    ada: 0.2,
+    ben: 1.3,
+    cleo: 2.6,
+    dora: 4.1,
+    dario: 6.4,
+    finn: 7.7,
+    emil: 9.3,
+    gus: 11.2,
+    hana: 13.6,
+}
 with ThreadPoolExecutor(len(ARRIVALS)) as people:
     list(people.map(visit, ARRIVALS, ARRIVALS.values()))

@@ -10,9 +10,19 @@ import redis
 BUG = os.environ.get("BUG", "none")
 
 pool = psycopg2.pool.ThreadedConnectionPool(
-    0, 16, host="db", user="cinema", dbname="postgres", sslmode="disable", connect_timeout=3,
-    keepalives_idle=10, keepalives_interval=3, keepalives_count=3, tcp_user_timeout=20000,
-    cursor_factory=psycopg2.extras.NamedTupleCursor)
+    0,
+    16,
+    host="db",
+    user="cinema",
+    dbname="postgres",
+    sslmode="disable",
+    connect_timeout=3,
+    keepalives_idle=10,
+    keepalives_interval=3,
+    keepalives_count=3,
+    tcp_user_timeout=20000,
+    cursor_factory=psycopg2.extras.NamedTupleCursor,
+)
 pool.minconn = 3  # Keeps that many open, but opens none before it is needed.
 cache = redis.Redis("cache", socket_timeout=1, socket_connect_timeout=1)
 
@@ -81,6 +91,11 @@ def forget(*keys):
 
 
 def add_job(db, kind, name, *arguments, after=0):
-    db.run("""INSERT INTO jobs (id, kind, input, due)
+    db.run(
+        """INSERT INTO jobs (id, kind, input, due)
               VALUES (%s, %s, %s, now() + %s * interval '1 second') ON CONFLICT DO NOTHING""",
-           f"{kind}:{name}", kind, json.dumps(arguments), after)
+        f"{kind}:{name}",
+        kind,
+        json.dumps(arguments),
+        after,
+    )

@@ -33,8 +33,11 @@ def rows(statement, *values):
 
 def signed_in():
     token = request.headers.get("Authorization", "").removeprefix("Bearer ")
-    found = cached(f"session:{token}", 600,
-                   lambda: rows("SELECT account FROM sessions WHERE token = %s", token))
+    found = cached(
+        f"session:{token}",
+        600,
+        lambda: rows("SELECT account FROM sessions WHERE token = %s", token),
+    )
     return found[0]["account"] if found else abort(401)
 
 
@@ -57,8 +60,13 @@ def menu():
 
 @app.get("/shows/<int:show>/seats")
 def seat_map(show):
-    free = cached(f"seats:{show}", 2, lambda: rows(
-        "SELECT seat FROM seats WHERE show = %s AND order_id IS NULL ORDER BY seat", show))
+    free = cached(
+        f"seats:{show}",
+        2,
+        lambda: rows(
+            "SELECT seat FROM seats WHERE show = %s AND order_id IS NULL ORDER BY seat", show
+        ),
+    )
     return {"free": [row["seat"] for row in free]}
 
 
@@ -74,22 +82,37 @@ def hold_seats():
         price = db.one("SELECT price FROM shows WHERE id = %s", wish["show"]).price
         if db.one("SELECT months FROM accounts WHERE name = %s", account).months:
             price -= 200
-        if db.run("""INSERT INTO orders (id, account, kind, total) VALUES (%s, %s, 'visit', %s)
-                     ON CONFLICT DO NOTHING""", wish["id"], account, price * len(wish["seats"])):
+        if db.run(
+            """INSERT INTO orders (id, account, kind, total) VALUES (%s, %s, 'visit', %s)
+                     ON CONFLICT DO NOTHING""",
+            wish["id"],
+            account,
+            price * len(wish["seats"]),
+        ):
             for seat in sorted(wish["seats"]):
                 sales.take_seat(db, wish["id"], wish["show"], seat)
-                db.run("INSERT INTO tickets (order_id, show, seat, price) VALUES (%s, %s, %s, %s)",
-                       wish["id"], wish["show"], seat, price)
+                db.run(
+                    "INSERT INTO tickets (order_id, show, seat, price) VALUES (%s, %s, %s, %s)",
+                    wish["id"],
+                    wish["show"],
+                    seat,
+                    price,
+                )
     forget(f"seats:{wish['show']}")
     return {"id": wish["id"]}
 
 
 @app.get("/orders/<order_id>")
 def show_order(order_id):
-    found = rows("SELECT state, total FROM orders WHERE id = %s AND account = %s",
-                 order_id, signed_in()) or abort(404)
-    return {**found[0], "tickets": rows(
-        "SELECT id, seat, state, code FROM tickets WHERE order_id = %s ORDER BY id", order_id)}
+    found = rows(
+        "SELECT state, total FROM orders WHERE id = %s AND account = %s", order_id, signed_in()
+    ) or abort(404)
+    return {
+        **found[0],
+        "tickets": rows(
+            "SELECT id, seat, state, code FROM tickets WHERE order_id = %s ORDER BY id", order_id
+        ),
+    }
 
 
 @app.put("/orders/<order_id>/snacks")
@@ -99,15 +122,26 @@ def add_snack(order_id):
         order = lock_order(db, order_id, account)
         if order.state != "held" or sales.being_paid(db, order):
             raise Refused("the order cannot be changed any more")
-        if db.run("INSERT INTO snack_lines VALUES (%s, %s, %s) ON CONFLICT DO NOTHING",
-                  order_id, name, quantity):
-            snack = db.one("""UPDATE snacks SET stock = stock - %s
+        if db.run(
+            "INSERT INTO snack_lines VALUES (%s, %s, %s) ON CONFLICT DO NOTHING",
+            order_id,
+            name,
+            quantity,
+        ):
+            snack = db.one(
+                """UPDATE snacks SET stock = stock - %s
                               WHERE name = %s AND stock >= %s RETURNING price""",
-                           quantity, name, quantity)
+                quantity,
+                name,
+                quantity,
+            )
             if not snack:
                 raise Refused("sold out")
-            db.run("UPDATE orders SET total = total + %s WHERE id = %s",
-                   snack.price * quantity, order_id)
+            db.run(
+                "UPDATE orders SET total = total + %s WHERE id = %s",
+                snack.price * quantity,
+                order_id,
+            )
     forget("menu")
     return {}
 
@@ -142,8 +176,9 @@ def lock_ticket(db, ticket_id, account):
 
 
 def free_seat(db, ticket):
-    db.run("UPDATE seats SET order_id = NULL WHERE show = %s AND seat = %s",
-           ticket.show, ticket.seat)
+    db.run(
+        "UPDATE seats SET order_id = NULL WHERE show = %s AND seat = %s", ticket.show, ticket.seat
+    )
 
 
 @app.post("/tickets/<int:ticket_id>/return")
@@ -180,8 +215,13 @@ def change_seat(ticket_id):
 
 @app.post("/memberships")
 def join():
-    change("""INSERT INTO orders (id, account, kind, total) VALUES (%s, %s, 'membership', %s)
-              ON CONFLICT DO NOTHING""", request.json["id"], signed_in(), sales.MONTHLY_FEE)
+    change(
+        """INSERT INTO orders (id, account, kind, total) VALUES (%s, %s, 'membership', %s)
+              ON CONFLICT DO NOTHING""",
+        request.json["id"],
+        signed_in(),
+        sales.MONTHLY_FEE,
+    )
     return {"id": request.json["id"]}
 
 

@@ -10,19 +10,27 @@ from store import BUG, change, forget, query, transaction
 def issue_codes(order_id):
     with transaction() as db:
         sales.lock_order(db, order_id)
-        for ticket in db.all("SELECT id FROM tickets WHERE order_id = %s AND code IS NULL",
-                             order_id):
+        for ticket in db.all(
+            "SELECT id FROM tickets WHERE order_id = %s AND code IS NULL", order_id
+        ):
             db.run("UPDATE tickets SET code = %s WHERE id = %s", secrets.token_hex(8), ticket.id)
 
 
 def send_refund(name):
-    [refund] = query("""SELECT r.amount, r.bank, p.intent FROM refunds r
-                        JOIN payments p ON p.id = r.payment WHERE r.id = %s""", name)
+    [refund] = query(
+        """SELECT r.amount, r.bank, p.intent FROM refunds r
+                        JOIN payments p ON p.id = r.payment WHERE r.id = %s""",
+        name,
+    )
     if refund.bank:
         return
     key = secrets.token_hex(8) if BUG == "refund_key" else f"refund-{name}"
-    made = bank.call("POST", "refunds", {"payment_intent": refund.intent, "amount": refund.amount,
-                                         "metadata[refund]": name}, key=key)
+    made = bank.call(
+        "POST",
+        "refunds",
+        {"payment_intent": refund.intent, "amount": refund.amount, "metadata[refund]": name},
+        key=key,
+    )
     change("UPDATE refunds SET bank = %s WHERE id = %s", made["id"], name)
 
 
@@ -32,10 +40,13 @@ JOBS = {"codes": issue_codes, "refund": send_refund, "charge": sales.charge, "ev
 def take_job():
     """A running job is due again after 20 s, because its worker may have died."""
     states = ["waiting"] if BUG == "stuck_job" else ["waiting", "running"]
-    taken = query("""UPDATE jobs SET state = 'running', due = now() + interval '20 seconds'
+    taken = query(
+        """UPDATE jobs SET state = 'running', due = now() + interval '20 seconds'
                      WHERE id = (SELECT id FROM jobs WHERE state = ANY (%s) AND due <= now()
                                  ORDER BY due LIMIT 1 FOR UPDATE SKIP LOCKED)
-                     RETURNING id, kind, input""", states)
+                     RETURNING id, kind, input""",
+        states,
+    )
     return taken[0] if taken else None
 
 
@@ -48,8 +59,11 @@ def run_jobs():
             JOBS[job.kind](*job.input)
         except Exception as error:
             print(job.id, repr(error))
-            change("""UPDATE jobs SET state = 'waiting', due = now() + interval '3 seconds'
-                      WHERE id = %s""", job.id)
+            change(
+                """UPDATE jobs SET state = 'waiting', due = now() + interval '3 seconds'
+                      WHERE id = %s""",
+                job.id,
+            )
         else:
             change("UPDATE jobs SET state = 'done' WHERE id = %s", job.id)
 
@@ -60,7 +74,8 @@ def expire_holds():
             order = sales.lock_order(db, due.id)
             # A bank debit takes its time, and keeps its seats meanwhile.
             if order.state == "held" and not db.one(
-                    "SELECT id FROM payments WHERE order_id = %s AND state = 'processing'", due.id):
+                "SELECT id FROM payments WHERE order_id = %s AND state = 'processing'", due.id
+            ):
                 sales.close_order(db, order, "expired")
         forget("menu")
 
@@ -68,14 +83,20 @@ def expire_holds():
 def renew_memberships():
     for due in query("SELECT name FROM accounts WHERE renews_at < now()"):
         with transaction() as db:
-            member = db.one("""UPDATE accounts SET renews_at = NULL
-                               WHERE name = %s AND renews_at < now() RETURNING *""", due.name)
+            member = db.one(
+                """UPDATE accounts SET renews_at = NULL
+                               WHERE name = %s AND renews_at < now() RETURNING *""",
+                due.name,
+            )
             if member:
-                order = db.one("""INSERT INTO orders (id, account, kind, total, expires_at)
+                order = db.one(
+                    """INSERT INTO orders (id, account, kind, total, expires_at)
                                   VALUES (%s, %s, 'renewal', %s, now() + interval '3 days')
                                   RETURNING *""",
-                               f"{member.name}-month-{member.months + 1}", member.name,
-                               sales.MONTHLY_FEE)
+                    f"{member.name}-month-{member.months + 1}",
+                    member.name,
+                    sales.MONTHLY_FEE,
+                )
                 sales.open_payment(db, order, f"{order.id}-1", member.card, 0)
 
 
