@@ -53,8 +53,8 @@ Action hold_for(std::int64_t length_ms);
 
 std::span<const Action> actions();
 
-// Those for the events of a provider. One whose `most_calls` is 0 strikes all of them, and
-// another the first of each kind.
+// The actions for the events of a provider. With `most_calls` 0 an action strikes every event, and
+// otherwise the first event of each kind.
 std::span<const Action> event_actions();
 
 // `patterns`: as for fnmatch(3).

@@ -35,7 +35,7 @@ struct Aim {
   // For each fault its own call, and then others with the same outcome, which would do as well.
   // Empty: the requests of its calls are not known, or it is a race.
   std::vector<std::vector<Choice>> choices = {};
-  // So many of its last faults only support the others, and do not make it count as tried.
+  // How many faults at the end of `faults` only support the others. They do not count as tried.
   std::size_t supporting = 0;
 };
 

@@ -1,5 +1,5 @@
-// Decides which aims may share a run. A run costs the same for one fault as for many, but the
-// faults must not hide each other.
+// Decides which aims may share a run. That is far cheaper than a run for each, but their faults
+// must not hide each other.
 #pragma once
 
 #include <cstdint>
