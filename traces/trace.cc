@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "traces/repeats.h"
 #include "traces/text.h"
 
 namespace traces {
@@ -36,7 +37,8 @@ std::int64_t microseconds(simnet::Time time) {
 
 bool same_failure(const Verdict& a, const Verdict& b) {
   if (!a.signature.empty() && !b.signature.empty()) {
-    return a.outcome == b.outcome && a.property == b.property && a.signature == b.signature;
+    return a.outcome == b.outcome && a.property == b.property &&
+           words_without_repeats(a.signature) == words_without_repeats(b.signature);
   }
   const bool has_property = a.outcome != Outcome::aborted && a.outcome != Outcome::unsupported;
   if (!has_property && a.signature.empty() != b.signature.empty()) {

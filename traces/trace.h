@@ -75,7 +75,8 @@ struct Verdict {
 };
 
 // Whether two runs have the same failure: they violate the same property first, or abort with the
-// same message. If both have a signature, that must be the same, and the message need not.
+// same message. If both have a signature, that must be the same, and the message need not. It does
+// not matter how often a complaint is repeated in it.
 bool same_failure(const Verdict& a, const Verdict& b);
 
 struct Trace {

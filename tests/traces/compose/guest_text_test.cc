@@ -5,6 +5,7 @@
 #include "traces/plain_text.h"
 #include "traces/redactor.h"
 #include "traces/story/call_messages.h"
+#include "traces/trace.h"
 
 namespace guest_text_test {
 namespace {
@@ -71,6 +72,30 @@ TEST(Signature, IgnoresNumbersAndIds) {
            {R"({"buyer": "buyer7", "seats": [1, 2]})", R"({"buyer": "buyer12", "seats": [4]})"}}) {
     EXPECT_EQ(signature_of(one), signature_of(other));
   }
+}
+
+bool are_one_failure(const std::string& one, const std::string& other) {
+  const auto verdict_of = [](const std::string& message) {
+    traces::Verdict verdict;
+    verdict.signature = "audit: " + signature_of(message);
+    return verdict;
+  };
+  return same_failure(verdict_of(one), verdict_of(other));
+}
+
+TEST(Signature, TheNumberOfEqualComplaintsMakesNoOtherFailure) {
+  const std::string one = "order7 has 1 charges and 0 tickets";
+  std::string many = one;
+  for (int i = 0; i < 100; ++i) {  // far beyond the length of a signature
+    many += "; " + one;
+    EXPECT_TRUE(are_one_failure(one, many)) << i;
+  }
+  EXPECT_TRUE(
+      are_one_failure("Error: ['order1 is paid']", "Error: ['order1 is paid', 'o2 is paid']"));
+  EXPECT_TRUE(are_one_failure("order1 owes 20", "order1 owes 20, order2 owes 30"));
+  EXPECT_FALSE(are_one_failure(one, one + "; 5 of 4 seats are sold"));
+  EXPECT_FALSE(are_one_failure(one, one + "; " + one + "; order8 has 1 charges and 0 seats"));
+  EXPECT_FALSE(are_one_failure("it is not paid", "it is not not paid"));
 }
 
 TEST(Signature, KeepsWordsWhereverTheyStand) {
