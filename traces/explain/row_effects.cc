@@ -147,8 +147,11 @@ void RowEffects::find_call(Effect& effect) const {
         is_named &&
         (may_concern(call, *effect.table, change.latest()) ||
          may_concern(call, *effect.table, change.before.empty() ? change.after : change.before));
-    const bool may_write =
-        is_write || (call.operation.find('(') != std::string::npos && call.data.empty());
+    // Redis has no triggers. A command that has waited is answered just when another one writes.
+    const bool keeps_to_its_keys =
+        call.protocol == calls::Protocol::redis && !call.is_script() && !call.data.empty();
+    const bool may_write = (is_write && !keeps_to_its_keys) ||
+                           (call.operation.find('(') != std::string::npos && call.data.empty());
     const int tier = !has_changed_rows(call) && call.answered_us != story::kNever && is_write ? 0
                      : is_confirmed && is_named                                               ? 3
                      : is_confirmed && may_write && later_us <= kBefore_us                    ? 2
