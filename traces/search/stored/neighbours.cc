@@ -39,6 +39,9 @@ class FaultMoves {
       longer.for_ms = std::min(fault_.for_ms * 3 / 2, faults::kDay_ms);
       lists.push_back(other_numbers(longer, site, ", and longer"));
     }
+    if (fault_.effect == faults::CallEffect::hold) {
+      lists.push_back(on_whole_link(site));
+    }
     lists.push_back(other_operations(site));
   }
 
@@ -117,6 +120,22 @@ class FaultMoves {
       found.push_back(with(fault, fmt::format("for {} ms", fault.for_ms)));
     }
     return found;
+  }
+
+  // A retry overtakes a held call, so the caller's time limit bounds its delay. That may have been
+  // just enough before the edit. On a clogged link the retries wait too.
+  std::vector<Neighbour> on_whole_link(const faults::AtCall& site) const {
+    if (site.callers == site.callees) {
+      return {};
+    }
+    faults::Fault clog;
+    clog.kind = faults::Kind::clog;
+    clog.at_ms = fault_.at_ms;
+    clog.for_ms = fault_.for_ms;
+    clog.hosts = site.callers;
+    clog.peers = site.callees;
+    clog.at_call = site;
+    return {with(clog, "for all calls of its link")};
   }
 
   std::vector<Neighbour> other_operations(faults::AtCall site) const {

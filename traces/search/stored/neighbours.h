@@ -10,8 +10,8 @@ struct Neighbour {
   std::string change;  // in words, such as "fault 1 at call 5 of its site"
 };
 
-// The nearest first: a fault at another call of its site, for another time, or at another call of
-// the same request; another turn for a switch of an order; and some other seeds.
+// The nearest first: a fault at another call of its site, for another time, on its whole link, or
+// at another call of the same request; another turn for a switch of an order; and some other seeds.
 std::vector<Neighbour> neighbours_of(const commands::Rerun& run);
 
 }  // namespace search
