@@ -10,7 +10,8 @@ import redis
 import stripe
 
 stripe.api_key = os.environ["STRIPE_KEY"]
-store = redis.Redis("redis", socket_timeout=5)
+# A pooled connection is dead after Redis has lost power, which shows only at its next use.
+store = redis.Redis("redis", socket_timeout=5, retry_on_error=[redis.ConnectionError])
 
 
 def pay(order: str) -> None:
