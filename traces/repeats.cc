@@ -45,6 +45,10 @@ Words words_without_repeats(std::string_view signature) {
       std::ranges::equal(rest, std::span(words).subspan(repeat_begin, rest.size()))) {
     words.resize(repeat_end);
   }
+  // Neighbouring numbers are one '#', so the last one may end a phrase or begin its repetition.
+  if (!words.empty() && words.back() == "#") {
+    words.pop_back();
+  }
   return words;
 }
 
