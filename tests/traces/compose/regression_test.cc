@@ -167,6 +167,28 @@ TEST_F(StoredHolds, GetTheirWholeLengthWhenTheCallComesLater) {
   expect({"replay", "t.json", "--quiet"}, 1, {"still fails"});
 }
 
+// The shop goes wrong if it waits for the store for more than 3 s. After the edit, its retry comes
+// before that.
+TEST_F(StoredHolds, AreAlsoTriedWithTheirRetries) {
+  const std::string checkout = R"py(
+def buy(name):
+    begin = time.time()
+    socket.setdefaulttimeout(LIMIT)
+    while True:
+        try: store("GET", "price"); break
+        except OSError: pass
+    socket.setdefaulttimeout(None)
+    if time.time() - begin > 3: sell(name); sell(name))py";
+  add_shop("LIMIT = 4" + checkout, kOneBuyer);
+  folder_.write("plan.json", R"({"version": 1, "faults": [{"kind": "call_error", "at_ms": 0,
+      "for_ms": 11000, "hosts": ["shop"], "effect": "hold", "at_call": {"callers": ["shop"],
+      "callees": ["store"], "operation": "GET", "moment": "answer"}}]})");
+  expect({"test", "--seed", "1", "--plan", "plan.json", "--save-trace", "t.json"}, 1);
+  add_shop("LIMIT = 2" + checkout, kOneBuyer);
+  expect({"replay", "t.json", "--quiet"}, 1,
+         {"still fails, with fault 1 for all calls of its link"});
+}
+
 using StoredOrders = RacingShop;
 
 TEST_F(StoredOrders, PipelinedCallsKeepTheirOwnRows) {
