@@ -166,6 +166,27 @@ TEST_F(Effects, AWorkerStandsStill) {
   expect_order({"let the worker stand still: worker -> store GET"});
 }
 
+TEST_F(Effects, ThePollThatFindsAJobIsStruckAndNoIdleOneBeforeIt) {
+  add_shop(R"py(def buy(name):
+    if store("SETNX", "ordered", 1): store("INCR", "jobs")
+def audit(): time.sleep(5); return 2 * (store("GET", "taken") > store("GET", "done")), 0)py",
+           "time.sleep(2); apart('/buy/ann1')");
+  std::string store = kSmallStore;
+  store.insert(store.find("        peer.sendall"),
+               "        if name == b'LPOP' and value: data[b'taken'] = 1\n");
+  folder_.write("store.py", store);
+  folder_.write("worker.py", std::string(kSmallShopHead) + R"py(has_job = False
+while True:
+    try:
+        has_job = has_job or store("LPOP", "jobs") > 0
+        if has_job: store("SET", "done", 1)
+        time.sleep(0.2)
+    except OSError: time.sleep(1)
+)py");
+  add("worker", "exec /usr/bin/python3 -S /app/worker.py", "x-drawproof: {faults: [reset]}");
+  expect_found("6", {"1 fault is enough", "loses the answer of worker → store LPOP"});
+}
+
 TEST_F(Effects, AServiceStaysOutOfReachOfAJob) {
   add_shop(kAtomic);
   folder_.write("worker.py",

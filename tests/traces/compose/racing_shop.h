@@ -16,7 +16,8 @@ def serve(peer):
         if name == b"INCR": value = data[key] = value + 1
         if name in (b"SET", b"GETSET"): data[key] = int(rest[0])
         if name == b"SETNX": value, data[key] = int(not value), value or int(rest[0])
-        peer.sendall(b":%d\r\n" % value)
+        if name == b"LPOP": data[key] = max(value - 1, 0)
+        peer.sendall(b"$-1\r\n" if name == b"LPOP" and not value else b":%d\r\n" % value)
 listener = socket.create_server(("", 6379))
 while True: _thread.start_new_thread(serve, (listener.accept()[0],))
 )py";

@@ -46,6 +46,22 @@ std::set<std::size_t> every_call_to_strike(const Action& action, const SeenSite&
                                       : first_of_each_outcome(action, seen);
 }
 
+// 2: the answer has values. 1: it has none, but the call may have changed something.
+int yield_of(const SeenCall& call) {
+  return call.outcome.starts_with("values") ? 2 : call.outcome.starts_with("done") ? 1 : 0;
+}
+
+// A job polls in vain until there is work. Only their numbers name its calls, so a fault at an idle
+// poll would also move the later faults from the polls that find work to idle ones.
+void drop_idle_polls(const SeenSite& seen, std::vector<std::size_t>& calls) {
+  const auto is_named = [&](std::size_t i) { return seen.calls[i].request != 0; };
+  if (seen.calls.front().work >= 0 && std::ranges::none_of(calls, is_named)) {
+    calls.erase(calls.begin(), std::ranges::max_element(calls, {}, [&](std::size_t i) {
+                  return yield_of(seen.calls[i]);
+                }));
+  }
+}
+
 // The indices of the first call with each outcome, and of further ones at even distances.
 std::set<std::size_t> calls_to_strike(const Action& action, const SeenSite& seen) {
   // Steps of a clock would add up. A fault of one call disturbs the rest of the run least.
@@ -53,7 +69,8 @@ std::set<std::size_t> calls_to_strike(const Action& action, const SeenSite& seen
   const std::size_t most_outcomes = action.kind == Kind::clock_jump ? 1
                                     : is_at_named_call              ? kMostOutcomesOfCalls
                                                                     : 3;
-  const std::vector<std::size_t> possible = possible_calls(action, seen);
+  std::vector<std::size_t> possible = possible_calls(action, seen);
+  drop_idle_polls(seen, possible);
   std::set<std::size_t> chosen;
   std::set<std::string> outcomes;
   for (const std::size_t i : possible) {
