@@ -131,9 +131,12 @@ TEST_F(Aims, LateClientsReturnBetweenTheEndOfALeaseAndItsPayment) {
   EXPECT_EQ(aims[0].site.operation, "confirm");
   EXPECT_GT(aims[2].rank, aims[0].rank);
   const std::vector<faults::Fault>& holds = aims[1].faults;
-  EXPECT_EQ(requests_of(aims[1]), (Requests{1, 2, 3, 4, 5}));
+  EXPECT_EQ(requests_of(aims[1]), (Requests{1, 2, 3, 4, 1}));
   EXPECT_EQ(holds.back().hosts, std::vector<std::string>{"clients"});
-  const std::int64_t clients_return_ms = 5000 + holds.back().for_ms;
+  // A call of the clients would come at another time, once payments wait.
+  const faults::AtCall begin = holds.back().at_call.value_or(faults::AtCall());
+  EXPECT_EQ(begin.operation, "confirm");
+  const std::int64_t clients_return_ms = 1000 + (begin.after_us / 1000) + holds.back().for_ms;
   EXPECT_GE(clients_return_ms, 4000 + 15'000);
   EXPECT_GT(1000 + holds[0].for_ms, clients_return_ms);
   EXPECT_GT(4000 + holds[3].for_ms, clients_return_ms);

@@ -134,14 +134,22 @@ class LatePayments {
     return holds;
   }
 
+  // It is timed from the step, because delayed payments change which requests the clients send.
+  faults::Fault clog_of_clients(const Place& client, const Place& step) const {
+    faults::Fault clog = fault_of(action_of(Kind::clog, On::link, lease_.lasts_ms), site_of(client),
+                                  client.call, targets_);
+    faults::AtCall& at_call = clog.at_call.emplace(at_call_of(site_of(step), step.call, targets_));
+    at_call.after_us = time_us(client) - time_us(step);
+    return clog;
+  }
+
   Aim aim_at(const Place& step, const char* what, std::vector<faults::Fault> faults) const {
     Aim aim{.site = site_of(step).site,
             .what = what,
             .rank = seen_.lease ? 0 : kRankOfAnUnseenLease,
             .faults = std::move(faults)};
     if (late_client_ && beyond_late_clients_ms(step)) {
-      aim.faults.push_back(fault_of(action_of(Kind::clog, On::link, lease_.lasts_ms),
-                                    site_of(*late_client_), late_client_->call, targets_));
+      aim.faults.push_back(clog_of_clients(*late_client_, step));
       aim.supporting = 1;
     }
     return among_races(std::move(aim), time_us(step));
