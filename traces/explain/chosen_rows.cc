@@ -20,8 +20,10 @@ std::string other_values(const story::CallRow& own, const story::CallRow& other)
   const std::vector<std::string_view> theirs = words_in(other.request);
   std::vector<std::string> parts;
   for (std::size_t i = 0; i < ours.size() && ours.size() == theirs.size(); ++i) {
-    if (parts.size() < kMostValues && masked(ours[i]) != masked(theirs[i])) {
-      parts.push_back(fmt::format("{} instead of {}", theirs[i], ours[i]));
+    std::string part = fmt::format("{} instead of {}", theirs[i], ours[i]);
+    if (parts.size() < kMostValues && masked(ours[i]) != masked(theirs[i]) &&
+        std::ranges::count(parts, part) == 0) {
+      parts.push_back(std::move(part));
     }
   }
   if (parts.empty()) {
